@@ -13,12 +13,8 @@ use aegis_testkit::house::{self, Accusations, BILLS, Conduct, HouseVoter, Joinin
 use aegis_testkit::{START_MS, World, id, unattested};
 
 /// The numbers of honest voters, with their seeds. The analysis was tuned on seeds below 1,000.
-const RUNS: [(usize, Range<u64>); 4] = [
-    (10, 1_000..1_040),
-    (30, 1_000..1_020),
-    (100, 1_000..1_008),
-    (435, 1_000..1_004),
-];
+const RUNS: [(usize, Range<u64>); 4] =
+    [(10, 1_000..1_040), (30, 1_000..1_020), (100, 1_000..1_008), (435, 1_000..1_004)];
 
 fn accused(voters: &[HouseVoter], equivocate: bool) -> BTreeSet<AgentId> {
     let mut world = World::new().and_equal_seqs();
@@ -46,15 +42,12 @@ fn accused(voters: &[HouseVoter], equivocate: bool) -> BTreeSet<AgentId> {
             }
         }
         for batch in ballots.chunks(256) {
-            world
-                .run(Principal::Voters, Command::Cast(batch.to_vec()))
-                .unwrap();
+            world.run(Principal::Voters, Command::Cast(batch.to_vec())).unwrap();
         }
         let evidence = query::evidence(&world.tables, no, None, 1_000).unwrap();
         accused.extend(evidence.items.into_iter().map(|(agent, _)| agent));
     }
-    let found =
-        aegis_advice::newcomers(&world.tables, BILLS, &NewcomerCriteria::default()).unwrap();
+    let found = aegis_advice::newcomers(&world.tables, BILLS, &NewcomerCriteria::default()).unwrap();
     assert_eq!((found.analysed, found.complete), (BILLS as u64, true));
     accused.extend(found.groups.into_iter().flat_map(|group| group.agents));
     accused
@@ -72,17 +65,11 @@ fn print_row(name: &str, equivocate: bool, draw: impl Fn(usize, u64) -> Vec<Hous
             }
         }
     }
-    let percent = |share: Option<f64>, digits: usize| {
-        share.map_or("–".to_owned(), |it| format!("{:.digits$}", 100.0 * it))
-    };
+    let percent =
+        |share: Option<f64>, digits: usize| share.map_or("–".to_owned(), |it| format!("{:.digits$}", 100.0 * it));
     let cells = columns.map(|it| {
         let precision = it.recall().and(it.precision());
-        [
-            percent(precision, 0),
-            percent(it.recall(), 0),
-            percent(it.false_positives(), 1),
-        ]
-        .join(" / ")
+        [percent(precision, 0), percent(it.recall(), 0), percent(it.false_positives(), 1)].join(" / ")
     });
     println!("| {name} | {} |", cells.join(" | "));
 }
@@ -90,27 +77,16 @@ fn print_row(name: &str, equivocate: bool, draw: impl Fn(usize, u64) -> Vec<Hous
 fn main() {
     println!("Precision / recall / false positives, in per cent.\n");
     let sizes = RUNS.map(|(size, _)| format!("among {size}")).join(" | ");
-    println!(
-        "| planted voters | {sizes} | all runs |\n| --- |{}",
-        " ---: |".repeat(RUNS.len() + 1)
-    );
+    println!("| planted voters | {sizes} | all runs |\n| --- |{}", " ---: |".repeat(RUNS.len() + 1));
     let plant = |name: &str, conduct| {
-        print_row(name, conduct == Conduct::Equivocate, |size, seed| {
-            house::planted(size, conduct, seed)
-        });
+        print_row(name, conduct == Conduct::Equivocate, |size, seed| house::planted(size, conduct, seed));
     };
     plant("equivocate", Conduct::Equivocate);
     for noise in [0, 5, 10, 15, 25] {
-        plant(
-            &format!("copy one another, {noise} % noise"),
-            Conduct::Copy(noise),
-        );
+        plant(&format!("copy one another, {noise} % noise"), Conduct::Copy(noise));
     }
     for noise in [0, 5, 15] {
-        plant(
-            &format!("copy a real member, {noise} % noise"),
-            Conduct::CopyMember(noise),
-        );
+        plant(&format!("copy a real member, {noise} % noise"), Conduct::CopyMember(noise));
     }
     plant("join one by one, 10 % noise", Conduct::JoinOneByOne(10));
     plant("always agree", Conduct::AlwaysAgree);
@@ -118,10 +94,7 @@ fn main() {
     for (name, joining) in [
         ("none; a quarter joins later", Joining::QuarterLater),
         ("none; all join one by one", Joining::OneByOne),
-        (
-            "none; the Republicans join later",
-            Joining::RepublicansLater,
-        ),
+        ("none; the Republicans join later", Joining::RepublicansLater),
         ("none; the Democrats join later", Joining::DemocratsLater),
     ] {
         print_row(name, false, |size, seed| house::honest(size, joining, seed));

@@ -25,14 +25,8 @@ fn prepared(voters: u32) -> (Genesis, Tables, Vec<Ballot>) {
     let mut index = 0;
     let mut apply = |tables: &mut Tables, command| {
         index += 1;
-        let entry = Entry {
-            principal: Principal::Administrator,
-            request: None,
-            command,
-        };
-        let applied = ledger
-            .apply(tables, LogIndex(index), LedgerTime(NOW_S * 1_000), entry)
-            .unwrap();
+        let entry = Entry { principal: Principal::Administrator, request: None, command };
+        let applied = ledger.apply(tables, LogIndex(index), LedgerTime(NOW_S * 1_000), entry).unwrap();
         applied.answer.outcome.as_ref().unwrap();
         tables.write(applied.changes);
     };
@@ -40,19 +34,9 @@ fn prepared(voters: u32) -> (Genesis, Tables, Vec<Ballot>) {
     for batch in agents.chunks(BATCH_MAX) {
         apply(&mut tables, Command::RegisterAgents(batch.to_vec()));
     }
-    let document =
-        r#"{"content":{},"description":"","open":true,"title":"T","type":"decision"}"#.to_owned();
-    apply(
-        &mut tables,
-        Command::Propose {
-            document,
-            signature: None,
-        },
-    );
-    let record = query::proposal(&tables, ProposalNo(1))
-        .unwrap()
-        .unwrap()
-        .record;
+    let document = r#"{"content":{},"description":"","open":true,"title":"T","type":"decision"}"#.to_owned();
+    apply(&mut tables, Command::Propose { document, signature: None });
+    let record = query::proposal(&tables, ProposalNo(1)).unwrap().unwrap().record;
     let ballots = (1..=voters).map(|n| ballot(&genesis, &record, n)).collect();
     (genesis, tables, ballots)
 }
@@ -72,18 +56,11 @@ fn ballot(genesis: &Genesis, record: &ProposalRecord, n: u32) -> Ballot {
         exp: None,
         seq: None,
     };
-    Ballot {
-        jws: sign_vote(n, &claims),
-        justification: None,
-    }
+    Ballot { jws: sign_vote(n, &claims), justification: None }
 }
 
 fn cast(ledger: &mut Ledger, tables: &Tables, index: u64, command: Command) -> AppliedEntry {
-    let entry = Entry {
-        principal: Principal::Voters,
-        request: None,
-        command,
-    };
+    let entry = Entry { principal: Principal::Voters, request: None, command };
     let now = LedgerTime(NOW_S * 1_000);
     ledger.apply(tables, LogIndex(index), now, entry).unwrap()
 }
@@ -93,28 +70,22 @@ fn ledger(criterion: &mut Criterion) {
     let mut group = criterion.benchmark_group("ledger");
     group.throughput(Throughput::Elements(u64::from(VOTERS)));
     for batch in [1, BATCH_MAX] {
-        group.bench_function(
-            format!("apply/{VOTERS}_votes_in_entries_of_{batch}"),
-            |bencher| {
-                bencher.iter_batched(
-                    || {
-                        let ledger = Ledger::load(&tables, &genesis).unwrap();
-                        let commands: Vec<_> = ballots
-                            .chunks(batch)
-                            .map(|b| Command::Cast(b.to_vec()))
-                            .collect();
-                        (ledger, commands)
-                    },
-                    |(mut ledger, commands)| {
-                        for (index, command) in (100..).zip(commands) {
-                            black_box(cast(&mut ledger, &tables, index, command));
-                        }
-                        ledger
-                    },
-                    BatchSize::LargeInput,
-                );
-            },
-        );
+        group.bench_function(format!("apply/{VOTERS}_votes_in_entries_of_{batch}"), |bencher| {
+            bencher.iter_batched(
+                || {
+                    let ledger = Ledger::load(&tables, &genesis).unwrap();
+                    let commands: Vec<_> = ballots.chunks(batch).map(|b| Command::Cast(b.to_vec())).collect();
+                    (ledger, commands)
+                },
+                |(mut ledger, commands)| {
+                    for (index, command) in (100..).zip(commands) {
+                        black_box(cast(&mut ledger, &tables, index, command));
+                    }
+                    ledger
+                },
+                BatchSize::LargeInput,
+            );
+        });
     }
     group.finish();
 }
@@ -147,13 +118,9 @@ fn ballots(criterion: &mut Criterion) {
     let ballot = &ballots[0];
     let key = secret(1).public();
     let mut group = criterion.benchmark_group("ballot");
-    group.bench_function("parse", |bencher| {
-        bencher.iter(|| CheckedBallot::parse(black_box(&ballot.jws)).unwrap())
-    });
+    group.bench_function("parse", |bencher| bencher.iter(|| CheckedBallot::parse(black_box(&ballot.jws)).unwrap()));
     let statement = Jws::parse(&ballot.jws, Typ::VOTE, STATEMENT_BYTES_MAX).unwrap();
-    group.bench_function("verify", |bencher| {
-        bencher.iter(|| black_box(&statement).verify(&key).unwrap())
-    });
+    group.bench_function("verify", |bencher| bencher.iter(|| black_box(&statement).verify(&key).unwrap()));
     group.finish();
 }
 
@@ -165,9 +132,7 @@ fn rankings(count: usize) -> Vec<Vec<OptionNo>> {
     let mut seed = 1_u64;
     let mut draw = |below: usize| {
         // A linear congruential generator with Knuth's constants. Its high bits are random enough to shuffle options.
-        seed = seed
-            .wrapping_mul(6_364_136_223_846_793_005)
-            .wrapping_add(1_442_695_040_888_963_407);
+        seed = seed.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1_442_695_040_888_963_407);
         usize::try_from(seed >> 33).unwrap() % below
     };
     let ranking = |_| {
@@ -182,30 +147,17 @@ fn rankings(count: usize) -> Vec<Vec<OptionNo>> {
 
 fn methods(criterion: &mut Criterion) {
     let rankings = rankings(COUNTED);
-    let one = Weight {
-        heads: 1,
-        power: 1_000_000_000,
-    };
+    let one = Weight { heads: 1, power: 1_000_000_000 };
     let options = usize::from(OPTIONS);
-    let approved = || {
-        rankings
-            .iter()
-            .map(|ranking| (&ranking[..options / 2], one))
-    };
-    let spent: Vec<Vec<(OptionNo, u32)>> = rankings
-        .iter()
-        .map(|ranking| ranking.iter().copied().zip(1..=8).collect())
-        .collect();
-    let ranks: Vec<Vec<Vec<OptionNo>>> = rankings
-        .iter()
-        .map(|ranking| ranking.iter().map(|option| vec![*option]).collect())
-        .collect();
+    let approved = || rankings.iter().map(|ranking| (&ranking[..options / 2], one));
+    let spent: Vec<Vec<(OptionNo, u32)>> =
+        rankings.iter().map(|ranking| ranking.iter().copied().zip(1..=8).collect()).collect();
+    let ranks: Vec<Vec<Vec<OptionNo>>> =
+        rankings.iter().map(|ranking| ranking.iter().map(|option| vec![*option]).collect()).collect();
     let costs: Vec<u64> = (1..=u64::from(OPTIONS)).map(|cost| cost * 1_000).collect();
     let mut group = criterion.benchmark_group("count_100000");
     group.sample_size(10);
-    group.bench_function("approval", |bencher| {
-        bencher.iter(|| count::approval(options, approved()))
-    });
+    group.bench_function("approval", |bencher| bencher.iter(|| count::approval(options, approved())));
     group.bench_function("quadratic", |bencher| {
         bencher.iter(|| count::quadratic(options, spent.iter().map(|spent| (&spent[..], 1))))
     });
@@ -215,9 +167,7 @@ fn methods(criterion: &mut Criterion) {
     group.bench_function("condorcet", |bencher| {
         bencher.iter(|| count::schulze(options, ranks.iter().map(|ranks| (&ranks[..], one))))
     });
-    group.bench_function("budget", |bencher| {
-        bencher.iter(|| count::shares(&costs, 50_000, approved()))
-    });
+    group.bench_function("budget", |bencher| bencher.iter(|| count::shares(&costs, 50_000, approved())));
     // With 20 options, this is close to the limit up to which `budget` is counted with exact fractions.
     group.bench_function("budget_of_10000_exactly", |bencher| {
         bencher.iter(|| count::shares(&costs, 50_000, approved().take(10_000)))
@@ -229,10 +179,7 @@ fn methods(criterion: &mut Criterion) {
 fn seats(criterion: &mut Criterion) {
     const SEATS: usize = 5;
     let options = usize::from(OPTIONS);
-    let one = Weight {
-        heads: 1,
-        power: 1_000_000_000,
-    };
+    let one = Weight { heads: 1, power: 1_000_000_000 };
     let random = rankings(ELECTORATE_MAX);
     // With all rotations of each ranking, the options are tied, so the count is repeated as often as it can be.
     let rotated = |ranking: &Vec<OptionNo>, by: u8| -> Vec<_> {
@@ -246,14 +193,10 @@ fn seats(criterion: &mut Criterion) {
     group.sample_size(10);
     for (name, rankings) in [("stv", &random), ("stv_with_ties", &tied)] {
         let ballots = || rankings.iter().map(|ranking| (&ranking[..], one));
-        group.bench_function(name, |bencher| {
-            bencher.iter(|| count::stv(options, SEATS, ballots()))
-        });
+        group.bench_function(name, |bencher| bencher.iter(|| count::stv(options, SEATS, ballots())));
     }
     let ballots = || random.iter().map(|ranking| (ranking.chunks(1), one));
-    group.bench_function("condorcet", |bencher| {
-        bencher.iter(|| count::schulze_seats(options, SEATS, ballots()))
-    });
+    group.bench_function("condorcet", |bencher| bencher.iter(|| count::schulze_seats(options, SEATS, ballots())));
     group.finish();
 }
 
@@ -265,21 +208,12 @@ fn decided(voters: u32) -> Tables {
     let applied = cast(&mut ledger, &tables, 100, Command::Cast(ballots));
     tables.write(applied.changes);
     let (_, closing) = query::closings(&tables, None, 1).unwrap().items.remove(0);
-    let mut electorate = query::electorate(&tables, closing.proposal)
-        .unwrap()
-        .unwrap();
+    let mut electorate = query::electorate(&tables, closing.proposal).unwrap().unwrap();
     let elector = electorate.electors.remove(0);
     electorate.electors = (1..=voters)
-        .map(|n| Elector {
-            agent: AgentNo(n),
-            id: format!("a{n}").parse().unwrap(),
-            ..elector.clone()
-        })
+        .map(|n| Elector { agent: AgentNo(n), id: format!("a{n}").parse().unwrap(), ..elector.clone() })
         .collect();
-    let core = CoreRecord {
-        agents: voters,
-        ..query::core(&tables).unwrap()
-    };
+    let core = CoreRecord { agents: voters, ..query::core(&tables).unwrap() };
     let mut changes = vec![core.put(Vec::new()), electorate.put(key::number(DECISIONS))];
     for no in 1..=DECISIONS {
         let answered = |n: u32| {
@@ -294,14 +228,8 @@ fn decided(voters: u32) -> Tables {
                 effect: 0,
             }
         };
-        let answers = AnswersRecord {
-            answers: (1..=voters).map(answered).collect(),
-        };
-        let closing = ClosingRecord {
-            proposal: ProposalNo(no),
-            ballots: voters.into(),
-            ..closing.clone()
-        };
+        let answers = AnswersRecord { answers: (1..=voters).map(answered).collect() };
+        let closing = ClosingRecord { proposal: ProposalNo(no), ballots: voters.into(), ..closing.clone() };
         changes.extend([answers.put(key::number(no)), closing.put(key::number(no))]);
     }
     tables.write(changes);
@@ -310,11 +238,7 @@ fn decided(voters: u32) -> Tables {
 
 /// Measures the comparison of voters. There are more voters than can be compared, so a random sample is drawn.
 fn analyses(criterion: &mut Criterion) {
-    let draw = PanelCriteria {
-        answers_min: 12,
-        voters_max: VOTERS_MAX,
-        seed: 0,
-    };
+    let draw = PanelCriteria { answers_min: 12, voters_max: VOTERS_MAX, seed: 0 };
     let mut group = criterion.benchmark_group("compare");
     group.sample_size(10);
     for voters in [10_000, 100_000] {

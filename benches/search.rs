@@ -15,9 +15,8 @@ const ENDPOINT: &str = "http://127.0.0.1:8003";
 const PROPOSALS: u64 = 100;
 const REASONS_EACH: u64 = 10_000;
 const WORDS: [&str; 24] = [
-    "the", "park", "needs", "more", "trees", "and", "a", "quiet", "place", "to", "sit", "near",
-    "water", "because", "children", "play", "there", "every", "day", "but", "money", "is", "short",
-    "año",
+    "the", "park", "needs", "more", "trees", "and", "a", "quiet", "place", "to", "sit", "near", "water", "because",
+    "children", "play", "there", "every", "day", "but", "money", "is", "short", "año",
 ];
 
 /// A node that is killed at the end.
@@ -70,9 +69,7 @@ impl Setup<'_> {
 fn reason(seed: u64) -> String {
     let mut state = seed;
     let words = (0..20 + seed % 20).map(|_| {
-        state = state
-            .wrapping_mul(6_364_136_223_846_793_005)
-            .wrapping_add(1);
+        state = state.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1);
         WORDS[usize::try_from(state >> 33).unwrap() % WORDS.len()]
     });
     let text: Vec<&str> = words.collect();
@@ -87,17 +84,10 @@ fn add_reasons(dir: &Path) -> usize {
     for proposal in 1..=PROPOSALS {
         let changes: Vec<Change> = (1..=REASONS_EACH)
             .map(|number| {
-                let vote = VoteId {
-                    proposal: ProposalNo(proposal),
-                    number,
-                };
+                let vote = VoteId { proposal: ProposalNo(proposal), number };
                 let text = reason(proposal * REASONS_EACH + number);
                 bytes += text.len();
-                Change {
-                    table: Table::Texts,
-                    key: key::vote(vote),
-                    value: Some(text.into_bytes()),
-                }
+                Change { table: Table::Texts, key: key::vote(vote), value: Some(text.into_bytes()) }
             })
             .collect();
         store.commit_state(&changes, &applied).unwrap();
@@ -106,9 +96,7 @@ fn add_reasons(dir: &Path) -> usize {
 }
 
 fn main() {
-    let others = std::env::args()
-        .skip(1)
-        .filter(|word| !word.starts_with("--"));
+    let others = std::env::args().skip(1).filter(|word| !word.starts_with("--"));
     let mut binaries: Vec<String> = others.collect();
     if binaries.is_empty() {
         binaries.push(env!("CARGO_BIN_EXE_aegis").to_owned());
@@ -127,11 +115,7 @@ fn measure(binary: &str) {
     }
     drop(node);
     let bytes = add_reasons(&dir);
-    println!(
-        "{binary}: {} reasons, {} MB",
-        PROPOSALS * REASONS_EACH,
-        bytes / 1_000_000
-    );
+    println!("{binary}: {} reasons, {} MB", PROPOSALS * REASONS_EACH, bytes / 1_000_000);
     let _node = setup.start();
     for words in ["nowhere", "\"quiet water\" nowhere"] {
         for _ in 0..3 {

@@ -21,12 +21,7 @@ const RECORDS: u64 = 100_000;
 
 fn create(folder: &TempDir, name: &str) -> Store {
     let path = folder.path().join(name);
-    let identity = Identity {
-        cluster_id: Digest::of("bench"),
-        node_id: 1,
-        incarnation: 0,
-        store_id: [1; 16],
-    };
+    let identity = Identity { cluster_id: Digest::of("bench"), node_id: 1, incarnation: 0, store_id: [1; 16] };
     Store::create(&path, &identity).unwrap();
     Store::open(&path, &StoreOptions::default()).unwrap()
 }
@@ -48,16 +43,9 @@ fn noise(seed: u64) -> Vec<u8> {
 }
 
 fn append(store: &Store, from: u64, count: u64) {
-    let records = (from..from + count)
-        .map(|index| LogRecord {
-            index,
-            payload: Bytes::from(noise(index)),
-        })
-        .collect();
+    let records = (from..from + count).map(|index| LogRecord { index, payload: Bytes::from(noise(index)) }).collect();
     let (done, durable) = mpsc::sync_channel(1);
-    store
-        .append(records, Box::new(move |result| done.send(result).unwrap()))
-        .unwrap();
+    store.append(records, Box::new(move |result| done.send(result).unwrap())).unwrap();
     durable.recv().unwrap().unwrap();
 }
 
@@ -88,18 +76,11 @@ fn fill(store: &Store, records: u64) {
 }
 
 fn change(record: u64) -> Change {
-    Change {
-        table: Table::Ballots,
-        key: record.to_be_bytes().to_vec(),
-        value: Some(noise(record)),
-    }
+    Change { table: Table::Ballots, key: record.to_be_bytes().to_vec(), value: Some(noise(record)) }
 }
 
 fn applied(index: u64) -> Applied {
-    Applied {
-        index,
-        bytes: Bytes::from_static(b"position"),
-    }
+    Applied { index, bytes: Bytes::from_static(b"position") }
 }
 
 fn state(criterion: &mut Criterion) {
@@ -133,13 +114,9 @@ fn snapshot(criterion: &mut Criterion) {
     group.sample_size(10);
     group.throughput(Throughput::Elements(RECORDS));
     group.bench_function("view", |bencher| bencher.iter(|| black_box(source.view())));
-    group.bench_function("save", |bencher| {
-        bencher.iter(|| save_atomic(&source.view(), &file).unwrap())
-    });
+    group.bench_function("save", |bencher| bencher.iter(|| save_atomic(&source.view(), &file).unwrap()));
     group.bench_function("verify", |bencher| bencher.iter(|| verify(&file).unwrap()));
-    group.bench_function("install", |bencher| {
-        bencher.iter(|| target.install(&file).unwrap())
-    });
+    group.bench_function("install", |bencher| bencher.iter(|| target.install(&file).unwrap()));
     group.finish();
 }
 

@@ -12,12 +12,7 @@ const NUMBER_BYTES: usize = 4 + key::BATCH.len() + size_of::<u64>();
 /// Every batch of the writer is longer than this.
 pub(crate) const BYTES: usize = NOTE.len() + size_of::<u64>() + NUMBER_BYTES;
 
-pub(crate) fn write(
-    batch: &mut WriteBatch,
-    meta: &impl AsColumnFamilyRef,
-    number: u64,
-    synced: u64,
-) {
+pub(crate) fn write(batch: &mut WriteBatch, meta: &impl AsColumnFamilyRef, number: u64, synced: u64) {
     if synced + 1 != number {
         batch.put_log_data([NOTE, &codec::encode_number(synced)].concat());
     }
@@ -30,9 +25,7 @@ pub(crate) fn synced_before(record: &[u8]) -> Option<u64> {
     let ([_tag, _family, _key_len, name @ .., 8], number) = put.split_last_chunk()? else {
         return None;
     };
-    let previous = u64::from_be_bytes(*number)
-        .checked_sub(1)
-        .filter(|_| name == key::BATCH)?;
+    let previous = u64::from_be_bytes(*number).checked_sub(1).filter(|_| name == key::BATCH)?;
     Some(match note.split_last_chunk()? {
         (NOTE, synced) => previous.min(u64::from_be_bytes(*synced)),
         _ => previous,

@@ -96,14 +96,9 @@ impl CleanedData<'_> {
         let (files, mut columns) = (database.db.live_files()?, vec![whole(LOG, database.log())]);
         for family in Family::ALL {
             let column = named(generation, family);
-            let files = files
-                .iter()
-                .filter(|file| file.column_family_name == column.0);
+            let files = files.iter().filter(|file| file.column_family_name == column.0);
             let rows = rows.iter().filter(|rows| Family::of(rows.table) == family);
-            let spans = spans(
-                rows.map(KeySpan::of_rows),
-                files.filter_map(KeySpan::of_file),
-            );
+            let spans = spans(rows.map(KeySpan::of_rows), files.filter_map(KeySpan::of_file));
             columns.extend((!spans.is_empty()).then_some((column, spans)));
         }
         Ok(columns)
@@ -154,12 +149,7 @@ impl Cleaner {
 
     /// Fails unless the free space stays above the floor if this much is written. RocksDB does not check that, and all
     /// nodes clean their files at the same time.
-    fn require_space(
-        &self,
-        data: CleanedData<'_>,
-        bytes: u64,
-        space: &SpaceMonitor,
-    ) -> Result<(), CleanError> {
+    fn require_space(&self, data: CleanedData<'_>, bytes: u64, space: &SpaceMonitor) -> Result<(), CleanError> {
         let needed = space.floor_bytes().saturating_add(bytes);
         let free = space.space()?.free_bytes;
         let awaited = &self.awaited_bytes[data.kind()];
@@ -180,11 +170,7 @@ impl Cleaner {
 }
 
 /// Replaces the write-ahead log, and all files that may have these keys.
-fn rewrite(
-    generation: &Generation,
-    columns: &[CleanedColumn<'_>],
-    dir: &Path,
-) -> Result<(), CleanError> {
+fn rewrite(generation: &Generation, columns: &[CleanedColumn<'_>], dir: &Path) -> Result<(), CleanError> {
     let database = generation.database();
     let deleted_at = database.db.latest_sequence_number();
     // The write-ahead log is only replaced if a column family has something to flush. This deletion has no effect.
@@ -208,12 +194,7 @@ fn rewrite(
     options.set_exclusive_manual_compaction(false);
     for ((_, column), spans) in columns {
         for span in spans {
-            database.db.compact_range_cf_opt(
-                column,
-                Some(&span.first),
-                span.last.as_ref(),
-                &options,
-            );
+            database.db.compact_range_cf_opt(column, Some(&span.first), span.last.as_ref(), &options);
         }
     }
     // RocksDB deletes old files in the background.
@@ -224,16 +205,11 @@ fn rewrite(
 }
 
 /// Returns how much [`rewrite`] may write before it deletes old files.
-fn rewritten_bytes(
-    generation: &Generation,
-    columns: &[NamedColumn<'_>],
-) -> Result<u64, CleanError> {
+fn rewritten_bytes(generation: &Generation, columns: &[NamedColumn<'_>]) -> Result<u64, CleanError> {
     let database = generation.database();
     let mut unflushed = 0;
     for column in all_columns(generation) {
-        let bytes = database
-            .db
-            .property_int_value_cf(&column, UNFLUSHED_BYTES)?;
+        let bytes = database.db.property_int_value_cf(&column, UNFLUSHED_BYTES)?;
         unflushed += bytes.unwrap_or(0);
     }
     let compacted = stored_bytes(database, columns)? + unflushed;
@@ -277,9 +253,7 @@ fn old_file(
     let kept: BTreeSet<&str> = live
         .iter()
         .filter(|file| {
-            let mut columns = rewritten
-                .iter()
-                .filter(|((name, _), _)| *name == file.column_family_name);
+            let mut columns = rewritten.iter().filter(|((name, _), _)| *name == file.column_family_name);
             let keys = KeySpan::of_file(file).unwrap_or_else(KeySpan::all);
             !columns.any(|(_, spans)| spans.iter().any(|span| span.overlaps(&keys)))
         })

@@ -75,10 +75,8 @@ struct FieldReader<'a>(&'a [u8]);
 
 impl<'a> FieldReader<'a> {
     fn array<const N: usize>(&mut self) -> Result<[u8; N], DecodeError> {
-        let (head, rest) = self.0.split_first_chunk::<N>().ok_or(DecodeError::Length {
-            expected: N,
-            found: self.0.len(),
-        })?;
+        let (head, rest) =
+            self.0.split_first_chunk::<N>().ok_or(DecodeError::Length { expected: N, found: self.0.len() })?;
         self.0 = rest;
         Ok(*head)
     }
@@ -88,14 +86,7 @@ impl<'a> FieldReader<'a> {
     }
 
     fn end(self) -> Result<(), DecodeError> {
-        if self.0.is_empty() {
-            Ok(())
-        } else {
-            Err(DecodeError::Length {
-                expected: 0,
-                found: self.0.len(),
-            })
-        }
+        if self.0.is_empty() { Ok(()) } else { Err(DecodeError::Length { expected: 0, found: self.0.len() }) }
     }
 }
 
@@ -160,9 +151,7 @@ pub(crate) fn decode_generation(bytes: &[u8]) -> Result<GenerationRecord, Decode
         [1] => Some(fields.u64()?),
         [found] => return Err(DecodeError::Flag { found }),
     };
-    fields
-        .end()
-        .map(|()| GenerationRecord { number, base_index })
+    fields.end().map(|()| GenerationRecord { number, base_index })
 }
 
 /// Returns the key of the record that binds a peer to its data folder.
@@ -253,10 +242,7 @@ pub(crate) fn encode_committee_value(key: &[u8], payload: &[u8], value: &mut Vec
 }
 
 /// Decodes the payload of the committee record under `key`.
-pub(crate) fn decode_committee_value<'v>(
-    key: &[u8],
-    value: &'v [u8],
-) -> Result<&'v [u8], DecodeError> {
+pub(crate) fn decode_committee_value<'v>(key: &[u8], value: &'v [u8]) -> Result<&'v [u8], DecodeError> {
     decode_value(value, |payload| committee_checksum(key, payload))
 }
 
@@ -288,36 +274,22 @@ mod tests {
 
     #[test]
     fn records_are_read_back_and_other_lengths_rejected() {
-        let identity = Identity {
-            cluster_id: Digest::of(b"cluster"),
-            node_id: 3,
-            incarnation: 7,
-            store_id: [9; 16],
-        };
+        let identity = Identity { cluster_id: Digest::of(b"cluster"), node_id: 3, incarnation: 7, store_id: [9; 16] };
         let bytes = encode_identity(&identity);
         assert_eq!(decode_identity(&bytes), Ok(identity));
         assert!(decode_identity(&bytes[..63]).is_err());
         assert!(decode_identity(&[&bytes[..], &[0]].concat()).is_err());
 
         for base_index in [None, Some(0), Some(u64::MAX)] {
-            let record = GenerationRecord {
-                number: 5,
-                base_index,
-            };
+            let record = GenerationRecord { number: 5, base_index };
             let bytes = encode_generation(&record);
             assert_eq!(decode_generation(&bytes), Ok(record));
             assert!(decode_generation(&[&bytes[..], &[0]].concat()).is_err());
         }
-        assert_eq!(
-            decode_generation(&[0, 0, 0, 0, 0, 0, 0, 5, 2]),
-            Err(DecodeError::Flag { found: 2 })
-        );
+        assert_eq!(decode_generation(&[0, 0, 0, 0, 0, 0, 0, 5, 2]), Err(DecodeError::Flag { found: 2 }));
         assert_eq!(
             decode_applied(&encode_applied(4, b"id")),
-            Ok(Applied {
-                index: 4,
-                bytes: Bytes::from_static(b"id")
-            })
+            Ok(Applied { index: 4, bytes: Bytes::from_static(b"id") })
         );
     }
 
@@ -366,18 +338,8 @@ mod tests {
     /// The test checks the exact bytes on disk, so they do not change by accident.
     #[test]
     fn the_encodings_are_stable() {
-        let identity = Identity {
-            cluster_id: Digest::ZERO,
-            node_id: 1,
-            incarnation: 2,
-            store_id: [3; 16],
-        };
-        let generation = |base_index| {
-            encode_generation(&GenerationRecord {
-                number: 4,
-                base_index,
-            })
-        };
+        let identity = Identity { cluster_id: Digest::ZERO, node_id: 1, incarnation: 2, store_id: [3; 16] };
+        let generation = |base_index| encode_generation(&GenerationRecord { number: 4, base_index });
         let mut log_value = Vec::new();
         encode_log_value(6, b"entry", &mut log_value);
         let all = [

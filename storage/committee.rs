@@ -85,25 +85,18 @@ pub enum CommitteeReadError {
 
 impl CommitteeReadError {
     fn damaged(key: &[u8], error: DecodeError) -> Self {
-        Self::Damaged {
-            key: key.to_vec(),
-            reason: error.to_string(),
-        }
+        Self::Damaged { key: key.to_vec(), reason: error.to_string() }
     }
 
     fn engine(database: &Database, error: rocksdb::Error) -> Self {
-        Self::Engine {
-            reason: database.unreadable(error).reason,
-        }
+        Self::Engine { reason: database.unreadable(error).reason }
     }
 }
 
 /// Checks that a write is within the limits.
 pub(crate) fn check_size(changes: &[CommitteeWrite]) -> Result<(), CommitteeWriteError> {
     if changes.len() > COMMITTEE_CHANGES_MAX {
-        return Err(CommitteeWriteError::Changes {
-            found: changes.len(),
-        });
+        return Err(CommitteeWriteError::Changes { found: changes.len() });
     }
     for (key, value) in changes {
         if key.len() > COMMITTEE_KEY_BYTES_MAX {
@@ -123,10 +116,7 @@ pub(crate) fn check_size(changes: &[CommitteeWrite]) -> Result<(), CommitteeWrit
 
 /// The size of all keys and values in the changes.
 fn payload_bytes(changes: &[CommitteeWrite]) -> usize {
-    changes
-        .iter()
-        .map(|(key, value)| key.len() + value.as_ref().map_or(0, Bytes::len))
-        .sum()
+    changes.iter().map(|(key, value)| key.len() + value.as_ref().map_or(0, Bytes::len)).sum()
 }
 
 /// The space that changes take in the queue and in a batch.
@@ -153,14 +143,9 @@ pub(crate) fn read(database: &Database, key: &[u8]) -> Result<Option<Vec<u8>>, C
         .map_err(|error| CommitteeReadError::damaged(key, error))
 }
 
-pub(crate) fn records(
-    database: &Database,
-    prefix: &[u8],
-) -> Result<Vec<CommitteeRow>, CommitteeReadError> {
+pub(crate) fn records(database: &Database, prefix: &[u8]) -> Result<Vec<CommitteeRow>, CommitteeReadError> {
     let mut records = Vec::new();
-    visit(database, prefix, |key, value| {
-        records.push((key.to_vec(), value.to_vec()))
-    })?;
+    visit(database, prefix, |key, value| records.push((key.to_vec(), value.to_vec())))?;
     Ok(records)
 }
 
@@ -172,17 +157,13 @@ pub(crate) fn visit(
 ) -> Result<(), CommitteeReadError> {
     let mut options = ReadOptions::default();
     options.fill_cache(false);
-    let mut iterator = database
-        .db
-        .raw_iterator_cf_opt(&database.committee(), options);
+    let mut iterator = database.db.raw_iterator_cf_opt(&database.committee(), options);
     iterator.seek(prefix);
     while let Some((key, value)) = iterator.item().filter(|(key, _)| key.starts_with(prefix)) {
-        let payload = codec::decode_committee_value(key, value)
-            .map_err(|error| CommitteeReadError::damaged(key, error))?;
+        let payload =
+            codec::decode_committee_value(key, value).map_err(|error| CommitteeReadError::damaged(key, error))?;
         visit(key, payload);
         iterator.next();
     }
-    iterator
-        .status()
-        .map_err(|error| CommitteeReadError::engine(database, error))
+    iterator.status().map_err(|error| CommitteeReadError::engine(database, error))
 }

@@ -11,10 +11,7 @@ use crate::generation::GenerationReader;
 
 pub(crate) fn allows_zstd(tables: &GenerationReader<'_>) -> Result<bool, ArchiveError> {
     let mut has_row = false;
-    for table in Table::ALL
-        .into_iter()
-        .filter(|table| table.level().allows_zstd())
-    {
+    for table in Table::ALL.into_iter().filter(|table| table.level().allows_zstd()) {
         tables.scan_once(table, &mut |_, _| {
             has_row = true;
             ControlFlow::Break(())

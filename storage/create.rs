@@ -9,9 +9,7 @@ use rocksdb::{WriteBatch, WriteOptions};
 
 use crate::codec::{self, FORMAT, GenerationRecord, key};
 use crate::database::{Database, Layout};
-use crate::files::{
-    create_durable, create_private_dir, is_empty_dir, remove_durable, sync_dir, sync_parent,
-};
+use crate::files::{create_durable, create_private_dir, is_empty_dir, remove_durable, sync_dir, sync_parent};
 use crate::identity::Identity;
 use crate::lock::FolderLock;
 use crate::options::StoreOptions;
@@ -29,10 +27,7 @@ pub enum CreateError {
     Io { path: PathBuf, source: io::Error },
     /// RocksDB failed.
     #[error("cannot create a database in {}", dir.display())]
-    Engine {
-        dir: PathBuf,
-        source: rocksdb::Error,
-    },
+    Engine { dir: PathBuf, source: rocksdb::Error },
 }
 
 impl CreateError {
@@ -59,49 +54,31 @@ impl NewFolder {
     /// Begins to create a data folder, whose log must reach `last_batch`. Fails if the folder is not empty.
     pub(crate) fn begin(dir: &Path, last_batch: u64) -> Result<Self, CreateError> {
         if !is_empty_dir(dir).map_err(CreateError::io(dir))? {
-            return Err(CreateError::NotEmpty {
-                dir: dir.to_owned(),
-            });
+            return Err(CreateError::NotEmpty { dir: dir.to_owned() });
         }
         let layout = Layout::new(dir);
         create_private_dir(dir).map_err(CreateError::io(dir))?;
         let marker = layout.incomplete();
         create_durable(&marker, b"").map_err(|source| match source.kind() {
-            io::ErrorKind::AlreadyExists => CreateError::NotEmpty {
-                dir: dir.to_owned(),
-            },
-            _ => CreateError::Io {
-                path: marker,
-                source,
-            },
+            io::ErrorKind::AlreadyExists => CreateError::NotEmpty { dir: dir.to_owned() },
+            _ => CreateError::Io { path: marker, source },
         })?;
         let lock = FolderLock::take(&layout.lock()).map_err(|error| match error {
-            TryLockError::WouldBlock => CreateError::NotEmpty {
-                dir: dir.to_owned(),
-            },
-            TryLockError::Error(source) => CreateError::Io {
-                path: layout.lock(),
-                source,
-            },
+            TryLockError::WouldBlock => CreateError::NotEmpty { dir: dir.to_owned() },
+            TryLockError::Error(source) => CreateError::Io { path: layout.lock(), source },
         })?;
         let snapshots = layout.snapshots();
         create_private_dir(&snapshots).map_err(CreateError::io(&snapshots))?;
         let watermark = layout.watermark();
         Watermark::create(&watermark, last_batch).map_err(CreateError::io(&watermark))?;
-        Ok(Self {
-            layout,
-            lock: Arc::new(lock),
-        })
+        Ok(Self { layout, lock: Arc::new(lock) })
     }
 
     /// Creates the database, with empty tables in generation 0.
     pub(crate) fn create_database(&self, identity: &Identity) -> Result<Database, CreateError> {
         let path = self.layout.db();
         create_private_dir(&path).map_err(CreateError::io(&path))?;
-        let engine = |source| CreateError::Engine {
-            dir: path.clone(),
-            source,
-        };
+        let engine = |source| CreateError::Engine { dir: path.clone(), source };
         let options = StoreOptions::default();
         let tuning = Tuning::new(&options, false);
         let mut settings = tuning.database();
@@ -109,9 +86,7 @@ impl NewFolder {
         settings.create_missing_column_families(true);
         settings.set_error_if_exists(true);
         let columns = Family::ALL.map(|family| family.column(0));
-        let names = [DEFAULT, META, LOG, COMMITTEE]
-            .into_iter()
-            .chain(columns.iter().map(String::as_str));
+        let names = [DEFAULT, META, LOG, COMMITTEE].into_iter().chain(columns.iter().map(String::as_str));
         let descriptors = names.map(|name| tuning.descriptor(name));
         let db = Db::open_cf_descriptors(&settings, &path, descriptors).map_err(engine)?;
         let database = Database {
@@ -139,22 +114,11 @@ impl NewFolder {
 
 fn write_first_records(database: &Database) -> Result<(), rocksdb::Error> {
     let meta = database.meta();
-    let generation = GenerationRecord {
-        number: 0,
-        base_index: None,
-    };
+    let generation = GenerationRecord { number: 0, base_index: None };
     let mut batch = WriteBatch::default();
     batch.put_cf(&meta, key::FORMAT, codec::encode_format(FORMAT));
-    batch.put_cf(
-        &meta,
-        key::IDENTITY,
-        codec::encode_identity(&database.identity),
-    );
-    batch.put_cf(
-        &meta,
-        key::GENERATION,
-        codec::encode_generation(&generation),
-    );
+    batch.put_cf(&meta, key::IDENTITY, codec::encode_identity(&database.identity));
+    batch.put_cf(&meta, key::GENERATION, codec::encode_generation(&generation));
     batch.put_cf(&meta, key::BATCH, codec::encode_number(0));
     batch.put_cf(&meta, key::COMMITTEE, []);
     database.write(&batch, synced())

@@ -26,9 +26,7 @@ pub(crate) struct Layout {
 
 impl Layout {
     pub(crate) fn new(dir: &Path) -> Self {
-        Self {
-            dir: dir.to_owned(),
-        }
+        Self { dir: dir.to_owned() }
     }
 
     pub(crate) fn db(&self) -> PathBuf {
@@ -100,17 +98,10 @@ impl Database {
     /// RocksDB itself must not wait. If a flush fails on a full disk while a write waits inside RocksDB, the write and
     /// the recovery wait for each other forever. RocksDB does not signal when it can write again, so this method tries
     /// repeatedly.
-    pub(crate) fn write(
-        &self,
-        batch: &WriteBatch,
-        mut options: WriteOptions,
-    ) -> Result<(), rocksdb::Error> {
+    pub(crate) fn write(&self, batch: &WriteBatch, mut options: WriteOptions) -> Result<(), rocksdb::Error> {
         options.set_no_slowdown(true);
         loop {
-            match self
-                .db
-                .write_opt(WriteBatch::from_data(batch.data()), &options)
-            {
+            match self.db.write_opt(WriteBatch::from_data(batch.data()), &options) {
                 Err(error) if error.as_ref().ends_with("Write stall") => thread::sleep(STALL_RETRY),
                 result => return result,
             }
@@ -123,9 +114,7 @@ impl Database {
         if let Some(failure) = FatalError::from_read(&error) {
             self.raise(&failure);
         }
-        ArchiveError {
-            reason: error.into_string(),
-        }
+        ArchiveError { reason: error.into_string() }
     }
 
     /// Ends the process because of a failure, if the folder is already open.
@@ -144,9 +133,8 @@ impl Database {
             if !key.starts_with(key::PIN) {
                 break;
             }
-            let pin = codec::decode_pin(&key, &value).map_err(|error| ArchiveError {
-                reason: format!("the record of a peer's data folder: {error}"),
-            })?;
+            let pin = codec::decode_pin(&key, &value)
+                .map_err(|error| ArchiveError { reason: format!("the record of a peer's data folder: {error}") })?;
             pins.push(pin);
         }
         Ok(pins)
@@ -155,6 +143,5 @@ impl Database {
 
 /// Returns a column family that every folder has.
 pub(crate) fn fixed<'db>(db: &'db Db, name: &str) -> Arc<BoundColumnFamily<'db>> {
-    db.cf_handle(name)
-        .expect("the fixed column families are opened with the database and never dropped")
+    db.cf_handle(name).expect("the fixed column families are opened with the database and never dropped")
 }

@@ -141,16 +141,12 @@ fn is_encrypted(disk: &Path, depth: usize) -> Option<bool> {
     }
     let uuid = fs::read_to_string(disk.join("dm/uuid")).unwrap_or_default();
     if let Some((_, kind)) = uuid.split_once(CRYPTSETUP)
-        && !UNENCRYPTED_KINDS
-            .iter()
-            .any(|plain| kind.starts_with(plain))
+        && !UNENCRYPTED_KINDS.iter().any(|plain| kind.starts_with(plain))
     {
         return Some(true);
     }
     let below = fs::read_dir(disk.join("slaves")).into_iter().flatten();
-    let below = below
-        .flatten()
-        .map(|entry| is_encrypted(&entry.path(), depth - 1));
+    let below = below.flatten().map(|entry| is_encrypted(&entry.path(), depth - 1));
     let below: Vec<_> = below.collect();
     Some(!below.is_empty() && below.into_iter().all(|found| found == Some(true)))
 }

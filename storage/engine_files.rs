@@ -13,9 +13,7 @@ pub(crate) fn wal_files(db: &Path) -> io::Result<BTreeMap<u64, PathBuf>> {
     for entry in fs::read_dir(db)? {
         let entry = entry?;
         let name = entry.file_name();
-        let number = name
-            .to_str()
-            .and_then(|name| name.strip_suffix(".log")?.parse::<u64>().ok());
+        let number = name.to_str().and_then(|name| name.strip_suffix(".log")?.parse::<u64>().ok());
         files.extend(number.map(|number| (number, entry.path())));
     }
     Ok(files)

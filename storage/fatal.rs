@@ -25,9 +25,7 @@ pub type FatalHook = Arc<dyn Fn(&FatalError) + Send + Sync>;
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum FatalError {
     /// A sync failed, so it is unknown whether the last writes are on disk.
-    #[error(
-        "a sync of the log failed ({reason}); the result of the last writes is unknown. {REPLACE}"
-    )]
+    #[error("a sync of the log failed ({reason}); the result of the last writes is unknown. {REPLACE}")]
     Sync {
         /// The error message of RocksDB.
         reason: String,
@@ -103,9 +101,7 @@ impl FatalError {
     /// marks the folder, even if the disk is full: after a failed sync, the operating system may show data that are not
     /// on disk.
     pub(crate) fn from_sync(error: &rocksdb::Error) -> Self {
-        Self::Sync {
-            reason: error.to_string(),
-        }
+        Self::Sync { reason: error.to_string() }
     }
 
     /// Classifies the error of a write to a file outside RocksDB.
@@ -121,10 +117,7 @@ impl FatalError {
     /// Returns true if the folder must never be opened again. A full disk or a limit of the process does not mark the
     /// folder: no data are lost, and the failure may happen on all nodes at the same time.
     fn marks_folder(&self) -> bool {
-        matches!(
-            self,
-            Self::Sync { .. } | Self::Device { .. } | Self::Damaged { .. }
-        )
+        matches!(self, Self::Sync { .. } | Self::Device { .. } | Self::Damaged { .. })
     }
 }
 
@@ -147,12 +140,7 @@ pub(crate) struct Fatal {
 
 impl Fatal {
     pub(crate) fn new(mark: PathBuf, ballast: PathBuf, hook: FatalHook) -> Self {
-        Self {
-            mark,
-            ballast,
-            hook,
-            is_raised: Arc::default(),
-        }
+        Self { mark, ballast, hook, is_raised: Arc::default() }
     }
 
     /// Handles a failure: marks the folder as failed or deletes the ballast file, and then calls the hook.
@@ -208,10 +196,7 @@ pub(crate) fn exit_process(error: &FatalError) {
 }
 
 /// Ends the process without waiting for any other thread.
-#[expect(
-    unsafe_code,
-    reason = "std::process::exit runs exit handlers, and abort may dump keys into a core file"
-)]
+#[expect(unsafe_code, reason = "std::process::exit runs exit handlers, and abort may dump keys into a core file")]
 pub fn exit_now(code: i32) -> ! {
     // SAFETY: `_exit` has no preconditions.
     unsafe { libc::_exit(code) }
@@ -254,9 +239,6 @@ mod tests {
         let limit = FatalError::from_io("file", &io::Error::from_raw_os_error(libc::EMFILE));
         assert!(matches!(limit, FatalError::Write { .. }));
         assert_eq!(raise(limit), (None, true));
-        assert_eq!(
-            raise(FatalError::WriterDied { reason: reason() }),
-            (None, true)
-        );
+        assert_eq!(raise(FatalError::WriterDied { reason: reason() }), (None, true));
     }
 }

@@ -32,9 +32,7 @@ impl<'a> Fragment<'a> {
         if !matches!(kind, WHOLE | FIRST | MIDDLE | LAST | PREDECESSOR) {
             return None;
         }
-        let expected = crc32c::crc32c(checked)
-            .rotate_right(15)
-            .wrapping_add(CHECKSUM_MASK);
+        let expected = crc32c::crc32c(checked).rotate_right(15).wrapping_add(CHECKSUM_MASK);
         (expected.to_le_bytes() == *checksum).then_some(Self { kind, data })
     }
 
@@ -61,20 +59,14 @@ impl FilePart<'_> {
 }
 
 /// Visits the parts of a file in order, each with its offset.
-pub(crate) fn visit_parts(
-    mut file: impl Read,
-    mut visit: impl FnMut(u64, FilePart<'_>),
-) -> io::Result<()> {
+pub(crate) fn visit_parts(mut file: impl Read, mut visit: impl FnMut(u64, FilePart<'_>)) -> io::Result<()> {
     let (mut block, mut start) = (Vec::new(), 0);
     while file.by_ref().take(BLOCK_BYTES).read_to_end(&mut block)? > 0 {
         let mut at = 0;
         while block.len() - at >= HEADER_BYTES {
             let rest = &block[at..];
             let (len, part) = match Fragment::parse(rest) {
-                Some(fragment) => (
-                    HEADER_BYTES + fragment.data.len(),
-                    FilePart::Intact(fragment),
-                ),
+                Some(fragment) => (HEADER_BYTES + fragment.data.len(), FilePart::Intact(fragment)),
                 None => {
                     let next = (1..rest.len()).find(|at| Fragment::parse(&rest[*at..]).is_some());
                     let len = next.unwrap_or(rest.len());

@@ -59,29 +59,21 @@ impl Generation {
     /// Returns the column families of generation `number`, or `None` if one is missing.
     pub(crate) fn of(database: Arc<Database>, number: u64) -> Option<Self> {
         let zstd = Once::new();
-        Self::try_new(
-            GenerationOwner {
-                database,
-                number,
-                zstd,
-                versions: RowVersions::new(),
-            },
-            |owner| {
-                let handle = |family: Family| {
-                    let column = family.column(owner.number);
-                    owner.database.db.cf_handle(&column).ok_or(())
-                };
-                Ok::<_, ()>(Columns {
-                    handles: [
-                        handle(Family::Ledger)?,
-                        handle(Family::Ballots)?,
-                        handle(Family::Events)?,
-                        handle(Family::Audit)?,
-                    ],
-                    read: ReadOptions::default(),
-                })
-            },
-        )
+        Self::try_new(GenerationOwner { database, number, zstd, versions: RowVersions::new() }, |owner| {
+            let handle = |family: Family| {
+                let column = family.column(owner.number);
+                owner.database.db.cf_handle(&column).ok_or(())
+            };
+            Ok::<_, ()>(Columns {
+                handles: [
+                    handle(Family::Ledger)?,
+                    handle(Family::Ballots)?,
+                    handle(Family::Events)?,
+                    handle(Family::Audit)?,
+                ],
+                read: ReadOptions::default(),
+            })
+        })
         .ok()
     }
 
@@ -146,11 +138,9 @@ const READAHEAD_BYTES: usize = 1 << 20;
 impl GenerationReader<'_> {
     pub(crate) fn get(&self, table: Table, key: &[u8]) -> Result<Option<Vec<u8>>, ArchiveError> {
         let column = self.columns.get(Family::of(table));
-        with_key(table, key, |key| {
-            self.database.db.get_pinned_cf_opt(column, key, self.read)
-        })
-        .map(|value| value.map(|value| value.to_vec()))
-        .map_err(|error| self.database.unreadable(error))
+        with_key(table, key, |key| self.database.db.get_pinned_cf_opt(column, key, self.read))
+            .map(|value| value.map(|value| value.to_vec()))
+            .map_err(|error| self.database.unreadable(error))
     }
 
     pub(crate) fn applied(&self) -> Result<Option<Applied>, ArchiveError> {
@@ -163,9 +153,7 @@ impl GenerationReader<'_> {
         value
             .map(|value| codec::decode_applied(&value))
             .transpose()
-            .map_err(|error| ArchiveError {
-                reason: format!("the applied position: {error}"),
-            })
+            .map_err(|error| ArchiveError { reason: format!("the applied position: {error}") })
     }
 
     pub(crate) fn scan(
@@ -183,11 +171,7 @@ impl GenerationReader<'_> {
 
     /// Visits all rows of a table. The rows do not enter the cache, where they would replace data that other readers
     /// need.
-    pub(crate) fn scan_once(
-        &self,
-        table: Table,
-        visit: &mut Visit<'_>,
-    ) -> Result<(), ArchiveError> {
+    pub(crate) fn scan_once(&self, table: Table, visit: &mut Visit<'_>) -> Result<(), ArchiveError> {
         let mut options = self.bounds(table, &[], None);
         options.fill_cache(false);
         options.set_readahead_size(READAHEAD_BYTES);
@@ -221,9 +205,7 @@ impl GenerationReader<'_> {
             ScanOrder::Descending => iterator.seek_to_last(),
         }
         while let Some((key, value)) = iterator.item() {
-            let (_, key) = key
-                .split_first()
-                .expect("the bounds admit only keys that begin with the table's byte");
+            let (_, key) = key.split_first().expect("the bounds admit only keys that begin with the table's byte");
             if visit(key, value).is_break() {
                 return Ok(());
             }
@@ -232,9 +214,7 @@ impl GenerationReader<'_> {
                 ScanOrder::Descending => iterator.prev(),
             }
         }
-        iterator
-            .status()
-            .map_err(|error| self.database.unreadable(error))
+        iterator.status().map_err(|error| self.database.unreadable(error))
     }
 }
 

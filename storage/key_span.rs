@@ -15,10 +15,7 @@ pub(crate) struct KeySpan {
 
 impl KeySpan {
     pub(crate) const fn all() -> Self {
-        Self {
-            first: Vec::new(),
-            last: None,
-        }
+        Self { first: Vec::new(), last: None }
     }
 
     pub(crate) fn of_rows(rows: &RowRange) -> Self {
@@ -30,10 +27,7 @@ impl KeySpan {
     }
 
     pub(crate) fn of_file(file: &LiveFile) -> Option<Self> {
-        Some(Self {
-            first: file.start_key.clone()?,
-            last: Some(file.end_key.clone()?),
-        })
+        Some(Self { first: file.start_key.clone()?, last: Some(file.end_key.clone()?) })
     }
 
     fn ends_before(&self, other: &Self) -> bool {
@@ -47,31 +41,18 @@ impl KeySpan {
 
 /// Returns sorted spans that cover `wanted`. Two stay apart only if one of the `files` lies between them, since a file
 /// is rewritten once for each span that it overlaps.
-pub(crate) fn spans(
-    wanted: impl Iterator<Item = KeySpan>,
-    files: impl Iterator<Item = KeySpan>,
-) -> Vec<KeySpan> {
+pub(crate) fn spans(wanted: impl Iterator<Item = KeySpan>, files: impl Iterator<Item = KeySpan>) -> Vec<KeySpan> {
     let (mut wanted, mut files) = (Vec::from_iter(wanted), Vec::from_iter(files));
     wanted.sort();
     files.sort();
     let mut spans: Vec<KeySpan> = Vec::new();
     for next in wanted {
         let is_apart = |before: &KeySpan| {
-            let later = files
-                .iter()
-                .skip(files.partition_point(|file| !before.ends_before(file)));
-            later
-                .take_while(|file| file.first < next.first)
-                .any(|file| file.ends_before(&next))
+            let later = files.iter().skip(files.partition_point(|file| !before.ends_before(file)));
+            later.take_while(|file| file.first < next.first).any(|file| file.ends_before(&next))
         };
         match spans.last_mut().filter(|before| !is_apart(before)) {
-            Some(before) => {
-                before.last = before
-                    .last
-                    .take()
-                    .zip(next.last)
-                    .map(|(one, other)| one.max(other))
-            }
+            Some(before) => before.last = before.last.take().zip(next.last).map(|(one, other)| one.max(other)),
             None => spans.push(next),
         }
     }
@@ -85,17 +66,11 @@ mod tests {
     #[test]
     fn spans_stay_apart_only_around_a_whole_file() {
         let of = |ends: &[(u8, u8)]| -> Vec<_> {
-            let span = |(first, last): &(u8, u8)| KeySpan {
-                first: vec![*first],
-                last: Some(vec![*last]),
-            };
+            let span = |(first, last): &(u8, u8)| KeySpan { first: vec![*first], last: Some(vec![*last]) };
             ends.iter().map(span).collect()
         };
         let files = of(&[(0, 9), (10, 19), (20, 29), (30, 39), (5, 35)]);
         let wanted = of(&[(31, 32), (1, 8), (2, 3), (12, 12)]);
-        assert_eq!(
-            spans(wanted.into_iter(), files.into_iter()),
-            of(&[(1, 12), (31, 32)])
-        );
+        assert_eq!(spans(wanted.into_iter(), files.into_iter()), of(&[(1, 12), (31, 32)]));
     }
 }

@@ -84,9 +84,8 @@ mod zstd_mark;
 pub use applied::Applied;
 pub use clean::CleanError;
 pub use committee::{
-    COMMITTEE_BATCH_BYTES_MAX, COMMITTEE_CHANGES_MAX, COMMITTEE_KEY_BYTES_MAX,
-    COMMITTEE_VALUE_BYTES_MAX, CommitteeReadError, CommitteeRow, CommitteeWrite,
-    CommitteeWriteError,
+    COMMITTEE_BATCH_BYTES_MAX, COMMITTEE_CHANGES_MAX, COMMITTEE_KEY_BYTES_MAX, COMMITTEE_VALUE_BYTES_MAX,
+    CommitteeReadError, CommitteeRow, CommitteeWrite, CommitteeWriteError,
 };
 pub use create::CreateError;
 pub use encryption::DiskEncryption;
@@ -97,9 +96,9 @@ pub use open::{CheckedFolder, OpenError};
 pub use options::{AppliedReport, StoreObserver, StoreOptions, SyncedReport};
 pub use replace::{DataReplacement, has_data, is_in_use, replaced_folders};
 pub use snapshot::{
-    BadSnapshot, Chunk, InstallError, ReceiveError, RestoreError, SaveError, SnapshotDir,
-    SnapshotFile, SnapshotHeader, SnapshotInfo, SnapshotReader, SnapshotReceiver, SnapshotRecord,
-    TablesHasher, VerifiedSnapshot, restore, save_atomic, tables_digest, verify, write_snapshot,
+    BadSnapshot, Chunk, InstallError, ReceiveError, RestoreError, SaveError, SnapshotDir, SnapshotFile, SnapshotHeader,
+    SnapshotInfo, SnapshotReader, SnapshotReceiver, SnapshotRecord, TablesHasher, VerifiedSnapshot, restore,
+    save_atomic, tables_digest, verify, write_snapshot,
 };
 pub use space::DiskSpace;
 pub use state::CommitError;

@@ -16,11 +16,7 @@ pub(crate) struct FolderLock(File);
 impl FolderLock {
     /// Takes the lock. Fails if another process holds it.
     pub(crate) fn take(path: &Path) -> Result<Self, TryLockError> {
-        let file = private_file()
-            .create(true)
-            .truncate(false)
-            .open(path)
-            .map_err(TryLockError::Error)?;
+        let file = private_file().create(true).truncate(false).open(path).map_err(TryLockError::Error)?;
         file.try_lock()?;
         Ok(Self(file))
     }
@@ -44,10 +40,7 @@ mod tests {
         let path = dir.path().join("lock");
         let lock = FolderLock::take(&path).unwrap();
         let of_a_child = lock.0.try_clone().unwrap();
-        assert!(matches!(
-            FolderLock::take(&path),
-            Err(TryLockError::WouldBlock)
-        ));
+        assert!(matches!(FolderLock::take(&path), Err(TryLockError::WouldBlock)));
         drop(lock);
         FolderLock::take(&path).unwrap();
         drop(of_a_child);

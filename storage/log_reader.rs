@@ -73,10 +73,7 @@ fn read_disk(
         let admitted = budget.admits(payload.len());
         if admitted {
             expected = index + 1;
-            records.push(LogRecord {
-                index,
-                payload: Bytes::copy_from_slice(payload),
-            });
+            records.push(LogRecord { index, payload: Bytes::copy_from_slice(payload) });
         }
         admitted
     })?;
@@ -100,31 +97,23 @@ fn visit_disk(
     iterator.seek(codec::log_key(range.start));
     let mut expected = range.start;
     while let Some((key, value)) = iterator.item() {
-        let index =
-            codec::decode_number(key).map_err(|error| ReadLogError::damaged(expected, error))?;
+        let index = codec::decode_number(key).map_err(|error| ReadLogError::damaged(expected, error))?;
         if index != expected {
             return Err(ReadLogError::Missing { index: expected });
         }
-        let payload = codec::decode_log_value(index, value)
-            .map_err(|error| ReadLogError::damaged(index, error))?;
+        let payload = codec::decode_log_value(index, value).map_err(|error| ReadLogError::damaged(index, error))?;
         if !visit(index, payload) {
             return Ok(());
         }
         expected += 1;
         iterator.next();
     }
-    iterator
-        .status()
-        .map_err(|error| unreadable(database, error))
+    iterator.status().map_err(|error| unreadable(database, error))
 }
 
 /// Checks the newest entries of a log that begins at `first`, and all that are not applied. Returns the index after the
 /// last entry. Older entries are checked when they are read.
-pub(crate) fn check_end(
-    database: &Database,
-    first: u64,
-    applied: Option<u64>,
-) -> Result<u64, ReadLogError> {
+pub(crate) fn check_end(database: &Database, first: u64, applied: Option<u64>) -> Result<u64, ReadLogError> {
     let mut options = ReadOptions::default();
     options.set_iterate_lower_bound(codec::log_key(first));
     options.fill_cache(false);
@@ -133,13 +122,11 @@ pub(crate) fn check_end(
     let (mut checked, mut bytes) = (None::<Range<u64>>, 0);
     while let Some((key, value)) = iterator.item() {
         let later = checked.as_ref().map(|checked| checked.start);
-        let index = codec::decode_number(key)
-            .map_err(|error| ReadLogError::damaged(later.unwrap_or(first), error))?;
+        let index = codec::decode_number(key).map_err(|error| ReadLogError::damaged(later.unwrap_or(first), error))?;
         if later.is_some_and(|later| later != index + 1) {
             return Err(ReadLogError::Missing { index: index + 1 });
         }
-        codec::decode_log_value(index, value)
-            .map_err(|error| ReadLogError::damaged(index, error))?;
+        codec::decode_log_value(index, value).map_err(|error| ReadLogError::damaged(index, error))?;
         let end = checked.map_or(index + 1, |checked| checked.end);
         bytes += value.len();
         if bytes >= CHECKED_BYTES && Some(index) <= applied {
@@ -148,9 +135,7 @@ pub(crate) fn check_end(
         checked = Some(index..end);
         iterator.prev();
     }
-    iterator
-        .status()
-        .map_err(|error| unreadable(database, error))?;
+    iterator.status().map_err(|error| unreadable(database, error))?;
     match checked {
         Some(checked) if checked.start > first => Err(ReadLogError::Missing { index: first }),
         checked => Ok(checked.map_or(first, |checked| checked.end)),
@@ -158,7 +143,5 @@ pub(crate) fn check_end(
 }
 
 fn unreadable(database: &Database, error: rocksdb::Error) -> ReadLogError {
-    ReadLogError::Engine {
-        reason: database.unreadable(error).reason,
-    }
+    ReadLogError::Engine { reason: database.unreadable(error).reason }
 }

@@ -153,9 +153,7 @@ impl OpenError {
     }
 
     fn record(record: &'static str) -> impl FnOnce(DecodeError) -> Self {
-        move |error| Self::Corrupt {
-            reason: format!("the record {record:?}: {error}"),
-        }
+        move |error| Self::Corrupt { reason: format!("the record {record:?}: {error}") }
     }
 }
 
@@ -252,15 +250,9 @@ impl CheckedFolder {
 
     /// Reads the tables without writing to the folder. `read` also gets the last index of the log.
     pub fn read<T>(&self, read: impl FnOnce(&StoreView, Option<u64>) -> T) -> Result<T, OpenError> {
-        let opened = self
-            .folder
-            .survey
-            .while_cut(|| check(&self.folder, EngineAccess::Read));
+        let opened = self.folder.survey.while_cut(|| check(&self.folder, EngineAccess::Read));
         let opened = opened.map_err(OpenError::io(&self.folder.layout.db()))??;
-        Ok(read(
-            &StoreView::of(opened.generation),
-            opened.log.bounds().last,
-        ))
+        Ok(read(&StoreView::of(opened.generation), opened.log.bounds().last))
     }
 
     pub(crate) const fn options(&self) -> &StoreOptions {
@@ -268,19 +260,12 @@ impl CheckedFolder {
     }
 
     pub(crate) fn open(&self) -> Result<(OpenedFolder, SpaceMonitor), OpenError> {
-        let LockedFolder {
-            layout,
-            options,
-            survey,
-            ..
-        } = &self.folder;
+        let LockedFolder { layout, options, survey, .. } = &self.folder;
         let dir = &layout.dir;
         let space = SpaceMonitor::new(dir, options.free_floor_bytes).map_err(OpenError::io(dir))?;
         let ballast = Ballast::new(&layout.ballast(), options.ballast_bytes);
         if space.space().map_err(OpenError::io(dir))?.below_floor {
-            ballast
-                .release()
-                .map_err(OpenError::io(&layout.ballast()))?;
+            ballast.release().map_err(OpenError::io(&layout.ballast()))?;
         }
         if let Some((path, offset)) = &survey.damage {
             tracing::warn!(
@@ -315,19 +300,11 @@ fn lock(layout: &Layout) -> Result<FolderLock, OpenError> {
 fn check_marks(layout: &Layout) -> Result<(), OpenError> {
     let failed = layout.failed();
     if let Some(reason) = read_mark(&failed).map_err(OpenError::io(&failed))? {
-        return Err(OpenError::Failed {
-            dir: layout.dir.clone(),
-            reason,
-        });
+        return Err(OpenError::Failed { dir: layout.dir.clone(), reason });
     }
     let incomplete = layout.incomplete();
-    if incomplete
-        .try_exists()
-        .map_err(OpenError::io(&incomplete))?
-    {
-        return Err(OpenError::Incomplete {
-            dir: layout.dir.clone(),
-        });
+    if incomplete.try_exists().map_err(OpenError::io(&incomplete))? {
+        return Err(OpenError::Incomplete { dir: layout.dir.clone() });
     }
     Ok(())
 }
@@ -341,10 +318,7 @@ fn open_database(folder: &LockedFolder, access: EngineAccess) -> Result<Arc<Data
     }
     let found = require(&db, "format", key::FORMAT, codec::decode_format)?;
     if found > FORMAT {
-        return Err(OpenError::Newer {
-            found,
-            supported: FORMAT,
-        });
+        return Err(OpenError::Newer { found, supported: FORMAT });
     }
     let identity: Identity = require(&db, "identity", key::IDENTITY, codec::decode_identity)?;
     Ok(Arc::new(Database {
@@ -357,11 +331,7 @@ fn open_database(folder: &LockedFolder, access: EngineAccess) -> Result<Arc<Data
     }))
 }
 
-fn open_engine(
-    folder: &LockedFolder,
-    tuning: &Tuning,
-    access: EngineAccess,
-) -> Result<Db, OpenError> {
+fn open_engine(folder: &LockedFolder, tuning: &Tuning, access: EngineAccess) -> Result<Db, OpenError> {
     let dir = &folder.layout.db();
     // RocksDB cannot look for holes without any file. The watermark then shows whether writes are missing.
     let settings = match folder.survey.has_wal {
@@ -374,9 +344,7 @@ fn open_engine(
     }
     let descriptors = names.iter().map(|name| tuning.descriptor(name));
     Ok(match access {
-        EngineAccess::Read => {
-            Db::open_cf_descriptors_read_only(&settings, dir, descriptors, false)?
-        }
+        EngineAccess::Read => Db::open_cf_descriptors_read_only(&settings, dir, descriptors, false)?,
         EngineAccess::Write => Db::open_cf_descriptors(&settings, dir, descriptors)?,
     })
 }
@@ -405,20 +373,11 @@ fn require<T>(
 }
 
 fn read_generation(database: &Database) -> Result<GenerationRecord, OpenError> {
-    require(
-        &database.db,
-        "generation",
-        key::GENERATION,
-        codec::decode_generation,
-    )
+    require(&database.db, "generation", key::GENERATION, codec::decode_generation)
 }
 
 /// Drops the column families that an interrupted installation of a snapshot has left.
-fn drop_other_generations(
-    layout: &Layout,
-    database: &Database,
-    current: u64,
-) -> Result<(), OpenError> {
+fn drop_other_generations(layout: &Layout, database: &Database, current: u64) -> Result<(), OpenError> {
     for name in Db::list_cf(&database.tuning.database(), layout.db())? {
         if let Some(FamilyKind::Generation { number, .. }) = FamilyKind::parse(&name)
             && number != current
@@ -439,12 +398,10 @@ fn check(folder: &LockedFolder, access: EngineAccess) -> Result<OpenedFolder, Op
     let committed = read(db, "committed", key::COMMITTED, |value| Ok(opaque(value)))?;
     let purged = read(db, "purged", key::PURGED, codec::decode_purged)?;
 
-    let generation = Generation::of(Arc::clone(&database), record.number)
-        .ok_or(OpenError::MissingRecord { record: "tables" })?;
+    let generation =
+        Generation::of(Arc::clone(&database), record.number).ok_or(OpenError::MissingRecord { record: "tables" })?;
     let applied = generation.latest().applied();
-    let applied = applied.map_err(|error| OpenError::Corrupt {
-        reason: error.reason,
-    })?;
+    let applied = applied.map_err(|error| OpenError::Corrupt { reason: error.reason })?;
     let applied = applied.map(|applied| applied.index);
     let first = purged.as_ref().map_or(0, |purged| purged.index + 1);
     let next = check_end(&database, first, applied)?;
@@ -496,10 +453,7 @@ fn check_applied(
     if let Some(purged) = purged
         && applied.is_none_or(|applied| applied < purged.index)
     {
-        return Err(OpenError::AppliedBehind {
-            applied,
-            purged: purged.index,
-        });
+        return Err(OpenError::AppliedBehind { applied, purged: purged.index });
     }
     Ok(())
 }

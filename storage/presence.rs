@@ -24,16 +24,12 @@ struct SeenFile {
 impl SeenFile {
     fn at(path: &Path) -> io::Result<Self> {
         let found = fs::metadata(path)?;
-        Ok(Self {
-            path: path.to_owned(),
-            inode: found.ino(),
-            len: found.len(),
-        })
+        Ok(Self { path: path.to_owned(), inode: found.ino(), len: found.len() })
     }
 
     fn is_lost(&mut self) -> io::Result<bool> {
-        let Some(now) = unless_missing(Self::at(&self.path))?
-            .filter(|now| now.inode == self.inode && now.len >= self.len)
+        let Some(now) =
+            unless_missing(Self::at(&self.path))?.filter(|now| now.inode == self.inode && now.len >= self.len)
         else {
             return Ok(true);
         };
@@ -51,11 +47,7 @@ pub(crate) struct NeededFiles {
 
 impl NeededFiles {
     pub(crate) fn new(layout: &Layout) -> io::Result<Self> {
-        let mut files = Self {
-            dir: layout.db(),
-            watermark: SeenFile::at(&layout.watermark())?,
-            wal: BTreeMap::new(),
-        };
+        let mut files = Self { dir: layout.db(), watermark: SeenFile::at(&layout.watermark())?, wal: BTreeMap::new() };
         files.add_new_wal()?;
         Ok(files)
     }
@@ -92,9 +84,7 @@ impl NeededFiles {
                 newest_missed = Some(*number);
             }
         }
-        let oldest = db
-            .property_int_value(OLDEST_WAL)
-            .map_err(io::Error::other)?;
+        let oldest = db.property_int_value(OLDEST_WAL).map_err(io::Error::other)?;
         let oldest = oldest.ok_or_else(|| io::Error::other(format!("{OLDEST_WAL} is unknown")))?;
         self.wal = self.wal.split_off(&oldest);
         Ok(newest_missed.and_then(|number| Some(self.wal.get(&number)?.path.clone())))
@@ -103,9 +93,7 @@ impl NeededFiles {
     fn lost_table(&self, db: &Db) -> io::Result<Option<PathBuf>> {
         let needed = || {
             let files = db.live_files().map_err(io::Error::other)?.into_iter();
-            io::Result::Ok(BTreeSet::from_iter(
-                files.map(|file| self.dir.join(file.name.trim_start_matches('/'))),
-            ))
+            io::Result::Ok(BTreeSet::from_iter(files.map(|file| self.dir.join(file.name.trim_start_matches('/')))))
         };
         let mut missed = needed()?;
         for entry in fs::read_dir(&self.dir)? {

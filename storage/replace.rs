@@ -32,10 +32,7 @@ impl DataReplacement {
             TryLockError::WouldBlock => io::Error::other("a node still runs there"),
             TryLockError::Error(error) => error,
         })?;
-        let replacement = Self {
-            layout,
-            _lock: lock,
-        };
+        let replacement = Self { layout, _lock: lock };
         if is_interrupted(dir)? {
             replacement.swap()?;
         }
@@ -73,10 +70,7 @@ impl DataReplacement {
         create_folder(&dir.join(OUTGOING))?;
         fs::rename(self.incoming(), dir.join(CHECKED))?;
         sync(dir)?;
-        private_file()
-            .create(true)
-            .truncate(false)
-            .open(self.layout.incomplete())?;
+        private_file().create(true).truncate(false).open(self.layout.incomplete())?;
         sync(dir)?;
         self.swap()?;
         self.clear()
@@ -93,14 +87,8 @@ impl DataReplacement {
                 if ballast.try_exists()? {
                     fs::remove_file(ballast)?;
                 }
-                let mut names =
-                    (1..=u32::MAX).map(|number| dir.join(format!("{REPLACED}{number}")));
-                fs::rename(
-                    &outgoing,
-                    names
-                        .find(|it| !it.exists())
-                        .ok_or(ErrorKind::AlreadyExists)?,
-                )?;
+                let mut names = (1..=u32::MAX).map(|number| dir.join(format!("{REPLACED}{number}")));
+                fs::rename(&outgoing, names.find(|it| !it.exists()).ok_or(ErrorKind::AlreadyExists)?)?;
             } else {
                 fs::remove_dir(&outgoing)?;
             }
@@ -119,8 +107,7 @@ fn is_interrupted(dir: &Path) -> io::Result<bool> {
 /// Returns true if a process has the data folder open.
 #[must_use]
 pub fn is_in_use(dir: &Path) -> bool {
-    File::open(Layout::new(dir).lock())
-        .is_ok_and(|it| matches!(it.try_lock(), Err(TryLockError::WouldBlock)))
+    File::open(Layout::new(dir).lock()).is_ok_and(|it| matches!(it.try_lock(), Err(TryLockError::WouldBlock)))
 }
 
 /// Returns false also if a replacement was interrupted, so that it can be repeated.
@@ -137,8 +124,7 @@ pub fn replaced_folders(dir: &Path) -> io::Result<Vec<PathBuf>> {
 }
 
 fn is_replaced(path: &Path) -> bool {
-    path.file_name()
-        .is_some_and(|name| name.to_string_lossy().starts_with(REPLACED))
+    path.file_name().is_some_and(|name| name.to_string_lossy().starts_with(REPLACED))
 }
 
 fn entries(dir: &Path) -> io::Result<Vec<PathBuf>> {
@@ -202,8 +188,7 @@ mod tests {
                 fs::rename(path(from), path(to)).unwrap();
             }
             DataReplacement::finish_interrupted(folder.path()).unwrap();
-            let found = ["a", "b", "replaced-1/a", "replaced-1/b"]
-                .map(|name| fs::read_to_string(path(name)).unwrap());
+            let found = ["a", "b", "replaced-1/a", "replaced-1/b"].map(|name| fs::read_to_string(path(name)).unwrap());
             assert_eq!(found, ["checked/a", "checked/b", "a", "b"], "{done}");
             assert!(!path("incomplete").exists() && !path(CHECKED).exists());
         }

@@ -10,8 +10,8 @@
 
 use aegis_ledger::Table;
 use rocksdb::{
-    BlockBasedOptions, Cache, ChecksumType, ColumnFamilyDescriptor, DBCompressionType,
-    DBRecoveryMode, DBWithThreadMode, InfoLogger, LogLevel, LruCacheOptions, MultiThreaded,
+    BlockBasedOptions, Cache, ChecksumType, ColumnFamilyDescriptor, DBCompressionType, DBRecoveryMode,
+    DBWithThreadMode, InfoLogger, LogLevel, LruCacheOptions, MultiThreaded,
 };
 
 use crate::options::StoreOptions;
@@ -153,8 +153,7 @@ impl Tuning {
     /// Each file of the write-ahead log records where the previous one ends. Otherwise RocksDB would replay a file
     /// although a power loss has cut the one before it, and the tables would skip entries.
     pub(crate) fn database_that_finds_holes(&self) -> Result<rocksdb::Options, rocksdb::Error> {
-        let tracking =
-            rocksdb::Options::default().get_options_from_string("track_and_verify_wals=true")?;
+        let tracking = rocksdb::Options::default().get_options_from_string("track_and_verify_wals=true")?;
         Ok(self.tune(tracking))
     }
 
@@ -186,9 +185,7 @@ impl Tuning {
         // Column families outside a generation mostly contain the log, which is deleted soon. So they are not
         // compressed.
         let (family, compression) = match FamilyKind::parse(name) {
-            Some(FamilyKind::Generation { family, .. }) if self.uses_zstd => {
-                (Some(family), DBCompressionType::Zstd)
-            }
+            Some(FamilyKind::Generation { family, .. }) if self.uses_zstd => (Some(family), DBCompressionType::Zstd),
             Some(FamilyKind::Generation { family, .. }) => (Some(family), DBCompressionType::Lz4),
             _ => (None, DBCompressionType::None),
         };
@@ -283,15 +280,7 @@ mod tests {
         for name in [META, LOG, COMMITTEE, DEFAULT] {
             assert_eq!(FamilyKind::parse(name), Some(FamilyKind::Fixed));
         }
-        for name in [
-            "",
-            "ledger",
-            "ledger@",
-            "ledger@01",
-            "ledger@-1",
-            "other@1",
-            "Log",
-        ] {
+        for name in ["", "ledger", "ledger@", "ledger@01", "ledger@-1", "other@1", "Log"] {
             assert_eq!(FamilyKind::parse(name), None, "{name}");
         }
     }

@@ -39,11 +39,7 @@ pub(crate) struct SpaceMonitor {
 
 impl SpaceMonitor {
     pub(crate) fn new(dir: &Path, floor_bytes: u64) -> io::Result<Self> {
-        Ok(Self {
-            dir: File::open(dir)?,
-            floor_bytes,
-            is_low: Mutex::new(None),
-        })
+        Ok(Self { dir: File::open(dir)?, floor_bytes, is_low: Mutex::new(None) })
     }
 
     pub(crate) fn floor_bytes(&self) -> u64 {
@@ -63,10 +59,7 @@ impl SpaceMonitor {
 
     /// Returns true if the free space is below the configured minimum, or cannot be measured.
     pub(crate) fn is_low(&self) -> bool {
-        let mut sample = self
-            .is_low
-            .lock()
-            .expect("nothing panics while it holds the sample");
+        let mut sample = self.is_low.lock().expect("nothing panics while it holds the sample");
         if let Some((at, is_low)) = *sample
             && at.elapsed() < SAMPLE_AGE_MAX
         {
@@ -93,10 +86,7 @@ pub(crate) struct Ballast {
 
 impl Ballast {
     pub(crate) fn new(path: &Path, bytes: u64) -> Self {
-        Self {
-            path: path.to_owned(),
-            bytes,
-        }
+        Self { path: path.to_owned(), bytes }
     }
 
     /// Deletes the file, so its space is free again.

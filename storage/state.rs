@@ -25,11 +25,7 @@ pub enum CommitError {
         "a record of the table {table:?} has a key of {key_bytes} and a value of \
          {value_bytes} bytes; at most {KEY_BYTES_MAX} and {VALUE_BYTES_MAX} are allowed"
     )]
-    TooLarge {
-        table: Table,
-        key_bytes: usize,
-        value_bytes: usize,
-    },
+    TooLarge { table: Table, key_bytes: usize, value_bytes: usize },
     /// The store no longer writes.
     #[error(transparent)]
     Stopped(#[from] Stopped),
@@ -64,15 +60,8 @@ impl StateBatch {
             });
             count += 1;
         }
-        batch.put_cf(
-            columns.get(Family::Ledger),
-            key::APPLIED,
-            codec::encode_applied(applied.index, &applied.bytes),
-        );
-        Ok(Self {
-            batch,
-            changes: count,
-        })
+        batch.put_cf(columns.get(Family::Ledger), key::APPLIED, codec::encode_applied(applied.index, &applied.bytes));
+        Ok(Self { batch, changes: count })
     }
 
     /// Returns the RocksDB batch, so the caller can add other writes to it.
@@ -84,15 +73,9 @@ impl StateBatch {
     pub(crate) fn write(self, generation: &Generation) -> Result<AppliedReport, rocksdb::Error> {
         let bytes = self.batch.size_in_bytes();
         let start = Instant::now();
-        generation
-            .database()
-            .write(&self.batch, WriteOptions::new())?;
+        generation.database().write(&self.batch, WriteOptions::new())?;
         generation.versions().finish_write();
-        Ok(AppliedReport {
-            duration: start.elapsed(),
-            changes: self.changes,
-            bytes,
-        })
+        Ok(AppliedReport { duration: start.elapsed(), changes: self.changes, bytes })
     }
 }
 
@@ -100,11 +83,7 @@ fn check_size(change: &Change) -> Result<(), CommitError> {
     let key_bytes = change.key.len();
     let value_bytes = change.value.as_ref().map_or(0, Vec::len);
     if key_bytes > KEY_BYTES_MAX || value_bytes > VALUE_BYTES_MAX {
-        return Err(CommitError::TooLarge {
-            table: change.table,
-            key_bytes,
-            value_bytes,
-        });
+        return Err(CommitError::TooLarge { table: change.table, key_bytes, value_bytes });
     }
     Ok(())
 }

@@ -12,9 +12,7 @@ use bytes::Bytes;
 
 use crate::applied::Applied;
 use crate::clean::{CleanError, CleanedData, Cleaner};
-use crate::committee::{
-    self, CommitteeReadError, CommitteeRow, CommitteeWrite, CommitteeWriteError,
-};
+use crate::committee::{self, CommitteeReadError, CommitteeRow, CommitteeWrite, CommitteeWriteError};
 use crate::create::{CreateError, create};
 use crate::database::{Database, Layout};
 use crate::fatal::{Fatal, FatalError, Stopped};
@@ -77,28 +75,12 @@ impl Store {
     /// Opens a folder for writing. This replays RocksDB's log into new files.
     pub fn open_checked(folder: CheckedFolder) -> Result<Self, OpenError> {
         let (opened, space) = folder.open()?;
-        let OpenedFolder {
-            layout,
-            database,
-            generation,
-            log,
-            vote,
-            committed,
-            watermark,
-            batch,
-        } = opened;
+        let OpenedFolder { layout, database, generation, log, vote, committed, watermark, batch } = opened;
         let (dir, options) = (layout.dir.clone(), folder.options());
-        let io = |source| OpenError::Io {
-            path: dir.clone(),
-            source,
-        };
+        let io = |source| OpenError::Io { path: dir.clone(), source };
         let space = Arc::new(space);
         let snapshots = SnapshotDir::open(&layout.snapshots(), options, Arc::clone(&space));
-        let fatal = Fatal::new(
-            layout.failed(),
-            layout.ballast(),
-            Arc::clone(&options.on_fatal),
-        );
+        let fatal = Fatal::new(layout.failed(), layout.ballast(), Arc::clone(&options.on_fatal));
         database.fatal.get_or_init(|| fatal.clone());
         let queue = Arc::new(WriterQueue::new(log, vote, committed));
         let writer = WriterThread::spawn(WriterParts {
@@ -185,12 +167,7 @@ impl Store {
 
     /// Binds a peer to its data folder, and calls `done` once this is durable. Replaces an earlier binding of the same
     /// peer.
-    pub fn save_pin(
-        &self,
-        node_id: u64,
-        store_id: [u8; 16],
-        done: WriteCallback,
-    ) -> Result<(), Stopped> {
+    pub fn save_pin(&self, node_id: u64, store_id: [u8; 16], done: WriteCallback) -> Result<(), Stopped> {
         self.inner.queue.save_pin(node_id, store_id, done)
     }
 
@@ -217,10 +194,7 @@ impl Store {
     /// Returns the committee records whose keys start with `prefix`, in ascending order of their keys. Like
     /// [`committee_record`](Self::committee_record), the result may include a write that is not durable yet, except
     /// right after the folder was opened.
-    pub fn committee_records(
-        &self,
-        prefix: &[u8],
-    ) -> Result<Vec<CommitteeRow>, CommitteeReadError> {
+    pub fn committee_records(&self, prefix: &[u8]) -> Result<Vec<CommitteeRow>, CommitteeReadError> {
         committee::records(&self.inner.database, prefix)
     }
 
@@ -263,11 +237,7 @@ impl Store {
 
     /// Returns the entries of the log in `range`, in order and without a gap. Stops when the payloads exceed
     /// `bytes_max`, but returns at least one entry if there is one.
-    pub fn read_log(
-        &self,
-        range: Range<u64>,
-        bytes_max: usize,
-    ) -> Result<Vec<LogRecord>, ReadLogError> {
+    pub fn read_log(&self, range: Range<u64>, bytes_max: usize) -> Result<Vec<LogRecord>, ReadLogError> {
         let read = log_reader::read(&self.inner.queue, &self.inner.database, range, bytes_max);
         read.inspect_err(|error| {
             if let Some(failure) = error.damage() {
@@ -339,11 +309,7 @@ impl Store {
             return Err(self.inner.fail(&error).into());
         }
         let info = prepared.info;
-        *self
-            .inner
-            .current
-            .write()
-            .expect("nothing panics while it holds the current generation") =
+        *self.inner.current.write().expect("nothing panics while it holds the current generation") =
             Arc::new(prepared.generation);
         install::discard(&self.inner.database.db, old.number());
         Ok(info)
@@ -358,19 +324,13 @@ impl Store {
 
     /// Notes that secret committee records were deleted, so the next [`Store::clean_committee`] has something to do.
     pub fn request_committee_cleaning(&self) {
-        self.inner
-            .must_clean_committee
-            .store(true, Ordering::SeqCst);
+        self.inner.must_clean_committee.store(true, Ordering::SeqCst);
     }
 
     /// If that was requested, removes every committee record from the files that was deleted or overwritten before this
     /// call. Blocks while the files are rewritten. After an error the request stays, so try again later.
     pub fn clean_committee(&self) -> Result<(), CleanError> {
-        if !self
-            .inner
-            .must_clean_committee
-            .swap(false, Ordering::SeqCst)
-        {
+        if !self.inner.must_clean_committee.swap(false, Ordering::SeqCst) {
             return Ok(());
         }
         let cleaned = self.inner.clean(CleanedData::Committee);
@@ -393,15 +353,8 @@ impl Store {
     /// Checks that the folder still has the files that the next start needs. While one is lost, writes wait and reads go
     /// on. Blocks.
     pub fn check_files(&self) -> io::Result<()> {
-        let Inner {
-            needed_files,
-            database,
-            queue,
-            ..
-        } = &*self.inner;
-        let mut files = needed_files
-            .lock()
-            .expect("nothing panics while it checks the files");
+        let Inner { needed_files, database, queue, .. } = &*self.inner;
+        let mut files = needed_files.lock().expect("nothing panics while it checks the files");
         let lost = files.find_lost(&database.db)?;
         match (queue.set_lost_file(lost.clone()), lost) {
             (None, Some(path)) => tracing::error!(
@@ -445,8 +398,7 @@ impl Store {
     /// Returns the name of each column family, with the size of its files.
     pub fn family_bytes(&self) -> io::Result<Vec<(&'static str, u64)>> {
         let (generation, database) = (self.inner.generation(), &self.inner.database);
-        let tables =
-            Family::ALL.map(|family| (family.name(), generation.columns().get(family).clone()));
+        let tables = Family::ALL.map(|family| (family.name(), generation.columns().get(family).clone()));
         let others = [(LOG, database.log()), (COMMITTEE, database.committee())];
         let mut sizes = Vec::new();
         for (name, column) in tables.into_iter().chain(others) {
@@ -466,23 +418,15 @@ impl Store {
 
 impl Inner {
     fn generation(&self) -> Arc<Generation> {
-        Arc::clone(
-            &self
-                .current
-                .read()
-                .expect("nothing panics while it holds the current generation"),
-        )
+        Arc::clone(&self.current.read().expect("nothing panics while it holds the current generation"))
     }
 
     fn clean(&self, data: CleanedData<'_>) -> Result<(), CleanError> {
-        self.cleaner
-            .clean(data, &self.generation(), &self.layout, &self.space)
+        self.cleaner.clean(data, &self.generation(), &self.layout, &self.space)
     }
 
     fn applying(&self) -> MutexGuard<'_, ()> {
-        self.applying
-            .lock()
-            .unwrap_or_else(std::sync::PoisonError::into_inner)
+        self.applying.lock().unwrap_or_else(std::sync::PoisonError::into_inner)
     }
 
     /// Calls the hook that ends the process. If the hook returns, at least stops all writing.

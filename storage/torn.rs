@@ -54,17 +54,14 @@ impl LogSurvey {
             let data = fragment.data;
             record_end.extend_from_slice(&data[data.len().saturating_sub(batch_end::BYTES)..]);
             if fragment.ends_record() {
-                self.synced = self
-                    .synced
-                    .max(batch_end::synced_before(&record_end).unwrap_or(0));
+                self.synced = self.synced.max(batch_end::synced_before(&record_end).unwrap_or(0));
                 record_end.clear();
             }
         })?;
         if let Some(at) = damage {
             self.damage.get_or_insert((path.to_owned(), at));
             // One byte of the damage stays, so that RocksDB does not go on with the next file.
-            self.cuts
-                .extend(is_overlooked.then(|| (path.to_owned(), at + 1)));
+            self.cuts.extend(is_overlooked.then(|| (path.to_owned(), at + 1)));
         }
         Ok(())
     }
@@ -80,8 +77,7 @@ impl LogSurvey {
             FilePart::Intact(next) if next.begins_record() => is_torn = false,
             _ => {}
         })?;
-        self.cuts
-            .extend(damage.filter(|_| is_torn).map(|at| (path, at)));
+        self.cuts.extend(damage.filter(|_| is_torn).map(|at| (path, at)));
         Ok(())
     }
 
@@ -95,10 +91,7 @@ impl LogSurvey {
     pub(crate) fn while_cut<T>(&self, read: impl FnOnce() -> T) -> io::Result<T> {
         let mut ends = Vec::new();
         for (path, len) in &self.cuts {
-            let (mut file, mut end) = (
-                File::options().read(true).write(true).open(path)?,
-                Vec::new(),
-            );
+            let (mut file, mut end) = (File::options().read(true).write(true).open(path)?, Vec::new());
             file.seek(SeekFrom::Start(*len))?;
             file.read_to_end(&mut end)?;
             ends.push((file, *len, end));

@@ -17,10 +17,7 @@ pub(crate) struct RowVersions {
 
 impl RowVersions {
     pub(crate) const fn new() -> Self {
-        Self {
-            finished: AtomicU64::new(0),
-            tables: [const { OnceLock::new() }; _],
-        }
+        Self { finished: AtomicU64::new(0), tables: [const { OnceLock::new() }; _] }
     }
 
     pub(crate) fn finished(&self) -> u64 {

@@ -48,10 +48,7 @@ impl StoreView {
             read.set_snapshot(&snapshot);
             DatabaseSnapshot { read, snapshot }
         });
-        Self {
-            frozen: Arc::new(frozen),
-            writes,
-        }
+        Self { frozen: Arc::new(frozen), writes }
     }
 
     /// The applied position, from the same RocksDB snapshot as the tables; `None` before the first
@@ -67,10 +64,7 @@ impl StoreView {
     }
 
     /// Returns the committee's records as they are now. They are not part of the tables.
-    pub fn committee_records(
-        &self,
-        prefix: &[u8],
-    ) -> Result<Vec<CommitteeRow>, CommitteeReadError> {
+    pub fn committee_records(&self, prefix: &[u8]) -> Result<Vec<CommitteeRow>, CommitteeReadError> {
         committee::records(self.frozen.borrow_owner().database(), prefix)
     }
 
@@ -105,10 +99,7 @@ impl Archive for StoreView {
     fn version(&self, rows: RowGroup) -> Option<RowVersion> {
         let generation = self.frozen.borrow_owner();
         let write = generation.versions().last_write(rows);
-        (write <= self.writes).then(|| RowVersion {
-            generation: generation.number(),
-            write,
-        })
+        (write <= self.writes).then(|| RowVersion { generation: generation.number(), write })
     }
 }
 

@@ -50,8 +50,7 @@ impl Watermark {
 
     /// Records that `batch` and all earlier batches are on disk.
     pub(crate) fn record(&self, batch: u64) -> io::Result<()> {
-        self.file
-            .write_all_at(&encode(batch), (batch % 2) * SLOT_SPACING)
+        self.file.write_all_at(&encode(batch), (batch % 2) * SLOT_SPACING)
     }
 }
 

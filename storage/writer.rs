@@ -59,43 +59,21 @@ pub enum AppendError {
 }
 
 enum WriterItem {
-    Append {
-        records: Vec<LogRecord>,
-        done: WriteCallback,
-    },
-    Vote {
-        vote: Bytes,
-        done: WriteCallback,
-    },
-    Pin {
-        node_id: u64,
-        store_id: [u8; 16],
-        done: WriteCallback,
-    },
-    Committee {
-        changes: Vec<CommitteeWrite>,
-        done: WriteCallback,
-    },
-    Truncate {
-        entries: Range<u64>,
-    },
-    Purge {
-        entries: Range<u64>,
-        upto: u64,
-        id: Bytes,
-    },
-    Committed {
-        committed: Bytes,
-    },
+    Append { records: Vec<LogRecord>, done: WriteCallback },
+    Vote { vote: Bytes, done: WriteCallback },
+    Pin { node_id: u64, store_id: [u8; 16], done: WriteCallback },
+    Committee { changes: Vec<CommitteeWrite>, done: WriteCallback },
+    Truncate { entries: Range<u64> },
+    Purge { entries: Range<u64>, upto: u64, id: Bytes },
+    Committed { committed: Bytes },
 }
 
 impl WriterItem {
     fn bytes(&self) -> usize {
         let payload = match self {
-            Self::Append { records, .. } => records
-                .iter()
-                .map(|record| codec::log_value_len(record.payload.len()) + size_of::<LogRecord>())
-                .sum(),
+            Self::Append { records, .. } => {
+                records.iter().map(|record| codec::log_value_len(record.payload.len()) + size_of::<LogRecord>()).sum()
+            }
             Self::Vote { vote: bytes, .. } | Self::Purge { id: bytes, .. } => bytes.len(),
             Self::Committee { changes, .. } => committee::queued_bytes(changes),
             // The committed position that waits in the queue can be replaced by another one, so its size must not
@@ -201,9 +179,7 @@ impl WriterQueue {
     }
 
     pub(crate) fn lock(&self) -> MutexGuard<'_, WriterState> {
-        self.state
-            .lock()
-            .expect("nothing panics while it holds the queue")
+        self.state.lock().expect("nothing panics while it holds the queue")
     }
 
     /// Waits for room in the queue, and returns its lock.
@@ -211,8 +187,7 @@ impl WriterQueue {
         let state = self
             .progress
             .wait_while(self.lock(), |state| {
-                !state.is_stopped
-                    && (state.bytes >= QUEUE_BYTES_MAX || state.items.len() >= QUEUE_ITEMS_MAX)
+                !state.is_stopped && (state.bytes >= QUEUE_BYTES_MAX || state.items.len() >= QUEUE_ITEMS_MAX)
             })
             .expect("nothing panics while it holds the queue");
         if state.is_stopped || state.is_closing {
@@ -233,11 +208,7 @@ impl WriterQueue {
         state.items.push_back(item);
     }
 
-    pub(crate) fn append(
-        &self,
-        records: Vec<LogRecord>,
-        done: WriteCallback,
-    ) -> Result<(), AppendError> {
+    pub(crate) fn append(&self, records: Vec<LogRecord>, done: WriteCallback) -> Result<(), AppendError> {
         let mut state = self.lock_with_room()?;
         let ticket = state.queued + 1;
         state
@@ -255,29 +226,13 @@ impl WriterQueue {
         Ok(())
     }
 
-    pub(crate) fn save_pin(
-        &self,
-        node_id: u64,
-        store_id: [u8; 16],
-        done: WriteCallback,
-    ) -> Result<(), Stopped> {
+    pub(crate) fn save_pin(&self, node_id: u64, store_id: [u8; 16], done: WriteCallback) -> Result<(), Stopped> {
         let state = self.lock_with_room()?;
-        self.push(
-            state,
-            WriterItem::Pin {
-                node_id,
-                store_id,
-                done,
-            },
-        );
+        self.push(state, WriterItem::Pin { node_id, store_id, done });
         Ok(())
     }
 
-    pub(crate) fn write_committee(
-        &self,
-        changes: Vec<CommitteeWrite>,
-        done: WriteCallback,
-    ) -> Result<(), Stopped> {
+    pub(crate) fn write_committee(&self, changes: Vec<CommitteeWrite>, done: WriteCallback) -> Result<(), Stopped> {
         let state = self.lock_with_room()?;
         self.push(state, WriterItem::Committee { changes, done });
         Ok(())
@@ -365,9 +320,7 @@ impl WriterQueue {
     fn take(&self, into: &mut Vec<WriterItem>) -> Option<WriteNumber> {
         let mut state = self
             .work
-            .wait_while(self.lock(), |state| {
-                !state.has_work() && !state.is_closing && !state.is_stopped
-            })
+            .wait_while(self.lock(), |state| !state.has_work() && !state.is_closing && !state.is_stopped)
             .expect("nothing panics while it holds the queue");
         let mut bytes = 0;
         while bytes < BATCH_BYTES_MAX
@@ -411,13 +364,8 @@ pub(crate) struct WriterParts {
 impl WriterThread {
     pub(crate) fn spawn(parts: WriterParts) -> std::io::Result<Self> {
         let queue = Arc::clone(&parts.queue);
-        let thread = thread::Builder::new()
-            .name("storage-writer".to_owned())
-            .spawn(move || run(parts))?;
-        Ok(Self {
-            queue,
-            thread: Some(thread),
-        })
+        let thread = thread::Builder::new().name("storage-writer".to_owned()).spawn(move || run(parts))?;
+        Ok(Self { queue, thread: Some(thread) })
     }
 }
 
@@ -429,9 +377,7 @@ impl Drop for WriterThread {
             // itself.
             && thread.thread().id() != thread::current().id()
         {
-            thread
-                .join()
-                .expect("the writer catches its panics and reports them");
+            thread.join().expect("the writer catches its panics and reports them");
         }
     }
 }
@@ -441,11 +387,7 @@ fn run(parts: WriterParts) {
     let fatal = parts.fatal.clone();
     let mut taken = Vec::new();
     let outcome = panic::catch_unwind(AssertUnwindSafe(|| write_all(parts, &mut taken)));
-    let outcome = outcome.unwrap_or_else(|panic| {
-        Err(FatalError::WriterDied {
-            reason: panic_message(panic.as_ref()),
-        })
-    });
+    let outcome = outcome.unwrap_or_else(|panic| Err(FatalError::WriterDied { reason: panic_message(panic.as_ref()) }));
     if let Err(error) = outcome {
         fatal.raise(&error);
     }
@@ -473,10 +415,7 @@ fn write_all(mut parts: WriterParts, taken: &mut Vec<WriterItem>) -> Result<(), 
         let mut batch = encode(&parts.database, taken, &mut value);
         batch_end::write(&mut batch, &parts.database.meta(), parts.batch, synced);
         let bytes = batch.size_in_bytes();
-        parts
-            .database
-            .write(&batch, WriteOptions::new())
-            .map_err(|error| FatalError::from_write(&error))?;
+        parts.database.write(&batch, WriteOptions::new()).map_err(|error| FatalError::from_write(&error))?;
         parts.queue.publish_written(ticket);
         if taken.iter().any(WriterItem::needs_sync) {
             sync(&parts, taken, bytes)?;
@@ -491,16 +430,9 @@ fn write_all(mut parts: WriterParts, taken: &mut Vec<WriterItem>) -> Result<(), 
 
 fn sync(parts: &WriterParts, items: &[WriterItem], bytes: usize) -> Result<(), FatalError> {
     let start = Instant::now();
-    parts
-        .database
-        .db
-        .flush_wal(true)
-        .map_err(|error| FatalError::from_sync(&error))?;
+    parts.database.db.flush_wal(true).map_err(|error| FatalError::from_sync(&error))?;
     let duration = start.elapsed();
-    parts
-        .watermark
-        .record(parts.batch)
-        .map_err(|error| FatalError::from_io("the watermark", &error))?;
+    parts.watermark.record(parts.batch).map_err(|error| FatalError::from_io("the watermark", &error))?;
     parts.observer.synced(&SyncedReport {
         duration,
         waiters: items.iter().filter(|item| item.needs_sync()).count(),
@@ -526,9 +458,7 @@ fn encode(database: &Database, items: &[WriterItem], value: &mut Vec<u8>) -> Wri
                 }
             }
             WriterItem::Vote { vote, .. } => batch.put_cf(&meta, key::VOTE, vote),
-            WriterItem::Pin {
-                node_id, store_id, ..
-            } => {
+            WriterItem::Pin { node_id, store_id, .. } => {
                 batch.put_cf(&meta, codec::pin_key(*node_id), store_id);
             }
             WriterItem::Committee { changes, .. } => {
@@ -542,17 +472,11 @@ fn encode(database: &Database, items: &[WriterItem], value: &mut Vec<u8>) -> Wri
                     }
                 }
             }
-            WriterItem::Truncate { entries } => batch.delete_range_cf(
-                &log,
-                codec::log_key(entries.start),
-                codec::log_key(entries.end),
-            ),
+            WriterItem::Truncate { entries } => {
+                batch.delete_range_cf(&log, codec::log_key(entries.start), codec::log_key(entries.end))
+            }
             WriterItem::Purge { entries, upto, id } => {
-                batch.delete_range_cf(
-                    &log,
-                    codec::log_key(entries.start),
-                    codec::log_key(entries.end),
-                );
+                batch.delete_range_cf(&log, codec::log_key(entries.start), codec::log_key(entries.end));
                 batch.put_cf(&meta, key::PURGED, codec::encode_purged(*upto, id));
             }
             WriterItem::Committed { committed } => batch.put_cf(&meta, key::COMMITTED, committed),

@@ -12,10 +12,7 @@ pub(crate) struct ZstdMark {
 
 impl ZstdMark {
     pub(crate) const fn new(path: PathBuf) -> Self {
-        Self {
-            path,
-            once: Once::new(),
-        }
+        Self { path, once: Once::new() }
     }
 
     /// Does not sync the file, since the node sets it again after each start.

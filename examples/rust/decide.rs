@@ -18,9 +18,7 @@ const TIMEOUT: Duration = Duration::from_secs(30);
 #[tokio::main]
 async fn main() -> io::Result<ExitCode> {
     let provider = rustls::crypto::aws_lc_rs::default_provider();
-    provider
-        .install_default()
-        .expect("no other provider is installed yet");
+    provider.install_default().expect("no other provider is installed yet");
     let arguments: Vec<String> = env::args().skip(1).collect();
     match run(&arguments, &mut io::stdout()).await {
         Ok(()) => Ok(ExitCode::SUCCESS),
@@ -57,10 +55,6 @@ pub(crate) async fn run(arguments: &[String], out: &mut impl Write) -> Result<()
 
     let result = client.results(proposal).await?.value.results;
     let (favour, against) = (result.breakdown.r#for, result.breakdown.against);
-    writeln!(
-        out,
-        "{proposal} {}: {favour} for, {against} against",
-        result.status
-    )?;
+    writeln!(out, "{proposal} {}: {favour} for, {against} against", result.status)?;
     Ok(())
 }

@@ -12,10 +12,7 @@ pub const READ: ApiPath<Advice> = ApiPath::new("/proposals/{id}/advice");
 
 /// Asks for the advice that `agent` may see. A token of an agent takes precedence over `agent`.
 #[must_use]
-pub fn target(
-    proposal: impl std::fmt::Display,
-    agent: Option<impl std::fmt::Display>,
-) -> Target<Advice> {
+pub fn target(proposal: impl std::fmt::Display, agent: Option<impl std::fmt::Display>) -> Target<Advice> {
     READ.of(proposal).with_some("agent", agent)
 }
 

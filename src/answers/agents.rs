@@ -5,8 +5,8 @@ use std::collections::BTreeSet;
 use aegis_crypto::claims::AgentType;
 use aegis_crypto::{Jwk, Kid, UncheckedJwk};
 use aegis_ledger::{
-    AgentId, AgentReceipt, AgentRecord, Archive, ArchiveError, ConductRecord, CoreRecord,
-    LedgerTime, Level, Name, NextDeciders, Ppb, Report, Role, Standing, query,
+    AgentId, AgentReceipt, AgentRecord, Archive, ArchiveError, ConductRecord, CoreRecord, LedgerTime, Level, Name,
+    NextDeciders, Ppb, Report, Role, Standing, query,
 };
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
@@ -53,11 +53,7 @@ pub struct AgentRegistered {
 
 impl From<AgentReceipt> for AgentRegistered {
     fn from(receipt: AgentReceipt) -> Self {
-        Self {
-            agent_id: receipt.id,
-            kid: receipt.kid,
-            attested: receipt.attested,
-        }
+        Self { agent_id: receipt.id, kid: receipt.kid, attested: receipt.attested }
     }
 }
 
@@ -346,11 +342,7 @@ impl Deciders {
             voting_min: record.voting_min(),
             deciders: record.list().unwrap_or_default().to_vec(),
             new_keys: new_keys
-                .map(|(agent_id, kid, from)| NewKeyOfDecider {
-                    agent_id,
-                    kid,
-                    counts_from: Time(from),
-                })
+                .map(|(agent_id, kid, from)| NewKeyOfDecider { agent_id, kid, counts_from: Time(from) })
                 .collect(),
             are_missing: query::deciders_are_missing(archive, &record)?,
             restricted_from_level: is_restricted_later.then_some(Level::Three.number()),
@@ -361,10 +353,6 @@ impl Deciders {
 
 impl From<NextDeciders> for AnnouncedDeciders {
     fn from(next: NextDeciders) -> Self {
-        Self {
-            deciders: next.naming.deciders,
-            from: Time(next.from),
-            refused_by: next.refused_by,
-        }
+        Self { deciders: next.naming.deciders, from: Time(next.from), refused_by: next.refused_by }
     }
 }

@@ -3,8 +3,7 @@
 use std::collections::BTreeMap;
 
 use aegis_ledger::analysis::{
-    Clusters, Conflicts, Deadlocks, Health, Lateness, PairAgreement, Reputation, Sample, Summary,
-    Turnout,
+    Clusters, Conflicts, Deadlocks, Health, Lateness, PairAgreement, Reputation, Sample, Summary, Turnout,
 };
 use aegis_ledger::{AgentId, DetectionCounts, ProposalNo};
 use serde::de::{self, DeserializeOwned};
@@ -65,11 +64,7 @@ pub struct TurnoutFigures {
 
 impl From<Turnout> for TurnoutFigures {
     fn from(turnout: Turnout) -> Self {
-        Self {
-            asked: turnout.asked,
-            answered: turnout.answered,
-            share: Decimal(turnout.share),
-        }
+        Self { asked: turnout.asked, answered: turnout.answered, share: Decimal(turnout.share) }
     }
 }
 
@@ -85,10 +80,7 @@ pub struct OfProposal<T> {
 
 impl<T> OfProposal<T> {
     pub const fn new(no: ProposalNo, figures: T) -> Self {
-        Self {
-            proposal_id: Text(no),
-            figures,
-        }
+        Self { proposal_id: Text(no), figures }
     }
 }
 
@@ -111,10 +103,7 @@ impl<T> OfAgent<T> {
 impl<'de, T: DeserializeOwned> Deserialize<'de> for OfProposal<T> {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
         let (proposal_id, figures) = id_and_figures("proposal_id", deserializer)?;
-        Ok(Self {
-            proposal_id,
-            figures,
-        })
+        Ok(Self { proposal_id, figures })
     }
 }
 
@@ -131,11 +120,8 @@ fn id_and_figures<'de, I: DeserializeOwned, T: DeserializeOwned, D: Deserializer
     deserializer: D,
 ) -> Result<(I, T), D::Error> {
     let object = Box::<RawValue>::deserialize(deserializer)?;
-    let fields: BTreeMap<String, &RawValue> =
-        serde_json::from_str(object.get()).map_err(de::Error::custom)?;
-    let id = fields
-        .get(id_field)
-        .ok_or_else(|| de::Error::missing_field(id_field))?;
+    let fields: BTreeMap<String, &RawValue> = serde_json::from_str(object.get()).map_err(de::Error::custom)?;
+    let id = fields.get(id_field).ok_or_else(|| de::Error::missing_field(id_field))?;
     let id = serde_json::from_str(id.get()).map_err(de::Error::custom)?;
     let figures = serde_json::from_str(object.get()).map_err(de::Error::custom)?;
     Ok((id, figures))
@@ -172,11 +158,7 @@ pub struct VoterSample {
 
 impl From<Sample> for VoterSample {
     fn from(sample: Sample) -> Self {
-        Self {
-            voters: sample.voters,
-            compared: sample.compared,
-            seed: sample.seed,
-        }
+        Self { voters: sample.voters, compared: sample.compared, seed: sample.seed }
     }
 }
 
@@ -246,11 +228,7 @@ pub struct VoterClusters {
 
 impl VoterClusters {
     pub fn new(found: Clusters, sample: Option<Sample>) -> Self {
-        Self {
-            clusters: found.groups,
-            left_out: found.left_out,
-            sample: sample.map(VoterSample::from),
-        }
+        Self { clusters: found.groups, left_out: found.left_out, sample: sample.map(VoterSample::from) }
     }
 }
 
@@ -270,11 +248,7 @@ pub struct LatenessFigures {
 
 impl From<Lateness> for LatenessFigures {
     fn from(lateness: Lateness) -> Self {
-        Self {
-            answers: lateness.answers,
-            median: Decimal(lateness.median),
-            mean: Decimal(lateness.mean),
-        }
+        Self { answers: lateness.answers, median: Decimal(lateness.median), mean: Decimal(lateness.mean) }
     }
 }
 
@@ -319,11 +293,7 @@ pub struct ConflictFigures {
 
 impl From<Conflicts> for ConflictFigures {
     fn from(conflicts: Conflicts) -> Self {
-        Self {
-            decisions: conflicts.decisions,
-            divided: conflicts.divided,
-            rate: Decimal(conflicts.rate),
-        }
+        Self { decisions: conflicts.decisions, divided: conflicts.divided, rate: Decimal(conflicts.rate) }
     }
 }
 
@@ -364,11 +334,7 @@ impl DeadlockFigures {
             no_consensus: deadlocks.no_consensus,
             several_rounds: deadlocks.several_rounds,
             opponents: opponents
-                .map(|pair| Opponents {
-                    agents: pair.voters,
-                    opposed: pair.opposed,
-                    shared: pair.shared,
-                })
+                .map(|pair| Opponents { agents: pair.voters, opposed: pair.opposed, shared: pair.shared })
                 .collect(),
             sample: sample.map(VoterSample::from),
         }
@@ -417,9 +383,8 @@ impl From<DetectionCounts> for DetectionQuality {
             judged: detected.judged,
             precision: Decimal(detected.precision()),
             recall: Decimal(detected.recall()),
-            note: (detected.judged == 0).then(|| {
-                "nothing has been judged yet, so precision and recall are unknown".to_owned()
-            }),
+            note: (detected.judged == 0)
+                .then(|| "nothing has been judged yet, so precision and recall are unknown".to_owned()),
         }
     }
 }

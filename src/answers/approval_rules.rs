@@ -2,8 +2,7 @@
 
 use aegis_crypto::{Digest, Jwk};
 use aegis_ledger::{
-    AgentId, AgentRecord, ApprovalRuleRecord, Archive, ArchiveError, Name, OverrideRecord,
-    Principal, SpaceId, query,
+    AgentId, AgentRecord, ApprovalRuleRecord, Archive, ArchiveError, Name, OverrideRecord, Principal, SpaceId, query,
 };
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
@@ -108,10 +107,7 @@ pub struct Overrider {
 impl From<AgentRecord> for Overrider {
     fn from(agent: AgentRecord) -> Self {
         let more = agent.more_keys.iter().map(|more| more.key);
-        Self {
-            public_keys: std::iter::once(agent.key).chain(more).collect(),
-            agent_id: agent.id,
-        }
+        Self { public_keys: std::iter::once(agent.key).chain(more).collect(), agent_id: agent.id }
     }
 }
 

@@ -149,21 +149,13 @@ pub struct RuleVersion {
 
 impl From<NamedRule> for RuleVersion {
     fn from(rule: NamedRule) -> Self {
-        Self {
-            name: rule.name,
-            version: rule.version,
-            space: rule.space,
-        }
+        Self { name: rule.name, version: rule.version, space: rule.space }
     }
 }
 
 impl From<RuleVersion> for NamedRule {
     fn from(rule: RuleVersion) -> Self {
-        Self {
-            space: rule.space,
-            name: rule.name,
-            version: rule.version,
-        }
+        Self { space: rule.space, name: rule.name, version: rule.version }
     }
 }
 

@@ -59,13 +59,7 @@ impl AuditLogEntry {
     /// log and the transparency log.
     pub fn withheld(entry: AuditEntry) -> Self {
         let withheld = || WITHHELD.to_owned();
-        Self {
-            principal: withheld(),
-            kind: withheld(),
-            payload: Digest::ZERO,
-            outcome: withheld(),
-            ..entry.into()
-        }
+        Self { principal: withheld(), kind: withheld(), payload: Digest::ZERO, outcome: withheld(), ..entry.into() }
     }
 
     /// Returns true if the entry's hash cannot be computed, since the caller may not read its content.

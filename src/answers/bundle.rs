@@ -69,9 +69,9 @@ use aegis_crypto::json::{self, JsonError, Limits, present};
 use aegis_crypto::secret::JointKey;
 use aegis_crypto::{Digest, Jwk};
 use aegis_ledger::{
-    AgentId, Alternative, AuditEntry, BoundKey, Departure, Document, Elector, EvidenceKind,
-    EvidenceRecord, FrozenTerms, LedgerTime, LogIndex, Method, OptionId, Policy, PowerSource, Ppb,
-    ProposalNo, ProposalRecord, Ratio, RecountTerms, VoteId, opening_tally_version,
+    AgentId, Alternative, AuditEntry, BoundKey, Departure, Document, Elector, EvidenceKind, EvidenceRecord,
+    FrozenTerms, LedgerTime, LogIndex, Method, OptionId, Policy, PowerSource, Ppb, ProposalNo, ProposalRecord, Ratio,
+    RecountTerms, VoteId, opening_tally_version,
 };
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
@@ -79,12 +79,9 @@ use utoipa::ToSchema;
 use crate::path::ApiPath;
 use crate::proposals::BundleDecryption;
 
-pub use meeting::{
-    BundleLastCall, BundleMeeting, BundleMeetingEntry, BundleMeetingTerms, MinutesHead, SaltedText,
-};
+pub use meeting::{BundleLastCall, BundleMeeting, BundleMeetingEntry, BundleMeetingTerms, MinutesHead, SaltedText};
 
-pub const AUTHOR_SIGNATURE: ApiPath<AuthorSignatureAnswer> =
-    ApiPath::new("/proposals/{id}/author-signature");
+pub const AUTHOR_SIGNATURE: ApiPath<AuthorSignatureAnswer> = ApiPath::new("/proposals/{id}/author-signature");
 
 /// The version of the bundle format that this code writes and reads.
 pub const VERSION: u32 = 1;
@@ -166,10 +163,7 @@ impl Bundle {
     /// # Errors
     /// The text is not a bundle of this version.
     pub fn parse(text: &[u8]) -> Result<Self, BundleTextError> {
-        let limits = Limits {
-            depth: DEPTH_MAX,
-            bytes: usize::MAX,
-        };
+        let limits = Limits { depth: DEPTH_MAX, bytes: usize::MAX };
         let bundle: Self = json::from_slice_strict(text, limits).map_err(BundleTextError::Json)?;
         if bundle.version != VERSION {
             let found = bundle.version;
@@ -371,11 +365,7 @@ impl BundleTerms {
             power: frozen.power,
             max_rounds: frozen.max_rounds,
             critical: frozen.critical,
-            options: frozen
-                .options
-                .into_iter()
-                .map(|Alternative { id, cost }| BundleOption { id, cost })
-                .collect(),
+            options: frozen.options.into_iter().map(|Alternative { id, cost }| BundleOption { id, cost }).collect(),
             budget: frozen.budget,
             electorate_size: frozen.electorate_size,
             power_total_ppb: frozen.power_total,
@@ -405,10 +395,7 @@ impl BundleTerms {
             options: self
                 .options
                 .iter()
-                .map(|option| Alternative {
-                    id: option.id.clone(),
-                    cost: option.cost,
-                })
+                .map(|option| Alternative { id: option.id.clone(), cost: option.cost })
                 .collect(),
             budget: self.budget,
             electorate_size: self.electorate_size,
@@ -461,12 +448,7 @@ pub struct BundleElector {
 
 impl From<Elector> for BundleElector {
     fn from(elector: Elector) -> Self {
-        Self {
-            id: elector.id,
-            power_ppb: elector.power.0,
-            credits: elector.credits,
-            delegate: elector.delegate,
-        }
+        Self { id: elector.id, power_ppb: elector.power.0, credits: elector.credits, delegate: elector.delegate }
     }
 }
 
@@ -511,11 +493,7 @@ impl BundleKey {
     /// The key with its attestation and proof. Once they are verified, these two statements prove who owns the key.
     #[must_use]
     pub fn bound(&self) -> BoundKey<'_> {
-        BoundKey {
-            key: &self.public_key,
-            attestation: self.attestation.as_deref(),
-            proof: self.proof.as_deref(),
-        }
+        BoundKey { key: &self.public_key, attestation: self.attestation.as_deref(), proof: self.proof.as_deref() }
     }
 }
 
@@ -581,10 +559,7 @@ impl BundleEvidence {
         let record = EvidenceRecord {
             kind: self.kind,
             round: self.round,
-            ballot: VoteId {
-                proposal,
-                number: self.ballot,
-            },
+            ballot: VoteId { proposal, number: self.ballot },
             excludes: self.excludes,
             figure: self.figure,
             other: self.other.clone(),
@@ -608,30 +583,14 @@ pub struct BundleDeparture {
 }
 
 impl From<Departure> for BundleDeparture {
-    fn from(
-        Departure {
-            elector,
-            after_ballots,
-        }: Departure,
-    ) -> Self {
-        Self {
-            elector,
-            after_ballots,
-        }
+    fn from(Departure { elector, after_ballots }: Departure) -> Self {
+        Self { elector, after_ballots }
     }
 }
 
 impl From<BundleDeparture> for Departure {
-    fn from(
-        BundleDeparture {
-            elector,
-            after_ballots,
-        }: BundleDeparture,
-    ) -> Self {
-        Self {
-            elector,
-            after_ballots,
-        }
+    fn from(BundleDeparture { elector, after_ballots }: BundleDeparture) -> Self {
+        Self { elector, after_ballots }
     }
 }
 
@@ -694,10 +653,7 @@ mod number {
     use aegis_crypto::json::{self, OwnText};
     use serde::{Deserialize, Deserializer, Serializer};
 
-    pub(super) fn serialize<N: Display, S: Serializer>(
-        number: &N,
-        serializer: S,
-    ) -> Result<S::Ok, S::Error> {
+    pub(super) fn serialize<N: Display, S: Serializer>(number: &N, serializer: S) -> Result<S::Ok, S::Error> {
         serializer.collect_str(number)
     }
 

@@ -8,12 +8,10 @@ mod settings;
 
 pub use autopilot::{AutopilotStatus, ReplacementObstacle, SilentVoter, Standby};
 pub use comparison::{ComparedNode, ComparisonReceipt, ComparisonState, TablesComparison};
-pub use level::{
-    Hindrance, HoldLevelRequest, KeptBack, LevelStatus, LevelUnknown, RaiseLevelRequest,
-};
+pub use level::{Hindrance, HoldLevelRequest, KeptBack, LevelStatus, LevelUnknown, RaiseLevelRequest};
 pub use members::{
-    Absence, Leadership, Member, MemberRole, MemberState, MembershipChanged, NewLearner,
-    NodeAddresses, NodeNumber, PromoteRequest, TransferRequest,
+    Absence, Leadership, Member, MemberRole, MemberState, MembershipChanged, NewLearner, NodeAddresses, NodeNumber,
+    PromoteRequest, TransferRequest,
 };
 pub use settings::NodeSettings;
 

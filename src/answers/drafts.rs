@@ -16,8 +16,8 @@ use crate::path::{ApiPath, Raw};
 use crate::proposals::ProposalSubmitted;
 use crate::values::{Extensible, Text, Time};
 pub use requests::{
-    EditRequest, EditorsRequest, KeepRequest, NewDraft, SettingsRequest, SubmitDraftRequest,
-    SuggestionChoice, SupportRequest, TextSplice,
+    EditRequest, EditorsRequest, KeepRequest, NewDraft, SettingsRequest, SubmitDraftRequest, SuggestionChoice,
+    SupportRequest, TextSplice,
 };
 
 pub const CREATE: ApiPath<Draft> = ApiPath::new("/drafts");

@@ -2,9 +2,9 @@
 
 use aegis_crypto::Digest;
 use aegis_ledger::{
-    AgentId, Archive, ArchiveError, BallotRetentionRecord, Category, DeletedBallots, ErasureGround,
-    ErasureNo, ErasureRecord, ErasureState, ErasureSubject, LedgerTime, Name, OldBallots, Ordinal,
-    Principal, ProposalNo, RetentionRecord, SpaceId, Status, query,
+    AgentId, Archive, ArchiveError, BallotRetentionRecord, Category, DeletedBallots, ErasureGround, ErasureNo,
+    ErasureRecord, ErasureState, ErasureSubject, LedgerTime, Name, OldBallots, Ordinal, Principal, ProposalNo,
+    RetentionRecord, SpaceId, Status, query,
 };
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
@@ -114,10 +114,7 @@ pub struct BallotDeletion {
 
 impl From<&DeletedBallots> for BallotDeletion {
     fn from(deleted: &DeletedBallots) -> Self {
-        Self {
-            export: deleted.export,
-            deleted_at: Time(deleted.at),
-        }
+        Self { export: deleted.export, deleted_at: Time(deleted.at) }
     }
 }
 
@@ -134,20 +131,9 @@ impl Erasure {
     #[must_use]
     pub fn new(no: ErasureNo, record: &ErasureRecord) -> Self {
         let (ballots, space_id) = match record.subject.clone() {
-            ErasureSubject::Ballots(OldBallots {
-                space,
-                first,
-                last,
-                export,
-            }) => (
-                Some(OrderedBallots {
-                    space,
-                    first_closing: first.0,
-                    last_closing: last.0,
-                    export,
-                }),
-                None,
-            ),
+            ErasureSubject::Ballots(OldBallots { space, first, last, export }) => {
+                (Some(OrderedBallots { space, first_closing: first.0, last_closing: last.0, export }), None)
+            }
             ErasureSubject::Space(id) => (None, Some(id)),
             ErasureSubject::Agent(..) | ErasureSubject::Proposal(_) => (None, None),
         };
@@ -250,10 +236,8 @@ impl ErasureReceipt {
             clean_since: clean_since(node).map(Time),
         });
         let undecided = remains.undecided.into_iter();
-        let waits_for = undecided.map(|(no, status)| UndecidedProposal {
-            proposal_id: Text(no),
-            status: status.into(),
-        });
+        let waits_for =
+            undecided.map(|(no, status)| UndecidedProposal { proposal_id: Text(no), status: status.into() });
         Ok(Self {
             nodes: nodes.collect(),
             waits_for: waits_for.collect(),

@@ -1,9 +1,7 @@
 //! The events that subscribers receive, as server-sent events or over a WebSocket.
 
 use aegis_crypto::{Digest, Kid};
-use aegis_ledger::{
-    AgentId, ErasureNo, EvidenceKind, Name, Outcome, Principal, ProposalNo, Status, VoteId,
-};
+use aegis_ledger::{AgentId, ErasureNo, EvidenceKind, Name, Outcome, Principal, ProposalNo, Status, VoteId};
 use serde::{Deserialize, Deserializer, Serialize, Serializer, de};
 use serde_json::value::RawValue;
 use utoipa::openapi::{Ref, RefOr, Schema};
@@ -226,14 +224,12 @@ impl<'de> Deserialize<'de> for PublishedEvent {
     /// Parses the object twice, because serde cannot read a proposal's raw JSON inside of a tagged enum.
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
         let event = Box::<RawValue>::deserialize(deserializer)?;
-        let envelope: Envelope<String, ()> =
-            serde_json::from_str(event.get()).map_err(de::Error::custom)?;
+        let envelope: Envelope<String, ()> = serde_json::from_str(event.get()).map_err(de::Error::custom)?;
         Ok(Self {
             index: envelope.index,
             ordinal: envelope.ordinal,
             time: envelope.time,
-            details: EventDetails::parse(&envelope.r#type, event.get())
-                .map_err(de::Error::custom)?,
+            details: EventDetails::parse(&envelope.r#type, event.get()).map_err(de::Error::custom)?,
         })
     }
 }
@@ -251,14 +247,8 @@ mod tests {
         );
         for (name, details) in [
             ("proposal_created", proposal.as_str()),
-            (
-                "vote_cast",
-                r#","proposal_id":"prop_1","vote_id":"vote_1_1","voter":"ada""#,
-            ),
-            (
-                "proposal_updated",
-                r#","proposal_id":"prop_1","status":"paused""#,
-            ),
+            ("vote_cast", r#","proposal_id":"prop_1","vote_id":"vote_1_1","voter":"ada""#),
+            ("proposal_updated", r#","proposal_id":"prop_1","status":"paused""#),
             ("of_a_newer_node", ""),
         ] {
             let json = format!(r#"{{"type":"{name}",{place}{details}}}"#);

@@ -50,9 +50,7 @@ impl Manifest {
     #[must_use]
     pub fn text(&self) -> String {
         let lines = self.0.iter();
-        lines
-            .map(|(name, digest)| format!("{digest}  {name}\n"))
-            .collect()
+        lines.map(|(name, digest)| format!("{digest}  {name}\n")).collect()
     }
 
     /// Accepts only the text that [`Self::text`] writes.
@@ -104,10 +102,7 @@ pub fn proof_name(listed: &Decision, end: &str) -> String {
 pub fn follow_ups(proposal: ProposalNo) -> [(String, Target<Raw>); 3] {
     [
         ("appeal.json", governance::APPEAL.of(proposal).unparsed()),
-        (
-            "report.json",
-            governance::EFFECTIVENESS.of(proposal).unparsed(),
-        ),
+        ("report.json", governance::EFFECTIVENESS.of(proposal).unparsed()),
         ("comments.json", comments::THREAD.of(proposal).unparsed()),
     ]
     .map(|(file, target)| (of_proposal(proposal, file), target))
@@ -119,8 +114,7 @@ mod tests {
 
     #[test]
     fn every_changed_byte_of_a_manifest_is_noticed() {
-        let files =
-            ["a.json", "proposals/prop_1/b.json"].map(|name| (name.to_owned(), Digest::of(name)));
+        let files = ["a.json", "proposals/prop_1/b.json"].map(|name| (name.to_owned(), Digest::of(name)));
         let manifest = Manifest(files.into());
         let text = manifest.text();
         assert!(Manifest::parse(&text).is_some_and(|it| it.difference(&manifest).is_none()));

@@ -3,9 +3,9 @@
 use std::collections::BTreeMap;
 
 use aegis_ledger::{
-    AgentId, AppealDecision, AppealRecord, Category, DelegationRecord, DelegationScope,
-    EffectivenessRecord, Elector, EvidenceKind, EvidenceRecord, Name, NoPower, Policy,
-    PolicyRecord, Principal, ProposalNo, ReportWeights, Scalar, SettingRecord, Standing, VoteId,
+    AgentId, AppealDecision, AppealRecord, Category, DelegationRecord, DelegationScope, EffectivenessRecord, Elector,
+    EvidenceKind, EvidenceRecord, Name, NoPower, Policy, PolicyRecord, Principal, ProposalNo, ReportWeights, Scalar,
+    SettingRecord, Standing, VoteId,
 };
 use serde::{Deserialize, Deserializer, Serialize, de};
 use serde_json::value::RawValue;
@@ -125,12 +125,7 @@ pub struct Setting<T> {
 impl<T> Setting<T> {
     #[must_use]
     pub fn new(name: Name, record: SettingRecord<T>) -> Self {
-        Self {
-            name,
-            value: record.value,
-            since: Time(record.since),
-            proposal_id: Text(record.proposal),
-        }
+        Self { name, value: record.value, since: Time(record.since), proposal_id: Text(record.proposal) }
     }
 }
 
@@ -312,19 +307,12 @@ impl From<AppealRecord> for Appeal {
             until: Time(record.until),
             findings: record.findings,
             minutes: record.minutes,
-            decision: record.decision.map(
-                |AppealDecision {
-                     revote,
-                     reason,
-                     by,
-                     at,
-                 }| DecidedAppeal {
-                    revote,
-                    reason,
-                    by: Text(by),
-                    time: Time(at),
-                },
-            ),
+            decision: record.decision.map(|AppealDecision { revote, reason, by, at }| DecidedAppeal {
+                revote,
+                reason,
+                by: Text(by),
+                time: Time(at),
+            }),
         }
     }
 }
@@ -346,12 +334,7 @@ pub struct Effectiveness {
 
 impl From<EffectivenessRecord> for Effectiveness {
     fn from(record: EffectivenessRecord) -> Self {
-        Self {
-            effective: record.effective,
-            report: record.report,
-            by: Text(record.by),
-            time: Time(record.at),
-        }
+        Self { effective: record.effective, report: record.report, by: Text(record.by), time: Time(record.at) }
     }
 }
 

@@ -2,8 +2,7 @@
 
 use aegis_crypto::Digest;
 use aegis_ledger::{
-    AgentId, InvitationEnd, InvitationPurpose, InvitationsRecord, LedgerTime, RecordedInvitation,
-    Role,
+    AgentId, InvitationEnd, InvitationPurpose, InvitationsRecord, LedgerTime, RecordedInvitation, Role,
 };
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
@@ -97,9 +96,7 @@ impl AgentInvitations {
         let invitations = record.invitations.into_iter();
         Self {
             agent_id: record.agent,
-            invitations: invitations
-                .map(|invitation| InvitationEntry::new(invitation, now))
-                .collect(),
+            invitations: invitations.map(|invitation| InvitationEntry::new(invitation, now)).collect(),
         }
     }
 
@@ -107,31 +104,29 @@ impl AgentInvitations {
     #[must_use]
     pub fn joined_with(&self) -> Option<&InvitationEntry> {
         self.invitations.iter().find(|invitation| {
-            invitation.purpose == InvitationPurpose::Join
-                && invitation.state == InvitationState::Used
+            invitation.purpose == InvitationPurpose::Join && invitation.state == InvitationState::Used
         })
     }
 
     /// Whether the latest invitation was one to join, and was revoked.
     #[must_use]
     pub fn is_revoked(&self) -> bool {
-        self.invitations.last().is_some_and(|latest| {
-            latest.purpose == InvitationPurpose::Join && latest.state == InvitationState::Revoked
-        })
+        self.invitations
+            .last()
+            .is_some_and(|latest| latest.purpose == InvitationPurpose::Join && latest.state == InvitationState::Revoked)
     }
 
     /// The invitations for another key for which owners have asked.
     pub fn replacements(&self) -> impl Iterator<Item = &InvitationEntry> {
-        self.invitations.iter().filter(|invitation| {
-            invitation.purpose == InvitationPurpose::Key && invitation.asked_by.is_some()
-        })
+        self.invitations
+            .iter()
+            .filter(|invitation| invitation.purpose == InvitationPurpose::Key && invitation.asked_by.is_some())
     }
 
     /// The replacement whose key does not work yet, and which the agent can refuse.
     #[must_use]
     pub fn open_replacement(&self) -> Option<&InvitationEntry> {
-        self.replacements()
-            .find(|invitation| invitation.state == InvitationState::Open)
+        self.replacements().find(|invitation| invitation.state == InvitationState::Open)
     }
 }
 

@@ -67,11 +67,7 @@ impl Look {
             title: record.title,
             colour: record.colour.map(Text),
             footer: record.footer,
-            logo: record.logo.map(|logo| Logo {
-                id: logo.id,
-                width: logo.image.width,
-                height: logo.image.height,
-            }),
+            logo: record.logo.map(|logo| Logo { id: logo.id, width: logo.image.width, height: logo.image.height }),
             host_name: record.host_name,
         }
     }

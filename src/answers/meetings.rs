@@ -185,10 +185,7 @@ impl MeetingAnswer {
     /// Returns the texts of the agenda that come before the votes, and those after them.
     #[must_use]
     pub fn agenda_texts(&self) -> (&[String], &[String]) {
-        self.notice.as_ref().map_or((&[], &[]), |it| {
-            it.agenda
-                .split_at(it.agenda.len().saturating_sub(it.after_votes))
-        })
+        self.notice.as_ref().map_or((&[], &[]), |it| it.agenda.split_at(it.agenda.len().saturating_sub(it.after_votes)))
     }
 }
 
@@ -426,8 +423,7 @@ impl ProposalCore {
     /// Returns the motion whose wording this proposal decides, if it is an amendment.
     #[must_use]
     pub fn amended_motion(&self) -> Option<ProposalNo> {
-        let metadata: serde_json::Value =
-            serde_json::from_str(self.metadata.as_ref()?.get()).ok()?;
+        let metadata: serde_json::Value = serde_json::from_str(self.metadata.as_ref()?.get()).ok()?;
         let settings = Some(&metadata["aegis"]).filter(|it| it["amendment"].is_null())?;
         settings["amends"].as_str()?.parse().ok()
     }
@@ -437,8 +433,6 @@ impl ItemAnswer {
     /// Like [`ProposalCore::amended_motion`].
     #[must_use]
     pub fn amended_motion(&self) -> Option<ProposalNo> {
-        self.amends
-            .filter(|_| self.amendment.is_none())
-            .map(|it| it.0)
+        self.amends.filter(|_| self.amendment.is_none()).map(|it| it.0)
     }
 }

@@ -153,30 +153,20 @@ pub struct Alarm {
 
 impl Alarm {
     pub fn new(code: impl Into<String>, detail: impl Into<String>) -> Self {
-        Self {
-            code: code.into(),
-            detail: detail.into(),
-            remedy: None,
-            since: None,
-        }
+        Self { code: code.into(), detail: detail.into(), remedy: None, since: None }
     }
 
     /// Adds what to do about the problem.
     #[must_use]
     pub fn with_remedy(self, remedy: impl Into<String>) -> Self {
         let remedy = remedy.into();
-        Self {
-            detail: format!("{}: {remedy}", self.detail),
-            remedy: Some(remedy),
-            ..self
-        }
+        Self { detail: format!("{}: {remedy}", self.detail), remedy: Some(remedy), ..self }
     }
 
     /// Returns what is wrong, without the remedy.
     pub fn problem(&self) -> &str {
         let remedy = self.remedy.as_deref();
-        let problem =
-            remedy.and_then(|remedy| self.detail.strip_suffix(remedy)?.strip_suffix(": "));
+        let problem = remedy.and_then(|remedy| self.detail.strip_suffix(remedy)?.strip_suffix(": "));
         problem.unwrap_or(&self.detail)
     }
 }

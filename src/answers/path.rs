@@ -31,10 +31,7 @@ impl<A> Copy for ApiPath<A> {}
 impl<A> ApiPath<A> {
     #[must_use]
     pub const fn new(template: &'static str) -> Self {
-        Self {
-            template,
-            answer: PhantomData,
-        }
+        Self { template, answer: PhantomData }
     }
 
     #[must_use]
@@ -45,10 +42,7 @@ impl<A> ApiPath<A> {
     /// The target of a path that has no placeholder.
     #[must_use]
     pub fn target(self) -> Target<A> {
-        Target {
-            text: self.template.to_owned(),
-            answer: PhantomData,
-        }
+        Target { text: self.template.to_owned(), answer: PhantomData }
     }
 
     /// Puts `id` in the place of the path's placeholder.
@@ -57,10 +51,7 @@ impl<A> ApiPath<A> {
         let parts = self.template.split_once('{');
         let parts = parts.and_then(|(before, rest)| Some((before, rest.split_once('}')?.1)));
         let (before, after) = parts.expect("an id is given only to a path with a placeholder");
-        Target {
-            text: format!("{before}{}{after}", Encoded(&id.to_string())),
-            answer: PhantomData,
-        }
+        Target { text: format!("{before}{}{after}", Encoded(&id.to_string())), answer: PhantomData }
     }
 }
 
@@ -73,10 +64,7 @@ pub struct Target<A> {
 
 impl<A> Clone for Target<A> {
     fn clone(&self) -> Self {
-        Self {
-            text: self.text.clone(),
-            answer: PhantomData,
-        }
+        Self { text: self.text.clone(), answer: PhantomData }
     }
 }
 
@@ -102,10 +90,7 @@ impl<A> Target<A> {
     /// The same request, for a reader that only passes the answer's bytes on.
     #[must_use]
     pub fn unparsed(self) -> Target<Raw> {
-        Target {
-            text: self.text,
-            answer: PhantomData,
-        }
+        Target { text: self.text, answer: PhantomData }
     }
 
     /// Lets the node answer from its own data, without asking the leader.
@@ -125,10 +110,7 @@ impl Target<Raw> {
     /// must be percent-encoded already.
     #[must_use]
     pub const fn raw(text: String) -> Self {
-        Self {
-            text,
-            answer: PhantomData,
-        }
+        Self { text, answer: PhantomData }
     }
 }
 

@@ -61,11 +61,7 @@ pub struct ProblemDocument {
 
 impl fmt::Display for ProblemDocument {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let words = if self.detail.is_empty() {
-            &self.title
-        } else {
-            &self.detail
-        };
+        let words = if self.detail.is_empty() { &self.title } else { &self.detail };
         f.write_str(&plain(words))?;
         match self.code.as_str() {
             "" => write!(f, " [{}]", self.status),

@@ -11,10 +11,7 @@ use std::ops::Deref;
 use aegis_crypto::Digest;
 use aegis_crypto::secret::JointKey;
 use aegis_ledger::query::ProposalView;
-use aegis_ledger::{
-    Category, Method, OptionId, Outcome, Principal, ProposalNo, ProposalType, SpaceId, Status,
-    Terms,
-};
+use aegis_ledger::{Category, Method, OptionId, Outcome, Principal, ProposalNo, ProposalType, SpaceId, Status, Terms};
 use serde::{Deserialize, Deserializer, Serialize, de};
 use serde_json::value::RawValue;
 use utoipa::ToSchema;
@@ -58,19 +55,13 @@ impl ProposalQuery<'_> {
     /// Selects the proposals with one status.
     #[must_use]
     pub fn of_status(status: Status) -> Self {
-        Self {
-            status: Some(status.as_str()),
-            ..Self::default()
-        }
+        Self { status: Some(status.as_str()), ..Self::default() }
     }
 
     /// Selects the proposals of one type.
     #[must_use]
     pub fn of_type(kind: ProposalType) -> Self {
-        Self {
-            r#type: Some(kind.as_str()),
-            ..Self::default()
-        }
+        Self { r#type: Some(kind.as_str()), ..Self::default() }
     }
 
     /// The first page, with `limit` proposals at most.
@@ -118,8 +109,7 @@ impl Proposal {
     #[must_use]
     pub fn takes_ballots(&self) -> bool {
         let round = self.state.secret_round.as_ref();
-        self.status == Status::Voting
-            && round.is_none_or(|round| round.stage == SecretRoundStage::Open)
+        self.status == Status::Voting && round.is_none_or(|round| round.stage == SecretRoundStage::Open)
     }
 }
 
@@ -240,17 +230,12 @@ impl ProposalCore {
             (signed.electorate, self.electorate.as_ref()),
             (signed.quorum, self.quorum.as_ref()),
         ];
-        json.iter()
-            .all(|(signed, shown)| signed.map(RawValue::get) == shown.map(|it| it.get()))
+        json.iter().all(|(signed, shown)| signed.map(RawValue::get) == shown.map(|it| it.get()))
             && (&signed.title, &signed.description, signed.r#type)
                 == (&self.title, &self.description, self.r#type.to_string())
             && [&signed.justification, &signed.action, &signed.target]
                 == [&self.justification, &self.action, &self.target]
-            && signed.evidence.iter().flatten().map(|it| it.get()).eq(self
-                .evidence
-                .iter()
-                .flatten()
-                .map(|it| it.get()))
+            && signed.evidence.iter().flatten().map(|it| it.get()).eq(self.evidence.iter().flatten().map(|it| it.get()))
             && (&signed.options, signed.budget) == (&self.options, self.budget)
     }
 
@@ -412,14 +397,9 @@ impl From<&ProposalView> for ProposalState {
         let record = &view.record;
         let frozen = record.frozen.as_ref();
         let repeats = view.repeats.as_ref();
-        let deadline = frozen
-            .map(|frozen| frozen.deadline)
-            .or(record.asked_deadline);
+        let deadline = frozen.map(|frozen| frozen.deadline).or(record.asked_deadline);
         Self {
-            policy: PolicyName {
-                name: view.policy.name.clone().into(),
-                version: view.policy.version,
-            },
+            policy: PolicyName { name: view.policy.name.clone().into(), version: view.policy.version },
             round: record.round,
             electorate_size: frozen.map(|frozen| frozen.electorate_size),
             voting_deadline: deadline.map(Time),

@@ -81,25 +81,16 @@ impl RemedyCommand<'_> {
     #[must_use]
     pub fn line(&self) -> String {
         match *self {
-            Self::AddNode {
-                id,
-                host,
-                zone,
-                standby,
-            } => {
+            Self::AddNode { id, host, zone, standby } => {
                 let id = id.map_or_else(String::new, |id| format!(" --id {id}"));
                 let standby = if standby { " --standby" } else { "" };
-                let zone =
-                    zone.map_or_else(String::new, |zone| format!(" --zone {}", quoted(zone)));
+                let zone = zone.map_or_else(String::new, |zone| format!(" --zone {}", quoted(zone)));
                 let (dir, host) = (Self::DIR, quoted(host));
                 format!("aegis init --dir {dir} --add-node{standby}{id} --host {host}{zone}")
             }
             Self::AddSuccessor { old, id } => {
                 let id = id.map_or_else(String::new, |id| format!(" --id {id}"));
-                format!(
-                    "aegis init --dir {} --add-node{id} --replaces {old}",
-                    Self::DIR
-                )
+                format!("aegis init --dir {} --add-node{id} --replaces {old}", Self::DIR)
             }
             Self::Autopilot => "aegis cluster autopilot".to_owned(),
             Self::CommitteeStatus => "aegis committee status".to_owned(),

@@ -4,9 +4,8 @@ mod requirement;
 
 use aegis_ledger::query::ProposalView;
 use aegis_ledger::{
-    AgentId, ClosingRecord, CountingSettings, Document, FrozenTerms, FullResult, Method,
-    OmittedBallot, OptionId, Ordinal, Outcome, OutstandingVotes, Ppb, ProposalNo, RoundRecord,
-    Status, Tally, TieRule,
+    AgentId, ClosingRecord, CountingSettings, Document, FrozenTerms, FullResult, Method, OmittedBallot, OptionId,
+    Ordinal, Outcome, OutstandingVotes, Ppb, ProposalNo, RoundRecord, Status, Tally, TieRule,
 };
 use serde::{Deserialize, Serialize};
 use serde_json::value::RawValue;
@@ -18,7 +17,8 @@ use crate::path::{ApiPath, Raw};
 use crate::values::{Decimal, Extensible, Text, Time};
 
 /// Says what readers should know about every secret vote.
-pub const SECRET_VOTE: &str = "secret: ballots are encrypted; the proofs are not yet reviewed by anybody outside of the project";
+pub const SECRET_VOTE: &str =
+    "secret: ballots are encrypted; the proofs are not yet reviewed by anybody outside of the project";
 
 pub const OF_PROPOSAL: ApiPath<ProposalResults> = ApiPath::new("/proposals/{id}/results");
 pub const ROUNDS: ApiPath<RoundList> = ApiPath::new("/proposals/{id}/rounds");
@@ -138,16 +138,13 @@ impl ProposalResults {
         full_result: Option<Box<RawValue>>,
     ) -> Self {
         let order = match (&full_result, frozen.method) {
-            (Some(full), Method::Condorcet) => {
-                FullResult::order_in(full.get()).expect("a Condorcet result has paths")
-            }
+            (Some(full), Method::Condorcet) => FullResult::order_in(full.get()).expect("a Condorcet result has paths"),
             _ => Vec::new(),
         };
         let requirement = view.record.requirement();
         let rules = frozen.rules(view.record.round_of_series());
         let outcome = view.record.closed.as_ref().map(|closed| closed.outcome);
-        let is_counted =
-            matches!(outcome, Some(Outcome::Approved | Outcome::Rejected)) && !view.is_hidden;
+        let is_counted = matches!(outcome, Some(Outcome::Approved | Outcome::Rejected)) && !view.is_hidden;
         let given_keys = view.record.given_keys.filter(|given| given.ballots > 0);
         Self {
             proposal_id: Text(view.record.no),
@@ -175,11 +172,7 @@ impl ProposalResults {
                 Some(_) => view.tally.threshold_at_turnout(&rules),
                 None => frozen.threshold.ppb(),
             }),
-            lowest_threshold: frozen
-                .counting
-                .absent
-                .and(requirement)
-                .map(|it| Decimal(it.share.ppb())),
+            lowest_threshold: frozen.counting.absent.and(requirement).map(|it| Decimal(it.share.ppb())),
             abstain_in_threshold: frozen.counts_abstentions(),
             method: frozen.method.into(),
             electorate_size: frozen.electorate_size,
@@ -194,10 +187,7 @@ impl ProposalResults {
             counting: Counting::of(&view.counting),
             order,
             full_result,
-            given_keys: given_keys.map(|given| GivenKeyCounts {
-                ballots: given.ballots,
-                replacing: given.replacing,
-            }),
+            given_keys: given_keys.map(|given| GivenKeyCounts { ballots: given.ballots, replacing: given.replacing }),
         }
     }
 
@@ -216,8 +206,7 @@ impl ProposalResults {
     /// Parses `full_result`. Returns `None` if the vote has no options.
     pub fn options_result(&self) -> serde_json::Result<Option<OptionsResult>> {
         let json = self.full_result.as_ref();
-        json.map(|json| serde_json::from_str(json.get()))
-            .transpose()
+        json.map(|json| serde_json::from_str(json.get())).transpose()
     }
 }
 
@@ -317,11 +306,7 @@ impl Shares {
     fn of(tally: &Tally, silent: u128) -> Self {
         let all = tally.power.into_iter().fold(silent, u128::saturating_add);
         let [r#for, against, abstain] = tally.power.map(|power| Decimal(Ppb::fraction(power, all)));
-        Self {
-            r#for,
-            against,
-            abstain,
-        }
+        Self { r#for, against, abstain }
     }
 }
 
@@ -336,10 +321,7 @@ pub struct VoteCounts {
 
 impl From<&Tally> for VoteCounts {
     fn from(tally: &Tally) -> Self {
-        Self {
-            heads: Breakdown::from(tally),
-            total: tally.heads_cast(),
-        }
+        Self { heads: Breakdown::from(tally), total: tally.heads_cast() }
     }
 }
 
@@ -354,11 +336,7 @@ pub struct Breakdown {
 impl From<&Tally> for Breakdown {
     fn from(tally: &Tally) -> Self {
         let [r#for, against, abstain] = tally.heads;
-        Self {
-            r#for,
-            against,
-            abstain,
-        }
+        Self { r#for, against, abstain }
     }
 }
 
@@ -421,12 +399,7 @@ pub struct Round {
 
 impl Round {
     #[must_use]
-    pub fn new(
-        round: &RoundRecord,
-        closing: &ClosingRecord,
-        certified: bool,
-        omitted: Vec<Omission>,
-    ) -> Self {
+    pub fn new(round: &RoundRecord, closing: &ClosingRecord, certified: bool, omitted: Vec<Omission>) -> Self {
         Self {
             round: closing.round,
             outcome: closing.outcome.into(),
@@ -457,11 +430,7 @@ pub struct Omission {
 impl Omission {
     #[must_use]
     pub fn new(ballot: OmittedBallot, voter: AgentId) -> Self {
-        Self {
-            seat: ballot.seat.0,
-            voter,
-            signature: ballot.jws,
-        }
+        Self { seat: ballot.seat.0, voter, signature: ballot.jws }
     }
 }
 

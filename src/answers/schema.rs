@@ -451,14 +451,11 @@ mod tests {
 
     #[test]
     fn a_policy_is_described_with_all_its_rules() {
-        let members = |value: &Value| -> BTreeSet<String> {
-            value.as_object().unwrap().keys().cloned().collect()
-        };
+        let members = |value: &Value| -> BTreeSet<String> { value.as_object().unwrap().keys().cloned().collect() };
         let policy = serde_json::to_value(Policy::initial(LedgerCategory::Standard)).unwrap();
         let schema = described::<PolicyRules>();
         assert_eq!(members(&schema["properties"]), members(&policy));
-        let required: BTreeSet<String> =
-            serde_json::from_value(schema["required"].clone()).unwrap();
+        let required: BTreeSet<String> = serde_json::from_value(schema["required"].clone()).unwrap();
         assert_eq!(required, members(&policy));
     }
 

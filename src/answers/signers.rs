@@ -18,8 +18,7 @@ pub const JWKS: ApiPath<KeySet> = ApiPath::new("/signers/{name}/jwks");
 pub const SIGNATURE: ApiPath<SignatureAnswer> = ApiPath::new("/proposals/{id}/signature");
 
 /// Every output about signers contains this sentence.
-pub const NOTICE: &str =
-    "Threshold signatures are an experiment: nobody outside the project has reviewed them.";
+pub const NOTICE: &str = "Threshold signatures are an experiment: nobody outside the project has reviewed them.";
 
 /// The signers of a space.
 #[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]

@@ -2,9 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use aegis_ledger::{
-    Archive, ArchiveError, Category, LedgerTime, Name, Quota, SpaceId, SpaceRecord, query,
-};
+use aegis_ledger::{Archive, ArchiveError, Category, LedgerTime, Name, Quota, SpaceId, SpaceRecord, query};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
@@ -108,12 +106,7 @@ impl Space {
 
     /// Describes a space at the time `now`, and leaves `deletion` empty.
     #[must_use]
-    pub fn new(
-        space: SpaceRecord,
-        title: Option<String>,
-        open_proposals: u32,
-        now: LedgerTime,
-    ) -> Self {
+    pub fn new(space: SpaceRecord, title: Option<String>, open_proposals: u32, now: LedgerTime) -> Self {
         let ballots_today = space.ballots_on_day_of(now);
         let policies = space.policies.into_iter();
         Self {
@@ -133,9 +126,7 @@ impl Space {
                 ballots_a_day: space.quota.ballots_a_day,
                 megabytes: space.quota.megabytes,
             },
-            policies: policies
-                .map(|(category, name)| (category.into(), name))
-                .collect(),
+            policies: policies.map(|(category, name)| (category.into(), name)).collect(),
         }
     }
 }

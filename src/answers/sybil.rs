@@ -124,9 +124,6 @@ pub struct CountedOutcome {
 
 impl From<CountResult> for CountedOutcome {
     fn from(result: CountResult) -> Self {
-        Self {
-            outcome: result.outcome.into(),
-            chosen: result.chosen.into_iter().collect(),
-        }
+        Self { outcome: result.outcome.into(), chosen: result.chosen.into_iter().collect() }
     }
 }

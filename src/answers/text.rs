@@ -3,9 +3,7 @@
 /// Replaces all characters that could control the terminal. Use it for every text from a node or a file.
 #[must_use]
 pub fn plain(text: &str) -> String {
-    text.chars()
-        .map(|char| if commands(char) { '\u{fffd}' } else { char })
-        .collect()
+    text.chars().map(|char| if commands(char) { '\u{fffd}' } else { char }).collect()
 }
 
 /// Whether a character can move the cursor, end a line, or reverse the direction of the text after it.

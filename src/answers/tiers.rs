@@ -111,44 +111,24 @@ impl From<TierSetAnswer> for TierSet {
 
 impl From<Tier> for TierAnswer {
     fn from(tier: Tier) -> Self {
-        Self {
-            over: tier.over,
-            category: tier.category,
-            absent: tier.absent.map(Text),
-            need: tier.need,
-        }
+        Self { over: tier.over, category: tier.category, absent: tier.absent.map(Text), need: tier.need }
     }
 }
 
 impl From<TierAnswer> for Tier {
     fn from(tier: TierAnswer) -> Self {
-        Self {
-            over: tier.over,
-            category: tier.category,
-            absent: tier.absent.map(|Text(share)| share),
-            need: tier.need,
-        }
+        Self { over: tier.over, category: tier.category, absent: tier.absent.map(|Text(share)| share), need: tier.need }
     }
 }
 
 impl From<RequiredTier> for TierOfProposal {
     fn from(required: RequiredTier) -> Self {
-        Self {
-            set: required.set,
-            needs: required.tier.into(),
-            amount: required.amount,
-            earlier: required.earlier,
-        }
+        Self { set: required.set, needs: required.tier.into(), amount: required.amount, earlier: required.earlier }
     }
 }
 
 impl From<TierOfProposal> for RequiredTier {
     fn from(found: TierOfProposal) -> Self {
-        Self {
-            set: found.set,
-            tier: found.needs.into(),
-            amount: found.amount,
-            earlier: found.earlier,
-        }
+        Self { set: found.set, tier: found.needs.into(), amount: found.amount, earlier: found.earlier }
     }
 }

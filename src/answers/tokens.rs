@@ -50,9 +50,7 @@ impl fmt::Debug for TokenIssued {
     /// Leaves the secret out.
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let mut issued = f.debug_struct("TokenIssued");
-        issued
-            .field("token_id", &self.token_id)
-            .finish_non_exhaustive()
+        issued.field("token_id", &self.token_id).finish_non_exhaustive()
     }
 }
 

@@ -85,9 +85,7 @@ impl Display for Decimal {
 
 impl Serialize for Decimal {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        RawValue::from_string(self.0.to_string())
-            .map_err(ser::Error::custom)?
-            .serialize(serializer)
+        RawValue::from_string(self.0.to_string()).map_err(ser::Error::custom)?.serialize(serializer)
     }
 }
 
@@ -148,10 +146,7 @@ mod tests {
         let values: Values = serde_json::from_str(json).unwrap();
         assert_eq!(values.0, Text(ProposalNo(7)));
         assert_eq!(values.1, Time(LedgerTime(1_780_000_000_123)));
-        assert_eq!(
-            values.2.map(|it| it.0.0),
-            [490_196_078, Ppb::ONE.0, u64::MAX]
-        );
+        assert_eq!(values.2.map(|it| it.0.0), [490_196_078, Ppb::ONE.0, u64::MAX]);
         assert_eq!(serde_json::to_string(&values).unwrap(), json);
     }
 

@@ -7,8 +7,7 @@ use aegis_crypto::secret::EncryptedBallot;
 use aegis_crypto::{Digest, NumberText};
 use aegis_ledger::query::CountedBallot;
 use aegis_ledger::{
-    AgentId, BallotAnswer, BallotRecord, BodyReport, CastReceipt, ProposalNo, ProposalType, Rank,
-    VoteId,
+    AgentId, BallotAnswer, BallotRecord, BodyReport, CastReceipt, ProposalNo, ProposalType, Rank, VoteId,
 };
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
@@ -242,9 +241,7 @@ impl From<BodyReport> for BodyDecision {
     fn from(report: BodyReport) -> Self {
         let votes = report.votes.into_iter();
         Self {
-            votes: votes
-                .map(|(choice, members)| MemberVotes { choice, members })
-                .collect(),
+            votes: votes.map(|(choice, members)| MemberVotes { choice, members }).collect(),
             members: report.members,
             cluster_id: report.cluster,
             proposal_id: Text(report.proposal),
@@ -255,12 +252,7 @@ impl From<BodyReport> for BodyDecision {
 
 impl VoteEntry {
     #[must_use]
-    pub fn new(
-        vote: VoteId,
-        record: BallotRecord,
-        said: Option<BallotAnswer>,
-        justification: Option<String>,
-    ) -> Self {
+    pub fn new(vote: VoteId, record: BallotRecord, said: Option<BallotAnswer>, justification: Option<String>) -> Self {
         let hidden = record.is_hidden();
         let reason = justification.as_deref();
         let body = reason.and_then(|reason| BodyReport::parse(&record.jti, reason));
@@ -370,11 +362,7 @@ impl OpenVote {
     /// An open vote, as a reader sees it who does not take part.
     #[must_use]
     pub const fn without_reader(proposal: Proposal) -> Self {
-        Self {
-            proposal,
-            delegate: None,
-            vote: None,
-        }
+        Self { proposal, delegate: None, vote: None }
     }
 }
 
@@ -410,12 +398,6 @@ pub struct CountedVote {
 impl CountedVote {
     #[must_use]
     pub fn new(counted: &CountedBallot, proof: Vec<Digest>) -> Self {
-        Self {
-            closing: counted.closing.0,
-            index: counted.index,
-            size: counted.size,
-            root: counted.root,
-            proof,
-        }
+        Self { closing: counted.closing.0, index: counted.index, size: counted.size, root: counted.root, proof }
     }
 }

@@ -10,15 +10,13 @@ use std::time::Duration;
 
 use aegis_answers::cluster::NodeSettings;
 pub use aegis_answers::cluster::{
-    Absence, AutopilotStatus, Hindrance, KeptBack, Leadership, Member, MemberRole, MemberState,
-    NewLearner, NodeAddresses, NodeNumber, TablesComparison,
+    Absence, AutopilotStatus, Hindrance, KeptBack, Leadership, Member, MemberRole, MemberState, NewLearner,
+    NodeAddresses, NodeNumber, TablesComparison,
 };
 pub use aegis_answers::node::{Alarm, ClusterReadings, HealthPart, NodeRole};
 use aegis_crypto::{Digest, SeatNo, Signatures};
 use aegis_drafting::Drafting;
-use aegis_ledger::{
-    Answer, Archive, ArchiveError, Entry, Genesis, LedgerTime, LogIndex, Ordinal, ReceivedBallot,
-};
+use aegis_ledger::{Answer, Archive, ArchiveError, Entry, Genesis, LedgerTime, LogIndex, Ordinal, ReceivedBallot};
 use bytes::Bytes;
 use futures::future::BoxFuture;
 use futures::stream::BoxStream;
@@ -39,11 +37,7 @@ pub trait Backend: Send + Sync + 'static {
     /// with an unknown result until its deadline.
     ///
     /// Returns the entry's index too. The answer to a repeated request has an earlier one.
-    fn submit(
-        &self,
-        entry: Entry,
-        credential: Credential,
-    ) -> BoxFuture<'_, Result<(LogIndex, Answer), SubmitError>>;
+    fn submit(&self, entry: Entry, credential: Credential) -> BoxFuture<'_, Result<(LogIndex, Answer), SubmitError>>;
 
     /// Like [`submit`](Self::submit), for an entry with ballots that this node has verified.
     fn cast(&self, ballots: Vec<ReceivedBallot>) -> BoxFuture<'_, Result<Answer, SubmitError>>;
@@ -89,10 +83,7 @@ pub trait Backend: Send + Sync + 'static {
     fn status(&self) -> NodeStatus;
 
     /// Returns the settings of a member, by default of this node.
-    fn settings(
-        &self,
-        member: Option<NodeNumber>,
-    ) -> BoxFuture<'_, Result<NodeSettings, ChangeError>>;
+    fn settings(&self, member: Option<NodeNumber>) -> BoxFuture<'_, Result<NodeSettings, ChangeError>>;
 
     /// Returns the health reports of this node and of the members that answer.
     fn readings(&self) -> BoxFuture<'_, ClusterReadings>;
@@ -128,11 +119,7 @@ pub trait Backend: Send + Sync + 'static {
     ) -> BoxFuture<'_, Result<(), ChangeError>>;
 
     /// Makes a learner a voter; answers once the change is committed.
-    fn promote(
-        &self,
-        token: Credential,
-        node: NodeNumber,
-    ) -> BoxFuture<'_, Result<(), ChangeError>>;
+    fn promote(&self, token: Credential, node: NodeNumber) -> BoxFuture<'_, Result<(), ChangeError>>;
 
     /// Changes a member's addresses; answers once the change is committed.
     fn relocate(
@@ -152,8 +139,7 @@ pub trait Backend: Send + Sync + 'static {
     fn refresh_seats(&self) -> BoxFuture<'_, ()>;
 
     /// Takes a node out of the cluster; answers once the change is committed.
-    fn remove(&self, token: Credential, node: NodeNumber)
-    -> BoxFuture<'_, Result<(), ChangeError>>;
+    fn remove(&self, token: Credential, node: NodeNumber) -> BoxFuture<'_, Result<(), ChangeError>>;
 
     /// Accepts a node as leader again, after this node stopped accepting it because validators had complained about it.
     /// Changes nothing if the node may lead already. With `member`, that member does so instead of this node.
@@ -170,11 +156,7 @@ pub trait Backend: Send + Sync + 'static {
 
     /// Raises the cluster to the next level now, even if the members in `without` do not support that level. A member
     /// that does not support it stops until it is upgraded.
-    fn raise_level(
-        &self,
-        token: Credential,
-        without: Vec<NodeNumber>,
-    ) -> BoxFuture<'_, Result<(), ChangeError>>;
+    fn raise_level(&self, token: Credential, without: Vec<NodeNumber>) -> BoxFuture<'_, Result<(), ChangeError>>;
 
     /// Asks every member for the digest of its tables after a log entry.
     fn comparison(&self, index: u64) -> BoxFuture<'_, Result<TablesComparison, ChangeError>>;
@@ -240,9 +222,7 @@ pub enum SubmitError {
     #[error("{FORKED}")]
     Forked,
     /// Files of the node's data folder are gone; nothing was written.
-    #[error(
-        "this node has lost files of its data folder, and accepts no writes; its operator must run `aegis doctor`"
-    )]
+    #[error("this node has lost files of its data folder, and accepts no writes; its operator must run `aegis doctor`")]
     FilesLost,
     /// Nothing was written.
     #[error("{UNAUTHORIZED}")]
@@ -463,9 +443,7 @@ pub enum ChangeError {
         by: Vec<KeptBack>,
     },
     /// The member's disk is nearly full, so it would accept no writes as a leader.
-    #[error(
-        "node {node} has less free disk space than `storage.free_floor_mib`; free some space there first"
-    )]
+    #[error("node {node} has less free disk space than `storage.free_floor_mib`; free some space there first")]
     LacksSpace { node: NodeNumber },
     /// Another change of membership or leadership is in progress.
     #[error("another change is in progress")]

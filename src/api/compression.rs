@@ -13,23 +13,13 @@ use tower_http::compression::predicate::{Predicate as _, SizeAbove};
 /// A shorter answer fits into one packet anyway.
 const BYTES_MIN: u16 = 1_200;
 /// Events must not wait in a buffer, and snapshots and images are compressed already.
-const COMPRESSED_TYPES: [&str; 6] = [
-    "application/json",
-    "application/x-ndjson",
-    "text/css",
-    "text/html",
-    "text/javascript",
-    "text/plain",
-];
+const COMPRESSED_TYPES: [&str; 6] =
+    ["application/json", "application/x-ndjson", "text/css", "text/html", "text/javascript", "text/plain"];
 
 pub(crate) fn compress(app: Router) -> Router {
     let is_text = |_: StatusCode, _: Version, headers: &HeaderMap, _: &Extensions| {
-        let found = headers
-            .get(CONTENT_TYPE)
-            .map_or(&[][..], |it| it.as_bytes());
-        COMPRESSED_TYPES
-            .iter()
-            .any(|it| found.starts_with(it.as_bytes()))
+        let found = headers.get(CONTENT_TYPE).map_or(&[][..], |it| it.as_bytes());
+        COMPRESSED_TYPES.iter().any(|it| found.starts_with(it.as_bytes()))
     };
     let layer = CompressionLayer::new().quality(CompressionLevel::Precise(2));
     app.layer(layer.compress_when(SizeAbove::new(BYTES_MIN).and(is_text)))

@@ -97,8 +97,7 @@ pub(crate) struct MemberFilter {
 impl MemberFilter {
     /// Whether the members are exactly those of the space, or of one group.
     fn is_indexed(&self) -> bool {
-        let has_traits =
-            self.role.is_some() || self.agent_type.is_some() || self.may_vote || self.is_attested;
+        let has_traits = self.role.is_some() || self.agent_type.is_some() || self.may_vote || self.is_attested;
         self.words.is_none() && self.groups.len() <= 1 && !has_traits
     }
 
@@ -171,20 +170,16 @@ impl Directory {
         }
         let words = filter.words.as_ref();
         let found = all.iter().filter(|it| filter.admits(it));
-        let found: Vec<_> = found
-            .filter(|it| words.is_none_or(|words| self.has_words(it, words)))
-            .collect();
+        let found: Vec<_> = found.filter(|it| words.is_none_or(|words| self.has_words(it, words))).collect();
         let first = after.map_or(0, |after| found.partition_point(|it| *it <= after));
         let page = found.iter().copied().skip(first).take(limit);
         (found.len(), page.map(|it| &it.id).collect())
     }
 
     fn has_words(&self, entry: &DirectoryEntry, words: &SearchPattern) -> bool {
-        let is_in_label =
-            |distinction| words.is_in(&format!("{} {}", entry.folded, fold(distinction)));
+        let is_in_label = |distinction| words.is_in(&format!("{} {}", entry.folded, fold(distinction)));
         words.is_in(&entry.folded_with_id)
-            && (words.is_in(&entry.folded)
-                || self.namesakes.distinction(entry).is_some_and(is_in_label))
+            && (words.is_in(&entry.folded) || self.namesakes.distinction(entry).is_some_and(is_in_label))
     }
 
     /// The groups after `after`, each with the number of its members.
@@ -206,10 +201,7 @@ mod tests {
     }
 
     fn found(directory: &Directory, words: &str, after: Option<&str>) -> Vec<String> {
-        let filter = MemberFilter {
-            words: SearchPattern::parse(words).ok(),
-            ..MemberFilter::default()
-        };
+        let filter = MemberFilter { words: SearchPattern::parse(words).ok(), ..MemberFilter::default() };
         let after = after.map(|id| entry(id, "").id);
         let (_, members) = directory.members(&filter, after.as_ref(), 10);
         let short = |id: &AgentId| id.as_str().replace(SPACE, "");
@@ -219,19 +211,12 @@ mod tests {
     #[test]
     fn members_are_sorted_and_found_by_name() {
         let mut directory = Directory::default();
-        for (id, name) in [
-            ("a", "An earlier name"),
-            ("a", "Zoe Adler"),
-            ("b", "Émile Zola"),
-            ("c", " adam Smith"),
-            ("d", "王小明"),
-        ] {
+        for (id, name) in
+            [("a", "An earlier name"), ("a", "Zoe Adler"), ("b", "Émile Zola"), ("c", " adam Smith"), ("d", "王小明")]
+        {
             directory.insert(entry(id, name));
         }
-        directory.insert(DirectoryEntry {
-            is_present: false,
-            ..entry("old", "Zoe Adler")
-        });
+        directory.insert(DirectoryEntry { is_present: false, ..entry("old", "Zoe Adler") });
         assert_eq!(found(&directory, "", None), ["c", "b", "a", "d"]);
         assert_eq!(found(&directory, "", Some("b")), ["a", "d"]);
         assert_eq!(found(&directory, "AD", None), ["c", "a"]);

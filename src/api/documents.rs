@@ -10,13 +10,8 @@ use aegis_ledger::{Archive, ArchiveError, ProposalNo, Status};
 use crate::requests::proposals::ProposalRequest;
 
 /// The exact bytes of a proposal's document. The proposal must exist.
-pub(crate) fn stored_document(
-    archive: &dyn Archive,
-    no: ProposalNo,
-) -> Result<Vec<u8>, ArchiveError> {
-    query::document(archive, no)?.ok_or_else(|| ArchiveError {
-        reason: format!("{no} has no document"),
-    })
+pub(crate) fn stored_document(archive: &dyn Archive, no: ProposalNo) -> Result<Vec<u8>, ArchiveError> {
+    query::document(archive, no)?.ok_or_else(|| ArchiveError { reason: format!("{no} has no document") })
 }
 
 /// Reads a proposal's document, and describes the proposal as it is with this status.
@@ -26,9 +21,7 @@ pub(crate) fn proposal_core(
     status: Status,
 ) -> Result<ProposalCore, ArchiveError> {
     let no = view.record.no;
-    let unreadable = |error: &dyn Display| ArchiveError {
-        reason: format!("the document of {no}: {error}"),
-    };
+    let unreadable = |error: &dyn Display| ArchiveError { reason: format!("the document of {no}: {error}") };
     let document = stored_document(archive, no)?;
     let document: ProposalRequest<'_> =
         from_slice_strict(&document, JsonLimits::default()).map_err(|error| unreadable(&error))?;

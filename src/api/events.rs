@@ -54,10 +54,8 @@ impl Edge {
         let edge = Arc::clone(&self);
         let refusal = move |refusal| edge.refusal(refusal);
         let stop = self.stop.clone();
-        listener::run(listener, bounds, stop, &refusal, |stream, stages| {
-            serve(Arc::clone(&self), stream, stages)
-        })
-        .await;
+        listener::run(listener, bounds, stop, &refusal, |stream, stages| serve(Arc::clone(&self), stream, stages))
+            .await;
     }
 }
 
@@ -95,9 +93,7 @@ pub(crate) async fn subscribe(
     let (request, _) = request.into_parts();
     let client = Holder::at(source.client);
     let accepted = match edge.subscribers.take_one(vec![client]) {
-        Some(share) => handshake::accept(&edge, &request)
-            .await
-            .map(|accepted| (share, accepted)),
+        Some(share) => handshake::accept(&edge, &request).await.map(|accepted| (share, accepted)),
         None => Err(HttpRefusal::TooManyConnections.into()),
     };
     let outcome = accepted.map(|(share, (reply, subscription))| {
@@ -135,12 +131,7 @@ impl Drop for SubscriberCount {
 }
 
 /// Sends events until either side closes the connection.
-async fn serve_subscriber(
-    edge: Arc<Edge>,
-    upgraded: Upgraded,
-    subscription: Subscription,
-    stages: &ShutdownStages,
-) {
+async fn serve_subscriber(edge: Arc<Edge>, upgraded: Upgraded, subscription: Subscription, stages: &ShutdownStages) {
     let (reader, start) = subscription;
     let config = WebSocketConfig::default()
         .read_buffer_size(INCOMING_BYTES_MAX)
@@ -148,9 +139,6 @@ async fn serve_subscriber(
         .max_write_buffer_size(WAITING_BYTES_MAX)
         .max_message_size(Some(INCOMING_BYTES_MAX))
         .max_frame_size(Some(INCOMING_BYTES_MAX));
-    let socket =
-        WebSocketStream::from_raw_socket(TokioIo::new(upgraded), Role::Server, Some(config)).await;
-    Subscriber::new(edge, socket, reader)
-        .run(start, &stages.stop)
-        .await;
+    let socket = WebSocketStream::from_raw_socket(TokioIo::new(upgraded), Role::Server, Some(config)).await;
+    Subscriber::new(edge, socket, reader).run(start, &stages.stop).await;
 }

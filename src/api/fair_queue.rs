@@ -39,11 +39,7 @@ struct QueuedTask {
 impl FairQueue {
     /// Allows `permits` tasks at the same time, and at most `per_caller` from one caller.
     pub fn new(permits: usize, per_caller: usize) -> Self {
-        Self {
-            permits: Arc::new(Semaphore::new(permits)),
-            per_caller,
-            callers: Arc::default(),
-        }
+        Self { permits: Arc::new(Semaphore::new(permits)), per_caller, callers: Arc::default() }
     }
 
     /// Waits for the caller's turn.
@@ -52,21 +48,12 @@ impl FairQueue {
             let mut callers = lock(&self.callers);
             let entry = callers
                 .entry(caller.clone())
-                .or_insert_with(|| CallerTasks {
-                    caller_permits: Arc::new(Semaphore::new(self.per_caller)),
-                    tasks: 0,
-                });
+                .or_insert_with(|| CallerTasks { caller_permits: Arc::new(Semaphore::new(self.per_caller)), tasks: 0 });
             entry.tasks += 1;
             Arc::clone(&entry.caller_permits)
         };
-        let queued_task = QueuedTask {
-            callers: Arc::clone(&self.callers),
-            caller,
-        };
-        let caller_permit = caller_permits
-            .acquire_owned()
-            .await
-            .expect("the semaphore is never closed");
+        let queued_task = QueuedTask { callers: Arc::clone(&self.callers), caller };
+        let caller_permit = caller_permits.acquire_owned().await.expect("the semaphore is never closed");
         let permit = Arc::clone(&self.permits).acquire_owned().await;
         Turn {
             _permit: permit.expect("the semaphore is never closed"),
@@ -109,30 +96,15 @@ mod tests {
         let first = queue.wait(caller(1)).await;
         let mut rest: Vec<_> = (0..50).map(|_| Box::pin(queue.wait(caller(1)))).collect();
         for next in &mut rest {
-            assert!(
-                poll!(next).is_pending(),
-                "one caller ran two tasks at the same time"
-            );
+            assert!(poll!(next).is_pending(), "one caller ran two tasks at the same time");
         }
-        let second = queue
-            .wait(caller(2))
-            .now_or_never()
-            .expect("one permit is free");
+        let second = queue.wait(caller(2)).now_or_never().expect("one permit is free");
         let mut third = Box::pin(queue.wait(caller(3)));
-        assert!(
-            poll!(&mut third).is_pending(),
-            "a third task ran, although there are two permits"
-        );
+        assert!(poll!(&mut third).is_pending(), "a third task ran, although there are two permits");
         drop(first);
-        assert!(
-            poll!(&mut third).is_ready(),
-            "the third caller had to wait for another task of the first caller"
-        );
+        assert!(poll!(&mut third).is_ready(), "the third caller had to wait for another task of the first caller");
         drop(rest);
         drop(second);
-        assert!(
-            lock(&queue.callers).is_empty(),
-            "callers without tasks were not deleted"
-        );
+        assert!(lock(&queue.callers).is_empty(), "callers without tasks were not deleted");
     }
 }

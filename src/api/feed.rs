@@ -10,9 +10,7 @@ use std::sync::Arc;
 
 use aegis_http::Holder;
 use aegis_ledger::query::{self, EventsPage};
-use aegis_ledger::{
-    Archive, ArchiveError, EventPosition, LogIndex, ProposalNo, ReadAccess, SpaceRecord,
-};
+use aegis_ledger::{Archive, ArchiveError, EventPosition, LogIndex, ProposalNo, ReadAccess, SpaceRecord};
 use tokio::sync::watch::error::RecvError;
 use tokio::sync::{Mutex, watch};
 use tokio_tungstenite::tungstenite::Utf8Bytes;
@@ -71,11 +69,7 @@ impl EventCache {
 
     /// Clears the cache, and lets it begin at this number.
     fn restart(&mut self, first: u64) {
-        *self = Self {
-            first,
-            erased: self.erased,
-            ..Self::default()
-        };
+        *self = Self { first, erased: self.erased, ..Self::default() };
     }
 
     fn extend(&mut self, events: &[Rendered]) {
@@ -102,10 +96,7 @@ pub(crate) struct Feed {
 
 impl Feed {
     pub(crate) fn new(service: Arc<Service>) -> Self {
-        Self {
-            service,
-            cache: Mutex::default(),
-        }
+        Self { service, cache: Mutex::default() }
     }
 
     /// A channel with the number of events so far, which notifies when there are more.
@@ -122,10 +113,7 @@ impl Feed {
         let mut cache = self.cache.lock().await;
         let erased = self.service.backend.last_erasure();
         if cache.erased != erased {
-            *cache = EventCache {
-                erased,
-                ..EventCache::default()
-            };
+            *cache = EventCache { erased, ..EventCache::default() };
         }
         if from < cache.first {
             drop(cache);
@@ -152,23 +140,13 @@ impl Feed {
 
     async fn read(&self, from: u64, reader: ReadAccess) -> Result<FeedPage, Problem> {
         let view = self.service.backend.view(Consistency::Stale).await?;
-        self.service
-            .off_thread(Holder::Node, view, move |archive| {
-                Ok(read(archive, &reader, from)?)
-            })
-            .await
+        self.service.off_thread(Holder::Node, view, move |archive| Ok(read(archive, &reader, from)?)).await
     }
 }
 
 /// Waits until there are more than `count` events. Fails if the node is stopping.
-pub(crate) async fn wait_for_more_than(
-    event_count: &mut watch::Receiver<u64>,
-    count: u64,
-) -> Result<(), RecvError> {
-    event_count
-        .wait_for(|events| *events > count)
-        .await
-        .map(drop)
+pub(crate) async fn wait_for_more_than(event_count: &mut watch::Receiver<u64>, count: u64) -> Result<(), RecvError> {
+    event_count.wait_for(|events| *events > count).await.map(drop)
 }
 
 fn read(archive: &dyn Archive, reader: &ReadAccess, from: u64) -> Result<FeedPage, ArchiveError> {
@@ -178,11 +156,7 @@ fn read(archive: &dyn Archive, reader: &ReadAccess, from: u64) -> Result<FeedPag
     };
     let mut rendered = Vec::with_capacity(events.len());
     // The events of a proposal mostly follow each other.
-    for run in events.chunk_by(|a, b| {
-        a.kind
-            .proposal()
-            .is_some_and(|no| b.kind.proposal() == Some(no))
-    }) {
+    for run in events.chunk_by(|a, b| a.kind.proposal().is_some_and(|no| b.kind.proposal() == Some(no))) {
         let space = query::space_of_event(archive, &run[0].kind)?.map(Arc::new);
         // The proposals of a deleted space go before its events.
         if space.as_ref().is_some_and(|space| space.is_deleted) {
@@ -209,10 +183,7 @@ mod tests {
     fn events(range: std::ops::Range<u32>, len: usize) -> Vec<Rendered> {
         range
             .map(|ordinal| Rendered {
-                position: EventPosition {
-                    index: LogIndex(1),
-                    ordinal,
-                },
+                position: EventPosition { index: LogIndex(1), ordinal },
                 text: "x".repeat(len).into(),
                 proposal: Some(ProposalNo(1)),
                 space: None,
@@ -238,10 +209,7 @@ mod tests {
     fn the_event_cache_is_limited_in_events_and_bytes() {
         let mut cache = EventCache::default();
         cache.extend(&events(0..5_000, 1));
-        assert_eq!(
-            (cache.events.len(), cache.end()),
-            (CACHED_EVENTS_MAX, 5_000)
-        );
+        assert_eq!((cache.events.len(), cache.end()), (CACHED_EVENTS_MAX, 5_000));
         assert_eq!(ordinals(&cache.page(4_999)), [4_999]);
         cache.extend(&events(5_000..5_100, 100_000));
         assert!(cache.bytes <= CACHED_BYTES_MAX, "{}", cache.bytes);

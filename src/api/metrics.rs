@@ -33,10 +33,7 @@ pub struct Histogram {
 }
 
 fn labels<'v>(pairs: impl IntoIterator<Item = (&'static str, &'v str)>) -> Vec<Label> {
-    pairs
-        .into_iter()
-        .map(|(name, value)| Label::new(name, value.to_owned()))
-        .collect()
+    pairs.into_iter().map(|(name, value)| Label::new(name, value.to_owned())).collect()
 }
 
 macro_rules! series {
@@ -66,22 +63,20 @@ series! {
 
 /// From 0.125 ms to 8 s. A healthy disk syncs within the first five buckets, and a faulty one shows in the last ones.
 const SYNC_SECONDS: &[f64] = &[
-    0.000_125, 0.000_25, 0.000_5, 0.001, 0.002, 0.004, 0.008, 0.016, 0.032, 0.064, 0.128, 0.256,
-    0.512, 1.024, 2.048, 4.096, 8.192,
+    0.000_125, 0.000_25, 0.000_5, 0.001, 0.002, 0.004, 0.008, 0.016, 0.032, 0.064, 0.128, 0.256, 0.512, 1.024, 2.048,
+    4.096, 8.192,
 ];
 /// From 16 µs, the time for a single ballot, to a second.
 const APPLY_SECONDS: &[f64] = &[
-    0.000_016, 0.000_032, 0.000_064, 0.000_128, 0.000_256, 0.000_512, 0.001, 0.002, 0.004, 0.008,
-    0.016, 0.032, 0.064, 0.128, 0.256, 0.512, 1.024,
+    0.000_016, 0.000_032, 0.000_064, 0.000_128, 0.000_256, 0.000_512, 0.001, 0.002, 0.004, 0.008, 0.016, 0.032, 0.064,
+    0.128, 0.256, 0.512, 1.024,
 ];
 /// From the time of a stale read in memory to the request timeout.
 const HTTP_SECONDS: &[f64] = &[
-    0.000_125, 0.000_25, 0.000_5, 0.001, 0.002, 0.004, 0.008, 0.016, 0.032, 0.064, 0.128, 0.256,
-    0.512, 1.0, 2.5, 5.0, 10.0, 30.0,
+    0.000_125, 0.000_25, 0.000_5, 0.001, 0.002, 0.004, 0.008, 0.016, 0.032, 0.064, 0.128, 0.256, 0.512, 1.0, 2.5, 5.0,
+    10.0, 30.0,
 ];
-const SNAPSHOT_SECONDS: &[f64] = &[
-    0.1, 0.25, 0.5, 1.0, 2.5, 5.0, 10.0, 30.0, 60.0, 300.0, 1_800.0,
-];
+const SNAPSHOT_SECONDS: &[f64] = &[0.1, 0.25, 0.5, 1.0, 2.5, 5.0, 10.0, 30.0, 60.0, 300.0, 1_800.0];
 /// From votes by programs, in milliseconds, to votes by people, which take days or weeks.
 const DECISION_SECONDS: &[f64] = &[
     0.01,
@@ -103,8 +98,8 @@ const DECISION_SECONDS: &[f64] = &[
 ];
 /// From the time of one sync on a fast disk to several timeouts.
 const PHASE_SECONDS: &[f64] = &[
-    0.000_5, 0.001, 0.002, 0.003, 0.005, 0.008, 0.016, 0.032, 0.064, 0.128, 0.256, 0.512, 1.024,
-    2.048, 4.096, 8.192, 16.384, 65.536,
+    0.000_5, 0.001, 0.002, 0.003, 0.005, 0.008, 0.016, 0.032, 0.064, 0.128, 0.256, 0.512, 1.024, 2.048, 4.096, 8.192,
+    16.384, 65.536,
 ];
 const RATIOS: &[f64] = &[0.1, 0.2, 0.3, 0.333, 0.4, 0.5, 0.6, 0.7, 0.8, 0.9, 1.0];
 
@@ -358,11 +353,9 @@ pub(crate) fn connection_counts(listener: &str) -> ConnectionCounts {
 }
 
 fn builder() -> Result<PrometheusBuilder, BuildError> {
-    buckets()
-        .into_iter()
-        .try_fold(PrometheusBuilder::new(), |builder, (name, buckets)| {
-            builder.set_buckets_for_metric(Matcher::Full(name.to_owned()), buckets)
-        })
+    buckets().into_iter().try_fold(PrometheusBuilder::new(), |builder, (name, buckets)| {
+        builder.set_buckets_for_metric(Matcher::Full(name.to_owned()), buckets)
+    })
 }
 
 /// Set a gauge to this if it has no value at the moment. The output then omits its series.
@@ -400,9 +393,7 @@ pub struct RecorderError(#[from] BuildError);
 pub fn install() -> Result<Exporter, RecorderError> {
     let handle = builder()?.install_recorder()?;
     describe();
-    BUILD_INFO
-        .with([("version", env!("CARGO_PKG_VERSION"))])
-        .set(1.0);
+    BUILD_INFO.with([("version", env!("CARGO_PKG_VERSION"))]).set(1.0);
     Ok(Exporter(handle))
 }
 
@@ -449,14 +440,8 @@ mod tests {
             assert!(text.contains(&format!("# HELP {name} ")), "{name}");
             assert!(text.contains(&format!("# TYPE {name} ")), "{name}");
         }
-        assert!(
-            text.contains("aegis_fsync_duration_seconds_bucket{le=\"0.000125\"}"),
-            "{text}"
-        );
-        assert!(
-            !text.contains("quantile"),
-            "a histogram has no buckets: {text}"
-        );
+        assert!(text.contains("aegis_fsync_duration_seconds_bucket{le=\"0.000125\"}"), "{text}");
+        assert!(!text.contains("quantile"), "a histogram has no buckets: {text}");
     }
 
     #[test]
@@ -468,10 +453,7 @@ mod tests {
             "byzantine_agents_detected_total",
         ];
         for name in NAMES {
-            assert!(
-                name.starts_with("aegis_") || exceptions.contains(name),
-                "{name}"
-            );
+            assert!(name.starts_with("aegis_") || exceptions.contains(name), "{name}");
         }
         let distinct: std::collections::BTreeSet<_> = NAMES.iter().collect();
         assert_eq!(distinct.len(), NAMES.len());
@@ -489,12 +471,7 @@ mod tests {
         else {
             return;
         };
-        child
-            .stdin
-            .take()
-            .unwrap()
-            .write_all(rendered().as_bytes())
-            .unwrap();
+        child.stdin.take().unwrap().write_all(rendered().as_bytes()).unwrap();
         let output = child.wait_with_output().unwrap();
         let messages = String::from_utf8_lossy(&output.stderr).into_owned();
         assert!(output.status.success() && messages.is_empty(), "{messages}");

@@ -11,8 +11,8 @@ use aegis_drafts::DraftRefusal;
 use aegis_explain::ProblemReason;
 use aegis_http::{HttpRefusal, problem_document, status_of};
 use aegis_ledger::{
-    ArchiveError, EventPosition, LedgerTime, Level, LogIndex, ProblemCode, ProposalNo,
-    ProposalRecord, Refusal, Refused, RequiredTier,
+    ArchiveError, EventPosition, LedgerTime, Level, LogIndex, ProblemCode, ProposalNo, ProposalRecord, Refusal,
+    Refused, RequiredTier,
 };
 use http::header::{RETRY_AFTER, WWW_AUTHENTICATE};
 use http::{HeaderName, HeaderValue, StatusCode};
@@ -46,14 +46,7 @@ enum ProblemExtension {
 
 impl Problem {
     pub(crate) fn new(code: ProblemCode, detail: impl Into<Cow<'static, str>>) -> Self {
-        Self {
-            code,
-            detail: detail.into(),
-            header: None,
-            index: None,
-            extension: None,
-            reason: None,
-        }
+        Self { code, detail: detail.into(), header: None, index: None, extension: None, reason: None }
     }
 
     pub(crate) fn with_header(mut self, name: HeaderName, value: HeaderValue) -> Self {
@@ -69,10 +62,7 @@ impl Problem {
 
     /// Names the tier of a proposal that asks for too little.
     pub(crate) fn with_tier(mut self, tier: Option<RequiredTier>) -> Self {
-        self.extension = tier
-            .map(Box::new)
-            .map(ProblemExtension::Tier)
-            .or(self.extension);
+        self.extension = tier.map(Box::new).map(ProblemExtension::Tier).or(self.extension);
         self
     }
 
@@ -129,12 +119,8 @@ impl Problem {
             None => {}
             Some(ProblemExtension::LastSeq(seq)) => body.last_seq = Some(*seq),
             Some(ProblemExtension::LedgerTime(time)) => body.ledger_time = Some(Time(*time)),
-            Some(ProblemExtension::LeaderlessSeconds(seconds)) => {
-                body.leaderless_s = Some(*seconds)
-            }
-            Some(ProblemExtension::Tier(tier)) => {
-                body.tier = Some(Box::new((**tier).clone().into()))
-            }
+            Some(ProblemExtension::LeaderlessSeconds(seconds)) => body.leaderless_s = Some(*seconds),
+            Some(ProblemExtension::Tier(tier)) => body.tier = Some(Box::new((**tier).clone().into())),
         }
         if let Some(reason) = self.reason.as_deref().cloned() {
             (body.reason, body.arguments) = (Some(reason.reason), reason.arguments);
@@ -185,10 +171,7 @@ impl Problem {
     }
 
     pub(crate) fn invalid_field(field: &str, reason: impl Into<String>) -> Self {
-        Self::refused(&Refused::InvalidField {
-            field: field.to_owned(),
-            reason: reason.into(),
-        })
+        Self::refused(&Refused::InvalidField { field: field.to_owned(), reason: reason.into() })
     }
 
     pub fn internal(detail: impl Into<Cow<'static, str>>) -> Self {
@@ -214,10 +197,7 @@ impl Problem {
 
     /// Voting on a proposal has not begun.
     pub(crate) fn not_open(record: &ProposalRecord) -> Self {
-        let problem = Self::from(Refusal::NotOpen {
-            proposal: record.no,
-            status: record.status,
-        });
+        let problem = Self::from(Refusal::NotOpen { proposal: record.no, status: record.status });
         match record.opens_at() {
             Some(opens_at) => problem
                 .with_more_detail(&format!("; it opens at {}", opens_at.rfc3339()))
@@ -227,8 +207,7 @@ impl Problem {
     }
 
     pub(crate) fn unknown_space(name: impl fmt::Display) -> Self {
-        let detail =
-            format!("there is no space {name}; GET /spaces lists the spaces that you may read");
+        let detail = format!("there is no space {name}; GET /spaces lists the spaces that you may read");
         Self::new(ProblemCode::UnknownSpace, detail)
     }
 
@@ -266,17 +245,12 @@ impl Problem {
         Self::new(ProblemCode::OutOfRange, detail)
     }
 
-    fn unavailable(
-        code: ProblemCode,
-        detail: impl Into<Cow<'static, str>>,
-        after: Duration,
-    ) -> Self {
+    fn unavailable(code: ProblemCode, detail: impl Into<Cow<'static, str>>, after: Duration) -> Self {
         Self::new(code, detail).retry_after(after)
     }
 
     fn no_leader(detail: impl Into<Cow<'static, str>>, after: Duration) -> Self {
-        Self::unavailable(ProblemCode::NoLeader, detail, after)
-            .with_reason(ProblemReason::no_leader())
+        Self::unavailable(ProblemCode::NoLeader, detail, after).with_reason(ProblemReason::no_leader())
     }
 
     /// The answer to a ballot that came in time by this node's clock, and too late by the leader's.
@@ -310,17 +284,12 @@ impl Problem {
     }
 
     pub fn busy(detail: impl Into<Cow<'static, str>>, after: Duration) -> Self {
-        Self::new(ProblemCode::Busy, detail)
-            .retry_after(after)
-            .with_reason(ProblemReason::busy())
+        Self::new(ProblemCode::Busy, detail).retry_after(after).with_reason(ProblemReason::busy())
     }
 
     /// Adds the header that says how to authenticate. Every 401 needs it (RFC 9110, section 11.6.1).
     fn with_challenge(self) -> Self {
-        self.with_header(
-            WWW_AUTHENTICATE,
-            HeaderValue::from_static("Bearer realm=\"aegis\""),
-        )
+        self.with_header(WWW_AUTHENTICATE, HeaderValue::from_static("Bearer realm=\"aegis\""))
     }
 }
 
@@ -330,9 +299,7 @@ impl From<DraftRefusal> for Problem {
             DraftRefusal::NotFound(_) => Some(ProblemReason::draft_not_found()),
             DraftRefusal::Deleted => Some(ProblemReason::draft_deleted()),
             DraftRefusal::Forbidden(_) => Some(ProblemReason::draft_forbidden()),
-            DraftRefusal::TooLarge { found, max, .. } => {
-                Some(ProblemReason::draft_too_large(found, max))
-            }
+            DraftRefusal::TooLarge { found, max, .. } => Some(ProblemReason::draft_too_large(found, max)),
             DraftRefusal::Full { max, .. } => Some(ProblemReason::draft_full(max)),
             DraftRefusal::UnknownVersion => Some(ProblemReason::draft_version_unknown()),
             DraftRefusal::Submitted => Some(ProblemReason::draft_submitted()),
@@ -358,11 +325,7 @@ impl From<DraftingError> for Problem {
             _ => {
                 tracing::error!(%error, "a request about drafts failed");
                 let detail = "this node cannot read or write its drafts; send the request again with the same `id`";
-                Self::unavailable(
-                    ProblemCode::DraftsUnavailable,
-                    detail,
-                    Duration::from_secs(1),
-                )
+                Self::unavailable(ProblemCode::DraftsUnavailable, detail, Duration::from_secs(1))
             }
         }
     }
@@ -391,16 +354,12 @@ impl Problem {
         problem.extension = match *refusal {
             Refused::StaleSeq { last, .. } => Some(ProblemExtension::LastSeq(last)),
             Refused::Outranked { seq, .. } => seq.map(ProblemExtension::LastSeq),
-            Refused::ExpiredStatement { now_s, .. } => Some(ProblemExtension::LedgerTime(
-                LedgerTime(now_s.saturating_mul(1_000)),
-            )),
+            Refused::ExpiredStatement { now_s, .. } => {
+                Some(ProblemExtension::LedgerTime(LedgerTime(now_s.saturating_mul(1_000))))
+            }
             _ => None,
         };
-        if problem.status() == StatusCode::UNAUTHORIZED {
-            problem.with_challenge()
-        } else {
-            problem
-        }
+        if problem.status() == StatusCode::UNAUTHORIZED { problem.with_challenge() } else { problem }
     }
 }
 
@@ -413,29 +372,25 @@ impl From<JsonError> for Problem {
 impl From<SubmitError> for Problem {
     fn from(error: SubmitError) -> Self {
         match error {
-            SubmitError::Busy { retry_after } => Self::busy(
-                "too many writes are waiting; send this one again after a pause",
-                retry_after,
-            ),
-            SubmitError::NoLeader { retry_after } => Self::no_leader(
-                "no leader accepted the write, and nothing was written; send it again",
-                retry_after,
-            ),
-            SubmitError::Leaderless {
-                detail,
-                retry_after,
-            } => Self::no_leader(
-                format!("no leader accepted the write, and nothing was written. {detail}"),
-                retry_after,
-            ),
+            SubmitError::Busy { retry_after } => {
+                Self::busy("too many writes are waiting; send this one again after a pause", retry_after)
+            }
+            SubmitError::NoLeader { retry_after } => {
+                Self::no_leader("no leader accepted the write, and nothing was written; send it again", retry_after)
+            }
+            SubmitError::Leaderless { detail, retry_after } => {
+                Self::no_leader(format!("no leader accepted the write, and nothing was written. {detail}"), retry_after)
+            }
             SubmitError::Unauthorized => Self::unauthenticated(error.to_string()),
             SubmitError::Forked | SubmitError::FilesLost => Self::no_leader(error.to_string(), REPAIR_RETRY),
-            SubmitError::Unknown => Self::new(ProblemCode::OutcomeUnknown,
+            SubmitError::Unknown => Self::new(
+                ProblemCode::OutcomeUnknown,
                 "the write may or may not have happened; to find out, send the same signed bytes, or use the \
                  same Idempotency-Key again: the write is never done twice",
             )
             .with_reason(ProblemReason::outcome_unknown()),
-            SubmitError::LowSpace { .. } => Self::new(ProblemCode::LowSpace,
+            SubmitError::LowSpace { .. } => Self::new(
+                ProblemCode::LowSpace,
                 format!("{error}; nothing was written. Reads still work, and writes resume when there is space"),
             )
             .retry_after(LOW_SPACE_RETRY),
@@ -470,19 +425,12 @@ impl From<ReadError> for Problem {
                  node",
                 retry_after,
             ),
-            ReadError::Leaderless {
-                lasted,
-                detail,
-                retry_after,
-            } => Self {
+            ReadError::Leaderless { lasted, detail, retry_after } => Self {
                 extension: Some(ProblemExtension::LeaderlessSeconds(lasted.as_secs())),
                 ..Self::no_leader(detail, retry_after)
             },
             ReadError::Forked => Self::no_leader(error.to_string(), REPAIR_RETRY),
-            ReadError::Behind {
-                entries,
-                retry_after,
-            } => Self::unavailable(
+            ReadError::Behind { entries, retry_after } => Self::unavailable(
                 ProblemCode::NodeBehind,
                 format!(
                     "this node must apply {entries} committed entries before it can answer; ask \
@@ -510,9 +458,7 @@ impl From<ChangeError> for Problem {
     fn from(error: ChangeError) -> Self {
         let conflict = |code| Self::new(code, error.to_string());
         match &error {
-            ChangeError::UnknownMember { .. } => {
-                Self::new(ProblemCode::UnknownMember, error.to_string())
-            }
+            ChangeError::UnknownMember { .. } => Self::new(ProblemCode::UnknownMember, error.to_string()),
             ChangeError::AlreadyMember { .. } => conflict(ProblemCode::AlreadyMember),
             ChangeError::WrongRole { .. } => conflict(ProblemCode::WrongRole),
             ChangeError::LastVoter { .. } => conflict(ProblemCode::LastVoter),
@@ -520,16 +466,11 @@ impl From<ChangeError> for Problem {
             ChangeError::Unreachable { .. } => conflict(ProblemCode::Unreachable),
             ChangeError::KeptBack { .. } => conflict(ProblemCode::LevelKeptBack),
             ChangeError::LacksSpace { .. } => conflict(ProblemCode::MemberLacksSpace),
-            ChangeError::InProgress => {
-                conflict(ProblemCode::ChangeInProgress).retry_after(CHANGE_RETRY)
+            ChangeError::InProgress => conflict(ProblemCode::ChangeInProgress).retry_after(CHANGE_RETRY),
+            ChangeError::Invalid { reason } => Self::new(ProblemCode::InvalidMember, reason.clone()),
+            ChangeError::NoLeader { retry_after } => {
+                Self::no_leader("no leader accepted the change, and nothing changed; send it again", *retry_after)
             }
-            ChangeError::Invalid { reason } => {
-                Self::new(ProblemCode::InvalidMember, reason.clone())
-            }
-            ChangeError::NoLeader { retry_after } => Self::no_leader(
-                "no leader accepted the change, and nothing changed; send it again",
-                *retry_after,
-            ),
             ChangeError::TimedOut { .. } => Self::new(
                 ProblemCode::ChangeTimedOut,
                 format!("{error}; it may still happen. GET /status shows the result"),
@@ -551,10 +492,9 @@ const CHANGE_RETRY: Duration = Duration::from_secs(1);
 impl From<SnapshotError> for Problem {
     fn from(error: SnapshotError) -> Self {
         match &error {
-            SnapshotError::Busy { retry_after } => Self::busy(
-                "another snapshot is being made; try again after a pause",
-                *retry_after,
-            ),
+            SnapshotError::Busy { retry_after } => {
+                Self::busy("another snapshot is being made; try again after a pause", *retry_after)
+            }
             SnapshotError::Stopping => Self::stopping(),
             SnapshotError::Failed { .. } => {
                 tracing::error!(%error, "snapshot failed");
@@ -572,11 +512,8 @@ mod tests {
 
     #[test]
     fn problem_documents_follow_rfc_9457() {
-        let refusal = Refusal::UnknownProposal {
-            proposal: "prop_9".to_owned(),
-        };
-        let body: serde_json::Value =
-            serde_json::from_slice(&Problem::from(refusal).to_json()).unwrap();
+        let refusal = Refusal::UnknownProposal { proposal: "prop_9".to_owned() };
+        let body: serde_json::Value = serde_json::from_slice(&Problem::from(refusal).to_json()).unwrap();
         assert_eq!(
             body,
             serde_json::json!({
@@ -592,10 +529,7 @@ mod tests {
 
     #[test]
     fn problems_include_values_needed_to_sign_again() {
-        let vote = VoteId {
-            proposal: ProposalNo(1),
-            number: 2,
-        };
+        let vote = VoteId { proposal: ProposalNo(1), number: 2 };
         let (seq, iat) = (Some(7), 0);
         let expired = Refused::<String>::ExpiredStatement {
             field: "iat".to_owned(),
@@ -604,24 +538,11 @@ mod tests {
             expected: String::new(),
         };
         for (refusal, member, value) in [
-            (
-                Refused::<String>::Outranked { vote, seq, iat },
-                "last_seq",
-                serde_json::json!(7),
-            ),
-            (
-                Refused::<String>::StaleSeq { seq: 1, last: 7 },
-                "last_seq",
-                serde_json::json!(7),
-            ),
-            (
-                expired,
-                "ledger_time",
-                serde_json::json!("2027-01-15T08:00:00.000Z"),
-            ),
+            (Refused::<String>::Outranked { vote, seq, iat }, "last_seq", serde_json::json!(7)),
+            (Refused::<String>::StaleSeq { seq: 1, last: 7 }, "last_seq", serde_json::json!(7)),
+            (expired, "ledger_time", serde_json::json!("2027-01-15T08:00:00.000Z")),
         ] {
-            let body: serde_json::Value =
-                serde_json::from_slice(&Problem::refused(&refusal).to_json()).unwrap();
+            let body: serde_json::Value = serde_json::from_slice(&Problem::refused(&refusal).to_json()).unwrap();
             assert_eq!(body[member], value, "{body}");
         }
     }
@@ -636,10 +557,7 @@ mod tests {
 
     #[test]
     fn every_401_has_the_header_www_authenticate() {
-        for problem in [
-            Problem::unauthenticated(""),
-            Problem::refused(&Refused::BadSignature { reason: "" }),
-        ] {
+        for problem in [Problem::unauthenticated(""), Problem::refused(&Refused::BadSignature { reason: "" })] {
             assert_eq!(problem.header().unwrap().0, WWW_AUTHENTICATE);
         }
     }

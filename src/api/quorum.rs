@@ -43,10 +43,7 @@ pub fn outlook(members: &[Member], change: VoterChange) -> QuorumOutlook {
         VoterChange::Promote(node) => member.votes() || member.id == node,
         VoterChange::Remove(node) => member.votes() && member.id != node,
     };
-    if members
-        .iter()
-        .all(|member| member.votes() == will_vote(member))
-    {
+    if members.iter().all(|member| member.votes() == will_vote(member)) {
         return QuorumOutlook::Safe;
     }
     let voters = members.iter().filter(|member| will_vote(member));
@@ -55,11 +52,7 @@ pub fn outlook(members: &[Member], change: VoterChange) -> QuorumOutlook {
             let answers = !member.is_silent();
             (voters + 1, answering + usize::from(answers))
         });
-        Quorum {
-            voters,
-            answering,
-            needed: voters / 2 + 1,
-        }
+        Quorum { voters, answering, needed: voters / 2 + 1 }
     };
     if quorum.answering < quorum.needed {
         QuorumOutlook::Lost(quorum)
@@ -98,9 +91,7 @@ mod tests {
         let four = SeatCount::new(4).unwrap();
         let held = |seats: &[(u64, u8)]| -> Vec<_> {
             let seats = seats.iter();
-            seats
-                .map(|(node, seat)| (NodeNumber(*node), SeatNo(*seat)))
-                .collect()
+            seats.map(|(node, seat)| (NodeNumber(*node), SeatNo(*seat))).collect()
         };
         let all = held(&[(1, 0), (2, 1), (3, 2), (4, 3)]);
         assert_eq!(
@@ -109,10 +100,7 @@ mod tests {
             "the removal was called risky, although three seats remain"
         );
         let three = held(&[(1, 0), (2, 1), (4, 3)]);
-        assert_eq!(
-            seats_left_without(&three, NodeNumber(1), four),
-            Some((SeatNo(0), 2))
-        );
+        assert_eq!(seats_left_without(&three, NodeNumber(1), four), Some((SeatNo(0), 2)));
         assert_eq!(
             seats_left_without(&three, NodeNumber(5), four),
             None,
@@ -202,13 +190,6 @@ mod tests {
     #[test]
     fn removing_the_last_voter_loses_the_quorum() {
         let found = outlook(&cluster("L"), VoterChange::Remove(NodeNumber(1)));
-        assert_eq!(
-            found,
-            QuorumOutlook::Lost(Quorum {
-                voters: 0,
-                answering: 0,
-                needed: 1
-            })
-        );
+        assert_eq!(found, QuorumOutlook::Lost(Quorum { voters: 0, answering: 0, needed: 1 }));
     }
 }

@@ -27,16 +27,12 @@ impl Edge {
     /// Serves the API until it is stopped, and returns once all connections are closed.
     pub async fn serve(self: Arc<Self>, listener: TcpListener, fronts: Fronts) {
         let edge = Arc::clone(&self);
-        let subscribe = move |Extension(stages): Extension<ShutdownStages>,
-                              Extension(source): Extension<RequestSource>,
-                              request: Request| {
-            events::subscribe(Arc::clone(&edge), stages, source, request)
-        };
+        let subscribe =
+            move |Extension(stages): Extension<ShutdownStages>,
+                  Extension(source): Extension<RequestSource>,
+                  request: Request| { events::subscribe(Arc::clone(&edge), stages, source, request) };
         let app = router::app(Arc::clone(&self), routes::table());
-        let app = app
-            .clone()
-            .route(EVENTS_PATH, any(subscribe))
-            .merge(fronts(&self, app));
+        let app = app.clone().route(EVENTS_PATH, any(subscribe)).merge(fronts(&self, app));
         let (settings, stop) = (&self.settings, self.stop.clone());
         let shortcut = VoteShortcut::new(&self, routes::table());
         let http = HttpServer {
@@ -62,10 +58,7 @@ fn handler(app: Router, shortcut: Option<VoteShortcut>) -> Box<RequestHandler> {
             if request.uri().path() == EVENTS_PATH {
                 request.extensions_mut().insert(stages.clone());
             }
-            app.clone()
-                .oneshot(request)
-                .map(|Ok(answer)| answer)
-                .boxed()
+            app.clone().oneshot(request).map(|Ok(answer)| answer).boxed()
         }
     })
 }

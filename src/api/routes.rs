@@ -64,18 +64,12 @@ macro_rules! handler {
 
 /// Restricts a route to operators.
 fn operator_only(route: Route) -> Route {
-    Route {
-        role: Some(TokenRole::Operator),
-        ..route
-    }
+    Route { role: Some(TokenRole::Operator), ..route }
 }
 
 /// Lets operators read the data of all spaces on a route.
 fn open_to_operators(route: Route) -> Route {
-    Route {
-        operators_read_all: true,
-        ..route
-    }
+    Route { operators_read_all: true, ..route }
 }
 
 /// Returns all routes of the API.
@@ -86,94 +80,45 @@ pub(crate) fn table() -> Vec<Route> {
     let order = BodyRule::OptionalJson(BODY_BYTES_MAX);
     let routes = vec![
         post(answers::votes::CAST, text, handler!(votes::cast)),
-        post(
-            answers::votes::CAST_BATCH,
-            batch,
-            handler!(votes::cast_batch),
-        ),
+        post(answers::votes::CAST_BATCH, batch, handler!(votes::cast_batch)),
         get(answers::votes::READ, handler!(votes::read)),
         get_all(answers::votes::PROVE, handler!(votes::prove)),
-        post(
-            answers::proposals::SUBMIT,
-            text,
-            handler!(proposals::submit),
-        ),
-        post(
-            answers::proposals::PROPOSE,
-            text,
-            handler!(proposals::propose),
-        ),
+        post(answers::proposals::SUBMIT, text, handler!(proposals::submit)),
+        post(answers::proposals::PROPOSE, text, handler!(proposals::propose)),
         get(answers::proposals::LIST, handler!(proposals::list)),
         get(answers::proposals::READ, handler!(proposals::read)),
         get(answers::proposals::DOCUMENT, handler!(proposals::document)),
-        get(
-            answers::bundle::AUTHOR_SIGNATURE,
-            handler!(proposals::author_signature),
-        ),
+        get(answers::bundle::AUTHOR_SIGNATURE, handler!(proposals::author_signature)),
         get(answers::spaces::OF_CALLER, handler!(spaces::of_caller)),
         get(answers::proposals::BALLOT, handler!(proposals::ballot)),
         post(answers::votes::WRITE, text, handler!(ballot_text::write)),
         get(answers::proposals::TERMS, handler!(proposals::terms)),
         get(answers::proposals::VOTING, handler!(proposals::voting)),
-        get(
-            answers::proposals::SECRET_BALLOT,
-            handler!(proposals::secret_ballot),
-        ),
+        get(answers::proposals::SECRET_BALLOT, handler!(proposals::secret_ballot)),
         get(answers::votes::OF_PROPOSAL, handler!(votes::of_proposal)),
         get(answers::votes::CURRENT, handler!(turnout::current)),
         get(answers::votes::OF_BODIES, handler!(turnout::bodies)),
         get(answers::votes::NON_VOTERS, handler!(turnout::non_voters)),
         get(answers::advice::READ, handler!(advice::read)),
-        get_all(
-            answers::results::OF_PROPOSAL,
-            handler!(results::of_proposal),
-        ),
+        get_all(answers::results::OF_PROPOSAL, handler!(results::of_proposal)),
         get(answers::results::ROUNDS, handler!(rounds::list)),
-        get_all(
-            answers::results::CERTIFICATE,
-            handler!(certified::certificate),
-        ),
+        get_all(answers::results::CERTIFICATE, handler!(certified::certificate)),
         get(answers::results::BUNDLE, handler!(certified::bundle)),
-        get(
-            answers::governance::EVIDENCE,
-            handler!(governance::evidence),
-        ),
-        get(
-            answers::governance::ELECTORATE,
-            handler!(governance::electorate),
-        ),
+        get(answers::governance::EVIDENCE, handler!(governance::evidence)),
+        get(answers::governance::ELECTORATE, handler!(governance::electorate)),
         get(answers::governance::APPEAL, handler!(governance::appeal)),
-        get(
-            answers::governance::EFFECTIVENESS,
-            handler!(governance::effectiveness),
-        ),
+        get(answers::governance::EFFECTIVENESS, handler!(governance::effectiveness)),
         post(answers::approvals::ASK, text, handler!(approvals::ask)),
         get(answers::approvals::LIST, handler!(approvals::list)),
         get_all(answers::approvals::READ, handler!(approvals::read)),
-        post(
-            answers::approvals::USE_ONCE,
-            order,
-            handler!(approvals::use_once),
-        ),
-        get(
-            answers::approval_rules::LIST,
-            handler!(approval_rules::list),
-        ),
-        get(
-            answers::approval_rules::READ,
-            handler!(approval_rules::read),
-        ),
-        get(
-            answers::approval_rules::OVERRIDES,
-            handler!(approval_rules::overrides),
-        ),
+        post(answers::approvals::USE_ONCE, order, handler!(approvals::use_once)),
+        get(answers::approval_rules::LIST, handler!(approval_rules::list)),
+        get(answers::approval_rules::READ, handler!(approval_rules::read)),
+        get(answers::approval_rules::OVERRIDES, handler!(approval_rules::overrides)),
         get(answers::tiers::LIST, handler!(tiers::list)),
         get(answers::meetings::LIST, handler!(meetings::list)),
         get(answers::meetings::READ, handler!(meetings::read)),
-        get(
-            answers::meetings::ATTENDANCE,
-            handler!(meetings::attendance),
-        ),
+        get(answers::meetings::ATTENDANCE, handler!(meetings::attendance)),
         get(answers::meetings::MINUTES, handler!(minutes::read)),
         get(answers::meetings::BUNDLE, handler!(minutes::file)),
         get(answers::signers::LIST, handler!(signers::list)),
@@ -182,33 +127,18 @@ pub(crate) fn table() -> Vec<Route> {
         get(answers::signers::SIGNATURE, handler!(signers::signature)),
         get(answers::events::FOLLOW, handler!(events::follow)),
         get(answers::results::DECISIONS, handler!(results::decisions)),
-        get(
-            answers::governance::POLICIES,
-            handler!(governance::policies),
-        ),
+        get(answers::governance::POLICIES, handler!(governance::policies)),
         get(answers::governance::POLICY, handler!(governance::policy)),
-        get(
-            answers::governance::PARAMETERS,
-            handler!(governance::parameters),
-        ),
+        get(answers::governance::PARAMETERS, handler!(governance::parameters)),
         get(answers::governance::MODULES, handler!(governance::modules)),
-        get(
-            answers::governance::DELEGATIONS,
-            handler!(governance::delegations),
-        ),
+        get(answers::governance::DELEGATIONS, handler!(governance::delegations)),
         get_all(answers::search::SEARCH, handler!(search::search)),
         get(answers::erasures::RULES, handler!(erasures::rules)),
-        get_all(
-            answers::analysis::PARTICIPATION,
-            handler!(analysis::participation),
-        ),
+        get_all(answers::analysis::PARTICIPATION, handler!(analysis::participation)),
         get_all(answers::analysis::AGREEMENT, handler!(analysis::agreement)),
         get_all(answers::analysis::BLOCS, handler!(analysis::blocs)),
         get_all(answers::analysis::CLUSTERS, handler!(analysis::clusters)),
-        get_all(
-            answers::analysis::TIMELINESS,
-            handler!(analysis::timeliness),
-        ),
+        get_all(answers::analysis::TIMELINESS, handler!(analysis::timeliness)),
         get_all(answers::analysis::CONFLICTS, handler!(analysis::conflicts)),
         get_all(answers::analysis::DEADLOCKS, handler!(analysis::deadlocks)),
         get_all(answers::analysis::HEALTH, handler!(analysis::health)),
@@ -218,26 +148,12 @@ pub(crate) fn table() -> Vec<Route> {
         get_all(answers::sybil::TIPPED, handler!(sybil::tipped)),
         post(answers::agents::REGISTER, json, handler!(agents::register)),
         get(answers::agents::LIST, handler!(agents::list)),
-        post(
-            answers::agents::REGISTER_BATCH,
-            batch,
-            handler!(agents::register_batch),
-        ),
+        post(answers::agents::REGISTER_BATCH, batch, handler!(agents::register_batch)),
         get(answers::agents::READ, handler!(agents::read)),
-        Route {
-            body: order,
-            ..delete(answers::agents::REMOVE, handler!(agents::remove))
-        },
+        Route { body: order, ..delete(answers::agents::REMOVE, handler!(agents::remove)) },
         get(answers::votes::OF_AGENT, handler!(votes::of_agent)),
-        get(
-            answers::votes::OPEN_OF_AGENT,
-            handler!(votes::open_of_agent),
-        ),
-        post(
-            answers::agents::REPLACE_KEY,
-            json,
-            handler!(agents::replace_key),
-        ),
+        get(answers::votes::OPEN_OF_AGENT, handler!(votes::open_of_agent)),
+        post(answers::agents::REPLACE_KEY, json, handler!(agents::replace_key)),
         post(answers::agents::REPORT, json, handler!(agents::report)),
         get(answers::people::LIST, handler!(people::list)),
         get(answers::people::NAMES, handler!(people::names)),
@@ -256,16 +172,10 @@ pub(crate) fn table() -> Vec<Route> {
         get(answers::committee::EVIDENCE, handler!(committee::evidence)),
         get(answers::committee::DRAFT, handler!(committee::draft)),
         post(answers::committee::FOUND, json, handler!(committee::found)),
-        get(
-            answers::committee::CHECKPOINT,
-            handler!(committee::checkpoint),
-        ),
+        get(answers::committee::CHECKPOINT, handler!(committee::checkpoint)),
         get(answers::committee::HEAD, handler!(committee::head)),
         get(answers::committee::KEY_LISTS, handler!(post_quantum::keys)),
-        get(
-            answers::committee::POST_QUANTUM_HEAD,
-            handler!(post_quantum::checkpoint),
-        ),
+        get(answers::committee::POST_QUANTUM_HEAD, handler!(post_quantum::checkpoint)),
         get(answers::node::STATUS, handler!(node::status)),
         get(answers::node::READINGS, handler!(node::readings)),
         get(answers::node::GENESIS, handler!(node::genesis)),
@@ -290,72 +200,28 @@ pub(crate) fn table() -> Vec<Route> {
     ]
     .map(open_to_operators);
     let operator_only = [
-        post(
-            answers::cluster::TRANSFER_LEADER,
-            json,
-            handler!(cluster::transfer_leader),
-        ),
-        post(
-            answers::cluster::ADD_LEARNER,
-            json,
-            handler!(cluster::add_learner),
-        ),
+        post(answers::cluster::TRANSFER_LEADER, json, handler!(cluster::transfer_leader)),
+        post(answers::cluster::ADD_LEARNER, json, handler!(cluster::add_learner)),
         post(answers::cluster::PROMOTE, json, handler!(cluster::promote)),
         delete(answers::cluster::REMOVE, handler!(cluster::remove)),
-        post(
-            answers::cluster::RELOCATE,
-            json,
-            handler!(cluster::relocate),
-        ),
+        post(answers::cluster::RELOCATE, json, handler!(cluster::relocate)),
         delete(answers::cluster::TRUST, handler!(cluster::trust)),
-        post(
-            answers::cluster::RAISE_LEVEL,
-            json,
-            handler!(cluster::raise_level),
-        ),
-        post(
-            answers::cluster::HOLD_LEVEL,
-            json,
-            handler!(cluster::hold_level),
-        ),
-        post(
-            answers::cluster::COMPARE,
-            BodyRule::Nothing,
-            handler!(cluster::compare),
-        ),
-        post(
-            answers::committee::START_POST_QUANTUM,
-            BodyRule::Nothing,
-            handler!(post_quantum::start),
-        ),
+        post(answers::cluster::RAISE_LEVEL, json, handler!(cluster::raise_level)),
+        post(answers::cluster::HOLD_LEVEL, json, handler!(cluster::hold_level)),
+        post(answers::cluster::COMPARE, BodyRule::Nothing, handler!(cluster::compare)),
+        post(answers::committee::START_POST_QUANTUM, BodyRule::Nothing, handler!(post_quantum::start)),
         get(answers::cluster::COMPARISON, handler!(cluster::comparison)),
         get(answers::cluster::AUTOPILOT, handler!(cluster::autopilot)),
         get(answers::cluster::SETTINGS, handler!(node::settings)),
         get_unlimited(answers::cluster::SNAPSHOT, handler!(backups::snapshot)),
-        get(
-            answers::cluster::LIVE_SNAPSHOT,
-            handler!(backups::live_snapshot),
-        ),
+        get(answers::cluster::LIVE_SNAPSHOT, handler!(backups::live_snapshot)),
         get_all(answers::cluster::DRAFTS, handler!(backups::drafts)),
-        get_all(
-            answers::cluster::DRAFT_DELETIONS,
-            handler!(backups::draft_deletions),
-        ),
-        post(
-            answers::cluster::REPORT_BACKUP,
-            BodyRule::Nothing,
-            handler!(backups::report),
-        ),
+        get_all(answers::cluster::DRAFT_DELETIONS, handler!(backups::draft_deletions)),
+        post(answers::cluster::REPORT_BACKUP, BodyRule::Nothing, handler!(backups::report)),
     ]
     .map(operator_only);
     let declared = steps::routes().chain(acts::routes());
-    routes
-        .into_iter()
-        .chain(drafting_routes())
-        .chain(open_to_operators)
-        .chain(operator_only)
-        .chain(declared)
-        .collect()
+    routes.into_iter().chain(drafting_routes()).chain(open_to_operators).chain(operator_only).chain(declared).collect()
 }
 
 /// Returns the routes of drafts, threads and shared state.
@@ -371,23 +237,11 @@ fn drafting_routes() -> Vec<Route> {
         get(answers::drafts::KEPT, handler!(drafts::kept)),
         delete(answers::drafts::DELETE, handler!(changes::delete)),
         post(answers::drafts::EDIT, text, handler!(changes::edit)),
-        post(
-            answers::drafts::SET_SETTINGS,
-            json,
-            handler!(changes::settings),
-        ),
-        post(
-            answers::drafts::SET_EDITORS,
-            json,
-            handler!(changes::editors),
-        ),
+        post(answers::drafts::SET_SETTINGS, json, handler!(changes::settings)),
+        post(answers::drafts::SET_EDITORS, json, handler!(changes::editors)),
         post(answers::drafts::SUPPORT, json, handler!(changes::support)),
         post(answers::drafts::COMMENT, json, handler!(changes::comment)),
-        post(
-            answers::drafts::DELETE_COMMENT,
-            json,
-            handler!(changes::delete_comment),
-        ),
+        post(answers::drafts::DELETE_COMMENT, json, handler!(changes::delete_comment)),
         post(answers::drafts::SUGGEST, text, handler!(changes::suggest)),
         post(answers::drafts::ACCEPT, json, handler!(changes::accept)),
         post(answers::drafts::REJECT, json, handler!(changes::reject)),

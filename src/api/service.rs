@@ -31,8 +31,8 @@ use std::time::Duration;
 
 use aegis_http::{Holder, LimitedResource, Share};
 use aegis_ledger::{
-    Answer, Archive, ArchiveError, Command, CoreRecord, Entry, LedgerTime, Level, LogIndex,
-    Principal, ProblemCode, Receipt, Refused, query,
+    Answer, Archive, ArchiveError, Command, CoreRecord, Entry, LedgerTime, Level, LogIndex, Principal, ProblemCode,
+    Receipt, Refused, query,
 };
 
 pub(crate) use caller::{ApiCaller, CallerIdentity};
@@ -122,10 +122,7 @@ struct RequestIds {
 }
 
 impl Service {
-    pub(crate) fn new(
-        backend: Arc<dyn Backend>,
-        settings: &ApiSettings,
-    ) -> Result<Self, getrandom::Error> {
+    pub(crate) fn new(backend: Arc<dyn Backend>, settings: &ApiSettings) -> Result<Self, getrandom::Error> {
         let cores = available_parallelism().map_or(1, usize::from);
         let per_core = |(all, per_caller)| FairQueue::new(all * cores, per_caller * cores);
         Ok(Self {
@@ -156,10 +153,7 @@ impl Service {
             signature_queue: per_core(CHECKS_PER_CORE),
             cores,
             reason_rules: reasons::ReasonRules::default(),
-            request_ids: RequestIds {
-                node_random: getrandom::u64()?,
-                next: AtomicU64::new(0),
-            },
+            request_ids: RequestIds { node_random: getrandom::u64()?, next: AtomicU64::new(0) },
         })
     }
 
@@ -171,15 +165,11 @@ impl Service {
 
     /// Counts a write that is in progress towards the caller's limit.
     fn take_write_share(&self, identity: &CallerIdentity) -> Result<Share, Problem> {
-        self.writes
-            .take_one(identity.holders())
-            .ok_or_else(too_many_writes)
+        self.writes.take_one(identity.holders()).ok_or_else(too_many_writes)
     }
 
     pub(crate) fn admit_ballot(&self, identity: &CallerIdentity) -> Result<Share, Problem> {
-        self.overload
-            .admit(identity.holders())
-            .map_err(|_| too_many_writes())
+        self.overload.admit(identity.holders()).map_err(|_| too_many_writes())
     }
 
     /// Writes an entry to the log and returns its receipt. `statement` is the signed one that authorises it, if there is one.
@@ -202,8 +192,7 @@ impl Service {
         }
         // The ledger compares the bytes of request bodies. This rule cannot change, or nodes of different versions
         // would disagree. But a client may repeat a request with other white space, so the commands are compared here.
-        if let (Err(Refused::IdempotencyMismatch { .. }), Some(repeat)) = (&answer.outcome, repeat)
-        {
+        if let (Err(Refused::IdempotencyMismatch { .. }), Some(repeat)) = (&answer.outcome, repeat) {
             let view = self.backend.view(Consistency::Linearizable).await?;
             answer = query::answer(&*view.archive, &repeat)?.unwrap_or(answer);
         }
@@ -213,10 +202,8 @@ impl Service {
             _ => return to_result(answer),
         };
         identity.is_replayed.store(true, Ordering::Relaxed);
-        let stored = format!(
-            ". This is the stored answer of {}; to try the request again, {remedy}",
-            answer.time.rfc3339()
-        );
+        let stored =
+            format!(". This is the stored answer of {}; to try the request again, {remedy}", answer.time.rfc3339());
         to_result(answer).map_err(|problem| problem.with_more_detail(&stored))
     }
 
@@ -228,11 +215,7 @@ impl Service {
         principal: Principal,
         command: Command,
     ) -> Result<(LogIndex, Receipt), Problem> {
-        let entry = Entry {
-            principal,
-            request: Some(self.key(caller)?),
-            command,
-        };
+        let entry = Entry { principal, request: Some(self.key(caller)?), command };
         self.submit(caller, entry, None).await
     }
 
@@ -306,10 +289,7 @@ impl Service {
 
 fn too_many_writes() -> Problem {
     PROPOSALS_FAILED.with([("reason", "busy")]).increment(1);
-    Problem::busy(
-        "too many of your writes are in progress; send this one again after a pause",
-        WRITE_RETRY,
-    )
+    Problem::busy("too many of your writes are in progress; send this one again after a pause", WRITE_RETRY)
 }
 
 /// The time of this node's clock.

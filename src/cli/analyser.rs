@@ -103,17 +103,10 @@ struct ReadingProgress {
 pub(crate) async fn run(context: &mut Context<'_>, args: &AnalyserArgs) -> Result<(), Failure> {
     let client = context.client()?;
     let patience = Duration::from_secs(args.patience);
-    let model = ChatModel::new(
-        &args.url,
-        &args.model,
-        args.api_key_file.as_deref(),
-        patience,
-    )?;
+    let model = ChatModel::new(&args.url, &args.model, args.api_key_file.as_deref(), patience)?;
     let mut reading = ReadingProgress::default();
     loop {
-        let looked = reading
-            .read_and_judge(context, &client, &model, &args.by)
-            .await;
+        let looked = reading.read_and_judge(context, &client, &model, &args.by).await;
         let (all_read, away) = match looked {
             Err(failure) if failure.exit() == Exit::Unreachable && !args.once => {
                 waiting::for_cluster(&mut context.console, &client).await?;
@@ -125,12 +118,9 @@ pub(crate) async fn run(context: &mut Context<'_>, args: &AnalyserArgs) -> Resul
         match away {
             // With more attempts, a model that guesses would pass in the end.
             Some(unfit @ ModelUnavailable::Unfit(_)) => {
-                return Err(Failure::failed(unfit)
-                    .advise("its scores cannot be evidence; use a larger model"));
+                return Err(Failure::failed(unfit).advise("its scores cannot be evidence; use a larger model"));
             }
-            Some(away)
-                if args.once && (away.needs_a_person() || reading.failures >= FAILURES_MAX) =>
-            {
+            Some(away) if args.once && (away.needs_a_person() || reading.failures >= FAILURES_MAX) => {
                 return Err(Failure::failed(away).advise(
                     "not all reasons were read; run the command again when the endpoint works. --url must \
                      be the full address, like http://127.0.0.1:11434/v1/chat/completions",
@@ -138,10 +128,7 @@ pub(crate) async fn run(context: &mut Context<'_>, args: &AnalyserArgs) -> Resul
             }
             Some(away) => {
                 let pause = reading.pause(&away);
-                context.console.note(format_args!(
-                    "{away}; next attempt in {} s",
-                    pause.as_secs()
-                ));
+                context.console.note(format_args!("{away}; next attempt in {} s", pause.as_secs()));
                 tokio::time::sleep(pause).await;
             }
             None if !all_read => {}
@@ -172,20 +159,17 @@ impl ReadingProgress {
 
     /// Reads more ballots of all open votes, until the queue is full. Returns true if all ballots were read.
     async fn read(&mut self, context: &mut Context<'_>, client: &Client) -> Result<bool, Failure> {
-        let open = client
-            .all_proposals(&ProposalQuery::of_status(Status::Voting))
-            .await?;
+        let open = client.all_proposals(&ProposalQuery::of_status(Status::Voting)).await?;
         let open: Vec<ProposalNo> = open.iter().map(|proposal| *proposal.proposal_id).collect();
         self.places.retain(|no, _| open.contains(no));
         let waited = self.waiting.len();
-        self.waiting
-            .retain(|reason| open.contains(&reason.proposal));
+        self.waiting.retain(|reason| open.contains(&reason.proposal));
         let closed = waited - self.waiting.len();
         if closed > 0 {
             self.passed_over += closed;
-            context.console.note(format_args!(
-                "skipped {closed} reasons: voting closed before the model had read them"
-            ));
+            context
+                .console
+                .note(format_args!("skipped {closed} reasons: voting closed before the model had read them"));
         }
         for no in open {
             if !self.read_proposal(client, no).await? {
@@ -200,28 +184,17 @@ impl ReadingProgress {
         let place = self.places.entry(no).or_default();
         while self.waiting.len() < PAGE {
             let list = votes::OF_PROPOSAL.of(no).with("limit", PAGE);
-            let page = client
-                .read(&list.with_some("cursor", place.cursor.as_ref()))
-                .await?
-                .value;
+            let page = client.read(&list.with_some("cursor", place.cursor.as_ref())).await?.value;
             let ballots = page.votes.len();
             let fresh = page.votes.into_iter().skip(place.ballots);
             self.waiting.extend(fresh.filter_map(|vote| {
-                Some(VoterReason {
-                    proposal: no,
-                    round: vote.round,
-                    voter: vote.voter,
-                    text: vote.justification?,
-                })
+                Some(VoterReason { proposal: no, round: vote.round, voter: vote.voter, text: vote.justification? })
             }));
             let Some(next) = page.next_cursor else {
                 place.ballots = ballots;
                 return Ok(true);
             };
-            *place = ReadPosition {
-                cursor: Some(next),
-                ballots: 0,
-            };
+            *place = ReadPosition { cursor: Some(next), ballots: 0 };
         }
         Ok(false)
     }
@@ -238,8 +211,7 @@ impl ReadingProgress {
         // After a failure, one request is enough to see whether the endpoint works again.
         let in_flight = if self.failures == 0 { IN_FLIGHT } else { 1 };
         let waiting = std::mem::take(&mut self.waiting);
-        let asked = stream::iter(&waiting)
-            .map(|reason| async move { (reason, evidence(model, &reason.text).await) });
+        let asked = stream::iter(&waiting).map(|reason| async move { (reason, evidence(model, &reason.text).await) });
         let mut answers = asked.buffered(in_flight);
         let (mut answered, mut ended) = (0, Ok(None));
         while let Some((reason, answer)) = answers.next().await {
@@ -289,10 +261,7 @@ impl ReadingProgress {
         match self.passed_over {
             0 => Ok(()),
             1 => Err(Failure::say(Exit::Failed, "1 reason was skipped")),
-            some => Err(Failure::say(
-                Exit::Failed,
-                format_args!("{some} reasons were skipped"),
-            )),
+            some => Err(Failure::say(Exit::Failed, format_args!("{some} reasons were skipped"))),
         }
     }
 }
@@ -306,15 +275,8 @@ async fn tell(
     reason: &VoterReason,
     score: Ppb,
 ) -> Result<(), Failure> {
-    let VoterReason {
-        proposal, voter, ..
-    } = reason;
-    let act = Act::from(Analyse {
-        proposal: *proposal,
-        round: reason.round,
-        agent: voter.clone(),
-        score,
-    });
+    let VoterReason { proposal, voter, .. } = reason;
+    let act = Act::from(Analyse { proposal: *proposal, round: reason.round, agent: voter.clone(), score });
     match acts::give(context, client, by, act).await {
         Err(failure) if failure.refusal() == Some(NO_BALLOT) => {
             context.console.note(failure);
@@ -338,10 +300,7 @@ mod tests {
 
     #[test]
     fn the_pause_grows_even_if_retry_after_is_zero() {
-        let reading = ReadingProgress {
-            failures: 4,
-            ..ReadingProgress::default()
-        };
+        let reading = ReadingProgress { failures: 4, ..ReadingProgress::default() };
         let away = ModelUnavailable::Status {
             status: StatusCode::TOO_MANY_REQUESTS,
             refusal: String::new(),

@@ -39,10 +39,7 @@ use terminal::failure::{Exit, Failure};
 #[must_use]
 pub fn main() -> ExitCode {
     // This must come before anything that could create a TLS configuration.
-    if rustls::crypto::aws_lc_rs::default_provider()
-        .install_default()
-        .is_err()
-    {
+    if rustls::crypto::aws_lc_rs::default_provider().install_default().is_err() {
         unreachable!("nothing installs a provider before main");
     }
     run(std::env::args_os(), Console::standard()).into()
@@ -60,16 +57,8 @@ fn run(words: impl IntoIterator<Item = OsString>, console: Console) -> Exit {
         Err(error) => return explain(&error, console),
     };
     let mut context = Context::new(console, &mut args.global);
-    for option in args
-        .command
-        .ignored_options()
-        .iter()
-        .filter(|it| context.global.typed.contains(it))
-    {
-        context.console.warn(format_args!(
-            "--{} has no effect on this command",
-            option.name()
-        ));
+    for option in args.command.ignored_options().iter().filter(|it| context.global.typed.contains(it)) {
+        context.console.warn(format_args!("--{} has no effect on this command", option.name()));
     }
     let ended = args.command.run(&mut context);
     context.console.finish(ended)
@@ -78,11 +67,7 @@ fn run(words: impl IntoIterator<Item = OsString>, console: Console) -> Exit {
 /// Prints clap's text: help and the version to standard output, usage errors to standard error.
 fn explain(problem: &NoCommand, mut console: Console) -> Exit {
     let (NoCommand::Clap(error) | NoCommand::Incomplete(error)) = problem;
-    let text = if console.out_is_terminal() {
-        error.render().ansi().to_string()
-    } else {
-        error.render().to_string()
-    };
+    let text = if console.out_is_terminal() { error.render().ansi().to_string() } else { error.render().to_string() };
     let text = text.trim_end();
     if error.use_stderr() || matches!(problem, NoCommand::Incomplete(_)) {
         console.note(text);

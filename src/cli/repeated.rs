@@ -78,9 +78,7 @@ fn the_time_to_read_a_file_grows_linearly_with_its_length() {
             let text = format!("{beginning}{}", repeated.repeat(BYTES / repeated.len()));
             std::fs::write(&policy, &text).unwrap();
             let begun = cpu_time();
-            drop(aegis_elections::parse(text.into_bytes(), &options, &|_| {
-                None
-            }));
+            drop(aegis_elections::parse(text.into_bytes(), &options, &|_| None));
             assert!(policy_file::read(&policy).is_err());
             let took = cpu_time() - begun;
             assert!(took < CPU_TIME_MAX, "{beginning:?} {repeated:?}: {took:?}");

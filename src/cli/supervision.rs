@@ -57,13 +57,11 @@ impl SupervisionArgs {
             return Ok(supervision);
         };
         let unusable = Failure::context(format!("cannot listen on {address}"));
-        let listener = TcpListener::bind(address).await.map_err(|error| {
-            unusable(error).advise("choose another address with --metrics-listen")
-        })?;
+        let listener = TcpListener::bind(address)
+            .await
+            .map_err(|error| unusable(error).advise("choose another address with --metrics-listen"))?;
         let address = listener.local_addr().map_err(Failure::failed)?;
-        context.console.note(format_args!(
-            "health checks and metrics are at http://{address}"
-        ));
+        context.console.note(format_args!("health checks and metrics are at http://{address}"));
         let cluster = health.task("cluster");
         let checks = check_cluster(client.in_all_spaces(), cluster.setback(), cluster);
         supervision.tasks.spawn(checks);

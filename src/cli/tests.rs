@@ -34,18 +34,14 @@ fn each_command_is_in_one_group_of_the_help() {
     let visible = command.get_subcommands().filter(|one| !one.is_hide_set());
     let mut visible: Vec<&str> = visible.map(clap::Command::get_name).collect();
     let groups = help::GROUPS.iter();
-    let mut grouped: Vec<&str> = groups
-        .flat_map(|(_, names)| names.iter().copied())
-        .collect();
+    let mut grouped: Vec<&str> = groups.flat_map(|(_, names)| names.iter().copied()).collect();
     visible.sort_unstable();
     grouped.sort_unstable();
     assert_eq!(grouped, visible);
 
     let (_, long, _) = aegis(&["--help"]);
     for name in visible {
-        let line = long
-            .lines()
-            .find(|line| line.starts_with(&format!("  {name} ")));
+        let line = long.lines().find(|line| line.starts_with(&format!("  {name} ")));
         let line = line.unwrap_or_else(|| panic!("{name} is missing: {long}"));
         assert!(line.chars().count() <= 80, "too long: {line}");
     }
@@ -57,10 +53,7 @@ fn the_first_screen_has_the_plain_case() {
     let (exit, help, _) = aegis(&["-h"]);
     assert_eq!(exit, Exit::Done);
     assert_eq!(aegis(&[]), (Exit::Usage, String::new(), help.clone()));
-    assert!(
-        help.lines().count() <= 30 && help.lines().all(|line| line.len() <= 80),
-        "{help}"
-    );
+    assert!(help.lines().count() <= 30 && help.lines().all(|line| line.len() <= 80), "{help}");
     let lines = help.lines().skip_while(|line| *line != "Run a cluster:");
     let names = Vec::from_iter(lines.filter_map(|line| line.strip_prefix("  ")?.split(' ').next()));
     assert_eq!(
@@ -68,11 +61,7 @@ fn the_first_screen_has_the_plain_case() {
         "dev init serve status doctor cluster snapshot restore keygen agent token propose vote results proposal verify"
     );
     for name in names {
-        assert_eq!(
-            aegis(&[name, "-h"]).1.lines().nth(2),
-            Some("Example:"),
-            "{name}"
-        );
+        assert_eq!(aegis(&[name, "-h"]).1.lines().nth(2), Some("Example:"), "{name}");
     }
 }
 
@@ -104,10 +93,7 @@ fn global_options_work_before_and_after_a_command() {
     for words in [["-o", "json", "status"], ["status", "-o", "json"]] {
         let matches = help::command().try_get_matches_from(std::iter::once("aegis").chain(words));
         let args = Args::from_arg_matches(&matches.unwrap()).unwrap();
-        assert_eq!(
-            args.global.output,
-            crate::connection::context::OutputFormat::Json
-        );
+        assert_eq!(args.global.output, crate::connection::context::OutputFormat::Json);
     }
     let (exit, out, _) = aegis(&["status", "--help"]);
     assert_eq!(exit, Exit::Done);
@@ -124,17 +110,7 @@ fn help_succeeds_and_an_unknown_command_is_a_usage_error() {
     assert!(err.contains("unrecognized subcommand 'fly'"), "{err}");
     for words in [
         &["vote", "prop_1", "for", "--agent", "-a", "--key", "k"][..],
-        &[
-            "vote",
-            "prop_1",
-            "for",
-            "--agent",
-            "a",
-            "--key",
-            "k",
-            "--confidence",
-            "1.5",
-        ],
+        &["vote", "prop_1", "for", "--agent", "a", "--key", "k", "--confidence", "1.5"],
         &["propose"],
         &["propose", "--title", "a", "--file", "b"],
         &["propose", "--title", "a", "--agent", "b"],
@@ -159,22 +135,12 @@ fn completions_contain_the_commands() {
 
 #[test]
 fn the_port_for_events_is_never_open_to_the_network() {
-    for (host, listens) in [
-        ("10.0.0.1", "127.0.0.1:8006"),
-        ("node.example.org", "127.0.0.1:8006"),
-        ("127.0.0.9", "127.0.0.9:8006"),
-    ] {
+    for (host, listens) in
+        [("10.0.0.1", "127.0.0.1:8006"), ("node.example.org", "127.0.0.1:8006"), ("127.0.0.9", "127.0.0.9:8006")]
+    {
         let folder = tempfile::tempdir().unwrap();
         let dir = folder.path().join("data");
-        let words = [
-            "init",
-            "--dir",
-            dir.to_str().unwrap(),
-            "--nodes",
-            "1",
-            "--host",
-            host,
-        ];
+        let words = ["init", "--dir", dir.to_str().unwrap(), "--nodes", "1", "--host", host];
         assert_eq!(aegis(&words).0, Exit::Done);
         let config = Config::load_file(&dir.join("node-1/node.toml")).unwrap();
         assert_eq!(config.api.events_listen.to_string(), listens);
@@ -188,30 +154,18 @@ fn init_does_not_change_an_existing_cluster() {
     let path = dir.to_str().unwrap();
     let (exit, out, err) = aegis(&["init", "--dir", path, "--name", "trial"]);
     assert_eq!((exit, err.as_str()), (Exit::Done, ""));
-    assert!(
-        out.contains("aegis serve --config") && out.contains("http://127.0.0.1:8023"),
-        "{out}"
-    );
+    assert!(out.contains("aegis serve --config") && out.contains("http://127.0.0.1:8023"), "{out}");
 
     let genesis = std::fs::read(dir.join("genesis.json")).unwrap();
     let cluster_id = Digest::of(&genesis);
     let document: Value = serde_json::from_slice(&genesis).unwrap();
     assert_eq!(document["committee"], serde_json::json!([]));
-    assert!(
-        out.contains(&format!("Created cluster {cluster_id} (trial)")),
-        "{out}"
-    );
+    assert!(out.contains(&format!("Created cluster {cluster_id} (trial)")), "{out}");
     let token = secret::read(&dir.join("operator/admin.token")).unwrap();
     let registrar = secret::read_key(&dir.join("operator/registrar.pem")).unwrap();
-    assert_eq!(
-        document["registrar"]["x"],
-        serde_json::to_value(registrar.public()).unwrap()["x"]
-    );
+    assert_eq!(document["registrar"]["x"], serde_json::to_value(registrar.public()).unwrap()["x"]);
     let config = std::fs::read_to_string(dir.join("node-2/node.toml")).unwrap();
-    assert!(
-        config.contains(&Digest::of(token.as_bytes()).to_string()),
-        "{config}"
-    );
+    assert!(config.contains(&Digest::of(token.as_bytes()).to_string()), "{config}");
     assert!(!config.contains(token.as_str()));
     let config: toml::Table = config.parse().unwrap();
     assert_eq!(config["peers"]["listen"].as_str(), Some("127.0.0.1:8014"));
@@ -232,26 +186,12 @@ fn every_secret_file_is_readable_only_by_its_owner() {
 
     let folder = tempfile::tempdir().unwrap();
     let dir = folder.path().join("data");
-    assert_eq!(
-        aegis(&["init", "--dir", dir.to_str().unwrap(), "--nodes", "1"]).0,
-        Exit::Done
-    );
-    let mode = |path: &str| {
-        std::fs::metadata(dir.join(path))
-            .unwrap()
-            .permissions()
-            .mode()
-            & 0o777
-    };
+    assert_eq!(aegis(&["init", "--dir", dir.to_str().unwrap(), "--nodes", "1"]).0, Exit::Done);
+    let mode = |path: &str| std::fs::metadata(dir.join(path)).unwrap().permissions().mode() & 0o777;
     for path in ["", "operator", "node-1"] {
         assert_eq!(mode(path), 0o700, "{path}");
     }
-    for path in [
-        "admin.token",
-        "registrar.pem",
-        "administrator.pem",
-        "ca-key.pem",
-    ] {
+    for path in ["admin.token", "registrar.pem", "administrator.pem", "ca-key.pem"] {
         assert_eq!(mode(&format!("operator/{path}")), 0o600, "{path}");
     }
     assert_eq!(mode("node-1/node-key.pem"), 0o600);
@@ -268,13 +208,10 @@ fn a_committee_has_a_seat_for_each_node() {
     assert_eq!((exit, err.as_str()), (Exit::Done, ""));
     assert!(out.contains("node 4, a witness; move it to"), "{out}");
     assert!(
-        out.contains(
-            "A committee of 4 tolerates 1 dishonest member (n = 4, f = 1): a certificate needs 3"
-        ),
+        out.contains("A committee of 4 tolerates 1 dishonest member (n = 4, f = 1): a certificate needs 3"),
         "{out}"
     );
-    let genesis: Value =
-        serde_json::from_slice(&std::fs::read(dir.join("genesis.json")).unwrap()).unwrap();
+    let genesis: Value = serde_json::from_slice(&std::fs::read(dir.join("genesis.json")).unwrap()).unwrap();
     for (seat, node) in (0..4).zip(1..) {
         let key = dir.join(format!("node-{node}/seat-key.pem"));
         let mode = std::fs::metadata(&key).unwrap().permissions().mode();
@@ -288,10 +225,8 @@ fn a_committee_has_a_seat_for_each_node() {
         let config: toml::Table = config.parse().unwrap();
         assert_eq!(config["committee"]["key"].as_str(), Some("seat-key.pem"));
         let members = config["cluster"]["members"].as_array().unwrap();
-        let witnesses: Vec<_> = members
-            .iter()
-            .map(|member| member.get("witness").and_then(toml::Value::as_bool))
-            .collect();
+        let witnesses: Vec<_> =
+            members.iter().map(|member| member.get("witness").and_then(toml::Value::as_bool)).collect();
         assert_eq!(witnesses, [None, None, None, Some(true)]);
     }
 
@@ -303,24 +238,15 @@ fn a_committee_has_a_seat_for_each_node() {
     let register: Value = serde_json::from_str(&register).unwrap();
     let key = secret::read_key(&dir.join("node-5/seat-key.pem")).unwrap();
     let public = serde_json::to_value(key.public()).unwrap();
-    assert_eq!(
-        register["nodes"]["5"]["seat_key"], public,
-        "the register lacks the key for a later seat"
-    );
+    assert_eq!(register["nodes"]["5"]["seat_key"], public, "the register lacks the key for a later seat");
     for node in 1..=5 {
         std::fs::remove_dir_all(dir.join(format!("node-{node}"))).unwrap();
     }
     let (exit, out, _) = aegis(&["init", "--dir", path, "--rebuild"]);
     assert_eq!(exit, Exit::Done);
-    assert!(
-        out.contains("Copy seat-key.pem from each node's old folder"),
-        "{out}"
-    );
+    assert!(out.contains("Copy seat-key.pem from each node's old folder"), "{out}");
     let config = std::fs::read_to_string(dir.join("node-4/node.toml")).unwrap();
-    assert!(
-        config.contains("witness = true") && config.contains("seat-key.pem"),
-        "{config}"
-    );
+    assert!(config.contains("witness = true") && config.contains("seat-key.pem"), "{config}");
     assert!(!dir.join("node-4/seat-key.pem").exists());
 }
 
@@ -341,21 +267,9 @@ fn the_options_determine_the_size_of_the_committee() {
     };
     for (name, words, expected) in [
         ("a", &["--committee"][..], [Some(4), Some(1), Some(3)]),
-        (
-            "b",
-            &["--committee", "--witnesses", "0"],
-            [Some(3), Some(0), Some(2)],
-        ),
-        (
-            "c",
-            &["--committee", "--nodes", "5", "--witnesses", "2"],
-            [Some(7), Some(2), Some(5)],
-        ),
-        (
-            "d",
-            &["--committee", "--nodes", "1"],
-            [Some(1), Some(0), Some(1)],
-        ),
+        ("b", &["--committee", "--witnesses", "0"], [Some(3), Some(0), Some(2)]),
+        ("c", &["--committee", "--nodes", "5", "--witnesses", "2"], [Some(7), Some(2), Some(5)]),
+        ("d", &["--committee", "--nodes", "1"], [Some(1), Some(0), Some(1)]),
         ("e", &[], [None; 3]),
     ] {
         assert_eq!(sizes(name, words), expected, "{words:?}");
@@ -382,14 +296,8 @@ fn an_even_number_of_voting_nodes_causes_a_note() {
     };
     assert_eq!(init("three", &[]), "");
     let noted = init("two", &["--nodes", "2", "--host", "localhost"]);
-    assert_eq!(
-        noted,
-        "note: 2 voting nodes tolerate no more failures than 1 would\n"
-    );
-    assert_eq!(
-        init("remote", &["--nodes", "1", "--host", "node.example"]),
-        ""
-    );
+    assert_eq!(noted, "note: 2 voting nodes tolerate no more failures than 1 would\n");
+    assert_eq!(init("remote", &["--nodes", "1", "--host", "node.example"]), "");
 }
 
 #[test]
@@ -397,22 +305,10 @@ fn a_failed_command_removes_the_files_that_it_created() {
     let folder = tempfile::tempdir().unwrap();
     let dir = folder.path().join("data");
     let (exit, _, err) = aegis(&["init", "--dir", dir.to_str().unwrap(), "--host", "bad host"]);
-    assert_eq!(
-        (exit, err.as_str()),
-        (
-            Exit::Failed,
-            "error: \"bad host\" is neither an IP address nor a DNS name\n"
-        )
-    );
+    assert_eq!((exit, err.as_str()), (Exit::Failed, "error: \"bad host\" is neither an IP address nor a DNS name\n"));
     assert!(!dir.exists());
     // A folder that existed before the command is kept, but emptied.
-    let (exit, ..) = aegis(&[
-        "init",
-        "--dir",
-        folder.path().to_str().unwrap(),
-        "--host",
-        "bad host",
-    ]);
+    let (exit, ..) = aegis(&["init", "--dir", folder.path().to_str().unwrap(), "--host", "bad host"]);
     assert_eq!(exit, Exit::Failed);
     assert_eq!(std::fs::read_dir(folder.path()).unwrap().count(), 0);
 }
@@ -421,10 +317,7 @@ fn names_address(certificate: &str, address: [u8; 4]) -> bool {
     let (_, pem) = x509_parser::pem::parse_x509_pem(certificate.as_bytes()).unwrap();
     let certificate = pem.parse_x509().unwrap();
     let names = certificate.subject_alternative_name().unwrap().unwrap();
-    names
-        .value
-        .general_names
-        .contains(&GeneralName::IPAddress(&address))
+    names.value.general_names.contains(&GeneralName::IPAddress(&address))
 }
 
 #[test]
@@ -438,26 +331,13 @@ fn nodes_can_be_added_to_the_files_of_a_cluster_and_rebuilt() {
     let (exit, out, _) = aegis(&["init", "--dir", path, "--add-node"]);
     assert_eq!(exit, Exit::Done);
     assert!(
-        out.contains(
-            "add-learner 4 --name node-4 --peer-address 127.0.0.1:8034 --api-address 127.0.0.1:8033"
-        ),
+        out.contains("add-learner 4 --name node-4 --peer-address 127.0.0.1:8034 --api-address 127.0.0.1:8033"),
         "{out}"
     );
     let read = |path: &str| std::fs::read_to_string(dir.join(path)).unwrap();
     assert!(!read("node-4/node.toml").contains("members"));
     assert_eq!(read("node-4/genesis.json"), read("genesis.json"));
-    let (exit, out, _) = aegis(&[
-        "-o",
-        "json",
-        "init",
-        "--dir",
-        path,
-        "--add-node",
-        "--id",
-        "9",
-        "--host",
-        "10.0.0.9",
-    ]);
+    let (exit, out, _) = aegis(&["-o", "json", "init", "--dir", path, "--add-node", "--id", "9", "--host", "10.0.0.9"]);
     assert_eq!(exit, Exit::Done);
     let shown: Value = serde_json::from_str(&out).unwrap();
     assert_eq!(shown["peer_address"], "10.0.0.9:8004");
@@ -478,9 +358,7 @@ fn nodes_can_be_added_to_the_files_of_a_cluster_and_rebuilt() {
     assert_eq!(exit, Exit::Done);
     assert!(out.contains("Copy that file to every node"), "{out}");
     assert!(
-        read("ca.pem")
-            .strip_suffix(&before)
-            .is_some_and(|new| !new.is_empty()),
+        read("ca.pem").strip_suffix(&before).is_some_and(|new| !new.is_empty()),
         "ca.pem does not have the old certificate after the new one"
     );
     assert_eq!(read("operator/ca.pem"), read("ca.pem"));
@@ -526,40 +404,21 @@ fn the_exit_code_follows_from_the_nodes_error() {
     let config = std::fs::read_to_string(&good).unwrap();
     std::fs::write(&bad, config.replace("[node]\nid = 1", "[node]\nid = 0")).unwrap();
     let (exit, out, _) = aegis(&["config", "check", &text(&good)]);
-    assert_eq!(
-        (exit, out),
-        (Exit::Done, format!("{} is valid\n", good.display()))
-    );
+    assert_eq!((exit, out), (Exit::Done, format!("{} is valid\n", good.display())));
     let (exit, out, err) = aegis(&["config", "check", &text(&bad)]);
     assert_eq!((exit, out.as_str()), (Exit::Negative, ""));
     assert!(err.contains("`node.id`"), "{err}");
     assert_eq!(aegis(&["config", "check", "/none"]).0, Exit::Failed);
     assert_eq!(aegis(&["serve", "--config", &text(&bad)]).0, Exit::Negative);
     assert_eq!(aegis(&["snapshot", "status", "/none"]).0, Exit::Failed);
-    assert_eq!(
-        aegis(&["snapshot", "status", &text(&good)]).0,
-        Exit::Negative
-    );
-    let (exit, _, err) = aegis(&[
-        "snapshot",
-        "restore",
-        &text(&bad),
-        "--to",
-        "a/node.toml",
-        "b/node.toml",
-    ]);
+    assert_eq!(aegis(&["snapshot", "status", &text(&good)]).0, Exit::Negative);
+    let (exit, _, err) = aegis(&["snapshot", "restore", &text(&bad), "--to", "a/node.toml", "b/node.toml"]);
     assert_eq!(exit, Exit::Negative, "{err}");
 }
 
 #[test]
 fn a_certificate_authority_for_plain_http_is_refused() {
-    let (exit, _, err) = aegis(&[
-        "status",
-        "--ca-file",
-        "ca.pem",
-        "--endpoint",
-        "http://192.0.2.1:8003",
-    ]);
+    let (exit, _, err) = aegis(&["status", "--ca-file", "ca.pem", "--endpoint", "http://192.0.2.1:8003"]);
     assert_eq!(exit, Exit::Usage);
     assert!(err.contains("write https:// in --endpoint"), "{err}");
 }

@@ -12,21 +12,13 @@ use crate::nodes::Client;
 
 impl Client {
     /// Reads changes, warnings, precedents and forecasts for a proposal. `agent` says who asks, unless the token does.
-    pub async fn advice(
-        &self,
-        proposal: impl Display,
-        agent: Option<&AgentId>,
-    ) -> Result<Answer<Advice>, ClientError> {
+    pub async fn advice(&self, proposal: impl Display, agent: Option<&AgentId>) -> Result<Answer<Advice>, ClientError> {
         self.read(&advice::target(proposal, agent)).await
     }
 
     /// Reads the findings for a command that works without them. An older node has none, and any other failure becomes a
     /// line, so that nobody takes it for the absence of warnings.
-    pub async fn advice_in_passing(
-        &self,
-        proposal: ProposalNo,
-        agent: Option<&AgentId>,
-    ) -> Vec<AdviceLine> {
+    pub async fn advice_in_passing(&self, proposal: ProposalNo, agent: Option<&AgentId>) -> Vec<AdviceLine> {
         match self.advice(proposal, agent).await {
             Ok(advice) => findings(&advice),
             Err(ClientError::Refused(problem)) if problem.status == 404 => Vec::new(),

@@ -10,23 +10,14 @@ use crate::nodes::Client;
 
 impl Client {
     /// Registers an agent.
-    pub async fn register(
-        &self,
-        agent: &AgentRegistration,
-    ) -> Result<Answer<AgentRegistered>, ClientError> {
+    pub async fn register(&self, agent: &AgentRegistration) -> Result<Answer<AgentRegistered>, ClientError> {
         Answer::parse(self.post_once(agents::REGISTER.template(), agent).await?)
     }
 
     /// Registers up to [`BATCH_MAX`](aegis_ledger::BATCH_MAX) agents. Each is registered or refused on its own.
-    pub async fn register_batch(
-        &self,
-        batch: &[AgentRegistration],
-    ) -> Result<Answer<AgentResults>, ClientError> {
+    pub async fn register_batch(&self, batch: &[AgentRegistration]) -> Result<Answer<AgentResults>, ClientError> {
         let body = json!({"agents": batch});
-        Answer::parse(
-            self.post_once(agents::REGISTER_BATCH.template(), &body)
-                .await?,
-        )
+        Answer::parse(self.post_once(agents::REGISTER_BATCH.template(), &body).await?)
     }
 
     /// Reads an agent, even if it was removed.

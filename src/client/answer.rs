@@ -43,10 +43,7 @@ impl<P: Page> Answer<P> {
 
 impl Client {
     /// Sends a `GET` request.
-    pub async fn read<A: DeserializeOwned>(
-        &self,
-        target: &Target<A>,
-    ) -> Result<Answer<A>, ClientError> {
+    pub async fn read<A: DeserializeOwned>(&self, target: &Target<A>) -> Result<Answer<A>, ClientError> {
         Answer::parse(self.fetch(target).await?)
     }
 
@@ -61,19 +58,12 @@ impl Client {
     }
 
     /// Reads all pages of a list.
-    pub async fn read_all<P: Page + DeserializeOwned>(
-        &self,
-        list: &Target<P>,
-    ) -> Result<Vec<P::Item>, ClientError> {
-        self.each_page(list, |answer| Ok(answer.read::<P>()?.into_parts()))
-            .await
+    pub async fn read_all<P: Page + DeserializeOwned>(&self, list: &Target<P>) -> Result<Vec<P::Item>, ClientError> {
+        self.each_page(list, |answer| Ok(answer.read::<P>()?.into_parts())).await
     }
 
     /// Reads all pages of a list. Returns the items as the node has sent them.
-    pub async fn fetch_all<P: Page>(
-        &self,
-        list: &Target<P>,
-    ) -> Result<Vec<Box<RawValue>>, ClientError> {
+    pub async fn fetch_all<P: Page>(&self, list: &Target<P>) -> Result<Vec<Box<RawValue>>, ClientError> {
         self.each_page(list, |answer| {
             let page = answer.part(P::ITEMS)?;
             Ok((page.items, page.next_cursor))

@@ -48,9 +48,7 @@ impl SignedDocument {
 
     fn rule(&self) -> Option<RuleVersion> {
         let settings = self.metadata.as_ref()?.get("aegis")?;
-        NamedRule::deserialize(settings.get("rule")?)
-            .ok()
-            .map(RuleVersion::from)
+        NamedRule::deserialize(settings.get("rule")?).ok().map(RuleVersion::from)
     }
 }
 
@@ -58,22 +56,14 @@ impl SignedDocument {
 pub type ApprovalWithJson = (Box<RawValue>, ApprovalDetails);
 
 /// Lists all pending approvals, or only those that wait for the agent `me`.
-pub async fn pending(
-    client: &Client,
-    me: Option<&AgentId>,
-) -> Result<Vec<ApprovalWithJson>, ClientError> {
+pub async fn pending(client: &Client, me: Option<&AgentId>) -> Result<Vec<ApprovalWithJson>, ClientError> {
     let mut pending = read_all(client, ApprovalSelection::Pending).await?;
     pending.retain(|(_, approval)| me.is_none_or(|me| approval.awaits.contains(me)));
     Ok(pending)
 }
 
-pub async fn read_all(
-    client: &Client,
-    selection: ApprovalSelection,
-) -> Result<Vec<ApprovalWithJson>, ClientError> {
-    let json = client
-        .fetch_all(&selection.target().largest_pages())
-        .await?;
+pub async fn read_all(client: &Client, selection: ApprovalSelection) -> Result<Vec<ApprovalWithJson>, ClientError> {
+    let json = client.fetch_all(&selection.target().largest_pages()).await?;
     let json = json.into_iter().map(|json| {
         let approval = serde_json::from_str(json.get());
         let approval = approval.map_err(ClientError::context("the node's answer"))?;
@@ -83,20 +73,14 @@ pub async fn read_all(
 }
 
 /// Reads an approval, and the ballot that answers exactly the version that is shown.
-pub async fn read(
-    client: &Client,
-    id: &str,
-) -> Result<(CheckedBallotForm, ApprovalDetails), ClientError> {
+pub async fn read(client: &Client, id: &str) -> Result<(CheckedBallotForm, ApprovalDetails), ClientError> {
     let ballot = CheckedBallotForm::read(client, id).await?;
     let approval = as_signed(client.approval(id).await?.value, id, &ballot.document)?;
     Ok((ballot, approval))
 }
 
 /// Reads an approval with its document, also if nobody can answer it any more.
-pub async fn read_checked(
-    client: &Client,
-    id: &str,
-) -> Result<(Answer<ApprovalDetails>, NodeAnswer), ClientError> {
+pub async fn read_checked(client: &Client, id: &str) -> Result<(Answer<ApprovalDetails>, NodeAnswer), ClientError> {
     let Answer { value, raw } = client.approval(id).await?;
     let document = client.document(id).await?;
     if !has_digest(&document, value.digest) {
@@ -107,20 +91,13 @@ pub async fn read_checked(
 }
 
 /// Fails unless a node's answer describes this document.
-fn as_signed(
-    mut approval: ApprovalDetails,
-    id: &str,
-    document: &NodeAnswer,
-) -> Result<ApprovalDetails, ClientError> {
+fn as_signed(mut approval: ApprovalDetails, id: &str, document: &NodeAnswer) -> Result<ApprovalDetails, ClientError> {
     let text: SignedDocument = document.read()?;
     // The signed document always has these settings; answers of older nodes lack them.
     (approval.use_until, approval.rule) = (text.use_until(), text.rule());
     approval.signer = text.metadata.as_ref().and_then(signer_in);
-    let needed = Document::read(&String::from_utf8_lossy(&document.body))
-        .ok()
-        .and_then(|it| it.approvals_needed());
-    let is_same = approval.approval_id.to_string() == id
-        && needed.is_none_or(|(need, _)| need == approval.need);
+    let needed = Document::read(&String::from_utf8_lossy(&document.body)).ok().and_then(|it| it.approvals_needed());
+    let is_same = approval.approval_id.to_string() == id && needed.is_none_or(|(need, _)| need == approval.need);
     match is_same && text.is_shown_by(&approval) {
         true => Ok(approval),
         false => Err(ClientError::OtherApproval),
@@ -128,10 +105,7 @@ fn as_signed(
 }
 
 /// Finds out why an approval was not given.
-pub async fn read_ending(
-    client: &Client,
-    approval: &ApprovalDetails,
-) -> Result<ApprovalEnding, ClientError> {
+pub async fn read_ending(client: &Client, approval: &ApprovalDetails) -> Result<ApprovalEnding, ClientError> {
     let proposal = client.proposal(approval.approval_id).await?;
     Ok(ApprovalEnding::of(approval, proposal.status.known()))
 }

@@ -10,8 +10,7 @@ use crate::nodes::Client;
 impl Client {
     /// Lists the rules in force.
     pub async fn approval_rules(&self) -> Result<Vec<ApprovalRule>, ClientError> {
-        self.read_all(&approval_rules::LIST.target().largest_pages())
-            .await
+        self.read_all(&approval_rules::LIST.target().largest_pages()).await
     }
 
     /// Reads the newest version of a rule. With `requester`, the answer has the fields that its request must have.
@@ -26,7 +25,6 @@ impl Client {
 
     /// Lists the overrides of rules, the newest signature first.
     pub async fn overrides(&self) -> Result<Vec<Override>, ClientError> {
-        self.read_all(&approval_rules::OVERRIDES.target().largest_pages())
-            .await
+        self.read_all(&approval_rules::OVERRIDES.target().largest_pages()).await
     }
 }

@@ -18,10 +18,7 @@ const REQUESTS_PAGE: usize = 200;
 const REQUESTS_PAGES_MAX: usize = 1_000;
 
 fn requests_by(agent: &AgentId, limit: usize) -> Target<ProposalList> {
-    let query = ProposalQuery {
-        author: Some(agent.as_str()),
-        ..ProposalQuery::of_type(ProposalType::Approval)
-    };
+    let query = ProposalQuery { author: Some(agent.as_str()), ..ProposalQuery::of_type(ProposalType::Approval) };
     query.target(limit)
 }
 
@@ -50,8 +47,7 @@ impl Client {
         most: usize,
         fits: impl Fn(&Proposal) -> bool,
     ) -> Result<Vec<Proposal>, ClientError> {
-        self.search_requests(&requests_by(agent, REQUESTS_PAGE), after, most, fits)
-            .await
+        self.search_requests(&requests_by(agent, REQUESTS_PAGE), after, most, fits).await
     }
 
     /// Returns the newest such request whose metadata has this `name` or `fingerprint`. Older nodes send all requests.
@@ -63,13 +59,9 @@ impl Client {
         fits: impl Fn(&Proposal) -> bool,
     ) -> Result<Option<Proposal>, ClientError> {
         let within_s = (Timestamp::now().as_second() - after.as_second()).max(0);
-        let list = requests_by(agent, 1)
-            .with("name", name)
-            .with("within_s", within_s);
+        let list = requests_by(agent, 1).with("name", name).with("within_s", within_s);
         let found = match self.search_requests(&list, after, 1, &fits).await {
-            Err(error) if error.refusal() == Some("invalid_query") => {
-                self.requests_of(agent, after, 1, fits).await
-            }
+            Err(error) if error.refusal() == Some("invalid_query") => self.requests_of(agent, after, 1, fits).await,
             found => found,
         };
         Ok(found?.pop())
@@ -84,27 +76,16 @@ impl Client {
     ) -> Result<Vec<Proposal>, ClientError> {
         let (mut found, mut cursor) = (Vec::new(), None::<String>);
         for _ in 0..REQUESTS_PAGES_MAX {
-            let page = self
-                .read(&list.clone().with_some("cursor", cursor.as_deref()))
-                .await?
-                .value;
+            let page = self.read(&list.clone().with_some("cursor", cursor.as_deref())).await?.value;
             let is_recent = |proposal: &Proposal| proposal.created_at.timestamp() > after;
-            cursor = page
-                .next_cursor
-                .filter(|_| page.proposals.iter().all(is_recent));
-            found.extend(
-                page.proposals
-                    .into_iter()
-                    .filter(|it| is_recent(it) && fits(it)),
-            );
+            cursor = page.next_cursor.filter(|_| page.proposals.iter().all(is_recent));
+            found.extend(page.proposals.into_iter().filter(|it| is_recent(it) && fits(it)));
             if cursor.is_none() || found.len() >= most {
                 found.truncate(most);
                 return Ok(found);
             }
         }
-        Err(ClientError::invalid(format!(
-            "cannot search more than {REQUESTS_PAGES_MAX} pages of requests"
-        )))
+        Err(ClientError::invalid(format!("cannot search more than {REQUESTS_PAGES_MAX} pages of requests")))
     }
 
     /// Lists approvals, newest first. With `approver`, lists only those for which this agent was asked and which it has

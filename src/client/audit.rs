@@ -8,13 +8,8 @@ use crate::nodes::{AnswerStream, Client};
 
 impl Client {
     /// Reads up to `limit` entries of the audit log, beginning with the number `from`.
-    pub async fn audit_entries(
-        &self,
-        from: u64,
-        limit: u64,
-    ) -> Result<Answer<AuditList>, ClientError> {
-        self.read(&audit::LIST.target().with("from", from).with("limit", limit))
-            .await
+    pub async fn audit_entries(&self, from: u64, limit: u64) -> Result<Answer<AuditList>, ClientError> {
+        self.read(&audit::LIST.target().with("from", from).with("limit", limit)).await
     }
 
     /// Has a node verify its whole audit log.
@@ -28,32 +23,12 @@ impl Client {
     }
 
     /// Reads the proof that an entry is among the first `size` entries, by default all. It does not verify the proof.
-    pub async fn inclusion_proof(
-        &self,
-        entry: u64,
-        size: Option<u64>,
-    ) -> Result<Answer<InclusionProof>, ClientError> {
-        self.read(
-            &audit::PROOF
-                .target()
-                .with("entry", entry)
-                .with_some("size", size),
-        )
-        .await
+    pub async fn inclusion_proof(&self, entry: u64, size: Option<u64>) -> Result<Answer<InclusionProof>, ClientError> {
+        self.read(&audit::PROOF.target().with("entry", entry).with_some("size", size)).await
     }
 
     /// Reads the proof that the log only grew from `from` to `to` entries, by default all. It does not verify the proof.
-    pub async fn consistency_proof(
-        &self,
-        from: u64,
-        to: Option<u64>,
-    ) -> Result<Answer<ConsistencyProof>, ClientError> {
-        self.read(
-            &audit::CONSISTENCY
-                .target()
-                .with("from", from)
-                .with_some("to", to),
-        )
-        .await
+    pub async fn consistency_proof(&self, from: u64, to: Option<u64>) -> Result<Answer<ConsistencyProof>, ClientError> {
+        self.read(&audit::CONSISTENCY.target().with("from", from).with_some("to", to)).await
     }
 }

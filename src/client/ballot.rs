@@ -78,9 +78,7 @@ impl CheckedBallotForm {
             Err(ClientError::Refused(problem)) if problem.code == SECRET_VOTE => {
                 Self::of_secret_voting(proposal, client.secret_voting(proposal, false).await?)
             }
-            Err(ClientError::Refused(problem)) if problem.code == NOT_FOUND => {
-                Err(ClientError::NoBallotForm(problem))
-            }
+            Err(ClientError::Refused(problem)) if problem.code == NOT_FOUND => Err(ClientError::NoBallotForm(problem)),
             Err(error) => Err(error),
         }
     }
@@ -99,17 +97,9 @@ impl CheckedBallotForm {
 
     fn of_secret_voting(proposal: &str, answer: Answer<SecretVoting>) -> Result<Self, ClientError> {
         let Answer { value: secret, raw } = answer;
-        let value = Voting {
-            document: secret.document,
-            terms: secret.terms,
-            ballot: secret.ballot,
-            salts_reasons: false,
-        };
-        Self::of_voting(
-            proposal,
-            Answer { value, raw },
-            Some(secret.key_certificate),
-        )
+        let value =
+            Voting { document: secret.document, terms: secret.terms, ballot: secret.ballot, salts_reasons: false };
+        Self::of_voting(proposal, Answer { value, raw }, Some(secret.key_certificate))
     }
 
     fn of_voting(
@@ -118,21 +108,14 @@ impl CheckedBallotForm {
         key_certificate: Option<KeyCertificateBody>,
     ) -> Result<Self, ClientError> {
         let Answer { value: voting, raw } = answer;
-        let document = NodeAnswer {
-            body: voting.document.into(),
-            ..raw
-        };
+        let document = NodeAnswer { body: voting.document.into(), ..raw };
         let key_certificate = certificate_of(&voting.terms, key_certificate);
         let key_certificate = key_certificate.map_err(|reason| ClientError::WrongBallotForm {
             endpoint: document.endpoint.clone(),
             reason: reason.to_owned(),
         })?;
         let checked = Self::check(proposal, voting.ballot, document, voting.terms)?;
-        Ok(Self {
-            salts_reasons: voting.salts_reasons,
-            key_certificate,
-            ..checked
-        })
+        Ok(Self { salts_reasons: voting.salts_reasons, key_certificate, ..checked })
     }
 
     /// Returns a reason in the form in which it is signed.
@@ -145,30 +128,17 @@ impl CheckedBallotForm {
     }
 
     /// Checks that the ballot form belongs to this proposal, text and terms.
-    fn check(
-        proposal: &str,
-        form: BallotForm,
-        document: NodeAnswer,
-        terms: Terms,
-    ) -> Result<Self, ClientError> {
+    fn check(proposal: &str, form: BallotForm, document: NodeAnswer, terms: Terms) -> Result<Self, ClientError> {
         let text = Digest::of(&document.body);
         let digest = terms.voting_digest(text);
         let shown: ShownDocument = document.read()?;
         let lie = if form.proposal.to_string() != proposal {
-            format!(
-                "the node answered with the ballot of {} instead of that of {}",
-                form.proposal, proposal
-            )
+            format!("the node answered with the ballot of {} instead of that of {}", form.proposal, proposal)
         } else if form.digest != digest {
-            format!(
-                "the ballot of {proposal} names the digest {}, but its text and terms have {digest}",
-                form.digest
-            )
+            format!("the ballot of {proposal} names the digest {}, but its text and terms have {digest}", form.digest)
         } else if shown.is_secret() && terms.joint_key.is_none() {
             // A dishonest node could hide that the vote is secret, to get a ballot that it can read.
-            format!(
-                "the ballots of {proposal} are secret, but the node shows no key to encrypt them"
-            )
+            format!("the ballots of {proposal} are secret, but the node shows no key to encrypt them")
         } else {
             return Ok(Self {
                 choice_limit: shown.choice_limit(),
@@ -182,10 +152,7 @@ impl CheckedBallotForm {
                 key_certificate: None,
             });
         };
-        Err(ClientError::WrongBallotForm {
-            endpoint: document.endpoint,
-            reason: lie,
-        })
+        Err(ClientError::WrongBallotForm { endpoint: document.endpoint, reason: lie })
     }
 }
 

@@ -18,20 +18,14 @@ impl CommitteeSource {
         proposal: ProposalNo,
         patience: Duration,
     ) -> Result<Statement, ClientError> {
-        let forged = || {
-            TrustError::Forged(format!(
-                "the node has sent something else than the certificate of {proposal}"
-            ))
-        };
+        let forged =
+            || TrustError::Forged(format!("the node has sent something else than the certificate of {proposal}"));
         let envelope = certificate(client, proposal, patience).await?.body;
         let unverified = Certificate::parse(&envelope).map_err(|_| forged())?;
         let committee = self.committee(client, unverified.epoch()).await?;
-        let verified = unverified
-            .verify(&committee)
-            .map_err(|error| TrustError::Forged(error.to_string()))?;
+        let verified = unverified.verify(&committee).map_err(|error| TrustError::Forged(error.to_string()))?;
         let statement = Statement::parse(verified.statement()).map_err(|_| forged())?;
-        match (statement.cluster, statement.proposal) == (self.cluster_id(client).await?, proposal)
-        {
+        match (statement.cluster, statement.proposal) == (self.cluster_id(client).await?, proposal) {
             true => Ok(statement),
             false => Err(forged().into()),
         }

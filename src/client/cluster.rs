@@ -1,9 +1,8 @@
 //! The operations for a cluster's operators. They need a token with the role `operator`.
 
 use aegis_answers::cluster::{
-    self, AutopilotStatus, ComparisonReceipt, HoldLevelRequest, Leadership, MembershipChanged,
-    NewLearner, NodeAddresses, NodeNumber, PromoteRequest, RaiseLevelRequest, TablesComparison,
-    TransferRequest,
+    self, AutopilotStatus, ComparisonReceipt, HoldLevelRequest, Leadership, MembershipChanged, NewLearner,
+    NodeAddresses, NodeNumber, PromoteRequest, RaiseLevelRequest, TablesComparison, TransferRequest,
 };
 use serde_json::json;
 
@@ -14,21 +13,12 @@ use crate::nodes::{AnswerStream, Client, NodeAnswer};
 impl Client {
     /// Makes another voting node the leader, and returns once it leads.
     pub async fn transfer_leader(&self, to: NodeNumber) -> Result<Answer<Leadership>, ClientError> {
-        let request = TransferRequest {
-            to,
-            timeout_ms: None,
-        };
-        Answer::parse(
-            self.post(cluster::TRANSFER_LEADER.template(), &request)
-                .await?,
-        )
+        let request = TransferRequest { to, timeout_ms: None };
+        Answer::parse(self.post(cluster::TRANSFER_LEADER.template(), &request).await?)
     }
 
     /// Adds a node that receives the log but does not vote.
-    pub async fn add_learner(
-        &self,
-        learner: &NewLearner,
-    ) -> Result<Answer<MembershipChanged>, ClientError> {
+    pub async fn add_learner(&self, learner: &NewLearner) -> Result<Answer<MembershipChanged>, ClientError> {
         self.add_learner_as(learner, None).await
     }
 
@@ -43,37 +33,20 @@ impl Client {
     }
 
     /// Makes a learner a voter. Without `force`, it is refused if the next failure would then stop the cluster.
-    pub async fn promote_member(
-        &self,
-        id: NodeNumber,
-        force: bool,
-    ) -> Result<Answer<MembershipChanged>, ClientError> {
-        let target = cluster::PROMOTE
-            .target()
-            .with_some("force", force.then_some(true));
+    pub async fn promote_member(&self, id: NodeNumber, force: bool) -> Result<Answer<MembershipChanged>, ClientError> {
+        let target = cluster::PROMOTE.target().with_some("force", force.then_some(true));
         Answer::parse(self.post(target.as_str(), &PromoteRequest { id }).await?)
     }
 
     /// Removes a node for good. Without `force`, it is refused if the next failure would then stop the cluster.
-    pub async fn remove_member(
-        &self,
-        id: NodeNumber,
-        force: bool,
-    ) -> Result<NodeAnswer, ClientError> {
-        let target = cluster::REMOVE
-            .of(id)
-            .with_some("force", force.then_some(true));
+    pub async fn remove_member(&self, id: NodeNumber, force: bool) -> Result<NodeAnswer, ClientError> {
+        let target = cluster::REMOVE.of(id).with_some("force", force.then_some(true));
         self.delete(target.as_str()).await
     }
 
     /// Tells the cluster a member's new addresses.
-    pub async fn relocate_member(
-        &self,
-        id: NodeNumber,
-        addresses: &NodeAddresses,
-    ) -> Result<NodeAnswer, ClientError> {
-        self.post(cluster::RELOCATE.of(id).as_str(), addresses)
-            .await
+    pub async fn relocate_member(&self, id: NodeNumber, addresses: &NodeAddresses) -> Result<NodeAnswer, ClientError> {
+        self.post(cluster::RELOCATE.of(id).as_str(), addresses).await
     }
 
     /// Tells the node that answers to accept another node as its leader again.
@@ -82,36 +55,23 @@ impl Client {
     }
 
     /// Like [`Self::trust_node`], for another member than the one that answers. Nodes before 0.6.0 ignore `member`.
-    pub async fn trust_node_on(
-        &self,
-        id: NodeNumber,
-        member: NodeNumber,
-    ) -> Result<NodeAnswer, ClientError> {
-        self.delete(cluster::TRUST.of(id).with("member", member).as_str())
-            .await
+    pub async fn trust_node_on(&self, id: NodeNumber, member: NodeNumber) -> Result<NodeAnswer, ClientError> {
+        self.delete(cluster::TRUST.of(id).with("member", member).as_str()).await
     }
 
     /// Raises the level now. Members in `without` that do not support it stop until they are upgraded.
     pub async fn raise_level(&self, without: Vec<NodeNumber>) -> Result<NodeAnswer, ClientError> {
-        self.post(
-            cluster::RAISE_LEVEL.template(),
-            &RaiseLevelRequest { without },
-        )
-        .await
+        self.post(cluster::RAISE_LEVEL.template(), &RaiseLevelRequest { without }).await
     }
 
     /// Keeps the level from rising, or lets it rise again.
     pub async fn hold_level(&self, hold: bool) -> Result<NodeAnswer, ClientError> {
-        self.post(cluster::HOLD_LEVEL.template(), &HoldLevelRequest { hold })
-            .await
+        self.post(cluster::HOLD_LEVEL.template(), &HoldLevelRequest { hold }).await
     }
 
     /// Has every node compute the digest of its tables. [`Client::comparison`] reads the digests.
     pub async fn compare_tables(&self) -> Result<Answer<ComparisonReceipt>, ClientError> {
-        Answer::parse(
-            self.post_once(cluster::COMPARE.template(), &json!({}))
-                .await?,
-        )
+        Answer::parse(self.post_once(cluster::COMPARE.template(), &json!({})).await?)
     }
 
     /// Reads the digests that the nodes have so far for the comparison at a log index.
@@ -129,17 +89,11 @@ impl Client {
     ///
     /// The answer begins at once and has no length. Only an older node first writes the whole snapshot to its disk.
     pub async fn snapshot(&self, allows_stale: bool) -> Result<AnswerStream, ClientError> {
-        let consistency = if allows_stale {
-            "stale"
-        } else {
-            "linearizable"
-        };
-        let [live, written] = [cluster::LIVE_SNAPSHOT, cluster::SNAPSHOT]
-            .map(|path| path.target().with("consistency", consistency));
+        let consistency = if allows_stale { "stale" } else { "linearizable" };
+        let [live, written] =
+            [cluster::LIVE_SNAPSHOT, cluster::SNAPSHOT].map(|path| path.target().with("consistency", consistency));
         match self.download(&live).await {
-            Err(ClientError::Refused(problem)) if problem.status == 404 => {
-                self.download(&written).await
-            }
+            Err(ClientError::Refused(problem)) if problem.status == 404 => self.download(&written).await,
             answer => answer,
         }
     }
@@ -155,12 +109,8 @@ impl Client {
     }
 
     /// Reads the settings of a member through the node that answers.
-    pub async fn member_settings(
-        &self,
-        member: NodeNumber,
-    ) -> Result<Answer<cluster::NodeSettings>, ClientError> {
-        self.read(&cluster::SETTINGS.target().with("member", member))
-            .await
+    pub async fn member_settings(&self, member: NodeNumber) -> Result<Answer<cluster::NodeSettings>, ClientError> {
+        self.read(&cluster::SETTINGS.target().with("member", member)).await
     }
 
     /// Downloads the list of the drafts and comments that were deleted, as the node that answers knows it.
@@ -170,7 +120,6 @@ impl Client {
 
     /// Tells the node that answers that a snapshot is checked and stored.
     pub async fn report_backup(&self) -> Result<NodeAnswer, ClientError> {
-        self.post(cluster::REPORT_BACKUP.template(), &json!({}))
-            .await
+        self.post(cluster::REPORT_BACKUP.template(), &json!({})).await
     }
 }

@@ -62,18 +62,12 @@ impl CommandKeys {
         proposal: ProposalNo,
         step: Step,
     ) -> Result<Answer<ProposalStepped>, ClientError> {
-        let key = self
-            .key_for(client, &Ordered::Step { proposal, step })
-            .await?;
+        let key = self.key_for(client, &Ordered::Step { proposal, step }).await?;
         client.step(proposal, step, key.signer().as_ref()).await
     }
 
     /// Reads the key that signs a command, if it needs one.
-    pub async fn key_for(
-        &self,
-        client: &Client,
-        command: &Ordered,
-    ) -> Result<CommandKey, ClientError> {
+    pub async fn key_for(&self, client: &Client, command: &Ordered) -> Result<CommandKey, ClientError> {
         let agent = home::agent_if_any(client, self.agent.as_ref()).await?;
         let rules = client.signing_rules().await?;
         let signer = match rules.has_committee {
@@ -122,18 +116,13 @@ impl CommandKeys {
             return Some((Principal::Agent(id.clone()), file.clone()));
         }
         let beside = self.default_administrator_key.clone()?;
-        beside
-            .exists()
-            .then_some((Principal::Administrator, beside))
+        beside.exists().then_some((Principal::Administrator, beside))
     }
 
     /// Returns the registrar's default key, if the registrar may sign the command.
     fn default_registrar(&self, order: &Ordered) -> Option<(Principal, PathBuf)> {
         let declared = Command::from(order.clone()).must_be_signed()?;
-        let may_sign = matches!(
-            declared.by,
-            AuthorizedGroup::RegistrarOrAgent | AuthorizedGroup::PresentKey
-        );
+        let may_sign = matches!(declared.by, AuthorizedGroup::RegistrarOrAgent | AuthorizedGroup::PresentKey);
         let file = self.default_registrar_key.clone().filter(|_| may_sign)?;
         Some((Principal::Registrar, file))
     }
@@ -155,10 +144,7 @@ mod tests {
         let folder = tempfile::tempdir().unwrap();
         let key = folder.path().join("administrator.pem");
         assert_eq!(CommandKeys::default().signer(None), None);
-        let keys = CommandKeys {
-            default_administrator_key: Some(key.clone()),
-            ..CommandKeys::default()
-        };
+        let keys = CommandKeys { default_administrator_key: Some(key.clone()), ..CommandKeys::default() };
         let beside = || keys.signer(None);
         assert_eq!(beside(), None);
         std::fs::write(&key, "").unwrap();
@@ -169,26 +155,17 @@ mod tests {
     #[test]
     fn a_registrar_or_administrator_key_has_priority_over_an_agent() {
         let id: AgentId = "a".parse().unwrap();
-        let agent = CommandKeys {
-            agent: Some(id.clone()),
-            key: Some("a.pem".into()),
-            ..CommandKeys::default()
-        };
+        let agent = CommandKeys { agent: Some(id.clone()), key: Some("a.pem".into()), ..CommandKeys::default() };
         let (by, file) = agent.signer(Some(&id)).unwrap();
         assert_eq!((by, file), (Principal::Agent(id.clone()), "a.pem".into()));
-        let registrar = CommandKeys {
-            registrar_key: Some("r.pem".into()),
-            ..agent
-        };
+        let registrar = CommandKeys { registrar_key: Some("r.pem".into()), ..agent };
         let (by, file) = registrar.signer(Some(&id)).unwrap();
         assert_eq!((by, file), (Principal::Registrar, "r.pem".into()));
     }
 
     #[test]
     fn a_missing_key_is_reported_with_those_who_may_sign() {
-        let order = Ordered::RemoveAgent {
-            agent: "a".parse().unwrap(),
-        };
+        let order = Ordered::RemoveAgent { agent: "a".parse().unwrap() };
         let said = unsigned(&order).to_string();
         for part in ["remove_agent", "the registrar"] {
             assert!(said.contains(part), "{said}");

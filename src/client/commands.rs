@@ -32,11 +32,7 @@ pub struct SigningRules {
 impl SigningRules {
     #[must_use]
     pub const fn signer(self, by: Principal, key: &SecretKey) -> CommandSigner<'_> {
-        CommandSigner {
-            rules: self,
-            by,
-            key,
-        }
+        CommandSigner { rules: self, by, key }
     }
 
     /// Whether the cluster takes the signature of `by` for a command. Without a committee only agents sign, and only
@@ -84,23 +80,16 @@ struct CommandRequest {
 
 impl CommandRequest {
     fn post(path: &str, body: Map<String, Value>, command: Ordered) -> Self {
-        Self {
-            method: Method::POST,
-            path: path.to_owned(),
-            body,
-            command,
-        }
+        Self { method: Method::POST, path: path.to_owned(), body, command }
     }
 
     /// The body is the act's document without the field that is part of the path.
     fn of_act(act: Act) -> Self {
         let declared = act.declared();
-        let document: BTreeMap<String, Map<String, Value>> = serde_json::from_str(&act.document())
-            .expect("an act's document is an object in an object");
+        let document: BTreeMap<String, Map<String, Value>> =
+            serde_json::from_str(&act.document()).expect("an act's document is an object in an object");
         let mut body = document.into_values().next().unwrap_or_default();
-        let subject = declared
-            .subject()
-            .and_then(|subject| body.remove(subject.name));
+        let subject = declared.subject().and_then(|subject| body.remove(subject.name));
         let (method, path) = declared.route();
         let path = ApiPath::<Raw>::new(path);
         let subject = subject.as_ref().and_then(Value::as_str);
@@ -118,18 +107,11 @@ impl Client {
     /// Asks the cluster how its commands are signed.
     pub async fn signing_rules(&self) -> Result<SigningRules, ClientError> {
         let genesis = self.genesis().await?;
-        Ok(SigningRules {
-            cluster_id: genesis.cluster_id(),
-            has_committee: self.has_committee(&genesis).await?,
-        })
+        Ok(SigningRules { cluster_id: genesis.cluster_id(), has_committee: self.has_committee(&genesis).await? })
     }
 
     /// Carries out an act, such as a delegation or an appeal.
-    pub async fn act(
-        &self,
-        act: Act,
-        signer: Option<&CommandSigner<'_>>,
-    ) -> Result<Answer<ActReceipt>, ClientError> {
+    pub async fn act(&self, act: Act, signer: Option<&CommandSigner<'_>>) -> Result<Answer<ActReceipt>, ClientError> {
         let raw = self.command(&CommandRequest::of_act(act), signer).await?;
         // The act has taken effect, even if its answer is empty or of a kind that this version does not know.
         let value = raw.read().unwrap_or(ActReceipt::Done);
@@ -188,9 +170,7 @@ impl Client {
             Ok(_) => Ok(true),
             Err(error) => match error.refusal() {
                 // Released nodes do not have the route.
-                Some("not_found" | "level_too_low" | "unknown_agent" | "agent_removed") => {
-                    Ok(false)
-                }
+                Some("not_found" | "level_too_low" | "unknown_agent" | "agent_removed") => Ok(false),
                 _ => Err(error),
             },
         }
@@ -264,22 +244,14 @@ impl Client {
 
 /// Builds the request body of a report.
 fn report_body(report: &Report) -> Map<String, Value> {
-    let number = |ppb| -> Value {
-        serde_json::from_str(&Ppb(ppb).to_string()).expect("a decimal is a JSON number")
-    };
+    let number = |ppb| -> Value { serde_json::from_str(&Ppb(ppb).to_string()).expect("a decimal is a JSON number") };
     Map::from_iter([
-        (
-            "measured_at".to_owned(),
-            LedgerTime(report.measured_at).rfc3339().into(),
-        ),
+        ("measured_at".to_owned(), LedgerTime(report.measured_at).rfc3339().into()),
         ("phi".to_owned(), number(report.phi_ppb)),
         ("coherence".to_owned(), number(report.coherence_ppb)),
         ("stability".to_owned(), number(report.stability_ppb)),
         ("divergence".to_owned(), number(report.divergence_ppb)),
-        (
-            "consciousness_level".to_owned(),
-            number(report.consciousness_level_ppb),
-        ),
+        ("consciousness_level".to_owned(), number(report.consciousness_level_ppb)),
     ])
 }
 
@@ -310,21 +282,10 @@ mod tests {
 
     #[test]
     fn the_request_body_omits_the_field_that_is_in_the_path() {
-        let act = Act::Appeal(Appeal {
-            proposal: ProposalNo(7),
-            grounds: "unheard".to_owned(),
-        });
-        let CommandRequest {
-            method, path, body, ..
-        } = CommandRequest::of_act(act.clone());
-        assert_eq!(
-            (method, path.as_str()),
-            (Method::POST, "/proposals/prop_7/appeals")
-        );
+        let act = Act::Appeal(Appeal { proposal: ProposalNo(7), grounds: "unheard".to_owned() });
+        let CommandRequest { method, path, body, .. } = CommandRequest::of_act(act.clone());
+        assert_eq!((method, path.as_str()), (Method::POST, "/proposals/prop_7/appeals"));
         assert_eq!(Value::from(body), json!({"grounds": "unheard"}));
-        assert_eq!(
-            act.document(),
-            r#"{"appeal":{"grounds":"unheard","proposal":"prop_7"}}"#
-        );
+        assert_eq!(act.document(), r#"{"appeal":{"grounds":"unheard","proposal":"prop_7"}}"#);
     }
 }

@@ -1,8 +1,6 @@
 //! The committee that certifies decisions.
 
-use aegis_answers::committee::{
-    self, CommitteeEvidence, CommitteeOverview, FoundingDraft, KeyLists,
-};
+use aegis_answers::committee::{self, CommitteeEvidence, CommitteeOverview, FoundingDraft, KeyLists};
 use aegis_ledger::{FoundingFile, Genesis};
 use bytes::Bytes;
 
@@ -22,12 +20,8 @@ impl Client {
     }
 
     /// Reads the committee of an epoch.
-    pub async fn committee_of_epoch(
-        &self,
-        epoch: u64,
-    ) -> Result<Answer<CommitteeOverview>, ClientError> {
-        self.read(&committee::READ.target().with("epoch", epoch))
-            .await
+    pub async fn committee_of_epoch(&self, epoch: u64) -> Result<Answer<CommitteeOverview>, ClientError> {
+        self.read(&committee::READ.target().with("epoch", epoch)).await
     }
 
     /// Reads all evidence that a node has against validators that contradicted themselves.
@@ -41,10 +35,7 @@ impl Client {
     }
 
     /// Appoints a committee with the signed statements of the administrators.
-    pub async fn found_committee(
-        &self,
-        founding: &FoundingFile,
-    ) -> Result<NodeAnswer, ClientError> {
+    pub async fn found_committee(&self, founding: &FoundingFile) -> Result<NodeAnswer, ClientError> {
         self.post_once(committee::FOUND.template(), founding).await
     }
 
@@ -61,8 +52,7 @@ impl Client {
 
     /// Reads the signed lists of quantum-safe keys of an epoch, by default of the newest.
     pub async fn key_lists(&self, epoch: Option<u64>) -> Result<Answer<KeyLists>, ClientError> {
-        self.read(&committee::KEY_LISTS.target().with_some("epoch", epoch))
-            .await
+        self.read(&committee::KEY_LISTS.target().with_some("epoch", epoch)).await
     }
 
     /// Reads the newest checkpoint with quantum-safe cosignatures.

@@ -9,11 +9,7 @@ use crate::error::ClientError;
 use crate::nodes::Client;
 
 /// The committee's keys in an epoch: verified from the trusted genesis document on, or else as the node reports them.
-pub async fn committee_of(
-    client: &Client,
-    trusted: Option<&Epochs>,
-    epoch: u64,
-) -> Result<Committee, ClientError> {
+pub async fn committee_of(client: &Client, trusted: Option<&Epochs>, epoch: u64) -> Result<Committee, ClientError> {
     if let Some(epochs) = trusted {
         let known = epochs.committee(epoch).map_err(ClientError::invalid)?;
         return Ok(known.committee.clone());

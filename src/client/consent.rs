@@ -31,17 +31,8 @@ pub struct DescribedDocument {
 
 impl DescribedDocument {
     /// Describes the document that a ballot signs.
-    pub async fn of_ballot(
-        client: &Client,
-        ballot: &CheckedBallotForm,
-    ) -> Result<Self, ClientError> {
-        Self::read(
-            client,
-            *ballot.form.proposal,
-            &ballot.document.body,
-            Some(ballot.form.aud),
-        )
-        .await
+    pub async fn of_ballot(client: &Client, ballot: &CheckedBallotForm) -> Result<Self, ClientError> {
+        Self::read(client, *ballot.form.proposal, &ballot.document.body, Some(ballot.form.aud)).await
     }
 
     /// Describes a document that nobody is about to sign. It has another digest than its proposal if it was erased.
@@ -53,21 +44,12 @@ impl DescribedDocument {
     ) -> Result<Self, ClientError> {
         if digest.is_some_and(|digest| digest != Digest::of(text)) {
             let effect = DocumentEffect::of(&String::from_utf8_lossy(text), None);
-            return Ok(Self {
-                effect,
-                replaced: None,
-                doubts: Vec::new(),
-            });
+            return Ok(Self { effect, replaced: None, doubts: Vec::new() });
         }
         Self::read(client, id, text, None).await
     }
 
-    async fn read(
-        client: &Client,
-        id: ProposalNo,
-        text: &[u8],
-        cluster: Option<Digest>,
-    ) -> Result<Self, ClientError> {
+    async fn read(client: &Client, id: ProposalNo, text: &[u8], cluster: Option<Digest>) -> Result<Self, ClientError> {
         let (digest, text) = (Digest::of(text), String::from_utf8_lossy(text));
         let document = Document::read(&text).ok();
         let requester = document.as_ref().and_then(requester_of);
@@ -77,10 +59,7 @@ impl DescribedDocument {
         if requester.is_some() || replaces.is_some() {
             let genesis = client.genesis().await?;
             if cluster.is_some_and(|cluster| cluster != genesis.cluster_id()) {
-                return Err(TrustError::Forged(
-                    "the ballot is for another cluster than the node's".to_owned(),
-                )
-                .into());
+                return Err(TrustError::Forged("the ballot is for another cluster than the node's".to_owned()).into());
             }
             if let Some(requester) = requester {
                 doubts.extend(doubt_about(client, &genesis, (id, digest), &requester).await?);
@@ -97,11 +76,7 @@ impl DescribedDocument {
             }
         }
         let effect = DocumentEffect::of(&text, replaced.as_ref());
-        Ok(Self {
-            effect,
-            replaced,
-            doubts,
-        })
+        Ok(Self { effect, replaced, doubts })
     }
 }
 
@@ -118,44 +93,34 @@ async fn doubt_about(
         Err(error) if error.refusal() == Some("not_found") => None,
         Err(error) => return Err(error),
     };
-    Ok(
-        match author.map(|author| verify_author(&author, genesis, digest, Some(requester))) {
-            Some(Ok(_)) => None,
-            Some(Err(AuthorFault::Key(_))) => Some(format!(
-                "it is not proved that {requester} has asked: only the node says whose key has signed the request"
-            )),
-            Some(Err(fault)) => Some(format!("not signed by {requester}: {fault}")),
-            None => Some(format!(
-                "not signed by {requester}, as far as the node can show: whoever has or can issue a token for {requester} may have asked"
-            )),
-        },
-    )
+    Ok(match author.map(|author| verify_author(&author, genesis, digest, Some(requester))) {
+        Some(Ok(_)) => None,
+        Some(Err(AuthorFault::Key(_))) => Some(format!(
+            "it is not proved that {requester} has asked: only the node says whose key has signed the request"
+        )),
+        Some(Err(fault)) => Some(format!("not signed by {requester}: {fault}")),
+        None => Some(format!(
+            "not signed by {requester}, as far as the node can show: whoever has or can issue a token for {requester} may have asked"
+        )),
+    })
 }
 
 impl Client {
     /// Reads a proposal and its document, and fails if the node describes the proposal in other words.
-    pub async fn checked_proposal(
-        &self,
-        id: &str,
-    ) -> Result<(Answer<Proposal>, NodeAnswer), ClientError> {
+    pub async fn checked_proposal(&self, id: &str) -> Result<(Answer<Proposal>, NodeAnswer), ClientError> {
         let (proposal, document) = futures::try_join!(self.proposal(id), self.document(id))?;
         let is_same = proposal.proposal_id.to_string() == id && proposal.is_of(&document.body);
         match is_same && has_digest(&document, Some(proposal.digest)) {
             true => Ok((proposal, document)),
-            false => Err(TrustError::Forged(format!(
-                "the node describes {id} otherwise than its document does"
-            ))
-            .into()),
+            false => {
+                Err(TrustError::Forged(format!("the node describes {id} otherwise than its document does")).into())
+            }
         }
     }
 }
 
 /// Returns true if a document has this digest, or says that its texts were erased.
 pub(crate) fn has_digest(document: &NodeAnswer, digest: Option<Digest>) -> bool {
-    let is_erased = || {
-        document
-            .read::<Value>()
-            .is_ok_and(|it| it["title"] == ERASED)
-    };
+    let is_erased = || document.read::<Value>().is_ok_and(|it| it["title"] == ERASED);
     digest.is_none_or(|digest| digest == Digest::of(&document.body)) || is_erased()
 }

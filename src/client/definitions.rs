@@ -37,24 +37,13 @@ impl CertifiedDefinition {
             return Err(forged().into());
         }
         let unknown = format!("this version of aegis cannot read the definition of {name}");
-        let document = Document::parse(&String::from_utf8_lossy(&text))
-            .map_err(ClientError::context(&unknown))?;
+        let document = Document::parse(&String::from_utf8_lossy(&text)).map_err(ClientError::context(&unknown))?;
         match definition_in(&document) {
-            Some((named, definition))
-                if named.name == *name && named.definition < Some(proposal) =>
-            {
-                Ok(Self {
-                    proposal,
-                    digest,
-                    space: document.space,
-                    replaced: named.definition,
-                    definition,
-                })
+            Some((named, definition)) if named.name == *name && named.definition < Some(proposal) => {
+                Ok(Self { proposal, digest, space: document.space, replaced: named.definition, definition })
             }
             Some(_) => Err(forged().into()),
-            None => Err(
-                TrustError::Forged(format!("{proposal} defines no signer, or {unknown}")).into(),
-            ),
+            None => Err(TrustError::Forged(format!("{proposal} defines no signer, or {unknown}")).into()),
         }
     }
 

@@ -22,9 +22,7 @@ const PARTIAL_SNAPSHOT: &str = ".aegis-snapshot-";
 /// Writes a long answer to a file, which everyone may read; returns its length in bytes.
 pub async fn save(stream: &mut AnswerStream, file: &Path) -> Result<u64, ClientError> {
     let mut download = Download::begin(file)?;
-    let received = download
-        .receive(stream, |_| Ok::<_, ClientError>(()))
-        .await?;
+    let received = download.receive(stream, |_| Ok::<_, ClientError>(())).await?;
     download.keep(secret::PUBLIC_MODE)?;
     Ok(received)
 }
@@ -45,10 +43,7 @@ impl Download {
         if file.exists() {
             return Err(exists(file));
         }
-        Ok(Self {
-            replaces: false,
-            ..Self::begin_replacing(file)?
-        })
+        Ok(Self { replaces: false, ..Self::begin_replacing(file)? })
     }
 
     /// Begins a download to a file that may exist. The old file stays until the new one is complete.
@@ -56,11 +51,7 @@ impl Download {
         let folder = secret::parent(file);
         let unwritten = || ClientError::context(format!("cannot write in {}", folder.display()));
         remove_leftovers(folder).map_err(unwritten())?;
-        Ok(Self {
-            file: file.to_owned(),
-            partial: create(folder).map_err(unwritten())?,
-            replaces: true,
-        })
+        Ok(Self { file: file.to_owned(), partial: create(folder).map_err(unwritten())?, replaces: true })
     }
 
     /// Another handle to the hidden file, for a program that writes it.
@@ -84,20 +75,13 @@ impl Download {
         let len = stream.content_length();
         let mut received: u64 = 0;
         while let Some(piece) = stream.next().await? {
-            self.partial
-                .write_all(&piece)
-                .map_err(|error| self.unwritten(error))?;
+            self.partial.write_all(&piece).map_err(|error| self.unwritten(error))?;
             received = received.saturating_add(u64::try_from(piece.len()).unwrap_or(u64::MAX));
             progress(received)?;
         }
         if let Some(len) = len.filter(|len| *len != received) {
             let endpoint = stream.endpoint.clone();
-            return Err(ClientError::Incomplete {
-                endpoint,
-                received,
-                len,
-            }
-            .into());
+            return Err(ClientError::Incomplete { endpoint, received, len }.into());
         }
         Ok(received)
     }
@@ -131,9 +115,7 @@ impl Download {
 }
 
 fn exists(file: &Path) -> ClientError {
-    ClientError::Secret(SecretError::Exists {
-        path: file.to_owned(),
-    })
+    ClientError::Secret(SecretError::Exists { path: file.to_owned() })
 }
 
 fn unwritten(file: &Path, error: io::Error) -> ClientError {
@@ -143,9 +125,7 @@ fn unwritten(file: &Path, error: io::Error) -> ClientError {
 /// Makes a hidden file and locks it.
 fn create(folder: &Path) -> io::Result<NamedTempFile> {
     loop {
-        let partial = tempfile::Builder::new()
-            .prefix(PARTIAL)
-            .tempfile_in(folder)?;
+        let partial = tempfile::Builder::new().prefix(PARTIAL).tempfile_in(folder)?;
         // If the filesystem has no locks, the file stays unlocked. No other download removes it then.
         let is_taken = matches!(partial.as_file().try_lock(), Err(TryLockError::WouldBlock));
         // Before the file was locked, another download may have removed it as a leftover.

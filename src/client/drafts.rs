@@ -4,13 +4,11 @@ use std::time::Duration;
 
 use aegis_answers::comments::{self, CommentChoice, CommentSaved, NewComment, ProposalThread};
 use aegis_answers::drafts::{
-    self, Draft, DraftEdited, DraftSaved, DraftSummary, EditRequest, EditorsRequest, KeepRequest,
-    KeptCopies, NewDraft, SettingsRequest, SubmitDraftRequest, SuggestionChoice, SupportRequest,
+    self, Draft, DraftEdited, DraftSaved, DraftSummary, EditRequest, EditorsRequest, KeepRequest, KeptCopies, NewDraft,
+    SettingsRequest, SubmitDraftRequest, SuggestionChoice, SupportRequest,
 };
 use aegis_answers::proposals::ProposalSubmitted;
-use aegis_answers::shared::{
-    self, NewSharedObject, SharedChangeRequest, SharedObject, SharedSummary, SharedType,
-};
+use aegis_answers::shared::{self, NewSharedObject, SharedChangeRequest, SharedObject, SharedSummary, SharedType};
 use aegis_answers::{Raw, Target};
 use aegis_crypto::Digest;
 use aegis_crypto::json::digits::wrapped_number;
@@ -45,21 +43,12 @@ impl Client {
     /// Works on drafts as the owner of the token.
     #[must_use]
     pub const fn drafts(&self) -> DraftClient<'_> {
-        DraftClient {
-            client: self,
-            signer: None,
-        }
+        DraftClient { client: self, signer: None }
     }
 
     /// Works on drafts as an agent that has a key. It needs no token.
-    pub async fn drafts_as<'a>(
-        &'a self,
-        agent: Signer<'a>,
-    ) -> Result<DraftClient<'a>, ClientError> {
-        Ok(DraftClient {
-            client: self,
-            signer: Some((self.cluster_id().await?, agent)),
-        })
+    pub async fn drafts_as<'a>(&'a self, agent: Signer<'a>) -> Result<DraftClient<'a>, ClientError> {
+        Ok(DraftClient { client: self, signer: Some((self.cluster_id().await?, agent)) })
     }
 }
 
@@ -192,15 +181,10 @@ impl DraftClient<'_> {
 
     pub async fn register_shared(&self, name: &str, r#type: SharedType) -> Reply<SharedObject> {
         let object = NewSharedObject { r#type };
-        self.write(Method::PUT, shared::REGISTER.of(name), &object)
-            .await
+        self.write(Method::PUT, shared::REGISTER.of(name), &object).await
     }
 
-    pub async fn change_shared(
-        &self,
-        name: &str,
-        mut change: SharedChangeRequest,
-    ) -> Reply<SharedObject> {
+    pub async fn change_shared(&self, name: &str, mut change: SharedChangeRequest) -> Reply<SharedObject> {
         if change.set.as_ref().and_then(wrapped_number).is_some() {
             return Err(ClientError::NotAddable(
                 "the value has a number whose digits cannot be kept; write that as a string",
@@ -238,28 +222,17 @@ impl DraftClient<'_> {
         Ok(answer)
     }
 
-    async fn post<A: DeserializeOwned>(
-        &self,
-        target: Target<A>,
-        body: &impl Serialize,
-    ) -> Reply<A> {
+    async fn post<A: DeserializeOwned>(&self, target: Target<A>, body: &impl Serialize) -> Reply<A> {
         self.write(Method::POST, target, body).await
     }
 
-    async fn write<A: DeserializeOwned>(
-        &self,
-        method: Method,
-        target: Target<A>,
-        body: &impl Serialize,
-    ) -> Reply<A> {
+    async fn write<A: DeserializeOwned>(&self, method: Method, target: Target<A>, body: &impl Serialize) -> Reply<A> {
         let client = self.authorized();
         let deadline = Instant::now() + client.timeout();
         loop {
             let sent = client.order(method.clone(), target.as_str(), Some(body), WriteName::Own);
             match sent.await {
-                Err(error)
-                    if error.refusal() == Some("unknown_version") && Instant::now() < deadline =>
-                {
+                Err(error) if error.refusal() == Some("unknown_version") && Instant::now() < deadline => {
                     sleep(VERSION_PAUSE).await;
                 }
                 answer => {

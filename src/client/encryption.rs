@@ -39,11 +39,7 @@ impl CommitteeSource {
     }
 
     /// Returns the committee that has made a key, unless administrators have replaced it since.
-    pub async fn present_committee(
-        &self,
-        client: &Client,
-        epoch: u64,
-    ) -> Result<Committee, ClientError> {
+    pub async fn present_committee(&self, client: &Client, epoch: u64) -> Result<Committee, ClientError> {
         if let Self::Trusted(_, foundings) = self
             && foundings.iter().any(|it| it.committee.epoch > epoch)
         {
@@ -64,19 +60,13 @@ impl CommitteeSource {
         if epochs.committee(epoch).is_err() {
             for envelope in committee_changes(client).await? {
                 // Older certificates decided on committees that are known already.
-                let decided = Certificate::parse(envelope.as_bytes())
-                    .map_err(ClientError::invalid)?
-                    .epoch();
+                let decided = Certificate::parse(envelope.as_bytes()).map_err(ClientError::invalid)?.epoch();
                 if decided == epochs.newest().committee.epoch() {
-                    epochs
-                        .advance(envelope.as_bytes())
-                        .map_err(ClientError::invalid)?;
+                    epochs.advance(envelope.as_bytes()).map_err(ClientError::invalid)?;
                 }
             }
         }
-        let known = epochs
-            .committee(epoch)
-            .map_err(TrustError::UnknownCommittee)?;
+        let known = epochs.committee(epoch).map_err(TrustError::UnknownCommittee)?;
         Ok(known.committee.clone())
     }
 }
@@ -103,11 +93,7 @@ impl<'b> Encrypter<'b> {
     }
 
     /// Encrypts an answer with a new seed.
-    pub fn encrypt(
-        &self,
-        voter: &AgentId,
-        said: &BallotAnswer,
-    ) -> Result<(EncryptedBallot, BallotSeed), ClientError> {
+    pub fn encrypt(&self, voter: &AgentId, said: &BallotAnswer) -> Result<(EncryptedBallot, BallotSeed), ClientError> {
         let seed = BallotSeed::generate().map_err(ClientError::invalid)?;
         Ok((self.encrypt_from(voter, said, &seed)?, seed))
     }
@@ -139,11 +125,7 @@ pub async fn to_sign(
 
 /// Fails if a ballot has a reason or a confidence, although the vote is secret. They would tell something about the
 /// choice.
-pub fn check_plain(
-    ballot: &CheckedBallotForm,
-    reason: Option<&str>,
-    confidence: &str,
-) -> Result<(), ClientError> {
+pub fn check_plain(ballot: &CheckedBallotForm, reason: Option<&str>, confidence: &str) -> Result<(), ClientError> {
     if ballot.key_epoch().is_none() || (reason.is_none() && confidence == "1") {
         return Ok(());
     }

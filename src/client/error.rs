@@ -34,13 +34,8 @@ pub enum ClientError {
     )]
     TooFew { tried: Vec<(String, String)> },
     #[error("no node could serve the request; the last answer, from {endpoint}, was: {problem}")]
-    Unserved {
-        endpoint: String,
-        problem: Box<ProblemDocument>,
-    },
-    #[error(
-        "{endpoint} did not answer ({reason}), so the request may or may not have taken effect"
-    )]
+    Unserved { endpoint: String, problem: Box<ProblemDocument> },
+    #[error("{endpoint} did not answer ({reason}), so the request may or may not have taken effect")]
     Unknown { endpoint: String, reason: String },
     #[error("a client that reads any node's own data cannot make changes")]
     OnlyReads,
@@ -66,16 +61,12 @@ pub enum ClientError {
     TooFewApprovers { need: u32, named: usize },
     #[error(transparent)]
     Encryption(#[from] EncryptionError),
-    #[error(
-        "this vote is secret, so a ballot has neither a reason nor a confidence; leave both out"
-    )]
+    #[error("this vote is secret, so a ballot has neither a reason nor a confidence; leave both out")]
     RevealingBallot,
     /// The committee that has made the key of a secret vote cannot be found, so no ballot was signed.
     #[error(transparent)]
     UncheckedKey(Box<Self>),
-    #[error(
-        "the node describes another request than the one that it asks you to sign; nothing was signed"
-    )]
+    #[error("the node describes another request than the one that it asks you to sign; nothing was signed")]
     OtherApproval,
     #[error("the agent needs an id")]
     NoAgentId,
@@ -94,11 +85,7 @@ pub enum ClientError {
     #[error("this command cannot write to `-`; name a file")]
     DownloadToOutput,
     #[error("{endpoint} sent {received} of {len} bytes; nothing was saved")]
-    Incomplete {
-        endpoint: String,
-        received: u64,
-        len: u64,
-    },
+    Incomplete { endpoint: String, received: u64, len: u64 },
     #[error(transparent)]
     Proposing(#[from] ProposingError),
     #[error(transparent)]
@@ -137,11 +124,7 @@ pub enum ProposingError {
          level)",
         joined(settings)
     )]
-    LevelTooLow {
-        level: u32,
-        needed: u32,
-        settings: Vec<String>,
-    },
+    LevelTooLow { level: u32, needed: u32, settings: Vec<String> },
     #[error("the node names no policy for the category {}", .0.as_str())]
     NoPolicy(Category),
     /// The text says why a draft cannot be submitted.
@@ -171,11 +154,7 @@ pub enum TrustError {
     #[error(transparent)]
     UnknownCommittee(EpochError),
     #[error("{}", bundle.display())]
-    Bundle {
-        bundle: PathBuf,
-        genesis: PathBuf,
-        source: Box<VerifyError>,
-    },
+    Bundle { bundle: PathBuf, genesis: PathBuf, source: Box<VerifyError> },
 }
 
 impl ClientError {
@@ -187,10 +166,7 @@ impl ClientError {
 
     /// Puts `what` before the message of an error. For use with `map_err`.
     pub fn context<E: Into<AnyError>>(what: impl fmt::Display) -> impl FnOnce(E) -> Self {
-        move |error| Self::Unusable {
-            what: what.to_string(),
-            source: error.into(),
-        }
+        move |error| Self::Unusable { what: what.to_string(), source: error.into() }
     }
 
     pub fn invalid(error: impl Into<AnyError>) -> Self {

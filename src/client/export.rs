@@ -3,8 +3,7 @@
 
 use aegis_answers::proposals::ProposalQuery;
 use aegis_answers::{
-    Page, Target, agents, approval_rules, comments, drafts, erasures, governance, invitations,
-    tokens, votes,
+    Page, Target, agents, approval_rules, comments, drafts, erasures, governance, invitations, tokens, votes,
 };
 use aegis_crypto::json::digits::{is_rounded, parse_quoting};
 use aegis_ledger::{AgentId, ProposalNo};
@@ -22,41 +21,16 @@ impl Client {
     ///
     /// This needs the administrator's token, and several requests for each proposal.
     pub async fn export_agent(&self, id: &AgentId) -> Result<Vec<Value>, ClientError> {
-        let mut found = Collector {
-            client: self,
-            id: id.as_str(),
-            records: Vec::new(),
-        };
+        let mut found = Collector { client: self, id: id.as_str(), records: Vec::new() };
         found.keep("agent", self.fetch(&agents::READ.of(id)).await?.read()?);
-        let written = ProposalQuery {
-            author: Some(id.as_str()),
-            ..ProposalQuery::default()
-        };
+        let written = ProposalQuery { author: Some(id.as_str()), ..ProposalQuery::default() };
         found.list("proposal", written.target(PAGE)).await?;
-        found
-            .list("vote", votes::OF_AGENT.of(id).with("limit", PAGE))
-            .await?;
-        found
-            .list(
-                "delegation",
-                governance::DELEGATIONS.target().largest_pages(),
-            )
-            .await?;
-        found
-            .list(
-                "override",
-                approval_rules::OVERRIDES.target().largest_pages(),
-            )
-            .await?;
-        found
-            .list("erasure", erasures::LIST.target().largest_pages())
-            .await?;
-        found
-            .list("token", tokens::LIST.target().largest_pages())
-            .await?;
-        found
-            .list("draft", drafts::LIST.target().largest_pages())
-            .await?;
+        found.list("vote", votes::OF_AGENT.of(id).with("limit", PAGE)).await?;
+        found.list("delegation", governance::DELEGATIONS.target().largest_pages()).await?;
+        found.list("override", approval_rules::OVERRIDES.target().largest_pages()).await?;
+        found.list("erasure", erasures::LIST.target().largest_pages()).await?;
+        found.list("token", tokens::LIST.target().largest_pages()).await?;
+        found.list("draft", drafts::LIST.target().largest_pages()).await?;
         if let Some(record) = found.read(invitations::READ.of(id)).await? {
             found.keep("invitation", record);
         }
@@ -89,10 +63,7 @@ impl Collector<'_> {
 
     async fn items<P: Page>(&self, list: Target<P>) -> Result<Vec<Value>, ClientError> {
         let items = existing(self.client.fetch_all(&list).await)?.unwrap_or_default();
-        items
-            .iter()
-            .map(|item| parsed(item.get().as_bytes()))
-            .collect()
+        items.iter().map(|item| parsed(item.get().as_bytes())).collect()
     }
 
     async fn list<P: Page>(&mut self, kind: &str, list: Target<P>) -> Result<(), ClientError> {
@@ -105,9 +76,7 @@ impl Collector<'_> {
     async fn about(&mut self, proposal: ProposalNo) -> Result<(), ClientError> {
         let appeal = self.read(governance::APPEAL.of(proposal)).await?;
         let report = self.read(governance::EFFECTIVENESS.of(proposal)).await?;
-        let evidence = self
-            .items(governance::EVIDENCE.of(proposal).largest_pages())
-            .await?;
+        let evidence = self.items(governance::EVIDENCE.of(proposal).largest_pages()).await?;
         let thread = self.read(comments::THREAD.of(proposal)).await?;
         let comments = thread.and_then(|thread| thread["comments"].as_array().cloned());
         for (kind, records) in [
@@ -117,10 +86,7 @@ impl Collector<'_> {
             ("comment", comments.unwrap_or_default()),
         ] {
             for record in records {
-                self.keep(
-                    kind,
-                    json!({"proposal_id": proposal.to_string(), kind: record}),
-                );
+                self.keep(kind, json!({"proposal_id": proposal.to_string(), kind: record}));
             }
         }
         Ok(())
@@ -152,10 +118,8 @@ fn existing<T>(answer: Result<T, ClientError>) -> Result<Option<T>, ClientError>
 }
 
 fn parsed(json: &[u8]) -> Result<Value, ClientError> {
-    parse_quoting(&String::from_utf8_lossy(json), is_rounded).map_err(|error| ClientError::Answer {
-        endpoint: "a node".to_owned(),
-        reason: error.to_string(),
-    })
+    parse_quoting(&String::from_utf8_lossy(json), is_rounded)
+        .map_err(|error| ClientError::Answer { endpoint: "a node".to_owned(), reason: error.to_string() })
 }
 
 /// Whether a record contains the agent's id as a value.

@@ -43,14 +43,7 @@ pub struct EventFollower<'c> {
 impl<'c> EventFollower<'c> {
     /// Creates a follower that begins at a position.
     pub fn new(client: &'c Client, from: EventPosition) -> Self {
-        Self {
-            client,
-            about: None,
-            next: from,
-            stream: None,
-            rest: BytesMut::new(),
-            failures: 0,
-        }
+        Self { client, about: None, next: from, stream: None, rest: BytesMut::new(), failures: 0 }
     }
 
     /// Selects the events of one proposal.
@@ -103,10 +96,7 @@ impl<'c> EventFollower<'c> {
             return Ok(false);
         };
         self.rest.extend_from_slice(&piece);
-        Ok(
-            self.rest.len() <= EVENT_BYTES_MAX
-                || self.rest.windows(END.len()).any(|end| end == END),
-        )
+        Ok(self.rest.len() <= EVENT_BYTES_MAX || self.rest.windows(END.len()).any(|end| end == END))
     }
 }
 
@@ -124,19 +114,13 @@ fn take(rest: &mut BytesMut) -> Option<FollowedEvent> {
 
 fn read(lines: &str) -> Option<FollowedEvent> {
     let member = |name: &str| lines.lines().find_map(|line| line.strip_prefix(name));
-    Some(FollowedEvent {
-        at: member("id: ")?.parse().ok()?,
-        text: member("data: ")?.to_owned(),
-    })
+    Some(FollowedEvent { at: member("id: ")?.parse().ok()?, text: member("data: ")?.to_owned() })
 }
 
 /// Returns the position of the next event.
 pub async fn now(client: &Client) -> Result<EventPosition, ClientError> {
     let applied_index = client.status().await?.applied_index;
-    Ok(EventPosition {
-        index: aegis_ledger::LogIndex(applied_index + 1),
-        ordinal: 0,
-    })
+    Ok(EventPosition { index: aegis_ledger::LogIndex(applied_index + 1), ordinal: 0 })
 }
 
 #[cfg(test)]
@@ -152,10 +136,7 @@ mod tests {
                 rest.extend_from_slice(piece);
                 events.extend(std::iter::from_fn(|| take(&mut rest)));
             }
-            let events: Vec<_> = events
-                .iter()
-                .map(|event| (event.at.to_string(), event.text.as_str()))
-                .collect();
+            let events: Vec<_> = events.iter().map(|event| (event.at.to_string(), event.text.as_str())).collect();
             let expected = [("7.0".to_owned(), "{\"a\":1}"), ("7.1".to_owned(), "{}")];
             assert_eq!(events, expected, "in pieces of {size}");
             assert_eq!(&rest[..], b"id: 8");

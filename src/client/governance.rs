@@ -1,8 +1,7 @@
 //! Reads policies, settings, delegations, electorates, evidence and appeals.
 
 use aegis_answers::governance::{
-    self, Appeal, Delegation, Effectiveness, ElectorList, Evidence, PolicyInForce, PolicyList,
-    ProposalElector, Setting,
+    self, Appeal, Delegation, Effectiveness, ElectorList, Evidence, PolicyInForce, PolicyList, ProposalElector, Setting,
 };
 use aegis_ledger::{AgentId, Name, ProposalNo, Scalar};
 
@@ -23,48 +22,33 @@ impl Client {
 
     /// Lists the parameters that decisions have set.
     pub async fn parameters(&self) -> Result<Vec<Setting<Scalar>>, ClientError> {
-        self.read_all(&governance::PARAMETERS.target().largest_pages())
-            .await
+        self.read_all(&governance::PARAMETERS.target().largest_pages()).await
     }
 
     /// Lists the modules that decisions have enabled or disabled.
     pub async fn modules(&self) -> Result<Vec<Setting<bool>>, ClientError> {
-        self.read_all(&governance::MODULES.target().largest_pages())
-            .await
+        self.read_all(&governance::MODULES.target().largest_pages()).await
     }
 
     /// Lists the delegations in force: all, or those of one agent.
-    pub async fn delegations(
-        &self,
-        from: Option<&AgentId>,
-    ) -> Result<Vec<Delegation>, ClientError> {
+    pub async fn delegations(&self, from: Option<&AgentId>) -> Result<Vec<Delegation>, ClientError> {
         let list = governance::DELEGATIONS.target().with_some("from", from);
         self.read_all(&list.largest_pages()).await
     }
 
     /// Lists the agents that may vote on a proposal.
-    pub async fn electorate(
-        &self,
-        proposal: ProposalNo,
-    ) -> Result<Vec<ProposalElector>, ClientError> {
-        self.read_all(&governance::ELECTORATE.of(proposal).largest_pages())
-            .await
+    pub async fn electorate(&self, proposal: ProposalNo) -> Result<Vec<ProposalElector>, ClientError> {
+        self.read_all(&governance::ELECTORATE.of(proposal).largest_pages()).await
     }
 
     /// Reads one elector. If the agent may not vote, the error is the refusal that its ballot would get.
-    pub async fn elector(
-        &self,
-        proposal: ProposalNo,
-        agent: &AgentId,
-    ) -> Result<Answer<ElectorList>, ClientError> {
-        self.read(&governance::ELECTORATE.of(proposal).with("agent", agent))
-            .await
+    pub async fn elector(&self, proposal: ProposalNo, agent: &AgentId) -> Result<Answer<ElectorList>, ClientError> {
+        self.read(&governance::ELECTORATE.of(proposal).with("agent", agent)).await
     }
 
     /// Lists the evidence about a proposal's ballots.
     pub async fn evidence(&self, proposal: ProposalNo) -> Result<Vec<Evidence>, ClientError> {
-        self.read_all(&governance::EVIDENCE.of(proposal).largest_pages())
-            .await
+        self.read_all(&governance::EVIDENCE.of(proposal).largest_pages()).await
     }
 
     /// Reads the appeal against a decision.
@@ -73,10 +57,7 @@ impl Client {
     }
 
     /// Reads the report on a decision's effect.
-    pub async fn effectiveness(
-        &self,
-        proposal: ProposalNo,
-    ) -> Result<Answer<Effectiveness>, ClientError> {
+    pub async fn effectiveness(&self, proposal: ProposalNo) -> Result<Answer<Effectiveness>, ClientError> {
         self.read(&governance::EFFECTIVENESS.of(proposal)).await
     }
 }

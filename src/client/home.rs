@@ -35,11 +35,7 @@ pub async fn of_agent(client: &Client, agent: &AgentId) -> Result<Option<SpaceId
 
 /// Returns the space of the token's owner as a node reports it, or `None` if the node is too old to tell.
 pub async fn of_caller(client: &Client) -> Result<Option<CallerSpace>, ClientError> {
-    match client
-        .in_all_spaces()
-        .read(&spaces::OF_CALLER.target())
-        .await
-    {
+    match client.in_all_spaces().read(&spaces::OF_CALLER.target()).await {
         Ok(answer) => Ok(Some(answer.value)),
         Err(error) if error.refusal() == Some("not_found") => Ok(None),
         Err(error) => Err(error),
@@ -60,10 +56,7 @@ pub async fn new_id(client: &Client, given: Option<&AgentId>) -> Result<AgentId,
 }
 
 /// Completes the id of an agent like [`agent`], if the user typed one.
-pub async fn agent_if_any(
-    client: &Client,
-    id: Option<&AgentId>,
-) -> Result<Option<AgentId>, ClientError> {
+pub async fn agent_if_any(client: &Client, id: Option<&AgentId>) -> Result<Option<AgentId>, ClientError> {
     match id {
         Some(id) => agent(client, id).await.map(Some),
         None => Ok(None),
@@ -87,9 +80,7 @@ pub async fn agent(client: &Client, id: &AgentId) -> Result<AgentId, ClientError
     let Some(space) = space else {
         return Ok(id.clone());
     };
-    let member: AgentId = format!("{space}.{id}")
-        .parse()
-        .map_err(ClientError::IdInSpace)?;
+    let member: AgentId = format!("{space}.{id}").parse().map_err(ClientError::IdInSpace)?;
     match client.agent(&member).await {
         Ok(_) => Ok(member),
         // The id may belong to an agent of the space `default`.

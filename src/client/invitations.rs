@@ -8,10 +8,7 @@ use crate::nodes::Client;
 
 impl Client {
     /// Reads an agent's invitations. Returns `None` if none was recorded, or if the node is too old to record any.
-    pub async fn invitations_of(
-        &self,
-        id: &AgentId,
-    ) -> Result<Option<AgentInvitations>, ClientError> {
+    pub async fn invitations_of(&self, id: &AgentId) -> Result<Option<AgentInvitations>, ClientError> {
         match self.read(&invitations::READ.of(id)).await {
             Ok(answer) => Ok(Some(answer.value)),
             Err(ClientError::Refused(problem)) if problem.status == 404 => Ok(None),

@@ -17,8 +17,7 @@ impl Client {
 
     /// Reads a status that reflects every acknowledged write. It needs a leader.
     pub async fn linearizable_status(&self) -> Result<Answer<ClusterStatus>, ClientError> {
-        self.read(&node::STATUS.target().with("consistency", "linearizable"))
-            .await
+        self.read(&node::STATUS.target().with("consistency", "linearizable")).await
     }
 
     /// Reads the health reports of all members that answer.

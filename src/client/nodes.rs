@@ -56,9 +56,7 @@ impl Repeat {
     fn may_follow(self, status: StatusCode) -> bool {
         match status {
             // The request had no effect. A leader without disk space hands over to a node that has some.
-            StatusCode::SERVICE_UNAVAILABLE
-            | StatusCode::TOO_MANY_REQUESTS
-            | StatusCode::INSUFFICIENT_STORAGE => true,
+            StatusCode::SERVICE_UNAVAILABLE | StatusCode::TOO_MANY_REQUESTS | StatusCode::INSUFFICIENT_STORAGE => true,
             // The request may have taken effect. A proxy answers this if its node went away in the meantime.
             StatusCode::BAD_GATEWAY | StatusCode::GATEWAY_TIMEOUT => self == Self::Harmless,
             _ => false,
@@ -90,10 +88,7 @@ impl NodeAnswer {
     }
 
     /// Parses one page of a list. `list` is the name of the field with the items.
-    pub(crate) fn part<T: DeserializeOwned>(
-        &self,
-        list: &str,
-    ) -> Result<FetchedPage<T>, ClientError> {
+    pub(crate) fn part<T: DeserializeOwned>(&self, list: &str) -> Result<FetchedPage<T>, ClientError> {
         let body: BTreeMap<String, &RawValue> = self.read()?;
         let member = |name: &str| body.get(name).map_or("null", |value| value.get());
         let unreadable = |error| self.unreadable(&error);
@@ -104,10 +99,7 @@ impl NodeAnswer {
     }
 
     fn unreadable(&self, error: &serde_json::Error) -> ClientError {
-        ClientError::Answer {
-            endpoint: self.endpoint.clone(),
-            reason: error.to_string(),
-        }
+        ClientError::Answer { endpoint: self.endpoint.clone(), reason: error.to_string() }
     }
 }
 
@@ -127,10 +119,7 @@ struct NodeUrl {
 
 impl NodeUrl {
     fn parse(text: &str) -> Result<Self, ClientError> {
-        let refused = |reason: &str| ClientError::Endpoint {
-            text: text.to_owned(),
-            reason: reason.to_owned(),
-        };
+        let refused = |reason: &str| ClientError::Endpoint { text: text.to_owned(), reason: reason.to_owned() };
         let address = text.trim().trim_end_matches('/');
         // Some users include the path of the API in the endpoint.
         let address = address.strip_suffix(BASE).unwrap_or(address);
@@ -144,10 +133,7 @@ impl NodeUrl {
         if !url.username().is_empty() || url.password().is_some() {
             return Err(refused("it must not contain a user or a password"));
         }
-        Ok(Self {
-            text: address.to_owned(),
-            url,
-        })
+        Ok(Self { text: address.to_owned(), url })
     }
 
     /// Whether the node is on this machine.
@@ -225,10 +211,7 @@ impl Client {
             // For a proxy, a loopback address means the proxy's own machine. It would also read the token.
             http = http.no_proxy();
         }
-        if endpoints
-            .iter()
-            .all(|endpoint| endpoint.url.scheme() == "http")
-        {
+        if endpoints.iter().all(|endpoint| endpoint.url.scheme() == "http") {
             // Loading the system's certificates takes time, and fails where there are none.
             http = http.tls_certs_only([]);
         } else if let Some(authority) = authority {
@@ -256,18 +239,12 @@ impl Client {
     /// Returns a copy of this client whose writes need the confirmation of this many nodes, one more than may be
     /// dishonest. All nodes get the same request, which takes effect once.
     pub fn confirmed_by(&self, nodes: usize) -> Self {
-        Self {
-            confirmations: nodes,
-            ..self.copy()
-        }
+        Self { confirmations: nodes, ..self.copy() }
     }
 
     /// Returns a copy of this client whose streams fail if no data arrives for this long.
     pub fn with_stall_timeout(&self, stall_timeout: Duration) -> Self {
-        Self {
-            stall_timeout,
-            ..self.copy()
-        }
+        Self { stall_timeout, ..self.copy() }
     }
 
     fn copy(&self) -> Self {
@@ -285,34 +262,22 @@ impl Client {
     }
 
     pub(crate) fn authorized_by(&self, authorization: Option<HeaderValue>) -> Self {
-        Self {
-            authorization: authorization.or_else(|| self.authorization.clone()),
-            ..self.copy()
-        }
+        Self { authorization: authorization.or_else(|| self.authorization.clone()), ..self.copy() }
     }
 
     /// Returns a copy of this client that reads from one space only.
     pub fn in_space(&self, space: &aegis_ledger::Name) -> Self {
-        Self {
-            space: Some(space.clone()),
-            ..self.copy()
-        }
+        Self { space: Some(space.clone()), ..self.copy() }
     }
 
     /// Returns a copy of this client that reads from all spaces that its token may read.
     pub fn in_all_spaces(&self) -> Self {
-        Self {
-            space: None,
-            ..self.copy()
-        }
+        Self { space: None, ..self.copy() }
     }
 
     /// Returns a copy of this client that reads from any node's own data, without asking the leader.
     pub fn reading_stale(&self) -> Self {
-        Self {
-            stale: true,
-            ..self.copy()
-        }
+        Self { stale: true, ..self.copy() }
     }
 
     /// The space that reads are limited to, if any.
@@ -341,46 +306,32 @@ impl Client {
 
     /// Returns true if the user has named this endpoint, in any spelling.
     pub fn has_endpoint(&self, endpoint: &str) -> bool {
-        NodeUrl::parse(endpoint)
-            .is_ok_and(|asked| self.endpoints.iter().any(|it| it.url == asked.url))
+        NodeUrl::parse(endpoint).is_ok_and(|asked| self.endpoints.iter().any(|it| it.url == asked.url))
     }
 
     /// Like [`Self::only`], for an endpoint that a node has reported. It gets the token only if the user has named it too.
     pub fn reported(&self, endpoint: &str, timeout: Duration) -> Result<Self, ClientError> {
         Ok(Self {
-            authorization: self
-                .authorization
-                .clone()
-                .filter(|_| self.has_endpoint(endpoint)),
+            authorization: self.authorization.clone().filter(|_| self.has_endpoint(endpoint)),
             ..self.only(endpoint, timeout)?
         })
     }
 
     /// Returns a copy of this client that asks one node only, with another timeout.
     pub fn only(&self, endpoint: &str, timeout: Duration) -> Result<Self, ClientError> {
-        Ok(Self {
-            endpoints: vec![NodeUrl::parse(endpoint)?],
-            served: AtomicUsize::new(0),
-            timeout,
-            ..self.copy()
-        })
+        Ok(Self { endpoints: vec![NodeUrl::parse(endpoint)?], served: AtomicUsize::new(0), timeout, ..self.copy() })
     }
 
     /// Returns a copy of this client that asks this of its endpoints first.
     pub fn preferring(&self, endpoint: &str) -> Self {
         let position = self.endpoints().position(|known| known == endpoint);
-        Self {
-            served: AtomicUsize::new(position.unwrap_or(0)),
-            ..self.copy()
-        }
+        Self { served: AtomicUsize::new(position.unwrap_or(0)), ..self.copy() }
     }
 
     /// Returns a copy of this client that asks only these of its endpoints.
     pub fn among(&self, endpoints: &[String]) -> Self {
         let mut client = self.copy();
-        client
-            .endpoints
-            .retain(|endpoint| endpoints.contains(&endpoint.text));
+        client.endpoints.retain(|endpoint| endpoints.contains(&endpoint.text));
         client.served = AtomicUsize::new(0);
         client
     }
@@ -423,23 +374,13 @@ impl Client {
 
     /// Sends a signed statement, such as a ballot. Nodes recognise a repeated statement, so sending it again changes
     /// nothing.
-    pub(crate) async fn post_same(
-        &self,
-        path: &str,
-        body: &impl Serialize,
-    ) -> Result<NodeAnswer, ClientError> {
-        self.order(Method::POST, path, Some(body), WriteName::Own)
-            .await
+    pub(crate) async fn post_same(&self, path: &str, body: &impl Serialize) -> Result<NodeAnswer, ClientError> {
+        self.order(Method::POST, path, Some(body), WriteName::Own).await
     }
 
     /// Sends a write with a new `Idempotency-Key`. It takes effect once, even if it is sent several times.
-    pub(crate) async fn post_once(
-        &self,
-        path: &str,
-        body: &impl Serialize,
-    ) -> Result<NodeAnswer, ClientError> {
-        self.order(Method::POST, path, Some(body), WriteName::Fresh)
-            .await
+    pub(crate) async fn post_once(&self, path: &str, body: &impl Serialize) -> Result<NodeAnswer, ClientError> {
+        self.order(Method::POST, path, Some(body), WriteName::Fresh).await
     }
 
     /// Sends a write that nodes recognise, so sending it again changes nothing.
@@ -454,36 +395,17 @@ impl Client {
             WriteName::Own => HeaderMap::new(),
             WriteName::Fresh => fresh_name(),
         };
-        self.write(method, path, body.map(encode), headers, Repeat::Harmless)
-            .await
+        self.write(method, path, body.map(encode), headers, Repeat::Harmless).await
     }
 
     /// Sends a write that is not idempotent. It is not repeated if it may have taken effect.
-    pub(crate) async fn post(
-        &self,
-        path: &str,
-        body: &impl Serialize,
-    ) -> Result<NodeAnswer, ClientError> {
-        self.write(
-            Method::POST,
-            path,
-            Some(encode(body)),
-            HeaderMap::new(),
-            Repeat::Harmful,
-        )
-        .await
+    pub(crate) async fn post(&self, path: &str, body: &impl Serialize) -> Result<NodeAnswer, ClientError> {
+        self.write(Method::POST, path, Some(encode(body)), HeaderMap::new(), Repeat::Harmful).await
     }
 
     /// Sends a `DELETE` request, which is not repeated if it may have taken effect.
     pub(crate) async fn delete(&self, path: &str) -> Result<NodeAnswer, ClientError> {
-        self.write(
-            Method::DELETE,
-            path,
-            None,
-            HeaderMap::new(),
-            Repeat::Harmful,
-        )
-        .await
+        self.write(Method::DELETE, path, None, HeaderMap::new(), Repeat::Harmful).await
     }
 
     async fn write(
@@ -501,14 +423,7 @@ impl Client {
             let json = HeaderValue::from_static("application/json");
             headers.insert(header::CONTENT_TYPE, json);
         }
-        self.ask(&NodeRequest {
-            method,
-            path: format!("{BASE}{path}"),
-            body,
-            headers,
-            repeat,
-        })
-        .await
+        self.ask(&NodeRequest { method, path: format!("{BASE}{path}"), body, headers, repeat }).await
     }
 
     /// Reads a long answer piece by piece from the first node that serves it.
@@ -542,10 +457,7 @@ impl Client {
             if !request.repeat.may_follow(status) {
                 return Err(ClientError::Refused(Box::new(problem)));
             }
-            unserved = Some(ClientError::Unserved {
-                endpoint: endpoint.text.clone(),
-                problem: Box::new(problem),
-            });
+            unserved = Some(ClientError::Unserved { endpoint: endpoint.text.clone(), problem: Box::new(problem) });
         }
         Err(unserved.unwrap_or(ClientError::Unreachable { tried }))
     }
@@ -587,10 +499,7 @@ impl Client {
             }
             let leaderless_s = problem.leaderless_s.unwrap_or(0);
             let is_hopeless = reads && leaderless_s >= LEADERLESS_MAX_S;
-            let unserved = ClientError::Unserved {
-                endpoint,
-                problem: Box::new(problem),
-            };
+            let unserved = ClientError::Unserved { endpoint, problem: Box::new(problem) };
             if next >= deadline || is_hopeless {
                 return Err(unserved);
             }
@@ -600,11 +509,7 @@ impl Client {
     }
 
     /// Asks every node once.
-    async fn ask_each(
-        &self,
-        request: &NodeRequest,
-        deadline: Instant,
-    ) -> Result<RequestRound, ClientError> {
+    async fn ask_each(&self, request: &NodeRequest, deadline: Instant) -> Result<RequestRound, ClientError> {
         let mut tried = Vec::new();
         let (mut unserved, mut taken) = (None, 0);
         let confirmations = match request.method {
@@ -638,10 +543,7 @@ impl Client {
                     return Err(ClientError::Refused(Box::new(problem(status, &body))));
                 }
                 Err(undone) if undone.sent && request.repeat == Repeat::Harmful => {
-                    return Err(ClientError::Unknown {
-                        endpoint: endpoint.text.clone(),
-                        reason: undone.reason,
-                    });
+                    return Err(ClientError::Unknown { endpoint: endpoint.text.clone(), reason: undone.reason });
                 }
                 Err(undone) if undone.sent && request.method != Method::GET => {
                     let reason = format!("{}; it may have received the request", undone.reason);
@@ -667,11 +569,7 @@ impl Client {
         Ok((response.status(), headers, read_whole(response).await?))
     }
 
-    async fn send(
-        &self,
-        endpoint: &NodeUrl,
-        request: &NodeRequest,
-    ) -> Result<reqwest::Response, ExchangeError> {
+    async fn send(&self, endpoint: &NodeUrl, request: &NodeRequest) -> Result<reqwest::Response, ExchangeError> {
         let mut url = endpoint.url.clone();
         let (path, query) = match request.path.split_once('?') {
             Some((path, query)) => (path, Some(query)),
@@ -679,10 +577,7 @@ impl Client {
         };
         url.set_path(&format!("{}{path}", url.path().trim_end_matches('/')));
         url.set_query(query);
-        let mut builder = self
-            .http
-            .request(request.method.clone(), url)
-            .headers(request.headers.clone());
+        let mut builder = self.http.request(request.method.clone(), url).headers(request.headers.clone());
         if let Some(authorization) = &self.authorization {
             builder = builder.header(header::AUTHORIZATION, authorization);
         }
@@ -695,11 +590,7 @@ impl Client {
     /// The endpoints, beginning with the one that served last.
     fn rotation(&self) -> impl Iterator<Item = &NodeUrl> {
         let first = self.served.load(Ordering::Relaxed);
-        self.endpoints
-            .iter()
-            .cycle()
-            .skip(first)
-            .take(self.endpoints.len())
+        self.endpoints.iter().cycle().skip(first).take(self.endpoints.len())
     }
 
     /// Sends the next request to this endpoint first.
@@ -717,10 +608,7 @@ impl Client {
 
 enum RequestRound {
     Answered(NodeAnswer),
-    Unserved {
-        pause: Duration,
-        error: (String, ProblemDocument),
-    },
+    Unserved { pause: Duration, error: (String, ProblemDocument) },
 }
 
 /// The body of an answer that is read piece by piece.
@@ -762,18 +650,14 @@ fn add_parameter(path: &mut String, parameter: &str) {
 }
 
 fn encode(body: &impl Serialize) -> Bytes {
-    serde_json::to_vec(body)
-        .expect("request bodies have string keys and serialize")
-        .into()
+    serde_json::to_vec(body).expect("request bodies have string keys and serialize").into()
 }
 
 fn problem(status: StatusCode, body: &[u8]) -> ProblemDocument {
     let title = status.canonical_reason().unwrap_or("no known status");
     let read = serde_json::from_slice(body);
-    let mut problem = read.unwrap_or_else(|_| ProblemDocument {
-        title: title.to_owned(),
-        ..ProblemDocument::default()
-    });
+    let mut problem =
+        read.unwrap_or_else(|_| ProblemDocument { title: title.to_owned(), ..ProblemDocument::default() });
     problem.status = status.as_u16();
     problem
 }
@@ -788,10 +672,7 @@ struct ExchangeError {
 
 impl From<reqwest::Error> for ExchangeError {
     fn from(error: reqwest::Error) -> Self {
-        Self {
-            reason: reason_of(&error),
-            sent: !error.is_connect(),
-        }
+        Self { reason: reason_of(&error), sent: !error.is_connect() }
     }
 }
 
@@ -800,10 +681,7 @@ async fn timeout<T>(
     limit: Duration,
     exchange: impl Future<Output = Result<T, ExchangeError>>,
 ) -> Result<T, ExchangeError> {
-    let late = |_| ExchangeError {
-        reason: format!("no answer in {limit:.1?}"),
-        sent: true,
-    };
+    let late = |_| ExchangeError { reason: format!("no answer in {limit:.1?}"), sent: true };
     tokio::time::timeout(limit, exchange).await.map_err(late)?
 }
 

@@ -35,12 +35,7 @@ pub(crate) struct Numbering {
 impl Numbering {
     /// Attempts are made until the client's timeout ends.
     pub(crate) fn new(client: &Client) -> Self {
-        Self {
-            deadline: Instant::now() + client.timeout().max(TIMEOUT_MIN),
-            refusals: 0,
-            last: 0,
-            drawn: 0,
-        }
+        Self { deadline: Instant::now() + client.timeout().max(TIMEOUT_MIN), refusals: 0, last: 0, drawn: 0 }
     }
 
     /// The `seq` of the next attempt.
@@ -109,19 +104,10 @@ mod tests {
         let mut numbering = numbering();
         let first = numbering.draw();
         let hour = 3_600_000_000;
-        numbering
-            .pause(refused("stale_seq", Some(first + hour)))
-            .await
-            .unwrap();
+        numbering.pause(refused("stale_seq", Some(first + hour))).await.unwrap();
         let second = numbering.draw();
-        assert!(
-            second > first + hour,
-            "the number is not higher than that of a clock that was ahead"
-        );
-        numbering
-            .pause(refused("idempotency_mismatch", None))
-            .await
-            .unwrap();
+        assert!(second > first + hour, "the number is not higher than that of a clock that was ahead");
+        numbering.pause(refused("idempotency_mismatch", None)).await.unwrap();
         assert!(numbering.draw() > second);
     }
 
@@ -134,10 +120,7 @@ mod tests {
             refused("already_voted", None),
             refused("already_voted", Some(drawn - 1)),
             // The request may have taken effect.
-            ClientError::Unknown {
-                endpoint: String::new(),
-                reason: String::new(),
-            },
+            ClientError::Unknown { endpoint: String::new(), reason: String::new() },
         ] {
             assert!(numbering.pause(error).await.is_err());
         }

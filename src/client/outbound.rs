@@ -42,9 +42,7 @@ const SPECIAL: [&str; 25] = [
 static NETWORKS: LazyLock<Vec<IpNet>> = LazyLock::new(|| {
     let multicast = ["ff00::/8"];
     let networks = SPECIAL.iter().chain(&multicast);
-    networks
-        .map(|network| network.parse().expect("the table has networks"))
-        .collect()
+    networks.map(|network| network.parse().expect("the table has networks")).collect()
 });
 
 /// Whether an address belongs to the public internet.

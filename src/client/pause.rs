@@ -38,12 +38,7 @@ const ASKED_MAX: Duration = Duration::from_secs(3_600);
 /// The pause before the next request to a server that has failed: the growing pause of `pause_after`, or the one that
 /// the server asks for if that is longer. Up to a quarter is added at random, so that clients that failed together do
 /// not come back together.
-pub fn pause_for(
-    failures: u32,
-    first: Duration,
-    longest: Duration,
-    asked: Option<Duration>,
-) -> Duration {
+pub fn pause_for(failures: u32, first: Duration, longest: Duration, asked: Option<Duration>) -> Duration {
     let asked = asked.unwrap_or_default().min(ASKED_MAX);
     let pause = pause_after(failures, first, longest).max(asked);
     let [random, ..] = RandomState::new().hash_one(failures).to_ne_bytes();
@@ -72,9 +67,7 @@ mod tests {
             let range = seconds(expected)..=seconds(expected) * 5 / 4;
             assert!(range.contains(&pause), "{failures} {asked:?}: {pause:?}");
         }
-        let pauses: Vec<_> = (0..16)
-            .map(|_| pause_for(1, seconds(60), seconds(60), None))
-            .collect();
+        let pauses: Vec<_> = (0..16).map(|_| pause_for(1, seconds(60), seconds(60), None)).collect();
         assert!(pauses.iter().any(|pause| *pause != pauses[0]), "{pauses:?}");
     }
 }

@@ -3,8 +3,7 @@
 use std::fmt::Display;
 
 use aegis_answers::proposals::{
-    self, BallotForm, Proposal, ProposalList, ProposalQuery, ProposalSubmitted, SecretVoting,
-    Voting,
+    self, BallotForm, Proposal, ProposalList, ProposalQuery, ProposalSubmitted, SecretVoting, Voting,
 };
 use aegis_ledger::Terms;
 use serde::Serialize;
@@ -15,14 +14,8 @@ use crate::nodes::{Client, NodeAnswer};
 
 impl Client {
     /// Like [`submit`](Self::submit), but opens voting at once, with the method `confidence_weighted`.
-    pub async fn propose(
-        &self,
-        document: &impl Serialize,
-    ) -> Result<Answer<ProposalSubmitted>, ClientError> {
-        Answer::parse(
-            self.post_once(proposals::PROPOSE.template(), document)
-                .await?,
-        )
+    pub async fn propose(&self, document: &impl Serialize) -> Result<Answer<ProposalSubmitted>, ClientError> {
+        Answer::parse(self.post_once(proposals::PROPOSE.template(), document).await?)
     }
 
     /// Reads a proposal.
@@ -42,10 +35,7 @@ impl Client {
     }
 
     /// Reads all matching proposals, newest first.
-    pub async fn all_proposals(
-        &self,
-        query: &ProposalQuery<'_>,
-    ) -> Result<Vec<Proposal>, ClientError> {
+    pub async fn all_proposals(&self, query: &ProposalQuery<'_>) -> Result<Vec<Proposal>, ClientError> {
         self.read_all(&query.target(1_000)).await
     }
 
@@ -78,7 +68,6 @@ impl Client {
         may_have_ended: bool,
     ) -> Result<Answer<SecretVoting>, ClientError> {
         let target = proposals::SECRET_BALLOT.of(id);
-        self.read(&target.with_some("ended", may_have_ended.then_some(true)))
-            .await
+        self.read(&target.with_some("ended", may_have_ended.then_some(true))).await
     }
 }

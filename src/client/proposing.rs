@@ -26,11 +26,7 @@ pub const DOCUMENT_BYTES_MAX: usize = 64 * 1024;
 
 /// Converts a document to canonical form, and adds the space of the author, or else of the client. Also adds a salt,
 /// and the threshold and the number of rounds if the category needs them.
-pub async fn document_of(
-    client: &Client,
-    author: Option<&AgentId>,
-    text: &str,
-) -> Result<String, ClientError> {
+pub async fn document_of(client: &Client, author: Option<&AgentId>, text: &str) -> Result<String, ClientError> {
     let document = canonical(text)?;
     if document.len() > DOCUMENT_BYTES_MAX {
         let (found, allowed) = (document.len(), DOCUMENT_BYTES_MAX);
@@ -48,31 +44,19 @@ pub async fn document_of(
     let document = threshold::complete(client, document).await?;
     // A document that leaves no room for a salt is still accepted.
     let salt = salt_for(client, &document).await?;
-    let salted = salt
-        .and_then(|salt| with_salt(&document, &salt))
-        .filter(|salted| salted.len() <= DOCUMENT_BYTES_MAX);
+    let salted = salt.and_then(|salt| with_salt(&document, &salt)).filter(|salted| salted.len() <= DOCUMENT_BYTES_MAX);
     canonical(&salted.unwrap_or(document))
 }
 
 /// Returns a random salt. A chair's copy gets that of its original, if any, since the ledger compares their metadata.
 async fn salt_for(client: &Client, document: &str) -> Result<Option<Value>, ClientError> {
     let document: Value = serde_json::from_str(document).unwrap_or_default();
-    let link = |name| {
-        document["metadata"]["aegis"][name]
-            .as_str()?
-            .parse::<ProposalNo>()
-            .ok()
-    };
+    let link = |name| document["metadata"]["aegis"][name].as_str()?.parse::<ProposalNo>().ok();
     let Some(original) = link("amendment").or_else(|| link("narrows")) else {
         return Ok(Some(Uuid::new_v4().simple().to_string().into()));
     };
     let metadata = client.proposal(original).await?.value.core.metadata;
-    Ok(metadata.and_then(|it| {
-        serde_json::from_str::<Value>(it.get())
-            .ok()?
-            .get("salt")
-            .cloned()
-    }))
+    Ok(metadata.and_then(|it| serde_json::from_str::<Value>(it.get()).ok()?.get("salt").cloned()))
 }
 
 /// Adds `metadata.salt` to a document. It is erased with the proposal's texts, so nobody can then guess them from
@@ -103,27 +87,15 @@ pub fn canonical(text: &str) -> Result<String, ClientError> {
 /// Fails if the cluster does not know a document's settings for the count. Below level 3 it would ignore them.
 async fn check_level(client: &Client, document: &str) -> Result<(), ClientError> {
     let settings = Document::read(document).map(|document| document.counting().to_json());
-    let names: Vec<_> = settings
-        .iter()
-        .flatten()
-        .map(|(name, _)| format!("`{name}`"))
-        .collect();
+    let names: Vec<_> = settings.iter().flatten().map(|(name, _)| format!("`{name}`")).collect();
     if names.is_empty() {
         return Ok(());
     }
-    let (level, needed) = (
-        client.status().await?.value.level()?.number,
-        Level::Six.number(),
-    );
+    let (level, needed) = (client.status().await?.value.level()?.number, Level::Six.number());
     if level >= needed {
         return Ok(());
     }
-    Err(ProposingError::LevelTooLow {
-        level,
-        needed,
-        settings: names,
-    }
-    .into())
+    Err(ProposingError::LevelTooLow { level, needed, settings: names }.into())
 }
 
 #[cfg(test)]

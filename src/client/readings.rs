@@ -26,27 +26,18 @@ pub struct NodeReport {
 
 impl NodeReport {
     pub fn reading(&self) -> NodeReading {
-        NodeReading {
-            metrics: read_metrics(&self.metrics),
-            ..self.status.reading()
-        }
+        NodeReading { metrics: read_metrics(&self.metrics), ..self.status.reading() }
     }
 }
 
 /// Finds the first endpoint that knows the newest leader. Returns a client that prefers it, and its answer.
 pub async fn first_status(client: &Client) -> Result<(Client, Answer<ClusterStatus>), ClientError> {
-    let answer = EndpointStatuses::read(client)
-        .await?
-        .first_current()
-        .clone();
+    let answer = EndpointStatuses::read(client).await?.first_current().clone();
     Ok((client.preferring(&answer.raw.endpoint), answer))
 }
 
 /// Asks all members of a cluster at the same time. Returns an outcome for each of them. Only endpoints get the token.
-pub async fn read_nodes(
-    client: &Client,
-    members: &[Member],
-) -> Vec<Result<NodeReport, ClientError>> {
+pub async fn read_nodes(client: &Client, members: &[Member]) -> Vec<Result<NodeReport, ClientError>> {
     join_all(members.iter().map(|member| read_node(client, member))).await
 }
 
@@ -54,9 +45,5 @@ async fn read_node(client: &Client, member: &Member) -> Result<NodeReport, Clien
     let node = client.reported(&client.endpoint_of(&member.api_address), PATIENCE)?;
     let status = node.status().await?;
     let metrics = node.metrics().await?;
-    Ok(NodeReport {
-        raw_status: status.raw.read()?,
-        status: status.value,
-        metrics,
-    })
+    Ok(NodeReport { raw_status: status.raw.read()?, status: status.value, metrics })
 }

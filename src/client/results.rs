@@ -10,38 +10,25 @@ use crate::nodes::{AnswerStream, Client, NodeAnswer};
 
 impl Client {
     /// Reads the interim result while voting is open, and the final result afterwards.
-    pub async fn results(
-        &self,
-        proposal: impl Display,
-    ) -> Result<Answer<ProposalResults>, ClientError> {
+    pub async fn results(&self, proposal: impl Display) -> Result<Answer<ProposalResults>, ClientError> {
         self.read(&results::OF_PROPOSAL.of(proposal)).await
     }
 
     /// Reads the first 1,000 finished rounds of a proposal.
     pub async fn rounds(&self, proposal: impl Display) -> Result<Answer<RoundList>, ClientError> {
-        self.read(&results::ROUNDS.of(proposal).largest_pages())
-            .await
+        self.read(&results::ROUNDS.of(proposal).largest_pages()).await
     }
 
     /// Reads one page of decisions, newest first.
-    pub async fn decisions(
-        &self,
-        limit: usize,
-        cursor: Option<&str>,
-    ) -> Result<Answer<DecisionList>, ClientError> {
+    pub async fn decisions(&self, limit: usize, cursor: Option<&str>) -> Result<Answer<DecisionList>, ClientError> {
         let list = results::DECISIONS.target().with("limit", limit);
         self.read(&list.with_some("cursor", cursor)).await
     }
 
     /// Reads the exact envelope of a decision's certificate, by default that of the last round.
     /// [`certificate`](crate::certificate()) waits until there is one.
-    pub async fn certificate(
-        &self,
-        proposal: impl Display,
-        round: Option<u32>,
-    ) -> Result<NodeAnswer, ClientError> {
-        self.fetch(&results::CERTIFICATE.of(proposal).with_some("round", round))
-            .await
+    pub async fn certificate(&self, proposal: impl Display, round: Option<u32>) -> Result<NodeAnswer, ClientError> {
+        self.fetch(&results::CERTIFICATE.of(proposal).with_some("round", round)).await
     }
 
     /// Downloads everything that is needed to recount a decision offline, by default that of the last round.
@@ -51,8 +38,7 @@ impl Client {
         round: Option<u32>,
         with_justifications: bool,
     ) -> Result<AnswerStream, ClientError> {
-        self.bundle_with(proposal, round, with_justifications, false)
-            .await
+        self.bundle_with(proposal, round, with_justifications, false).await
     }
 
     /// Like [`Self::bundle`], and also with the author's signature if that is asked for.

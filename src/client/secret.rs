@@ -1,13 +1,9 @@
 //! Encrypts ballots in secret votes.
 
 use aegis_answers::proposals::{BallotForm as SignedForm, KeyCertificateBody};
-use aegis_crypto::secret::{
-    BallotContext, BallotSeed, ChoiceRule, EncryptBallotError, EncryptedBallot,
-};
+use aegis_crypto::secret::{BallotContext, BallotSeed, ChoiceRule, EncryptBallotError, EncryptedBallot};
 use aegis_crypto::{Committee, Signatures};
-use aegis_ledger::{
-    AgentId, BallotAnswer, BallotForm, Choice, KeyCertificate, KeyCertificateError, Terms,
-};
+use aegis_ledger::{AgentId, BallotAnswer, BallotForm, Choice, KeyCertificate, KeyCertificateError, Terms};
 
 /// Why a ballot cannot be encrypted.
 #[derive(Debug, thiserror::Error)]
@@ -62,9 +58,7 @@ pub(crate) fn encrypt(
         key: form.key,
     };
     let choices = choices(form, said)?;
-    Ok(EncryptedBallot::from_seed(
-        &context, form.rule, &choices, seed,
-    )?)
+    Ok(EncryptedBallot::from_seed(&context, form.rule, &choices, seed)?)
 }
 
 /// Returns for each option whether the answer chooses it.
@@ -73,8 +67,7 @@ fn choices(form: &BallotForm, said: &BallotAnswer) -> Result<Vec<bool>, Encrypti
     let chosen = match said {
         // A ballot that approves nothing abstains.
         BallotAnswer::Choice(choice)
-            if form.rule != ChoiceRule::ExactlyOne
-                && Choice::parse(choice) == Some(Choice::Abstain) =>
+            if form.rule != ChoiceRule::ExactlyOne && Choice::parse(choice) == Some(Choice::Abstain) =>
         {
             Vec::new()
         }
@@ -89,15 +82,10 @@ fn choices(form: &BallotForm, said: &BallotAnswer) -> Result<Vec<bool>, Encrypti
         }
     };
     if let Some(found) = chosen.iter().find(|chosen| !is_option(chosen)) {
-        return Err(EncryptionError::Option {
-            found: (*found).to_owned(),
-            options: form.options.join(", "),
-        });
+        return Err(EncryptionError::Option { found: (*found).to_owned(), options: form.options.join(", ") });
     }
     let options = form.options.iter();
-    Ok(options
-        .map(|option| chosen.contains(&option.as_str()))
-        .collect())
+    Ok(options.map(|option| chosen.contains(&option.as_str())).collect())
 }
 
 #[cfg(test)]
@@ -124,9 +112,8 @@ mod tests {
         let drinks = form(ChoiceRule::ExactlyOne, &["milk", "tea", "abstain"]);
         let approved = form(ChoiceRule::Any, &["milk", "tea"]);
         let limited = form(ChoiceRule::AtMost(1), &["milk", "tea"]);
-        let several = |options: &[&str]| {
-            BallotAnswer::Approvals(options.iter().map(|&option| option.to_owned()).collect())
-        };
+        let several =
+            |options: &[&str]| BallotAnswer::Approvals(options.iter().map(|&option| option.to_owned()).collect());
         for (form, said, expected) in [
             (&sides, "for".into(), vec![true, false, false]),
             (&sides, "reject".into(), vec![false, true, false]),
@@ -142,11 +129,7 @@ mod tests {
             (&sides, "tea".into(), "for, against, abstain"),
             (&drinks, "for".into(), "\"for\" is no option"),
             (&approved, several(&["tea", "beer"]), "\"beer\""),
-            (
-                &drinks,
-                BallotAnswer::Ranking(Vec::new()),
-                "choose one of milk",
-            ),
+            (&drinks, BallotAnswer::Ranking(Vec::new()), "choose one of milk"),
         ] {
             let error = choices(form, &said).unwrap_err().to_string();
             assert!(error.contains(told), "{error}");
@@ -170,10 +153,6 @@ mod tests {
         };
         assert_eq!(certificate_of(&terms, None), Ok(None));
         terms.joint_key = Some(form(ChoiceRule::Any, &[]).key);
-        assert!(
-            certificate_of(&terms, None)
-                .unwrap_err()
-                .contains("missing")
-        );
+        assert!(certificate_of(&terms, None).unwrap_err().contains("missing"));
     }
 }

@@ -13,33 +13,24 @@ pub async fn addition(
     value: &str,
     kind: Option<SharedType>,
 ) -> Result<SharedChangeRequest, ClientError> {
-    let mut change = SharedChangeRequest {
-        r#type: kind,
-        ..SharedChangeRequest::default()
-    };
+    let mut change = SharedChangeRequest { r#type: kind, ..SharedChangeRequest::default() };
     let kind = match kind {
         Some(kind) => Some(kind),
         None => match drafts.read_shared(name).await {
             Err(ClientError::Refused(problem)) if problem.status == 404 => {
-                return Err(ClientError::Untyped(Box::new(ClientError::Refused(
-                    problem,
-                ))));
+                return Err(ClientError::Untyped(Box::new(ClientError::Refused(problem))));
             }
             object => object?.r#type.known(),
         },
     };
     match kind {
         Some(SharedType::GCounter | SharedType::PnCounter) => {
-            let step = value
-                .parse()
-                .map_err(|_| ClientError::NotAddable("a counter takes a whole number"))?;
+            let step = value.parse().map_err(|_| ClientError::NotAddable("a counter takes a whole number"))?;
             change.increment = Some(step);
         }
         Some(SharedType::OrSet) => change.add = Some(value.to_owned()),
         _ => {
-            return Err(ClientError::NotAddable(
-                "`add` is for counters and sets; write a register with `set`",
-            ));
+            return Err(ClientError::NotAddable("`add` is for counters and sets; write a register with `set`"));
         }
     }
     Ok(change)
@@ -48,10 +39,7 @@ pub async fn addition(
 pub fn assignment(value: &str) -> SharedChangeRequest {
     SharedChangeRequest {
         r#type: Some(SharedType::LwwRegister),
-        set: Some(
-            serde_json::from_str(&digits::wrap(value, digits::is_rounded))
-                .unwrap_or_else(|_| value.into()),
-        ),
+        set: Some(serde_json::from_str(&digits::wrap(value, digits::is_rounded)).unwrap_or_else(|_| value.into())),
         ..SharedChangeRequest::default()
     }
 }

@@ -30,8 +30,7 @@ pub struct SignerDocument<'a> {
 impl SignerDocument<'_> {
     /// Returns the text for [`Client::submit_signed`]. Fails if too few of the signer's people can vote.
     pub fn text(&self) -> Result<String, Refusal> {
-        let raw =
-            |value: Value| -> Box<RawValue> { to_raw_value(&value).expect("a value is JSON") };
+        let raw = |value: Value| -> Box<RawValue> { to_raw_value(&value).expect("a value is JSON") };
         let mut fields = self.proposal.fields()?;
         fields.insert("title".to_owned(), raw(json!(self.title)));
         fields.insert("description".to_owned(), raw(json!(self.description)));

@@ -6,8 +6,7 @@ use aegis_answers::agents::AgentRegistration;
 use aegis_answers::proposals::BallotForm;
 use aegis_answers::votes::Vote;
 use aegis_crypto::claims::{
-    AgentType, CommandClaims, OverrideClaims, ProposalClaims, ReadPassClaims, RegistrationClaims,
-    VoteClaims,
+    AgentType, CommandClaims, OverrideClaims, ProposalClaims, ReadPassClaims, RegistrationClaims, VoteClaims,
 };
 use aegis_crypto::{Digest, Jwk, NumberText, SecretKey, Typ, jws};
 use aegis_ledger::{AgentId, BallotAnswer, Choice, Name, Ordered, Principal};
@@ -31,12 +30,7 @@ pub struct VoterInput<'a> {
 impl VoterInput<'_> {
     /// A choice with full confidence and without a justification.
     pub fn plain(choice: Choice) -> Self {
-        Self {
-            said: choice.as_str().into(),
-            confidence: NumberText::from(1),
-            justification: None,
-            again: false,
-        }
+        Self { said: choice.as_str().into(), confidence: NumberText::from(1), justification: None, again: false }
     }
 }
 
@@ -54,12 +48,7 @@ impl Signer<'_> {
     }
 
     /// Fills in and signs a ballot form with a `seq`, which ranks the ballots of the same voter.
-    pub(crate) fn ranked_vote<'b>(
-        &self,
-        form: &BallotForm,
-        answer: &VoterInput<'b>,
-        seq: Option<u64>,
-    ) -> Vote<'b> {
+    pub(crate) fn ranked_vote<'b>(&self, form: &BallotForm, answer: &VoterInput<'b>, seq: Option<u64>) -> Vote<'b> {
         let claims = VoteClaims {
             aud: form.aud,
             sub: self.id.to_string(),
@@ -160,12 +149,7 @@ pub struct NewAgent {
 impl NewAgent {
     /// The registration with the registrar's attestation and the agent's proof that it holds
     /// its key.
-    pub fn attested(
-        &self,
-        cluster_id: Digest,
-        registrar: &SecretKey,
-        agent: &SecretKey,
-    ) -> AgentRegistration {
+    pub fn attested(&self, cluster_id: Digest, registrar: &SecretKey, agent: &SecretKey) -> AgentRegistration {
         let (attestation, proof) = self.binding(cluster_id, registrar, agent);
         AgentRegistration {
             attestation: Some(attestation),
@@ -175,12 +159,7 @@ impl NewAgent {
     }
 
     /// The two statements that bind a key to the agent: the registrar's, and the key's own.
-    pub fn binding(
-        &self,
-        cluster_id: Digest,
-        registrar: &SecretKey,
-        key: &SecretKey,
-    ) -> (String, String) {
+    pub fn binding(&self, cluster_id: Digest, registrar: &SecretKey, key: &SecretKey) -> (String, String) {
         let claims = RegistrationClaims {
             aud: cluster_id,
             agent_id: self.id.to_string(),
@@ -257,10 +236,7 @@ pub(crate) fn now_us() -> u64 {
 
 fn now_in<T>(unit: impl FnOnce(Duration) -> Option<T>) -> T {
     let since = SystemTime::now().duration_since(UNIX_EPOCH);
-    since
-        .ok()
-        .and_then(unit)
-        .expect("the clock is past 1970 and far from the end of time")
+    since.ok().and_then(unit).expect("the clock is past 1970 and far from the end of time")
 }
 
 #[cfg(test)]
@@ -273,10 +249,7 @@ mod tests {
     use super::*;
 
     fn signer() -> (AgentId, SecretKey) {
-        (
-            "member-001".parse().unwrap(),
-            SecretKey::from_seed(&[7; 32]),
-        )
+        ("member-001".parse().unwrap(), SecretKey::from_seed(&[7; 32]))
     }
 
     fn form() -> BallotForm {
@@ -305,17 +278,11 @@ mod tests {
         assert_eq!((checked.voter, checked.said), (id, "against".into()));
         assert_eq!(checked.confidence.0, 900_000_000);
         assert_eq!(checked.justification, Some(Digest::of("weil \"nein\"")));
-        assert_eq!(
-            (checked.cluster_id, checked.digest),
-            (form.aud, form.digest)
-        );
+        assert_eq!((checked.cluster_id, checked.digest), (form.aud, form.digest));
 
         let text = serde_json::to_string(&body).unwrap();
         assert!(text.contains(r#""confidence":0.90,"#), "{text}");
-        assert_eq!(
-            serde_json::from_str::<Value>(&text).unwrap()["vote"],
-            "against"
-        );
+        assert_eq!(serde_json::from_str::<Value>(&text).unwrap()["vote"], "against");
     }
 
     #[test]
@@ -336,10 +303,7 @@ mod tests {
         let cluster = Digest::of("cluster");
         let ordered = Ordered::RemoveAgent { agent: id };
         let [first, second] = [(); 2].map(|()| sign_order(cluster, &by, &key, &ordered, Some(7)));
-        assert_ne!(
-            first, second,
-            "two machines have signed identical statements"
-        );
+        assert_ne!(first, second, "two machines have signed identical statements");
         let checked = CheckedOrder::parse(&first).unwrap();
         checked.statement.verify(&key.public()).unwrap();
         assert_eq!(checked.signer.principal(), by);
@@ -354,12 +318,7 @@ mod tests {
     fn both_statements_of_a_registration_agree() {
         let (id, key) = signer();
         let registrar = SecretKey::from_seed(&[8; 32]);
-        let agent = NewAgent {
-            id: id.clone(),
-            name: "One".into(),
-            agent_type: AgentType::Human,
-            weight: 3,
-        };
+        let agent = NewAgent { id: id.clone(), name: "One".into(), agent_type: AgentType::Human, weight: 3 };
         let cluster = Digest::of("cluster");
         let body = agent.attested(cluster, &registrar, &key);
         let claims = |jws: &Option<String>, signer: &SecretKey| {

@@ -68,9 +68,7 @@ impl EndpointStatuses {
 
     fn best(&self, is_preferred: fn(&ClusterStatus) -> bool) -> &Answer<ClusterStatus> {
         let best = self.0.iter().min_by_key(|status| {
-            let mut removed = self
-                .all()
-                .flat_map(|other| other.removed_members.iter().flatten());
+            let mut removed = self.all().flat_map(|other| other.removed_members.iter().flatten());
             let is_member = !removed.any(|id| *id == status.node_id);
             let leadership = status.leader.map(|_| (status.incarnation, status.term));
             Reverse((is_member, leadership, is_preferred(status)))

@@ -61,14 +61,8 @@ impl<Id: Ord + Serialize, Action: Serialize> ApprovalRequest<'_, Id, Action> {
 
 impl Client {
     /// Submits a proposal without a signature, in the name of the token's owner.
-    pub async fn submit(
-        &self,
-        document: &impl Serialize,
-    ) -> Result<Answer<ProposalSubmitted>, ClientError> {
-        Answer::parse(
-            self.post_once(proposals::SUBMIT.template(), document)
-                .await?,
-        )
+    pub async fn submit(&self, document: &impl Serialize) -> Result<Answer<ProposalSubmitted>, ClientError> {
+        Answer::parse(self.post_once(proposals::SUBMIT.template(), document).await?)
     }
 
     /// Signs and submits a proposal. `document` is the text of a JSON object.
@@ -78,8 +72,7 @@ impl Client {
         author: Signer<'_>,
     ) -> Result<Answer<ProposalSubmitted>, ClientError> {
         let document = canonical(document)?;
-        self.submit_signed_for(self.cluster_id().await?, &document, author)
-            .await
+        self.submit_signed_for(self.cluster_id().await?, &document, author).await
     }
 
     /// Like [`submit_signed`](Self::submit_signed), but saves a request if the cluster's id is known.
@@ -103,13 +96,7 @@ impl Client {
     ) -> Result<Answer<ProposalSubmitted>, ClientError> {
         let document = canonical(document)?;
         let signature = author.named_proposal(self.cluster_id().await?, &document, jti);
-        Answer::parse(
-            self.post_same(
-                proposals::SUBMIT.template(),
-                &signed_document(&document, &signature),
-            )
-            .await?,
-        )
+        Answer::parse(self.post_same(proposals::SUBMIT.template(), &signed_document(&document, &signature)).await?)
     }
 
     /// Signs and submits a request for approval.
@@ -132,11 +119,7 @@ pub(crate) fn canonical(document: &str) -> Result<String, ClientError> {
     }
 }
 
-fn signed(
-    cluster_id: Digest,
-    document: &str,
-    author: Signer<'_>,
-) -> Result<Box<RawValue>, ClientError> {
+fn signed(cluster_id: Digest, document: &str, author: Signer<'_>) -> Result<Box<RawValue>, ClientError> {
     let document = canonical(document)?;
     let signature = author.proposal(cluster_id, &document);
     Ok(signed_document(&document, &signature))

@@ -36,10 +36,7 @@ pub struct TemporaryAgent {
 
 impl TemporaryAgent {
     pub const fn signer(&self) -> Signer<'_> {
-        Signer {
-            id: &self.id,
-            key: &self.key,
-        }
+        Signer { id: &self.id, key: &self.key }
     }
 }
 
@@ -65,8 +62,7 @@ impl<'c> TemporaryAgents<'c> {
             };
             let id = id.parse().expect("it is plain ASCII and short");
             let key = SecretKey::generate();
-            key.map(|key| TemporaryAgent { id, key })
-                .map_err(ClientError::NewKey)
+            key.map(|key| TemporaryAgent { id, key }).map_err(ClientError::NewKey)
         });
         let genesis = client.genesis().await?;
         Ok(Self {
@@ -99,8 +95,7 @@ impl<'c> TemporaryAgents<'c> {
     ) -> Result<(), ClientError> {
         let knows_guests = level(self.client).await? >= LEVEL_OF_GUESTS.number();
         let weight = u32::from(!knows_guests);
-        self.register_with(reporter, registrar, agent_type, weight)
-            .await
+        self.register_with(reporter, registrar, agent_type, weight).await
     }
 
     /// Registers all of the agents with this voting weight.
@@ -132,11 +127,7 @@ impl<'c> TemporaryAgents<'c> {
     /// Submits a proposal in the host's name.
     pub async fn propose(&self, document: &Value) -> Result<ProposalNo, ClientError> {
         let (document, host) = (document.to_string(), self.host()?.signer());
-        Ok(*self
-            .client
-            .submit_signed(&document, host)
-            .await?
-            .proposal_id)
+        Ok(*self.client.submit_signed(&document, host).await?.proposal_id)
     }
 
     /// Takes a step of a proposal's lifecycle, such as cancelling it, in the host's name.
@@ -149,9 +140,7 @@ impl<'c> TemporaryAgents<'c> {
     /// An agent signs its commands only if the cluster has a committee. Otherwise the token is enough.
     fn signer<'a>(&self, agent: &'a TemporaryAgent) -> Option<CommandSigner<'a>> {
         let by = Principal::Agent(agent.id.clone());
-        self.rules
-            .has_committee
-            .then(|| self.rules.signer(by, &agent.key))
+        self.rules.has_committee.then(|| self.rules.signer(by, &agent.key))
     }
 
     /// Cancels a proposal. Returns false if it has ended before.
@@ -164,11 +153,7 @@ impl<'c> TemporaryAgents<'c> {
     }
 
     /// Removes all of the agents. The host comes first, so that the ledger can delete its guests meanwhile.
-    pub async fn remove(
-        &self,
-        reporter: &mut dyn Reporter,
-        registrar: &Registrar<'_>,
-    ) -> Result<(), ClientError> {
+    pub async fn remove(&self, reporter: &mut dyn Reporter, registrar: &Registrar<'_>) -> Result<(), ClientError> {
         let agents = &self.all[..self.sent.load(Relaxed)];
         let signer = self.rules.signer(Principal::Registrar, &registrar.key);
         let mut progress = reporter.begin("voters removed", count(agents));
@@ -189,18 +174,11 @@ impl<'c> TemporaryAgents<'c> {
         let removals = agents.iter().map(|agent| async move {
             let signer = self.signer(agent);
             match self.client.remove_agent(&agent.id, signer.as_ref()).await {
-                Err(error)
-                    if !matches!(error.refusal(), Some("unknown_agent" | "agent_removed")) =>
-                {
-                    Err(error)
-                }
+                Err(error) if !matches!(error.refusal(), Some("unknown_agent" | "agent_removed")) => Err(error),
                 _ => Ok(()),
             }
         });
-        stream::iter(removals)
-            .buffer_unordered(IN_FLIGHT)
-            .try_collect()
-            .await
+        stream::iter(removals).buffer_unordered(IN_FLIGHT).try_collect().await
     }
 }
 

@@ -9,10 +9,7 @@ use crate::nodes::{Client, NodeAnswer};
 
 impl Client {
     /// Issues a token. The request is not repeated if it may have taken effect.
-    pub async fn issue_token(
-        &self,
-        request: &TokenRequest,
-    ) -> Result<Answer<TokenIssued>, ClientError> {
+    pub async fn issue_token(&self, request: &TokenRequest) -> Result<Answer<TokenIssued>, ClientError> {
         Answer::parse(self.post(tokens::ISSUE.template(), request).await?)
     }
 

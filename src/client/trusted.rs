@@ -26,17 +26,13 @@ pub fn read_foundings(files: &[PathBuf], genesis: &Genesis) -> Result<Vec<Foundi
 }
 
 pub fn read_founding(path: &Path) -> Result<FoundingFile, ClientError> {
-    let text = fs::read(path).map_err(ClientError::context(format!(
-        "cannot read {}",
-        path.display()
-    )))?;
+    let text = fs::read(path).map_err(ClientError::context(format!("cannot read {}", path.display())))?;
     let file: FoundingFile = serde_json::from_slice(&text).map_err(|error| bad(path, error))?;
     if file.version == FoundingFile::VERSION {
         return Ok(file);
     }
     let (found, known) = (file.version, FoundingFile::VERSION);
-    let reason =
-        format!("the file has version {found}, but this program reads only version {known}");
+    let reason = format!("the file has version {found}, but this program reads only version {known}");
     Err(bad(path, reason))
 }
 
@@ -47,10 +43,7 @@ fn bad(path: &Path, error: impl Into<Box<dyn Error + Send + Sync>>) -> ClientErr
 
 /// Reads a file, without its byte order mark if it has one.
 pub fn read(path: &Path) -> Result<Vec<u8>, ClientError> {
-    let mut bytes = fs::read(path).map_err(ClientError::context(format!(
-        "cannot read {}",
-        path.display()
-    )))?;
+    let mut bytes = fs::read(path).map_err(ClientError::context(format!("cannot read {}", path.display())))?;
     if bytes.starts_with(BYTE_ORDER_MARK) {
         bytes.drain(..BYTE_ORDER_MARK.len());
     }
@@ -63,10 +56,7 @@ pub fn read_genesis(path: &Path) -> Result<Genesis, ClientError> {
 }
 
 /// Reads a trusted genesis document, and the foundings that the user accepts.
-pub fn trusted_documents(
-    genesis: &Path,
-    foundings: &[PathBuf],
-) -> Result<(Genesis, Vec<Founding>), ClientError> {
+pub fn trusted_documents(genesis: &Path, foundings: &[PathBuf]) -> Result<(Genesis, Vec<Founding>), ClientError> {
     let genesis = read_genesis(genesis)?;
     let foundings = read_foundings(foundings, &genesis)?;
     Ok((genesis, foundings))
@@ -89,27 +79,16 @@ pub fn liars_max(genesis: &Path, foundings: &[PathBuf]) -> Result<Option<usize>,
 }
 
 /// Returns the certified statement of a bundle, after a recount of its ballots has confirmed it.
-pub fn proven(
-    bundle: &Path,
-    genesis: &Path,
-    foundings: &[PathBuf],
-) -> Result<Statement, ClientError> {
-    let unproven = |error| TrustError::Bundle {
-        bundle: bundle.to_owned(),
-        genesis: genesis.to_owned(),
-        source: Box::new(error),
-    };
+pub fn proven(bundle: &Path, genesis: &Path, foundings: &[PathBuf]) -> Result<Statement, ClientError> {
+    let unproven =
+        |error| TrustError::Bundle { bundle: bundle.to_owned(), genesis: genesis.to_owned(), source: Box::new(error) };
     let trusted = read_genesis(genesis)?;
     let mut made: Vec<Check> = Vec::new();
     let checks = &mut Checks::new(&mut made);
     let file = BundleFile::open(checks, open_bundle(bundle)?).map_err(unproven)?;
-    let genesis = file
-        .genesis(checks, Pin::Genesis(&trusted))
-        .map_err(unproven)?;
+    let genesis = file.genesis(checks, Pin::Genesis(&trusted)).map_err(unproven)?;
     let foundings = read_foundings(foundings, &genesis)?;
-    let proven = file
-        .recount(checks, &genesis, foundings)
-        .map_err(unproven)?;
+    let proven = file.recount(checks, &genesis, foundings).map_err(unproven)?;
     Ok(proven.decision().statement.clone())
 }
 
@@ -134,8 +113,5 @@ pub fn open_bundle(path: &Path) -> Result<File, ClientError> {
         io::copy(&mut file, &mut copy)?;
         Ok(copy)
     };
-    open().map_err(ClientError::context(format!(
-        "cannot read {}",
-        path.display()
-    )))
+    open().map_err(ClientError::context(format!("cannot read {}", path.display())))
 }

@@ -3,9 +3,7 @@
 use std::collections::BTreeMap;
 use std::fmt::Display;
 
-use aegis_answers::votes::{
-    self, CountedVote, OpenVote, Vote, VoteEntry, VoteList, VoteRecorded, VoteResults,
-};
+use aegis_answers::votes::{self, CountedVote, OpenVote, Vote, VoteEntry, VoteList, VoteRecorded, VoteResults};
 use aegis_ledger::{AgentId, ProposalNo, VoteId};
 
 use crate::answer::Answer;
@@ -36,32 +34,22 @@ impl Client {
 
     /// Reads all ballots on a proposal, in the order in which they were recorded.
     pub async fn votes(&self, proposal: impl Display) -> Result<Vec<VoteEntry>, ClientError> {
-        self.read_all(&votes::OF_PROPOSAL.of(proposal).largest_pages())
-            .await
+        self.read_all(&votes::OF_PROPOSAL.of(proposal).largest_pages()).await
     }
 
     /// Reads the first page of the ballots that bodies of a federation have cast on a proposal.
-    pub async fn votes_of_bodies(
-        &self,
-        proposal: impl Display,
-    ) -> Result<Answer<VoteList>, ClientError> {
-        self.read(&votes::OF_BODIES.of(proposal).largest_pages())
-            .await
+    pub async fn votes_of_bodies(&self, proposal: impl Display) -> Result<Answer<VoteList>, ClientError> {
+        self.read(&votes::OF_BODIES.of(proposal).largest_pages()).await
     }
 
     /// Reads all ballots of an agent, or only those on one proposal.
-    pub async fn votes_of(
-        &self,
-        agent: &AgentId,
-        proposal: Option<ProposalNo>,
-    ) -> Result<Vec<VoteEntry>, ClientError> {
+    pub async fn votes_of(&self, agent: &AgentId, proposal: Option<ProposalNo>) -> Result<Vec<VoteEntry>, ClientError> {
         let list = votes::OF_AGENT.of(agent).with_some("proposal", proposal);
         self.read_all(&list.largest_pages()).await
     }
 
     /// Reads all open votes and pending approvals in which an agent can take part, newest first.
     pub async fn open_votes(&self, agent: &AgentId) -> Result<Vec<OpenVote>, ClientError> {
-        self.read_all(&votes::OPEN_OF_AGENT.of(agent).largest_pages())
-            .await
+        self.read_all(&votes::OPEN_OF_AGENT.of(agent).largest_pages()).await
     }
 }

@@ -41,11 +41,7 @@ pub(crate) struct Backdating {
 
 impl Backdating {
     pub(crate) const fn new(tolerance_ms: u64, spans: Vec<BackdatedSpan>) -> Self {
-        Self {
-            margin_ms: tolerance_ms.saturating_mul(2).saturating_add(COMMIT_MS_MAX),
-            report: None,
-            spans,
-        }
+        Self { margin_ms: tolerance_ms.saturating_mul(2).saturating_add(COMMIT_MS_MAX), report: None, spans }
     }
 
     pub(crate) fn spans(&self) -> &[BackdatedSpan] {
@@ -66,20 +62,14 @@ impl Backdating {
         {
             has_changed = self.compare(report, first, query::core(archive)?.time);
         }
-        self.report = newest
-            .filter(|newest| newest.index <= applied)
-            .or(self.report);
+        self.report = newest.filter(|newest| newest.index <= applied).or(self.report);
         Ok(has_changed)
     }
 
     /// `first` and `last` are the times of the entries that have followed a report.
     fn compare(&mut self, report: CommitReport, first: LedgerTime, last: LedgerTime) -> bool {
         let earliest = LedgerTime(report.at.0.saturating_sub(self.margin_ms));
-        let span = BackdatedSpan {
-            from: first,
-            until: last.min(earliest),
-            missing_at: report.at,
-        };
+        let span = BackdatedSpan { from: first, until: last.min(earliest), missing_at: report.at };
         if first >= earliest || self.spans.last() == Some(&span) {
             return false;
         }
@@ -113,51 +103,29 @@ mod tests {
     const MINUTE: u64 = 60_000;
 
     fn report(at: u64) -> CommitReport {
-        CommitReport {
-            index: LogIndex(9),
-            at: LedgerTime(at),
-        }
+        CommitReport { index: LogIndex(9), at: LedgerTime(at) }
     }
 
     fn vote(opened_at: u64, length_ms: u64) -> VotingPeriod {
-        VotingPeriod {
-            begun_from: LedgerTime(opened_at),
-            begun_until: LedgerTime(opened_at),
-            length_ms,
-        }
+        VotingPeriod { begun_from: LedgerTime(opened_at), begun_until: LedgerTime(opened_at), length_ms }
     }
 
     #[test]
     fn an_entry_within_the_margin_is_not_backdated() {
         let mut backdating = Backdating::new(5_000, Vec::new());
-        assert!(!backdating.compare(
-            report(MINUTE),
-            LedgerTime(MINUTE - 15_000),
-            LedgerTime(MINUTE)
-        ));
-        assert!(backdating.compare(
-            report(MINUTE),
-            LedgerTime(MINUTE - 15_001),
-            LedgerTime(MINUTE)
-        ));
+        assert!(!backdating.compare(report(MINUTE), LedgerTime(MINUTE - 15_000), LedgerTime(MINUTE)));
+        assert!(backdating.compare(report(MINUTE), LedgerTime(MINUTE - 15_001), LedgerTime(MINUTE)));
     }
 
     #[test]
     fn only_a_vote_that_a_backdated_entry_has_opened_is_shortened() {
         let mut backdating = Backdating::new(5_000, Vec::new());
-        backdating.compare(
-            report(60 * MINUTE),
-            LedgerTime(MINUTE),
-            LedgerTime(61 * MINUTE),
-        );
+        backdating.compare(report(60 * MINUTE), LedgerTime(MINUTE), LedgerTime(61 * MINUTE));
         assert!(backdating.has_shortened(&vote(MINUTE, 60 * MINUTE)));
         assert!(!backdating.has_shortened(&vote(MINUTE - 1, 60 * MINUTE)));
         assert!(!backdating.has_shortened(&vote(60 * MINUTE, MINUTE)));
         assert!(!backdating.has_shortened(&vote(MINUTE, 7 * 24 * 60 * MINUTE)));
-        let hold = VotingPeriod {
-            begun_from: LedgerTime(0),
-            ..vote(62 * MINUTE, 60 * MINUTE)
-        };
+        let hold = VotingPeriod { begun_from: LedgerTime(0), ..vote(62 * MINUTE, 60 * MINUTE) };
         assert!(backdating.has_shortened(&hold));
     }
 

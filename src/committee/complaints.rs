@@ -37,19 +37,12 @@ impl Complaints {
         let is_recent = |at: Instant| now.saturating_duration_since(at) < LIFETIME;
         let term = leader.map(|leader| leader.term);
         self.received.retain(|_, complaint| is_recent(complaint.at));
-        self.terms
-            .retain(|(earlier, at)| is_recent(*at) && Some(*earlier) != term);
+        self.terms.retain(|(earlier, at)| is_recent(*at) && Some(*earlier) != term);
         self.terms.extend(term.map(|term| (term, now)));
     }
 
     /// Records a complaint. Returns true unless it only repeats the sender's last one.
-    pub(crate) fn add(
-        &mut self,
-        from: Option<NodeId>,
-        leader: Leader,
-        seat: SeatNo,
-        now: Instant,
-    ) -> bool {
+    pub(crate) fn add(&mut self, from: Option<NodeId>, leader: Leader, seat: SeatNo, now: Instant) -> bool {
         let (term, at) = (leader.term, now);
         let complaint = ReceivedComplaint { seat, term, at };
         let before = self.received.insert((leader.node, from), complaint);
@@ -59,17 +52,14 @@ impl Complaints {
     /// Returns how many seats complain about the node that leads now.
     pub(crate) fn count(&self, leader: Leader) -> usize {
         let term_min = self.terms.front().map_or(leader.term, |(term, _)| *term);
-        let counted = self
-            .received
-            .iter()
-            .filter(|((node, _), complaint)| *node == leader.node && complaint.term >= term_min);
+        let counted =
+            self.received.iter().filter(|((node, _), complaint)| *node == leader.node && complaint.term >= term_min);
         let seats: BTreeSet<_> = counted.map(|(_, complaint)| complaint.seat).collect();
         seats.len()
     }
 
     pub(crate) fn forget(&mut self, node: NodeId) {
-        self.received
-            .retain(|(accused, _), _| *accused != node.get());
+        self.received.retain(|(accused, _), _| *accused != node.get());
     }
 }
 
@@ -104,10 +94,7 @@ mod tests {
     fn complaints_do_not_pile_up() {
         let (mut complaints, now) = (Complaints::default(), Instant::now());
         complain(&mut complaints, 1, leader(1, 3), now);
-        assert_eq!(
-            complain(&mut complaints, 2, leader(1, 3), now + LIFETIME),
-            1
-        );
+        assert_eq!(complain(&mut complaints, 2, leader(1, 3), now + LIFETIME), 1);
     }
 
     #[test]

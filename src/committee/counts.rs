@@ -7,8 +7,7 @@ use std::sync::Arc;
 use aegis_crypto::Signatures;
 use aegis_ledger::query::{self, KnownKeys};
 use aegis_ledger::{
-    Archive, ArchiveError, ClosedVoting, Genesis, Ordinal, Outcome, ProposalNo, Recount,
-    RecountError, Statement,
+    Archive, ArchiveError, ClosedVoting, Genesis, Ordinal, Outcome, ProposalNo, Recount, RecountError, Statement,
 };
 
 use crate::inbox::AcceptedBallot;
@@ -30,18 +29,8 @@ pub(crate) struct Counts {
 }
 
 impl Counts {
-    pub(crate) fn new(
-        genesis: Arc<Genesis>,
-        signatures: Signatures,
-        sums: Arc<SealedSums>,
-    ) -> Self {
-        Self {
-            genesis,
-            keys: KnownKeys::new(signatures.clone()),
-            signatures,
-            by_proposal: BTreeMap::new(),
-            sums,
-        }
+    pub(crate) fn new(genesis: Arc<Genesis>, signatures: Signatures, sums: Arc<SealedSums>) -> Self {
+        Self { genesis, keys: KnownKeys::new(signatures.clone()), signatures, by_proposal: BTreeMap::new(), sums }
     }
 
     /// Counts a ballot, unless its round needs no check any more: its closing is one up to `last_read`, or it is certified.
@@ -58,14 +47,7 @@ impl Counts {
         })?;
         if let Some(count) = self.by_proposal.get_mut(&vote.proposal)
             && let Ok(recount) = &mut count.recount
-            && let Err(error) = query::recount_next(
-                archive,
-                &self.genesis,
-                recount,
-                &mut self.keys,
-                *vote,
-                signed,
-            )?
+            && let Err(error) = query::recount_next(archive, &self.genesis, recount, &mut self.keys, *vote, signed)?
         {
             count.recount = Err(error);
         }
@@ -80,12 +62,12 @@ impl Counts {
     ) -> Result<Result<Recount, RecountError>, ArchiveError> {
         let no = statement.proposal;
         self.begin(archive, no, statement.round, |_| false)?;
-        let mut count = self.by_proposal.remove(&no).ok_or_else(|| ArchiveError {
-            reason: format!("{no} was voted on but has no record of its opening"),
-        })?;
+        let mut count = self
+            .by_proposal
+            .remove(&no)
+            .ok_or_else(|| ArchiveError { reason: format!("{no} was voted on but has no record of its opening") })?;
         if let Ok(recount) = &mut count.recount
-            && let Err(error) =
-                query::complete_recount(archive, &self.genesis, recount, &mut self.keys)?
+            && let Err(error) = query::complete_recount(archive, &self.genesis, recount, &mut self.keys)?
         {
             count.recount = Err(error);
         }
@@ -122,11 +104,7 @@ impl Counts {
         round: u32,
         needs_no_check: impl FnOnce(&ClosedVoting) -> bool,
     ) -> Result<(), ArchiveError> {
-        if self
-            .by_proposal
-            .get(&no)
-            .is_some_and(|count| count.round >= round)
-        {
+        if self.by_proposal.get(&no).is_some_and(|count| count.round >= round) {
             return Ok(());
         }
         self.by_proposal.remove(&no);

@@ -85,11 +85,7 @@ pub(crate) struct SafetyDisk {
 impl SafetyDisk {
     /// Opens the records of a node's only seat.
     pub(crate) const fn of_one(store: Store) -> Self {
-        Self {
-            store,
-            arrangement: Arrangement::One,
-            prefix: Vec::new(),
-        }
+        Self { store, arrangement: Arrangement::One, prefix: Vec::new() }
     }
 
     /// Opens the records of the seat with this public key, which is one of several in the store.
@@ -97,11 +93,7 @@ impl SafetyDisk {
         Self {
             store,
             arrangement: Arrangement::Several,
-            prefix: [
-                &[KeyPrefix::OneOfSeveralSeats as u8],
-                key.to_bytes().as_slice(),
-            ]
-            .concat(),
+            prefix: [&[KeyPrefix::OneOfSeveralSeats as u8], key.to_bytes().as_slice()].concat(),
         }
     }
 
@@ -114,10 +106,9 @@ impl SafetyDisk {
         // The list of nodes that may not lead belongs to the node, not to a seat.
         let (other, kinds) = match self.arrangement {
             Arrangement::One => (Arrangement::Several, &[KeyPrefix::OneOfSeveralSeats][..]),
-            Arrangement::Several => (
-                Arrangement::One,
-                &[KeyPrefix::Safety, KeyPrefix::Evidence, KeyPrefix::KeySecret][..],
-            ),
+            Arrangement::Several => {
+                (Arrangement::One, &[KeyPrefix::Safety, KeyPrefix::Evidence, KeyPrefix::KeySecret][..])
+            }
         };
         for kind in kinds {
             if !self.store.committee_records(&[*kind as u8])?.is_empty() {
@@ -136,26 +127,16 @@ impl SafetyDisk {
     }
 
     /// Saves the record that a node may not lead, or deletes it if `record` is `None`.
-    pub(crate) fn save_distrust(
-        &self,
-        node: u64,
-        record: Option<Vec<u8>>,
-    ) -> Result<(), DiskError> {
+    pub(crate) fn save_distrust(&self, node: u64, record: Option<Vec<u8>>) -> Result<(), DiskError> {
         let key = self.key(KeyPrefix::Distrust, &node.to_be_bytes());
         self.write_all(vec![(key, record.map(Into::into))])
     }
 
     pub(crate) fn evidence(&self) -> Result<Vec<Vec<u8>>, CommitteeReadError> {
-        Ok(self
-            .of_kind(KeyPrefix::Evidence)?
-            .map(|(_, value)| value)
-            .collect())
+        Ok(self.of_kind(KeyPrefix::Evidence)?.map(|(_, value)| value).collect())
     }
 
-    fn of_kind(
-        &self,
-        kind: KeyPrefix,
-    ) -> Result<impl Iterator<Item = CommitteeRow>, CommitteeReadError> {
+    fn of_kind(&self, kind: KeyPrefix) -> Result<impl Iterator<Item = CommitteeRow>, CommitteeReadError> {
         let prefix = self.key(kind, &[]);
         let records = self.store.committee_records(&prefix)?.into_iter();
         Ok(records.map(move |(mut key, value)| {
@@ -165,21 +146,14 @@ impl SafetyDisk {
     }
 
     /// Returns what the seat has stored for a joint key.
-    pub(crate) fn key_secret(
-        &self,
-        key: &JointKeyId,
-    ) -> Result<Option<StoredKeySecret>, CommitteeReadError> {
+    pub(crate) fn key_secret(&self, key: &JointKeyId) -> Result<Option<StoredKeySecret>, CommitteeReadError> {
         let key = self.key(KeyPrefix::KeySecret, &joint_key_bytes(key));
         let record = self.store.committee_record(&key)?.map(Zeroizing::new);
         Ok(record.map(|record| StoredKeySecret::decode(&record)))
     }
 
     /// Saves what the seat needs for a joint key. The database also has copies of the secret in memory.
-    pub(crate) fn save_key_secret(
-        &self,
-        key: &JointKeyId,
-        secret: &StoredKeySecret,
-    ) -> Result<(), DiskError> {
+    pub(crate) fn save_key_secret(&self, key: &JointKeyId, secret: &StoredKeySecret) -> Result<(), DiskError> {
         let key = self.key(KeyPrefix::KeySecret, &joint_key_bytes(key));
         self.write_all(vec![(key, Some(secret.encode()))])
     }
@@ -250,21 +224,13 @@ pub(crate) struct StoredKeySecret {
 impl StoredKeySecret {
     fn encode(&self) -> Bytes {
         let decrypted = self.decrypted.iter().flat_map(Digest::as_bytes);
-        self.secret
-            .as_bytes()
-            .iter()
-            .chain(decrypted)
-            .copied()
-            .collect()
+        self.secret.as_bytes().iter().chain(decrypted).copied().collect()
     }
 
     fn decode(record: &[u8]) -> Self {
         let (parts, _) = record.as_chunks();
         let secret = parts.first().expect("the store checks its records");
-        Self {
-            secret: KeySecret::from_bytes(*secret),
-            decrypted: parts.get(1).copied().map(Digest::from_bytes),
-        }
+        Self { secret: KeySecret::from_bytes(*secret), decrypted: parts.get(1).copied().map(Digest::from_bytes) }
     }
 }
 
@@ -281,12 +247,7 @@ impl Disk for SafetyDisk {
     fn write(&mut self, changes: Vec<SafetyWrite>) -> Result<(), DiskError> {
         let changes = changes
             .into_iter()
-            .map(|change| {
-                (
-                    self.key(KeyPrefix::Safety, &change.key),
-                    change.value.map(Into::into),
-                )
-            })
+            .map(|change| (self.key(KeyPrefix::Safety, &change.key), change.value.map(Into::into)))
             .collect();
         self.write_all(changes)
     }
@@ -303,12 +264,7 @@ pub(crate) mod tests {
     pub(crate) fn open(dir: &TempDir) -> Store {
         let path = dir.path().join("store");
         if !path.exists() {
-            let identity = Identity {
-                cluster_id: Digest::ZERO,
-                node_id: 1,
-                incarnation: 0,
-                store_id: [1; 16],
-            };
+            let identity = Identity { cluster_id: Digest::ZERO, node_id: 1, incarnation: 0, store_id: [1; 16] };
             Store::create(&path, &identity).unwrap();
         }
         Store::open(&path, &StoreOptions::default()).unwrap()
@@ -320,10 +276,7 @@ pub(crate) mod tests {
     }
 
     fn change(key: &str, value: Option<&str>) -> SafetyWrite {
-        SafetyWrite {
-            key: key.into(),
-            value: value.map(Into::into),
-        }
+        SafetyWrite { key: key.into(), value: value.map(Into::into) }
     }
 
     fn record(key: &str, value: &str) -> CommitteeRow {
@@ -335,9 +288,7 @@ pub(crate) mod tests {
         let dir = tempfile::tempdir().unwrap();
         let store = open(&dir);
         let (mut first, mut second) = (seat(&store, 1), seat(&store, 2));
-        first
-            .write(vec![change("a", Some("1")), change("b", Some("1"))])
-            .unwrap();
+        first.write(vec![change("a", Some("1")), change("b", Some("1"))]).unwrap();
         second.write(vec![change("a", Some("2"))]).unwrap();
         second.write(vec![change("b", None)]).unwrap();
         drop((first, second, store));
@@ -354,18 +305,10 @@ pub(crate) mod tests {
         let dir = tempfile::tempdir().unwrap();
         let store = open(&dir);
         let (first, second) = (seat(&store, 1), seat(&store, 2));
-        let key = |number| JointKeyId {
-            cluster: Digest::ZERO,
-            incarnation: 0,
-            epoch: 1,
-            number,
-            committee: Digest::ZERO,
-        };
+        let key =
+            |number| JointKeyId { cluster: Digest::ZERO, incarnation: 0, epoch: 1, number, committee: Digest::ZERO };
         let [old, new] = [1, 2].map(key);
-        let stored = StoredKeySecret {
-            secret: KeySecret::from_bytes([7; 32]),
-            decrypted: Some(Digest::of("a sum")),
-        };
+        let stored = StoredKeySecret { secret: KeySecret::from_bytes([7; 32]), decrypted: Some(Digest::of("a sum")) };
         for (seat, key) in [(&first, old), (&first, new), (&second, old)] {
             seat.save_key_secret(&key, &stored).unwrap();
         }

@@ -33,12 +33,7 @@ pub enum LeaderFault {
 }
 
 impl LeaderFault {
-    pub const ALL: [Self; 4] = [
-        Self::DropsBallots,
-        Self::ClosesNothing,
-        Self::StampsAhead,
-        Self::WrongTables,
-    ];
+    pub const ALL: [Self; 4] = [Self::DropsBallots, Self::ClosesNothing, Self::StampsAhead, Self::WrongTables];
 
     /// The name in metrics, logs and API responses.
     #[must_use]
@@ -73,11 +68,7 @@ pub(crate) struct Complaint {
 
 /// The digest that the signature of a complaint covers.
 pub(crate) fn complaint_digest(leader: Leader, fault: LeaderFault) -> Digest {
-    Hasher::tagged("aegis/complaint/1")
-        .u64(leader.node)
-        .u64(leader.term)
-        .bytes(fault.name().as_bytes())
-        .finish()
+    Hasher::tagged("aegis/complaint/1").u64(leader.node).u64(leader.term).bytes(fault.name().as_bytes()).finish()
 }
 
 impl Complaint {
@@ -119,11 +110,7 @@ impl DistrustedNodes {
             node.zip(fault).ok_or(DistrustError::Format)
         });
         let nodes = nodes.collect::<Result<_, _>>()?;
-        Ok(Self {
-            disk,
-            nodes: RwLock::new(nodes),
-            cleared_at: Mutex::default(),
-        })
+        Ok(Self { disk, nodes: RwLock::new(nodes), cleared_at: Mutex::default() })
     }
 
     // No code panics while it holds the lock, so the data is consistent even if the lock is
@@ -146,12 +133,7 @@ impl DistrustedNodes {
 
     /// Adds a node to the list, unless the list already has `limit` nodes. Returns true if the node
     /// was added.
-    pub(crate) fn add(
-        &self,
-        node: NodeId,
-        fault: LeaderFault,
-        limit: usize,
-    ) -> Result<bool, DiskError> {
+    pub(crate) fn add(&self, node: NodeId, fault: LeaderFault, limit: usize) -> Result<bool, DiskError> {
         {
             let nodes = self.read();
             if nodes.contains_key(&node) || nodes.len() >= limit {
@@ -167,10 +149,7 @@ impl DistrustedNodes {
 
     /// Returns the nodes that an administrator has cleared within this time.
     pub(crate) fn cleared_within(&self, time: Duration) -> Vec<NodeId> {
-        let mut cleared_at = self
-            .cleared_at
-            .lock()
-            .unwrap_or_else(PoisonError::into_inner);
+        let mut cleared_at = self.cleared_at.lock().unwrap_or_else(PoisonError::into_inner);
         cleared_at.retain(|_, at| at.elapsed() < time);
         cleared_at.keys().copied().collect()
     }
@@ -178,10 +157,7 @@ impl DistrustedNodes {
     /// Removes a node from the list, so it can lead again, and makes the validator forget the complaints about it. Returns
     /// true if it was on the list.
     pub fn clear(&self, node: NodeId) -> Result<bool, DistrustError> {
-        self.cleared_at
-            .lock()
-            .unwrap_or_else(PoisonError::into_inner)
-            .insert(node, Instant::now());
+        self.cleared_at.lock().unwrap_or_else(PoisonError::into_inner).insert(node, Instant::now());
         self.disk.save_distrust(node.get(), None)?;
         let mut nodes = self.nodes.write().unwrap_or_else(PoisonError::into_inner);
         Ok(nodes.remove(&node).is_some())
@@ -199,17 +175,8 @@ mod tests {
     #[test]
     fn a_complaint_names_the_leader_its_term_and_the_fault() {
         let first = complaint_digest(leader(1, 3), LeaderFault::DropsBallots);
-        assert_ne!(
-            first,
-            complaint_digest(leader(2, 3), LeaderFault::DropsBallots)
-        );
-        assert_ne!(
-            first,
-            complaint_digest(leader(1, 4), LeaderFault::DropsBallots)
-        );
-        assert_ne!(
-            first,
-            complaint_digest(leader(1, 3), LeaderFault::ClosesNothing)
-        );
+        assert_ne!(first, complaint_digest(leader(2, 3), LeaderFault::DropsBallots));
+        assert_ne!(first, complaint_digest(leader(1, 4), LeaderFault::DropsBallots));
+        assert_ne!(first, complaint_digest(leader(1, 3), LeaderFault::ClosesNothing));
     }
 }

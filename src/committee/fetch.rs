@@ -14,8 +14,7 @@ use crate::network::NOTICE_BYTES_MAX;
 use crate::notice::{AnnouncedEntry, CommitteeNotice};
 
 /// The RPC method with which a validator asks for entries by their numbers. The response is a notice.
-pub const FETCH: PeerMethod =
-    PeerMethod::call("/committee/fetch", Lane::Bulk, 256 << 10, NOTICE_BYTES_MAX);
+pub const FETCH: PeerMethod = PeerMethod::call("/committee/fetch", Lane::Bulk, 256 << 10, NOTICE_BYTES_MAX);
 
 /// A validator fetches an announced ballot if its ledger still lacks it after this time, and retries at this interval.
 const FETCH_AFTER: Duration = Duration::from_millis(200);
@@ -61,11 +60,7 @@ impl Announcements {
             node.ballots += entry.leaves.len();
             entry.leaves.shrink_to_fit();
             let (due, expires) = (now + FETCH_AFTER, now + KEPT_FOR);
-            node.entries.push_back(Announcement {
-                entry,
-                due,
-                expires,
-            });
+            node.entries.push_back(Announcement { entry, due, expires });
         }
         has_room
     }
@@ -118,28 +113,17 @@ pub struct Fetcher {
 
 impl Fetcher {
     /// Returns a notice with the first of these entries that the node still has, or `None` if all are on their way.
-    pub(crate) async fn fetch(
-        &self,
-        from: NodeId,
-        mut numbers: BTreeSet<u64>,
-    ) -> Result<Option<Bytes>, PeerError> {
+    pub(crate) async fn fetch(&self, from: NodeId, mut numbers: BTreeSet<u64>) -> Result<Option<Bytes>, PeerError> {
         if from == self.node {
             return Ok(Some(self.notice(&numbers)));
         }
-        let requested = || {
-            self.requested
-                .lock()
-                .unwrap_or_else(PoisonError::into_inner)
-        };
+        let requested = || self.requested.lock().unwrap_or_else(PoisonError::into_inner);
         numbers.retain(|number| requested().insert((from, *number)));
         if numbers.is_empty() {
             return Ok(None);
         }
         let request = postcard::to_allocvec(&numbers).expect("numbers can be encoded");
-        let notice = self
-            .peers
-            .call(from, FETCH, request.into(), FETCH_TIMEOUT)
-            .await;
+        let notice = self.peers.call(from, FETCH, request.into(), FETCH_TIMEOUT).await;
         requested().retain(|(node, number)| *node != from || !numbers.contains(number));
         notice.map(Some)
     }
@@ -186,11 +170,7 @@ mod tests {
         assert!(announced.take_due(now, is_hidden).is_empty());
         let due = announced.take_due(now + FETCH_AFTER, is_hidden);
         assert_eq!(due, [(node(2), [7].into())].into());
-        assert!(
-            announced
-                .take_due(now + 2 * FETCH_AFTER, |_| false)
-                .is_empty()
-        );
+        assert!(announced.take_due(now + 2 * FETCH_AFTER, |_| false).is_empty());
         assert_eq!(announced.wake_at(), None);
     }
 
@@ -205,11 +185,7 @@ mod tests {
         while let Some(now) = announced.wake_at() {
             asked.extend(announced.take_due(now, |_| true).values().map(|_| now));
         }
-        assert!(
-            asked
-                .windows(2)
-                .all(|pair| pair[1] - pair[0] >= FETCH_INTERVAL)
-        );
+        assert!(asked.windows(2).all(|pair| pair[1] - pair[0] >= FETCH_INTERVAL));
         let last = *asked.last().unwrap() - began;
         assert!(KEPT_FOR - FETCH_DELAY_MAX <= last && last < KEPT_FOR + FETCH_AFTER);
     }

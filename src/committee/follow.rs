@@ -7,9 +7,7 @@ use std::time::Instant;
 
 use aegis_crypto::Digest;
 use aegis_crypto::secret::JointKey;
-use aegis_ledger::{
-    Archive, ArchiveError, Epoch, Genesis, Ordinal, Outcome, RecountError, Statement, query,
-};
+use aegis_ledger::{Archive, ArchiveError, Epoch, Genesis, Ordinal, Outcome, RecountError, Statement, query};
 use aegis_pbft::{Request, Sequence, Value, ValueTooLong};
 use thiserror::Error;
 
@@ -24,10 +22,7 @@ pub(crate) enum CheckedClosing {
     /// The validator's own count confirms the ledger.
     Confirmed(Request),
     /// The validator cannot confirm the closing, so it accepts no proposed result for it.
-    Unconfirmed {
-        ordinal: Ordinal,
-        why: UnconfirmedClosing,
-    },
+    Unconfirmed { ordinal: Ordinal, why: UnconfirmedClosing },
 }
 
 /// Why a validator cannot confirm a closing in its own ledger.
@@ -90,21 +85,10 @@ impl LedgerFollower {
         disk: SafetyDisk,
         after: Ordinal,
     ) -> Self {
-        Self {
-            genesis,
-            incarnation,
-            disk,
-            counts,
-            last_read: after,
-            uncertified: BTreeMap::new(),
-        }
+        Self { genesis, incarnation, disk, counts, last_read: after, uncertified: BTreeMap::new() }
     }
 
-    pub(crate) fn count(
-        &mut self,
-        archive: &dyn Archive,
-        ballots: &[AcceptedBallot],
-    ) -> Result<(), ArchiveError> {
+    pub(crate) fn count(&mut self, archive: &dyn Archive, ballots: &[AcceptedBallot]) -> Result<(), ArchiveError> {
         let mut ballots = ballots.iter();
         ballots.try_for_each(|ballot| self.counts.add(archive, ballot, self.last_read))
     }
@@ -143,9 +127,7 @@ impl LedgerFollower {
             let Some(statement) = query::statement(archive, &self.genesis, ordinal)? else {
                 break;
             };
-            changes
-                .closings
-                .push(self.close(archive, ordinal, &statement)?);
+            changes.closings.push(self.close(archive, ordinal, &statement)?);
             self.last_read = ordinal;
         }
         self.read_certificates(archive, &mut changes)?;
@@ -153,11 +135,7 @@ impl LedgerFollower {
     }
 
     /// Finds the certificates that the ledger has recorded for the uncertified closings.
-    fn read_certificates(
-        &mut self,
-        archive: &dyn Archive,
-        changes: &mut LedgerChanges,
-    ) -> Result<(), ArchiveError> {
+    fn read_certificates(&mut self, archive: &dyn Archive, changes: &mut LedgerChanges) -> Result<(), ArchiveError> {
         for (ordinal, uncertified) in &self.uncertified {
             // A certificate covers either the ledger's own statement about the closing, or a statement that contests
             // the closing.
@@ -195,9 +173,8 @@ impl LedgerFollower {
         let tree_size = statement.audit_entry + 1;
         let tree_root = match waiting {
             Some(waiting) => waiting.tree_root,
-            None => query::tree_root(archive, tree_size)?.ok_or_else(|| ArchiveError {
-                reason: format!("closing {ordinal} is ahead of the audit log"),
-            })?,
+            None => query::tree_root(archive, tree_size)?
+                .ok_or_else(|| ArchiveError { reason: format!("closing {ordinal} is ahead of the audit log") })?,
         };
         let value = checked.and_then(|()| Ok(Value::new(&text, &[])?));
         let request = value.map(|value| Request {
@@ -207,10 +184,7 @@ impl LedgerFollower {
             tree_root,
             has_objection: false,
         });
-        let uncertified = UncertifiedClosing {
-            request: request.as_ref().ok().cloned(),
-            read_at: Instant::now(),
-        };
+        let uncertified = UncertifiedClosing { request: request.as_ref().ok().cloned(), read_at: Instant::now() };
         self.uncertified.insert(ordinal, uncertified);
         Ok(match request {
             Err(why) => CheckedClosing::Unconfirmed { ordinal, why },
@@ -254,9 +228,7 @@ impl LedgerFollower {
         let Some(key) = joint_key.filter(|_| statement.outcome == Outcome::Sealed) else {
             return Ok(Ok(()));
         };
-        let is_first = self
-            .disk
-            .use_key(key, KeyUse::Seal, statement.ballots_root)?;
+        let is_first = self.disk.use_key(key, KeyUse::Seal, statement.ballots_root)?;
         Ok(is_first.then_some(()).ok_or(UnconfirmedClosing::KeyUsed))
     }
 }

@@ -85,29 +85,16 @@ impl BallotForwarder {
         let queue = Arc::new(EntryQueue::default());
         let runtime = Handle::current();
         let observer = Arc::clone(&config.observer);
-        let outbox = Outbox::new(
-            NOTICES,
-            Network::Nodes(config.peers.clone()),
-            runtime.clone(),
-            Arc::clone(&observer),
-        );
+        let outbox = Outbox::new(NOTICES, Network::Nodes(config.peers.clone()), runtime.clone(), Arc::clone(&observer));
         let task = runtime.spawn(forward_ballots(Arc::clone(&queue), outbox, config));
-        Self {
-            queue,
-            observer,
-            task: task.abort_handle(),
-        }
+        Self { queue, observer, task: task.abort_handle() }
     }
 
     /// Forwards an encoded entry whose ballots have these leaf hashes. This method never waits: if there is no room, the
     /// entry is not sent to the validators, and a metric counts it. The ledger still receives the entry.
     pub fn forward(&self, encoded: Bytes, leaves: Vec<Digest>) -> Option<Arc<ForwardedEntry>> {
         let mut waiting = self.reserve(encoded.len())?;
-        let entry = Arc::new(ForwardedEntry {
-            encoded,
-            leaves,
-            is_answered: AtomicBool::new(false),
-        });
+        let entry = Arc::new(ForwardedEntry { encoded, leaves, is_answered: AtomicBool::new(false) });
         waiting.entries.push(Arc::clone(&entry));
         drop(waiting);
         self.queue.filled.notify_one();
@@ -151,11 +138,7 @@ impl EntryQueue {
     }
 }
 
-async fn forward_ballots(
-    queue: Arc<EntryQueue>,
-    mut outbox: Outbox,
-    config: BallotForwarderConfig,
-) {
+async fn forward_ballots(queue: Arc<EntryQueue>, mut outbox: Outbox, config: BallotForwarderConfig) {
     let mut unanswered = Vec::new();
     loop {
         while unanswered.is_empty() && timeout(KEPT_FOR, queue.filled.notified()).await.is_err() {
@@ -163,12 +146,7 @@ async fn forward_ballots(
         }
         sleep(SEND_INTERVAL).await;
         let arrived = std::mem::take(&mut *queue.lock());
-        let ballots = next_notices(
-            &mut unanswered,
-            arrived.entries,
-            &config.kept,
-            Instant::now(),
-        );
+        let ballots = next_notices(&mut unanswered, arrived.entries, &config.kept, Instant::now());
         for notice in ballots.into_iter().chain(arrived.statements) {
             outbox.send(None, &notice);
             for inbox in &config.inboxes {
@@ -190,18 +168,9 @@ fn next_notices(
     let is_answered = |entry: &Arc<ForwardedEntry>| entry.is_answered.load(Ordering::Relaxed);
     let (answered, waiting): (Vec<_>, _) = arrived.into_iter().partition(is_answered);
     let (mut announced, mut whole) = (Vec::new(), Vec::new());
-    for entry in std::mem::replace(unanswered, waiting)
-        .into_iter()
-        .chain(answered)
-    {
-        match is_answered(&entry)
-            .then(|| kept.keep(&entry.encoded, now))
-            .flatten()
-        {
-            Some(number) => announced.push(AnnouncedEntry {
-                number,
-                leaves: entry.leaves.clone(),
-            }),
+    for entry in std::mem::replace(unanswered, waiting).into_iter().chain(answered) {
+        match is_answered(&entry).then(|| kept.keep(&entry.encoded, now)).flatten() {
+            Some(number) => announced.push(AnnouncedEntry { number, leaves: entry.leaves.clone() }),
             None => whole.push(entry.encoded.clone()),
         }
     }

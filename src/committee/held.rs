@@ -79,13 +79,8 @@ impl HeldBallots {
     pub(crate) fn settle(&mut self, leaves: Vec<Digest>, now: Instant) {
         for leaf in leaves {
             if let Some(arrived_at) = self.ballots.get(&leaf).map(|held| held.arrived_at) {
-                let before = self
-                    .progress
-                    .map_or(arrived_at, |progress| progress.newest_arrival);
-                self.progress = Some(SettlingProgress {
-                    at: now,
-                    newest_arrival: before.max(arrived_at),
-                });
+                let before = self.progress.map_or(arrived_at, |progress| progress.newest_arrival);
+                self.progress = Some(SettlingProgress { at: now, newest_arrival: before.max(arrived_at) });
             }
             self.forget(&leaf);
             self.settled.insert(leaf);
@@ -128,14 +123,8 @@ impl HeldBallots {
         (share.ballots, share.bytes) = (share.ballots + 1, bytes);
         let check_at = now + check_after;
         self.check_at.insert((check_at, leaf));
-        let held = HeldBallot {
-            ballot: Arc::new(ballot),
-            from,
-            arrived_at: now,
-            check_at,
-            submitted: None,
-            missed_at: None,
-        };
+        let held =
+            HeldBallot { ballot: Arc::new(ballot), from, arrived_at: now, check_at, submitted: None, missed_at: None };
         self.ballots.insert(leaf, held);
         true
     }
@@ -161,21 +150,12 @@ impl HeldBallots {
     }
 
     /// Records that a ballot is submitted again, and to which leader if one is known.
-    pub(crate) fn submit(
-        &mut self,
-        leaf: &Digest,
-        leader: Option<Leader>,
-        now: Instant,
-        clock: LedgerTime,
-    ) {
+    pub(crate) fn submit(&mut self, leaf: &Digest, leader: Option<Leader>, now: Instant, clock: LedgerTime) {
         self.miss(leaf, clock);
         if let Some(held) = self.ballots.get_mut(leaf)
             && let Some(leader) = leader
         {
-            held.submitted = held
-                .submitted
-                .filter(|(before, _)| before.node == leader.node)
-                .or(Some((leader, now)));
+            held.submitted = held.submitted.filter(|(before, _)| before.node == leader.node).or(Some((leader, now)));
         }
     }
 
@@ -189,10 +169,7 @@ impl HeldBallots {
     /// vote too, or the leader had not answered an earlier submission.
     pub(crate) fn missed_by(&self, time: LedgerTime) -> impl Iterator<Item = &Arc<Ballot>> {
         let was_missed = move |held: &&HeldBallot| held.missed_at.is_some_and(|at| at <= time);
-        self.ballots
-            .values()
-            .filter(was_missed)
-            .map(|held| &held.ballot)
+        self.ballots.values().filter(was_missed).map(|held| &held.ballot)
     }
 
     /// Returns true if a ballot must be held: the ledger has not settled it, and it is not held yet.
@@ -203,17 +180,12 @@ impl HeldBallots {
     /// Returns the earliest time at which a ballot was submitted to this leader that the ledger still lacks.
     pub(crate) fn missing_since(&self, leader: Leader) -> Option<Instant> {
         let submitted = self.ballots.values().filter_map(|held| held.submitted);
-        submitted
-            .filter_map(|(to, submitted_at)| (to.node == leader.node).then_some(submitted_at))
-            .min()
+        submitted.filter_map(|(to, submitted_at)| (to.node == leader.node).then_some(submitted_at)).min()
     }
 
     /// Returns at most `limit` ballots that have to be checked, the oldest first.
     pub(crate) fn due(&self, now: Instant, limit: usize) -> Vec<(Digest, HeldBallot)> {
-        let due = self
-            .check_at
-            .iter()
-            .take_while(|(check_at, _)| *check_at <= now);
+        let due = self.check_at.iter().take_while(|(check_at, _)| *check_at <= now);
         due.take(limit)
             .filter_map(|(_, leaf)| {
                 let held = self.ballots.get(leaf)?;
@@ -250,10 +222,7 @@ mod tests {
     }
 
     fn ballot(number: usize) -> Ballot {
-        Ballot {
-            jws: format!("ballot {number}"),
-            justification: Some("because".to_owned()),
-        }
+        Ballot { jws: format!("ballot {number}"), justification: Some("because".to_owned()) }
     }
 
     fn leaf_of(number: usize) -> Digest {
@@ -264,10 +233,7 @@ mod tests {
     fn a_ballot_is_held_until_it_is_settled() {
         let (mut held, now) = (HeldBallots::default(), Instant::now());
         assert!(held.hold(leaf_of(1), node(1), ballot(1), now, CHECK_AFTER));
-        assert!(
-            held.hold(leaf_of(1), node(2), ballot(1), now, CHECK_AFTER),
-            "the same ballot was held twice"
-        );
+        assert!(held.hold(leaf_of(1), node(2), ballot(1), now, CHECK_AFTER), "the same ballot was held twice");
         assert_eq!(held.count(), 1);
         assert!(held.due(now, 9).is_empty());
         assert_eq!(held.wake_at(), Some(now + CHECK_AFTER));
@@ -286,46 +252,22 @@ mod tests {
         let (mut held, began) = (HeldBallots::default(), Instant::now());
         let after = |ms: u64| began + Duration::from_millis(ms);
         for (number, ms) in [(0, 0), (1, 0), (2, 100), (3, 600)] {
-            held.hold(
-                leaf_of(number),
-                node(1),
-                ballot(number),
-                after(ms),
-                CHECK_AFTER,
-            );
+            held.hold(leaf_of(number), node(1), ballot(number), after(ms), CHECK_AFTER);
         }
         let overdue = |held: &HeldBallots, ms| {
             let due = held.due(after(ms), 9);
             let first = due.iter().find(|(leaf, _)| *leaf == leaf_of(0));
             held.is_overdue(&first.unwrap().1, false, after(ms))
         };
-        assert!(
-            overdue(&held, 1_000),
-            "not overdue although the ledger has settled nothing"
-        );
+        assert!(overdue(&held, 1_000), "not overdue although the ledger has settled nothing");
         held.settle(vec![leaf_of(1), leaf_of(2)], after(1_000));
-        assert!(
-            !overdue(&held, 1_500),
-            "overdue although the ledger still settles ballots of the same age"
-        );
-        assert!(
-            overdue(&held, 2_000),
-            "not overdue although the ledger has stopped settling ballots"
-        );
+        assert!(!overdue(&held, 1_500), "overdue although the ledger still settles ballots of the same age");
+        assert!(overdue(&held, 2_000), "not overdue although the ledger has stopped settling ballots");
         held.settle(vec![leaf_of(3)], after(2_000));
-        assert!(
-            overdue(&held, 2_100),
-            "not overdue although later ballots were settled first"
-        );
+        assert!(overdue(&held, 2_100), "not overdue although later ballots were settled first");
         let behind = |ms| held.is_overdue(&held.ballots[&leaf_of(0)], true, after(ms));
-        assert!(
-            !behind(59_999),
-            "overdue although the ballot may be in an entry that is not applied yet"
-        );
-        assert!(
-            behind(60_000),
-            "not overdue after 60 seconds on a node that is behind"
-        );
+        assert!(!behind(59_999), "overdue although the ballot may be in an entry that is not applied yet");
+        assert!(behind(60_000), "not overdue after 60 seconds on a node that is behind");
     }
 
     #[test]
@@ -347,11 +289,7 @@ mod tests {
         held.submit(&leaf_of(1), None, later, LedgerTime(7));
         held.submit(&leaf_of(1), None, later, LedgerTime(9));
         assert_eq!(held.missed_by(LedgerTime(6)).count(), 0);
-        assert_eq!(
-            held.missed_by(LedgerTime(7)).count(),
-            1,
-            "the time of the first submission was overwritten"
-        );
+        assert_eq!(held.missed_by(LedgerTime(7)).count(), 1, "the time of the first submission was overwritten");
     }
 
     #[test]
@@ -362,31 +300,16 @@ mod tests {
             held.hold(leaf_of(number), node(1), ballot(number), now, CHECK_AFTER);
         }
         assert_eq!(held.missing_since(leader(3)), None);
-        held.submit(
-            &leaf_of(1),
-            Some(leader(3)),
-            now + CHECK_AFTER,
-            LedgerTime(5),
-        );
+        held.submit(&leaf_of(1), Some(leader(3)), now + CHECK_AFTER, LedgerTime(5));
         held.submit(&leaf_of(2), Some(leader(3)), now, LedgerTime(5));
-        held.submit(
-            &leaf_of(2),
-            Some(leader(3)),
-            now + 2 * CHECK_AFTER,
-            LedgerTime(5),
-        );
+        held.submit(&leaf_of(2), Some(leader(3)), now + 2 * CHECK_AFTER, LedgerTime(5));
         assert_eq!(held.missing_since(leader(3)), Some(now));
         assert_eq!(held.missing_since(leader(4)), Some(now));
         let other = Leader { node: 2, term: 5 };
         assert_eq!(held.missing_since(other), None);
         held.settle(vec![leaf_of(2)], now);
         assert_eq!(held.missing_since(leader(3)), Some(now + CHECK_AFTER));
-        held.submit(
-            &leaf_of(1),
-            Some(leader(4)),
-            now + 3 * CHECK_AFTER,
-            LedgerTime(5),
-        );
+        held.submit(&leaf_of(1), Some(leader(4)), now + 3 * CHECK_AFTER, LedgerTime(5));
         assert_eq!(held.missing_since(leader(4)), Some(now + CHECK_AFTER));
         held.submit(&leaf_of(1), Some(other), now, LedgerTime(5));
         assert_eq!(held.missing_since(leader(4)), None);
@@ -399,45 +322,18 @@ mod tests {
             assert!(held.hold(leaf_of(number), node(1), ballot(number), now, CHECK_AFTER));
         }
         let more = ballot(BALLOTS_PER_NODE_MAX);
-        assert!(!held.hold(
-            Digest::of(&more.jws),
-            node(1),
-            more.clone(),
-            now,
-            CHECK_AFTER
-        ));
+        assert!(!held.hold(Digest::of(&more.jws), node(1), more.clone(), now, CHECK_AFTER));
         assert!(
-            held.hold(
-                Digest::of(&more.jws),
-                node(2),
-                more.clone(),
-                now,
-                CHECK_AFTER
-            ),
+            held.hold(Digest::of(&more.jws), node(2), more.clone(), now, CHECK_AFTER),
             "the limit of one node applied to another node"
         );
         held.settle(vec![leaf_of(0)], now);
         let last = ballot(BALLOTS_PER_NODE_MAX + 1);
         assert!(
-            held.hold(
-                Digest::of(&last.jws),
-                node(1),
-                last.clone(),
-                now,
-                CHECK_AFTER
-            ),
+            held.hold(Digest::of(&last.jws), node(1), last.clone(), now, CHECK_AFTER),
             "no room although a ballot was removed"
         );
-        let large = Ballot {
-            jws: "x".repeat(BYTES_PER_NODE_MAX + 1),
-            justification: None,
-        };
-        assert!(!held.hold(
-            Digest::of(&large.jws),
-            node(3),
-            large.clone(),
-            now,
-            CHECK_AFTER
-        ));
+        let large = Ballot { jws: "x".repeat(BYTES_PER_NODE_MAX + 1), justification: None };
+        assert!(!held.hold(Digest::of(&large.jws), node(3), large.clone(), now, CHECK_AFTER));
     }
 }

@@ -65,8 +65,7 @@ impl NodeQueue {
 
     /// Adds a message if the limits allow it.
     fn push(&mut self, message: Bytes, second: u64, messages_max: usize) -> bool {
-        let is_added = self.has_room(message.len(), messages_max)
-            && self.is_within_rate(second, message.len());
+        let is_added = self.has_room(message.len(), messages_max) && self.is_within_rate(second, message.len());
         if is_added {
             self.bytes += message.len();
             self.messages.push_back(message);
@@ -157,12 +156,7 @@ impl Default for Inbox {
 impl Inbox {
     #[must_use]
     pub fn new() -> Self {
-        Self {
-            state: Mutex::default(),
-            filled: Condvar::new(),
-            seat_tasks: Notify::new(),
-            created_at: Instant::now(),
-        }
+        Self { state: Mutex::default(), filled: Condvar::new(), seat_tasks: Notify::new(), created_at: Instant::now() }
     }
 
     // No code panics while it holds the lock, so the data is consistent even if the lock is
@@ -269,16 +263,10 @@ impl Inbox {
                 return state.drain();
             }
             state = match until {
-                None => self
-                    .filled
-                    .wait(state)
-                    .unwrap_or_else(PoisonError::into_inner),
+                None => self.filled.wait(state).unwrap_or_else(PoisonError::into_inner),
                 Some(until) => {
                     let wait = until.saturating_duration_since(Instant::now());
-                    self.filled
-                        .wait_timeout(state, wait)
-                        .unwrap_or_else(PoisonError::into_inner)
-                        .0
+                    self.filled.wait_timeout(state, wait).unwrap_or_else(PoisonError::into_inner).0
                 }
             };
         }
@@ -323,13 +311,9 @@ impl InboxState {
 
     /// Takes a message of the node whose turn it is.
     fn next(&mut self) -> Option<(NodeId, Bytes)> {
-        let waiting =
-            |(node, queue): (&NodeId, &NodeQueue)| (!queue.messages.is_empty()).then_some(*node);
+        let waiting = |(node, queue): (&NodeId, &NodeQueue)| (!queue.messages.is_empty()).then_some(*node);
         let after = self.last_served.and_then(|last_served| {
-            let after = (
-                std::ops::Bound::Excluded(last_served),
-                std::ops::Bound::Unbounded,
-            );
+            let after = (std::ops::Bound::Excluded(last_served), std::ops::Bound::Unbounded);
             self.queues.range(after).find_map(waiting)
         });
         let node = after.or_else(|| self.queues.iter().find_map(waiting))?;
@@ -358,25 +342,14 @@ mod tests {
         for _ in 0..MESSAGES_PER_NODE_MAX {
             assert!(inbox.push(node(1), Bytes::from_static(b"a")));
         }
-        assert!(
-            !inbox.push(node(1), Bytes::from_static(b"a")),
-            "a message was accepted above the node's limit"
-        );
+        assert!(!inbox.push(node(1), Bytes::from_static(b"a")), "a message was accepted above the node's limit");
         assert!(inbox.push(node(2), Bytes::from_static(b"b")));
         assert!(inbox.push(node(3), Bytes::from_static(b"c")));
         let batch = inbox.take(None);
-        let first: Vec<_> = batch
-            .messages
-            .iter()
-            .take(4)
-            .map(|(from, _)| from.get())
-            .collect();
+        let first: Vec<_> = batch.messages.iter().take(4).map(|(from, _)| from.get()).collect();
         assert_eq!(first, [1, 2, 3, 1]);
         assert_eq!(batch.messages.len(), BATCH_MAX);
-        assert!(
-            inbox.push(node(1), Bytes::from_static(b"a")),
-            "a message was refused although the queue has room"
-        );
+        assert!(inbox.push(node(1), Bytes::from_static(b"a")), "a message was refused although the queue has room");
     }
 
     #[test]
@@ -387,15 +360,9 @@ mod tests {
         while inbox.push(node(1), large.clone()) {
             taken += 1;
             inbox.take(None);
-            assert!(
-                taken <= 8,
-                "more than the bytes of two seconds were accepted at once"
-            );
+            assert!(taken <= 8, "more than the bytes of two seconds were accepted at once");
         }
-        assert!(
-            inbox.push(node(2), large),
-            "the limit of one node applied to another node"
-        );
+        assert!(inbox.push(node(2), large), "the limit of one node applied to another node");
     }
 
     #[test]

@@ -48,10 +48,7 @@ impl KeptEntries {
     /// Returns the entries with these numbers until they have `bytes_max` bytes, but at least one.
     pub(crate) fn get(&self, numbers: &BTreeSet<u64>, bytes_max: usize) -> Vec<Bytes> {
         let (entries, mut found, mut bytes) = (self.lock(), Vec::new(), 0);
-        for (_, entry) in numbers
-            .iter()
-            .filter_map(|number| entries.by_number.get(number))
-        {
+        for (_, entry) in numbers.iter().filter_map(|number| entries.by_number.get(number)) {
             bytes += entry.len();
             if bytes > bytes_max && !found.is_empty() {
                 break;
@@ -83,10 +80,7 @@ mod tests {
     fn only_old_entries_make_room() {
         let (kept, began) = (KeptEntries::default(), Instant::now());
         let half = Bytes::from(vec![0; KEPT_BYTES_MAX / 2]);
-        assert_eq!(
-            [kept.keep(&half, began), kept.keep(&half, began)],
-            [Some(0), Some(1)]
-        );
+        assert_eq!([kept.keep(&half, began), kept.keep(&half, began)], [Some(0), Some(1)]);
         assert_eq!(kept.keep(&half, began + KEPT_AT_LEAST / 2), None);
         assert_eq!(kept.keep(&half, began + KEPT_AT_LEAST), Some(2));
         let has = || [0, 1, 2].map(|number| !kept.get(&[number].into(), 0).is_empty());

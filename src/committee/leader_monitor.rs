@@ -71,12 +71,7 @@ struct LeaderConduct {
 
 impl LeaderMonitor {
     pub(crate) const fn new(patience: Duration, now: Instant) -> Self {
-        Self {
-            patience,
-            last: None,
-            checked_at: now,
-            nodes: BTreeMap::new(),
-        }
+        Self { patience, last: None, checked_at: now, nodes: BTreeMap::new() }
     }
 
     fn present(&mut self) -> Option<&mut LeaderConduct> {
@@ -108,8 +103,7 @@ impl LeaderMonitor {
         let unmoved = self.last.filter(|last| last.applied == report.applied);
         let were_rejected = report.stamps_refused > self.last.map_or(0, |last| last.stamps_refused);
         // While this node counts a large vote, its ledger shows the vote as open and lacks all later ballots.
-        let is_busy = report.is_behind
-            || (report.is_applying && unmoved.is_some_and(|last| last.is_applying));
+        let is_busy = report.is_behind || (report.is_applying && unmoved.is_some_and(|last| last.is_applying));
         // A single follower can then hold up an honest leader, for example while it waits for a snapshot.
         let may_be_held_up = report.is_irreplaceable && unmoved.is_some() && !were_rejected;
         if let Some(conduct) = self.present() {
@@ -139,14 +133,7 @@ impl LeaderMonitor {
 
 impl LeaderConduct {
     fn new(now: Instant) -> Self {
-        Self {
-            tenure: Tenure::default(),
-            since: now,
-            submissions: 0,
-            missing_at: now,
-            overdue: None,
-            rejecting: None,
-        }
+        Self { tenure: Tenure::default(), since: now, submissions: 0, missing_at: now, overdue: None, rejecting: None }
     }
 
     fn observe_timestamps(&mut self, were_rejected: bool, patience: Duration, now: Instant) {
@@ -154,8 +141,7 @@ impl LeaderConduct {
             let first = self.rejecting.map_or(now, |(first, _)| first);
             self.rejecting = Some((first, now));
         }
-        self.rejecting
-            .take_if(|(_, last)| self.tenure.since(*last) >= patience / 2);
+        self.rejecting.take_if(|(_, last)| self.tenure.since(*last) >= patience / 2);
     }
 
     fn observe_ballots(&mut self, are_missing: bool, patience: Duration, now: Instant) {
@@ -243,17 +229,11 @@ mod tests {
     #[test]
     fn a_leader_that_leaves_votes_open_is_faulty() {
         let (mut monitor, began) = watching();
-        let overdue = |due| LeaderReport {
-            overdue: Some(due),
-            ..report()
-        };
+        let overdue = |due| LeaderReport { overdue: Some(due), ..report() };
         assert_eq!(monitor.check(&overdue(5), None, after(20, began)), None);
         assert_eq!(monitor.check(&overdue(5), None, after(29, began)), None);
         let next = monitor.check(&overdue(6), None, after(30, began));
-        assert_eq!(
-            next, None,
-            "a fault was reported although another vote is now the earliest overdue one"
-        );
+        assert_eq!(next, None, "a fault was reported although another vote is now the earliest overdue one");
         assert_eq!(monitor.check(&overdue(6), None, after(39, began)), None);
         let found = monitor.check(&overdue(6), None, after(40, began));
         assert_eq!(found, Some((FIRST, LeaderFault::ClosesNothing)));
@@ -262,12 +242,7 @@ mod tests {
     #[test]
     fn a_leader_is_not_faulty_while_this_node_counts_the_vote() {
         let (mut monitor, began) = watching();
-        let applying = |index| LeaderReport {
-            overdue: Some(5),
-            applied: index,
-            is_applying: true,
-            ..report()
-        };
+        let applying = |index| LeaderReport { overdue: Some(5), applied: index, is_applying: true, ..report() };
         for seconds in 1..=60 {
             let found = monitor.check(&applying(7), None, after(seconds, began));
             assert_eq!(found, None, "after {seconds} s");
@@ -291,9 +266,7 @@ mod tests {
                 applied: second.saturating_sub(60) / 2,
                 ..report()
             };
-            monitor
-                .check(&report, None, after(*second, began))
-                .is_some()
+            monitor.check(&report, None, after(*second, began)).is_some()
         });
         assert_eq!(found, Some(80));
     }
@@ -301,10 +274,7 @@ mod tests {
     #[test]
     fn a_leader_with_timestamps_in_the_future_is_faulty() {
         let (mut monitor, began) = watching();
-        let refused = |count| LeaderReport {
-            stamps_refused: count,
-            ..report()
-        };
+        let refused = |count| LeaderReport { stamps_refused: count, ..report() };
         for seconds in 1..11 {
             let found = monitor.check(&refused(seconds), None, after(seconds, began));
             assert_eq!(found, None, "after {seconds} s");
@@ -312,10 +282,7 @@ mod tests {
         let found = monitor.check(&refused(11), None, after(11, began));
         assert_eq!(found, Some((FIRST, LeaderFault::StampsAhead)));
         let found = monitor.check(&refused(11), None, after(16, began));
-        assert_eq!(
-            found, None,
-            "a fault was reported although the leader's timestamps are correct again"
-        );
+        assert_eq!(found, None, "a fault was reported although the leader's timestamps are correct again");
     }
 
     #[test]
@@ -323,16 +290,9 @@ mod tests {
         let (mut monitor, began) = watching();
         let found = (1..=30).find_map(|second| {
             // Every third second an election is under way.
-            let leader = (second % 3 != 0).then_some(Leader {
-                node: 1,
-                term: 3 + second / 3,
-            });
+            let leader = (second % 3 != 0).then_some(Leader { node: 1, term: 3 + second / 3 });
             monitor.count_submission();
-            let found = monitor.check(
-                &LeaderReport { leader, ..report() },
-                Some(began),
-                after(second, began),
-            );
+            let found = monitor.check(&LeaderReport { leader, ..report() }, Some(began), after(second, began));
             Some((second, found?.1))
         });
         assert_eq!(found, Some((14, LeaderFault::DropsBallots)));
@@ -347,9 +307,7 @@ mod tests {
                 overdue: Some(1),
                 ..report()
             };
-            monitor
-                .check(&overdue, None, after(second, began))
-                .is_some()
+            monitor.check(&overdue, None, after(second, began)).is_some()
         };
         for (node, second) in [(1, 1), (0, 5), (2, 60), (1, 69), (1, 74)] {
             assert!(!check(node, second), "after {second} s");
@@ -360,10 +318,7 @@ mod tests {
     #[test]
     fn a_cleared_node_begins_anew() {
         let (mut monitor, began) = watching();
-        let overdue = LeaderReport {
-            overdue: Some(1),
-            ..report()
-        };
+        let overdue = LeaderReport { overdue: Some(1), ..report() };
         assert_eq!(monitor.check(&overdue, None, after(1, began)), None);
         assert!(monitor.check(&overdue, None, after(11, began)).is_some());
         monitor.forget(FIRST.node);

@@ -18,10 +18,7 @@ pub(crate) struct Generations<T> {
 
 impl<T> Default for Generations<T> {
     fn default() -> Self {
-        Self {
-            current: HashSet::new(),
-            previous: HashSet::new(),
-        }
+        Self { current: HashSet::new(), previous: HashSet::new() }
     }
 }
 

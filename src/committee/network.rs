@@ -14,16 +14,11 @@ use crate::observer::ValidatorObserver;
 use crate::service;
 
 /// The RPC method for the messages of the PBFT protocol: a stream without responses.
-pub const MESSAGES: PeerMethod = PeerMethod::stream(
-    "/committee/messages",
-    Lane::Bulk,
-    aegis_pbft::MESSAGE_BYTES_MAX,
-    0,
-);
+pub const MESSAGES: PeerMethod =
+    PeerMethod::stream("/committee/messages", Lane::Bulk, aegis_pbft::MESSAGE_BYTES_MAX, 0);
 
 /// The RPC method for notices: a stream without responses.
-pub const NOTICES: PeerMethod =
-    PeerMethod::stream("/committee/notices", Lane::Bulk, NOTICE_BYTES_MAX, 0);
+pub const NOTICES: PeerMethod = PeerMethod::stream("/committee/notices", Lane::Bulk, NOTICE_BYTES_MAX, 0);
 
 /// The maximum size of a notice.
 pub(crate) const NOTICE_BYTES_MAX: usize = 2 << 20;
@@ -59,9 +54,7 @@ impl Network {
     ) -> BoxFuture<'_, Result<FrameStream, PeerError>> {
         match self {
             Self::Nodes(peers) => peers.stream(to, method, messages, OPEN_TIMEOUT).boxed(),
-            Self::Process(validators) => {
-                std::future::ready(validators.stream(to, method, messages)).boxed()
-            }
+            Self::Process(validators) => std::future::ready(validators.stream(to, method, messages)).boxed(),
         }
     }
 }
@@ -89,12 +82,7 @@ impl InProcess {
             .map(|(node, (inbox, observer))| (node, InProcessReceiver { inbox, observer }))
             .collect();
         let nodes = all.iter().map(|(node, _)| *node);
-        nodes
-            .map(|me| Self {
-                me,
-                all: Arc::clone(&all),
-            })
-            .collect()
+        nodes.map(|me| Self { me, all: Arc::clone(&all) }).collect()
     }
 
     fn nodes(&self) -> Vec<NodeId> {
@@ -108,16 +96,8 @@ impl InProcess {
         method: PeerMethod,
         messages: BoxStream<'static, Bytes>,
     ) -> Result<FrameStream, PeerError> {
-        let (_, receiver) = self
-            .all
-            .iter()
-            .find(|(node, _)| *node == to)
-            .ok_or(PeerError::UnknownPeer { node: to })?;
-        let push = if method == NOTICES {
-            Inbox::push_notice
-        } else {
-            Inbox::push
-        };
+        let (_, receiver) = self.all.iter().find(|(node, _)| *node == to).ok_or(PeerError::UnknownPeer { node: to })?;
+        let push = if method == NOTICES { Inbox::push_notice } else { Inbox::push };
         Ok(service::receive(
             self.me,
             messages.map(Ok).boxed(),
@@ -165,35 +145,24 @@ mod tests {
     #[test]
     fn validators_of_one_process_exchange_messages() {
         let inboxes: Vec<Arc<Inbox>> = (0..3).map(|_| Arc::default()).collect();
-        let observed = inboxes.iter().cloned().map(|inbox| {
-            (
-                inbox,
-                Arc::new(NoValidatorObserver) as Arc<dyn ValidatorObserver>,
-            )
-        });
+        let observed =
+            inboxes.iter().cloned().map(|inbox| (inbox, Arc::new(NoValidatorObserver) as Arc<dyn ValidatorObserver>));
         let validators = InProcess::of(observed.collect());
         let number = |node: &NodeId| node.get();
-        let reached =
-            |validator: &InProcess| -> Vec<u64> { validator.nodes().iter().map(number).collect() };
+        let reached = |validator: &InProcess| -> Vec<u64> { validator.nodes().iter().map(number).collect() };
         let others: Vec<_> = validators.iter().map(reached).collect();
         assert_eq!(others, [[2, 3], [1, 3], [1, 2]]);
 
         let (second, third) = (NodeId::new(2).unwrap(), NodeId::new(3).unwrap());
-        for (from, to, method) in [
-            (0, third, MESSAGES),
-            (1, third, MESSAGES),
-            (2, second, MESSAGES),
-            (1, third, NOTICES),
-        ] {
+        for (from, to, method) in
+            [(0, third, MESSAGES), (1, third, MESSAGES), (2, second, MESSAGES), (1, third, NOTICES)]
+        {
             let message = Bytes::from(format!("from {from}"));
             let network = Network::Process(validators[from].clone());
             let opened = network.stream(to, method, stream::iter([message]).boxed());
             let mut answers = futures::executor::block_on(opened).unwrap();
             let answer = futures::executor::block_on(answers.next());
-            assert!(
-                answer.is_none(),
-                "the stream did not end after the last message"
-            );
+            assert!(answer.is_none(), "the stream did not end after the last message");
         }
         let received = |validator: usize| inboxes[validator].take(Some(std::time::Instant::now()));
         let from = |node: NodeId| (node, Bytes::from(format!("from {}", node.get() - 1)));

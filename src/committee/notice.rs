@@ -51,9 +51,7 @@ enum VersionedNotice<'a> {
 
 impl<'a> CommitteeNotice<'a> {
     pub(crate) fn encode(self) -> Bytes {
-        postcard::to_allocvec(&VersionedNotice::V1(self))
-            .expect("notices have only encodable fields")
-            .into()
+        postcard::to_allocvec(&VersionedNotice::V1(self)).expect("notices have only encodable fields").into()
     }
 
     /// Decodes a notice. Returns `None` if the bytes are not a valid notice.
@@ -91,19 +89,12 @@ mod tests {
     #[test]
     fn notices_survive_encoding_and_other_bytes_are_rejected() {
         let notice = CommitteeNotice::Ballots(vec![b"one", b"two"]).encode();
-        assert_eq!(
-            CommitteeNotice::decode(&notice),
-            Some(CommitteeNotice::Ballots(vec![b"one", b"two"]))
-        );
+        assert_eq!(CommitteeNotice::decode(&notice), Some(CommitteeNotice::Ballots(vec![b"one", b"two"])));
         assert_eq!(CommitteeNotice::decode(&[&notice[..], &[0]].concat()), None);
         for cut in 0..notice.len() {
             assert_eq!(CommitteeNotice::decode(&notice[..cut]), None);
         }
-        assert_eq!(
-            CommitteeNotice::decode(&[1, 0, 0]),
-            None,
-            "a notice of an unknown kind was decoded"
-        );
+        assert_eq!(CommitteeNotice::decode(&[1, 0, 0]), None, "a notice of an unknown kind was decoded");
     }
 
     #[test]

@@ -43,22 +43,12 @@ pub(crate) struct ObjectionReason {
 
 /// The digest that the signature of an objection covers.
 pub(crate) fn objection_digest(ordinal: Ordinal, statement: &Digest, ballot: &str) -> Digest {
-    Hasher::tagged("aegis/objection/1")
-        .u64(ordinal.0)
-        .digest(statement)
-        .bytes(ballot.as_bytes())
-        .finish()
+    Hasher::tagged("aegis/objection/1").u64(ordinal.0).digest(statement).bytes(ballot.as_bytes()).finish()
 }
 
 impl ObjectionReason {
     /// Returns true if the seat has signed this objection to the statement.
-    pub(crate) fn is_signed(
-        &self,
-        scope: &Scope,
-        committee: &Committee,
-        ordinal: Ordinal,
-        statement: &Digest,
-    ) -> bool {
+    pub(crate) fn is_signed(&self, scope: &Scope, committee: &Committee, ordinal: Ordinal, statement: &Digest) -> bool {
         let objection_digest = objection_digest(ordinal, statement, &self.ballot);
         let signed = (self.seat, &self.signature);
         Assertion::Objection.is_signed(scope, committee, &objection_digest, signed)
@@ -66,10 +56,7 @@ impl ObjectionReason {
 }
 
 /// Builds the result that contests a closing, with these objections attached.
-pub(crate) fn contest(
-    statement: Statement,
-    reasons: &[ObjectionReason],
-) -> Result<Value, ValueTooLong> {
+pub(crate) fn contest(statement: Statement, reasons: &[ObjectionReason]) -> Result<Value, ValueTooLong> {
     let statement = statement.contested(digest_of(reasons)).to_canonical();
     let attachment = postcard::to_allocvec(reasons).expect("objections have only encodable fields");
     Value::new(&statement, &attachment)
@@ -141,12 +128,7 @@ impl ClosingObjections {
         let contest = contests.find(|reasons| digest_of(reasons) == objections);
         let contest = contest.filter(|reasons| reasons.iter().all(|one| one.ballot != CUT_SHORT));
         let reasons = contest.into_iter().flatten();
-        reasons
-            .map(|one| OmittedBallot {
-                seat: one.seat,
-                jws: one.ballot.clone(),
-            })
-            .collect()
+        reasons.map(|one| OmittedBallot { seat: one.seat, jws: one.ballot.clone() }).collect()
     }
 
     /// The time at which the objection must be repeated or withdrawn.
@@ -166,11 +148,7 @@ mod tests {
     use super::*;
 
     fn reason(seat: u8) -> ObjectionReason {
-        ObjectionReason {
-            seat: SeatNo(seat),
-            ballot: format!("ballot {seat}"),
-            signature: Signature([seat; 64]),
-        }
+        ObjectionReason { seat: SeatNo(seat), ballot: format!("ballot {seat}"), signature: Signature([seat; 64]) }
     }
 
     #[test]
@@ -207,10 +185,7 @@ mod tests {
         let statement = Digest::of("statement");
         let first = objection_digest(Ordinal(1), &statement, "a");
         assert_ne!(first, objection_digest(Ordinal(2), &statement, "a"));
-        assert_ne!(
-            first,
-            objection_digest(Ordinal(1), &Digest::of("other"), "a")
-        );
+        assert_ne!(first, objection_digest(Ordinal(1), &Digest::of("other"), "a"));
         assert_ne!(first, objection_digest(Ordinal(1), &statement, "b"));
     }
 }

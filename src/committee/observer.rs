@@ -23,13 +23,7 @@ pub enum Dropped {
 }
 
 impl Dropped {
-    pub const ALL: [Self; 5] = [
-        Self::Flood,
-        Self::Malformed,
-        Self::OtherScope,
-        Self::Invalid,
-        Self::Unsent,
-    ];
+    pub const ALL: [Self; 5] = [Self::Flood, Self::Malformed, Self::OtherScope, Self::Invalid, Self::Unsent];
 
     /// The name in metrics.
     #[must_use]

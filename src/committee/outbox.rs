@@ -110,13 +110,7 @@ impl Outbox {
         runtime: Handle,
         observer: Arc<dyn ValidatorObserver>,
     ) -> Self {
-        Self {
-            method,
-            network,
-            runtime,
-            observer,
-            links: BTreeMap::new(),
-        }
+        Self { method, network, runtime, observer, links: BTreeMap::new() }
     }
 
     pub(crate) fn nodes(&self) -> Vec<NodeId> {
@@ -130,9 +124,10 @@ impl Outbox {
         let mut dropped = 0;
         for node in nodes {
             if to.is_none_or(|to| to == node) {
-                let link = self.links.entry(node).or_insert_with(|| {
-                    open(&self.runtime, self.method, self.network.clone(), node)
-                });
+                let link = self
+                    .links
+                    .entry(node)
+                    .or_insert_with(|| open(&self.runtime, self.method, self.network.clone(), node));
                 dropped += link.queue.push(message.clone());
             }
         }
@@ -145,10 +140,7 @@ impl Outbox {
 fn open(runtime: &Handle, method: PeerMethod, network: Network, node: NodeId) -> NodeStream {
     let queue = Arc::new(OutboxQueue::default());
     let task = runtime.spawn(keep_sending(method, network, node, Arc::clone(&queue)));
-    NodeStream {
-        queue,
-        task: task.abort_handle(),
-    }
+    NodeStream { queue, task: task.abort_handle() }
 }
 
 /// Keeps a stream to the node open while there are messages to send. If a stream breaks, its messages are lost. The
@@ -191,11 +183,7 @@ mod tests {
         let large = Bytes::from(vec![0; aegis_pbft::MESSAGE_BYTES_MAX]);
         queue.push(large.clone());
         queue.push(large.clone());
-        assert_eq!(
-            queue.lock().messages.len(),
-            2,
-            "the queue exceeds its maximum size"
-        );
+        assert_eq!(queue.lock().messages.len(), 2, "the queue exceeds its maximum size");
         assert_eq!(queue.pop(), Some(large));
     }
 }

@@ -26,15 +26,9 @@ impl PublishedHead {
     pub(crate) fn new(scope: &Scope, record: &CommitteeRecord, quorum: u8) -> Self {
         let keys = record.seats.iter().map(|seat| {
             let (name, key) = (seat.name.as_str(), seat.public_key.into());
-            SeatKeys::new(&scope.cluster, scope.incarnation, name, key)
-                .expect("the names of seats are valid in notes")
+            SeatKeys::new(&scope.cluster, scope.incarnation, name, key).expect("the names of seats are valid in notes")
         });
-        Self {
-            keys: keys.collect(),
-            quorum: usize::from(quorum),
-            heads: BTreeMap::new(),
-            note: None,
-        }
+        Self { keys: keys.collect(), quorum: usize::from(quorum), heads: BTreeMap::new(), note: None }
     }
 
     pub(crate) fn keys(&self, seat: u8) -> Option<&SeatKeys> {
@@ -120,11 +114,7 @@ mod tests {
 
     use super::*;
 
-    const SCOPE: Scope = Scope {
-        cluster: Digest::ZERO,
-        incarnation: 7,
-        epoch: 0,
-    };
+    const SCOPE: Scope = Scope { cluster: Digest::ZERO, incarnation: 7, epoch: 0 };
 
     fn key(seat: u8) -> SecretKey {
         SecretKey::from_seed(&[seat; 32])
@@ -135,11 +125,7 @@ mod tests {
             name: format!("n{seat}").parse().unwrap(),
             public_key: key(seat).public().into(),
         });
-        let record = CommitteeRecord {
-            epoch: 0,
-            since: Ordinal(1),
-            seats: seats.collect(),
-        };
+        let record = CommitteeRecord { epoch: 0, since: Ordinal(1), seats: seats.collect() };
         PublishedHead::new(&SCOPE, &record, 3)
     }
 
@@ -147,14 +133,11 @@ mod tests {
         let keys = published.keys(seat).unwrap();
         let origin = keys.log.name().to_owned();
         let root = Digest::of(size.to_string());
-        let text = CheckpointBody::new(origin, size, root, vec![])
-            .unwrap()
-            .to_text();
+        let text = CheckpointBody::new(origin, size, root, vec![]).unwrap().to_text();
         let key = key(seat);
         let lines = vec![
             keys.log.line(&key.sign(text.as_bytes())),
-            keys.seat
-                .line_at(1, &key.sign(cosigned_text(&text, 1).as_bytes())),
+            keys.seat.line_at(1, &key.sign(cosigned_text(&text, 1).as_bytes())),
         ];
         Note::new(text, lines).unwrap()
     }
@@ -195,15 +178,9 @@ mod tests {
         let other = signed(&published, 2, 10).signatures().to_vec();
         for (note, why) in [
             (of("no checkpoint\n", &lines), Dropped::Malformed),
-            (
-                of(signed(&published, 1, 11).text(), &lines),
-                Dropped::Invalid,
-            ),
+            (of(signed(&published, 1, 11).text(), &lines), Dropped::Invalid),
             (of(note.text(), &lines[..1]), Dropped::Invalid),
-            (
-                of(note.text(), &[lines[0].clone(), other[1].clone()]),
-                Dropped::Invalid,
-            ),
+            (of(note.text(), &[lines[0].clone(), other[1].clone()]), Dropped::Invalid),
         ] {
             assert_eq!(published.add(note), Err(why));
         }

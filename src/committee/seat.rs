@@ -69,10 +69,7 @@ pub enum ValidatorStartError {
         "the data folder has the records of {found}, but the configuration is for {expected}; \
          restore the old configuration, or use a new data folder and a new key"
     )]
-    Arrangement {
-        found: Arrangement,
-        expected: Arrangement,
-    },
+    Arrangement { found: Arrangement, expected: Arrangement },
 }
 
 /// The results of the validator's thread and of the part for secret votes.
@@ -114,15 +111,10 @@ impl CommitteeSeat {
         let (stop, stopped) = oneshot::channel();
         let disk = match &config.network {
             Network::Nodes(_) => SafetyDisk::of_one(config.store.clone()),
-            Network::Process(_) => {
-                SafetyDisk::of_several(config.store.clone(), &config.key.public())
-            }
+            Network::Process(_) => SafetyDisk::of_several(config.store.clone(), &config.key.public()),
         };
         if let Some(found) = disk.other_arrangement()? {
-            return Err(ValidatorStartError::Arrangement {
-                found,
-                expected: disk.arrangement(),
-            });
+            return Err(ValidatorStartError::Arrangement { found, expected: disk.arrangement() });
         }
         let observer = Arc::clone(&config.observer);
         let sums = Arc::new(SealedSums::default());
@@ -133,10 +125,7 @@ impl CommitteeSeat {
             sums: Arc::clone(&sums),
             clock_tolerance_ms: config.clock_tolerance_ms,
         };
-        let secrets = SeatSecrets {
-            key: config.key.clone(),
-            disk: disk.clone(),
-        };
+        let secrets = SeatSecrets { key: config.key.clone(), disk: disk.clone() };
         let recorder = Arc::clone(&config.recorder);
         let contributions = Arc::new(HeldContributions::default());
         let held = Arc::clone(&contributions);
@@ -179,14 +168,7 @@ impl CommitteeSeat {
             // Sending fails only if nobody waits for the end of the seat any more.
             let _ = end_of_voting.send(secret_voting.run(notices, stopped).await);
         });
-        Ok(Self {
-            inbox,
-            observer,
-            status,
-            ends: [validator_ended, voting_ended].into_iter().collect(),
-            stop,
-            disk,
-        })
+        Ok(Self { inbox, observer, status, ends: [validator_ended, voting_ended].into_iter().collect(), stop, disk })
     }
 
     #[must_use]
@@ -206,12 +188,7 @@ impl CommitteeSeat {
 
     /// Stops the validator after its current batch of messages. Returns the error if the validator failed.
     pub async fn stop(self) -> Option<String> {
-        let Self {
-            inbox,
-            stop,
-            mut ends,
-            ..
-        } = self;
+        let Self { inbox, stop, mut ends, .. } = self;
         inbox.stop();
         drop(stop);
         failure(&mut ends).await

@@ -90,12 +90,7 @@ impl SeatLedger {
         let deleted = secrets.disk.delete(useless);
         deleted.map_err(ValidatorError::KeySecret)?;
         let seat = secrets.key.public();
-        Ok(query::seat_tasks(
-            &view,
-            &self.genesis,
-            &seat,
-            &self.sums.newest(),
-        )?)
+        Ok(query::seat_tasks(&view, &self.genesis, &seat, &self.sums.newest())?)
     }
 }
 
@@ -119,11 +114,7 @@ impl SecretVoting {
     }
 
     /// Runs until `stopped` completes.
-    pub(crate) async fn run(
-        mut self,
-        notices: Outbox,
-        stopped: impl Future,
-    ) -> Result<(), ValidatorError> {
+    pub(crate) async fn run(mut self, notices: Outbox, stopped: impl Future) -> Result<(), ValidatorError> {
         let mut resubmitter = Resubmitter {
             ledger: self.ledger.clone(),
             held: Arc::clone(&self.held),
@@ -141,8 +132,7 @@ impl SecretVoting {
         loop {
             let (ledger, secrets) = (self.ledger.clone(), Arc::clone(&self.secrets));
             let tasks = spawn_blocking(move || ledger.tasks(&secrets)).await??;
-            self.given_up
-                .retain(|key| tasks.iter().any(|task| task.key == *key));
+            self.given_up.retain(|key| tasks.iter().any(|task| task.key == *key));
             for task in tasks {
                 self.carry_out(task).await?;
             }

@@ -21,24 +21,21 @@ pub(crate) fn receive(
     inbox: Arc<Inbox>,
     observer: Arc<dyn ValidatorObserver>,
 ) -> FrameStream {
-    let taking = stream::unfold(
-        (input, inbox, observer),
-        move |(mut input, inbox, observer)| async move {
-            while let Some(message) = input.next().await {
-                match message {
-                    Ok(message) => {
-                        if !push(&inbox, from, message) {
-                            observer.dropped(Dropped::Flood, 1);
-                        }
-                    }
-                    Err(error) => {
-                        tracing::debug!(node = from.get(), %error, "a validator's stream broke");
-                        break;
+    let taking = stream::unfold((input, inbox, observer), move |(mut input, inbox, observer)| async move {
+        while let Some(message) = input.next().await {
+            match message {
+                Ok(message) => {
+                    if !push(&inbox, from, message) {
+                        observer.dropped(Dropped::Flood, 1);
                     }
                 }
+                Err(error) => {
+                    tracing::debug!(node = from.get(), %error, "a validator's stream broke");
+                    break;
+                }
             }
-            None
-        },
-    );
+        }
+        None
+    });
     taking.boxed()
 }

@@ -26,18 +26,11 @@ pub struct ValidatorStatus {
 /// Returns a stable checkpoint of the PBFT protocol as a signed note in the format of C2SP's `tlog-checkpoint`.
 pub(crate) fn note(scope: &Scope, record: &CommitteeRecord, stable: &StableCheckpoint) -> Arc<str> {
     let lines = stable.signatures().iter().map(|(seat, signature)| {
-        let record = record
-            .seats
-            .get(usize::from(seat.0))
-            .expect("a stable checkpoint is signed by seats of its committee");
+        let record =
+            record.seats.get(usize::from(seat.0)).expect("a stable checkpoint is signed by seats of its committee");
         let name = seat_key_name(&scope.cluster, record.name.as_str());
-        NoteKey::new(name, record.public_key.into())
-            .expect("the names of seats are valid in notes")
-            .line(&signature.0)
+        NoteKey::new(name, record.public_key.into()).expect("the names of seats are valid in notes").line(&signature.0)
     });
     let text = scope.note(stable.head()).to_text();
-    Note::new(text, lines.collect())
-        .expect("a checkpoint's text and a quorum of lines make a note")
-        .to_text()
-        .into()
+    Note::new(text, lines.collect()).expect("a checkpoint's text and a quorum of lines make a note").to_text().into()
 }

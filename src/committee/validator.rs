@@ -22,8 +22,8 @@ use aegis_crypto::{Committee, Digest, SeatNo, SecretKey, Signatures};
 use aegis_ledger::query::BallotVerifier;
 use aegis_ledger::{ArchiveError, CommitteeRecord, Epoch, Genesis, Ordinal, query};
 use aegis_pbft::{
-    EpochStart, Evidence, Frame, Head, Input, Invalid, Message, MessageVerifier, MonotonicTime,
-    PbftSettings, ProtocolStep, ReplicaEffect, Scope, Sequence, Setup, To, Validator,
+    EpochStart, Evidence, Frame, Head, Input, Invalid, Message, MessageVerifier, MonotonicTime, PbftSettings,
+    ProtocolStep, ReplicaEffect, Scope, Sequence, Setup, To, Validator,
 };
 use aegis_peers::{ErrorChain, NodeId};
 use aegis_storage::{Store, StoreView};
@@ -201,11 +201,7 @@ impl ValidatorLoop {
         let gate = Arc::clone(&self.context.gate);
         let epoch_min = gate.hold();
         self.epoch_min = *epoch_min;
-        if self
-            .session
-            .as_ref()
-            .is_some_and(|session| !self.may_sign_in(session.epoch))
-        {
+        if self.session.as_ref().is_some_and(|session| !self.may_sign_in(session.epoch)) {
             self.session = None;
             self.publish();
         }
@@ -224,20 +220,10 @@ impl ValidatorLoop {
             let protocol = session.validator.wake_at().map(|time| self.instant(time));
             let recording = session.unrecorded.values().filter_map(|one| one.due).min();
             let objections = session.objections_wake_at();
-            [protocol, recording, objections]
-                .into_iter()
-                .flatten()
-                .min()
+            [protocol, recording, objections].into_iter().flatten().min()
         });
-        let others = [
-            self.held.wake_at(),
-            self.announced.wake_at(),
-            Some(self.check_leader_at),
-        ];
-        of_session
-            .into_iter()
-            .chain(others.into_iter().flatten())
-            .min()
+        let others = [self.held.wake_at(), self.announced.wake_at(), Some(self.check_leader_at)];
+        of_session.into_iter().chain(others.into_iter().flatten()).min()
     }
 
     fn process_batch(&mut self, batch: InboxBatch) -> Result<(), ValidatorError> {
@@ -279,19 +265,13 @@ impl ValidatorLoop {
 
     fn count(&mut self, ballots: &[AcceptedBallot]) -> Result<(), ArchiveError> {
         match &mut self.session {
-            Some(session) if !ballots.is_empty() => {
-                session.follower.count(&self.context.store.view(), ballots)
-            }
+            Some(session) if !ballots.is_empty() => session.follower.count(&self.context.store.view(), ballots),
             _ => Ok(()),
         }
     }
 
     /// Runs the PBFT protocol until there is nothing left to do. Also reads the ledger whenever it may have changed.
-    fn advance(
-        &mut self,
-        mut inputs: Vec<Input>,
-        ledger_changed: bool,
-    ) -> Result<(), ValidatorError> {
+    fn advance(&mut self, mut inputs: Vec<Input>, ledger_changed: bool) -> Result<(), ValidatorError> {
         let mut reads = ledger_changed;
         while reads || !inputs.is_empty() || !self.to_check.is_empty() {
             if std::mem::take(&mut reads) || !self.to_check.is_empty() {
@@ -331,9 +311,8 @@ impl ValidatorLoop {
 
             // A newly appointed committee takes over the closings that the previous committee has not certified.
             let newest = query::newest_committee(&view, &self.context.genesis)?;
-            let ended = newest.is_some_and(|newest| {
-                newest.epoch > session.epoch && session.follower.is_done_before(newest.since)
-            });
+            let ended = newest
+                .is_some_and(|newest| newest.epoch > session.epoch && session.follower.is_done_before(newest.since));
             if !ended {
                 return Ok(inputs);
             }
@@ -351,10 +330,7 @@ impl ValidatorLoop {
 
     /// Starts the epoch of the first closing without a certificate. Also returns the first actions
     /// of its validator.
-    fn start_epoch(
-        &mut self,
-        view: &StoreView,
-    ) -> Result<Option<(EpochSession, Vec<ReplicaEffect>)>, ValidatorError> {
+    fn start_epoch(&mut self, view: &StoreView) -> Result<Option<(EpochSession, Vec<ReplicaEffect>)>, ValidatorError> {
         let genesis = &self.context.genesis;
         let first = query::first_uncertified(view)?;
         let Some(Epoch::Decided(record)) = query::epoch_of(view, genesis, first)? else {
@@ -363,15 +339,13 @@ impl ValidatorLoop {
         if !self.may_sign_in(record.epoch) {
             return Ok(None);
         }
-        let committee = Arc::new(record.committee().map_err(|error| ArchiveError {
-            reason: format!("the committee of epoch {}: {error}", record.epoch),
-        })?);
+        let committee =
+            Arc::new(record.committee().map_err(|error| ArchiveError {
+                reason: format!("the committee of epoch {}: {error}", record.epoch),
+            })?);
         let Some(me) = committee.seat_of(&self.context.key.public()) else {
             if self.epoch_without_seat.replace(record.epoch) != Some(record.epoch) {
-                tracing::warn!(
-                    epoch = record.epoch,
-                    "this node's key has no seat in the committee"
-                );
+                tracing::warn!(epoch = record.epoch, "this node's key has no seat in the committee");
             }
             return Ok(None);
         };
@@ -381,12 +355,7 @@ impl ValidatorLoop {
             epoch: record.epoch,
         };
         let base = base(view, genesis, &record)?;
-        let setup = Setup {
-            settings: self.context.settings,
-            scope,
-            committee: Arc::clone(&committee),
-            base,
-        };
+        let setup = Setup { settings: self.context.settings, scope, committee: Arc::clone(&committee), base };
         let key = self.context.key.clone();
         let (disk, records) = (self.context.disk.clone(), self.context.disk.records()?);
         let (validator, effects) = Validator::open(setup, key, &records, disk, self.now())?;
@@ -394,20 +363,9 @@ impl ValidatorLoop {
         let stable = validator.guard().safety().stable();
         let checkpoint = stable.map(|stable| note(&scope, &record, stable));
         let uncompared_head = stable.map(|stable| *stable.head());
-        let NodeContext {
-            signatures,
-            sums,
-            disk,
-            ..
-        } = &self.context;
+        let NodeContext { signatures, sums, disk, .. } = &self.context;
         let counts = Counts::new(Arc::clone(genesis), signatures.clone(), Arc::clone(sums));
-        let follower = LedgerFollower::new(
-            Arc::clone(genesis),
-            scope.incarnation,
-            counts,
-            disk.clone(),
-            low,
-        );
+        let follower = LedgerFollower::new(Arc::clone(genesis), scope.incarnation, counts, disk.clone(), low);
         tracing::info!(
             epoch = record.epoch,
             seat = me.0,
@@ -459,20 +417,14 @@ impl ValidatorLoop {
                 let scope = session.scope;
                 send(&mut self.context, scope, node, message);
             }
-            ReplicaEffect::Judge {
-                view,
-                sequence,
-                value,
-                locked,
-            } => return self.judge(view, sequence, &value, locked).map(Some),
+            ReplicaEffect::Judge { view, sequence, value, locked } => {
+                return self.judge(view, sequence, &value, locked).map(Some);
+            }
             ReplicaEffect::Decided(certificate) => {
                 session.decided(certificate, self.context.recorder.leader().leader, observer);
             }
             ReplicaEffect::Stable(stable) => {
-                tracing::debug!(
-                    ordinal = stable.head().sequence.0,
-                    "the checkpoint is stable"
-                );
+                tracing::debug!(ordinal = stable.head().sequence.0, "the checkpoint is stable");
                 session.checkpoint = Some(note(&session.scope, &session.record, &stable));
                 session.sign_head_at = Instant::now();
                 session.uncompared_head = Some(*stable.head());
@@ -536,19 +488,11 @@ impl ValidatorLoop {
                     Ok(()) => {}
                     Err(RecordError::Busy) => inbox.unrecorded(ordinal),
                     Err(RecordError::NotAccepted(reason)) => {
-                        tracing::debug!(
-                            ordinal = ordinal.0,
-                            reason,
-                            "the certificate is not recorded yet"
-                        );
+                        tracing::debug!(ordinal = ordinal.0, reason, "the certificate is not recorded yet");
                         inbox.unrecorded(ordinal);
                     }
                     Err(RecordError::Refused(reason)) => {
-                        tracing::error!(
-                            ordinal = ordinal.0,
-                            reason,
-                            "the ledger rejected a certificate"
-                        );
+                        tracing::error!(ordinal = ordinal.0, reason, "the ledger rejected a certificate");
                     }
                 }
             });
@@ -573,39 +517,21 @@ fn send(context: &mut NodeContext, scope: Scope, node: Option<NodeId>, message: 
 
 /// The starting point of an epoch: the closing that decided on the epoch's committee. The statement about that closing
 /// covers everything before it.
-fn base(
-    view: &StoreView,
-    genesis: &Genesis,
-    record: &CommitteeRecord,
-) -> Result<EpochStart, ArchiveError> {
+fn base(view: &StoreView, genesis: &Genesis, record: &CommitteeRecord) -> Result<EpochStart, ArchiveError> {
     let last = Ordinal(record.since.0.saturating_sub(1));
     if query::certificate(view, last)?.is_none() {
         // The first epoch starts at the beginning of the ledger, because there was no earlier committee.
-        return Ok(EpochStart {
-            sequence: Sequence(last.0),
-            ..EpochStart::default()
-        });
+        return Ok(EpochStart { sequence: Sequence(last.0), ..EpochStart::default() });
     }
     let statement = query::statement(view, genesis, last)?.ok_or_else(|| ArchiveError {
-        reason: format!(
-            "closing {last}, which started epoch {}, is missing",
-            record.epoch
-        ),
+        reason: format!("closing {last}, which started epoch {}, is missing", record.epoch),
     })?;
-    Ok(EpochStart {
-        sequence: Sequence(last.0),
-        chain: Digest::of(statement.to_canonical()),
-    })
+    Ok(EpochStart { sequence: Sequence(last.0), chain: Digest::of(statement.to_canonical()) })
 }
 
 impl EpochSession {
     /// Decodes and verifies a message. Returns `None` if the message is dropped.
-    fn receive(
-        &mut self,
-        from: NodeId,
-        bytes: &[u8],
-        observer: &dyn ValidatorObserver,
-    ) -> Option<Input> {
+    fn receive(&mut self, from: NodeId, bytes: &[u8], observer: &dyn ValidatorObserver) -> Option<Input> {
         let frame = match Frame::decode(bytes) {
             Ok(frame) => frame,
             Err(error) => {
@@ -640,12 +566,7 @@ impl EpochSession {
     }
 
     /// Handles a decision of the committee, whose certificate must now get into the ledger.
-    fn decided(
-        &mut self,
-        certificate: Arc<Certificate>,
-        leader: Option<Leader>,
-        observer: &dyn ValidatorObserver,
-    ) {
+    fn decided(&mut self, certificate: Arc<Certificate>, leader: Option<Leader>, observer: &dyn ValidatorObserver) {
         let ordinal = Ordinal(certificate.sequence());
         if let Some(uncertified) = self.follower.uncertified(ordinal) {
             observer.decided(Sequence(ordinal.0), uncertified.read_at.elapsed());
@@ -655,22 +576,12 @@ impl EpochSession {
         let seats = self.committee.seats();
         // The seat on the leader's node need not forward the certificate.
         let first = leader.map_or(self.me, |leader| {
-            let found = self
-                .last_sender
-                .iter()
-                .find(|(_, node)| node.get() == leader.node);
+            let found = self.last_sender.iter().find(|(_, node)| node.get() == leader.node);
             found.map_or(seats.primary(certificate.view()), |(seat, _)| *seat)
         });
         let turn = (seats.count() + self.me.0 - first.0) % seats.count();
         let due = Instant::now() + RECORD_PAUSE * u32::from(turn);
-        self.unrecorded.insert(
-            ordinal,
-            UnrecordedCertificate {
-                certificate,
-                due: Some(due),
-                is_compared: false,
-            },
-        );
+        self.unrecorded.insert(ordinal, UnrecordedCertificate { certificate, due: Some(due), is_compared: false });
     }
 
     /// The simulation checks from these lines that a seat never contradicts itself.
@@ -707,11 +618,7 @@ impl EpochSession {
             }
             ProtocolStep::ChangingView { view, reason } => {
                 observer.changes_view(reason);
-                tracing::warn!(
-                    view = view.0,
-                    ?reason,
-                    "the validator requests a view change"
-                );
+                tracing::warn!(view = view.0, ?reason, "the validator requests a view change");
             }
             ProtocolStep::Entered(view) => {
                 let primary = self.committee.seats().primary(view.0).0;
@@ -729,10 +636,7 @@ impl EpochSession {
             status: self.validator.status(),
             checkpoint: self.checkpoint.clone(),
             head: self.published.note(),
-            post_quantum_head: self
-                .post_quantum
-                .as_ref()
-                .and_then(|it| it.published.note()),
+            post_quantum_head: self.post_quantum.as_ref().and_then(|it| it.published.note()),
         }
     }
 }

@@ -19,10 +19,7 @@ const MEMBERS_MAX: usize = 31;
 impl Config {
     /// Returns all faults. `layers` says where each value was set.
     pub(super) fn faults(&self, layers: &Layers) -> Vec<ConfigFault> {
-        let mut checks = ConfigChecks {
-            layers,
-            faults: Vec::new(),
-        };
+        let mut checks = ConfigChecks { layers, faults: Vec::new() };
         self.check(&mut checks);
         checks.faults
     }
@@ -51,10 +48,7 @@ impl Config {
         if members.len() > MEMBERS_MAX {
             checks.fault(
                 "cluster.members",
-                format!(
-                    "{} members are too many; the limit is {MEMBERS_MAX}",
-                    members.len()
-                ),
+                format!("{} members are too many; the limit is {MEMBERS_MAX}", members.len()),
             );
         }
         if !members.is_empty() && members.iter().all(|member| member.witness) {
@@ -67,15 +61,9 @@ impl Config {
             checks.range(&key("id"), member.id, 1..=u64::MAX);
             checks.name(&key("name"), &member.name);
             if !ids.insert(member.id) {
-                checks.fault(
-                    &key("id"),
-                    format!("another member has the id {}, too", member.id),
-                );
+                checks.fault(&key("id"), format!("another member has the id {}, too", member.id));
             }
-            for (field, address) in [
-                ("peer_address", &member.peer_address),
-                ("api_address", &member.api_address),
-            ] {
+            for (field, address) in [("peer_address", &member.peer_address), ("api_address", &member.api_address)] {
                 checks.address(&key(field), address);
                 if !addresses.insert(address) {
                     checks.fault(&key(field), format!("{address} is used twice"));
@@ -86,13 +74,7 @@ impl Config {
                 checks.fault("autopilot.standby", reason.to_owned());
             }
             if member.id == self.node.id && member.name != self.node.name {
-                checks.fault(
-                    &key("name"),
-                    format!(
-                        "it is {:?}, but `node.name` is {:?}",
-                        member.name, self.node.name
-                    ),
-                );
+                checks.fault(&key("name"), format!("it is {:?}, but `node.name` is {:?}", member.name, self.node.name));
             }
         }
     }
@@ -105,16 +87,10 @@ impl Config {
         }
         let seats = self.committee.trial_keys.len();
         if seats > SEATS_MAX {
-            checks.fault(
-                "committee.trial_keys",
-                format!("{seats} keys are too many; the limit is {SEATS_MAX}"),
-            );
+            checks.fault("committee.trial_keys", format!("{seats} keys are too many; the limit is {SEATS_MAX}"));
         }
         if self.committee.key.is_some() {
-            checks.fault(
-                "committee.trial_keys",
-                "`committee.key` is set as well; set only one of the two".to_owned(),
-            );
+            checks.fault("committee.trial_keys", "`committee.key` is set as well; set only one of the two".to_owned());
         }
         if !(self.is_founder() && self.cluster.members.len() == 1) {
             checks.fault(
@@ -153,11 +129,7 @@ impl CommitteeConfig {
             checks.range(key, value, 10..=600_000);
         }
         checks.range("committee.complaint_ms", self.complaint_ms, 2_000..=600_000);
-        checks.range(
-            "committee.timeout_ms_max",
-            self.timeout_ms_max,
-            self.timeout_ms..=3_600_000,
-        );
+        checks.range("committee.timeout_ms_max", self.timeout_ms_max, self.timeout_ms..=3_600_000);
     }
 }
 
@@ -173,11 +145,7 @@ impl AutopilotConfig {
 impl ApiConfig {
     fn check(&self, checks: &mut ConfigChecks<'_>) {
         checks.range("api.connections_max", self.connections_max, 1..=1_000_000);
-        checks.range(
-            "api.header_bytes_max",
-            self.header_bytes_max,
-            8_192..=u16::MAX,
-        );
+        checks.range("api.header_bytes_max", self.header_bytes_max, 8_192..=u16::MAX);
         for (key, value) in [
             ("api.header_timeout_ms", self.header_timeout_ms),
             ("api.body_timeout_ms", self.body_timeout_ms),
@@ -215,16 +183,8 @@ impl StorageConfig {
         checks.range("storage.ballast_mib", self.ballast_mib, 0..=65_536);
         checks.range("storage.free_floor_mib", self.free_floor_mib, 0..=1_048_576);
         checks.range("storage.snapshots_kept", self.snapshots_kept, 1..=1_000);
-        checks.range(
-            "storage.cleaning_interval_s",
-            self.cleaning_interval_s,
-            1..=2_592_000,
-        );
-        checks.range(
-            "storage.comparison_interval_s",
-            self.comparison_interval_s,
-            1..=2_592_000,
-        );
+        checks.range("storage.cleaning_interval_s", self.cleaning_interval_s, 1..=2_592_000);
+        checks.range("storage.comparison_interval_s", self.comparison_interval_s, 1..=2_592_000);
         if let Some(mib) = self.snapshot_mib_max {
             checks.range("storage.snapshot_mib_max", mib, 1..=u32::MAX);
         }
@@ -243,20 +203,14 @@ impl RaftConfig {
             least,
             "twice `raft.heartbeat_ms`",
         );
-        let least = self
-            .election_timeout_ms_min
-            .saturating_add(self.heartbeat_ms);
+        let least = self.election_timeout_ms_min.saturating_add(self.heartbeat_ms);
         checks.at_least(
             "raft.election_timeout_ms_max",
             self.election_timeout_ms_max,
             least,
             "`raft.election_timeout_ms_min` plus a heartbeat",
         );
-        checks.range(
-            "raft.election_timeout_ms_max",
-            self.election_timeout_ms_max,
-            0..=MINUTE_MS,
-        );
+        checks.range("raft.election_timeout_ms_max", self.election_timeout_ms_max, 0..=MINUTE_MS);
         checks.at_least(
             "raft.replication_timeout_ms",
             self.replication_timeout_ms,
@@ -264,11 +218,7 @@ impl RaftConfig {
             "`raft.heartbeat_ms`",
         );
         checks.range("raft.snapshot_every", self.snapshot_every, 1..=u64::MAX);
-        checks.range(
-            "raft.snapshot_timeout_ms",
-            self.snapshot_timeout_ms,
-            10_000..=60 * MINUTE_MS,
-        );
+        checks.range("raft.snapshot_timeout_ms", self.snapshot_timeout_ms, 10_000..=60 * MINUTE_MS);
         for (key, value) in [
             ("raft.clock_tolerance_ms", self.clock_tolerance_ms),
             ("raft.submit_deadline_ms", self.submit_deadline_ms),
@@ -288,19 +238,10 @@ struct ConfigChecks<'c> {
 
 impl ConfigChecks<'_> {
     fn fault(&mut self, key: &str, reason: String) {
-        self.faults.push(ConfigFault {
-            key: key.to_owned(),
-            origin: self.layers.origin(key).cloned(),
-            reason,
-        });
+        self.faults.push(ConfigFault { key: key.to_owned(), origin: self.layers.origin(key).cloned(), reason });
     }
 
-    fn range<T: PartialOrd + fmt::Display>(
-        &mut self,
-        key: &str,
-        value: T,
-        range: RangeInclusive<T>,
-    ) {
+    fn range<T: PartialOrd + fmt::Display>(&mut self, key: &str, value: T, range: RangeInclusive<T>) {
         if !range.contains(&value) {
             let (least, most) = range.into_inner();
             self.fault(key, format!("{value} is outside {least} to {most}"));
@@ -309,10 +250,7 @@ impl ConfigChecks<'_> {
 
     fn at_least(&mut self, key: &str, value: u64, least: u64, what: &str) {
         if value < least {
-            self.fault(
-                key,
-                format!("{value} is less than {least}, which is {what}"),
-            );
+            self.fault(key, format!("{value} is less than {least}, which is {what}"));
         }
     }
 
@@ -323,10 +261,7 @@ impl ConfigChecks<'_> {
     fn word(&mut self, key: &str, word: &str, bytes_max: usize) {
         let plain = word.bytes().all(|byte| byte.is_ascii_graphic());
         if word.is_empty() || word.len() > bytes_max || !plain {
-            self.fault(
-                key,
-                format!("{word:?} is not 1 to {bytes_max} visible ASCII characters without spaces"),
-            );
+            self.fault(key, format!("{word:?} is not 1 to {bytes_max} visible ASCII characters without spaces"));
         }
     }
 
@@ -342,10 +277,7 @@ impl ConfigChecks<'_> {
             .filter(|(host, _)| !host.is_empty())
             .and_then(|(_, port)| port.parse::<u16>().ok());
         if port.is_none_or(|port| port == 0) {
-            self.fault(
-                key,
-                format!("{address:?} is not a host and a port like 10.0.0.1:8004"),
-            );
+            self.fault(key, format!("{address:?} is not a host and a port like 10.0.0.1:8004"));
         }
     }
 }

@@ -150,9 +150,7 @@ impl Config {
     pub fn differing_keys(&self, other: &Self) -> BTreeSet<String> {
         let (own, other) = (self.values(), other.values());
         let keys = own.keys().chain(other.keys());
-        keys.filter(|key| own.get(*key) != other.get(*key))
-            .cloned()
-            .collect()
+        keys.filter(|key| own.get(*key) != other.get(*key)).cloned().collect()
     }
 
     /// Returns the values of all keys. Paths in the folder of the configuration are relative.
@@ -178,9 +176,7 @@ impl Config {
 pub fn certificate_digests(pem: &str) -> Vec<Digest> {
     let certificates = pem.split("-----BEGIN CERTIFICATE-----").skip(1);
     let certificates = certificates.filter_map(|rest| rest.split_once("-----END"));
-    certificates
-        .map(|(base64, _)| Digest::of(base64.split_whitespace().collect::<String>()))
-        .collect()
+    certificates.map(|(base64, _)| Digest::of(base64.split_whitespace().collect::<String>())).collect()
 }
 
 /// The settings of one node.
@@ -247,8 +243,7 @@ impl Inheritance {
                         true => Some(&strict),
                         false => self.majority(&key),
                     };
-                    let value =
-                        value.filter(|value| is_valid(&[(key.clone(), (*value).clone())].into()));
+                    let value = value.filter(|value| is_valid(&[(key.clone(), (*value).clone())].into()));
                     chosen.insert(key, value.cloned().unwrap_or(default));
                     continue;
                 }
@@ -313,17 +308,14 @@ impl Inheritance {
     }
 
     fn has(&self, key: &str, value: &Value) -> bool {
-        self.reports()
-            .any(|report| report.settings.get(key) == Some(value))
+        self.reports().any(|report| report.settings.get(key) == Some(value))
     }
 
     fn majority(&self, key: &str) -> Option<&Value> {
         let values = self.deciding.iter();
         let values = values.filter_map(|report| report.settings.get(key));
         let count = |value: &Value| values.clone().filter(|other| *other == value).count();
-        values
-            .clone()
-            .find(|value| 2 * count(value) > self.deciding.len())
+        values.clone().find(|value| 2 * count(value) > self.deciding.len())
     }
 }
 

@@ -10,8 +10,8 @@ use std::fmt;
 
 use serde::de::value::StringDeserializer;
 use serde::de::{
-    DeserializeOwned, DeserializeSeed, Deserializer, Error as _, IntoDeserializer, MapAccess,
-    SeqAccess, Unexpected, Visitor,
+    DeserializeOwned, DeserializeSeed, Deserializer, Error as _, IntoDeserializer, MapAccess, SeqAccess, Unexpected,
+    Visitor,
 };
 use serde::forward_to_deserialize_any;
 use toml::Spanned;
@@ -53,19 +53,11 @@ pub struct ConfigFault {
 
 impl ConfigFault {
     fn new(reason: impl fmt::Display) -> Self {
-        Self {
-            key: String::new(),
-            origin: None,
-            reason: reason.to_string(),
-        }
+        Self { key: String::new(), origin: None, reason: reason.to_string() }
     }
 
     fn within(mut self, parent: &str, origin: &Origin) -> Self {
-        let dot = if self.key.is_empty() || self.key.starts_with('[') {
-            ""
-        } else {
-            "."
-        };
+        let dot = if self.key.is_empty() || self.key.starts_with('[') { "" } else { "." };
         self.key = format!("{parent}{dot}{}", self.key);
         self.origin.get_or_insert_with(|| origin.clone());
         self
@@ -92,17 +84,11 @@ impl serde::de::Error for ConfigFault {
     }
 
     fn unknown_field(_: &str, expected: &'static [&'static str]) -> Self {
-        Self::new(format_args!(
-            "unknown key; expected one of {}",
-            expected.join(", ")
-        ))
+        Self::new(format_args!("unknown key; expected one of {}", expected.join(", ")))
     }
 
     fn missing_field(field: &'static str) -> Self {
-        Self {
-            key: field.to_owned(),
-            ..Self::new("this required key is not set")
-        }
+        Self { key: field.to_owned(), ..Self::new("this required key is not set") }
     }
 }
 
@@ -135,17 +121,11 @@ impl Layers {
     pub(crate) fn parse(text: &str) -> Result<Self, ConfigFault> {
         let table = DeTable::parse(text).map_err(|error| {
             let (line, reason) = explain_toml_error(text, &error);
-            ConfigFault {
-                origin: line.map(Origin::Line),
-                ..ConfigFault::new(reason)
-            }
+            ConfigFault { origin: line.map(Origin::Line), ..ConfigFault::new(reason) }
         })?;
         let locate = |span| Origin::Line(line_number(text, &span));
         let root = read_table(table.into_inner(), &locate)?;
-        Ok(Self(ConfigNode {
-            value: root,
-            origin: Origin::Line(1),
-        }))
+        Ok(Self(ConfigNode { value: root, origin: Origin::Line(1) }))
     }
 
     /// Applies environment variables. Variables without the prefix `AEGIS__` are ignored. Fails if
@@ -177,9 +157,7 @@ impl Layers {
         for part in key.split(['.', '[']) {
             node = match &node.value {
                 ConfigValue::Table(table) => table.get(part)?,
-                ConfigValue::List(list) => {
-                    list.get(part.strip_suffix(']')?.parse::<usize>().ok()?)?
-                }
+                ConfigValue::List(list) => list.get(part.strip_suffix(']')?.parse::<usize>().ok()?)?,
                 _ => return None,
             };
         }
@@ -195,10 +173,7 @@ impl ConfigNode {
         origin: &Origin,
     ) -> Result<(), ConfigFault> {
         let Some(part) = path.next() else {
-            *self = Self {
-                value: ConfigValue::Variable(text),
-                origin: origin.clone(),
-            };
+            *self = Self { value: ConfigValue::Variable(text), origin: origin.clone() };
             return Ok(());
         };
         let ConfigValue::Table(table) = &mut self.value else {
@@ -209,13 +184,10 @@ impl ConfigNode {
                 ))
             });
         };
-        let child = table.entry(part.to_owned()).or_insert_with(|| Self {
-            value: ConfigValue::Table(BTreeMap::new()),
-            origin: origin.clone(),
-        });
-        child
-            .set(path, text, origin)
-            .map_err(|fault| fault.within(part, origin))
+        let child = table
+            .entry(part.to_owned())
+            .or_insert_with(|| Self { value: ConfigValue::Table(BTreeMap::new()), origin: origin.clone() });
+        child.set(path, text, origin).map_err(|fault| fault.within(part, origin))
     }
 }
 
@@ -249,11 +221,9 @@ fn read_value(value: Spanned<DeValue<'_>>, locate: &Locate<'_>) -> Result<Config
             .map_err(|_| ConfigFault::new(format_args!("{number} is not a number")))?,
         DeValue::Boolean(boolean) => ConfigValue::Boolean(boolean),
         DeValue::Datetime(time) => ConfigValue::Time(time.to_string()),
-        DeValue::Array(list) => list
-            .into_iter()
-            .map(|item| read_value(item, locate))
-            .collect::<Result<_, _>>()
-            .map(ConfigValue::List)?,
+        DeValue::Array(list) => {
+            list.into_iter().map(|item| read_value(item, locate)).collect::<Result<_, _>>().map(ConfigValue::List)?
+        }
         DeValue::Table(table) => read_table(table, locate)?,
     };
     Ok(ConfigNode { value, origin })
@@ -279,13 +249,8 @@ impl<'de> Deserializer<'de> for ConfigNode {
 
     fn deserialize_any<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, ConfigFault> {
         match self.value {
-            ConfigValue::Table(table) => visitor.visit_map(Entries {
-                rest: table.into_iter(),
-                value: None,
-            }),
-            ConfigValue::List(list) => visitor.visit_seq(ConfigItems {
-                rest: list.into_iter().enumerate(),
-            }),
+            ConfigValue::Table(table) => visitor.visit_map(Entries { rest: table.into_iter(), value: None }),
+            ConfigValue::List(list) => visitor.visit_seq(ConfigItems { rest: list.into_iter().enumerate() }),
             ConfigValue::String(text) | ConfigValue::Variable(text) => visitor.visit_string(text),
             ConfigValue::Integer(number) => match (u64::try_from(number), i64::try_from(number)) {
                 (Ok(number), _) => visitor.visit_u64(number),
@@ -294,10 +259,9 @@ impl<'de> Deserializer<'de> for ConfigNode {
             },
             ConfigValue::Float(number) => visitor.visit_f64(number),
             ConfigValue::Boolean(boolean) => visitor.visit_bool(boolean),
-            ConfigValue::Time(time) => Err(ConfigFault::invalid_type(
-                Unexpected::Other(&format!("time {time}")),
-                &visitor,
-            )),
+            ConfigValue::Time(time) => {
+                Err(ConfigFault::invalid_type(Unexpected::Other(&format!("time {time}")), &visitor))
+            }
         }
     }
 
@@ -313,11 +277,7 @@ impl<'de> Deserializer<'de> for ConfigNode {
         visitor.visit_some(self)
     }
 
-    fn deserialize_newtype_struct<V: Visitor<'de>>(
-        self,
-        _: &'static str,
-        visitor: V,
-    ) -> Result<V::Value, ConfigFault> {
+    fn deserialize_newtype_struct<V: Visitor<'de>>(self, _: &'static str, visitor: V) -> Result<V::Value, ConfigFault> {
         visitor.visit_newtype_struct(self)
     }
 
@@ -329,14 +289,9 @@ impl<'de> Deserializer<'de> for ConfigNode {
             .split(',')
             .map(str::trim)
             .filter(|item| !item.is_empty())
-            .map(|item| Self {
-                value: ConfigValue::Variable(item.to_owned()),
-                origin: self.origin.clone(),
-            })
+            .map(|item| Self { value: ConfigValue::Variable(item.to_owned()), origin: self.origin.clone() })
             .collect();
-        visitor.visit_seq(ConfigItems {
-            rest: items.into_iter().enumerate(),
-        })
+        visitor.visit_seq(ConfigItems { rest: items.into_iter().enumerate() })
     }
 
     fn deserialize_enum<V: Visitor<'de>>(
@@ -368,32 +323,20 @@ struct Entries {
 impl<'de> MapAccess<'de> for Entries {
     type Error = ConfigFault;
 
-    fn next_key_seed<K: DeserializeSeed<'de>>(
-        &mut self,
-        seed: K,
-    ) -> Result<Option<K::Value>, ConfigFault> {
+    fn next_key_seed<K: DeserializeSeed<'de>>(&mut self, seed: K) -> Result<Option<K::Value>, ConfigFault> {
         let Some((name, node)) = self.rest.next() else {
             return Ok(None);
         };
         let deserializer: StringDeserializer<ConfigFault> = name.clone().into_deserializer();
-        let key = seed
-            .deserialize(deserializer)
-            .map_err(|fault| fault.within(&name, &node.origin))?;
+        let key = seed.deserialize(deserializer).map_err(|fault| fault.within(&name, &node.origin))?;
         self.value = Some((name, node));
         Ok(Some(key))
     }
 
-    fn next_value_seed<V: DeserializeSeed<'de>>(
-        &mut self,
-        seed: V,
-    ) -> Result<V::Value, ConfigFault> {
-        let (name, node) = self
-            .value
-            .take()
-            .expect("serde asks for a value after its key");
+    fn next_value_seed<V: DeserializeSeed<'de>>(&mut self, seed: V) -> Result<V::Value, ConfigFault> {
+        let (name, node) = self.value.take().expect("serde asks for a value after its key");
         let origin = node.origin.clone();
-        seed.deserialize(node)
-            .map_err(|fault| fault.within(&name, &origin))
+        seed.deserialize(node).map_err(|fault| fault.within(&name, &origin))
     }
 }
 
@@ -404,17 +347,12 @@ struct ConfigItems {
 impl<'de> SeqAccess<'de> for ConfigItems {
     type Error = ConfigFault;
 
-    fn next_element_seed<T: DeserializeSeed<'de>>(
-        &mut self,
-        seed: T,
-    ) -> Result<Option<T::Value>, ConfigFault> {
+    fn next_element_seed<T: DeserializeSeed<'de>>(&mut self, seed: T) -> Result<Option<T::Value>, ConfigFault> {
         let Some((position, node)) = self.rest.next() else {
             return Ok(None);
         };
         let origin = node.origin.clone();
-        seed.deserialize(node)
-            .map(Some)
-            .map_err(|fault| fault.within(&format!("[{position}]"), &origin))
+        seed.deserialize(node).map(Some).map_err(|fault| fault.within(&format!("[{position}]"), &origin))
     }
 }
 
@@ -459,9 +397,7 @@ mod tests {
     }
 
     fn read(text: &str, variables: &[(&str, &str)]) -> Result<Settings, String> {
-        let variables = variables
-            .iter()
-            .map(|(name, text)| ((*name).to_owned(), (*text).to_owned()));
+        let variables = variables.iter().map(|(name, text)| ((*name).to_owned(), (*text).to_owned()));
         Layers::parse(text)
             .and_then(|layers| layers.overlay(variables))
             .and_then(Layers::read)
@@ -500,70 +436,28 @@ mod tests {
     #[test]
     fn errors_name_the_key_and_the_line() {
         for (text, expected) in [
-            (
-                "one = 1",
-                "line 1: `one`: invalid type: integer `1`, expected struct One",
-            ),
-            (
-                "[one]\ncount = '1'",
-                "line 2: `one.count`: invalid type: string \"1\", expected u32",
-            ),
-            (
-                "[one]\ncount = -1",
-                "line 2: `one.count`: invalid value: integer `-1`, expected u32",
-            ),
-            (
-                "[one]\ncount = 4294967296",
-                "line 2: `one.count`: invalid value: integer `4294967296`, expected u32",
-            ),
-            (
-                "[one]\ncount = 1.0",
-                "line 2: `one.count`: invalid type: floating point `1.0`, expected u32",
-            ),
+            ("one = 1", "line 1: `one`: invalid type: integer `1`, expected struct One"),
+            ("[one]\ncount = '1'", "line 2: `one.count`: invalid type: string \"1\", expected u32"),
+            ("[one]\ncount = -1", "line 2: `one.count`: invalid value: integer `-1`, expected u32"),
+            ("[one]\ncount = 4294967296", "line 2: `one.count`: invalid value: integer `4294967296`, expected u32"),
+            ("[one]\ncount = 1.0", "line 2: `one.count`: invalid type: floating point `1.0`, expected u32"),
             (
                 "[one]\ncount = 0xffff_ffff_ffff_ffff_ffff_ffff_ffff_ffff_f",
                 "line 2: `one.count`: 0xfffffffffffffffffffffffffffffffff is too large",
             ),
-            (
-                "[one]\nflag = 'yes'",
-                "line 2: `one.flag`: invalid type: string \"yes\", expected a boolean",
-            ),
-            (
-                "[one]\ntext = 2020-01-01",
-                "line 2: `one.text`: invalid type: time 2020-01-01, expected a string",
-            ),
-            (
-                "[one]\n\nlisten = 'x'",
-                "line 3: `one.listen`: invalid socket address syntax",
-            ),
-            (
-                "[one]\nnames = ['a',\n 3]",
-                "line 3: `one.names[1]`: invalid type: integer `3`, expected a string",
-            ),
-            (
-                "[one]\nkind = 'xml'",
-                "line 2: `one.kind`: unknown variant `xml`, expected `json` or `text`",
-            ),
+            ("[one]\nflag = 'yes'", "line 2: `one.flag`: invalid type: string \"yes\", expected a boolean"),
+            ("[one]\ntext = 2020-01-01", "line 2: `one.text`: invalid type: time 2020-01-01, expected a string"),
+            ("[one]\n\nlisten = 'x'", "line 3: `one.listen`: invalid socket address syntax"),
+            ("[one]\nnames = ['a',\n 3]", "line 3: `one.names[1]`: invalid type: integer `3`, expected a string"),
+            ("[one]\nkind = 'xml'", "line 2: `one.kind`: unknown variant `xml`, expected `json` or `text`"),
             (
                 "[one]\nCount = 1",
                 "line 2: `one.Count`: unknown key; expected one of count, text, flag, listen, names, kind",
             ),
-            (
-                "two = 1",
-                "line 1: `two`: unknown key; expected one of one, items",
-            ),
-            (
-                "[[items]]\nid = 1\n[[items]]\n",
-                "line 3: `items[1].id`: this required key is not set",
-            ),
-            (
-                "[one]\ncount = 1\ncount = 2",
-                "line 3: duplicate key `count`; write each section and key only once",
-            ),
-            (
-                "[one]\ncount = 1\n[one]",
-                "line 3: duplicate key `one`; write each section and key only once",
-            ),
+            ("two = 1", "line 1: `two`: unknown key; expected one of one, items"),
+            ("[[items]]\nid = 1\n[[items]]\n", "line 3: `items[1].id`: this required key is not set"),
+            ("[one]\ncount = 1\ncount = 2", "line 3: duplicate key `count`; write each section and key only once"),
+            ("[one]\ncount = 1\n[one]", "line 3: duplicate key `one`; write each section and key only once"),
         ] {
             assert_eq!(read(text, &[]).unwrap_err(), expected);
         }
@@ -572,31 +466,11 @@ mod tests {
     #[test]
     fn errors_name_the_variable() {
         for (name, value, expected) in [
-            (
-                "AEGIS__ONE__COUNT",
-                "x",
-                "`one.count`: `x` is not a whole number from 0 to 4294967295",
-            ),
-            (
-                "AEGIS__ONE__FLAG",
-                "1",
-                "`one.flag`: `1` is not true or false",
-            ),
-            (
-                "AEGIS__ONE__LISTEN",
-                "x",
-                "`one.listen`: invalid socket address syntax",
-            ),
-            (
-                "AEGIS__ONE__KIND",
-                "x",
-                "`one.kind`: unknown variant `x`, expected `json` or `text`",
-            ),
-            (
-                "AEGIS__TWO",
-                "x",
-                "`two`: unknown key; expected one of one, items",
-            ),
+            ("AEGIS__ONE__COUNT", "x", "`one.count`: `x` is not a whole number from 0 to 4294967295"),
+            ("AEGIS__ONE__FLAG", "1", "`one.flag`: `1` is not true or false"),
+            ("AEGIS__ONE__LISTEN", "x", "`one.listen`: invalid socket address syntax"),
+            ("AEGIS__ONE__KIND", "x", "`one.kind`: unknown variant `x`, expected `json` or `text`"),
+            ("AEGIS__TWO", "x", "`two`: unknown key; expected one of one, items"),
             (
                 "AEGIS__ONE__COUNT__X",
                 "x",
@@ -620,19 +494,10 @@ mod tests {
             .and_then(|layers| layers.overlay([("AEGIS__ONE__TEXT".to_owned(), "x".to_owned())]))
             .unwrap();
         assert_eq!(layers.origin("one.count"), Some(&Origin::Line(3)));
-        assert_eq!(
-            layers.origin("one.text"),
-            Some(&Origin::Variable("AEGIS__ONE__TEXT".into()))
-        );
+        assert_eq!(layers.origin("one.text"), Some(&Origin::Variable("AEGIS__ONE__TEXT".into())));
         assert_eq!(layers.origin("items[1].id"), Some(&Origin::Line(6)));
         assert_eq!(layers.origin("items[1]"), Some(&Origin::Line(5)));
-        for unset in [
-            "one.flag",
-            "items[0].id",
-            "items[2]",
-            "items[x]",
-            "items.id",
-        ] {
+        for unset in ["one.flag", "items[0].id", "items[2]", "items[x]", "items.id"] {
             assert_eq!(layers.origin(unset), None, "{unset}");
         }
         assert_eq!(layers.origin("one.count.x"), None);

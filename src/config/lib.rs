@@ -351,11 +351,7 @@ impl CommitteeConfig {
     /// The private keys of all seats that the node holds.
     #[must_use]
     pub fn keys(&self) -> &[PathBuf] {
-        if self.is_trial() {
-            &self.trial_keys
-        } else {
-            self.key.as_slice()
-        }
+        if self.is_trial() { &self.trial_keys } else { self.key.as_slice() }
     }
 
     #[must_use]
@@ -394,12 +390,7 @@ pub struct AutopilotConfig {
 
 impl Default for AutopilotConfig {
     fn default() -> Self {
-        Self {
-            replace: false,
-            wait_s: 1_800,
-            standby: false,
-            zone: None,
-        }
+        Self { replace: false, wait_s: 1_800, standby: false, zone: None }
     }
 }
 
@@ -479,10 +470,7 @@ const CONFIG_BYTES_MAX: usize = 128 << 10;
 /// Decodes a file's text. The error names the line that is not UTF-8, and says what to do.
 fn utf8(bytes: Vec<u8>) -> io::Result<String> {
     if bytes.len() > CONFIG_BYTES_MAX {
-        let reason = format!(
-            "it has {} bytes, but a configuration may have at most {CONFIG_BYTES_MAX}",
-            bytes.len()
-        );
+        let reason = format!("it has {} bytes, but a configuration may have at most {CONFIG_BYTES_MAX}", bytes.len());
         return Err(io::Error::new(io::ErrorKind::InvalidData, reason));
     }
     String::from_utf8(bytes).map_err(|error| {
@@ -524,25 +512,15 @@ impl Config {
     /// Reads a file and the environment, and makes relative paths absolute.
     pub fn load(path: &Path) -> Result<Self, ConfigError> {
         let file = Some(path.to_owned());
-        Ok(Self {
-            file,
-            ..Self::read(path, environment()?)?
-        })
+        Ok(Self { file, ..Self::read(path, environment()?)? })
     }
 
     /// Checks the names and types of the variables for a file that does not exist yet.
     pub fn check_environment(path: &Path) -> Result<(), ConfigError> {
-        let required = format!(
-            "node = {{id = 1, name = 'a'}}\ncluster.admin_token_sha256 = '{}'",
-            Digest::ZERO
-        );
+        let required = format!("node = {{id = 1, name = 'a'}}\ncluster.admin_token_sha256 = '{}'", Digest::ZERO);
         let variables = environment()?;
-        let read =
-            Layers::parse(&required).and_then(|layers| layers.overlay(variables)?.read::<Self>());
-        read.map(drop).map_err(|fault| ConfigError::Keys {
-            path: path.to_owned(),
-            faults: vec![fault],
-        })
+        let read = Layers::parse(&required).and_then(|layers| layers.overlay(variables)?.read::<Self>());
+        read.map(drop).map_err(|fault| ConfigError::Keys { path: path.to_owned(), faults: vec![fault] })
     }
 
     /// The path that was given to [`Config::load`].
@@ -571,39 +549,22 @@ impl Config {
         toml::to_string(&sections)
     }
 
-    fn read(
-        path: &Path,
-        variables: impl IntoIterator<Item = (String, String)>,
-    ) -> Result<Self, ConfigError> {
-        let unreadable = |source| ConfigError::Read {
-            path: path.to_owned(),
-            source,
-        };
+    fn read(path: &Path, variables: impl IntoIterator<Item = (String, String)>) -> Result<Self, ConfigError> {
+        let unreadable = |source| ConfigError::Read { path: path.to_owned(), source };
         let text = std::fs::read(path).and_then(utf8).map_err(unreadable)?;
         let file = std::path::absolute(path).map_err(unreadable)?;
-        let mut config = Self::parse(&text, variables).map_err(|faults| ConfigError::Keys {
-            path: path.to_owned(),
-            faults,
-        })?;
+        let mut config =
+            Self::parse(&text, variables).map_err(|faults| ConfigError::Keys { path: path.to_owned(), faults })?;
         config.resolve(file.parent().unwrap_or(Path::new("/")));
         Ok(config)
     }
 
     /// Parses and checks a configuration. Relative paths stay as they are.
-    fn parse(
-        text: &str,
-        variables: impl IntoIterator<Item = (String, String)>,
-    ) -> Result<Self, Vec<ConfigFault>> {
-        let layers = Layers::parse(text)
-            .and_then(|layers| layers.overlay(variables))
-            .map_err(|fault| vec![fault])?;
+    fn parse(text: &str, variables: impl IntoIterator<Item = (String, String)>) -> Result<Self, Vec<ConfigFault>> {
+        let layers = Layers::parse(text).and_then(|layers| layers.overlay(variables)).map_err(|fault| vec![fault])?;
         let config: Self = layers.clone().read().map_err(|fault| vec![fault])?;
         let faults = config.faults(&layers);
-        if faults.is_empty() {
-            Ok(config)
-        } else {
-            Err(faults)
-        }
+        if faults.is_empty() { Ok(config) } else { Err(faults) }
     }
 
     fn resolve(&mut self, folder: &Path) {
@@ -669,9 +630,7 @@ fn environment() -> Result<Vec<(String, String)>, ConfigError> {
         .filter(|(name, _)| name.as_encoded_bytes().starts_with(b"AEGIS__"))
         .map(|(name, value)| match (name.to_str(), value.to_str()) {
             (Some(name), Some(value)) => Ok((name.to_owned(), value.to_owned())),
-            _ => Err(ConfigError::Variable {
-                name: name.to_string_lossy().into_owned(),
-            }),
+            _ => Err(ConfigError::Variable { name: name.to_string_lossy().into_owned() }),
         })
         .collect()
 }

@@ -35,9 +35,7 @@ fn stray_character(line: &str) -> Option<String> {
     let describe = |column: usize, char: char| {
         let (what, advice) = misleading(char)?;
         let code = u32::from(char);
-        Some(format!(
-            "column {column} has {what} (U+{code:04X}); {advice}"
-        ))
+        Some(format!("column {column} has {what} (U+{code:04X}); {advice}"))
     };
     while let Some((column, char)) = chars.next().filter(|(_, char)| *char != '#') {
         if !matches!(char, '"' | '\'') {
@@ -71,11 +69,9 @@ fn misleading(char: char) -> Option<(&'static str, &'static str)> {
         _ if char.is_ascii() => return None,
         '\u{a0}' | '\u{2007}' | '\u{202f}' => ("a no-break space", PLAIN_SPACE),
         _ if char.is_whitespace() => ("a special space", PLAIN_SPACE),
-        '\u{ad}'
-        | '\u{200b}'..='\u{200f}'
-        | '\u{202a}'..='\u{202e}'
-        | '\u{2060}'..='\u{2069}'
-        | '\u{feff}' => ("an invisible character", "remove it"),
+        '\u{ad}' | '\u{200b}'..='\u{200f}' | '\u{202a}'..='\u{202e}' | '\u{2060}'..='\u{2069}' | '\u{feff}' => {
+            ("an invisible character", "remove it")
+        }
         _ if is_curly_quote(char) => ("a typographic quotation mark", "replace it with \""),
         '\u{2010}'..='\u{2015}' | '\u{2212}' => ("a typographic dash", "replace it with -"),
         '\u{ff01}'..='\u{ff5e}' => ("a full-width character", "replace it with the ASCII one"),
@@ -99,30 +95,18 @@ mod tests {
             "line 2: column 7 has a no-break space (U+00A0); replace it with a plain space"
         );
         for (line, expected) in [
-            (
-                "listen =\u{202f}1",
-                "column 9 has a no-break space (U+202F)",
-            ),
+            ("listen =\u{202f}1", "column 9 has a no-break space (U+202F)"),
             ("\u{3000}listen = 1", "column 1 has a special space"),
-            (
-                "listen = \"a\\\"\u{a0}\"\u{a0}",
-                "column 16 has a no-break space",
-            ),
+            ("listen = \"a\\\"\u{a0}\"\u{a0}", "column 16 has a no-break space"),
             ("[log]\u{200b}", "column 6 has an invisible character"),
             ("\u{feff}[log]", "column 1 has an invisible character"),
             ("listen = “a”", "column 10 has a typographic quotation mark"),
-            (
-                "listen = \"a”",
-                "column 12 has a typographic quotation mark",
-            ),
+            ("listen = \"a”", "column 12 has a typographic quotation mark"),
             ("listen ＝ 1", "column 8 has a full-width character"),
             ("listen = –1", "column 10 has a typographic dash"),
         ] {
             let refusal = refusal(line);
-            assert!(
-                refusal.starts_with(&format!("line 2: {expected}")),
-                "{refusal}"
-            );
+            assert!(refusal.starts_with(&format!("line 2: {expected}")), "{refusal}");
         }
     }
 

@@ -9,11 +9,8 @@ const LEAST: &str = "[node]\nid = 1\nname = 'a'\n[cluster]\nadmin_token_sha256 =
     '0000000000000000000000000000000000000000000000000000000000000000'\n";
 
 fn parse(text: &str, variables: &[(&str, &str)]) -> Result<Config, Vec<String>> {
-    let variables = variables
-        .iter()
-        .map(|(name, value)| ((*name).to_owned(), (*value).to_owned()));
-    Config::parse(text, variables)
-        .map_err(|faults| faults.iter().map(ConfigFault::to_string).collect())
+    let variables = variables.iter().map(|(name, value)| ((*name).to_owned(), (*value).to_owned()));
+    Config::parse(text, variables).map_err(|faults| faults.iter().map(ConfigFault::to_string).collect())
 }
 
 #[test]
@@ -29,9 +26,8 @@ fn released_examples() -> Vec<String> {
     let entries = std::fs::read_dir(folder).unwrap();
     let paths = entries.map(|entry| entry.unwrap().path());
     let releases = paths.filter(|path| path.is_dir());
-    let examples: Vec<_> = releases
-        .map(|path| std::fs::read_to_string(path.join("node.example.toml")).unwrap())
-        .collect();
+    let examples: Vec<_> =
+        releases.map(|path| std::fs::read_to_string(path.join("node.example.toml")).unwrap()).collect();
     assert!(!examples.is_empty());
     examples
 }
@@ -101,46 +97,21 @@ fn the_examples_show_the_defaults() {
         assert_eq!(api, least.api);
         assert_eq!(example.peers, least.peers);
         // Released versions limited snapshots by default.
-        let storage = StorageConfig {
-            snapshot_mib_max: None,
-            ..example.storage
-        };
+        let storage = StorageConfig { snapshot_mib_max: None, ..example.storage };
         assert_eq!(storage, least.storage);
         // The lease of released versions was too short for distant nodes.
         let election_timeout_ms_max = least.raft.election_timeout_ms_max;
         assert!([600, election_timeout_ms_max].contains(&example.raft.election_timeout_ms_max));
-        assert_eq!(
-            RaftConfig {
-                election_timeout_ms_max,
-                ..example.raft
-            },
-            least.raft
-        );
-        assert_eq!(
-            CommitteeConfig {
-                key: None,
-                ..example.committee
-            },
-            least.committee
-        );
-        assert_eq!(
-            LogConfig {
-                file: None,
-                ..example.log
-            },
-            least.log
-        );
+        assert_eq!(RaftConfig { election_timeout_ms_max, ..example.raft }, least.raft);
+        assert_eq!(CommitteeConfig { key: None, ..example.committee }, least.committee);
+        assert_eq!(LogConfig { file: None, ..example.log }, least.log);
     }
 }
 
 #[test]
 fn nothing_listens_beyond_loopback_by_default() {
     let config = parse(LEAST, &[]).unwrap();
-    for listen in [
-        config.api.listen,
-        config.api.events_listen,
-        config.peers.listen,
-    ] {
+    for listen in [config.api.listen, config.api.events_listen, config.peers.listen] {
         assert!(listen.ip().is_loopback());
     }
 }
@@ -170,10 +141,7 @@ fn example_with(key: &str, value: &str) -> Vec<String> {
     let mut table: toml::Table = EXAMPLE.parse().unwrap();
     let (section, name) = key.split_once('.').unwrap();
     let value: toml::Table = format!("value = {value}").parse().unwrap();
-    table[section]
-        .as_table_mut()
-        .unwrap()
-        .insert(name.into(), value["value"].clone());
+    table[section].as_table_mut().unwrap().insert(name.into(), value["value"].clone());
     match parse(&table.to_string(), &[]) {
         Ok(_) => Vec::new(),
         Err(faults) => faults.iter().map(|fault| without_origin(fault)).collect(),
@@ -189,134 +157,47 @@ fn every_limit_is_checked_and_named_in_the_error() {
     for (key, value, reason) in [
         ("node.id", "0", "0 is outside 1 to 18446744073709551615"),
         ("api.connections_max", "0", "0 is outside 1 to 1000000"),
-        (
-            "api.header_timeout_ms",
-            "99",
-            "99 is outside 100 to 3600000",
-        ),
-        (
-            "api.body_timeout_ms",
-            "3600001",
-            "3600001 is outside 100 to 3600000",
-        ),
+        ("api.header_timeout_ms", "99", "99 is outside 100 to 3600000"),
+        ("api.body_timeout_ms", "3600001", "3600001 is outside 100 to 3600000"),
         ("api.request_timeout_ms", "0", "0 is outside 100 to 3600000"),
         ("api.subscribers_max", "0", "0 is outside 1 to 1000000"),
-        (
-            "api.header_bytes_max",
-            "8191",
-            "8191 is outside 8192 to 65535",
-        ),
-        (
-            "api.header_bytes_max",
-            "65536",
-            "invalid value: integer `65536`, expected u16",
-        ),
+        ("api.header_bytes_max", "8191", "8191 is outside 8192 to 65535"),
+        ("api.header_bytes_max", "65536", "invalid value: integer `65536`, expected u16"),
         ("api.write_timeout_ms", "99", "99 is outside 100 to 3600000"),
         ("api.drain_timeout_ms", "99", "99 is outside 100 to 3600000"),
-        (
-            "api.subscriber_timeout_ms",
-            "99",
-            "99 is outside 100 to 3600000",
-        ),
+        ("api.subscriber_timeout_ms", "99", "99 is outside 100 to 3600000"),
         ("api.linger_ms", "60001", "60001 is outside 0 to 60000"),
         ("storage.cache_mib", "7", "7 is outside 8 to 1048576"),
         ("storage.memtable_mib", "7", "7 is outside 8 to 65536"),
         ("storage.wal_mib", "7", "7 is outside 8 to 65536"),
         ("storage.log_tail_mib", "0", "0 is outside 1 to 65536"),
-        (
-            "storage.ballast_mib",
-            "65537",
-            "65537 is outside 0 to 65536",
-        ),
-        (
-            "storage.free_floor_mib",
-            "1048577",
-            "1048577 is outside 0 to 1048576",
-        ),
+        ("storage.ballast_mib", "65537", "65537 is outside 0 to 65536"),
+        ("storage.free_floor_mib", "1048577", "1048577 is outside 0 to 1048576"),
         ("storage.snapshots_kept", "0", "0 is outside 1 to 1000"),
-        (
-            "storage.snapshot_mib_max",
-            "0",
-            "0 is outside 1 to 4294967295",
-        ),
-        (
-            "raft.election_timeout_ms_min",
-            "199",
-            "199 is less than 200, which is twice `raft.heartbeat_ms`",
-        ),
+        ("storage.snapshot_mib_max", "0", "0 is outside 1 to 4294967295"),
+        ("raft.election_timeout_ms_min", "199", "199 is less than 200, which is twice `raft.heartbeat_ms`"),
         (
             "raft.election_timeout_ms_max",
             "399",
             "399 is less than 400, which is `raft.election_timeout_ms_min` plus a heartbeat",
         ),
-        (
-            "raft.election_timeout_ms_max",
-            "60001",
-            "60001 is outside 0 to 60000",
-        ),
-        (
-            "raft.replication_timeout_ms",
-            "99",
-            "99 is less than 100, which is `raft.heartbeat_ms`",
-        ),
-        (
-            "raft.snapshot_every",
-            "0",
-            "0 is outside 1 to 18446744073709551615",
-        ),
-        (
-            "raft.snapshot_timeout_ms",
-            "9999",
-            "9999 is outside 10000 to 3600000",
-        ),
-        (
-            "raft.clock_tolerance_ms",
-            "99",
-            "99 is outside 100 to 60000",
-        ),
-        (
-            "raft.submit_deadline_ms",
-            "99",
-            "99 is outside 100 to 60000",
-        ),
-        (
-            "raft.read_deadline_ms",
-            "60001",
-            "60001 is outside 100 to 60000",
-        ),
+        ("raft.election_timeout_ms_max", "60001", "60001 is outside 0 to 60000"),
+        ("raft.replication_timeout_ms", "99", "99 is less than 100, which is `raft.heartbeat_ms`"),
+        ("raft.snapshot_every", "0", "0 is outside 1 to 18446744073709551615"),
+        ("raft.snapshot_timeout_ms", "9999", "9999 is outside 10000 to 3600000"),
+        ("raft.clock_tolerance_ms", "99", "99 is outside 100 to 60000"),
+        ("raft.submit_deadline_ms", "99", "99 is outside 100 to 60000"),
+        ("raft.read_deadline_ms", "60001", "60001 is outside 100 to 60000"),
         ("raft.proposals_max", "0", "0 is outside 1 to 1048576"),
-        (
-            "peers.listen",
-            "'127.0.0.1:8003'",
-            "127.0.0.1:8003 is also the address of `api.listen`",
-        ),
-        (
-            "api.events_listen",
-            "'127.0.0.1:8004'",
-            "127.0.0.1:8004 is also the address of `peers.listen`",
-        ),
-        (
-            "cluster.admin_token_sha256",
-            "'00'",
-            "a SHA-256 digest has 64 hexadecimal digits, not 2 bytes",
-        ),
-        (
-            "log.level",
-            "'loud'",
-            "unknown variant `loud`, expected one of `error`, `warn`, `info`, `debug`, `trace`",
-        ),
+        ("peers.listen", "'127.0.0.1:8003'", "127.0.0.1:8003 is also the address of `api.listen`"),
+        ("api.events_listen", "'127.0.0.1:8004'", "127.0.0.1:8004 is also the address of `peers.listen`"),
+        ("cluster.admin_token_sha256", "'00'", "a SHA-256 digest has 64 hexadecimal digits, not 2 bytes"),
+        ("log.level", "'loud'", "unknown variant `loud`, expected one of `error`, `warn`, `info`, `debug`, `trace`"),
         ("raft.fast", "true", RAFT_KEYS),
     ] {
-        assert_eq!(
-            example_with(key, value),
-            [format!("`{key}`: {reason}")],
-            "{key} = {value}"
-        );
+        assert_eq!(example_with(key, value), [format!("`{key}`: {reason}")], "{key} = {value}");
     }
-    assert_eq!(
-        example_with("raft.heartbeat_ms", "9"),
-        ["`raft.heartbeat_ms`: 9 is outside 10 to 15000"]
-    );
+    assert_eq!(example_with("raft.heartbeat_ms", "9"), ["`raft.heartbeat_ms`: 9 is outside 10 to 15000"]);
     assert!(example_with("api.listen", "'127.0.0.1:0'").is_empty());
 }
 
@@ -337,14 +218,8 @@ fn members_are_checked_against_each_other() {
     let with = |members: &[String]| parse(&format!("{LEAST}{}", members.concat()), &[]);
     assert!(with(&[member(1, "a", 8004), member(2, "b", 8014)]).is_ok());
     for (members, expected) in [
-        (
-            [member(1, "a", 8004), member(1, "a", 8014)],
-            "`cluster.members[1].id`: another member has the id 1, too",
-        ),
-        (
-            [member(1, "a", 8004), member(2, "b", 8003)],
-            "`cluster.members[1].peer_address`: h:8003 is used twice",
-        ),
+        ([member(1, "a", 8004), member(1, "a", 8014)], "`cluster.members[1].id`: another member has the id 1, too"),
+        ([member(1, "a", 8004), member(2, "b", 8003)], "`cluster.members[1].peer_address`: h:8003 is used twice"),
         (
             [member(1, "x", 8004), member(2, "b", 8014)],
             "`cluster.members[0].name`: it is \"x\", but `node.name` is \"a\"",
@@ -372,13 +247,8 @@ fn members_are_checked_against_each_other() {
         with(&[witness(1, "a", 8004), witness(2, "b", 8014)]).unwrap_err(),
         ["line 6: `cluster.members`: all members are witnesses, but at least one must be a voter"]
     );
-    let many: Vec<String> = (2..=33)
-        .map(|id: u16| member(id.into(), "m", id.saturating_mul(10)))
-        .collect();
-    assert_eq!(
-        with(&many).unwrap_err(),
-        ["line 6: `cluster.members`: 32 members are too many; the limit is 31"]
-    );
+    let many: Vec<String> = (2..=33).map(|id: u16| member(id.into(), "m", id.saturating_mul(10))).collect();
+    assert_eq!(with(&many).unwrap_err(), ["line 6: `cluster.members`: 32 members are too many; the limit is 31"]);
 }
 
 #[test]
@@ -406,20 +276,14 @@ fn only_a_cluster_of_one_node_may_have_several_seats_on_a_node() {
         assert_eq!(with(members, keys).unwrap_err(), [alone]);
     }
     let both = with(&[member(1, 1)], &format!("key = '1.pem'\n{keys}")).unwrap_err();
-    assert_eq!(
-        both,
-        ["`committee.trial_keys`: `committee.key` is set as well; set only one of the two"]
-    );
+    assert_eq!(both, ["`committee.trial_keys`: `committee.key` is set as well; set only one of the two"]);
     let many = format!("trial_keys = [{}]", "'k', ".repeat(32));
     assert_eq!(
         with(&[member(1, 1)], &many).unwrap_err(),
         ["`committee.trial_keys`: 32 keys are too many; the limit is 31"]
     );
     let one = with(&[member(1, 1), member(2, 2)], "key = '1.pem'").unwrap();
-    assert_eq!(
-        (one.committee.keys().len(), one.committee.is_trial()),
-        (1, false)
-    );
+    assert_eq!((one.committee.keys().len(), one.committee.is_trial()), (1, false));
 }
 
 #[test]
@@ -438,10 +302,7 @@ fn all_errors_of_a_file_are_reported_together() {
         )
     );
     let missing = Config::read(&folder.path().join("none"), []).unwrap_err();
-    assert!(
-        missing.to_string().starts_with("cannot read /"),
-        "{missing}"
-    );
+    assert!(missing.to_string().starts_with("cannot read /"), "{missing}");
 }
 
 #[test]
@@ -460,10 +321,7 @@ fn paths_are_relative_to_the_file() {
 fn a_written_configuration_omits_default_values() {
     let folder = tempfile::tempdir().unwrap();
     let path = folder.path().join("node.toml");
-    let node = NodeConfig {
-        id: 2,
-        name: "b".to_owned(),
-    };
+    let node = NodeConfig { id: 2, name: "b".to_owned() };
     let member = |id: u64, name: &str, witness| MemberConfig {
         id,
         name: name.to_owned(),

@@ -16,12 +16,8 @@ impl TryFrom<String> for IpNetwork {
 
     fn try_from(text: String) -> Result<Self, String> {
         let text = text.trim();
-        let network = text
-            .parse()
-            .or_else(|_| text.parse::<IpAddr>().map(IpNet::from));
-        network.map(Self).map_err(|_| {
-            format!("{text:?} is not an address or network such as 10.0.0.5 or 10.0.0.0/8")
-        })
+        let network = text.parse().or_else(|_| text.parse::<IpAddr>().map(IpNet::from));
+        network.map(Self).map_err(|_| format!("{text:?} is not an address or network such as 10.0.0.5 or 10.0.0.0/8"))
     }
 }
 
@@ -44,8 +40,7 @@ impl TryFrom<String> for PublicUrl {
             let is_bare = url.query().is_none() && url.fragment().is_none();
             is_bare && url.username().is_empty() && matches!(url.scheme(), "http" | "https")
         });
-        let url = url
-            .ok_or_else(|| format!("{text:?} is not an address such as https://aegis.example.org"));
+        let url = url.ok_or_else(|| format!("{text:?} is not an address such as https://aegis.example.org"));
         Ok(Self(url?.as_str().trim_end_matches('/').to_owned()))
     }
 }
@@ -83,11 +78,9 @@ impl TryFrom<String> for PageOrigin {
             is_bare && url.username().is_empty() && matches!(url.scheme(), "http" | "https")
         });
         let origin = origin.map(|url| url.origin().ascii_serialization());
-        origin.map(Self).ok_or_else(|| {
-            format!(
-                "{text:?} is not an origin such as https://example.org, with a scheme and no path"
-            )
-        })
+        origin
+            .map(Self)
+            .ok_or_else(|| format!("{text:?} is not an origin such as https://example.org, with a scheme and no path"))
     }
 }
 
@@ -107,17 +100,8 @@ mod tests {
         assert_eq!(read("10.0.0.0/8").unwrap(), "10.0.0.0/8");
         assert_eq!(read(" 10.0.0.5 ").unwrap(), "10.0.0.5/32");
         assert_eq!(read("2001:db8::/32").unwrap(), "2001:db8::/32");
-        for wrong in [
-            "",
-            "10.0.0",
-            "10.0.0.0/33",
-            "proxy.example.org",
-            "10.0.0.5:80",
-        ] {
-            assert!(
-                read(wrong).unwrap_err().contains("such as 10.0.0.5"),
-                "{wrong}"
-            );
+        for wrong in ["", "10.0.0", "10.0.0.0/33", "proxy.example.org", "10.0.0.5:80"] {
+            assert!(read(wrong).unwrap_err().contains("such as 10.0.0.5"), "{wrong}");
         }
     }
 
@@ -134,20 +118,8 @@ mod tests {
         ] {
             assert_eq!(read(typed).unwrap(), sent);
         }
-        for wrong in [
-            "",
-            "example.org",
-            "https://example.org/app",
-            "https://*.example.org/x",
-            "file:///tmp",
-            "null",
-        ] {
-            assert!(
-                read(wrong)
-                    .unwrap_err()
-                    .contains("such as https://example.org"),
-                "{wrong}"
-            );
+        for wrong in ["", "example.org", "https://example.org/app", "https://*.example.org/x", "file:///tmp", "null"] {
+            assert!(read(wrong).unwrap_err().contains("such as https://example.org"), "{wrong}");
         }
     }
 }

@@ -47,9 +47,7 @@ pub(crate) fn encode(bytes: &[u8]) -> String {
 }
 
 pub(crate) fn decode(text: &str) -> Result<Vec<u8>, Base64Error> {
-    URL_SAFE_NO_PAD
-        .decode(text)
-        .map_err(|_| Base64Error::of(text.as_bytes()))
+    URL_SAFE_NO_PAD.decode(text).map_err(|_| Base64Error::of(text.as_bytes()))
 }
 
 #[cfg(test)]

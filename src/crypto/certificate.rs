@@ -99,17 +99,12 @@ const PAYLOAD_LIMITS: Limits = Limits {
 };
 
 /// The nesting of the envelope: an object with an array of objects has three levels.
-const ENVELOPE_LIMITS: Limits = Limits {
-    depth: 3,
-    bytes: ENVELOPE_BYTES_MAX,
-};
+const ENVELOPE_LIMITS: Limits = Limits { depth: 3, bytes: ENVELOPE_BYTES_MAX };
 
 /// Returns the payload of a certificate. `statement` must pass [`check_statement`].
 #[must_use]
 pub fn payload(epoch: u64, view: u64, sequence: u64, statement: &str) -> String {
-    format!(
-        r#"{{"epoch":"{epoch}","sequence":"{sequence}","statement":{statement},"view":"{view}"}}"#
-    )
+    format!(r#"{{"epoch":"{epoch}","sequence":"{sequence}","statement":{statement},"view":"{view}"}}"#)
 }
 
 /// Returns the bytes that the signature of a PBFT commit covers: the DSSE encoding of the [`payload`] and its type.
@@ -143,10 +138,7 @@ impl fmt::Display for CertificatePart {
 pub enum CertificateError {
     /// The part is not JSON, or its members are not exactly the expected ones.
     #[error("the certificate's {part} is refused")]
-    Json {
-        part: CertificatePart,
-        source: JsonError,
-    },
+    Json { part: CertificatePart, source: JsonError },
     #[error(
         "the certificate's {part} is not in its canonical form; \
          pass it on byte for byte as it was issued"
@@ -161,10 +153,7 @@ pub enum CertificateError {
          leading zeros",
         Quoted(.found)
     )]
-    Number {
-        member: Cow<'static, str>,
-        found: String,
-    },
+    Number { member: Cow<'static, str>, found: String },
     #[error("the statement has {found} bytes, more than the {STATEMENT_BYTES_MAX} allowed")]
     StatementTooLong { found: usize },
     #[error("the statement is not an object")]
@@ -275,10 +264,7 @@ impl Certificate {
         check_statement(&statement)?;
         let seats = committee.seats();
         if let Some(seat) = signatures.keys().find(|seat| !seats.contains(**seat)) {
-            return Err(CertificateError::NoSuchSeat {
-                seat: *seat,
-                count: seats.count(),
-            });
+            return Err(CertificateError::NoSuchSeat { seat: *seat, count: seats.count() });
         }
         let (found, quorum) = (signatures.len(), seats.quorum());
         if found < usize::from(quorum) {
@@ -298,9 +284,7 @@ impl Certificate {
     pub fn parse(envelope: &[u8]) -> Result<Unverified, CertificateError> {
         let members: EnvelopeMembers = read(CertificatePart::Envelope, envelope, ENVELOPE_LIMITS)?;
         if members.payload_type != PAYLOAD_TYPE {
-            return Err(CertificateError::PayloadType {
-                found: shortened(&members.payload_type),
-            });
+            return Err(CertificateError::PayloadType { found: shortened(&members.payload_type) });
         }
         if members.to_text().as_bytes() != envelope {
             let part = CertificatePart::Envelope;
@@ -311,9 +295,7 @@ impl Certificate {
             return Err(CertificateError::TooManySignatures { found });
         }
         let signatures = members.signatures.iter().map(decode_signature);
-        let payload = STANDARD
-            .decode(&members.payload)
-            .map_err(|_| CertificateError::PayloadBase64)?;
+        let payload = STANDARD.decode(&members.payload).map_err(|_| CertificateError::PayloadBase64)?;
         parse_payload(&payload, signatures.collect::<Result<_, _>>()?)
     }
 
@@ -324,20 +306,11 @@ impl Certificate {
     /// Panics if `committee` has another epoch or lacks a signer's seat.
     #[must_use]
     pub fn to_envelope(&self, committee: &Committee) -> String {
-        assert_eq!(
-            self.epoch,
-            committee.epoch(),
-            "the committee has another epoch than the certificate"
-        );
+        assert_eq!(self.epoch, committee.epoch(), "the committee has another epoch than the certificate");
         let payload = payload(self.epoch, self.view, self.sequence, &self.statement);
         let signatures = self.signatures.iter().map(|(seat, signature)| {
-            let key = committee
-                .key(*seat)
-                .expect("a signer has a seat in its committee");
-            SignatureMembers {
-                keyid: key.kid(),
-                sig: STANDARD.encode(signature),
-            }
+            let key = committee.key(*seat).expect("a signer has a seat in its committee");
+            SignatureMembers { keyid: key.kid(), sig: STANDARD.encode(signature) }
         });
         let members = EnvelopeMembers {
             payload: STANDARD.encode(payload),
@@ -409,16 +382,9 @@ impl Unverified {
     }
 
     /// Like [`Unverified::verify`], but skips signatures that are in the cache of verified signatures.
-    pub fn verify_with(
-        self,
-        committee: &Committee,
-        known: &Signatures,
-    ) -> Result<Certificate, CertificateError> {
+    pub fn verify_with(self, committee: &Committee, known: &Signatures) -> Result<Certificate, CertificateError> {
         if self.epoch != committee.epoch() {
-            return Err(CertificateError::Epoch {
-                found: self.epoch,
-                expected: committee.epoch(),
-            });
+            return Err(CertificateError::Epoch { found: self.epoch, expected: committee.epoch() });
         }
         let (found, quorum) = (self.signatures.len(), committee.seats().quorum());
         if found != usize::from(quorum) {
@@ -429,9 +395,7 @@ impl Unverified {
         let mut signatures = Vec::with_capacity(found);
         for (seat, (kid, signature)) in seats.into_iter().zip(self.signatures) {
             let key = committee.key(seat).expect("the seat was found by its key");
-            known
-                .verify(key, &signed, &signature)
-                .map_err(|_| CertificateError::BadSignature { seat, kid })?;
+            known.verify(key, &signed, &signature).map_err(|_| CertificateError::BadSignature { seat, kid })?;
             signatures.push((seat, signature));
         }
         Ok(Certificate {
@@ -450,10 +414,8 @@ impl Unverified {
         let members: BTreeMap<Kid, SeatNo> = keys.zip(committee.seats().iter()).collect();
         let mut seats: Vec<SeatNo> = Vec::with_capacity(self.signatures.len());
         for (kid, _) in &self.signatures {
-            let second = *members.get(kid).ok_or(CertificateError::NotAMember {
-                kid: *kid,
-                epoch: committee.epoch(),
-            })?;
+            let second =
+                *members.get(kid).ok_or(CertificateError::NotAMember { kid: *kid, epoch: committee.epoch() })?;
             if let Some(first) = seats.last().copied().filter(|first| *first >= second) {
                 return Err(CertificateError::Order { first, second });
             }
@@ -485,14 +447,10 @@ pub fn check_statement(text: &str) -> Result<(), CertificateError> {
     while let Some(event) = reader.next().map_err(malformed)? {
         match event {
             JsonToken::Bare(found) if !matches!(found, "true" | "false" | "null") => {
-                return Err(CertificateError::StatementNumber {
-                    found: shortened(found),
-                });
+                return Err(CertificateError::StatementNumber { found: shortened(found) });
             }
             JsonToken::Name(name) if name.chars().any(|char| char > '\u{ffff}') => {
-                return Err(CertificateError::StatementName {
-                    found: shortened(&name),
-                });
+                return Err(CertificateError::StatementName { found: shortened(&name) });
             }
             _ => {}
         }
@@ -508,9 +466,7 @@ fn read<'de, T: Deserialize<'de>>(
     json::from_slice_strict(bytes, limits).map_err(|source| CertificateError::Json { part, source })
 }
 
-fn decode_signature(
-    members: &SignatureMembers,
-) -> Result<(Kid, [u8; SIGNATURE_LEN]), CertificateError> {
+fn decode_signature(members: &SignatureMembers) -> Result<(Kid, [u8; SIGNATURE_LEN]), CertificateError> {
     let kid = members.keyid;
     let bytes = STANDARD.decode(&members.sig).ok();
     bytes
@@ -519,10 +475,7 @@ fn decode_signature(
         .ok_or(CertificateError::Signature { kid })
 }
 
-fn parse_payload(
-    bytes: &[u8],
-    signatures: Vec<(Kid, [u8; SIGNATURE_LEN])>,
-) -> Result<Unverified, CertificateError> {
+fn parse_payload(bytes: &[u8], signatures: Vec<(Kid, [u8; SIGNATURE_LEN])>) -> Result<Unverified, CertificateError> {
     let part = CertificatePart::Payload;
     let members: PayloadMembers = read(part, bytes, PAYLOAD_LIMITS)?;
     let statement = members.statement.get();
@@ -534,23 +487,14 @@ fn parse_payload(
     if payload(epoch, view, sequence, statement).as_bytes() != bytes {
         return Err(CertificateError::NotCanonical { part });
     }
-    Ok(Unverified {
-        epoch,
-        view,
-        sequence,
-        statement: statement.to_owned(),
-        signatures,
-    })
+    Ok(Unverified { epoch, view, sequence, statement: statement.to_owned(), signatures })
 }
 
 fn number(member: &'static str, text: &str) -> Result<u64, CertificateError> {
     let number = text.parse().ok();
     number
         .filter(|number: &u64| number.to_string() == text)
-        .ok_or_else(|| CertificateError::Number {
-            member: member.into(),
-            found: shortened(text),
-        })
+        .ok_or_else(|| CertificateError::Number { member: member.into(), found: shortened(text) })
 }
 
 #[cfg(test)]

@@ -230,10 +230,7 @@ mod tests {
             }
         }
         let unknown = refusal::<T>(&with(full.clone(), "extra", json!(1)));
-        assert!(
-            unknown.contains("(/extra): unknown field; the known ones are `aud`"),
-            "{unknown}"
-        );
+        assert!(unknown.contains("(/extra): unknown field; the known ones are `aud`"), "{unknown}");
         let values: Vec<Value> = full.as_object().unwrap().values().cloned().collect();
         assert!(refusal::<T>(&Value::from(values)).contains("expected an object, found an array"));
     }
@@ -249,11 +246,8 @@ mod tests {
 
     #[test]
     fn a_weight_is_a_number() {
-        let claims = registration()
-            .to_string()
-            .replace("\"weight\":1", "\"weight\":0.10");
-        let claims: RegistrationClaims =
-            from_slice_strict(claims.as_bytes(), Limits::default()).unwrap();
+        let claims = registration().to_string().replace("\"weight\":1", "\"weight\":0.10");
+        let claims: RegistrationClaims = from_slice_strict(claims.as_bytes(), Limits::default()).unwrap();
         assert_eq!(claims.weight.as_str(), "0.10");
         assert!(read::<RegistrationClaims>(&with(registration(), "weight", json!("1"))).is_err());
     }
@@ -267,17 +261,12 @@ mod tests {
             ("system", AgentType::System),
         ] {
             let claims = with(registration(), "type", json!(agent_type));
-            assert_eq!(
-                read::<RegistrationClaims>(&claims).unwrap().agent_type,
-                expected
-            );
+            assert_eq!(read::<RegistrationClaims>(&claims).unwrap().agent_type, expected);
             assert_eq!(expected.as_str(), agent_type);
         }
         for other in ["LLM", "robot", ""] {
             let claims = with(registration(), "type", json!(other));
-            assert!(
-                refusal::<RegistrationClaims>(&claims).contains("expected one of `llm`, `human`,")
-            );
+            assert!(refusal::<RegistrationClaims>(&claims).contains("expected one of `llm`, `human`,"));
         }
     }
 
@@ -286,9 +275,6 @@ mod tests {
         let secret = SecretKey::from_seed(&[1; 32]).to_jwk_json();
         let private: Value = serde_json::from_str(&secret).unwrap();
         let refusal = refusal::<RegistrationClaims>(&with(registration(), "jwk", private));
-        assert!(
-            refusal.contains("(/jwk): the JWK contains the private key"),
-            "{refusal}"
-        );
+        assert!(refusal.contains("(/jwk): the JWK contains the private key"), "{refusal}");
     }
 }

@@ -36,9 +36,7 @@ impl SeatCount {
     /// Returns `None` unless `count` is between 1 and [`SEATS_MAX`].
     #[must_use]
     pub fn new(count: usize) -> Option<Self> {
-        let count = u8::try_from(count)
-            .ok()
-            .filter(|count| *count <= SEATS_MAX)?;
+        let count = u8::try_from(count).ok().filter(|count| *count <= SEATS_MAX)?;
         NonZeroU8::new(count).map(Self)
     }
 
@@ -82,9 +80,7 @@ impl SeatCount {
     #[must_use]
     pub fn primary(self, view: u64) -> SeatNo {
         let count = u64::from(self.count());
-        let seat = view
-            .checked_rem(count)
-            .expect("a committee has at least one seat");
+        let seat = view.checked_rem(count).expect("a committee has at least one seat");
         SeatNo(u8::try_from(seat).expect("a remainder is below the number of seats"))
     }
 }
@@ -140,9 +136,7 @@ impl FromIterator<SeatNo> for SeatSet {
 
 impl fmt::Debug for SeatSet {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.debug_set()
-            .entries(self.iter().map(|seat| seat.0))
-            .finish()
+        f.debug_set().entries(self.iter().map(|seat| seat.0)).finish()
     }
 }
 
@@ -161,11 +155,7 @@ pub enum CommitteeError {
     Size { found: usize },
     /// The seats of two validators have the same key, so one validator could sign twice.
     #[error("seats {first} and {second} have the same key, {kid}")]
-    SharedKey {
-        first: SeatNo,
-        second: SeatNo,
-        kid: Kid,
-    },
+    SharedKey { first: SeatNo, second: SeatNo, kid: Kid },
 }
 
 impl Committee {
@@ -177,10 +167,7 @@ impl Committee {
         let found = keys.len();
         let seats = SeatCount::new(found).ok_or(CommitteeError::Size { found })?;
         for (first, key) in seats.iter().zip(&keys) {
-            let same = seats
-                .iter()
-                .zip(&keys)
-                .find(|(second, other)| *second > first && *other == key);
+            let same = seats.iter().zip(&keys).find(|(second, other)| *second > first && *other == key);
             if let Some((second, _)) = same {
                 let kid = key.kid();
                 return Err(CommitteeError::SharedKey { first, second, kid });
@@ -216,19 +203,13 @@ impl Committee {
     #[must_use]
     pub fn digest(&self) -> Digest {
         let keys: Vec<u8> = self.keys.iter().flat_map(PublicKey::to_bytes).collect();
-        Hasher::tagged("aegis/committee/1")
-            .u64(self.epoch)
-            .bytes(&keys)
-            .finish()
+        Hasher::tagged("aegis/committee/1").u64(self.epoch).bytes(&keys).finish()
     }
 
     /// Returns the seat that has this key.
     #[must_use]
     pub fn seat_of(&self, key: &PublicKey) -> Option<SeatNo> {
-        self.seats
-            .iter()
-            .zip(&self.keys)
-            .find_map(|(seat, known)| (known == key).then_some(seat))
+        self.seats.iter().zip(&self.keys).find_map(|(seat, known)| (known == key).then_some(seat))
     }
 }
 
@@ -238,9 +219,7 @@ mod tests {
     use crate::SecretKey;
 
     fn keys(count: u8) -> Vec<PublicKey> {
-        (0..count)
-            .map(|seed| SecretKey::from_seed(&[seed; 32]).public())
-            .collect()
+        (0..count).map(|seed| SecretKey::from_seed(&[seed; 32]).public()).collect()
     }
 
     /// Checks the definition of a quorum for each committee size. Also checks the two properties for which it was
@@ -252,18 +231,9 @@ mod tests {
             let (f, quorum) = (usize::from(seats.faults_max()), usize::from(seats.quorum()));
             assert_eq!(f, (n - 1) / 3);
             assert_eq!(quorum, (n + f + 1).div_ceil(2));
-            assert!(
-                2 * quorum - n > f,
-                "two quorums of {n} seats may share no honest seat"
-            );
-            assert!(
-                quorum <= n - f,
-                "the honest seats of {n} are too few for a quorum"
-            );
-            assert!(
-                2 * (quorum - 1) - n.min(2 * (quorum - 1)) <= f,
-                "{n} seats: a smaller quorum would be enough"
-            );
+            assert!(2 * quorum - n > f, "two quorums of {n} seats may share no honest seat");
+            assert!(quorum <= n - f, "the honest seats of {n} are too few for a quorum");
+            assert!(2 * (quorum - 1) - n.min(2 * (quorum - 1)) <= f, "{n} seats: a smaller quorum would be enough");
         }
         let table = [1, 4, 5, 6, 7, 8, 10].map(|n| SeatCount::new(n).unwrap().quorum());
         assert_eq!(table, [1, 3, 4, 4, 5, 6, 7]);
@@ -271,27 +241,14 @@ mod tests {
 
     #[test]
     fn sizes_and_shared_keys_are_refused() {
-        assert!(
-            SeatCount::new(0).is_none()
-                && SeatCount::new(32).is_none()
-                && SeatCount::new(999).is_none()
-        );
-        assert_eq!(
-            Committee::new(0, vec![]),
-            Err(CommitteeError::Size { found: 0 })
-        );
+        assert!(SeatCount::new(0).is_none() && SeatCount::new(32).is_none() && SeatCount::new(999).is_none());
+        assert_eq!(Committee::new(0, vec![]), Err(CommitteeError::Size { found: 0 }));
         assert!(Committee::new(0, keys(31)).is_ok());
-        assert_eq!(
-            Committee::new(0, keys(32)),
-            Err(CommitteeError::Size { found: 32 })
-        );
+        assert_eq!(Committee::new(0, keys(32)), Err(CommitteeError::Size { found: 32 }));
         let mut shared = keys(4);
         shared[3] = shared[1];
         let refusal = Committee::new(0, shared).unwrap_err().to_string();
-        assert!(
-            refusal.starts_with("seats 1 and 3 have the same key"),
-            "{refusal}"
-        );
+        assert!(refusal.starts_with("seats 1 and 3 have the same key"), "{refusal}");
     }
 
     #[test]
@@ -304,9 +261,6 @@ mod tests {
         let mut signers = SeatSet::default();
         assert!(signers.insert(SeatNo(30)) && signers.insert(SeatNo(0)));
         assert!(!signers.insert(SeatNo(30)));
-        assert_eq!(
-            (signers.len(), format!("{signers:?}")),
-            (2, "{0, 30}".to_owned())
-        );
+        assert_eq!((signers.len(), format!("{signers:?}")), (2, "{0, 30}".to_owned()));
     }
 }

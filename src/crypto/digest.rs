@@ -202,25 +202,15 @@ mod tests {
             Hasher::tagged("aegis/test/v1").finish().to_string(),
             "59a7925faf5c22a3c5e3383950f0059afc2f3ccde0645d1896b5ce89363eec5c"
         );
-        let record = Hasher::tagged("aegis/test/v1")
-            .bytes(b"abc")
-            .u64(258)
-            .u8(7)
-            .digest(&Digest::of([]));
-        assert_eq!(
-            record.finish().to_string(),
-            "4007373f34192ae2cea6b65bdd37db2b4e7e1cf01ff21216470adab79e0b0e50"
-        );
+        let record = Hasher::tagged("aegis/test/v1").bytes(b"abc").u64(258).u8(7).digest(&Digest::of([]));
+        assert_eq!(record.finish().to_string(), "4007373f34192ae2cea6b65bdd37db2b4e7e1cf01ff21216470adab79e0b0e50");
     }
 
     #[test]
     fn different_fields_never_have_the_same_hash() {
         let split = |a: &[u8], b: &[u8]| Hasher::tagged("t").bytes(a).bytes(b).finish();
         assert_ne!(split(b"ab", b"c"), split(b"a", b"bc"));
-        assert_ne!(
-            Hasher::tagged("ta").bytes(b"b").finish(),
-            Hasher::tagged("t").bytes(b"ab").finish()
-        );
+        assert_ne!(Hasher::tagged("ta").bytes(b"b").finish(), Hasher::tagged("t").bytes(b"ab").finish());
     }
 
     #[test]
@@ -228,35 +218,20 @@ mod tests {
         let digest = Digest::of("x");
         assert_eq!(digest.to_string().parse(), Ok(digest));
         assert_eq!(format!("{digest:?}"), digest.to_string());
-        assert_eq!(
-            EMPTY.to_uppercase().parse::<Digest>(),
-            Err(ParseDigestError::Digit { offset: 0 })
-        );
-        assert_eq!(
-            EMPTY.replace('5', "g").parse::<Digest>(),
-            Err(ParseDigestError::Digit { offset: 51 })
-        );
-        assert_eq!(
-            EMPTY[1..].parse::<Digest>(),
-            Err(ParseDigestError::Length { found: 63 })
-        );
+        assert_eq!(EMPTY.to_uppercase().parse::<Digest>(), Err(ParseDigestError::Digit { offset: 0 }));
+        assert_eq!(EMPTY.replace('5', "g").parse::<Digest>(), Err(ParseDigestError::Digit { offset: 51 }));
+        assert_eq!(EMPTY[1..].parse::<Digest>(), Err(ParseDigestError::Length { found: 63 }));
     }
 
     #[test]
     fn a_digest_is_hexadecimal_in_json_and_32_bytes_in_binary() {
         let digest = Digest::of([]);
-        assert_eq!(
-            serde_json::to_string(&digest).unwrap(),
-            format!("\"{EMPTY}\"")
-        );
+        assert_eq!(serde_json::to_string(&digest).unwrap(), format!("\"{EMPTY}\""));
         let json = format!("\"{EMPTY}\"");
         assert_eq!(serde_json::from_str::<Digest>(&json).unwrap(), digest);
         assert!(serde_json::from_str::<Digest>(&json.to_uppercase()).is_err());
         assert!(serde_json::from_str::<Digest>("[0]").is_err());
         assert_eq!(postcard::to_stdvec(&digest).unwrap(), digest.as_bytes());
-        assert_eq!(
-            postcard::from_bytes::<Digest>(digest.as_bytes()).unwrap(),
-            digest
-        );
+        assert_eq!(postcard::from_bytes::<Digest>(digest.as_bytes()).unwrap(), digest);
     }
 }

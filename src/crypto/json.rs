@@ -49,10 +49,7 @@ impl Limits {
 impl Default for Limits {
     /// 16 levels and 64 KiB.
     fn default() -> Self {
-        Self {
-            depth: 16,
-            bytes: 64 * 1024,
-        }
+        Self { depth: 16, bytes: 64 * 1024 }
     }
 }
 
@@ -151,10 +148,7 @@ impl JsonError {
 ///
 /// Do not use internally tagged or untagged enums or flattened structs for untrusted input. They
 /// buffer their content, and an array in place of a struct inside them is not detected.
-pub fn from_slice_strict<'de, T: Deserialize<'de>>(
-    bytes: &'de [u8],
-    limits: Limits,
-) -> Result<T, JsonError> {
+pub fn from_slice_strict<'de, T: Deserialize<'de>>(bytes: &'de [u8], limits: Limits) -> Result<T, JsonError> {
     let text = checked_text(bytes, limits)?;
     let mut reader = JsonReader::new(text, limits.depth);
     while reader.next()?.is_some() {}
@@ -163,14 +157,9 @@ pub fn from_slice_strict<'de, T: Deserialize<'de>>(
 
 fn checked_text(bytes: &[u8], limits: Limits) -> Result<&str, JsonError> {
     if bytes.len() > limits.bytes {
-        return Err(JsonError::TooLong {
-            found: bytes.len(),
-            max: limits.bytes,
-        });
+        return Err(JsonError::TooLong { found: bytes.len(), max: limits.bytes });
     }
-    std::str::from_utf8(bytes).map_err(|error| JsonError::NotUtf8 {
-        offset: error.valid_up_to(),
-    })
+    std::str::from_utf8(bytes).map_err(|error| JsonError::NotUtf8 { offset: error.valid_up_to() })
 }
 
 /// (De)serializes optional members that must not be `null`. Use this module in `#[serde(default, with = "present",
@@ -178,10 +167,7 @@ fn checked_text(bytes: &[u8], limits: Limits) -> Result<&str, JsonError> {
 pub mod present {
     use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
-    pub fn serialize<T: Serialize, S: Serializer>(
-        value: &Option<T>,
-        serializer: S,
-    ) -> Result<S::Ok, S::Error> {
+    pub fn serialize<T: Serialize, S: Serializer>(value: &Option<T>, serializer: S) -> Result<S::Ok, S::Error> {
         value.serialize(serializer)
     }
 

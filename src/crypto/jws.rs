@@ -111,10 +111,7 @@ pub enum JwsError {
     #[error("the statement has {found} parts instead of header, payload and signature")]
     Parts { found: usize },
     #[error("the {part} is not base64url without padding")]
-    Base64 {
-        part: StatementPart,
-        source: Base64Error,
-    },
+    Base64 { part: StatementPart, source: Base64Error },
     #[error("the signature has {found} characters, not {SIGNATURE_CHARS}")]
     SignatureLength { found: usize },
     #[error("the header is not JSON")]
@@ -141,10 +138,7 @@ pub enum JwsError {
     )]
     Algorithm { found: String },
     #[error("the header's \"typ\" is {}, not \"{expected}\"", Quoted(.found))]
-    Type {
-        found: String,
-        expected: Cow<'static, str>,
-    },
+    Type { found: String, expected: Cow<'static, str> },
     #[error(
         "the header's \"kid\" is {}, which is no RFC 7638 thumbprint",
         Quoted(.found)
@@ -184,14 +178,9 @@ impl<'a> Jws<'a> {
     /// Parses a statement of type `expected` that has at most `max_len` bytes.
     pub fn parse(compact: &'a str, expected: Typ, max_len: usize) -> Result<Self, JwsError> {
         if compact.len() > max_len {
-            return Err(JwsError::TooLong {
-                found: compact.len(),
-                max: max_len,
-            });
+            return Err(JwsError::TooLong { found: compact.len(), max: max_len });
         }
-        let parts = || JwsError::Parts {
-            found: compact.split('.').count(),
-        };
+        let parts = || JwsError::Parts { found: compact.split('.').count() };
         let (signed, signature) = compact.rsplit_once('.').ok_or_else(parts)?;
         let (header, payload) = signed.split_once('.').ok_or_else(parts)?;
         if payload.contains('.') {
@@ -200,8 +189,7 @@ impl<'a> Jws<'a> {
         let header = decode(StatementPart::Header, header)?;
         Ok(Self {
             compact: compact.into(),
-            kid: usual_header(&header, expected)
-                .map_or_else(|| parse_header(&header, expected), Ok)?,
+            kid: usual_header(&header, expected).map_or_else(|| parse_header(&header, expected), Ok)?,
             payload: decode(StatementPart::Payload, payload)?,
             signature: decode_signature(signature)?,
         })
@@ -220,10 +208,7 @@ impl<'a> Jws<'a> {
 
     #[must_use]
     pub fn into_owned(self) -> Jws<'static> {
-        Jws {
-            compact: self.compact.into_owned().into(),
-            ..self
-        }
+        Jws { compact: self.compact.into_owned().into(), ..self }
     }
 
     /// The id of the key that the statement claims to be signed with.
@@ -283,11 +268,7 @@ impl<'a> Jws<'a> {
 
     /// Returns the statement's signature for [a batch](crate::key::verify_batch), or `None` if it names another key.
     #[must_use]
-    pub fn in_batch<'s>(
-        &'s self,
-        key: &'s PublicKey,
-        hint: SignatureHint,
-    ) -> Option<HintedSignature<'s>> {
+    pub fn in_batch<'s>(&'s self, key: &'s PublicKey, hint: SignatureHint) -> Option<HintedSignature<'s>> {
         self.check_kid(key).is_ok().then(|| HintedSignature {
             key,
             message: self.signed(),
@@ -356,8 +337,7 @@ fn read_claims<T: DeserializeOwned>(payload: &[u8]) -> Result<T, JwsError> {
 /// If `aud` is an array with one element, returns the payload with this element as `aud`. Returns `None` for any other
 /// payload.
 fn with_one_audience(payload: &[u8]) -> Option<String> {
-    let mut members: BTreeMap<Cow<'_, str>, &RawValue> =
-        json::from_slice_strict(payload, CLAIMS_LIMITS).ok()?;
+    let mut members: BTreeMap<Cow<'_, str>, &RawValue> = json::from_slice_strict(payload, CLAIMS_LIMITS).ok()?;
     let audience = members.get_mut("aud")?;
     let [one]: [&RawValue; 1] = serde_json::from_str(audience.get()).ok()?;
     *audience = one;
@@ -378,11 +358,8 @@ fn decode_signature(text: &str) -> Result<[u8; SIGNATURE_LEN], JwsError> {
 }
 
 fn parse_header(bytes: &[u8], expected: Typ) -> Result<Kid, JwsError> {
-    let text = std::str::from_utf8(bytes).map_err(|error| {
-        JwsError::Header(JsonError::NotUtf8 {
-            offset: error.valid_up_to(),
-        })
-    })?;
+    let text = std::str::from_utf8(bytes)
+        .map_err(|error| JwsError::Header(JsonError::NotUtf8 { offset: error.valid_up_to() }))?;
     // The header must not contain arrays or objects.
     let mut reader = JsonReader::new(text, 1);
     let mut next = || reader.next().map_err(JwsError::Header);
@@ -412,23 +389,14 @@ fn parse_header(bytes: &[u8], expected: Typ) -> Result<Kid, JwsError> {
     }
     // This call fails if the text continues after the object.
     next()?;
-    let required = |member: &'static str| {
-        move || JwsError::MissingMember {
-            member: member.into(),
-        }
-    };
+    let required = |member: &'static str| move || JwsError::MissingMember { member: member.into() };
     check_algorithm(&alg.ok_or_else(required("alg"))?)?;
     let typ = typ.ok_or_else(required("typ"))?;
     if typ != expected.as_str() {
-        return Err(JwsError::Type {
-            found: shortened(&typ),
-            expected: expected.as_str().into(),
-        });
+        return Err(JwsError::Type { found: shortened(&typ), expected: expected.as_str().into() });
     }
     let kid = kid.ok_or_else(required("kid"))?;
-    kid.parse().map_err(|_| JwsError::KeyId {
-        found: shortened(&kid),
-    })
+    kid.parse().map_err(|_| JwsError::KeyId { found: shortened(&kid) })
 }
 
 /// Returns the key id of a header in the form that [`sign`] writes.
@@ -446,12 +414,8 @@ fn refused_member(member: &str) -> JwsError {
         return JwsError::Critical;
     }
     match KEY_MEMBERS.into_iter().find(|known| *known == member) {
-        Some(member) => JwsError::EmbeddedKey {
-            member: member.into(),
-        },
-        None => JwsError::UnknownMember {
-            member: shortened(member),
-        },
+        Some(member) => JwsError::EmbeddedKey { member: member.into() },
+        None => JwsError::UnknownMember { member: shortened(member) },
     }
 }
 
@@ -460,9 +424,7 @@ fn check_algorithm(alg: &str) -> Result<(), JwsError> {
         "EdDSA" | "Ed25519" => Ok(()),
         // The comparison ignores case, because some verifiers accepted unsigned statements with the algorithm "nOnE".
         none if none.eq_ignore_ascii_case("none") => Err(JwsError::AlgorithmNone),
-        other => Err(JwsError::Algorithm {
-            found: shortened(other),
-        }),
+        other => Err(JwsError::Algorithm { found: shortened(other) }),
     }
 }
 

@@ -105,17 +105,11 @@ impl PublicKey {
     ///
     /// # Errors
     /// [`BadSignature`], without a reason, because the bytes come from an untrusted sender.
-    pub fn verify(
-        &self,
-        message: &[u8],
-        signature: &[u8; SIGNATURE_LEN],
-    ) -> Result<(), BadSignature> {
+    pub fn verify(&self, message: &[u8], signature: &[u8; SIGNATURE_LEN]) -> Result<(), BadSignature> {
         if signature.starts_with(&IDENTITY) {
             return Err(BadSignature);
         }
-        ED25519
-            .verify_sig(&self.0, message, signature)
-            .map_err(|_| BadSignature)
+        ED25519.verify_sig(&self.0, message, signature).map_err(|_| BadSignature)
     }
 
     /// Returns the key id: the RFC 7638 thumbprint.

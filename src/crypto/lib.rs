@@ -9,12 +9,7 @@
 
 #![cfg_attr(
     not(test),
-    deny(
-        clippy::arithmetic_side_effects,
-        clippy::float_arithmetic,
-        clippy::indexing_slicing,
-        clippy::string_slice
-    )
+    deny(clippy::arithmetic_side_effects, clippy::float_arithmetic, clippy::indexing_slicing, clippy::string_slice)
 )]
 #![cfg_attr(test, allow(clippy::unwrap_used, clippy::panic))]
 
@@ -45,7 +40,5 @@ pub use digest::{Digest, Hasher};
 pub use fingerprint::Fingerprint;
 pub use json::{JsonError, Limits as JsonLimits, NumberText, canonicalize, from_slice_strict};
 pub use jws::{Jws, JwsError, Typ};
-pub use key::{
-    BadSignature, Jwk, JwkError, Kid, PublicKey, PublicKeyError, SecretKey, UncheckedJwk,
-};
+pub use key::{BadSignature, Jwk, JwkError, Kid, PublicKey, PublicKeyError, SecretKey, UncheckedJwk};
 pub use signatures::{Signatures, VerifiedSignatures};

@@ -29,10 +29,7 @@ pub fn leaf_hash(leaf: &[u8]) -> Digest {
 
 /// Returns the hash of a node with these children.
 pub fn node_hash(left: &Digest, right: &Digest) -> Digest {
-    let hasher = Sha256::new()
-        .chain(&NODE_PREFIX)
-        .chain(left.as_bytes())
-        .chain(right.as_bytes());
+    let hasher = Sha256::new().chain(&NODE_PREFIX).chain(left.as_bytes()).chain(right.as_bytes());
     Digest::from_bytes(hasher.finish())
 }
 
@@ -49,10 +46,7 @@ pub fn root<L: AsRef<[u8]>>(leaves: impl Iterator<Item = L>) -> Digest {
 /// Returns the root of a tree from the roots of its complete subtrees, the largest and leftmost
 /// first.
 fn root_of_peaks(peaks: impl DoubleEndedIterator<Item = Digest>) -> Digest {
-    peaks
-        .rev()
-        .reduce(|right, left| node_hash(&left, &right))
-        .unwrap_or_else(|| Digest::of([]))
+    peaks.rev().reduce(|right, left| node_hash(&left, &right)).unwrap_or_else(|| Digest::of([]))
 }
 
 #[cfg(test)]

@@ -44,9 +44,7 @@ pub use checkpoint::{CHECKPOINT_BYTES_MAX, CheckpointBody, CheckpointError, sign
 pub use key_list::{KeyList, KeyListError};
 pub use keys::{KeyId, NameError, NoteKey, cosigned_text};
 pub use log::{SeatKeys, log_origin, seat_key_name};
-pub use post_quantum::{
-    PostQuantumCosigner, PostQuantumKey, PostQuantumKeyError, PostQuantumSecret,
-};
+pub use post_quantum::{PostQuantumCosigner, PostQuantumKey, PostQuantumKeyError, PostQuantumSecret};
 
 /// The maximum size of a note. Verifiers must accept at least 16 signatures, and 16 of the largest
 /// kind (5 kB) fit.
@@ -104,11 +102,9 @@ impl SignatureLine {
         check_name(name).map_err(LineError::Name)?;
         let bytes = STANDARD.decode(encoded).map_err(|_| LineError::Base64)?;
         match bytes.split_first_chunk() {
-            Some((key_id, signature)) if !signature.is_empty() => Ok(Self {
-                name: name.to_owned(),
-                key_id: KeyId(*key_id),
-                signature: signature.to_vec(),
-            }),
+            Some((key_id, signature)) if !signature.is_empty() => {
+                Ok(Self { name: name.to_owned(), key_id: KeyId(*key_id), signature: signature.to_vec() })
+            }
             Some(_) | None => Err(LineError::TooShort { found: bytes.len() }),
         }
     }
@@ -138,9 +134,7 @@ pub enum NoteError {
     /// The note has a control character other than a newline, for example a carriage return.
     #[error("byte {offset} of the note is a control character other than a newline")]
     Control { offset: usize },
-    #[error(
-        "the note must have a text, an empty line and signature lines, each ending with a newline"
-    )]
+    #[error("the note must have a text, an empty line and signature lines, each ending with a newline")]
     Form,
     #[error("the note's text does not end in a newline")]
     TextEnd,
@@ -190,20 +184,15 @@ impl Note {
     /// Parses a note. The text ends before the last empty line.
     pub fn parse(note: &[u8]) -> Result<Self, NoteError> {
         check_length(note.len())?;
-        let note = std::str::from_utf8(note).map_err(|error| NoteError::NotUtf8 {
-            offset: error.valid_up_to(),
-        })?;
+        let note = std::str::from_utf8(note).map_err(|error| NoteError::NotUtf8 { offset: error.valid_up_to() })?;
         check_controls(note)?;
         let (text, lines) = note.rsplit_once("\n\n").ok_or(NoteError::Form)?;
         let lines = lines.strip_suffix('\n').ok_or(NoteError::Form)?;
         check_count(lines.split('\n').count())?;
-        let signatures = (1_usize..).zip(lines.split('\n')).map(|(number, line)| {
-            SignatureLine::parse(line).map_err(|source| NoteError::Line { number, source })
-        });
-        Ok(Self {
-            text: format!("{text}\n"),
-            signatures: signatures.collect::<Result<_, _>>()?,
-        })
+        let signatures = (1_usize..)
+            .zip(lines.split('\n'))
+            .map(|(number, line)| SignatureLine::parse(line).map_err(|source| NoteError::Line { number, source }));
+        Ok(Self { text: format!("{text}\n"), signatures: signatures.collect::<Result<_, _>>()? })
     }
 
     /// Returns the note as text, with the same bytes that [`Note::parse`] read.
@@ -233,27 +222,18 @@ impl Note {
     ///
     /// # Errors
     /// Fails if a signature by one of `keys` is invalid, or if none of `keys` has signed.
-    pub fn verify<'k>(
-        &self,
-        keys: &'k [NoteKey],
-    ) -> Result<BTreeSet<&'k NoteKey>, VerifyNoteError> {
+    pub fn verify<'k>(&self, keys: &'k [NoteKey]) -> Result<BTreeSet<&'k NoteKey>, VerifyNoteError> {
         let mut signers = BTreeSet::new();
         for key in keys {
             for line in self.signatures.iter().filter(|line| line.is_by(key)) {
                 if !key.has_signed(&self.text, &line.signature) {
-                    return Err(VerifyNoteError::BadSignature {
-                        name: key.name().to_owned(),
-                        id: key.id(),
-                    });
+                    return Err(VerifyNoteError::BadSignature { name: key.name().to_owned(), id: key.id() });
                 }
                 signers.insert(key);
             }
         }
         if signers.is_empty() {
-            return Err(VerifyNoteError::NoKnownKey {
-                signatures: self.signatures.len(),
-                keys: keys.len(),
-            });
+            return Err(VerifyNoteError::NoKnownKey { signatures: self.signatures.len(), keys: keys.len() });
         }
         Ok(signers)
     }

@@ -39,10 +39,7 @@ mod tests {
         let quoted = |text| Quoted(text).to_string();
         assert_eq!(quoted("x5t#S256 'a'"), r#""x5t#S256 'a'""#);
         assert_eq!(quoted("\"\\"), r#""\"\\""#);
-        assert_eq!(
-            quoted("\n\u{7f}é\u{1f600}"),
-            r#""\u{a}\u{7f}\u{e9}\u{1f600}""#
-        );
+        assert_eq!(quoted("\n\u{7f}é\u{1f600}"), r#""\u{a}\u{7f}\u{e9}\u{1f600}""#);
         assert_eq!(shortened(&"é".repeat(100)), "é".repeat(64));
     }
 }

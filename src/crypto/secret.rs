@@ -38,9 +38,7 @@ mod signing;
 mod sum_of_deals;
 
 pub use announcement::{Announcement, KeySecret, KeySetup, KeySetupError};
-pub use ballot::{
-    BallotProofError, EncryptBallotError, EncryptedBallot, ProofHint, VerifiedBallot,
-};
+pub use ballot::{BallotProofError, EncryptBallotError, EncryptedBallot, ProofHint, VerifiedBallot};
 pub use ciphertexts::{Ciphertexts, DifferentOptions};
 pub use complaint::{Complaint, Verdict};
 pub use context::{BallotContext, ChoiceRule};

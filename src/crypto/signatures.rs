@@ -8,9 +8,7 @@ use std::sync::Arc;
 
 use crate::fingerprint::Fingerprint;
 use crate::key::{BadSignature, PublicKey, SIGNATURE_LEN};
-use crate::secret::{
-    BallotContext, BallotProofError, ChoiceRule, EncryptedBallot, ProofHint, VerifiedBallot,
-};
+use crate::secret::{BallotContext, BallotProofError, ChoiceRule, EncryptedBallot, ProofHint, VerifiedBallot};
 
 /// The first part of the fingerprints of secret ballots. Those of signatures begin with a public key, and nobody knows
 /// the secret key for these bytes.
@@ -41,12 +39,7 @@ impl Signatures {
     ///
     /// # Errors
     /// [`BadSignature`], like [`PublicKey::verify`].
-    pub fn verify(
-        &self,
-        key: &PublicKey,
-        message: &[u8],
-        signature: &[u8; SIGNATURE_LEN],
-    ) -> Result<(), BadSignature> {
+    pub fn verify(&self, key: &PublicKey, message: &[u8], signature: &[u8; SIGNATURE_LEN]) -> Result<(), BadSignature> {
         let Some(signatures) = &self.0 else {
             return key.verify(message, signature);
         };
@@ -130,24 +123,16 @@ mod tests {
         let [one, two] = [1, 2].map(|seed| SecretKey::from_seed(&[seed; 32]));
         let signature = one.sign(b"yes");
         for _ in 0..2 {
-            signatures
-                .verify(&one.public(), b"yes", &signature)
-                .unwrap();
+            signatures.verify(&one.public(), b"yes", &signature).unwrap();
         }
         let mut other = signature;
         other[63] ^= 1;
-        for (key, message, signature) in [
-            (&two, &b"yes"[..], &signature),
-            (&one, b"no", &signature),
-            (&one, b"yes", &other),
-        ] {
+        for (key, message, signature) in
+            [(&two, &b"yes"[..], &signature), (&one, b"no", &signature), (&one, b"yes", &other)]
+        {
             let verified = signatures.verify(&key.public(), message, signature);
             assert_eq!(verified, Err(BadSignature));
         }
-        assert_eq!(
-            seen.0.lock().unwrap().len(),
-            1,
-            "an invalid signature was cached"
-        );
+        assert_eq!(seen.0.lock().unwrap().len(), 1, "an invalid signature was cached");
     }
 }

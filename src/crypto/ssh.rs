@@ -82,10 +82,7 @@ impl SshKey {
 
 impl From<&PublicKey> for SshKey {
     fn from(key: &PublicKey) -> Self {
-        Self {
-            key_type: ED25519,
-            fields: Wire::default().string(key.to_bytes()).0,
-        }
+        Self { key_type: ED25519, fields: Wire::default().string(key.to_bytes()).0 }
     }
 }
 
@@ -185,8 +182,7 @@ impl UserCertificate<'_> {
 pub fn revocation_list(key_ids: &[String], now_s: u64) -> Vec<u8> {
     const CERTIFICATES: [u8; 1] = [0x01];
     const KEY_IDS: [u8; 1] = [0x23];
-    let (format, version, flags, reserved, comment, any_authority) =
-        (1_u32, now_s, 0_u64, "", "", "");
+    let (format, version, flags, reserved, comment, any_authority) = (1_u32, now_s, 0_u64, "", "", "");
     let header = Wire::default()
         .raw(b"SSHKRL\n\0")
         .raw(format.to_be_bytes())
@@ -199,11 +195,7 @@ pub fn revocation_list(key_ids: &[String], now_s: u64) -> Vec<u8> {
         return header.0;
     }
     let ids = key_ids.iter().fold(Wire::default(), Wire::string);
-    let section = Wire::default()
-        .string(any_authority)
-        .string(reserved)
-        .raw(KEY_IDS)
-        .string(ids.0);
+    let section = Wire::default().string(any_authority).string(reserved).raw(KEY_IDS).string(ids.0);
     header.raw(CERTIFICATES).string(section.0).0
 }
 
@@ -235,10 +227,7 @@ impl FileSignature<'_> {
         let encoded = STANDARD.encode(wire.0);
         let lines = encoded.as_bytes().chunks(ARMOR_WIDTH);
         let lines: Vec<_> = lines.map(String::from_utf8_lossy).collect();
-        format!(
-            "-----BEGIN SSH SIGNATURE-----\n{}\n-----END SSH SIGNATURE-----",
-            lines.join("\n")
-        )
+        format!("-----BEGIN SSH SIGNATURE-----\n{}\n-----END SSH SIGNATURE-----", lines.join("\n"))
     }
 
     fn header(&self) -> Vec<u8> {
@@ -286,48 +275,29 @@ mod tests {
     use super::*;
 
     /// `ssh-keygen` made this key, and printed the fingerprint in the first test.
-    const KEY: &str =
-        "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAINMy9GgCwCDBiV+cB4VO4+AJ7dq69J4tiPrGI+KkaObk";
+    const KEY: &str = "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAINMy9GgCwCDBiV+cB4VO4+AJ7dq69J4tiPrGI+KkaObk";
 
     #[test]
     fn a_key_has_the_fingerprint_that_openssh_prints_and_loses_its_comment() {
         let key: SshKey = format!("{KEY} Zoë's laptop\r\n").parse().unwrap();
         assert_eq!(key.to_string(), KEY);
-        assert_eq!(
-            key.fingerprint(),
-            "SHA256:bPday47HNCgOO0wANs+uaO4BzzUh14UyMbiYanR05Xc"
-        );
+        assert_eq!(key.fingerprint(), "SHA256:bPday47HNCgOO0wANs+uaO4BzzUh14UyMbiYanR05Xc");
     }
 
     #[test]
     fn private_keys_certificates_and_lists_of_keys_are_refused() {
         let certificate = KEY.replace(ED25519, "ssh-ed25519-cert-v01@openssh.com");
         let two = format!("{KEY}\n{KEY}");
-        for text in [
-            "",
-            "-----BEGIN OPENSSH PRIVATE KEY-----",
-            &certificate,
-            &two,
-        ] {
-            assert_eq!(
-                text.parse::<SshKey>(),
-                Err(ParseSshKeyError::Type),
-                "{text}"
-            );
+        for text in ["", "-----BEGIN OPENSSH PRIVATE KEY-----", &certificate, &two] {
+            assert_eq!(text.parse::<SshKey>(), Err(ParseSshKeyError::Type), "{text}");
         }
         let mislabelled = KEY.replace(ED25519, "ssh-rsa");
-        assert_eq!(
-            mislabelled.parse::<SshKey>(),
-            Err(ParseSshKeyError::Damaged)
-        );
+        assert_eq!(mislabelled.parse::<SshKey>(), Err(ParseSshKeyError::Damaged));
     }
 
     #[test]
     fn the_end_of_a_certificate_is_read_only_for_its_key() {
-        let (key, authority) = (
-            KEY.parse().unwrap(),
-            crate::SecretKey::from_seed(&[1; 32]).public(),
-        );
+        let (key, authority) = (KEY.parse().unwrap(), crate::SecretKey::from_seed(&[1; 32]).public());
         let certificate = UserCertificate {
             nonce: Digest::ZERO,
             key: &key,

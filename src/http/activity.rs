@@ -55,8 +55,7 @@ impl Activity {
     pub(crate) async fn wait_until_idle(&self, limit: Duration) {
         loop {
             let active_requests = self.active_requests.load(Ordering::Acquire) > 0;
-            let last_activity =
-                Duration::from_millis(self.last_activity_ms.load(Ordering::Acquire));
+            let last_activity = Duration::from_millis(self.last_activity_ms.load(Ordering::Acquire));
             let since = self.opened.elapsed().saturating_sub(last_activity);
             let rest = limit.saturating_sub(since);
             match (active_requests, rest.is_zero()) {
@@ -76,10 +75,7 @@ pub(crate) struct ActiveRequest(Arc<Activity>);
 impl ActiveRequest {
     /// Ends the handling of the request. Reading the answer's body then counts as activity.
     pub(crate) fn answer(self, body: Body) -> AnswerBody {
-        AnswerBody {
-            body,
-            activity: Arc::clone(&self.0),
-        }
+        AnswerBody { body, activity: Arc::clone(&self.0) }
     }
 }
 
@@ -100,10 +96,7 @@ impl hyper::body::Body for AnswerBody {
     type Data = Bytes;
     type Error = axum::Error;
 
-    fn poll_frame(
-        self: Pin<&mut Self>,
-        context: &mut Context<'_>,
-    ) -> Poll<Option<Result<Frame<Bytes>, axum::Error>>> {
+    fn poll_frame(self: Pin<&mut Self>, context: &mut Context<'_>) -> Poll<Option<Result<Frame<Bytes>, axum::Error>>> {
         let this = self.get_mut();
         let polled = Pin::new(&mut this.body).poll_frame(context);
         if polled.is_ready() {

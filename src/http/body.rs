@@ -48,10 +48,7 @@ pub async fn read(
     timeout: Duration,
     memory: Share,
 ) -> Result<ReceivedBody, HttpRefusal> {
-    let nothing = |share| ReceivedBody {
-        bytes: Bytes::new(),
-        share,
-    };
+    let nothing = |share| ReceivedBody { bytes: Bytes::new(), share };
     let (max, optional) = match rule {
         BodyRule::Nothing => return Ok(nothing(memory)),
         BodyRule::Json(max) => (max, false),
@@ -115,11 +112,7 @@ enum BodyOutcome {
     Stopped { at: usize, problem: HttpRefusal },
 }
 
-async fn gather(
-    incoming: &mut Body,
-    max: usize,
-    mut share: Share,
-) -> Result<BodyOutcome, HttpRefusal> {
+async fn gather(incoming: &mut Body, max: usize, mut share: Share) -> Result<BodyOutcome, HttpRefusal> {
     // A body in a single piece, which often arrives together with the head, is not copied.
     let mut first = Bytes::new();
     let mut whole = BytesMut::new();
@@ -147,11 +140,7 @@ async fn gather(
         }
         whole.extend_from_slice(&piece);
     }
-    let bytes = if whole.is_empty() {
-        first
-    } else {
-        whole.freeze()
-    };
+    let bytes = if whole.is_empty() { first } else { whole.freeze() };
     Ok(BodyOutcome::All(ReceivedBody { bytes, share }))
 }
 
@@ -195,11 +184,7 @@ mod tests {
     fn body(units: usize, ends: bool) -> Body {
         let piece = || Ok::<_, std::io::Error>(Bytes::from(vec![b' '; UNIT]));
         let pieces = stream::iter((0..units).map(move |_| piece()));
-        if ends {
-            Body::from_stream(pieces)
-        } else {
-            Body::from_stream(pieces.chain(stream::pending()))
-        }
+        if ends { Body::from_stream(pieces) } else { Body::from_stream(pieces.chain(stream::pending())) }
     }
 
     #[tokio::test(start_paused = true)]

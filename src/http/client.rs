@@ -80,13 +80,8 @@ fn forwarded_for(element: &str) -> Option<IpAddr> {
 /// Parses an address, with or without port, brackets and quotes.
 fn parse_address(text: &str) -> Option<IpAddr> {
     let text = text.trim().trim_matches('"');
-    let bare = text
-        .strip_prefix('[')
-        .and_then(|text| text.strip_suffix(']'))
-        .unwrap_or(text);
-    let address = bare
-        .parse()
-        .or_else(|_| text.parse().map(|socket: SocketAddr| socket.ip()));
+    let bare = text.strip_prefix('[').and_then(|text| text.strip_suffix(']')).unwrap_or(text);
+    let address = bare.parse().or_else(|_| text.parse().map(|socket: SocketAddr| socket.ip()));
     address.ok().map(|address: IpAddr| address.to_canonical())
 }
 
@@ -109,31 +104,15 @@ mod tests {
     #[test]
     fn trusted_proxies_name_the_clients_address() {
         for (name, value, expected) in [
-            (
-                "forwarded",
-                "for=192.0.2.60;proto=http;by=10.0.0.1",
-                "192.0.2.60",
-            ),
-            (
-                "forwarded",
-                "For=\"[2001:db8:cafe::17]:4711\"",
-                "2001:db8:cafe::17",
-            ),
-            (
-                "forwarded",
-                "for=198.51.100.9, for=192.0.2.43, for=10.9.9.9",
-                "192.0.2.43",
-            ),
+            ("forwarded", "for=192.0.2.60;proto=http;by=10.0.0.1", "192.0.2.60"),
+            ("forwarded", "For=\"[2001:db8:cafe::17]:4711\"", "2001:db8:cafe::17"),
+            ("forwarded", "for=198.51.100.9, for=192.0.2.43, for=10.9.9.9", "192.0.2.43"),
             ("forwarded", "host=\"a;b,c\";for=192.0.2.43", "192.0.2.43"),
             ("forwarded", "for=unknown", "10.0.0.1"),
             ("forwarded", "for=192.0.2.43, for=_hidden", "10.0.0.1"),
             ("forwarded", "", "10.0.0.1"),
             ("x-forwarded-for", "203.0.113.7", "203.0.113.7"),
-            (
-                "x-forwarded-for",
-                " 198.51.100.9 , 203.0.113.7:1234 ",
-                "203.0.113.7",
-            ),
+            ("x-forwarded-for", " 198.51.100.9 , 203.0.113.7:1234 ", "203.0.113.7"),
             ("x-forwarded-for", "203.0.113.7, 10.2.3.4", "203.0.113.7"),
             ("x-forwarded-for", "10.2.3.4", "10.2.3.4"),
             ("x-forwarded-for", "2001:db8::1", "2001:db8::1"),
@@ -141,37 +120,22 @@ mod tests {
         ] {
             assert_eq!(client(&[(name, value)]), expected, "{name}: {value}");
         }
-        let lines = [
-            ("x-forwarded-for", "198.51.100.9"),
-            ("x-forwarded-for", "203.0.113.7"),
-        ];
+        let lines = [("x-forwarded-for", "198.51.100.9"), ("x-forwarded-for", "203.0.113.7")];
         assert_eq!(client(&lines), "203.0.113.7");
     }
 
     #[test]
     fn forged_forwarded_headers_are_ignored() {
-        for made_up in [
-            "for=\"",
-            "for=\\\"",
-            "host=\"x, for=192.0.2.1",
-            "\"",
-            "for=192.0.2.1;x=\"",
-        ] {
+        for made_up in ["for=\"", "for=\\\"", "host=\"x, for=192.0.2.1", "\"", "for=192.0.2.1;x=\""] {
             let value = format!("{made_up}, for=203.0.113.7");
             assert_eq!(client(&[("forwarded", &value)]), "203.0.113.7", "{value}");
         }
         // It is unknown which of the headers the proxy has set.
-        let both = [
-            ("forwarded", "for=192.0.2.1"),
-            ("x-forwarded-for", "203.0.113.7"),
-        ];
+        let both = [("forwarded", "for=192.0.2.1"), ("x-forwarded-for", "203.0.113.7")];
         assert_eq!(client(&both), "10.0.0.1");
         let headers = [(FORWARDED, HeaderValue::from_static("for=192.0.2.1"))];
         let stranger = [203, 0, 113, 7].into();
-        assert_eq!(
-            address(stranger, &headers.into_iter().collect(), &[]),
-            stranger
-        );
+        assert_eq!(address(stranger, &headers.into_iter().collect(), &[]), stranger);
     }
 
     proptest::proptest! {

@@ -33,9 +33,7 @@ use tokio_util::sync::CancellationToken;
 use super::activity::Activity;
 use super::client;
 use super::io::{ClientIo, Protocol};
-use super::listener::{
-    self, ConnectionCounts, ListenerLimits, RefusalAnswer, ShutdownStages, refuse,
-};
+use super::listener::{self, ConnectionCounts, ListenerLimits, RefusalAnswer, ShutdownStages, refuse};
 use super::secure::{self, ArrivedConnection, Security};
 use crate::limits::HttpLimits;
 use crate::problem::HttpRefusal;
@@ -82,9 +80,8 @@ pub struct RequestSource {
 }
 
 /// Answers a request. A handler that keeps the connection, like a WebSocket, must follow the listener's stages itself.
-pub type RequestHandler = dyn Fn(Request<Body>, RequestSource, &ShutdownStages) -> BoxFuture<'static, Response<Body>>
-    + Send
-    + Sync;
+pub type RequestHandler =
+    dyn Fn(Request<Body>, RequestSource, &ShutdownStages) -> BoxFuture<'static, Response<Body>> + Send + Sync;
 
 /// Serves the connections of a listener.
 pub struct HttpServer {
@@ -151,12 +148,7 @@ async fn open(http: &HttpServer, stream: TcpStream) -> io::Result<Option<(Protoc
     }
 }
 
-async fn serve_requests(
-    http: &Arc<HttpServer>,
-    stream: TcpStream,
-    stages: &ShutdownStages,
-    activity: &Arc<Activity>,
-) {
+async fn serve_requests(http: &Arc<HttpServer>, stream: TcpStream, stages: &ShutdownStages, activity: &Arc<Activity>) {
     let limits = http.limits;
     let peer = match stream.peer_addr() {
         Ok(peer) => peer.ip(),
@@ -194,12 +186,7 @@ async fn serve_requests(
             let connection = http.protocols.http1.serve_connection(io, service);
             let connection = connection.with_upgrades();
             let idle = stages.close_idle.cancelled();
-            drive(
-                connection,
-                idle,
-                http1::UpgradeableConnection::graceful_shutdown,
-            )
-            .await;
+            drive(connection, idle, http1::UpgradeableConnection::graceful_shutdown).await;
         }
         Protocol::Http2 => {
             let connection = http.protocols.http2.serve_connection(io, service);

@@ -34,10 +34,7 @@ pub(crate) struct ClientIo {
 
 impl ClientIo {
     /// Reads the first bytes to detect the protocol. The caller must limit the time, since a client may send nothing.
-    pub(crate) async fn open(
-        mut stream: ClientStream,
-        write_timeout: Duration,
-    ) -> io::Result<(Protocol, Self)> {
+    pub(crate) async fn open(mut stream: ClientStream, write_timeout: Duration) -> io::Result<(Protocol, Self)> {
         let mut start = [0; H2_PREFACE.len()];
         let mut start_len = 0;
         let protocol = loop {
@@ -66,11 +63,7 @@ impl ClientIo {
     }
 
     /// Returns the progress of a write. Fails if the client has read nothing for too long.
-    fn watch<T>(
-        &mut self,
-        context: &mut Context<'_>,
-        progress: Poll<io::Result<T>>,
-    ) -> Poll<io::Result<T>> {
+    fn watch<T>(&mut self, context: &mut Context<'_>, progress: Poll<io::Result<T>>) -> Poll<io::Result<T>> {
         if progress.is_ready() {
             self.is_waiting = false;
             return progress;
@@ -88,16 +81,9 @@ impl ClientIo {
 }
 
 impl AsyncRead for ClientIo {
-    fn poll_read(
-        self: Pin<&mut Self>,
-        context: &mut Context<'_>,
-        buffer: &mut ReadBuf<'_>,
-    ) -> Poll<io::Result<()>> {
+    fn poll_read(self: Pin<&mut Self>, context: &mut Context<'_>, buffer: &mut ReadBuf<'_>) -> Poll<io::Result<()>> {
         let this = self.get_mut();
-        let rest = this
-            .start
-            .get(this.start_read..this.start_len)
-            .unwrap_or_default();
+        let rest = this.start.get(this.start_read..this.start_len).unwrap_or_default();
         if rest.is_empty() {
             return Pin::new(&mut this.stream).poll_read(context, buffer);
         }
@@ -109,11 +95,7 @@ impl AsyncRead for ClientIo {
 }
 
 impl AsyncWrite for ClientIo {
-    fn poll_write(
-        self: Pin<&mut Self>,
-        context: &mut Context<'_>,
-        bytes: &[u8],
-    ) -> Poll<io::Result<usize>> {
+    fn poll_write(self: Pin<&mut Self>, context: &mut Context<'_>, bytes: &[u8]) -> Poll<io::Result<usize>> {
         let this = self.get_mut();
         let progress = Pin::new(&mut this.stream).poll_write(context, bytes);
         this.watch(context, progress)
@@ -160,9 +142,7 @@ mod tests {
         let (mut client, server) = pair().await;
         client.write_all(sent).await.unwrap();
         client.shutdown().await.unwrap();
-        let (protocol, mut io) = ClientIo::open(ClientStream::Left(server), Duration::from_secs(1))
-            .await
-            .unwrap();
+        let (protocol, mut io) = ClientIo::open(ClientStream::Left(server), Duration::from_secs(1)).await.unwrap();
         let mut read = Vec::new();
         io.read_to_end(&mut read).await.unwrap();
         (protocol, read)
@@ -170,13 +150,7 @@ mod tests {
 
     #[tokio::test]
     async fn protocol_detection_loses_no_bytes() {
-        for sent in [
-            &b"GET / HTTP/1.1\r\n\r\n"[..],
-            b"",
-            b"P",
-            b"POST",
-            b"PRI * HTTP/2.0\r\n\r\nSM\r\n\r",
-        ] {
+        for sent in [&b"GET / HTTP/1.1\r\n\r\n"[..], b"", b"P", b"POST", b"PRI * HTTP/2.0\r\n\r\nSM\r\n\r"] {
             assert_eq!(detect(sent).await, (Protocol::Http1, sent.to_vec()));
         }
         let sent = [&H2_PREFACE[..], b"frames"].concat();
@@ -187,9 +161,7 @@ mod tests {
     async fn writes_time_out_if_the_client_does_not_read() {
         let (mut client, server) = pair().await;
         client.write_all(b"GET").await.unwrap();
-        let (_, mut io) = ClientIo::open(ClientStream::Left(server), Duration::from_millis(50))
-            .await
-            .unwrap();
+        let (_, mut io) = ClientIo::open(ClientStream::Left(server), Duration::from_millis(50)).await.unwrap();
         let block = vec![0; 1 << 20];
         let error = loop {
             if let Err(error) = io.write_all(&block).await {

@@ -36,10 +36,7 @@ pub(crate) enum ArrivedConnection {
 }
 
 /// Completes the TLS handshake, if the client begins one.
-pub(crate) async fn open(
-    security: Option<&Security>,
-    stream: TcpStream,
-) -> io::Result<ArrivedConnection> {
+pub(crate) async fn open(security: Option<&Security>, stream: TcpStream) -> io::Result<ArrivedConnection> {
     let Some(security) = security else {
         return Ok(ArrivedConnection::Stream(Either::Left(stream)));
     };

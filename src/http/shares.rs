@@ -66,19 +66,14 @@ impl Usage {
     /// Returns true if a holder may take more. The first request of a holder is refused only if not enough is left.
     fn allows(&self, holder: &Holder, more: usize) -> bool {
         let held = self.by_holder.get(holder).copied().unwrap_or(0);
-        self.free
-            .checked_sub(more)
-            .is_some_and(|left| held == 0 || held + more <= left.saturating_mul(HELD_PER_FREE))
+        self.free.checked_sub(more).is_some_and(|left| held == 0 || held + more <= left.saturating_mul(HELD_PER_FREE))
     }
 }
 
 impl LimitedResource {
     /// Creates a resource of which one holder may take up to `max`.
     pub fn per_holder(max: usize) -> Self {
-        Self(Arc::new(Mutex::new(Usage {
-            free: total_for(max),
-            by_holder: BTreeMap::new(),
-        })))
+        Self(Arc::new(Mutex::new(Usage { free: total_for(max), by_holder: BTreeMap::new() })))
     }
 
     // The data is consistent whenever the lock is free, so a poisoned lock can still be used.
@@ -94,11 +89,7 @@ impl LimitedResource {
 
     /// An empty share, which counts towards the limits of all these holders.
     pub fn empty_share(&self, holders: Vec<Holder>) -> Share {
-        Share {
-            shares: self.clone(),
-            holders,
-            held: 0,
-        }
+        Share { shares: self.clone(), holders, held: 0 }
     }
 
     /// Takes one unit for these holders. Returns `None` if one of them has reached its limit.
@@ -196,12 +187,8 @@ mod tests {
         let shares = LimitedResource::per_holder(8);
         let mut share = shares.empty_share(vec![holder(1)]);
         assert!(share.grow_to(0) && share.grow_to(3));
-        let mut other =
-            shares.empty_share(vec![holder(1), Holder::Principal(Principal::Registrar)]);
-        assert!(
-            !other.grow_to(6),
-            "two shares together exceeded the limit of their address"
-        );
+        let mut other = shares.empty_share(vec![holder(1), Holder::Principal(Principal::Registrar)]);
+        assert!(!other.grow_to(6), "two shares together exceeded the limit of their address");
         assert_eq!(shares.free(), 7);
         assert!(other.grow_to(5));
         drop(share);

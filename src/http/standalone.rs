@@ -61,8 +61,7 @@ impl HttpService {
             ..HttpLimits::default()
         };
         // Enough memory for one body on each connection.
-        let memory =
-            LimitedResource::per_holder(limits.connections_max.saturating_mul(BODY_BYTES_MAX));
+        let memory = LimitedResource::per_holder(limits.connections_max.saturating_mul(BODY_BYTES_MAX));
         let receive = from_fn(move |request, next| {
             let answered = receive(limits, memory.clone(), request, next);
             answered.map(|answer| answer.unwrap_or_else(|refusal| refusal.answer().map(Body::from)))
@@ -73,15 +72,9 @@ impl HttpService {
             handler: Box::new(move |mut request, source, _| {
                 request.extensions_mut().insert(source);
                 request.extensions_mut().insert(source.client);
-                app.clone()
-                    .oneshot(request)
-                    .map(|Ok(answer)| answer)
-                    .boxed()
+                app.clone().oneshot(request).map(|Ok(answer)| answer).boxed()
             }),
-            counts: ConnectionCounts {
-                open: metrics::Gauge::noop(),
-                refused: metrics::Counter::noop(),
-            },
+            counts: ConnectionCounts { open: metrics::Gauge::noop(), refused: metrics::Counter::noop() },
             limits,
             protocols: Protocols::new(&limits),
             security,

@@ -57,9 +57,7 @@ mod texts;
 
 pub use aegis_crypto::claims::{AgentType, BallotAnswer, Rank, Step};
 pub use authority::attested::{Attested, BoundKey, UnprovenKey};
-pub use authority::operation::{
-    ACT_LIST_MAX, ACT_TEXT_BYTES_MAX, Argument, Form, OperationSpec, STEPS, Seconds,
-};
+pub use authority::operation::{ACT_LIST_MAX, ACT_TEXT_BYTES_MAX, Argument, Form, OperationSpec, STEPS, Seconds};
 pub use authority::requests::{REQUEST_KEY_BYTES_MAX, RequestKey};
 pub use authority::signed::{
     LEEWAY_S, REQUEST_KEPT_S, STATEMENT_BYTES_MAX, StatementClock, check_order_times, check_times,
@@ -71,8 +69,8 @@ pub use decisions::approval_rules::APPROVAL_RULES_MAX;
 pub use decisions::approvers::Lapse;
 pub use decisions::demands::Demand;
 pub use decisions::detection::{
-    ANALYSER_SCORE_MIN, DetectionCounts, EXTREME_CONFIDENCE_CHARS_MIN, JUSTIFICATION_CHARS_MIN,
-    JudgementRecord, lacks_reason,
+    ANALYSER_SCORE_MIN, DetectionCounts, EXTREME_CONFIDENCE_CHARS_MIN, JUSTIFICATION_CHARS_MIN, JudgementRecord,
+    lacks_reason,
 };
 pub use decisions::overrides::{OverrideRecord, SignedOverride};
 pub use decisions::result::FullResult;
@@ -83,9 +81,7 @@ pub use documents::ballot::{Ballot, CheckedBallot, JTI_BYTES_MAX};
 pub use documents::document::{Deadline, Document, Electorate, ElectorateFilter};
 pub use documents::effects::{LedgerChange, UndoRecord};
 pub use documents::repeats::{Interval, REPEATS_MAX, Repeats};
-pub use documents::settings::{
-    AnswerVisibility, ItemLinks, NamedRule, NamedSigner, ProposalSettings,
-};
+pub use documents::settings::{AnswerVisibility, ItemLinks, NamedRule, NamedSigner, ProposalSettings};
 pub use documents::signed_ballot::{BallotHint, PreparedBallot, SignedBallot};
 pub use documents::zone::{OFFSET_CHANGES_MAX, OffsetChange, ZoneOffsets};
 pub use entry::acts;
@@ -105,17 +101,15 @@ pub use look::records::{HostSpace, LogoRecord, LogoSummary, LookRecord};
 pub use look::{FOOTER_CHARS_MAX, LOOK_TITLE_CHARS_MAX};
 pub use memory::key_stock::SECRET_BALLOTS_PARAMETER;
 pub use memory::poll::HOPS_MAX;
-pub use memory::signers::{
-    KEEP_OLD_KEY_PARAMETER, SIGNERS_PARAMETER, SIGNING_KEY_PARAMETER, SIGNING_S_MAX,
-};
+pub use memory::signers::{KEEP_OLD_KEY_PARAMETER, SIGNERS_PARAMETER, SIGNING_KEY_PARAMETER, SIGNING_S_MAX};
 pub use memory::state::Ledger;
 pub use memory::state::approval_rules::ApprovalRuleRecord;
 pub use memory::state::conduct::{ConductRecord, ContestedAnswers};
 pub use memory::state::deciders::{DeciderList, DecidersRecord, NextDeciders, SignedDeciderList};
 pub use memory::state::delegations::DelegationRecord;
 pub use memory::state::erasures::{
-    CleanedNodeRecord, ERASED, ErasureProgress, ErasureRecord, ErasureStage, ErasureState,
-    ErasureSubject, OldBallots, RetentionRecord,
+    CleanedNodeRecord, ERASED, ErasureProgress, ErasureRecord, ErasureStage, ErasureState, ErasureSubject, OldBallots,
+    RetentionRecord,
 };
 pub use memory::state::policies::{CategoryRecord, Policies, PolicyRecord};
 pub use memory::state::spaces::{EntrySpace, ProposalSpace, Quota, SpaceRecord};
@@ -126,9 +120,7 @@ pub use people::deciders::OBJECTION_S;
 pub use people::groups::GROUPS_MAX;
 pub use people::guests::GuestKeyRecord;
 pub use people::invitations::SignedInvitation;
-pub use people::invitations::record::{
-    InvitationEnd, InvitationPurpose, InvitationsRecord, RecordedInvitation,
-};
+pub use people::invitations::record::{InvitationEnd, InvitationPurpose, InvitationsRecord, RecordedInvitation};
 pub use people::keys::KEYS_MAX;
 pub use people::spaces::{DEFAULT_SPACE, SPACES_MAX};
 pub use reading::erased_rows::{RowRange, erased_rows};
@@ -136,10 +128,7 @@ pub use reading::query;
 pub use reading::remains::ErasureRemains;
 pub use reading::visible::{ReadAccess, Visible};
 pub use reading::without_spaces::WithoutSpaces;
-pub use recount::{
-    BallotFault, Decryption, DecryptionFault, Recount, RecountError, RecountTerms, Recounted,
-    Timing,
-};
+pub use recount::{BallotFault, Decryption, DecryptionFault, Recount, RecountError, RecountTerms, Recounted, Timing};
 pub use refusals::answer::{AgentReceipt, Answer, CastReceipt, Receipt};
 pub use refusals::ballot_cause::RefusalCause;
 pub use refusals::code::ProblemCode;
@@ -153,8 +142,7 @@ pub use refusals::zone::ZoneFault;
 pub use rules::ethics::{EthicalRule, Principle};
 pub use rules::meeting::{MEETING_RULES_FIELD, MeetingRules};
 pub use rules::policy::{
-    NAMED_MAX, Policy, ROUNDS_MAX, TRUSTED_MIN, VOTING_PERIOD_MAX_S, VOTING_PERIOD_MIN_S,
-    initial_policies_digest,
+    NAMED_MAX, Policy, ROUNDS_MAX, TRUSTED_MIN, VOTING_PERIOD_MAX_S, VOTING_PERIOD_MIN_S, initial_policies_digest,
 };
 pub use rules::report_weights::{REPORT_WEIGHTS_FIELD, ReportWeights};
 pub use rules::requirement::{FALLBACK_ROUND, LeadRule, Requirement, ShareBase, ShareComparison};
@@ -179,37 +167,30 @@ pub use signers::sessions::REJOIN_MS;
 pub use signers::ssh::{SshRequest, SshSettings};
 pub use signers::subject::{SignerProposal, SignerSubject};
 pub use signers::submission::SIGNERS_MAX;
-pub use tables::archive::{
-    Archive, ArchiveError, Change, RowGroup, RowVersion, ScanOrder, Visitor,
-};
+pub use tables::archive::{Archive, ArchiveError, Change, RowGroup, RowVersion, ScanOrder, Visitor};
 pub use tables::ballot_form::BallotForm;
 pub use tables::duties;
 pub use tables::epochs::Epoch;
 pub use tables::genesis::{Genesis, GenesisDocument, GenesisError, GenesisSeat};
 pub use tables::record::{
-    AgentKey, AgentRecord, AgentSummary, Answered, AnswersRecord, AppealDecision, AppealRecord,
-    Appellant, BallotRecord, Chore, ClosedVoting, ClosingRecord, CommitteeChange, CommitteeRecord,
-    CoreRecord, Effect, Elector, ElectorateRecord, EncryptedSum, EventRecord, EvidenceRecord,
-    FoundingRecord, FrozenTerms, GivenKeyBallots, HeldKey, INCLUSION_GRACE_MS, JointKeyRecord,
-    Justification, KeyQueueRecord, KeyStage, NoPower, OmissionsRecord, OmittedBallot,
-    OrderSeqRecord, PartialDecryptionsRecord, PreviousShares, ProposalRecord, Record, Report,
-    RequestRecord, RetiredKeyRecord, RoundRecord, SeatRecord, SettingRecord, Stake,
-    SuspiciousPattern, Tally, TimedKey, TokenGrant, TokenHolder, TokenRecord, TokenRole,
-    UncertifiedRecord, WaitingRound, key,
+    AgentKey, AgentRecord, AgentSummary, Answered, AnswersRecord, AppealDecision, AppealRecord, Appellant,
+    BallotRecord, Chore, ClosedVoting, ClosingRecord, CommitteeChange, CommitteeRecord, CoreRecord, Effect, Elector,
+    ElectorateRecord, EncryptedSum, EventRecord, EvidenceRecord, FoundingRecord, FrozenTerms, GivenKeyBallots, HeldKey,
+    INCLUSION_GRACE_MS, JointKeyRecord, Justification, KeyQueueRecord, KeyStage, NoPower, OmissionsRecord,
+    OmittedBallot, OrderSeqRecord, PartialDecryptionsRecord, PreviousShares, ProposalRecord, Record, Report,
+    RequestRecord, RetiredKeyRecord, RoundRecord, SeatRecord, SettingRecord, Stake, SuspiciousPattern, Tally, TimedKey,
+    TokenGrant, TokenHolder, TokenRecord, TokenRole, UncertifiedRecord, WaitingRound, key,
 };
 pub use tables::record::{
-    AuthorSignature, Departure, DepartureCause, DepartureRecord, FormerSigningKey,
-    IgnoredDelegations, InvalidShareRecord, OpenSession, SafeOwners, SignatureRecord,
-    SignedOwnerChange, SignerRecord, SignerUse, SignersStateRecord, SigningProgress, SigningRecord,
-    SigningSessions, SlotRecord, ThresholdSignature,
+    AuthorSignature, Departure, DepartureCause, DepartureRecord, FormerSigningKey, IgnoredDelegations,
+    InvalidShareRecord, OpenSession, SafeOwners, SignatureRecord, SignedOwnerChange, SignerRecord, SignerUse,
+    SignersStateRecord, SigningProgress, SigningRecord, SigningSessions, SlotRecord, ThresholdSignature,
 };
 pub use tables::record::{
-    BallotRetentionRecord, BallotRule, DeletedBallots, LastCall, MeetingTerms, RecordedExport,
-    SpaceDeletion,
+    BallotRetentionRecord, BallotRule, DeletedBallots, LastCall, MeetingTerms, RecordedExport, SpaceDeletion,
 };
 pub use tables::statement::{
-    Difference, NextCommittee, Statement, StatementError, VotingTerms, evidence_digest,
-    objections_digest,
+    Difference, NextCommittee, Statement, StatementError, VotingTerms, evidence_digest, objections_digest,
 };
 pub use tables::table::Table;
 pub use tables::terms::{OptionTerms, Terms};
@@ -222,19 +203,18 @@ pub use types::condition::{Condition, Field, Scalar};
 pub use types::counting::{CountingSettings, LaterCounting, Majority, NONE_OPTION, PresentRule};
 pub use types::event::{Event, EventKind, EventPosition};
 pub use types::ids::{
-    AgentId, AgentNo, ErasureNo, IdError, LedgerTime, LogIndex, Name, OptionId, Ordinal,
-    ProposalNo, SeatName, SpaceId, TokenNo, VoteId,
+    AgentId, AgentNo, ErasureNo, IdError, LedgerTime, LogIndex, Name, OptionId, Ordinal, ProposalNo, SeatName, SpaceId,
+    TokenNo, VoteId,
 };
 pub use types::image::{Image, ImageFormat, LOGO_BYTES_MAX, LOGO_PIXELS_MAX, LogoError};
 pub use types::joint_key::{JointKeyId, JointKeyMessage, JointKeyStep, SeatSignature};
 pub use types::kinds::{
-    Category, DelegationScope, EarlyClose, ErasureGround, EvidenceKind, Method, Outcome,
-    PowerSource, ProposalType, Role, RoleError, ScopeError, Standing, TakesOptions, Tie,
+    Category, DelegationScope, EarlyClose, ErasureGround, EvidenceKind, Method, Outcome, PowerSource, ProposalType,
+    Role, RoleError, ScopeError, Standing, TakesOptions, Tie,
 };
 pub use types::level::{
-    ELECTORATE_MAX, Level, MEETING_TALLY_VERSION, SECRET_MEETING_TALLY_VERSION,
-    SECRET_SETTINGS_TALLY_VERSION, SECRET_TALLY_VERSION, SETTINGS_TALLY_VERSION,
-    is_secret_tally_version, opening_tally_version,
+    ELECTORATE_MAX, Level, MEETING_TALLY_VERSION, SECRET_MEETING_TALLY_VERSION, SECRET_SETTINGS_TALLY_VERSION,
+    SECRET_TALLY_VERSION, SETTINGS_TALLY_VERSION, is_secret_tally_version, opening_tally_version,
 };
 pub use types::lifecycle::{Cause, Status, TRANSITIONS, Transition, to_markdown as life_cycle};
 pub use types::number::{NumberError, Ppb, Ratio};
@@ -242,6 +222,4 @@ pub use types::numbers::position_in_round;
 pub use types::principal::{AuthorizedGroup, Principal};
 pub use types::salted::{salted, without_salt};
 pub use types::signing::{AddressClaim, SignatureId, SigningMessage, SigningStep, SigningTurn};
-pub use types::tier::{
-    RequiredTier, TIER_AMOUNT_MAX, TIER_SETS_MAX, TIERS_MAX, Tier, WINDOW_PROPOSALS_MAX,
-};
+pub use types::tier::{RequiredTier, TIER_AMOUNT_MAX, TIER_SETS_MAX, TIERS_MAX, Tier, WINDOW_PROPOSALS_MAX};

@@ -32,13 +32,7 @@ impl AdmissionControl {
         callers: CallerCheck,
         distrust: Option<Arc<DistrustedNodes>>,
     ) -> Self {
-        Self {
-            store,
-            free_floor_bytes,
-            callers,
-            distrust,
-            timestamps_refused: AtomicU64::new(0),
-        }
+        Self { store, free_floor_bytes, callers, distrust, timestamps_refused: AtomicU64::new(0) }
     }
 
     /// Whether the cluster has a committee, or this node has the key of a seat in a future one.
@@ -62,9 +56,7 @@ impl AdmissionControl {
     /// Returns the nodes that this one does not accept as leaders, with the validators' complaint.
     pub(crate) fn distrusted(&self) -> BTreeMap<NodeId, LeaderFault> {
         let distrust = self.distrust.as_ref();
-        distrust
-            .map(|distrust| distrust.nodes())
-            .unwrap_or_default()
+        distrust.map(|distrust| distrust.nodes()).unwrap_or_default()
     }
 
     /// Returns how many of the leader's log entries were refused because their timestamps were too far ahead.
@@ -91,10 +83,7 @@ impl AdmissionControl {
         match EntrySource::of(from, entry) {
             EntrySource::Sender => Ok(()),
             EntrySource::OtherNode => Err(Decline::Unreadable),
-            EntrySource::Client
-                if !self.level().doubts_members()
-                    || str::from_utf8(credential).is_ok_and(proves) =>
-            {
+            EntrySource::Client if !self.level().doubts_members() || str::from_utf8(credential).is_ok_and(proves) => {
                 Ok(())
             }
             EntrySource::Client => Err(Decline::Unauthorized),
@@ -133,9 +122,9 @@ impl EntrySource {
     fn of(from: NodeId, entry: &Entry) -> Self {
         // This match has no wildcard, so that a new command does not compile until it is listed.
         let is_own = match &entry.command {
-            Command::Restored { .. }
-            | Command::RaiseLevel { .. }
-            | Command::ChangeMember { .. } => return Self::OtherNode,
+            Command::Restored { .. } | Command::RaiseLevel { .. } | Command::ChangeMember { .. } => {
+                return Self::OtherNode;
+            }
             Command::ReportCleaning { node, .. } if *node != from.get() => return Self::OtherNode,
             Command::Cast(_) => entry.principal == Principal::Voters,
             Command::Tick
@@ -146,14 +135,10 @@ impl EntrySource {
             | Command::Decrypt { .. }
             | Command::Sign(_)
             | Command::PostQuantum(
-                PostQuantumStep::Announce(_)
-                | PostQuantumStep::SignList(_)
-                | PostQuantumStep::Prove(..),
+                PostQuantumStep::Announce(_) | PostQuantumStep::SignList(_) | PostQuantumStep::Prove(..),
             ) => entry.principal == Principal::System,
             // Validators submit these again, and the ledger verifies them.
-            Command::Signed { .. } => {
-                entry.request.is_none() && query::MeetingStatement::of(&entry.command).is_some()
-            }
+            Command::Signed { .. } => entry.request.is_none() && query::MeetingStatement::of(&entry.command).is_some(),
             Command::RegisterAgents(_)
             | Command::RemoveAgent { .. }
             | Command::ReplaceKey { .. }
@@ -186,13 +171,12 @@ impl Admission for AdmissionControl {
             );
             Decline::Unreadable
         })?;
-        self.check_sender(from, &entry, credential)
-            .inspect_err(|_| {
-                tracing::warn!(
-                    target: targets::ADMISSION, node = from.get(), kind = entry.command.kind(),
-                    "refused a command that this node may not forward"
-                );
-            })
+        self.check_sender(from, &entry, credential).inspect_err(|_| {
+            tracing::warn!(
+                target: targets::ADMISSION, node = from.get(), kind = entry.command.kind(),
+                "refused a command that this node may not forward"
+            );
+        })
     }
 
     fn forwards_credentials(&self) -> bool {

@@ -118,19 +118,14 @@ impl ApiCertificate {
         let leaf = current.end_entity_cert().ok()?;
         let (_, parsed) = parse_x509_certificate(leaf).ok()?;
         let host = address.rsplit_once(':')?.0.trim_matches(['[', ']']);
-        let named = verify_server_name(
-            &ParsedCertificate::try_from(leaf).ok()?,
-            &ServerName::try_from(host).ok()?,
-        );
+        let named = verify_server_name(&ParsedCertificate::try_from(leaf).ok()?, &ServerName::try_from(host).ok()?);
         (named.is_err() && parsed.issuer().to_string().starts_with(OWN_ISSUER)).then(|| {
             let problem = format!(
                 "clients refuse this node at {address}, since {} is for other hosts",
                 self.certificate.display()
             );
-            Alarm::new("certificate_name", problem).with_remedy(format!(
-                "renew it with {}",
-                RemedyCommand::RenewFor { id: node, host }
-            ))
+            Alarm::new("certificate_name", problem)
+                .with_remedy(format!("renew it with {}", RemedyCommand::RenewFor { id: node, host }))
         })
     }
 
@@ -149,10 +144,7 @@ impl ApiCertificate {
         let key = read(&self.certificate, &self.key, &self.provider)?;
         let validity = validity(&key, &self.certificate)?;
         self.check(&validity)?;
-        Ok(LoadedCertificate {
-            key,
-            ends: *validity.end(),
-        })
+        Ok(LoadedCertificate { key, ends: *validity.end() })
     }
 
     /// Uses a new certificate for new connections.
@@ -212,22 +204,12 @@ pub fn follow_certificate(certificate: &Path, key: &Path, warn: fn(String)) -> R
         loop {
             files.changed().await;
             match served.successor() {
-                Ok(successor) => {
-                    *served
-                        .current
-                        .write()
-                        .unwrap_or_else(PoisonError::into_inner) = successor.key
-                }
-                Err(error) => warn(format!(
-                    "cannot use the changed certificate; the old one stays in use: {error:#}"
-                )),
+                Ok(successor) => *served.current.write().unwrap_or_else(PoisonError::into_inner) = successor.key,
+                Err(error) => warn(format!("cannot use the changed certificate; the old one stays in use: {error:#}")),
             }
         }
     });
-    Ok(Security {
-        tls,
-        plain_http: false,
-    })
+    Ok(Security { tls, plain_http: false })
 }
 
 /// Fails unless the certificate belongs to the key.
@@ -240,21 +222,13 @@ fn read(certificate: &Path, key: &Path, provider: &CryptoProvider) -> Result<Arc
     let pem = fs::read(certificate).with_context(unreadable)?;
     let chain = CertificateDer::pem_slice_iter(&pem).collect::<Result<Vec<_>, _>>();
     let chain = chain.with_context(unreadable)?;
-    ensure!(
-        !chain.is_empty(),
-        "{} has no certificate",
-        certificate.display()
-    );
+    ensure!(!chain.is_empty(), "{} has no certificate", certificate.display());
     let pem = secret::read_certificate_key(key)?;
     let secret = PrivateKeyDer::from_pem_slice(pem.as_bytes())
         .with_context(|| format!("{} is not a private key", key.display()))?;
     let certified = CertifiedKey::from_der(chain, secret, provider);
     let certified = certified.with_context(|| {
-        format!(
-            "the certificate {} and the private key {} do not match",
-            certificate.display(),
-            key.display()
-        )
+        format!("the certificate {} and the private key {} do not match", certificate.display(), key.display())
     })?;
     Ok(Arc::new(certified))
 }

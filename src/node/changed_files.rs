@@ -12,12 +12,7 @@ pub(crate) struct WatchedFiles(Vec<(PathBuf, Option<SystemTime>)>);
 impl WatchedFiles {
     /// Call this before reading the files, so that no change is missed.
     pub(crate) fn new(paths: &[&Path]) -> Self {
-        Self(
-            paths
-                .iter()
-                .map(|path| (path.to_path_buf(), modified(path)))
-                .collect(),
-        )
+        Self(paths.iter().map(|path| (path.to_path_buf(), modified(path))).collect())
     }
 
     /// Returns once a file has changed since the last call.

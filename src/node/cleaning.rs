@@ -14,8 +14,7 @@ use aegis_api::metrics as catalogue;
 use aegis_committee::KeyPrefix;
 use aegis_drafting::Drafting;
 use aegis_ledger::{
-    CleanedNodeRecord, Command, Entry, KeyQueueRecord, LedgerTime, LogIndex, Principal,
-    Record as _, erased_rows,
+    CleanedNodeRecord, Command, Entry, KeyQueueRecord, LedgerTime, LogIndex, Principal, Record as _, erased_rows,
 };
 use aegis_raft::{Clock, RaftNode};
 use aegis_storage::Store;
@@ -78,12 +77,7 @@ impl FileCleaner {
         loop {
             pending.set(flag(false));
             let clean = last.map_or(LogIndex(0), |last| last.index);
-            if self
-                .erased
-                .wait_for(|erased| *erased > clean)
-                .await
-                .is_err()
-            {
+            if self.erased.wait_for(|erased| *erased > clean).await.is_err() {
                 return;
             }
             pending.set(flag(true));
@@ -115,11 +109,7 @@ impl FileCleaner {
 
     /// The ledger has a report too, but the leader can write that one.
     fn last_report(&self) -> Result<Option<CleanedNodeRecord>> {
-        let record = own_records::read(
-            &self.store,
-            KeyPrefix::Cleaning,
-            "record of the last cleaning",
-        )?;
+        let record = own_records::read(&self.store, KeyPrefix::Cleaning, "record of the last cleaning")?;
         Ok(record.map(|CleaningRecord::V1 { index, at }| CleanedNodeRecord { index, at }))
     }
 
@@ -136,17 +126,12 @@ impl FileCleaner {
             let rows = erased_rows(&store.view(), last)?;
             Ok(store.clean(index.0, &rows)?)
         };
-        tokio::task::spawn_blocking(clean)
-            .await
-            .context("the cleaning panicked")??;
+        tokio::task::spawn_blocking(clean).await.context("the cleaning panicked")??;
         self.drafting.erase().await?;
         let entry = Entry {
             principal: Principal::System,
             request: None,
-            command: Command::ReportCleaning {
-                node: self.raft.id().get(),
-                index,
-            },
+            command: Command::ReportCleaning { node: self.raft.id().get(), index },
         };
         self.raft.submit(entry.encode().into()).await?;
         tracing::info!(
@@ -155,14 +140,8 @@ impl FileCleaner {
             "erased texts were removed from this node's files"
         );
         let at = LedgerTime(self.clock.now_ms());
-        let (store, record) = (
-            self.store.clone(),
-            own_records::encode(&CleaningRecord::V1 { index, at }),
-        );
-        tokio::task::spawn_blocking(move || {
-            own_records::save(&store, [(KeyPrefix::Cleaning, record)])
-        })
-        .await??;
+        let (store, record) = (self.store.clone(), own_records::encode(&CleaningRecord::V1 { index, at }));
+        tokio::task::spawn_blocking(move || own_records::save(&store, [(KeyPrefix::Cleaning, record)])).await??;
         Ok(CleanedNodeRecord { index, at })
     }
 }

@@ -5,8 +5,7 @@ use std::sync::Arc;
 
 use aegis_config::Config;
 use aegis_peers::{
-    ClusterId, Credentials, Endpoint, Incarnation, NodeId, PeerAddress, PeerIdentity, Peers,
-    StoreId, TransportLimits,
+    ClusterId, Credentials, Endpoint, Incarnation, NodeId, PeerAddress, PeerIdentity, Peers, StoreId, TransportLimits,
 };
 use aegis_raft::Roster;
 use aegis_storage::Store;
@@ -32,11 +31,7 @@ impl Connections {
             .context("the limits for connections to other nodes are wrong")?;
         let endpoint = Arc::new(endpoint.with_observer(setup.observers.peers()));
         let addresses = configured_addresses(&setup.config);
-        Ok(Self {
-            roster,
-            peers: Peers::with_second_addresses(Arc::clone(&endpoint), addresses),
-            endpoint,
-        })
+        Ok(Self { roster, peers: Peers::with_second_addresses(Arc::clone(&endpoint), addresses), endpoint })
     }
 }
 

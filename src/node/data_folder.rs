@@ -12,11 +12,7 @@ use crate::observe::metrics::Observers;
 use crate::observe::targets;
 
 /// Opens the data folder that `aegis init` or a restore created.
-pub(crate) fn open_store(
-    config: &Config,
-    genesis: &Genesis,
-    observers: &Observers,
-) -> Result<Store> {
+pub(crate) fn open_store(config: &Config, genesis: &Genesis, observers: &Observers) -> Result<Store> {
     let dir = &config.storage.dir;
     let options = aegis_storage::StoreOptions {
         open_tables_max: FileBudget::granted(&config.api).tables,
@@ -34,12 +30,7 @@ pub(crate) fn open_store(
         );
     }
     if identity.node_id != config.node.id {
-        bail!(
-            "{} belongs to node {}, but `node.id` is {}",
-            dir.display(),
-            identity.node_id,
-            config.node.id
-        );
+        bail!("{} belongs to node {}, but `node.id` is {}", dir.display(), identity.node_id, config.node.id);
     }
     Store::open_checked(folder).with_context(failed)
 }
@@ -47,9 +38,7 @@ pub(crate) fn open_store(
 /// Fails if there is no data folder. A node never creates its own: after losing the old one, it could vote again in a
 /// term in which it has voted.
 pub(crate) fn check_store(dir: &Path) -> Result<()> {
-    let exists = dir
-        .try_exists()
-        .with_context(|| format!("cannot access {}", dir.display()))?;
+    let exists = dir.try_exists().with_context(|| format!("cannot access {}", dir.display()))?;
     ensure!(
         exists,
         "there is no data folder {}. Is its disk mounted? If it was lost, this node cannot return under its id: \
@@ -70,8 +59,7 @@ pub(crate) fn disk_encryption(config: &StorageConfig) -> Result<&'static str> {
             );
             DiskEncryption::Unknown
         }
-        found => found
-            .with_context(|| format!("cannot find out whether {} is encrypted", dir.display()))?,
+        found => found.with_context(|| format!("cannot find out whether {} is encrypted", dir.display()))?,
     };
     match config.encryption {
         DiskEncryptionPolicy::Declared if !found.is_encrypted() => return Ok("declared"),

@@ -7,8 +7,7 @@ use aegis_answers::node::Alarm;
 use aegis_drafting::{CallFailure, DraftCluster, Drafting, DraftingError, FOLDER};
 use aegis_ledger::{Archive, LedgerTime, LogIndex};
 use aegis_peers::{
-    ErrorChain, Lane, MESSAGE_BYTES_MAX, NodeId, PeerError, PeerMethod, PeerRefusal, Peers,
-    RefusalCode,
+    ErrorChain, Lane, MESSAGE_BYTES_MAX, NodeId, PeerError, PeerMethod, PeerRefusal, Peers, RefusalCode,
 };
 use aegis_raft::{Clock as _, RaftNode, SystemClock};
 use aegis_storage::Store;
@@ -20,8 +19,7 @@ use tokio::sync::{Mutex, watch};
 use super::machine::LedgerProgress;
 
 /// The method for all messages about drafts.
-pub(crate) const DRAFTS: PeerMethod =
-    PeerMethod::call("/drafts", Lane::Bulk, MESSAGE_BYTES_MAX, MESSAGE_BYTES_MAX);
+pub(crate) const DRAFTS: PeerMethod = PeerMethod::call("/drafts", Lane::Bulk, MESSAGE_BYTES_MAX, MESSAGE_BYTES_MAX);
 
 struct NodeDraftCluster {
     raft: Arc<RaftNode>,
@@ -36,20 +34,12 @@ struct ErasureWatch {
     next: watch::Receiver<Option<LedgerTime>>,
 }
 
-pub(super) fn open(
-    raft: &Arc<RaftNode>,
-    store: &Store,
-    peers: &Peers,
-    progress: &LedgerProgress,
-) -> Arc<Drafting> {
+pub(super) fn open(raft: &Arc<RaftNode>, store: &Store, peers: &Peers, progress: &LedgerProgress) -> Arc<Drafting> {
     let cluster = NodeDraftCluster {
         raft: Arc::clone(raft),
         store: store.clone(),
         peers: peers.clone(),
-        erasures: Mutex::new(ErasureWatch {
-            erased: progress.erased.clone(),
-            next: progress.next_erasure.clone(),
-        }),
+        erasures: Mutex::new(ErasureWatch { erased: progress.erased.clone(), next: progress.next_erasure.clone() }),
     };
     Drafting::new(store.dir().join(FOLDER), Arc::new(cluster))
 }
@@ -84,19 +74,12 @@ impl DraftCluster for NodeDraftCluster {
         self.peers.nodes().into_iter().map(NodeId::get).collect()
     }
 
-    fn call(
-        &self,
-        peer: u64,
-        message: Vec<u8>,
-        timeout: Duration,
-    ) -> BoxFuture<'_, Result<Vec<u8>, CallFailure>> {
+    fn call(&self, peer: u64, message: Vec<u8>, timeout: Duration) -> BoxFuture<'_, Result<Vec<u8>, CallFailure>> {
         let peer = NodeId::new(peer).expect("the number comes from `peers`");
         async move {
             match self.peers.call(peer, DRAFTS, message.into(), timeout).await {
                 Ok(answer) => Ok(answer.into()),
-                Err(PeerError::Refused { source, .. })
-                    if source.code() == RefusalCode::UnknownMethod =>
-                {
+                Err(PeerError::Refused { source, .. }) if source.code() == RefusalCode::UnknownMethod => {
                     Err(CallFailure::Unsupported)
                 }
                 Err(error) => Err(CallFailure::Failed(ErrorChain(&error).to_string())),

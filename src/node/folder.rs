@@ -82,10 +82,7 @@ pub const ADMINISTRATOR_KEY: &str = "administrator.pem";
 /// The key files of this many administrators.
 pub fn administrator_keys(operator: &Path, count: u64) -> Vec<PathBuf> {
     let others = (2..=count).map(|number| format!("administrator-{number}.pem"));
-    std::iter::once(ADMINISTRATOR_KEY.to_owned())
-        .chain(others)
-        .map(|name| operator.join(name))
-        .collect()
+    std::iter::once(ADMINISTRATOR_KEY.to_owned()).chain(others).map(|name| operator.join(name)).collect()
 }
 
 /// Whether a new node gets a data folder.
@@ -147,11 +144,7 @@ impl ClusterFolder {
     /// Returns the path of a public file, or that of its copy in the operator's folder if only this is left.
     fn public_file(&self, name: &str) -> PathBuf {
         let (place, copy) = (self.0.join(name), self.operator().join(name));
-        if !place.exists() && copy.exists() {
-            copy
-        } else {
-            place
-        }
+        if !place.exists() && copy.exists() { copy } else { place }
     }
 
     /// Creates the public files again from their copies.
@@ -179,10 +172,7 @@ impl ClusterFolder {
             register.plain_http = config.api.plain_http;
             let own = (id, config.api.listen.to_string());
             for (id, api_address) in std::iter::once(own).chain(founders) {
-                let node = RecordedNode {
-                    api_address,
-                    ..RecordedNode::default()
-                };
+                let node = RecordedNode { api_address, ..RecordedNode::default() };
                 register.nodes.insert(id, node);
             }
         }
@@ -304,36 +294,20 @@ impl ClusterFolder {
         let mut ids = Vec::new();
         for entry in fs::read_dir(&self.0).with_context(unreadable)? {
             let name = entry.with_context(unreadable)?.file_name();
-            ids.extend(
-                name.to_str()
-                    .and_then(|name| name.strip_prefix("node-")?.parse::<u64>().ok()),
-            );
+            ids.extend(name.to_str().and_then(|name| name.strip_prefix("node-")?.parse::<u64>().ok()));
         }
         ids.sort_unstable();
         Ok(ids)
     }
 
     /// Creates the folder of a new cluster. It overwrites nothing, and removes what it created if it fails.
-    pub fn create(
-        dir: &Path,
-        name: &str,
-        administrators: u64,
-        nodes: &[NodePlan],
-    ) -> FolderResult<(Self, Digest)> {
+    pub fn create(dir: &Path, name: &str, administrators: u64, nodes: &[NodePlan]) -> FolderResult<(Self, Digest)> {
         let folder = Self(dir.to_owned());
         let cluster_id = in_new_folder(dir, || {
-            secret::create_public(
-                &dir.join(".gitignore"),
-                b"# This folder has private keys.\n*\n",
-            )?;
+            secret::create_public(&dir.join(".gitignore"), b"# This folder has private keys.\n*\n")?;
             let roots = folder.make_roots(name, administrators, nodes)?;
             for node in nodes {
-                roots.make(
-                    &folder.node(node.id),
-                    node,
-                    nodes,
-                    StoreFolder::Make { incarnation: 0 },
-                )?;
+                roots.make(&folder.node(node.id), node, nodes, StoreFolder::Make { incarnation: 0 })?;
             }
             folder.remember(nodes, &[])?;
             Ok(roots.genesis.cluster_id())
@@ -371,12 +345,7 @@ impl ClusterFolder {
     }
 
     /// Creates the files that all nodes of a new cluster share, and the operator's secrets.
-    fn make_roots(
-        &self,
-        name: &str,
-        administrators: u64,
-        nodes: &[NodePlan],
-    ) -> FolderResult<NodeFolderInput> {
+    fn make_roots(&self, name: &str, administrators: u64, nodes: &[NodePlan]) -> FolderResult<NodeFolderInput> {
         secret::create_folder(&self.operator())?;
         let registrar = new_key(&self.registrar_key())?;
         let administrators = self.administrator_keys(administrators);
@@ -408,8 +377,7 @@ impl ClusterFolder {
         let (genesis, path) = (self.read_genesis()?, self.public_file(AUTHORITY));
         let key = secret::read(&self.authority_key())?;
         let authority = if path.exists() {
-            let certificate =
-                String::from_utf8(read_public(&path)?).context(path.display().to_string())?;
+            let certificate = String::from_utf8(read_public(&path)?).context(path.display().to_string())?;
             Credential { certificate, key }
         } else {
             // `ca.pem` is missing, so the certificate is created again from the authority's key.
@@ -417,9 +385,7 @@ impl ClusterFolder {
             secret::create_public(&path, authority.certificate.as_bytes())?;
             authority
         };
-        let Register {
-            plain_http, names, ..
-        } = self.register()?;
+        let Register { plain_http, names, .. } = self.register()?;
         Ok(NodeFolderInput {
             genesis,
             authority,
@@ -444,34 +410,16 @@ struct NodeFolderInput {
 }
 
 impl NodeFolderInput {
-    fn make(
-        &self,
-        dir: &Path,
-        node: &NodePlan,
-        founders: &[NodePlan],
-        store: StoreFolder,
-    ) -> FolderResult<()> {
+    fn make(&self, dir: &Path, node: &NodePlan, founders: &[NodePlan], store: StoreFolder) -> FolderResult<()> {
         in_new_folder(dir, || self.fill(dir, node, founders, store))
     }
 
-    fn fill(
-        &self,
-        dir: &Path,
-        node: &NodePlan,
-        founders: &[NodePlan],
-        store: StoreFolder,
-    ) -> FolderResult<()> {
-        let names = if node.names.is_empty() {
-            &self.names
-        } else {
-            &node.names
-        };
+    fn fill(&self, dir: &Path, node: &NodePlan, founders: &[NodePlan], store: StoreFolder) -> FolderResult<()> {
+        let names = if node.names.is_empty() { &self.names } else { &node.names };
         let hosts = [std::slice::from_ref(&node.host), names].concat();
         self.certify(dir, node.id, &hosts, node.own_keys.as_ref())?;
         let config = node.config(self.admin_token, self.plain_http, founders);
-        let config = config
-            .to_toml()
-            .context("cannot write the node's configuration")?;
+        let config = config.to_toml().context("cannot write the node's configuration")?;
         let config = format!(
             "# Node {} of a cluster made by `aegis init`. Every key is explained in\n\
              # aegis.example.toml; what is not set here has its default.\n\n{config}",
@@ -516,13 +464,9 @@ fn in_new_folder<T>(dir: &Path, make: impl FnOnce() -> FolderResult<T>) -> Folde
     };
     make().map_err(|failure| match remove(dir, was_there) {
         Ok(()) => failure,
-        Err(error) => FolderError::HalfMade {
-            left: HalfMadeFolder {
-                dir: dir.to_owned(),
-                error,
-            },
-            source: Box::new(failure),
-        },
+        Err(error) => {
+            FolderError::HalfMade { left: HalfMadeFolder { dir: dir.to_owned(), error }, source: Box::new(failure) }
+        }
     })
 }
 
@@ -572,9 +516,7 @@ fn random() -> FolderResult<[u8; 32]> {
 
 /// Returns the seats for a new genesis document, in the order of the nodes, and new keys for those that have none.
 fn seats(nodes: &[NodePlan]) -> FolderResult<(Vec<GenesisSeat>, Vec<SeatKey>)> {
-    let planned = nodes
-        .iter()
-        .flat_map(|node| node.seats().into_iter().map(move |seat| (node, seat)));
+    let planned = nodes.iter().flat_map(|node| node.seats().into_iter().map(move |seat| (node, seat)));
     let (mut seats, mut keys) = (Vec::new(), Vec::new());
     for (number, (node, seat)) in (0..).zip(planned) {
         let name = seat.name.clone();
@@ -583,20 +525,11 @@ fn seats(nodes: &[NodePlan]) -> FolderResult<(Vec<GenesisSeat>, Vec<SeatKey>)> {
             _ => {
                 let key = SecretKey::generate().map_err(FolderError::other)?;
                 let (node, public_key) = (node.id, key.public().into());
-                keys.push(SeatKey {
-                    node,
-                    seat,
-                    public: public_key,
-                    key: Some(key),
-                });
+                keys.push(SeatKey { node, seat, public: public_key, key: Some(key) });
                 public_key
             }
         };
-        seats.push(GenesisSeat {
-            seat: number,
-            name,
-            public_key,
-        });
+        seats.push(GenesisSeat { seat: number, name, public_key });
     }
     Ok((seats, keys))
 }
@@ -614,15 +547,11 @@ fn genesis(
         created_at: format!("{:.0}", jiff::Timestamp::now()),
         nonce: Digest::from_bytes(random()?),
         registrar: Jwk::from(registrar.public()),
-        administrators: administrators
-            .iter()
-            .map(|key| Jwk::from(key.public()))
-            .collect(),
+        administrators: administrators.iter().map(|key| Jwk::from(key.public())).collect(),
         policies: initial_policies_digest(),
         committee,
     };
-    let mut bytes =
-        serde_json::to_vec_pretty(&document).context("cannot write the genesis document")?;
+    let mut bytes = serde_json::to_vec_pretty(&document).context("cannot write the genesis document")?;
     bytes.push(b'\n');
     Genesis::parse(bytes).map_err(FolderError::other)
 }

@@ -19,10 +19,8 @@ pub(super) enum FoundingRole {
 /// Founds the cluster if this node is one of its founders and has no log yet.
 pub(super) async fn found_cluster(config: &Config, raft: &RaftNode) -> Result<()> {
     if config.is_founder() {
-        let founded = raft
-            .bootstrap(founders(config, FoundingRole::Voter)?)
-            .await
-            .context("cannot found the cluster")?;
+        let founded =
+            raft.bootstrap(founders(config, FoundingRole::Voter)?).await.context("cannot found the cluster")?;
         if founded {
             tracing::info!(target: targets::NODE, "founded the cluster");
         }
@@ -31,15 +29,9 @@ pub(super) async fn found_cluster(config: &Config, raft: &RaftNode) -> Result<()
 }
 
 /// Returns the founding members with this role.
-pub(super) fn founders(
-    config: &Config,
-    role: FoundingRole,
-) -> Result<BTreeMap<NodeId, MemberAddresses>> {
+pub(super) fn founders(config: &Config, role: FoundingRole) -> Result<BTreeMap<NodeId, MemberAddresses>> {
     let members = config.cluster.members.iter();
-    members
-        .filter(|founder| founder.witness == (role == FoundingRole::Witness))
-        .map(member)
-        .collect()
+    members.filter(|founder| founder.witness == (role == FoundingRole::Witness)).map(member).collect()
 }
 
 fn member(member: &MemberConfig) -> Result<(NodeId, MemberAddresses)> {

@@ -17,34 +17,25 @@ pub(super) fn leader(status: &RaftStatus) -> Result<NodeId, String> {
     }
     match &status.leaderless {
         Some(leaderless) => Err(describe(leaderless, Timestamp::now())),
-        None => status
-            .leader
-            .ok_or_else(|| "No leader is known yet: the voters are electing one.".to_owned()),
+        None => status.leader.ok_or_else(|| "No leader is known yet: the voters are electing one.".to_owned()),
     }
 }
 
 pub(crate) fn left_raft(unreadable: u64) -> String {
-    format!(
-        "this node cannot read entry {unreadable} of the log, so it has left Raft, and answers only stale reads"
-    )
+    format!("this node cannot read entry {unreadable} of the log, so it has left Raft, and answers only stale reads")
 }
 
 /// Returns a text like "No leader since 13:27 UTC. Of 3 voters only node 1 answers: bring back node 2 or 3." It also says
 /// what still works.
 pub(crate) fn describe(leaderless: &Leaderless, now: Timestamp) -> String {
     let since = clock_time(leaderless.since_ms, now);
-    let Leaderless {
-        answering, silent, ..
-    } = leaderless;
+    let Leaderless { answering, silent, .. } = leaderless;
     let voters = answering.len() + silent.len();
     if voters == 0 {
         return format!("No leader since {since}. This node is not a member of the cluster yet.");
     }
     let majority = voters / 2 + 1;
-    let Some(missing) = majority
-        .checked_sub(answering.len())
-        .filter(|missing| *missing > 0)
-    else {
+    let Some(missing) = majority.checked_sub(answering.len()).filter(|missing| *missing > 0) else {
         return format!(
             "No leader since {since}, although {} of {voters} voters answer: look for the reason in their logs. \
              {MEANWHILE}",
@@ -53,10 +44,7 @@ pub(crate) fn describe(leaderless: &Leaderless, now: Timestamp) -> String {
     };
     let who_answers = match answering.len() {
         0 => format!("None of {voters} voters answers"),
-        1 => format!(
-            "Of {voters} voters only {} answers",
-            nodes(answering, "and")
-        ),
+        1 => format!("Of {voters} voters only {} answers", nodes(answering, "and")),
         _ => format!("Of {voters} voters only {} answer", nodes(answering, "and")),
     };
     let to_bring_back = if missing == silent.len() {
@@ -71,16 +59,9 @@ pub(crate) fn describe(leaderless: &Leaderless, now: Timestamp) -> String {
 
 /// Formats the time of day in UTC, with the date unless it is today.
 fn clock_time(unix_ms: u64, now: Timestamp) -> String {
-    let time = i64::try_from(unix_ms)
-        .ok()
-        .and_then(|ms| Timestamp::from_millisecond(ms).ok())
-        .unwrap_or(now);
+    let time = i64::try_from(unix_ms).ok().and_then(|ms| Timestamp::from_millisecond(ms).ok()).unwrap_or(now);
     let (time, now) = (time.to_zoned(TimeZone::UTC), now.to_zoned(TimeZone::UTC));
-    let format = if time.date() == now.date() {
-        "%H:%M UTC"
-    } else {
-        "%Y-%m-%d %H:%M UTC"
-    };
+    let format = if time.date() == now.date() { "%H:%M UTC" } else { "%Y-%m-%d %H:%M UTC" };
     time.strftime(format).to_string()
 }
 
@@ -115,26 +96,10 @@ mod tests {
         };
         let today = "2027-01-31T13:27:59Z";
         for (answering, silent, expected) in [
-            (
-                &[1][..],
-                &[2, 3][..],
-                "Of 3 voters only node 1 answers: bring back node 2 or 3.",
-            ),
-            (
-                &[],
-                &[1, 2, 3],
-                "None of 3 voters answers: bring back 2 of the nodes 1, 2 and 3.",
-            ),
-            (
-                &[1, 4],
-                &[2, 3, 5],
-                "Of 5 voters only nodes 1 and 4 answer: bring back node 2, 3 or 5.",
-            ),
-            (
-                &[2],
-                &[1],
-                "Of 2 voters only node 2 answers: bring back node 1.",
-            ),
+            (&[1][..], &[2, 3][..], "Of 3 voters only node 1 answers: bring back node 2 or 3."),
+            (&[], &[1, 2, 3], "None of 3 voters answers: bring back 2 of the nodes 1, 2 and 3."),
+            (&[1, 4], &[2, 3, 5], "Of 5 voters only nodes 1 and 4 answer: bring back node 2, 3 or 5."),
+            (&[2], &[1], "Of 2 voters only node 2 answers: bring back node 1."),
             (&[], &[], "This node is not a member of the cluster yet."),
         ] {
             let described = description(today, answering, silent);

@@ -10,8 +10,8 @@ use aegis_api::AgentChanges;
 use aegis_committee::BallotOutcomes;
 use aegis_ledger::codec::CodecError;
 use aegis_ledger::{
-    Answer, Archive, Command, Entry, Event, EventKind, Genesis, Ledger, LedgerTime, Level,
-    LogIndex, PreparedBallot, Receipt, Refusal, RefusalCause, Table, query,
+    Answer, Archive, Command, Entry, Event, EventKind, Genesis, Ledger, LedgerTime, Level, LogIndex, PreparedBallot,
+    Receipt, Refusal, RefusalCause, Table, query,
 };
 use aegis_raft::{AppliedCommand, Machine, MachineError, Position};
 use tokio::sync::watch;
@@ -29,12 +29,7 @@ const BRIEF_BYTES_MAX: usize = 4 << 10;
 /// The most agents with which a small command is certain to be applied quickly.
 const BRIEF_AGENTS_MAX: u32 = 10_000;
 /// Validators must learn of changes in these tables, even if there is no event.
-const VALIDATOR_TABLES: [Table; 4] = [
-    Table::Committees,
-    Table::Certificates,
-    Table::PostQuantumKeys,
-    Table::KeyLists,
-];
+const VALIDATOR_TABLES: [Table; 4] = [Table::Committees, Table::Certificates, Table::PostQuantumKeys, Table::KeyLists];
 
 /// Channels that report the ledger's progress.
 #[derive(Clone, Debug)]
@@ -179,11 +174,7 @@ impl LedgerMachine {
         if !self.comparisons.trusts_tables() {
             return;
         }
-        let BallotOutcomes {
-            settled,
-            refused,
-            accepted,
-        } = &mut self.outcomes;
+        let BallotOutcomes { settled, refused, accepted } = &mut self.outcomes;
         for (signed, receipt) in ballots.into_iter().zip(receipts) {
             let Some(signed) = signed else { continue };
             match receipt.as_ref().map_err(Refusal::cause) {
@@ -198,8 +189,7 @@ impl LedgerMachine {
 
     fn ask_for_hints(&self) {
         let ledger = self.ledger.as_ref();
-        let needs_hints =
-            ledger.is_some_and(|it| it.committee().is_some() && it.core().level.has_hints());
+        let needs_hints = ledger.is_some_and(|it| it.committee().is_some() && it.core().level.has_hints());
         self.preparer.received.set_needs_hints(needs_hints);
     }
 }
@@ -232,9 +222,7 @@ impl Machine for LedgerMachine {
     fn prepare(&mut self, entries: &[aegis_raft::CommittedEntry]) {
         if let Some(ledger) = &self.ledger {
             let positions = entries.iter().map(|entry| entry.position);
-            self.prepared = positions
-                .zip(self.preparer.prepare(ledger, entries))
-                .collect();
+            self.prepared = positions.zip(self.preparer.prepare(ledger, entries)).collect();
         }
     }
 
@@ -243,53 +231,32 @@ impl Machine for LedgerMachine {
         archive: &dyn Archive,
         entry: aegis_raft::CommittedEntry,
     ) -> Result<AppliedCommand, MachineError> {
-        let prepared = self
-            .prepared
-            .pop_front()
-            .filter(|(at, _)| *at == entry.position);
-        let (_, prepared) =
-            prepared.ok_or_else(|| MachineError::new("applied before it was prepared"))?;
-        let PreparedEntry {
-            entry: command,
-            ballots,
-        } = prepared.map_err(|error| self.unreadable(error))?;
+        let prepared = self.prepared.pop_front().filter(|(at, _)| *at == entry.position);
+        let (_, prepared) = prepared.ok_or_else(|| MachineError::new("applied before it was prepared"))?;
+        let PreparedEntry { entry: command, ballots } = prepared.map_err(|error| self.unreadable(error))?;
         if let Command::RaiseLevel { to } = command.command {
             self.check_level(to)?;
         }
-        let ledger = self
-            .ledger
-            .as_mut()
-            .ok_or_else(|| MachineError::new("applied before it was loaded"))?;
+        let ledger = self.ledger.as_mut().ok_or_else(|| MachineError::new("applied before it was loaded"))?;
         let (index, stamp) = (LogIndex(entry.position.index), LedgerTime(entry.stamp_ms));
         if let Some(traces) = &mut self.traces {
             traces.begin(index.0, &entry.payload, &command.command);
         }
-        let (closings, certified, level) = (
-            ledger.core().closings,
-            ledger.core().certified,
-            ledger.core().level,
-        );
+        let (closings, certified, level) = (ledger.core().closings, ledger.core().certified, ledger.core().level);
         let incarnation = ledger.core().incarnation;
         let asks_to_compare = matches!(command.command, Command::CompareTables);
         // The answer to an entry with an idempotency key can be that of another entry.
         let has_own_answer = command.request.is_none();
-        let applied = ledger
-            .apply_prepared(archive, index, stamp, command, &ballots)
-            .map_err(MachineError::new)?;
+        let applied = ledger.apply_prepared(archive, index, stamp, command, &ballots).map_err(MachineError::new)?;
         if let Err(refusal @ Refusal::CertificateMismatch { .. }) = &applied.answer.outcome {
             tracing::error!(
                 target: targets::MACHINE, %refusal,
                 "the committee's certificate contradicts this node's ledger"
             );
-            if let Ok(Entry {
-                command: Command::RecordCertificate { envelope, .. },
-                request: None,
-                ..
-            }) = Entry::decode(&entry.payload)
+            if let Ok(Entry { command: Command::RecordCertificate { envelope, .. }, request: None, .. }) =
+                Entry::decode(&entry.payload)
             {
-                self.comparisons
-                    .examine_mismatch(archive, &envelope)
-                    .map_err(MachineError::new)?;
+                self.comparisons.examine_mismatch(archive, &envelope).map_err(MachineError::new)?;
             }
         }
         if let Some(traces) = &mut self.traces {
@@ -311,8 +278,7 @@ impl Machine for LedgerMachine {
             // The committee can certify a closing only once the nodes have it, and their clients wait for its certificate.
             urgent: ledger.core().closings != closings || ledger.core().certified != certified,
             // Tables that an older level has left are compared once when the level rises.
-            compares: ledger.core().level.compares_tables()
-                && (asks_to_compare || !level.compares_tables()),
+            compares: ledger.core().level.compares_tables() && (asks_to_compare || !level.compares_tables()),
         };
         if has_own_answer {
             self.settle(ballots, &applied.answer);
@@ -367,14 +333,11 @@ impl Machine for LedgerMachine {
         }
         if let Some(ledger) = &self.ledger {
             let due = ledger.next_due();
-            self.due
-                .send_if_modified(|known| std::mem::replace(known, due) != due);
+            self.due.send_if_modified(|known| std::mem::replace(known, due) != due);
             let erased = ledger.last_erasure();
-            self.erased
-                .send_if_modified(|known| std::mem::replace(known, erased) != erased);
+            self.erased.send_if_modified(|known| std::mem::replace(known, erased) != erased);
             let next = ledger.next_erasure_at();
-            self.next_erasure
-                .send_if_modified(|known| std::mem::replace(known, next) != next);
+            self.next_erasure.send_if_modified(|known| std::mem::replace(known, next) != next);
         }
         if std::mem::take(&mut self.has_new_reputations) {
             self.reputations.send_replace(());
@@ -394,8 +357,7 @@ impl Machine for LedgerMachine {
                 self.metrics.count_statuses(&ledger.core().statuses);
             }
             let more = u64::try_from(count).unwrap_or(u64::MAX);
-            self.events
-                .send_modify(|events| *events = events.saturating_add(more));
+            self.events.send_modify(|events| *events = events.saturating_add(more));
         }
     }
 

@@ -11,11 +11,7 @@ use serde::Serialize;
 use serde::de::DeserializeOwned;
 
 /// Reads a record. `name` is for the error message.
-pub(super) fn read<T: DeserializeOwned>(
-    store: &Store,
-    key: KeyPrefix,
-    name: &'static str,
-) -> Result<Option<T>> {
+pub(super) fn read<T: DeserializeOwned>(store: &Store, key: KeyPrefix, name: &'static str) -> Result<Option<T>> {
     let bytes = store.committee_record(&[key as u8])?;
     Ok(bytes.map(|bytes| codec::decode(&bytes, name)).transpose()?)
 }
@@ -25,12 +21,8 @@ pub(super) fn encode(record: &impl Serialize) -> Vec<u8> {
 }
 
 /// Saves encoded records together, and blocks until they are durable.
-pub(super) fn save(
-    store: &Store,
-    records: impl IntoIterator<Item = (KeyPrefix, Vec<u8>)>,
-) -> Result<()> {
-    let change =
-        |(key, value): (KeyPrefix, Vec<u8>)| (Bytes::from(vec![key as u8]), Some(value.into()));
+pub(super) fn save(store: &Store, records: impl IntoIterator<Item = (KeyPrefix, Vec<u8>)>) -> Result<()> {
+    let change = |(key, value): (KeyPrefix, Vec<u8>)| (Bytes::from(vec![key as u8]), Some(value.into()));
     let (sender, saved) = mpsc::sync_channel(1);
     // Sending cannot fail, because the receiver below waits for the result.
     let done = Box::new(move |result| _ = sender.send(result));

@@ -20,8 +20,7 @@ pub(crate) fn check(config: &Config) -> Result<()> {
         (ROOT, None) => return Ok(()),
         (ROOT, Some((user, _))) | (user, _) => user,
     };
-    let found =
-        find_foreign(dir, user).with_context(|| format!("cannot read {}", dir.display()))?;
+    let found = find_foreign(dir, user).with_context(|| format!("cannot read {}", dir.display()))?;
     if let Some((path, owner)) = found {
         bail!(
             "{} belongs to user {owner}, and not to the node's user {user}; as root, run `chown -RH {user} {}`",
@@ -35,8 +34,7 @@ pub(crate) fn check(config: &Config) -> Result<()> {
 /// Adds the owner of the data to an error about permissions. RocksDB reports those only as text.
 pub(crate) fn explain(config: &Config, error: Error) -> Error {
     let text = format!("{error:#}");
-    let is_denied =
-        text.contains("Permission denied") && text.contains(&*config.storage.dir.to_string_lossy());
+    let is_denied = text.contains("Permission denied") && text.contains(&*config.storage.dir.to_string_lossy());
     match is_denied.then(|| check(config)) {
         Some(Err(cause)) => error.context(cause),
         _ => error,
@@ -56,12 +54,8 @@ pub(crate) fn hand_over(config: &Config) -> Result<()> {
 /// Returns the user and the group of the node's key, or else of its data folder, unless root has both.
 fn usual_owner(config: &Config) -> Option<(u32, u32)> {
     // A missing file names no owner, and a start reports it.
-    let files = [&config.peers.key, &config.storage.dir]
-        .into_iter()
-        .flat_map(fs::metadata);
-    files
-        .map(|file| (file.uid(), file.gid()))
-        .find(|(user, _)| *user != ROOT)
+    let files = [&config.peers.key, &config.storage.dir].into_iter().flat_map(fs::metadata);
+    files.map(|file| (file.uid(), file.gid())).find(|(user, _)| *user != ROOT)
 }
 
 fn find_foreign(path: &Path, user: u32) -> io::Result<Option<(PathBuf, u32)>> {
@@ -72,18 +66,13 @@ fn find_foreign(path: &Path, user: u32) -> io::Result<Option<(PathBuf, u32)>> {
     if !found.is_dir() {
         return Ok(None);
     }
-    entries(path)?
-        .iter()
-        .find_map(|entry| find_foreign(entry, user).transpose())
-        .transpose()
+    entries(path)?.iter().find_map(|entry| find_foreign(entry, user).transpose()).transpose()
 }
 
 /// A folder comes after its entries, so its new owner cannot swap them in the meantime.
 fn give(path: &Path, user: u32, group: u32) -> io::Result<()> {
     if fs::symlink_metadata(path)?.is_dir() {
-        entries(path)?
-            .iter()
-            .try_for_each(|entry| give(entry, user, group))?;
+        entries(path)?.iter().try_for_each(|entry| give(entry, user, group))?;
     }
     lchown(path, Some(user), Some(group))
 }

@@ -34,10 +34,7 @@ type HintedBallot<'a> = (&'a Ballot, Option<&'a BallotHint>);
 
 impl Preparer {
     pub(super) const fn new(received: Arc<ReceivedEntries>) -> Self {
-        Self {
-            pool: OnceLock::new(),
-            received,
-        }
+        Self { pool: OnceLock::new(), received }
     }
 
     pub(super) fn prepare(
@@ -51,11 +48,7 @@ impl Preparer {
         };
         let decoded: Vec<Result<_, CodecError>> = entries.iter().map(decode).collect();
         let mut unread = Vec::new();
-        for (entry, hints, _) in decoded
-            .iter()
-            .flatten()
-            .filter(|(.., received)| received.is_none())
-        {
+        for (entry, hints, _) in decoded.iter().flatten().filter(|(.., received)| received.is_none()) {
             let ballots = ballots_of(entry).iter().enumerate();
             unread.extend(ballots.map(|(place, ballot)| (ballot, hints.get(place))));
         }
@@ -67,17 +60,11 @@ impl Preparer {
             },
             entry,
         };
-        decoded
-            .into_iter()
-            .map(|decoded| decoded.map(&mut combine))
-            .collect()
+        decoded.into_iter().map(|decoded| decoded.map(&mut combine)).collect()
     }
 
     fn read(&self, ledger: &Ledger, ballots: &[HintedBallot<'_>]) -> Vec<PreparedBallot> {
-        let work: usize = ballots
-            .iter()
-            .map(|(ballot, _)| work_for(ledger, ballot))
-            .sum();
+        let work: usize = ballots.iter().map(|(ballot, _)| work_for(ledger, ballot)).sum();
         let pieces = work / PIECE_WORK_MIN;
         let Some(pool) = (pieces > 1).then(|| self.pool()).flatten() else {
             return ledger.prepare_ballots(ballots);
@@ -85,10 +72,7 @@ impl Preparer {
         let pieces = pieces.min(pool.current_num_threads());
         let mut read = vec![Vec::new(); pieces];
         pool.in_place_scope(|scope| {
-            for (piece, read) in ballots
-                .chunks(ballots.len().div_ceil(pieces))
-                .zip(&mut read)
-            {
+            for (piece, read) in ballots.chunks(ballots.len().div_ceil(pieces)).zip(&mut read) {
                 scope.spawn(move |_| *read = ledger.prepare_ballots(piece));
             }
         });
@@ -120,9 +104,7 @@ fn ballots_of(entry: &Entry) -> &[Ballot] {
 fn work_for(ledger: &Ledger, ballot: &Ballot) -> usize {
     match ledger.committee() {
         None => 1,
-        Some(_) if ledger.has_secret_vote() && ballot.jws.len() > PLAIN_BALLOT_BYTES_MAX => {
-            PROOF_WORK
-        }
+        Some(_) if ledger.has_secret_vote() && ballot.jws.len() > PLAIN_BALLOT_BYTES_MAX => PROOF_WORK,
         Some(_) => SIGNATURE_WORK,
     }
 }

@@ -33,34 +33,20 @@ pub fn serve(config: Config, fronts: Fronts, ready: ReadyCallback) -> Result<()>
     let stop = stop_deadline::watch(stop_limit(&config)).context("cannot listen for signals")?;
     // Replication has the runtime `core`, which runs on this thread, for itself: client
     // requests cannot delay a heartbeat, and the steps of a write do not wake other threads.
-    let core = tokio::runtime::Builder::new_current_thread()
-        .enable_all()
-        .build();
-    let edge = tokio::runtime::Builder::new_multi_thread()
-        .thread_name("edge")
-        .enable_all()
-        .build();
+    let core = tokio::runtime::Builder::new_current_thread().enable_all().build();
+    let edge = tokio::runtime::Builder::new_multi_thread().thread_name("edge").enable_all().build();
     let both = core.and_then(|core| Ok((core, edge?)));
     let (core, edge) = both.context("cannot start a runtime")?;
     raise_open_files(&config);
-    let traces =
-        Traces::from_environment(&config.node.name, edge.handle()).unwrap_or_else(|error| {
-            tracing::warn!(
-                target: targets::PROCESS,
-                error = format!("{error:#}"),
-                "tracing is off, because its settings are wrong"
-            );
-            None
-        });
-    let outcome = core.block_on(run(
-        config,
-        fronts,
-        ready,
-        traces.clone(),
-        edge.handle(),
-        &logs,
-        &stop,
-    ));
+    let traces = Traces::from_environment(&config.node.name, edge.handle()).unwrap_or_else(|error| {
+        tracing::warn!(
+            target: targets::PROCESS,
+            error = format!("{error:#}"),
+            "tracing is off, because its settings are wrong"
+        );
+        None
+    });
+    let outcome = core.block_on(run(config, fronts, ready, traces.clone(), edge.handle(), &logs, &stop));
     if let Some(traces) = traces {
         traces.finish();
     }
@@ -135,12 +121,8 @@ async fn run(
     let peers = &config.peers;
     let mut certificates = WatchedFiles::new(&[&peers.authority, &peers.certificate, &peers.key]);
     let starting = start(config.clone(), fronts, metrics, traces, edge, &Honest);
-    let mut node = starting
-        .await
-        .map_err(|error| ownership::explain(&config, error))?;
-    tokio::task::spawn_blocking(ready)
-        .await
-        .context("the task that reports the node's start panicked")?;
+    let mut node = starting.await.map_err(|error| ownership::explain(&config, error))?;
+    tokio::task::spawn_blocking(ready).await.context("the task that reports the node's start panicked")?;
     let renewal = node.renewal.clone();
     let changes = ConfigChanges::new(Arc::new(config));
     let rotate = async {

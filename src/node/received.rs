@@ -41,10 +41,7 @@ impl ReceivedEntries {
 
     pub(super) fn take(&self, encoded: &[u8]) -> Option<Vec<Arc<SignedBallot>>> {
         let mut waiting = self.lock();
-        let place = waiting
-            .entries
-            .iter()
-            .position(|(known, _)| known == encoded)?;
+        let place = waiting.entries.iter().position(|(known, _)| known == encoded)?;
         waiting.remove(place)
     }
 

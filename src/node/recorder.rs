@@ -3,9 +3,7 @@
 use std::sync::Arc;
 
 use aegis_committee::{CommitReport, Leader, LeaderReport, RecordError, Recorder};
-use aegis_ledger::{
-    Answer, Ballot, Command, Entry, LedgerTime, LogIndex, OmittedBallot, Ordinal, Principal, query,
-};
+use aegis_ledger::{Answer, Ballot, Command, Entry, LedgerTime, LogIndex, OmittedBallot, Ordinal, Principal, query};
 use aegis_raft::{Clock, RaftMemberRole, RaftNode, RaftSubmitError};
 use aegis_storage::Store;
 use futures::FutureExt as _;
@@ -46,28 +44,16 @@ impl LeaderRecorder {
         }
     }
 
-    fn submit(
-        &self,
-        principal: Principal,
-        command: Command,
-    ) -> BoxFuture<'static, Result<(), RecordError>> {
+    fn submit(&self, principal: Principal, command: Command) -> BoxFuture<'static, Result<(), RecordError>> {
         let raft = Arc::clone(&self.raft);
-        let entry = Entry {
-            principal,
-            request: None,
-            command,
-        };
+        let entry = Entry { principal, request: None, command };
         async move {
             let not_recorded = |error: String| RecordError::NotAccepted(error);
-            let committed =
-                raft.submit(entry.encode().into())
-                    .await
-                    .map_err(|error| match error {
-                        RaftSubmitError::Busy { .. } => RecordError::Busy,
-                        error => not_recorded(error.to_string()),
-                    })?;
-            let answer = Answer::decode(&committed.answer)
-                .map_err(|error| not_recorded(error.to_string()))?;
+            let committed = raft.submit(entry.encode().into()).await.map_err(|error| match error {
+                RaftSubmitError::Busy { .. } => RecordError::Busy,
+                error => not_recorded(error.to_string()),
+            })?;
+            let answer = Answer::decode(&committed.answer).map_err(|error| not_recorded(error.to_string()))?;
             match answer.outcome {
                 Ok(_) => Ok(()),
                 Err(refusal) => Err(RecordError::Refused(refusal.to_string())),
@@ -84,23 +70,12 @@ impl Recorder for LeaderRecorder {
         envelope: String,
         omitted: Vec<OmittedBallot>,
     ) -> BoxFuture<'static, Result<(), RecordError>> {
-        let command = Command::RecordCertificate {
-            ordinal,
-            envelope,
-            omitted,
-        };
+        let command = Command::RecordCertificate { ordinal, envelope, omitted };
         self.submit(Principal::System, command)
     }
 
     fn leader(&self) -> LeaderReport {
-        let Self {
-            raft,
-            store,
-            due,
-            clock,
-            admission,
-            comparisons,
-        } = self;
+        let Self { raft, store, due, clock, admission, comparisons } = self;
         let status = raft.status();
         let committed = status.committed_index.unwrap_or(0);
         let applied = status.applied_index.unwrap_or(0);
@@ -115,14 +90,10 @@ impl Recorder for LeaderRecorder {
         let now = LedgerTime(clock.now_ms());
         // A deletion stays due for many entries. The error can be ignored here, since a node stops if its store cannot be read.
         let is_under_way = |due| {
-            query::core(&store.view())
-                .is_ok_and(|core| due <= core.time.0 && now < core.time.plus_s(WORKING_WITHIN_S))
+            query::core(&store.view()).is_ok_and(|core| due <= core.time.0 && now < core.time.plus_s(WORKING_WITHIN_S))
         };
         let voters = status.members.iter();
-        let leader = leader.map(|leader| Leader {
-            node: leader.get(),
-            term: status.term,
-        });
+        let leader = leader.map(|leader| Leader { node: leader.get(), term: status.term });
         LeaderReport {
             leader,
             has_wrong_tables: leader.is_some_and(|leader| comparisons.has_wrong_tables(leader)),
@@ -133,9 +104,7 @@ impl Recorder for LeaderRecorder {
             now,
             overdue: due.filter(|due| *due < now.0 && !is_under_way(*due)),
             stamps_refused: admission.timestamps_refused(),
-            voters: voters
-                .filter(|member| member.role == RaftMemberRole::Voter)
-                .count(),
+            voters: voters.filter(|member| member.role == RaftMemberRole::Voter).count(),
         }
     }
 
@@ -144,10 +113,9 @@ impl Recorder for LeaderRecorder {
     }
 
     fn commit_report(&self) -> Option<CommitReport> {
-        self.raft.confirmed_commit().map(|commit| CommitReport {
-            index: LogIndex(commit.index),
-            at: LedgerTime(commit.at_ms),
-        })
+        self.raft
+            .confirmed_commit()
+            .map(|commit| CommitReport { index: LogIndex(commit.index), at: LedgerTime(commit.at_ms) })
     }
 
     fn contradicted(&self) {
@@ -165,10 +133,7 @@ impl Recorder for LeaderRecorder {
 
     fn contribute(&self, contribution: Command) -> BoxFuture<'static, Result<(), RecordError>> {
         let member = aegis_ledger::query::MeetingStatement::of(&contribution).map(|it| it.member);
-        let submission = self.submit(
-            member.map_or(Principal::System, Principal::Agent),
-            contribution,
-        );
+        let submission = self.submit(member.map_or(Principal::System, Principal::Agent), contribution);
         let raft = Arc::clone(&self.raft);
         async move {
             submission.await?;

@@ -35,9 +35,7 @@ impl Renewal {
         let credentials = read_credentials(&self.config, &self.genesis)?;
         let for_clients = self.api_certificate.successor()?;
         let until = credentials.not_after();
-        self.endpoint
-            .renew(credentials)
-            .context("the new certificate belongs to another node")?;
+        self.endpoint.renew(credentials).context("the new certificate belongs to another node")?;
         gauges::certificate_ends(until);
         self.api_certificate.replace(for_clients);
         Ok(())

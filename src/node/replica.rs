@@ -86,12 +86,8 @@ impl LedgerReplica {
             observer: setup.observers.raft(),
         });
         let raft = Arc::new(raft.await.context("cannot start Raft")?);
-        let fetcher = Fetcher {
-            node: raft.id(),
-            peers: peers.clone(),
-            kept: Arc::default(),
-            requested: Arc::default(),
-        };
+        let fetcher =
+            Fetcher { node: raft.id(), peers: peers.clone(), kept: Arc::default(), requested: Arc::default() };
         Ok(Self {
             drafting: drafts::open(&raft, &store, &peers, &progress),
             raft,
@@ -121,26 +117,13 @@ fn admission_control(
     let may_have_committee = committee.is_some() || !config.committee.keys().is_empty();
     let distrust = if may_have_committee {
         let distrust = DistrustedNodes::open(store.clone());
-        Some(Arc::new(
-            distrust.context("cannot read which nodes may not lead")?,
-        ))
+        Some(Arc::new(distrust.context("cannot read which nodes may not lead")?))
     } else {
         None
     };
-    let signatures = validators
-        .map(|it| it.signatures.clone())
-        .unwrap_or_default();
-    let callers = CallerCheck::new(
-        Arc::clone(&setup.genesis),
-        config.cluster.admin_token_sha256,
-        signatures,
-    );
-    Ok(AdmissionControl::new(
-        store.clone(),
-        floor_bytes,
-        callers,
-        distrust,
-    ))
+    let signatures = validators.map(|it| it.signatures.clone()).unwrap_or_default();
+    let callers = CallerCheck::new(Arc::clone(&setup.genesis), config.cluster.admin_token_sha256, signatures);
+    Ok(AdmissionControl::new(store.clone(), floor_bytes, callers, distrust))
 }
 
 fn raft_settings(config: &RaftConfig) -> RaftSettings {

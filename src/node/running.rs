@@ -65,10 +65,7 @@ impl Node {
         self.client_servers.stop().await?;
         if let Some(path) = self.store.lost_file() {
             self.store.stop_writing();
-            bail!(
-                "{} is lost, so the last writes were not stored",
-                path.display()
-            );
+            bail!("{} is lost, so the last writes were not stored", path.display());
         }
         self.tasks.stop().await?;
         self.seats.stop().await?;

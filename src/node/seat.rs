@@ -32,12 +32,8 @@ impl NodeSeats {
             return Ok(Self::default());
         };
         let distrust = replica.admission.distrust.as_ref();
-        let parts = SeatParts {
-            setup,
-            replica,
-            validators,
-            distrust: distrust.context("a seat belongs to a committee")?,
-        };
+        let parts =
+            SeatParts { setup, replica, validators, distrust: distrust.context("a seat belongs to a committee")? };
         let is_trial = setup.config.committee.is_trial();
         let keys = setup.config.committee.keys().iter();
         let links: Vec<_> = (1..)

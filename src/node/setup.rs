@@ -26,11 +26,7 @@ pub(crate) struct NodeSetup {
 
 impl NodeSetup {
     /// Also returns the credentials for connections to other nodes.
-    pub(super) fn read(
-        config: Config,
-        metrics: Exporter,
-        traces: Option<Arc<Traces>>,
-    ) -> Result<(Self, Credentials)> {
+    pub(super) fn read(config: Config, metrics: Exporter, traces: Option<Arc<Traces>>) -> Result<(Self, Credentials)> {
         let observers = Observers::new(traces.clone());
         let genesis = Arc::new(read_genesis(&config.cluster.genesis)?);
         let credentials = read_credentials(&config, &genesis)?;
@@ -38,49 +34,26 @@ impl NodeSetup {
         gauges::settings(&config);
         let api_certificate = ApiCertificate::read(&config)?;
         api_certificate.announce()?;
-        let setup = Self {
-            config: Arc::new(config),
-            genesis,
-            api_certificate,
-            observers,
-            metrics,
-            traces,
-        };
+        let setup = Self { config: Arc::new(config), genesis, api_certificate, observers, metrics, traces };
         Ok((setup, credentials))
     }
 }
 
 pub(crate) fn read_genesis(path: &Path) -> Result<Genesis> {
-    let bytes = std::fs::read(path)
-        .with_context(|| format!("cannot read the genesis document {}", path.display()))?;
-    Genesis::parse(bytes).with_context(|| {
-        format!(
-            "{} is not a genesis document that this version can read",
-            path.display()
-        )
-    })
+    let bytes = std::fs::read(path).with_context(|| format!("cannot read the genesis document {}", path.display()))?;
+    Genesis::parse(bytes)
+        .with_context(|| format!("{} is not a genesis document that this version can read", path.display()))
 }
 
 pub(crate) fn read_credentials(config: &Config, genesis: &Genesis) -> Result<Credentials> {
-    let read = |path: &PathBuf| {
-        std::fs::read_to_string(path).with_context(|| format!("cannot read {}", path.display()))
-    };
+    let read =
+        |path: &PathBuf| std::fs::read_to_string(path).with_context(|| format!("cannot read {}", path.display()));
     let key = secret::read_certificate_key(&config.peers.key)?;
-    let credentials = Credentials::from_pem(
-        &read(&config.peers.authority)?,
-        &read(&config.peers.certificate)?,
-        &key,
-    )
-    .context("the node's certificate cannot be used")?;
+    let credentials = Credentials::from_pem(&read(&config.peers.authority)?, &read(&config.peers.certificate)?, &key)
+        .context("the node's certificate cannot be used")?;
     let (certified, configured) = (credentials.node_id().get(), config.node.id);
-    ensure!(
-        certified == configured,
-        "the certificate is for node {certified}, but `node.id` is {configured}"
-    );
+    ensure!(certified == configured, "the certificate is for node {certified}, but `node.id` is {configured}");
     let (certified, configured) = (credentials.cluster_id().0, *genesis.cluster_id().as_bytes());
-    ensure!(
-        certified == configured,
-        "the certificate and the genesis document belong to different clusters"
-    );
+    ensure!(certified == configured, "the certificate and the genesis document belong to different clusters");
     Ok(credentials)
 }

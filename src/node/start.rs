@@ -56,8 +56,7 @@ pub async fn start(
     let reading = own_reading(&setup, &replica, &cluster, disk_encryption, sampled_alarms);
     let service = NodeService::new(&replica, &seats, &cluster, reading.clone());
     let endpoint = Arc::clone(&connections.endpoint);
-    let peer_listener =
-        PeerListener::start(config, endpoint, conduct.service(Arc::new(service))).await?;
+    let peer_listener = PeerListener::start(config, endpoint, conduct.service(Arc::new(service))).await?;
     found_cluster(config, &replica.raft).await?;
 
     let witnesses = founders(config, FoundingRole::Witness)?;

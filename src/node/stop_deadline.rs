@@ -19,10 +19,7 @@ pub(crate) fn watch(limit: Duration) -> io::Result<CancellationToken> {
     let runtime = Builder::new_current_thread().enable_all().build()?;
     let (mut terminate, mut interrupt) = {
         let _entered = runtime.enter();
-        (
-            signal(SignalKind::terminate())?,
-            signal(SignalKind::interrupt())?,
-        )
+        (signal(SignalKind::terminate())?, signal(SignalKind::interrupt())?)
     };
     let token = CancellationToken::new();
     let stop = token.clone();
@@ -43,8 +40,6 @@ pub(crate) fn watch(limit: Duration) -> io::Result<CancellationToken> {
         timeout(LAST_LINE_TIMEOUT, logging).await.ok();
         aegis_storage::exit_now(FAILED);
     };
-    thread::Builder::new()
-        .name("stop-deadline".to_owned())
-        .spawn(move || runtime.block_on(watching))?;
+    thread::Builder::new().name("stop-deadline".to_owned()).spawn(move || runtime.block_on(watching))?;
     Ok(token)
 }

@@ -46,10 +46,7 @@ impl BackgroundTasks {
         tasks.replicate_drafts(replica, edge);
         tasks.spawn(Arc::clone(&setup.api_certificate).follow());
         tasks.spawn(metrics::watch(sampled));
-        tasks.spawn(metrics::follow_reputations(
-            Arc::clone(&replica.raft),
-            replica.progress.reputations.clone(),
-        ));
+        tasks.spawn(metrics::follow_reputations(Arc::clone(&replica.raft), replica.progress.reputations.clone()));
         tasks
     }
 

@@ -20,14 +20,7 @@ async fn a_node_starts_from_a_new_folder_leads_and_stops() {
     config.peers.listen.set_port(0);
 
     let (metrics, edge) = (metrics::install().unwrap(), Handle::current());
-    let node = start(
-        config,
-        NO_FRONTS,
-        metrics,
-        None,
-        &edge,
-        &crate::conduct::Honest,
-    );
+    let node = start(config, NO_FRONTS, metrics, None, &edge, &crate::conduct::Honest);
     let node = node.await.unwrap();
     let leads = tokio::time::timeout(Duration::from_secs(60), node.raft().leads(true));
     leads.await.unwrap();

@@ -30,9 +30,7 @@ impl ValidatorLinks {
 
     pub(super) fn pass_on(&self, outcomes: &BallotOutcomes) {
         if !outcomes.settled.is_empty() || !outcomes.refused.is_empty() {
-            self.inboxes
-                .iter()
-                .for_each(|inbox| inbox.pass_on(outcomes));
+            self.inboxes.iter().for_each(|inbox| inbox.pass_on(outcomes));
         }
     }
 

@@ -29,14 +29,10 @@ const WAITS: &str = "this node waits for its files\n";
 pub async fn answer_probes(address: SocketAddr) -> Result<BoxFuture<'static, ()>> {
     let node = NodeId::new(1).context("node ids start at 1")?;
     let issued = Ca::generate(ClusterId([0; 32]))?.issue_for_clients(node, &[])?;
-    let tls = ServerConfig::builder()
-        .with_no_client_auth()
-        .with_single_cert(
-            vec![CertificateDer::from_pem_slice(
-                issued.certificate_pem.as_bytes(),
-            )?],
-            PrivateKeyDer::from_pem_slice(issued.key_pem.as_bytes())?,
-        )?;
+    let tls = ServerConfig::builder().with_no_client_auth().with_single_cert(
+        vec![CertificateDer::from_pem_slice(issued.certificate_pem.as_bytes())?],
+        PrivateKeyDer::from_pem_slice(issued.key_pem.as_bytes())?,
+    )?;
     let service = HttpService {
         name: "waiting",
         routes: Router::new(),
@@ -49,8 +45,5 @@ pub async fn answer_probes(address: SocketAddr) -> Result<BoxFuture<'static, ()>
         request_timeout: REQUEST_TIMEOUT,
         stop: pending().boxed(),
     };
-    Ok(service.serve_with(Some(Security {
-        tls: Arc::new(tls),
-        plain_http: true,
-    })))
+    Ok(service.serve_with(Some(Security { tls: Arc::new(tls), plain_http: true })))
 }

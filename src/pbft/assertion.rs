@@ -59,11 +59,7 @@ impl<D: Disk> Guard<D> {
     ///
     /// # Errors
     /// Fails if a write to disk failed before.
-    pub fn assert(
-        &self,
-        assertion: Assertion,
-        subject: &Digest,
-    ) -> Result<Signature, GuardSignError<D::Error>> {
+    pub fn assert(&self, assertion: Assertion, subject: &Digest) -> Result<Signature, GuardSignError<D::Error>> {
         if self.has_failed() {
             return Err(GuardSignError::Failed);
         }
@@ -87,18 +83,10 @@ mod tests {
         };
         assert!(is_valid(Assertion::Objection, &scope, &subject, 1));
         assert!(!is_valid(Assertion::Complaint, &scope, &subject, 1));
-        assert!(!is_valid(
-            Assertion::Objection,
-            &scope,
-            &Digest::of("other"),
-            1
-        ));
+        assert!(!is_valid(Assertion::Objection, &scope, &Digest::of("other"), 1));
         assert!(!is_valid(Assertion::Objection, &scope, &subject, 2));
         assert!(!is_valid(Assertion::Objection, &scope, &subject, 9));
-        let later = Scope {
-            epoch: scope.epoch + 1,
-            ..scope
-        };
+        let later = Scope { epoch: scope.epoch + 1, ..scope };
         assert!(!is_valid(Assertion::Objection, &later, &subject, 1));
     }
 }

@@ -51,13 +51,7 @@ impl<'a> Confirmations<'a> {
     /// Begins without testimonies. `subject` describes the tables in question.
     #[must_use]
     pub fn new(committee: &'a Committee, subject: TablesClaims) -> Self {
-        Self {
-            committee,
-            subject,
-            signed: BTreeMap::new(),
-            is_pending: false,
-            witnesses: SeatSet::default(),
-        }
+        Self { committee, subject, signed: BTreeMap::new(), is_pending: false, witnesses: SeatSet::default() }
     }
 
     /// Adds the testimony of the node that claims to have this key. `is_sender` is true if that node has sent the
@@ -83,11 +77,7 @@ impl<'a> Confirmations<'a> {
     }
 
     fn is_about_subject(&self, claims: &TablesClaims) -> bool {
-        let expected = TablesClaims {
-            digest: claims.digest,
-            confirmed: true,
-            ..self.subject
-        };
+        let expected = TablesClaims { digest: claims.digest, confirmed: true, ..self.subject };
         *claims == expected
     }
 

@@ -15,11 +15,7 @@ use crate::value::Value;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Draft {
     /// Propose a value as the primary.
-    PrePrepare {
-        view: View,
-        sequence: Sequence,
-        value: Value,
-    },
+    PrePrepare { view: View, sequence: Sequence, value: Value },
     /// Accept the primary's proposed value as a backup.
     Prepare {
         view: View,

@@ -68,10 +68,7 @@ pub enum ProtocolStep {
         phase: Phase,
     },
     /// This seat requests a view change.
-    ChangingView {
-        view: View,
-        reason: ViewChangeReason,
-    },
+    ChangingView { view: View, reason: ViewChangeReason },
     /// This seat has entered a view.
     Entered(View),
     /// This seat rejected a proposed value that differs from the value of its ledger.

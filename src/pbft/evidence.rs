@@ -22,15 +22,9 @@ impl Message {
     #[must_use]
     pub fn claim(&self) -> Option<(Option<View>, Sequence, Digest)> {
         match self {
-            Self::PrePrepare(message) => Some((
-                Some(message.view),
-                message.sequence,
-                message.value.full_digest(),
-            )),
+            Self::PrePrepare(message) => Some((Some(message.view), message.sequence, message.value.full_digest())),
             Self::Prepare(message) => Some((Some(message.view), message.sequence, message.digest)),
-            Self::Commit(message) => {
-                Some((Some(message.view), message.sequence, message.value.digest()))
-            }
+            Self::Commit(message) => Some((Some(message.view), message.sequence, message.value.digest())),
             Self::Checkpoint(message) => {
                 let head = &message.head;
                 let named = Digest::of(encode(head));
@@ -55,10 +49,7 @@ impl Evidence {
             && first.2 != second.2;
         let verifier = MessageVerifier::new(self.scope, committee.clone());
         let valid = |message: &Message| {
-            let frame = Frame {
-                scope: self.scope,
-                message: message.clone(),
-            };
+            let frame = Frame { scope: self.scope, message: message.clone() };
             verifier.verify(frame).is_ok()
         };
         (contradicts && valid(&self.first) && valid(&self.second)).then_some(signer)

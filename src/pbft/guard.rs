@@ -82,19 +82,12 @@ impl<D: Disk> Guard<D> {
         records: &[(Vec<u8>, Vec<u8>)],
         mut disk: D,
     ) -> Result<Self, GuardOpenError<D::Error>> {
-        let me = committee
-            .seat_of(&key.public())
-            .ok_or(GuardOpenError::NoSeat { epoch: scope.epoch })?;
+        let me = committee.seat_of(&key.public()).ok_or(GuardOpenError::NoSeat { epoch: scope.epoch })?;
         let (safety, changes) = Safety::restore(me, scope, committee, records)?;
         if !changes.is_empty() {
             disk.write(changes).map_err(GuardOpenError::Disk)?;
         }
-        Ok(Self {
-            key,
-            safety,
-            disk,
-            failed: false,
-        })
+        Ok(Self { key, safety, disk, failed: false })
     }
 
     /// What this seat has signed so far.
@@ -106,10 +99,7 @@ impl<D: Disk> Guard<D> {
     ///
     /// # Errors
     /// Fails if this write or an earlier one failed.
-    pub fn sign(
-        &mut self,
-        drafts: Vec<Draft>,
-    ) -> Result<Vec<SignOutcome>, GuardSignError<D::Error>> {
+    pub fn sign(&mut self, drafts: Vec<Draft>) -> Result<Vec<SignOutcome>, GuardSignError<D::Error>> {
         if self.failed {
             return Err(GuardSignError::Failed);
         }
@@ -141,31 +131,15 @@ impl<D: Disk> Guard<D> {
     }
 
     fn propose(&self, view: View, sequence: Sequence, value: Value) -> Arc<PrePrepare> {
-        let bytes = self
-            .safety
-            .scope()
-            .pre_prepare(view, sequence, &value.full_digest());
-        Arc::new(PrePrepare {
-            view,
-            sequence,
-            value,
-            signature: self.sign_bytes(&bytes),
-        })
+        let bytes = self.safety.scope().pre_prepare(view, sequence, &value.full_digest());
+        Arc::new(PrePrepare { view, sequence, value, signature: self.sign_bytes(&bytes) })
     }
 
     fn sign_reviewed(&self, draft: Draft) -> SignOutcome {
         let (scope, seat) = (self.safety.scope(), self.safety.seat());
         let message = match draft {
-            Draft::PrePrepare {
-                view,
-                sequence,
-                value,
-            } => Message::PrePrepare(self.propose(view, sequence, value)),
-            Draft::Prepare {
-                view,
-                sequence,
-                digest,
-            } => Message::Prepare(Prepare {
+            Draft::PrePrepare { view, sequence, value } => Message::PrePrepare(self.propose(view, sequence, value)),
+            Draft::Prepare { view, sequence, digest } => Message::Prepare(Prepare {
                 view,
                 sequence,
                 digest,
@@ -176,24 +150,14 @@ impl<D: Disk> Guard<D> {
                 let (view, sequence) = (proof.view(), proof.sequence());
                 let value = proof.value().without_attachment();
                 let signature = self.sign_bytes(&scope.commit(view, sequence, value.statement()));
-                Message::Commit(Commit {
-                    view,
-                    sequence,
-                    value,
-                    seat,
-                    signature,
-                })
+                Message::Commit(Commit { view, sequence, value, seat, signature })
             }
             Draft::Checkpoint { head } => Message::Checkpoint(Checkpoint {
                 head,
                 seat,
                 signature: self.sign_bytes(scope.note(&head).to_text().as_bytes()),
             }),
-            Draft::ViewChange {
-                view,
-                stable,
-                prepared,
-            } => {
+            Draft::ViewChange { view, stable, prepared } => {
                 let digest = scope.view_change_digest(view, stable.as_ref(), &prepared);
                 Message::ViewChange(Arc::new(ViewChange {
                     view,
@@ -203,11 +167,9 @@ impl<D: Disk> Guard<D> {
                     signature: self.sign_bytes(&Scope::view_change(&digest)),
                 }))
             }
-            Draft::NewView {
-                view,
-                view_changes,
-                proposals,
-            } => Message::NewView(self.new_view(view, view_changes, proposals)),
+            Draft::NewView { view, view_changes, proposals } => {
+                Message::NewView(self.new_view(view, view_changes, proposals))
+            }
             Draft::Enter { .. } | Draft::Stable { .. } => return SignOutcome::Kept,
         };
         SignOutcome::Signed(message)
@@ -219,22 +181,10 @@ impl<D: Disk> Guard<D> {
         view_changes: Vec<Arc<ViewChange>>,
         proposals: Vec<(Sequence, Value)>,
     ) -> Arc<NewView> {
-        let proposals: Vec<_> = proposals
-            .into_iter()
-            .map(|(sequence, value)| self.propose(view, sequence, value))
-            .collect();
-        let digests = proposals
-            .iter()
-            .map(|proposal| (proposal.sequence, proposal.value.digest()));
-        let digest = self
-            .safety
-            .scope()
-            .new_view_digest(view, &view_changes, digests);
-        Arc::new(NewView {
-            view,
-            view_changes,
-            proposals,
-            signature: self.sign_bytes(&Scope::new_view(&digest)),
-        })
+        let proposals: Vec<_> =
+            proposals.into_iter().map(|(sequence, value)| self.propose(view, sequence, value)).collect();
+        let digests = proposals.iter().map(|proposal| (proposal.sequence, proposal.value.digest()));
+        let digest = self.safety.scope().new_view_digest(view, &view_changes, digests);
+        Arc::new(NewView { view, view_changes, proposals, signature: self.sign_bytes(&Scope::new_view(&digest)) })
     }
 }

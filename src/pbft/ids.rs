@@ -6,9 +6,7 @@ use aegis_crypto::{Digest, Hasher};
 use serde::{Deserialize, Serialize};
 
 /// The number of a view, starting at 0. With n seats, the primary of a view is the seat `view mod n`.
-#[derive(
-    Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize,
-)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub struct View(pub u64);
 
 impl View {
@@ -25,9 +23,7 @@ impl fmt::Display for View {
 }
 
 /// A sequence number, starting at 1. It equals the ordinal of the closing on which the validators agree.
-#[derive(
-    Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize,
-)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub struct Sequence(pub u64);
 
 impl Sequence {
@@ -80,24 +76,14 @@ pub struct Scope {
 
 impl fmt::Display for Scope {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let Self {
-            cluster,
-            incarnation,
-            epoch,
-        } = self;
-        write!(
-            f,
-            "epoch {epoch} of incarnation {incarnation} of cluster {cluster}"
-        )
+        let Self { cluster, incarnation, epoch } = self;
+        write!(f, "epoch {epoch} of incarnation {incarnation} of cluster {cluster}")
     }
 }
 
 impl Scope {
     /// Starts the hash of a record that is bound to this scope.
     pub(crate) fn hasher(&self, domain: &str) -> Hasher {
-        Hasher::tagged(domain)
-            .digest(&self.cluster)
-            .u64(self.incarnation)
-            .u64(self.epoch)
+        Hasher::tagged(domain).digest(&self.cluster).u64(self.incarnation).u64(self.epoch)
     }
 }

@@ -96,12 +96,8 @@ pub use message::{Frame, MESSAGE_BYTES_MAX, Message, MessageDecodeError, NewView
 pub use normal_case::{Checkpoint, Commit, Head, PrePrepare, Prepare};
 pub use proof::{PreparedProof, QuorumProofError, StableCheckpoint};
 pub use replica::{EpochStart, Input, Output, Replica, ReplicaStatus, Request};
-pub use safety::{
-    Phase, PhaseVote, QuorumRecord, Safety, SafetyRestoreError, SafetyWrite, UnsafeDraft,
-};
-pub use settings::{
-    CHECKPOINT_INTERVAL, EARLY_PER_SEAT_MAX, PbftSettings, RESENT_MAX, SLOW_PROPOSALS_MAX, WINDOW,
-};
+pub use safety::{Phase, PhaseVote, QuorumRecord, Safety, SafetyRestoreError, SafetyWrite, UnsafeDraft};
+pub use settings::{CHECKPOINT_INTERVAL, EARLY_PER_SEAT_MAX, PbftSettings, RESENT_MAX, SLOW_PROPOSALS_MAX, WINDOW};
 pub use signature::Signature;
 pub use validator::{Setup, Validator};
 pub use value::{ATTACHMENT_BYTES_MAX, STATEMENT_BYTES_MAX, Value, ValueTooLong};

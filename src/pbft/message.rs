@@ -119,15 +119,8 @@ pub(crate) fn encode<T: Serialize>(item: &T) -> Vec<u8> {
 }
 
 /// Decodes an item in any version of the format. Trailing bytes are an error.
-pub(crate) fn decode<'a, T: Deserialize<'a>>(
-    bytes: &'a [u8],
-    what: &'static str,
-) -> Result<T, MessageDecodeError> {
-    let format = |reason: String| MessageDecodeError::Format {
-        what,
-        len: bytes.len(),
-        reason,
-    };
+pub(crate) fn decode<'a, T: Deserialize<'a>>(bytes: &'a [u8], what: &'static str) -> Result<T, MessageDecodeError> {
+    let format = |reason: String| MessageDecodeError::Format { what, len: bytes.len(), reason };
     match postcard::take_from_bytes::<VersionedMessage<T>>(bytes) {
         Ok((VersionedMessage::V1(item), [])) => Ok(item),
         Ok((_, rest)) => Err(format(format!("{} bytes too many", rest.len()))),
@@ -165,22 +158,12 @@ impl Scope {
     }
 
     pub fn pre_prepare(&self, view: View, sequence: Sequence, value: &Digest) -> Vec<u8> {
-        let digest = self
-            .hasher("aegis/pbft/pre-prepare/1")
-            .u64(view.0)
-            .u64(sequence.0)
-            .digest(value)
-            .finish();
+        let digest = self.hasher("aegis/pbft/pre-prepare/1").u64(view.0).u64(sequence.0).digest(value).finish();
         Self::sealed("application/vnd.aegis.pre-prepare.v1", &digest)
     }
 
     pub fn prepare(&self, view: View, sequence: Sequence, value: &Digest) -> Vec<u8> {
-        let digest = self
-            .hasher("aegis/pbft/prepare/1")
-            .u64(view.0)
-            .u64(sequence.0)
-            .digest(value)
-            .finish();
+        let digest = self.hasher("aegis/pbft/prepare/1").u64(view.0).u64(sequence.0).digest(value).finish();
         Self::sealed("application/vnd.aegis.prepare.v1", &digest)
     }
 
@@ -218,17 +201,9 @@ impl Scope {
         let stable = stable.map_or(Sequence(0), |stable| stable.head().sequence);
         prepared
             .iter()
-            .fold(
-                self.hasher("aegis/pbft/view-change/1")
-                    .u64(view.0)
-                    .u64(stable.0),
-                |hasher, proof| {
-                    hasher
-                        .u64(proof.sequence().0)
-                        .u64(proof.view().0)
-                        .digest(&proof.value().digest())
-                },
-            )
+            .fold(self.hasher("aegis/pbft/view-change/1").u64(view.0).u64(stable.0), |hasher, proof| {
+                hasher.u64(proof.sequence().0).u64(proof.view().0).digest(&proof.value().digest())
+            })
             .finish()
     }
 
@@ -244,19 +219,12 @@ impl Scope {
         proposals: impl Iterator<Item = (Sequence, Digest)>,
     ) -> Digest {
         let count = u64::try_from(view_changes.len()).unwrap_or(u64::MAX);
-        let hasher = view_changes.iter().fold(
-            self.hasher("aegis/pbft/new-view/1").u64(view.0).u64(count),
-            |hasher, change| {
-                let digest =
-                    self.view_change_digest(change.view, change.stable.as_ref(), &change.prepared);
+        let hasher =
+            view_changes.iter().fold(self.hasher("aegis/pbft/new-view/1").u64(view.0).u64(count), |hasher, change| {
+                let digest = self.view_change_digest(change.view, change.stable.as_ref(), &change.prepared);
                 hasher.u8(change.seat.0).digest(&digest)
-            },
-        );
-        proposals
-            .fold(hasher, |hasher, (sequence, digest)| {
-                hasher.u64(sequence.0).digest(&digest)
-            })
-            .finish()
+            });
+        proposals.fold(hasher, |hasher, (sequence, digest)| hasher.u64(sequence.0).digest(&digest)).finish()
     }
 
     pub fn new_view(digest: &Digest) -> Vec<u8> {
@@ -266,11 +234,7 @@ impl Scope {
     /// Appends a value to the hash chain of decided values.
     #[must_use]
     pub(crate) fn link(&self, chain: &Digest, sequence: Sequence, value: &Digest) -> Digest {
-        self.hasher("aegis/pbft/chain/1")
-            .digest(chain)
-            .u64(sequence.0)
-            .digest(value)
-            .finish()
+        self.hasher("aegis/pbft/chain/1").digest(chain).u64(sequence.0).digest(value).finish()
     }
 }
 

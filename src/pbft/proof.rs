@@ -57,10 +57,7 @@ impl PreparedProof {
     ) -> Option<Self> {
         let needed = backups(committee);
         let prepares: Vec<_> = prepares.take(usize::from(needed)).collect();
-        (prepares.len() == usize::from(needed)).then_some(Self {
-            pre_prepare,
-            prepares,
-        })
+        (prepares.len() == usize::from(needed)).then_some(Self { pre_prepare, prepares })
     }
 
     /// The view in which the value was prepared.
@@ -90,11 +87,7 @@ impl PreparedProof {
         }
         let proposed = scope.pre_prepare(view, sequence, &digest);
         verify_one(committee, primary, &proposed, &self.pre_prepare.signature)?;
-        verify_all(
-            committee,
-            &self.prepares,
-            &scope.prepare(view, sequence, &digest),
-        )
+        verify_all(committee, &self.prepares, &scope.prepare(view, sequence, &digest))
     }
 }
 
@@ -156,14 +149,8 @@ pub(crate) fn check_ascending(seats: impl Iterator<Item = SeatNo>) -> Result<(),
     Ok(())
 }
 
-fn verify_all(
-    committee: &Committee,
-    signers: &[(SeatNo, Signature)],
-    message: &[u8],
-) -> Result<(), QuorumProofError> {
-    signers
-        .iter()
-        .try_for_each(|(seat, signature)| verify_one(committee, *seat, message, signature))
+fn verify_all(committee: &Committee, signers: &[(SeatNo, Signature)], message: &[u8]) -> Result<(), QuorumProofError> {
+    signers.iter().try_for_each(|(seat, signature)| verify_one(committee, *seat, message, signature))
 }
 
 pub(crate) fn verify_one(
@@ -184,7 +171,5 @@ pub(crate) fn verify_with(
     signatures: &Signatures,
 ) -> Result<(), QuorumProofError> {
     let key = committee.key(seat).ok_or(QuorumProofError::NoSeat(seat))?;
-    signatures
-        .verify(key, message, &signature.0)
-        .map_err(|_| QuorumProofError::Signature(seat))
+    signatures.verify(key, message, &signature.0).map_err(|_| QuorumProofError::Signature(seat))
 }

@@ -27,11 +27,7 @@ impl<D: Disk> Guard<D> {
     ///
     /// # Errors
     /// Fails if a write to disk failed before.
-    pub fn publish(
-        &self,
-        keys: &SeatKeys,
-        time_s: u64,
-    ) -> Result<Option<Note>, GuardSignError<D::Error>> {
+    pub fn publish(&self, keys: &SeatKeys, time_s: u64) -> Result<Option<Note>, GuardSignError<D::Error>> {
         if self.has_failed() {
             return Err(GuardSignError::Failed);
         }
@@ -41,13 +37,8 @@ impl<D: Disk> Guard<D> {
         let text = self.safety().scope().published(stable.head()).to_text();
         let Signature(signature) = self.sign_bytes(text.as_bytes());
         let Signature(cosignature) = self.sign_bytes(cosigned_text(&text, time_s).as_bytes());
-        let lines = vec![
-            keys.log.line(&signature),
-            keys.seat.line_at(time_s, &cosignature),
-        ];
-        Ok(Some(
-            Note::new(text, lines).expect("a checkpoint's text and two lines make a note"),
-        ))
+        let lines = vec![keys.log.line(&signature), keys.seat.line_at(time_s, &cosignature)];
+        Ok(Some(Note::new(text, lines).expect("a checkpoint's text and two lines make a note")))
     }
 }
 
@@ -77,15 +68,9 @@ mod tests {
         let mut guard = Guard::open(key(1), scope, committee.clone(), &[], NoDisk).unwrap();
         let public = key(1).public();
         let keys = SeatKeys::new(&scope.cluster, scope.incarnation, "n2", public).unwrap();
-        let signed = Draft::Checkpoint {
-            head: head(9, "tree"),
-        };
+        let signed = Draft::Checkpoint { head: head(9, "tree") };
         guard.sign(vec![signed]).unwrap();
-        assert_eq!(
-            guard.publish(&keys, 7).unwrap(),
-            None,
-            "a checkpoint was published that no quorum has signed"
-        );
+        assert_eq!(guard.publish(&keys, 7).unwrap(), None, "a checkpoint was published that no quorum has signed");
 
         let stable = stable(&committee, Seat::signing, head(9, "tree"));
         guard.sign(vec![Draft::Stable { stable }]).unwrap();

@@ -77,16 +77,8 @@ pub struct SafetyWrite {
 /// Why a draft would contradict what this seat has signed before.
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
 pub enum UnsafeDraft {
-    #[error(
-        "the {phase} of sequence {sequence} in view {view} was signed for {signed}, not for {requested}"
-    )]
-    Contradiction {
-        phase: Phase,
-        view: View,
-        sequence: Sequence,
-        signed: Digest,
-        requested: Digest,
-    },
+    #[error("the {phase} of sequence {sequence} in view {view} was signed for {signed}, not for {requested}")]
+    Contradiction { phase: Phase, view: View, sequence: Sequence, signed: Digest, requested: Digest },
     #[error("view {requested} is over: this seat has requested or entered view {promised}")]
     PastView {
         requested: View,
@@ -94,17 +86,12 @@ pub enum UnsafeDraft {
         promised: View,
     },
     /// This seat would start a view as its primary without having requested that view.
-    #[error(
-        "view {requested} was not requested: this seat has requested or entered view {promised}"
-    )]
+    #[error("view {requested} was not requested: this seat has requested or entered view {promised}")]
     NotRequested { requested: View, promised: View },
     #[error("this seat has not entered view {requested}: it is in view {entered}")]
     NotEntered { requested: View, entered: View },
     #[error("sequence {requested} is not above the stable checkpoint at {stable}")]
-    BelowCheckpoint {
-        requested: Sequence,
-        stable: Sequence,
-    },
+    BelowCheckpoint { requested: Sequence, stable: Sequence },
     #[error("seat {me} may not send a {what} in view {view}, whose primary is seat {primary}")]
     Role {
         me: SeatNo,
@@ -113,9 +100,7 @@ pub enum UnsafeDraft {
         view: View,
         primary: SeatNo,
     },
-    #[error(
-        "view {view} started with the value {expected} for sequence {sequence}, not with {requested}"
-    )]
+    #[error("view {view} started with the value {expected} for sequence {sequence}, not with {requested}")]
     NotInNewView {
         view: View,
         sequence: Sequence,
@@ -147,9 +132,7 @@ pub enum SafetyRestoreError {
     #[error("a record of the safety module is stored under the wrong key")]
     Key,
     /// The records are from a later epoch, in which another committee has replaced this one.
-    #[error(
-        "this seat has signed in epoch {found} and must not sign in epoch {requested} any more"
-    )]
+    #[error("this seat has signed in epoch {found} and must not sign in epoch {requested} any more")]
     Epoch {
         found: u64,
         /// The epoch for which the safety module was opened.
@@ -239,17 +222,11 @@ impl SafetyRecord {
     }
 
     fn put(&self) -> SafetyWrite {
-        SafetyWrite {
-            key: self.key(),
-            value: Some(encode(self)),
-        }
+        SafetyWrite { key: self.key(), value: Some(encode(self)) }
     }
 
     fn delete(&self) -> SafetyWrite {
-        SafetyWrite {
-            key: self.key(),
-            value: None,
-        }
+        SafetyWrite { key: self.key(), value: None }
     }
 }
 
@@ -300,8 +277,7 @@ impl Safety {
         let mut found = None;
         let mut decoded = Vec::with_capacity(records.len());
         for (key, value) in records {
-            let record: SafetyRecord =
-                decode(value, "safety record").map_err(SafetyRestoreError::Record)?;
+            let record: SafetyRecord = decode(value, "safety record").map_err(SafetyRestoreError::Record)?;
             if record.key() != *key {
                 return Err(SafetyRestoreError::Key);
             }
@@ -316,14 +292,11 @@ impl Safety {
             }
             return Ok((safety, Vec::new()));
         }
-        if let Some(found) = found.filter(|found| {
-            found.cluster == scope.cluster && found.incarnation == scope.incarnation
-        }) && found.epoch > scope.epoch
+        if let Some(found) =
+            found.filter(|found| found.cluster == scope.cluster && found.incarnation == scope.incarnation)
+            && found.epoch > scope.epoch
         {
-            return Err(SafetyRestoreError::Epoch {
-                found: found.epoch,
-                requested: scope.epoch,
-            });
+            return Err(SafetyRestoreError::Epoch { found: found.epoch, requested: scope.epoch });
         }
         if found.is_none() && !decoded.is_empty() {
             let found = decoded.len();
@@ -345,16 +318,13 @@ impl Safety {
                 (self.promised, self.view_change) = (view, view_change);
             }
             SafetyRecord::Entered(new_view) => self.entered = Some(new_view),
-            SafetyRecord::SignedNewView { view, digest } => {
-                self.signed_new_view = Some((view, digest))
-            }
+            SafetyRecord::SignedNewView { view, digest } => self.signed_new_view = Some((view, digest)),
             SafetyRecord::Stable(stable) => self.stable = Some(stable),
             SafetyRecord::Prepared(proof) => {
                 self.prepared.insert(proof.sequence(), proof);
             }
             SafetyRecord::Vote(vote) => {
-                self.votes
-                    .insert((vote.sequence, vote.view, vote.phase), vote);
+                self.votes.insert((vote.sequence, vote.view, vote.phase), vote);
             }
             SafetyRecord::Head { sequence, digest } => {
                 self.heads.insert(sequence, digest);
@@ -410,9 +380,7 @@ impl Safety {
     }
 
     fn entered_view(&self) -> View {
-        self.entered
-            .as_ref()
-            .map_or(View(0), |new_view| new_view.view)
+        self.entered.as_ref().map_or(View(0), |new_view| new_view.view)
     }
 
     /// Checks a draft and records it as signed. The returned changes must be on disk before the signature leaves the
@@ -422,22 +390,14 @@ impl Safety {
     /// Returns the contradiction. The state has not changed in that case.
     pub fn review(&mut self, draft: &Draft) -> Result<Vec<SafetyWrite>, UnsafeDraft> {
         match draft {
-            Draft::PrePrepare {
-                view,
-                sequence,
-                value,
-            } => self.review_vote(PhaseVote {
+            Draft::PrePrepare { view, sequence, value } => self.review_vote(PhaseVote {
                 view: *view,
                 sequence: *sequence,
                 phase: Phase::PrePrepare,
                 digest: value.full_digest(),
                 proposed: Some(value.clone()),
             }),
-            Draft::Prepare {
-                view,
-                sequence,
-                digest,
-            } => self.review_vote(PhaseVote {
+            Draft::Prepare { view, sequence, digest } => self.review_vote(PhaseVote {
                 view: *view,
                 sequence: *sequence,
                 phase: Phase::Prepare,
@@ -446,19 +406,9 @@ impl Safety {
             }),
             Draft::Commit { proof } => self.review_commit(proof),
             Draft::Checkpoint { head } => self.review_head(head),
-            Draft::ViewChange {
-                view,
-                stable,
-                prepared,
-            } => self.review_view_change(*view, stable.as_ref(), prepared),
-            Draft::NewView {
-                view,
-                view_changes,
-                proposals,
-            } => {
-                let digests = proposals
-                    .iter()
-                    .map(|(sequence, value)| (*sequence, value.digest()));
+            Draft::ViewChange { view, stable, prepared } => self.review_view_change(*view, stable.as_ref(), prepared),
+            Draft::NewView { view, view_changes, proposals } => {
+                let digests = proposals.iter().map(|(sequence, value)| (*sequence, value.digest()));
                 let digest = self.scope.new_view_digest(*view, view_changes, digests);
                 self.review_new_view(*view, digest)
             }
@@ -468,18 +418,12 @@ impl Safety {
     }
 
     fn stable_sequence(&self) -> Sequence {
-        self.stable
-            .as_ref()
-            .map_or(Sequence(0), |stable| stable.head().sequence)
+        self.stable.as_ref().map_or(Sequence(0), |stable| stable.head().sequence)
     }
 
     fn check_above_stable(&self, requested: Sequence) -> Result<(), UnsafeDraft> {
         let stable = self.stable_sequence();
-        if requested > stable {
-            Ok(())
-        } else {
-            Err(UnsafeDraft::BelowCheckpoint { requested, stable })
-        }
+        if requested > stable { Ok(()) } else { Err(UnsafeDraft::BelowCheckpoint { requested, stable }) }
     }
 
     /// Checks rules 1, 2, 3 and 8.
@@ -487,17 +431,11 @@ impl Safety {
         let (view, sequence, phase) = (vote.view, vote.sequence, vote.phase);
         self.check_above_stable(sequence)?;
         if view < self.promised {
-            return Err(UnsafeDraft::PastView {
-                requested: view,
-                promised: self.promised,
-            });
+            return Err(UnsafeDraft::PastView { requested: view, promised: self.promised });
         }
         let entered = self.entered_view();
         if view != entered {
-            return Err(UnsafeDraft::NotEntered {
-                requested: view,
-                entered,
-            });
+            return Err(UnsafeDraft::NotEntered { requested: view, entered });
         }
         let primary = self.committee.seats().primary(view.0);
         let wrong_role = match phase {
@@ -506,22 +444,12 @@ impl Safety {
             Phase::PrePrepare | Phase::Prepare | Phase::Commit => None,
         };
         if let Some(what) = wrong_role {
-            return Err(UnsafeDraft::Role {
-                me: self.me,
-                what,
-                view,
-                primary,
-            });
+            return Err(UnsafeDraft::Role { me: self.me, what, view, primary });
         }
         if let Some(expected) = self.new_view_value(sequence, phase)
             && expected != vote.digest
         {
-            return Err(UnsafeDraft::NotInNewView {
-                view,
-                sequence,
-                expected,
-                requested: vote.digest,
-            });
+            return Err(UnsafeDraft::NotInNewView { view, sequence, expected, requested: vote.digest });
         }
         match self.votes.get(&(sequence, view, phase)) {
             Some(signed) if signed.digest == vote.digest => return Ok(Vec::new()),
@@ -544,9 +472,7 @@ impl Safety {
     /// The value with which the current view started for a sequence number.
     fn new_view_value(&self, sequence: Sequence, phase: Phase) -> Option<Digest> {
         let proposals = &self.entered.as_ref()?.proposals;
-        let index = proposals
-            .binary_search_by_key(&sequence, |proposal| proposal.sequence)
-            .ok()?;
+        let index = proposals.binary_search_by_key(&sequence, |proposal| proposal.sequence).ok()?;
         let value = &proposals.get(index)?.value;
         Some(match phase {
             Phase::PrePrepare | Phase::Prepare => value.full_digest(),
@@ -555,10 +481,7 @@ impl Safety {
     }
 
     /// Checks rule 4. The new proof replaces the proof of an earlier view, and is on disk before the commit is sent.
-    fn review_commit(
-        &mut self,
-        proof: &Arc<PreparedProof>,
-    ) -> Result<Vec<SafetyWrite>, UnsafeDraft> {
+    fn review_commit(&mut self, proof: &Arc<PreparedProof>) -> Result<Vec<SafetyWrite>, UnsafeDraft> {
         let (view, sequence, digest) = (proof.view(), proof.sequence(), proof.value().digest());
         let full_digest = proof.value().full_digest();
         for phase in [Phase::PrePrepare, Phase::Prepare] {
@@ -574,13 +497,8 @@ impl Safety {
                 });
             }
         }
-        let mut changes = self.review_vote(PhaseVote {
-            view,
-            sequence,
-            phase: Phase::Commit,
-            digest,
-            proposed: None,
-        })?;
+        let mut changes =
+            self.review_vote(PhaseVote { view, sequence, phase: Phase::Commit, digest, proposed: None })?;
         if !changes.is_empty() {
             changes.push(SafetyRecord::Prepared(proof.clone()).put());
             self.prepared.insert(sequence, proof.clone());
@@ -610,16 +528,12 @@ impl Safety {
         prepared: &[Arc<PreparedProof>],
     ) -> Result<Vec<SafetyWrite>, UnsafeDraft> {
         if view < self.promised || (view == self.promised && self.view_change.is_none()) {
-            return Err(UnsafeDraft::PastView {
-                requested: view,
-                promised: self.promised,
-            });
+            return Err(UnsafeDraft::PastView { requested: view, promised: self.promised });
         }
         for (sequence, kept) in &self.prepared {
             let is_included = prepared.iter().any(|proof| {
                 let same = proof.value().digest() == kept.value().digest();
-                proof.sequence() == *sequence
-                    && (proof.view() > kept.view() || (proof.view() == kept.view() && same))
+                proof.sequence() == *sequence && (proof.view() > kept.view() || (proof.view() == kept.view() && same))
             });
             if !is_included {
                 return Err(UnsafeDraft::ProofOmitted(*sequence));
@@ -627,9 +541,7 @@ impl Safety {
         }
         let digest = self.scope.view_change_digest(view, stable, prepared);
         if let Some(signed) = self.view_change.as_ref().filter(|_| view == self.promised) {
-            let signed_digest =
-                self.scope
-                    .view_change_digest(view, signed.stable.as_ref(), &signed.prepared);
+            let signed_digest = self.scope.view_change_digest(view, signed.stable.as_ref(), &signed.prepared);
             return if signed_digest == digest {
                 Ok(Vec::new())
             } else {
@@ -637,40 +549,22 @@ impl Safety {
                 Err(UnsafeDraft::Twice { what, view })
             };
         }
-        let view_change = Some(SignedViewChange {
-            stable: stable.cloned(),
-            prepared: prepared.to_vec(),
-        });
+        let view_change = Some(SignedViewChange { stable: stable.cloned(), prepared: prepared.to_vec() });
         (self.promised, self.view_change) = (view, view_change.clone());
         Ok(vec![SafetyRecord::Promised { view, view_change }.put()])
     }
 
     /// Checks rule 6.
-    fn review_new_view(
-        &mut self,
-        view: View,
-        digest: Digest,
-    ) -> Result<Vec<SafetyWrite>, UnsafeDraft> {
+    fn review_new_view(&mut self, view: View, digest: Digest) -> Result<Vec<SafetyWrite>, UnsafeDraft> {
         let primary = self.committee.seats().primary(view.0);
         if primary != self.me {
-            return Err(UnsafeDraft::Role {
-                me: self.me,
-                what: "new view",
-                view,
-                primary,
-            });
+            return Err(UnsafeDraft::Role { me: self.me, what: "new view", view, primary });
         }
         if view > self.promised {
-            return Err(UnsafeDraft::NotRequested {
-                requested: view,
-                promised: self.promised,
-            });
+            return Err(UnsafeDraft::NotRequested { requested: view, promised: self.promised });
         }
         if view < self.promised {
-            return Err(UnsafeDraft::PastView {
-                requested: view,
-                promised: self.promised,
-            });
+            return Err(UnsafeDraft::PastView { requested: view, promised: self.promised });
         }
         match self.signed_new_view {
             Some((signed_view, signed)) if signed_view == view && signed == digest => {
@@ -698,17 +592,9 @@ impl Safety {
         (self.promised, self.view_change) = (view, None);
         let mut changes = vec![
             SafetyRecord::Entered(new_view.clone()).put(),
-            SafetyRecord::Promised {
-                view,
-                view_change: None,
-            }
-            .put(),
+            SafetyRecord::Promised { view, view_change: None }.put(),
         ];
-        changes.extend(
-            self.votes
-                .values()
-                .map(|vote| SafetyRecord::Vote(vote.clone()).delete()),
-        );
+        changes.extend(self.votes.values().map(|vote| SafetyRecord::Vote(vote.clone()).delete()));
         self.votes.clear();
         self.entered = Some(new_view.clone());
         Ok(changes)

@@ -35,11 +35,6 @@ pub struct PbftSettings {
 
 impl Default for PbftSettings {
     fn default() -> Self {
-        Self {
-            timeout_ms: 1_000,
-            timeout_max_ms: 60_000,
-            resend_ms: 250,
-            quiet_ms: 250,
-        }
+        Self { timeout_ms: 1_000, timeout_max_ms: 60_000, resend_ms: 250, quiet_ms: 250 }
     }
 }

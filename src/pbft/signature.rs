@@ -37,9 +37,7 @@ impl<'de> Deserialize<'de> for Signature {
             }
 
             fn visit_bytes<E: de::Error>(self, bytes: &[u8]) -> Result<Signature, E> {
-                <[u8; LEN]>::try_from(bytes)
-                    .map(Signature)
-                    .map_err(|_| E::invalid_length(bytes.len(), &self))
+                <[u8; LEN]>::try_from(bytes).map(Signature).map_err(|_| E::invalid_length(bytes.len(), &self))
             }
         }
 

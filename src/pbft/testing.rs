@@ -14,11 +14,7 @@ use crate::value::Value;
 use crate::verify::selection;
 
 pub(crate) fn scope() -> Scope {
-    Scope {
-        cluster: Digest::of("a cluster"),
-        incarnation: 3,
-        epoch: 0,
-    }
+    Scope { cluster: Digest::of("a cluster"), incarnation: 3, epoch: 0 }
 }
 
 pub(crate) fn key(seat: u8) -> SecretKey {
@@ -44,11 +40,7 @@ pub(crate) fn value(sequence: u64, outcome: &str) -> Value {
 }
 
 pub(crate) fn value_in(scope: Scope, sequence: u64, outcome: &str) -> Value {
-    let Scope {
-        cluster,
-        incarnation,
-        ..
-    } = scope;
+    let Scope { cluster, incarnation, .. } = scope;
     let statement = format!(
         r#"{{"cluster":"{cluster}","incarnation":"{incarnation}","ordinal":"{sequence}","outcome":"{outcome}"}}"#
     );
@@ -56,12 +48,7 @@ pub(crate) fn value_in(scope: Scope, sequence: u64, outcome: &str) -> Value {
 }
 
 pub(crate) fn head(sequence: u64, tree: &str) -> Head {
-    Head {
-        sequence: Sequence(sequence),
-        chain: Digest::of("chain"),
-        tree_size: 10,
-        tree_root: Digest::of(tree),
-    }
+    Head { sequence: Sequence(sequence), chain: Digest::of("chain"), tree_size: 10, tree_root: Digest::of(tree) }
 }
 
 /// A seat of the committee without a safety module.
@@ -84,11 +71,7 @@ impl Seat {
     }
 
     pub(crate) fn unsigned(no: u8) -> Self {
-        Self {
-            no: SeatNo(no),
-            scope: scope(),
-            key: None,
-        }
+        Self { no: SeatNo(no), scope: scope(), key: None }
     }
 
     pub(crate) fn sign(&self, bytes: impl FnOnce(&Scope) -> Vec<u8>) -> Signature {
@@ -131,11 +114,7 @@ impl Seat {
     }
 
     pub(crate) fn checkpoint(&self, head: Head) -> Checkpoint {
-        Checkpoint {
-            head,
-            seat: self.no,
-            signature: self.sign(|scope| scope.note(&head).to_text().into_bytes()),
-        }
+        Checkpoint { head, seat: self.no, signature: self.sign(|scope| scope.note(&head).to_text().into_bytes()) }
     }
 
     pub(crate) fn view_change(
@@ -145,16 +124,9 @@ impl Seat {
         prepared: Vec<Arc<PreparedProof>>,
     ) -> Arc<ViewChange> {
         let view = View(view);
-        let signature = self.sign(|scope| {
-            Scope::view_change(&scope.view_change_digest(view, stable.as_ref(), &prepared))
-        });
-        Arc::new(ViewChange {
-            view,
-            stable,
-            prepared,
-            seat: self.no,
-            signature,
-        })
+        let signature =
+            self.sign(|scope| Scope::view_change(&scope.view_change_digest(view, stable.as_ref(), &prepared)));
+        Arc::new(ViewChange { view, stable, prepared, seat: self.no, signature })
     }
 
     pub(crate) fn new_view(
@@ -165,25 +137,14 @@ impl Seat {
     ) -> Arc<NewView> {
         let view = View(view);
         let signature = self.sign(|scope| {
-            let digests = proposals
-                .iter()
-                .map(|proposal| (proposal.sequence, proposal.value.digest()));
+            let digests = proposals.iter().map(|proposal| (proposal.sequence, proposal.value.digest()));
             Scope::new_view(&scope.new_view_digest(view, &view_changes, digests))
         });
-        Arc::new(NewView {
-            view,
-            view_changes,
-            proposals,
-            signature,
-        })
+        Arc::new(NewView { view, view_changes, proposals, signature })
     }
 
     /// Builds a new-view message with the pre-prepares that follow from its view changes.
-    pub(crate) fn new_view_from(
-        &self,
-        view: u64,
-        view_changes: Vec<Arc<ViewChange>>,
-    ) -> Arc<NewView> {
+    pub(crate) fn new_view_from(&self, view: u64, view_changes: Vec<Arc<ViewChange>>) -> Arc<NewView> {
         let proposals = selection(&view_changes)
             .iter()
             .map(|(sequence, value)| self.pre_prepare(view, sequence.0, value))
@@ -195,34 +156,18 @@ impl Seat {
     /// nothing to send.
     pub(crate) fn sign_draft(&self, draft: Draft) -> Option<Message> {
         Some(match draft {
-            Draft::PrePrepare {
-                view,
-                sequence,
-                value,
-            } => Message::PrePrepare(self.pre_prepare(view.0, sequence.0, &value)),
-            Draft::Prepare {
-                view,
-                sequence,
-                digest,
-            } => Message::Prepare(self.prepare(view.0, sequence.0, digest)),
-            Draft::Commit { proof } => {
-                Message::Commit(self.commit(proof.view().0, proof.sequence().0, proof.value()))
+            Draft::PrePrepare { view, sequence, value } => {
+                Message::PrePrepare(self.pre_prepare(view.0, sequence.0, &value))
             }
+            Draft::Prepare { view, sequence, digest } => Message::Prepare(self.prepare(view.0, sequence.0, digest)),
+            Draft::Commit { proof } => Message::Commit(self.commit(proof.view().0, proof.sequence().0, proof.value())),
             Draft::Checkpoint { head } => Message::Checkpoint(self.checkpoint(head)),
-            Draft::ViewChange {
-                view,
-                stable,
-                prepared,
-            } => Message::ViewChange(self.view_change(view.0, stable, prepared)),
-            Draft::NewView {
-                view,
-                view_changes,
-                proposals,
-            } => {
-                let proposals = proposals
-                    .iter()
-                    .map(|(sequence, value)| self.pre_prepare(view.0, sequence.0, value))
-                    .collect();
+            Draft::ViewChange { view, stable, prepared } => {
+                Message::ViewChange(self.view_change(view.0, stable, prepared))
+            }
+            Draft::NewView { view, view_changes, proposals } => {
+                let proposals =
+                    proposals.iter().map(|(sequence, value)| self.pre_prepare(view.0, sequence.0, value)).collect();
                 Message::NewView(self.new_view(view.0, view_changes, proposals))
             }
             Draft::Enter { .. } | Draft::Stable { .. } => return None,
@@ -231,10 +176,7 @@ impl Seat {
 }
 
 /// Builds a proof without checking it, by decoding it like a proof from the network.
-pub(crate) fn proof(
-    pre_prepare: Arc<PrePrepare>,
-    prepares: &[(SeatNo, Signature)],
-) -> Arc<PreparedProof> {
+pub(crate) fn proof(pre_prepare: Arc<PrePrepare>, prepares: &[(SeatNo, Signature)]) -> Arc<PreparedProof> {
     let bytes = postcard::to_allocvec(&(pre_prepare, prepares)).unwrap();
     Arc::new(postcard::from_bytes(&bytes).unwrap())
 }
@@ -265,10 +207,7 @@ pub(crate) fn prepared(
             (backup, prepare.signature)
         })
         .collect();
-    proof(
-        seat(primary.0).pre_prepare(view, sequence, value),
-        &prepares,
-    )
+    proof(seat(primary.0).pre_prepare(view, sequence, value), &prepares)
 }
 
 /// Builds a proof that the lowest seats of a committee have recorded all decisions up to a head.

@@ -41,19 +41,10 @@ impl<D: Disk> Validator<D> {
         disk: D,
         now: MonotonicTime,
     ) -> Result<(Self, Vec<ReplicaEffect>), GuardOpenError<D::Error>> {
-        let Setup {
-            settings,
-            scope,
-            committee,
-            base,
-        } = setup;
+        let Setup { settings, scope, committee, base } = setup;
         let guard = Guard::open(key, scope, committee.clone(), records, disk)?;
         let (replica, outputs) = Replica::start(settings, committee, base, guard.safety(), now);
-        let mut validator = Self {
-            replica,
-            guard,
-            uncounted: Vec::new(),
-        };
+        let mut validator = Self { replica, guard, uncounted: Vec::new() };
         let effects = validator.carry_out(outputs).map_err(|error| match error {
             GuardSignError::Disk(error) => GuardOpenError::Disk(error),
             GuardSignError::Failed => GuardOpenError::Failed,
@@ -73,18 +64,11 @@ impl<D: Disk> Validator<D> {
         inputs: impl IntoIterator<Item = Input>,
     ) -> Result<Vec<ReplicaEffect>, GuardSignError<D::Error>> {
         let signed = std::mem::take(&mut self.uncounted).into_iter();
-        let outputs = signed
-            .map(Input::Own)
-            .chain(inputs)
-            .flat_map(|input| self.replica.step(now, input))
-            .collect();
+        let outputs = signed.map(Input::Own).chain(inputs).flat_map(|input| self.replica.step(now, input)).collect();
         self.carry_out(outputs)
     }
 
-    fn carry_out(
-        &mut self,
-        outputs: Vec<Output>,
-    ) -> Result<Vec<ReplicaEffect>, GuardSignError<D::Error>> {
+    fn carry_out(&mut self, outputs: Vec<Output>) -> Result<Vec<ReplicaEffect>, GuardSignError<D::Error>> {
         let (mut drafts, mut effects) = (Vec::new(), Vec::new());
         for output in outputs {
             match output {

@@ -41,19 +41,11 @@ impl Value {
     /// Fails if the statement or the attachment is too long.
     pub fn new(statement: &str, attachment: &[u8]) -> Result<Self, ValueTooLong> {
         let bounded = |part, found, max| {
-            if found <= max {
-                Ok(())
-            } else {
-                Err(ValueTooLong { part, found, max })
-            }
+            if found <= max { Ok(()) } else { Err(ValueTooLong { part, found, max }) }
         };
         bounded("statement", statement.len(), STATEMENT_BYTES_MAX)?;
         bounded("attachment", attachment.len(), ATTACHMENT_BYTES_MAX)?;
-        Ok(Self {
-            digest: Digest::of(statement),
-            statement: statement.into(),
-            attachment: attachment.into(),
-        })
+        Ok(Self { digest: Digest::of(statement), statement: statement.into(), attachment: attachment.into() })
     }
 
     #[must_use]
@@ -70,10 +62,7 @@ impl Value {
     /// Returns the value without its attachment.
     #[must_use]
     pub fn without_attachment(&self) -> Self {
-        Self {
-            attachment: Arc::default(),
-            ..self.clone()
-        }
+        Self { attachment: Arc::default(), ..self.clone() }
     }
 
     /// SHA-256 of the statement.
@@ -90,10 +79,7 @@ impl Value {
         if self.attachment.is_empty() {
             return self.digest;
         }
-        Hasher::tagged("aegis/pbft/value/1")
-            .digest(&self.digest)
-            .bytes(&self.attachment)
-            .finish()
+        Hasher::tagged("aegis/pbft/value/1").digest(&self.digest).bytes(&self.attachment).finish()
     }
 }
 
@@ -105,11 +91,7 @@ struct ValueParts<'a> {
 
 impl Serialize for Value {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        ValueParts {
-            statement: &self.statement,
-            attachment: &self.attachment,
-        }
-        .serialize(serializer)
+        ValueParts { statement: &self.statement, attachment: &self.attachment }.serialize(serializer)
     }
 }
 

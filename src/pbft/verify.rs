@@ -8,9 +8,7 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use aegis_crypto::certificate::{Certificate, CertificateError, STATEMENT_DEPTH_MAX};
-use aegis_crypto::{
-    Committee, Digest, JsonLimits, SeatCount, SeatNo, Signatures, from_slice_strict,
-};
+use aegis_crypto::{Committee, Digest, JsonLimits, SeatCount, SeatNo, Signatures, from_slice_strict};
 use serde::Deserialize;
 use thiserror::Error;
 
@@ -73,19 +71,13 @@ impl VerifiedMessage {
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
 pub enum Invalid {
     #[error("the message is for {found}, but this committee has {expected}")]
-    Scope {
-        found: Box<Scope>,
-        expected: Box<Scope>,
-    },
+    Scope { found: Box<Scope>, expected: Box<Scope> },
     #[error("a signer or its signature is invalid")]
     Signer(#[source] QuorumProofError),
     #[error("the stable checkpoint is invalid")]
     Stable(#[source] QuorumProofError),
     #[error("the proof that sequence {sequence} was prepared is invalid")]
-    Prepared {
-        sequence: Sequence,
-        source: QuorumProofError,
-    },
+    Prepared { sequence: Sequence, source: QuorumProofError },
     /// A view change contains a proof for a view or sequence number that is not allowed in it.
     #[error("the proof for sequence {sequence} of view {view} is out of range: {bound}")]
     Range {
@@ -97,17 +89,11 @@ pub enum Invalid {
     #[error("the new view has {found} view changes, not {expected}")]
     ViewChanges { found: usize, expected: u8 },
     #[error("the view change of seat {seat} is for view {found}, not {expected}")]
-    OtherView {
-        seat: SeatNo,
-        found: View,
-        expected: View,
-    },
+    OtherView { seat: SeatNo, found: View, expected: View },
     #[error("the view change of seat {seat} is invalid")]
     ViewChange { seat: SeatNo, source: Box<Invalid> },
     /// If both numbers are equal, at least one proposed value differs.
-    #[error(
-        "the proposals do not follow from the view changes: found {found}, expected {expected}"
-    )]
+    #[error("the proposals do not follow from the view changes: found {found}, expected {expected}")]
     Proposals { found: usize, expected: usize },
     #[error("the certificate is invalid")]
     Certificate(#[source] CertificateError),
@@ -137,11 +123,7 @@ impl MessageVerifier {
     /// Creates a verifier of the messages that the committee's seats sign in this scope.
     #[must_use]
     pub fn new(scope: Scope, committee: Arc<Committee>) -> Self {
-        Self {
-            scope,
-            committee,
-            signatures: Signatures::default(),
-        }
+        Self { scope, committee, signatures: Signatures::default() }
     }
 
     /// Adds a cache of verified signatures. It saves time because the signatures of commits appear again in
@@ -155,10 +137,7 @@ impl MessageVerifier {
     /// Checks everything about a message that does not depend on the replica's state.
     pub fn verify(&self, frame: Frame) -> Result<VerifiedFrame, Invalid> {
         if frame.scope != self.scope {
-            return Err(Invalid::Scope {
-                found: Box::new(frame.scope),
-                expected: Box::new(self.scope),
-            });
+            return Err(Invalid::Scope { found: Box::new(frame.scope), expected: Box::new(self.scope) });
         }
         let verified = match frame.message {
             Message::PrePrepare(message) => {
@@ -175,14 +154,8 @@ impl MessageVerifier {
                 let statement = message.value.statement();
                 let signed = self.scope.commit(message.view, message.sequence, statement);
                 let (committee, signatures) = (&self.committee, &self.signatures);
-                verify_with(
-                    committee,
-                    message.seat,
-                    &signed,
-                    &message.signature,
-                    signatures,
-                )
-                .map_err(Invalid::Signer)?;
+                verify_with(committee, message.seat, &signed, &message.signature, signatures)
+                    .map_err(Invalid::Signer)?;
                 self.statement(message.sequence, statement)?;
                 VerifiedMessage::Commit(message)
             }
@@ -207,85 +180,56 @@ impl MessageVerifier {
                 VerifiedMessage::Certificate(Arc::new(certificate))
             }
             Message::Stable(stable) => {
-                stable
-                    .verify(&self.scope, &self.committee)
-                    .map_err(Invalid::Stable)?;
+                stable.verify(&self.scope, &self.committee).map_err(Invalid::Stable)?;
                 VerifiedMessage::Stable(stable)
             }
         };
         Ok(VerifiedFrame(verified))
     }
 
-    fn signer(
-        &self,
-        seat: SeatNo,
-        signed: &[u8],
-        signature: &crate::Signature,
-    ) -> Result<(), Invalid> {
+    fn signer(&self, seat: SeatNo, signed: &[u8], signature: &crate::Signature) -> Result<(), Invalid> {
         verify_one(&self.committee, seat, signed, signature).map_err(Invalid::Signer)
     }
 
     /// Checks that a statement is about this closing of this cluster and incarnation. The replica
     /// compares the rest of the statement with the local ledger.
     fn statement(&self, sequence: Sequence, statement: &str) -> Result<(), Invalid> {
-        let limits = JsonLimits {
-            depth: STATEMENT_DEPTH_MAX,
-            bytes: STATEMENT_BYTES_MAX,
-        };
+        let limits = JsonLimits { depth: STATEMENT_DEPTH_MAX, bytes: STATEMENT_BYTES_MAX };
         let named: Option<StatementScope> = from_slice_strict(statement.as_bytes(), limits).ok();
         let matches_scope = named.is_some_and(|named| {
             named.cluster == self.scope.cluster
                 && named.incarnation == self.scope.incarnation.to_string()
                 && named.ordinal == sequence.to_string()
         });
-        if matches_scope {
-            Ok(())
-        } else {
-            Err(Invalid::Statement { sequence })
-        }
+        if matches_scope { Ok(()) } else { Err(Invalid::Statement { sequence }) }
     }
 
     fn pre_prepare(&self, message: &PrePrepare) -> Result<(), Invalid> {
         let digest = message.value.full_digest();
-        let signed = self
-            .scope
-            .pre_prepare(message.view, message.sequence, &digest);
+        let signed = self.scope.pre_prepare(message.view, message.sequence, &digest);
         let primary = self.committee.seats().primary(message.view.0);
         self.signer(primary, &signed, &message.signature)
     }
 
     /// A view change is valid only if all its proofs are valid (OSDI '99, section 4.4).
     fn view_change(&self, message: &ViewChange) -> Result<(), Invalid> {
-        let digest =
-            self.scope
-                .view_change_digest(message.view, message.stable.as_ref(), &message.prepared);
+        let digest = self.scope.view_change_digest(message.view, message.stable.as_ref(), &message.prepared);
         let signed = Scope::view_change(&digest);
         self.signer(message.seat, &signed, &message.signature)?;
         if let Some(stable) = &message.stable {
-            stable
-                .verify(&self.scope, &self.committee)
-                .map_err(Invalid::Stable)?;
+            stable.verify(&self.scope, &self.committee).map_err(Invalid::Stable)?;
         }
         let mut above = message.stable.as_ref().map(|stable| stable.head().sequence);
         for proof in &message.prepared {
             let (sequence, view) = (proof.sequence(), proof.view());
-            let range = |bound: String| Invalid::Range {
-                sequence,
-                view,
-                bound,
-            };
+            let range = |bound: String| Invalid::Range { sequence, view, bound };
             if above.is_some_and(|above| sequence <= above) {
-                return Err(range(format!(
-                    "the sequence must be above {}",
-                    above.unwrap_or_default()
-                )));
+                return Err(range(format!("the sequence must be above {}", above.unwrap_or_default())));
             }
             if view >= message.view {
                 return Err(range(format!("the view must be below {}", message.view)));
             }
-            proof
-                .verify(&self.scope, &self.committee)
-                .map_err(|source| Invalid::Prepared { sequence, source })?;
+            proof.verify(&self.scope, &self.committee).map_err(|source| Invalid::Prepared { sequence, source })?;
             above = Some(sequence);
         }
         self.check_window(message)
@@ -319,61 +263,32 @@ impl MessageVerifier {
     fn new_view(&self, message: &NewView) -> Result<(), Invalid> {
         let quorum = self.committee.seats().quorum();
         if message.view_changes.len() != usize::from(quorum) {
-            return Err(Invalid::ViewChanges {
-                found: message.view_changes.len(),
-                expected: quorum,
-            });
+            return Err(Invalid::ViewChanges { found: message.view_changes.len(), expected: quorum });
         }
-        check_ascending(message.view_changes.iter().map(|change| change.seat))
-            .map_err(Invalid::Signer)?;
-        let digests: Vec<(Sequence, Digest)> = message
-            .proposals
-            .iter()
-            .map(|proposal| (proposal.sequence, proposal.value.digest()))
-            .collect();
-        let digest = self.scope.new_view_digest(
-            message.view,
-            &message.view_changes,
-            digests.iter().copied(),
-        );
+        check_ascending(message.view_changes.iter().map(|change| change.seat)).map_err(Invalid::Signer)?;
+        let digests: Vec<(Sequence, Digest)> =
+            message.proposals.iter().map(|proposal| (proposal.sequence, proposal.value.digest())).collect();
+        let digest = self.scope.new_view_digest(message.view, &message.view_changes, digests.iter().copied());
         let primary = self.committee.seats().primary(message.view.0);
         self.signer(primary, &Scope::new_view(&digest), &message.signature)?;
         for change in &message.view_changes {
             let seat = change.seat;
             if change.view != message.view {
-                return Err(Invalid::OtherView {
-                    seat,
-                    found: change.view,
-                    expected: message.view,
-                });
+                return Err(Invalid::OtherView { seat, found: change.view, expected: message.view });
             }
-            self.view_change(change)
-                .map_err(|source| Invalid::ViewChange {
-                    seat,
-                    source: Box::new(source),
-                })?;
+            self.view_change(change).map_err(|source| Invalid::ViewChange { seat, source: Box::new(source) })?;
         }
         let selected = selection(&message.view_changes);
-        let expected = selected
-            .iter()
-            .map(|(sequence, value)| (*sequence, value.full_digest()));
+        let expected = selected.iter().map(|(sequence, value)| (*sequence, value.full_digest()));
         let proposed = message.proposals.iter();
-        if !expected.eq(proposed.map(|proposal| (proposal.sequence, proposal.value.full_digest())))
-        {
-            return Err(Invalid::Proposals {
-                found: digests.len(),
-                expected: selected.len(),
-            });
+        if !expected.eq(proposed.map(|proposal| (proposal.sequence, proposal.value.full_digest()))) {
+            return Err(Invalid::Proposals { found: digests.len(), expected: selected.len() });
         }
         message.proposals.iter().try_for_each(|proposal| {
             if proposal.view == message.view {
                 self.pre_prepare(proposal)
             } else {
-                Err(Invalid::OtherView {
-                    seat: primary,
-                    found: proposal.view,
-                    expected: message.view,
-                })
+                Err(Invalid::OtherView { seat: primary, found: proposal.view, expected: message.view })
             }
         })
     }
@@ -382,10 +297,7 @@ impl MessageVerifier {
 /// Returns the newest stable checkpoint in the view changes. Its sequence number is min-s (OSDI
 /// '99, section 4.4).
 pub(crate) fn newest_stable(view_changes: &[Arc<ViewChange>]) -> Option<&StableCheckpoint> {
-    view_changes
-        .iter()
-        .filter_map(|change| change.stable.as_ref())
-        .max_by_key(|stable| stable.head().sequence)
+    view_changes.iter().filter_map(|change| change.stable.as_ref()).max_by_key(|stable| stable.head().sequence)
 }
 
 /// Computes the values with which a new view must start from a quorum of view changes (OSDI '99, section 4.4). Each
@@ -406,10 +318,7 @@ pub(crate) fn selection(view_changes: &[Arc<ViewChange>]) -> BTreeMap<Sequence, 
             *entry = (view, value);
         }
     }
-    newest
-        .into_iter()
-        .map(|(sequence, (_, value))| (sequence, value.clone()))
-        .collect()
+    newest.into_iter().map(|(sequence, (_, value))| (sequence, value.clone())).collect()
 }
 
 #[cfg(test)]

@@ -23,9 +23,8 @@ use std::time::SystemTime;
 
 use rcgen::string::Ia5String;
 use rcgen::{
-    BasicConstraints, CertificateParams, DistinguishedName, DnType, ExtendedKeyUsagePurpose, IsCa,
-    Issuer, KeyPair, KeyUsagePurpose, PKCS_ECDSA_P256_SHA256, PublicKeyData, SanType, SerialNumber,
-    SubjectPublicKeyInfo,
+    BasicConstraints, CertificateParams, DistinguishedName, DnType, ExtendedKeyUsagePurpose, IsCa, Issuer, KeyPair,
+    KeyUsagePurpose, PKCS_ECDSA_P256_SHA256, PublicKeyData, SanType, SerialNumber, SubjectPublicKeyInfo,
 };
 use rustls::pki_types::pem::{self, PemObject};
 use rustls::pki_types::{CertificateDer, DnsName};
@@ -119,12 +118,7 @@ impl Ca {
         params.is_ca = IsCa::Ca(BasicConstraints::Constrained(0));
         params.key_usages = vec![KeyUsagePurpose::KeyCertSign, KeyUsagePurpose::CrlSign];
         let certificate_pem = params.self_signed(&*key)?.pem();
-        Ok(Self {
-            cluster_id,
-            certificate_pem,
-            not_after,
-            key,
-        })
+        Ok(Self { cluster_id, certificate_pem, not_after, key })
     }
 
     /// Reads an authority from its certificate and its private key. Fails if they do not match.
@@ -135,27 +129,19 @@ impl Ca {
         let all: Vec<_> = all.collect::<Result<_, _>>().map_err(unreadable)?;
         // While a cluster replaces its authority, the file has the certificates of the old and the new authority.
         let own = all.iter().find(|der| {
-            TlsCertificate::parse(der)
-                .is_ok_and(|found| found.public_key() == key.subject_public_key_info())
+            TlsCertificate::parse(der).is_ok_and(|found| found.public_key() == key.subject_public_key_info())
         });
         let first = own.or(all.first());
         let first = first.ok_or_else(|| unreadable(pem::Error::NoItemsFound))?;
         let certificate = TlsCertificate::parse(first)?;
         let name = certificate.name()?;
         let CertifiedName::Authority(cluster_id) = name else {
-            return Err(CaError::NotAnAuthority {
-                name: name.to_string(),
-            });
+            return Err(CaError::NotAnAuthority { name: name.to_string() });
         };
         if key.subject_public_key_info() != certificate.public_key() {
             return Err(CaError::KeyMismatch);
         }
-        Ok(Self {
-            cluster_id,
-            not_after: certificate.not_after().into(),
-            certificate_pem: certificate_pem.into(),
-            key,
-        })
+        Ok(Self { cluster_id, not_after: certificate.not_after().into(), certificate_pem: certificate_pem.into(), key })
     }
 
     /// The cluster whose nodes this authority certifies.
@@ -183,37 +169,20 @@ impl Ca {
     }
 
     /// Creates a key and a certificate for the API of `node`. Other nodes do not accept this certificate.
-    pub fn issue_for_clients(
-        &self,
-        node: NodeId,
-        hosts: &[HostName],
-    ) -> Result<NodeCertificate, CaError> {
+    pub fn issue_for_clients(&self, node: NodeId, hosts: &[HostName]) -> Result<NodeCertificate, CaError> {
         with_new_key(|key| self.certify_api(node, hosts, key))
     }
 
     /// Like [`issue`](Self::issue), for a key from [`public_key_of`].
-    pub fn certify_node(
-        &self,
-        node: NodeId,
-        hosts: &[HostName],
-        key: &str,
-    ) -> Result<String, CaError> {
+    pub fn certify_node(&self, node: NodeId, hosts: &[HostName], key: &str) -> Result<String, CaError> {
         let name = CertifiedName::Node(self.cluster_id, node);
         let mut params = params(name, self.ends_after(NODE_VALIDITY))?;
-        params.extended_key_usages = vec![
-            ExtendedKeyUsagePurpose::ServerAuth,
-            ExtendedKeyUsagePurpose::ClientAuth,
-        ];
+        params.extended_key_usages = vec![ExtendedKeyUsagePurpose::ServerAuth, ExtendedKeyUsagePurpose::ClientAuth];
         self.sign(params, hosts, key)
     }
 
     /// Like [`issue_for_clients`](Self::issue_for_clients), for a key from [`public_key_of`].
-    pub fn certify_api(
-        &self,
-        node: NodeId,
-        hosts: &[HostName],
-        key: &str,
-    ) -> Result<String, CaError> {
+    pub fn certify_api(&self, node: NodeId, hosts: &[HostName], key: &str) -> Result<String, CaError> {
         let name = CertifiedName::Node(self.cluster_id, node);
         let mut params = params(name, self.ends_after(CLIENTS_VALIDITY))?;
         params.subject_alt_names.clear();
@@ -227,16 +196,9 @@ impl Ca {
         self.not_after.min(now() + validity)
     }
 
-    fn sign(
-        &self,
-        mut params: CertificateParams,
-        hosts: &[HostName],
-        key: &str,
-    ) -> Result<String, CaError> {
+    fn sign(&self, mut params: CertificateParams, hosts: &[HostName], key: &str) -> Result<String, CaError> {
         if self.not_after <= now() {
-            return Err(CaError::Expired {
-                not_after: self.not_after.into(),
-            });
+            return Err(CaError::Expired { not_after: self.not_after.into() });
         }
         let key = SubjectPublicKeyInfo::from_pem(key)?;
         params.is_ca = IsCa::ExplicitNoCa;
@@ -259,17 +221,13 @@ impl Ca {
 
 impl fmt::Debug for Ca {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.debug_struct("Ca")
-            .field("cluster_id", &self.cluster_id)
-            .finish_non_exhaustive()
+        f.debug_struct("Ca").field("cluster_id", &self.cluster_id).finish_non_exhaustive()
     }
 }
 
 impl fmt::Debug for NodeCertificate {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.debug_struct("NodeCertificate")
-            .field("certificate_pem", &self.certificate_pem)
-            .finish_non_exhaustive()
+        f.debug_struct("NodeCertificate").field("certificate_pem", &self.certificate_pem).finish_non_exhaustive()
     }
 }
 
@@ -283,14 +241,9 @@ pub fn public_key_of(key_pem: &str) -> Result<String, CaError> {
     Ok(Zeroizing::new(KeyPair::from_pem(key_pem)?).public_key_pem())
 }
 
-fn with_new_key(
-    certify: impl FnOnce(&str) -> Result<String, CaError>,
-) -> Result<NodeCertificate, CaError> {
+fn with_new_key(certify: impl FnOnce(&str) -> Result<String, CaError>) -> Result<NodeCertificate, CaError> {
     let key_pem = new_key()?;
-    Ok(NodeCertificate {
-        certificate_pem: certify(&public_key_of(&key_pem)?)?,
-        key_pem,
-    })
+    Ok(NodeCertificate { certificate_pem: certify(&public_key_of(&key_pem)?)?, key_pem })
 }
 
 /// Generates a key that is wiped from memory when it is dropped.
@@ -308,9 +261,7 @@ fn params(name: CertifiedName, not_after: OffsetDateTime) -> Result<CertificateP
     let (common_name, uri) = (common_name(name), name.to_string());
     let mut params = CertificateParams::default();
     params.distinguished_name = DistinguishedName::new();
-    params
-        .distinguished_name
-        .push(DnType::CommonName, common_name);
+    params.distinguished_name.push(DnType::CommonName, common_name);
     params.subject_alt_names = vec![SanType::URI(Ia5String::try_from(uri)?)];
     params.serial_number = Some(random_serial()?);
     params.not_before = now() - BACKDATED;
@@ -344,9 +295,7 @@ pub enum CaError {
     #[error("cannot create or read the key or the certificate")]
     Build(#[from] rcgen::Error),
     #[error("the authority's certificate cannot be read")]
-    CertificatePem {
-        source: rustls::pki_types::pem::Error,
-    },
+    CertificatePem { source: rustls::pki_types::pem::Error },
     #[error("the authority's certificate does not name a cluster")]
     Name(#[from] CertifiedNameError),
     /// The certificate belongs to a node, not to an authority.
@@ -386,23 +335,14 @@ mod tests {
 
     #[test]
     fn an_authority_needs_its_own_key() {
-        let (ca, other) = (
-            Ca::generate(CLUSTER).unwrap(),
-            Ca::generate(CLUSTER).unwrap(),
-        );
-        assert!(matches!(
-            Ca::from_pem(ca.certificate_pem(), &other.key_pem()),
-            Err(CaError::KeyMismatch)
-        ));
+        let (ca, other) = (Ca::generate(CLUSTER).unwrap(), Ca::generate(CLUSTER).unwrap());
+        assert!(matches!(Ca::from_pem(ca.certificate_pem(), &other.key_pem()), Err(CaError::KeyMismatch)));
     }
 
     #[test]
     fn a_node_certificate_is_rejected_as_an_authority() {
         let issued = Ca::generate(CLUSTER).unwrap().issue(node(1), &[]).unwrap();
-        assert!(matches!(
-            Ca::from_pem(&issued.certificate_pem, &issued.key_pem),
-            Err(CaError::NotAnAuthority { .. })
-        ));
+        assert!(matches!(Ca::from_pem(&issued.certificate_pem, &issued.key_pem), Err(CaError::NotAnAuthority { .. })));
     }
 
     #[test]
@@ -411,17 +351,12 @@ mod tests {
         let hosts = ["127.0.0.1", "::1", "node-3.example.org"].map(|host| host.parse().unwrap());
         let issued = ca.issue(node(3), &hosts).unwrap();
         let (authority, leaf) = (der(ca.certificate_pem()), der(&issued.certificate_pem));
-        let (authority, leaf) = (
-            TlsCertificate::parse(&authority).unwrap(),
-            TlsCertificate::parse(&leaf).unwrap(),
-        );
+        let (authority, leaf) = (TlsCertificate::parse(&authority).unwrap(), TlsCertificate::parse(&leaf).unwrap());
         assert_eq!(leaf.name(), Ok(CertifiedName::Node(CLUSTER, node(3))));
         assert_eq!(authority.name(), Ok(CertifiedName::Authority(CLUSTER)));
 
         let years = |certificate: &TlsCertificate<'_>| {
-            let valid = certificate
-                .not_after()
-                .duration_since(certificate.not_before());
+            let valid = certificate.not_after().duration_since(certificate.not_before());
             valid.unwrap().as_secs() / (365 * 24 * 60 * 60)
         };
         assert_eq!((years(&leaf), years(&authority)), (10, 20));
@@ -462,19 +397,10 @@ mod tests {
 
     #[test]
     fn host_names_are_checked() {
-        assert_eq!(
-            "10.0.0.1".parse::<HostName>().unwrap(),
-            HostName::Ip("10.0.0.1".parse().unwrap())
-        );
-        assert_eq!(
-            "node-1".parse::<HostName>().unwrap(),
-            HostName::Dns("node-1".into())
-        );
+        assert_eq!("10.0.0.1".parse::<HostName>().unwrap(), HostName::Ip("10.0.0.1".parse().unwrap()));
+        assert_eq!("node-1".parse::<HostName>().unwrap(), HostName::Dns("node-1".into()));
         for bad in ["", "two words", "a..b", "umlaut-\u{e4}"] {
-            assert!(matches!(
-                bad.parse::<HostName>(),
-                Err(CaError::HostName { .. })
-            ));
+            assert!(matches!(bad.parse::<HostName>(), Err(CaError::HostName { .. })));
         }
     }
 

@@ -21,10 +21,7 @@ impl<'a> TlsCertificate<'a> {
 
     /// Returns the name in the certificate's only URI.
     pub(crate) fn name(&self) -> Result<CertifiedName, CertifiedNameError> {
-        let names = self
-            .0
-            .subject_alternative_name()
-            .map_err(|_| CertifiedNameError::Unreadable)?;
+        let names = self.0.subject_alternative_name().map_err(|_| CertifiedNameError::Unreadable)?;
         let uris: Vec<&str> = names
             .iter()
             .flat_map(|extension| &extension.value.general_names)

@@ -8,8 +8,7 @@ use tokio::sync::watch;
 use crate::inbound::InboundConnections;
 use crate::trust::TrustWatch;
 use crate::{
-    Credentials, LimitsError, Membership, NoTransportObserver, PeerIdentity, TransportLimits,
-    TransportObserver,
+    Credentials, LimitsError, Membership, NoTransportObserver, PeerIdentity, TransportLimits, TransportObserver,
 };
 
 /// The identity, credentials, limits and members that a node's [`crate::PeerServer`] and its [`crate::Peers`] share.

@@ -27,9 +27,7 @@ pub enum StreamError {
     Refused(#[from] PeerRefusal),
     /// The connection or the stream was closed before the last message.
     #[error("the stream broke")]
-    Broken {
-        source: Box<dyn std::error::Error + Send + Sync>,
-    },
+    Broken { source: Box<dyn std::error::Error + Send + Sync> },
     #[error("the stream ended within a message, after {received} of its bytes")]
     Truncated {
         /// The number of bytes that were received of the message, including its length.
@@ -47,9 +45,7 @@ pub enum StreamError {
 
 impl StreamError {
     fn broken(source: h2::Error) -> Self {
-        Self::Broken {
-            source: source.into(),
-        }
+        Self::Broken { source: source.into() }
     }
 
     /// Converts the error to the refusal that the peer gets.
@@ -80,10 +76,7 @@ pub(crate) struct FrameReader {
 
 enum ReadState {
     /// Reading the length of the next message.
-    Length {
-        bytes: [u8; LENGTH_BYTES],
-        filled: usize,
-    },
+    Length { bytes: [u8; LENGTH_BYTES], filled: usize },
     /// Reading the payload of a message that arrives in several chunks.
     Payload { collected: BytesMut, length: usize },
     /// The stream has ended, normally or with an error.
@@ -91,21 +84,12 @@ enum ReadState {
 }
 
 impl ReadState {
-    const START: Self = Self::Length {
-        bytes: [0; LENGTH_BYTES],
-        filled: 0,
-    };
+    const START: Self = Self::Length { bytes: [0; LENGTH_BYTES], filled: 0 };
 }
 
 impl FrameReader {
     pub(crate) fn new(receiver: RecvStream, bytes_max: usize) -> Self {
-        Self {
-            receiver,
-            bytes_max,
-            chunk: Bytes::new(),
-            chunk_bytes: 0,
-            state: ReadState::START,
-        }
+        Self { receiver, bytes_max, chunk: Bytes::new(), chunk_bytes: 0, state: ReadState::START }
     }
 
     /// Stops reading, so no more messages are returned.
@@ -120,10 +104,7 @@ impl FrameReader {
         }
         match self.chunk.get_u8() {
             WIRE_VERSION => Ok(()),
-            theirs => Err(StreamError::Version {
-                ours: WIRE_VERSION,
-                theirs,
-            }),
+            theirs => Err(StreamError::Version { ours: WIRE_VERSION, theirs }),
         }
     }
 
@@ -179,27 +160,20 @@ impl FrameReader {
     fn take_from_chunk(&mut self) -> Result<Option<Bytes>, StreamError> {
         if let ReadState::Length { bytes, filled } = &mut self.state {
             let count = (LENGTH_BYTES - *filled).min(self.chunk.len());
-            self.chunk
-                .copy_to_slice(&mut bytes[*filled..*filled + count]);
+            self.chunk.copy_to_slice(&mut bytes[*filled..*filled + count]);
             *filled += count;
             if *filled < LENGTH_BYTES {
                 return Ok(None);
             }
             let length = usize::try_from(u32::from_be_bytes(*bytes)).unwrap_or(usize::MAX);
             if length > self.bytes_max {
-                return Err(StreamError::TooLarge {
-                    bytes: length,
-                    bytes_max: self.bytes_max,
-                });
+                return Err(StreamError::TooLarge { bytes: length, bytes_max: self.bytes_max });
             }
             if length <= self.chunk.len() {
                 self.state = ReadState::START;
                 return Ok(Some(self.chunk.split_to(length)));
             }
-            self.state = ReadState::Payload {
-                collected: BytesMut::with_capacity(length),
-                length,
-            };
+            self.state = ReadState::Payload { collected: BytesMut::with_capacity(length), length };
         }
         if let ReadState::Payload { collected, length } = &mut self.state {
             let count = (*length - collected.len()).min(self.chunk.len());
@@ -258,11 +232,7 @@ impl FrameWriter {
         bytes_max: usize,
     ) -> Result<Self, h2::Error> {
         sender.send_data(Outgoing::stream_version(), false)?;
-        Ok(Self {
-            sender,
-            pacer,
-            bytes_max,
-        })
+        Ok(Self { sender, pacer, bytes_max })
     }
 
     /// Sends `messages` until they end or fail, or until the peer closes the stream. Reports the size of each message
@@ -332,14 +302,7 @@ impl FrameWriter {
     async fn add(&mut self, batch: &mut BytesMut, message: Bytes) -> Result<(), PeerLeft> {
         if message.len() > SMALL_BYTES_MAX {
             self.flush(batch).await?;
-            return send_message(
-                &mut self.sender,
-                &self.pacer,
-                Outgoing::frame(message),
-                false,
-                drop,
-            )
-            .await;
+            return send_message(&mut self.sender, &self.pacer, Outgoing::frame(message), false, drop).await;
         }
         batch.put(Outgoing::frame(message));
         if batch.len() >= BATCH_BYTES {

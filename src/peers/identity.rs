@@ -210,10 +210,7 @@ mod tests {
     #[test]
     fn names_are_parsed_from_their_text() {
         let node = CertifiedName::Node(CLUSTER, NodeId::new(17).unwrap());
-        assert_eq!(
-            node.to_string(),
-            format!("aegis://{}/node/17", "ab".repeat(32))
-        );
+        assert_eq!(node.to_string(), format!("aegis://{}/node/17", "ab".repeat(32)));
         assert_eq!(node.to_string().parse(), Ok(node));
         let authority = CertifiedName::Authority(CLUSTER);
         assert_eq!(authority.to_string().parse(), Ok(authority));
@@ -240,10 +237,7 @@ mod tests {
             format!("aegis://{hex}/"),
             format!("https://{hex}/node/1"),
         ] {
-            assert_eq!(
-                uri.parse::<CertifiedName>(),
-                Err(CertifiedNameError::Malformed { uri: uri.clone() })
-            );
+            assert_eq!(uri.parse::<CertifiedName>(), Err(CertifiedNameError::Malformed { uri: uri.clone() }));
         }
     }
 

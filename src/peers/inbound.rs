@@ -18,12 +18,8 @@ pub(crate) struct InboundGuard {
 
 impl InboundConnections {
     pub(crate) fn add(&self, node: NodeId) -> InboundGuard {
-        self.0
-            .send_modify(|counts| *counts.entry(node).or_default() += 1);
-        InboundGuard {
-            connections: self.clone(),
-            node,
-        }
+        self.0.send_modify(|counts| *counts.entry(node).or_default() += 1);
+        InboundGuard { connections: self.clone(), node }
     }
 
     pub(crate) fn contains(&self, node: NodeId) -> bool {

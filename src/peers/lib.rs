@@ -55,14 +55,11 @@ mod trust;
 mod wire;
 
 pub use client::{
-    CallMessage, LinkError, LinkStatus, PeerAddress, PeerAddressError, PeerError, PeerStatus,
-    Peers, RequestFilter,
+    CallMessage, LinkError, LinkStatus, PeerAddress, PeerAddressError, PeerError, PeerStatus, Peers, RequestFilter,
 };
 pub use endpoint::{Endpoint, EndpointError};
 pub use frames::{FrameStream, StreamError};
-pub use identity::{
-    CertifiedNameError, ClusterId, Incarnation, NodeId, NodeIdError, PeerIdentity, StoreId,
-};
+pub use identity::{CertifiedNameError, ClusterId, Incarnation, NodeId, NodeIdError, PeerIdentity, StoreId};
 pub use limits::{Backoff, LimitsError, TransportLimits};
 pub use membership::{Membership, PinError};
 pub use message::ErrorChain;

@@ -97,10 +97,7 @@ impl Default for TransportLimits {
             keep_alive_interval: Duration::from_secs(2),
             keep_alive_timeout: Duration::from_secs(4),
             drain_timeout: Duration::from_secs(10),
-            backoff: Backoff {
-                base: Duration::from_millis(25),
-                cap: Duration::from_secs(1),
-            },
+            backoff: Backoff { base: Duration::from_millis(25), cap: Duration::from_secs(1) },
         }
     }
 }
@@ -135,12 +132,7 @@ impl TransportLimits {
     pub(crate) fn check(&self) -> Result<(), LimitsError> {
         let range = |name, value: u32, min, max| match value {
             value if (min..=max).contains(&value) => Ok(()),
-            value => Err(LimitsError::OutOfRange {
-                name,
-                value,
-                min,
-                max,
-            }),
+            value => Err(LimitsError::OutOfRange { name, value, min, max }),
         };
         let (window, frame) = (self.stream_window_bytes, self.frame_bytes_max);
         range("stream_window_bytes", window, frame, WINDOW_BYTES_MAX)?;
@@ -148,15 +140,9 @@ impl TransportLimits {
         let counts = [
             ("handshakes_max", self.handshakes_max == 0),
             ("connections_max", self.connections_max == 0),
-            (
-                "connections_per_peer_max",
-                self.connections_per_peer_max == 0,
-            ),
+            ("connections_per_peer_max", self.connections_per_peer_max == 0),
             ("calls_in_flight_max", self.calls_in_flight_max == 0),
-            (
-                "call_bytes_in_flight_max",
-                self.call_bytes_in_flight_max == 0,
-            ),
+            ("call_bytes_in_flight_max", self.call_bytes_in_flight_max == 0),
             ("streams_open_max", self.streams_open_max == 0),
             ("header_bytes_max", self.header_bytes_max == 0),
         ];
@@ -179,9 +165,7 @@ impl TransportLimits {
     /// The window of a connection: enough for all streams that it may have, and for its calls.
     pub(crate) fn connection_window_bytes(&self) -> u32 {
         let streams = self.streams_open_max.saturating_mul(SERVER_FACTOR);
-        self.stream_window_bytes
-            .saturating_mul(streams.saturating_add(1))
-            .min(WINDOW_BYTES_MAX)
+        self.stream_window_bytes.saturating_mul(streams.saturating_add(1)).min(WINDOW_BYTES_MAX)
     }
 
     /// Returns the number of bytes with which a call counts towards `call_bytes_in_flight_max`. A call that alone
@@ -195,9 +179,7 @@ impl TransportLimits {
     /// The maximum number of HTTP/2 streams of a connection: one for each call and each stream, and one for the
     /// greeting.
     pub(crate) fn http2_streams_max(&self) -> u32 {
-        self.calls_in_flight_max
-            .saturating_add(self.streams_open_max)
-            .saturating_add(1)
+        self.calls_in_flight_max.saturating_add(self.streams_open_max).saturating_add(1)
     }
 }
 
@@ -209,12 +191,7 @@ pub enum LimitsError {
     Zero { name: &'static str },
     /// HTTP/2 does not allow this value.
     #[error("{name} is {value}, but must be from {min} to {max}")]
-    OutOfRange {
-        name: &'static str,
-        value: u32,
-        min: u32,
-        max: u32,
-    },
+    OutOfRange { name: &'static str, value: u32, min: u32, max: u32 },
 }
 
 #[cfg(test)]
@@ -223,10 +200,7 @@ mod tests {
 
     use super::*;
 
-    const BACKOFF: Backoff = Backoff {
-        base: Duration::from_millis(25),
-        cap: Duration::from_secs(1),
-    };
+    const BACKOFF: Backoff = Backoff { base: Duration::from_millis(25), cap: Duration::from_secs(1) };
 
     #[test]
     fn the_longest_pause_doubles_up_to_the_cap() {
@@ -259,37 +233,16 @@ mod tests {
     fn invalid_limits_are_rejected_by_name() {
         let usual = TransportLimits::default();
         assert_eq!(usual.check(), Ok(()));
-        let zero = TransportLimits {
-            keep_alive_interval: Duration::ZERO,
-            ..usual
-        };
-        assert_eq!(
-            zero.check(),
-            Err(LimitsError::Zero {
-                name: "keep_alive_interval"
-            })
-        );
-        let narrow = TransportLimits {
-            frame_bytes_max: 100,
-            ..usual
-        };
-        assert!(matches!(
-            narrow.check(),
-            Err(LimitsError::OutOfRange {
-                name: "frame_bytes_max",
-                value: 100,
-                ..
-            })
-        ));
+        let zero = TransportLimits { keep_alive_interval: Duration::ZERO, ..usual };
+        assert_eq!(zero.check(), Err(LimitsError::Zero { name: "keep_alive_interval" }));
+        let narrow = TransportLimits { frame_bytes_max: 100, ..usual };
+        assert!(matches!(narrow.check(), Err(LimitsError::OutOfRange { name: "frame_bytes_max", value: 100, .. })));
     }
 
     #[test]
     fn stalled_streams_leave_room_on_their_connection() {
         let limits = TransportLimits::default();
         let stalled = u32::try_from(server_share(limits.streams_open_max)).unwrap();
-        assert_eq!(
-            limits.connection_window_bytes() - stalled * limits.stream_window_bytes,
-            limits.stream_window_bytes
-        );
+        assert_eq!(limits.connection_window_bytes() - stalled * limits.stream_window_bytes, limits.stream_window_bytes);
     }
 }

@@ -35,8 +35,5 @@ pub enum PinError {
     },
     /// The binding cannot be read or stored at the moment.
     #[error("the data folder of node {node} cannot be checked")]
-    Unavailable {
-        node: NodeId,
-        source: Box<dyn std::error::Error + Send + Sync>,
-    },
+    Unavailable { node: NodeId, source: Box<dyn std::error::Error + Send + Sync> },
 }

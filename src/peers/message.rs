@@ -55,9 +55,7 @@ pub(crate) async fn read_message(
     while let Some(chunk) = body.data().await {
         let chunk = chunk.map_err(BodyReadError::Broken)?;
         advanced(chunk.len());
-        body.flow_control()
-            .release_capacity(chunk.len())
-            .map_err(BodyReadError::Broken)?;
+        body.flow_control().release_capacity(chunk.len()).map_err(BodyReadError::Broken)?;
         if collected.is_empty() && chunk.len() == bytes + 1 {
             return strip_version(chunk);
         }
@@ -70,20 +68,14 @@ pub(crate) async fn read_message(
 fn strip_version(mut body: Bytes) -> Result<Bytes, BodyReadError> {
     match body.try_get_u8() {
         Ok(WIRE_VERSION) => Ok(body),
-        Ok(theirs) => Err(BodyReadError::Version {
-            ours: WIRE_VERSION,
-            theirs,
-        }),
+        Ok(theirs) => Err(BodyReadError::Version { ours: WIRE_VERSION, theirs }),
         Err(_) => Err(BodyReadError::Empty),
     }
 }
 
 /// Returns the protocol version of the node that sent a refusal, or 0 if the header fields do not contain it.
 pub(crate) fn version_of(fields: &HeaderMap) -> u8 {
-    fields
-        .get(VERSION_FIELD)
-        .and_then(|value| value.to_str().ok()?.parse().ok())
-        .unwrap_or(0)
+    fields.get(VERSION_FIELD).and_then(|value| value.to_str().ok()?.parse().ok()).unwrap_or(0)
 }
 
 /// Formats an error with all its causes, for a field in the log.

@@ -65,19 +65,8 @@ impl PeerMethod {
     /// If `path` does not begin with a slash, or has other characters than lowercase letters, digits, `-`, `_` and `/`.
     /// For a constant, this is an error at compile time.
     #[must_use]
-    pub const fn call(
-        path: &'static str,
-        lane: Lane,
-        request_bytes_max: usize,
-        response_bytes_max: usize,
-    ) -> Self {
-        Self::new(
-            path,
-            ExchangeKind::Call,
-            lane,
-            request_bytes_max,
-            response_bytes_max,
-        )
+    pub const fn call(path: &'static str, lane: Lane, request_bytes_max: usize, response_bytes_max: usize) -> Self {
+        Self::new(path, ExchangeKind::Call, lane, request_bytes_max, response_bytes_max)
     }
 
     /// A method that takes a stream of messages and returns another. The limits apply to each
@@ -86,19 +75,8 @@ impl PeerMethod {
     /// # Panics
     /// Like [`PeerMethod::call`].
     #[must_use]
-    pub const fn stream(
-        path: &'static str,
-        lane: Lane,
-        request_bytes_max: usize,
-        response_bytes_max: usize,
-    ) -> Self {
-        Self::new(
-            path,
-            ExchangeKind::Stream,
-            lane,
-            request_bytes_max,
-            response_bytes_max,
-        )
+    pub const fn stream(path: &'static str, lane: Lane, request_bytes_max: usize, response_bytes_max: usize) -> Self {
+        Self::new(path, ExchangeKind::Stream, lane, request_bytes_max, response_bytes_max)
     }
 
     const fn new(
@@ -108,21 +86,12 @@ impl PeerMethod {
         request_bytes_max: usize,
         response_bytes_max: usize,
     ) -> Self {
-        assert!(
-            is_path(path.as_bytes()),
-            "the path of a method is not a slash with lowercase letters"
-        );
+        assert!(is_path(path.as_bytes()), "the path of a method is not a slash with lowercase letters");
         assert!(
             request_bytes_max <= MESSAGE_BYTES_MAX && response_bytes_max <= MESSAGE_BYTES_MAX,
             "the limit of a method exceeds MESSAGE_BYTES_MAX"
         );
-        Self {
-            path,
-            shape,
-            lane,
-            request_bytes_max,
-            response_bytes_max,
-        }
+        Self { path, shape, lane, request_bytes_max, response_bytes_max }
     }
 
     /// The name, which is the path of the requests.

@@ -103,11 +103,7 @@ impl PeerRefusal {
     /// Creates a refusal. Characters of `text` that are not visible ASCII become `?`, and the text is cut after
     /// [`REFUSAL_TEXT_BYTES_MAX`] bytes.
     pub fn new(code: RefusalCode, text: impl fmt::Display) -> Self {
-        let mut text: String = text
-            .to_string()
-            .chars()
-            .map(|c| if matches!(c, ' '..='~') { c } else { '?' })
-            .collect();
+        let mut text: String = text.to_string().chars().map(|c| if matches!(c, ' '..='~') { c } else { '?' }).collect();
         text.truncate(REFUSAL_TEXT_BYTES_MAX);
         Self { code, text }
     }
@@ -135,13 +131,9 @@ impl PeerRefusal {
 
     /// Converts the refusal to header fields.
     pub(crate) fn to_fields(&self) -> HeaderMap {
-        let text = HeaderValue::from_str(&self.text)
-            .expect("the constructor leaves visible ASCII and spaces alone");
+        let text = HeaderValue::from_str(&self.text).expect("the constructor leaves visible ASCII and spaces alone");
         HeaderMap::from_iter([
-            (
-                http::HeaderName::from_static(CODE_FIELD),
-                HeaderValue::from_static(self.code.name()),
-            ),
+            (http::HeaderName::from_static(CODE_FIELD), HeaderValue::from_static(self.code.name())),
             (http::HeaderName::from_static(TEXT_FIELD), text),
         ])
     }
@@ -169,10 +161,7 @@ mod tests {
     fn refusals_are_read_back_from_header_fields() {
         for &code in RefusalCode::ALL {
             let refusal = PeerRefusal::new(code, "ours 3, theirs 2");
-            assert_eq!(
-                PeerRefusal::from_fields(&refusal.to_fields()),
-                Some(refusal)
-            );
+            assert_eq!(PeerRefusal::from_fields(&refusal.to_fields()), Some(refusal));
             assert!(!code.status().is_success());
         }
         let names: BTreeSet<_> = RefusalCode::ALL.iter().map(|code| code.name()).collect();
@@ -184,20 +173,14 @@ mod tests {
         let refusal = PeerRefusal::failed(format!("a\r\nb\u{e9}{}", "x".repeat(9000)));
         assert!(refusal.text().starts_with("a??b?xx"));
         assert_eq!(refusal.text().len(), REFUSAL_TEXT_BYTES_MAX);
-        assert_eq!(
-            PeerRefusal::from_fields(&refusal.to_fields()),
-            Some(refusal)
-        );
+        assert_eq!(PeerRefusal::from_fields(&refusal.to_fields()), Some(refusal));
     }
 
     #[test]
     fn an_unknown_refusal_code_is_accepted() {
         let mut fields = PeerRefusal::failed("x").to_fields();
         fields.insert(CODE_FIELD, HeaderValue::from_static("from-the-future"));
-        assert_eq!(
-            PeerRefusal::from_fields(&fields).map(|refusal| refusal.code()),
-            Some(RefusalCode::Unknown)
-        );
+        assert_eq!(PeerRefusal::from_fields(&fields).map(|refusal| refusal.code()), Some(RefusalCode::Unknown));
         assert_eq!(PeerRefusal::from_fields(&HeaderMap::new()), None);
     }
 }

@@ -24,12 +24,7 @@ pub trait PeerService: Send + Sync + 'static {
     /// Handles a call: returns one message for the message `request`. A handler runs to its end even if the caller no
     /// longer waits, so it need not be safe to cancel. Only a stopping server drops the handler, after
     /// [`crate::TransportLimits::drain_timeout`].
-    fn call(
-        &self,
-        from: Peer,
-        method: PeerMethod,
-        body: Bytes,
-    ) -> BoxFuture<'static, Result<Bytes, PeerRefusal>>;
+    fn call(&self, from: Peer, method: PeerMethod, body: Bytes) -> BoxFuture<'static, Result<Bytes, PeerRefusal>>;
 
     /// Handles a stream: returns a stream of messages for the messages of `input`. They are sent as fast as the caller
     /// accepts them. An error in the returned stream ends it, and the caller receives the error as a refusal. If the

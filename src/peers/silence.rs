@@ -17,10 +17,7 @@ pub(crate) struct SilenceTimeout {
 
 impl SilenceTimeout {
     pub(crate) fn new(timeout: Duration) -> Self {
-        Self {
-            timeout,
-            deadline: Mutex::new(Instant::now() + timeout),
-        }
+        Self { timeout, deadline: Mutex::new(Instant::now() + timeout) }
     }
 
     fn deadline(&self) -> MutexGuard<'_, Instant> {
@@ -51,11 +48,7 @@ mod tests {
 
     #[tokio::test(start_paused = true)]
     async fn a_message_may_take_long_but_may_not_pause_or_trickle() {
-        for (bytes, pause_ms, arrives) in [
-            (8_000, 900, true),
-            (8_000_000, 1_100, false),
-            (100, 100, false),
-        ] {
+        for (bytes, pause_ms, arrives) in [(8_000, 900, true), (8_000_000, 1_100, false), (100, 100, false)] {
             let silence = SilenceTimeout::new(Duration::from_secs(1));
             let message = async {
                 for _ in 0..100 {

@@ -19,8 +19,8 @@ use rustls::server::{NoServerSessionStorage, ParsedCertificate, WebPkiClientVeri
 use rustls::sign::{CertifiedKey, SingleCertAndKey};
 use rustls::version::TLS13;
 use rustls::{
-    CertificateError, ClientConfig, DigitallySignedStruct, DistinguishedName, OtherError,
-    RootCertStore, ServerConfig, SignatureScheme,
+    CertificateError, ClientConfig, DigitallySignedStruct, DistinguishedName, OtherError, RootCertStore, ServerConfig,
+    SignatureScheme,
 };
 use thiserror::Error;
 
@@ -48,11 +48,7 @@ impl Credentials {
     /// together and are valid now. While a cluster replaces its authority, `authority_pem` has the certificates of the
     /// old and the new authority, and nodes with a certificate of either authority are accepted. The caller keeps
     /// `key_pem`, and should wipe it from memory.
-    pub fn from_pem(
-        authority_pem: &str,
-        certificate_pem: &str,
-        key_pem: &str,
-    ) -> Result<Self, CredentialsError> {
+    pub fn from_pem(authority_pem: &str, certificate_pem: &str, key_pem: &str) -> Result<Self, CredentialsError> {
         let authorities = read_authorities(authority_pem)?;
         let leaf = read_certificate(certificate_pem, "node")?;
         let (authorities, names) = check_certificates(authorities, &leaf)?;
@@ -68,19 +64,11 @@ impl Credentials {
         // server, because only that verifier reports the reason of a failure.
         verify_chain(&leaf, &[], &roots, &provider, UnixTime::now())?;
 
-        let key = PrivateKeyDer::from_pem_slice(key_pem.as_bytes())
-            .map_err(|source| CredentialsError::KeyPem { source })?;
+        let key =
+            PrivateKeyDer::from_pem_slice(key_pem.as_bytes()).map_err(|source| CredentialsError::KeyPem { source })?;
         let key = Arc::new(CertifiedKey::from_der(vec![leaf], key, &provider)?);
         let server = Arc::new(server_config(cluster_id, &provider, &roots, &key)?);
-        Ok(Self {
-            cluster_id,
-            node_id,
-            not_after,
-            provider,
-            roots,
-            key,
-            server,
-        })
+        Ok(Self { cluster_id, node_id, not_after, provider, roots, key, server })
     }
 
     #[must_use]
@@ -102,9 +90,7 @@ impl Credentials {
 
     /// Checks that a trusted authority has signed a peer's certificate, and that the certificate is valid now.
     pub(crate) fn verify_peer(&self, chain: &[CertificateDer<'_>]) -> Result<(), rustls::Error> {
-        let (leaf, intermediates) = chain
-            .split_first()
-            .ok_or(rustls::Error::NoCertificatesPresented)?;
+        let (leaf, intermediates) = chain.split_first().ok_or(rustls::Error::NoCertificatesPresented)?;
         let now = UnixTime::now();
         verify_chain(leaf, intermediates, &self.roots, &self.provider, now)
     }
@@ -144,19 +130,12 @@ impl fmt::Debug for Credentials {
     }
 }
 
-fn read_certificate(
-    pem: &str,
-    whose: &'static str,
-) -> Result<CertificateDer<'static>, CredentialsError> {
-    CertificateDer::from_pem_slice(pem.as_bytes())
-        .map_err(|source| CredentialsError::CertificatePem { whose, source })
+fn read_certificate(pem: &str, whose: &'static str) -> Result<CertificateDer<'static>, CredentialsError> {
+    CertificateDer::from_pem_slice(pem.as_bytes()).map_err(|source| CredentialsError::CertificatePem { whose, source })
 }
 
 fn read_authorities(pem: &str) -> Result<Vec<CertificateDer<'static>>, CredentialsError> {
-    let unreadable = |source| CredentialsError::CertificatePem {
-        whose: "authority",
-        source,
-    };
+    let unreadable = |source| CredentialsError::CertificatePem { whose: "authority", source };
     let all = CertificateDer::pem_slice_iter(pem.as_bytes());
     let all: Vec<_> = all.collect::<Result<_, _>>().map_err(unreadable)?;
     if all.is_empty() {
@@ -187,10 +166,7 @@ fn check_certificates(
             return Err(CredentialsError::NotAnAuthority);
         };
         if cluster_of_authority != cluster_id {
-            return Err(CredentialsError::OtherCluster {
-                authority: cluster_of_authority,
-                node: cluster_id,
-            });
+            return Err(CredentialsError::OtherCluster { authority: cluster_of_authority, node: cluster_id });
         }
         match check_valid("authority", &authority) {
             Ok(()) => valid.push(der),
@@ -209,19 +185,12 @@ fn check_valid(whose: &'static str, certificate: &TlsCertificate) -> Result<(), 
     if not_before <= now && now <= not_after {
         return Ok(());
     }
-    Err(CredentialsError::NotValidNow {
-        whose,
-        not_before,
-        not_after,
-    })
+    Err(CredentialsError::NotValidNow { whose, not_before, not_after })
 }
 
 fn provider() -> CryptoProvider {
     CryptoProvider {
-        kx_groups: vec![
-            aws_lc_rs::kx_group::X25519MLKEM768,
-            aws_lc_rs::kx_group::X25519,
-        ],
+        kx_groups: vec![aws_lc_rs::kx_group::X25519MLKEM768, aws_lc_rs::kx_group::X25519],
         ..aws_lc_rs::default_provider()
     }
 }
@@ -232,9 +201,7 @@ fn server_config(
     roots: &Arc<RootCertStore>,
     key: &Arc<CertifiedKey>,
 ) -> Result<ServerConfig, CredentialsError> {
-    let chain =
-        WebPkiClientVerifier::builder_with_provider(Arc::clone(roots), Arc::clone(provider))
-            .build()?;
+    let chain = WebPkiClientVerifier::builder_with_provider(Arc::clone(roots), Arc::clone(provider)).build()?;
     let mut config = ServerConfig::builder_with_provider(Arc::clone(provider))
         .with_protocol_versions(&[&TLS13])?
         .with_client_cert_verifier(Arc::new(ClientIdentity { cluster_id, chain }))
@@ -258,16 +225,10 @@ fn verify_chain(
 }
 
 /// Returns the node of `cluster_id` that a certificate names. Does not check the signature.
-pub(crate) fn certified_node(
-    certificate: &CertificateDer<'_>,
-    cluster_id: ClusterId,
-) -> Result<NodeId, IdentityError> {
+pub(crate) fn certified_node(certificate: &CertificateDer<'_>, cluster_id: ClusterId) -> Result<NodeId, IdentityError> {
     match TlsCertificate::parse(certificate)?.name()? {
         CertifiedName::Node(cluster, node) if cluster == cluster_id => Ok(node),
-        CertifiedName::Node(cluster, _) => Err(IdentityError::OtherCluster {
-            ours: cluster_id,
-            theirs: cluster,
-        }),
+        CertifiedName::Node(cluster, _) => Err(IdentityError::OtherCluster { ours: cluster_id, theirs: cluster }),
         CertifiedName::Authority(_) => Err(IdentityError::NotANode),
     }
 }
@@ -296,9 +257,7 @@ impl IdentityError {
     /// Returns the identity error that made a TLS handshake fail, if there was one.
     pub(crate) fn within(error: &std::io::Error) -> Option<&Self> {
         match error.get_ref()?.downcast_ref()? {
-            rustls::Error::InvalidCertificate(CertificateError::Other(OtherError(inner))) => {
-                inner.downcast_ref()
-            }
+            rustls::Error::InvalidCertificate(CertificateError::Other(OtherError(inner))) => inner.downcast_ref(),
             _ => None,
         }
     }
@@ -322,9 +281,7 @@ impl ClientCertVerifier for ClientIdentity {
         intermediates: &[CertificateDer<'_>],
         now: UnixTime,
     ) -> Result<ClientCertVerified, rustls::Error> {
-        let verified = self
-            .chain
-            .verify_client_cert(end_entity, intermediates, now)?;
+        let verified = self.chain.verify_client_cert(end_entity, intermediates, now)?;
         certified_node(end_entity, self.cluster_id)?;
         Ok(verified)
     }
@@ -374,11 +331,7 @@ impl ServerCertVerifier for ServerIdentity {
         verify_chain(end_entity, intermediates, &self.roots, &self.provider, now)?;
         match certified_node(end_entity, self.cluster_id)? {
             found if found == self.expected => Ok(ServerCertVerified::assertion()),
-            found => Err(IdentityError::OtherNode {
-                dialled: self.expected,
-                found,
-            }
-            .into()),
+            found => Err(IdentityError::OtherNode { dialled: self.expected, found }.into()),
         }
     }
 
@@ -402,9 +355,7 @@ impl ServerCertVerifier for ServerIdentity {
     }
 
     fn supported_verify_schemes(&self) -> Vec<SignatureScheme> {
-        self.provider
-            .signature_verification_algorithms
-            .supported_schemes()
+        self.provider.signature_verification_algorithms.supported_schemes()
     }
 }
 
@@ -425,9 +376,7 @@ pub enum CredentialsError {
     },
     /// The private key is not PEM.
     #[error("the private key cannot be read")]
-    KeyPem {
-        source: rustls::pki_types::pem::Error,
-    },
+    KeyPem { source: rustls::pki_types::pem::Error },
     #[error("a certificate names neither a node nor an authority of a cluster")]
     Name(#[from] CertifiedNameError),
     /// A node's certificate was given instead of the authority's.
@@ -436,22 +385,13 @@ pub enum CredentialsError {
     /// An authority's certificate was given instead of the node's.
     #[error("the node certificate belongs to an authority")]
     NotANode,
-    #[error(
-        "the node certificate belongs to cluster {node}, but the authority certificate to {authority}"
-    )]
-    OtherCluster {
-        authority: ClusterId,
-        node: ClusterId,
-    },
+    #[error("the node certificate belongs to cluster {node}, but the authority certificate to {authority}")]
+    OtherCluster { authority: ClusterId, node: ClusterId },
     #[error(
         "the {whose} certificate is valid only from {} to {}",
         rfc3339(.not_before), rfc3339(.not_after)
     )]
-    NotValidNow {
-        whose: &'static str,
-        not_before: SystemTime,
-        not_after: SystemTime,
-    },
+    NotValidNow { whose: &'static str, not_before: SystemTime, not_after: SystemTime },
     /// The authority did not sign the certificate, or the key does not match it.
     #[error("the authority, the node certificate and the private key do not match")]
     Mismatch(#[from] rustls::Error),

@@ -61,11 +61,7 @@ impl Outgoing {
     pub(crate) fn message(payload: Bytes) -> Self {
         let mut head = [0; LENGTH_BYTES];
         head[LENGTH_BYTES - 1] = WIRE_VERSION;
-        Self {
-            head,
-            head_from: LENGTH_BYTES - 1,
-            body: payload,
-        }
+        Self { head, head_from: LENGTH_BYTES - 1, body: payload }
     }
 
     /// The version byte that begins a stream.
@@ -76,20 +72,12 @@ impl Outgoing {
     /// One message of a stream. The caller has checked its length.
     pub(crate) fn frame(payload: Bytes) -> Self {
         let length = u32::try_from(payload.len()).expect("MESSAGE_BYTES_MAX is below 4 GiB");
-        Self {
-            head: length.to_be_bytes(),
-            head_from: 0,
-            body: payload,
-        }
+        Self { head: length.to_be_bytes(), head_from: 0, body: payload }
     }
 
     /// Several messages of a stream, each already preceded by its length.
     pub(crate) fn gathered(frames: Bytes) -> Self {
-        Self {
-            head: [0; LENGTH_BYTES],
-            head_from: LENGTH_BYTES,
-            body: frames,
-        }
+        Self { head: [0; LENGTH_BYTES], head_from: LENGTH_BYTES, body: frames }
     }
 
     /// No bytes, to end a stream.
@@ -120,22 +108,12 @@ impl Buf for Outgoing {
     }
 
     fn chunk(&self) -> &[u8] {
-        if self.head().is_empty() {
-            &self.body
-        } else {
-            self.head()
-        }
+        if self.head().is_empty() { &self.body } else { self.head() }
     }
 
     fn chunks_vectored<'a>(&'a self, slices: &mut [IoSlice<'a>]) -> usize {
-        let parts = [self.head(), &self.body]
-            .into_iter()
-            .filter(|part| !part.is_empty());
-        slices
-            .iter_mut()
-            .zip(parts)
-            .map(|(slice, part)| *slice = IoSlice::new(part))
-            .count()
+        let parts = [self.head(), &self.body].into_iter().filter(|part| !part.is_empty());
+        slices.iter_mut().zip(parts).map(|(slice, part)| *slice = IoSlice::new(part)).count()
     }
 
     fn advance(&mut self, count: usize) {
@@ -157,10 +135,7 @@ mod tests {
 
     #[test]
     fn the_encoding_of_greetings_is_stable() {
-        let hello = Hello {
-            incarnation: Incarnation(0x0102_0304_0506_0708),
-            store_id: StoreId([9; 16]),
-        };
+        let hello = Hello { incarnation: Incarnation(0x0102_0304_0506_0708), store_id: StoreId([9; 16]) };
         let mut expected = vec![WIRE_VERSION, 1, 2, 3, 4, 5, 6, 7, 8];
         expected.extend([9; 16]);
         assert_eq!(all(Outgoing::message(hello.encode())), expected);

@@ -35,17 +35,12 @@ impl ElectionPause {
 
     /// Pauses elections for this time, or until the next vote.
     pub(crate) fn begin(&self, time: Duration) {
-        self.0
-            .send_modify(|state| state.until = Some(Instant::now() + time));
+        self.0.send_modify(|state| state.until = Some(Instant::now() + time));
     }
 
     pub(crate) fn record_vote(&self, has_leader: bool, sync: Duration) {
         self.0.send_modify(|state| {
-            state.elections = if has_leader {
-                0
-            } else {
-                state.elections.saturating_add(1)
-            };
+            state.elections = if has_leader { 0 } else { state.elections.saturating_add(1) };
         });
         let pause = shortest_pause(self.0.borrow().elections.saturating_sub(1), sync);
         // Nodes that split their votes must not return at the same time.
@@ -89,13 +84,7 @@ mod tests {
     #[test]
     fn the_pause_grows_with_slow_syncs_and_with_failures_up_to_a_limit() {
         let pause = |failures, ms| shortest_pause(failures, Duration::from_millis(ms)).as_millis();
-        assert_eq!(
-            [pause(0, 1), pause(0, 500), pause(0, 60_000)],
-            [4, 2_000, 3_000]
-        );
-        assert_eq!(
-            [pause(1, 0), pause(2, 0), pause(u32::MAX, 0)],
-            [150, 450, 9_450]
-        );
+        assert_eq!([pause(0, 1), pause(0, 500), pause(0, 60_000)], [4, 2_000, 3_000]);
+        assert_eq!([pause(1, 0), pause(2, 0), pause(u32::MAX, 0)], [150, 450, 9_450]);
     }
 }

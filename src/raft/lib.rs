@@ -72,9 +72,7 @@ pub use clock::check::ClockError;
 pub use clock::{Clock, SystemClock};
 pub use leadership::leaderless::ConfirmedCommit;
 pub use leadership::transfer_error::TransferError;
-pub use machine::{
-    AppliedCommand, Committed, CommittedEntry, Machine, MachineAnswer, MachineError, Position,
-};
+pub use machine::{AppliedCommand, Committed, CommittedEntry, Machine, MachineAnswer, MachineError, Position};
 pub use members::{RaftMember, RaftMemberRole, RaftMemberState};
 pub use node::change::MembershipError;
 pub use node::purge::LogInUse;
@@ -82,9 +80,7 @@ pub use node::transfer::StopResult;
 pub use node::{BootstrapError, RaftNode, RaftParts, RecoverError, StartError};
 pub use observer::{NoObserver, Observer};
 pub use reads::BarrierError;
-pub use restore::{
-    IncarnationStart, IncarnationStartError, incarnation_start, members_at, restores_before,
-};
+pub use restore::{IncarnationStart, IncarnationStartError, incarnation_start, members_at, restores_before};
 pub use retention::{LogRetention, NoRetention};
 pub use settings::{RaftSettings, SettingsError};
 pub use snapshot::failures::{SnapshotRefusal, SnapshotRefusalCause, UnwrittenSnapshot};

@@ -86,19 +86,11 @@ pub trait Machine: Send + 'static {
 
     /// Applies one committed command. If the machine's rules refuse the command, the refusal is a normal answer, not an
     /// error.
-    fn apply(
-        &mut self,
-        archive: &dyn Archive,
-        entry: CommittedEntry,
-    ) -> Result<AppliedCommand, MachineError>;
+    fn apply(&mut self, archive: &dyn Archive, entry: CommittedEntry) -> Result<AppliedCommand, MachineError>;
 
     /// Returns the answer to a command that the machine's rules would refuse now. Returns `None` if they might accept
     /// it. Changes nothing.
-    fn refusal(
-        &self,
-        archive: &dyn Archive,
-        entry: &CommittedEntry,
-    ) -> Result<Option<MachineAnswer>, MachineError> {
+    fn refusal(&self, archive: &dyn Archive, entry: &CommittedEntry) -> Result<Option<MachineAnswer>, MachineError> {
         let _ = (archive, entry);
         Ok(None)
     }

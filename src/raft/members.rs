@@ -60,10 +60,7 @@ pub(crate) fn members(metrics: &Metrics, lease: Duration) -> Vec<RaftMember> {
     let membership = metrics.membership_config.membership();
     let voters: std::collections::BTreeSet<RawId> = membership.voter_ids().collect();
     let member = |(&id, node): (&RawId, &MemberAddresses)| {
-        let matched = metrics
-            .replication
-            .as_ref()
-            .map(|matched| matched.get(&id).copied().flatten());
+        let matched = metrics.replication.as_ref().map(|matched| matched.get(&id).copied().flatten());
         let silent_for = silence(metrics, id);
         RaftMember {
             id: node_id(id),
@@ -72,9 +69,7 @@ pub(crate) fn members(metrics: &Metrics, lease: Duration) -> Vec<RaftMember> {
             state: match &metrics.heartbeat {
                 _ if metrics.current_leader == Some(id) => RaftMemberState::Leading,
                 None => RaftMemberState::Unknown,
-                Some(_) if silent_for.is_some_and(|silent| silent < lease) => {
-                    RaftMemberState::Following
-                }
+                Some(_) if silent_for.is_some_and(|silent| silent < lease) => RaftMemberState::Following,
                 Some(_) => RaftMemberState::Silent,
             },
             matched_index: matched.flatten().map(|matched| matched.index),
@@ -117,18 +112,10 @@ pub(crate) fn silence(metrics: &Metrics, id: RawId) -> Option<Duration> {
     if id == metrics.id {
         return None;
     }
-    metrics
-        .heartbeat
-        .as_ref()?
-        .get(&id)?
-        .map(|answered| answered.elapsed())
+    metrics.heartbeat.as_ref()?.get(&id)?.map(|answered| answered.elapsed())
 }
 
 /// Returns the nodes of a membership with their addresses.
 pub(crate) fn nodes(membership: &types::StoredMembership) -> BTreeMap<RawId, MemberAddresses> {
-    membership
-        .membership()
-        .nodes()
-        .map(|(id, node)| (*id, node.clone()))
-        .collect()
+    membership.membership().nodes().map(|(id, node)| (*id, node.clone())).collect()
 }

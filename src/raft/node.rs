@@ -150,22 +150,9 @@ impl RaftNode {
     }
 
     async fn start_parts(parts: RaftParts) -> Result<Self, StartError> {
-        let RaftParts {
-            settings,
-            store,
-            peers,
-            roster,
-            machine,
-            admission,
-            guard,
-            retention,
-            clock,
-            observer,
-        } = parts;
+        let RaftParts { settings, store, peers, roster, machine, admission, guard, retention, clock, observer } = parts;
         let identity = *store.identity();
-        let id = NodeId::new(identity.node_id).ok_or(StartError::NodeId {
-            found: identity.node_id,
-        })?;
+        let id = NodeId::new(identity.node_id).ok_or(StartError::NodeId { found: identity.node_id })?;
         let config = settings.to_config()?;
         let offsets = Arc::new(ClockOffsets::new(Arc::clone(&clock)));
 
@@ -184,8 +171,7 @@ impl RaftNode {
         .map_err(StartError::Machine)?;
         let (machine_reader, unreadable) = (machine.reader(), machine.unreadable.clone());
         let deadline = settings.submit_deadline;
-        let (submitter, queue) =
-            Submitter::new(settings.proposals_max, deadline, Arc::clone(&observer));
+        let (submitter, queue) = Submitter::new(settings.proposals_max, deadline, Arc::clone(&observer));
         let acknowledgements = Arc::new(Acknowledgements::default());
         let stop = CancellationToken::new();
         let network = NodeClients {
@@ -211,9 +197,7 @@ impl RaftNode {
         };
         let core = Core::new(id.get(), config, network, log, machine)
             .await
-            .map_err(|fatal| StartError::Core {
-                reason: fatal.to_string(),
-            })?;
+            .map_err(|fatal| StartError::Core { reason: fatal.to_string() })?;
 
         let (leadership_sender, leadership) = watch::channel(RaftLeadership::default());
         let leader_access = LeaderAccess {
@@ -224,12 +208,8 @@ impl RaftNode {
             leadership: leadership.clone(),
         };
         let (publish_leaderless, leaderless) = watch::channel(None);
-        let (barriers, rounds) = ReadBarriers::new(
-            leader_access.clone(),
-            applied.clone(),
-            settings.read_deadline,
-            leaderless.clone(),
-        );
+        let (barriers, rounds) =
+            ReadBarriers::new(leader_access.clone(), applied.clone(), settings.read_deadline, leaderless.clone());
         let (confirmed, leader_confirmed) = watch::channel(false);
         let (publish_backlog, backlog) = watch::channel(Backlog::default());
         let (commit, confirmed_commit) = watch::channel(None);
@@ -265,11 +245,7 @@ impl RaftNode {
             contacts: LeaderContacts::default(),
             forks: ForkWatch::default(),
             claims: Arc::default(),
-            hashes: HistoryHashes {
-                core: core.clone(),
-                store: store.clone(),
-                guard: Arc::clone(&guard),
-            },
+            hashes: HistoryHashes { core: core.clone(), store: store.clone(), guard: Arc::clone(&guard) },
         };
         let handlers = Handlers {
             id: id.get(),
@@ -285,22 +261,12 @@ impl RaftNode {
             reach: reach.clone(),
             roster: Arc::clone(&roster),
             urgent,
-            receiver: Arc::new(TransferReceiver::new(
-                screening,
-                store,
-                guard,
-                transfer_failures,
-            )),
+            receiver: Arc::new(TransferReceiver::new(screening, store, guard, transfer_failures)),
         };
 
         let mut tasks = JoinSet::new();
-        let proposer = Proposer::new(
-            queue,
-            leader_access,
-            applied.clone(),
-            Arc::clone(&offsets),
-            settings.clock_tolerance,
-        );
+        let proposer =
+            Proposer::new(queue, leader_access, applied.clone(), Arc::clone(&offsets), settings.clock_tolerance);
         tasks.spawn(proposer.run(stop.clone()));
         let elector = core.clone();
         let allow = move |is_allowed| elector.runtime_config().elect(is_allowed);
@@ -331,12 +297,8 @@ impl RaftNode {
             settings: settings.clone(),
         };
         tasks.spawn(chores.run(stop.clone()));
-        let purger = LogPurger {
-            core: core.clone(),
-            snapshots: snapshots.clone(),
-            retention,
-            log_kept: settings.log_kept,
-        };
+        let purger =
+            LogPurger { core: core.clone(), snapshots: snapshots.clone(), retention, log_kept: settings.log_kept };
         tasks.spawn(purger.run(stop.clone()));
         tasks.spawn(leave_at(unreadable.clone(), core.clone(), stop.clone()));
         let tasks = tokio::sync::Mutex::new(tasks);
@@ -428,28 +390,16 @@ impl RaftNode {
     ///
     /// The founding member with the smallest id starts an election, and the others wait for it. If it is not reachable,
     /// the others start without it. Without this order, all of them would start an election at the same time.
-    pub async fn bootstrap(
-        &self,
-        members: BTreeMap<NodeId, MemberAddresses>,
-    ) -> Result<bool, BootstrapError> {
+    pub async fn bootstrap(&self, members: BTreeMap<NodeId, MemberAddresses>) -> Result<bool, BootstrapError> {
         if !members.contains_key(&self.id) {
-            return Err(BootstrapError::NotMember {
-                id: self.id,
-                members: members.len(),
-            });
+            return Err(BootstrapError::NotMember { id: self.id, members: members.len() });
         }
         let is_first_founder = members.keys().next() == Some(&self.id);
-        if !is_first_founder
-            && self
-                .is_founded_within(self.settings.election_timeout_max)
-                .await
-        {
+        if !is_first_founder && self.is_founded_within(self.settings.election_timeout_max).await {
             return Ok(false);
         }
-        let members: BTreeMap<RawId, MemberAddresses> = members
-            .into_iter()
-            .map(|(id, node)| (id.get(), node))
-            .collect();
+        let members: BTreeMap<RawId, MemberAddresses> =
+            members.into_iter().map(|(id, node)| (id.get(), node)).collect();
         match self.core.initialize(members).await {
             Ok(()) => Ok(true),
             Err(RaftError::APIError(_)) => Ok(false),
@@ -470,11 +420,7 @@ impl RaftNode {
     }
 
     /// Like [`Self::submit`], for a caller whose credential the leader [checks](Admission::admit).
-    pub async fn submit_for(
-        &self,
-        payload: Bytes,
-        credential: Bytes,
-    ) -> Result<Committed, RaftSubmitError> {
+    pub async fn submit_for(&self, payload: Bytes, credential: Bytes) -> Result<Committed, RaftSubmitError> {
         let mut results = self.submitter.submit(vec![payload], credential).await?;
         let result = results.pop().expect("one command has one result");
         if let Err(RaftSubmitError::Unknown { after }) = result {
@@ -486,9 +432,7 @@ impl RaftNode {
     /// Returns the deadline of writes, if one has lately missed it on a full link.
     #[must_use]
     pub fn missed_deadline(&self) -> Option<Duration> {
-        self.congested
-            .is_recent()
-            .then_some(self.settings.submit_deadline)
+        self.congested.is_recent().then_some(self.settings.submit_deadline)
     }
 
     /// Submits several commands and returns a result for each. Other commands may come between them in the log, and one
@@ -508,9 +452,7 @@ impl RaftNode {
     pub async fn refusal(&self, payload: Bytes) -> Option<Committed> {
         let stamp_ms = self.handlers.clock.now_ms();
         // Most commands are accepted, so this local check comes first and saves most calls a request to the leader.
-        self.machine_reader
-            .refusal(stamp_ms, payload.clone())
-            .await?;
+        self.machine_reader.refusal(stamp_ms, payload.clone()).await?;
         self.read_barrier().await.ok()?;
         self.machine_reader.refusal(stamp_ms, payload).await
     }
@@ -547,11 +489,7 @@ impl RaftNode {
     /// Returns the leader that this node refuses, because its history lacks entries that this node has committed.
     #[must_use]
     pub fn forked_leader(&self) -> Option<NodeId> {
-        self.handlers
-            .screening
-            .forks
-            .leader()
-            .filter(|_| !self.is_leader())
+        self.handlers.screening.forks.leader().filter(|_| !self.is_leader())
     }
 
     /// Returns the index of the entry because of which this node has left Raft.
@@ -571,9 +509,7 @@ impl RaftNode {
     pub async fn recovered(&self, deadline: Duration) -> Result<(), RecoverError> {
         match self.core.wait_for_recovery(Some(deadline)).await {
             Ok(_) => Ok(()),
-            Err(openraft::metrics::WaitError::Timeout(..)) => {
-                Err(RecoverError::TimedOut { after: deadline })
-            }
+            Err(openraft::metrics::WaitError::Timeout(..)) => Err(RecoverError::TimedOut { after: deadline }),
             Err(openraft::metrics::WaitError::ShuttingDown) => Err(RecoverError::Stopping),
         }
     }
@@ -627,10 +563,7 @@ impl RaftNode {
     /// The members of the cluster, as this node knows them.
     #[must_use]
     pub fn members(&self) -> Vec<RaftMember> {
-        members(
-            &self.core.metrics().borrow_watched(),
-            self.settings.election_timeout_max,
-        )
+        members(&self.core.metrics().borrow_watched(), self.settings.election_timeout_max)
     }
 
     /// The numbers of the nodes that were removed, or that a restore has left out.
@@ -674,11 +607,7 @@ impl RaftNode {
 }
 
 /// Stops the core and all tasks when the machine meets an entry that it cannot read.
-async fn leave_at(
-    mut unreadable: watch::Receiver<Option<u64>>,
-    core: Core,
-    stop: CancellationToken,
-) {
+async fn leave_at(mut unreadable: watch::Receiver<Option<u64>>, core: Core, stop: CancellationToken) {
     if unreadable.wait_for(Option::is_some).await.is_ok() {
         stop.cancel();
         stop_core(&core).await;
@@ -706,10 +635,7 @@ impl LeadershipWatcher {
         let mut connected = BTreeMap::new();
         loop {
             let now = server.borrow_and_update().clone();
-            let current = RaftLeadership {
-                term: now.vote.leader_id.term,
-                leader: now.current_leader,
-            };
+            let current = RaftLeadership { term: now.vote.leader_id.term, leader: now.current_leader };
             let before = leadership.send_replace(current);
             if before.leader != current.leader {
                 // `current.term` is that of the vote on disk, which can be older than the leader's.
@@ -728,11 +654,7 @@ impl LeadershipWatcher {
     }
 
     /// Updates the addresses in the transport to the addresses of the members.
-    fn connect(
-        &self,
-        connected: &mut BTreeMap<RawId, MemberAddresses>,
-        nodes: BTreeMap<RawId, MemberAddresses>,
-    ) {
+    fn connect(&self, connected: &mut BTreeMap<RawId, MemberAddresses>, nodes: BTreeMap<RawId, MemberAddresses>) {
         if *connected == nodes {
             return;
         }

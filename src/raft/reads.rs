@@ -72,10 +72,7 @@ impl ReadBarriers {
         deadline: Duration,
         leaderless: watch::Receiver<Option<Leaderless>>,
     ) -> (Self, ReadRounds) {
-        let context = RoundContext {
-            leader_access: leader_access.clone(),
-            applied,
-        };
+        let context = RoundContext { leader_access: leader_access.clone(), applied };
         let (queue, readers) = mpsc::channel(READERS_MAX);
         let rounds = ReadRounds {
             readers,
@@ -84,13 +81,7 @@ impl ReadBarriers {
             rounds: FuturesUnordered::new(),
             pause: RetryPause::new(),
         };
-        let this = Self {
-            queue,
-            gathered: Arc::default(),
-            leader_access,
-            deadline,
-            leaderless,
-        };
+        let this = Self { queue, gathered: Arc::default(), leader_access, deadline, leaderless };
         (this, rounds)
     }
 
@@ -106,17 +97,12 @@ impl ReadBarriers {
             Some(leaderless) => leaderless.read_timeout(self.deadline),
             None => self.deadline,
         };
-        let reader = WaitingReader {
-            reply,
-            deadline: Instant::now() + timeout,
-        };
+        let reader = WaitingReader { reply, deadline: Instant::now() + timeout };
         self.queue.try_send(reader).map_err(|error| match error {
             mpsc::error::TrySendError::Full(_) => BarrierError::Busy { limit: READERS_MAX },
             mpsc::error::TrySendError::Closed(_) => BarrierError::Stopping,
         })?;
-        result
-            .await
-            .unwrap_or(Err(BarrierError::NoLeader { after: timeout }))
+        result.await.unwrap_or(Err(BarrierError::NoLeader { after: timeout }))
     }
 
     /// Returns true if a leader that has a majority answers within this time.
@@ -179,18 +165,11 @@ async fn confirm(leader_access: &LeaderAccess, leader: RawId, deadline: Instant)
 
 async fn ask_leader(leader_access: &LeaderAccess, leader: RawId, deadline: Instant) -> Option<u64> {
     if leader == leader_access.id {
-        return timeout_at(deadline, read_index(&leader_access.core))
-            .await
-            .ok()?;
+        return timeout_at(deadline, read_index(&leader_access.core)).await.ok()?;
     }
     let within = deadline.saturating_duration_since(Instant::now());
-    let answer = leader_access
-        .peers
-        .call(node_id(leader), BARRIER, wire::encode(&Barrier::V1), within)
-        .await;
-    let answer = answer
-        .inspect_err(|error| tracing::debug!(leader, %error, "no answer to a read barrier"))
-        .ok()?;
+    let answer = leader_access.peers.call(node_id(leader), BARRIER, wire::encode(&Barrier::V1), within).await;
+    let answer = answer.inspect_err(|error| tracing::debug!(leader, %error, "no answer to a read barrier")).ok()?;
     match wire::decode(&answer) {
         Ok(BarrierAnswer::V1 { index }) => index,
         Err(error) => {
@@ -244,10 +223,7 @@ impl ReadRounds {
 
     /// Starts a round for all waiting readers, if one may start now.
     fn start_round(&mut self) {
-        if self.waiting.is_empty()
-            || self.rounds.len() >= ROUNDS_MAX
-            || self.pause.closed_until().is_some()
-        {
+        if self.waiting.is_empty() || self.rounds.len() >= ROUNDS_MAX || self.pause.closed_until().is_some() {
             return;
         }
         let Some(leader) = self.context.leader_access.leadership.borrow().leader else {
@@ -255,18 +231,9 @@ impl ReadRounds {
             return;
         };
         let readers = std::mem::take(&mut self.waiting);
-        let deadline = readers
-            .iter()
-            .map(|reader| reader.deadline)
-            .min()
-            .unwrap_or_else(Instant::now);
+        let deadline = readers.iter().map(|reader| reader.deadline).min().unwrap_or_else(Instant::now);
         let round = self.context.clone().round(leader, deadline);
-        self.rounds.push(Box::pin(async move {
-            FinishedRound {
-                round: round.await,
-                readers,
-            }
-        }));
+        self.rounds.push(Box::pin(async move { FinishedRound { round: round.await, readers } }));
     }
 
     fn finish_round(&mut self, finished: FinishedRound) {
@@ -280,15 +247,10 @@ impl ReadRounds {
             }
             BarrierRound::Behind(entries) => {
                 let now = Instant::now();
-                let (late, waiting): (Vec<_>, Vec<_>) = finished
-                    .readers
-                    .into_iter()
-                    .partition(|reader| reader.deadline <= now);
+                let (late, waiting): (Vec<_>, Vec<_>) =
+                    finished.readers.into_iter().partition(|reader| reader.deadline <= now);
                 for reader in late {
-                    reader
-                        .reply
-                        .send(Err(BarrierError::Behind { entries }))
-                        .ok();
+                    reader.reply.send(Err(BarrierError::Behind { entries })).ok();
                 }
                 self.waiting.extend(waiting);
             }
@@ -303,7 +265,6 @@ impl ReadRounds {
     /// Drops readers that have waited for too long, which get an error, and readers that no longer wait.
     fn expire(&mut self) {
         let now = Instant::now();
-        self.waiting
-            .retain(|reader| reader.deadline > now && !reader.reply.is_closed());
+        self.waiting.retain(|reader| reader.deadline > now && !reader.reply.is_closed());
     }
 }

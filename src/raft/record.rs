@@ -32,9 +32,7 @@ pub(crate) enum EntryRecordError {
     Empty,
     #[error("the record has the unknown kind {found}; known are 0 to {MEMBERSHIP_V1}")]
     Kind { found: u8 },
-    #[error(
-        "a command's record has {found} bytes, but its header alone takes {COMMAND_HEADER_BYTES}"
-    )]
+    #[error("a command's record has {found} bytes, but its header alone takes {COMMAND_HEADER_BYTES}")]
     Short { found: usize },
     #[error("a record of kind {kind} has {count} bytes too many")]
     Trailing { kind: u8, count: usize },
@@ -66,10 +64,7 @@ pub(crate) fn split_command(command: &RaftCommand) -> Result<(u64, Bytes), Entry
         .get(1..COMMAND_HEADER_BYTES)
         .and_then(|stamp| stamp.try_into().ok())
         .ok_or(EntryRecordError::Short { found: bytes.len() })?;
-    Ok((
-        u64::from_le_bytes(stamp),
-        bytes.slice(COMMAND_HEADER_BYTES..),
-    ))
+    Ok((u64::from_le_bytes(stamp), bytes.slice(COMMAND_HEADER_BYTES..)))
 }
 
 /// Encodes the payload of an entry.
@@ -90,13 +85,8 @@ pub(crate) fn decode(record: Bytes) -> Result<Payload, EntryRecordError> {
     let (&kind, body) = record.split_first().ok_or(EntryRecordError::Empty)?;
     match kind {
         BLANK if body.is_empty() => Ok(Payload::Blank),
-        BLANK => Err(EntryRecordError::Trailing {
-            kind,
-            count: body.len(),
-        }),
-        COMMAND_V1 if record.len() < COMMAND_HEADER_BYTES => Err(EntryRecordError::Short {
-            found: record.len(),
-        }),
+        BLANK => Err(EntryRecordError::Trailing { kind, count: body.len() }),
+        COMMAND_V1 if record.len() < COMMAND_HEADER_BYTES => Err(EntryRecordError::Short { found: record.len() }),
         COMMAND_V1 => Ok(Payload::Normal(RaftCommand(record))),
         MEMBERSHIP_V1 => decode_membership(body).map(Payload::Membership),
         found => Err(EntryRecordError::Kind { found }),
@@ -107,29 +97,21 @@ pub(crate) fn decode(record: Bytes) -> Result<Payload, EntryRecordError> {
 pub(crate) fn encode_membership(membership: &RaftMembership) -> Vec<u8> {
     let wire = MembershipV1 {
         configs: membership.get_joint_config().clone(),
-        nodes: membership
-            .nodes()
-            .map(|(id, node)| (*id, node.clone()))
-            .collect(),
+        nodes: membership.nodes().map(|(id, node)| (*id, node.clone())).collect(),
     };
     postcard::to_stdvec(&wire).expect("a membership is maps and strings, which always encode")
 }
 
 /// Decodes the result of [`encode_membership`].
 pub(crate) fn decode_membership(bytes: &[u8]) -> Result<RaftMembership, EntryRecordError> {
-    let (wire, rest) =
-        postcard::take_from_bytes::<MembershipV1>(bytes).map_err(EntryRecordError::Membership)?;
+    let (wire, rest) = postcard::take_from_bytes::<MembershipV1>(bytes).map_err(EntryRecordError::Membership)?;
     if !rest.is_empty() {
-        return Err(EntryRecordError::Trailing {
-            kind: MEMBERSHIP_V1,
-            count: rest.len(),
-        });
+        return Err(EntryRecordError::Trailing { kind: MEMBERSHIP_V1, count: rest.len() });
     }
     if wire.nodes.contains_key(&0) {
         return Err(EntryRecordError::Invalid("node ids start at 1".to_owned()));
     }
-    RaftMembership::new(wire.configs, wire.nodes)
-        .map_err(|error| EntryRecordError::Invalid(error.to_string()))
+    RaftMembership::new(wire.configs, wire.nodes).map_err(|error| EntryRecordError::Invalid(error.to_string()))
 }
 
 #[cfg(test)]
@@ -137,11 +119,7 @@ mod tests {
     use super::*;
 
     fn node(name: &str) -> MemberAddresses {
-        MemberAddresses {
-            name: name.into(),
-            peer_addr: "10.0.0.1:8004".into(),
-            api_addr: "10.0.0.1:8003".into(),
-        }
+        MemberAddresses { name: name.into(), peer_addr: "10.0.0.1:8004".into(), api_addr: "10.0.0.1:8003".into() }
     }
 
     fn membership() -> RaftMembership {
@@ -166,17 +144,9 @@ mod tests {
 
     #[test]
     fn the_encoding_of_records_is_stable() {
-        let hex = |payload: &Payload| {
-            encode(payload)
-                .iter()
-                .map(|byte| format!("{byte:02x}"))
-                .collect::<String>()
-        };
+        let hex = |payload: &Payload| encode(payload).iter().map(|byte| format!("{byte:02x}")).collect::<String>();
         assert_eq!(hex(&Payload::Blank), "00");
-        assert_eq!(
-            hex(&Payload::Normal(command(0x0102, b"vote"))),
-            "010201000000000000766f7465"
-        );
+        assert_eq!(hex(&Payload::Normal(command(0x0102, b"vote"))), "010201000000000000766f7465");
         assert_eq!(
             hex(&Payload::Membership(membership())),
             "02020101020102020101610d31302e302e302e313a383030340d31302e302e302e313a3830303302\
@@ -192,27 +162,14 @@ mod tests {
 
     #[test]
     fn invalid_record_bytes_are_rejected() {
-        let refused = |bytes: &[u8]| {
-            decode(Bytes::copy_from_slice(bytes))
-                .unwrap_err()
-                .to_string()
-        };
+        let refused = |bytes: &[u8]| decode(Bytes::copy_from_slice(bytes)).unwrap_err().to_string();
         assert_eq!(refused(b""), "the record is empty");
-        assert_eq!(
-            refused(&[3, 0]),
-            "the record has the unknown kind 3; known are 0 to 2"
-        );
-        assert_eq!(
-            refused(&[1, 0, 0]),
-            "a command's record has 3 bytes, but its header alone takes 9"
-        );
+        assert_eq!(refused(&[3, 0]), "the record has the unknown kind 3; known are 0 to 2");
+        assert_eq!(refused(&[1, 0, 0]), "a command's record has 3 bytes, but its header alone takes 9");
         assert_eq!(refused(&[0, 9]), "a record of kind 0 has 1 bytes too many");
 
         let mut trailing = encode(&Payload::Membership(membership())).to_vec();
         trailing.push(0);
-        assert_eq!(
-            refused(&trailing),
-            "a record of kind 2 has 1 bytes too many"
-        );
+        assert_eq!(refused(&trailing), "a record of kind 2 has 1 bytes too many");
     }
 }

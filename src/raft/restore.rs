@@ -66,8 +66,7 @@ pub fn members_at(
 }
 
 fn read(applied: &Applied) -> Result<AppliedState, IncarnationStartError> {
-    AppliedState::decode(Some(applied))
-        .map_err(|error| IncarnationStartError::Applied(io::Error::other(error)))
+    AppliedState::decode(Some(applied)).map_err(|error| IncarnationStartError::Applied(io::Error::other(error)))
 }
 
 /// Creates the first data of an incarnation from a snapshot, with these voters and learners. All of them must be
@@ -89,13 +88,9 @@ pub fn incarnation_start(
     state.last = Some(last);
     let voting: BTreeSet<RawId> = voters.keys().map(|id| id.get()).collect();
     let members = voters.into_iter().chain(learners);
-    let nodes: BTreeMap<RawId, MemberAddresses> =
-        members.map(|(id, node)| (id.get(), node)).collect();
-    let membership = RaftMembership::new(vec![voting], nodes).map_err(|error| {
-        IncarnationStartError::Members {
-            reason: error.to_string(),
-        }
-    })?;
+    let nodes: BTreeMap<RawId, MemberAddresses> = members.map(|(id, node)| (id.get(), node)).collect();
+    let membership = RaftMembership::new(vec![voting], nodes)
+        .map_err(|error| IncarnationStartError::Members { reason: error.to_string() })?;
     state.used.extend(membership.nodes().map(|(id, _)| *id));
     state.membership = StoredMembership::new(Some(last), membership);
     Ok(IncarnationStart {

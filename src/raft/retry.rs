@@ -20,10 +20,7 @@ pub(crate) struct RetryPause {
 
 impl RetryPause {
     pub(crate) fn new() -> Self {
-        Self {
-            closed_until: None,
-            pause: PAUSE_FIRST,
-        }
+        Self { closed_until: None, pause: PAUSE_FIRST }
     }
 
     /// Returns the end of the pause, if there is one.
@@ -64,18 +61,7 @@ mod tests {
             retry.open();
             pause.as_millis()
         };
-        assert_eq!(
-            [
-                pause(),
-                pause(),
-                pause(),
-                pause(),
-                pause(),
-                pause(),
-                pause()
-            ],
-            [2, 4, 8, 16, 32, 64, 64]
-        );
+        assert_eq!([pause(), pause(), pause(), pause(), pause(), pause(), pause()], [2, 4, 8, 16, 32, 64, 64]);
         retry.reset();
         retry.close(now);
         assert_eq!(retry.closed_until().unwrap() - now, PAUSE_FIRST);

@@ -2,9 +2,7 @@
 
 use std::sync::{Arc, Mutex, PoisonError};
 
-use aegis_peers::{
-    FrameStream, Peer, PeerMethod, PeerRefusal, PeerService, RefusalCode, StreamError,
-};
+use aegis_peers::{FrameStream, Peer, PeerMethod, PeerRefusal, PeerService, RefusalCode, StreamError};
 use bytes::Bytes;
 use futures::future::BoxFuture;
 use futures::{FutureExt, StreamExt, future, stream};
@@ -49,12 +47,7 @@ pub(crate) struct Handlers {
 }
 
 impl PeerService for Handlers {
-    fn call(
-        &self,
-        from: Peer,
-        method: PeerMethod,
-        body: Bytes,
-    ) -> BoxFuture<'static, Result<Bytes, PeerRefusal>> {
+    fn call(&self, from: Peer, method: PeerMethod, body: Bytes) -> BoxFuture<'static, Result<Bytes, PeerRefusal>> {
         let this = self.clone();
         async move {
             match method {
@@ -103,10 +96,7 @@ impl Handlers {
         if let AppendResult::Matches(Some(last)) = result {
             self.screening.forks.matched(last.index);
         }
-        wire::encode(&AppendAnswer::V1 {
-            result,
-            clock_ms: self.clock.now_ms(),
-        })
+        wire::encode(&AppendAnswer::V1 { result, clock_ms: self.clock.now_ms() })
     }
 
     fn reject(&self, rejection: Rejection) -> Result<Bytes, PeerRefusal> {
@@ -122,11 +112,7 @@ impl Handlers {
             Err(rejection) => return self.reject(rejection),
         };
 
-        let response = self
-            .core
-            .append_entries(request)
-            .await
-            .map_err(PeerRefusal::unavailable)?;
+        let response = self.core.append_entries(request).await.map_err(PeerRefusal::unavailable)?;
         Ok(self.answer(append_result(response)))
     }
 
@@ -141,20 +127,16 @@ impl Handlers {
                 // The leader has closed the stream, so no node receives this refusal.
                 (_, Err(error)) => Err(PeerRefusal::new(RefusalCode::Malformed, error).into()),
             };
-            let keep =
-                |rejection| *stop.lock().unwrap_or_else(PoisonError::into_inner) = Some(rejection);
+            let keep = |rejection| *stop.lock().unwrap_or_else(PoisonError::into_inner) = Some(rejection);
             let request = request.map_err(keep).ok()?;
             Some((request, (input, screening, stop)))
         });
 
         let this = self.clone();
-        let answers = self
-            .core
-            .stream_append(requests)
-            .map(move |result| match result {
-                Ok(result) => Ok(this.answer(append_result(result))),
-                Err(fatal) => Err(StreamError::Refused(stopped(&fatal))),
-            });
+        let answers = self.core.stream_append(requests).map(move |result| match result {
+            Ok(result) => Ok(this.answer(append_result(result))),
+            Err(fatal) => Err(StreamError::Refused(stopped(&fatal))),
+        });
         let this = self.clone();
         let last = stream::iter([()]).filter_map(move |()| {
             let reason = stop.lock().unwrap_or_else(PoisonError::into_inner).take();
@@ -165,11 +147,8 @@ impl Handlers {
     }
 
     async fn vote(&self, from: Peer, body: Bytes, is_pre_vote: bool) -> Result<Bytes, PeerRefusal> {
-        let wire::ElectionRequest::V1 {
-            vote,
-            last,
-            transfer,
-        } = wire::decode(&body).map_err(|error| error.to_refusal())?;
+        let wire::ElectionRequest::V1 { vote, last, transfer } =
+            wire::decode(&body).map_err(|error| error.to_refusal())?;
         let mut request = VoteRequest::new(RaftVote::from(vote), last.map(Into::into));
         shape::check_candidacy(&request)?;
         if transfer {
@@ -177,9 +156,7 @@ impl Handlers {
             let leader = self.core.with_raft_state(|state| *state.vote_ref()).await;
             request.leadership_transfer_from = Some(leader.map_err(PeerRefusal::unavailable)?);
         }
-        self.screening
-            .check_leader(from.node_id, &request.vote)
-            .await?;
+        self.screening.check_leader(from.node_id, &request.vote).await?;
         let answer = if is_pre_vote && transfer {
             self.failover.pre_vote(&request).await.map_err(Into::into)
         } else if is_pre_vote {
@@ -196,28 +173,18 @@ impl Handlers {
     }
 
     async fn transfer(&self, from: Peer, body: Bytes) -> Result<Bytes, PeerRefusal> {
-        let wire::Transfer::V1 { leader, to, last } =
-            wire::decode(&body).map_err(|error| error.to_refusal())?;
+        let wire::Transfer::V1 { leader, to, last } = wire::decode(&body).map_err(|error| error.to_refusal())?;
         let leader = RaftVote::from(leader);
         shape::check_leader(&leader, last.map(Into::into))?;
         self.screening.check_leader(from.node_id, &leader).await?;
         let request = TransferLeaderRequest::new(leader, to, last.map(Into::into));
-        let result = match self
-            .core
-            .handle_transfer_leader(request)
-            .await
-            .map_err(PeerRefusal::unavailable)?
-        {
+        let result = match self.core.handle_transfer_leader(request).await.map_err(PeerRefusal::unavailable)? {
             Ok(()) => wire::TransferResult::Accepted,
             Err(TransferLeaderError::VoteChanged { actual, .. }) => {
-                wire::TransferResult::Outvoted {
-                    actual: actual.into(),
-                }
+                wire::TransferResult::Outvoted { actual: actual.into() }
             }
             Err(TransferLeaderError::LogNotFlushed { actual, .. }) => {
-                wire::TransferResult::Behind {
-                    actual: actual.map(Into::into),
-                }
+                wire::TransferResult::Behind { actual: actual.map(Into::into) }
             }
         };
         Ok(wire::encode(&wire::TransferAnswer::V1(result)))
@@ -232,16 +199,12 @@ impl Handlers {
         if self.leadership.borrow().leader != Some(self.id) {
             return Err(PeerRefusal::unavailable("this node is not the leader"));
         }
-        let admit = |(payload, credential): &(Blob<'_>, Blob<'_>)| {
-            self.admission.admit(from.node_id, payload.0, credential.0)
-        };
+        let admit =
+            |(payload, credential): &(Blob<'_>, Blob<'_>)| self.admission.admit(from.node_id, payload.0, credential.0);
         let mut verdicts = Vec::from_iter(commands.iter().map(admit));
         if verdicts.contains(&Err(Decline::Unauthorized)) {
             // The sender may have applied the caller's token or key before this node has.
-            self.barriers
-                .wait()
-                .await
-                .map_err(PeerRefusal::unavailable)?;
+            self.barriers.wait().await.map_err(PeerRefusal::unavailable)?;
             verdicts = commands.iter().map(admit).collect();
         }
         let admitted = commands
@@ -270,11 +233,7 @@ impl Handlers {
         });
         let outcomes: Vec<_> = outcomes.collect();
         let count = outcomes.len();
-        Ok(wire::encode_large(
-            &ForwardAnswer::V1 { outcomes },
-            count,
-            answer_bytes,
-        ))
+        Ok(wire::encode_large(&ForwardAnswer::V1 { outcomes }, count, answer_bytes))
     }
 
     async fn attempt(&self, payloads: Vec<Bytes>) -> Result<Vec<SubmitOutcome>, PeerRefusal> {
@@ -284,9 +243,7 @@ impl Handlers {
         }
         match self.submitter.attempt(payloads).await {
             Ok(outcomes) => Ok(outcomes),
-            Err(RaftSubmitError::Busy { .. }) => {
-                Ok(vec![SubmitOutcome::Declined(Decline::Busy); count])
-            }
+            Err(RaftSubmitError::Busy { .. }) => Ok(vec![SubmitOutcome::Declined(Decline::Busy); count]),
             Err(error) => Err(PeerRefusal::unavailable(error)),
         }
     }
@@ -303,16 +260,13 @@ impl Handlers {
 
     fn clock_time(&self, body: &[u8]) -> Result<Bytes, PeerRefusal> {
         let wire::AskClock::V1 = wire::decode(body).map_err(|error| error.to_refusal())?;
-        Ok(wire::encode(&wire::ClockAnswer::V1 {
-            clock_ms: self.clock.now_ms(),
-        }))
+        Ok(wire::encode(&wire::ClockAnswer::V1 { clock_ms: self.clock.now_ms() }))
     }
 
     /// Answers after this node has applied the index, or after [`MAJORITY_TIMEOUT`], because the leader does not wait
     /// longer.
     async fn applied(&self, body: Bytes) -> Result<Bytes, PeerRefusal> {
-        let wire::AwaitApplied::V1 { index } =
-            wire::decode(&body).map_err(|error| error.to_refusal())?;
+        let wire::AwaitApplied::V1 { index } = wire::decode(&body).map_err(|error| error.to_refusal())?;
         let mut applied = self.applied.clone();
         let reached = applied.wait_for(|applied| *applied >= Some(index));
         timeout(MAJORITY_TIMEOUT, reached).await.ok();

@@ -68,11 +68,7 @@ impl Default for RaftSettings {
 pub enum SettingsError {
     /// A time or number is outside its range.
     #[error("`{key}` is {value}, but must be {expected}")]
-    OutOfRange {
-        key: &'static str,
-        value: String,
-        expected: String,
-    },
+    OutOfRange { key: &'static str, value: String, expected: String },
 }
 
 impl RaftSettings {
@@ -81,42 +77,14 @@ impl RaftSettings {
         let heartbeat = self.heartbeat_interval;
         at_least("heartbeat_interval", heartbeat, Duration::from_millis(10))?;
         // One missing heartbeat must not be enough for a follower to start an election.
-        at_least(
-            "election_timeout_min",
-            self.election_timeout_min,
-            heartbeat * 2,
-        )?;
-        at_least(
-            "election_timeout_max",
-            self.election_timeout_max,
-            self.election_timeout_min + heartbeat,
-        )?;
-        at_most(
-            "election_timeout_max",
-            self.election_timeout_max,
-            Duration::from_secs(60),
-        )?;
+        at_least("election_timeout_min", self.election_timeout_min, heartbeat * 2)?;
+        at_least("election_timeout_max", self.election_timeout_max, self.election_timeout_min + heartbeat)?;
+        at_most("election_timeout_max", self.election_timeout_max, Duration::from_secs(60))?;
         at_least("replication_timeout", self.replication_timeout, heartbeat)?;
-        at_least(
-            "snapshot_timeout",
-            self.snapshot_timeout,
-            Duration::from_secs(10),
-        )?;
-        at_least(
-            "clock_tolerance",
-            self.clock_tolerance,
-            Duration::from_millis(100),
-        )?;
-        at_least(
-            "submit_deadline",
-            self.submit_deadline,
-            Duration::from_millis(100),
-        )?;
-        at_least(
-            "read_deadline",
-            self.read_deadline,
-            Duration::from_millis(100),
-        )?;
+        at_least("snapshot_timeout", self.snapshot_timeout, Duration::from_secs(10))?;
+        at_least("clock_tolerance", self.clock_tolerance, Duration::from_millis(100))?;
+        at_least("submit_deadline", self.submit_deadline, Duration::from_millis(100))?;
+        at_least("read_deadline", self.read_deadline, Duration::from_millis(100))?;
         at_least("snapshot_every", self.snapshot_every, 1)?;
         at_least("proposals_max", self.proposals_max, 1)?;
         at_most("proposals_max", self.proposals_max, 1 << 20)?;
@@ -156,9 +124,7 @@ impl RaftSettings {
             backoff: Some(RECONNECT_BACKOFF.to_owned()),
             ..Config::default()
         };
-        let config = config
-            .validate()
-            .expect("openraft accepts all settings that `validate` accepts");
+        let config = config.validate().expect("openraft accepts all settings that `validate` accepts");
         Ok(Arc::new(config))
     }
 }
@@ -177,34 +143,18 @@ pub(crate) fn millis(duration: Duration) -> u64 {
     u64::try_from(duration.as_millis()).unwrap_or(u64::MAX)
 }
 
-fn at_least<T: PartialOrd + std::fmt::Debug>(
-    key: &'static str,
-    value: T,
-    least: T,
-) -> Result<(), SettingsError> {
+fn at_least<T: PartialOrd + std::fmt::Debug>(key: &'static str, value: T, least: T) -> Result<(), SettingsError> {
     if value >= least {
         return Ok(());
     }
-    Err(SettingsError::OutOfRange {
-        key,
-        value: format!("{value:?}"),
-        expected: format!("at least {least:?}"),
-    })
+    Err(SettingsError::OutOfRange { key, value: format!("{value:?}"), expected: format!("at least {least:?}") })
 }
 
-fn at_most<T: PartialOrd + std::fmt::Debug>(
-    key: &'static str,
-    value: T,
-    most: T,
-) -> Result<(), SettingsError> {
+fn at_most<T: PartialOrd + std::fmt::Debug>(key: &'static str, value: T, most: T) -> Result<(), SettingsError> {
     if value <= most {
         return Ok(());
     }
-    Err(SettingsError::OutOfRange {
-        key,
-        value: format!("{value:?}"),
-        expected: format!("at most {most:?}"),
-    })
+    Err(SettingsError::OutOfRange { key, value: format!("{value:?}"), expected: format!("at most {most:?}") })
 }
 
 #[cfg(test)]
@@ -215,11 +165,7 @@ mod tests {
     fn the_default_settings_are_valid() {
         let config = RaftSettings::default().to_config().unwrap();
         assert_eq!(
-            (
-                config.heartbeat_interval,
-                config.election_timeout_min,
-                config.election_timeout_max
-            ),
+            (config.heartbeat_interval, config.election_timeout_min, config.election_timeout_max),
             (100, 300, 850)
         );
         assert_eq!(config.enable_pre_vote, Some(true));
@@ -246,9 +192,6 @@ mod tests {
             refused(|s| s.snapshot_timeout = Duration::from_secs(1)),
             "`snapshot_timeout` is 1s, but must be at least 10s"
         );
-        assert_eq!(
-            refused(|s| s.proposals_max = 0),
-            "`proposals_max` is 0, but must be at least 1"
-        );
+        assert_eq!(refused(|s| s.proposals_max = 0), "`proposals_max` is 0, but must be at least 1");
     }
 }

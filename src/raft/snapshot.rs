@@ -74,11 +74,7 @@ impl Drop for TransferInterruption<'_> {
 }
 
 impl Snapshots {
-    pub(crate) fn new(
-        store: Store,
-        guard: Arc<dyn SnapshotGuard>,
-        observer: Arc<dyn Observer>,
-    ) -> Self {
+    pub(crate) fn new(store: Store, guard: Arc<dyn SnapshotGuard>, observer: Arc<dyn Observer>) -> Self {
         Self {
             store,
             observer,
@@ -192,11 +188,7 @@ impl Snapshots {
     }
 
     /// Replaces the tables with those of a snapshot.
-    pub(crate) async fn install(
-        &self,
-        meta: &SnapshotMetaOf<Types>,
-        data: SnapshotData,
-    ) -> io::Result<()> {
+    pub(crate) async fn install(&self, meta: &SnapshotMetaOf<Types>, data: SnapshotData) -> io::Result<()> {
         let began = Instant::now();
         // openraft installs only snapshots that a leader has sent.
         let SnapshotData::Received(file, installation) = data else {
@@ -212,17 +204,10 @@ impl Snapshots {
         let info = info.await?;
         let found = meta_of(&info.header).map_err(io::Error::other)?;
         if found.last_log_id != meta.last_log_id {
-            let (expected, found) = (
-                format!("{:?}", meta.last_log_id),
-                format!("{:?}", found.last_log_id),
-            );
+            let (expected, found) = (format!("{:?}", meta.last_log_id), format!("{:?}", found.last_log_id));
             return Err(io::Error::other(OtherPosition { expected, found }));
         }
-        tracing::info!(
-            index = info.header.applied.index,
-            bytes,
-            "snapshot installed"
-        );
+        tracing::info!(index = info.header.applied.index, bytes, "snapshot installed");
         self.observer.snapshot_installed(bytes, began.elapsed());
         Ok(())
     }
@@ -255,10 +240,7 @@ impl RaftSnapshotBuilder<Types> for SnapshotBuilder {
 fn of_view(view: StoreView) -> io::Result<RaftSnapshot> {
     let applied = view.applied().map_err(io::Error::other)?;
     let state = AppliedState::decode(applied.as_ref()).map_err(io::Error::other)?;
-    Ok(Snapshot {
-        meta: state.into_meta(),
-        snapshot: SnapshotData::View(view),
-    })
+    Ok(Snapshot { meta: state.into_meta(), snapshot: SnapshotData::View(view) })
 }
 
 pub(crate) fn meta_of(header: &SnapshotHeader) -> Result<SnapshotMetaOf<Types>, CorruptionError> {
@@ -269,10 +251,7 @@ pub(crate) fn meta_of(header: &SnapshotHeader) -> Result<SnapshotMetaOf<Types>, 
 pub(crate) fn open(file: SnapshotFile) -> io::Result<RaftSnapshot> {
     let reader = SnapshotReader::new(file.open()?).map_err(io::Error::other)?;
     let meta = meta_of(reader.header()).map_err(io::Error::other)?;
-    Ok(Snapshot {
-        meta,
-        snapshot: SnapshotData::File(file),
-    })
+    Ok(Snapshot { meta, snapshot: SnapshotData::File(file) })
 }
 
 fn rename_damaged(store: &Store, file: &SnapshotFile, error: &dyn std::error::Error) {

@@ -92,16 +92,14 @@ impl RaftStatus {
         if let Some(leaderless) = &leaderless {
             leaderless.correct(&mut members);
         }
-        let unwritten_snapshot = watch.transfer_failures.unwritten().filter(|unwritten| {
-            metrics.state.is_leader() && members.iter().any(|it| it.id == unwritten.follower)
-        });
+        let unwritten_snapshot = watch
+            .transfer_failures
+            .unwritten()
+            .filter(|unwritten| metrics.state.is_leader() && members.iter().any(|it| it.id == unwritten.follower));
         Self {
             id: node_id(metrics.id),
             role: metrics.state.into(),
-            leader: metrics
-                .current_leader
-                .filter(|_| unreadable.is_none())
-                .map(node_id),
+            leader: metrics.current_leader.filter(|_| unreadable.is_none()).map(node_id),
             leaderless,
             term: metrics.current_term,
             last_index: metrics.last_log_index,
@@ -111,9 +109,7 @@ impl RaftStatus {
             purged_index: index(&metrics.purged),
             quorum_silent_for: metrics.last_quorum_acked.map(|acked| acked.elapsed()),
             members,
-            snapshot_refusal: watch
-                .transfer_failures
-                .refusal(index(&metrics.last_applied)),
+            snapshot_refusal: watch.transfer_failures.refusal(index(&metrics.last_applied)),
             unwritten_snapshot,
             proposals_pending: watch.submitter.pending(),
             fatal: fatal(metrics),
@@ -150,10 +146,7 @@ impl StatusWatch {
     }
 
     /// Waits until `condition` is true for the status, and returns that status. Returns `None` if the node stops first.
-    pub async fn wait_for(
-        &mut self,
-        mut condition: impl FnMut(&RaftStatus) -> bool,
-    ) -> Option<RaftStatus> {
+    pub async fn wait_for(&mut self, mut condition: impl FnMut(&RaftStatus) -> bool) -> Option<RaftStatus> {
         loop {
             // This marks the current value as read, so only the next change wakes this task.
             self.metrics.borrow_and_update();
@@ -186,12 +179,7 @@ impl Leaderless {
     /// Describes a cluster that has just lost its leader.
     #[must_use]
     pub fn new(since_ms: u64, answering: BTreeSet<NodeId>, silent: BTreeSet<NodeId>) -> Self {
-        Self {
-            since_ms,
-            answering,
-            silent,
-            lost_at: Instant::now(),
-        }
+        Self { since_ms, answering, silent, lost_at: Instant::now() }
     }
 
     /// Replaces the member states from Raft, which are out of date because the last leader reported them.

@@ -31,11 +31,7 @@ impl Machine for StatelessMachine {
         Ok(())
     }
 
-    fn apply(
-        &mut self,
-        _: &dyn Archive,
-        _: CommittedEntry,
-    ) -> Result<AppliedCommand, MachineError> {
+    fn apply(&mut self, _: &dyn Archive, _: CommittedEntry) -> Result<AppliedCommand, MachineError> {
         Ok(AppliedCommand::default())
     }
 
@@ -77,26 +73,16 @@ impl RaftStateMachine<Types> for Receiving {
         self.machine.get_snapshot_builder().await
     }
 
-    async fn install_snapshot(
-        &mut self,
-        meta: &SnapshotMetaOf<Types>,
-        snapshot: SnapshotData,
-    ) -> io::Result<()> {
+    async fn install_snapshot(&mut self, meta: &SnapshotMetaOf<Types>, snapshot: SnapshotData) -> io::Result<()> {
         let sent = self.snapshots.file(snapshot).await.unwrap();
-        let mut receiver = self
-            .store
-            .snapshots()
-            .receive(sent.digest, sent.bytes)
-            .unwrap();
+        let mut receiver = self.store.snapshots().receive(sent.digest, sent.bytes).unwrap();
         receiver.append(0, &std::fs::read(&sent.path)?).unwrap();
         let received = receiver.verify(|_| ()).unwrap().keep().unwrap();
         let received = SnapshotData::Received(received, Box::new(NoGuard));
         self.machine.install_snapshot(meta, received).await
     }
 
-    async fn get_current_snapshot(
-        &mut self,
-    ) -> io::Result<Option<SnapshotOf<Types, SnapshotData>>> {
+    async fn get_current_snapshot(&mut self) -> io::Result<Option<SnapshotOf<Types, SnapshotData>>> {
         self.machine.get_current_snapshot().await
     }
 }
@@ -107,12 +93,7 @@ impl StoreBuilder<Types, LogStore, Receiving, TempDir> for Builder {
     async fn build(&self) -> Result<(TempDir, LogStore, Receiving), StorageError<Types>> {
         let dir = tempfile::tempdir().unwrap();
         let path = dir.path().join("node");
-        let identity = Identity {
-            cluster_id: Digest::of(b"suite"),
-            node_id: 1,
-            incarnation: 0,
-            store_id: [1; 16],
-        };
+        let identity = Identity { cluster_id: Digest::of(b"suite"), node_id: 1, incarnation: 0, store_id: [1; 16] };
         Store::create(&path, &identity).unwrap();
         let store = Store::open(&path, &StoreOptions::default()).unwrap();
         let roster = Roster::open(&store).unwrap();
@@ -128,17 +109,8 @@ impl StoreBuilder<Types, LogStore, Receiving, TempDir> for Builder {
         )
         .await;
         let (machine, _) = machine.unwrap();
-        let machine = Receiving {
-            machine,
-            snapshots,
-            store: store.clone(),
-        };
-        let log = LogStore {
-            store,
-            observer,
-            unfinished: Default::default(),
-            election_pause: Default::default(),
-        };
+        let machine = Receiving { machine, snapshots, store: store.clone() };
+        let log = LogStore { store, observer, unfinished: Default::default(), election_pause: Default::default() };
         Ok((dir, log, machine))
     }
 }

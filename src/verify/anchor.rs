@@ -95,8 +95,7 @@ impl Anchor {
         let mut trusted = vec![self.list.clone()];
         let lists = proof.key_lists.iter();
         for next in lists.filter_map(|text| Self::parse(text.as_bytes())) {
-            let is_valid =
-                |key: &PostQuantumCosigner, line: &_| key.has_signed_list(next.note.text(), line);
+            let is_valid = |key: &PostQuantumCosigner, line: &_| key.has_signed_list(next.note.text(), line);
             if !trusted.contains(&next.list) && vouching(&trusted, &next.note, is_valid).is_some() {
                 trusted.push(next.list);
             }
@@ -128,6 +127,5 @@ fn signed<'k>(
     note: &Note,
     is_valid: impl Fn(&PostQuantumCosigner, &SignatureLine) -> bool,
 ) -> BTreeSet<&'k PostQuantumCosigner> {
-    keys.filter(|key| note.signatures().iter().any(|line| is_valid(key, line)))
-        .collect()
+    keys.filter(|key| note.signatures().iter().any(|line| is_valid(key, line))).collect()
 }

@@ -4,8 +4,7 @@ use std::collections::BTreeMap;
 
 use aegis_crypto::Digest;
 use aegis_ledger::{
-    AgentId, Approval, CheckedBallot, Choice, Document, Electorate, FrozenTerms, LedgerTime,
-    NamedRule, without_salt,
+    AgentId, Approval, CheckedBallot, Choice, Document, Electorate, FrozenTerms, LedgerTime, NamedRule, without_salt,
 };
 use serde::Serialize;
 use serde_json::value::RawValue;
@@ -61,20 +60,12 @@ impl ApprovalAnswers {
 
 impl Approvers {
     /// Returns the request with its answers, or `None` if the document is not an approval request.
-    pub(crate) fn of(
-        document: &Document,
-        answers: ApprovalAnswers,
-        frozen: &FrozenTerms,
-    ) -> Option<Self> {
+    pub(crate) fn of(document: &Document, answers: ApprovalAnswers, frozen: &FrozenTerms) -> Option<Self> {
         let asked = match &document.electorate {
             Some(Electorate::Agents(asked)) if document.is_approval() => asked,
             _ => return None,
         };
-        let Approval {
-            requester,
-            run_sha256,
-            action,
-        } = Approval::read(&document.content).ok()?;
+        let Approval { requester, run_sha256, action } = Approval::read(&document.content).ok()?;
         let answers = answers.0.into_values();
         let (approved_by, refused_by) = answers.partition(|answer| answer.approves);
         Some(Self {

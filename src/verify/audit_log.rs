@@ -11,10 +11,7 @@ pub enum AuditExportError {
     #[error(transparent)]
     Read(#[from] io::Error),
     #[error("line {line} is not an audit entry")]
-    Form {
-        line: u64,
-        source: serde_json::Error,
-    },
+    Form { line: u64, source: serde_json::Error },
     #[error("line {line} has a time before 1970")]
     Time { line: u64 },
     #[error("the audit log is broken at line {line}")]
@@ -23,8 +20,7 @@ pub enum AuditExportError {
 
 /// Converts an entry as the API shows it. Errors name its `line`.
 pub fn audit_entry(read: AuditLogEntry, line: u64) -> Result<AuditEntry, AuditExportError> {
-    let time =
-        u64::try_from(read.time.as_millisecond()).map_err(|_| AuditExportError::Time { line })?;
+    let time = u64::try_from(read.time.as_millisecond()).map_err(|_| AuditExportError::Time { line })?;
     Ok(AuditEntry {
         seq: read.seq,
         index: LogIndex(read.index),
@@ -52,8 +48,7 @@ impl AuditVerifier {
     /// Verifies the next line of an export.
     pub fn push_line(&mut self, text: &[u8]) -> Result<AuditEntry, AuditExportError> {
         let line = self.lines.saturating_add(1);
-        let read = serde_json::from_slice(text)
-            .map_err(|source| AuditExportError::Form { line, source })?;
+        let read = serde_json::from_slice(text).map_err(|source| AuditExportError::Form { line, source })?;
         self.push(read)
     }
 
@@ -61,9 +56,7 @@ impl AuditVerifier {
         self.lines = self.lines.saturating_add(1);
         let line = self.lines;
         let entry = audit_entry(read, line)?;
-        self.chain
-            .push(&entry)
-            .map_err(|source| AuditExportError::Chain { line, source })?;
+        self.chain.push(&entry).map_err(|source| AuditExportError::Chain { line, source })?;
         if self.published == Some(self.chain.head()) {
             self.found = Some(self.chain.entries());
         }
@@ -72,18 +65,11 @@ impl AuditVerifier {
 
     /// Creates a verifier that also checks whether the log ever had the published head.
     pub fn expecting(published: Option<Digest>) -> Self {
-        Self {
-            published,
-            ..Self::default()
-        }
+        Self { published, ..Self::default() }
     }
 
     pub fn verified(&self) -> VerifiedAuditLog {
-        VerifiedAuditLog {
-            entries: self.chain.entries(),
-            head: self.chain.head(),
-            found: self.found,
-        }
+        VerifiedAuditLog { entries: self.chain.entries(), head: self.chain.head(), found: self.found }
     }
 }
 
@@ -93,10 +79,7 @@ impl AuditVerifier {
 /// If the export cannot be read, or its chain is broken.
 pub fn read_audit_export(export: impl BufRead) -> Result<Vec<AuditEntry>, AuditExportError> {
     let mut verifier = AuditVerifier::default();
-    export
-        .split(b'\n')
-        .map(|line| verifier.push_line(&line?))
-        .collect()
+    export.split(b'\n').map(|line| verifier.push_line(&line?)).collect()
 }
 
 /// The part of an audit log that has been verified.

@@ -32,9 +32,7 @@ pub fn verify_author(
 /// Returns the agent that a request for an approval names as its requester.
 #[must_use]
 pub fn requester_of(document: &Document) -> Option<AgentId> {
-    let approval = Approval::read(&document.content)
-        .ok()
-        .filter(|_| document.is_approval())?;
+    let approval = Approval::read(&document.content).ok().filter(|_| document.is_approval())?;
     match Principal::named(&approval.requester) {
         Ok(Principal::Agent(id)) => Some(id),
         _ => None,

@@ -32,19 +32,13 @@ pub fn check_bodies(
         let what = format!("body's decision {}", body.decision().statement.proposal);
         let (proven, _) = checks.check(&what, ballot_of(body, &counted), |(ballot, report)| {
             let (voter, choice) = (&ballot.voter, ballot.said.choice().unwrap_or_default());
-            format!(
-                "{voter} votes {choice} on {}: {}",
-                ballot.proposal,
-                report.count()
-            )
+            format!("{voter} votes {choice} on {}: {}", ballot.proposal, report.count())
         })?;
         unproven.retain(|ballot| *ballot != proven);
     }
     unproven.iter().try_for_each(|ballot| {
         let (voter, proposal) = (&ballot.voter, ballot.proposal);
-        checks.lacks(format_args!(
-            "body: no bundle shows how {voter} decided on {proposal}"
-        ))
+        checks.lacks(format_args!("body: no bundle shows how {voter} decided on {proposal}"))
     })
 }
 
@@ -57,9 +51,9 @@ fn ballot_of<'b>(
     let expected = vote.and_then(|vote| vote.ballot(&body.decision().statement, body.result()));
     let expected = expected.ok_or(BodyFault::NoBallot)?;
     let (claims, statement) = (expected.claims, Some(digest_of(body)));
-    let ballot = counted.iter().find(|ballot| {
-        BodyReport::statement_in(&ballot.jti) == statement && ballot.voter.as_str() == claims.sub
-    });
+    let ballot = counted
+        .iter()
+        .find(|ballot| BodyReport::statement_in(&ballot.jti) == statement && ballot.voter.as_str() == claims.sub);
     let ballot = *ballot.ok_or(BodyFault::NotCounted)?;
     let is_same = (ballot.cluster_id, ballot.digest) == (claims.aud, claims.digest)
         && (ballot.proposal.to_string(), ballot.round) == (claims.proposal, claims.round)

@@ -11,8 +11,7 @@ use aegis_crypto::canonicalize;
 use aegis_crypto::json::{JsonError, Limits, from_slice_strict};
 use serde::Serialize;
 use serde::de::{
-    DeserializeOwned, DeserializeSeed, Deserializer, Error as _, IgnoredAny, MapAccess, SeqAccess,
-    Visitor,
+    DeserializeOwned, DeserializeSeed, Deserializer, Error as _, IgnoredAny, MapAccess, SeqAccess, Visitor,
 };
 use serde_json::value::RawValue;
 
@@ -25,10 +24,7 @@ const BALLOTS: &str = "ballots";
 const ELECTORATE: &str = "electorate";
 const EVIDENCE: &str = "evidence";
 /// The limits for parsing an item. The length of the file already limits its length.
-const LIMITS: Limits = Limits {
-    depth: bundle::DEPTH_MAX,
-    bytes: usize::MAX,
-};
+const LIMITS: Limits = Limits { depth: bundle::DEPTH_MAX, bytes: usize::MAX };
 
 /// The reason why a bundle cannot be read.
 #[derive(Debug, thiserror::Error)]
@@ -65,8 +61,7 @@ impl BundleReader {
     pub(crate) fn head(&mut self) -> Result<bundle::Bundle, BundleError> {
         // After an error, the lists are read again as a whole. Only then does the error have the right position in the
         // text.
-        self.read_head(&[ELECTORATE, EVIDENCE])
-            .or_else(|_| self.read_head(&[]))
+        self.read_head(&[ELECTORATE, EVIDENCE]).or_else(|_| self.read_head(&[]))
     }
 
     /// Reads everything except the ballots. The fields in `lists` are read item by item.
@@ -130,27 +125,17 @@ impl BundleReader {
         let mut reader = serde_json::Deserializer::from_reader(source);
         let text = reader.deserialize_map(members);
         let text = text.and_then(|text| reader.end().map(|()| text));
-        text.map_err(|source| {
-            if source.is_io() {
-                BundleError::Read(source.into())
-            } else {
-                BundleError::Json(source)
-            }
-        })
+        text.map_err(|source| if source.is_io() { BundleError::Read(source.into()) } else { BundleError::Json(source) })
     }
 }
 
 fn read_ballot(number: u64, text: &str) -> Result<BundleBallot, BundleError> {
-    let ballot = from_slice_strict(text.as_bytes(), LIMITS)
-        .map_err(|source| BundleError::Ballot { number, source })?;
+    let ballot = from_slice_strict(text.as_bytes(), LIMITS).map_err(|source| BundleError::Ballot { number, source })?;
     check_spelling(text, &ballot)?;
     Ok(ballot)
 }
 
-fn push_item<T: DeserializeOwned + Serialize>(
-    items: &mut Vec<T>,
-    text: &str,
-) -> Result<(), ReceiverStopped> {
+fn push_item<T: DeserializeOwned + Serialize>(items: &mut Vec<T>, text: &str) -> Result<(), ReceiverStopped> {
     let item = from_slice_strict(text.as_bytes(), LIMITS).map_err(|_| ReceiverStopped)?;
     check_spelling(text, &item).map_err(|_| ReceiverStopped)?;
     items.push(item);
@@ -163,11 +148,7 @@ fn check_spelling(text: &str, read: &impl Serialize) -> Result<(), BundleError> 
     let written = serde_json::to_string(read).expect("a bundle has only text keys");
     let canonical = |text: &str| canonicalize(text, LIMITS.depth).ok();
     // Nodes write the same text, so the slower comparison is rarely needed.
-    if text == written || canonical(text) == canonical(&written) {
-        Ok(())
-    } else {
-        Err(BundleError::Spelling)
-    }
+    if text == written || canonical(text) == canonical(&written) { Ok(()) } else { Err(BundleError::Spelling) }
 }
 
 /// How a field of an object is read.
@@ -202,13 +183,8 @@ where
         while let Some(name) = map.next_key::<String>()? {
             let mut value = "[]".to_owned();
             match (self.reading)(&name) {
-                FieldReading::Whole => map
-                    .next_value::<Box<RawValue>>()?
-                    .get()
-                    .clone_into(&mut value),
-                FieldReading::Items => {
-                    map.next_value_seed(ArrayItems(|item| (self.take)(&name, item)))?
-                }
+                FieldReading::Whole => map.next_value::<Box<RawValue>>()?.get().clone_into(&mut value),
+                FieldReading::Items => map.next_value_seed(ArrayItems(|item| (self.take)(&name, item)))?,
                 FieldReading::Skipped => drop(map.next_value::<IgnoredAny>()?),
             }
             let name = serde_json::to_string(&name).map_err(A::Error::custom)?;
@@ -221,9 +197,7 @@ where
 /// The items of an array.
 struct ArrayItems<T>(T);
 
-impl<'de, T: FnMut(Box<RawValue>) -> Result<(), ReceiverStopped>> DeserializeSeed<'de>
-    for ArrayItems<T>
-{
+impl<'de, T: FnMut(Box<RawValue>) -> Result<(), ReceiverStopped>> DeserializeSeed<'de> for ArrayItems<T> {
     type Value = ();
 
     fn deserialize<D: Deserializer<'de>>(self, deserializer: D) -> Result<(), D::Error> {

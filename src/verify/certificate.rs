@@ -54,9 +54,7 @@ impl CertificateFile {
     /// [`VerifyError::OtherGenesis`] if it belongs to another cluster.
     pub fn check_cluster(&self, genesis: &Genesis) -> Result<(), VerifyError> {
         match issued::named_by(self.certificate()) {
-            Some(cluster) if cluster != genesis.cluster_id() => {
-                Err(issued::other_genesis(genesis, cluster))
-            }
+            Some(cluster) if cluster != genesis.cluster_id() => Err(issued::other_genesis(genesis, cluster)),
             _ => Ok(()),
         }
     }
@@ -65,21 +63,12 @@ impl CertificateFile {
     ///
     /// # Errors
     /// One of these certificates is not valid.
-    pub fn add_committees(
-        &self,
-        checks: &mut Checks<'_>,
-        epochs: &mut Epochs,
-    ) -> Result<(), VerifyError> {
+    pub fn add_committees(&self, checks: &mut Checks<'_>, epochs: &mut Epochs) -> Result<(), VerifyError> {
         let Self::DecisionFile(file) = self else {
             return Ok(());
         };
         for (envelope, epoch) in file.committee_changes.iter().zip(1_u64..) {
-            next_committee(
-                checks,
-                epochs,
-                &format!("epoch {epoch}"),
-                envelope.as_bytes(),
-            )?;
+            next_committee(checks, epochs, &format!("epoch {epoch}"), envelope.as_bytes())?;
         }
         Ok(())
     }
@@ -88,11 +77,7 @@ impl CertificateFile {
     ///
     /// # Errors
     /// A check failed, or the file cannot be verified with these committees.
-    pub fn verify(
-        &self,
-        checks: &mut Checks<'_>,
-        epochs: &Epochs,
-    ) -> Result<Decision, VerifyError> {
+    pub fn verify(&self, checks: &mut Checks<'_>, epochs: &Epochs) -> Result<Decision, VerifyError> {
         let decided = epochs.verify(self.certificate());
         match decided {
             Err(EpochError::Unknown { epoch, newest }) => {

@@ -4,8 +4,7 @@ use std::collections::BTreeSet;
 use std::str::FromStr;
 
 use aegis_crypto::note::{
-    CheckpointBody, CheckpointError, NameError, Note, NoteError, NoteKey, VerifyNoteError,
-    seat_key_name,
+    CheckpointBody, CheckpointError, NameError, Note, NoteError, NoteKey, VerifyNoteError, seat_key_name,
 };
 use aegis_crypto::{Digest, SeatNo};
 use aegis_ledger::{Ordinal, SeatName};
@@ -22,11 +21,7 @@ pub enum CheckpointFault {
     #[error("its origin is {found}, but this cluster's is {expected}")]
     Origin { found: String, expected: String },
     #[error("its line {number} is {found:?}, but should be `{name}` and a value")]
-    Line {
-        number: usize,
-        name: &'static str,
-        found: String,
-    },
+    Line { number: usize, name: &'static str, found: String },
     #[error("it has {found} lines below the root, but should have 4")]
     Lines { found: usize },
     #[error("its epoch is unknown")]
@@ -36,11 +31,7 @@ pub enum CheckpointFault {
     #[error("its signatures are not valid")]
     Signatures(#[source] VerifyNoteError),
     #[error("only {found} seats of epoch {epoch} have signed it, but a quorum is {quorum}")]
-    Quorum {
-        found: usize,
-        epoch: u64,
-        quorum: u8,
-    },
+    Quorum { found: usize, epoch: u64, quorum: u8 },
 }
 
 /// A checkpoint that a quorum has signed.
@@ -76,10 +67,7 @@ fn origin(cluster: Digest) -> String {
 ///
 /// # Errors
 /// The text is not a checkpoint of this cluster, or no quorum of a known committee has signed it.
-pub fn verify_checkpoint(
-    epochs: &Epochs,
-    text: &[u8],
-) -> Result<SignedCheckpoint, CheckpointFault> {
+pub fn verify_checkpoint(epochs: &Epochs, text: &[u8]) -> Result<SignedCheckpoint, CheckpointFault> {
     let note = Note::parse(text).map_err(CheckpointFault::Note)?;
     let body = CheckpointBody::parse(note.text()).map_err(CheckpointFault::Body)?;
     let expected = origin(epochs.cluster());
@@ -91,10 +79,7 @@ pub fn verify_checkpoint(
         let found = body.extensions().len();
         return Err(CheckpointFault::Lines { found });
     };
-    let (incarnation, epoch) = (
-        line(4, "incarnation", incarnation)?,
-        line(5, "epoch", epoch)?,
-    );
+    let (incarnation, epoch) = (line(4, "incarnation", incarnation)?, line(5, "epoch", epoch)?);
     let (ordinal, chain) = (line(6, "ordinal", ordinal)?, line(7, "chain", chain)?);
     Ok(SignedCheckpoint {
         size: body.size(),
@@ -104,40 +89,20 @@ pub fn verify_checkpoint(
         ordinal: Ordinal(ordinal),
         chain,
         signers: signers(epochs, epoch, &note)?,
-        founded: epochs
-            .committee(epoch)
-            .map_or_else(|_| String::new(), EpochCommittee::founded),
+        founded: epochs.committee(epoch).map_or_else(|_| String::new(), EpochCommittee::founded),
     })
 }
 
 /// Parses the value of a line `<name> <value>`. The value must be written in its only valid form, for example without
 /// leading zeros.
-fn line<T: FromStr + ToString>(
-    number: usize,
-    name: &'static str,
-    line: &str,
-) -> Result<T, CheckpointFault> {
-    let value = line
-        .strip_prefix(name)
-        .and_then(|rest| rest.strip_prefix(' '));
+fn line<T: FromStr + ToString>(number: usize, name: &'static str, line: &str) -> Result<T, CheckpointFault> {
+    let value = line.strip_prefix(name).and_then(|rest| rest.strip_prefix(' '));
     value
-        .and_then(|text| {
-            text.parse::<T>()
-                .ok()
-                .filter(|value| value.to_string() == text)
-        })
-        .ok_or_else(|| CheckpointFault::Line {
-            number,
-            name,
-            found: line.to_owned(),
-        })
+        .and_then(|text| text.parse::<T>().ok().filter(|value| value.to_string() == text))
+        .ok_or_else(|| CheckpointFault::Line { number, name, found: line.to_owned() })
 }
 
-pub(crate) fn signers(
-    epochs: &Epochs,
-    epoch: u64,
-    note: &Note,
-) -> Result<Vec<(SeatNo, SeatName)>, CheckpointFault> {
+pub(crate) fn signers(epochs: &Epochs, epoch: u64, note: &Note) -> Result<Vec<(SeatNo, SeatName)>, CheckpointFault> {
     let known = epochs.committee(epoch).map_err(CheckpointFault::Epoch)?;
     let keys = known.seats.iter().map(|seat| {
         let name = seat_key_name(&epochs.cluster(), seat.name.as_str());
@@ -148,17 +113,10 @@ pub(crate) fn signers(
     });
     let keys = keys.collect::<Result<Vec<_>, _>>()?;
     let signed = note.verify(&keys).map_err(CheckpointFault::Signatures)?;
-    let seats: BTreeSet<_> = signed
-        .iter()
-        .filter_map(|key| known.committee.seat_of(key.public_key()))
-        .collect();
+    let seats: BTreeSet<_> = signed.iter().filter_map(|key| known.committee.seat_of(key.public_key())).collect();
     let (found, quorum) = (seats.len(), known.committee.seats().quorum());
     if found < usize::from(quorum) {
-        return Err(CheckpointFault::Quorum {
-            found,
-            epoch,
-            quorum,
-        });
+        return Err(CheckpointFault::Quorum { found, epoch, quorum });
     }
     let named = |seat| (seat, known.name(seat).clone());
     Ok(seats.into_iter().map(named).collect())

@@ -83,9 +83,7 @@ pub enum VerifyError {
     #[error("another program has rewritten the certificate of {proposal}")]
     Rewritten { proposal: ProposalNo },
     /// The committee that signed the certificate is unknown.
-    #[error(
-        "the certificate is from epoch {epoch}, but the committees are known only up to epoch {newest}"
-    )]
+    #[error("the certificate is from epoch {epoch}, but the committees are known only up to epoch {newest}")]
     UnknownEpoch { epoch: u64, newest: u64 },
     #[error("the verification was stopped")]
     Stopped,
@@ -137,20 +135,11 @@ impl<'r> Checks<'r> {
     }
 
     /// Checks that a text has the certified digest.
-    pub(crate) fn digest(
-        &mut self,
-        what: &'static str,
-        text: &str,
-        certified: Digest,
-    ) -> Result<(), VerifyError> {
+    pub(crate) fn digest(&mut self, what: &'static str, text: &str, certified: Digest) -> Result<(), VerifyError> {
         let found = Digest::of(text);
         let is_named = match found == certified {
             true => Ok(()),
-            false => Err(CheckFault::OtherText {
-                what,
-                found,
-                certified,
-            }),
+            false => Err(CheckFault::OtherText { what, found, certified }),
         };
         self.check(what, is_named, |()| format!("its digest is {certified}"))
     }
@@ -158,10 +147,7 @@ impl<'r> Checks<'r> {
     /// Reports a failed check, and returns the error that ends the verification.
     pub fn fails(&mut self, what: &str, fault: impl Into<CheckFault>) -> VerifyError {
         match self.0.add(Check::Fails(what.to_owned())) {
-            Ok(()) => VerifyError::Invalid {
-                check: what.to_owned(),
-                fault: Box::new(fault.into()),
-            },
+            Ok(()) => VerifyError::Invalid { check: what.to_owned(), fault: Box::new(fault.into()) },
             Err(stopped) => stopped.into(),
         }
     }

@@ -19,12 +19,7 @@ pub struct CommitteeChain {
 impl CommitteeChain {
     #[must_use]
     pub fn new(first: Epochs) -> Self {
-        Self {
-            epochs: first.clone(),
-            first,
-            changes: Vec::new(),
-            signed_in: Vec::new(),
-        }
+        Self { epochs: first.clone(), first, changes: Vec::new(), signed_in: Vec::new() }
     }
 
     /// Adds the next epoch, which a certificate of the newest committee has decided.

@@ -25,11 +25,7 @@ pub struct CosignedCheckpoint {
 ///
 /// # Errors
 /// The text is not a checkpoint of this log, or no quorum has cosigned it.
-pub fn verify_cosigned(
-    epochs: &Epochs,
-    incarnation: u64,
-    text: &[u8],
-) -> Result<CosignedCheckpoint, CheckpointFault> {
+pub fn verify_cosigned(epochs: &Epochs, incarnation: u64, text: &[u8]) -> Result<CosignedCheckpoint, CheckpointFault> {
     let note = Note::parse(text).map_err(CheckpointFault::Note)?;
     let body = CheckpointBody::parse(note.text()).map_err(CheckpointFault::Body)?;
     let (cluster, newest) = (epochs.cluster(), epochs.newest());
@@ -52,11 +48,7 @@ pub fn verify_cosigned(
     let quorum = newest.committee.seats().quorum();
     let signed_at = times.iter().rev().take(quorum.into()).next_back();
     let Some(&signed_at) = signed_at.filter(|_| times.len() >= quorum.into()) else {
-        return Err(CheckpointFault::Quorum {
-            found: times.len(),
-            epoch: newest.committee.epoch(),
-            quorum,
-        });
+        return Err(CheckpointFault::Quorum { found: times.len(), epoch: newest.committee.epoch(), quorum });
     };
     let lines = lines.into_iter().flatten().collect();
     Ok(CosignedCheckpoint {
@@ -109,13 +101,7 @@ mod tests {
         let all = [(1, 900), (2, 30), (3, 20), (4, 10), (9, 900)];
         assert_eq!(signed_at(&all, 7).unwrap(), (20, 4));
         let repeated = signed_at(&[(1, 5), (1, 6), (2, 5), (9, 5)], 7);
-        assert!(matches!(
-            repeated,
-            Err(CheckpointFault::Quorum { found: 2, .. })
-        ));
-        assert!(matches!(
-            signed_at(&all, 8),
-            Err(CheckpointFault::Origin { .. })
-        ));
+        assert!(matches!(repeated, Err(CheckpointFault::Quorum { found: 2, .. })));
+        assert!(matches!(signed_at(&all, 8), Err(CheckpointFault::Origin { .. })));
     }
 }

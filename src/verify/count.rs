@@ -3,9 +3,9 @@
 use aegis_answers::bundle::{Bundle, BundleElector, BundleTerms};
 use aegis_crypto::{Digest, SeatNo};
 use aegis_ledger::{
-    AgentId, BallotFault, CheckedBallot, Choice, Deadline, Document, EvidenceRecord, FullResult,
-    Genesis, OptionId, Outcome, PowerSource, Recount, RecountTerms, Recounted, SignedBallot,
-    Statement, Tally, Timing, Winners, evidence_digest, objections_digest, opening_tally_version,
+    AgentId, BallotFault, CheckedBallot, Choice, Deadline, Document, EvidenceRecord, FullResult, Genesis, OptionId,
+    Outcome, PowerSource, Recount, RecountTerms, Recounted, SignedBallot, Statement, Tally, Timing, Winners,
+    evidence_digest, objections_digest, opening_tally_version,
 };
 
 use crate::approvers::{ApprovalAnswers, Approvers};
@@ -63,13 +63,7 @@ impl Recounting<'_> {
             )
         })?;
         self.report_unproven_terms(checks, terms, &recount)?;
-        meeting::check(
-            checks,
-            (self.head, statement.outcome),
-            self.genesis,
-            self.document,
-            &mut recount,
-        )?;
+        meeting::check(checks, (self.head, statement.outcome), self.genesis, self.document, &mut recount)?;
         let mut findings = Findings::new(self.genesis, terms, &self.head.evidence);
         let cast = self.ballots(bundle, terms, &mut recount, &mut findings);
         let cast = checks.check("ballots", cast, |_| {
@@ -82,42 +76,23 @@ impl Recounting<'_> {
         cast.report_unproven(checks, terms, recount.not_voted())?;
         self.check_omissions(checks, &recount)?;
         let evidence = self.check_evidence(checks, findings, recount.ballots())?;
-        recount.set_departures(
-            self.head
-                .departures
-                .iter()
-                .cloned()
-                .map(Into::into)
-                .collect(),
-        );
-        let recounted = decryption::check(
-            checks,
-            self.head,
-            self.epochs,
-            statement.outcome,
-            recount.finish(&evidence),
-        )?;
-        let agrees = recounted
-            .check(statement)
-            .map_err(CheckFault::from)
-            .and_then(|()| {
-                let (result, stated) = (recounted.result(), terms.tally_version);
-                let version = result.tally_version().map_or(0, opening_tally_version);
-                same("tally version", opening_tally_version(stated), version)?;
-                same("result", result.digest(), statement.result)
-            });
-        checks.check("count", agrees, |()| {
-            describe_count(&recounted, statement.outcome)
-        })?;
+        recount.set_departures(self.head.departures.iter().cloned().map(Into::into).collect());
+        let recounted =
+            decryption::check(checks, self.head, self.epochs, statement.outcome, recount.finish(&evidence))?;
+        let agrees = recounted.check(statement).map_err(CheckFault::from).and_then(|()| {
+            let (result, stated) = (recounted.result(), terms.tally_version);
+            let version = result.tally_version().map_or(0, opening_tally_version);
+            same("tally version", opening_tally_version(stated), version)?;
+            same("result", result.digest(), statement.result)
+        });
+        checks.check("count", agrees, |()| describe_count(&recounted, statement.outcome))?;
         self.check_departures(checks, terms, &recounted)?;
         check_timing(checks, &recounted, statement)?;
         let ruling = self.head.ruling.as_ref();
         let ruled = check_ruling(self.genesis, terms, ruling, statement);
         let ruled = ruled.map_err(|fault| checks.fails("ruling", CheckFault::from(fault)))?;
         if let Some(arbiter) = ruled {
-            checks.holds(format_args!(
-                "ruling: signed by {arbiter}, whom the policy names"
-            ))?;
+            checks.holds(format_args!("ruling: signed by {arbiter}, whom the policy names"))?;
         }
         let closed = match statement.outcome {
             // A contested round was closed with the outcome that its ballots give.
@@ -142,18 +117,10 @@ impl Recounting<'_> {
         terms: &BundleTerms,
         recounted: &Recounted,
     ) -> Result<(), VerifyError> {
-        let (count, is_certified) = (
-            self.head.departures.len(),
-            recounted.result().has_departures(),
-        );
+        let (count, is_certified) = (self.head.departures.len(), recounted.result().has_departures());
         let has_version = opening_tally_version(terms.tally_version) != terms.tally_version;
-        let agrees = same("presence of departures", count > 0, is_certified).and_then(|()| {
-            same(
-                "use of a tally version for departures",
-                has_version,
-                is_certified,
-            )
-        });
+        let agrees = same("presence of departures", count > 0, is_certified)
+            .and_then(|()| same("use of a tally version for departures", has_version, is_certified));
         agrees.map_err(|fault| checks.fails("departures", fault))?;
         match is_certified {
             true => checks.lacks(format_args!(
@@ -174,9 +141,7 @@ impl Recounting<'_> {
         let tally = Tally::default();
         let result = FullResult::new(&tally, None);
         let counted = self.check_nothing(bundle, &result, electorate);
-        checks.check("count", counted, |()| {
-            "voting never opened, so nothing was counted".to_owned()
-        })?;
+        checks.check("count", counted, |()| "voting never opened, so nothing was counted".to_owned())?;
         Ok(RecountResult {
             tally,
             result,
@@ -225,11 +190,7 @@ impl Recounting<'_> {
         same("result", result.digest(), statement.result)?;
         same("number of ballots", 0, statement.ballots_count)?;
         same("ballots' root", Digest::of([]), statement.ballots_root)?;
-        same(
-            "evidence's digest",
-            evidence_digest(&[], 0),
-            statement.evidence,
-        )?;
+        same("evidence's digest", evidence_digest(&[], 0), statement.evidence)?;
         let follows = (
             statement.round,
             statement.final_after,
@@ -243,11 +204,7 @@ impl Recounting<'_> {
     }
 
     /// The terms of the opening, checked against the electorate, the document and the voting digest.
-    fn begin(
-        &self,
-        terms: &BundleTerms,
-        electorate: Vec<BundleElector>,
-    ) -> Result<Recount, CheckFault> {
+    fn begin(&self, terms: &BundleTerms, electorate: Vec<BundleElector>) -> Result<Recount, CheckFault> {
         let statement = &self.decision.statement;
         let terms = RecountTerms {
             cluster: self.genesis.cluster_id(),
@@ -274,35 +231,22 @@ impl Recounting<'_> {
         if recount.opened_at_any_time(self.document) {
             checks.lacks("opening: no signature proves when voting opened")?;
         }
-        if self.document.counting()
-            != self
-                .document
-                .counting_in(opening_tally_version(terms.tally_version))
-        {
+        if self.document.counting() != self.document.counting_in(opening_tally_version(terms.tally_version)) {
             checks.lacks(
                 "settings: the count ignores the document's settings; only the committee vouches that the proposal \
                  is older than level 3, where they had no meaning",
             )?;
         }
         if terms.round > 1 {
-            let again = if terms.is_second {
-                " after an appeal"
-            } else {
-                ""
-            };
+            let again = if terms.is_second { " after an appeal" } else { "" };
             checks.lacks(format_args!(
                 "round: only the committee vouches that this counts as round {}{again}",
                 terms.round_of_series
             ))?;
         }
-        if matches!(
-            terms.power,
-            PowerSource::Reputation | PowerSource::Metrics | PowerSource::Stake
-        ) {
+        if matches!(terms.power, PowerSource::Reputation | PowerSource::Metrics | PowerSource::Stake) {
             let source = terms.power.as_str();
-            checks.lacks(format_args!(
-                "power: only the committee vouches for the electors' {source}"
-            ))?;
+            checks.lacks(format_args!("power: only the committee vouches for the electors' {source}"))?;
         }
         Ok(())
     }
@@ -341,11 +285,7 @@ impl Recounting<'_> {
     }
 
     /// Checks that the omitted ballots, which contest the closing, would have counted.
-    fn check_omissions(
-        &self,
-        checks: &mut Checks<'_>,
-        recount: &Recount,
-    ) -> Result<(), VerifyError> {
+    fn check_omissions(&self, checks: &mut Checks<'_>, recount: &Recount) -> Result<(), VerifyError> {
         let omitted = &self.head.omitted;
         let Some(certified) = self.decision.statement.objections else {
             return match omitted.len() {
@@ -354,9 +294,7 @@ impl Recounting<'_> {
             };
         };
         if omitted.is_empty() {
-            return checks.lacks(
-                "omitted ballots: the bundle does not contain the ballots that contest the closing",
-            );
+            return checks.lacks("omitted ballots: the bundle does not contain the ballots that contest the closing");
         }
         let seats: Vec<_> = omitted.iter().map(|ballot| ballot.seat).collect();
         let check = || {
@@ -367,21 +305,12 @@ impl Recounting<'_> {
                 let attested = ballot.key.bound().verify_for(voter, self.genesis)?;
                 recount.omits(&signed, attested.key, self.decision.statement.closed_at)?;
             }
-            let shown = omitted
-                .iter()
-                .map(|ballot| (SeatNo(ballot.seat), ballot.jws.as_str()));
-            same(
-                "digest of the omitted ballots",
-                objections_digest(shown),
-                certified,
-            )
+            let shown = omitted.iter().map(|ballot| (SeatNo(ballot.seat), ballot.jws.as_str()));
+            same("digest of the omitted ballots", objections_digest(shown), certified)
         };
         checks.check("omitted ballots", check(), |()| {
             let seats: Vec<_> = seats.iter().map(ToString::to_string).collect();
-            format!(
-                "would have counted, as seats {} have shown",
-                seats.join(", ")
-            )
+            format!("would have counted, as seats {} have shown", seats.join(", "))
         })
     }
 
@@ -443,12 +372,7 @@ struct CastBallots {
 }
 
 impl CastBallots {
-    fn take(
-        &mut self,
-        number: u64,
-        ballot: &CheckedBallot,
-        reason: Option<&str>,
-    ) -> Result<(), CheckFault> {
+    fn take(&mut self, number: u64, ballot: &CheckedBallot, reason: Option<&str>) -> Result<(), CheckFault> {
         check_justification(number, ballot, reason)?;
         let names_reason = ballot.justification.is_some();
         self.reasoned = self.reasoned.saturating_add(names_reason.into());
@@ -456,12 +380,7 @@ impl CastBallots {
         Ok(())
     }
 
-    fn report_unproven(
-        &self,
-        checks: &mut Checks<'_>,
-        terms: &BundleTerms,
-        silent: u64,
-    ) -> Result<(), VerifyError> {
+    fn report_unproven(&self, checks: &mut Checks<'_>, terms: &BundleTerms, silent: u64) -> Result<(), VerifyError> {
         let (reasoned, reasons) = (self.reasoned, self.reasons);
         if reasons < reasoned {
             checks.lacks(format_args!(
@@ -477,11 +396,7 @@ impl CastBallots {
     }
 }
 
-fn check_justification(
-    number: u64,
-    ballot: &CheckedBallot,
-    reason: Option<&str>,
-) -> Result<(), CheckFault> {
+fn check_justification(number: u64, ballot: &CheckedBallot, reason: Option<&str>) -> Result<(), CheckFault> {
     let Some(text) = reason else {
         return Ok(());
     };
@@ -535,11 +450,7 @@ fn describe_winners(recounted: &Recounted) -> String {
 }
 
 /// Checks that the round could close when it did.
-fn check_timing(
-    checks: &mut Checks<'_>,
-    recounted: &Recounted,
-    statement: &Statement,
-) -> Result<(), VerifyError> {
+fn check_timing(checks: &mut Checks<'_>, recounted: &Recounted, statement: &Statement) -> Result<(), VerifyError> {
     let timing = recounted.timing(statement).map_err(CheckFault::from);
     let timing = timing.map_err(|fault| checks.fails("closing", fault))?;
     checks.holds(match timing {

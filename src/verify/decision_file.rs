@@ -11,10 +11,7 @@ use serde_json::value::RawValue;
 /// The version of the format that this code writes and reads.
 const VERSION: &str = "1";
 /// The limits for parsing. The whole file is in memory already, so its length needs no limit.
-const LIMITS: Limits = Limits {
-    depth: Limits::DEPTH_MAX,
-    bytes: usize::MAX,
-};
+const LIMITS: Limits = Limits { depth: Limits::DEPTH_MAX, bytes: usize::MAX };
 
 /// The reason why a file cannot be read as a certificate or a decision file.
 #[derive(Debug, thiserror::Error)]
@@ -23,9 +20,7 @@ pub enum FormError {
     Json(#[source] JsonError),
     #[error("it is a bundle")]
     Bundle,
-    #[error(
-        "the decision file has version {found}, but this program knows only version {VERSION:?}"
-    )]
+    #[error("the decision file has version {found}, but this program knows only version {VERSION:?}")]
     Version { found: String },
     #[error("the decision file is incomplete or malformed")]
     DecisionFile(#[source] JsonError),
@@ -89,8 +84,7 @@ impl CertificateFile {
     /// # Errors
     /// The file has another type, or an unknown version.
     pub fn parse(bytes: &[u8]) -> Result<Self, FormError> {
-        let members: BTreeMap<String, &RawValue> =
-            from_slice_strict(bytes, LIMITS).map_err(FormError::Json)?;
+        let members: BTreeMap<String, &RawValue> = from_slice_strict(bytes, LIMITS).map_err(FormError::Json)?;
         if members.contains_key("ballots") {
             return Err(FormError::Bundle);
         }

@@ -21,9 +21,7 @@ pub(crate) fn check(
     let entry = AuditEntry::from(head.audit_entry.clone());
     let (number, hash) = (entry.seq, entry.hash);
     let recorded = check_entry(statement, counted, &entry);
-    checks.check("audit entry", recorded, |()| {
-        format!("entry {number} records this closing, hash {hash}")
-    })
+    checks.check("audit entry", recorded, |()| format!("entry {number} records this closing, hash {hash}"))
 }
 
 pub(crate) fn check_entry(
@@ -62,11 +60,7 @@ pub(crate) fn check_entry(
     same("entry's log index", entry.index.0, statement.index.0)?;
     same("entry's time", entry.time.0, statement.closed_at.0)?;
     same("entry's payload", entry.payload, payload)?;
-    same(
-        "hash of the entry's content",
-        entry.computed_hash(),
-        entry.hash,
-    )?;
+    same("hash of the entry's content", entry.computed_hash(), entry.hash)?;
     same("entry's hash", entry.hash, statement.audit_hash)
 }
 
@@ -79,17 +73,10 @@ pub(crate) fn check_log(
 ) -> Result<(), VerifyError> {
     let signed = verify_checkpoint(epochs, published.note.as_bytes());
     let signed = checks.check("checkpoint", signed, |checkpoint| {
-        format!(
-            "{} entries under root {}, signed by {}",
-            checkpoint.size,
-            checkpoint.root,
-            checkpoint.signed_by()
-        )
+        format!("{} entries under root {}, signed by {}", checkpoint.size, checkpoint.root, checkpoint.signed_by())
     })?;
     let leaf = leaf_hash(statement.audit_hash.as_bytes());
     let (entry, size) = (statement.audit_entry, signed.size);
     let included = verify_inclusion(&leaf, entry, size, &published.proof, &signed.root);
-    checks.check("inclusion", included, |()| {
-        format!("entry {entry} is one of them")
-    })
+    checks.check("inclusion", included, |()| format!("entry {entry} is one of them"))
 }

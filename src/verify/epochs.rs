@@ -3,12 +3,8 @@
 
 use std::fmt;
 
-use aegis_crypto::{
-    Certificate, CertificateError, Committee, CommitteeError, Digest, SeatCount, SeatNo,
-};
-use aegis_ledger::{
-    CommitteeRecord, Founding, Genesis, Ordinal, SeatName, SeatRecord, Statement, StatementError,
-};
+use aegis_crypto::{Certificate, CertificateError, Committee, CommitteeError, Digest, SeatCount, SeatNo};
+use aegis_ledger::{CommitteeRecord, Founding, Genesis, Ordinal, SeatName, SeatRecord, Statement, StatementError};
 
 /// The reason why a certificate is not valid for this cluster. In the messages, "it" is the certificate: callers print
 /// its name first.
@@ -22,9 +18,7 @@ pub enum EpochError {
     Certificate(#[source] CertificateError),
     #[error("it does not certify a decision")]
     Statement(#[source] StatementError),
-    #[error(
-        "it certifies a decision of the cluster {found}, but the genesis document is that of {expected}"
-    )]
+    #[error("it certifies a decision of the cluster {found}, but the genesis document is that of {expected}")]
     OtherCluster { found: Digest, expected: Digest },
     #[error("it has the sequence number {sequence}, but its statement has the ordinal {ordinal}")]
     Sequence { sequence: u64, ordinal: Ordinal },
@@ -32,12 +26,7 @@ pub enum EpochError {
         "epoch {epoch} certifies the closings {since}{}, but this is closing {ordinal}",
         RangeEnd(*until)
     )]
-    Range {
-        epoch: u64,
-        since: Ordinal,
-        until: Option<Ordinal>,
-        ordinal: Ordinal,
-    },
+    Range { epoch: u64, since: Ordinal, until: Option<Ordinal>, ordinal: Ordinal },
     #[error("it is from epoch {epoch}, but the committees are known only up to epoch {newest}")]
     Unknown { epoch: u64, newest: u64 },
     #[error("it does not decide on a committee")]
@@ -73,63 +62,39 @@ pub struct EpochCommittee {
 impl fmt::Display for EpochCommittee {
     /// Describes the committee: its size, its quorum, how many dishonest seats it tolerates, and its founding.
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(
-            f,
-            "{}{}",
-            describe_seats(self.committee.seats()),
-            self.founded()
-        )
+        write!(f, "{}{}", describe_seats(self.committee.seats()), self.founded())
     }
 }
 
 impl EpochCommittee {
     fn new(epoch: u64, since: Ordinal, seats: Vec<SeatRecord>) -> Result<Self, EpochError> {
         let keys = seats.iter().map(|seat| *seat.public_key.public_key());
-        let committee = Committee::new(epoch, keys.collect())
-            .map_err(|source| EpochError::Committee { epoch, source })?;
-        Ok(Self {
-            committee,
-            seats,
-            since,
-            until: None,
-            founded: None,
-        })
+        let committee =
+            Committee::new(epoch, keys.collect()).map_err(|source| EpochError::Committee { epoch, source })?;
+        Ok(Self { committee, seats, since, until: None, founded: None })
     }
 
     /// A committee that administrators have founded.
     fn founded_by(founding: Founding) -> Result<Self, EpochError> {
-        let CommitteeRecord {
-            epoch,
-            since,
-            seats,
-        } = founding.committee;
+        let CommitteeRecord { epoch, since, seats } = founding.committee;
         let names = founding.administrators.iter();
         let names = names.map(|kid| format!("administrator {kid}"));
         let when = jiff::Timestamp::from_second(founding.iat).unwrap_or_default();
         let founded = format!("{}, signed at {when}", names.collect::<Vec<_>>().join(", "));
-        Ok(Self {
-            founded: Some(founded),
-            ..Self::new(epoch, since, seats)?
-        })
+        Ok(Self { founded: Some(founded), ..Self::new(epoch, since, seats)? })
     }
 
     /// The committee in the form that the ledger stores.
     #[must_use]
     pub fn record(&self) -> CommitteeRecord {
-        CommitteeRecord {
-            epoch: self.committee.epoch(),
-            since: self.since,
-            seats: self.seats.clone(),
-        }
+        CommitteeRecord { epoch: self.committee.epoch(), since: self.since, seats: self.seats.clone() }
     }
 
     /// Describes the founding that the committee is based on; empty if there is none.
     #[must_use]
     pub fn founded(&self) -> String {
         let founded = self.founded.as_ref();
-        founded.map_or_else(String::new, |founded| {
-            format!(", on a founding by {founded}")
-        })
+        founded.map_or_else(String::new, |founded| format!(", on a founding by {founded}"))
     }
 
     /// Returns the name of a seat. Panics if the committee does not have the seat.
@@ -196,24 +161,20 @@ impl Epochs {
         let first = if genesis.committee().is_some() {
             EpochCommittee::new(0, Ordinal(1), genesis.seats().to_vec())?
         } else {
-            let first = accepted
-                .iter()
-                .position(|founding| founding.committee.epoch == 1);
+            let first = accepted.iter().position(|founding| founding.committee.epoch == 1);
             EpochCommittee::founded_by(accepted.remove(first.ok_or(EpochError::NoCommittee)?))?
         };
-        let mut epochs = Self {
-            cluster: genesis.cluster_id(),
-            committees: vec![first],
-            accepted,
-        };
+        let mut epochs = Self { cluster: genesis.cluster_id(), committees: vec![first], accepted };
         epochs.take_foundings()?;
         Ok(epochs)
     }
 
     fn take_foundings(&mut self) -> Result<(), EpochError> {
-        while let Some(next) = self.accepted.iter().position(|founding| {
-            Some(founding.committee.epoch) == self.newest().committee.epoch().checked_add(1)
-        }) {
+        while let Some(next) = self
+            .accepted
+            .iter()
+            .position(|founding| Some(founding.committee.epoch) == self.newest().committee.epoch().checked_add(1))
+        {
             let committee = EpochCommittee::founded_by(self.accepted.remove(next))?;
             self.begin(Ordinal(committee.since.0.saturating_sub(1)), committee);
         }
@@ -248,10 +209,7 @@ impl Epochs {
         let mut known = self.committees.iter();
         known
             .find(|known| known.committee.epoch() == epoch)
-            .ok_or(EpochError::Unknown {
-                epoch,
-                newest: self.newest().committee.epoch(),
-            })
+            .ok_or(EpochError::Unknown { epoch, newest: self.newest().committee.epoch() })
     }
 
     /// Verifies a certificate with the committee of its epoch.
@@ -261,15 +219,10 @@ impl Epochs {
     pub fn verify(&self, envelope: &[u8]) -> Result<Decision, EpochError> {
         let unverified = Certificate::parse(envelope).map_err(EpochError::Certificate)?;
         let known = self.committee(unverified.epoch())?;
-        let certificate = unverified
-            .verify(&known.committee)
-            .map_err(EpochError::Certificate)?;
+        let certificate = unverified.verify(&known.committee).map_err(EpochError::Certificate)?;
         let statement = Statement::parse(certificate.statement()).map_err(EpochError::Statement)?;
         if statement.cluster != self.cluster {
-            return Err(EpochError::OtherCluster {
-                found: statement.cluster,
-                expected: self.cluster,
-            });
+            return Err(EpochError::OtherCluster { found: statement.cluster, expected: self.cluster });
         }
         let (sequence, ordinal) = (certificate.sequence(), statement.ordinal);
         if sequence != ordinal.0 {
@@ -285,9 +238,7 @@ impl Epochs {
         }
         let signers = certificate.signers().iter();
         Ok(Decision {
-            signers: signers
-                .map(|seat| (seat, known.name(seat).clone()))
-                .collect(),
+            signers: signers.map(|seat| (seat, known.name(seat).clone())).collect(),
             committee: known.clone(),
             certificate,
             statement,
@@ -305,10 +256,7 @@ impl Epochs {
             return Err(EpochError::DecidesNone);
         };
         if decision.certificate.epoch() != newest || Some(next.epoch) != newest.checked_add(1) {
-            return Err(EpochError::Skips {
-                found: next.epoch,
-                newest,
-            });
+            return Err(EpochError::Skips { found: next.epoch, newest });
         }
         let last = decision.statement.ordinal;
         let next = EpochCommittee::new(next.epoch, last.next(), next.seats.clone())?;

@@ -2,9 +2,7 @@
 
 use aegis_crypto::merkle::ProofError;
 use aegis_crypto::{Digest, JwsError};
-use aegis_ledger::{
-    AgentId, BallotFault, GenesisError, NamedRule, Outcome, RecountError, Refusal, UnprovenKey,
-};
+use aegis_ledger::{AgentId, BallotFault, GenesisError, NamedRule, Outcome, RecountError, Refusal, UnprovenKey};
 
 use crate::bundle::BundleError;
 use crate::checkpoint::CheckpointFault;
@@ -31,17 +29,9 @@ pub enum CheckFault {
     #[error("the bundle belongs to the cluster {found}, not to {expected}")]
     OtherCluster { found: Digest, expected: Digest },
     #[error("the {what} is {found}, but the certificate says {certified}")]
-    Differs {
-        what: &'static str,
-        found: String,
-        certified: String,
-    },
+    Differs { what: &'static str, found: String, certified: String },
     #[error("the {what}'s digest is {found}, but the certificate says {certified}")]
-    OtherText {
-        what: &'static str,
-        found: Digest,
-        certified: Digest,
-    },
+    OtherText { what: &'static str, found: Digest, certified: Digest },
     #[error(transparent)]
     Author(#[from] AuthorFault),
     #[error("the proposal's document cannot be read")]
@@ -50,19 +40,11 @@ pub enum CheckFault {
     NoTerms,
     #[error("voting never opened, but the bundle has {0}")]
     NotOpened(&'static str),
-    #[error(
-        "the justification of ballot {number} has the digest {found}, but the voter signed {signed}"
-    )]
-    Justification {
-        number: u64,
-        found: Digest,
-        signed: String,
-    },
+    #[error("the justification of ballot {number} has the digest {found}, but the voter signed {signed}")]
+    Justification { number: u64, found: Digest, signed: String },
     #[error("the closing is not contested, but the bundle contains omitted ballots")]
     NotContested,
-    #[error(
-        "{enough} committee members must object, each once and in the order of their seats, but {found} do"
-    )]
+    #[error("{enough} committee members must object, each once and in the order of their seats, but {found} do")]
     TooFewObject { found: usize, enough: usize },
     #[error("an omitted ballot would not have counted")]
     NotOmitted(#[from] BallotFault),
@@ -107,19 +89,11 @@ pub enum CheckFault {
 }
 
 /// Fails if a value differs from the certified one.
-pub(crate) fn same<T: PartialEq + ToString>(
-    what: &'static str,
-    found: T,
-    certified: T,
-) -> Result<(), CheckFault> {
+pub(crate) fn same<T: PartialEq + ToString>(what: &'static str, found: T, certified: T) -> Result<(), CheckFault> {
     if found == certified {
         return Ok(());
     }
-    Err(CheckFault::Differs {
-        what,
-        found: found.to_string(),
-        certified: certified.to_string(),
-    })
+    Err(CheckFault::Differs { what, found: found.to_string(), certified: certified.to_string() })
 }
 
 /// The reason why a bundle does not prove an approval under the demanded rule.
@@ -128,10 +102,7 @@ pub enum RuleFault {
     #[error("the proposal is not a request that follows a rule")]
     NoRule,
     #[error("the request follows the rule {found}, not {demanded}")]
-    OtherRule {
-        found: NamedRule,
-        demanded: NamedRule,
-    },
+    OtherRule { found: NamedRule, demanded: NamedRule },
     #[error("the request is {}, not approved", .0.as_str())]
     NotApproved(Outcome),
 }
@@ -152,9 +123,7 @@ pub enum AnchorFault {
     NoQuorum { newest: u64 },
     #[error("the proof is about entry {found}, but the closing has entry {expected}")]
     OtherEntry { found: u64, expected: u64 },
-    #[error(
-        "the closing has no ballots, and only ballots tie the proposal's text to the audit log"
-    )]
+    #[error("the closing has no ballots, and only ballots tie the proposal's text to the audit log")]
     NoBallots,
 }
 

@@ -6,9 +6,8 @@ use aegis_answers::bundle::{BundleEvidence, BundleRuling, BundleTerms};
 use aegis_crypto::json::{Limits, from_slice_strict};
 use aegis_crypto::{Digest, PublicKey, Signatures};
 use aegis_ledger::{
-    ANALYSER_SCORE_MIN, Act, AgentId, CheckedBallot, CheckedOrder, EXTREME_CONFIDENCE_CHARS_MIN,
-    EvidenceKind, Genesis, JUSTIFICATION_CHARS_MIN, Method, OrderAuthor, Ordered, Outcome, Ppb,
-    Recount, SignedBallot, Statement, UnprovenKey,
+    ANALYSER_SCORE_MIN, Act, AgentId, CheckedBallot, CheckedOrder, EXTREME_CONFIDENCE_CHARS_MIN, EvidenceKind, Genesis,
+    JUSTIFICATION_CHARS_MIN, Method, OrderAuthor, Ordered, Outcome, Ppb, Recount, SignedBallot, Statement, UnprovenKey,
 };
 
 /// The reason why the evidence or a ruling is not valid.
@@ -40,25 +39,17 @@ impl<'b> AccusedBallot<'b> {
             (None, _) => Some(0),
             (Some(_), reason) => reason.map(chars),
         };
-        Self {
-            ballot,
-            reason_chars,
-        }
+        Self { ballot, reason_chars }
     }
 
     /// The kinds of evidence that the ballot itself proves under the method `confidence_weighted`.
     fn shows(&self) -> impl Iterator<Item = EvidenceKind> {
-        let kinds = [
-            EvidenceKind::ExtremeConfidence,
-            EvidenceKind::ThinJustification,
-        ];
+        let kinds = [EvidenceKind::ExtremeConfidence, EvidenceKind::ThinJustification];
         kinds.into_iter().filter(|kind| {
             let chars = self.reason_chars;
             let is_short = |least| chars.is_some_and(|chars| chars < least);
             match kind {
-                EvidenceKind::ExtremeConfidence => {
-                    self.is_extreme() && is_short(EXTREME_CONFIDENCE_CHARS_MIN)
-                }
+                EvidenceKind::ExtremeConfidence => self.is_extreme() && is_short(EXTREME_CONFIDENCE_CHARS_MIN),
                 _ => is_short(JUSTIFICATION_CHARS_MIN),
             }
         })
@@ -88,25 +79,12 @@ pub(crate) struct Findings<'f> {
 }
 
 impl<'f> Findings<'f> {
-    pub(crate) fn new(
-        genesis: &'f Genesis,
-        terms: &'f BundleTerms,
-        evidence: &'f [BundleEvidence],
-    ) -> Self {
+    pub(crate) fn new(genesis: &'f Genesis, terms: &'f BundleTerms, evidence: &'f [BundleEvidence]) -> Self {
         let mut by_ballot: Vec<_> = (0..evidence.len()).collect();
         by_ballot.sort_by_key(|place| evidence[*place].ballot);
         let known = evidence.iter();
         let known = known.map(|piece| (piece.kind.as_str(), &piece.agent));
-        Self {
-            genesis,
-            terms,
-            evidence,
-            by_ballot,
-            known: known.collect(),
-            shown: 0,
-            fault: None,
-            missing: None,
-        }
+        Self { genesis, terms, evidence, by_ballot, known: known.collect(), shown: 0, fault: None, missing: None }
     }
 
     /// Checks the evidence about a ballot. `counts` is false if a ballot that outranks this one had arrived earlier;
@@ -120,9 +98,7 @@ impl<'f> Findings<'f> {
         recount: &Recount,
     ) {
         let accused = AccusedBallot::new(ballot, reason);
-        let first = self
-            .by_ballot
-            .partition_point(|place| self.evidence[*place].ballot < number);
+        let first = self.by_ballot.partition_point(|place| self.evidence[*place].ballot < number);
         let about_ballot = self.by_ballot[first..].iter().copied();
         let about_ballot = about_ballot.take_while(|place| self.evidence[*place].ballot == number);
         let mut is_named = false;
@@ -157,9 +133,7 @@ impl<'f> Findings<'f> {
         let kind = kinds.find(|kind| !self.known.contains(&(*kind, agent)))?;
         Some(FindingFault::Evidence {
             agent: agent.clone(),
-            why: format!(
-                "ballot {number} is a case of {kind}, but the bundle has no such evidence"
-            ),
+            why: format!("ballot {number} is a case of {kind}, but the bundle has no such evidence"),
         })
     }
 
@@ -168,9 +142,8 @@ impl<'f> Findings<'f> {
     /// vouches for the others.
     pub(crate) fn finish(self, ballots: u64) -> Result<usize, FindingFault> {
         let mut pieces = self.evidence.iter().enumerate();
-        let out_of_range = pieces.find(|(_, piece)| {
-            !piece.kind.is_for_review() && !(1..=ballots).contains(&piece.ballot)
-        });
+        let out_of_range =
+            pieces.find(|(_, piece)| !piece.kind.is_for_review() && !(1..=ballots).contains(&piece.ballot));
         let out_of_range = out_of_range.map(|(place, piece)| {
             let why = format!("there is no ballot {}", piece.ballot);
             let agent = piece.agent.clone();
@@ -193,17 +166,11 @@ fn check_piece(
     piece: &BundleEvidence,
     accused: &AccusedBallot<'_>,
 ) -> Result<bool, FindingFault> {
-    let fault = |why| FindingFault::Evidence {
-        agent: piece.agent.clone(),
-        why,
-    };
+    let fault = |why| FindingFault::Evidence { agent: piece.agent.clone(), why };
     let ballot = accused.ballot;
     if (&ballot.voter, ballot.round) != (&piece.agent, piece.round) {
         let (voter, round) = (&ballot.voter, ballot.round);
-        return Err(fault(format!(
-            "ballot {} was cast by {voter} in round {round}",
-            piece.ballot
-        )));
+        return Err(fault(format!("ballot {} was cast by {voter} in round {round}", piece.ballot)));
     }
     check_exclusion(piece, terms).map_err(fault)?;
     check_figure(piece, accused, terms).map_err(fault)?;
@@ -213,9 +180,7 @@ fn check_piece(
         let attested = key.bound().verify_for(&piece.agent, genesis)?;
         check_equivocation(piece, attested.key, ballot, recount).map_err(fault)?;
     } else if piece.key.is_some() {
-        return Err(fault(
-            "it names a key, but only an equivocation may name one".to_owned(),
-        ));
+        return Err(fault("it names a key, but only an equivocation may name one".to_owned()));
     }
     Ok(match piece.kind {
         EvidenceKind::Equivocation | EvidenceKind::ExtremeConfidence => true,
@@ -247,11 +212,7 @@ fn check_exclusion(piece: &BundleEvidence, terms: &BundleTerms) -> Result<(), St
 }
 
 /// Checks that the measured value justifies this kind of evidence.
-fn check_figure(
-    piece: &BundleEvidence,
-    accused: &AccusedBallot<'_>,
-    terms: &BundleTerms,
-) -> Result<(), String> {
+fn check_figure(piece: &BundleEvidence, accused: &AccusedBallot<'_>, terms: &BundleTerms) -> Result<(), String> {
     let figure = piece.figure;
     let weighs_confidence = terms.method == Method::ConfidenceWeighted;
     let chars = accused.reason_chars;
@@ -264,9 +225,7 @@ fn check_figure(
                 && chars.is_none_or(|chars| chars < EXTREME_CONFIDENCE_CHARS_MIN)
         }
         EvidenceKind::ThinJustification => {
-            weighs_confidence
-                && figure < JUSTIFICATION_CHARS_MIN
-                && chars.is_none_or(|chars| chars == figure)
+            weighs_confidence && figure < JUSTIFICATION_CHARS_MIN && chars.is_none_or(|chars| chars == figure)
         }
         EvidenceKind::LowReputation => figure < terms.policy.reputation_threshold.0,
         EvidenceKind::Analysed => (ANALYSER_SCORE_MIN.0..=Ppb::ONE.0).contains(&figure),
@@ -276,9 +235,7 @@ fn check_figure(
         return Ok(());
     }
     let (kind, number) = (piece.kind.as_str(), piece.ballot);
-    Err(format!(
-        "ballot {number} with the figure {figure} is not a case of {kind}"
-    ))
+    Err(format!("ballot {number} with the figure {figure} is not a case of {kind}"))
 }
 
 /// Checks that a ballot contradicts the other ballot in the evidence, by the rules of the vote.
@@ -288,19 +245,12 @@ fn check_equivocation(
     ballot: &CheckedBallot,
     recount: &Recount,
 ) -> Result<(), String> {
-    let jws = piece
-        .other
-        .as_deref()
-        .ok_or("the other ballot is missing")?;
+    let jws = piece.other.as_deref().ok_or("the other ballot is missing")?;
     let signed = SignedBallot::parse(jws).map_err(|error| error.to_string())?;
-    signed
-        .verify(key, &Signatures::default())
-        .map_err(|error| error.to_string())?;
+    signed.verify(key, &Signatures::default()).map_err(|error| error.to_string())?;
     match recount.contradict(ballot, signed.ballot()) {
         Ok(true) => Ok(()),
-        Ok(false) => {
-            Err("both ballots say the same, or the rules allow one to replace the other".to_owned())
-        }
+        Ok(false) => Err("both ballots say the same, or the rules allow one to replace the other".to_owned()),
         Err(fault) => Err(format!("the other ballot: {fault}")),
     }
 }
@@ -322,12 +272,9 @@ pub(crate) fn check_ruling(
     let fault = |why: &dyn ToString| FindingFault::Ruling(why.to_string());
     let found = Digest::of(&ruling.document);
     if found != certified {
-        return Err(fault(&format!(
-            "its document has the digest {found}, but the certificate says {certified}"
-        )));
+        return Err(fault(&format!("its document has the digest {found}, but the certificate says {certified}")));
     }
-    let act: Act = from_slice_strict(ruling.document.as_bytes(), Limits::default())
-        .map_err(|error| fault(&error))?;
+    let act: Act = from_slice_strict(ruling.document.as_bytes(), Limits::default()).map_err(|error| fault(&error))?;
     let ordered = match &act {
         Act::Rule(rule) => (rule.proposal, rule.approve),
         _ => return Err(fault(&"its document is not a ruling")),
@@ -337,18 +284,13 @@ pub(crate) fn check_ruling(
     }
     let order = CheckedOrder::parse(&ruling.statement).map_err(|error| fault(&error))?;
     let cluster = genesis.cluster_id();
-    order
-        .check(cluster, &Ordered::Act(act), statement.closed_at)
-        .map_err(|error| fault(&error))?;
+    order.check(cluster, &Ordered::Act(act), statement.closed_at).map_err(|error| fault(&error))?;
     let arbiter = terms.policy.arbiter.clone().filter(|arbiter| {
         let signer = OrderAuthor::Agent(arbiter.clone());
         order.signer == signer
     });
     let arbiter = arbiter.ok_or_else(|| fault(&"the policy's arbiter has not signed it"))?;
     let attested = ruling.key.bound().verify_for(&arbiter, genesis)?;
-    order
-        .statement
-        .verify(attested.key)
-        .map_err(|error| fault(&error))?;
+    order.statement.verify(attested.key).map_err(|error| fault(&error))?;
     Ok(Some(arbiter))
 }

@@ -28,10 +28,7 @@ pub use history::SignedHistory;
 /// The version of the format that this code writes and reads.
 const VERSION: &str = "1";
 /// The limits for parsing. The whole file is in memory already, so its length needs no limit.
-const LIMITS: Limits = Limits {
-    depth: 4,
-    bytes: usize::MAX,
-};
+const LIMITS: Limits = Limits { depth: 4, bytes: usize::MAX };
 
 /// The reason why a file does not prove a fork.
 #[derive(Debug, thiserror::Error)]
@@ -48,9 +45,7 @@ pub enum ForkFault {
     Checkpoint(#[source] CheckpointFault),
     #[error("the certificate in it is not valid")]
     Certificate(#[source] EpochError),
-    #[error(
-        "its histories belong to the incarnations {first} and {other}, and a restore is not a fork"
-    )]
+    #[error("its histories belong to the incarnations {first} and {other}, and a restore is not a fork")]
     Incarnations { first: u64, other: u64 },
     #[error("its hash is not part of the checkpoint's tree")]
     Tree(#[source] ProofError),
@@ -196,14 +191,9 @@ impl ForkProof {
         let other = self.other_text(known)?;
         let incarnation = first.checkpoint().incarnation;
         if other.incarnation() != incarnation {
-            return Err(ForkFault::Incarnations {
-                first: incarnation,
-                other: other.incarnation(),
-            });
+            return Err(ForkFault::Incarnations { first: incarnation, other: other.incarnation() });
         }
-        other
-            .check_place(&first, &self.hash, &self.proof)
-            .map_err(ForkFault::Tree)?;
+        other.check_place(&first, &self.hash, &self.proof).map_err(ForkFault::Tree)?;
         let conflict = other.conflict(&first, &self.hash);
         let signers = [first.signers(), other.signers()];
         Ok(ProvenFork {
@@ -223,9 +213,7 @@ impl ForkProof {
             (Some(note), None) => SignedHistory::new(committees, note.as_bytes())
                 .map(OtherText::Checkpoint)
                 .map_err(ForkFault::Checkpoint),
-            (None, Some(envelope)) => {
-                OtherText::certificate(&committees, envelope).map_err(ForkFault::Certificate)
-            }
+            (None, Some(envelope)) => OtherText::certificate(&committees, envelope).map_err(ForkFault::Certificate),
             _ => Err(ForkFault::Other),
         }
     }
@@ -237,11 +225,7 @@ impl OtherText {
         // In the other history, the committee may have stayed in office for longer.
         let committees = committees.until(parsed.epoch())?;
         let decision = committees.epochs().verify(envelope.as_bytes())?;
-        Ok(Self::Certificate(
-            envelope.to_owned(),
-            Box::new(decision),
-            committees,
-        ))
+        Ok(Self::Certificate(envelope.to_owned(), Box::new(decision), committees))
     }
 
     const fn incarnation(&self) -> u64 {
@@ -261,17 +245,10 @@ impl OtherText {
     }
 
     /// Checks that the tree of `first` has `hash` at the place that this text is about.
-    fn check_place(
-        &self,
-        first: &SignedHistory,
-        hash: &Digest,
-        proof: &[Digest],
-    ) -> Result<(), ProofError> {
+    fn check_place(&self, first: &SignedHistory, hash: &Digest, proof: &[Digest]) -> Result<(), ProofError> {
         let (size, root) = (first.checkpoint().size, &first.checkpoint().root);
         match self {
-            Self::Checkpoint(other) => {
-                verify_consistency(other.checkpoint().size, hash, size, root, proof)
-            }
+            Self::Checkpoint(other) => verify_consistency(other.checkpoint().size, hash, size, root, proof),
             Self::Certificate(_, decision, _) => {
                 verify_inclusion(hash, decision.statement.audit_entry, size, proof, root)
             }
@@ -305,9 +282,7 @@ impl OtherText {
 impl ForkSigners {
     fn new(committees: &CommitteeChain, epoch: u64, signers: &[(SeatNo, SeatName)]) -> Self {
         let epochs = committees.epochs();
-        let signing = epochs
-            .committee(epoch)
-            .expect("the signatures are verified");
+        let signing = epochs.committee(epoch).expect("the signatures are verified");
         let seats = signers.iter();
         let seats = seats.filter_map(|(seat, _)| signing.seats.get(usize::from(seat.0)));
         let lineage = (0..=epoch).rev().map_while(|it| epochs.committee(it).ok());

@@ -8,11 +8,7 @@ use crate::fork::{ForkProof, ProvenFork};
 ///
 /// # Errors
 /// The file does not prove a fork, or cannot be verified with these committees.
-pub fn verify_fork(
-    checks: &mut Checks<'_>,
-    known: &CommitteeChain,
-    file: &[u8],
-) -> Result<ProvenFork, VerifyError> {
+pub fn verify_fork(checks: &mut Checks<'_>, known: &CommitteeChain, file: &[u8]) -> Result<ProvenFork, VerifyError> {
     let verified = ForkProof::parse(file).and_then(|proof| proof.verify(known));
     let fork = verified.map_err(|fault| match fault.unknown_epoch() {
         Some((epoch, newest)) => VerifyError::UnknownEpoch { epoch, newest },
@@ -21,9 +17,6 @@ pub fn verify_fork(
     let [first, other] = &fork.signers;
     checks.holds(format_args!("one history: signed by {first}"))?;
     checks.holds(format_args!("the other history: signed by {other}"))?;
-    checks.holds(format_args!(
-        "both belong to incarnation {}, and differ in {}",
-        fork.incarnation, fork.conflict
-    ))?;
+    checks.holds(format_args!("both belong to incarnation {}, and differ in {}", fork.incarnation, fork.conflict))?;
     Ok(fork)
 }

@@ -29,8 +29,7 @@ pub(crate) fn in_order<P: Send, R: Send, E, G>(
     let under_way_max = cores.saturating_mul(BATCHES);
     let work = &work;
     thread::scope(|scope| {
-        let begin =
-            |batch: Vec<P>| scope.spawn(move || batch.into_iter().map(work).collect::<Vec<_>>());
+        let begin = |batch: Vec<P>| scope.spawn(move || batch.into_iter().map(work).collect::<Vec<_>>());
         let mut end = |batch| results(batch).into_iter().try_for_each(&mut done_with);
         let mut under_way = VecDeque::new();
         let (mut batch, mut bytes) = (Vec::new(), 0_usize);

@@ -60,11 +60,7 @@ pub(crate) fn other_genesis(genesis: &Genesis, cluster: Digest) -> VerifyError {
 }
 
 /// Reads a bundle's genesis document. It must belong to the expected cluster.
-pub(crate) fn check_genesis(
-    checks: &mut Checks<'_>,
-    head: &Bundle,
-    pin: Pin<'_>,
-) -> Result<Genesis, VerifyError> {
+pub(crate) fn check_genesis(checks: &mut Checks<'_>, head: &Bundle, pin: Pin<'_>) -> Result<Genesis, VerifyError> {
     let genesis = Genesis::parse(head.genesis.clone().into_bytes());
     let genesis = genesis.map_err(|error| checks.fails("genesis", error))?;
     let found = genesis.cluster_id();
@@ -90,9 +86,7 @@ pub(crate) fn check_spelling(epochs: &Epochs, envelope: &[u8]) -> Result<(), Ver
     let text = String::from_utf8_lossy(envelope);
     let canonical = canonicalize(&text, DEPTH_MAX).unwrap_or_default();
     match epochs.verify(canonical.as_bytes()) {
-        Ok(decision) => Err(VerifyError::Rewritten {
-            proposal: decision.statement.proposal,
-        }),
+        Ok(decision) => Err(VerifyError::Rewritten { proposal: decision.statement.proposal }),
         Err(_) => Ok(()),
     }
 }

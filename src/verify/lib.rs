@@ -59,9 +59,7 @@ mod view;
 
 pub use anchor::Anchor;
 pub use approvers::{ApproverAnswer, Approvers};
-pub use audit_log::{
-    AuditExportError, AuditVerifier, VerifiedAuditLog, audit_entry, read_audit_export,
-};
+pub use audit_log::{AuditExportError, AuditVerifier, VerifiedAuditLog, audit_entry, read_audit_export};
 pub use author::{requester_of, verify_author};
 pub use bodies::check_bodies;
 pub use bundle::BundleError;

@@ -31,12 +31,7 @@ struct Remark {
 
 impl NewKeys {
     /// Takes the next ballot. `attested_at` is the time in its key's attestation, in Unix seconds.
-    pub(crate) fn take(
-        &mut self,
-        ballot: &CheckedBallot,
-        attested_at: Option<i64>,
-        opened_at: LedgerTime,
-    ) {
+    pub(crate) fn take(&mut self, ballot: &CheckedBallot, attested_at: Option<i64>, opened_at: LedgerTime) {
         let attested_at = attested_at.and_then(|at| u64::try_from(at).ok());
         if attested_at.is_some_and(|at| at.saturating_mul(1_000) > opened_at.0) {
             self.attested_later.add(&ballot.voter);
@@ -50,8 +45,7 @@ impl NewKeys {
     pub(crate) fn report(&self, checks: &mut Checks<'_>) -> Result<(), VerifyError> {
         let attested = "with a key that was attested after voting had opened";
         self.attested_later.report(checks, attested)?;
-        self.replacing
-            .report(checks, "that replace a ballot with another key")
+        self.replacing.report(checks, "that replace a ballot with another key")
     }
 }
 
@@ -72,11 +66,7 @@ impl Remark {
             return Ok(());
         }
         let voters: Vec<_> = self.voters.iter().map(AgentId::as_str).collect();
-        let more = if self.has_more_voters {
-            " and others"
-        } else {
-            ""
-        };
+        let more = if self.has_more_voters { " and others" } else { "" };
         checks.lacks(format_args!(
             "keys: ballots {which}: {}, of {}{more}; only the registrar vouches that the keys are theirs",
             self.ballots,

@@ -23,29 +23,16 @@ impl PreparedBallot {
         genesis: &Genesis,
         terms: &FrozenTerms,
     ) -> Result<Self, CheckFault> {
-        let signed = SignedBallot::parse(&form.jws).map_err(|refusal| RecountError::Ballot {
-            number,
-            fault: Box::new(BallotFault::Form(refusal)),
-        })?;
-        let attested = form
-            .key
-            .bound()
-            .verify_for(&signed.ballot().voter, genesis)?;
+        let signed = SignedBallot::parse(&form.jws)
+            .map_err(|refusal| RecountError::Ballot { number, fault: Box::new(BallotFault::Form(refusal)) })?;
+        let attested = form.key.bound().verify_for(&signed.ballot().voter, genesis)?;
         // An invalid signature or proof is not remembered. The count verifies it again and reports it, unless it finds
         // another fault first.
         let signatures = &Signatures::default();
         signed.verify(attested.key, signatures).ok();
-        terms
-            .verify_ahead(genesis.cluster_id(), &signed, None, signatures)
-            .ok();
+        terms.verify_ahead(genesis.cluster_id(), &signed, None, signatures).ok();
         let (agent_type, weight, iat) = (attested.agent_type, attested.weight, attested.iat);
-        Ok(Self {
-            form,
-            signed,
-            agent_type,
-            weight,
-            iat,
-        })
+        Ok(Self { form, signed, agent_type, weight, iat })
     }
 
     pub(crate) fn attested(&self) -> Attested<'_> {

@@ -4,9 +4,7 @@ use std::io::{Read, Seek};
 
 use aegis_answers::bundle::Bundle;
 use aegis_ledger::query::ProposalView;
-use aegis_ledger::{
-    CommitteeRecord, Document, Founding, FullResult, Genesis, NextCommittee, Outcome, RecountError,
-};
+use aegis_ledger::{CommitteeRecord, Document, Founding, FullResult, Genesis, NextCommittee, Outcome, RecountError};
 
 use crate::anchor::Anchor;
 use crate::approvers::Approvers;
@@ -35,10 +33,7 @@ impl BundleFile {
     ///
     /// # Errors
     /// The source cannot be read, or is not a bundle.
-    pub fn open(
-        checks: &mut Checks<'_>,
-        source: impl Read + Seek + 'static,
-    ) -> Result<Self, VerifyError> {
+    pub fn open(checks: &mut Checks<'_>, source: impl Read + Seek + 'static) -> Result<Self, VerifyError> {
         let mut reader = BundleReader::new(source);
         match reader.head() {
             Ok(head) => Ok(Self { head, reader }),
@@ -66,10 +61,7 @@ impl BundleFile {
         genesis: &Genesis,
         foundings: Vec<Founding>,
     ) -> Result<ProvenBundle, VerifyError> {
-        let Self {
-            mut head,
-            mut reader,
-        } = self;
+        let Self { mut head, mut reader } = self;
         let epochs = check_epochs(checks, &head, genesis, foundings)?;
         let decided = epochs.verify(head.certificate.as_bytes());
         let decision = checks.check("certificate", decided, Decision::signed_by)?;
@@ -80,21 +72,10 @@ impl BundleFile {
         author::check(checks, &head, genesis, &document)?;
         // The count keeps its own copy of the electors, and nothing else needs this one.
         let electorate = std::mem::take(&mut head.electorate);
-        let context = Recounting {
-            head: &head,
-            genesis,
-            document: &document,
-            decision: &decision,
-            epochs: &epochs,
-        };
+        let context = Recounting { head: &head, genesis, document: &document, decision: &decision, epochs: &epochs };
         let counted = context.count(checks, &mut reader, electorate)?;
         check_successors(checks, genesis, &document, &decision)?;
-        Ok(ProvenBundle {
-            head,
-            epochs,
-            decision,
-            counted,
-        })
+        Ok(ProvenBundle { head, epochs, decision, counted })
     }
 }
 
@@ -129,12 +110,7 @@ impl ProvenBundle {
     ///
     /// # Errors
     /// A check failed.
-    pub fn check_anchor(
-        &self,
-        checks: &mut Checks<'_>,
-        anchor: &Anchor,
-        proof: &[u8],
-    ) -> Result<(), VerifyError> {
+    pub fn check_anchor(&self, checks: &mut Checks<'_>, anchor: &Anchor, proof: &[u8]) -> Result<(), VerifyError> {
         let (statement, entry) = (&self.decision.statement, self.head.audit_entry.clone());
         let recorded = entry::check_entry(statement, &self.counted, &entry.into());
         recorded.map_err(|fault| checks.fails("audit entry", fault))?;
@@ -223,8 +199,7 @@ fn check_successors(
     let asked = seats.map(|seats| NextCommittee { epoch, seats });
     let listed = |next: &Option<NextCommittee>| {
         let seats = next.iter().flat_map(|next| &next.seats);
-        let seats =
-            seats.map(|seat| format!("{} {}", seat.name, seat.public_key.public_key().kid()));
+        let seats = seats.map(|seat| format!("{} {}", seat.name, seat.public_key.public_key().kid()));
         match seats.collect::<Vec<_>>().join(", ") {
             none if none.is_empty() => "none".to_owned(),
             listed => listed,
@@ -241,7 +216,5 @@ fn check_successors(
     if asked.is_none() {
         return Ok(());
     }
-    checks.holds(format_args!(
-        "committee: the seats of epoch {epoch} are as the document asks"
-    ))
+    checks.holds(format_args!("committee: the seats of epoch {epoch} are as the document asks"))
 }

@@ -21,11 +21,7 @@ fn released() -> Vec<(PathBuf, Genesis)> {
     folders.map(genesis).collect()
 }
 
-fn verify_bundle(
-    report: &mut dyn CheckReporter,
-    pin: Pin<'_>,
-    bytes: Vec<u8>,
-) -> Result<ProvenBundle, VerifyError> {
+fn verify_bundle(report: &mut dyn CheckReporter, pin: Pin<'_>, bytes: Vec<u8>) -> Result<ProvenBundle, VerifyError> {
     let mut checks = Checks::new(report);
     let bundle = BundleFile::open(&mut checks, Cursor::new(bytes))?;
     let genesis = bundle.genesis(&mut checks, pin)?;

@@ -3,8 +3,7 @@
 use aegis_answers::bundle::Bundle;
 use aegis_ledger::query::ProposalView;
 use aegis_ledger::{
-    ClosedVoting, Document, Level, Outcome, Policy, Principal, ProposalRecord, ScheduleRecord,
-    Statement, Winners,
+    ClosedVoting, Document, Level, Outcome, Policy, Principal, ProposalRecord, ScheduleRecord, Statement, Winners,
 };
 
 use crate::count::RecountResult;
@@ -21,11 +20,9 @@ pub(crate) fn at_closing(
     // A bundle shows which rule for those present a vote had only if its outcome depends on that.
     if let Some(frozen) = &mut frozen
         && frozen.rules(1).present.is_some()
-        && !(statement.outcome == Outcome::Approved
-            && counted.tally.depends_on_present_rule(&frozen.rules(1)))
+        && !(statement.outcome == Outcome::Approved && counted.tally.depends_on_present_rule(&frozen.rules(1)))
     {
-        frozen.tally_version =
-            Level::LATEST.tally_version_of(frozen.joint_key.is_some(), &frozen.counting);
+        frozen.tally_version = Level::LATEST.tally_version_of(frozen.joint_key.is_some(), &frozen.counting);
     }
     let counting = frozen.as_ref().map(|it| it.counting).unwrap_or_default();
     let has_options = frozen.as_ref().is_some_and(|it| !it.options.is_empty());
@@ -61,12 +58,10 @@ pub(crate) fn at_closing(
         effect: None,
         supersedes: statement.supersedes,
         earlier_ballots: 0,
-        series: head.terms.as_ref().map_or(1, |terms| {
-            terms
-                .round
-                .saturating_sub(terms.round_of_series)
-                .saturating_add(1)
-        }),
+        series: head
+            .terms
+            .as_ref()
+            .map_or(1, |terms| terms.round.saturating_sub(terms.round_of_series).saturating_add(1)),
         is_second: head.terms.as_ref().is_some_and(|terms| terms.is_second),
         is_verified: false,
         implemented_from: None,

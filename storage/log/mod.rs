@@ -52,17 +52,12 @@ impl ReadLogError {
     /// [`Database`](crate::database::Database) has already handled it.
     pub(crate) fn damage(&self) -> Option<FatalError> {
         match self {
-            Self::Missing { .. } | Self::Damaged { .. } => Some(FatalError::Damaged {
-                reason: self.to_string(),
-            }),
+            Self::Missing { .. } | Self::Damaged { .. } => Some(FatalError::Damaged { reason: self.to_string() }),
             Self::Engine { .. } => None,
         }
     }
 
     pub(crate) fn damaged(index: u64, error: DecodeError) -> Self {
-        Self::Damaged {
-            index,
-            reason: error.to_string(),
-        }
+        Self::Damaged { index, reason: error.to_string() }
     }
 }

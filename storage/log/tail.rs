@@ -79,26 +79,15 @@ impl LogTail {
     }
 
     /// Adds entries that continue the log. An empty log without purged entries accepts any first index.
-    pub(crate) fn append(
-        &mut self,
-        records: &[LogRecord],
-        ticket: WriteNumber,
-    ) -> Result<(), LogGap> {
+    pub(crate) fn append(&mut self, records: &[LogRecord], ticket: WriteNumber) -> Result<(), LogGap> {
         let Some(head) = records.first() else {
             return Ok(());
         };
-        let mut expected = if self.next == 0 {
-            head.index
-        } else {
-            self.next
-        };
+        let mut expected = if self.next == 0 { head.index } else { self.next };
         let start = expected;
         for record in records {
             if record.index != expected {
-                return Err(LogGap {
-                    expected,
-                    found: record.index,
-                });
+                return Err(LogGap { expected, found: record.index });
             }
             expected += 1;
         }
@@ -110,10 +99,7 @@ impl LogTail {
             self.tail_bytes += record.payload.len();
             self.tail.push_back(record.payload.clone());
         }
-        self.unwritten.push_back(UnwrittenEntries {
-            entries: start..expected,
-            ticket,
-        });
+        self.unwritten.push_back(UnwrittenEntries { entries: start..expected, ticket });
         Ok(())
     }
 
@@ -145,19 +131,12 @@ impl LogTail {
     /// up to `upto`. If the log ends before `upto`, it is empty after this call, and its next entry has the index after
     /// `upto`.
     pub(crate) fn purge(&mut self, upto: u64, id: &Bytes) -> Option<Range<u64>> {
-        if self
-            .purged
-            .as_ref()
-            .is_some_and(|purged| purged.index >= upto)
-        {
+        if self.purged.as_ref().is_some_and(|purged| purged.index >= upto) {
             return None;
         }
         let deleted = self.first..upto + 1;
         self.epoch += 1;
-        self.purged = Some(Purged {
-            index: upto,
-            id: id.clone(),
-        });
+        self.purged = Some(Purged { index: upto, id: id.clone() });
         self.first = upto + 1;
         while self.tail_start() < self.first
             && let Some(payload) = self.tail.pop_front()
@@ -170,17 +149,10 @@ impl LogTail {
 
     /// Records that all items up to `ticket` are written, and removes written entries from memory until the rest fits.
     pub(crate) fn written(&mut self, ticket: WriteNumber) {
-        while self
-            .unwritten
-            .front()
-            .is_some_and(|front| front.ticket <= ticket)
-        {
+        while self.unwritten.front().is_some_and(|front| front.ticket <= ticket) {
             self.unwritten.pop_front();
         }
-        let evict_before = self
-            .unwritten
-            .front()
-            .map_or(self.next, |front| front.entries.start);
+        let evict_before = self.unwritten.front().map_or(self.next, |front| front.entries.start);
         while self.tail_bytes > self.tail_bytes_max
             && self.tail_start() < evict_before
             && let Some(payload) = self.tail.pop_front()
@@ -204,12 +176,7 @@ impl LogTail {
     }
 
     /// Adds the entries of `range` to `records` if they are in memory.
-    pub(crate) fn find(
-        &self,
-        range: Range<u64>,
-        budget: &mut Budget,
-        records: &mut Vec<LogRecord>,
-    ) -> TailRead {
+    pub(crate) fn find(&self, range: Range<u64>, budget: &mut Budget, records: &mut Vec<LogRecord>) -> TailRead {
         let range = range.start.max(self.first)..range.end.min(self.next);
         if range.is_empty() {
             return TailRead::All;
@@ -222,10 +189,7 @@ impl LogTail {
         let entries = range
             .zip(self.tail.iter().skip(skip))
             .take_while(|(_, payload)| budget.admits(payload.len()))
-            .map(|(index, payload)| LogRecord {
-                index,
-                payload: payload.clone(),
-            });
+            .map(|(index, payload)| LogRecord { index, payload: payload.clone() });
         records.extend(entries);
         TailRead::All
     }
@@ -241,11 +205,7 @@ pub(crate) struct Budget {
 
 impl Budget {
     pub(crate) fn new(bytes: usize) -> Self {
-        Self {
-            left: bytes,
-            is_fresh: true,
-            is_spent: false,
-        }
+        Self { left: bytes, is_fresh: true, is_spent: false }
     }
 
     pub(crate) fn admits(&mut self, len: usize) -> bool {
@@ -262,20 +222,14 @@ mod tests {
 
     fn records(indices: Range<u64>, len: usize) -> Vec<LogRecord> {
         indices
-            .map(|index| LogRecord {
-                index,
-                payload: Bytes::from(vec![u8::try_from(index % 251).unwrap(); len]),
-            })
+            .map(|index| LogRecord { index, payload: Bytes::from(vec![u8::try_from(index % 251).unwrap(); len]) })
             .collect()
     }
 
     fn find(tail: &LogTail, range: Range<u64>, bytes_max: usize) -> (Vec<u64>, TailRead) {
         let mut found = Vec::new();
         let outcome = tail.find(range, &mut Budget::new(bytes_max), &mut found);
-        (
-            found.into_iter().map(|record| record.index).collect(),
-            outcome,
-        )
+        (found.into_iter().map(|record| record.index).collect(), outcome)
     }
 
     #[test]
@@ -309,11 +263,7 @@ mod tests {
         tail.append(&records(5..8, 1), 3).unwrap();
         tail.append(&records(8..9, 1), 4).unwrap();
         assert_eq!(tail.ticket_of(4), None);
-        assert_eq!(
-            tail.ticket_of(6),
-            Some(3),
-            "the ticket is not that of the new entry"
-        );
+        assert_eq!(tail.ticket_of(6), Some(3), "the ticket is not that of the new entry");
         assert_eq!(tail.ticket_of(8), Some(4));
 
         assert_eq!(tail.truncate(7), Some(7..9));
@@ -331,18 +281,8 @@ mod tests {
         assert_eq!(tail.append(&records(4..6, 1), 2), gap(4));
         let mut torn = records(5..7, 1);
         torn[1].index = 8;
-        assert_eq!(
-            tail.append(&torn, 2),
-            Err(LogGap {
-                expected: 6,
-                found: 8
-            })
-        );
-        assert_eq!(
-            tail.bounds().last,
-            Some(4),
-            "the refused append changed the log"
-        );
+        assert_eq!(tail.append(&torn, 2), Err(LogGap { expected: 6, found: 8 }));
+        assert_eq!(tail.bounds().last, Some(4), "the refused append changed the log");
     }
 
     #[test]
@@ -354,17 +294,9 @@ mod tests {
         assert_eq!(find(&tail, 0..4, usize::MAX).0, [2, 3]);
 
         assert_eq!(tail.purge(9, &Bytes::from_static(b"9")), Some(2..10));
-        let bounds = LogBounds {
-            purged: Some(Bytes::from_static(b"9")),
-            first: None,
-            last: Some(9),
-        };
+        let bounds = LogBounds { purged: Some(Bytes::from_static(b"9")), first: None, last: Some(9) };
         assert_eq!(tail.bounds(), bounds);
-        assert_eq!(
-            tail.truncate(0),
-            None,
-            "entries were truncated that had been purged"
-        );
+        assert_eq!(tail.truncate(0), None, "entries were truncated that had been purged");
         tail.append(&records(10..11, 1), 2).unwrap();
         assert_eq!(tail.bounds().first, Some(10));
     }

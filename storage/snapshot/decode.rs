@@ -10,8 +10,8 @@ use sha2::{Digest as _, Sha256};
 use zstd::zstd_safe;
 
 use super::{
-    BadSnapshot, CHUNK_BYTES_MAX, FOOTER_BYTES_MAX, FrameKind, HEADER_BYTES_MAX, HEADER_HEAD,
-    LZ4_VERSION, MAGIC, RECORD_HEAD, SnapshotHeader, SnapshotInfo, ZSTD_VERSION, position,
+    BadSnapshot, CHUNK_BYTES_MAX, FOOTER_BYTES_MAX, FrameKind, HEADER_BYTES_MAX, HEADER_HEAD, LZ4_VERSION, MAGIC,
+    RECORD_HEAD, SnapshotHeader, SnapshotInfo, ZSTD_VERSION, position,
 };
 use crate::applied::Applied;
 use crate::state::{KEY_BYTES_MAX, VALUE_BYTES_MAX};
@@ -51,35 +51,21 @@ fn split_record<'a>(rest: &mut &'a [u8]) -> Result<Option<SnapshotRecord<'a>>, B
     if rest.is_empty() {
         return Ok(None);
     }
-    let (head, tail) = rest
-        .split_first_chunk::<RECORD_HEAD>()
-        .ok_or(BadSnapshot::Record)?;
+    let (head, tail) = rest.split_first_chunk::<RECORD_HEAD>().ok_or(BadSnapshot::Record)?;
     let [id, k0, k1, k2, k3, v0, v1, v2, v3] = *head;
     let table = Table::from_id(id).ok_or(BadSnapshot::Table { id })?;
     let key_len = bounded("key", [k0, k1, k2, k3], 0, KEY_BYTES_MAX)?;
     let value_len = bounded("value", [v0, v1, v2, v3], 0, VALUE_BYTES_MAX)?;
     let (key, tail) = tail.split_at_checked(key_len).ok_or(BadSnapshot::Record)?;
-    let (value, tail) = tail
-        .split_at_checked(value_len)
-        .ok_or(BadSnapshot::Record)?;
+    let (value, tail) = tail.split_at_checked(value_len).ok_or(BadSnapshot::Record)?;
     *rest = tail;
     Ok(Some(SnapshotRecord { table, key, value }))
 }
 
-fn bounded(
-    part: &'static str,
-    bytes: [u8; 4],
-    min: usize,
-    max: usize,
-) -> Result<usize, BadSnapshot> {
+fn bounded(part: &'static str, bytes: [u8; 4], min: usize, max: usize) -> Result<usize, BadSnapshot> {
     let found = usize::try_from(u32::from_be_bytes(bytes)).unwrap_or(usize::MAX);
     if !(min..=max).contains(&found) {
-        return Err(BadSnapshot::Length {
-            part,
-            found,
-            min,
-            max,
-        });
+        return Err(BadSnapshot::Length { part, found, min, max });
     }
     Ok(found)
 }
@@ -96,17 +82,10 @@ pub struct SnapshotReader<R> {
 impl<R: Read> SnapshotReader<R> {
     /// Reads and checks the header.
     pub fn new(source: R) -> Result<Self, BadSnapshot> {
-        let mut source = HashingReader {
-            inner: BufReader::with_capacity(READ_BUFFER_BYTES, source),
-            hash: Sha256::new(),
-            bytes: 0,
-        };
+        let mut source =
+            HashingReader { inner: BufReader::with_capacity(READ_BUFFER_BYTES, source), hash: Sha256::new(), bytes: 0 };
         let (version, header) = read_header(&mut source)?;
-        Ok(Self {
-            source,
-            header,
-            allows_zstd: version == ZSTD_VERSION,
-        })
+        Ok(Self { source, header, allows_zstd: version == ZSTD_VERSION })
     }
 
     pub(super) const fn allows_zstd(&self) -> bool {
@@ -152,9 +131,7 @@ impl<R: Read> SnapshotReader<R> {
     }
 }
 
-fn read_header<R: Read>(
-    source: &mut HashingReader<R>,
-) -> Result<(u16, SnapshotHeader), BadSnapshot> {
+fn read_header<R: Read>(source: &mut HashingReader<R>) -> Result<(u16, SnapshotHeader), BadSnapshot> {
     let magic = source.array()?;
     if magic != MAGIC {
         return Err(BadSnapshot::Magic { found: magic });
@@ -166,47 +143,26 @@ fn read_header<R: Read>(
     }
     let len = source.array()?;
     let mut body = Vec::new();
-    source.fill(
-        &mut body,
-        bounded("header", len, HEADER_HEAD, HEADER_BYTES_MAX)?,
-    )?;
-    let computed = [&magic[..], &version, &len, &body]
-        .iter()
-        .fold(0, |checksum, part| crc32c::crc32c_append(checksum, part));
+    source.fill(&mut body, bounded("header", len, HEADER_HEAD, HEADER_BYTES_MAX)?)?;
+    let computed =
+        [&magic[..], &version, &len, &body].iter().fold(0, |checksum, part| crc32c::crc32c_append(checksum, part));
     check_checksum("header", source.array()?, computed)?;
 
-    let (head, applied) = body
-        .split_first_chunk::<HEADER_HEAD>()
-        .expect("the length was checked");
-    let (cluster_id, numbers) = head
-        .split_first_chunk::<32>()
-        .expect("a header's head has 48 bytes");
-    let (incarnation, index) = numbers
-        .split_first_chunk::<8>()
-        .expect("a header's head has 48 bytes");
+    let (head, applied) = body.split_first_chunk::<HEADER_HEAD>().expect("the length was checked");
+    let (cluster_id, numbers) = head.split_first_chunk::<32>().expect("a header's head has 48 bytes");
+    let (incarnation, index) = numbers.split_first_chunk::<8>().expect("a header's head has 48 bytes");
     let index = index.try_into().expect("a header's head has 48 bytes");
     let header = SnapshotHeader {
         cluster_id: Digest::from_bytes(*cluster_id),
         incarnation: u64::from_be_bytes(*incarnation),
-        applied: Applied {
-            index: u64::from_be_bytes(index),
-            bytes: Bytes::copy_from_slice(applied),
-        },
+        applied: Applied { index: u64::from_be_bytes(index), bytes: Bytes::copy_from_slice(applied) },
     };
     Ok((found, header))
 }
 
 fn check_checksum(part: &'static str, stored: [u8; 4], computed: u32) -> Result<(), BadSnapshot> {
     let stored = u32::from_be_bytes(stored);
-    if stored == computed {
-        Ok(())
-    } else {
-        Err(BadSnapshot::Checksum {
-            part,
-            stored,
-            computed,
-        })
-    }
+    if stored == computed { Ok(()) } else { Err(BadSnapshot::Checksum { part, stored, computed }) }
 }
 
 /// A chunk or the footer. Its buffers are reused for the next part.
@@ -217,11 +173,7 @@ struct SnapshotPart {
 }
 
 impl SnapshotPart {
-    fn read<R: Read>(
-        &mut self,
-        source: &mut HashingReader<R>,
-        allows_zstd: bool,
-    ) -> Result<FrameKind, BadSnapshot> {
+    fn read<R: Read>(&mut self, source: &mut HashingReader<R>, allows_zstd: bool) -> Result<FrameKind, BadSnapshot> {
         let head: [u8; 9] = source.array()?;
         let [found, r0, r1, r2, r3, s0, s1, s2, s3] = head;
         let (raw_len, stored_len) = ([r0, r1, r2, r3], [s0, s1, s2, s3]);
@@ -237,9 +189,7 @@ impl SnapshotPart {
         };
         let raw_len = bounded(part, raw_len, 1, max)?;
         let stored_len = match kind {
-            FrameKind::ZstdChunk => {
-                bounded(part, stored_len, 1, zstd_safe::compress_bound(raw_len))?
-            }
+            FrameKind::ZstdChunk => bounded(part, stored_len, 1, zstd_safe::compress_bound(raw_len))?,
             FrameKind::Lz4Chunk => {
                 let bound = lz4_flex::block::get_maximum_output_size(raw_len);
                 bounded(part, stored_len, 1, bound)?
@@ -259,17 +209,11 @@ impl SnapshotPart {
         self.raw.resize(raw_len, 0);
         let found = match kind {
             FrameKind::ZstdChunk => decompress_zstd(&self.stored, &mut self.raw),
-            _ => lz4_flex::block::decompress_into(&self.stored, &mut self.raw)
-                .map_err(|error| error.to_string()),
+            _ => lz4_flex::block::decompress_into(&self.stored, &mut self.raw).map_err(|error| error.to_string()),
         };
         let found = found.map_err(|reason| BadSnapshot::Compression { reason })?;
         if found != raw_len {
-            return Err(BadSnapshot::Length {
-                part: "decompressed chunk",
-                found,
-                min: raw_len,
-                max: raw_len,
-            });
+            return Err(BadSnapshot::Length { part: "decompressed chunk", found, min: raw_len, max: raw_len });
         }
         Ok(())
     }
@@ -298,13 +242,7 @@ struct RecordOrder {
 
 impl Default for RecordOrder {
     fn default() -> Self {
-        Self {
-            table: None,
-            key: Vec::new(),
-            records: [0; Table::ALL.len()],
-            chunks: 0,
-            raw_bytes: 0,
-        }
+        Self { table: None, key: Vec::new(), records: [0; Table::ALL.len()], chunks: 0, raw_bytes: 0 }
     }
 }
 
@@ -314,13 +252,9 @@ impl RecordOrder {
         self.raw_bytes += raw.len() as u64;
         let mut rest = raw;
         while let Some(record) = split_record(&mut rest)? {
-            let ascends = self
-                .table
-                .is_none_or(|table| (table, &self.key[..]) < (record.table, record.key));
+            let ascends = self.table.is_none_or(|table| (table, &self.key[..]) < (record.table, record.key));
             if !ascends {
-                return Err(BadSnapshot::Order {
-                    table: record.table,
-                });
+                return Err(BadSnapshot::Order { table: record.table });
             }
             self.table = Some(record.table);
             self.key.clear();
@@ -381,11 +315,7 @@ fn check_count(what: impl CountName, stored: u64, found: u64) -> Result<(), BadS
     if stored == found {
         return Ok(());
     }
-    Err(BadSnapshot::Count {
-        what: what.say(),
-        stored,
-        found,
-    })
+    Err(BadSnapshot::Count { what: what.say(), stored, found })
 }
 
 /// Counts and hashes the bytes that were read.
@@ -412,12 +342,10 @@ impl<R: Read> HashingReader<R> {
     }
 
     fn exact(&mut self, bytes: &mut [u8]) -> Result<(), BadSnapshot> {
-        self.inner
-            .read_exact(bytes)
-            .map_err(|error| match error.kind() {
-                io::ErrorKind::UnexpectedEof => BadSnapshot::Truncated { at: self.bytes },
-                _ => BadSnapshot::Io(error),
-            })?;
+        self.inner.read_exact(bytes).map_err(|error| match error.kind() {
+            io::ErrorKind::UnexpectedEof => BadSnapshot::Truncated { at: self.bytes },
+            _ => BadSnapshot::Io(error),
+        })?;
         self.bytes += bytes.len() as u64;
         Ok(())
     }

@@ -8,8 +8,8 @@ use aegis_ledger::{ArchiveError, Table};
 use sha2::{Digest as _, Sha256};
 
 use super::{
-    CHUNK_BYTES, CHUNK_BYTES_MAX, FrameKind, HEADER_BYTES_MAX, HEADER_HEAD, LZ4_VERSION, MAGIC,
-    RECORD_HEAD, SnapshotHeader, SnapshotInfo, ZSTD_VERSION, position,
+    CHUNK_BYTES, CHUNK_BYTES_MAX, FrameKind, HEADER_BYTES_MAX, HEADER_HEAD, LZ4_VERSION, MAGIC, RECORD_HEAD,
+    SnapshotHeader, SnapshotInfo, ZSTD_VERSION, position,
 };
 use crate::compression::allows_zstd;
 use crate::schema::ZSTD_LEVEL;
@@ -70,21 +70,15 @@ impl<W: Write> Encoder<W> {
         let mut outcome = Ok(());
         view.reader().scan_once(table, &mut |key, value| {
             outcome = self.record(table, key, value);
-            if outcome.is_ok() {
-                ControlFlow::Continue(())
-            } else {
-                ControlFlow::Break(())
-            }
+            if outcome.is_ok() { ControlFlow::Continue(()) } else { ControlFlow::Break(()) }
         })?;
         Ok(outcome?)
     }
 
     fn record(&mut self, table: Table, key: &[u8], value: &[u8]) -> io::Result<()> {
         self.raw.push(table.id());
-        self.raw
-            .extend_from_slice(&length(key.len(), KEY_BYTES_MAX).to_be_bytes());
-        self.raw
-            .extend_from_slice(&length(value.len(), VALUE_BYTES_MAX).to_be_bytes());
+        self.raw.extend_from_slice(&length(key.len(), KEY_BYTES_MAX).to_be_bytes());
+        self.raw.extend_from_slice(&length(value.len(), VALUE_BYTES_MAX).to_be_bytes());
         self.raw.extend_from_slice(key);
         self.raw.extend_from_slice(value);
         self.records[position(table)] += 1;
@@ -100,10 +94,7 @@ impl<W: Write> Encoder<W> {
             return Ok(());
         }
         let (kind, compressed) = match self.uses_zstd {
-            true => (
-                FrameKind::ZstdChunk,
-                zstd::bulk::compress(&self.raw, ZSTD_LEVEL)?,
-            ),
+            true => (FrameKind::ZstdChunk, zstd::bulk::compress(&self.raw, ZSTD_LEVEL)?),
             false => (FrameKind::Lz4Chunk, lz4_flex::block::compress(&self.raw)),
         };
         let raw_len = length(self.raw.len(), CHUNK_BYTES_MAX);
@@ -153,10 +144,7 @@ fn encode_header(version: u16, header: &SnapshotHeader) -> Result<Vec<u8>, SaveE
     let applied = &header.applied;
     let len = HEADER_HEAD + applied.bytes.len();
     if len > HEADER_BYTES_MAX {
-        return Err(SaveError::Header {
-            found: applied.bytes.len(),
-            max: HEADER_BYTES_MAX - HEADER_HEAD,
-        });
+        return Err(SaveError::Header { found: applied.bytes.len(), max: HEADER_BYTES_MAX - HEADER_HEAD });
     }
     let mut bytes = Vec::with_capacity(len + 18);
     bytes.extend_from_slice(&MAGIC);
@@ -180,11 +168,7 @@ struct HashingWriter<W> {
 
 impl<W: Write> HashingWriter<W> {
     fn new(inner: W) -> Self {
-        Self {
-            inner,
-            hash: Sha256::new(),
-            bytes: 0,
-        }
+        Self { inner, hash: Sha256::new(), bytes: 0 }
     }
 
     fn write(&mut self, bytes: &[u8]) -> io::Result<()> {

@@ -46,21 +46,12 @@ fn save_beside(
     dir: &Path,
     folder: Option<&DirInner>,
 ) -> Result<(tempfile::NamedTempFile, SnapshotInfo), SaveError> {
-    let temporary = tempfile::Builder::new()
-        .prefix(".")
-        .suffix(TEMPORARY_SUFFIX)
-        .tempfile_in(dir)?;
-    let sink = SteppedSync {
-        file: temporary.as_file(),
-        unsynced: 0,
-        folder,
-    };
+    let temporary = tempfile::Builder::new().prefix(".").suffix(TEMPORARY_SUFFIX).tempfile_in(dir)?;
+    let sink = SteppedSync { file: temporary.as_file(), unsynced: 0, folder };
     sink.check_space()?;
     let mut buffered = BufWriter::with_capacity(WRITE_BUFFER_BYTES, sink);
     let info = write_snapshot(view, &mut buffered)?;
-    buffered
-        .into_inner()
-        .map_err(io::IntoInnerError::into_error)?;
+    buffered.into_inner().map_err(io::IntoInnerError::into_error)?;
     temporary.as_file().sync_all()?;
     Ok((temporary, info))
 }
@@ -74,10 +65,9 @@ struct SteppedSync<'a> {
 impl SteppedSync<'_> {
     fn check_space(&self) -> io::Result<()> {
         match self.folder {
-            Some(folder) if folder.space.space()?.below_floor => Err(io::Error::new(
-                io::ErrorKind::StorageFull,
-                "the free disk space is below the configured minimum",
-            )),
+            Some(folder) if folder.space.space()?.below_floor => {
+                Err(io::Error::new(io::ErrorKind::StorageFull, "the free disk space is below the configured minimum"))
+            }
             _ => Ok(()),
         }
     }
@@ -87,9 +77,7 @@ impl Write for SteppedSync<'_> {
     fn write(&mut self, bytes: &[u8]) -> io::Result<usize> {
         let written = self.file.write(bytes)?;
         if let Some(folder) = self.folder {
-            folder
-                .bytes_saved
-                .fetch_add(written as u64, Ordering::Relaxed);
+            folder.bytes_saved.fetch_add(written as u64, Ordering::Relaxed);
         }
         self.unsynced += written;
         if self.unsynced >= SYNC_STEP_BYTES {
@@ -145,12 +133,7 @@ impl SnapshotFile {
             Err(error) if error.kind() == io::ErrorKind::NotFound => return Ok(None),
             metadata => metadata?.len(),
         };
-        Ok(Some(Self {
-            path,
-            index,
-            digest,
-            bytes,
-        }))
+        Ok(Some(Self { path, index, digest, bytes }))
     }
 }
 
@@ -174,11 +157,7 @@ pub(super) struct DirInner {
 impl SnapshotDir {
     /// Opens the folder, and removes files that an earlier process has not completely saved. A file that was partly
     /// received stays, so its transfer can continue.
-    pub(crate) fn open(
-        path: &Path,
-        options: &StoreOptions,
-        space: Arc<SpaceMonitor>,
-    ) -> io::Result<Self> {
+    pub(crate) fn open(path: &Path, options: &StoreOptions, space: Arc<SpaceMonitor>) -> io::Result<Self> {
         for entry in fs::read_dir(path)? {
             let entry = entry?.path();
             if has_suffix(&entry, TEMPORARY_SUFFIX) {
@@ -255,10 +234,7 @@ impl SnapshotDir {
     pub(super) fn file_of(&self, info: &SnapshotInfo) -> SnapshotFile {
         let index = info.header.applied.index;
         SnapshotFile {
-            path: self
-                .inner
-                .path
-                .join(SnapshotFile::name(index, &info.digest)),
+            path: self.inner.path.join(SnapshotFile::name(index, &info.digest)),
             index,
             digest: info.digest,
             bytes: info.bytes,
@@ -289,6 +265,5 @@ impl SnapshotDir {
 }
 
 fn has_suffix(path: &Path, suffix: &str) -> bool {
-    path.file_name()
-        .is_some_and(|name| name.as_encoded_bytes().ends_with(suffix.as_bytes()))
+    path.file_name().is_some_and(|name| name.as_encoded_bytes().ends_with(suffix.as_bytes()))
 }

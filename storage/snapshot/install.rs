@@ -36,9 +36,7 @@ pub enum InstallError {
     #[error("the snapshot belongs to cluster {found}, but this node belongs to {expected}")]
     OtherCluster { expected: Digest, found: Digest },
     /// The snapshot is from another incarnation of the cluster. A restore from a snapshot starts a new incarnation.
-    #[error(
-        "the snapshot belongs to incarnation {found} of the cluster, but this node belongs to {expected}"
-    )]
+    #[error("the snapshot belongs to incarnation {found} of the cluster, but this node belongs to {expected}")]
     OtherIncarnation { expected: u64, found: u64 },
     #[error("the snapshot ends at log entry {found}, but the tables already have entry {applied}")]
     Older { applied: u64, found: u64 },
@@ -66,11 +64,7 @@ pub(crate) struct PreparedTables {
 }
 
 /// Fills the next generation of the tables from a snapshot file.
-pub(crate) fn prepare(
-    current: &Generation,
-    path: &Path,
-    space: &SpaceMonitor,
-) -> Result<PreparedTables, InstallError> {
+pub(crate) fn prepare(current: &Generation, path: &Path, space: &SpaceMonitor) -> Result<PreparedTables, InstallError> {
     let file = File::open(path)?;
     check_space(space, file.metadata()?.len())?;
     let reader = SnapshotReader::new(file)?;
@@ -81,8 +75,7 @@ pub(crate) fn prepare(
     // An earlier attempt may have left column families with the same names.
     drop_columns(&database.db, number)?;
     create_columns(database, number)?;
-    let generation = Generation::of(Arc::clone(database), number)
-        .expect("its column families were just created");
+    let generation = Generation::of(Arc::clone(database), number).expect("its column families were just created");
     match fill(&generation, reader) {
         Ok(info) => Ok(PreparedTables { generation, info }),
         Err(error) => {
@@ -105,24 +98,15 @@ fn check_header(current: &Generation, reader: &SnapshotReader<File>) -> Result<(
     let identity = &current.database().identity;
     let header = reader.header();
     if header.cluster_id != identity.cluster_id {
-        return Err(InstallError::OtherCluster {
-            expected: identity.cluster_id,
-            found: header.cluster_id,
-        });
+        return Err(InstallError::OtherCluster { expected: identity.cluster_id, found: header.cluster_id });
     }
     if header.incarnation != identity.incarnation {
-        return Err(InstallError::OtherIncarnation {
-            expected: identity.incarnation,
-            found: header.incarnation,
-        });
+        return Err(InstallError::OtherIncarnation { expected: identity.incarnation, found: header.incarnation });
     }
     if let Some(applied) = current.latest().applied()?
         && applied.index > header.applied.index
     {
-        return Err(InstallError::Older {
-            applied: applied.index,
-            found: header.applied.index,
-        });
+        return Err(InstallError::Older { applied: applied.index, found: header.applied.index });
     }
     Ok(())
 }
@@ -130,9 +114,7 @@ fn check_header(current: &Generation, reader: &SnapshotReader<File>) -> Result<(
 fn create_columns(database: &Database, number: u64) -> Result<(), rocksdb::Error> {
     for family in Family::ALL {
         let name = family.column(number);
-        database
-            .db
-            .create_cf(&name, &database.tuning.column(&name))?;
+        database.db.create_cf(&name, &database.tuning.column(&name))?;
     }
     Ok(())
 }
@@ -158,10 +140,7 @@ pub(crate) fn discard(db: &Db, number: u64) {
 
 /// Writes all records without the write-ahead log, and flushes them at the end. The generation is not in use yet, so
 /// its records need not be on disk before that.
-pub(super) fn fill<E>(
-    generation: &Generation,
-    reader: SnapshotReader<impl std::io::Read>,
-) -> Result<SnapshotInfo, E>
+pub(super) fn fill<E>(generation: &Generation, reader: SnapshotReader<impl std::io::Read>) -> Result<SnapshotInfo, E>
 where
     E: From<BadSnapshot> + From<rocksdb::Error>,
 {
@@ -183,9 +162,7 @@ where
         database.write(&batch, past_log).map_err(E::from)
     })?;
     let families = Family::ALL.map(|family| columns.get(family));
-    database
-        .db
-        .flush_cfs_opt(&families, &FlushOptions::default())?;
+    database.db.flush_cfs_opt(&families, &FlushOptions::default())?;
     Ok(info)
 }
 
@@ -193,23 +170,14 @@ impl PreparedTables {
     /// Durably makes this the current generation of the tables.
     pub(crate) fn switch(&self, database: &Database) -> Result<(), FatalError> {
         let batch = self.switch_batch(database);
-        database
-            .write(&batch, synced())
-            .map_err(|error| FatalError::from_sync(&error))
+        database.write(&batch, synced()).map_err(|error| FatalError::from_sync(&error))
     }
 
     fn switch_batch(&self, database: &Database) -> WriteBatch {
         let applied = &self.info.header.applied;
-        let record = GenerationRecord {
-            number: self.generation.number(),
-            base_index: Some(applied.index),
-        };
+        let record = GenerationRecord { number: self.generation.number(), base_index: Some(applied.index) };
         let mut batch = WriteBatch::default();
-        batch.put_cf(
-            &database.meta(),
-            key::GENERATION,
-            codec::encode_generation(&record),
-        );
+        batch.put_cf(&database.meta(), key::GENERATION, codec::encode_generation(&record));
         batch.put_cf(
             self.generation.columns().get(Family::Ledger),
             key::APPLIED,

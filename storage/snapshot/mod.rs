@@ -152,18 +152,11 @@ pub enum BadSnapshot {
     },
     #[error("the file is not a snapshot: it begins with {found:02x?}")]
     Magic { found: [u8; 8] },
-    #[error(
-        "the snapshot has format {found}, but this version knows only the formats up to {ZSTD_VERSION}"
-    )]
+    #[error("the snapshot has format {found}, but this version knows only the formats up to {ZSTD_VERSION}")]
     Newer { found: u16 },
     /// A length is outside its limits.
     #[error("the length of the {part} is {found}, which is not between {min} and {max}")]
-    Length {
-        part: &'static str,
-        found: usize,
-        min: usize,
-        max: usize,
-    },
+    Length { part: &'static str, found: usize, min: usize, max: usize },
     #[error("the {part} has the checksum {stored:08x}, but its bytes give {computed:08x}")]
     Checksum {
         /// The header, a chunk or the footer.
@@ -184,11 +177,7 @@ pub enum BadSnapshot {
     #[error("a record of the table {table:?} is out of order")]
     Order { table: Table },
     #[error("the footer counts {stored} {what}, but {found} were read")]
-    Count {
-        what: String,
-        stored: u64,
-        found: u64,
-    },
+    Count { what: String, stored: u64, found: u64 },
     /// The content of the file does not match its digest.
     #[error("the snapshot has the digest {stored}, but its bytes give {computed}")]
     Digest { stored: Digest, computed: Digest },

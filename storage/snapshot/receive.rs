@@ -82,9 +82,7 @@ impl SnapshotDir {
     #[must_use]
     pub fn space_to_receive(&self, bytes: u64) -> u64 {
         let floor = self.inner.space.floor_bytes();
-        bytes
-            .saturating_add(tables_bytes(bytes))
-            .saturating_add(floor)
+        bytes.saturating_add(tables_bytes(bytes)).saturating_add(floor)
     }
 }
 
@@ -98,12 +96,7 @@ impl SnapshotReceiver {
         Self::open(&dir, path, digest, bytes).inspect_err(|_| release(&dir))
     }
 
-    fn open(
-        dir: &SnapshotDir,
-        path: PathBuf,
-        digest: Digest,
-        bytes: u64,
-    ) -> Result<Self, ReceiveError> {
+    fn open(dir: &SnapshotDir, path: PathBuf, digest: Digest, bytes: u64) -> Result<Self, ReceiveError> {
         dir.remove_other_partials(&path)?;
         let file = private_file().create(true).truncate(false).open(&path)?;
         let mut offset = file.metadata()?.len();
@@ -112,14 +105,7 @@ impl SnapshotReceiver {
             offset = 0;
         }
         check_space_to_install(dir, bytes, offset)?;
-        Ok(Self {
-            dir: dir.clone(),
-            file,
-            path,
-            digest,
-            bytes,
-            offset,
-        })
+        Ok(Self { dir: dir.clone(), file, path, digest, bytes, offset })
     }
 
     /// Checks that there is still enough space for the tables in the snapshot.
@@ -136,17 +122,11 @@ impl SnapshotReceiver {
     /// Adds a piece, and returns the offset after it.
     pub fn append(&mut self, offset: u64, piece: &[u8]) -> Result<u64, ReceiveError> {
         if offset != self.offset {
-            return Err(ReceiveError::Offset {
-                expected: self.offset,
-                found: offset,
-            });
+            return Err(ReceiveError::Offset { expected: self.offset, found: offset });
         }
         let end = offset.saturating_add(piece.len() as u64);
         if end > self.bytes {
-            return Err(ReceiveError::Overrun {
-                size: self.bytes,
-                found: end,
-            });
+            return Err(ReceiveError::Overrun { size: self.bytes, found: end });
         }
         check_space(&self.dir, piece.len() as u64)?;
         self.file.write_all_at(piece, offset)?;
@@ -155,23 +135,13 @@ impl SnapshotReceiver {
     }
 
     /// Checks that the received file is intact, and shows each of its records to `visit`. A damaged file is removed.
-    pub fn verify(
-        self,
-        visit: impl FnMut(SnapshotRecord<'_>),
-    ) -> Result<VerifiedSnapshot, ReceiveError> {
+    pub fn verify(self, visit: impl FnMut(SnapshotRecord<'_>)) -> Result<VerifiedSnapshot, ReceiveError> {
         if self.offset != self.bytes {
-            return Err(ReceiveError::Incomplete {
-                size: self.bytes,
-                found: self.offset,
-            });
+            return Err(ReceiveError::Incomplete { size: self.bytes, found: self.offset });
         }
         self.file.sync_all()?;
         match self.check(visit) {
-            Ok((info, tables)) => Ok(VerifiedSnapshot {
-                receiver: self,
-                info,
-                tables,
-            }),
+            Ok((info, tables)) => Ok(VerifiedSnapshot { receiver: self, info, tables }),
             Err(error) => {
                 fs::remove_file(&self.path)?;
                 Err(error)
@@ -179,10 +149,7 @@ impl SnapshotReceiver {
         }
     }
 
-    fn check(
-        &self,
-        mut visit: impl FnMut(SnapshotRecord<'_>),
-    ) -> Result<(SnapshotInfo, Digest), ReceiveError> {
+    fn check(&self, mut visit: impl FnMut(SnapshotRecord<'_>)) -> Result<(SnapshotInfo, Digest), ReceiveError> {
         let mut hasher = TablesHasher::default();
         let info = SnapshotReader::new(File::open(&self.path)?)?.read(|chunk| {
             for record in chunk.records() {
@@ -192,10 +159,7 @@ impl SnapshotReceiver {
             Ok::<_, BadSnapshot>(())
         })?;
         if info.digest != self.digest {
-            return Err(ReceiveError::OtherDigest {
-                announced: self.digest,
-                found: info.digest,
-            });
+            return Err(ReceiveError::OtherDigest { announced: self.digest, found: info.digest });
         }
         let tables = hasher.finish(&info.header);
         Ok((info, tables))
@@ -249,11 +213,7 @@ fn check_space_to_install(dir: &SnapshotDir, bytes: u64, offset: u64) -> Result<
 }
 
 fn claim(dir: &SnapshotDir) -> Result<(), ReceiveError> {
-    let mut receiving = dir
-        .inner
-        .receiving
-        .lock()
-        .expect("nothing panics while it holds the flag");
+    let mut receiving = dir.inner.receiving.lock().expect("nothing panics while it holds the flag");
     if *receiving {
         return Err(ReceiveError::Busy);
     }
@@ -262,8 +222,5 @@ fn claim(dir: &SnapshotDir) -> Result<(), ReceiveError> {
 }
 
 fn release(dir: &SnapshotDir) {
-    *dir.inner
-        .receiving
-        .lock()
-        .expect("nothing panics while it holds the flag") = false;
+    *dir.inner.receiving.lock().expect("nothing panics while it holds the flag") = false;
 }

@@ -63,30 +63,20 @@ pub fn restore(
     let reader = SnapshotReader::new(snapshot)?;
     let header = reader.header();
     if header.cluster_id != identity.cluster_id {
-        return Err(RestoreError::OtherCluster {
-            expected: identity.cluster_id,
-            found: header.cluster_id,
-        });
+        return Err(RestoreError::OtherCluster { expected: identity.cluster_id, found: header.cluster_id });
     }
     if identity.incarnation <= header.incarnation {
-        return Err(RestoreError::Incarnation {
-            found: header.incarnation,
-            given: identity.incarnation,
-        });
+        return Err(RestoreError::Incarnation { found: header.incarnation, given: identity.incarnation });
     }
     let folder = NewFolder::begin(dir, LAST_BATCH)?;
     let database = Arc::new(folder.create_database(identity)?);
-    let generation =
-        Generation::of(Arc::clone(&database), 0).expect("a new folder has generation zero");
+    let generation = Generation::of(Arc::clone(&database), 0).expect("a new folder has generation zero");
     let info = fill::<RestoreError>(&generation, reader)?;
 
     let generation = Arc::new(generation);
     let changes = amend(&LiveTables::of(Arc::clone(&generation))).map_err(RestoreError::Amend)?;
     let index = applied.index;
-    let record = GenerationRecord {
-        number: 0,
-        base_index: Some(index),
-    };
+    let record = GenerationRecord { number: 0, base_index: Some(index) };
     let meta = database.meta();
     let mut batch = StateBatch::new(&generation, &changes, applied)?.into_batch();
     batch.put_cf(&meta, key::GENERATION, codec::encode_generation(&record));

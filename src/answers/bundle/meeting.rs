@@ -105,10 +105,7 @@ impl From<MeetingTerms> for BundleMeetingTerms {
             is_noticed: terms.is_noticed,
             present: terms.present,
             represented: terms.represented,
-            last_call: terms.last_call.map(|call| BundleLastCall {
-                at_ms: call.at.0,
-                ends_ms: call.ends.0,
-            }),
+            last_call: terms.last_call.map(|call| BundleLastCall { at_ms: call.at.0, ends_ms: call.ends.0 }),
             silent: terms.silent.heads,
             silent_power_ppb: terms.silent.power,
         }
@@ -123,14 +120,10 @@ impl From<BundleMeetingTerms> for MeetingTerms {
             is_noticed: terms.is_noticed,
             present: terms.present,
             represented: terms.represented,
-            last_call: terms.last_call.map(|call| LastCall {
-                at: LedgerTime(call.at_ms),
-                ends: LedgerTime(call.ends_ms),
-            }),
-            silent: Weight {
-                heads: terms.silent,
-                power: terms.silent_power_ppb,
-            },
+            last_call: terms
+                .last_call
+                .map(|call| LastCall { at: LedgerTime(call.at_ms), ends: LedgerTime(call.ends_ms) }),
+            silent: Weight { heads: terms.silent, power: terms.silent_power_ppb },
         }
     }
 }

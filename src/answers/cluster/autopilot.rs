@@ -77,9 +77,7 @@ impl fmt::Display for ReplacementObstacle {
             }
             Self::Unknown => "this version does not know the reason",
             Self::NoStandby => "no standby is ready",
-            Self::ZoneRisk => {
-                "with any of the standbys, the loss of one zone could stop the cluster"
-            }
+            Self::ZoneRisk => "with any of the standbys, the loss of one zone could stop the cluster",
         })
     }
 }

@@ -11,9 +11,7 @@ use utoipa::ToSchema;
 use crate::values::Extensible;
 
 /// A node's number in its cluster, from 1.
-#[derive(
-    Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize, ToSchema,
-)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize, ToSchema)]
 #[serde(transparent)]
 #[schema(as = NodeId)]
 pub struct NodeNumber(pub u64);

@@ -1,8 +1,8 @@
 //! Builds the document of a new proposal, for the command line and for the form in a browser.
 
 use aegis_ledger::{
-    AnswerVisibility, CountingSettings, Interval, LedgerTime, Method, NONE_OPTION,
-    OFFSET_CHANGES_MAX, OffsetChange, OptionId, ProposalNo, ProposalType, ZoneOffsets,
+    AnswerVisibility, CountingSettings, Interval, LedgerTime, Method, NONE_OPTION, OFFSET_CHANGES_MAX, OffsetChange,
+    OptionId, ProposalNo, ProposalType, ZoneOffsets,
 };
 use jiff::Timestamp;
 use jiff::tz::{Offset, TimeZone};
@@ -69,11 +69,7 @@ impl ProposalDraft {
     /// options were added, which is the order that decides ties.
     pub fn add_option(&mut self, label: &str, cost: Option<u64>) {
         let id = format!("option-{:02}", self.options.len() + 1).parse();
-        self.push_option(
-            id.expect("ids can contain letters, digits and hyphens"),
-            label,
-            cost,
-        );
+        self.push_option(id.expect("ids can contain letters, digits and hyphens"), label, cost);
     }
 
     /// Adds the option whose victory leaves a seat empty. It must be the last one.
@@ -105,20 +101,13 @@ impl ProposalDraft {
         let mut threshold = self.threshold;
         // This method had a threshold of its own before other methods could raise theirs.
         if self.method.as_deref() != Some(Method::ConfidenceWeighted.as_str()) {
-            counting.extend(
-                threshold
-                    .take()
-                    .map(|share| ("threshold".to_owned(), share)),
-            );
+            counting.extend(threshold.take().map(|share| ("threshold".to_owned(), share)));
         }
         // A meeting hides the answers unless its document says otherwise.
         if self.counting.later.meeting.is_some() {
             counting.insert("results".to_owned(), json!(self.settings.results));
         }
-        counting.extend(
-            self.amends
-                .map(|motion| ("amends".to_owned(), motion.to_string().into())),
-        );
+        counting.extend(self.amends.map(|motion| ("amends".to_owned(), motion.to_string().into())));
         let mut metadata = self.settings.metadata();
         for (name, value) in counting {
             metadata.get_or_insert_default()["aegis"][name] = value;

@@ -79,16 +79,10 @@ mod tests {
 
     #[test]
     fn other_values_in_the_place_of_a_review_are_ignored() {
-        let read = |metadata: &str| {
-            PlannedReview::of_document(format!(r#"{{"metadata":{metadata}}}"#).as_bytes())
-        };
-        for metadata in [
-            "null",
-            "{}",
-            r#"{"review":"by the board"}"#,
-            r#"{"review":{"after_s":-1}}"#,
-            r#"{"review":{"by":"ann"}}"#,
-        ] {
+        let read = |metadata: &str| PlannedReview::of_document(format!(r#"{{"metadata":{metadata}}}"#).as_bytes());
+        for metadata in
+            ["null", "{}", r#"{"review":"by the board"}"#, r#"{"review":{"after_s":-1}}"#, r#"{"review":{"by":"ann"}}"#]
+        {
             assert!(read(metadata).is_empty(), "{metadata}");
         }
         let review = read(r#"{"review":{"after_s":18446744073709551615}}"#);

@@ -4,9 +4,7 @@ use std::collections::BTreeMap;
 
 use aegis_crypto::secret::{KeyRecord, PartialDecryption};
 use aegis_crypto::{Digest, SeatNo};
-use aegis_ledger::{
-    JointKeyId, KeyCertificate, RepeatCause, SeatName, SeatSignature, SecretProgress, SecretStage,
-};
+use aegis_ledger::{JointKeyId, KeyCertificate, RepeatCause, SeatName, SeatSignature, SecretProgress, SecretStage};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
@@ -95,9 +93,7 @@ impl From<KeyCertificate> for KeyCertificateBody {
         Self {
             id: certificate.id,
             record: certificate.record,
-            confirmations: confirmations
-                .map(|(seat, signature)| (seat, hex(signature)))
-                .collect(),
+            confirmations: confirmations.map(|(seat, signature)| (seat, hex(signature))).collect(),
         }
     }
 }
@@ -113,13 +109,7 @@ impl KeyCertificateBody {
             Some(SeatSignature::new(bytes.as_slice().try_into().ok()?))
         };
         let confirmations = self.confirmations.into_iter();
-        let confirmations: Option<_> = confirmations
-            .map(|(seat, text)| Some((seat, signature(text)?)))
-            .collect();
-        Some(KeyCertificate {
-            id: self.id,
-            record: self.record,
-            confirmations: confirmations?,
-        })
+        let confirmations: Option<_> = confirmations.map(|(seat, text)| Some((seat, signature(text)?))).collect();
+        Some(KeyCertificate { id: self.id, record: self.record, confirmations: confirmations? })
     }
 }

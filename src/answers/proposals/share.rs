@@ -52,9 +52,7 @@ pub fn ratio_of(share: &Value) -> Option<Ratio> {
 
 /// Writes a share as a decimal or a fraction. A percentage keeps its digits, so that a page can show it as it was typed.
 fn exact(text: &str) -> Option<String> {
-    let named = WORDS
-        .iter()
-        .find(|(words, _)| *words == text.replace('-', " "));
+    let named = WORDS.iter().find(|(words, _)| *words == text.replace('-', " "));
     if let Some((_, share)) = named {
         return Some((*share).to_owned());
     }
@@ -72,8 +70,7 @@ fn exact(text: &str) -> Option<String> {
     let digits = format!("{whole}{decimals}");
     let is_number = digits.bytes().all(|byte| byte.is_ascii_digit());
     let digits: u64 = digits.parse().ok()?;
-    (is_number && decimals.len() <= DECIMALS_MAX)
-        .then(|| format!("{digits}/100{}", "0".repeat(decimals.len())))
+    (is_number && decimals.len() <= DECIMALS_MAX).then(|| format!("{digits}/100{}", "0".repeat(decimals.len())))
 }
 
 #[cfg(test)]

@@ -70,11 +70,7 @@ impl PresentElectors {
         let frozen = view.record.frozen.as_ref()?;
         let silent = frozen.meeting?.silent;
         (view.record.requirement()?.of == ShareBase::Present).then(|| Self {
-            electors: view
-                .tally
-                .heads
-                .into_iter()
-                .fold(silent.heads, u64::saturating_add),
+            electors: view.tally.heads.into_iter().fold(silent.heads, u64::saturating_add),
             shares: Shares::of(&view.tally, silent.power),
             weighted: frozen.power != PowerSource::Equal,
         })

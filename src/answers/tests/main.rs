@@ -6,8 +6,8 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 use aegis_answers::{
-    ApiPath, ProblemDocument, Raw, agents, analysis, audit, bundle, committee, erasures,
-    governance, meetings, node, proposals, results, signers, spaces, tiers, votes,
+    ApiPath, ProblemDocument, Raw, agents, analysis, audit, bundle, committee, erasures, governance, meetings, node,
+    proposals, results, signers, spaces, tiers, votes,
 };
 use aegis_ledger::{Document, Genesis};
 use serde::Serialize;
@@ -49,9 +49,7 @@ fn checks() -> Vec<(&'static str, AnswerCheck)> {
         typed(spaces::READ),
         typed(tiers::LIST),
         typed(votes::OF_PROPOSAL),
-        raw(node::GENESIS, |text| {
-            errors(Genesis::parse(text.as_bytes().to_vec()))
-        }),
+        raw(node::GENESIS, |text| errors(Genesis::parse(text.as_bytes().to_vec()))),
         raw(proposals::DOCUMENT, |text| errors(Document::parse(text))),
     ]
 }
@@ -85,17 +83,12 @@ fn json(text: &str) -> Value {
 /// Lists the values of `read` that `written` lacks or has changed. `written` may have more fields.
 fn losses(at: &str, read: &Value, written: Option<&Value>) -> Vec<String> {
     match (read, written) {
-        (Value::Object(read), Some(Value::Object(written))) => read
-            .iter()
-            .flat_map(|(name, read)| losses(&format!("{at}/{name}"), read, written.get(name)))
-            .collect(),
+        (Value::Object(read), Some(Value::Object(written))) => {
+            read.iter().flat_map(|(name, read)| losses(&format!("{at}/{name}"), read, written.get(name))).collect()
+        }
         (Value::Array(read), Some(Value::Array(written))) if read.len() == written.len() => {
             let items = read.iter().zip(written).enumerate();
-            items
-                .flat_map(|(no, (read, written))| {
-                    losses(&format!("{at}/{no}"), read, Some(written))
-                })
-                .collect()
+            items.flat_map(|(no, (read, written))| losses(&format!("{at}/{no}"), read, Some(written))).collect()
         }
         (_, Some(written)) if read == written => Vec::new(),
         (_, Some(written)) => vec![format!("{at} was {read}, and is written as {written}")],
@@ -105,17 +98,13 @@ fn losses(at: &str, read: &Value, written: Option<&Value>) -> Vec<String> {
 
 /// A file is named after its path and query, with `_` for `/`, `?`, `=` and `&`.
 fn is_answer_of(template: &str, file_stem: &str) -> bool {
-    let name = file_stem
-        .trim_end_matches("_limit_1000")
-        .trim_end_matches("_outcome_approved");
+    let name = file_stem.trim_end_matches("_limit_1000").trim_end_matches("_outcome_approved");
     let template = template.trim_start_matches('/').replace('/', "_");
     let template = template.replace("{name}", "{id}");
     let Some((before, after)) = template.split_once("{id}") else {
         return name == template;
     };
-    let id = name
-        .strip_prefix(before)
-        .and_then(|id| id.strip_suffix(after));
+    let id = name.strip_prefix(before).and_then(|id| id.strip_suffix(after));
     id.is_some_and(|id| !id.trim_start_matches("prop_").contains('_'))
 }
 
@@ -140,9 +129,7 @@ fn entries(folder: &Path) -> impl Iterator<Item = PathBuf> + use<> {
 fn released_answers_are_read_and_written_without_loss() {
     let released = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../tests/data/released");
     let releases = entries(&released).filter(|release| release.is_dir());
-    let mut files: Vec<_> = releases
-        .flat_map(|release| entries(&release.join("answers")))
-        .collect();
+    let mut files: Vec<_> = releases.flat_map(|release| entries(&release.join("answers"))).collect();
     files.sort();
     assert!(files.len() > 400, "only {} files were found", files.len());
     let mut report = String::new();
@@ -163,10 +150,6 @@ fn planted_faults_are_found() {
     assert_eq!(faults("modules", r#"{"modules": 1}"#).len(), 1);
     let lost = faults("modules", r#"{"modules": [], "more": null}"#);
     assert_eq!(lost, ["/more is lost"]);
-    let changed = losses(
-        "",
-        &json(r#"[{"a": 1}]"#),
-        Some(&json(r#"[{"a": 2, "b": 3}]"#)),
-    );
+    let changed = losses("", &json(r#"[{"a": 1}]"#), Some(&json(r#"[{"a": 2, "b": 3}]"#)));
     assert_eq!(changed, ["/0/a was 1, and is written as 2"]);
 }

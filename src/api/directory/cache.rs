@@ -3,9 +3,7 @@
 use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
-use aegis_ledger::{
-    AgentRecord, Archive, ArchiveError, LogIndex, Record as _, SpaceId, key, query,
-};
+use aegis_ledger::{AgentRecord, Archive, ArchiveError, LogIndex, Record as _, SpaceId, key, query};
 
 use super::{AgentChanges, Directory, DirectoryEntry};
 
@@ -38,10 +36,7 @@ type DirectoryState = Option<(Directory, LogIndex)>;
 
 impl Directories {
     pub(crate) fn new(changes: Arc<AgentChanges>) -> Self {
-        Self {
-            changes,
-            kept: Mutex::default(),
-        }
+        Self { changes, kept: Mutex::default() }
     }
 
     /// Reads from the directory of a space. `archive` must show this space, and reflects the log up to `index`. The
@@ -55,10 +50,7 @@ impl Directories {
         let state = lock(&self.kept).state_of(space);
         let mut state = lock(&state);
         let members_before = state.as_ref().map(|(kept, _)| kept.entries.len());
-        let rows = MemberRows {
-            archive,
-            id_prefix: space.map(|space| format!("{space}.")).unwrap_or_default(),
-        };
+        let rows = MemberRows { archive, id_prefix: space.map(|space| format!("{space}.")).unwrap_or_default() };
         // If the update fails, the directory is dropped.
         let updated = state.take().and_then(|(directory, kept_index)| {
             let changed = self.changes.between(kept_index, index, &rows.id_prefix)?;
@@ -125,16 +117,13 @@ impl MemberRows<'_> {
     fn read_all(&self) -> Result<Directory, ArchiveError> {
         let (prefix, mut directory) = (self.id_prefix.as_bytes(), Directory::default());
         let end = key::after_prefix(prefix);
-        AgentRecord::each(self.archive, prefix, end.as_deref(), |_, agent| {
-            self.add(&mut directory, agent)
-        })?;
+        AgentRecord::each(self.archive, prefix, end.as_deref(), |_, agent| self.add(&mut directory, agent))?;
         Ok(directory)
     }
 
     /// Adds an agent whose id has the prefix, unless it is a guest or belongs to another space.
     fn add(&self, directory: &mut Directory, agent: AgentRecord) -> Result<(), ArchiveError> {
-        let is_here =
-            !self.id_prefix.is_empty() || query::space_of_agent(self.archive, &agent.id)?.is_none();
+        let is_here = !self.id_prefix.is_empty() || query::space_of_agent(self.archive, &agent.id)?.is_none();
         if is_here && agent.weight > 0 {
             directory.insert(DirectoryEntry::of(agent, &self.id_prefix));
         }

@@ -77,11 +77,7 @@ mod tests {
     use super::*;
 
     fn record(changes: &AgentChanges, index: u64, id: &str, times: usize) {
-        let change = Change {
-            table: Table::Agents,
-            key: key::agent(&id.parse().unwrap()),
-            value: None,
-        };
+        let change = Change { table: Table::Agents, key: key::agent(&id.parse().unwrap()), value: None };
         changes.record(LogIndex(index), &vec![change; times]);
     }
 

@@ -119,8 +119,7 @@ mod tests {
             directory.insert(entry(id, name));
         }
         let ids = members.iter().map(|(id, name)| entry(id, name).id);
-        ids.map(|id| directory.distinction(&id).unwrap_or_default().to_owned())
-            .collect()
+        ids.map(|id| directory.distinction(&id).unwrap_or_default().to_owned()).collect()
     }
 
     #[test]
@@ -147,23 +146,14 @@ mod tests {
 
     #[test]
     fn a_generated_id_is_cut_where_it_differs() {
-        let members = [
-            ("006798eddb37465a", "Ann"),
-            ("006791eddb37465a", "Ann"),
-            ("f00798eddb37465a", "Ann"),
-            ("ann-2", "Ann"),
-        ];
+        let members =
+            [("006798eddb37465a", "Ann"), ("006791eddb37465a", "Ann"), ("f00798eddb37465a", "Ann"), ("ann-2", "Ann")];
         assert_eq!(told_apart(&members), ["006798", "006791", "f007", "ann-2"]);
     }
 
     #[test]
     fn a_name_cannot_imitate_a_distinction_or_be_invisible() {
-        let members = [
-            ("a", "Ann"),
-            ("b", "Ann"),
-            ("c", "Ann (a)"),
-            ("d", "\u{200b}"),
-        ];
+        let members = [("a", "Ann"), ("b", "Ann"), ("c", "Ann (a)"), ("d", "\u{200b}")];
         assert_eq!(told_apart(&members), ["a", "b", "c", "d"]);
     }
 }

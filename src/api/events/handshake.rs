@@ -7,8 +7,7 @@ use std::sync::{Arc, Mutex, PoisonError};
 use aegis_ledger::{Archive, ArchiveError, EventPosition, ProblemCode, query};
 use bytes::Bytes;
 use http::header::{
-    ALLOW, CONNECTION, HOST, ORIGIN, SEC_WEBSOCKET_ACCEPT, SEC_WEBSOCKET_KEY,
-    SEC_WEBSOCKET_VERSION, UPGRADE,
+    ALLOW, CONNECTION, HOST, ORIGIN, SEC_WEBSOCKET_ACCEPT, SEC_WEBSOCKET_KEY, SEC_WEBSOCKET_VERSION, UPGRADE,
 };
 use http::request::Parts;
 use http::uri::Authority;
@@ -40,20 +39,14 @@ const VERSION: &str = "13";
 #[derive(Debug, PartialEq, Eq)]
 pub(super) enum SubscriptionStart {
     /// Begins at the event with this number. Events before `position`, which may be in the future, are left out.
-    At {
-        number: u64,
-        position: Option<EventPosition>,
-    },
+    At { number: u64, position: Option<EventPosition> },
     /// The requested events are no longer stored. The value is the position of the oldest stored event.
     Gone(EventPosition),
 }
 
 impl SubscriptionStart {
     /// Finds the first event of a subscription: the event at `position`, or the next new event if `position` is `None`.
-    pub(super) fn find(
-        archive: &dyn Archive,
-        position: Option<EventPosition>,
-    ) -> Result<Self, ArchiveError> {
+    pub(super) fn find(archive: &dyn Archive, position: Option<EventPosition>) -> Result<Self, ArchiveError> {
         let number = match position {
             None => query::core(archive)?.events,
             Some(position) => match query::event_number(archive, position)? {
@@ -69,10 +62,7 @@ impl SubscriptionStart {
 pub(super) type Subscription = (EventReader, SubscriptionStart);
 
 /// Answers the first request on a connection. Returns the connection if the request began a subscription.
-pub(super) async fn accept_subscription(
-    edge: Arc<Edge>,
-    stream: TcpStream,
-) -> Option<(Upgraded, Subscription)> {
+pub(super) async fn accept_subscription(edge: Arc<Edge>, stream: TcpStream) -> Option<(Upgraded, Subscription)> {
     let accepted: Mutex<Option<(OnUpgrade, Subscription)>> = Mutex::new(None);
     let service = service_fn(|mut request: Request<Incoming>| {
         let (edge, accepted) = (Arc::clone(&edge), &accepted);
@@ -95,9 +85,7 @@ pub(super) async fn accept_subscription(
     if let Err(error) = served {
         tracing::debug!(%error, "handshake failed");
     }
-    let accepted = accepted
-        .into_inner()
-        .unwrap_or_else(PoisonError::into_inner);
+    let accepted = accepted.into_inner().unwrap_or_else(PoisonError::into_inner);
     let (upgrade, subscription) = accepted?;
     match upgrade.await {
         Ok(upgraded) => Some((upgraded, subscription)),
@@ -108,10 +96,7 @@ pub(super) async fn accept_subscription(
     }
 }
 
-pub(super) fn respond(
-    edge: &Edge,
-    outcome: HandlerResult,
-) -> http::Response<crate::server::reply::Body> {
+pub(super) fn respond(edge: &Edge, outcome: HandlerResult) -> http::Response<crate::server::reply::Body> {
     // After an error, the connection is closed, and the header `Connection: close` announces this. A successful
     // handshake must not have `close`: Node.js 20 refuses a `Connection` header with more than `Upgrade`.
     let closes_connection = outcome.is_err();
@@ -126,19 +111,12 @@ pub(super) fn respond(
     })
 }
 
-pub(super) async fn accept(
-    edge: &Arc<Edge>,
-    request: &Parts,
-) -> Result<(Reply, Subscription), Problem> {
+pub(super) async fn accept(edge: &Arc<Edge>, request: &Parts) -> Result<(Reply, Subscription), Problem> {
     if request.uri.path() != EVENTS_PATH {
-        return Err(Problem::not_found(
-            "the WebSocket for events is at /consensus",
-        ));
+        return Err(Problem::not_found("the WebSocket for events is at /consensus"));
     }
     if request.method != Method::GET {
-        return Err(
-            Problem::method_not_allowed().with_header(ALLOW, HeaderValue::from_static("GET"))
-        );
+        return Err(Problem::method_not_allowed().with_header(ALLOW, HeaderValue::from_static("GET")));
     }
     let headers = &request.headers;
     let key = websocket_key(headers)?;
@@ -146,11 +124,7 @@ pub(super) async fn accept(
     let mut parameters = Query::parse(request.uri.query())?;
     let from = parameters.take_parsed("from", "<index>.<ordinal>", |from| from.parse().ok())?;
     parameters.finish()?;
-    let consistency = if edge.settings.reads_need_token {
-        Consistency::Linearizable
-    } else {
-        Consistency::Stale
-    };
+    let consistency = if edge.settings.reads_need_token { Consistency::Linearizable } else { Consistency::Stale };
     let view = edge.service.backend.view(consistency).await?;
     let reader = EventReader::new(edge, bearer_token(headers), None, &view)?;
     let start = SubscriptionStart::find(&*view.archive, from)?;
@@ -158,8 +132,7 @@ pub(super) async fn accept(
 }
 
 fn switching(key: &HeaderValue) -> Reply {
-    let accept =
-        HeaderValue::try_from(derive_accept_key(key.as_bytes())).expect("base64 is visible ASCII");
+    let accept = HeaderValue::try_from(derive_accept_key(key.as_bytes())).expect("base64 is visible ASCII");
     let mut reply = Reply::bytes("", Bytes::new())
         .status(StatusCode::SWITCHING_PROTOCOLS)
         .header(CONNECTION, HeaderValue::from_static("Upgrade"))
@@ -172,29 +145,14 @@ fn switching(key: &HeaderValue) -> Reply {
 /// Checks the origin of a web page. Browsers let any page open a WebSocket to any host, and only send the page's
 /// origin. Pages of the requested host may read events, and those of the origins in the node's settings.
 fn check_origin(headers: &HeaderMap, allowed: &[HeaderValue]) -> Result<(), Problem> {
-    let text = |name| {
-        headers
-            .get(name)
-            .map(|value: &HeaderValue| value.to_str().unwrap_or("null"))
-    };
+    let text = |name| headers.get(name).map(|value: &HeaderValue| value.to_str().unwrap_or("null"));
     let Some(origin) = text(ORIGIN) else {
         return Ok(());
     };
-    let host = |authority: &str| {
-        authority
-            .parse()
-            .ok()
-            .map(|parsed: Authority| parsed.host().to_lowercase())
-    };
-    let page = origin
-        .split_once("://")
-        .and_then(|(_, authority)| host(authority));
+    let host = |authority: &str| authority.parse().ok().map(|parsed: Authority| parsed.host().to_lowercase());
+    let page = origin.split_once("://").and_then(|(_, authority)| host(authority));
     let is_own = page.is_some() && page == text(HOST).and_then(host);
-    if is_own
-        || allowed
-            .iter()
-            .any(|allowed| allowed == "*" || allowed == origin)
-    {
+    if is_own || allowed.iter().any(|allowed| allowed == "*" || allowed == origin) {
         return Ok(());
     }
     let detail = "web pages of this origin may not read events; the setting `api.origins` lists those that may";
@@ -206,9 +164,7 @@ fn websocket_key(headers: &HeaderMap) -> Result<&HeaderValue, Problem> {
     let lists_token = |name, token: &str| {
         headers.get_all(name).iter().any(|value| {
             let value = value.to_str().unwrap_or_default();
-            value
-                .split(',')
-                .any(|item| item.trim().eq_ignore_ascii_case(token))
+            value.split(',').any(|item| item.trim().eq_ignore_ascii_case(token))
         })
     };
     let version = headers.get(SEC_WEBSOCKET_VERSION);
@@ -217,9 +173,6 @@ fn websocket_key(headers: &HeaderMap) -> Result<&HeaderValue, Problem> {
         && version.is_some_and(|version| version == VERSION);
     match headers.get(SEC_WEBSOCKET_KEY) {
         Some(key) if is_handshake => Ok(key),
-        _ => Err(Problem::new(
-            ProblemCode::UpgradeRequired,
-            "this path needs a WebSocket handshake (version 13)",
-        )),
+        _ => Err(Problem::new(ProblemCode::UpgradeRequired, "this path needs a WebSocket handshake (version 13)")),
     }
 }

@@ -34,10 +34,7 @@ impl EventReader {
         let mut reader = Self {
             edge: Arc::clone(edge),
             token: token.map(|token| Zeroizing::new(token.to_owned())),
-            read_access: ReadAccess {
-                only,
-                ..ReadAccess::default()
-            },
+            read_access: ReadAccess { only, ..ReadAccess::default() },
             leaderless_since: None,
         };
         reader.update_read_access(view)?;
@@ -69,14 +66,8 @@ impl EventReader {
     fn update_read_access(&mut self, view: &LedgerView) -> Result<(), Problem> {
         let token = self.token.as_ref().map(|token| token.as_str());
         let identity = CallerIdentity::of(Holder::Node);
-        let read_access = self
-            .edge
-            .service
-            .subscriber_read_access(&identity, token, view)?;
-        self.read_access = ReadAccess {
-            only: self.read_access.only.take(),
-            ..read_access
-        };
+        let read_access = self.edge.service.subscriber_read_access(&identity, token, view)?;
+        self.read_access = ReadAccess { only: self.read_access.only.take(), ..read_access };
         Ok(())
     }
 }

@@ -135,9 +135,7 @@ impl SseClient {
         self.next = next;
         for event in events {
             let is_new = self.position.is_none_or(|first| event.position >= first);
-            let is_wanted = self
-                .proposal
-                .is_none_or(|proposal| event.proposal == Some(proposal));
+            let is_wanted = self.proposal.is_none_or(|proposal| event.proposal == Some(proposal));
             if is_new && is_wanted && self.reader.sees(&event) {
                 let head = format!("id: {}\ndata: ", event.position);
                 for part in [head.as_bytes(), event.text.as_bytes(), b"\n\n"] {

@@ -60,30 +60,17 @@ impl End {
     fn close_frame(&self) -> Option<CloseFrame> {
         let (code, reason) = match self {
             Self::Gone(oldest) => {
-                let reason =
-                    format!("the requested events are no longer stored; the oldest is {oldest}");
+                let reason = format!("the requested events are no longer stored; the oldest is {oldest}");
                 (4410, reason)
             }
-            Self::Slow => (
-                1013,
-                "too slow; reconnect and continue after the last event".to_owned(),
-            ),
-            Self::Stopping => (
-                1012,
-                "the node is stopping; continue on another one".to_owned(),
-            ),
-            Self::CutOff => (
-                1013,
-                "the node has no leader; continue on another one".to_owned(),
-            ),
+            Self::Slow => (1013, "too slow; reconnect and continue after the last event".to_owned()),
+            Self::Stopping => (1012, "the node is stopping; continue on another one".to_owned()),
+            Self::CutOff => (1013, "the node has no leader; continue on another one".to_owned()),
             Self::Failed => (1011, "this node cannot read its events".to_owned()),
             Self::InvalidToken => (1008, "the token is no longer valid".to_owned()),
             Self::Closed | Self::Lost => return None,
         };
-        Some(CloseFrame {
-            code: code.into(),
-            reason: reason.into(),
-        })
+        Some(CloseFrame { code: code.into(), reason: reason.into() })
     }
 
     const fn label(&self) -> &'static str {
@@ -108,18 +95,8 @@ pub(super) struct Subscriber {
 }
 
 impl Subscriber {
-    pub(super) fn new(
-        edge: Arc<Edge>,
-        socket: WebSocketStream<TokioIo<Upgraded>>,
-        reader: EventReader,
-    ) -> Self {
-        Self {
-            limits: edge.settings.events,
-            edge,
-            socket,
-            reader,
-            sent: EVENTS_SENT.with([]),
-        }
+    pub(super) fn new(edge: Arc<Edge>, socket: WebSocketStream<TokioIo<Upgraded>>, reader: EventReader) -> Self {
+        Self { limits: edge.settings.events, edge, socket, reader, sent: EVENTS_SENT.with([]) }
     }
 
     pub(super) async fn run(mut self, start: SubscriptionStart, stop: &CancellationToken) {
@@ -128,9 +105,7 @@ impl Subscriber {
             SubscriptionStart::Gone(oldest) => End::Gone(oldest),
             SubscriptionStart::At { number, position } => self.follow(number, position, stop).await,
         };
-        EVENT_SUBSCRIBERS_CLOSED
-            .with([("code", end.label())])
-            .increment(1);
+        EVENT_SUBSCRIBERS_CLOSED.with([("code", end.label())]).increment(1);
         if !matches!(end, End::Lost) {
             // A client that never answers is disconnected after this time.
             let closing = close(&mut self.socket, end.close_frame());
@@ -140,12 +115,7 @@ impl Subscriber {
     }
 
     /// Sends events, beginning with the number `next`, but leaves out those before `position`.
-    async fn follow(
-        &mut self,
-        mut next: u64,
-        position: Option<EventPosition>,
-        stop: &CancellationToken,
-    ) -> End {
+    async fn follow(&mut self, mut next: u64, position: Option<EventPosition>, stop: &CancellationToken) -> End {
         let mut event_count = self.edge.feed.event_count();
         let period = self.limits.ping_interval;
         let mut pings = interval_at(Instant::now() + period, period);
@@ -224,10 +194,7 @@ impl Subscriber {
 }
 
 /// Fails if a write does not succeed in time.
-async fn in_time(
-    time: Duration,
-    write: impl Future<Output = Result<(), Error>>,
-) -> Result<(), End> {
+async fn in_time(time: Duration, write: impl Future<Output = Result<(), Error>>) -> Result<(), End> {
     match timeout(time, write).await {
         Ok(Ok(())) => Ok(()),
         Ok(Err(error)) => {
@@ -240,10 +207,7 @@ async fn in_time(
 
 /// Sends the close frame, or answers the client's close frame. Then reads until the client closes the connection: if
 /// the server closed it first, the client might not receive the close frame (RFC 6455, section 7.1.1).
-async fn close(
-    socket: &mut WebSocketStream<TokioIo<Upgraded>>,
-    frame: Option<CloseFrame>,
-) -> Result<(), Error> {
+async fn close(socket: &mut WebSocketStream<TokioIo<Upgraded>>, frame: Option<CloseFrame>) -> Result<(), Error> {
     if frame.is_some() {
         socket.close(frame).await?;
     }

@@ -19,88 +19,40 @@ pub(super) fn render(archive: &dyn Archive, event: &Event) -> Result<String, Arc
 
 fn details(archive: &dyn Archive, kind: EventKind) -> Result<EventDetails, ArchiveError> {
     Ok(match kind {
-        EventKind::ProposalCreated {
-            proposal, status, ..
-        } => {
-            let created = query::proposal(archive, proposal)?.ok_or_else(|| ArchiveError {
-                reason: format!("{proposal} was created but is not on disk"),
-            })?;
+        EventKind::ProposalCreated { proposal, status, .. } => {
+            let created = query::proposal(archive, proposal)?
+                .ok_or_else(|| ArchiveError { reason: format!("{proposal} was created but is not on disk") })?;
             let proposal = Box::new(proposal_core(archive, &created, status)?);
             EventDetails::ProposalCreated { proposal }
         }
-        EventKind::VoteCast { vote, voter, .. } => EventDetails::VoteCast {
-            proposal_id: Text(vote.proposal),
-            vote_id: Text(vote),
-            voter,
-        },
-        EventKind::ProposalUpdated { proposal, status } => EventDetails::ProposalUpdated {
-            proposal_id: Text(proposal),
-            status: status.into(),
-        },
-        EventKind::ConsensusReached {
-            proposal,
-            outcome,
-            certified,
-            ..
-        } => EventDetails::ConsensusReached {
-            proposal_id: Text(proposal),
-            outcome: outcome.into(),
-            certified,
-        },
-        EventKind::EvidenceFound {
-            proposal,
-            agent,
-            kind,
-        } => EventDetails::EvidenceFound {
-            proposal_id: Text(proposal),
-            agent_id: agent,
-            kind: kind.into(),
-        },
-        EventKind::HabitsFound {
-            proposal,
-            kind,
-            agents,
-        } => EventDetails::HabitsFound {
-            proposal_id: Text(proposal),
-            kind: kind.into(),
-            agents,
-        },
-        EventKind::ApprovalOverridden {
-            agent,
-            rule,
-            document,
-            reason,
-        } => EventDetails::ApprovalOverridden {
-            agent_id: agent,
-            rule,
-            digest: document,
-            reason,
-        },
-        EventKind::KeyAdded { agent, kid, by } => EventDetails::KeyAdded {
-            agent_id: agent,
-            kid,
-            by: Text(by),
-        },
-        EventKind::KeyRequested { agent, by } => EventDetails::KeyRequested {
-            agent_id: agent,
-            by,
-        },
-        EventKind::MeetingCalled { meeting, by } => EventDetails::MeetingCalled {
-            meeting_id: meeting,
-            by,
-        },
-        EventKind::ErasureOrdered { erasure, due } => EventDetails::ErasureOrdered {
-            erasure_id: Text(erasure),
-            due_at: Time(due),
-        },
-        EventKind::TextsErased { erasure, texts } => EventDetails::TextsErased {
-            erasure_id: Text(erasure),
-            texts,
-        },
-        EventKind::SignatureMade { proposal, signer } => EventDetails::SignatureMade {
-            proposal_id: Text(proposal),
-            signer,
-        },
+        EventKind::VoteCast { vote, voter, .. } => {
+            EventDetails::VoteCast { proposal_id: Text(vote.proposal), vote_id: Text(vote), voter }
+        }
+        EventKind::ProposalUpdated { proposal, status } => {
+            EventDetails::ProposalUpdated { proposal_id: Text(proposal), status: status.into() }
+        }
+        EventKind::ConsensusReached { proposal, outcome, certified, .. } => {
+            EventDetails::ConsensusReached { proposal_id: Text(proposal), outcome: outcome.into(), certified }
+        }
+        EventKind::EvidenceFound { proposal, agent, kind } => {
+            EventDetails::EvidenceFound { proposal_id: Text(proposal), agent_id: agent, kind: kind.into() }
+        }
+        EventKind::HabitsFound { proposal, kind, agents } => {
+            EventDetails::HabitsFound { proposal_id: Text(proposal), kind: kind.into(), agents }
+        }
+        EventKind::ApprovalOverridden { agent, rule, document, reason } => {
+            EventDetails::ApprovalOverridden { agent_id: agent, rule, digest: document, reason }
+        }
+        EventKind::KeyAdded { agent, kid, by } => EventDetails::KeyAdded { agent_id: agent, kid, by: Text(by) },
+        EventKind::KeyRequested { agent, by } => EventDetails::KeyRequested { agent_id: agent, by },
+        EventKind::MeetingCalled { meeting, by } => EventDetails::MeetingCalled { meeting_id: meeting, by },
+        EventKind::ErasureOrdered { erasure, due } => {
+            EventDetails::ErasureOrdered { erasure_id: Text(erasure), due_at: Time(due) }
+        }
+        EventKind::TextsErased { erasure, texts } => EventDetails::TextsErased { erasure_id: Text(erasure), texts },
+        EventKind::SignatureMade { proposal, signer } => {
+            EventDetails::SignatureMade { proposal_id: Text(proposal), signer }
+        }
         EventKind::CommitteeFounded { epoch } => EventDetails::CommitteeFounded { epoch },
     })
 }

@@ -59,8 +59,7 @@ impl RegisterRequest<'_> {
                 Some(fresh_id(&space.id, request, &key)?)
             }
             (Some(_), Some(_)) => {
-                let reason =
-                    "an `agent_id` already contains the id of its space; leave one of them out";
+                let reason = "an `agent_id` already contains the id of its space; leave one of them out";
                 return Err(Problem::invalid_field("space", reason));
             }
         };
@@ -108,7 +107,9 @@ fn public_key(raw: &RawValue) -> Result<Jwk, Problem> {
         Err(_) => Jwk::given(raw.get()).map_err(|error| error.to_string()),
     };
     key.map_err(|error| {
-        let detail = format!("`public_key`: {error}; send an Ed25519 key as a JWK (RFC 8037), or as `openssl pkey -pubout` writes it");
+        let detail = format!(
+            "`public_key`: {error}; send an Ed25519 key as a JWK (RFC 8037), or as `openssl pkey -pubout` writes it"
+        );
         Problem::new(ProblemCode::InvalidKey, detail)
     })
 }

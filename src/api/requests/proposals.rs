@@ -21,10 +21,7 @@ use crate::requests::time::parse_time;
 #[derive(Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 #[schema(as = ProposalRequest)]
-#[expect(
-    dead_code,
-    reason = "some fields are only checked here; answers read them from the ledger's records"
-)]
+#[expect(dead_code, reason = "some fields are only checked here; answers read them from the ledger's records")]
 pub(crate) struct ProposalRequest<'a> {
     /// The title: one line of 1 to 200 characters.
     #[schema(min_length = 1, max_length = 200)]
@@ -116,9 +113,7 @@ impl PartialSchema for ProposalDocument {
         let mut schema = ProposalRequest::schema();
         if let RefOr::T(Schema::Object(object)) = &mut schema {
             object.description = Some("A proposal's document.".to_owned());
-            object
-                .required
-                .extend(["description", "type", "content"].map(str::to_owned));
+            object.required.extend(["description", "type", "content"].map(str::to_owned));
         }
         schema
     }
@@ -152,15 +147,9 @@ impl ProposalRequest<'_> {
     }
 
     /// Combines a stored document with the record of its proposal.
-    pub(crate) fn into_core(
-        self,
-        view: &ProposalView,
-        status: Status,
-    ) -> serde_json::Result<ProposalCore> {
+    pub(crate) fn into_core(self, view: &ProposalView, status: Status) -> serde_json::Result<ProposalCore> {
         let record = &view.record;
-        let chosen = Method::ALL
-            .into_iter()
-            .find(|method| self.method.as_deref() == Some(method.as_str()));
+        let chosen = Method::ALL.into_iter().find(|method| self.method.as_deref() == Some(method.as_str()));
         let in_force = record.frozen.as_ref().map(|frozen| frozen.method);
         let options = self.options.map(|json| serde_json::from_str(json.get()));
         let space = self.space.map(|id| id.parse()).transpose();
@@ -184,9 +173,7 @@ impl ProposalRequest<'_> {
             action: self.action,
             target: self.target,
             justification: self.justification,
-            evidence: self
-                .evidence
-                .map(|items| items.into_iter().map(owned).collect()),
+            evidence: self.evidence.map(|items| items.into_iter().map(owned).collect()),
             impact: self.impact.map(owned),
             metadata: self.metadata.map(owned),
             electorate: self.electorate.map(owned),
@@ -198,9 +185,7 @@ impl ProposalRequest<'_> {
 }
 
 /// Checks the form of the electorate, and keeps its original text.
-fn electorate<'de, D: Deserializer<'de>>(
-    deserializer: D,
-) -> Result<Option<&'de RawValue>, D::Error> {
+fn electorate<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Option<&'de RawValue>, D::Error> {
     let raw = Option::<&RawValue>::deserialize(deserializer)?;
     if let Some(raw) = raw {
         serde_json::from_str::<Electorate>(raw.get()).map_err(D::Error::custom)?;

@@ -34,8 +34,7 @@ fn ledger_time(time: Timestamp) -> Option<LedgerTime> {
 
 /// Whether a text is an RFC 3339 time in the last hours of the year 9999, which are too late for a [`Timestamp`].
 fn is_after_last(text: &str) -> bool {
-    let of_last_year =
-        |pieces: Pieces<'_>| pieces.date().year() == 9999 && pieces.offset().is_some();
+    let of_last_year = |pieces: Pieces<'_>| pieces.date().year() == 9999 && pieces.offset().is_some();
     text.parse::<Timestamp>().is_err() && Pieces::parse(text).is_ok_and(of_last_year)
 }
 
@@ -46,23 +45,14 @@ mod tests {
     #[test]
     fn an_end_may_be_in_the_year_9999() {
         let last = ledger_time(Timestamp::MAX).unwrap();
-        for text in [
-            "9999-12-31T23:59:59Z",
-            "9999-12-31T23:59:59.999+00:00",
-            "9999-12-31T23:59:59-12:00",
-        ] {
+        for text in ["9999-12-31T23:59:59Z", "9999-12-31T23:59:59.999+00:00", "9999-12-31T23:59:59-12:00"] {
             assert_eq!(parse_end("end", text).unwrap(), last, "{text}");
             let refused = parse_time("time", text).unwrap_err();
             assert!(refused.detail().contains("latest time"), "{refused:?}");
         }
         let early = "9999-12-30T00:00:00Z";
         assert!(parse_end("end", early).unwrap() < last);
-        for wrong in [
-            "9999-12-31T23:59:59",
-            "9999-13-31T23:59:59Z",
-            "10000-01-01T00:00:00Z",
-            "",
-        ] {
+        for wrong in ["9999-12-31T23:59:59", "9999-13-31T23:59:59Z", "10000-01-01T00:00:00Z", ""] {
             let refused = parse_end("end", wrong).unwrap_err();
             assert!(!refused.detail().contains("latest time"), "{refused:?}");
         }

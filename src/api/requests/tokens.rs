@@ -18,9 +18,5 @@ pub(crate) fn grant(request: TokenRequest) -> Result<TokenGrant, Problem> {
     };
     let expires_at = request.expires_at;
     let expires_at = expires_at.map(|text| parse_end("expires_at", &text));
-    Ok(TokenGrant {
-        holder,
-        name: request.name,
-        expires_at: expires_at.transpose()?,
-    })
+    Ok(TokenGrant { holder, name: request.name, expires_at: expires_at.transpose()? })
 }

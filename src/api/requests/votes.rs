@@ -51,17 +51,9 @@ impl VoteRequest<'_> {
             Some(id) => id.parse().map_err(|_| Refusal::unknown_proposal(id))?,
             None => signed.proposal,
         };
-        let said = answer(
-            self.vote.as_deref(),
-            &self.approvals,
-            &self.ranking,
-            &self.allocation,
-        )?;
+        let said = answer(self.vote.as_deref(), &self.approvals, &self.ranking, &self.allocation)?;
         if said.is_some() && matches!(signed.said, BallotAnswer::Encrypted(_)) {
-            return Err(Problem::invalid_field(
-                "vote",
-                "leave out the choice, since the ballot is encrypted",
-            ));
+            return Err(Problem::invalid_field("vote", "leave out the choice, since the ballot is encrypted"));
         }
         let confidence = confidence(self.confidence.as_ref(), signed.confidence)?;
         if proposal != signed.proposal {
@@ -107,13 +99,7 @@ pub(crate) struct BallotTextRequest {
 
 impl BallotTextRequest {
     pub(crate) fn answer(&self) -> Result<BallotAnswer, Problem> {
-        answer(
-            self.vote.as_deref(),
-            &self.approvals,
-            &self.ranking,
-            &self.allocation,
-        )?
-        .ok_or_else(not_one_answer)
+        answer(self.vote.as_deref(), &self.approvals, &self.ranking, &self.allocation)?.ok_or_else(not_one_answer)
     }
 }
 
@@ -134,19 +120,15 @@ fn answer(
 }
 
 fn not_one_answer() -> Problem {
-    Problem::invalid_field(
-        "vote",
-        "a ballot has one of `vote`, `approvals`, `ranking` and `allocation`",
-    )
+    Problem::invalid_field("vote", "a ballot has one of `vote`, `approvals`, `ranking` and `allocation`")
 }
 
 pub(crate) fn confidence(number: Option<&NumberText>, default: Ppb) -> Result<Ppb, Refusal> {
     let Some(number) = number else {
         return Ok(default);
     };
-    Ppb::rounded(number.as_str()).map_err(|_| Refusal::InvalidConfidence {
-        confidence: number.as_str().chars().take(40).collect(),
-    })
+    Ppb::rounded(number.as_str())
+        .map_err(|_| Refusal::InvalidConfidence { confidence: number.as_str().chars().take(40).collect() })
 }
 
 /// Returns true if two ballots mean the same. Sides have synonyms, for example `approve` for `for`.

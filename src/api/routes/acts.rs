@@ -13,8 +13,8 @@ use aegis_answers::{ApiPath, Raw};
 use aegis_crypto::{JsonError, JsonLimits, Jwk, from_slice_strict};
 use aegis_http::body::{BODY_BYTES_MAX, BodyRule};
 use aegis_ledger::{
-    ACT_LIST_MAX, Act, Argument, DelegationScope, ErasureGround, Form, OperationSpec, Ordered,
-    ProblemCode, Role, TIER_AMOUNT_MAX,
+    ACT_LIST_MAX, Act, Argument, DelegationScope, ErasureGround, Form, OperationSpec, Ordered, ProblemCode, Role,
+    TIER_AMOUNT_MAX,
 };
 use http::Method;
 use serde_json::value::{RawValue, to_raw_value};
@@ -44,10 +44,7 @@ pub(super) fn routes() -> impl Iterator<Item = Route> {
             true => BodyRule::Json(BODY_BYTES_MAX),
             false => BodyRule::OptionalJson(BODY_BYTES_MAX),
         };
-        Route {
-            method,
-            ..post(ApiPath::<Raw>::new(path), body, CARRY_OUT)
-        }
+        Route { method, ..post(ApiPath::<Raw>::new(path), body, CARRY_OUT) }
     })
 }
 
@@ -74,8 +71,7 @@ async fn carry_out(call: &Call) -> HandlerResult {
     }
     let mut members: BodyMembers<'_> = call.optional_json()?.unwrap_or_default();
     let signature: Option<String> = match members.remove(SIGNATURE) {
-        Some(raw) => serde_json::from_str(raw.get())
-            .map_err(|_| malformed(SIGNATURE, "a string is expected"))?,
+        Some(raw) => serde_json::from_str(raw.get()).map_err(|_| malformed(SIGNATURE, "a string is expected"))?,
         None => None,
     };
     let param = to_raw_value(call.param()).expect("a string is JSON");
@@ -111,10 +107,7 @@ fn public_keys(
     act: &'static OperationSpec,
     members: &BodyMembers<'_>,
 ) -> Result<Vec<(&'static str, Box<RawValue>)>, Problem> {
-    let named = act
-        .arguments
-        .iter()
-        .filter(|argument| argument.form == Form::Key);
+    let named = act.arguments.iter().filter(|argument| argument.form == Form::Key);
     let given = named.filter_map(|argument| Some((argument.name, members.get(argument.name)?)));
     given
         .map(|(name, raw)| {
@@ -130,9 +123,7 @@ fn check_names(act: &'static OperationSpec, members: &BodyMembers<'_>) -> Result
     let Some(unknown) = members.keys().find(|name| !is_known(name)) else {
         return Ok(());
     };
-    let known = body_arguments(act)
-        .map(|argument| argument.name)
-        .chain([SIGNATURE]);
+    let known = body_arguments(act).map(|argument| argument.name).chain([SIGNATURE]);
     let known = known.collect::<Vec<_>>().join("`, `");
     let unknown: String = unknown.chars().take(80).collect();
     let reason = format!("unknown field; the known ones are `{known}`");
@@ -144,10 +135,7 @@ fn in_body(error: JsonError, act: &str) -> Problem {
     let JsonError::Mismatch { at, reason } = &error else {
         return error.into();
     };
-    let inner = at
-        .path
-        .strip_prefix('/')
-        .and_then(|path| path.strip_prefix(act));
+    let inner = at.path.strip_prefix('/').and_then(|path| path.strip_prefix(act));
     match inner.and_then(|path| path.strip_prefix('/')) {
         Some(member) => malformed(member, reason),
         None => malformed("body", reason),
@@ -160,10 +148,7 @@ fn malformed(member: &str, reason: &str) -> Problem {
 }
 
 fn limits(text: &str) -> JsonLimits {
-    JsonLimits {
-        depth: JSON_DEPTH_MAX + 1,
-        bytes: text.len(),
-    }
+    JsonLimits { depth: JSON_DEPTH_MAX + 1, bytes: text.len() }
 }
 
 /// Each act as the OpenAPI document describes it, with its method and its path.
@@ -185,8 +170,7 @@ fn body(act: &'static OperationSpec) -> Value {
         schema["description"] = text(argument.about).into();
         schema
     };
-    let members =
-        body_arguments(act).map(|argument| (argument.name.to_owned(), described(argument)));
+    let members = body_arguments(act).map(|argument| (argument.name.to_owned(), described(argument)));
     let mut members: Map<String, Value> = members.collect();
     let all: Vec<_> = act.arguments.iter().map(|argument| argument.name).collect();
     members.insert(
@@ -279,7 +263,5 @@ fn schema(form: Form) -> Value {
 }
 
 fn scopes() -> Vec<String> {
-    DelegationScope::every()
-        .map(|scope| scope.to_string())
-        .collect()
+    DelegationScope::every().map(|scope| scope.to_string()).collect()
 }

@@ -32,8 +32,7 @@ use crate::service::clock;
 pub(crate) async fn read(call: &Call) -> HandlerResult {
     let no = call.proposal()?;
     let mut parameters = call.query()?;
-    let named =
-        parameters.take_parsed("agent", "an agent's id", |id| id.parse::<AgentId>().ok())?;
+    let named = parameters.take_parsed("agent", "an agent's id", |id| id.parse::<AgentId>().ok())?;
     let view = call.read(parameters.finish()?).await?;
     let reader = match call.identity.authenticated() {
         Some(Holder::Principal(Principal::Agent(id))) => Some(id.clone()),
@@ -43,13 +42,8 @@ pub(crate) async fn read(call: &Call) -> HandlerResult {
     let left_out = LeftOut::read(&*view.archive, &call.read_access())?;
     let cache = Arc::clone(&call.service().advice_cache);
     let advise = move |archive: &dyn Archive| {
-        let adviser = Adviser {
-            archive,
-            genesis: &genesis,
-            cache: &cache,
-            reader: reader.as_ref(),
-            now: clock(archive)?,
-        };
+        let adviser =
+            Adviser { archive, genesis: &genesis, cache: &cache, reader: reader.as_ref(), now: clock(archive)? };
         let advice = adviser.advise(no)?;
         Ok(advice.ok_or_else(|| Refusal::unknown_proposal(no))?)
     };

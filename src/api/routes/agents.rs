@@ -6,10 +6,7 @@ use aegis_answers::agents::{
     self, Agent, AgentList, AgentRegistered, AgentResult, AgentResults, ReportEntry, ReportRecorded,
 };
 use aegis_ledger::query::SpaceNames;
-use aegis_ledger::{
-    AgentId, AgentReceipt, Archive, Command, LogIndex, Ordered, Receipt, Refusal, Registration,
-    query,
-};
+use aegis_ledger::{AgentId, AgentReceipt, Archive, Command, LogIndex, Ordered, Receipt, Refusal, Registration, query};
 use http::StatusCode;
 
 use crate::backend::Consistency;
@@ -41,15 +38,12 @@ pub(crate) async fn register(call: &Call) -> HandlerResult {
     let view = call.read(Consistency::Linearizable).await?;
     call.service().learn_spaces().await?;
     let names = &call.service().space_names;
-    let registration =
-        request.into_registration(&*view.archive, names, call.caller().idempotency_key)?;
+    let registration = request.into_registration(&*view.archive, names, call.caller().idempotency_key)?;
     let command = Command::RegisterAgents(vec![registration]);
     let (index, receipt) = call.carry_out(principal, command).await?;
     let receipt = single_receipt(receipt, index)?;
     let location = format!("{}{}", BASES[0], agents::READ.of(&receipt.id).as_str());
-    Ok(Reply::json(&AgentRegistered::from(receipt))
-        .created(location)
-        .at(index))
+    Ok(Reply::json(&AgentRegistered::from(receipt)).created(location).at(index))
 }
 
 fn receipts(receipt: Receipt) -> Result<Vec<Result<AgentReceipt, Refusal>>, Problem> {
@@ -62,9 +56,7 @@ fn receipts(receipt: Receipt) -> Result<Vec<Result<AgentReceipt, Refusal>>, Prob
 /// The result of a registration with a single agent.
 fn single_receipt(receipt: Receipt, index: LogIndex) -> Result<AgentReceipt, Problem> {
     let receipt = receipts(receipt)?.into_iter().next();
-    receipt
-        .ok_or_else(Problem::wrong_receipt)?
-        .map_err(|refusal| Problem::from(refusal).at(index))
+    receipt.ok_or_else(Problem::wrong_receipt)?.map_err(|refusal| Problem::from(refusal).at(index))
 }
 
 /// Register up to 256 agents
@@ -88,9 +80,7 @@ pub(crate) async fn register_batch(call: &Call) -> HandlerResult {
     call.service().learn_spaces().await?;
     let names = Arc::clone(&call.service().space_names);
     // Reading a key checks it, which takes as long as verifying a signature.
-    let parsed = tokio::task::spawn_blocking(move || {
-        parse_batch(&*view.archive, &names, request.as_deref(), &body)
-    });
+    let parsed = tokio::task::spawn_blocking(move || parse_batch(&*view.archive, &names, request.as_deref(), &body));
     let parsed = parsed.await.map_err(Problem::task_failed)??;
     let (registrations, positions) = batch::split(parsed);
     let mut registered = Vec::new();
@@ -102,10 +92,7 @@ pub(crate) async fn register_batch(call: &Call) -> HandlerResult {
         reflected = Some(index);
     }
     let results = positions.fill(registered)?.into_iter();
-    Ok(Reply::of_batch(
-        reflected,
-        results.map(|it| it.map(result_of)),
-    ))
+    Ok(Reply::of_batch(reflected, results.map(|it| it.map(result_of))))
 }
 
 fn result_of(receipt: AgentReceipt) -> AgentResult {
@@ -130,8 +117,7 @@ fn parse_batch(
     let agents = batch.agents.into_iter();
     Ok(agents
         .map(|json| {
-            parse_json::<RegisterRequest<'_>>(json.get().as_bytes())?
-                .into_registration(archive, names, request)
+            parse_json::<RegisterRequest<'_>>(json.get().as_bytes())?.into_registration(archive, names, request)
         })
         .collect())
 }
@@ -157,10 +143,7 @@ pub(crate) async fn list(call: &Call) -> HandlerResult {
             let conduct = query::conduct(archive, record.no)?;
             Ok((record.id.clone(), Agent::new(record, &conduct, now)))
         })?;
-        Ok(AgentList {
-            agents: list_page.items,
-            next_cursor: list_page.next_cursor,
-        })
+        Ok(AgentList { agents: list_page.items, next_cursor: list_page.next_cursor })
     };
     call.answer(parameters.finish()?, read).await
 }
@@ -177,8 +160,7 @@ pub(crate) async fn list(call: &Call) -> HandlerResult {
 pub(crate) async fn read(call: &Call) -> HandlerResult {
     let agent = call.agent()?;
     let view = call.read(call.query()?.finish()?).await?;
-    let record =
-        query::agent(&*view.archive, &agent)?.ok_or_else(|| Refusal::unknown_agent(agent))?;
+    let record = query::agent(&*view.archive, &agent)?.ok_or_else(|| Refusal::unknown_agent(agent))?;
     let conduct = query::conduct(&*view.archive, record.no)?;
     let now = query::core(&*view.archive)?.time;
     Ok(Reply::json(&Agent::new(record, &conduct, now)).at(view.index))
@@ -234,12 +216,7 @@ pub(crate) async fn replace_key(call: &Call) -> HandlerResult {
         }
         (attestation, proof, None) => {
             let principal = call.service().require_bearer(&call.caller()).await?;
-            let command = Command::ReplaceKey {
-                agent,
-                key,
-                attestation,
-                proof,
-            };
+            let command = Command::ReplaceKey { agent, key, attestation, proof };
             call.carry_out(principal, command).await?
         }
     };
@@ -265,10 +242,7 @@ pub(crate) async fn report(call: &Call) -> HandlerResult {
     let agent = call.agent()?;
     let request: ReportRequest = call.json()?;
     let report = request.report()?;
-    let body = ReportRecorded {
-        agent_id: agent.clone(),
-        report: ReportEntry::from(report.clone()),
-    };
+    let body = ReportRecorded { agent_id: agent.clone(), report: ReportEntry::from(report.clone()) };
     let order = Ordered::Report { agent, report };
     let (index, _) = call.order(order, request.signature.as_deref()).await?;
     Ok(Reply::json(&body).status(StatusCode::CREATED).at(index))

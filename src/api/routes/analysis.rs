@@ -5,13 +5,11 @@ use std::sync::Arc;
 
 use aegis_answers::ProblemDocument;
 use aegis_answers::analysis::{
-    AgreementMatrix, AgreementRow, AnalysisSummary, ConflictFigures, DeadlockFigures,
-    LatenessFigures, NetworkHealth, OfAgent, OfProposal, ParticipationReport, TimelinessReport,
-    TurnoutFigures, VoterBlocs, VoterClusters, VoterSample, VotingDuration,
+    AgreementMatrix, AgreementRow, AnalysisSummary, ConflictFigures, DeadlockFigures, LatenessFigures, NetworkHealth,
+    OfAgent, OfProposal, ParticipationReport, TimelinessReport, TurnoutFigures, VoterBlocs, VoterClusters, VoterSample,
+    VotingDuration,
 };
-use aegis_ledger::analysis::{
-    History, Panel, PanelCriteria, SummaryThresholds, TooDense, VOTERS_MAX,
-};
+use aegis_ledger::analysis::{History, Panel, PanelCriteria, SummaryThresholds, TooDense, VOTERS_MAX};
 use aegis_ledger::{AgentId, Archive, ArchiveError, ProblemCode, Ratio, query};
 use serde::Serialize;
 
@@ -29,10 +27,7 @@ pub(super) const PROPOSALS_MAX: usize = 1_000;
 /// The decisions that an analysis covers.
 #[derive(utoipa::IntoParams)]
 #[into_params(parameter_in = Query)]
-#[expect(
-    dead_code,
-    reason = "its fields describe parameters that `Query` reads"
-)]
+#[expect(dead_code, reason = "its fields describe parameters that `Query` reads")]
 pub(crate) struct AnalysisScope {
     /// How many of the newest decisions to analyse; 100 if absent.
     #[param(minimum = 1, maximum = 1000)]
@@ -42,10 +37,7 @@ pub(crate) struct AnalysisScope {
 /// The agents that an analysis compares with each other.
 #[derive(utoipa::IntoParams)]
 #[into_params(parameter_in = Query)]
-#[expect(
-    dead_code,
-    reason = "its fields describe parameters that `Query` reads"
-)]
+#[expect(dead_code, reason = "its fields describe parameters that `Query` reads")]
 pub(crate) struct ComparisonQuery {
     /// Only compares agents that have cast at least this many ballots; 12 if absent. With fewer, agents can agree by
     /// chance.
@@ -72,9 +64,7 @@ pub(super) fn number(
 }
 
 pub(super) fn threshold(parameters: &mut Query<'_>) -> Result<Option<Ratio>, Problem> {
-    parameters.take_parsed("threshold", "a share like 0.9 or 2/3", |text| {
-        text.parse().ok()
-    })
+    parameters.take_parsed("threshold", "a share like 0.9 or 2/3", |text| text.parse().ok())
 }
 
 /// The newest decisions that the caller may read.
@@ -110,11 +100,7 @@ pub(super) async fn analyse<T: Serialize + Send + 'static>(
     let (reader, read_access) = (vote_cache.clone(), call.read_access());
     let left_out = LeftOut::read(&*view.archive, &read_access)?;
     let found = call.service().run_analysis(caller, view, move |archive| {
-        analysis(&NewestDecisions {
-            archive,
-            count,
-            history: &|| reader.read(archive, count, &read_access),
-        })
+        analysis(&NewestDecisions { archive, count, history: &|| reader.read(archive, count, &read_access) })
     });
     let found = found.await;
     tokio::spawn(vote_cache.forget());
@@ -143,9 +129,7 @@ fn list_page<B: Serialize>(
     let shown: Vec<_> = rest.by_ref().take(page.limit).collect();
     let last = shown.last().map(|(id, _)| id.clone());
     let next = last.filter(|_| rest.next().is_some());
-    ListPage::fill(shown, next, |(id, body)| {
-        Ok((id.clone(), OfAgent::new(id, body)))
-    })
+    ListPage::fill(shown, next, |(id, body)| Ok((id.clone(), OfAgent::new(id, body))))
 }
 
 /// Analyse participation
@@ -169,9 +153,7 @@ pub(crate) async fn participation(call: &Call) -> HandlerResult {
         let proposals = found.proposals.into_iter();
         Ok(ParticipationReport {
             all: found.all.into(),
-            proposals: proposals
-                .map(|(no, turnout)| OfProposal::new(no, turnout.into()))
-                .collect(),
+            proposals: proposals.map(|(no, turnout)| OfProposal::new(no, turnout.into())).collect(),
             agents: list_page.items,
             next_cursor: list_page.next_cursor,
         })
@@ -241,10 +223,7 @@ pub(crate) async fn blocs(call: &Call) -> HandlerResult {
             let detail = format!("{error}; raise `threshold` or `min_answers`, or lower `voters`");
             Problem::new(ProblemCode::TooDense, detail)
         })?;
-        Ok(VoterBlocs {
-            blocs,
-            sample: panel.sample.map(VoterSample::from),
-        })
+        Ok(VoterBlocs { blocs, sample: panel.sample.map(VoterSample::from) })
     })
     .await
 }
@@ -296,17 +275,12 @@ pub(crate) async fn timeliness(call: &Call) -> HandlerResult {
     analyse(call, parameters, move |newest| {
         let found = newest.history()?.timeliness();
         let agents = found.voters.into_iter();
-        let list_page = list_page(
-            agents.map(|(id, of)| (id, LatenessFigures::from(of))),
-            &page,
-        )?;
+        let list_page = list_page(agents.map(|(id, of)| (id, LatenessFigures::from(of))), &page)?;
         let proposals = found.open_ms.into_iter();
         Ok(TimelinessReport {
             all: found.all.map(LatenessFigures::from),
             open_ms_median: found.open_ms_median,
-            proposals: proposals
-                .map(|(no, open_ms)| OfProposal::new(no, VotingDuration { open_ms }))
-                .collect(),
+            proposals: proposals.map(|(no, open_ms)| OfProposal::new(no, VotingDuration { open_ms })).collect(),
             agents: list_page.items,
             next_cursor: list_page.next_cursor,
         })
@@ -327,9 +301,7 @@ pub(crate) async fn timeliness(call: &Call) -> HandlerResult {
 )]
 pub(crate) async fn conflicts(call: &Call) -> HandlerResult {
     analyse(call, call.query()?, |newest| {
-        let found = newest
-            .history()?
-            .conflicts(SummaryThresholds::default().minority);
+        let found = newest.history()?.conflicts(SummaryThresholds::default().minority);
         Ok(ConflictFigures::from(found))
     })
     .await
@@ -390,10 +362,7 @@ pub(crate) async fn summary(call: &Call) -> HandlerResult {
     let mut parameters = call.query()?;
     let draw = draw(&mut parameters)?;
     analyse(call, parameters, move |newest| {
-        let terms = SummaryThresholds {
-            answers_min: draw.answers_min,
-            ..SummaryThresholds::default()
-        };
+        let terms = SummaryThresholds { answers_min: draw.answers_min, ..SummaryThresholds::default() };
         let health = query::health(newest.archive)?;
         let detected = query::detected(newest.archive)?;
         let panel = newest.panel(&draw)?;

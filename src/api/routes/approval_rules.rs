@@ -1,8 +1,7 @@
 //! Rules for approvals, and overrides of these rules.
 
 use aegis_answers::approval_rules::{
-    self, ApprovalRule, ApprovalRuleAnswer, ApprovalRuleList, Override, OverrideList, Overrider,
-    RuledRequest,
+    self, ApprovalRule, ApprovalRuleAnswer, ApprovalRuleList, Override, OverrideList, Overrider, RuledRequest,
 };
 use aegis_answers::schema;
 use aegis_ledger::{AgentId, Archive, Name, Principal, Refusal, query};
@@ -31,13 +30,9 @@ pub(crate) async fn list(call: &Call) -> HandlerResult {
         let after = page.after.map(|RuleKey(key)| key);
         let found = query::approval_rules(archive, after.as_deref(), page.limit)?;
         let next = found.next.map(RuleKey);
-        let list_page = ListPage::fill(found.items, next, |(key, rule)| {
-            Ok((RuleKey(key), ApprovalRule::read(archive, rule)?))
-        })?;
-        Ok(ApprovalRuleList {
-            rules: list_page.items,
-            next_cursor: list_page.next_cursor,
-        })
+        let list_page =
+            ListPage::fill(found.items, next, |(key, rule)| Ok((RuleKey(key), ApprovalRule::read(archive, rule)?)))?;
+        Ok(ApprovalRuleList { rules: list_page.items, next_cursor: list_page.next_cursor })
     };
     call.answer(parameters.finish()?, read).await
 }
@@ -69,9 +64,8 @@ pub(crate) async fn read(call: &Call) -> HandlerResult {
     let name: Name = call.param().parse().map_err(|_| unknown())?;
     let mut parameters = call.query()?;
     let requester = parameters.take_parsed("requester", "an agent's id", |id| id.parse().ok())?;
-    let version = parameters.take_parsed("version", "a positive number", |version| {
-        version.parse().ok().filter(|version| *version > 0)
-    })?;
+    let version = parameters
+        .take_parsed("version", "a positive number", |version| version.parse().ok().filter(|version| *version > 0))?;
     let view = call.read(parameters.finish()?).await?;
     let index = view.index;
     let read_access = call.read_access();
@@ -127,13 +121,9 @@ pub(crate) async fn overrides(call: &Call) -> HandlerResult {
         let before = page.after.map(|OverrideKey(key)| key);
         let found = query::overrides(archive, before, page.limit)?;
         let next = found.next.map(OverrideKey);
-        let list_page = ListPage::fill(found.items, next, |(key, record)| {
-            Ok((OverrideKey(key), Override::from(record)))
-        })?;
-        Ok(OverrideList {
-            overrides: list_page.items,
-            next_cursor: list_page.next_cursor,
-        })
+        let list_page =
+            ListPage::fill(found.items, next, |(key, record)| Ok((OverrideKey(key), Override::from(record))))?;
+        Ok(OverrideList { overrides: list_page.items, next_cursor: list_page.next_cursor })
     };
     call.answer(parameters.finish()?, read).await
 }

@@ -5,8 +5,7 @@ use aegis_answers::proposals::{ProposalStepped, ProposalSubmitted};
 use aegis_answers::schema;
 use aegis_ledger::query::{self, ApprovalStatus, ApprovalView, ProposalFilter};
 use aegis_ledger::{
-    AgentId, Archive, ArchiveError, LogIndex, Ordered, ProposalNo, ProposalType, Refusal, Status,
-    Step,
+    AgentId, Archive, ArchiveError, LogIndex, Ordered, ProposalNo, ProposalType, Refusal, Status, Step,
 };
 use http::header::{LOCATION, VARY};
 use http::{HeaderValue, StatusCode};
@@ -62,11 +61,8 @@ pub(crate) async fn ask(call: &Call) -> HandlerResult {
 pub(crate) async fn list(call: &Call) -> HandlerResult {
     let mut parameters = call.query()?;
     let expected = "pending, approved, refused, used, open or all";
-    let selection = parameters.take_parsed("status", expected, |text| {
-        serde_json::from_value(text.into()).ok()
-    })?;
-    let approver =
-        parameters.take_parsed("approver", "an agent's id", |id| id.parse::<AgentId>().ok())?;
+    let selection = parameters.take_parsed("status", expected, |text| serde_json::from_value(text.into()).ok())?;
+    let approver = parameters.take_parsed("approver", "an agent's id", |id| id.parse::<AgentId>().ok())?;
     let page = parameters.page::<ProposalNo>()?;
     let read = move |archive: &dyn Archive| {
         let filter = ProposalFilter {
@@ -79,38 +75,29 @@ pub(crate) async fn list(call: &Call) -> HandlerResult {
         let found = query::proposals(archive, &filter, page.after, page.limit)?;
         let approvals = found.items.into_iter().map(|view| {
             let no = view.record.no;
-            query::approval(archive, no)?.ok_or_else(|| ArchiveError {
-                reason: format!("{no} is an approval and cannot be read as one"),
-            })
+            query::approval(archive, no)?
+                .ok_or_else(|| ArchiveError { reason: format!("{no} is an approval and cannot be read as one") })
         });
         let approvals = approvals.collect::<Result<Vec<_>, _>>()?;
         let list_page = ListPage::fill(approvals, found.next, |approval| {
             Ok((approval.record.no, ApprovalDetails::from(approval)))
         })?;
-        Ok(ApprovalList {
-            approvals: list_page.items,
-            next_cursor: list_page.next_cursor,
-        })
+        Ok(ApprovalList { approvals: list_page.items, next_cursor: list_page.next_cursor })
     };
     call.answer(parameters.finish()?, read).await
 }
 
 /// The statuses of proposals that belong to a selection.
 fn statuses(selection: ApprovalSelection) -> Vec<Status> {
-    let of = |status| {
-        Status::ALL
-            .into_iter()
-            .filter(move |proposal_status| ApprovalStatus::of(*proposal_status) == status)
-    };
+    let of =
+        |status| Status::ALL.into_iter().filter(move |proposal_status| ApprovalStatus::of(*proposal_status) == status);
     match selection {
         // Approvals whose voting has ended stay pending for a moment, until they are certified. They are not listed.
         ApprovalSelection::Pending => vec![Status::Voting],
         ApprovalSelection::Approved => of(ApprovalStatus::Approved).collect(),
         ApprovalSelection::Refused => of(ApprovalStatus::Refused).collect(),
         ApprovalSelection::Used => of(ApprovalStatus::Used).collect(),
-        ApprovalSelection::Open => of(ApprovalStatus::Pending)
-            .chain(of(ApprovalStatus::Approved))
-            .collect(),
+        ApprovalSelection::Open => of(ApprovalStatus::Pending).chain(of(ApprovalStatus::Approved)).collect(),
         ApprovalSelection::All => Vec::new(),
     }
 }
@@ -141,9 +128,7 @@ pub(crate) async fn read(call: &Call) -> HandlerResult {
             .header(LOCATION, page));
     }
     let (view, index) = read_or_wait(call, no).await?;
-    Ok(Reply::json(&ApprovalDetails::from(view))
-        .header(VARY, HeaderValue::from_static("accept"))
-        .at(index))
+    Ok(Reply::json(&ApprovalDetails::from(view)).header(VARY, HeaderValue::from_static("accept")).at(index))
 }
 
 /// Reads the approval. With `wait`, returns once the approval is no longer pending, a further agent has answered, or
@@ -160,8 +145,8 @@ async fn read_or_wait(call: &Call, no: ProposalNo) -> Result<(ApprovalView, LogI
         // Do not return because of the last answer alone: the committee's certificate usually follows at once, and the
         // client needs it.
         let is_counted = view.record.closed.is_some();
-        let is_changed = view.status() != ApprovalStatus::Pending
-            || before.is_some_and(|before| before != answered && !is_counted);
+        let is_changed =
+            view.status() != ApprovalStatus::Pending || before.is_some_and(|before| before != answered && !is_counted);
         if is_changed || !long_poll.wait_for_change(change).await {
             return Ok((view, index));
         }

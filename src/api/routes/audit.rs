@@ -4,9 +4,7 @@ use std::io;
 use std::sync::Arc;
 
 use aegis_answers::ProblemDocument;
-use aegis_answers::audit::{
-    AuditList, AuditLogEntry, AuditVerification, ConsistencyProof, InclusionProof,
-};
+use aegis_answers::audit::{AuditList, AuditLogEntry, AuditVerification, ConsistencyProof, InclusionProof};
 use aegis_crypto::merkle;
 use aegis_http::Holder;
 use aegis_ledger::{Archive, ArchiveError, AuditEntry, query};
@@ -42,15 +40,11 @@ const VERIFICATION_RETRY: std::time::Duration = std::time::Duration::from_secs(2
 )]
 pub(crate) async fn list(call: &Call) -> HandlerResult {
     let mut parameters = call.query()?;
-    let from = parameters.take_parsed("from", "the number of an entry", |text| {
-        text.parse::<u64>().ok()
-    })?;
+    let from = parameters.take_parsed("from", "the number of an entry", |text| text.parse::<u64>().ok())?;
     let page = parameters.page::<AuditSeq>()?;
     let first = match (from, page.after) {
         (Some(_), Some(_)) => {
-            return Err(Problem::invalid_query(
-                "give either `from` or `cursor`, not both",
-            ));
+            return Err(Problem::invalid_query("give either `from` or `cursor`, not both"));
         }
         (Some(from), None) => from,
         (None, Some(AuditSeq(after))) => after.saturating_add(1),
@@ -91,12 +85,7 @@ pub(crate) async fn verify(call: &Call) -> HandlerResult {
     let consistency = call.query()?.finish()?;
     let turn = Arc::clone(&call.edge.verifications)
         .try_acquire_owned()
-        .map_err(|_| {
-            Problem::busy(
-                "another verification is running; try again after a pause",
-                VERIFICATION_RETRY,
-            )
-        })?;
+        .map_err(|_| Problem::busy("another verification is running; try again after a pause", VERIFICATION_RETRY))?;
     // The verification continues if the client disconnects, and blocks others until it ends.
     let read = move |archive: &dyn Archive| {
         let verdict = query::verify_audit(archive);
@@ -159,10 +148,7 @@ fn export_stream(call: &Call, view: LedgerView) -> BoxStream<'static, io::Result
             tracing::error!(%error, "export failed");
             io::Error::other(error)
         })?;
-        let next = page.next.map(|last| Export {
-            next: last.saturating_add(1),
-            ..export
-        });
+        let next = page.next.map(|last| Export { next: last.saturating_add(1), ..export });
         let mut lines = Vec::new();
         for entry in page.items {
             serde_json::to_writer(&mut lines, &AuditLogEntry::from(entry))?;
@@ -230,16 +216,13 @@ fn inclusion(archive: &dyn Archive, entry: u64, size: u64) -> Result<InclusionPr
         size,
         leaf_hash: merkle::leaf_hash(leaf.hash.as_bytes()),
         root: query::tree_root(archive, size)?.ok_or_else(|| missing_in_tree("root of", size))?,
-        proof: query::inclusion_proof(archive, entry, size)?
-            .ok_or_else(|| missing_in_tree("proof of entry", entry))?,
+        proof: query::inclusion_proof(archive, entry, size)?.ok_or_else(|| missing_in_tree("proof of entry", entry))?,
     })
 }
 
 /// The error for data of the transparency log that is missing, although the log has enough entries.
 fn missing_in_tree(what: &str, number: u64) -> ArchiveError {
-    ArchiveError {
-        reason: format!("the transparency log has no {what} {number}"),
-    }
+    ArchiveError { reason: format!("the transparency log has no {what} {number}") }
 }
 
 /// Prove that the transparency log only grew
@@ -281,8 +264,7 @@ pub(crate) async fn consistency(call: &Call) -> HandlerResult {
         if from > to {
             return Err(above_maximum("from", from, to));
         }
-        let root =
-            |size| query::tree_root(archive, size)?.ok_or_else(|| missing_in_tree("root of", size));
+        let root = |size| query::tree_root(archive, size)?.ok_or_else(|| missing_in_tree("root of", size));
         let proof = query::consistency_proof(archive, from, to)?;
         Ok(ConsistencyProof {
             from,
@@ -307,17 +289,13 @@ fn required(parameters: &mut Query<'_>, name: &str, expected: &str) -> Result<u6
 }
 
 fn above_maximum(name: &str, value: u64, max: u64) -> Problem {
-    Problem::out_of_range(format!(
-        "`{name}` is {value}, but it must be from 0 to {max}"
-    ))
+    Problem::out_of_range(format!("`{name}` is {value}, but it must be from 0 to {max}"))
 }
 
 fn no_entry(entry: u64, size: u64) -> Problem {
     Problem::out_of_range(match size.checked_sub(1) {
         Some(last) => {
-            format!(
-                "`entry` is {entry}, but in a log of {size} entries it must be from 0 to {last}"
-            )
+            format!("`entry` is {entry}, but in a log of {size} entries it must be from 0 to {last}")
         }
         None => "a log with 0 entries has nothing to prove; give a larger `size`, or try \
                  again once there are audit entries"

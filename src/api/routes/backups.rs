@@ -61,14 +61,8 @@ pub(crate) async fn snapshot(call: &Call) -> HandlerResult {
             record_backup();
         }
     });
-    let reply = Reply::stream(
-        "application/octet-stream",
-        Some(snapshot.len),
-        stream.boxed(),
-    );
-    Ok(reply
-        .header(HeaderName::from_static("repr-digest"), digest)
-        .at(snapshot.index))
+    let reply = Reply::stream("application/octet-stream", Some(snapshot.len), stream.boxed());
+    Ok(reply.header(HeaderName::from_static("repr-digest"), digest).at(snapshot.index))
 }
 
 /// Stream a snapshot
@@ -138,9 +132,7 @@ pub(crate) async fn draft_deletions(call: &Call) -> HandlerResult {
     call.query()?.finish()?;
     let view = call.backend().view(Consistency::Stale).await?;
     let level = query::core(&*view.archive)?.level;
-    let lines = Arc::clone(call.backend().drafting())
-        .deletions(level)
-        .await?;
+    let lines = Arc::clone(call.backend().drafting()).deletions(level).await?;
     Ok(download(lines.map_ok(Bytes::from)))
 }
 

@@ -41,18 +41,13 @@ pub(crate) async fn write(call: &Call) -> HandlerResult {
     let (terms, form) = open_vote(call, &*view.archive, no)?;
     let request: BallotTextRequest = call.json()?;
     let is_weighted = terms.method == Method::ConfidenceWeighted;
-    let default = if is_weighted {
-        WEIGHTED_CONFIDENCE
-    } else {
-        Ppb::ONE
-    };
+    let default = if is_weighted { WEIGHTED_CONFIDENCE } else { Ppb::ONE };
     let confidence = confidence(request.confidence.as_ref(), default)?;
     let reason = request.justification.as_deref();
     if is_weighted && lacks_reason(confidence, reason) {
         return Err(Problem::invalid_field("justification", needed_reason()));
     }
-    let voter = query::agent(&*view.archive, &request.agent)?
-        .ok_or_else(|| Refusal::unknown_agent(&request.agent))?;
+    let voter = query::agent(&*view.archive, &request.agent)?.ok_or_else(|| Refusal::unknown_agent(&request.agent))?;
     let kid = signing_key(&voter, request.kid)?;
     // Two different ballots with the same `seq` would be evidence against the voter.
     let now_us = call.backend().now().0 * 1_000 + random()? % 1_000;

@@ -8,17 +8,16 @@ use std::io;
 use std::sync::Arc;
 
 use aegis_answers::bundle::{
-    Bundle, BundleAuthor, BundleBallot, BundleCheckpoint, BundleElector, BundleEvidence, BundleKey,
-    BundleMeeting, BundleMeetingEntry, BundleOmission, BundleRuling, BundleTerms, VERSION,
+    Bundle, BundleAuthor, BundleBallot, BundleCheckpoint, BundleElector, BundleEvidence, BundleKey, BundleMeeting,
+    BundleMeetingEntry, BundleOmission, BundleRuling, BundleTerms, VERSION,
 };
 use aegis_answers::proposals::BundleDecryption;
 use aegis_crypto::{Jws, Kid, Typ};
 use aegis_http::Holder;
 use aegis_ledger::meetings::Meeting;
 use aegis_ledger::{
-    AgentId, AgentKey, Archive, ArchiveError, CheckedBallot, CheckedOrder, Epoch, EvidenceKind,
-    LogIndex, OrderAuthor, Ordinal, Outcome, Principal, ProposalNo, ProposalRecord,
-    STATEMENT_BYTES_MAX, position_in_round, query,
+    AgentId, AgentKey, Archive, ArchiveError, CheckedBallot, CheckedOrder, Epoch, EvidenceKind, LogIndex, OrderAuthor,
+    Ordinal, Outcome, Principal, ProposalNo, ProposalRecord, STATEMENT_BYTES_MAX, position_in_round, query,
 };
 use bytes::Bytes;
 use futures::StreamExt as _;
@@ -68,16 +67,8 @@ pub(super) fn begin(
     archive: &dyn Archive,
     request: BundleRequest,
 ) -> Result<BundleHead, ArchiveError> {
-    let BundleRequest {
-        proposal: no,
-        ordinal,
-        certificate,
-        justifications,
-        author_signature,
-    } = request;
-    let lacks = |what: &str| ArchiveError {
-        reason: format!("{no} is certified but has no {what}"),
-    };
+    let BundleRequest { proposal: no, ordinal, certificate, justifications, author_signature } = request;
+    let lacks = |what: &str| ArchiveError { reason: format!("{no} is certified but has no {what}") };
     let genesis = service.backend.genesis();
     let closing = query::closing(archive, ordinal)?.ok_or_else(|| lacks("closing"))?;
     let view = query::proposal(archive, no)?.ok_or_else(|| lacks("record"))?;
@@ -98,11 +89,7 @@ pub(super) fn begin(
     let mut omitted = Vec::new();
     for ballot in query::omissions(archive, ordinal)? {
         let (_, key) = signer(archive, &ballot.jws)?;
-        omitted.push(BundleOmission {
-            seat: ballot.seat.0,
-            jws: ballot.jws,
-            key,
-        });
+        omitted.push(BundleOmission { seat: ballot.seat.0, jws: ballot.jws, key });
     }
     let text = |bytes: Vec<u8>, what: &str| String::from_utf8(bytes).map_err(|_| lacks(what));
     let departures = query::counted_departures(archive, ordinal, &closing)?;
@@ -123,10 +110,7 @@ pub(super) fn begin(
         ruling: ruling(archive, ordinal)?,
         decryption: decryption(archive, ordinal)?,
         departures: departures.into_iter().map(Into::into).collect(),
-        meeting: match record
-            .meeting()
-            .filter(|_| closing.outcome != Outcome::Cancelled)
-        {
+        meeting: match record.meeting().filter(|_| closing.outcome != Outcome::Cancelled) {
             Some((id, terms)) => {
                 let found = query::meeting(archive, id)?.ok_or_else(|| lacks("meeting"))?;
                 Some(meeting_log(archive, &found.meeting, terms.entries)?)
@@ -204,17 +188,8 @@ fn checkpoint(
 
 /// Streams the bundle. The next piece is read when the client has received the previous one. Each piece reflects at
 /// least the log index `index`.
-pub(super) fn stream(
-    call: &Call,
-    bundle: BundleHead,
-    index: LogIndex,
-) -> BoxStream<'static, io::Result<Bytes>> {
-    pieces(
-        Arc::clone(call.service()),
-        call.identity.holder(),
-        bundle,
-        index,
-    )
+pub(super) fn stream(call: &Call, bundle: BundleHead, index: LogIndex) -> BoxStream<'static, io::Result<Bytes>> {
+    pieces(Arc::clone(call.service()), call.identity.holder(), bundle, index)
 }
 
 /// Like [`stream`], for a bundle that is a part of a longer answer. The caller's right to read it was checked before.
@@ -224,13 +199,8 @@ pub(super) async fn later(
     request: BundleRequest,
     index: LogIndex,
 ) -> io::Result<BoxStream<'static, io::Result<Bytes>>> {
-    let (view, reader) = (
-        view_from(&service, index).await.map_err(cut_short)?,
-        Arc::clone(&service),
-    );
-    let head = service.off_thread(caller.clone(), view, move |archive| {
-        Ok(begin(&reader, archive, request)?)
-    });
+    let (view, reader) = (view_from(&service, index).await.map_err(cut_short)?, Arc::clone(&service));
+    let head = service.off_thread(caller.clone(), view, move |archive| Ok(begin(&reader, archive, request)?));
     let head = head.await.map_err(cut_short)?;
     Ok(pieces(service, caller, head, index))
 }
@@ -253,10 +223,7 @@ fn pieces(
             let Some(position) = position else {
                 return Ok(None);
             };
-            read_piece(service, caller, arrays, position, index)
-                .await
-                .map(Some)
-                .map_err(cut_short)
+            read_piece(service, caller, arrays, position, index).await.map(Some).map_err(cut_short)
         }
     });
     stream::iter([Ok(Bytes::from(head))]).chain(pieces).boxed()
@@ -265,9 +232,7 @@ fn pieces(
 async fn view_from(service: &Service, index: LogIndex) -> Result<LedgerView, Problem> {
     let view = service.backend.view(Consistency::Stale).await?;
     match view.index < index {
-        true => Err(Problem::internal(
-            "this node's state is older than at the beginning of the bundle",
-        )),
+        true => Err(Problem::internal("this node's state is older than at the beginning of the bundle")),
         false => Ok(view),
     }
 }
@@ -281,9 +246,7 @@ async fn read_piece(
 ) -> Result<(Bytes, Option<ArrayPosition>), Problem> {
     let view = view_from(&service, index).await?;
     let reader = Arc::clone(&service);
-    let read = service.off_thread(caller, view, move |archive| {
-        Ok(arrays.write(&reader, archive, position)?)
-    });
+    let read = service.off_thread(caller, view, move |archive| Ok(arrays.write(&reader, archive, position)?));
     read.await
 }
 
@@ -324,10 +287,7 @@ impl ArrayPosition {
     const FIRST: Self = Self::before(Array::Changes(1));
 
     const fn before(array: Array) -> Self {
-        Self {
-            array,
-            is_open: false,
-        }
+        Self { array, is_open: false }
     }
 
     /// The beginning of the array after this one.
@@ -361,8 +321,7 @@ struct BundlePiece {
 
 impl BundlePiece {
     fn open(&mut self, name: &str) {
-        self.text
-            .extend_from_slice(format!("\"{name}\":[").as_bytes());
+        self.text.extend_from_slice(format!("\"{name}\":[").as_bytes());
         self.needs_comma = false;
     }
 
@@ -391,10 +350,7 @@ impl Arrays {
         archive: &dyn Archive,
         mut position: ArrayPosition,
     ) -> Result<(Bytes, Option<ArrayPosition>), ArchiveError> {
-        let mut piece = BundlePiece {
-            needs_comma: position.is_open,
-            ..BundlePiece::default()
-        };
+        let mut piece = BundlePiece { needs_comma: position.is_open, ..BundlePiece::default() };
         loop {
             if !position.is_open {
                 piece.open(position.array.name());
@@ -402,10 +358,7 @@ impl Arrays {
             let following = ArrayPosition::following(&position.array);
             let rest = self.write_array(service, archive, position.array, &mut piece)?;
             let next = match rest {
-                Some(array) => Some(ArrayPosition {
-                    array,
-                    is_open: true,
-                }),
+                Some(array) => Some(ArrayPosition { array, is_open: true }),
                 None => {
                     piece.close(if following.is_some() { "]," } else { "]}" });
                     following
@@ -427,18 +380,14 @@ impl Arrays {
         piece: &mut BundlePiece,
     ) -> Result<Option<Array>, ArchiveError> {
         Ok(match array {
-            Array::Changes(epoch) => self
-                .write_change(service, archive, epoch, piece)?
-                .map(Array::Changes),
-            Array::Electors(first) => self
-                .write_electors(archive, first, piece)?
-                .map(Array::Electors),
-            Array::Ballots(after) => self
-                .write_ballots(archive, after, piece)?
-                .map(|after| Array::Ballots(Some(after))),
-            Array::Evidence(after) => self
-                .write_evidence(archive, after, piece)?
-                .map(|after| Array::Evidence(Some(after))),
+            Array::Changes(epoch) => self.write_change(service, archive, epoch, piece)?.map(Array::Changes),
+            Array::Electors(first) => self.write_electors(archive, first, piece)?.map(Array::Electors),
+            Array::Ballots(after) => {
+                self.write_ballots(archive, after, piece)?.map(|after| Array::Ballots(Some(after)))
+            }
+            Array::Evidence(after) => {
+                self.write_evidence(archive, after, piece)?.map(|after| Array::Evidence(Some(after)))
+            }
         })
     }
 
@@ -455,9 +404,8 @@ impl Arrays {
             return Ok(None);
         }
         let genesis = service.backend.genesis();
-        let committee = query::committee(archive, genesis, epoch)?.ok_or_else(|| ArchiveError {
-            reason: format!("epoch {epoch} of the committee is missing"),
-        })?;
+        let committee = query::committee(archive, genesis, epoch)?
+            .ok_or_else(|| ArchiveError { reason: format!("epoch {epoch} of the committee is missing") })?;
         if let Some(certificate) = query::committee_certificate(archive, genesis, &committee)? {
             piece.push(&certificate);
         }
@@ -502,11 +450,7 @@ impl Arrays {
                 false => None,
             };
             let (_, key) = signer(archive, &record.jws)?;
-            piece.push(&BundleBallot {
-                jws: record.jws,
-                key,
-                justification,
-            });
+            piece.push(&BundleBallot { jws: record.jws, key, justification });
             after = Some(vote.number);
         }
         Ok(page.next)
@@ -550,21 +494,16 @@ pub(super) fn meeting_log(
     meeting: &Meeting,
     entries: u32,
 ) -> Result<BundleMeeting, ArchiveError> {
-    let log = query::meeting_log(archive, meeting, 0..entries)?
-        .into_iter()
-        .map(|entry| {
-            let key = entry
-                .signer()
-                .map(|(agent, kid)| key_of(archive, agent, &kid))
-                .transpose()?;
-            Ok(BundleMeetingEntry {
-                time_ms: entry.at.0,
-                document: entry.event.document(),
-                by: entry.by,
-                statement: entry.statement,
-                key,
-            })
-        });
+    let log = query::meeting_log(archive, meeting, 0..entries)?.into_iter().map(|entry| {
+        let key = entry.signer().map(|(agent, kid)| key_of(archive, agent, &kid)).transpose()?;
+        Ok(BundleMeetingEntry {
+            time_ms: entry.at.0,
+            document: entry.event.document(),
+            by: entry.by,
+            statement: entry.statement,
+            key,
+        })
+    });
     Ok(BundleMeeting {
         space: meeting.basis.space.clone(),
         rules: meeting.basis.rules.to_canonical(),
@@ -574,10 +513,7 @@ pub(super) fn meeting_log(
 }
 
 /// The decryption that led to a closing, if there is one.
-fn decryption(
-    archive: &dyn Archive,
-    ordinal: Ordinal,
-) -> Result<Option<BundleDecryption>, ArchiveError> {
+fn decryption(archive: &dyn Archive, ordinal: Ordinal) -> Result<Option<BundleDecryption>, ArchiveError> {
     let Some(decryption) = query::decryption(archive, ordinal)? else {
         return Ok(None);
     };
@@ -595,9 +531,7 @@ fn ruling(archive: &dyn Archive, ordinal: Ordinal) -> Result<Option<BundleRuling
     let Some(ruling) = query::ruling(archive, ordinal)? else {
         return Ok(None);
     };
-    let unreadable = |reason: String| ArchiveError {
-        reason: format!("the ruling of closing {ordinal}: {reason}"),
-    };
+    let unreadable = |reason: String| ArchiveError { reason: format!("the ruling of closing {ordinal}: {reason}") };
     let statement = ruling.statement;
     let statement = statement.ok_or_else(|| unreadable("nobody has signed it".to_owned()))?;
     let order = CheckedOrder::parse(&statement).map_err(|error| unreadable(error.to_string()))?;
@@ -605,57 +539,36 @@ fn ruling(archive: &dyn Archive, ordinal: Ordinal) -> Result<Option<BundleRuling
         return Err(unreadable("no agent has signed it".to_owned()));
     };
     let key = key_of(archive, arbiter, order.statement.kid())?;
-    Ok(Some(BundleRuling {
-        document: ruling.document,
-        statement,
-        key,
-    }))
+    Ok(Some(BundleRuling { document: ruling.document, statement, key }))
 }
 
 /// The signature of a proposal's author, if the ledger has one.
-pub(super) fn author(
-    archive: &dyn Archive,
-    record: &ProposalRecord,
-) -> Result<Option<BundleAuthor>, ArchiveError> {
-    let (Some(statement), Principal::Agent(id)) =
-        (query::author_signature(archive, record.no)?, &record.author)
-    else {
+pub(super) fn author(archive: &dyn Archive, record: &ProposalRecord) -> Result<Option<BundleAuthor>, ArchiveError> {
+    let (Some(statement), Principal::Agent(id)) = (query::author_signature(archive, record.no)?, &record.author) else {
         return Ok(None);
     };
-    let signed = Jws::parse(&statement, Typ::PROPOSAL, STATEMENT_BYTES_MAX).map_err(|error| {
-        ArchiveError {
-            reason: format!("the signature of {} cannot be read: {error}", record.no),
-        }
-    })?;
+    let signed = Jws::parse(&statement, Typ::PROPOSAL, STATEMENT_BYTES_MAX)
+        .map_err(|error| ArchiveError { reason: format!("the signature of {} cannot be read: {error}", record.no) })?;
     // The key of a guest is deleted with it, unless it has voted.
     let key = query::named_key(archive, id, signed.kid())?.map(bundle_key);
     Ok(key.map(|key| BundleAuthor { statement, key }))
 }
 
 /// The voter of a stored ballot, and the key that signed it.
-pub(super) fn signer(
-    archive: &dyn Archive,
-    jws: &str,
-) -> Result<(AgentId, BundleKey), ArchiveError> {
-    let ballot = CheckedBallot::parse(jws).map_err(|refusal| ArchiveError {
-        reason: format!("a stored ballot cannot be read: {refusal}"),
-    })?;
+pub(super) fn signer(archive: &dyn Archive, jws: &str) -> Result<(AgentId, BundleKey), ArchiveError> {
+    let ballot = CheckedBallot::parse(jws)
+        .map_err(|refusal| ArchiveError { reason: format!("a stored ballot cannot be read: {refusal}") })?;
     let key = key_of(archive, &ballot.voter, &ballot.kid)?;
     Ok((ballot.voter, key))
 }
 
 /// The present or former key of an agent with this thumbprint.
 fn key_of(archive: &dyn Archive, voter: &AgentId, kid: &Kid) -> Result<BundleKey, ArchiveError> {
-    let key = query::named_key(archive, voter, kid)?.ok_or_else(|| ArchiveError {
-        reason: format!("key {kid} of {voter} signed a ballot but is not on disk"),
-    })?;
+    let key = query::named_key(archive, voter, kid)?
+        .ok_or_else(|| ArchiveError { reason: format!("key {kid} of {voter} signed a ballot but is not on disk") })?;
     Ok(bundle_key(key))
 }
 
 fn bundle_key(key: AgentKey) -> BundleKey {
-    BundleKey {
-        public_key: key.key,
-        attestation: key.attestation,
-        proof: key.proof,
-    }
+    BundleKey { public_key: key.key, attestation: key.attestation, proof: key.proof }
 }

@@ -5,9 +5,7 @@ use std::sync::Arc;
 use aegis_answers::bundle::Bundle;
 use aegis_answers::{ProblemDocument, schema};
 use aegis_crypto::Digest;
-use aegis_ledger::{
-    Archive, Genesis, Ordinal, ProblemCode, ProposalNo, ProposalRecord, Refusal, Status, query,
-};
+use aegis_ledger::{Archive, Genesis, Ordinal, ProblemCode, ProposalNo, ProposalRecord, Refusal, Status, query};
 use http::header::{ACCEPT, VARY};
 use http::{HeaderMap, HeaderValue};
 
@@ -28,10 +26,7 @@ const DSSE: &str = "application/vnd.dsse.envelope.v1+json";
 /// The round of a proposal.
 #[derive(IntoParams)]
 #[into_params(parameter_in = Query)]
-#[expect(
-    dead_code,
-    reason = "its fields describe parameters that `Query` reads"
-)]
+#[expect(dead_code, reason = "its fields describe parameters that `Query` reads")]
 struct OfRound {
     /// The number of the round, from 1; the last round if absent.
     #[param(minimum = 1)]
@@ -89,14 +84,8 @@ pub(crate) async fn certificate(call: &Call) -> HandlerResult {
             Err(_) => consistency = Consistency::Stale,
         }
     };
-    let content_type = if accepts_media_type(&call.head.headers, DSSE) {
-        DSSE
-    } else {
-        "application/json"
-    };
-    Ok(Reply::bytes(content_type, envelope)
-        .header(VARY, HeaderValue::from_static("accept"))
-        .at(index))
+    let content_type = if accepts_media_type(&call.head.headers, DSSE) { DSSE } else { "application/json" };
+    Ok(Reply::bytes(content_type, envelope).header(VARY, HeaderValue::from_static("accept")).at(index))
 }
 
 /// Returns true if the client's `Accept` header names this media type.
@@ -111,9 +100,8 @@ pub(super) fn accepts_media_type(headers: &HeaderMap, media_type: &str) -> bool 
 
 /// Reads the parameter `round`. `None` stands for the last round.
 fn round(parameters: &mut Query<'_>) -> Result<Option<u32>, Problem> {
-    parameters.take_parsed("round", "the number of a round, from 1", |text| {
-        text.parse().ok().filter(|round| *round > 0)
-    })
+    parameters
+        .take_parsed("round", "the number of a round, from 1", |text| text.parse().ok().filter(|round| *round > 0))
 }
 
 /// Finds the certificate for a round of a proposal, or the reason why there is none.
@@ -140,11 +128,9 @@ fn find_certificate(
     }
     match query::certificate(archive, ordinal)? {
         Some(envelope) => Ok((ordinal, envelope)),
-        None if view.is_hidden && view.record.status == Status::Cancelled => {
-            Err(Problem::not_certified(format!(
-                "{no} was cancelled while its answers were hidden, so its certificate and its ballots stay hidden"
-            )))
-        }
+        None if view.is_hidden && view.record.status == Status::Cancelled => Err(Problem::not_certified(format!(
+            "{no} was cancelled while its answers were hidden, so its certificate and its ballots stay hidden"
+        ))),
         None => Err(not_certified_yet(no, ordinal)),
     }
 }
@@ -248,17 +234,11 @@ pub(crate) async fn bundle(call: &Call) -> HandlerResult {
     let author_signature = parameters.flag("author_signature")?;
     let view = call.read(parameters.finish()?).await?;
     let index = view.index;
-    let request = bundle_request(call.backend().genesis(), &*view.archive, no, round)
-        .map_err(|problem| problem.at(index))?;
-    let request = BundleRequest {
-        justifications,
-        author_signature,
-        ..request
-    };
+    let request =
+        bundle_request(call.backend().genesis(), &*view.archive, no, round).map_err(|problem| problem.at(index))?;
+    let request = BundleRequest { justifications, author_signature, ..request };
     let service = Arc::clone(call.service());
-    let bundle = call.off_thread(view, move |archive| {
-        Ok(bundle::begin(&service, archive, request)?)
-    });
+    let bundle = call.off_thread(view, move |archive| Ok(bundle::begin(&service, archive, request)?));
     let stream = bundle::stream(call, bundle.await?, index);
     Ok(Reply::stream("application/json", None, stream).at(index))
 }
@@ -272,16 +252,9 @@ pub(super) fn bundle_request(
 ) -> Result<BundleRequest, Problem> {
     let (ordinal, certificate) = find_certificate(genesis, archive, no, round)?;
     let document = stored_document(archive, no)?;
-    if query::proposal(archive, no)?.is_some_and(|view| view.record.digest != Digest::of(&document))
-    {
+    if query::proposal(archive, no)?.is_some_and(|view| view.record.digest != Digest::of(&document)) {
         return Err(Problem::erased(no));
     }
     require_bundle(archive, no)?;
-    Ok(BundleRequest {
-        proposal: no,
-        ordinal,
-        certificate,
-        justifications: false,
-        author_signature: false,
-    })
+    Ok(BundleRequest { proposal: no, ordinal, certificate, justifications: false, author_signature: false })
 }

@@ -3,9 +3,8 @@
 use std::time::Duration;
 
 use aegis_answers::cluster::{
-    AutopilotStatus, ComparisonReceipt, HoldLevelRequest, Leadership, MemberRole,
-    MembershipChanged, NewLearner, NodeAddresses, PromoteRequest, RaiseLevelRequest,
-    TablesComparison, TransferRequest,
+    AutopilotStatus, ComparisonReceipt, HoldLevelRequest, Leadership, MemberRole, MembershipChanged, NewLearner,
+    NodeAddresses, PromoteRequest, RaiseLevelRequest, TablesComparison, TransferRequest,
 };
 use aegis_ledger::{Command, Principal};
 use http::StatusCode;
@@ -34,17 +33,13 @@ const TRANSFER_MAX: Duration = Duration::from_secs(25);
 )]
 pub(crate) async fn transfer_leader(call: &Call) -> HandlerResult {
     let request: TransferRequest = call.json()?;
-    let deadline = request
-        .timeout_ms
-        .map_or(TRANSFER_DEFAULT, Duration::from_millis);
+    let deadline = request.timeout_ms.map_or(TRANSFER_DEFAULT, Duration::from_millis);
     if deadline.is_zero() || deadline > TRANSFER_MAX {
         let reason = format!("it must be from 1 to {}", TRANSFER_MAX.as_millis());
         return Err(Problem::invalid_field("timeout_ms", reason));
     }
     let backend = call.backend();
-    let leadership = backend
-        .transfer_leader(call.caller().credential(), request.to, deadline)
-        .await?;
+    let leadership = backend.transfer_leader(call.caller().credential(), request.to, deadline).await?;
     Ok(Reply::json(&leadership))
 }
 
@@ -64,16 +59,9 @@ pub(crate) async fn transfer_leader(call: &Call) -> HandlerResult {
 )]
 pub(crate) async fn add_learner(call: &Call) -> HandlerResult {
     let learner: NewLearner = call.json()?;
-    let standby = call
-        .query()?
-        .take_parsed("standby", "true or false", |it| it.parse().ok())?;
-    let body = MembershipChanged {
-        id: learner.id,
-        role: MemberRole::Learner,
-    };
-    call.service()
-        .add_learner(call.caller().credential(), learner, standby)
-        .await?;
+    let standby = call.query()?.take_parsed("standby", "true or false", |it| it.parse().ok())?;
+    let body = MembershipChanged { id: learner.id, role: MemberRole::Learner };
+    call.service().add_learner(call.caller().credential(), learner, standby).await?;
     Ok(Reply::json(&body).status(StatusCode::CREATED))
 }
 
@@ -92,13 +80,8 @@ pub(crate) async fn add_learner(call: &Call) -> HandlerResult {
 )]
 pub(crate) async fn promote(call: &Call) -> HandlerResult {
     let PromoteRequest { id } = call.json()?;
-    call.service()
-        .promote(call.caller().credential(), id, is_forced(call)?)
-        .await?;
-    Ok(Reply::json(&MembershipChanged {
-        id,
-        role: MemberRole::Voter,
-    }))
+    call.service().promote(call.caller().credential(), id, is_forced(call)?).await?;
+    Ok(Reply::json(&MembershipChanged { id, role: MemberRole::Voter }))
 }
 
 /// Change a member's address
@@ -117,9 +100,7 @@ pub(crate) async fn promote(call: &Call) -> HandlerResult {
 )]
 pub(crate) async fn relocate(call: &Call) -> HandlerResult {
     let addresses: NodeAddresses = call.json()?;
-    call.service()
-        .relocate(call.caller().credential(), call.node()?, addresses)
-        .await?;
+    call.service().relocate(call.caller().credential(), call.node()?, addresses).await?;
     Ok(Reply::no_content())
 }
 
@@ -138,9 +119,7 @@ pub(crate) async fn relocate(call: &Call) -> HandlerResult {
 )]
 pub(crate) async fn remove(call: &Call) -> HandlerResult {
     let is_forced = is_forced(call)?;
-    call.service()
-        .remove(call.caller().credential(), call.node()?, is_forced)
-        .await?;
+    call.service().remove(call.caller().credential(), call.node()?, is_forced).await?;
     Ok(Reply::no_content())
 }
 
@@ -159,9 +138,7 @@ pub(crate) async fn remove(call: &Call) -> HandlerResult {
 )]
 pub(crate) async fn trust(call: &Call) -> HandlerResult {
     let member = call.query()?.member()?;
-    call.backend()
-        .trust(call.caller().credential(), call.node()?, member)
-        .await?;
+    call.backend().trust(call.caller().credential(), call.node()?, member).await?;
     Ok(Reply::no_content())
 }
 
@@ -180,9 +157,7 @@ pub(crate) async fn trust(call: &Call) -> HandlerResult {
 )]
 pub(crate) async fn raise_level(call: &Call) -> HandlerResult {
     let RaiseLevelRequest { without } = call.json()?;
-    call.backend()
-        .raise_level(call.caller().credential(), without)
-        .await?;
+    call.backend().raise_level(call.caller().credential(), without).await?;
     Ok(Reply::no_content())
 }
 
@@ -201,9 +176,7 @@ pub(crate) async fn raise_level(call: &Call) -> HandlerResult {
 )]
 pub(crate) async fn hold_level(call: &Call) -> HandlerResult {
     let HoldLevelRequest { hold } = call.json()?;
-    call.backend()
-        .hold_level(call.caller().credential(), hold)
-        .await?;
+    call.backend().hold_level(call.caller().credential(), hold).await?;
     Ok(Reply::no_content())
 }
 
@@ -242,8 +215,7 @@ pub(crate) async fn compare(call: &Call) -> HandlerResult {
 pub(crate) async fn comparison(call: &Call) -> HandlerResult {
     call.query()?.finish()?;
     let index = call.param().parse();
-    let index =
-        index.map_err(|_| Problem::invalid_field("id", "it must be the index of a log entry"))?;
+    let index = index.map_err(|_| Problem::invalid_field("id", "it must be the index of a log entry"))?;
     Ok(Reply::json(&call.backend().comparison(index).await?))
 }
 

@@ -5,14 +5,12 @@ use std::sync::Arc;
 
 use aegis_answers::ProblemDocument;
 use aegis_answers::committee::{
-    CommitteeEvidence, CommitteeEvidenceList, CommitteeOverview, FoundingDraft, JointKeyCounts,
-    SeatStatus, Watermarks,
+    CommitteeEvidence, CommitteeEvidenceList, CommitteeOverview, FoundingDraft, JointKeyCounts, SeatStatus, Watermarks,
 };
 use aegis_answers::schema::FoundingRequest;
 use aegis_crypto::{Digest, SeatCount, SeatNo};
 use aegis_ledger::{
-    Archive, ArchiveError, Command, CommitteeRecord, FoundingFile, KeyStage, Ordinal, ProblemCode,
-    query,
+    Archive, ArchiveError, Command, CommitteeRecord, FoundingFile, KeyStage, Ordinal, ProblemCode, query,
 };
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
@@ -61,9 +59,7 @@ use crate::server::reply::{HandlerResult, Reply};
 )]
 pub(crate) async fn read(call: &Call) -> HandlerResult {
     let mut parameters = call.query()?;
-    let epoch = parameters.take_parsed("epoch", "the number of an epoch", |text| {
-        text.parse::<u64>().ok()
-    })?;
+    let epoch = parameters.take_parsed("epoch", "the number of an epoch", |text| text.parse::<u64>().ok())?;
     // Changes of the committee are decided in the space `default`, but all spaces need their certificates.
     let view = call.read_unfiltered(parameters.finish()?).await?;
     let backend = call.backend();
@@ -74,10 +70,7 @@ pub(crate) async fn read(call: &Call) -> HandlerResult {
     let record = match epoch {
         None => newest,
         Some(epoch) => query::committee(archive, genesis, epoch)?.ok_or_else(|| {
-            let detail = format!(
-                "epoch {epoch} has not begun; the newest is epoch {}",
-                newest.epoch
-            );
+            let detail = format!("epoch {epoch} has not begun; the newest is epoch {}", newest.epoch);
             Problem::new(ProblemCode::UnknownEpoch, detail)
         })?,
     };
@@ -111,20 +104,16 @@ fn overview(
         held.map(|(node, _)| *node)
     };
     let standing = standing.filter(|standing| standing.epoch == record.epoch);
-    let committed: BTreeMap<SeatNo, Ordinal> = standing
-        .map(|standing| standing.committed.iter().copied().collect())
-        .unwrap_or_default();
-    let members = seats
-        .iter()
-        .zip(record.seats)
-        .map(|(seat, member)| SeatStatus {
-            seat: seat.0,
-            name: member.name,
-            kid: member.public_key.public_key().kid(),
-            public_key: member.public_key,
-            committed: committed.get(&seat).map(|ordinal| ordinal.0),
-            node: holder(seat),
-        });
+    let committed: BTreeMap<SeatNo, Ordinal> =
+        standing.map(|standing| standing.committed.iter().copied().collect()).unwrap_or_default();
+    let members = seats.iter().zip(record.seats).map(|(seat, member)| SeatStatus {
+        seat: seat.0,
+        name: member.name,
+        kid: member.public_key.public_key().kid(),
+        public_key: member.public_key,
+        committed: committed.get(&seat).map(|ordinal| ordinal.0),
+        node: holder(seat),
+    });
     CommitteeOverview {
         epoch: record.epoch,
         since: record.since.0,
@@ -139,14 +128,9 @@ fn overview(
         view: standing.map(|standing| standing.view),
         primary: standing.map(|standing| standing.primary.0),
         changing_view: standing.map(|standing| standing.changing_view),
-        watermarks: standing.map(|standing| Watermarks {
-            low: standing.low.0,
-            high: standing.high.0,
-        }),
+        watermarks: standing.map(|standing| Watermarks { low: standing.low.0, high: standing.high.0 }),
         certified_through: standing.map(|standing| standing.certified_through.0),
-        stable_checkpoint: standing
-            .and_then(PublishedCheckpoint::newest)
-            .map(|published| published.ordinal.0),
+        stable_checkpoint: standing.and_then(PublishedCheckpoint::newest).map(|published| published.ordinal.0),
     }
 }
 
@@ -166,19 +150,14 @@ fn joint_key_counts(
     committee: &CommitteeRecord,
 ) -> Result<Option<JointKeyCounts>, ArchiveError> {
     let keys = query::joint_keys(archive)?;
-    let in_use = keys
-        .iter()
-        .filter(|key| matches!(key.stage, KeyStage::Used(_)));
+    let in_use = keys.iter().filter(|key| matches!(key.stage, KeyStage::Used(_)));
     let everybody = (committee.epoch, committee.seats.len());
     let lacking = keys
         .iter()
         .filter(|key| matches!(key.stage, KeyStage::Used(_) | KeyStage::Signing))
         .filter(|key| (key.id.epoch, key.confirmations.len()) != everybody);
     Ok((!keys.is_empty()).then(|| JointKeyCounts {
-        ready: keys
-            .iter()
-            .filter(|key| key.stage == KeyStage::Ready)
-            .count(),
+        ready: keys.iter().filter(|key| key.stage == KeyStage::Ready).count(),
         in_use: in_use.count(),
         has_signing_key: keys.iter().any(|key| key.stage == KeyStage::Signing),
         lacking_shares: lacking.count(),
@@ -231,11 +210,7 @@ pub(crate) async fn found(call: &Call) -> HandlerResult {
     let principal = call.require_administrator().await?;
     let file: FoundingFile = call.json()?;
     if file.version != FoundingFile::VERSION {
-        let reason = format!(
-            "it is {}, but this node only supports {}",
-            file.version,
-            FoundingFile::VERSION
-        );
+        let reason = format!("it is {}, but this node only supports {}", file.version, FoundingFile::VERSION);
         return Err(Problem::invalid_field("version", reason));
     }
     let statements = file.statements;
@@ -284,10 +259,7 @@ pub(crate) async fn evidence(call: &Call) -> HandlerResult {
         let list_page = ListPage::fill(contradictions, next, |(id, evidence)| {
             Ok((EvidenceId(id), render_evidence(id, &evidence)))
         })?;
-        Ok(CommitteeEvidenceList {
-            evidence: list_page.items,
-            next_cursor: list_page.next_cursor,
-        })
+        Ok(CommitteeEvidenceList { evidence: list_page.items, next_cursor: list_page.next_cursor })
     };
     let consistency = parameters.finish_or(Consistency::Stale)?;
     call.answer(consistency, read).await
@@ -313,12 +285,8 @@ fn page_of(
     after: Option<EvidenceId>,
     limit: usize,
 ) -> (Vec<(Digest, Contradiction)>, Option<EvidenceId>) {
-    let with_ids = contradictions
-        .into_iter()
-        .map(|evidence| (Digest::of(&evidence.encoded), evidence));
-    let mut rest: Vec<_> = with_ids
-        .filter(|(id, _)| after.is_none_or(|EvidenceId(after)| *id > after))
-        .collect();
+    let with_ids = contradictions.into_iter().map(|evidence| (Digest::of(&evidence.encoded), evidence));
+    let mut rest: Vec<_> = with_ids.filter(|(id, _)| after.is_none_or(|EvidenceId(after)| *id > after)).collect();
     rest.sort_unstable_by_key(|(id, _)| *id);
     let more = rest.len() > limit;
     rest.truncate(limit);
@@ -372,10 +340,7 @@ pub(crate) async fn head(call: &Call) -> HandlerResult {
 }
 
 /// Returns one of the signed notes that this node's seat stores.
-pub(super) async fn signed_note(
-    call: &Call,
-    select: fn(SeatStanding) -> Option<String>,
-) -> HandlerResult {
+pub(super) async fn signed_note(call: &Call, select: fn(SeatStanding) -> Option<String>) -> HandlerResult {
     let consistency = call.query()?.finish_or(Consistency::Stale)?;
     let view = call.read(consistency).await?;
     let missing = |detail| Problem::new(ProblemCode::NoCheckpoint, detail);

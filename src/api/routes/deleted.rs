@@ -21,8 +21,9 @@ pub(super) fn require_bundle(archive: &dyn Archive, no: ProposalNo) -> Result<()
 
 fn require(archive: &dyn Archive, no: ProposalNo, code: ProblemCode) -> Result<(), Problem> {
     match query::deleted_ballots(archive, no)? {
-        Some(deleted) => Err(Problem::new(code, deleted.fault(no).to_string())
-            .with_reason(ProblemReason::ballots_deleted())),
+        Some(deleted) => {
+            Err(Problem::new(code, deleted.fault(no).to_string()).with_reason(ProblemReason::ballots_deleted()))
+        }
         None => Ok(()),
     }
 }

@@ -8,12 +8,7 @@ use utoipa::openapi::path::Operation;
 use super::parameters::Idempotent;
 
 /// Describes an operation whose request body has this schema.
-pub(super) fn describe(
-    operation: &'static OperationSpec,
-    tag: &str,
-    name: &str,
-    body: &Value,
-) -> Operation {
+pub(super) fn describe(operation: &'static OperationSpec, tag: &str, name: &str, body: &Value) -> Operation {
     let (title, more) = operation.about.split_first().unwrap_or((&"", &[]));
     let more = format!("{}\n\nMay be called by {}.", text(more), operation.who());
     let in_path = operation.subject().map(|argument| {

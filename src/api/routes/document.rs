@@ -22,10 +22,10 @@ use utoipa_swagger_ui::Config;
 use super::groups::group_by_noun;
 use super::reference::CodesAndEvents;
 use super::{
-    acts, advice, agents, analysis, approval_rules, approvals, audit, backups, ballot_text,
-    certified, cluster, committee, drafting, erasures, events, governance, invitations, looks,
-    meetings, minutes, node, outcomes, people, post_quantum, proposals, results, rounds, search,
-    signers, spaces, steps, sybil, table, tiers, tokens, turnout, votes,
+    acts, advice, agents, analysis, approval_rules, approvals, audit, backups, ballot_text, certified, cluster,
+    committee, drafting, erasures, events, governance, invitations, looks, meetings, minutes, node, outcomes, people,
+    post_quantum, proposals, results, rounds, search, signers, spaces, steps, sybil, table, tiers, tokens, turnout,
+    votes,
 };
 use crate::problem::Problem;
 use crate::server::call::Call;
@@ -247,14 +247,9 @@ impl Modify for BearerToken {
     fn modify(&self, document: &mut utoipa::openapi::OpenApi) {
         let scheme = HttpBuilder::new()
             .scheme(HttpAuthScheme::Bearer)
-            .description(Some(
-                "The administrator's token, or a token that was issued for an agent or a role.",
-            ))
+            .description(Some("The administrator's token, or a token that was issued for an agent or a role."))
             .build();
-        document
-            .components
-            .get_or_insert_default()
-            .add_security_scheme("token", SecurityScheme::Http(scheme));
+        document.components.get_or_insert_default().add_security_scheme("token", SecurityScheme::Http(scheme));
     }
 }
 
@@ -269,9 +264,7 @@ impl Modify for LedgerOperations {
                 _ => HttpMethod::Post,
             };
             let path = format!("{}{path}", BASES[0]);
-            document
-                .paths
-                .add_path_operation(path, vec![method], operation);
+            document.paths.add_path_operation(path, vec![method], operation);
         }
     }
 }
@@ -285,11 +278,7 @@ impl Modify for FirstVote {
             "These lines propose, vote and read the result. `aegis dev` starts a test cluster, and prints the values of \
              `API` and `ADMIN` and the folder with the key.\n\n```sh\n{FIRST_VOTE}```\n\n"
         );
-        document
-            .info
-            .description
-            .get_or_insert_default()
-            .insert_str(0, &introduction);
+        document.info.description.get_or_insert_default().insert_str(0, &introduction);
     }
 }
 
@@ -301,9 +290,7 @@ struct AsServed;
 fn problem() -> Response {
     let problem = Ref::from_schema_name("Problem");
     ResponseBuilder::new()
-        .description(
-            "The request failed. `code` identifies the reason, and `detail` says what to do.",
-        )
+        .description("The request failed. `code` identifies the reason, and `detail` says what to do.")
         .content("application/problem+json", Content::new(Some(problem)))
         .build()
 }
@@ -321,15 +308,11 @@ impl Modify for AsServed {
             let Some(operation) = operation else { continue };
             if route.under == PathBase::Base {
                 let responses = &mut operation.responses.responses;
-                responses
-                    .entry("default".to_owned())
-                    .or_insert_with(|| RefOr::T(problem()));
+                responses.entry("default".to_owned()).or_insert_with(|| RefOr::T(problem()));
             }
             if let Some(declared) = declared(&route.method, route.path) {
                 let description = operation.description.get_or_insert_default();
-                *description = format!("{description}\n\nMay be called by {}.", declared.who())
-                    .trim()
-                    .to_owned();
+                *description = format!("{description}\n\nMay be called by {}.", declared.who()).trim().to_owned();
             }
             if let Some(role) = route.role {
                 let description = operation.description.get_or_insert_default();
@@ -377,15 +360,12 @@ pub(crate) async fn served(_: &Call) -> HandlerResult {
 }
 
 fn to_json(document: &utoipa::openapi::OpenApi) -> Bytes {
-    serde_json::to_vec(document)
-        .expect("an OpenAPI document has only text keys")
-        .into()
+    serde_json::to_vec(document).expect("an OpenAPI document has only text keys").into()
 }
 
 fn document_reply(json: &Bytes) -> Reply {
     // It contains no data, and the sandbox of the documentation needs this.
-    Reply::bytes("application/json", json.clone())
-        .header(ACCESS_CONTROL_ALLOW_ORIGIN, HeaderValue::from_static("*"))
+    Reply::bytes("application/json", json.clone()).header(ACCESS_CONTROL_ALLOW_ORIGIN, HeaderValue::from_static("*"))
 }
 
 /// Read the documentation
@@ -398,9 +378,7 @@ fn document_reply(json: &Bytes) -> Reply {
 )]
 pub(crate) async fn pages(_: &Call) -> HandlerResult {
     let mut reply = Reply::no_content().status(StatusCode::PERMANENT_REDIRECT);
-    reply
-        .headers
-        .push((LOCATION, HeaderValue::from_static("/docs/")));
+    reply.headers.push((LOCATION, HeaderValue::from_static("/docs/")));
     Ok(reply)
 }
 
@@ -446,8 +424,7 @@ const SANDBOX: &str = "sandbox allow-scripts allow-popups allow-popups-to-escape
 fn swagger_file(name: &str) -> HandlerResult {
     static CONFIG: LazyLock<Arc<Config<'static>>> = LazyLock::new(|| {
         // The sandbox keeps the page from sending requests to the API, so it offers only their `curl` commands.
-        let config =
-            Config::from(format!("/docs/{GROUPED}")).supported_submit_methods([] as [&str; 0]);
+        let config = Config::from(format!("/docs/{GROUPED}")).supported_submit_methods([] as [&str; 0]);
         Arc::new(config)
     });
     let file = utoipa_swagger_ui::serve(name, Arc::clone(&CONFIG)).map_err(|error| {
@@ -500,10 +477,7 @@ mod tests {
         for (path, methods) in document["paths"].as_object().unwrap() {
             for (method, operation) in methods.as_object().unwrap() {
                 let text = operation["description"].as_str().unwrap_or_default();
-                assert!(
-                    method == "get" || text.contains("May be called by "),
-                    "{method} {path}: {text}"
-                );
+                assert!(method == "get" || text.contains("May be called by "), "{method} {path}: {text}");
             }
         }
         for declared in &OPERATIONS {
@@ -539,9 +513,7 @@ mod tests {
                     if let Some(reference) = members.get("$ref").and_then(|r| r.as_str()) {
                         references.push(reference.to_owned());
                     }
-                    members
-                        .values()
-                        .for_each(|value| collect(value, references));
+                    members.values().for_each(|value| collect(value, references));
                 }
                 serde_json::Value::Array(items) => {
                     items.iter().for_each(|value| collect(value, references));

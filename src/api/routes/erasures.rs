@@ -1,8 +1,6 @@
 //! Orders to erase texts, and retention rules.
 
-use aegis_answers::erasures::{
-    self, Erasure, ErasureList, ErasureReceipt, RetentionRule, RetentionRuleList,
-};
+use aegis_answers::erasures::{self, Erasure, ErasureList, ErasureReceipt, RetentionRule, RetentionRuleList};
 use aegis_answers::schema;
 use aegis_ledger::{AgentId, Archive, BallotRetentionRecord, ErasureNo, Record as _, query};
 
@@ -28,18 +26,12 @@ use crate::server::reply::{HandlerResult, Reply};
 )]
 pub(crate) async fn list(call: &Call) -> HandlerResult {
     let mut parameters = call.query()?;
-    let agent: Option<AgentId> =
-        parameters.take_parsed("agent", "an agent id", |text| text.parse().ok())?;
+    let agent: Option<AgentId> = parameters.take_parsed("agent", "an agent id", |text| text.parse().ok())?;
     let page = parameters.page::<ErasureNo>()?;
     let read = move |archive: &dyn Archive| {
         let found = query::erasures(archive, agent.as_ref(), page.after, page.limit)?;
-        let list_page = ListPage::fill(found.items, found.next, |(no, order)| {
-            Ok((no, Erasure::new(no, &order)))
-        })?;
-        Ok(ErasureList {
-            erasures: list_page.items,
-            next_cursor: list_page.next_cursor,
-        })
+        let list_page = ListPage::fill(found.items, found.next, |(no, order)| Ok((no, Erasure::new(no, &order))))?;
+        Ok(ErasureList { erasures: list_page.items, next_cursor: list_page.next_cursor })
     };
     call.answer(parameters.finish()?, read).await
 }

@@ -42,8 +42,7 @@ const LAST_EVENT_ID: HeaderName = HeaderName::from_static("last-event-id");
 pub(crate) async fn follow(call: &Call) -> HandlerResult {
     let mut parameters = call.query()?;
     let from = parameters.take_parsed("from", "<index>.<ordinal>", |from| from.parse().ok())?;
-    let proposal =
-        parameters.take_parsed("proposal", "the id of a proposal", |id| id.parse().ok())?;
+    let proposal = parameters.take_parsed("proposal", "the id of a proposal", |id| id.parse().ok())?;
     let consistency = parameters.finish_or(Consistency::Stale)?;
     let view = call.read(consistency).await?;
     let filter = EventFilter {
@@ -61,7 +60,6 @@ fn last_received(call: &Call) -> Result<Option<EventPosition>, Problem> {
         return Ok(None);
     };
     let position = id.to_str().ok().and_then(|id| id.parse().ok());
-    let refusal =
-        || Problem::invalid_header("`Last-Event-ID` must be the `id` of an event, like 17.0");
+    let refusal = || Problem::invalid_header("`Last-Event-ID` must be the `id` of an event, like 17.0");
     position.map(Some).ok_or_else(refusal)
 }

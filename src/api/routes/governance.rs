@@ -1,13 +1,13 @@
 //! Policies, settings, delegations, electorates, evidence and appeals.
 
 use aegis_answers::governance::{
-    self, Appeal, Delegation, DelegationList, Effectiveness, ElectorList, Evidence, EvidenceList,
-    ModuleList, ParameterList, PolicyInForce, PolicyList, ProposalElector, Setting,
+    self, Appeal, Delegation, DelegationList, Effectiveness, ElectorList, Evidence, EvidenceList, ModuleList,
+    ParameterList, PolicyInForce, PolicyList, ProposalElector, Setting,
 };
 use aegis_answers::schema;
 use aegis_ledger::{
-    AgentId, Archive, ArchiveError, Elector, LogIndex, Name, Refusal, ReportWeights, Scalar,
-    SettingRecord, Standing, key, query,
+    AgentId, Archive, ArchiveError, Elector, LogIndex, Name, Refusal, ReportWeights, Scalar, SettingRecord, Standing,
+    key, query,
 };
 use serde::Serialize;
 
@@ -34,11 +34,8 @@ pub(crate) async fn policies(call: &Call) -> HandlerResult {
     let view = call.read(call.query()?.finish()?).await?;
     let policies = query::policies(&*view.archive)?;
     let bodies = policies.iter();
-    let list = PolicyList {
-        policies: bodies
-            .map(|(record, categories)| PolicyInForce::new(record, categories))
-            .collect(),
-    };
+    let list =
+        PolicyList { policies: bodies.map(|(record, categories)| PolicyInForce::new(record, categories)).collect() };
     Ok(Reply::json(&list).at(view.index))
 }
 
@@ -55,14 +52,10 @@ pub(crate) async fn policy(call: &Call) -> HandlerResult {
     let view = call.read(call.query()?.finish()?).await?;
     let policies = query::policies(&*view.archive)?;
     let name = call.param();
-    let found = policies
-        .iter()
-        .find(|(record, _)| record.policy.name.as_str() == name);
+    let found = policies.iter().find(|(record, _)| record.policy.name.as_str() == name);
     let (record, categories) = found.ok_or_else(|| {
         let name: String = name.chars().take(80).collect();
-        Problem::not_found(format!(
-            "there is no policy {name}; GET /policies lists them"
-        ))
+        Problem::not_found(format!("there is no policy {name}; GET /policies lists them"))
     })?;
     Ok(Reply::json(&PolicyInForce::new(record, categories)).at(view.index))
 }
@@ -80,9 +73,7 @@ pub(crate) async fn policy(call: &Call) -> HandlerResult {
 )]
 pub(crate) async fn parameters(call: &Call) -> HandlerResult {
     settings::<Scalar, _>(call, |list_page, archive| {
-        let weights = query::settings::<ReportWeights>(archive, None, 1)?
-            .items
-            .pop();
+        let weights = query::settings::<ReportWeights>(archive, None, 1)?.items.pop();
         Ok(ParameterList {
             parameters: list_page.items,
             report_weights: weights.map(|(_, it)| it.value),
@@ -105,10 +96,7 @@ pub(crate) async fn parameters(call: &Call) -> HandlerResult {
 )]
 pub(crate) async fn modules(call: &Call) -> HandlerResult {
     settings::<bool, _>(call, |list_page, _| {
-        Ok(ModuleList {
-            modules: list_page.items,
-            next_cursor: list_page.next_cursor,
-        })
+        Ok(ModuleList { modules: list_page.items, next_cursor: list_page.next_cursor })
     })
     .await
 }
@@ -127,9 +115,8 @@ where
     let view = call.read(parameters.finish()?).await?;
     let index = view.index;
     let found = query::settings::<T>(&*view.archive, page.after.as_ref(), page.limit)?;
-    let list_page = ListPage::fill(found.items, found.next, |(name, record)| {
-        Ok((name.clone(), Setting::new(name, record)))
-    })?;
+    let list_page =
+        ListPage::fill(found.items, found.next, |(name, record)| Ok((name.clone(), Setting::new(name, record))))?;
     Ok(Reply::json(&list(list_page, &*view.archive)?).at(index))
 }
 
@@ -159,38 +146,22 @@ pub(crate) async fn delegations(call: &Call) -> HandlerResult {
     let view = call.read(parameters.finish()?).await?;
     let index = view.index;
     if to_former_members {
-        let from =
-            from.ok_or_else(|| Problem::invalid_field("to_former_members", "it needs `from`"))?;
+        let from = from.ok_or_else(|| Problem::invalid_field("to_former_members", "it needs `from`"))?;
         let mut ended = query::delegations_to_former_members(&*view.archive, &from)?;
         ended.retain(|it| to.as_ref().is_none_or(|to| it.to == *to));
         let delegations = ended.into_iter().map(Delegation::from).collect();
-        return Ok(Reply::json(&DelegationList {
-            delegations,
-            next_cursor: None,
-        })
-        .at(index));
+        return Ok(Reply::json(&DelegationList { delegations, next_cursor: None }).at(index));
     }
     let after = page.after.map(|DelegationKey(key)| key);
     let found = call.off_thread(view, move |archive| {
         let (from, to, after) = (from.as_ref(), to.as_ref(), after.as_deref());
-        Ok(query::delegations(
-            archive,
-            from,
-            to,
-            clock(archive)?,
-            after,
-            page.limit,
-        )?)
+        Ok(query::delegations(archive, from, to, clock(archive)?, after, page.limit)?)
     });
     let found = found.await?;
     let next = found.next.map(DelegationKey);
-    let list_page = ListPage::fill(found.items, next, |(key, delegation)| {
-        Ok((DelegationKey(key), Delegation::from(delegation)))
-    })?;
-    let list = DelegationList {
-        delegations: list_page.items,
-        next_cursor: list_page.next_cursor,
-    };
+    let list_page =
+        ListPage::fill(found.items, next, |(key, delegation)| Ok((DelegationKey(key), Delegation::from(delegation))))?;
+    let list = DelegationList { delegations: list_page.items, next_cursor: list_page.next_cursor };
     Ok(Reply::json(&list).at(index))
 }
 
@@ -222,10 +193,7 @@ pub(crate) async fn evidence(call: &Call) -> HandlerResult {
         let key = key::evidence(no, &agent, piece.round, piece.kind);
         Ok((EvidenceKey(key), Evidence::new(agent, piece)))
     })?;
-    let list = EvidenceList {
-        evidence: list_page.items,
-        next_cursor: list_page.next_cursor,
-    };
+    let list = EvidenceList { evidence: list_page.items, next_cursor: list_page.next_cursor };
     Ok(Reply::json(&list).at(index))
 }
 
@@ -248,8 +216,7 @@ pub(crate) async fn evidence(call: &Call) -> HandlerResult {
 pub(crate) async fn electorate(call: &Call) -> HandlerResult {
     let no = call.proposal()?;
     let mut parameters = call.query()?;
-    let agent =
-        parameters.take_parsed("agent", "an agent's id", |id| id.parse::<AgentId>().ok())?;
+    let agent = parameters.take_parsed("agent", "an agent's id", |id| id.parse::<AgentId>().ok())?;
     let page = parameters.page::<AgentId>()?;
     let view = call.read(parameters.finish()?).await?;
     let index = view.index;
@@ -259,10 +226,7 @@ pub(crate) async fn electorate(call: &Call) -> HandlerResult {
         let found = query::elector(&*view.archive, genesis, no, &agent)?;
         let (elector, delegate) = found.map_err(|refusal| Problem::from(refusal).at(index))?;
         let list_page = ListPage::fill([elector], None, |elector| {
-            Ok((
-                agent.clone(),
-                body_of(&*view.archive, &elector, delegate.clone())?,
-            ))
+            Ok((agent.clone(), body_of(&*view.archive, &elector, delegate.clone())?))
         })?;
         return Ok(electors(list_page, index));
     }
@@ -275,14 +239,10 @@ pub(crate) async fn electorate(call: &Call) -> HandlerResult {
     let list_page = call.off_thread(view, move |archive| {
         let after = page.after.as_ref();
         let found = query::electors_after(archive, &proposal.record, after, page.limit)?;
-        Ok(ListPage::fill(
-            found.items,
-            found.next,
-            |(elector, delegate)| {
-                let body = body_of(archive, &elector, delegate)?;
-                Ok((elector.id, body))
-            },
-        )?)
+        Ok(ListPage::fill(found.items, found.next, |(elector, delegate)| {
+            let body = body_of(archive, &elector, delegate)?;
+            Ok((elector.id, body))
+        })?)
     });
     Ok(electors(list_page.await?, index))
 }
@@ -299,10 +259,7 @@ fn body_of(
 }
 
 fn electors(list_page: ListPage<ProposalElector>, index: LogIndex) -> Reply {
-    let list = ElectorList {
-        electors: list_page.items,
-        next_cursor: list_page.next_cursor,
-    };
+    let list = ElectorList { electors: list_page.items, next_cursor: list_page.next_cursor };
     Reply::json(&list).at(index)
 }
 
@@ -319,8 +276,7 @@ pub(crate) async fn appeal(call: &Call) -> HandlerResult {
     let no = call.proposal()?;
     let view = call.read(call.query()?.finish()?).await?;
     let appeal = query::appeal(&*view.archive, no)?;
-    let appeal =
-        appeal.ok_or_else(|| Problem::not_found(format!("nobody has appealed against {no}")))?;
+    let appeal = appeal.ok_or_else(|| Problem::not_found(format!("nobody has appealed against {no}")))?;
     Ok(Reply::json(&Appeal::from(appeal)).at(view.index))
 }
 
@@ -337,7 +293,6 @@ pub(crate) async fn effectiveness(call: &Call) -> HandlerResult {
     let no = call.proposal()?;
     let view = call.read(call.query()?.finish()?).await?;
     let report = query::effectiveness(&*view.archive, no)?;
-    let report = report
-        .ok_or_else(|| Problem::not_found(format!("there is no report on the effect of {no}")))?;
+    let report = report.ok_or_else(|| Problem::not_found(format!("there is no report on the effect of {no}")))?;
     Ok(Reply::json(&Effectiveness::from(report)).at(view.index))
 }

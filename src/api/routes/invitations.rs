@@ -29,10 +29,7 @@ pub(crate) async fn list(call: &Call) -> HandlerResult {
         let list_page = ListPage::fill(found.items, found.next, |record| {
             Ok((record.agent.clone(), AgentInvitations::new(record, now)))
         })?;
-        Ok(InvitationList {
-            agents: list_page.items,
-            next_cursor: list_page.next_cursor,
-        })
+        Ok(InvitationList { agents: list_page.items, next_cursor: list_page.next_cursor })
     };
     call.answer(parameters.finish()?, read).await
 }

@@ -28,20 +28,12 @@ pub(super) struct LongPoll<'c> {
 
 impl<'c> LongPoll<'c> {
     /// Reads `wait` from the query. Without this parameter, the request does not wait.
-    pub(super) fn begin(
-        call: &'c Call,
-        no: ProposalNo,
-        parameters: &mut Query<'_>,
-    ) -> Result<Self, Problem> {
+    pub(super) fn begin(call: &'c Call, no: ProposalNo, parameters: &mut Query<'_>) -> Result<Self, Problem> {
         Ok(Self::new(call, no, wait_parameter(parameters)?))
     }
 
     pub(super) fn new(call: &'c Call, no: ProposalNo, wait: Duration) -> Self {
-        Self {
-            call,
-            changes: call.service().changes.notifier_for(call.service(), no),
-            deadline: Instant::now() + wait,
-        }
+        Self { call, changes: call.service().changes.notifier_for(call.service(), no), deadline: Instant::now() + wait }
     }
 
     /// Subscribes to the next event. Call this before reading the proposal, so that no event is missed in between.

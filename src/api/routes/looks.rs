@@ -51,7 +51,7 @@ pub(crate) async fn logo(call: &Call) -> HandlerResult {
     let unknown = || Problem::not_found("there is no logo with this id");
     let id = call.param().parse().map_err(|_| unknown())?;
     let file = query::logo(&*view.archive, &id)?.ok_or_else(unknown)?.file;
-    let image = Image::of_logo(&file)
-        .map_err(|error| Problem::internal(format!("the stored logo is damaged: {error}")))?;
+    let image =
+        Image::of_logo(&file).map_err(|error| Problem::internal(format!("the stored logo is damaged: {error}")))?;
     Ok(Reply::bytes(image.format.media_type(), file).at(view.index))
 }

@@ -1,15 +1,12 @@
 //! Meetings and their attendance. Their acts have generated routes.
 
 use aegis_answers::meetings::{
-    self, AttendanceList, AttendeeAnswer, CurrentVote, ItemAnswer, LotAnswer, MeetingAnswer,
-    MeetingList, MeetingQuorum, MeetingStatus, MeetingSummary, MinutesState, NoticeAnswer,
-    RulesAnswer, VOTES_LINE,
+    self, AttendanceList, AttendeeAnswer, CurrentVote, ItemAnswer, LotAnswer, MeetingAnswer, MeetingList,
+    MeetingQuorum, MeetingStatus, MeetingSummary, MinutesState, NoticeAnswer, RulesAnswer, VOTES_LINE,
 };
 use aegis_answers::{Text, Time, schema};
 use aegis_crypto::Digest;
-use aegis_ledger::meetings::{
-    AgendaItem, Attendee, Attendees, Meeting, MeetingRecord, Notice, Roll,
-};
+use aegis_ledger::meetings::{AgendaItem, Attendee, Attendees, Meeting, MeetingRecord, Notice, Roll};
 use aegis_ledger::query::{self, ProposalView};
 use aegis_ledger::{AgentId, Archive, ArchiveError, LedgerTime, ProposalNo, Status};
 
@@ -32,10 +29,7 @@ pub(super) fn find(archive: &dyn Archive, id: Digest) -> Result<MeetingRecord, P
     query::meeting(archive, id)?.ok_or_else(unknown)
 }
 
-pub(super) fn proposal(
-    archive: &dyn Archive,
-    no: ProposalNo,
-) -> Result<ProposalView, ArchiveError> {
+pub(super) fn proposal(archive: &dyn Archive, no: ProposalNo) -> Result<ProposalView, ArchiveError> {
     let reason = || format!("a meeting names {no}, which is missing");
     query::proposal(archive, no)?.ok_or_else(|| ArchiveError { reason: reason() })
 }
@@ -58,11 +52,7 @@ pub(crate) async fn list(call: &Call) -> HandlerResult {
     let read_access = call.read_access();
     let space = read_access.only.unwrap_or(read_access.own);
     call.answer_from(view, move |archive| {
-        let after = page
-            .after
-            .map(|id| find(archive, id))
-            .transpose()?
-            .map(|it| it.meeting);
+        let after = page.after.map(|id| find(archive, id)).transpose()?.map(|it| it.meeting);
         let after = after.filter(|meeting| meeting.basis.space == space);
         let mut found = query::meetings(archive, space.as_ref(), after.as_ref(), page.limit + 1)?;
         let has_more = found.len() > page.limit;
@@ -70,14 +60,8 @@ pub(crate) async fn list(call: &Call) -> HandlerResult {
         let rules = query::meeting_rules(archive, space.as_ref())?;
         Ok(MeetingList {
             rules: rules.map(|it| RulesAnswer::new(it.rules, it.proposal)),
-            next_cursor: found
-                .last()
-                .filter(|_| has_more)
-                .map(|last| encode(&last.meeting.id)),
-            meetings: found
-                .iter()
-                .map(|it| summary(archive, &it.meeting))
-                .collect::<Result<_, _>>()?,
+            next_cursor: found.last().filter(|_| has_more).map(|last| encode(&last.meeting.id)),
+            meetings: found.iter().map(|it| summary(archive, &it.meeting)).collect::<Result<_, _>>()?,
         })
     })
     .await
@@ -86,12 +70,9 @@ pub(crate) async fn list(call: &Call) -> HandlerResult {
 fn summary(archive: &dyn Archive, meeting: &Meeting) -> Result<MeetingSummary, ArchiveError> {
     let (plan, space) = (&meeting.plan, &meeting.basis.space);
     let now = clock(archive)?;
-    let is_void =
-        query::meeting_rules(archive, space.as_ref())?.is_some_and(|rules| rules.voids(meeting));
+    let is_void = query::meeting_rules(archive, space.as_ref())?.is_some_and(|rules| rules.voids(meeting));
     let status = match (meeting.is_over(now), meeting.notice.is_some()) {
-        _ if is_void || meeting.ended_at.is_some_and(|at| at < plan.starts_at) => {
-            MeetingStatus::CalledOff
-        }
+        _ if is_void || meeting.ended_at.is_some_and(|at| at < plan.starts_at) => MeetingStatus::CalledOff,
         (true, false) => MeetingStatus::CalledOff,
         (true, true) => MeetingStatus::Over,
         (false, false) => MeetingStatus::Planned,
@@ -128,22 +109,11 @@ pub(crate) async fn read(call: &Call) -> HandlerResult {
         let record = find(archive, id)?;
         let meeting = &record.meeting;
         let now = clock(archive)?;
-        let items = record
-            .items
-            .iter()
-            .map(|it| item(archive, &record, it, now));
+        let items = record.items.iter().map(|it| item(archive, &record, it, now));
         let mut items = items.collect::<Result<Vec<_>, _>>()?;
         let named = meeting.notice.iter().flat_map(|notice| &notice.proposals);
-        items.sort_by_cached_key(|item| {
-            named
-                .clone()
-                .position(|digest| *digest == item.digest)
-                .unwrap_or(usize::MAX)
-        });
-        let vote = meeting
-            .vote
-            .map(|vote| proposal(archive, vote.proposal))
-            .transpose()?;
+        items.sort_by_cached_key(|item| named.clone().position(|digest| *digest == item.digest).unwrap_or(usize::MAX));
+        let vote = meeting.vote.map(|vote| proposal(archive, vote.proposal)).transpose()?;
         Ok(MeetingAnswer {
             summary: summary(archive, meeting)?,
             chair: meeting.plan.chair.clone(),
@@ -153,24 +123,16 @@ pub(crate) async fn read(call: &Call) -> HandlerResult {
             notice: meeting.notice.as_ref().map(notice),
             items,
             present: meeting.present,
-            vote: vote
-                .map(|view| current_vote(&view, &record, has_committee && meeting.is_signed, now)),
+            vote: vote.map(|view| current_vote(&view, &record, has_committee && meeting.is_signed, now)),
             ended_at: meeting.ended_at.map(Time),
-            minutes: meeting.minutes.as_ref().map(|it| MinutesState {
-                digest: it.digest,
-                signers: it.signers.clone(),
-            }),
+            minutes: meeting.minutes.as_ref().map(|it| MinutesState { digest: it.digest, signers: it.signers.clone() }),
         })
     })
     .await
 }
 
 fn notice(notice: &Notice) -> NoticeAnswer {
-    let lines = notice
-        .agenda
-        .iter()
-        .flat_map(|text| text.lines())
-        .map(str::trim);
+    let lines = notice.agenda.iter().flat_map(|text| text.lines()).map(str::trim);
     let mut agenda = Vec::from_iter(lines.filter(|line| !line.is_empty()).map(str::to_owned));
     let votes_at = agenda.iter().position(|line| line == VOTES_LINE);
     agenda.retain(|line| line != VOTES_LINE);
@@ -182,32 +144,21 @@ fn notice(notice: &Notice) -> NoticeAnswer {
     }
 }
 
-fn current_vote(
-    view: &ProposalView,
-    held: &MeetingRecord,
-    needs_certificate: bool,
-    now: LedgerTime,
-) -> CurrentVote {
+fn current_vote(view: &ProposalView, held: &MeetingRecord, needs_certificate: bool, now: LedgerTime) -> CurrentVote {
     let record = &view.record;
     let ends = record.frozen.as_ref().map(|frozen| frozen.ends());
     let meeting = &held.meeting;
     let shortest_s = meeting.shortest_vote_s(&view.policy, held.is_noticed(record.no));
     let earliest_end = meeting.vote.map(|vote| vote.opened_at.plus_s(shortest_s));
     CurrentVote {
-        earliest_end: earliest_end
-            .filter(|end| *end > now.plus_s(meeting.basis.rules.last_call_s.into()))
-            .map(Time),
+        earliest_end: earliest_end.filter(|end| *end > now.plus_s(meeting.basis.rules.last_call_s.into())).map(Time),
         proposal_id: Text(record.no),
         round: record.round,
         is_open: record.status == Status::Voting && ends > Some(now),
-        is_decided: record.status != Status::Voting
-            && (record.is_certified() || !needs_certificate),
+        is_decided: record.status != Status::Voting && (record.is_certified() || !needs_certificate),
         voted: view.tally.cast,
         awaited: held.awaited,
-        last_call_ends: record
-            .meeting()
-            .and_then(|(_, terms)| terms.last_call)
-            .map(|call| Time(call.ends)),
+        last_call_ends: record.meeting().and_then(|(_, terms)| terms.last_call).map(|call| Time(call.ends)),
     }
 }
 
@@ -219,9 +170,7 @@ fn item(
 ) -> Result<ItemAnswer, ArchiveError> {
     let (no, links) = (item.proposal, item.links);
     let view = proposal(archive, no)?;
-    let shortest_s = record
-        .meeting
-        .shortest_vote_s(&view.policy, record.is_noticed(no));
+    let shortest_s = record.meeting.shortest_vote_s(&view.policy, record.is_noticed(no));
     let first = record.versions(no).next().map(|it| it.proposal);
     let has_ballots = view.tally.cast > 0;
     let lot = record.meeting.lots.get(&no).cloned();
@@ -236,10 +185,7 @@ fn item(
         is_too_late: now.plus_s(shortest_s) > record.meeting.plan.ends_at,
         is_secret: view.is_secret,
         has_ballots,
-        is_stopped: item.cancelled_by.is_some()
-            && has_ballots
-            && !view.is_hidden
-            && !view.is_secret,
+        is_stopped: item.cancelled_by.is_some() && has_ballots && !view.is_hidden && !view.is_secret,
         needs_run_off: !view.run_off.is_empty(),
         has_tie: !view.winners.tied.is_empty(),
         is_noticed: record.is_noticed(no),
@@ -247,11 +193,7 @@ fn item(
         amendment: links.amendment.map(Text),
         narrows: links.narrows.map(Text),
         replaced_by: item.replaced_by.map(Text),
-        lot: lot.map(|lot| LotAnswer {
-            winners: lot.winners,
-            chair: lot.chair,
-            witness: lot.witness,
-        }),
+        lot: lot.map(|lot| LotAnswer { winners: lot.winners, chair: lot.chair, witness: lot.witness }),
     })
 }
 
@@ -277,33 +219,16 @@ pub(crate) async fn attendance(call: &Call) -> HandlerResult {
     call.answer(parameters.finish()?, move |archive| {
         let (meeting, is_complete) = (find(archive, id)?.meeting, agent.is_none());
         let found = match agent {
-            Some(id) => query::attendee(archive, &meeting, &id)?
-                .map(|it| (id, it))
-                .into_iter()
-                .collect(),
+            Some(id) => query::attendee(archive, &meeting, &id)?.map(|it| (id, it)).into_iter().collect(),
             None => query::attendance(archive, &meeting)?,
         };
-        let vote = meeting
-            .vote
-            .map(|vote| proposal(archive, vote.proposal))
-            .transpose()?;
-        let quorum = is_complete
-            .then(|| quorum(archive, &meeting, &found, has_committee))
-            .transpose()?;
+        let vote = meeting.vote.map(|vote| proposal(archive, vote.proposal)).transpose()?;
+        let quorum = is_complete.then(|| quorum(archive, &meeting, &found, has_committee)).transpose()?;
         let attendees = found.into_iter().map(|(id, attendee)| {
-            let has_voted = vote
-                .as_ref()
-                .map(|vote| query::has_voted(archive, &id, &vote.record));
-            Ok(attendee_answer(
-                id,
-                attendee,
-                has_voted.transpose()? == Some(true),
-            ))
+            let has_voted = vote.as_ref().map(|vote| query::has_voted(archive, &id, &vote.record));
+            Ok(attendee_answer(id, attendee, has_voted.transpose()? == Some(true)))
         });
-        Ok(AttendanceList {
-            quorum,
-            attendees: attendees.collect::<Result<_, ArchiveError>>()?,
-        })
+        Ok(AttendanceList { quorum, attendees: attendees.collect::<Result<_, ArchiveError>>()? })
     })
     .await
 }
@@ -327,14 +252,8 @@ fn quorum(
 }
 
 fn attendee_answer(agent_id: AgentId, attendee: Attendee, has_voted: bool) -> AttendeeAnswer {
-    let givers = |accepted| {
-        attendee
-            .givers
-            .iter()
-            .filter(|(_, it)| **it == accepted)
-            .map(|(id, _)| id.clone())
-            .collect()
-    };
+    let givers =
+        |accepted| attendee.givers.iter().filter(|(_, it)| **it == accepted).map(|(id, _)| id.clone()).collect();
     AttendeeAnswer {
         agent_id,
         is_present: attendee.is_present(),

@@ -21,10 +21,7 @@ use crate::server::reply::{HandlerResult, Reply};
 const CHANGES_SHOWN: usize = 1_000;
 
 /// Returns the newest draft of the minutes.
-fn drafted(
-    archive: &dyn Archive,
-    meeting: &Meeting,
-) -> Result<Option<DraftedMinutes>, ArchiveError> {
+fn drafted(archive: &dyn Archive, meeting: &Meeting) -> Result<Option<DraftedMinutes>, ArchiveError> {
     let end = meeting.minutes.as_ref().map_or(0, |draft| draft.entries);
     let entry = query::meeting_log(archive, meeting, end.saturating_sub(1)..end)?.pop();
     Ok(match entry.map(|entry| entry.event) {
@@ -34,24 +31,17 @@ fn drafted(
 }
 
 /// Returns the texts of a draft that are neither erased nor changed.
-fn texts(
-    archive: &dyn Archive,
-    meeting: &Meeting,
-    drafted: &DraftedMinutes,
-) -> Result<Vec<SaltedText>, ArchiveError> {
+fn texts(archive: &dyn Archive, meeting: &Meeting, drafted: &DraftedMinutes) -> Result<Vec<SaltedText>, ArchiveError> {
     let mut texts = Vec::new();
     for sealed in &drafted.texts {
-        let Some(row) = query::minutes_text(archive, meeting, &sealed.member, &sealed.subject)?
-        else {
+        let Some(row) = query::minutes_text(archive, meeting, &sealed.member, &sealed.subject)? else {
             continue;
         };
         let words = match row.text {
             Some(text) => Some(text),
             None => query::agent(archive, &sealed.member)?.map(|agent| agent.name),
         };
-        let text = words
-            .map(|words| salted(&words, row.salt))
-            .filter(|text| Digest::of(text) == sealed.digest);
+        let text = words.map(|words| salted(&words, row.salt)).filter(|text| Digest::of(text) == sealed.digest);
         texts.extend(text.map(|text| SaltedText {
             member: sealed.member.clone(),
             subject: sealed.subject.clone(),
@@ -63,20 +53,12 @@ fn texts(
 
 fn weights(archive: &dyn Archive, no: ProposalNo) -> Result<BTreeMap<AgentId, u32>, ArchiveError> {
     let per_weight = proposal(archive, no)?.policy.credits_per_weight.max(1);
-    let electors = query::electorate(archive, no)?
-        .into_iter()
-        .flat_map(|it| it.electors);
-    Ok(electors
-        .map(|it| (it.id, it.credits / per_weight))
-        .collect())
+    let electors = query::electorate(archive, no)?.into_iter().flat_map(|it| it.electors);
+    Ok(electors.map(|it| (it.id, it.credits / per_weight)).collect())
 }
 
 /// Compares the electors of each vote of a meeting with those of the vote before it, or of the vote on the rules.
-fn changes(
-    archive: &dyn Archive,
-    meeting: &Meeting,
-    log: &[MeetingEntry],
-) -> Result<Vec<ElectorChange>, ArchiveError> {
+fn changes(archive: &dyn Archive, meeting: &Meeting, log: &[MeetingEntry]) -> Result<Vec<ElectorChange>, ArchiveError> {
     let (mut earlier, mut changes) = (weights(archive, meeting.basis.adopted_by)?, Vec::new());
     for entry in log {
         let MeetingEvent::OpenVote(vote) = &entry.event else {
@@ -148,62 +130,33 @@ pub(crate) async fn file(call: &Call) -> HandlerResult {
         if !meeting.is_signed {
             return Err(Problem::not_certified(NO_COMMITTEE));
         }
-        let drafted = drafted(archive, &meeting)?
-            .ok_or_else(|| Problem::not_found("nobody has written the minutes yet"))?;
+        let drafted =
+            drafted(archive, &meeting)?.ok_or_else(|| Problem::not_found("nobody has written the minutes yet"))?;
         let request = |no| bundle_request(service.backend.genesis(), archive, no, None);
         // The vote on the rules can be older than the committee, or than the ballots that the space keeps.
-        let closings = drafted
-            .closings
-            .iter()
-            .map(|it| (it.proposal, it.is_cancelled));
+        let closings = drafted.closings.iter().map(|it| (it.proposal, it.is_cancelled));
         let mut requests = Vec::new();
-        for (no, is_optional) in [(meeting.basis.adopted_by, true)]
-            .into_iter()
-            .chain(closings)
-        {
+        for (no, is_optional) in [(meeting.basis.adopted_by, true)].into_iter().chain(closings) {
             match request(no) {
                 Err(problem) if is_optional && problem.status().is_client_error() => {}
                 request => requests.push(request?),
             }
         }
-        let (texts, meeting) = (
-            texts(archive, &meeting, &drafted)?,
-            meeting_log(archive, &meeting, meeting.entries)?,
-        );
-        let head = MinutesHead::<()> {
-            version: VERSION,
-            meeting,
-            texts,
-            bundles: Vec::new(),
-        };
-        Ok((
-            serde_json::to_string(&head).expect("minutes have only text keys"),
-            requests,
-        ))
+        let (texts, meeting) = (texts(archive, &meeting, &drafted)?, meeting_log(archive, &meeting, meeting.entries)?);
+        let head = MinutesHead::<()> { version: VERSION, meeting, texts, bundles: Vec::new() };
+        Ok((serde_json::to_string(&head).expect("minutes have only text keys"), requests))
     });
     let (head, requests) = found.await.map_err(|problem| problem.at(index))?;
-    let head = head
-        .strip_suffix("]}")
-        .expect("the bundles are written last")
-        .to_owned();
+    let head = head.strip_suffix("]}").expect("the bundles are written last").to_owned();
     let (service, caller) = (Arc::clone(call.service()), call.identity.holder());
     // Each bundle repeats the log, so only one is in memory at a time.
-    let bundles = stream::iter(requests)
-        .enumerate()
-        .then(move |(place, request)| {
-            let (service, caller) = (Arc::clone(&service), caller.clone());
-            async move {
-                let comma = stream::iter((place > 0).then_some(Ok(Bytes::from_static(b","))));
-                bundle::later(service, caller, request, index)
-                    .await
-                    .map(|bundle| comma.chain(bundle))
-            }
-        });
+    let bundles = stream::iter(requests).enumerate().then(move |(place, request)| {
+        let (service, caller) = (Arc::clone(&service), caller.clone());
+        async move {
+            let comma = stream::iter((place > 0).then_some(Ok(Bytes::from_static(b","))));
+            bundle::later(service, caller, request, index).await.map(|bundle| comma.chain(bundle))
+        }
+    });
     let [head, end] = [head, "]}".to_owned()].map(|text| stream::iter([Ok(Bytes::from(text))]));
-    Ok(Reply::stream(
-        "application/json",
-        None,
-        head.chain(bundles.try_flatten()).chain(end).boxed(),
-    )
-    .at(index))
+    Ok(Reply::stream("application/json", None, head.chain(bundles.try_flatten()).chain(end).boxed()).at(index))
 }

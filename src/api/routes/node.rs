@@ -23,16 +23,9 @@ use crate::server::reply::{HandlerResult, Reply};
 const LEADER_TIMEOUT: Duration = Duration::from_millis(500);
 
 fn silent_seats(call: &Call, seats: &[SeatRecord]) -> Vec<SeatName> {
-    let held = call
-        .backend()
-        .seats_by_node()
-        .into_iter()
-        .map(|(_, seat)| seat);
+    let held = call.backend().seats_by_node().into_iter().map(|(_, seat)| seat);
     let held: BTreeSet<_> = held.collect();
-    let silent = (0..)
-        .map(SeatNo)
-        .zip(seats)
-        .filter(|(seat, _)| !held.contains(seat));
+    let silent = (0..).map(SeatNo).zip(seats).filter(|(seat, _)| !held.contains(seat));
     silent.map(|(_, seat)| seat.name.clone()).collect()
 }
 
@@ -59,9 +52,7 @@ pub(crate) async fn status(call: &Call) -> HandlerResult {
     let newest_certified = query::newest_certified(&*view.archive)?;
     let mut status = backend.status();
     let committee = committee.map(|record| {
-        let standing = backend
-            .seat()
-            .filter(|standing| standing.epoch == record.epoch);
+        let standing = backend.seat().filter(|standing| standing.epoch == record.epoch);
         CommitteeStatus {
             silent_seats: silent_seats(call, &record.seats),
             seats: Some(record.seats.len()),
@@ -75,10 +66,7 @@ pub(crate) async fn status(call: &Call) -> HandlerResult {
         }
     });
     let older_policies = query::policies(&*view.archive)?.upgrade(core.level);
-    let older_policies = older_policies
-        .into_iter()
-        .map(|policy| policy.name)
-        .collect();
+    let older_policies = older_policies.into_iter().map(|policy| policy.name).collect();
     if status.leader.is_some_and(|leader| leader != status.id)
         && let Ok(Ok(members)) = timeout(LEADER_TIMEOUT, backend.members()).await
     {
@@ -174,10 +162,7 @@ pub(crate) async fn settings(call: &Call) -> HandlerResult {
 pub(crate) async fn genesis(call: &Call) -> HandlerResult {
     call.query()?.finish()?;
     let bytes = call.backend().genesis().bytes();
-    Ok(Reply::bytes(
-        "application/json",
-        Bytes::copy_from_slice(bytes),
-    ))
+    Ok(Reply::bytes("application/json", Bytes::copy_from_slice(bytes)))
 }
 
 /// Check whether the process works
@@ -223,20 +208,13 @@ async fn seat_check(call: &Call) -> Result<Option<HealthPart>, Problem> {
     let view = call.backend().view(Consistency::Stale).await?;
     let committee = query::newest_committee(&*view.archive, call.backend().genesis())?;
     Ok(committee.map(|record| {
-        let has_seat = call
-            .backend()
-            .seat()
-            .is_some_and(|seat| seat.epoch == record.epoch);
+        let has_seat = call.backend().seat().is_some_and(|seat| seat.epoch == record.epoch);
         let (ok, detail) = match (has_seat, silent_seats(call, &record.seats).is_empty()) {
             (true, _) => (true, "this node has a seat"),
             (false, true) => (true, "other nodes have all seats"),
             (false, false) => (false, "a seat is silent, and this node has none"),
         };
-        HealthPart {
-            name: "seat".to_owned(),
-            ok,
-            detail: detail.to_owned(),
-        }
+        HealthPart { name: "seat".to_owned(), ok, detail: detail.to_owned() }
     }))
 }
 
@@ -263,11 +241,7 @@ fn health_reply(call: &Call, parts: Vec<HealthPart>) -> Reply {
     } else {
         ("failing", StatusCode::SERVICE_UNAVAILABLE)
     };
-    let body = NodeHealth {
-        status: status.to_owned(),
-        parts,
-        alarms: call.backend().status().alarms,
-    };
+    let body = NodeHealth { status: status.to_owned(), parts, alarms: call.backend().status().alarms };
     Reply::json(&body).status(code)
 }
 
@@ -281,8 +255,5 @@ fn health_reply(call: &Call, parts: Vec<HealthPart>) -> Reply {
 )]
 pub(crate) async fn metrics(call: &Call) -> HandlerResult {
     let text = (call.edge.render_metrics)();
-    Ok(Reply::bytes(
-        "text/plain; version=0.0.4; charset=utf-8",
-        text,
-    ))
+    Ok(Reply::bytes("text/plain; version=0.0.4; charset=utf-8", text))
 }

@@ -6,10 +6,7 @@ use utoipa::IntoParams;
 /// The consistency and the space of a read.
 #[derive(IntoParams)]
 #[into_params(parameter_in = Query)]
-#[expect(
-    dead_code,
-    reason = "its fields describe parameters that `Query` reads"
-)]
+#[expect(dead_code, reason = "its fields describe parameters that `Query` reads")]
 pub(crate) struct ConsistencyParameter {
     /// `linearizable` reads the cluster's latest state; `stale` reads the state of this node, which may be older but
     /// needs no leader.
@@ -23,10 +20,7 @@ pub(crate) struct ConsistencyParameter {
 /// The page of a list.
 #[derive(IntoParams)]
 #[into_params(parameter_in = Query)]
-#[expect(
-    dead_code,
-    reason = "its fields describe parameters that `Query` reads"
-)]
+#[expect(dead_code, reason = "its fields describe parameters that `Query` reads")]
 pub(crate) struct Paged {
     /// The maximum number of items in a page; 100 if absent. A page also ends once its items have reached a megabyte.
     #[param(minimum = 1, maximum = 1000)]
@@ -38,10 +32,7 @@ pub(crate) struct Paged {
 /// The parameter that allows a risky change of the cluster.
 #[derive(IntoParams)]
 #[into_params(parameter_in = Query)]
-#[expect(
-    dead_code,
-    reason = "its fields describe parameters that `Query` reads"
-)]
+#[expect(dead_code, reason = "its fields describe parameters that `Query` reads")]
 pub(crate) struct ForceParameter {
     /// Whether to continue even if the next failure would then stop the cluster.
     force: Option<bool>,
@@ -49,10 +40,7 @@ pub(crate) struct ForceParameter {
 
 #[derive(IntoParams)]
 #[into_params(parameter_in = Query)]
-#[expect(
-    dead_code,
-    reason = "its fields describe parameters that `Query` reads"
-)]
+#[expect(dead_code, reason = "its fields describe parameters that `Query` reads")]
 pub(crate) struct MemberParameter {
     /// The number of another node, to which this one passes the request on without the token.
     member: Option<u64>,

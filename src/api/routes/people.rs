@@ -3,14 +3,9 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use aegis_answers::people::{
-    self, Group, GroupList, IDS_MAX, NamedAgent, NamedSpace, PersonList, PersonNames,
-};
+use aegis_answers::people::{self, Group, GroupList, IDS_MAX, NamedAgent, NamedSpace, PersonList, PersonNames};
 use aegis_answers::{Time, schema};
-use aegis_ledger::{
-    AgentId, AgentRecord, Archive, ArchiveError, LogIndex, Name, Record as _, SpaceRecord, key,
-    query,
-};
+use aegis_ledger::{AgentId, AgentRecord, Archive, ArchiveError, LogIndex, Name, Record as _, SpaceRecord, key, query};
 
 use crate::backend::Consistency;
 use crate::directory::{Directories, Directory, MemberFilter};
@@ -41,10 +36,7 @@ use crate::server::reply::{HandlerResult, Reply};
 )]
 pub(crate) async fn list(call: &Call) -> HandlerResult {
     let mut parameters = call.query()?;
-    let words = match parameters
-        .take("q")
-        .map(|words| SearchPattern::parse(&words))
-    {
+    let words = match parameters.take("q").map(|words| SearchPattern::parse(&words)) {
         None | Some(Err(SearchPatternError::Empty)) => None,
         Some(Ok(words)) => Some(words),
         Some(Err(error)) => return Err(Problem::invalid_query(format!("`q`: {error}"))),
@@ -57,9 +49,8 @@ pub(crate) async fn list(call: &Call) -> HandlerResult {
         words,
         groups: groups.unwrap_or_default(),
         role: parameters.take_parsed("role", "a role", |role| role.parse().ok())?,
-        agent_type: parameters.take_parsed("type", "a type of agent", |kind| {
-            serde_json::from_value(kind.into()).ok()
-        })?,
+        agent_type: parameters
+            .take_parsed("type", "a type of agent", |kind| serde_json::from_value(kind.into()).ok())?,
         may_vote,
         is_attested: may_vote && call.service().has_committee().await?,
     };
@@ -98,16 +89,12 @@ pub(crate) async fn groups(call: &Call) -> HandlerResult {
     let page = parameters.page::<Name>()?;
     let read = move |members: &SpaceMembers<'_>| {
         members.directory(|directory| {
-            let mut all = directory.groups(page.after).map(|(name, members)| Group {
-                name: name.clone(),
-                members: members as u64,
-            });
+            let mut all = directory
+                .groups(page.after)
+                .map(|(name, members)| Group { name: name.clone(), members: members as u64 });
             let groups: Vec<Group> = all.by_ref().take(page.limit).collect();
             let last = all.next().and(groups.last());
-            GroupList {
-                next_cursor: last.map(|group| encode(&group.name)),
-                groups,
-            }
+            GroupList { next_cursor: last.map(|group| encode(&group.name)), groups }
         })
     };
     answer_about_space(call, parameters.finish()?, read).await
@@ -180,10 +167,7 @@ impl SpaceMembers<'_> {
     }
 
     fn describe(&self, records: Vec<AgentRecord>) -> Result<Vec<NamedAgent>, ArchiveError> {
-        let space = self.space.as_ref().map(|space| NamedSpace {
-            id: space.id.clone(),
-            name: space.name.clone(),
-        });
+        let space = self.space.as_ref().map(|space| NamedSpace { id: space.id.clone(), name: space.name.clone() });
         self.directory(|directory| {
             let describe = |record: AgentRecord| NamedAgent {
                 distinction: directory.distinction(&record.id).map(str::to_owned),
@@ -218,12 +202,7 @@ async fn answer_about_space<T: serde::Serialize + Send + 'static>(
     }
     let directories = Arc::clone(&call.service().directories);
     let found = call.off_thread(view, move |archive| {
-        let members = SpaceMembers {
-            directories: &directories,
-            archive,
-            index,
-            space,
-        };
+        let members = SpaceMembers { directories: &directories, archive, index, space };
         Ok(read(&members)?)
     });
     Ok(Reply::json(&found.await?).at(index))

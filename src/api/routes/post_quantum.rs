@@ -52,9 +52,7 @@ pub(crate) async fn start(call: &Call) -> HandlerResult {
 )]
 pub(crate) async fn keys(call: &Call) -> HandlerResult {
     let mut parameters = call.query()?;
-    let epoch = parameters.take_parsed("epoch", "the number of an epoch", |text| {
-        text.parse::<u64>().ok()
-    })?;
+    let epoch = parameters.take_parsed("epoch", "the number of an epoch", |text| text.parse::<u64>().ok())?;
     let view = call.read(parameters.finish()?).await?;
     let archive: &dyn Archive = &*view.archive;
     let newest = query::newest_committee(archive, call.backend().genesis())?;

@@ -2,14 +2,13 @@
 
 use aegis_answers::bundle::AuthorSignatureAnswer;
 use aegis_answers::proposals::{
-    BallotForm, ChoiceRule, Proposal, ProposalList, ProposalSubmitted, SECRET_VOTE, SecretRound,
-    SecretVoting, Voting,
+    BallotForm, ChoiceRule, Proposal, ProposalList, ProposalSubmitted, SECRET_VOTE, SecretRound, SecretVoting, Voting,
 };
 use aegis_answers::{ProblemDocument, Text, schema};
 use aegis_ledger::query::{ProposalFilter, ProposalView};
 use aegis_ledger::{
-    Archive, ArchiveError, FrozenTerms, LedgerTime, Method, Outcome, Principal, ProblemCode,
-    ProposalNo, ProposalRecord, ProposalType, Refusal, Status, query,
+    Archive, ArchiveError, FrozenTerms, LedgerTime, Method, Outcome, Principal, ProblemCode, ProposalNo,
+    ProposalRecord, ProposalType, Refusal, Status, query,
 };
 
 use super::submission;
@@ -61,11 +60,7 @@ pub(crate) async fn submit(call: &Call) -> HandlerResult {
     responses((status = 201, description = "Voting is open", body = ProposalSubmitted)),
 )]
 pub(crate) async fn propose(call: &Call) -> HandlerResult {
-    submission::submit(
-        call,
-        &[("open", "true"), ("method", r#""confidence_weighted""#)],
-    )
-    .await
+    submission::submit(call, &[("open", "true"), ("method", r#""confidence_weighted""#)]).await
 }
 
 /// List proposals
@@ -92,8 +87,7 @@ pub(crate) async fn list(call: &Call) -> HandlerResult {
     let mut parameters = call.query()?;
     let filter = filter_of(&mut parameters)?;
     let name = parameters.take_parsed("name", "a text", |text| Some(text.to_owned()))?;
-    let within_s: Option<u64> =
-        parameters.take_parsed("within_s", "a number", |text| text.parse().ok())?;
+    let within_s: Option<u64> = parameters.take_parsed("within_s", "a number", |text| text.parse().ok())?;
     let page = parameters.page::<ProposalNo>()?;
     let read = move |archive: &dyn Archive| {
         let found = match (&name, within_s) {
@@ -101,22 +95,12 @@ pub(crate) async fn list(call: &Call) -> HandlerResult {
             _ => {
                 let within_ms = within_s.unwrap_or(u64::MAX).saturating_mul(1_000);
                 let since = LedgerTime(clock(archive)?.0.saturating_sub(within_ms));
-                query::named_proposals(
-                    archive,
-                    &filter,
-                    (name.as_deref(), since),
-                    page.after,
-                    page.limit,
-                )?
+                query::named_proposals(archive, &filter, (name.as_deref(), since), page.after, page.limit)?
             }
         };
-        let list_page = ListPage::fill(found.items, found.next, |view| {
-            Ok((view.record.no, proposal_of(archive, &view)?))
-        })?;
-        Ok(ProposalList {
-            proposals: list_page.items,
-            next_cursor: list_page.next_cursor,
-        })
+        let list_page =
+            ListPage::fill(found.items, found.next, |view| Ok((view.record.no, proposal_of(archive, &view)?)))?;
+        Ok(ProposalList { proposals: list_page.items, next_cursor: list_page.next_cursor })
     };
     call.answer(parameters.finish()?, read).await
 }
@@ -126,31 +110,17 @@ pub(super) fn filter_of(parameters: &mut Query<'_>) -> Result<ProposalFilter, Pr
     let expected = format!("active or one of {statuses}");
     let statuses = parameters.take_parsed("status", &expected, |text| match text {
         "active" => Some(Status::ALL.into_iter().filter(|s| s.is_active()).collect()),
-        text => Status::ALL
-            .into_iter()
-            .find(|status| status.as_str() == text)
-            .map(|status| vec![status]),
+        text => Status::ALL.into_iter().find(|status| status.as_str() == text).map(|status| vec![status]),
     })?;
     let outcomes = format!("one of {}", Outcome::ALL.map(Outcome::as_str).join(", "));
-    let outcome = parameters.take_parsed("outcome", &outcomes, |text| {
-        Outcome::ALL
-            .into_iter()
-            .find(|outcome| outcome.as_str() == text)
-    })?;
+    let outcome = parameters
+        .take_parsed("outcome", &outcomes, |text| Outcome::ALL.into_iter().find(|outcome| outcome.as_str() == text))?;
     let types = ProposalType::ALL.map(ProposalType::as_str).join(", ");
     let kind = parameters.take_parsed("type", &format!("one of {types}"), |text| {
-        ProposalType::ALL
-            .into_iter()
-            .find(|kind| kind.as_str() == text)
+        ProposalType::ALL.into_iter().find(|kind| kind.as_str() == text)
     })?;
     let author = parameters.take_parsed("author", "an agent id or administrator", author_of)?;
-    Ok(ProposalFilter {
-        statuses: statuses.unwrap_or_default(),
-        kind,
-        author,
-        outcome,
-        approver: None,
-    })
+    Ok(ProposalFilter { statuses: statuses.unwrap_or_default(), kind, author, outcome, approver: None })
 }
 
 pub(super) fn author_of(text: &str) -> Option<Principal> {
@@ -161,14 +131,8 @@ pub(super) fn author_of(text: &str) -> Option<Principal> {
     }
 }
 
-pub(super) fn proposal_of(
-    archive: &dyn Archive,
-    view: &ProposalView,
-) -> Result<Proposal, ArchiveError> {
-    Ok(Proposal {
-        core: proposal_core(archive, view, view.record.status)?,
-        state: view.into(),
-    })
+pub(super) fn proposal_of(archive: &dyn Archive, view: &ProposalView) -> Result<Proposal, ArchiveError> {
+    Ok(Proposal { core: proposal_core(archive, view, view.record.status)?, state: view.into() })
 }
 
 /// Read a proposal
@@ -183,8 +147,7 @@ pub(super) fn proposal_of(
 pub(crate) async fn read(call: &Call) -> HandlerResult {
     let no = call.proposal()?;
     let view = call.read(call.query()?.finish()?).await?;
-    let proposal =
-        query::proposal(&*view.archive, no)?.ok_or_else(|| Refusal::unknown_proposal(no))?;
+    let proposal = query::proposal(&*view.archive, no)?.ok_or_else(|| Refusal::unknown_proposal(no))?;
     let mut body = proposal_of(&*view.archive, &proposal)?;
     if proposal.is_secret {
         let ignored = query::ignored_delegations(&*view.archive, no)?;
@@ -215,8 +178,7 @@ async fn secret_round(call: &Call, no: ProposalNo) -> Result<Option<SecretRound>
 pub(crate) async fn document(call: &Call) -> HandlerResult {
     let no = call.proposal()?;
     let view = call.read(call.query()?.finish()?).await?;
-    let bytes =
-        query::document(&*view.archive, no)?.ok_or_else(|| Refusal::unknown_proposal(no))?;
+    let bytes = query::document(&*view.archive, no)?.ok_or_else(|| Refusal::unknown_proposal(no))?;
     Ok(Reply::bytes("application/json", bytes).at(view.index))
 }
 
@@ -234,8 +196,7 @@ pub(crate) async fn document(call: &Call) -> HandlerResult {
 pub(crate) async fn author_signature(call: &Call) -> HandlerResult {
     let no = call.proposal()?;
     let view = call.read(call.query()?.finish()?).await?;
-    let proposal =
-        query::proposal(&*view.archive, no)?.ok_or_else(|| Refusal::unknown_proposal(no))?;
+    let proposal = query::proposal(&*view.archive, no)?.ok_or_else(|| Refusal::unknown_proposal(no))?;
     let author = super::bundle::author(&*view.archive, &proposal.record)?;
     Ok(Reply::json(&AuthorSignatureAnswer { author }).at(view.index))
 }
@@ -289,8 +250,7 @@ async fn read_voting(call: &Call, no: ProposalNo, consistency: Consistency) -> H
     let body = Voting {
         document: document_text(&*view.archive, no)?,
         // Released verifiers count the characters of a reason with this method, so a salt would change its weight.
-        salts_reasons: query::core(&*view.archive)?.level.erases_texts()
-            && frozen.method != Method::ConfidenceWeighted,
+        salts_reasons: query::core(&*view.archive)?.level.erases_texts() && frozen.method != Method::ConfidenceWeighted,
         terms: frozen.terms(),
         ballot,
     };
@@ -344,9 +304,7 @@ pub(crate) async fn secret_ballot(call: &Call) -> HandlerResult {
 
 fn document_text(archive: &dyn Archive, no: ProposalNo) -> Result<String, ArchiveError> {
     let document = String::from_utf8(stored_document(archive, no)?);
-    document.map_err(|error| ArchiveError {
-        reason: format!("the document of {no}: {error}"),
-    })
+    document.map_err(|error| ArchiveError { reason: format!("the document of {no}: {error}") })
 }
 
 /// The terms of a vote, and the claims of its ballots, while voting is open. Fails if the vote is secret: released
@@ -370,15 +328,8 @@ fn last_round(
     may_have_ended: bool,
 ) -> Result<(FrozenTerms, BallotForm), Problem> {
     let (record, frozen) = frozen(archive, no)?;
-    if record.closed.is_some()
-        && !may_have_ended
-        && !is_open_by_own_clock(&**call.backend(), archive, no)?
-    {
-        return Err(Refusal::VotingClosed {
-            proposal: no,
-            status: record.status,
-        }
-        .into());
+    if record.closed.is_some() && !may_have_ended && !is_open_by_own_clock(&**call.backend(), archive, no)? {
+        return Err(Refusal::VotingClosed { proposal: no, status: record.status }.into());
     }
     let ballot = BallotForm {
         aud: call.backend().genesis().cluster_id(),

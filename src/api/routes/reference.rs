@@ -19,28 +19,16 @@ impl Modify for CodesAndEvents {
         let problem = &mut object(schemas.get_mut("Problem")).properties;
         let fields = problem.clone();
         append(&mut object(problem.get_mut("code")).description, &codes());
-        append(
-            &mut object(problem.get_mut("reason")).description,
-            &reasons(),
-        );
+        append(&mut object(problem.get_mut("reason")).description, &reasons());
         for item in BATCH_ITEMS {
             let known = &mut object(schemas.get_mut(item)).properties;
             for (name, schema) in fields.clone() {
                 known.entry(name).or_insert(schema);
             }
         }
-        schemas.extend(
-            event_types()
-                .into_iter()
-                .map(|it| (it.schema_name.to_owned(), event_schema(it))),
-        );
-        let path = document
-            .paths
-            .paths
-            .get_mut(&format!("{BASE}{}", FOLLOW.template()));
-        let follow = path
-            .and_then(|it| it.get.as_mut())
-            .expect("the route is documented");
+        schemas.extend(event_types().into_iter().map(|it| (it.schema_name.to_owned(), event_schema(it))));
+        let path = document.paths.paths.get_mut(&format!("{BASE}{}", FOLLOW.template()));
+        let follow = path.and_then(|it| it.get.as_mut()).expect("the route is documented");
         append(&mut follow.description, &events());
     }
 }
@@ -53,21 +41,13 @@ fn object(schema: Option<&mut RefOr<Schema>>) -> &mut Object {
 }
 
 fn append(description: &mut Option<String>, paragraph: &str) {
-    description
-        .get_or_insert_default()
-        .extend(["\n\n", paragraph]);
+    description.get_or_insert_default().extend(["\n\n", paragraph]);
 }
 
 fn event_schema(event: EventDescription) -> RefOr<Schema> {
-    let name = ObjectBuilder::new()
-        .schema_type(Type::String)
-        .enum_values(Some([event.name]));
-    let common = [
-        ("type", name.into()),
-        ("index", u64::schema()),
-        ("ordinal", u32::schema()),
-        ("time", String::schema()),
-    ];
+    let name = ObjectBuilder::new().schema_type(Type::String).enum_values(Some([event.name]));
+    let common =
+        [("type", name.into()), ("index", u64::schema()), ("ordinal", u32::schema()), ("time", String::schema())];
     let mut schema = ObjectBuilder::new().description(Some(event.meaning));
     for (name, field) in common.into_iter().chain(event.fields) {
         schema = schema.property(name, field).required(name);
@@ -76,35 +56,24 @@ fn event_schema(event: EventDescription) -> RefOr<Schema> {
 }
 
 fn codes() -> String {
-    let rows = ProblemCode::ALL.iter().map(|(code, meaning)| {
-        format!("| `{}` | {} | {meaning} |\n", code.as_str(), code.status())
-    });
-    format!(
-        "| `code` | status | meaning |\n| --- | --- | --- |\n{}",
-        String::from_iter(rows)
-    )
+    let rows = ProblemCode::ALL
+        .iter()
+        .map(|(code, meaning)| format!("| `{}` | {} | {meaning} |\n", code.as_str(), code.status()));
+    format!("| `code` | status | meaning |\n| --- | --- | --- |\n{}", String::from_iter(rows))
 }
 
 fn reasons() -> String {
-    let reasons = ProblemReason::ALL
-        .iter()
-        .map(|(reason, arguments)| match arguments {
-            [] => format!("`{reason}`"),
-            _ => format!("`{reason}` ({})", arguments.join(", ")),
-        });
-    format!(
-        "The reasons and their arguments are: {}.",
-        Vec::from_iter(reasons).join(", ")
-    )
+    let reasons = ProblemReason::ALL.iter().map(|(reason, arguments)| match arguments {
+        [] => format!("`{reason}`"),
+        _ => format!("`{reason}` ({})", arguments.join(", ")),
+    });
+    format!("The reasons and their arguments are: {}.", Vec::from_iter(reasons).join(", "))
 }
 
 fn events() -> String {
     let rows = event_types().into_iter().map(|it| {
         let fields = Vec::from_iter(it.fields.iter().map(|(name, _)| *name)).join("`, `");
-        format!(
-            "| `{}` | {} | `{fields}` | `{}` |\n",
-            it.name, it.meaning, it.schema_name
-        )
+        format!("| `{}` | {} | `{fields}` | `{}` |\n", it.name, it.meaning, it.schema_name)
     });
     format!(
         "Each event has a `type`, a `time`, and its position as `index` and `ordinal`. Ignore types that you do not know.\n\n\
@@ -131,10 +100,7 @@ mod tests {
 
     #[test]
     fn the_reference_is_up_to_date() {
-        assert!(
-            std::fs::read_to_string(PAGE).unwrap() == page(),
-            "run `make reference`"
-        );
+        assert!(std::fs::read_to_string(PAGE).unwrap() == page(), "run `make reference`");
     }
 
     #[test]

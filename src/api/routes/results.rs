@@ -6,8 +6,8 @@ use std::time::Duration;
 use aegis_answers::results::{Decision, DecisionList, ProposalResults};
 use aegis_answers::schema;
 use aegis_ledger::{
-    AgentId, Archive, ArchiveError, ClosingRecord, DepartureCause, FullResult, Ordinal, ProposalNo,
-    ProposalRecord, Refusal, Status, Visible, query,
+    AgentId, Archive, ArchiveError, ClosingRecord, DepartureCause, FullResult, Ordinal, ProposalNo, ProposalRecord,
+    Refusal, Status, Visible, query,
 };
 use bytes::Bytes;
 use serde_json::value::RawValue;
@@ -67,8 +67,7 @@ pub(crate) async fn of_proposal(call: &Call) -> HandlerResult {
 
 /// The answer is cached, so it must depend on nothing but the view.
 async fn render(call: &Call, no: ProposalNo, view: LedgerView) -> Result<Bytes, Problem> {
-    let proposal =
-        query::proposal(&*view.archive, no)?.ok_or_else(|| Refusal::unknown_proposal(no))?;
+    let proposal = query::proposal(&*view.archive, no)?.ok_or_else(|| Refusal::unknown_proposal(no))?;
     let frozen = proposal.record.frozen.as_ref();
     let frozen = frozen.ok_or_else(|| Problem::not_open(&proposal.record))?;
     let document = query::parsed_document(&*view.archive, no)?;
@@ -89,9 +88,7 @@ async fn render(call: &Call, no: ProposalNo, view: LedgerView) -> Result<Bytes, 
         ignored_delegations: Some(ignored).filter(|count| *count > 0),
         ..ProposalResults::new(&proposal, frozen, &document, full)
     };
-    Ok(serde_json::to_vec(&results)
-        .expect("answers have only text keys")
-        .into())
+    Ok(serde_json::to_vec(&results).expect("answers have only text keys").into())
 }
 
 /// Returns at once for a draft, whose author may have forgotten to open it.
@@ -105,11 +102,9 @@ async fn await_decision(
     loop {
         let change = long_poll.subscribe();
         let proposal = query::proposal(&*call.read(consistency).await?.archive, no)?;
-        let record = proposal
-            .ok_or_else(|| Refusal::unknown_proposal(no))?
-            .record;
-        let is_pending = record.status == Status::Voting
-            || (!record.is_certified() && call.service().has_committee().await?);
+        let record = proposal.ok_or_else(|| Refusal::unknown_proposal(no))?.record;
+        let is_pending =
+            record.status == Status::Voting || (!record.is_certified() && call.service().has_committee().await?);
         if record.frozen.is_none() || !is_pending || !long_poll.wait_for_change(change).await {
             return Ok(());
         }
@@ -118,16 +113,10 @@ async fn await_decision(
 }
 
 /// Returns the first electors who were made readers in the present round, as far as the caller may see them.
-fn made_readers(
-    archive: &dyn Archive,
-    record: &ProposalRecord,
-) -> Result<Vec<AgentId>, ArchiveError> {
+fn made_readers(archive: &dyn Archive, record: &ProposalRecord) -> Result<Vec<AgentId>, ArchiveError> {
     let departures = query::departures(archive, record.no, record.round)?.into_iter();
-    let readers = departures
-        .filter(|it| it.cause == DepartureCause::Reader)
-        .take(READERS_NAMED_MAX);
-    let visible =
-        readers.map(|it| Ok(query::agent(archive, &it.departure.elector)?.map(|agent| agent.id)));
+    let readers = departures.filter(|it| it.cause == DepartureCause::Reader).take(READERS_NAMED_MAX);
+    let visible = readers.map(|it| Ok(query::agent(archive, &it.departure.elector)?.map(|agent| agent.id)));
     visible.filter_map(Result::transpose).collect()
 }
 
@@ -149,25 +138,16 @@ pub(crate) async fn decisions(call: &Call) -> HandlerResult {
         let found = query::closings(archive, page.after, page.limit)?;
         let decision = |(ordinal, closing)| decision(archive, ordinal, &closing);
         Ok(DecisionList {
-            decisions: found
-                .items
-                .into_iter()
-                .map(decision)
-                .collect::<Result<_, ArchiveError>>()?,
+            decisions: found.items.into_iter().map(decision).collect::<Result<_, ArchiveError>>()?,
             next_cursor: found.next.as_ref().map(encode),
         })
     };
     call.answer(parameters.finish()?, read).await
 }
 
-fn decision(
-    archive: &dyn Archive,
-    ordinal: Ordinal,
-    closing: &ClosingRecord,
-) -> Result<Decision, ArchiveError> {
-    let proposal = query::proposal(archive, closing.proposal)?.ok_or_else(|| ArchiveError {
-        reason: format!("{} was closed but is not on disk", closing.proposal),
-    })?;
+fn decision(archive: &dyn Archive, ordinal: Ordinal, closing: &ClosingRecord) -> Result<Decision, ArchiveError> {
+    let proposal = query::proposal(archive, closing.proposal)?
+        .ok_or_else(|| ArchiveError { reason: format!("{} was closed but is not on disk", closing.proposal) })?;
     let certified = query::has_certificate(archive, ordinal)?;
     let title = proposal.record.title;
     Ok(Decision::new(ordinal, closing, title, certified))

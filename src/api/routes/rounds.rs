@@ -33,29 +33,19 @@ pub(crate) async fn list(call: &Call) -> HandlerResult {
         let list_page = ListPage::fill(found.items, found.next.map(RoundNo), |(number, round)| {
             Ok((RoundNo(number), body(archive, no, number, &round)?))
         })?;
-        Ok(RoundList {
-            rounds: list_page.items,
-            next_cursor: list_page.next_cursor,
-        })
+        Ok(RoundList { rounds: list_page.items, next_cursor: list_page.next_cursor })
     };
     call.answer(parameters.finish()?, read).await
 }
 
-fn body(
-    archive: &dyn Archive,
-    no: ProposalNo,
-    number: u32,
-    round: &RoundRecord,
-) -> Result<Round, ArchiveError> {
-    let closing = query::closing(archive, round.closing)?.ok_or_else(|| ArchiveError {
-        reason: format!("round {number} of {no} has no closing"),
-    })?;
+fn body(archive: &dyn Archive, no: ProposalNo, number: u32, round: &RoundRecord) -> Result<Round, ArchiveError> {
+    let closing = query::closing(archive, round.closing)?
+        .ok_or_else(|| ArchiveError { reason: format!("round {number} of {no} has no closing") })?;
     let certified = query::has_certificate(archive, round.closing)?;
     let mut omitted = Vec::new();
     for ballot in query::omissions(archive, round.closing)? {
-        let checked = CheckedBallot::parse(&ballot.jws).map_err(|refusal| ArchiveError {
-            reason: format!("an omitted ballot cannot be read: {refusal}"),
-        })?;
+        let checked = CheckedBallot::parse(&ballot.jws)
+            .map_err(|refusal| ArchiveError { reason: format!("an omitted ballot cannot be read: {refusal}") })?;
         omitted.push(Omission::new(ballot, checked.voter));
     }
     Ok(Round::new(round, &closing, certified, omitted))

@@ -73,14 +73,8 @@ fn answer(
         _ => Vec::new(),
     };
     let found = search.run(archive, page.after, page.limit)?;
-    let list_page = ListPage::fill(found.hits, found.next, |hit| {
-        Ok((SearchPosition::of(&hit), hit_of(hit)))
-    })?;
-    Ok(SearchResults {
-        hits: list_page.items,
-        agents,
-        next_cursor: list_page.next_cursor,
-    })
+    let list_page = ListPage::fill(found.hits, found.next, |hit| Ok((SearchPosition::of(&hit), hit_of(hit))))?;
+    Ok(SearchResults { hits: list_page.items, agents, next_cursor: list_page.next_cursor })
 }
 
 fn hit_of(found: TextMatch) -> SearchHit {
@@ -107,13 +101,11 @@ fn agents(archive: &dyn Archive, pattern: &SearchPattern) -> Result<Vec<FoundAge
     while found.len() < AGENTS_MAX && searched < AGENTS_SEARCHED_MAX {
         let page = query::agents(archive, after.as_ref(), AGENTS_READ)?;
         searched += page.items.len();
-        let matching = page.items.into_iter().filter(|agent| {
-            pattern.find(&agent.name).is_some() || pattern.find(agent.id.as_str()).is_some()
-        });
-        found.extend(matching.map(|agent| FoundAgent {
-            agent_id: agent.id,
-            name: agent.name,
-        }));
+        let matching = page
+            .items
+            .into_iter()
+            .filter(|agent| pattern.find(&agent.name).is_some() || pattern.find(agent.id.as_str()).is_some());
+        found.extend(matching.map(|agent| FoundAgent { agent_id: agent.id, name: agent.name }));
         match page.next {
             Some(next) => after = Some(next),
             None => break,
@@ -127,9 +119,8 @@ fn agents(archive: &dyn Archive, pattern: &SearchPattern) -> Result<Vec<FoundAge
 fn search_of(parameters: &mut Query<'_>) -> Result<(Search, bool), Problem> {
     let text = parameters.take("q").unwrap_or_default();
     let pattern = SearchPattern::parse(&text);
-    let pattern = pattern.map_err(|error| {
-        Problem::invalid_query(format!("`q`: {error}")).with_reason(error.reason())
-    })?;
+    let pattern =
+        pattern.map_err(|error| Problem::invalid_query(format!("`q`: {error}")).with_reason(error.reason()))?;
     let expected = "a list of titles, texts, reasons and agents";
     let chosen = parameters.take_parsed("in", expected, SearchedTexts::parse)?;
     let categories = Category::ALL.map(Category::as_str).join(", ");
@@ -150,20 +141,7 @@ fn search_of(parameters: &mut Query<'_>) -> Result<(Search, bool), Problem> {
         || since.is_some()
         || until.is_some();
     // All other filters are about proposals.
-    let default = SearchedTexts {
-        titles: true,
-        texts: true,
-        reasons: true,
-        agents: !is_filtered,
-    };
-    let search = Search {
-        pattern,
-        kinds: chosen.unwrap_or(default),
-        proposals,
-        category,
-        since,
-        until,
-        voter,
-    };
+    let default = SearchedTexts { titles: true, texts: true, reasons: true, agents: !is_filtered };
+    let search = Search { pattern, kinds: chosen.unwrap_or(default), proposals, category, since, until, voter };
     Ok((search, chosen.is_some()))
 }

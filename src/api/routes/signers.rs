@@ -1,15 +1,14 @@
 //! Signers, their keys, and their signatures.
 
 use aegis_answers::signers::{
-    self, KeySet, NOTICE, SeatAddress, SignatureAnswer, SignatureStatus, SignerAnswer, SignerList,
-    SignerSummary,
+    self, KeySet, NOTICE, SeatAddress, SignatureAnswer, SignatureStatus, SignerAnswer, SignerList, SignerSummary,
 };
 use aegis_answers::{Text, Time, schema};
 use aegis_crypto::{Digest, PublicKey};
 use aegis_ledger::query::{self, SignatureState};
 use aegis_ledger::{
-    Archive, ArchiveError, DECISIONS_SIGNER, FormerSigningKey, Genesis, Name, ProposalNo, Refusal,
-    SignatureId, SignerDefinition, SignerKind, SignerRecord, SpaceId, decisions_signer_id,
+    Archive, ArchiveError, DECISIONS_SIGNER, FormerSigningKey, Genesis, Name, ProposalNo, Refusal, SignatureId,
+    SignerDefinition, SignerKind, SignerRecord, SpaceId, decisions_signer_id,
 };
 use serde_json::value::to_raw_value;
 
@@ -111,14 +110,8 @@ pub(crate) async fn jwks(call: &Call) -> HandlerResult {
         };
         let former = former_keys(archive, signer.as_ref())?.into_iter();
         let former = former.filter_map(|former| Some(former.key.signing_key(&id?)));
-        let keys = public_key(archive, id)?
-            .into_iter()
-            .chain(former)
-            .map(Into::into);
-        Ok(KeySet {
-            keys: keys.collect(),
-            notice: NOTICE.to_owned(),
-        })
+        let keys = public_key(archive, id)?.into_iter().chain(former).map(Into::into);
+        Ok(KeySet { keys: keys.collect(), notice: NOTICE.to_owned() })
     });
     let answer = answer.await.map_err(|problem| problem.at(index))?;
     Ok(Reply::json(&answer).at(index))
@@ -152,9 +145,7 @@ pub(crate) async fn signature(call: &Call) -> HandlerResult {
         let change = poll.subscribe();
         let view = call.read(consistency).await?;
         let (index, backend, asked) = (view.index, call.backend().clone(), asked.clone());
-        let answer = call.off_thread(view, move |archive| {
-            signature_of(archive, backend.genesis(), no, asked)
-        });
+        let answer = call.off_thread(view, move |archive| signature_of(archive, backend.genesis(), no, asked));
         let answer = answer.await.map_err(|problem| problem.at(index))?;
         if answer.status == SignatureStatus::Signed || !poll.wait_for_change(change).await {
             return Ok(Reply::json(&answer).at(index));
@@ -181,18 +172,11 @@ fn parse_name(name: &str) -> Result<Name, Problem> {
     name.parse().map_err(|_| unknown(name))
 }
 
-fn find(
-    archive: &dyn Archive,
-    space: Option<&SpaceId>,
-    name: &Name,
-) -> Result<SignerRecord, Problem> {
+fn find(archive: &dyn Archive, space: Option<&SpaceId>, name: &Name) -> Result<SignerRecord, Problem> {
     query::signer(archive, space, name)?.ok_or_else(|| unknown(name.as_str()))
 }
 
-fn definition_of(
-    archive: &dyn Archive,
-    signer: &SignerRecord,
-) -> Result<SignerDefinition, ArchiveError> {
+fn definition_of(archive: &dyn Archive, signer: &SignerRecord) -> Result<SignerDefinition, ArchiveError> {
     let no = signer.defined_by;
     query::signer_definition(archive, no)?.ok_or_else(|| ArchiveError {
         reason: format!("{no} has defined a signer, and its document has no definition"),
@@ -206,13 +190,8 @@ fn joint_id(signer: &SignerRecord) -> Option<Digest> {
 
 /// Returns the replaced keys under which a signer's signatures can still be valid, the newest first. Those of the built-in
 /// signer, which has no record, never expire.
-fn former_keys(
-    archive: &dyn Archive,
-    signer: Option<&SignerRecord>,
-) -> Result<Vec<FormerSigningKey>, ArchiveError> {
-    let mut keys = query::signers_state(archive)?
-        .unwrap_or_default()
-        .former_keys;
+fn former_keys(archive: &dyn Archive, signer: Option<&SignerRecord>) -> Result<Vec<FormerSigningKey>, ArchiveError> {
+    let mut keys = query::signers_state(archive)?.unwrap_or_default().former_keys;
     keys.reverse();
     if let Some(signer) = signer.filter(|_| !keys.is_empty()) {
         let longest_s = match definition_of(archive, signer)?.kind {
@@ -222,27 +201,19 @@ fn former_keys(
         };
         let now = clock(archive)?;
         keys.retain(|key| {
-            let has_expired =
-                longest_s.is_some_and(|seconds| key.replaced_at.plus_s(seconds.into()) < now);
+            let has_expired = longest_s.is_some_and(|seconds| key.replaced_at.plus_s(seconds.into()) < now);
             signer.created_by <= key.last_proposal && !has_expired
         });
     }
     Ok(keys)
 }
 
-fn public_key(
-    archive: &dyn Archive,
-    id: Option<Digest>,
-) -> Result<Option<PublicKey>, ArchiveError> {
+fn public_key(archive: &dyn Archive, id: Option<Digest>) -> Result<Option<PublicKey>, ArchiveError> {
     let joint_key = query::signing_key(archive)?.map(|it| it.record.key());
     Ok(joint_key.zip(id).map(|(key, id)| key.signing_key(&id)))
 }
 
-fn describe(
-    archive: &dyn Archive,
-    genesis: &Genesis,
-    signer: SignerRecord,
-) -> Result<SignerAnswer, Problem> {
+fn describe(archive: &dyn Archive, genesis: &Genesis, signer: SignerRecord) -> Result<SignerAnswer, Problem> {
     let definition = definition_of(archive, &signer)?;
     let committee = query::newest_committee(archive, genesis)?;
     let owners = committee.filter(|_| signer.has_owner_keys).into_iter();
@@ -254,9 +225,7 @@ fn describe(
             seat: seat.name,
             address,
             signature: published.map(|(_, signature)| hex::encode(signature.to_bytes())),
-            is_owner: known
-                .zip(address)
-                .is_some_and(|(known, it)| known.owners.contains(&it)),
+            is_owner: known.zip(address).is_some_and(|(known, it)| known.owners.contains(&it)),
         }
     });
     let addresses: Vec<_> = addresses.collect();
@@ -298,10 +267,7 @@ fn signature_of(
         let detail = format!("{proposal} does not ask {signer} for a signature");
         return Err(Problem::not_found(detail));
     }
-    let id = SignatureId {
-        proposal,
-        is_built_in,
-    };
+    let id = SignatureId { proposal, is_built_in };
     let mut answer = SignatureAnswer {
         proposal: Text(proposal),
         signer,

@@ -35,10 +35,7 @@ pub(crate) async fn list(call: &Call) -> HandlerResult {
             let open = undecided.get(&space.id).copied().unwrap_or(0);
             Ok((space.id.clone(), Space::read(archive, space, open, now)?))
         })?;
-        Ok(SpaceList {
-            spaces: list_page.items,
-            next_cursor: list_page.next_cursor,
-        })
+        Ok(SpaceList { spaces: list_page.items, next_cursor: list_page.next_cursor })
     };
     call.answer(consistency, read).await
 }
@@ -87,13 +84,8 @@ pub(crate) async fn size(call: &Call) -> HandlerResult {
     let space = space.ok_or_else(|| Problem::unknown_space(&name))?;
     let stored = call
         .service()
-        .run_analysis(call.identity.holder(), view, move |archive| {
-            Ok(query::stored_bytes(archive, &space)?)
-        });
-    Ok(Reply::json(&SpaceSize {
-        stored_bytes: stored.await?,
-    })
-    .at(index))
+        .run_analysis(call.identity.holder(), view, move |archive| Ok(query::stored_bytes(archive, &space)?));
+    Ok(Reply::json(&SpaceSize { stored_bytes: stored.await? }).at(index))
 }
 
 /// Read your own space

@@ -20,14 +20,7 @@ pub(super) fn routes() -> impl Iterator<Item = Route> {
     const TAKE: Handler = |call| Box::pin(take_step(call));
     STEPS.iter().map(|(_, step)| {
         let (method, path) = method_and_path(step);
-        Route {
-            method,
-            ..post(
-                ApiPath::<Raw>::new(path),
-                BodyRule::OptionalJson(BODY_BYTES_MAX),
-                TAKE,
-            )
-        }
+        Route { method, ..post(ApiPath::<Raw>::new(path), BodyRule::OptionalJson(BODY_BYTES_MAX), TAKE) }
     })
 }
 

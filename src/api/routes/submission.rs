@@ -38,10 +38,7 @@ impl ProposalBody {
         let request: ProposalRequest<'_> = parse_json(body)?;
         let document = document_of(&request, body, fixed)?;
         request.check_deadline()?;
-        Ok(Self {
-            document,
-            signature: request.signature,
-        })
+        Ok(Self { document, signature: request.signature })
     }
 
     pub(super) fn warning(&self) -> Option<String> {
@@ -50,18 +47,8 @@ impl ProposalBody {
 }
 
 /// The answer to a proposal that the ledger has accepted.
-pub(super) fn reply_of(
-    index: LogIndex,
-    receipt: Receipt,
-    warning: Option<String>,
-) -> HandlerResult {
-    let Receipt::Proposed {
-        proposal,
-        status,
-        created_at,
-        digest,
-    } = receipt
-    else {
+pub(super) fn reply_of(index: LogIndex, receipt: Receipt, warning: Option<String>) -> HandlerResult {
+    let Receipt::Proposed { proposal, status, created_at, digest } = receipt else {
         return Err(Problem::wrong_receipt());
     };
     let body = ProposalSubmitted {
@@ -76,16 +63,10 @@ pub(super) fn reply_of(
 }
 
 /// The proposal's document: the request body without `signature` and with the defaults and the fields in `fixed`, in canonical form.
-fn document_of(
-    request: &ProposalRequest<'_>,
-    body: &[u8],
-    fixed: &[(&'static str, &str)],
-) -> Result<String, Problem> {
+fn document_of(request: &ProposalRequest<'_>, body: &[u8], fixed: &[(&'static str, &str)]) -> Result<String, Problem> {
     let mut members: BTreeMap<Cow<'_, str>, &RawValue> = parse_json(body)?;
     members.remove("signature");
-    let is_secret = members
-        .remove("secret")
-        .is_some_and(|value| value.get() == "true");
+    let is_secret = members.remove("secret").is_some_and(|value| value.get() == "true");
     let metadata = match is_secret {
         true => Some(secret_metadata(members.get("metadata").copied())?),
         false => None,
@@ -97,17 +78,14 @@ fn document_of(
         let value = serde_json::from_str(json).expect("fields that a route adds are JSON");
         let found: &RawValue = members.entry((*name).into()).or_insert(value);
         if found.get() != *json {
-            let reason =
-                format!("on this route it must be {json}; leave it out, or use POST /proposals");
+            let reason = format!("on this route it must be {json}; leave it out, or use POST /proposals");
             return Err(Problem::invalid_field(name, reason));
         }
     }
     let defaults = request.defaults();
     for (name, value) in &defaults {
         if request.signature.is_some() && !members.contains_key(*name) {
-            let detail = format!(
-                "missing field `{name}`; a signed proposal needs `description`, `type` and `content`"
-            );
+            let detail = format!("missing field `{name}`; a signed proposal needs `description`, `type` and `content`");
             return Err(Problem::new(ProblemCode::InvalidJson, detail));
         }
         members.entry((*name).into()).or_insert(value);
@@ -133,10 +111,7 @@ fn secret_metadata(metadata: Option<&RawValue>) -> Result<Box<RawValue>, Problem
 }
 
 /// Reads the members of an object, or none if it is absent.
-fn object<'a>(
-    field: &str,
-    value: Option<&'a RawValue>,
-) -> Result<BTreeMap<Cow<'a, str>, &'a RawValue>, Problem> {
+fn object<'a>(field: &str, value: Option<&'a RawValue>) -> Result<BTreeMap<Cow<'a, str>, &'a RawValue>, Problem> {
     let Some(value) = value.filter(|value| value.get() != "null") else {
         return Ok(BTreeMap::new());
     };

@@ -84,10 +84,7 @@ pub(crate) async fn tipped(call: &Call) -> HandlerResult {
             query::agent(archive, id)?.ok_or_else(|| Refusal::unknown_agent(id))?;
         }
         let (found, next) = tipped_by(archive, &agents, page.after, page.limit)?;
-        Ok(TippedPage {
-            next_cursor: next.as_ref().map(encode),
-            ..found
-        })
+        Ok(TippedPage { next_cursor: next.as_ref().map(encode), ..found })
     });
     Ok(left_out.add_to(Reply::json(&found.await?).at(index)))
 }

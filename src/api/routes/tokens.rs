@@ -32,15 +32,9 @@ pub(crate) async fn issue(call: &Call) -> HandlerResult {
     let (service, caller) = (call.service(), call.caller());
     let issued = service.issue_token(&caller, principal, grant(request)?);
     let (index, no, token) = issued.await?;
-    let body = TokenIssued {
-        token_id: Text(no),
-        token,
-    };
+    let body = TokenIssued { token_id: Text(no), token };
     let no_store = http::HeaderValue::from_static("no-store");
-    Ok(Reply::json(&body)
-        .status(StatusCode::CREATED)
-        .header(CACHE_CONTROL, no_store)
-        .at(index))
+    Ok(Reply::json(&body).status(StatusCode::CREATED).header(CACHE_CONTROL, no_store).at(index))
 }
 
 /// List tokens
@@ -62,13 +56,8 @@ pub(crate) async fn list(call: &Call) -> HandlerResult {
     let read = move |archive: &dyn Archive| {
         let now = clock(archive)?;
         let found = query::tokens(archive, page.after, page.limit)?;
-        let list_page = ListPage::fill(found.items, found.next, |(no, record)| {
-            Ok((no, Token::new(no, record, now)))
-        })?;
-        Ok(TokenList {
-            tokens: list_page.items,
-            next_cursor: list_page.next_cursor,
-        })
+        let list_page = ListPage::fill(found.items, found.next, |(no, record)| Ok((no, Token::new(no, record, now))))?;
+        Ok(TokenList { tokens: list_page.items, next_cursor: list_page.next_cursor })
     };
     call.answer(parameters.finish()?, read).await
 }

@@ -6,8 +6,8 @@ use aegis_answers::schema;
 use aegis_answers::votes::{self, NonVoter, NonVoterList, VoteList};
 use aegis_ledger::query::ROWS_SCANNED_MAX;
 use aegis_ledger::{
-    AgentId, Archive, ArchiveError, BallotRecord, BodyReport, Elector, HOPS_MAX, ProposalNo,
-    ProposalRecord, Refusal, Role, VoteId, query,
+    AgentId, Archive, ArchiveError, BallotRecord, BodyReport, Elector, HOPS_MAX, ProposalNo, ProposalRecord, Refusal,
+    Role, VoteId, query,
 };
 
 use super::deleted::require_ballots;
@@ -49,10 +49,7 @@ pub(crate) async fn current(call: &Call) -> HandlerResult {
     responses((status = 200, description = "A page of the list", body = VoteList)),
 )]
 pub(crate) async fn bodies(call: &Call) -> HandlerResult {
-    current_votes(call, |ballot| {
-        BodyReport::statement_in(&ballot.jti).is_some()
-    })
-    .await
+    current_votes(call, |ballot| BodyReport::statement_in(&ballot.jti).is_some()).await
 }
 
 async fn current_votes(call: &Call, is_wanted: fn(&BallotRecord) -> bool) -> HandlerResult {
@@ -73,9 +70,7 @@ async fn current_votes(call: &Call, is_wanted: fn(&BallotRecord) -> bool) -> Han
                 }
             }
         }
-        entries(archive, found, next.map(BallotNo), |vote| {
-            BallotNo(vote.number)
-        })
+        entries(archive, found, next.map(BallotNo), |vote| BallotNo(vote.number))
     };
     call.answer(parameters.finish()?, read).await
 }
@@ -102,8 +97,7 @@ pub(crate) async fn non_voters(call: &Call) -> HandlerResult {
     let no = call.proposal()?;
     let mut parameters = call.query()?;
     let only = parameters.take_parsed("agent", "an agent's id", |id| id.parse::<AgentId>().ok())?;
-    let delegate =
-        parameters.take_parsed("delegate", "an agent's id", |id| id.parse::<AgentId>().ok())?;
+    let delegate = parameters.take_parsed("delegate", "an agent's id", |id| id.parse::<AgentId>().ok())?;
     let page = parameters.page::<AgentId>()?;
     let genesis = call.backend().genesis().clone();
     let read = move |archive: &dyn Archive| {
@@ -115,10 +109,7 @@ pub(crate) async fn non_voters(call: &Call) -> HandlerResult {
             Ok((elector, _)) => round.non_voter(elector, delegate.as_ref())?,
             Err(_) => None,
         };
-        Ok(NonVoterList {
-            non_voters: found.into_iter().collect(),
-            next_cursor: None,
-        })
+        Ok(NonVoterList { non_voters: found.into_iter().collect(), next_cursor: None })
     };
     call.answer(parameters.finish()?, read).await
 }
@@ -136,18 +127,11 @@ struct CurrentRound<'a> {
 impl<'a> CurrentRound<'a> {
     fn read(archive: &'a dyn Archive, no: ProposalNo) -> Result<Self, Problem> {
         let proposal = query::proposal(archive, no)?;
-        let proposal = proposal
-            .ok_or_else(|| Refusal::unknown_proposal(no))?
-            .record;
+        let proposal = proposal.ok_or_else(|| Refusal::unknown_proposal(no))?.record;
         require_ballots(archive, no)?;
         let frozen = proposal.frozen.as_ref();
         let frozen = frozen.ok_or_else(|| Problem::not_open(&proposal))?;
-        Ok(Self {
-            archive,
-            last_counts: frozen.last_counts(),
-            proposal,
-            known: BTreeMap::new(),
-        })
+        Ok(Self { archive, last_counts: frozen.last_counts(), proposal, known: BTreeMap::new() })
     }
 
     fn vote_of(&mut self, voter: &AgentId) -> Result<Option<VoteId>, ArchiveError> {
@@ -157,8 +141,7 @@ impl<'a> CurrentRound<'a> {
         let (no, round) = (self.proposal.no, self.proposal.round);
         let (mut counting, mut after) = (None, None);
         loop {
-            let ballots =
-                query::voter_ballots(self.archive, voter, Some(no), after, ROWS_PER_READ)?;
+            let ballots = query::voter_ballots(self.archive, voter, Some(no), after, ROWS_PER_READ)?;
             for (vote, ballot) in ballots.items {
                 let replaces = counting.is_none_or(|(_, seq)| self.last_counts || seq < ballot.seq);
                 if ballot.round == round && replaces {
@@ -183,11 +166,7 @@ impl<'a> CurrentRound<'a> {
     ) -> Result<NonVoterList, ArchiveError> {
         let mut non_voters = Vec::new();
         let mut index = query::elector_index_after(self.archive, &self.proposal, after.as_ref())?;
-        let size = self
-            .proposal
-            .frozen
-            .as_ref()
-            .map_or(0, |it| it.electorate_size);
+        let size = self.proposal.frozen.as_ref().map_or(0, |it| it.electorate_size);
         'scan: for _ in 0..ROWS_SCANNED_MAX / ROWS_PER_READ {
             for elector in query::electors(self.archive, self.proposal.no, index, ROWS_PER_READ)? {
                 if non_voters.len() == limit {
@@ -202,21 +181,13 @@ impl<'a> CurrentRound<'a> {
                 break;
             }
         }
-        Ok(NonVoterList {
-            non_voters,
-            next_cursor: after.as_ref().map(encode),
-        })
+        Ok(NonVoterList { non_voters, next_cursor: after.as_ref().map(encode) })
     }
 
     /// Returns `None` if the elector has voted, or if a ballot of `delegate` would not count for it.
-    fn non_voter(
-        &mut self,
-        elector: Elector,
-        delegate: Option<&AgentId>,
-    ) -> Result<Option<NonVoter>, ArchiveError> {
+    fn non_voter(&mut self, elector: Elector, delegate: Option<&AgentId>) -> Result<Option<NonVoter>, ArchiveError> {
         if let Some(id) = delegate
-            && (elector.id == *id
-                || self.nearest_voter(elector.delegate, delegate)?.as_ref() != delegate)
+            && (elector.id == *id || self.nearest_voter(elector.delegate, delegate)?.as_ref() != delegate)
         {
             return Ok(None);
         }
@@ -226,12 +197,7 @@ impl<'a> CurrentRound<'a> {
         let Some(agent) = query::agent(self.archive, &elector.id)? else {
             return Ok(None);
         };
-        let departed = query::departure(
-            self.archive,
-            self.proposal.no,
-            self.proposal.round,
-            &elector.id,
-        )?;
+        let departed = query::departure(self.archive, self.proposal.no, self.proposal.round, &elector.id)?;
         if departed.is_some() && delegate.is_some() {
             return Ok(None);
         }
@@ -254,8 +220,7 @@ impl<'a> CurrentRound<'a> {
     ) -> Result<Option<AgentId>, ArchiveError> {
         for _ in 0..HOPS_MAX {
             let Some(index) = next else { break };
-            let Some(delegate) = query::electors(self.archive, self.proposal.no, index, 1)?.pop()
-            else {
+            let Some(delegate) = query::electors(self.archive, self.proposal.no, index, 1)?.pop() else {
                 break;
             };
             if assumed == Some(&delegate.id) || self.vote_of(&delegate.id)?.is_some() {

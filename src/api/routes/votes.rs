@@ -9,8 +9,8 @@ use aegis_answers::votes::{
 use aegis_answers::{ProblemDocument, Text, schema};
 use aegis_crypto::Digest;
 use aegis_ledger::{
-    Archive, ArchiveError, BallotRecord, CastReceipt, CheckedBallot, ProblemCode, ProposalNo,
-    ReceivedBallot, Refusal, SignedBallot, VoteId, lacks_reason, query,
+    Archive, ArchiveError, BallotRecord, CastReceipt, CheckedBallot, ProblemCode, ProposalNo, ReceivedBallot, Refusal,
+    SignedBallot, VoteId, lacks_reason, query,
 };
 use http::StatusCode;
 
@@ -75,41 +75,25 @@ pub(crate) async fn cast(call: &Call) -> HandlerResult {
     let ballot = check(request, call.backend().genesis().cluster_id())?;
     let is_terse = is_terse(&ballot);
     let (index, receipt) = call.service().cast(&call.identity, ballot).await?;
-    let status = if receipt.repeated {
-        StatusCode::OK
-    } else {
-        StatusCode::CREATED
-    };
-    let recorded = VoteRecorded {
-        warning: warning(call, is_terse, &receipt).await,
-        ..VoteRecorded::from(&receipt)
-    };
+    let status = if receipt.repeated { StatusCode::OK } else { StatusCode::CREATED };
+    let recorded = VoteRecorded { warning: warning(call, is_terse, &receipt).await, ..VoteRecorded::from(&receipt) };
     Ok(Reply::json(&recorded).status(status).at(index))
 }
 
 fn is_terse(ballot: &ReceivedBallot) -> bool {
-    !ballot.signed.is_encrypted()
-        && lacks_reason(
-            ballot.signed.ballot().confidence,
-            ballot.justification.as_deref(),
-        )
+    !ballot.signed.is_encrypted() && lacks_reason(ballot.signed.ballot().confidence, ballot.justification.as_deref())
 }
 
 async fn warning(call: &Call, is_terse: bool, receipt: &CastReceipt) -> Option<String> {
     let rules = &call.service().reason_rules;
-    is_terse
-        .then(|| rules.warning(&**call.backend(), receipt.vote.proposal))?
-        .await
+    is_terse.then(|| rules.warning(&**call.backend(), receipt.vote.proposal))?.await
 }
 
 /// Does all checks of a ballot that need no state of the cluster.
 fn check(request: VoteRequest<'_>, cluster_id: Digest) -> Result<ReceivedBallot, Problem> {
     let justification_len = request.justification.as_ref().map_or(0, |text| text.len());
     if justification_len > TEXT_BYTES_MAX {
-        return Err(Problem::justification_too_long(
-            justification_len,
-            TEXT_BYTES_MAX,
-        ));
+        return Err(Problem::justification_too_long(justification_len, TEXT_BYTES_MAX));
     }
     let signed = SignedBallot::parse(&request.signature)?;
     let ballot = signed.ballot();
@@ -117,10 +101,7 @@ fn check(request: VoteRequest<'_>, cluster_id: Digest) -> Result<ReceivedBallot,
         return Err(Refusal::mismatch("aud", ballot.cluster_id, cluster_id).into());
     }
     request.check_agreement(ballot)?;
-    Ok(ReceivedBallot {
-        signed: Arc::new(signed),
-        justification: request.justification.map(Cow::into_owned),
-    })
+    Ok(ReceivedBallot { signed: Arc::new(signed), justification: request.justification.map(Cow::into_owned) })
 }
 
 /// Cast up to 256 votes
@@ -157,16 +138,11 @@ pub(crate) async fn cast_batch(call: &Call) -> HandlerResult {
     Ok(Reply::of_batch(index, results))
 }
 
-fn parse_batch(
-    body: &[u8],
-    cluster_id: Digest,
-) -> Result<Vec<Result<ReceivedBallot, Problem>>, Problem> {
+fn parse_batch(body: &[u8], cluster_id: Digest) -> Result<Vec<Result<ReceivedBallot, Problem>>, Problem> {
     let batch: VoteBatch<'_> = parse_json(body)?;
     batch::check_len("votes", batch.votes.len())?;
     let votes = batch.votes.into_iter();
-    Ok(votes
-        .map(|json| check(parse_json(json.get().as_bytes())?, cluster_id))
-        .collect())
+    Ok(votes.map(|json| check(parse_json(json.get().as_bytes())?, cluster_id)).collect())
 }
 
 /// Read a vote
@@ -182,8 +158,7 @@ pub(crate) async fn read(call: &Call) -> HandlerResult {
     let vote = call.vote()?;
     let view = call.read(call.query()?.finish()?).await?;
     require_ballots(&*view.archive, vote.proposal)?;
-    let record =
-        query::ballot(&*view.archive, vote)?.ok_or_else(|| unknown_vote(&vote.to_string()))?;
+    let record = query::ballot(&*view.archive, vote)?.ok_or_else(|| unknown_vote(&vote.to_string()))?;
     let body = entry(&*view.archive, (vote, record))?;
     Ok(Reply::json(&body).at(view.index))
 }
@@ -207,8 +182,7 @@ pub(crate) async fn prove(call: &Call) -> HandlerResult {
     let trees = call.service().ballot_trees.clone();
     let read = move |archive: &dyn Archive| {
         require_ballots(archive, vote.proposal)?;
-        let record =
-            query::ballot(archive, vote)?.ok_or_else(|| unknown_vote(&vote.to_string()))?;
+        let record = query::ballot(archive, vote)?.ok_or_else(|| unknown_vote(&vote.to_string()))?;
         let counted = query::counted_ballot(archive, vote, record.round)?;
         let counted = counted.ok_or_else(|| {
             let detail = format!("the round of {vote} is not closed yet");
@@ -250,13 +224,7 @@ pub(crate) async fn of_proposal(call: &Call) -> HandlerResult {
         let found = query::ballots(archive, no, after, page.limit)?;
         let cursor_of = |vote: VoteId| BallotNo(vote.number);
         let to_entry = if has_keys { verifiable_entry } else { entry };
-        page_of(
-            archive,
-            found.items,
-            found.next.map(BallotNo),
-            cursor_of,
-            to_entry,
-        )
+        page_of(archive, found.items, found.next.map(BallotNo), cursor_of, to_entry)
     };
     call.answer(parameters.finish()?, read).await
 }
@@ -319,23 +287,13 @@ pub(crate) async fn open_of_agent(call: &Call) -> HandlerResult {
         let list_page = ListPage::fill(found.items, found.next, |(proposal, delegate)| {
             let (no, round) = (proposal.record.no, proposal.record.round);
             let votes = query::voter_ballots(archive, &id, Some(no), None, VOTES_MAX)?;
-            let last = votes
-                .items
-                .into_iter()
-                .rfind(|(_, vote)| vote.round == round);
+            let last = votes.items.into_iter().rfind(|(_, vote)| vote.round == round);
             let vote = last.map(|vote| entry(archive, vote)).transpose()?;
             let proposal = proposal_of(archive, &proposal)?;
-            let body = OpenVote {
-                proposal,
-                delegate,
-                vote,
-            };
+            let body = OpenVote { proposal, delegate, vote };
             Ok((no, body))
         })?;
-        Ok(OpenVoteList {
-            open_votes: list_page.items,
-            next_cursor: list_page.next_cursor,
-        })
+        Ok(OpenVoteList { open_votes: list_page.items, next_cursor: list_page.next_cursor })
     };
     call.answer(parameters.finish()?, read).await
 }
@@ -357,19 +315,12 @@ fn page_of<C: Cursor>(
     cursor_of: impl Fn(VoteId) -> C,
     to_entry: impl Fn(&dyn Archive, (VoteId, BallotRecord)) -> Result<VoteEntry, ArchiveError>,
 ) -> Result<VoteList, Problem> {
-    let list_page = ListPage::fill(records, next, |(vote, record)| {
-        Ok((cursor_of(vote), to_entry(archive, (vote, record))?))
-    })?;
-    Ok(VoteList {
-        votes: list_page.items,
-        next_cursor: list_page.next_cursor,
-    })
+    let list_page =
+        ListPage::fill(records, next, |(vote, record)| Ok((cursor_of(vote), to_entry(archive, (vote, record))?)))?;
+    Ok(VoteList { votes: list_page.items, next_cursor: list_page.next_cursor })
 }
 
-fn verifiable_entry(
-    archive: &dyn Archive,
-    (vote, record): (VoteId, BallotRecord),
-) -> Result<VoteEntry, ArchiveError> {
+fn verifiable_entry(archive: &dyn Archive, (vote, record): (VoteId, BallotRecord)) -> Result<VoteEntry, ArchiveError> {
     let reason = query::signed_reason(archive, vote, &record)?;
     let mut entry = entry(archive, (vote, record))?;
     if !entry.hidden {
@@ -379,17 +330,13 @@ fn verifiable_entry(
     Ok(entry)
 }
 
-fn entry(
-    archive: &dyn Archive,
-    (vote, record): (VoteId, BallotRecord),
-) -> Result<VoteEntry, ArchiveError> {
+fn entry(archive: &dyn Archive, (vote, record): (VoteId, BallotRecord)) -> Result<VoteEntry, ArchiveError> {
     let justification = query::reason(archive, vote, &record)?;
     let ballot = match record.is_hidden() {
         true => None,
         false => Some(
-            CheckedBallot::parse(&record.jws).map_err(|refusal| ArchiveError {
-                reason: format!("{vote} cannot be read: {refusal}"),
-            })?,
+            CheckedBallot::parse(&record.jws)
+                .map_err(|refusal| ArchiveError { reason: format!("{vote} cannot be read: {refusal}") })?,
         ),
     };
     let answer = ballot.map(|ballot| ballot.said);

@@ -11,9 +11,7 @@ use std::ops::ControlFlow;
 
 use aegis_answers::search::SearchPassage;
 use aegis_ledger::query::{self, ProposalFilter};
-use aegis_ledger::{
-    AgentId, Archive, ArchiveError, Category, LedgerTime, ProposalNo, ProposalRecord, VoteId,
-};
+use aegis_ledger::{AgentId, Archive, ArchiveError, Category, LedgerTime, ProposalNo, ProposalRecord, VoteId};
 use serde::Deserialize;
 use serde_json::Value;
 
@@ -83,10 +81,7 @@ impl SearchPosition {
             FoundIn::Title | FoundIn::Text => 0,
             FoundIn::Reason(vote, _) => vote.number,
         };
-        Self {
-            proposal: hit.proposal.no,
-            ballot,
-        }
+        Self { proposal: hit.proposal.no, ballot }
     }
 }
 
@@ -131,23 +126,13 @@ impl Search {
         after: Option<SearchPosition>,
         limit: usize,
     ) -> Result<SearchResults, ArchiveError> {
-        let mut searcher = Searcher {
-            archive,
-            search: self,
-            hits: Vec::new(),
-            limit,
-            effort: 0,
-        };
+        let mut searcher = Searcher { archive, search: self, hits: Vec::new(), limit, effort: 0 };
         let next = searcher.search_from(after)?;
-        Ok(SearchResults {
-            hits: searcher.hits,
-            next,
-        })
+        Ok(SearchResults { hits: searcher.hits, next })
     }
 
     fn admits(&self, record: &ProposalRecord) -> bool {
-        self.category
-            .is_none_or(|category| category == record.category)
+        self.category.is_none_or(|category| category == record.category)
             && self.until.is_none_or(|until| record.created_at < until)
     }
 }
@@ -157,10 +142,7 @@ impl Searcher<'_> {
         self.hits.len() >= self.limit || self.effort >= EFFORT_MAX
     }
 
-    fn search_from(
-        &mut self,
-        after: Option<SearchPosition>,
-    ) -> Result<Option<SearchPosition>, ArchiveError> {
+    fn search_from(&mut self, after: Option<SearchPosition>) -> Result<Option<SearchPosition>, ArchiveError> {
         if let Some(SearchPosition { proposal, ballot }) = after.filter(|at| at.ballot != u64::MAX)
             && let Some(view) = query::proposal(self.archive, proposal)?
             && let Some(next) = self.search_reasons(&view.record, ballot)?
@@ -173,16 +155,9 @@ impl Searcher<'_> {
             let page = query::proposal_records(self.archive, filter, before, PROPOSALS_READ)?;
             let is_sparse = page.items.len() < PROPOSALS_READ;
             for record in page.items {
-                let position = SearchPosition {
-                    proposal: record.no,
-                    ballot: 0,
-                };
+                let position = SearchPosition { proposal: record.no, ballot: 0 };
                 // Later records are older.
-                if self
-                    .search
-                    .since
-                    .is_some_and(|since| record.created_at < since)
-                {
+                if self.search.since.is_some_and(|since| record.created_at < since) {
                     return Ok(None);
                 }
                 if !self.search.admits(&record) {
@@ -200,10 +175,7 @@ impl Searcher<'_> {
             match page.next {
                 // A page that is not full has searched as many rows as a request may.
                 Some(next) if is_sparse || self.is_full() => {
-                    return Ok(Some(SearchPosition {
-                        proposal: next,
-                        ballot: u64::MAX,
-                    }));
+                    return Ok(Some(SearchPosition { proposal: next, ballot: u64::MAX }));
                 }
                 Some(next) => before = Some(next),
                 None => return Ok(None),
@@ -246,11 +218,7 @@ impl Searcher<'_> {
     }
 
     /// Searches the reasons after a ballot. Returns the position if the page is full.
-    fn search_reasons(
-        &mut self,
-        record: &ProposalRecord,
-        after: u64,
-    ) -> Result<Option<SearchPosition>, ArchiveError> {
+    fn search_reasons(&mut self, record: &ProposalRecord, after: u64) -> Result<Option<SearchPosition>, ArchiveError> {
         if !self.search.kinds.reasons {
             return Ok(None);
         }
@@ -260,13 +228,7 @@ impl Searcher<'_> {
             self.effort += ROW_EFFORT + reason.len();
             if let Some(range) = self.search.pattern.find(reason) {
                 match query::ballot(archive, vote) {
-                    Ok(Some(ballot))
-                        if self
-                            .search
-                            .voter
-                            .as_ref()
-                            .is_none_or(|id| *id == ballot.voter) =>
-                    {
+                    Ok(Some(ballot)) if self.search.voter.as_ref().is_none_or(|id| *id == ballot.voter) => {
                         self.hits.push(TextMatch {
                             proposal: record.clone(),
                             found_in: FoundIn::Reason(vote, ballot.voter),
@@ -281,10 +243,7 @@ impl Searcher<'_> {
                 }
             }
             if self.is_full() {
-                next = Some(SearchPosition {
-                    proposal: vote.proposal,
-                    ballot: vote.number,
-                });
+                next = Some(SearchPosition { proposal: vote.proposal, ballot: vote.number });
                 return ControlFlow::Break(());
             }
             ControlFlow::Continue(())
@@ -345,11 +304,7 @@ mod tests {
 
     #[test]
     fn only_known_kinds_of_texts_can_be_searched() {
-        let kinds = SearchedTexts {
-            texts: true,
-            agents: true,
-            ..SearchedTexts::default()
-        };
+        let kinds = SearchedTexts { texts: true, agents: true, ..SearchedTexts::default() };
         assert_eq!(SearchedTexts::parse("texts,agents"), Some(kinds));
         assert_eq!(SearchedTexts::parse("names"), None);
     }

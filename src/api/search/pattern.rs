@@ -16,10 +16,8 @@ use unicode_normalization::char::is_combining_mark;
 const CHARS_MAX: usize = 200;
 const PARTS_MAX: usize = 10;
 /// The articles, conjunctions and prepositions that Arabic and Hebrew join to the following word.
-const JOINED_PREFIXES: [&str; 20] = [
-    "ال", "وال", "بال", "كال", "فال", "لل", "و", "ب", "ل", "ف", "ה", "ו", "ב", "ל", "מ", "ש", "וה",
-    "מה", "שה", "וב",
-];
+const JOINED_PREFIXES: [&str; 20] =
+    ["ال", "وال", "بال", "كال", "فال", "لل", "و", "ب", "ل", "ف", "ה", "ו", "ב", "ל", "מ", "ש", "וה", "מה", "שה", "וב"];
 
 /// The error of a text that cannot be searched for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
@@ -66,10 +64,7 @@ impl SearchPattern {
         let longest_word = words.max_by_key(|word| word.len());
         let longest_word = longest_word.ok_or(SearchPatternError::Empty)?.to_owned();
         match parts.len() <= PARTS_MAX {
-            true => Ok(Self {
-                parts,
-                longest_word,
-            }),
+            true => Ok(Self { parts, longest_word }),
             false => Err(SearchPatternError::TooLong),
         }
     }
@@ -181,8 +176,7 @@ fn folded_form(character: char) -> Cow<'static, str> {
         return compute_folded_form(character).into();
     };
     let forms = BLOCKS[usize::from(block)].get_or_init(|| {
-        let characters =
-            (0..=u8::MAX).map(|place| char::from_u32(u32::from_be_bytes([0, 0, block, place])));
+        let characters = (0..=u8::MAX).map(|place| char::from_u32(u32::from_be_bytes([0, 0, block, place])));
         let forms = characters.map(|it| it.map(compute_folded_form).unwrap_or_default());
         forms.map(String::into_boxed_str).collect()
     });
@@ -302,10 +296,7 @@ mod tests {
             assert_eq!(SearchPattern::parse(empty), Err(SearchPatternError::Empty));
         }
         for long in ["a ".repeat(11), "a".repeat(201)] {
-            assert_eq!(
-                SearchPattern::parse(&long),
-                Err(SearchPatternError::TooLong)
-            );
+            assert_eq!(SearchPattern::parse(&long), Err(SearchPatternError::TooLong));
         }
     }
 

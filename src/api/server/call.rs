@@ -7,9 +7,8 @@ use std::sync::{Arc, OnceLock};
 use aegis_crypto::{Hasher, JsonLimits, from_slice_strict};
 use aegis_http::Holder;
 use aegis_ledger::{
-    AgentId, Archive, Command, DEFAULT_SPACE, ErasureNo, LogIndex, Name, Ordered, Principal,
-    ProblemCode, ProposalNo, ReadAccess, Receipt, Refusal, SpaceId, TokenNo, Visible, VoteId,
-    query,
+    AgentId, Archive, Command, DEFAULT_SPACE, ErasureNo, LogIndex, Name, Ordered, Principal, ProblemCode, ProposalNo,
+    ReadAccess, Receipt, Refusal, SpaceId, TokenNo, Visible, VoteId, query,
 };
 use bytes::Bytes;
 use http::header::AUTHORIZATION;
@@ -107,9 +106,7 @@ impl Call {
     pub(crate) fn query(&self) -> Result<Query<'_>, Problem> {
         let mut parameters = Query::parse(self.head.uri.query())?;
         if self.head.method == Method::GET {
-            let space = parameters.take_parsed("space", "the name of a space", |name| {
-                name.parse::<Name>().ok()
-            })?;
+            let space = parameters.take_parsed("space", "the name of a space", |name| name.parse::<Name>().ok())?;
             if let Some(space) = space {
                 self.space.get_or_init(|| space);
             }
@@ -181,18 +178,12 @@ impl Call {
             return Ok(view);
         }
         let LedgerView { archive, index } = view;
-        Ok(LedgerView {
-            archive: Box::new(Visible::new(archive, read_access)),
-            index,
-        })
+        Ok(LedgerView { archive: Box::new(Visible::new(archive, read_access)), index })
     }
 
     /// A view that hides nothing, for a caller who may read some space. The handler must filter it, or answer only with
     /// data that all spaces share.
-    pub(crate) async fn read_unfiltered(
-        &self,
-        consistency: Consistency,
-    ) -> Result<LedgerView, Problem> {
+    pub(crate) async fn read_unfiltered(&self, consistency: Consistency) -> Result<LedgerView, Problem> {
         let view = self.backend().view(consistency).await?;
         self.authorize_read(&view)?;
         Ok(view)
@@ -223,10 +214,7 @@ impl Call {
             read_access.only = Some(self.visible_space(view, &read_access, name)?);
         }
         // Results that several callers share must not include an agent's own hidden ballots.
-        self.read_access.get_or_init(|| ReadAccess {
-            voter: None,
-            ..read_access.clone()
-        });
+        self.read_access.get_or_init(|| ReadAccess { voter: None, ..read_access.clone() });
         Ok(read_access)
     }
 
@@ -296,11 +284,7 @@ impl Call {
     }
 
     /// Carries out a command that the request's `signature` or its token authorises.
-    pub(crate) async fn order(
-        &self,
-        order: Ordered,
-        signature: Option<&str>,
-    ) -> Result<(LogIndex, Receipt), Problem> {
+    pub(crate) async fn order(&self, order: Ordered, signature: Option<&str>) -> Result<(LogIndex, Receipt), Problem> {
         let service = self.service();
         service.order(&self.caller(), order, signature).await
     }
@@ -355,10 +339,7 @@ pub(crate) fn bearer_token(headers: &HeaderMap) -> Option<&str> {
 
 /// Parses a request body. Its size was limited while it was received.
 pub fn parse_json<'a, T: Deserialize<'a>>(body: &'a [u8]) -> Result<T, Problem> {
-    let limits = JsonLimits {
-        depth: JSON_DEPTH_MAX,
-        bytes: BATCH_BYTES_MAX,
-    };
+    let limits = JsonLimits { depth: JSON_DEPTH_MAX, bytes: BATCH_BYTES_MAX };
     Ok(from_slice_strict(body, limits)?)
 }
 

@@ -6,9 +6,7 @@ use http::Method;
 /// The method and path of an operation that the ledger declares.
 pub(crate) fn method_and_path(declared: &'static OperationSpec) -> (Method, &'static str) {
     let (method, path) = declared.route();
-    let method = method
-        .parse()
-        .expect("operations are declared with methods");
+    let method = method.parse().expect("operations are declared with methods");
     (method, path)
 }
 

@@ -130,15 +130,7 @@ async fn run(
         RouteTimeout::WholeState => limits.request_timeout.max(WHOLE_STATE_TIMEOUT),
         RouteTimeout::Unlimited => Duration::MAX,
     };
-    let call = Call::new(
-        Arc::clone(edge),
-        client,
-        head,
-        route.path,
-        route.operators_read_all,
-        param,
-        body,
-    );
+    let call = Call::new(Arc::clone(edge), client, head, route.path, route.operators_read_all, param, body);
     let handled = async {
         if let Some(role) = route.role {
             call.service().require_role(&call.caller(), role).await?;
@@ -151,9 +143,7 @@ async fn run(
         Ok(Err(_)) => {
             // The panic hook has logged where and why.
             tracing::error!(route = route.path, "handler panicked");
-            Err(Problem::internal(
-                "this node could not answer; its log has the reason",
-            ))
+            Err(Problem::internal("this node could not answer; its log has the reason"))
         }
         Err(_) => {
             let detail = format!(

@@ -34,10 +34,7 @@ impl<B: Serialize> ListPage<B> {
             last = Some(position);
             items.push(body);
         }
-        Ok(Self {
-            items,
-            next_cursor: next.as_ref().map(encode),
-        })
+        Ok(Self { items, next_cursor: next.as_ref().map(encode) })
     }
 }
 
@@ -49,9 +46,7 @@ mod tests {
 
     fn render(lens: &[usize], next: Option<u64>) -> (usize, Option<String>) {
         let items = (1..).zip(lens);
-        let part = ListPage::fill(items, next.map(ProposalNo), |(no, len)| {
-            Ok((ProposalNo(no), "x".repeat(*len)))
-        });
+        let part = ListPage::fill(items, next.map(ProposalNo), |(no, len)| Ok((ProposalNo(no), "x".repeat(*len))));
         let part = part.unwrap();
         (part.items.len(), part.next_cursor)
     }

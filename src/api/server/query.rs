@@ -89,10 +89,7 @@ impl<'a> Query<'a> {
             (1..=PAGE_ITEMS_MAX).contains(&limit).then_some(limit)
         })?;
         let after = self.take_parsed("cursor", "a `next_cursor` of this list", decode)?;
-        Ok(PageRequest {
-            after,
-            limit: limit.unwrap_or(LIMIT_DEFAULT),
-        })
+        Ok(PageRequest { after, limit: limit.unwrap_or(LIMIT_DEFAULT) })
     }
 
     /// Reads `consistency`. Fails if there are unknown parameters.
@@ -107,16 +104,11 @@ impl<'a> Query<'a> {
 
     /// Like [`Query::finish`], for a route that has no fixed default.
     pub(crate) fn finish_optional(mut self) -> Result<Option<Consistency>, Problem> {
-        let consistency =
-            self.take_parsed(
-                "consistency",
-                "linearizable or stale",
-                |value| match value {
-                    "linearizable" => Some(Consistency::Linearizable),
-                    "stale" => Some(Consistency::Stale),
-                    _ => None,
-                },
-            )?;
+        let consistency = self.take_parsed("consistency", "linearizable or stale", |value| match value {
+            "linearizable" => Some(Consistency::Linearizable),
+            "stale" => Some(Consistency::Stale),
+            _ => None,
+        })?;
         match self.pairs.first() {
             Some((name, _)) => {
                 let detail = format!("`{}` is not a parameter of this route", shorten(name));
@@ -230,10 +222,7 @@ impl Cursor for SearchPosition {
 
     fn read(text: &str) -> Option<Self> {
         let (proposal, ballot) = text.split_once(':')?;
-        Some(Self {
-            proposal: proposal.parse().ok()?,
-            ballot: ballot.parse().ok()?,
-        })
+        Some(Self { proposal: proposal.parse().ok()?, ballot: ballot.parse().ok()? })
     }
 }
 
@@ -334,10 +323,9 @@ mod tests {
             let page = Query::parse(Some(text)).and_then(|mut query| query.page::<AgentId>());
             assert!(detail(page).contains(expected), "{text}");
         }
-        for (text, expected) in [
-            ("limit=5", "`limit` is not a parameter"),
-            ("consistency=eventual", "linearizable or stale"),
-        ] {
+        for (text, expected) in
+            [("limit=5", "`limit` is not a parameter"), ("consistency=eventual", "linearizable or stale")]
+        {
             let finished = Query::parse(Some(text)).and_then(Query::finish);
             assert!(detail(finished).contains(expected), "{text}");
         }

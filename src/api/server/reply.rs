@@ -37,17 +37,13 @@ impl Reply {
     /// The answer to a command. It has the proposal's new status if the command changed it.
     pub(crate) fn of_order(index: LogIndex, receipt: Receipt) -> HandlerResult {
         let reply = match receipt {
-            Receipt::Stepped { proposal, status } => Self::json(&ProposalStepped {
-                proposal_id: Text(proposal),
-                status: status.into(),
-            }),
-            Receipt::ErasureOrdered { erasure, due } => Self::json(&ErasureOrdered {
-                erasure_id: Text(erasure),
-                due_at: Time(due),
-            }),
-            Receipt::MeetingPlanned(meeting_id) => {
-                Self::json(&aegis_answers::meetings::MeetingPlanned { meeting_id })
+            Receipt::Stepped { proposal, status } => {
+                Self::json(&ProposalStepped { proposal_id: Text(proposal), status: status.into() })
             }
+            Receipt::ErasureOrdered { erasure, due } => {
+                Self::json(&ErasureOrdered { erasure_id: Text(erasure), due_at: Time(due) })
+            }
+            Receipt::MeetingPlanned(meeting_id) => Self::json(&aegis_answers::meetings::MeetingPlanned { meeting_id }),
             Receipt::Done => Self::no_content(),
             _ => return Err(Problem::wrong_receipt()),
         };
@@ -85,10 +81,7 @@ impl Reply {
         len: Option<u64>,
         stream: BoxStream<'static, io::Result<Bytes>>,
     ) -> Self {
-        Self {
-            body: Body::Stream { len, stream },
-            ..Self::bytes(content_type, Bytes::new())
-        }
+        Self { body: Body::Stream { len, stream }, ..Self::bytes(content_type, Bytes::new()) }
     }
 
     pub const fn status(mut self, status: StatusCode) -> Self {
@@ -136,13 +129,7 @@ impl Reply {
             Ok(receipt) => BatchItem::Accepted(receipt),
             Err(problem) => BatchItem::Refused(Box::new(problem.document())),
         });
-        Self {
-            index,
-            ..Self::json(&std::collections::BTreeMap::from([(
-                "results",
-                Vec::from_iter(items),
-            )]))
-        }
+        Self { index, ..Self::json(&std::collections::BTreeMap::from([("results", Vec::from_iter(items))])) }
     }
 
     /// Adds the headers that all answers have.
@@ -160,10 +147,7 @@ impl Reply {
         if let Some(request_id) = common.request_id {
             headers.insert(X_REQUEST_ID, request_id);
         }
-        headers.insert(
-            http::header::X_CONTENT_TYPE_OPTIONS,
-            HeaderValue::from_static("nosniff"),
-        );
+        headers.insert(http::header::X_CONTENT_TYPE_OPTIONS, HeaderValue::from_static("nosniff"));
         if common.closes_connection {
             headers.insert(http::header::CONNECTION, HeaderValue::from_static("close"));
         }
@@ -185,9 +169,7 @@ pub fn problem_response(problem: &Problem) -> axum::response::Response {
 
 impl From<Reply> for axum::response::Response {
     fn from(reply: Reply) -> Self {
-        reply
-            .into_response(CommonHeaders::default())
-            .map(axum::body::Body::new)
+        reply.into_response(CommonHeaders::default()).map(axum::body::Body::new)
     }
 }
 
@@ -205,26 +187,20 @@ pub(crate) enum Body {
     /// The whole body.
     Full(Bytes),
     /// A body that is sent piece by piece.
-    Stream {
-        len: Option<u64>,
-        stream: BoxStream<'static, io::Result<Bytes>>,
-    },
+    Stream { len: Option<u64>, stream: BoxStream<'static, io::Result<Bytes>> },
 }
 
 impl hyper::body::Body for Body {
     type Data = Bytes;
     type Error = io::Error;
 
-    fn poll_frame(
-        self: Pin<&mut Self>,
-        context: &mut Context<'_>,
-    ) -> Poll<Option<io::Result<Frame<Bytes>>>> {
+    fn poll_frame(self: Pin<&mut Self>, context: &mut Context<'_>) -> Poll<Option<io::Result<Frame<Bytes>>>> {
         match self.get_mut() {
             Self::Full(bytes) if bytes.is_empty() => Poll::Ready(None),
             Self::Full(bytes) => Poll::Ready(Some(Ok(Frame::data(std::mem::take(bytes))))),
-            Self::Stream { stream, .. } => Pin::new(stream)
-                .poll_next(context)
-                .map(|next| next.map(|piece| piece.map(Frame::data))),
+            Self::Stream { stream, .. } => {
+                Pin::new(stream).poll_next(context).map(|next| next.map(|piece| piece.map(Frame::data)))
+            }
         }
     }
 
@@ -234,9 +210,7 @@ impl hyper::body::Body for Body {
 
     fn size_hint(&self) -> SizeHint {
         match self {
-            Self::Full(bytes) => {
-                SizeHint::with_exact(u64::try_from(bytes.len()).unwrap_or(u64::MAX))
-            }
+            Self::Full(bytes) => SizeHint::with_exact(u64::try_from(bytes.len()).unwrap_or(u64::MAX)),
             Self::Stream { len: Some(len), .. } => SizeHint::with_exact(*len),
             Self::Stream { len: None, .. } => SizeHint::default(),
         }

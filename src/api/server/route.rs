@@ -77,48 +77,29 @@ pub(crate) fn get<A>(path: ApiPath<A>, handler: Handler) -> Route {
 
 /// A GET request that may read the whole state.
 pub(crate) fn get_all<A>(path: ApiPath<A>, handler: Handler) -> Route {
-    Route {
-        time_limit: RouteTimeout::WholeState,
-        ..get(path, handler)
-    }
+    Route { time_limit: RouteTimeout::WholeState, ..get(path, handler) }
 }
 
 /// A GET request that may take as long as it makes progress.
 pub(crate) fn get_unlimited<A>(path: ApiPath<A>, handler: Handler) -> Route {
-    Route {
-        time_limit: RouteTimeout::Unlimited,
-        ..get(path, handler)
-    }
+    Route { time_limit: RouteTimeout::Unlimited, ..get(path, handler) }
 }
 
 /// A GET request outside the API's base paths.
 pub(crate) fn root<A>(path: ApiPath<A>, handler: Handler) -> Route {
-    Route {
-        under: PathBase::Root,
-        ..get(path, handler)
-    }
+    Route { under: PathBase::Root, ..get(path, handler) }
 }
 
 pub(crate) fn delete<A>(path: ApiPath<A>, handler: Handler) -> Route {
-    Route {
-        method: Method::DELETE,
-        ..get(path, handler)
-    }
+    Route { method: Method::DELETE, ..get(path, handler) }
 }
 
 pub(crate) fn post<A>(path: ApiPath<A>, body: BodyRule, handler: Handler) -> Route {
-    Route {
-        method: Method::POST,
-        body,
-        ..get(path, handler)
-    }
+    Route { method: Method::POST, body, ..get(path, handler) }
 }
 
 pub(crate) fn put<A>(path: ApiPath<A>, body: BodyRule, handler: Handler) -> Route {
-    Route {
-        method: Method::PUT,
-        ..post(path, body, handler)
-    }
+    Route { method: Method::PUT, ..post(path, body, handler) }
 }
 
 /// A route with its metrics. They are created with the first request.
@@ -129,17 +110,12 @@ pub(crate) struct MeasuredRoute {
 }
 
 /// The usual statuses of answers. The counters of others work too, but need a look-up each time.
-const STATUSES: [u16; 19] = [
-    200, 201, 204, 400, 401, 403, 404, 405, 408, 409, 413, 415, 422, 429, 500, 503, 504, 507, 101,
-];
+const STATUSES: [u16; 19] =
+    [200, 201, 204, 400, 401, 403, 404, 405, 408, 409, 413, 415, 422, 429, 500, 503, 504, 507, 101];
 
 impl MeasuredRoute {
     pub(super) fn new(route: Route) -> Self {
-        Self {
-            route,
-            duration: OnceLock::new(),
-            requests: [const { OnceLock::new() }; STATUSES.len()],
-        }
+        Self { route, duration: OnceLock::new(), requests: [const { OnceLock::new() }; STATUSES.len()] }
     }
 
     /// Records an answer in the metrics.

@@ -24,14 +24,10 @@ pub(crate) fn app(edge: Arc<Edge>, routes: Vec<Route>) -> axum::Router {
         let operation = Arc::new(MeasuredRoute::new(route));
         let Route { under, path, .. } = operation.route;
         // Axum chooses a path before a method, so the path of the batch would hide the agent that is called `batch`.
-        let hidden = (path == agents::READ.template())
-            .then_some((agents::REGISTER_BATCH.template(), Some("batch")));
+        let hidden = (path == agents::READ.template()).then_some((agents::REGISTER_BATCH.template(), Some("batch")));
         for (path, param) in [(path, None)].into_iter().chain(hidden) {
             let methods = paths.remove(&(under, path)).unwrap_or_default();
-            paths.insert(
-                (under, path),
-                serve_operation(methods, Arc::clone(&operation), param),
-            );
+            paths.insert((under, path), serve_operation(methods, Arc::clone(&operation), param));
         }
     }
     let mut app = axum::Router::new();
@@ -44,9 +40,7 @@ pub(crate) fn app(edge: Arc<Edge>, routes: Vec<Route>) -> axum::Router {
             app = app.route(&format!("{base}{path}"), methods.clone());
         }
     }
-    app.fallback(unknown_route)
-        .method_not_allowed_fallback(other_method)
-        .with_state(edge)
+    app.fallback(unknown_route).method_not_allowed_fallback(other_method).with_state(edge)
 }
 
 /// Adds an operation to the methods of a path. Axum and hyper also answer HEAD requests, like GET without the body (RFC
@@ -56,8 +50,7 @@ fn serve_operation(
     operation: Arc<MeasuredRoute>,
     fixed_param: Option<&'static str>,
 ) -> MethodRouter<Arc<Edge>> {
-    let filter = MethodFilter::try_from(operation.route.method.clone())
-        .expect("the table names common methods");
+    let filter = MethodFilter::try_from(operation.route.method.clone()).expect("the table names common methods");
     methods.on(
         filter,
         move |State(edge): State<Arc<Edge>>,
@@ -66,12 +59,7 @@ fn serve_operation(
               request: Request| async move {
             match params {
                 Ok(params) => {
-                    let param = params
-                        .iter()
-                        .next()
-                        .map(|(_, text)| text)
-                        .or(fixed_param)
-                        .map(str::to_owned);
+                    let param = params.iter().next().map(|(_, text)| text).or(fixed_param).map(str::to_owned);
                     dispatch(edge, RouteTarget::Found(operation, param), request, source).await
                 }
                 // No route has a path that is not UTF-8.

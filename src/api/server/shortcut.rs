@@ -35,11 +35,7 @@ impl VoteShortcut {
         request.method() == Method::POST && request.uri().path() == self.path
     }
 
-    pub(crate) fn answer(
-        &self,
-        request: Request,
-        source: RequestSource,
-    ) -> BoxFuture<'static, Response> {
+    pub(crate) fn answer(&self, request: Request, source: RequestSource) -> BoxFuture<'static, Response> {
         let target = RouteTarget::Found(Arc::clone(&self.operation), None);
         Box::pin(dispatch(Arc::clone(&self.edge), target, request, source))
     }

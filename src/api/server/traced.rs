@@ -3,9 +3,7 @@
 use futures::FutureExt as _;
 use http::StatusCode;
 use http::request::Parts;
-use opentelemetry::trace::{
-    FutureExt as _, SpanKind, Status, TraceContextExt as _, Tracer as _, TracerProvider as _,
-};
+use opentelemetry::trace::{FutureExt as _, SpanKind, Status, TraceContextExt as _, Tracer as _, TracerProvider as _};
 use opentelemetry::{Context, KeyValue, global};
 use opentelemetry_http::HeaderExtractor;
 
@@ -22,10 +20,8 @@ impl Traced {
         let headers = HeaderExtractor(&head.headers);
         let parent = global::get_text_map_propagator(|names| names.extract(&headers));
         let tracer = global::tracer_provider().tracer("aegis");
-        let span = tracer
-            .span_builder(format!("{} {route}", head.method))
-            .with_kind(SpanKind::Server)
-            .with_attributes([
+        let span =
+            tracer.span_builder(format!("{} {route}", head.method)).with_kind(SpanKind::Server).with_attributes([
                 KeyValue::new("http.request.method", head.method.to_string()),
                 KeyValue::new("http.route", route),
             ]);

@@ -10,9 +10,7 @@ use std::pin::pin;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
 
-use aegis_ledger::{
-    Answer, BATCH_MAX, CastReceipt, LogIndex, Receipt, ReceivedBallot, Refusal, SpaceId,
-};
+use aegis_ledger::{Answer, BATCH_MAX, CastReceipt, LogIndex, Receipt, ReceivedBallot, Refusal, SpaceId};
 use futures::future::BoxFuture;
 use tokio::sync::oneshot;
 use tokio::task::yield_now;
@@ -100,10 +98,7 @@ impl BallotGroups {
     pub(super) fn new(
         submit_entry: impl Fn(Vec<ReceivedBallot>) -> SubmittedEntry + Send + Sync + 'static,
     ) -> Arc<Self> {
-        Arc::new(Self {
-            submit_entry: Box::new(submit_entry),
-            by_space: Mutex::default(),
-        })
+        Arc::new(Self { submit_entry: Box::new(submit_entry), by_space: Mutex::default() })
     }
 
     // The groups are consistent whenever the lock is free, so a poisoned lock can still be used.
@@ -119,9 +114,7 @@ impl BallotGroups {
                 cast.pop().unwrap_or(Err(CastError::WrongReceipt))
             }
             // The sender is dropped without a result only if the task that submits the ballots was aborted.
-            Joined::Waiting(result) => result
-                .await
-                .unwrap_or(Err(CastError::Submit(SubmitError::Unknown))),
+            Joined::Waiting(result) => result.await.unwrap_or(Err(CastError::Submit(SubmitError::Unknown))),
         }
     }
 
@@ -145,20 +138,13 @@ impl BallotGroups {
     }
 
     /// Begins to collect the next entry, if ballots wait and a turn is free.
-    fn start_next(
-        self: &Arc<Self>,
-        mut groups: MutexGuard<'_, BTreeMap<VoterSpace, Group>>,
-        space: VoterSpace,
-    ) {
+    fn start_next(self: &Arc<Self>, mut groups: MutexGuard<'_, BTreeMap<VoterSpace, Group>>, space: VoterSpace) {
         let Some(group) = groups.get_mut(&space) else {
             return;
         };
         if group.waiting.is_empty() && group.in_progress == 0 {
             groups.remove(&space);
-        } else if !group.waiting.is_empty()
-            && !group.is_collecting
-            && group.in_progress < IN_PROGRESS_MAX
-        {
+        } else if !group.waiting.is_empty() && !group.is_collecting && group.in_progress < IN_PROGRESS_MAX {
             group.is_collecting = true;
             let turn = self.take_turn(group, space);
             // A runtime that is shutting down drops the turn at once, which takes the lock.
@@ -220,8 +206,7 @@ impl GroupTurn {
                 let group = groups.entry(self.space.clone()).or_default();
                 let count = group.waiting.len();
                 idle = if count == before { idle + 1 } else { 0 };
-                if idle == IDLE_POLLS || count >= GROUP_BALLOTS || began.elapsed() >= GROUP_WAIT_MAX
-                {
+                if idle == IDLE_POLLS || count >= GROUP_BALLOTS || began.elapsed() >= GROUP_WAIT_MAX {
                     let next = take_next(&mut group.waiting);
                     group.is_collecting = false;
                     self.groups.start_next(groups, self.space.clone());
@@ -249,10 +234,7 @@ fn take_next(waiting: &mut Vec<WaitingBallot>) -> Vec<WaitingBallot> {
     let mut bytes = 0;
     let fitting = waiting.iter().take(BATCH_MAX).take_while(|waiting| {
         let is_open = bytes < GROUP_BYTES;
-        let ReceivedBallot {
-            signed,
-            justification,
-        } = &waiting.ballot;
+        let ReceivedBallot { signed, justification } = &waiting.ballot;
         bytes += signed.jws().len() + justification.as_ref().map_or(0, String::len);
         is_open
     });

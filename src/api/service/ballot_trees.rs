@@ -17,26 +17,15 @@ type CachedTree = (Ordinal, Arc<BallotTree>);
 
 impl BallotTrees {
     /// Returns the tree with this ballot. Callers that need it while another caller is reading it wait for the result.
-    pub(crate) fn read(
-        &self,
-        archive: &dyn Archive,
-        counted: &CountedBallot,
-    ) -> Result<Arc<BallotTree>, ArchiveError> {
+    pub(crate) fn read(&self, archive: &dyn Archive, counted: &CountedBallot) -> Result<Arc<BallotTree>, ArchiveError> {
         let mut trees = self.0.lock().unwrap_or_else(PoisonError::into_inner);
-        let place = trees
-            .iter()
-            .position(|(closing, _)| *closing == counted.closing);
+        let place = trees.iter().position(|(closing, _)| *closing == counted.closing);
         let (_, tree) = match place.and_then(|place| trees.remove(place)) {
             Some(known) => known,
-            None => (
-                counted.closing,
-                Arc::new(BallotTree::read(archive, counted)?),
-            ),
+            None => (counted.closing, Arc::new(BallotTree::read(archive, counted)?)),
         };
         trees.push_front((counted.closing, Arc::clone(&tree)));
-        while trees.len() > 1
-            && trees.iter().map(|(_, tree)| tree.size()).sum::<usize>() > BALLOTS_MAX
-        {
+        while trees.len() > 1 && trees.iter().map(|(_, tree)| tree.size()).sum::<usize>() > BALLOTS_MAX {
             trees.pop_back();
         }
         Ok(tree)

@@ -6,8 +6,7 @@ use std::sync::Arc;
 use aegis_crypto::key::SignatureHint;
 use aegis_crypto::{PublicKey, Signatures};
 use aegis_ledger::{
-    Archive, CastReceipt, FrozenTerms, Level, LogIndex, Principal, ProposalNo, Receipt,
-    ReceivedBallot, Refusal, query,
+    Archive, CastReceipt, FrozenTerms, Level, LogIndex, Principal, ProposalNo, Receipt, ReceivedBallot, Refusal, query,
 };
 
 use super::keys::{ClaimedSigner, SignerKey, bad_signature};
@@ -21,10 +20,7 @@ type SecretVotes = BTreeMap<ProposalNo, FrozenTerms>;
 
 fn signer(ballot: &ReceivedBallot) -> ClaimedSigner {
     let checked = ballot.signed.ballot();
-    ClaimedSigner {
-        agent: checked.voter.clone(),
-        kid: checked.kid,
-    }
+    ClaimedSigner { agent: checked.voter.clone(), kid: checked.kid }
 }
 
 fn known(key: SignerKey, signer: &ClaimedSigner) -> Result<PublicKey, Refusal> {
@@ -46,12 +42,7 @@ fn verify(
     verified.map_err(bad_signature)?;
     let terms = secret_votes.get(&signed.ballot().proposal);
     if let Some(terms) = terms.filter(|_| signed.is_encrypted()) {
-        terms.verify_ahead(
-            backend.genesis().cluster_id(),
-            signed,
-            None,
-            backend.signatures(),
-        )?;
+        terms.verify_ahead(backend.genesis().cluster_id(), signed, None, backend.signatures())?;
     }
     Ok(ballot)
 }
@@ -84,8 +75,7 @@ impl Service {
         self.check_level(ballot.signed.level()).await?;
         identity.identify(&Principal::Agent(signer.agent));
         if let Err(exceeded) = self.rates.admit_write(identity) {
-            self.only_first_ballots(identity, vec![Ok(ballot.clone())], exceeded)
-                .await?;
+            self.only_first_ballots(identity, vec![Ok(ballot.clone())], exceeded).await?;
         }
         let _share = self.take_write_share(identity)?;
         let (index, receipt) = self.ballot_groups.cast(ballot).await?;
@@ -154,9 +144,7 @@ impl Service {
         mut ballots: Vec<Result<ReceivedBallot, Problem>>,
     ) -> Result<(Option<LogIndex>, Vec<Result<CastReceipt, Problem>>), Problem> {
         for ballot in &mut ballots {
-            let needed = ballot
-                .as_ref()
-                .map_or(Level::One, |ballot| ballot.signed.level());
+            let needed = ballot.as_ref().map_or(Level::One, |ballot| ballot.signed.level());
             if let Err(problem) = self.check_level(needed).await {
                 *ballot = Err(problem);
             }
@@ -197,14 +185,8 @@ impl Service {
         }
     }
 
-    async fn secret_votes(
-        &self,
-        ballots: &[Result<ReceivedBallot, Problem>],
-    ) -> Result<SecretVotes, Problem> {
-        let encrypted = ballots
-            .iter()
-            .flatten()
-            .filter(|it| it.signed.is_encrypted());
+    async fn secret_votes(&self, ballots: &[Result<ReceivedBallot, Problem>]) -> Result<SecretVotes, Problem> {
+        let encrypted = ballots.iter().flatten().filter(|it| it.signed.is_encrypted());
         let proposals = encrypted.map(|it| it.signed.ballot().proposal);
         let mut secret_votes = SecretVotes::new();
         for no in proposals.collect::<BTreeSet<_>>() {
@@ -242,9 +224,7 @@ impl Service {
             let (backend, secret_votes) = (Arc::clone(&self.backend), Arc::clone(&secret_votes));
             pieces.push(tokio::task::spawn_blocking(move || {
                 let piece = piece.into_iter();
-                let checked: Vec<_> = piece
-                    .map(|keyed| verify(&*backend, &secret_votes, keyed?))
-                    .collect();
+                let checked: Vec<_> = piece.map(|keyed| verify(&*backend, &secret_votes, keyed?)).collect();
                 drop(turn);
                 checked
             }));

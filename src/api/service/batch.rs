@@ -19,10 +19,7 @@ pub(crate) struct BatchPositions(Vec<Result<(), Problem>>);
 /// Separates the items that were not refused yet.
 pub(crate) fn split<T>(items: Vec<Result<T, Problem>>) -> (Vec<T>, BatchPositions) {
     let mut remaining = Vec::with_capacity(items.len());
-    let positions = items
-        .into_iter()
-        .map(|item| item.map(|item| remaining.push(item)))
-        .collect();
+    let positions = items.into_iter().map(|item| item.map(|item| remaining.push(item))).collect();
     (remaining, BatchPositions(positions))
 }
 
@@ -37,10 +34,7 @@ impl BatchPositions {
             .into_iter()
             .map(|position| {
                 let result = match position {
-                    Ok(()) => receipts
-                        .next()
-                        .ok_or_else(Problem::wrong_receipt)?
-                        .map_err(Into::into),
+                    Ok(()) => receipts.next().ok_or_else(Problem::wrong_receipt)?.map_err(Into::into),
                     Err(problem) => Err(problem),
                 };
                 Ok(result.inspect_err(Problem::count))
@@ -60,35 +54,16 @@ mod tests {
         let failed = || Err(Problem::not_found("early"));
         let (remaining, positions) = split(vec![Ok(1), failed(), Ok(2), Ok(3), failed()]);
         assert_eq!(remaining, [1, 2, 3]);
-        let refusal = Refusal::UnknownVoter {
-            agent: "late".to_owned(),
-        };
+        let refusal = Refusal::UnknownVoter { agent: "late".to_owned() };
         let merged = positions.fill(vec![Ok(10), Err(refusal), Ok(30)]).unwrap();
-        let shown: Vec<_> = merged
-            .iter()
-            .map(|item| item.as_ref().map_err(|problem| problem.code().as_str()))
-            .collect();
-        assert_eq!(
-            shown,
-            [
-                Ok(&10),
-                Err("not_found"),
-                Err("unknown_voter"),
-                Ok(&30),
-                Err("not_found"),
-            ]
-        );
+        let shown: Vec<_> =
+            merged.iter().map(|item| item.as_ref().map_err(|problem| problem.code().as_str())).collect();
+        assert_eq!(shown, [Ok(&10), Err("not_found"), Err("unknown_voter"), Ok(&30), Err("not_found"),]);
     }
 
     #[test]
     fn missing_results_are_an_error() {
         let (_, positions) = split(vec![Ok(1), Ok(2)]);
-        assert_eq!(
-            positions
-                .fill(vec![Ok::<_, Refusal>(10)])
-                .unwrap_err()
-                .status(),
-            500
-        );
+        assert_eq!(positions.fill(vec![Ok::<_, Refusal>(10)]).unwrap_err().status(), 500);
     }
 }

@@ -48,18 +48,12 @@ pub(super) enum RatedCaller {
 impl CallerIdentity {
     /// A request whose caller is only known by its address.
     pub(crate) const fn of(client: Holder) -> Self {
-        Self {
-            client,
-            authenticated: OnceLock::new(),
-            bearer: OnceLock::new(),
-            is_replayed: AtomicBool::new(false),
-        }
+        Self { client, authenticated: OnceLock::new(), bearer: OnceLock::new(), is_replayed: AtomicBool::new(false) }
     }
 
     /// Records the caller's identity. Later calls change nothing.
     pub(crate) fn identify(&self, principal: &Principal) {
-        self.authenticated
-            .get_or_init(|| Holder::Principal(principal.clone()));
+        self.authenticated.get_or_init(|| Holder::Principal(principal.clone()));
     }
 
     /// Records that the caller has a valid token.
@@ -73,10 +67,7 @@ impl CallerIdentity {
         match self.bearer.get() {
             Some(Holder::Principal(Principal::Administrator)) => None,
             Some(bearer) => Some(RatedCaller::Bearer(bearer.clone())),
-            None => Some(RatedCaller::At(
-                self.client.clone(),
-                self.authenticated_holder(),
-            )),
+            None => Some(RatedCaller::At(self.client.clone(), self.authenticated_holder())),
         }
     }
 
@@ -87,25 +78,19 @@ impl CallerIdentity {
 
     /// The holder whose limits apply: the authenticated caller, or otherwise the address.
     pub(crate) fn holder(&self) -> Holder {
-        self.authenticated_holder()
-            .unwrap_or_else(|| self.client.clone())
+        self.authenticated_holder().unwrap_or_else(|| self.client.clone())
     }
 
     /// All holders towards whose limits the request counts.
     pub(super) fn holders(&self) -> Vec<Holder> {
         let address = self.client.clone();
-        self.authenticated_holder()
-            .into_iter()
-            .chain([address])
-            .collect()
+        self.authenticated_holder().into_iter().chain([address]).collect()
     }
 
     fn authenticated_holder(&self) -> Option<Holder> {
         // A batch has many voters, so its address counts instead.
         let voters = Holder::Principal(Principal::Voters);
-        self.authenticated()
-            .filter(|authenticated| **authenticated != voters)
-            .cloned()
+        self.authenticated().filter(|authenticated| **authenticated != voters).cloned()
     }
 }
 
@@ -123,16 +108,12 @@ impl ApiCaller<'_> {
         if is_visible && (1..=KEY_BYTES_MAX).contains(&key.len()) {
             return Ok(Some(key));
         }
-        let detail =
-            format!("`Idempotency-Key` must have 1 to {KEY_BYTES_MAX} visible ASCII characters");
+        let detail = format!("`Idempotency-Key` must have 1 to {KEY_BYTES_MAX} visible ASCII characters");
         Err(Problem::invalid_header(detail))
     }
 
     fn key(&self, key: String) -> RequestKey {
-        RequestKey {
-            key,
-            body: self.request_digest,
-        }
+        RequestKey { key, body: self.request_digest }
     }
 
     /// Creates the request's key from a name in its signed statement. So a repeated statement is a repeated request.
@@ -176,8 +157,6 @@ impl Service {
 
 /// Removes the quotes around a structured field (RFC 8941, section 3.3.3).
 fn unquoted(name: &str) -> &str {
-    let inner = name
-        .strip_prefix('"')
-        .and_then(|inner| inner.strip_suffix('"'));
+    let inner = name.strip_prefix('"').and_then(|inner| inner.strip_suffix('"'));
     inner.unwrap_or(name)
 }

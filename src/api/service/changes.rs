@@ -40,18 +40,11 @@ impl ChangeNotifier {
     /// waiting.
     fn wake(&self, proposals: Option<&[ProposalNo]>) -> bool {
         let mut waiting = self.0.lock().unwrap_or_else(PoisonError::into_inner);
-        waiting
-            .by_proposal
-            .retain(|_, notify| Arc::strong_count(notify) > 1);
+        waiting.by_proposal.retain(|_, notify| Arc::strong_count(notify) > 1);
         match proposals {
-            None => waiting
-                .by_proposal
-                .values()
-                .for_each(|notify| notify.notify_waiters()),
+            None => waiting.by_proposal.values().for_each(|notify| notify.notify_waiters()),
             Some(proposals) => {
-                let notify = proposals
-                    .iter()
-                    .filter_map(|no| waiting.by_proposal.get(no));
+                let notify = proposals.iter().filter_map(|no| waiting.by_proposal.get(no));
                 notify.for_each(|notify| notify.notify_waiters());
             }
         }
@@ -78,19 +71,12 @@ async fn follow(service: Arc<Service>) {
 }
 
 /// The proposals in new events, or `None` if some of these events are no longer stored.
-async fn read(
-    service: &Service,
-    next: &mut u64,
-    newest: u64,
-) -> Result<Option<Vec<ProposalNo>>, Problem> {
+async fn read(service: &Service, next: &mut u64, newest: u64) -> Result<Option<Vec<ProposalNo>>, Problem> {
     let mut proposals = Vec::new();
     while *next < newest {
         let view = service.backend.view(Consistency::Stale).await?;
         match query::events(&*view.archive, *next, EVENTS_READ)? {
-            EventsPage::Page {
-                events,
-                next: after,
-            } => {
+            EventsPage::Page { events, next: after } => {
                 proposals.extend(events.iter().filter_map(|event| event.kind.proposal()));
                 *next = after;
             }

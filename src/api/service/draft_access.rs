@@ -38,8 +38,7 @@ impl DraftCaller {
         let agent = Principal::Administrator.to_string().parse();
         Self {
             actor: Actor {
-                agent: agent
-                    .expect("the name has the form of an id, although no agent can have it"),
+                agent: agent.expect("the name has the form of an id, although no agent can have it"),
                 is_manager: true,
             },
             is_administrator: true,
@@ -50,10 +49,7 @@ impl DraftCaller {
     fn member(record: AgentRecord) -> Self {
         let may_write = record.role >= Role::Member && record.standing.may_vote();
         Self {
-            actor: Actor {
-                agent: record.id,
-                is_manager: may_write && record.role >= Role::Manager,
-            },
+            actor: Actor { agent: record.id, is_manager: may_write && record.role >= Role::Manager },
             is_administrator: false,
             may_write,
         }
@@ -74,19 +70,16 @@ impl DraftCaller {
             (false, true) => Err(Problem::forbidden(
                 "the administrator can only read and delete here; use the token or key of an agent",
             )),
-            (false, false) => Err(Problem::forbidden(
-                "an agent with the role `reader`, or in quarantine, cannot write",
-            )
-            .with_reason(ProblemReason::may_not_write())),
+            (false, false) => {
+                Err(Problem::forbidden("an agent with the role `reader`, or in quarantine, cannot write")
+                    .with_reason(ProblemReason::may_not_write()))
+            }
         }
     }
 }
 
 /// Returns the record of an agent that is neither removed nor a guest.
-pub(crate) fn member_record(
-    archive: &dyn Archive,
-    id: &AgentId,
-) -> Result<Option<AgentRecord>, Problem> {
+pub(crate) fn member_record(archive: &dyn Archive, id: &AgentId) -> Result<Option<AgentRecord>, Problem> {
     let record = query::agent(archive, id)?;
     Ok(record.filter(|record| !record.standing.is_final() && record.weight > 0))
 }
@@ -120,8 +113,7 @@ impl Service {
         };
         identity.identify(&Principal::Agent(agent.clone()));
         let record = member_record(&*view.archive, &agent)?;
-        let guest =
-            || Problem::forbidden("only members of a space can do this, and guests are none");
+        let guest = || Problem::forbidden("only members of a space can do this, and guests are none");
         Ok(Some(DraftCaller::member(record.ok_or_else(guest)?)))
     }
 

@@ -5,8 +5,7 @@ use std::sync::Arc;
 use aegis_crypto::claims::ProposalClaims;
 use aegis_crypto::{Digest, PublicKey, Signatures, Typ};
 use aegis_ledger::{
-    Archive, CheckedOrder, Command, Entry, Genesis, Ordered, PostQuantumStep, Principal, TokenNo,
-    TokenRole, query,
+    Archive, CheckedOrder, Command, Entry, Genesis, Ordered, PostQuantumStep, Principal, TokenNo, TokenRole, query,
 };
 
 use super::keys::{bad_signature, parse};
@@ -29,37 +28,22 @@ pub struct ClusterOperator {
 }
 
 impl ClusterOperator {
-    pub const SYSTEM: Self = Self {
-        principal: Principal::System,
-        token: None,
-    };
+    pub const SYSTEM: Self = Self { principal: Principal::System, token: None };
 }
 
 impl CallerCheck {
     #[must_use]
-    pub const fn new(
-        genesis: Arc<Genesis>,
-        admin_token_sha256: Digest,
-        signatures: Signatures,
-    ) -> Self {
-        Self {
-            genesis,
-            administrator: AdministratorToken(admin_token_sha256),
-            signatures,
-        }
+    pub const fn new(genesis: Arc<Genesis>, admin_token_sha256: Digest, signatures: Signatures) -> Self {
+        Self { genesis, administrator: AdministratorToken(admin_token_sha256), signatures }
     }
 
     /// Returns `None` unless the token may manage the cluster.
     pub fn operator(&self, archive: &dyn Archive, token: &str) -> Option<ClusterOperator> {
         match self.administrator.bearer(archive, token).ok()? {
-            TokenBearer::Principal(principal, TokenRole::Operator) => Some(ClusterOperator {
-                principal,
-                token: None,
-            }),
-            TokenBearer::Role(no, TokenRole::Operator) => Some(ClusterOperator {
-                token: Some(no),
-                ..ClusterOperator::SYSTEM
-            }),
+            TokenBearer::Principal(principal, TokenRole::Operator) => Some(ClusterOperator { principal, token: None }),
+            TokenBearer::Role(no, TokenRole::Operator) => {
+                Some(ClusterOperator { token: Some(no), ..ClusterOperator::SYSTEM })
+            }
             _ => None,
         }
     }
@@ -71,23 +55,13 @@ impl CallerCheck {
         let key = entry.request.as_ref().map_or("", |request| &request.key);
         if key.starts_with("jti:") || key.starts_with("seq:") {
             let signed = self.signer(archive, &entry.command, credential);
-            return signed
-                .is_ok_and(|(signer, own_key)| signer == entry.principal && own_key == key);
+            return signed.is_ok_and(|(signer, own_key)| signer == entry.principal && own_key == key);
         }
-        match (
-            &entry.command,
-            self.administrator.bearer(archive, credential),
-        ) {
+        match (&entry.command, self.administrator.bearer(archive, credential)) {
             (Command::CompareTables | Command::PostQuantum(PostQuantumStep::Start), Ok(bearer)) => {
                 bearer.role() == TokenRole::Operator && entry.principal == Principal::System
             }
-            (
-                Command::Propose {
-                    signature: Some(_), ..
-                }
-                | Command::Cast(_),
-                _,
-            ) => false,
+            (Command::Propose { signature: Some(_), .. } | Command::Cast(_), _) => false,
             (_, Ok(TokenBearer::Principal(principal, _))) => principal == entry.principal,
             _ => false,
         }
@@ -101,10 +75,9 @@ impl CallerCheck {
         credential: &str,
     ) -> Result<(Principal, String), Problem> {
         let (order, statement) = match command {
-            Command::Propose {
-                document,
-                signature: Some(jws),
-            } => return self.author(archive, jws, Some(Digest::of(document))),
+            Command::Propose { document, signature: Some(jws) } => {
+                return self.author(archive, jws, Some(Digest::of(document)));
+            }
             Command::RefuseProposal { .. } => return self.author(archive, credential, None),
             Command::Signed { order, statement } => (order.clone(), &**statement),
             &Command::Step { proposal, step } => (Ordered::Step { proposal, step }, credential),
@@ -114,44 +87,24 @@ impl CallerCheck {
         let checked = CheckedOrder::parse(statement)?;
         verify_order(archive, &self.genesis, &self.signatures, &checked, &order)?;
         let key = match command {
-            Command::Signed { .. } => format!(
-                "seq:{}.{}",
-                checked.statement.kid(),
-                checked.required_seq()?
-            ),
+            Command::Signed { .. } => format!("seq:{}.{}", checked.statement.kid(), checked.required_seq()?),
             _ => format!(
                 "jti:{}",
-                checked
-                    .jti
-                    .as_deref()
-                    .ok_or_else(|| Problem::forbidden("the statement has no `jti`"))?
+                checked.jti.as_deref().ok_or_else(|| Problem::forbidden("the statement has no `jti`"))?
             ),
         };
         Ok((checked.signer.principal(), key))
     }
 
     /// A former key passes, so that the ledger can give its first answer again, or name the present key.
-    fn author(
-        &self,
-        archive: &dyn Archive,
-        jws: &str,
-        digest: Option<Digest>,
-    ) -> Result<(Principal, String), Problem> {
+    fn author(&self, archive: &dyn Archive, jws: &str, digest: Option<Digest>) -> Result<(Principal, String), Problem> {
         let statement = parse(jws, Typ::PROPOSAL)?;
         let claims: ProposalClaims = statement.claims().map_err(bad_signature)?;
-        let fits =
-            claims.aud == self.genesis.cluster_id() && digest.is_none_or(|it| it == claims.digest);
+        let fits = claims.aud == self.genesis.cluster_id() && digest.is_none_or(|it| it == claims.digest);
         let unknown = || Problem::forbidden("no agent has signed this proposal");
-        let agent = claims
-            .sub
-            .parse()
-            .ok()
-            .filter(|_| fits)
-            .ok_or_else(unknown)?;
+        let agent = claims.sub.parse().ok().filter(|_| fits).ok_or_else(unknown)?;
         let key = query::named_key(archive, &agent, statement.kid())?.ok_or_else(unknown)?;
-        statement
-            .verify_with(&PublicKey::from(key.key), &self.signatures)
-            .map_err(bad_signature)?;
+        statement.verify_with(&PublicKey::from(key.key), &self.signatures).map_err(bad_signature)?;
         Ok((Principal::Agent(agent), format!("jti:{}", claims.jti)))
     }
 }

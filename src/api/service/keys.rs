@@ -10,9 +10,7 @@ use std::collections::HashMap;
 use std::sync::{PoisonError, RwLock};
 
 use aegis_crypto::{Jws, JwsError, Kid, PublicKey, Typ};
-use aegis_ledger::{
-    AgentId, Archive, ArchiveError, JTI_BYTES_MAX, Refusal, STATEMENT_BYTES_MAX, query,
-};
+use aegis_ledger::{AgentId, Archive, ArchiveError, JTI_BYTES_MAX, Refusal, STATEMENT_BYTES_MAX, query};
 
 use super::{CallerIdentity, Service};
 use crate::backend::Consistency;
@@ -39,10 +37,7 @@ impl KeyCache {
     fn get(&self, agent: &AgentId, kid: &Kid) -> Option<PublicKey> {
         let matching = |(owner, key): &(AgentId, PublicKey)| (owner == agent).then_some(*key);
         let older = {
-            let generations = self
-                .generations
-                .read()
-                .unwrap_or_else(PoisonError::into_inner);
+            let generations = self.generations.read().unwrap_or_else(PoisonError::into_inner);
             if let Some(known) = generations.younger.get(kid) {
                 return matching(known);
             }
@@ -53,10 +48,7 @@ impl KeyCache {
     }
 
     fn insert(&self, agent: AgentId, kid: Kid, key: PublicKey) {
-        let mut generations = self
-            .generations
-            .write()
-            .unwrap_or_else(PoisonError::into_inner);
+        let mut generations = self.generations.write().unwrap_or_else(PoisonError::into_inner);
         if generations.younger.len() >= GENERATION_MAX {
             generations.older = std::mem::take(&mut generations.younger);
         }
@@ -83,10 +75,7 @@ pub(super) enum SignerKey {
 }
 
 impl SignerKey {
-    pub(super) fn read(
-        archive: &dyn Archive,
-        signer: &ClaimedSigner,
-    ) -> Result<Self, ArchiveError> {
+    pub(super) fn read(archive: &dyn Archive, signer: &ClaimedSigner) -> Result<Self, ArchiveError> {
         Ok(match query::agent(archive, &signer.agent)? {
             None => Self::UnknownAgent,
             Some(agent) => match agent.bound_key(&signer.kid) {
@@ -150,39 +139,26 @@ impl Service {
             .map(|signer| self.keys.get(&signer.agent, &signer.kid))
             .map(|key| key.map(SignerKey::Known))
             .collect();
-        let missing: Vec<ClaimedSigner> = signers
-            .into_iter()
-            .zip(&keys)
-            .filter(|(_, key)| key.is_none())
-            .map(|(signer, _)| signer)
-            .collect();
+        let missing: Vec<ClaimedSigner> =
+            signers.into_iter().zip(&keys).filter(|(_, key)| key.is_none()).map(|(signer, _)| signer).collect();
         if !missing.is_empty() {
             let found = self.look_up(identity, missing).await?;
             for (slot, key) in keys.iter_mut().filter(|key| key.is_none()).zip(found) {
                 *slot = Some(key);
             }
         }
-        let keys = keys
-            .into_iter()
-            .map(|key| key.unwrap_or(SignerKey::UnknownAgent));
+        let keys = keys.into_iter().map(|key| key.unwrap_or(SignerKey::UnknownAgent));
         Ok(keys.collect())
     }
 
     /// Looks up signers in the state of this node. If some are missing, looks up all in the cluster's latest state:
     /// they may have just been registered on another node.
-    async fn look_up(
-        &self,
-        identity: &CallerIdentity,
-        signers: Vec<ClaimedSigner>,
-    ) -> Result<Vec<SignerKey>, Problem> {
-        let found = self
-            .look_up_in(identity, Consistency::Stale, signers.clone())
-            .await?;
+    async fn look_up(&self, identity: &CallerIdentity, signers: Vec<ClaimedSigner>) -> Result<Vec<SignerKey>, Problem> {
+        let found = self.look_up_in(identity, Consistency::Stale, signers.clone()).await?;
         if found.iter().all(|key| matches!(key, SignerKey::Known(_))) {
             return Ok(found);
         }
-        self.look_up_in(identity, Consistency::Linearizable, signers)
-            .await
+        self.look_up_in(identity, Consistency::Linearizable, signers).await
     }
 
     async fn look_up_in(
@@ -197,10 +173,7 @@ impl Service {
                 let key = SignerKey::read(archive, &signer)?;
                 Ok((signer, key))
             };
-            signers
-                .into_iter()
-                .map(look_up)
-                .collect::<Result<Vec<_>, _>>()
+            signers.into_iter().map(look_up).collect::<Result<Vec<_>, _>>()
         });
         let keys = found.await?.into_iter().map(|(signer, key)| {
             if let SignerKey::Known(key) = key {
@@ -222,10 +195,7 @@ pub(super) fn check_jti(jti: &str) -> Result<(), Problem> {
     if (1..=JTI_BYTES_MAX).contains(&jti.len()) {
         return Ok(());
     }
-    let reason = format!(
-        "it has {} bytes, but it must have 1 to {JTI_BYTES_MAX}",
-        jti.len()
-    );
+    let reason = format!("it has {} bytes, but it must have 1 to {JTI_BYTES_MAX}", jti.len());
     Err(Problem::invalid_field("jti", reason))
 }
 

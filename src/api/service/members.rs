@@ -4,9 +4,7 @@ use aegis_crypto::SeatCount;
 use aegis_ledger::{ProblemCode, query};
 
 use super::Service;
-use crate::backend::{
-    ChangeError, Consistency, Credential, Member, NewLearner, NodeAddresses, NodeNumber,
-};
+use crate::backend::{ChangeError, Consistency, Credential, Member, NewLearner, NodeAddresses, NodeNumber};
 use crate::problem::Problem;
 use crate::quorum::{QuorumOutlook, VoterChange, outlook, seats_left_without};
 
@@ -48,10 +46,7 @@ impl Service {
         // For an existing member, the backend says whether the request repeats an earlier one or contradicts it.
         if members.iter().all(|member| member.id != learner.id) {
             if let Some(member) = members.iter().find(|member| member.name == learner.name) {
-                let reason = format!(
-                    "node {} has the name {} already; choose another one",
-                    member.id, member.name
-                );
+                let reason = format!("node {} has the name {} already; choose another one", member.id, member.name);
                 return Err(ChangeError::Invalid { reason });
             }
             check_addresses(&members, &learner.peer_address, &learner.api_address)?;
@@ -71,14 +66,8 @@ impl Service {
         self.backend.relocate(token, id, addresses).await
     }
 
-    pub(crate) async fn promote(
-        &self,
-        token: Credential,
-        id: NodeNumber,
-        is_forced: bool,
-    ) -> Result<(), Problem> {
-        self.check_quorum(VoterChange::Promote(id), is_forced)
-            .await?;
+    pub(crate) async fn promote(&self, token: Credential, id: NodeNumber, is_forced: bool) -> Result<(), Problem> {
+        self.check_quorum(VoterChange::Promote(id), is_forced).await?;
         if self.backend.is_witness(id) && !is_forced {
             return Err(quorum_risk(format!(
                 "node {id} is a witness, which should not vote. If you make it a voter, you can undo this only by \
@@ -88,14 +77,8 @@ impl Service {
         Ok(self.backend.promote(token, id).await?)
     }
 
-    pub(crate) async fn remove(
-        &self,
-        token: Credential,
-        id: NodeNumber,
-        is_forced: bool,
-    ) -> Result<(), Problem> {
-        self.check_quorum(VoterChange::Remove(id), is_forced)
-            .await?;
+    pub(crate) async fn remove(&self, token: Credential, id: NodeNumber, is_forced: bool) -> Result<(), Problem> {
+        self.check_quorum(VoterChange::Remove(id), is_forced).await?;
         Ok(self.backend.remove(token, id).await?)
     }
 
@@ -138,8 +121,7 @@ impl Service {
             return Ok(());
         };
         backend.refresh_seats().await;
-        let Some((seat, left)) = seats_left_without(&backend.seats_by_node(), node, committee)
-        else {
+        let Some((seat, left)) = seats_left_without(&backend.seats_by_node(), node, committee) else {
             return Ok(());
         };
         let seat = record.seats.get(usize::from(seat.0));

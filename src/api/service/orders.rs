@@ -3,8 +3,8 @@
 
 use aegis_crypto::Signatures;
 use aegis_ledger::{
-    Archive, CheckedOrder, Command, Entry, Genesis, LogIndex, OrderAuthor, Ordered, Receipt,
-    Refusal, Refused, RequestKey, query, refusing_key,
+    Archive, CheckedOrder, Command, Entry, Genesis, LogIndex, OrderAuthor, Ordered, Receipt, Refusal, Refused,
+    RequestKey, query, refusing_key,
 };
 
 use super::keys::{ClaimedSigner, SignerKey, bad_signature, check_jti};
@@ -78,19 +78,13 @@ impl Service {
                     }));
                 }
                 let principal = match (&command, declared) {
-                    (Command::RemoveAgent { .. }, Some(declared)) => {
-                        self.require_rank(caller, declared.role).await?
-                    }
+                    (Command::RemoveAgent { .. }, Some(declared)) => self.require_rank(caller, declared.role).await?,
                     _ => self.require_bearer(caller).await?,
                 };
                 (principal, self.key(caller)?, command)
             }
         };
-        Ok(Entry {
-            principal,
-            request: Some(request),
-            command,
-        })
+        Ok(Entry { principal, request: Some(request), command })
     }
 
     /// Parses the signed statement and verifies it in the same way as the ledger.
@@ -107,16 +101,9 @@ impl Service {
             OrderAuthor::Agent(_) => Consistency::Linearizable,
         };
         let (backend, view) = (&self.backend, self.backend.view(consistency).await?);
-        verify_order(
-            &*view.archive,
-            backend.genesis(),
-            backend.signatures(),
-            &checked,
-            order,
-        )?;
+        verify_order(&*view.archive, backend.genesis(), backend.signatures(), &checked, order)?;
         self.check_level(checked.level).await?;
-        self.check_bearer(caller, &checked.signer.principal())
-            .await?;
+        self.check_bearer(caller, &checked.signer.principal()).await?;
         Ok(checked)
     }
 }
@@ -135,14 +122,9 @@ pub(super) fn verify_order(
     let kid = *checked.statement.kid();
     let key = match &checked.signer {
         OrderAuthor::Authority(authority) => genesis.key_of(*authority, &kid)?,
-        OrderAuthor::Agent(agent) if order.is_refusal_by_decider() => {
-            refusing_key(archive, agent, &kid, core.time)??
-        }
+        OrderAuthor::Agent(agent) if order.is_refusal_by_decider() => refusing_key(archive, agent, &kid, core.time)??,
         OrderAuthor::Agent(agent) => {
-            let signer = ClaimedSigner {
-                agent: agent.clone(),
-                kid,
-            };
+            let signer = ClaimedSigner { agent: agent.clone(), kid };
             SignerKey::read(archive, &signer)?.known(&signer, Refusal::unknown_agent)?
         }
     };
@@ -157,12 +139,10 @@ fn key_of_seq(caller: &ApiCaller<'_>, checked: &CheckedOrder<'_>) -> Result<Requ
 }
 
 fn key_of_jti(caller: &ApiCaller<'_>, checked: &CheckedOrder<'_>) -> Result<RequestKey, Problem> {
-    let jti = checked.jti.as_deref().ok_or_else(|| {
-        Problem::invalid_field(
-            "jti",
-            "it is required, since it identifies the command for a day",
-        )
-    })?;
+    let jti = checked
+        .jti
+        .as_deref()
+        .ok_or_else(|| Problem::invalid_field("jti", "it is required, since it identifies the command for a day"))?;
     check_jti(jti)?;
     caller.key_from_statement("jti", jti)
 }

@@ -24,10 +24,7 @@ pub(super) struct Overloaded;
 
 impl OverloadGuard {
     pub(super) fn new() -> Self {
-        Self {
-            ballots: LimitedResource::per_holder(BALLOTS_MAX),
-            excess: Mutex::default(),
-        }
+        Self { ballots: LimitedResource::per_holder(BALLOTS_MAX), excess: Mutex::default() }
     }
 
     /// The caller keeps the result until the ballot is answered.
@@ -36,13 +33,8 @@ impl OverloadGuard {
         if share.grow_to(1) {
             return Ok(share);
         }
-        let (mut excess, now) = (
-            self.excess.lock().unwrap_or_else(PoisonError::into_inner),
-            Instant::now(),
-        );
-        let began = excess
-            .filter(|(_, seen)| now - *seen < CALM)
-            .map_or(now, |(began, _)| began);
+        let (mut excess, now) = (self.excess.lock().unwrap_or_else(PoisonError::into_inner), Instant::now());
+        let began = excess.filter(|(_, seen)| now - *seen < CALM).map_or(now, |(began, _)| began);
         *excess = Some((began, now));
         (now - began < BURST_MAX).then_some(share).ok_or(Overloaded)
     }

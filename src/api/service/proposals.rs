@@ -3,8 +3,8 @@
 use aegis_crypto::claims::ProposalClaims;
 use aegis_crypto::{Digest, Typ};
 use aegis_ledger::{
-    AgentId, AnswerVisibility, Command, Document, Entry, Level, LogIndex, Principal,
-    ProposalSettings, Receipt, Refusal, RequestKey, query,
+    AgentId, AnswerVisibility, Command, Document, Entry, Level, LogIndex, Principal, ProposalSettings, Receipt,
+    Refusal, RequestKey, query,
 };
 
 use super::keys::{ClaimedSigner, bad_signature, check_jti, parse};
@@ -33,24 +33,18 @@ impl Service {
             None => (self.require_bearer(caller).await?, self.key(caller)?),
         };
         let document = match &principal {
-            Principal::Agent(author) if signature.is_none() => {
-                self.in_space(document, author).await?
-            }
+            Principal::Agent(author) if signature.is_none() => self.in_space(document, author).await?,
             _ => document,
         };
         if document.len() > TEXT_BYTES_MAX {
             return Err(Problem::document_too_large(document.len(), TEXT_BYTES_MAX));
         }
-        self.check_level(needed_level(&Document::parse(&document)?))
-            .await?;
+        self.check_level(needed_level(&Document::parse(&document)?)).await?;
         let is_large = document.len() >= LARGE_BYTES;
         let entry = Entry {
             principal,
             request: Some(request),
-            command: Command::Propose {
-                document,
-                signature: signature.clone(),
-            },
+            command: Command::Propose { document, signature: signature.clone() },
         };
         let refused = match is_large {
             true => self.backend.refusal(&entry).await,
@@ -107,10 +101,7 @@ impl Service {
         }
         let agent = signer_of(&claims.sub)?;
         check_jti(&claims.jti)?;
-        let signer = ClaimedSigner {
-            agent,
-            kid: *statement.kid(),
-        };
+        let signer = ClaimedSigner { agent, kid: *statement.kid() };
         let key = self.signer_key(caller.identity, &signer).await?;
         let key = key.known(&signer, Refusal::unknown_agent)?;
         let signatures = self.backend.signatures();
@@ -127,9 +118,7 @@ impl Service {
 fn needed_level(document: &Document) -> Level {
     let settings = ProposalSettings::read(document.settings.as_deref(), Level::LATEST);
     match settings {
-        Ok(settings) if !settings.counting.is_default() || settings.time_zone.is_some() => {
-            Level::Six
-        }
+        Ok(settings) if !settings.counting.is_default() || settings.time_zone.is_some() => Level::Six,
         Ok(settings) if settings.results == AnswerVisibility::Secret => Level::Five,
         _ => document.level(),
     }

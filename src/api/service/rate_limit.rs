@@ -21,15 +21,8 @@ struct RateTable<K> {
 
 impl<K: Ord + Clone> RateLimit<K> {
     pub(super) const fn new(count: NonZeroU32, period: Duration) -> Self {
-        let table = RateTable {
-            rested_at: BTreeMap::new(),
-            sweep_at: 0,
-        };
-        Self {
-            count,
-            period,
-            table: Mutex::new(table),
-        }
+        let table = RateTable { rested_at: BTreeMap::new(), sweep_at: 0 };
+        Self { count, period, table: Mutex::new(table) }
     }
 
     pub(super) const fn count(&self) -> NonZeroU32 {

@@ -32,22 +32,12 @@ pub(crate) struct RateExceeded {
 impl RateExceeded {
     fn of(acts: &'static str, limit: &RateLimit<RatedCaller>) -> impl FnOnce(Duration) -> Self {
         let per_minute = limit.count();
-        move |pause| Self {
-            acts,
-            per_minute,
-            pause,
-        }
+        move |pause| Self { acts, per_minute, pause }
     }
 }
 
 impl From<RateExceeded> for Problem {
-    fn from(
-        RateExceeded {
-            acts,
-            per_minute,
-            pause,
-        }: RateExceeded,
-    ) -> Self {
+    fn from(RateExceeded { acts, per_minute, pause }: RateExceeded) -> Self {
         let seconds = pause.as_millis().div_ceil(1_000);
         let detail = format!(
             "this node allows each caller {per_minute} {acts} a minute; send this request again in {seconds} s"

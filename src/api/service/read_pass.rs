@@ -43,20 +43,15 @@ impl Service {
     }
 
     async fn check_pass(&self, pass: &str, typ: Typ, name: &str) -> Result<ReadPass, Problem> {
-        let invalid =
-            |why: &str| Problem::unauthenticated(format!("the {name} is not valid: {why}"));
-        let statement = Jws::parse(pass, typ, STATEMENT_BYTES_MAX)
-            .map_err(|error| invalid(&error.to_string()))?;
-        let claims: ReadPassClaims = statement
-            .claims()
-            .map_err(|error| invalid(&error.to_string()))?;
+        let invalid = |why: &str| Problem::unauthenticated(format!("the {name} is not valid: {why}"));
+        let statement = Jws::parse(pass, typ, STATEMENT_BYTES_MAX).map_err(|error| invalid(&error.to_string()))?;
+        let claims: ReadPassClaims = statement.claims().map_err(|error| invalid(&error.to_string()))?;
         if claims.aud != self.backend.genesis().cluster_id() {
             return Err(invalid("it belongs to another cluster"));
         }
         let now = i64::try_from(wall_clock().0 / 1_000).unwrap_or(i64::MAX);
         let lasts = claims.exp.saturating_sub(claims.iat);
-        let is_of_today = claims.iat.saturating_sub(now) <= CLOCK_AHEAD_MAX
-            && (0..=PASS_SECONDS_MAX).contains(&lasts);
+        let is_of_today = claims.iat.saturating_sub(now) <= CLOCK_AHEAD_MAX && (0..=PASS_SECONDS_MAX).contains(&lasts);
         if !is_of_today || claims.exp <= now {
             return Err(invalid("it has expired; check the clock of this device"));
         }
@@ -74,9 +69,7 @@ impl Service {
             bound = key_in(&view)?;
         }
         let bound = bound.ok_or_else(unknown)?;
-        statement
-            .verify(&bound.key.into())
-            .map_err(|error| invalid(&error.to_string()))?;
+        statement.verify(&bound.key.into()).map_err(|error| invalid(&error.to_string()))?;
         let read_access = self.read_access_of(&agent, &*view.archive)?;
         // Only the holder of the key gets this far. `pass.js` looks for these words.
         let removed = || invalid("its key belongs to a former member");

@@ -3,9 +3,7 @@
 use std::collections::BTreeMap;
 use std::sync::{Mutex, MutexGuard, PoisonError};
 
-use aegis_ledger::{
-    EXTREME_CONFIDENCE_CHARS_MIN, JUSTIFICATION_CHARS_MIN, Method, ProposalNo, query,
-};
+use aegis_ledger::{EXTREME_CONFIDENCE_CHARS_MIN, JUSTIFICATION_CHARS_MIN, Method, ProposalNo, query};
 
 use crate::backend::{Backend, Consistency};
 use crate::problem::Problem;
@@ -41,16 +39,12 @@ impl ReasonRules {
         }
         for consistency in [Consistency::Stale, Consistency::Linearizable] {
             let view = backend.view(consistency).await?;
-            if let Some(terms) =
-                query::proposal(&*view.archive, no)?.and_then(|it| it.record.frozen)
-            {
+            if let Some(terms) = query::proposal(&*view.archive, no)?.and_then(|it| it.record.frozen) {
                 let mut cached = self.lock();
                 if cached.len() >= CACHED_MAX {
                     cached.clear();
                 }
-                return Ok(*cached
-                    .entry(no)
-                    .or_insert(terms.method == Method::ConfidenceWeighted));
+                return Ok(*cached.entry(no).or_insert(terms.method == Method::ConfidenceWeighted));
             }
         }
         Ok(false)

@@ -4,9 +4,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
-use aegis_ledger::{
-    Archive, ArchiveError, ProposalNo, ReadAccess, RowGroup, RowVersion, ScanOrder, Table, Visitor,
-};
+use aegis_ledger::{Archive, ArchiveError, ProposalNo, ReadAccess, RowGroup, RowVersion, ScanOrder, Table, Visitor};
 use bytes::Bytes;
 
 /// A larger cache is emptied.
@@ -43,10 +41,7 @@ impl ResultCache {
     pub(crate) fn get(&self, key: &ResultKey, archive: &dyn Archive) -> Option<Bytes> {
         let cached = lock(&self.0);
         let CachedResult { body, sources } = cached.answers.get(key)?;
-        sources
-            .iter()
-            .all(|(rows, version)| archive.version(*rows) == Some(*version))
-            .then(|| body.clone())
+        sources.iter().all(|(rows, version)| archive.version(*rows) == Some(*version)).then(|| body.clone())
     }
 
     pub(crate) fn insert(&self, key: ResultKey, body: Bytes, source: &TrackedArchive) {
@@ -56,10 +51,7 @@ impl ResultCache {
         };
         let (answer, mut cached) = (CachedResult { body, sources }, lock(&self.0));
         cached.bytes += answer.bytes();
-        cached.bytes -= cached
-            .answers
-            .insert(key, answer)
-            .map_or(0, |old| old.bytes());
+        cached.bytes -= cached.answers.insert(key, answer).map_or(0, |old| old.bytes());
         if cached.bytes > BYTES_MAX {
             *cached = CachedResults::default();
         }
@@ -74,10 +66,7 @@ impl CachedResult {
 
 impl TrackedArchive {
     pub(crate) fn new(archive: Box<dyn Archive>) -> Self {
-        Self {
-            archive: archive.into(),
-            read: Arc::default(),
-        }
+        Self { archive: archive.into(), read: Arc::default() }
     }
 }
 

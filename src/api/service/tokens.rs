@@ -6,8 +6,8 @@
 use aegis_crypto::Digest;
 use aegis_http::Holder;
 use aegis_ledger::{
-    AgentId, Archive, ArchiveError, Command, Entry, LogIndex, Principal, ReadAccess, Receipt, Role,
-    TokenGrant, TokenHolder, TokenNo, TokenRole, query,
+    AgentId, Archive, ArchiveError, Command, Entry, LogIndex, Principal, ReadAccess, Receipt, Role, TokenGrant,
+    TokenHolder, TokenNo, TokenRole, query,
 };
 use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
@@ -54,25 +54,19 @@ impl TokenSecret {
 /// Fails if the token is empty, which means that the `Authorization` header is not of the type `Bearer`.
 fn check_form(token: &str) -> Result<(), Problem> {
     if token.is_empty() {
-        return Err(Problem::unauthenticated(
-            "send the token as `Authorization: Bearer <token>`",
-        ));
+        return Err(Problem::unauthenticated("send the token as `Authorization: Bearer <token>`"));
     }
     Ok(())
 }
 
 fn unknown_token() -> Problem {
-    Problem::unauthenticated(
-        "the token is unknown, expired or revoked; ask the administrator for another one",
-    )
+    Problem::unauthenticated("the token is unknown, expired or revoked; ask the administrator for another one")
 }
 
 fn as_administrator(principal: Principal) -> Result<Principal, Problem> {
     match principal {
         Principal::Administrator => Ok(principal),
-        _ => Err(Problem::forbidden(
-            "this needs the administrator's token, which `aegis init` created",
-        )),
+        _ => Err(Problem::forbidden("this needs the administrator's token, which `aegis init` created")),
     }
 }
 
@@ -100,11 +94,7 @@ pub(super) struct AdministratorToken(pub(super) Digest);
 
 impl AdministratorToken {
     /// Returns the holder of this token, or of an issued one.
-    pub(super) fn bearer(
-        &self,
-        archive: &dyn Archive,
-        token: &str,
-    ) -> Result<TokenBearer, Problem> {
+    pub(super) fn bearer(&self, archive: &dyn Archive, token: &str) -> Result<TokenBearer, Problem> {
         check_form(token)?;
         match self.matches(token) {
             true => Ok(TokenBearer::ADMINISTRATOR),
@@ -114,11 +104,7 @@ impl AdministratorToken {
 
     /// Also accepts the digest of a file with the token, to which an editor has added a line break.
     fn matches(&self, token: &str) -> bool {
-        let spellings = [
-            token.to_owned(),
-            format!("{token}\n"),
-            format!("{token}\r\n"),
-        ];
+        let spellings = [token.to_owned(), format!("{token}\n"), format!("{token}\r\n")];
         let mut spellings = spellings.map(Zeroizing::new).into_iter();
         spellings.any(|text| is_equal(&Digest::of(text.as_bytes()), &self.0))
     }
@@ -191,16 +177,13 @@ impl Service {
 
     /// The holder of the request's token. Fails without a token.
     async fn require_token(&self, caller: &ApiCaller<'_>) -> Result<TokenBearer, Problem> {
-        self.bearer(caller).await?.ok_or_else(|| {
-            Problem::unauthenticated("this needs a token: `Authorization: Bearer <token>`")
-        })
+        self.bearer(caller)
+            .await?
+            .ok_or_else(|| Problem::unauthenticated("this needs a token: `Authorization: Bearer <token>`"))
     }
 
     /// The agent or administrator that the token authenticates. Fails for a token with a role.
-    pub(crate) async fn require_bearer(
-        &self,
-        caller: &ApiCaller<'_>,
-    ) -> Result<Principal, Problem> {
+    pub(crate) async fn require_bearer(&self, caller: &ApiCaller<'_>) -> Result<Principal, Problem> {
         match self.require_token(caller).await? {
             TokenBearer::Principal(principal, _) => Ok(principal),
             TokenBearer::Role(_, role) => Err(Problem::forbidden(format!(
@@ -210,11 +193,7 @@ impl Service {
     }
 
     /// Fails unless the token's holder has this role.
-    pub(crate) async fn require_role(
-        &self,
-        caller: &ApiCaller<'_>,
-        needed: TokenRole,
-    ) -> Result<(), Problem> {
+    pub(crate) async fn require_role(&self, caller: &ApiCaller<'_>, needed: TokenRole) -> Result<(), Problem> {
         if self.require_token(caller).await?.role() >= needed {
             return Ok(());
         }
@@ -224,15 +203,9 @@ impl Service {
     }
 
     /// Fails if a signed request also has a token of another agent.
-    pub(super) async fn check_bearer(
-        &self,
-        caller: &ApiCaller<'_>,
-        signer: &Principal,
-    ) -> Result<(), Problem> {
+    pub(super) async fn check_bearer(&self, caller: &ApiCaller<'_>, signer: &Principal) -> Result<(), Problem> {
         match self.bearer(caller).await? {
-            Some(TokenBearer::Principal(bearer, _))
-                if bearer != *signer && bearer != Principal::Administrator =>
-            {
+            Some(TokenBearer::Principal(bearer, _)) if bearer != *signer && bearer != Principal::Administrator => {
                 Err(Problem::forbidden(format!(
                     "the token belongs to {bearer} but the signature to {signer}; send only one of them"
                 )))
@@ -242,20 +215,13 @@ impl Service {
     }
 
     /// Fails unless the request has the administrator's token.
-    pub(crate) async fn require_administrator(
-        &self,
-        caller: &ApiCaller<'_>,
-    ) -> Result<Principal, Problem> {
+    pub(crate) async fn require_administrator(&self, caller: &ApiCaller<'_>) -> Result<Principal, Problem> {
         as_administrator(self.require_bearer(caller).await?)
     }
 
     /// The agent or administrator that the token authenticates. Fails unless it is an administrator or has at least
     /// this role in its space.
-    pub(crate) async fn require_rank(
-        &self,
-        caller: &ApiCaller<'_>,
-        least: Option<Role>,
-    ) -> Result<Principal, Problem> {
+    pub(crate) async fn require_rank(&self, caller: &ApiCaller<'_>, least: Option<Role>) -> Result<Principal, Problem> {
         let principal = self.require_bearer(caller).await?;
         if let (Some(least), Principal::Agent(id)) = (least, &principal) {
             let view = self.backend.view(Consistency::Linearizable).await?;
@@ -299,15 +265,8 @@ impl Service {
     ) -> Result<ReadAccess, Problem> {
         let found = self.find_read_access(identity, token, view);
         // If everybody may read, an invalid token does not matter.
-        let is_open =
-            !self.token_settings.reads_need_token && query::core(&*view.archive)?.spaces == 0;
-        found.or_else(|problem| {
-            if is_open {
-                Ok(ReadAccess::default())
-            } else {
-                Err(problem)
-            }
-        })
+        let is_open = !self.token_settings.reads_need_token && query::core(&*view.archive)?.spaces == 0;
+        found.or_else(|problem| if is_open { Ok(ReadAccess::default()) } else { Err(problem) })
     }
 
     fn find_read_access(
@@ -325,10 +284,7 @@ impl Service {
                 false => Ok(ReadAccess::default()),
             };
         };
-        let bearer = self
-            .token_settings
-            .administrator
-            .bearer(&*view.archive, token)?;
+        let bearer = self.token_settings.administrator.bearer(&*view.archive, token)?;
         bearer.identify(identity);
         let voter = match &bearer {
             TokenBearer::Principal(Principal::Administrator, _) => {
@@ -364,10 +320,7 @@ impl Service {
         }
         let voter = Some(agent.clone());
         if query::core(archive)?.spaces == 0 {
-            return Ok(Some(ReadAccess {
-                voter,
-                ..ReadAccess::everything()
-            }));
+            return Ok(Some(ReadAccess { voter, ..ReadAccess::everything() }));
         }
         let own = query::space_of_agent(archive, agent)?;
         Ok(Some(ReadAccess {
@@ -396,18 +349,10 @@ impl Service {
             request: Some(key),
             command: match grant {
                 // Use this command if possible, since clusters at every level support it.
-                TokenGrant {
-                    holder: TokenHolder::Agent(agent),
-                    name: None,
-                    expires_at: None,
-                } => Command::IssueToken {
-                    agent,
-                    secret: secret.digest(),
-                },
-                grant => Command::GrantToken {
-                    grant,
-                    secret: secret.digest(),
-                },
+                TokenGrant { holder: TokenHolder::Agent(agent), name: None, expires_at: None } => {
+                    Command::IssueToken { agent, secret: secret.digest() }
+                }
+                grant => Command::GrantToken { grant, secret: secret.digest() },
             },
         };
         let (index, receipt) = self.submit(caller, entry, None).await?;
@@ -424,11 +369,8 @@ impl Service {
         principal: Principal,
         token: TokenNo,
     ) -> Result<LogIndex, Problem> {
-        let entry = Entry {
-            principal,
-            request: Some(self.generated_key(caller)),
-            command: Command::RevokeToken { token },
-        };
+        let entry =
+            Entry { principal, request: Some(self.generated_key(caller)), command: Command::RevokeToken { token } };
         Ok(self.submit(caller, entry, None).await?.0)
     }
 }

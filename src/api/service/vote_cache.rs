@@ -39,9 +39,9 @@ impl VoteCache {
     ) -> Result<Arc<History>, ArchiveError> {
         let closings = query::core(archive)?.closings;
         let mut cached = self.lock();
-        let known = cached.as_mut().filter(|read| {
-            (read.closings, read.count, &read.read_access) == (closings, count, read_access)
-        });
+        let known = cached
+            .as_mut()
+            .filter(|read| (read.closings, read.count, &read.read_access) == (closings, count, read_access));
         if let Some(read) = known {
             read.used = Instant::now();
             return Ok(Arc::clone(&read.history));
@@ -63,10 +63,7 @@ impl VoteCache {
     pub(crate) async fn forget(self) {
         tokio::time::sleep(CACHED_FOR).await;
         let mut cached = self.lock();
-        if cached
-            .as_ref()
-            .is_some_and(|read| read.used.elapsed() >= CACHED_FOR)
-        {
+        if cached.as_ref().is_some_and(|read| read.used.elapsed() >= CACHED_FOR) {
             *cached = None;
         }
     }

@@ -26,10 +26,7 @@ async fn agents_are_registered_with_and_without_attestation() {
     let reply = world.admin("/agents", &plain(1)).await;
     let body = reply.ok(201);
     let kid = secret(1).public().kid().to_string();
-    assert_eq!(
-        body,
-        json!({"agent_id": "agent_1", "kid": kid, "attested": false})
-    );
+    assert_eq!(body, json!({"agent_id": "agent_1", "kid": kid, "attested": false}));
     assert_eq!(reply.header("location"), "/api/v1/consensus/agents/agent_1");
     let reply = world.admin("/agents", &attested(&world, 2)).await;
     assert_eq!(reply.ok(201)["attested"], true);
@@ -42,21 +39,9 @@ async fn agents_are_registered_with_and_without_attestation() {
     assert_eq!(agent["weight"], 1);
     assert_eq!(agent["report"], json!(null));
     assert!(agent["attestation"].as_str().unwrap().contains('.'));
-    world
-        .get("/agents/nobody")
-        .send()
-        .await
-        .problem(404, "unknown_agent");
-    world
-        .get("/agents/no%20id")
-        .send()
-        .await
-        .problem(404, "unknown_agent");
-    world
-        .get("/agents/%ff")
-        .send()
-        .await
-        .problem(404, "not_found");
+    world.get("/agents/nobody").send().await.problem(404, "unknown_agent");
+    world.get("/agents/no%20id").send().await.problem(404, "unknown_agent");
+    world.get("/agents/%ff").send().await.problem(404, "not_found");
 }
 
 #[tokio::test]
@@ -121,10 +106,7 @@ async fn keys_exported_by_webcrypto_are_accepted() {
     assert_eq!(world.admin("/agents", &body).await.ok(201)["kid"], kid);
     let mut private = plain(2);
     private["public_key"]["d"] = json!("AA");
-    let detail = world
-        .admin("/agents", &private)
-        .await
-        .problem(422, "invalid_key");
+    let detail = world.admin("/agents", &private).await.problem(422, "invalid_key");
     assert!(detail.contains("must never be sent"), "{detail}");
 }
 
@@ -136,10 +118,7 @@ async fn each_agent_of_a_batch_is_registered_or_refused_alone() {
     let mut weak = plain(7);
     weak["public_key"]["x"] = "AQAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA".into();
     agents.push(weak);
-    let reply = world
-        .admin("/agents/batch", &json!({"agents": agents}))
-        .await
-        .ok(200);
+    let reply = world.admin("/agents/batch", &json!({"agents": agents})).await.ok(200);
     let short: Vec<_> = reply["results"]
         .as_array()
         .unwrap()
@@ -147,20 +126,11 @@ async fn each_agent_of_a_batch_is_registered_or_refused_alone() {
         .map(|result| (result["status"].as_u64().unwrap(), result["code"].as_str()))
         .collect();
     assert_eq!(short[..5], [(201, None); 5]);
-    assert_eq!(
-        short[5..],
-        [(409, Some("agent_exists")), (422, Some("invalid_key"))]
-    );
+    assert_eq!(short[5..], [(409, Some("agent_exists")), (422, Some("invalid_key"))]);
     let walked = walk(&world, "/agents?limit=2", "agents", 2).await;
-    let ids: Vec<_> = walked
-        .iter()
-        .map(|agent| agent["agent_id"].as_str().unwrap())
-        .collect();
+    let ids: Vec<_> = walked.iter().map(|agent| agent["agent_id"].as_str().unwrap()).collect();
     assert_eq!(ids, ["a1", "a2", "a3", "a4", "a5"]);
-    world
-        .admin("/agents/batch", &json!({"agents": []}))
-        .await
-        .problem(422, "invalid_field");
+    world.admin("/agents/batch", &json!({"agents": []})).await.problem(422, "invalid_field");
 }
 
 #[tokio::test]
@@ -177,9 +147,7 @@ async fn an_idempotency_key_repeats_the_first_answer() {
     again.ok(201);
     assert_eq!((&again.body, again.index()), (&first.body, first.index()));
     assert_eq!(again.header("location"), first.header("location"));
-    post("/agents", plain(2), "k")
-        .await
-        .problem(422, "idempotency_mismatch");
+    post("/agents", plain(2), "k").await.problem(422, "idempotency_mismatch");
     // A batch with the same agent counts as the same request.
     let batch = post("/agents/batch", json!({"agents": [plain(1)]}), "k").await;
     assert_eq!(batch.ok(200)["results"][0]["status"], 201);
@@ -192,14 +160,8 @@ async fn an_idempotency_key_repeats_the_first_answer() {
     world.node.advance(86_400_001);
     post("/agents", plain(2), "k").await.ok(201);
     for key in ["", "with space", &"k".repeat(129)] {
-        let ask = world
-            .post("/agents")
-            .token(ADMIN)
-            .header("idempotency-key", key);
-        ask.json(&plain(3))
-            .send()
-            .await
-            .problem(400, "invalid_header");
+        let ask = world.post("/agents").token(ADMIN).header("idempotency-key", key);
+        ask.json(&plain(3)).send().await.problem(400, "invalid_header");
     }
 }
 
@@ -208,90 +170,43 @@ async fn only_the_agent_or_an_administrator_replaces_a_key() {
     let world = ApiWorld::with_agents(2).await;
     let (own, other) = (world.token("a1").await, world.token("a2").await);
     let body = json!({"public_key": jwk(10)});
-    let replace = |token: String, body: Value| {
-        world
-            .post("/agents/a1/keys")
-            .token(&token)
-            .json(&body)
-            .send()
-    };
-    world
-        .post("/agents/a1/keys")
-        .json(&body)
-        .send()
-        .await
-        .problem(401, "unauthenticated");
+    let replace = |token: String, body: Value| world.post("/agents/a1/keys").token(&token).json(&body).send();
+    world.post("/agents/a1/keys").json(&body).send().await.problem(401, "unauthenticated");
     replace(other, body.clone()).await.problem(403, "forbidden");
     let replaced = replace(own.clone(), body.clone()).await.ok(201);
     assert_eq!(replaced["attested"], false);
     assert_eq!(replaced["kid"], secret(10).public().kid().to_string());
-    replace(own, json!({"public_key": jwk(2)}))
-        .await
-        .problem(409, "key_in_use");
+    replace(own, json!({"public_key": jwk(2)})).await.problem(409, "key_in_use");
 
     let mut claims = world.registration_claims(1);
     claims.jwk = secret(11).public().into();
     let sign = |n: u32| jws::sign(Typ::REGISTRATION, &secret(n), &claims).unwrap();
     let body = json!({"public_key": jwk(11), "attestation": sign(REGISTRAR), "proof": sign(11)});
-    assert_eq!(
-        world.admin("/agents/a1/keys", &body).await.ok(201)["attested"],
-        true
-    );
+    assert_eq!(world.admin("/agents/a1/keys", &body).await.ok(201)["attested"], true);
     let agent = world.read("/agents/a1").await;
     let retired = [1, 10].map(|n| secret(n).public().kid().to_string());
     assert_eq!(agent["retired_kids"], json!(retired));
     let scores = ["reputation", "behaviour", "accuracy"].map(|score| agent[score].as_f64());
     assert_eq!(scores, [Some(1.0); 3]);
-    world
-        .admin("/agents/nobody/keys", &json!({"public_key": jwk(12)}))
-        .await
-        .problem(404, "unknown_agent");
+    world.admin("/agents/nobody/keys", &json!({"public_key": jwk(12)})).await.problem(404, "unknown_agent");
 }
 
 #[tokio::test]
 async fn removing_an_agent_is_permanent() {
     let world = ApiWorld::with_agents(2).await;
-    world
-        .delete("/agents/a1")
-        .send()
-        .await
-        .problem(401, "unauthenticated");
+    world.delete("/agents/a1").send().await.problem(401, "unauthenticated");
     let token = world.token("a1").await;
-    world
-        .delete("/agents/a1")
-        .token(&token)
-        .send()
-        .await
-        .problem(403, "forbidden");
+    world.delete("/agents/a1").token(&token).send().await.problem(403, "forbidden");
     let removed = world.delete("/agents/a1").token(ADMIN).send().await;
     assert_eq!((removed.status.as_u16(), removed.body.len()), (204, 0));
     assert_eq!(removed.index(), world.node.index());
     assert_eq!(world.read("/agents/a1").await["status"], "removed");
-    world
-        .delete("/agents/a1")
-        .token(ADMIN)
-        .send()
-        .await
-        .problem(409, "agent_removed");
-    world
-        .delete("/agents/nobody")
-        .token(ADMIN)
-        .send()
-        .await
-        .problem(404, "unknown_agent");
+    world.delete("/agents/a1").token(ADMIN).send().await.problem(409, "agent_removed");
+    world.delete("/agents/nobody").token(ADMIN).send().await.problem(404, "unknown_agent");
     // The removed agent's token is no longer valid.
     let body = json!({"public_key": jwk(10)});
-    world
-        .post("/agents/a1/keys")
-        .token(&token)
-        .json(&body)
-        .send()
-        .await
-        .problem(401, "unauthenticated");
-    world
-        .admin("/tokens", &json!({"agent_id": "a1"}))
-        .await
-        .problem(409, "agent_removed");
+    world.post("/agents/a1/keys").token(&token).json(&body).send().await.problem(401, "unauthenticated");
+    world.admin("/tokens", &json!({"agent_id": "a1"})).await.problem(409, "agent_removed");
 }
 
 fn report(measured_at: &str) -> Value {
@@ -304,17 +219,10 @@ fn report(measured_at: &str) -> Value {
 #[tokio::test]
 async fn reports_of_oracles_keep_exact_values() {
     let world = ApiWorld::with_agents(2).await;
-    let oracle =
-        json!({"agent_id": "oracle", "name": "O", "type": "oracle", "public_key": jwk(30)});
+    let oracle = json!({"agent_id": "oracle", "name": "O", "type": "oracle", "public_key": jwk(30)});
     world.admin("/agents", &oracle).await.ok(201);
     let (oracle, other) = (world.token("oracle").await, world.token("a2").await);
-    let send = |token: String, body: Value| {
-        world
-            .post("/agents/a1/reports")
-            .token(&token)
-            .json(&body)
-            .send()
-    };
+    let send = |token: String, body: Value| world.post("/agents/a1/reports").token(&token).json(&body).send();
     let at = "2026-05-01T12:00:00.25Z";
     send(other, report(at)).await.problem(403, "forbidden");
     let recorded = send(oracle.clone(), report(at)).await.ok(201);
@@ -323,9 +231,7 @@ async fn reports_of_oracles_keep_exact_values() {
     assert_eq!(*shown, recorded["report"]);
     assert_eq!(shown["consciousness_level"], json!(0.700000001));
     assert_eq!(shown["measured_at"], "2026-05-01T12:00:00.250Z");
-    send(oracle.clone(), report(at))
-        .await
-        .problem(409, "stale_report");
+    send(oracle.clone(), report(at)).await.problem(409, "stale_report");
     for (field, value) in [
         ("phi", json!(1.1)),
         ("phi", json!(-0.1)),
@@ -335,20 +241,13 @@ async fn reports_of_oracles_keep_exact_values() {
     ] {
         let mut body = report("2026-05-02T00:00:00Z");
         body[field] = value;
-        let detail = send(oracle.clone(), body)
-            .await
-            .problem(422, "invalid_field");
+        let detail = send(oracle.clone(), body).await.problem(422, "invalid_field");
         assert!(detail.contains(field), "{detail}");
     }
     let mut body = report("2026-05-02T00:00:00Z");
     body["phi"] = "0.5".into();
-    send(oracle.clone(), body)
-        .await
-        .problem(400, "invalid_json");
-    world
-        .admin("/agents/nobody/reports", &report(at))
-        .await
-        .problem(404, "unknown_agent");
+    send(oracle.clone(), body).await.problem(400, "invalid_json");
+    world.admin("/agents/nobody/reports", &report(at)).await.problem(404, "unknown_agent");
 }
 
 #[tokio::test]
@@ -362,50 +261,22 @@ async fn tokens_are_shown_once_and_can_be_revoked() {
     assert!(token.starts_with("aegis_1_"), "{token}");
     let other = world.token("a1").await;
 
-    let propose = |token: String| {
-        world
-            .post("/proposals")
-            .token(&token)
-            .json(&document(json!({})))
-            .send()
-    };
+    let propose = |token: String| world.post("/proposals").token(&token).json(&document(json!({}))).send();
     propose(token.clone()).await.ok(201);
     assert_eq!(world.read("/proposals/prop_1").await["author"], "a1");
     let ended = world.delete("/tokens/tok_1").token(ADMIN).send().await;
     assert_eq!(ended.status, 204);
-    assert_eq!(
-        world
-            .delete("/tokens/tok_1")
-            .token(ADMIN)
-            .send()
-            .await
-            .status,
-        204
-    );
+    assert_eq!(world.delete("/tokens/tok_1").token(ADMIN).send().await.status, 204);
     propose(token.clone()).await.problem(401, "unauthenticated");
     propose(other.clone()).await.ok(201);
     // Another number with the same secret, another secret, no secret.
-    propose(token.replace("aegis_1_", "aegis_2_"))
-        .await
-        .problem(401, "unauthenticated");
-    propose(other.replace("aegis_2_", "aegis_9_"))
-        .await
-        .problem(401, "unauthenticated");
-    propose("aegis_2_".to_owned())
-        .await
-        .problem(401, "unauthenticated");
+    propose(token.replace("aegis_1_", "aegis_2_")).await.problem(401, "unauthenticated");
+    propose(other.replace("aegis_2_", "aegis_9_")).await.problem(401, "unauthenticated");
+    propose("aegis_2_".to_owned()).await.problem(401, "unauthenticated");
     for token in ["tok_9", "tok_01", "x"] {
-        world
-            .delete(&format!("/tokens/{token}"))
-            .token(ADMIN)
-            .send()
-            .await
-            .problem(404, "unknown_token");
+        world.delete(&format!("/tokens/{token}")).token(ADMIN).send().await.problem(404, "unknown_token");
     }
-    world
-        .admin("/tokens", &json!({"agent_id": "nobody"}))
-        .await
-        .problem(404, "unknown_agent");
+    world.admin("/tokens", &json!({"agent_id": "nobody"})).await.problem(404, "unknown_agent");
     // The ledger does not store the secret.
     let secret = token.strip_prefix("aegis_1_").unwrap();
     let export = world.get("/audit/export").token(ADMIN).send().await;
@@ -417,10 +288,7 @@ async fn tokens_are_shown_once_and_can_be_revoked() {
 async fn issuing_a_token_refuses_an_idempotency_key() {
     let world = ApiWorld::with_agents(1).await;
     let index = world.node.index();
-    let request = world
-        .post("/tokens")
-        .token(ADMIN)
-        .header("idempotency-key", "k");
+    let request = world.post("/tokens").token(ADMIN).header("idempotency-key", "k");
     let reply = request.json(&json!({"agent_id": "a1"})).send().await;
     let detail = reply.problem(400, "invalid_header");
     assert!(detail.contains("Idempotency-Key"), "{detail}");
@@ -461,16 +329,8 @@ async fn administrator_operations_refuse_other_callers() {
             _ => world.get(path),
         };
         ask().send().await.problem(401, "unauthenticated");
-        ask()
-            .token("wrong")
-            .send()
-            .await
-            .problem(401, "unauthenticated");
-        ask()
-            .header("authorization", "Basic YWRtaW4=")
-            .send()
-            .await
-            .problem(401, "unauthenticated");
+        ask().token("wrong").send().await.problem(401, "unauthenticated");
+        ask().header("authorization", "Basic YWRtaW4=").send().await.problem(401, "unauthenticated");
         ask().token(&token).send().await.problem(403, "forbidden");
     }
     assert_eq!(world.node.index(), index);
@@ -504,22 +364,9 @@ async fn reads_can_require_a_token() {
     let world = ApiWorld::with_settings(|settings| settings.reads_need_token = true).await;
     world.register(1);
     let token = world.token("a1").await;
-    for path in [
-        "/agents",
-        "/proposals",
-        "/decisions",
-        "/audit",
-        "/audit/verify",
-        "/status",
-        "/status/nodes",
-    ] {
+    for path in ["/agents", "/proposals", "/decisions", "/audit", "/audit/verify", "/status", "/status/nodes"] {
         world.get(path).send().await.problem(401, "unauthenticated");
-        world
-            .get(path)
-            .token("wrong")
-            .send()
-            .await
-            .problem(401, "unauthenticated");
+        world.get(path).token("wrong").send().await.problem(401, "unauthenticated");
         world.get(path).token(&token).send().await.ok(200);
         world.get(path).token(ADMIN).send().await.ok(200);
     }
@@ -537,13 +384,7 @@ async fn token_changes_apply_on_all_nodes_at_once() {
     world.node.fall_behind();
     let issued = world.token("a1").await;
     world.delete("/tokens/tok_1").token(ADMIN).send().await;
-    let propose = |token: String| {
-        world
-            .post("/proposals")
-            .token(&token)
-            .json(&document(json!({})))
-            .send()
-    };
+    let propose = |token: String| world.post("/proposals").token(&token).json(&document(json!({}))).send();
     propose(issued).await.ok(201);
     propose(ended).await.problem(401, "unauthenticated");
 }

@@ -36,9 +36,7 @@ fn request(answer: &Value) -> Value {
 }
 
 async fn ask(world: &ApiWorld) -> String {
-    let answer = world
-        .read("/approval-rules/deploy?requester=administrator")
-        .await;
+    let answer = world.read("/approval-rules/deploy?requester=administrator").await;
     let asked = world.admin("/approvals", &request(&answer)).await.ok(201);
     asked["proposal_id"].as_str().unwrap().to_owned()
 }
@@ -56,25 +54,16 @@ async fn a_rule_lists_the_approvers_for_a_requester() {
     assert_eq!(answer["overriders"][0]["public_keys"], json!([jwk(5)]));
     ask(&world).await;
 
-    let answer = world
-        .read("/approval-rules/deploy?requester=administrator")
-        .await;
+    let answer = world.read("/approval-rules/deploy?requester=administrator").await;
     let mut fewer = request(&answer);
     fewer["electorate"] = json!(["a2", "a3"]);
     fewer["quorum"] = json!("2/2");
     let refused = world.admin("/approvals", &fewer).await;
     let detail = refused.problem(422, "policy_violation");
     assert!(detail.contains("also asks a4"), "{detail}");
-    let unknown = world
-        .get("/approval-rules/deploy?requester=a99")
-        .send()
-        .await;
+    let unknown = world.get("/approval-rules/deploy?requester=a99").send().await;
     unknown.problem(404, "unknown_agent");
-    world
-        .get("/approval-rules/none")
-        .send()
-        .await
-        .problem(404, "not_found");
+    world.get("/approval-rules/none").send().await.problem(404, "not_found");
 
     let stricter = json!({"rule": "deploy", "groups": ["ops"], "need": 3, "veto": true});
     world.admin("/approval-rules", &stricter).await.done();
@@ -83,10 +72,7 @@ async fn a_rule_lists_the_approvers_for_a_requester() {
     assert_eq!(list["rules"][0]["version"], 2);
     let first = world.read("/approval-rules/deploy?version=1").await;
     assert_eq!(first["rule"]["need"], 2);
-    let few = world
-        .get("/approval-rules/deploy?requester=a2")
-        .send()
-        .await;
+    let few = world.get("/approval-rules/deploy?requester=a2").send().await;
     let detail = few.problem(422, "policy_violation");
     assert!(detail.contains("only 2 can be given"), "{detail}");
 }
@@ -103,26 +89,15 @@ async fn approvals_are_filtered_by_status_and_approver() {
     let found = async |query: &str| {
         let list = world.read(&format!("/approvals{query}")).await;
         let all = list["approvals"].as_array().unwrap().iter();
-        all.map(|one| one["approval_id"].as_str().unwrap().to_owned())
-            .collect::<Vec<_>>()
+        all.map(|one| one["approval_id"].as_str().unwrap().to_owned()).collect::<Vec<_>>()
     };
     assert_eq!(found("").await, [&*pending]);
     assert_eq!(found("?status=approved").await, [&*approved]);
     assert_eq!(found("?status=refused").await, [&*refused]);
     assert_eq!(found("?status=used").await, [""; 0]);
-    assert_eq!(
-        found("?status=all").await,
-        [&*refused, &*approved, &*pending]
-    );
-    assert_eq!(
-        found("?status=open&approver=a2").await,
-        [&*approved, &*pending]
-    );
-    assert_eq!(
-        found("?approver=a4").await,
-        [""; 0],
-        "an approval that a4 has refused was listed"
-    );
+    assert_eq!(found("?status=all").await, [&*refused, &*approved, &*pending]);
+    assert_eq!(found("?status=open&approver=a2").await, [&*approved, &*pending]);
+    assert_eq!(found("?approver=a4").await, [""; 0], "an approval that a4 has refused was listed");
     let wrong = world.get("/approvals?status=closed").send().await;
     wrong.problem(400, "invalid_query");
 
@@ -170,33 +145,17 @@ async fn only_members_see_the_rules_of_a_private_space() {
     let agent = agent["agent_id"].as_str().unwrap().to_owned();
     let token = world.token(&agent).await;
     let role = json!({"role": "owner"});
-    world
-        .admin(&format!("/agents/{agent}/role"), &role)
-        .await
-        .done();
-    let own =
-        async |path: &str, body: &Value| world.post(path).token(&token).json(body).send().await;
-    own(
-        &format!("/agents/{agent}/groups"),
-        &json!({"group": "chairs"}),
-    )
-    .await
-    .done();
+    world.admin(&format!("/agents/{agent}/role"), &role).await.done();
+    let own = async |path: &str, body: &Value| world.post(path).token(&token).json(body).send().await;
+    own(&format!("/agents/{agent}/groups"), &json!({"group": "chairs"})).await.done();
     let rule = json!({"rule": "spend", "groups": ["chairs"], "need": 1, "veto": false});
     own("/approval-rules", &rule).await.done();
     let read = async |path: &str| world.get(path).token(&token).send().await;
     let answer = read("/approval-rules/spend").await.ok(200);
     assert_eq!(answer["rule"]["groups"], json!(["chairs"]));
-    assert_eq!(
-        read("/approval-rules?space=board").await.ok(200)["rules"][0]["rule"],
-        "spend"
-    );
+    assert_eq!(read("/approval-rules?space=board").await.ok(200)["rules"][0]["rule"], "spend");
     let strangers = world.read("/approval-rules").await;
     assert_eq!(strangers["rules"].as_array().unwrap().len(), 1);
     assert_eq!(strangers["rules"][0]["rule"], "deploy");
-    world
-        .get("/approval-rules/spend")
-        .send()
-        .await
-        .problem(404, "not_found");
+    world.get("/approval-rules/spend").send().await.problem(404, "not_found");
 }

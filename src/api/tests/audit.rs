@@ -37,15 +37,9 @@ async fn audit_entries_are_paged_by_cursor_or_number() {
     let from = world.read("/audit?from=5&limit=2").await;
     assert_eq!(from["entries"], json!(walked[5..7]));
     let rest = world.read("/audit?from=5").await;
-    assert_eq!(
-        (&rest["entries"], &rest["next_cursor"]),
-        (&json!(walked[5..]), &json!(null))
-    );
+    assert_eq!((&rest["entries"], &rest["next_cursor"]), (&json!(walked[5..]), &json!(null)));
     let cursor = from["next_cursor"].as_str().unwrap();
-    let both = world
-        .get(&format!("/audit?from=1&cursor={cursor}"))
-        .send()
-        .await;
+    let both = world.get(&format!("/audit?from=1&cursor={cursor}")).send().await;
     both.problem(400, "invalid_query");
 }
 
@@ -55,24 +49,15 @@ async fn verification_finds_a_changed_entry() {
     let verdict = world.read("/audit/verify").await;
     let head = world.read("/audit?from=13").await["entries"][0]["hash"].clone();
     assert_eq!(verdict, json!({"valid": true, "entries": 14, "head": head}));
-    world
-        .node
-        .state
-        .lock()
-        .unwrap()
-        .tables
-        .alter(Table::Audit, &4_u64.to_be_bytes(), |entry| {
-            // A byte in the digest of the command.
-            let offset = entry.len() - 70;
-            entry[offset] ^= 1;
-        });
+    world.node.state.lock().unwrap().tables.alter(Table::Audit, &4_u64.to_be_bytes(), |entry| {
+        // A byte in the digest of the command.
+        let offset = entry.len() - 70;
+        entry[offset] ^= 1;
+    });
     let verdict = world.read("/audit/verify").await;
     assert_eq!(verdict["valid"], false);
     assert_eq!(verdict["entries"], 4);
-    assert!(
-        verdict["fault"].as_str().unwrap().contains("entry 4"),
-        "{verdict}"
-    );
+    assert!(verdict["fault"].as_str().unwrap().contains("entry 4"), "{verdict}");
 }
 
 #[tokio::test]
@@ -90,15 +75,9 @@ async fn an_export_has_one_line_for_each_entry() {
     let export = world.get("/audit/export").token(ADMIN).send().await;
     assert_eq!(export.header("content-type"), "application/x-ndjson");
     let text = String::from_utf8(export.body.to_vec()).unwrap();
-    let entries: Vec<Value> = text
-        .lines()
-        .map(|line| serde_json::from_str(line).unwrap())
-        .collect();
+    let entries: Vec<Value> = text.lines().map(|line| serde_json::from_str(line).unwrap()).collect();
     assert_eq!(entries.len(), 1_205);
-    assert_eq!(
-        entries[1_204]["hash"],
-        world.read("/audit/verify").await["head"]
-    );
+    assert_eq!(entries[1_204]["hash"], world.read("/audit/verify").await["head"]);
     let walked = walk(&world, "/audit?limit=1000", "entries", 1_000).await;
     assert_eq!(entries, walked);
 }
@@ -107,10 +86,7 @@ async fn an_export_has_one_line_for_each_entry() {
 async fn an_empty_chain_is_valid() {
     let world = ApiWorld::over(TestNode::new(genesis_with(0)), |_| ()).await;
     let verdict = world.read("/audit/verify").await;
-    assert_eq!(
-        verdict,
-        json!({"valid": true, "entries": 0, "head": "0".repeat(64)})
-    );
+    assert_eq!(verdict, json!({"valid": true, "entries": 0, "head": "0".repeat(64)}));
     let export = world.get("/audit/export").token(ADMIN).send().await;
     assert_eq!((export.status.as_u16(), export.body.len()), (200, 0));
 }
@@ -139,10 +115,7 @@ async fn inclusion_and_consistency_proofs_are_valid() {
             assert_eq!(digest(&proof["leaf_hash"]), leaf);
             let (nodes, root) = (digests(&proof["proof"]), digest(&proof["root"]));
             verify_inclusion(&leaf, entry, size, &nodes, &root).unwrap();
-            assert_eq!(
-                (&proof["entry"], &proof["size"]),
-                (&json!(entry), &json!(size))
-            );
+            assert_eq!((&proof["entry"], &proof["size"]), (&json!(entry), &json!(size)));
             if entry == 0 {
                 roots.push(root);
             }
@@ -153,10 +126,7 @@ async fn inclusion_and_consistency_proofs_are_valid() {
         for (from, old) in (0..=to).zip(&roots) {
             let path = format!("/audit/consistency?from={from}&to={to}");
             let proof = world.read(&path).await;
-            assert_eq!(
-                (digest(&proof["from_root"]), digest(&proof["to_root"])),
-                (*old, *new)
-            );
+            assert_eq!((digest(&proof["from_root"]), digest(&proof["to_root"])), (*old, *new));
             verify_consistency(from, old, to, new, &digests(&proof["proof"])).unwrap();
         }
     }
@@ -203,15 +173,8 @@ async fn proofs_outside_the_tree_are_refused() {
         assert!(detail.contains(expected), "{path}: {detail}");
     }
     let empty = ApiWorld::over(TestNode::new(genesis_with(0)), |_| ()).await;
-    let detail = empty
-        .get("/audit/proof?entry=0")
-        .send()
-        .await
-        .problem(422, "out_of_range");
-    assert!(
-        detail.contains("try again once there are audit entries"),
-        "{detail}"
-    );
+    let detail = empty.get("/audit/proof?entry=0").send().await.problem(422, "out_of_range");
+    assert!(detail.contains("try again once there are audit entries"), "{detail}");
     let nothing = empty.read("/audit/consistency?from=0").await;
     assert_eq!(nothing["to_root"], Digest::of([]).to_string());
 }

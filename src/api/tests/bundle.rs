@@ -31,10 +31,7 @@ fn committees(bundle: &Bundle, genesis: &Genesis) -> Vec<Committee> {
         let newest = known.last().unwrap();
         let certificate = Certificate::parse(envelope.as_bytes()).unwrap();
         let certificate = certificate.verify(newest).unwrap();
-        let next = Statement::parse(certificate.statement())
-            .unwrap()
-            .next_committee
-            .unwrap();
+        let next = Statement::parse(certificate.statement()).unwrap().next_committee.unwrap();
         assert_eq!(next.epoch, newest.epoch() + 1);
         let keys = next.seats.iter().map(|seat| *seat.public_key.public_key());
         known.push(Committee::new(next.epoch, keys.collect()).unwrap());
@@ -46,11 +43,7 @@ fn committees(bundle: &Bundle, genesis: &Genesis) -> Vec<Committee> {
 fn check_key(key: &BundleKey, agent: &AgentId, genesis: &Genesis) {
     let own = key.public_key.public_key();
     for (jws, by) in [(&key.attestation, genesis.registrar()), (&key.proof, own)] {
-        let statement = Jws::parse(
-            jws.as_ref().unwrap(),
-            Typ::REGISTRATION,
-            STATEMENT_BYTES_MAX,
-        );
+        let statement = Jws::parse(jws.as_ref().unwrap(), Typ::REGISTRATION, STATEMENT_BYTES_MAX);
         let statement = statement.unwrap();
         statement.verify(by).unwrap();
         let claims: RegistrationClaims = statement.claims().unwrap();
@@ -75,9 +68,7 @@ pub fn verify(bundle: &Bundle, cluster: Digest) -> Statement {
     assert_eq!(statement.proposal_digest, Digest::of(&bundle.document));
 
     let evidence = bundle.evidence.iter();
-    let evidence: Vec<_> = evidence
-        .map(|piece| piece.record(statement.proposal))
-        .collect();
+    let evidence: Vec<_> = evidence.map(|piece| piece.record(statement.proposal)).collect();
     let document = aegis_ledger::Document::parse(&bundle.document).unwrap();
     if let Some(terms) = bundle.recount_terms(statement.proposal, &document) {
         let electors = bundle.electorate.iter().map(BundleElector::elector);
@@ -116,24 +107,15 @@ pub fn verify(bundle: &Bundle, cluster: Digest) -> Statement {
         let other = CheckedBallot::parse(other).unwrap();
         let index = usize::try_from(evidence.ballot).unwrap() - 1;
         let counted = CheckedBallot::parse(&bundle.ballots[index].jws).unwrap();
-        assert_eq!(
-            (&counted.voter, &other.voter),
-            (&evidence.agent, &evidence.agent)
-        );
+        assert_eq!((&counted.voter, &other.voter), (&evidence.agent, &evidence.agent));
         assert_ne!(counted.said, other.said);
     }
 
     let entry = AuditEntry::from(bundle.audit_entry.clone());
     assert_eq!(entry.hash, entry.computed_hash());
-    assert_eq!(
-        (entry.hash, entry.seq),
-        (statement.audit_hash, statement.audit_entry)
-    );
+    assert_eq!((entry.hash, entry.seq), (statement.audit_hash, statement.audit_entry));
 
-    assert_eq!(
-        bundle.checkpoint.is_some(),
-        bundle.checkpoint_missing.is_none()
-    );
+    assert_eq!(bundle.checkpoint.is_some(), bundle.checkpoint_missing.is_none());
     if let Some(checkpoint) = &bundle.checkpoint {
         let note = Note::parse(checkpoint.note.as_bytes()).unwrap();
         let body = CheckpointBody::parse(note.text()).unwrap();
@@ -158,10 +140,7 @@ async fn rotate(world: &ApiWorld, n: u32, key: u32) {
         "attestation": jws::sign(Typ::REGISTRATION, &secret(REGISTRAR), &claims).unwrap(),
         "proof": jws::sign(Typ::REGISTRATION, &secret(key), &claims).unwrap(),
     });
-    world
-        .admin(&format!("/agents/a{n}/keys"), &body)
-        .await
-        .ok(201);
+    world.admin(&format!("/agents/a{n}/keys"), &body).await.ok(201);
 }
 
 async fn change(world: &ApiWorld, change: Value) -> String {
@@ -176,10 +155,7 @@ async fn change(world: &ApiWorld, change: Value) -> String {
 #[tokio::test]
 async fn a_bundle_is_enough_to_recompute_its_decision() {
     let world = ApiWorld::with_committee(4, 5).await;
-    let added = change(
-        &world,
-        json!({"add": {"name": "v4", "public_key": jwk(VALIDATOR + 4)}}),
-    );
+    let added = change(&world, json!({"add": {"name": "v4", "public_key": jwk(VALIDATOR + 4)}}));
     world.approve(&added.await, 5).await;
     world.certify(1);
 
@@ -191,12 +167,7 @@ async fn a_bundle_is_enough_to_recompute_its_decision() {
     world.post("/votes").json(&body).send().await.ok(201);
     let [first, other] = contradicting(&world, 2, &proposal, ["against", "for"]).await;
     world.post("/votes").json(&first).send().await.ok(201);
-    world
-        .post("/votes")
-        .json(&other)
-        .send()
-        .await
-        .problem(409, "already_voted");
+    world.post("/votes").json(&other).send().await.problem(409, "already_voted");
     // Ballots remain valid after their voter's key is replaced.
     rotate(&world, 2, 22).await;
     rotate(&world, 1, 11).await;
@@ -208,19 +179,9 @@ async fn a_bundle_is_enough_to_recompute_its_decision() {
     // The next epoch begins, and its committee signs the checkpoint.
     let added = change(&world, json!({"remove": {"name": "v0"}})).await;
     let claims = world.vote(1, &added, "for").await;
-    world
-        .post("/votes")
-        .json(&ballot(11, &claims))
-        .send()
-        .await
-        .ok(201);
+    world.post("/votes").json(&ballot(11, &claims)).send().await.ok(201);
     let claims = world.vote(2, &added, "for").await;
-    world
-        .post("/votes")
-        .json(&ballot(22, &claims))
-        .send()
-        .await
-        .ok(201);
+    world.post("/votes").json(&ballot(22, &claims)).send().await.ok(201);
     for n in 3..=5 {
         world.cast(n, &added, "for").await;
     }
@@ -238,23 +199,14 @@ async fn a_bundle_is_enough_to_recompute_its_decision() {
     assert!(why.contains("no seat"), "{why}");
     assert_eq!(without.evidence.len(), 1);
     assert_eq!(without.evidence[0].ballot, 2);
-    assert!(
-        without
-            .ballots
-            .iter()
-            .all(|ballot| ballot.justification.is_none())
-    );
+    assert!(without.ballots.iter().all(|ballot| ballot.justification.is_none()));
 
     let earlier = world.checkpoint(3);
     world.seat(1, Some(earlier));
     let justified = read(&world, &format!("{path}?justifications=true")).await;
     verify(&justified, world.cluster_id());
     assert!(justified.checkpoint.is_some());
-    let texts: Vec<_> = justified
-        .ballots
-        .iter()
-        .map(|b| b.justification.as_deref())
-        .collect();
+    let texts: Vec<_> = justified.ballots.iter().map(|b| b.justification.as_deref()).collect();
     assert_eq!(texts, [Some("Because."), None, None, None, None]);
 }
 
@@ -298,18 +250,9 @@ async fn a_bundle_says_why_it_has_no_checkpoint() {
         (None, "signed no checkpoint yet"),
         (Some(early), "after the next checkpoint"),
         (Some("no note".to_owned()), "signed no checkpoint yet"),
-        (
-            Some(fits.replace("\n6\n", "\n999\n")),
-            "more than this node has applied",
-        ),
-        (
-            Some(fits.replace("\n6\n", "\n4\n")),
-            "the nodes' ledgers differ",
-        ),
-        (
-            Some(fits.replace("epoch 0", "epoch 9")),
-            "more than this node has applied",
-        ),
+        (Some(fits.replace("\n6\n", "\n999\n")), "more than this node has applied"),
+        (Some(fits.replace("\n6\n", "\n4\n")), "the nodes' ledgers differ"),
+        (Some(fits.replace("epoch 0", "epoch 9")), "more than this node has applied"),
     ] {
         let why = why(note.clone()).await;
         assert!(why.contains(expected), "{note:?}: {why}");
@@ -353,10 +296,7 @@ async fn a_bundle_in_several_pieces_is_complete() {
             claims.jti = format!("{n}");
             let justification = "x".repeat(2_000);
             claims.justification_sha256 = Some(Digest::of(&justification));
-            Ballot {
-                jws: jws::sign(Typ::VOTE, &secret(*n), &claims).unwrap(),
-                justification: Some(justification),
-            }
+            Ballot { jws: jws::sign(Typ::VOTE, &secret(*n), &claims).unwrap(), justification: Some(justification) }
         });
         world.node.apply(Entry {
             principal: Principal::Voters,
@@ -379,10 +319,7 @@ async fn a_bundle_in_several_pieces_is_complete() {
     world.propose().await;
     let found = world.read(&format!("/proposals/{proposal}/evidence")).await;
     assert_eq!(found["evidence"][0]["kind"], "shared_justification");
-    assert!(
-        read(&world, &path).await == bundle,
-        "the bundle changed after its certificate was recorded"
-    );
+    assert!(read(&world, &path).await == bundle, "the bundle changed after its certificate was recorded");
 }
 
 /// If the node's state is older than at the beginning of the bundle, the answer is cut short. Nobody can mistake it for
@@ -394,10 +331,7 @@ async fn an_interrupted_bundle_is_not_valid_json() {
     let proposal = world.propose().await;
     world.approve(&proposal, 1).await;
     world.certify(1);
-    let path = format!(
-        "{}/proposals/{proposal}/bundle",
-        crate::support::client::BASE
-    );
+    let path = format!("{}/proposals/{proposal}/bundle", crate::support::client::BASE);
     let request = format!("GET {path} HTTP/1.1\r\nhost: aegis\r\nconnection: close\r\n\r\n");
     let answer = crate::support::client::raw(world.address, request.as_bytes()).await;
     // Both the JSON text and the chunked encoding are incomplete.
@@ -412,35 +346,17 @@ async fn bundles_with_wrong_members_are_refused() {
     let proposal = world.propose().await;
     world.approve(&proposal, 1).await;
     world.certify(1);
-    let reply = world
-        .get(&format!("/proposals/{proposal}/bundle"))
-        .send()
-        .await;
+    let reply = world.get(&format!("/proposals/{proposal}/bundle")).send().await;
     let whole = reply.json();
     let text = String::from_utf8(reply.body.to_vec()).unwrap();
     for (altered, expected) in [
         (text.replacen('{', "{\"more\":1,", 1), "unknown field"),
         (text.replacen('{', "{\"version\":\"1\",", 1), "version"),
-        (
-            text.replace("\"version\":\"1\"", "\"version\":1"),
-            "expected",
-        ),
-        (
-            text.replace("\"round\":\"1\"", "\"round\":\"01\""),
-            "number",
-        ),
-        (
-            text.replace("\"round\":\"1\"", "\"round\":\"4294967296\""),
-            "number",
-        ),
-        (
-            text.replace("\"evidence\":[]", "\"evidence\":[[]]"),
-            "an object",
-        ),
-        (
-            text.replace("\"tie\":\"reject\"", "\"tie\":\"other\""),
-            "reject",
-        ),
+        (text.replace("\"version\":\"1\"", "\"version\":1"), "expected"),
+        (text.replace("\"round\":\"1\"", "\"round\":\"01\""), "number"),
+        (text.replace("\"round\":\"1\"", "\"round\":\"4294967296\""), "number"),
+        (text.replace("\"evidence\":[]", "\"evidence\":[[]]"), "an object"),
+        (text.replace("\"tie\":\"reject\"", "\"tie\":\"other\""), "reject"),
         (text[..text.len() - 1].to_owned(), "expected"),
     ] {
         assert_ne!(altered, text);

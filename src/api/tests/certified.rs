@@ -5,8 +5,7 @@ use std::time::{Duration, Instant};
 
 use aegis_crypto::{Certificate, SeatNo};
 use aegis_ledger::{
-    Command, Entry, INCLUSION_GRACE_MS, OmittedBallot, Ordered, Principal, ProposalNo, Receipt,
-    Statement, Status, Step,
+    Command, Entry, INCLUSION_GRACE_MS, OmittedBallot, Ordered, Principal, ProposalNo, Receipt, Statement, Status, Step,
 };
 use serde_json::json;
 use tokio::time::timeout;
@@ -37,10 +36,7 @@ async fn certificates_are_served_unchanged() {
     assert_eq!(served.index(), world.node.index());
     for (accept, content_type) in [
         (DSSE, DSSE),
-        (
-            "text/html, Application/Vnd.Dsse.Envelope.v1+JSON;q=0.9",
-            DSSE,
-        ),
+        ("text/html, Application/Vnd.Dsse.Envelope.v1+JSON;q=0.9", DSSE),
         ("*/*", "application/json"),
         ("application/json", "application/json"),
         ("application/vnd.dsse.envelope.v2+json", "application/json"),
@@ -89,11 +85,7 @@ async fn the_error_says_why_there_is_no_certificate() {
         assert!(detail.contains("is draft"), "{detail}");
         for unknown in ["prop_9", "nonsense", "prop_01"] {
             let path = format!("/proposals/{unknown}/{document}");
-            let detail = world
-                .get(&path)
-                .send()
-                .await
-                .problem(404, "unknown_proposal");
+            let detail = world.get(&path).send().await.problem(404, "unknown_proposal");
             assert!(detail.contains(unknown), "{detail}");
         }
         let path = format!("/proposals/prop_1/{document}?format=x");
@@ -114,25 +106,16 @@ async fn the_error_says_why_there_is_no_certificate() {
 #[tokio::test]
 async fn a_contested_round_can_be_read_during_the_next_round() {
     let world = ApiWorld::with_committee(4, 3).await;
-    let proposal = world
-        .propose_with(json!({"open": true, "voting_period_s": 60}))
-        .await;
+    let proposal = world.propose_with(json!({"open": true, "voting_period_s": 60})).await;
     world.cast(1, &proposal, "for").await;
     world.cast(2, &proposal, "for").await;
     let vote = world.vote(3, &proposal, "against").await;
     let omitted = ballot(3, &vote)["signature"].as_str().unwrap().to_owned();
     for ms in [61_000, INCLUSION_GRACE_MS + 1] {
         world.node.advance(ms);
-        world.node.apply(Entry {
-            principal: Principal::System,
-            request: None,
-            command: Command::Tick,
-        });
+        world.node.apply(Entry { principal: Principal::System, request: None, command: Command::Tick });
     }
-    let shown = [1, 2].map(|seat| OmittedBallot {
-        seat: SeatNo(seat),
-        jws: omitted.clone(),
-    });
+    let shown = [1, 2].map(|seat| OmittedBallot { seat: SeatNo(seat), jws: omitted.clone() });
     let envelope = world.contest(1, shown.to_vec());
 
     let path = format!("/proposals/{proposal}");
@@ -199,11 +182,7 @@ async fn a_decision_is_not_executed_before_its_certificate() {
     let proposal = world.propose().await;
     world.approve(&proposal, 2).await;
     world.node.advance(30 * 86_400_000);
-    world.node.apply(Entry {
-        principal: Principal::System,
-        request: None,
-        command: Command::Tick,
-    });
+    world.node.apply(Entry { principal: Principal::System, request: None, command: Command::Tick });
     let early = world.take(&proposal, Step::Execute).await;
     let detail = early.problem(409, "not_certified");
     assert!(detail.contains("/certificate"), "{detail}");
@@ -251,32 +230,12 @@ async fn invalid_committee_changes_are_refused_with_a_reason() {
     };
     let add = |name: &str, key| json!({"add": {"name": name, "public_key": jwk(key)}});
     for (content, status, code, expected) in [
-        (
-            json!({"remove": {"name": "v9"}}),
-            404,
-            "unknown_seat",
-            "GET /committee",
-        ),
-        (
-            add("v1", VALIDATOR + 5),
-            409,
-            "seat_exists",
-            "seat v1 already",
-        ),
+        (json!({"remove": {"name": "v9"}}), 404, "unknown_seat", "GET /committee"),
+        (add("v1", VALIDATOR + 5), 409, "seat_exists", "seat v1 already"),
         (add("v5", VALIDATOR + 1), 409, "key_in_use", "seat v1"),
         (add("v5", REGISTRAR), 409, "key_in_use", "the registrar"),
-        (
-            add("no such name!", 1),
-            422,
-            "invalid_field",
-            "content.committee",
-        ),
-        (
-            json!({"replace": {}}),
-            422,
-            "invalid_field",
-            "content.committee",
-        ),
+        (add("no such name!", 1), 422, "invalid_field", "content.committee"),
+        (json!({"replace": {}}), 422, "invalid_field", "content.committee"),
         (json!({}), 422, "invalid_field", "content.committee"),
     ] {
         let reply = world.admin("/proposals", &change(content.clone())).await;

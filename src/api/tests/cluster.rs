@@ -31,10 +31,7 @@ async fn status_describes_the_node_and_the_cluster() {
         ("term", json!(3)),
         ("applied_index", json!(world.node.index())),
         ("version", json!("0.0.0")),
-        (
-            "alarms",
-            json!([{"code": "test", "detail": "an alarm", "remedy": null, "since": null}]),
-        ),
+        ("alarms", json!([{"code": "test", "detail": "an alarm", "remedy": null, "since": null}])),
     ] {
         assert_eq!(status[field], value, "{field}");
     }
@@ -58,12 +55,7 @@ async fn health_fails_if_one_check_fails() {
     let world = ApiWorld::new().await;
     let healthy = world.read("//health").await;
     assert_eq!(healthy["status"], "ok");
-    let names: Vec<_> = healthy["parts"]
-        .as_array()
-        .unwrap()
-        .iter()
-        .map(|part| &part["name"])
-        .collect();
+    let names: Vec<_> = healthy["parts"].as_array().unwrap().iter().map(|part| &part["name"]).collect();
     assert_eq!(names, ["process", "leader"]);
     assert_eq!(healthy["alarms"][0]["code"], "test");
     world.node.set_faults(|faults| faults.unready = true);
@@ -81,10 +73,7 @@ async fn documentation_is_served() {
     assert!(document["openapi"].as_str().unwrap().starts_with("3."));
     assert!(document["paths"]["/api/v1/consensus/votes"]["post"].is_object());
     let docs = world.get("//docs").send().await;
-    assert_eq!(
-        (docs.status.as_u16(), docs.header("location")),
-        (308, "/docs/")
-    );
+    assert_eq!((docs.status.as_u16(), docs.header("location")), (308, "/docs/"));
     let index = world.get("//docs/").send().await;
     assert_eq!(index.header("content-type"), "text/html");
     let page = String::from_utf8(index.body.to_vec()).unwrap();
@@ -96,21 +85,13 @@ async fn documentation_is_served() {
         .collect();
     assert!(files.len() >= 3, "{files:?}");
     for file in files {
-        assert_eq!(
-            world.get(&format!("//docs/{file}")).send().await.status,
-            200,
-            "{file}"
-        );
+        assert_eq!(world.get(&format!("//docs/{file}")).send().await.status, 200, "{file}");
     }
     let script = world.get("//docs/swagger-initializer.js").send().await;
     assert!(String::from_utf8_lossy(&script.body).contains("/docs/grouped.json"));
     let metrics = world.get("//metrics").send().await;
     assert_eq!(metrics.status, 200);
-    assert!(
-        metrics
-            .header("content-type")
-            .starts_with("text/plain; version=0.0.4")
-    );
+    assert!(metrics.header("content-type").starts_with("text/plain; version=0.0.4"));
 }
 
 #[tokio::test]
@@ -120,45 +101,18 @@ async fn every_answer_has_the_log_index_it_reflects() {
     world.node.fall_behind();
     let before = world.node.index();
     world.cast(1, &proposal, "for").await;
-    assert_eq!(
-        world
-            .get(&format!("/proposals/{proposal}"))
-            .send()
-            .await
-            .index(),
-        before + 1
-    );
-    let stale = world
-        .get(&format!("/proposals/{proposal}?consistency=stale"))
-        .send()
-        .await;
+    assert_eq!(world.get(&format!("/proposals/{proposal}")).send().await.index(), before + 1);
+    let stale = world.get(&format!("/proposals/{proposal}?consistency=stale")).send().await;
     assert_eq!(stale.index(), before);
     assert_eq!(stale.ok(200)["votes"]["total"], 0);
-    for path in [
-        "//livez",
-        "//metrics",
-        "//openapi.json",
-        "/nothing",
-        "/votes",
-    ] {
+    for path in ["//livez", "//metrics", "//openapi.json", "/nothing", "/votes"] {
         assert_eq!(world.get(path).send().await.index(), before + 1, "{path}");
     }
-    let named = world
-        .get("//livez")
-        .header("x-request-id", "mine-1")
-        .send()
-        .await;
+    let named = world.get("//livez").header("x-request-id", "mine-1").send().await;
     assert_eq!(named.header("x-request-id"), "mine-1");
-    let (one, other) = (
-        world.get("//livez").send().await,
-        world.get("//livez").send().await,
-    );
+    let (one, other) = (world.get("//livez").send().await, world.get("//livez").send().await);
     assert_ne!(one.header("x-request-id"), other.header("x-request-id"));
-    let long = world
-        .get("//livez")
-        .header("x-request-id", &"x".repeat(65))
-        .send()
-        .await;
+    let long = world.get("//livez").header("x-request-id", &"x".repeat(65)).send().await;
     assert_ne!(long.header("x-request-id"), "x".repeat(65));
 }
 
@@ -168,32 +122,10 @@ async fn failed_writes_have_a_code_and_retry_after() {
     let proposal = world.propose().await;
     let vote = ballot(1, &world.vote(1, &proposal, "for").await);
     let faults: [(MakeError<SubmitError>, u16, &str, Option<&str>); 5] = [
-        (
-            || SubmitError::Busy {
-                retry_after: Duration::from_millis(1_500),
-            },
-            429,
-            "busy",
-            Some("2"),
-        ),
-        (
-            || SubmitError::NoLeader {
-                retry_after: Duration::from_millis(300),
-            },
-            503,
-            "no_leader",
-            Some("1"),
-        ),
+        (|| SubmitError::Busy { retry_after: Duration::from_millis(1_500) }, 429, "busy", Some("2")),
+        (|| SubmitError::NoLeader { retry_after: Duration::from_millis(300) }, 503, "no_leader", Some("1")),
         (|| SubmitError::Unknown, 504, "outcome_unknown", None),
-        (
-            || SubmitError::LowSpace {
-                free_bytes: 1,
-                floor_bytes: 2,
-            },
-            507,
-            "low_space",
-            Some("1"),
-        ),
+        (|| SubmitError::LowSpace { free_bytes: 1, floor_bytes: 2 }, 507, "low_space", Some("1")),
         (|| SubmitError::Stopping, 503, "stopping", Some("1")),
     ];
     for (fault, status, code, retry_after) in faults {
@@ -205,10 +137,7 @@ async fn failed_writes_have_a_code_and_retry_after() {
         ] {
             let reply = world.admin(path, &body).await;
             reply.problem(status, code);
-            let found = reply
-                .headers
-                .get("retry-after")
-                .map(|value| value.to_str().unwrap());
+            let found = reply.headers.get("retry-after").map(|value| value.to_str().unwrap());
             assert_eq!(found, retry_after, "{code}");
         }
         world.node.set_faults(|faults| faults.submit = None);
@@ -232,40 +161,11 @@ async fn stale_reads_work_when_linearizable_reads_fail() {
     claims.sub = "nobody".to_owned();
     let unknown = ballot(9, &claims);
     let faults: [(MakeError<ReadError>, u16, &str, Option<&str>); 5] = [
-        (
-            || ReadError::Busy {
-                retry_after: Duration::from_millis(1_500),
-            },
-            429,
-            "busy",
-            Some("2"),
-        ),
-        (
-            || ReadError::NoLeader {
-                retry_after: Duration::from_secs(1),
-            },
-            503,
-            "no_leader",
-            Some("1"),
-        ),
-        (
-            || ReadError::Behind {
-                entries: 17,
-                retry_after: Duration::from_secs(1),
-            },
-            503,
-            "node_behind",
-            Some("1"),
-        ),
+        (|| ReadError::Busy { retry_after: Duration::from_millis(1_500) }, 429, "busy", Some("2")),
+        (|| ReadError::NoLeader { retry_after: Duration::from_secs(1) }, 503, "no_leader", Some("1")),
+        (|| ReadError::Behind { entries: 17, retry_after: Duration::from_secs(1) }, 503, "node_behind", Some("1")),
         (|| ReadError::Stopping, 503, "stopping", Some("1")),
-        (
-            || ReadError::Failed {
-                reason: "a bad sector".to_owned(),
-            },
-            500,
-            "internal",
-            None,
-        ),
+        (|| ReadError::Failed { reason: "a bad sector".to_owned() }, 500, "internal", None),
     ];
     for (fault, status, code, retry_after) in faults {
         world.node.set_faults(|faults| faults.read = Some(fault));
@@ -283,18 +183,8 @@ async fn stale_reads_work_when_linearizable_reads_fail() {
     }
     // The node's own status is available without a leader.
     world.get("/status").send().await.ok(200);
-    for path in [
-        "/proposals",
-        "/status",
-        "/audit/verify",
-        "/agents/a1",
-        "/decisions",
-    ] {
-        world
-            .get(&format!("{path}?consistency=stale"))
-            .send()
-            .await
-            .ok(200);
+    for path in ["/proposals", "/status", "/audit/verify", "/agents/a1", "/decisions"] {
+        world.get(&format!("{path}?consistency=stale")).send().await.ok(200);
     }
     // A vote by an agent with a cached key needs no read.
     let reply = world.post("/votes").json(&vote).send().await;
@@ -305,46 +195,21 @@ async fn stale_reads_work_when_linearizable_reads_fail() {
 async fn unreadable_records_are_an_internal_error() {
     let world = ApiWorld::with_agents(1).await;
     let damage = |record: &mut Vec<u8>| record.truncate(3);
-    world
-        .node
-        .state
-        .lock()
-        .unwrap()
-        .tables
-        .alter(aegis_ledger::Table::Agents, b"a1", damage);
-    world
-        .get("/agents/a1")
-        .send()
-        .await
-        .problem(500, "internal");
+    world.node.state.lock().unwrap().tables.alter(aegis_ledger::Table::Agents, b"a1", damage);
+    world.get("/agents/a1").send().await.problem(500, "internal");
     world.get("/agents").send().await.problem(500, "internal");
 }
 
 #[tokio::test]
 async fn leadership_can_be_transferred() {
     let world = ApiWorld::new().await;
-    let leads = world
-        .admin("/cluster/transfer-leader", &json!({"to": 2}))
-        .await
-        .ok(200);
+    let leads = world.admin("/cluster/transfer-leader", &json!({"to": 2})).await.ok(200);
     assert_eq!(leads, json!({"leader": 2, "term": 4}));
-    world
-        .admin(
-            "/cluster/transfer-leader",
-            &json!({"to": 3, "timeout_ms": 500}),
-        )
-        .await
-        .ok(200);
-    assert_eq!(
-        *world.node.orders.lock().unwrap(),
-        ["transfer 2 10000", "transfer 3 500"]
-    );
+    world.admin("/cluster/transfer-leader", &json!({"to": 3, "timeout_ms": 500})).await.ok(200);
+    assert_eq!(*world.node.orders.lock().unwrap(), ["transfer 2 10000", "transfer 3 500"]);
     for timeout_ms in [0, 25_001] {
         let body = json!({"to": 2, "timeout_ms": timeout_ms});
-        world
-            .admin("/cluster/transfer-leader", &body)
-            .await
-            .problem(422, "invalid_field");
+        world.admin("/cluster/transfer-leader", &body).await.problem(422, "invalid_field");
     }
 }
 
@@ -352,93 +217,28 @@ async fn leadership_can_be_transferred() {
 async fn failed_cluster_changes_have_their_codes() {
     let world = ApiWorld::new().await;
     let faults: [(MakeError<ChangeError>, u16, &str); 12] = [
+        (|| ChangeError::UnknownMember { node: NodeNumber(2) }, 404, "unknown_member"),
+        (|| ChangeError::AlreadyMember { node: NodeNumber(2) }, 409, "already_member"),
         (
-            || ChangeError::UnknownMember {
-                node: NodeNumber(2),
-            },
-            404,
-            "unknown_member",
-        ),
-        (
-            || ChangeError::AlreadyMember {
-                node: NodeNumber(2),
-            },
-            409,
-            "already_member",
-        ),
-        (
-            || ChangeError::WrongRole {
-                node: NodeNumber(2),
-                role: MemberRole::Learner,
-                expected: MemberRole::Voter,
-            },
+            || ChangeError::WrongRole { node: NodeNumber(2), role: MemberRole::Learner, expected: MemberRole::Voter },
             409,
             "wrong_role",
         ),
-        (
-            || ChangeError::LastVoter {
-                node: NodeNumber(2),
-            },
-            409,
-            "last_voter",
-        ),
-        (
-            || ChangeError::Lagging {
-                node: NodeNumber(2),
-                lag: 9,
-                max: 3,
-            },
-            409,
-            "lagging",
-        ),
-        (
-            || ChangeError::Unreachable {
-                node: NodeNumber(2),
-            },
-            409,
-            "unreachable",
-        ),
+        (|| ChangeError::LastVoter { node: NodeNumber(2) }, 409, "last_voter"),
+        (|| ChangeError::Lagging { node: NodeNumber(2), lag: 9, max: 3 }, 409, "lagging"),
+        (|| ChangeError::Unreachable { node: NodeNumber(2) }, 409, "unreachable"),
         (|| ChangeError::InProgress, 409, "change_in_progress"),
-        (
-            || ChangeError::Invalid {
-                reason: "no port".to_owned(),
-            },
-            422,
-            "invalid_member",
-        ),
-        (
-            || ChangeError::NoLeader {
-                retry_after: Duration::ZERO,
-            },
-            503,
-            "no_leader",
-        ),
-        (
-            || ChangeError::TimedOut {
-                deadline: Duration::from_secs(1),
-            },
-            504,
-            "change_timed_out",
-        ),
+        (|| ChangeError::Invalid { reason: "no port".to_owned() }, 422, "invalid_member"),
+        (|| ChangeError::NoLeader { retry_after: Duration::ZERO }, 503, "no_leader"),
+        (|| ChangeError::TimedOut { deadline: Duration::from_secs(1) }, 504, "change_timed_out"),
         (|| ChangeError::Stopping, 503, "stopping"),
-        (
-            || ChangeError::Failed {
-                reason: "core".to_owned(),
-            },
-            500,
-            "internal",
-        ),
+        (|| ChangeError::Failed { reason: "core".to_owned() }, 500, "internal"),
     ];
     for (fault, status, code) in faults {
         world.node.set_faults(|faults| faults.change = Some(fault));
-        let reply = world
-            .admin("/cluster/transfer-leader", &json!({"to": 2}))
-            .await;
+        let reply = world.admin("/cluster/transfer-leader", &json!({"to": 2})).await;
         reply.problem(status, code);
-        world
-            .admin("/cluster/learners", &learner(4))
-            .await
-            .problem(status, code);
+        world.admin("/cluster/learners", &learner(4)).await.problem(status, code);
     }
 }
 
@@ -465,14 +265,8 @@ async fn a_member_cannot_get_the_name_or_an_address_of_another() {
         ("peer_address", "127.0.0.1:8013"),
         ("api_address", "127.0.0.1:8013"),
     ] {
-        let detail = add(field, value)
-            .await
-            .problem(422, "invalid_member")
-            .to_owned();
-        assert!(
-            detail.starts_with("node 2 has") && detail.contains(value),
-            "{detail}"
-        );
+        let detail = add(field, value).await.problem(422, "invalid_member").to_owned();
+        assert!(detail.starts_with("node 2 has") && detail.contains(value), "{detail}");
     }
     let of_node_2 = json!({"peer_address": "127.0.0.1:8014", "api_address": "127.0.0.1:8013"});
     let moved = world.admin("/cluster/members/1/address", &of_node_2).await;
@@ -492,24 +286,12 @@ async fn a_member_cannot_get_the_name_or_an_address_of_another() {
 #[tokio::test]
 async fn membership_changes_that_risk_the_quorum_need_force() {
     let world = ApiWorld::new().await;
-    let voters = |count| {
-        (1..=count)
-            .map(|id| member(id, MemberRole::Voter))
-            .collect()
-    };
+    let voters = |count| (1..=count).map(|id| member(id, MemberRole::Voter)).collect();
     *world.node.members.lock().unwrap() = voters(3);
     let added = world.admin("/cluster/learners", &learner(4)).await.ok(201);
     assert_eq!(added, json!({"id": 4, "role": "learner"}));
-    world
-        .node
-        .members
-        .lock()
-        .unwrap()
-        .push(member(4, MemberRole::Learner));
-    let promoted = world
-        .admin("/cluster/members", &json!({"id": 4}))
-        .await
-        .ok(200);
+    world.node.members.lock().unwrap().push(member(4, MemberRole::Learner));
+    let promoted = world.admin("/cluster/members", &json!({"id": 4})).await.ok(200);
     assert_eq!(promoted, json!({"id": 4, "role": "voter"}));
     let witness = world.admin("/cluster/members", &json!({"id": 9})).await;
     witness.problem(409, "quorum_risk");
@@ -517,15 +299,7 @@ async fn membership_changes_that_risk_the_quorum_need_force() {
     let moved = world.admin("/cluster/members/4/address", &addresses).await;
     assert_eq!(moved.status, 204);
     *world.node.members.lock().unwrap() = voters(4);
-    assert_eq!(
-        world
-            .delete("/cluster/members/4")
-            .token(ADMIN)
-            .send()
-            .await
-            .status,
-        204
-    );
+    assert_eq!(world.delete("/cluster/members/4").token(ADMIN).send().await.status, 204);
     *world.node.members.lock().unwrap() = voters(3);
 
     let remove = |query: &str| {
@@ -551,11 +325,7 @@ async fn membership_changes_that_risk_the_quorum_need_force() {
         ]
     );
     for id in ["x", "-1", "99999999999999999999"] {
-        let reply = world
-            .delete(&format!("/cluster/members/{id}"))
-            .token(ADMIN)
-            .send()
-            .await;
+        let reply = world.delete(&format!("/cluster/members/{id}")).token(ADMIN).send().await;
         reply.problem(404, "unknown_member");
     }
 }
@@ -583,31 +353,12 @@ async fn a_snapshot_is_streamed_with_its_digest() {
     assert_eq!(reply.header("repr-digest"), format!("sha-256=:{digest}:"));
     assert_eq!(reply.index(), world.node.index());
     let faults: [(MakeError<SnapshotError>, u16, &str); 3] = [
-        (
-            || SnapshotError::Busy {
-                retry_after: Duration::from_secs(1),
-            },
-            429,
-            "busy",
-        ),
+        (|| SnapshotError::Busy { retry_after: Duration::from_secs(1) }, 429, "busy"),
         (|| SnapshotError::Stopping, 503, "stopping"),
-        (
-            || SnapshotError::Failed {
-                reason: "disk".to_owned(),
-            },
-            500,
-            "internal",
-        ),
+        (|| SnapshotError::Failed { reason: "disk".to_owned() }, 500, "internal"),
     ];
     for (fault, status, code) in faults {
-        world
-            .node
-            .set_faults(|faults| faults.snapshot = Some(fault));
-        world
-            .get("/cluster/snapshot")
-            .token(ADMIN)
-            .send()
-            .await
-            .problem(status, code);
+        world.node.set_faults(|faults| faults.snapshot = Some(fault));
+        world.get("/cluster/snapshot").token(ADMIN).send().await.problem(status, code);
     }
 }

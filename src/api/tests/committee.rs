@@ -43,10 +43,7 @@ async fn the_committee_is_shown_with_keys_and_quorum() {
             "committed": null, "node": null,
         })
     };
-    assert_eq!(
-        shown["members"],
-        json!([member(0), member(1), member(2), member(3)])
-    );
+    assert_eq!(shown["members"], json!([member(0), member(1), member(2), member(3)]));
 }
 
 #[tokio::test]
@@ -81,15 +78,9 @@ async fn small_committees_show_a_warning() {
     for (seats, quorum) in [(1, 1), (2, 2), (3, 2)] {
         let world = ApiWorld::with_committee(seats, 0).await;
         let shown = world.read("/committee").await;
-        assert_eq!(
-            (&shown["tolerates"], &shown["quorum"]),
-            (&json!(0), &json!(quorum))
-        );
+        assert_eq!((&shown["tolerates"], &shown["quorum"]), (&json!(0), &json!(quorum)));
         let warning = shown["warning"].as_str().unwrap();
-        assert!(
-            warning.contains("needs 4 to tolerate a dishonest validator"),
-            "{warning}"
-        );
+        assert!(warning.contains("needs 4 to tolerate a dishonest validator"), "{warning}");
     }
 }
 
@@ -104,18 +95,11 @@ async fn earlier_committees_can_be_read() {
         .await;
     world.approve(&proposal, 1).await;
     let before = world.read("/committee").await;
-    let detail = world
-        .get("/committee?epoch=1")
-        .send()
-        .await
-        .problem(404, "unknown_epoch");
+    let detail = world.get("/committee?epoch=1").send().await.problem(404, "unknown_epoch");
     assert!(detail.contains("newest is epoch 0"), "{detail}");
     let certificate = world.certify(1);
     let mut after = world.read("/committee").await;
-    assert_eq!(
-        (&after["epoch"], &after["since"], &after["n"]),
-        (&json!(1), &json!(2), &json!(5))
-    );
+    assert_eq!((&after["epoch"], &after["since"], &after["n"]), (&json!(1), &json!(2), &json!(5)));
     assert_eq!(after["members"][4]["name"], "v4");
     assert_eq!(after.get("certificate"), None);
     after["certificate"] = json!(certificate);
@@ -136,11 +120,7 @@ async fn the_error_without_a_committee_says_how_to_found_one() {
         let detail = world.get(path).send().await.problem(404, "no_committee");
         assert!(detail.contains("aegis committee found"), "{detail}");
     }
-    let detail = world
-        .get("/checkpoint")
-        .send()
-        .await
-        .problem(404, "no_checkpoint");
+    let detail = world.get("/checkpoint").send().await.problem(404, "no_checkpoint");
     assert!(detail.contains("no committee"), "{detail}");
     assert_eq!(world.read("/status").await["committee"], json!(null));
 }
@@ -168,28 +148,21 @@ async fn checkpoints_are_served_unchanged() {
     assert_eq!(served.header("content-type"), "text/plain; charset=utf-8");
     assert_eq!(served.body, note);
     let published = world.get("/tlog/checkpoint").send().await;
-    assert_eq!(
-        published.header("content-type"),
-        "text/plain; charset=utf-8"
-    );
+    assert_eq!(published.header("content-type"), "text/plain; charset=utf-8");
     assert_eq!(published.body, format!("published: {note}"));
     // The checkpoint can be verified with the keys from GET /committee, and proofs match its root.
     let committee = world.node.genesis.committee().unwrap();
     let note = Note::parse(&served.body).unwrap();
     assert_eq!(signers(&note, &world.cluster_id(), committee), 3);
     let body = CheckpointBody::parse(note.text()).unwrap();
-    let proof = world
-        .read(&format!("/audit/proof?entry=0&size={}", body.size()))
-        .await;
+    let proof = world.read(&format!("/audit/proof?entry=0&size={}", body.size())).await;
     assert_eq!(proof["root"], body.root().to_string());
 }
 
 /// The number of seats that have signed a note.
 pub fn signers(note: &Note, cluster: &Digest, committee: &Committee) -> usize {
     let seats = committee.seats().iter();
-    let keys: Vec<_> = seats
-        .map(|seat| note_key(cluster, committee, seat))
-        .collect();
+    let keys: Vec<_> = seats.map(|seat| note_key(cluster, committee, seat)).collect();
     note.verify(&keys).unwrap().len()
 }
 
@@ -213,20 +186,17 @@ async fn evidence_has_both_signed_messages() {
     assert_eq!(world.read("/committee/evidence").await, empty);
     *world.node.contradictions.lock().unwrap() = vec![contradiction(0, 40), contradiction(2, 50)];
     let shown = world.read("/committee/evidence").await;
-    let mut expected: Vec<Value> = [
-        (0, json!(null), "checkpoint", 40),
-        (2, json!(3), "prepare", 50),
-    ]
-    .into_iter()
-    .map(|(n, view, kind, bytes)| {
-        let encoded = vec![n; bytes];
-        json!({
-            "id": Digest::of(&encoded), "seat": n, "epoch": 0, "kind": kind, "view": view,
-            "sequence": 17, "first": Digest::of([n, 1]), "second": Digest::of([n, 2]),
-            "encoded": STANDARD.encode(encoded),
+    let mut expected: Vec<Value> = [(0, json!(null), "checkpoint", 40), (2, json!(3), "prepare", 50)]
+        .into_iter()
+        .map(|(n, view, kind, bytes)| {
+            let encoded = vec![n; bytes];
+            json!({
+                "id": Digest::of(&encoded), "seat": n, "epoch": 0, "kind": kind, "view": view,
+                "sequence": 17, "first": Digest::of([n, 1]), "second": Digest::of([n, 2]),
+                "encoded": STANDARD.encode(encoded),
+            })
         })
-    })
-    .collect();
+        .collect();
     expected.sort_by_key(|piece| piece["id"].as_str().unwrap().to_owned());
     assert_eq!(shown, json!({"evidence": expected, "next_cursor": null}));
 }
@@ -241,17 +211,11 @@ async fn evidence_is_paged_by_size() {
     assert!(first["evidence"].as_array().unwrap().len() < 9);
     assert!(first["next_cursor"].is_string());
     let all = walk(&world, "/committee/evidence?limit=2", "evidence", 2).await;
-    let ids: Vec<_> = all
-        .iter()
-        .map(|piece| piece["id"].as_str().unwrap())
-        .collect();
+    let ids: Vec<_> = all.iter().map(|piece| piece["id"].as_str().unwrap()).collect();
     assert_eq!(ids.len(), 9);
     assert!(ids.is_sorted());
     let other = world.read("/audit?limit=1").await["next_cursor"].clone();
-    let path = format!(
-        "/committee/evidence?cursor={}",
-        other.as_str().unwrap_or("x")
-    );
+    let path = format!("/committee/evidence?cursor={}", other.as_str().unwrap_or("x"));
     world.get(&path).send().await.problem(400, "invalid_query");
 }
 
@@ -259,11 +223,7 @@ async fn evidence_is_paged_by_size() {
 async fn unreadable_evidence_is_an_internal_error() {
     let world = ApiWorld::with_committee(4, 1).await;
     world.node.set_faults(|faults| faults.unreadable = true);
-    world
-        .get("/committee/evidence")
-        .send()
-        .await
-        .problem(500, "internal");
+    world.get("/committee/evidence").send().await.problem(500, "internal");
 }
 
 #[tokio::test]
@@ -308,10 +268,7 @@ async fn committee_reads_need_a_token_like_other_reads() {
     ] {
         world.get(path).send().await.problem(401, "unauthenticated");
         let read = world.get(path).token(ADMIN).send().await;
-        assert!(
-            [200, 404, 422].contains(&read.status.as_u16()),
-            "{path}: {read:?}"
-        );
+        assert!([200, 404, 422].contains(&read.status.as_u16()), "{path}: {read:?}");
     }
 }
 
@@ -326,10 +283,7 @@ async fn members_who_cannot_read_the_default_space_can_follow_the_committees() {
     open.approve(&proposal, 1).await;
     let certificate = open.certify(1);
     open.at_least(Level::Two);
-    let create = acts::CreateSpace {
-        space: "board".parse().unwrap(),
-        public: false,
-    };
+    let create = acts::CreateSpace { space: "board".parse().unwrap(), public: false };
     let order = open.order("administrator", &Ordered::Act(create.into()));
     let signature = sign_command(ADMINISTRATOR, &order);
     let space = json!({"space": "board", "public": false, "signature": signature});
@@ -349,12 +303,7 @@ async fn members_who_cannot_read_the_default_space_can_follow_the_committees() {
         let stranger = closed.get(path).send().await;
         stranger.problem(401, "unauthenticated");
     }
-    for path in [
-        "/genesis",
-        "/policies",
-        "/parameters",
-        "/audit/proof?entry=0",
-    ] {
+    for path in ["/genesis", "/policies", "/parameters", "/audit/proof?entry=0"] {
         read(path).await.ok(200);
     }
 }
@@ -365,16 +314,10 @@ async fn the_nodes_own_state_needs_no_leader() {
     let world = ApiWorld::with_committee(4, 1).await;
     world.seat(0, Some("a note".to_owned()));
     world.node.set_faults(|faults| {
-        faults.read = Some(|| aegis_api::ReadError::NoLeader {
-            retry_after: std::time::Duration::from_secs(1),
-        });
+        faults.read = Some(|| aegis_api::ReadError::NoLeader { retry_after: std::time::Duration::from_secs(1) });
     });
     assert_eq!(world.get("/checkpoint").send().await.status, 200);
     world.read("/committee/evidence").await;
-    world
-        .get("/committee")
-        .send()
-        .await
-        .problem(503, "no_leader");
+    world.get("/committee").send().await.problem(503, "no_leader");
     world.read("/committee?consistency=stale").await;
 }

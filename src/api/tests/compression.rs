@@ -10,10 +10,7 @@ use crate::support::events::SseReader;
 use crate::support::world::*;
 
 async fn gzip(request: TestRequest) -> ServerReply {
-    request
-        .header("accept-encoding", "br, gzip;q=0.5")
-        .send()
-        .await
+    request.header("accept-encoding", "br, gzip;q=0.5").send().await
 }
 
 fn is_compressed(reply: &ServerReply) -> bool {
@@ -25,36 +22,19 @@ fn is_compressed(reply: &ServerReply) -> bool {
 async fn a_long_list_is_compressed_only_on_request() {
     let world = ApiWorld::with_agents(1).await;
     for _ in 0..100 {
-        world
-            .admin("/proposals", &document(json!({})))
-            .await
-            .ok(201);
+        world.admin("/proposals", &document(json!({}))).await.ok(201);
     }
     let list = || world.get("/proposals?limit=100");
     let (plain, packed) = (list().send().await, gzip(list()).await);
     assert_eq!(plain.header("content-length"), plain.body.len().to_string());
-    assert_eq!(
-        (packed.header("content-encoding"), plain.header("vary")),
-        ("gzip", "accept-encoding")
-    );
+    assert_eq!((packed.header("content-encoding"), plain.header("vary")), ("gzip", "accept-encoding"));
     let mut unpacked = Vec::new();
-    GzDecoder::new(&packed.body[..])
-        .read_to_end(&mut unpacked)
-        .unwrap();
+    GzDecoder::new(&packed.body[..]).read_to_end(&mut unpacked).unwrap();
     assert!(unpacked == plain.body && packed.body.len() < plain.body.len() / 8);
 
-    assert!(!is_compressed(
-        &list().header("accept-encoding", "gzip;q=0").send().await
-    ));
-    assert!(!is_compressed(
-        &gzip(world.get("/proposals/prop_1/document")).await
-    ));
-    for (site, expected) in [
-        ("none", true),
-        ("same-origin", true),
-        ("same-site", false),
-        ("cross-site", false),
-    ] {
+    assert!(!is_compressed(&list().header("accept-encoding", "gzip;q=0").send().await));
+    assert!(!is_compressed(&gzip(world.get("/proposals/prop_1/document")).await));
+    for (site, expected) in [("none", true), ("same-origin", true), ("same-site", false), ("cross-site", false)] {
         let list = gzip(list().header("sec-fetch-site", site)).await;
         assert_eq!(is_compressed(&list), expected, "{site}");
     }
@@ -67,9 +47,7 @@ async fn writes_events_and_snapshots_are_not_compressed() {
     let batch = json!({"agents": Vec::from_iter(agents)});
     let registered = gzip(world.post("/agents/batch").token(ADMIN).json(&batch)).await;
     assert!(!is_compressed(&registered) && registered.body.len() > 1_200);
-    assert!(!is_compressed(
-        &gzip(world.get("/cluster/snapshot/stream").token(ADMIN)).await
-    ));
+    assert!(!is_compressed(&gzip(world.get("/cluster/snapshot/stream").token(ADMIN)).await));
     world.propose().await;
     let mut reader = SseReader::new(&world, "?from=0.0", "accept-encoding: gzip\r\n").await;
     assert_eq!(reader.events(1).await[0]["type"], "proposal_created");

@@ -83,9 +83,7 @@ impl<'d> CheckedOperation<'d> {
             "meetings" => &"0".repeat(64),
             _ => "prop_1",
         };
-        path.replace("{id}", named)
-            .replace("{name}", named)
-            .replace("{file}", named)
+        path.replace("{id}", named).replace("{name}", named).replace("{file}", named)
     }
 
     fn ask(&self, world: &ApiWorld, query: &str) -> TestRequest {
@@ -117,9 +115,7 @@ impl<'d> CheckedOperation<'d> {
 
     /// The query with all required parameters except `without`.
     fn required(&self, without: &Value) -> String {
-        let required = self
-            .parameters("query")
-            .filter(|one| one["required"] == true);
+        let required = self.parameters("query").filter(|one| one["required"] == true);
         let others = required.filter(|one| one["name"] != *without);
         let pair = |one: &Value| {
             let value = &self.schemas.valid_values(&one["schema"])[0];
@@ -167,9 +163,7 @@ fn refuses(reply: &ServerReply) -> bool {
 }
 
 fn text(value: &Value) -> String {
-    let text = value
-        .as_str()
-        .map_or_else(|| value.to_string(), str::to_owned);
+    let text = value.as_str().map_or_else(|| value.to_string(), str::to_owned);
     form_urlencoded::byte_serialize(text.as_bytes()).collect()
 }
 
@@ -194,34 +188,23 @@ async fn operations_refuse_bodies_that_violate_their_schema() {
         let (schemas, name) = (operation.schemas, &operation.described["operationId"]);
         let world = world_with_data().await;
         // `null` stands for no body.
-        for invalid in schemas
-            .invalid_values(schema)
-            .into_iter()
-            .filter(|it| operation.needs_body() || !it.value.is_null())
+        for invalid in
+            schemas.invalid_values(schema).into_iter().filter(|it| operation.needs_body() || !it.value.is_null())
         {
             let reply = operation.ask(&world, "").json(&invalid.value).send().await;
             if !refuses(&reply) {
                 let (why, value) = (&invalid.why, &invalid.value);
-                wrong.push(format!(
-                    "{name} answers {}, although {why}: {value}",
-                    reply.status
-                ));
+                wrong.push(format!("{name} answers {}, although {why}: {value}", reply.status));
             }
         }
-        let empty = operation
-            .ask(&world, "")
-            .header("content-type", "application/json");
+        let empty = operation.ask(&world, "").header("content-type", "application/json");
         if refuses_form(&empty.send().await) != operation.needs_body() {
             wrong.push(format!("{name} does not say whether it needs a body"));
         }
         for value in schemas.valid_values(schema) {
             let reply = operation.ask(&world, "").json(&value).send().await;
             // Only the description says that a signed proposal needs more fields.
-            if refuses_form(&reply)
-                && !reply.json()["detail"]
-                    .to_string()
-                    .contains("a signed proposal needs")
-            {
+            if refuses_form(&reply) && !reply.json()["detail"].to_string().contains("a signed proposal needs") {
                 wrong.push(format!("{name} says {} of {value}", reply.json()["detail"]));
             }
             let faults = operation.faults(&reply).into_iter();
@@ -296,11 +279,7 @@ async fn idempotency_keys_work_where_they_are_documented() {
         let mut headers = operation.parameters("header");
         let described = headers.find(|header| header["name"] == "Idempotency-Key");
         let asked = |key: &str| operation.plain(&world, "").header("idempotency-key", key);
-        for (key, fits) in [
-            ("with space", false),
-            (&*"k".repeat(129), false),
-            ("k-1", true),
-        ] {
+        for (key, fits) in [("with space", false), (&*"k".repeat(129), false), ("k-1", true)] {
             if let Some(header) = described {
                 assert_eq!(operation.schemas.fits(&header["schema"], &json!(key)), fits);
             }

@@ -14,60 +14,28 @@ use crate::support::world::*;
 const OF_ALL_SPACES: [&str; 2] = ["/audit", "/audit/verify"];
 
 fn apply(world: &ApiWorld, principal: Principal, command: Command) -> Receipt {
-    let entry = Entry {
-        principal,
-        request: None,
-        command,
-    };
+    let entry = Entry { principal, request: None, command };
     world.node.apply(entry).outcome.unwrap()
 }
 
 /// Adds a private space with members, a delegation, an order to erase texts, and decided and open proposals.
 fn add_space(world: &ApiWorld, number: u32, size: u32, proposals: u32) {
-    let (admin, space) = (
-        || Principal::Administrator,
-        format!("s{number}").parse::<Name>().unwrap(),
-    );
-    let create = acts::CreateSpace {
-        space: space.clone(),
-        public: false,
-    };
+    let (admin, space) = (|| Principal::Administrator, format!("s{number}").parse::<Name>().unwrap());
+    let create = acts::CreateSpace { space: space.clone(), public: false };
     apply(world, admin(), Command::Act(create.into()));
-    let space = query::space(&world.node.tables(), &space)
-        .unwrap()
-        .unwrap()
-        .id;
+    let space = query::space(&world.node.tables(), &space).unwrap().unwrap().id;
     let members = (1_000 * number..).take(size as usize);
-    let members =
-        Vec::from_iter(members.map(|n| (n, format!("{space}.a{n}").parse::<AgentId>().unwrap())));
-    world.register_all(
-        members
-            .iter()
-            .map(|(n, id)| world.attested_as(id.clone(), *n))
-            .collect(),
-    );
+    let members = Vec::from_iter(members.map(|n| (n, format!("{space}.a{n}").parse::<AgentId>().unwrap())));
+    world.register_all(members.iter().map(|(n, id)| world.attested_as(id.clone(), *n)).collect());
     let author = Principal::Agent(members[0].1.clone());
-    let delegate = acts::Delegate {
-        scope: DelegationScope::All,
-        to: members[1].1.clone(),
-    };
+    let delegate = acts::Delegate { scope: DelegationScope::All, to: members[1].1.clone() };
     apply(world, author.clone(), Command::Act(delegate.into()));
     for left in (0..proposals).rev() {
         let document = document(json!({"open": true, "space": space})).to_string();
         let document = aegis_crypto::canonicalize(&document, 16).unwrap();
-        let propose = Command::Propose {
-            document,
-            signature: None,
-        };
-        let Receipt::Proposed { proposal, .. } = apply(world, author.clone(), propose) else {
-            panic!()
-        };
-        let frozen = query::proposal(&world.node.tables(), proposal)
-            .unwrap()
-            .unwrap()
-            .record
-            .frozen
-            .unwrap();
+        let propose = Command::Propose { document, signature: None };
+        let Receipt::Proposed { proposal, .. } = apply(world, author.clone(), propose) else { panic!() };
+        let frozen = query::proposal(&world.node.tables(), proposal).unwrap().unwrap().record.frozen.unwrap();
         let ballot = |(n, id): &(u32, AgentId)| {
             let claims = aegis_crypto::claims::VoteClaims {
                 aud: world.cluster_id(),
@@ -83,24 +51,13 @@ fn add_space(world: &ApiWorld, number: u32, size: u32, proposals: u32) {
                 exp: None,
                 seq: None,
             };
-            Ballot {
-                jws: sign_vote(*n, &claims),
-                justification: None,
-            }
+            Ballot { jws: sign_vote(*n, &claims), justification: None }
         };
         if left > 0 {
-            apply(
-                world,
-                Principal::Voters,
-                Command::Cast(members.iter().map(ballot).collect()),
-            );
+            apply(world, Principal::Voters, Command::Cast(members.iter().map(ballot).collect()));
         }
     }
-    let erase = acts::EraseTexts {
-        agent: members[0].1.clone(),
-        proposal: None,
-        ground: None,
-    };
+    let erase = acts::EraseTexts { agent: members[0].1.clone(), proposal: None, ground: None };
     apply(world, admin(), Command::Act(erase.into()));
 }
 
@@ -134,50 +91,22 @@ async fn costs(other_spaces: u32) -> BTreeMap<String, u64> {
             "agents" | "invitations" => vec![&**member],
             _ => vec!["board"],
         };
-        let query = if route == "/search" {
-            "q=xylophone&"
-        } else {
-            ""
-        };
-        for (subject, space) in subjects
-            .iter()
-            .zip(0..)
-            .flat_map(|it| [(it, ""), (it, "space=board")])
-        {
+        let query = if route == "/search" { "q=xylophone&" } else { "" };
+        for (subject, space) in subjects.iter().zip(0..).flat_map(|it| [(it, ""), (it, "space=board")]) {
             let path = format!("{}?{query}{space}", route.replace("{id}", subject.0));
-            let request = || {
-                world
-                    .get(path.trim_end_matches(['?', '&']))
-                    .token(token)
-                    .send()
-            };
+            let request = || world.get(path.trim_end_matches(['?', '&'])).token(token).send();
             // The first request fills the caches.
             request().await;
-            costs.insert(
-                format!("{route} {} {space}", subject.1),
-                rows_read(world, request()).await,
-            );
+            costs.insert(format!("{route} {} {space}", subject.1), rows_read(world, request()).await);
         }
     }
-    costs.insert(
-        "propose".to_owned(),
-        rows_read(world, board.propose()).await,
-    );
+    costs.insert("propose".to_owned(), rows_read(world, board.propose()).await);
     for member in 0..3 {
-        costs.insert(
-            format!("vote {member}"),
-            rows_read(world, board.vote(member, &open)).await,
-        );
+        costs.insert(format!("vote {member}"), rows_read(world, board.vote(member, &open)).await);
         let path = format!("/proposals/{open}/results");
-        costs.insert(
-            format!("uncached result {member}"),
-            rows_read(world, board.read(&path)).await,
-        );
+        costs.insert(format!("uncached result {member}"), rows_read(world, board.read(&path)).await);
     }
-    world
-        .admin("/spaces", &json!({"space": "empty", "public": false}))
-        .await
-        .done();
+    world.admin("/spaces", &json!({"space": "empty", "public": false})).await.done();
     let remove = world.delete("/spaces/empty").token(ADMIN).send();
     costs.insert("remove a space".to_owned(), rows_read(world, remove).await);
     costs
@@ -186,19 +115,11 @@ async fn costs(other_spaces: u32) -> BTreeMap<String, u64> {
 #[tokio::test]
 async fn a_space_does_not_pay_for_the_others() {
     let (few, many) = (costs(2).await, costs(20).await);
-    assert!(
-        few.len() > 150 && few["/proposals 0 space=board"] > 10,
-        "{few:?}"
-    );
+    assert!(few.len() > 150 && few["/proposals 0 space=board"] > 10, "{few:?}");
     let growing = few.iter().zip(&many).filter(|(few, many)| few != many);
-    let growing =
-        growing.map(|((name, few), (_, many))| (name.split(' ').next().unwrap(), (few, many)));
+    let growing = growing.map(|((name, few), (_, many))| (name.split(' ').next().unwrap(), (few, many)));
     let growing = BTreeMap::from_iter(growing);
-    assert_eq!(
-        Vec::from_iter(growing.keys().copied()),
-        OF_ALL_SPACES,
-        "{growing:?}"
-    );
+    assert_eq!(Vec::from_iter(growing.keys().copied()), OF_ALL_SPACES, "{growing:?}");
 }
 
 #[tokio::test]
@@ -210,12 +131,8 @@ async fn a_replay_of_events_skips_those_of_other_spaces() {
     let last = board.propose().await;
     let header = format!("authorization: Bearer {}\r\n", board.members[0].1);
     let replay = async {
-        let events = SseReader::new(world, "?from=0.0", &header)
-            .await
-            .events(2)
-            .await;
-        let proposals =
-            Vec::from_iter(events.iter().map(|event| &event["proposal"]["proposal_id"]));
+        let events = SseReader::new(world, "?from=0.0", &header).await.events(2).await;
+        let proposals = Vec::from_iter(events.iter().map(|event| &event["proposal"]["proposal_id"]));
         assert_eq!(proposals, [&json!(first), &json!(last)]);
     };
     let rows = rows_read(world, replay).await;
@@ -226,10 +143,7 @@ async fn a_replay_of_events_skips_those_of_other_spaces() {
 async fn a_cached_result_serves_only_the_same_rights_and_the_same_ballots() {
     let board = BoardClient::new().await;
     let (world, proposal) = (&board.world, board.propose().await);
-    let (path, outsider) = (
-        format!("/proposals/{proposal}/results"),
-        world.token("a1").await,
-    );
+    let (path, outsider) = (format!("/proposals/{proposal}/results"), world.token("a1").await);
     let mut earlier = Vec::new();
     for member in 0..3 {
         board.vote(member, &proposal).await.ok(201);

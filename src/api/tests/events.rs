@@ -18,10 +18,7 @@ use crate::support::events::{SOON, SseReader, TestSubscriber, position_of};
 use crate::support::world::*;
 
 fn kinds(events: &[Value]) -> Vec<&str> {
-    events
-        .iter()
-        .map(|event| event["type"].as_str().unwrap())
-        .collect()
+    events.iter().map(|event| event["type"].as_str().unwrap()).collect()
 }
 
 /// Events are also available on the API's port. Subscribers there are notified when the node stops.
@@ -52,11 +49,7 @@ async fn web_pages_of_other_hosts_cannot_read_events() {
             match TestSubscriber::at(address, "", origin).await {
                 Ok(_) => assert!(may, "{origin:?}"),
                 Err(Error::Http(answer)) => {
-                    assert_eq!(
-                        (may, answer.status()),
-                        (false, StatusCode::FORBIDDEN),
-                        "{origin:?}"
-                    );
+                    assert_eq!((may, answer.status()), (false, StatusCode::FORBIDDEN), "{origin:?}");
                 }
                 Err(other) => panic!("{other}"),
             }
@@ -70,35 +63,16 @@ async fn events_arrive_in_log_order_with_all_members() {
     let mut subscriber = TestSubscriber::new(&world, "").await;
     let body = document(json!({"metadata": {"ref": 1.50}}));
     let submitted = world.admin("/proposals", &body).await.ok(201);
-    world
-        .post("/proposals/prop_1/open")
-        .token(ADMIN)
-        .send()
-        .await
-        .ok(200);
+    world.post("/proposals/prop_1/open").token(ADMIN).send().await.ok(200);
     world.cast(1, "prop_1", "for").await;
     world.cast(2, "prop_1", "for").await;
     let events = subscriber.events(6).await;
     assert_eq!(
         kinds(&events),
-        [
-            "proposal_created",
-            "proposal_updated",
-            "vote_cast",
-            "vote_cast",
-            "proposal_updated",
-            "consensus_reached",
-        ]
+        ["proposal_created", "proposal_updated", "vote_cast", "vote_cast", "proposal_updated", "consensus_reached",]
     );
-    let places: Vec<_> = events
-        .iter()
-        .map(|event| {
-            (
-                event["index"].as_u64().unwrap(),
-                event["ordinal"].as_u64().unwrap(),
-            )
-        })
-        .collect();
+    let places: Vec<_> =
+        events.iter().map(|event| (event["index"].as_u64().unwrap(), event["ordinal"].as_u64().unwrap())).collect();
     assert_eq!(places, [(3, 0), (4, 0), (5, 0), (6, 0), (6, 1), (6, 2)]);
     let created = &events[0]["proposal"];
     assert_eq!(created["proposal_id"], "prop_1");
@@ -108,11 +82,7 @@ async fn events_arrive_in_log_order_with_all_members() {
     assert_eq!(created["title"], body["title"]);
     assert_eq!(created["content"], body["content"]);
     assert_eq!(created["category"], "standard");
-    assert!(
-        events
-            .iter()
-            .all(|event| event["time"].as_str().unwrap().ends_with('Z'))
-    );
+    assert!(events.iter().all(|event| event["time"].as_str().unwrap().ends_with('Z')));
     let without = |event: &Value, fields: [&str; 4]| {
         let mut event = event.clone();
         for field in fields {
@@ -165,31 +135,17 @@ async fn world_with_three_decisions() -> ApiWorld {
 #[tokio::test]
 async fn a_subscription_can_resume_at_any_event() {
     let world = world_with_three_decisions().await;
-    let all = TestSubscriber::new(&world, "?from=0.0")
-        .await
-        .events(15)
-        .await;
+    let all = TestSubscriber::new(&world, "?from=0.0").await.events(15).await;
     for (skipped, event) in all.iter().enumerate() {
-        let mut resumed =
-            TestSubscriber::new(&world, &format!("?from={}", position_of(event))).await;
+        let mut resumed = TestSubscriber::new(&world, &format!("?from={}", position_of(event))).await;
         assert_eq!(resumed.events(15 - skipped).await, all[skipped..]);
     }
     let other = ApiWorld::over(world.node.clone(), |_| ()).await;
-    assert_eq!(
-        TestSubscriber::new(&other, "?from=0.0")
-            .await
-            .events(15)
-            .await,
-        all
-    );
+    assert_eq!(TestSubscriber::new(&other, "?from=0.0").await.events(15).await, all);
 
     // Positions between two events and after all events work too.
     let last = &all[14];
-    let after = format!(
-        "?from={}.{}",
-        last["index"],
-        last["ordinal"].as_u64().unwrap() + 1
-    );
+    let after = format!("?from={}.{}", last["index"], last["ordinal"].as_u64().unwrap() + 1);
     let mut next = TestSubscriber::new(&world, &after).await;
     let ahead = world.node.index() + 3;
     let mut later = TestSubscriber::new(&world, &format!("?from={ahead}.0")).await;
@@ -197,12 +153,8 @@ async fn a_subscription_can_resume_at_any_event() {
     for _ in 0..3 {
         world.propose_with(json!({})).await;
     }
-    let indices = |events: Vec<Value>| -> Vec<u64> {
-        events
-            .iter()
-            .map(|event| event["index"].as_u64().unwrap())
-            .collect()
-    };
+    let indices =
+        |events: Vec<Value>| -> Vec<u64> { events.iter().map(|event| event["index"].as_u64().unwrap()).collect() };
     assert_eq!(indices(next.events(3).await), [ahead - 2, ahead - 1, ahead]);
     assert_eq!(indices(live.events(3).await), [ahead - 2, ahead - 1, ahead]);
     assert_eq!(indices(later.events(1).await), [ahead]);
@@ -220,20 +172,14 @@ async fn all_subscribers_get_the_same_events() {
             principal: aegis_ledger::Principal::Administrator,
             request: None,
             command: aegis_ledger::Command::Propose {
-                document: aegis_crypto::canonicalize(
-                    &document(json!({"title": format!("P{n}")})).to_string(),
-                    16,
-                )
-                .unwrap(),
+                document: aegis_crypto::canonicalize(&document(json!({"title": format!("P{n}")})).to_string(), 16)
+                    .unwrap(),
                 signature: None,
             },
         });
     }
     let first = subscribers[0].events(400).await;
-    let titles: Vec<_> = first
-        .iter()
-        .map(|event| event["proposal"]["title"].clone())
-        .collect();
+    let titles: Vec<_> = first.iter().map(|event| event["proposal"]["title"].clone()).collect();
     let expected: Vec<_> = (0..400).map(|n| json!(format!("P{n}"))).collect();
     assert_eq!(titles, expected);
     for subscriber in &mut subscribers[1..] {
@@ -244,15 +190,9 @@ async fn all_subscribers_get_the_same_events() {
 #[tokio::test]
 async fn server_sent_events_are_the_same_and_can_resume() {
     let world = world_with_three_decisions().await;
-    let all = TestSubscriber::new(&world, "?from=0.0")
-        .await
-        .events(15)
-        .await;
+    let all = TestSubscriber::new(&world, "?from=0.0").await.events(15).await;
     let mut reader = SseReader::new(&world, "?from=0.0", "").await;
-    assert_eq!(
-        reader.next("content-type: ").await.unwrap(),
-        "text/event-stream"
-    );
+    assert_eq!(reader.next("content-type: ").await.unwrap(), "text/event-stream");
     assert_eq!(reader.events(15).await, all);
     for (number, last) in all.iter().enumerate().take(14) {
         let header = format!("last-event-id: {}\r\n", position_of(last));
@@ -277,15 +217,8 @@ async fn a_client_that_loses_its_connection_before_the_first_event_misses_none()
         assert_eq!(steady.next("event:").await.unwrap(), "position");
         let id = steady.next("id:").await.unwrap();
         let data: Value = steady.next("data:").await.unwrap().parse().unwrap();
-        assert_eq!(
-            (&data["type"], position_of(&data)),
-            (&json!("position"), id.clone())
-        );
-        let proposal = if query.is_empty() {
-            world.propose().await
-        } else {
-            proposal.clone()
-        };
+        assert_eq!((&data["type"], position_of(&data)), (&json!("position"), id.clone()));
+        let proposal = if query.is_empty() { world.propose().await } else { proposal.clone() };
         world.cast(1, &proposal, "for").await;
         let mut resumed = SseReader::new(&world, &query, &format!("last-event-id: {id}\r\n")).await;
         assert_eq!(resumed.events(3).await, steady.events(3).await);
@@ -320,18 +253,11 @@ async fn revoking_a_token_ends_its_subscriptions() {
     world.register(1);
     let issued = world.admin("/tokens", &json!({"agent_id": "a1"})).await;
     let issued = issued.ok(201);
-    let header = format!(
-        "authorization: Bearer {}\r\n",
-        issued["token"].as_str().unwrap()
-    );
+    let header = format!("authorization: Bearer {}\r\n", issued["token"].as_str().unwrap());
     let mut reader = SseReader::new(&world, "", &header).await;
     assert!(reader.next(":").await.is_some());
     let path = format!("/tokens/{}", issued["token_id"].as_str().unwrap());
-    TestRequest::new(world.address, Method::DELETE, &path)
-        .token(ADMIN)
-        .send()
-        .await
-        .done();
+    TestRequest::new(world.address, Method::DELETE, &path).token(ADMIN).send().await.done();
     while reader.next(":").await.is_some() {}
 }
 
@@ -353,11 +279,7 @@ async fn a_node_without_a_leader_sends_its_events_and_then_ends_the_subscription
 
 /// Deletes the oldest events.
 fn forget(world: &ApiWorld, count: u64) {
-    let gone = (0..count).map(|number| Change {
-        table: Table::Events,
-        key: key::number(number),
-        value: None,
-    });
+    let gone = (0..count).map(|number| Change { table: Table::Events, key: key::number(number), value: None });
     let mut state = world.node.state.lock().unwrap();
     state.tables.write(gone.collect());
 }
@@ -372,11 +294,7 @@ async fn deleted_events_close_the_subscription_with_4410() {
     let close = TestSubscriber::new(&world, "?from=2.0").await.close().await;
     assert_eq!(u16::from(close.code), 4410);
     // The first proposal was entry 3 of the log, so event 5 came from entry 8.
-    assert!(
-        close.reason.contains("the oldest is 8.0"),
-        "{}",
-        close.reason
-    );
+    assert!(close.reason.contains("the oldest is 8.0"), "{}", close.reason);
     let mut live = TestSubscriber::new(&world, "").await;
     world.propose_with(json!({})).await;
     assert_eq!(live.event().await["index"], 13);
@@ -386,10 +304,7 @@ async fn deleted_events_close_the_subscription_with_4410() {
 async fn a_close_frame_is_answered() {
     let world = ApiWorld::new().await;
     let mut subscriber = TestSubscriber::new(&world, "").await;
-    let frame = CloseFrame {
-        code: CloseCode::Normal,
-        reason: "done".into(),
-    };
+    let frame = CloseFrame { code: CloseCode::Normal, reason: "done".into() };
     subscriber.0.close(Some(frame.clone())).await.unwrap();
     assert_eq!(subscriber.close().await, frame);
     assert!(subscriber.0.next().await.is_none());
@@ -403,10 +318,7 @@ async fn a_stopping_server_closes_with_1012() {
     let close = subscriber.close().await;
     assert_eq!(u16::from(close.code), 1012);
     assert!(subscriber.0.next().await.is_none());
-    tokio::time::timeout(SOON, &mut world.served_events)
-        .await
-        .unwrap()
-        .unwrap();
+    tokio::time::timeout(SOON, &mut world.served_events).await.unwrap().unwrap();
     assert!(TcpStream::connect(world.events).await.is_err());
 }
 
@@ -427,19 +339,13 @@ async fn a_slow_subscriber_is_closed_with_1013() {
         world.node.apply(aegis_ledger::Entry {
             principal: aegis_ledger::Principal::Administrator,
             request: None,
-            command: aegis_ledger::Command::Propose {
-                document: canonical.clone(),
-                signature: None,
-            },
+            command: aegis_ledger::Command::Propose { document: canonical.clone(), signature: None },
         });
         quick.event().await;
     }
     // The client only reads again after the server has given up.
     let given_up = async {
-        while !METRICS
-            .render()
-            .contains("subscribers_closed_total{code=\"1013\"}")
-        {
+        while !METRICS.render().contains("subscribers_closed_total{code=\"1013\"}") {
             tokio::task::yield_now().await;
         }
     };
@@ -483,46 +389,21 @@ async fn handshakes_follow_rfc_6455() {
     .await;
     let answer = raw(world.events, opening("/consensus").as_bytes()).await;
     // The expected value is the example in RFC 6455, section 1.3.
-    assert!(
-        answer.contains("sec-websocket-accept: s3pPLMBiTxaQ9kYGzzhZRbK+xOo="),
-        "{answer}"
-    );
+    assert!(answer.contains("sec-websocket-accept: s3pPLMBiTxaQ9kYGzzhZRbK+xOo="), "{answer}");
     for (ask, status, code) in [
         (opening("/"), "404", "not_found"),
         (opening("/consensus/"), "404", "not_found"),
         (opening("/consensus?from=5"), "400", "invalid_query"),
         (opening("/consensus?from=x.0"), "400", "invalid_query"),
         (opening("/consensus?since=1.0"), "400", "invalid_query"),
-        (
-            opening("/consensus").replace("GET", "POST"),
-            "405",
-            "method_not_allowed",
-        ),
-        (
-            opening("/consensus").replace("version: 13", "version: 8"),
-            "426",
-            "upgrade_required",
-        ),
-        (
-            opening("/consensus").replace("upgrade: WebSocket\r\n", ""),
-            "426",
-            "upgrade_required",
-        ),
-        (
-            "GET /consensus HTTP/1.1\r\nhost: x\r\n\r\n".to_owned(),
-            "426",
-            "upgrade_required",
-        ),
+        (opening("/consensus").replace("GET", "POST"), "405", "method_not_allowed"),
+        (opening("/consensus").replace("version: 13", "version: 8"), "426", "upgrade_required"),
+        (opening("/consensus").replace("upgrade: WebSocket\r\n", ""), "426", "upgrade_required"),
+        ("GET /consensus HTTP/1.1\r\nhost: x\r\n\r\n".to_owned(), "426", "upgrade_required"),
     ] {
         let answer = raw(world.events, ask.as_bytes()).await;
-        assert!(
-            answer.starts_with(&format!("HTTP/1.1 {status} ")),
-            "{ask}: {answer}"
-        );
-        assert!(
-            answer.contains(&format!("\"code\":\"{code}\"")),
-            "{ask}: {answer}"
-        );
+        assert!(answer.starts_with(&format!("HTTP/1.1 {status} ")), "{ask}: {answer}");
+        assert!(answer.contains(&format!("\"code\":\"{code}\"")), "{ask}: {answer}");
     }
 }
 
@@ -569,14 +450,8 @@ async fn large_messages_from_subscribers_are_refused() {
     subscriber.0.send(Message::text("hello")).await.unwrap();
     world.propose_with(json!({})).await;
     assert_eq!(subscriber.event().await["type"], "proposal_created");
-    subscriber
-        .0
-        .send(Message::text("x".repeat(10_000)))
-        .await
-        .unwrap();
-    let ended = tokio::time::timeout(SOON, async {
-        while subscriber.0.next().await.is_some_and(|m| m.is_ok()) {}
-    });
+    subscriber.0.send(Message::text("x".repeat(10_000))).await.unwrap();
+    let ended = tokio::time::timeout(SOON, async { while subscriber.0.next().await.is_some_and(|m| m.is_ok()) {} });
     ended.await.unwrap();
 }
 
@@ -595,10 +470,7 @@ async fn events_need_a_token_if_reads_do() {
     let stream = TcpStream::connect(world.events).await.unwrap();
     let (socket, _) = client_async(request, stream).await.unwrap();
     world.propose_with(json!({})).await;
-    assert_eq!(
-        TestSubscriber(socket).event().await["type"],
-        "proposal_created"
-    );
+    assert_eq!(TestSubscriber(socket).event().await["type"], "proposal_created");
 }
 
 /// Only members of a private space get its events. Other subscribers get the same events as before.

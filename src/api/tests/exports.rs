@@ -47,11 +47,8 @@ async fn an_export_has_the_rows_that_the_tables_declare() {
         while kind == "analyse" && later.status(scene.proposal) == Status::Voting {
             later.end_round(scene.proposal);
         }
-        *world.node.state.lock().unwrap() = TestNodeState {
-            ledger: later.ledger,
-            tables: later.tables,
-            index: later.index,
-        };
+        *world.node.state.lock().unwrap() =
+            TestNodeState { ledger: later.ledger, tables: later.tables, index: later.index };
         let tables = &scene.world.tables;
         for (table, key, value) in tables.written_since(&played.before.world.tables) {
             let agents = named(scene, &[key, b" ", value].concat());
@@ -64,9 +61,7 @@ async fn an_export_has_the_rows_that_the_tables_declare() {
                     for agent in &agents {
                         is_found = is_found || has(&export(&world, agent).await, exported);
                     }
-                    wrong.extend(
-                        (!is_found).then(|| format!("no {exported} for {table:?} after {kind}")),
-                    );
+                    wrong.extend((!is_found).then(|| format!("no {exported} for {table:?} after {kind}")));
                 }
             }
         }

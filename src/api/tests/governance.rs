@@ -10,32 +10,13 @@ async fn the_default_policies_are_listed_with_all_rules() {
     let world = ApiWorld::with_agents(1).await;
     world.at_least(Level::Two);
     let all = world.read("/policies").await["policies"].clone();
-    let names: Vec<_> = all
-        .as_array()
-        .unwrap()
-        .iter()
-        .map(|policy| &policy["name"])
-        .collect();
-    assert_eq!(
-        names,
-        [
-            "critical",
-            "emergency",
-            "safety",
-            "safety-critical",
-            "significant",
-            "standard"
-        ]
-    );
+    let names: Vec<_> = all.as_array().unwrap().iter().map(|policy| &policy["name"]).collect();
+    assert_eq!(names, ["critical", "emergency", "safety", "safety-critical", "significant", "standard"]);
     let standard = world.read("/policies/standard").await;
     assert_eq!(standard["categories"], json!(["standard"]));
     assert_eq!(standard["threshold"], json!(0.5));
     assert_eq!(standard["proposal_id"], json!(null));
-    world
-        .get("/policies/none")
-        .send()
-        .await
-        .problem(404, "not_found");
+    world.get("/policies/none").send().await.problem(404, "not_found");
 
     let mut council = standard.clone();
     let members = council.as_object_mut().unwrap();
@@ -45,12 +26,7 @@ async fn the_default_policies_are_listed_with_all_rules() {
     members.insert("name".into(), json!("council"));
     members.insert("threshold".into(), json!("2/3"));
     let body = json!({"policy": council, "category": "standard"});
-    world
-        .post("/policies")
-        .json(&body)
-        .send()
-        .await
-        .problem(401, "unauthenticated");
+    world.post("/policies").json(&body).send().await.problem(401, "unauthenticated");
     world.admin("/policies", &body).await.done();
     let installed = world.read("/policies/council").await;
     assert_eq!(installed["threshold"], json!("2/3"));
@@ -59,10 +35,7 @@ async fn the_default_policies_are_listed_with_all_rules() {
     let proposal = world.propose().await;
     let policy = world.read(&format!("/proposals/{proposal}")).await["policy"].clone();
     assert_eq!(policy, json!({"name": "council", "version": 1}));
-    world
-        .admin("/policies", &body)
-        .await
-        .problem(422, "policy_violation");
+    world.admin("/policies", &body).await.problem(422, "policy_violation");
 }
 
 #[tokio::test]
@@ -71,26 +44,14 @@ async fn delegations_can_be_created_listed_and_revoked() {
     let token = world.token("a1").await;
     let delegate = |body: Value| world.post("/delegations").token(&token).json(&body).send();
     delegate(json!({"to": "a2"})).await.done();
-    delegate(json!({"to": "a3", "scope": "category:critical"}))
-        .await
-        .done();
-    delegate(json!({"to": "a1"}))
-        .await
-        .problem(409, "delegation_cycle");
-    delegate(json!({"to": "a2", "scope": "some"}))
-        .await
-        .problem(400, "invalid_json");
+    delegate(json!({"to": "a3", "scope": "category:critical"})).await.done();
+    delegate(json!({"to": "a1"})).await.problem(409, "delegation_cycle");
+    delegate(json!({"to": "a2", "scope": "some"})).await.problem(400, "invalid_json");
     for (body, expected) in [
-        (
-            json!({"to": "a2", "odd": 1}),
-            "`odd`: unknown field; the known ones are `scope`, `to`, `signature`",
-        ),
+        (json!({"to": "a2", "odd": 1}), "`odd`: unknown field; the known ones are `scope`, `to`, `signature`"),
         (json!({"to": 5}), "`to`: expected"),
         (json!({}), "`body`: missing field `to`"),
-        (
-            json!({"to": "a2", "signature": 5}),
-            "`signature`: a string is expected",
-        ),
+        (json!({"to": "a2", "signature": 5}), "`signature`: a string is expected"),
     ] {
         let detail = delegate(body).await.problem(400, "invalid_json");
         assert!(detail.contains(expected), "{detail}");
@@ -102,41 +63,25 @@ async fn delegations_can_be_created_listed_and_revoked() {
     let rest = world.read(&format!("/delegations?cursor={cursor}")).await;
     let scopes = [&list, &rest].map(|part| part["delegations"][0]["scope"].clone());
     assert_eq!(scopes, ["all", "category:critical"]);
-    assert_eq!(
-        world.read("/delegations?from=a2").await["delegations"],
-        json!([])
-    );
+    assert_eq!(world.read("/delegations?from=a2").await["delegations"], json!([]));
 
     let proposal = world.propose().await;
     world.cast(2, &proposal, "against").await;
     let results = world.read(&format!("/proposals/{proposal}/results")).await;
     assert_eq!(results["results"]["breakdown"]["against"], 2);
     assert_eq!(results["results"]["delegated"], 1);
-    let electors = world
-        .read(&format!("/proposals/{proposal}/electorate?limit=1"))
-        .await;
+    let electors = world.read(&format!("/proposals/{proposal}/electorate?limit=1")).await;
     assert_eq!(
         electors["electors"][0],
         json!({"agent_id": "a1", "power": 1, "status": "active", "credits": 100, "delegate": "a2"})
     );
     assert!(electors["next_cursor"].is_string());
-    let one = world
-        .read(&format!("/proposals/{proposal}/electorate?agent=a1"))
-        .await;
+    let one = world.read(&format!("/proposals/{proposal}/electorate?agent=a1")).await;
     assert_eq!(one["electors"], json!([electors["electors"][0]]));
 
-    let revoke = world
-        .delete("/delegations")
-        .token(&token)
-        .json(&json!({"scope": "all"}));
+    let revoke = world.delete("/delegations").token(&token).json(&json!({"scope": "all"}));
     revoke.send().await.done();
-    assert_eq!(
-        world.read("/delegations").await["delegations"]
-            .as_array()
-            .unwrap()
-            .len(),
-        1
-    );
+    assert_eq!(world.read("/delegations").await["delegations"].as_array().unwrap().len(), 1);
 }
 
 #[tokio::test]
@@ -150,61 +95,32 @@ async fn a_decision_can_be_appealed() {
     world.get(&path).send().await.problem(404, "not_found");
     let token = world.token("a1").await;
     let grounds = json!({"grounds": "unheard"});
-    let appealed = world
-        .post(&path)
-        .token(&token)
-        .json(&grounds)
-        .send()
-        .await
-        .ok(200);
-    assert_eq!(
-        appealed,
-        json!({"proposal_id": proposal, "status": "appealed"})
-    );
+    let appealed = world.post(&path).token(&token).json(&grounds).send().await.ok(200);
+    assert_eq!(appealed, json!({"proposal_id": proposal, "status": "appealed"}));
     let twice = world.post(&path).token(&token).json(&grounds).send().await;
     twice.problem(409, "already_appealed");
     let named = json!({"grounds": "x", "proposal": proposal});
-    world
-        .admin(&path, &named)
-        .await
-        .problem(422, "invalid_field");
+    world.admin(&path, &named).await.problem(422, "invalid_field");
 
     let of = |what: &str| format!("/appeals/{proposal}/{what}");
-    world
-        .admin(&of("review"), &json!({"findings": "true"}))
-        .await
-        .done();
-    world
-        .admin(&of("hearing"), &json!({"minutes": "heard"}))
-        .await
-        .done();
+    world.admin(&of("review"), &json!({"findings": "true"})).await.done();
+    world.admin(&of("hearing"), &json!({"minutes": "heard"})).await.done();
     let revote = json!({"revote": true, "reason": "they were not heard"});
     let reply = world.admin(&of("decision"), &revote).await.ok(200);
     assert_eq!(reply["status"], "voting");
     let appeal = world.read(&path).await;
     assert_eq!(appeal["appellants"][0]["grounds"], "unheard");
     assert_eq!(appeal["decision"]["revote"], true);
-    assert_eq!(
-        world.read(&format!("/proposals/{proposal}")).await["round"],
-        2
-    );
+    assert_eq!(world.read(&format!("/proposals/{proposal}")).await["round"], 2);
 }
 
 #[tokio::test]
 async fn acts_need_a_signature_in_clusters_with_a_committee() {
     let world = ApiWorld::with_committee(4, 2).await;
-    let act = Ordered::Act(Act::Delegate(acts::Delegate {
-        scope: DelegationScope::All,
-        to: id(2),
-    }));
+    let act = Ordered::Act(Act::Delegate(acts::Delegate { scope: DelegationScope::All, to: id(2) }));
     let token = world.token("a1").await;
     let body = json!({"to": "a2", "scope": "all"});
-    let unsigned = world
-        .post("/delegations")
-        .token(&token)
-        .json(&body)
-        .send()
-        .await;
+    let unsigned = world.post("/delegations").token(&token).json(&body).send().await;
     unsigned.problem(401, "signature_required");
     let mut signed = body.clone();
     signed["signature"] = sign_command(1, &world.order("a1", &act)).into();
@@ -212,23 +128,15 @@ async fn acts_need_a_signature_in_clusters_with_a_committee() {
     let altered = world.post("/delegations").json(&other).send().await;
     altered.problem(422, "statement_mismatch");
     world.post("/delegations").json(&signed).send().await.done();
-    assert_eq!(
-        world.read("/delegations").await["delegations"][0]["to"],
-        "a2"
-    );
+    assert_eq!(world.read("/delegations").await["delegations"][0]["to"], "a2");
 }
 
 #[tokio::test]
 async fn results_show_how_ranked_options_were_counted() {
     let world = ApiWorld::with_agents(3).await;
-    let extra =
-        json!({"method": "ranked_choice", "options": ["tea", "coffee", "water"], "open": true});
+    let extra = json!({"method": "ranked_choice", "options": ["tea", "coffee", "water"], "open": true});
     let proposal = world.propose_with(extra).await;
-    for (n, ranking) in [
-        (1, json!(["tea", "water"])),
-        (2, json!(["coffee"])),
-        (3, json!(["water", "tea"])),
-    ] {
+    for (n, ranking) in [(1, json!(["tea", "water"])), (2, json!(["coffee"])), (3, json!(["water", "tea"]))] {
         let mut claims = world.vote(n, &proposal, "for").await;
         claims.said = BallotAnswer::Ranking(serde_json::from_value(ranking.clone()).unwrap());
         let mut body = ballot(n, &claims);
@@ -238,16 +146,10 @@ async fn results_show_how_ranked_options_were_counted() {
     }
     let results = world.read(&format!("/proposals/{proposal}/results")).await;
     let full = &results["full_result"];
-    assert!(
-        full["count"]["rounds"].as_array().unwrap().len() > 1,
-        "{results}"
-    );
+    assert!(full["count"]["rounds"].as_array().unwrap().len() > 1, "{results}");
     assert_eq!(full["rules"]["options"][0]["id"], "coffee");
     let decided = world.read(&format!("/proposals/{proposal}")).await;
-    assert_eq!(
-        (&decided["outcome"], &decided["winner"]),
-        (&json!("approved"), &results["winner"])
-    );
+    assert_eq!((&decided["outcome"], &decided["winner"]), (&json!("approved"), &results["winner"]));
 }
 
 #[tokio::test]
@@ -265,35 +167,22 @@ async fn analyses_show_participation_and_agreement() {
         // Wait until after the deadline and the grace period for late ballots.
         for _ in 0..2 {
             world.node.advance(700_000_000);
-            world.node.apply(Entry {
-                principal: Principal::System,
-                request: None,
-                command: Command::Tick,
-            });
+            world.node.apply(Entry { principal: Principal::System, request: None, command: Command::Tick });
         }
     }
     let analysis = async |what: &str| world.read(&format!("/analysis/{what}")).await;
     let all = analysis("participation").await;
-    assert_eq!(
-        all["all"],
-        json!({"asked": 16, "answered": 15, "share": 0.9375})
-    );
+    assert_eq!(all["all"], json!({"asked": 16, "answered": 15, "share": 0.9375}));
     assert_eq!(all["agents"][3]["answered"], 3);
     let first = analysis("participation?limit=3").await;
     assert_eq!(first["agents"].as_array().unwrap().len(), 3);
-    let next = format!(
-        "participation?cursor={}",
-        first["next_cursor"].as_str().unwrap()
-    );
+    let next = format!("participation?cursor={}", first["next_cursor"].as_str().unwrap());
     let next = world.read(&format!("/analysis/{next}")).await;
     assert_eq!(next["agents"][0]["agent_id"], "a4");
 
     let agreement = analysis("agreement?min_answers=1").await;
     assert_eq!(agreement["agents"], json!(["a1", "a2", "a3", "a4"]));
-    assert_eq!(
-        agreement["rows"][0]["agreement"],
-        json!([1, 1, 0.25, 0.333333333])
-    );
+    assert_eq!(agreement["rows"][0]["agreement"], json!([1, 1, 0.25, 0.333333333]));
     let clusters = analysis("clusters?min_answers=1").await;
     assert_eq!(clusters["clusters"], json!([["a1", "a2"], ["a3", "a4"]]));
     let blocs = analysis("blocs?min_answers=3&threshold=0.9").await;
@@ -303,10 +192,7 @@ async fn analyses_show_participation_and_agreement() {
     assert_eq!(analysis("health").await["active"], 4);
     assert!(analysis("timeliness").await["all"]["answers"].is_number());
     let summary = analysis("summary?min_answers=1").await;
-    assert!(
-        summary["text"].as_str().unwrap().contains("turnout"),
-        "{summary}"
-    );
+    assert!(summary["text"].as_str().unwrap().contains("turnout"), "{summary}");
 
     // If there are more voters than may be compared, a random sample is used and described.
     assert!(clusters["sample"].is_null() && summary["clusters"]["sample"].is_null());
@@ -340,16 +226,11 @@ async fn analyses_show_participation_and_agreement() {
 #[tokio::test]
 async fn the_electorate_says_why_an_agent_may_not_vote() {
     let world = ApiWorld::with_agents(2).await;
-    let proposal = world
-        .propose_with(json!({"open": true, "electorate": ["a1"]}))
-        .await;
+    let proposal = world.propose_with(json!({"open": true, "electorate": ["a1"]})).await;
     let asked = |agent: &str| format!("/proposals/{proposal}/electorate?agent={agent}");
     let answer = world.get(&asked("a2")).send().await;
     let answer = answer.problem(403, "not_eligible");
-    assert!(
-        answer.contains("the proposal names its electors"),
-        "{answer}"
-    );
+    assert!(answer.contains("the proposal names its electors"), "{answer}");
     let unknown = world.get(&asked("a9")).send().await;
     unknown.problem(404, "unknown_agent");
     let wrong = world.get(&asked("a%20b")).send().await;

@@ -62,12 +62,7 @@ impl ValidVote {
 
     /// The vote with one part of the compact JWS changed.
     fn with_part(&self, part: usize, alter: impl FnOnce(&str) -> String) -> Vec<u8> {
-        let mut parts: Vec<String> = self.vote["signature"]
-            .as_str()
-            .unwrap()
-            .split('.')
-            .map(str::to_owned)
-            .collect();
+        let mut parts: Vec<String> = self.vote["signature"].as_str().unwrap().split('.').map(str::to_owned).collect();
         parts[part] = alter(&parts[part]);
         self.with_signature(parts.join("."))
     }
@@ -95,25 +90,13 @@ fn and(object: &str, member: &str) -> String {
 
 /// Votes with an invalid request body.
 fn bad_bodies(good: &ValidVote) -> Vec<InvalidBody> {
-    let bad = |what, body: Vec<u8>| InvalidBody {
-        what,
-        status: 400,
-        code: "invalid_json",
-        body,
-    };
+    let bad = |what, body: Vec<u8>| InvalidBody { what, status: 400, code: "invalid_json", body };
     let text = good.text();
     let not_utf8 = [&text.as_bytes()[..text.len() - 2], b"\xff\"}"].concat();
     vec![
-        InvalidBody {
-            status: 413,
-            code: "body_too_large",
-            ..bad("oversized", padded(&text, 512 << 10).into())
-        },
+        InvalidBody { status: 413, code: "body_too_large", ..bad("oversized", padded(&text, 512 << 10).into()) },
         bad("deeply nested", nested(20_000).into()),
-        bad(
-            "deeply nested field",
-            and(&text, &format!("\"x\":{}", nested(20))).into(),
-        ),
+        bad("deeply nested field", and(&text, &format!("\"x\":{}", nested(20))).into()),
         bad("duplicate key", and(&text, "\"vote\":\"for\"").into()),
         bad("unknown field", and(&text, "\"admin\":true").into()),
         bad("confidence as text", good.with("confidence", json!("0.9"))),
@@ -129,101 +112,38 @@ fn bad_bodies(good: &ValidVote) -> Vec<InvalidBody> {
 
 /// Votes with a malformed signature.
 fn bad_statements(good: &ValidVote) -> Vec<InvalidBody> {
-    let bad = |what, body: Vec<u8>| InvalidBody {
-        what,
-        status: 401,
-        code: "bad_signature",
-        body,
-    };
+    let bad = |what, body: Vec<u8>| InvalidBody { what, status: 401, code: "bad_signature", body };
     let (header, payload) = (good.header(), good.payload());
     let with_header = |header: String| good.with_signature(signed(header, &payload));
     let with_payload = |payload: String| good.with_signature(signed(&header, payload));
     let embedded = format!("\"jwk\":{}", jwk(1));
-    let unsigned = format!(
-        "{}.{}.",
-        b64(header.replace("EdDSA", "none")),
-        b64(&payload)
-    );
+    let unsigned = format!("{}.{}.", b64(header.replace("EdDSA", "none")), b64(&payload));
     vec![
-        bad(
-            "oversized statement",
-            with_payload(padded(&payload, 8 << 10)),
-        ),
-        bad(
-            "deeply nested header",
-            with_header(and(&header, &format!("\"x\":{}", nested(20)))),
-        ),
-        bad(
-            "deeply nested payload",
-            with_payload(and(&payload, &format!("\"x\":{}", nested(20)))),
-        ),
-        bad(
-            "duplicate key in header",
-            with_header(and(&header, "\"alg\":\"EdDSA\"")),
-        ),
-        bad(
-            "duplicate key in payload",
-            with_payload(and(&payload, "\"round\":1")),
-        ),
-        bad(
-            "unknown field in header",
-            with_header(and(&header, "\"x\":1")),
-        ),
-        bad(
-            "unknown field in payload",
-            with_payload(and(&payload, "\"x\":1")),
-        ),
-        bad(
-            "wrong type in header",
-            with_header(header.replace("\"EdDSA\"", "1")),
-        ),
-        bad(
-            "wrong type in payload",
-            with_payload(payload.replace("\"round\":1", "\"round\":\"1\"")),
-        ),
+        bad("oversized statement", with_payload(padded(&payload, 8 << 10))),
+        bad("deeply nested header", with_header(and(&header, &format!("\"x\":{}", nested(20))))),
+        bad("deeply nested payload", with_payload(and(&payload, &format!("\"x\":{}", nested(20))))),
+        bad("duplicate key in header", with_header(and(&header, "\"alg\":\"EdDSA\""))),
+        bad("duplicate key in payload", with_payload(and(&payload, "\"round\":1"))),
+        bad("unknown field in header", with_header(and(&header, "\"x\":1"))),
+        bad("unknown field in payload", with_payload(and(&payload, "\"x\":1"))),
+        bad("wrong type in header", with_header(header.replace("\"EdDSA\"", "1"))),
+        bad("wrong type in payload", with_payload(payload.replace("\"round\":1", "\"round\":\"1\""))),
         bad("array for header", with_header(as_array(&header))),
         bad("array for payload", with_payload(as_array(&payload))),
-        bad(
-            "invalid UTF-8 in header",
-            good.with_signature(signed(b"{\"\xff\"}", &payload)),
-        ),
-        bad(
-            "invalid UTF-8 in payload",
-            good.with_signature(signed(&header, b"{\"\xff\"}")),
-        ),
-        bad(
-            "padded base64 of header",
-            good.with_part(0, |part| format!("{part}=")),
-        ),
-        bad(
-            "padded base64 of payload",
-            good.with_part(1, |part| format!("{part}=")),
-        ),
-        bad(
-            "bad base64 of header",
-            good.with_part(0, |part| format!("!{}", &part[1..])),
-        ),
-        bad(
-            "bad base64 of payload",
-            good.with_part(1, |part| format!("+{}", &part[1..])),
-        ),
-        bad(
-            "bad base64 of signature",
-            good.with_part(2, |part| format!("/{}", &part[1..])),
-        ),
+        bad("invalid UTF-8 in header", good.with_signature(signed(b"{\"\xff\"}", &payload))),
+        bad("invalid UTF-8 in payload", good.with_signature(signed(&header, b"{\"\xff\"}"))),
+        bad("padded base64 of header", good.with_part(0, |part| format!("{part}="))),
+        bad("padded base64 of payload", good.with_part(1, |part| format!("{part}="))),
+        bad("bad base64 of header", good.with_part(0, |part| format!("!{}", &part[1..]))),
+        bad("bad base64 of payload", good.with_part(1, |part| format!("+{}", &part[1..]))),
+        bad("bad base64 of signature", good.with_part(2, |part| format!("/{}", &part[1..]))),
         bad("another alg", with_header(header.replace("EdDSA", "ES256"))),
-        bad(
-            "a symmetric alg",
-            with_header(header.replace("EdDSA", "HS256")),
-        ),
+        bad("a symmetric alg", with_header(header.replace("EdDSA", "HS256"))),
         bad("alg none", with_header(header.replace("EdDSA", "none"))),
         bad("alg none without signature", good.with_signature(unsigned)),
         bad("crit", with_header(and(&header, "\"crit\":[\"exp\"]"))),
         bad("an embedded key", with_header(and(&header, &embedded))),
-        bad(
-            "wrong typ",
-            with_header(header.replace("aegis-vote", "aegis-command")),
-        ),
+        bad("wrong typ", with_header(header.replace("aegis-vote", "aegis-command"))),
         bad("another's key", {
             let mut vote = ballot(2, &good.claims);
             vote["vote"] = "for".into();
@@ -234,16 +154,9 @@ fn bad_statements(good: &ValidVote) -> Vec<InvalidBody> {
 
 /// Votes with a correct signature over wrong claims.
 fn bad_claims(good: &ValidVote, other: &ValidVote) -> Vec<InvalidBody> {
-    let bad = |what, status, code, body| InvalidBody {
-        what,
-        status,
-        code,
-        body,
-    };
+    let bad = |what, status, code, body| InvalidBody { what, status, code, body };
     let mismatch = |what, body| bad(what, 422, "statement_mismatch", body);
-    let extreme = good
-        .text()
-        .replace("\"confidence\":0.9", "\"confidence\":1e-2147483648");
+    let extreme = good.text().replace("\"confidence\":0.9", "\"confidence\":1e-2147483648");
     vec![
         mismatch("wrong audience", good.with_claims(|c| c.aud = Digest::ZERO)),
         mismatch(
@@ -256,30 +169,10 @@ fn bad_claims(good: &ValidVote, other: &ValidVote) -> Vec<InvalidBody> {
         ),
         mismatch("another round", good.with_claims(|c| c.round = 2)),
         mismatch("another choice", good.with("vote", json!("against"))),
-        bad(
-            "expired",
-            401,
-            "expired_statement",
-            good.with_claims(|c| c.exp = Some(c.iat - 120)),
-        ),
-        bad(
-            "signed in the future",
-            401,
-            "expired_statement",
-            good.with_claims(|c| c.iat += 120),
-        ),
-        bad(
-            "by nobody",
-            403,
-            "unknown_voter",
-            good.with_claims(|c| c.sub = "mallory".into()),
-        ),
-        bad(
-            "an extreme number",
-            422,
-            "statement_mismatch",
-            extreme.into(),
-        ),
+        bad("expired", 401, "expired_statement", good.with_claims(|c| c.exp = Some(c.iat - 120))),
+        bad("signed in the future", 401, "expired_statement", good.with_claims(|c| c.iat += 120)),
+        bad("by nobody", 403, "unknown_voter", good.with_claims(|c| c.sub = "mallory".into())),
+        bad("an extreme number", 422, "statement_mismatch", extreme.into()),
     ]
 }
 
@@ -287,41 +180,21 @@ fn bad_claims(good: &ValidVote, other: &ValidVote) -> Vec<InvalidBody> {
 async fn invalid_votes_are_refused_and_not_counted() {
     let world = ApiWorld::with_agents(3).await;
     let proposal = world.propose().await;
-    let other = world
-        .propose_with(json!({"open": true, "title": "Another"}))
-        .await;
+    let other = world.propose_with(json!({"open": true, "title": "Another"})).await;
     let good = ValidVote::new(&world, &proposal).await;
     let other = ValidVote::new(&world, &other).await;
-    for InvalidBody {
-        what,
-        status,
-        code,
-        body,
-    } in bad_bodies(&good)
-    {
+    for InvalidBody { what, status, code, body } in bad_bodies(&good) {
         let detail = world.refuses(body, status, code).await;
         assert!(!detail.is_empty(), "{what}");
     }
-    let signed = bad_statements(&good)
-        .into_iter()
-        .chain(bad_claims(&good, &other));
-    for InvalidBody {
-        what,
-        status,
-        code,
-        body,
-    } in signed
-    {
+    let signed = bad_statements(&good).into_iter().chain(bad_claims(&good, &other));
+    for InvalidBody { what, status, code, body } in signed {
         world.refuses(body.clone(), status, code).await;
         // In a batch, only this vote is refused, with the same code.
         let batch = [b"{\"votes\":[", body.as_slice(), b"]}"].concat();
         let reply = world.post("/votes/batch").text(batch).send().await.ok(200);
         let result = &reply["results"][0];
-        assert_eq!(
-            (&result["status"], &result["code"]),
-            (&json!(status), &json!(code)),
-            "{what}: {result}"
-        );
+        assert_eq!((&result["status"], &result["code"]), (&json!(status), &json!(code)), "{what}: {result}");
     }
     for proposal in ["prop_1", "prop_2"] {
         let votes = &world.read(&format!("/proposals/{proposal}")).await["votes"];
@@ -329,12 +202,7 @@ async fn invalid_votes_are_refused_and_not_counted() {
     }
     // The unchanged vote is valid, and is counted only once if it is repeated.
     for status in [201, 200] {
-        world
-            .post("/votes")
-            .json(&good.vote)
-            .send()
-            .await
-            .ok(status);
+        world.post("/votes").json(&good.vote).send().await.ok(status);
     }
     assert_eq!(world.read("/proposals/prop_1").await["votes"]["total"], 1);
 }
@@ -352,16 +220,8 @@ async fn invalid_batches_are_refused_and_not_counted() {
         (400, "invalid_json", format!("[{text}]")),
         (400, "invalid_json", format!("[[{text}]]")),
         (400, "invalid_json", format!("{{\"votes\":{text}}}")),
-        (
-            400,
-            "invalid_json",
-            format!("{{\"votes\":[{text}],\"votes\":[{text}]}}"),
-        ),
-        (
-            400,
-            "invalid_json",
-            format!("{{\"votes\":[{text}],\"force\":true}}"),
-        ),
+        (400, "invalid_json", format!("{{\"votes\":[{text}],\"votes\":[{text}]}}")),
+        (400, "invalid_json", format!("{{\"votes\":[{text}],\"force\":true}}")),
         (422, "invalid_field", "{\"votes\":[]}".to_owned()),
     ] {
         let reply = world.post("/votes/batch").text(batch).send().await;

@@ -72,16 +72,8 @@ async fn members_of_the_wrong_type_are_refused() {
     ] {
         let mut body = body.clone();
         body[field] = value.clone();
-        let detail = world
-            .post("/votes")
-            .json(&body)
-            .send()
-            .await
-            .problem(400, "invalid_json");
-        assert!(
-            detail.contains(&format!("/{field}")),
-            "{field} {value}: {detail}"
-        );
+        let detail = world.post("/votes").json(&body).send().await.problem(400, "invalid_json");
+        assert!(detail.contains(&format!("/{field}")), "{field} {value}: {detail}");
     }
     // Generated clients write null for fields that are left out.
     let mut nothing = body.clone();
@@ -89,48 +81,20 @@ async fn members_of_the_wrong_type_are_refused() {
         nothing[field] = json!(null);
     }
     world.post("/votes").json(&nothing).send().await.ok(201);
-    let unsigned = world
-        .post("/votes")
-        .json(&json!({"vote": "for"}))
-        .send()
-        .await;
-    assert!(
-        unsigned
-            .problem(400, "invalid_json")
-            .contains("`signature`")
-    );
+    let unsigned = world.post("/votes").json(&json!({"vote": "for"})).send().await;
+    assert!(unsigned.problem(400, "invalid_json").contains("`signature`"));
 }
 
 #[tokio::test]
 async fn bodies_need_the_content_type_json() {
     let world = ApiWorld::with_agents(1).await;
     for path in TAKES_JSON {
-        world
-            .post(path)
-            .token(ADMIN)
-            .raw("{}")
-            .send()
-            .await
-            .problem(415, "unsupported_media_type");
-        let request = world
-            .post(path)
-            .token(ADMIN)
-            .header("content-type", "text/plain");
-        request
-            .raw("{}")
-            .send()
-            .await
-            .problem(415, "unsupported_media_type");
+        world.post(path).token(ADMIN).raw("{}").send().await.problem(415, "unsupported_media_type");
+        let request = world.post(path).token(ADMIN).header("content-type", "text/plain");
+        request.raw("{}").send().await.problem(415, "unsupported_media_type");
     }
-    for content_type in [
-        "application/json; charset=utf-8",
-        "Application/JSON",
-        "application/json;x=y",
-    ] {
-        let request = world
-            .post("/votes")
-            .header("content-type", content_type)
-            .raw("{}");
+    for content_type in ["application/json; charset=utf-8", "Application/JSON", "application/json;x=y"] {
+        let request = world.post("/votes").header("content-type", content_type).raw("{}");
         request.send().await.problem(400, "invalid_json");
     }
 }
@@ -147,21 +111,10 @@ async fn the_size_of_bodies_is_limited() {
     ] {
         let fits = format!("{{\"x\":\"{}\"}}", "x".repeat(max - 8));
         assert_eq!(fits.len(), max);
-        world
-            .post(path)
-            .token(ADMIN)
-            .text(fits)
-            .send()
-            .await
-            .problem(400, "invalid_json");
+        world.post(path).token(ADMIN).text(fits).send().await.problem(400, "invalid_json");
         for len in [max + 1, 2 * max] {
-            let detail = world
-                .post(path)
-                .token(ADMIN)
-                .text("x".repeat(len))
-                .send()
-                .await
-                .problem(413, "body_too_large");
+            let detail =
+                world.post(path).token(ADMIN).text("x".repeat(len)).send().await.problem(413, "body_too_large");
             assert!(detail.contains(&max.to_string()), "{detail}");
         }
     }
@@ -218,9 +171,7 @@ async fn unknown_routes_and_methods_are_refused() {
     ] {
         for method in ["PUT", "PATCH", "OPTIONS", "NONSENSE"] {
             let method = http::Method::from_bytes(method.as_bytes()).unwrap();
-            let reply = crate::support::client::TestRequest::new(world.address, method, path)
-                .send()
-                .await;
+            let reply = crate::support::client::TestRequest::new(world.address, method, path).send().await;
             reply.problem(405, "method_not_allowed");
             let mut allowed: Vec<_> = reply.header("allow").split(',').collect();
             allowed.sort_unstable();
@@ -229,10 +180,7 @@ async fn unknown_routes_and_methods_are_refused() {
     }
     // HEAD is GET without the body.
     let get = world.get("/genesis").send().await;
-    let head =
-        crate::support::client::TestRequest::new(world.address, http::Method::HEAD, "/genesis")
-            .send()
-            .await;
+    let head = crate::support::client::TestRequest::new(world.address, http::Method::HEAD, "/genesis").send().await;
     assert_eq!((head.status.as_u16(), head.body.len()), (200, 0));
     assert_eq!(head.header("content-length"), get.body.len().to_string());
 }
@@ -255,21 +203,9 @@ async fn invalid_query_parameters_are_refused() {
         world.get(path).send().await.problem(400, "invalid_query");
     }
     let many: Vec<_> = (0..20).map(|n| format!("p{n}=1")).collect();
-    world
-        .get(&format!("/status?{}", many.join("&")))
-        .send()
-        .await
-        .problem(400, "invalid_query");
-    world
-        .get("/proposals?consistency=stale")
-        .send()
-        .await
-        .ok(200);
-    world
-        .get("/proposals?consistency=linearizable")
-        .send()
-        .await
-        .ok(200);
+    world.get(&format!("/status?{}", many.join("&"))).send().await.problem(400, "invalid_query");
+    world.get("/proposals?consistency=stale").send().await.ok(200);
+    world.get("/proposals?consistency=linearizable").send().await.ok(200);
 }
 
 /// Hyper itself answers a malformed head, so the answer has none of the usual headers.
@@ -287,10 +223,7 @@ async fn malformed_http_is_refused() {
         b"POST /api/v1/consensus/votes HTTP/1.1\r\nhost: x\r\ntransfer-encoding: gzip\r\n\r\n",
     ] {
         let answer = raw(world.address, head).await;
-        assert!(
-            answer.starts_with("HTTP/1.1 400 Bad Request\r\n"),
-            "{answer}"
-        );
+        assert!(answer.starts_with("HTTP/1.1 400 Bad Request\r\n"), "{answer}");
         assert!(answer.contains("connection: close"), "{answer}");
         assert!(answer.ends_with("\r\n\r\n"), "{answer}");
         world.get("//livez").send().await.ok(200);

@@ -29,12 +29,7 @@ async fn closed(stream: &mut TcpStream) -> String {
 #[tokio::test]
 async fn slow_heads_time_out() {
     let world = ApiWorld::with_settings(|settings| settings.http.header_timeout = SHORT).await;
-    for begun in [
-        "",
-        "P",
-        "PRI * HTTP/2.0\r\n",
-        "GET /livez HTTP/1.1\r\nhost: x\r\n",
-    ] {
+    for begun in ["", "P", "PRI * HTTP/2.0\r\n", "GET /livez HTTP/1.1\r\nhost: x\r\n"] {
         let mut stream = TcpStream::connect(world.address).await.unwrap();
         stream.write_all(begun.as_bytes()).await.unwrap();
         let since = Instant::now();
@@ -60,10 +55,7 @@ async fn slow_heads_time_out() {
 async fn silent_http2_clients_are_disconnected() {
     let world = ApiWorld::with_settings(|settings| settings.http.header_timeout = SHORT).await;
     let mut stream = TcpStream::connect(world.address).await.unwrap();
-    stream
-        .write_all(b"PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n")
-        .await
-        .unwrap();
+    stream.write_all(b"PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n").await.unwrap();
     closed(&mut stream).await;
 }
 
@@ -71,19 +63,13 @@ async fn silent_http2_clients_are_disconnected() {
 async fn idle_connections_are_closed() {
     let world = ApiWorld::with_settings(|settings| settings.http.header_timeout = SHORT).await;
     let mut stream = TcpStream::connect(world.address).await.unwrap();
-    stream
-        .write_all(b"GET /livez HTTP/1.1\r\nhost: x\r\n\r\n")
-        .await
-        .unwrap();
+    stream.write_all(b"GET /livez HTTP/1.1\r\nhost: x\r\n\r\n").await.unwrap();
     let answer = closed(&mut stream).await;
     assert!(answer.starts_with("HTTP/1.1 200 "), "{answer}");
 }
 
 /// Opens an HTTP/2 connection. The task returns when it is closed.
-async fn http2(
-    world: &ApiWorld,
-    window_bytes: u32,
-) -> (SendRequest<Full<Bytes>>, JoinHandle<hyper::Result<()>>) {
+async fn http2(world: &ApiWorld, window_bytes: u32) -> (SendRequest<Full<Bytes>>, JoinHandle<hyper::Result<()>>) {
     let stream = TcpStream::connect(world.address).await.unwrap();
     let (sender, connection) = http2::Builder::new(TokioExecutor::new())
         .initial_stream_window_size(window_bytes)
@@ -96,9 +82,7 @@ async fn http2(
 const WINDOW_BYTES: u32 = 64 * 1024;
 
 fn livez() -> Request<Full<Bytes>> {
-    Request::get("http://x/livez")
-        .body(Full::default())
-        .unwrap()
+    Request::get("http://x/livez").body(Full::default()).unwrap()
 }
 
 /// An idle connection is closed even if it answers all pings.
@@ -114,10 +98,7 @@ async fn idle_http2_connections_are_closed() {
     assert_eq!(reply.status(), 200);
     reply.into_body().collect().await.unwrap();
     let ended = tokio::time::timeout(SOON, driver).await.unwrap().unwrap();
-    assert!(
-        ended.is_ok(),
-        "the server cut the connection instead of closing it in order: {ended:?}"
-    );
+    assert!(ended.is_ok(), "the server cut the connection instead of closing it in order: {ended:?}");
     assert!(sender.send_request(livez()).await.is_err());
     // A new connection is accepted again.
     world.get("//livez").send().await.ok(200);
@@ -244,10 +225,7 @@ async fn only_configured_origins_may_use_the_api() {
         settings.origins = vec!["https://example.org".parse().unwrap()];
     })
     .await;
-    for (origin, allowed) in [
-        ("https://example.org", Some("https://example.org")),
-        ("https://evil.example", None),
-    ] {
+    for (origin, allowed) in [("https://example.org", Some("https://example.org")), ("https://evil.example", None)] {
         let answer = world.get("/status").header("origin", origin).send().await;
         answer.ok(200);
         let found = answer.headers.get(ALLOW);
@@ -255,18 +233,13 @@ async fn only_configured_origins_may_use_the_api() {
         let asked = TestRequest::new(world.address, Method::OPTIONS, "/votes")
             .header("origin", origin)
             .header("access-control-request-method", "POST")
-            .header(
-                "access-control-request-headers",
-                "authorization,content-type",
-            )
+            .header("access-control-request-headers", "authorization,content-type")
             .send()
             .await;
         assert_eq!(asked.headers.contains_key(ALLOW), allowed.is_some());
     }
     let closed = ApiWorld::new().await;
-    let answer = closed
-        .get("/status")
-        .header("origin", "https://example.org");
+    let answer = closed.get("/status").header("origin", "https://example.org");
     assert!(!answer.send().await.headers.contains_key(ALLOW));
 }
 
@@ -275,9 +248,7 @@ async fn slow_bodies_time_out() {
     let world = ApiWorld::with_settings(|settings| settings.http.body_timeout = SHORT).await;
     let head = "POST /api/v1/consensus/votes HTTP/1.1\r\nhost: x\r\n\
         content-type: application/json\r\ncontent-length: 100\r\n\r\n{\"proposal";
-    let answer = tokio::time::timeout(SOON, raw(world.address, head.as_bytes()))
-        .await
-        .unwrap();
+    let answer = tokio::time::timeout(SOON, raw(world.address, head.as_bytes())).await.unwrap();
     assert!(answer.starts_with("HTTP/1.1 408 "), "{answer}");
     assert!(answer.contains("request_timeout"), "{answer}");
 }
@@ -298,15 +269,9 @@ async fn incomplete_bodies_are_discarded() {
 async fn large_heads_are_refused() {
     let world = ApiWorld::new().await;
     for head in [
-        format!(
-            "GET /livez HTTP/1.1\r\nhost: x\r\nx: {}\r\n\r\n",
-            "x".repeat(20_000)
-        ),
+        format!("GET /livez HTTP/1.1\r\nhost: x\r\nx: {}\r\n\r\n", "x".repeat(20_000)),
         format!("GET /{} HTTP/1.1\r\nhost: x\r\n\r\n", "x".repeat(20_000)),
-        format!(
-            "GET /livez HTTP/1.1\r\nhost: x\r\n{}\r\n",
-            "x: y\r\n".repeat(100)
-        ),
+        format!("GET /livez HTTP/1.1\r\nhost: x\r\n{}\r\n", "x: y\r\n".repeat(100)),
     ] {
         let answer = raw(world.address, head.as_bytes()).await;
         let expected = "HTTP/1.1 431 Request Header Fields Too Large\r\n";
@@ -314,15 +279,8 @@ async fn large_heads_are_refused() {
         assert!(answer.ends_with("\r\n\r\n"), "{answer}");
         world.get("//livez").send().await.ok(200);
     }
-    let fits = format!(
-        "GET /livez HTTP/1.1\r\nhost: x\r\nconnection: close\r\nx: {}\r\n\r\n",
-        "x".repeat(8_000)
-    );
-    assert!(
-        raw(world.address, fits.as_bytes())
-            .await
-            .starts_with("HTTP/1.1 200 ")
-    );
+    let fits = format!("GET /livez HTTP/1.1\r\nhost: x\r\nconnection: close\r\nx: {}\r\n\r\n", "x".repeat(8_000));
+    assert!(raw(world.address, fits.as_bytes()).await.starts_with("HTTP/1.1 200 "));
 }
 
 #[tokio::test]
@@ -331,10 +289,7 @@ async fn connections_over_the_limit_get_an_error() {
     let mut kept = Vec::new();
     for _ in 0..2 {
         let mut stream = TcpStream::connect(world.address).await.unwrap();
-        stream
-            .write_all(b"GET /livez HTTP/1.1\r\nhost: x\r\n\r\n")
-            .await
-            .unwrap();
+        stream.write_all(b"GET /livez HTTP/1.1\r\nhost: x\r\n\r\n").await.unwrap();
         let mut begun = [0; 15];
         stream.read_exact(&mut begun).await.unwrap();
         assert_eq!(&begun, b"HTTP/1.1 200 OK");
@@ -364,10 +319,7 @@ async fn connections_over_the_limit_get_an_error() {
     let served = async {
         loop {
             let request = b"GET /livez HTTP/1.1\r\nhost: x\r\nconnection: close\r\n\r\n";
-            if raw(world.address, request)
-                .await
-                .starts_with("HTTP/1.1 200 ")
-            {
+            if raw(world.address, request).await.starts_with("HTTP/1.1 200 ") {
                 return;
             }
         }
@@ -407,11 +359,8 @@ async fn a_client_that_does_not_read_is_disconnected() {
             principal: aegis_ledger::Principal::Administrator,
             request: None,
             command: aegis_ledger::Command::Propose {
-                document: aegis_crypto::canonicalize(
-                    &document(json!({"content": {"text": text}})).to_string(),
-                    16,
-                )
-                .unwrap(),
+                document: aegis_crypto::canonicalize(&document(json!({"content": {"text": text}})).to_string(), 16)
+                    .unwrap(),
                 signature: None,
             },
         });
@@ -468,10 +417,7 @@ async fn a_stopping_node_answers_requests_in_progress() {
     let mut idle = TcpStream::connect(world.address).await.unwrap();
 
     let under_way = {
-        let ask = world
-            .post("/proposals")
-            .token(ADMIN)
-            .json(&document(json!({})));
+        let ask = world.post("/proposals").token(ADMIN).json(&document(json!({})));
         tokio::spawn(ask.send())
     };
     while world.node.submitted.load(Ordering::SeqCst) == 0 {
@@ -490,10 +436,7 @@ async fn a_stopping_node_answers_requests_in_progress() {
     let reply = under_way.await.unwrap();
     reply.ok(201);
     assert_eq!(reply.header("connection"), "close");
-    tokio::time::timeout(SOON, &mut world.served)
-        .await
-        .unwrap()
-        .unwrap();
+    tokio::time::timeout(SOON, &mut world.served).await.unwrap().unwrap();
 }
 
 #[tokio::test]
@@ -517,9 +460,6 @@ async fn a_stopping_node_cuts_requests_after_a_timeout() {
         tokio::task::yield_now().await;
     }
     world.stop.cancel();
-    tokio::time::timeout(SOON, &mut world.served)
-        .await
-        .unwrap()
-        .unwrap();
+    tokio::time::timeout(SOON, &mut world.served).await.unwrap().unwrap();
     assert_eq!(closed(&mut stream).await, "");
 }

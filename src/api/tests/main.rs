@@ -1,11 +1,6 @@
 //! Tests the API through real connections, with a real ledger in memory.
 
-#![allow(
-    clippy::unwrap_used,
-    clippy::panic,
-    clippy::type_complexity,
-    unreachable_pub
-)]
+#![allow(clippy::unwrap_used, clippy::panic, clippy::type_complexity, unreachable_pub)]
 
 mod agents;
 mod approval_rules;

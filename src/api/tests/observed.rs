@@ -39,10 +39,7 @@ impl MemoryLog {
 async fn every_request_except_probes_is_logged() {
     let log = MemoryLog::default();
     let writer = log.clone();
-    let subscriber = tracing_subscriber::fmt()
-        .json()
-        .with_writer(move || writer.clone())
-        .finish();
+    let subscriber = tracing_subscriber::fmt().json().with_writer(move || writer.clone()).finish();
     let _guard = tracing::subscriber::set_default(subscriber);
     let world = ApiWorld::with_agents(2).await;
     let proposal = world.propose().await;
@@ -112,10 +109,7 @@ async fn requests_and_refusals_are_counted() {
         r#"aegis_http_request_duration_seconds_count{method="POST",route="/votes/batch"}"#,
         r#"aegis_refusals_total{code="bad_signature"}"#,
     ] {
-        assert!(
-            value(&after, series) > value(&before, series),
-            "{series}: {after}"
-        );
+        assert!(value(&after, series) > value(&before, series), "{series}: {after}");
     }
     assert!(value(&after, r#"aegis_connections{listener="api"}"#) >= 1.0);
     assert!(value(&after, "aegis_http_requests_in_flight") >= 1.0);
@@ -128,11 +122,8 @@ async fn promtool_accepts_the_served_metrics() {
     let world = ApiWorld::new().await;
     world.get("/status").send().await.ok(200);
     let served = world.get("//metrics").send().await;
-    let Ok(mut child) = Command::new("promtool")
-        .args(["check", "metrics"])
-        .stdin(Stdio::piped())
-        .stderr(Stdio::piped())
-        .spawn()
+    let Ok(mut child) =
+        Command::new("promtool").args(["check", "metrics"]).stdin(Stdio::piped()).stderr(Stdio::piped()).spawn()
     else {
         return;
     };

@@ -23,11 +23,7 @@ async fn world() -> ApiWorld {
         proof: sign(3),
         ..world.attested(3)
     };
-    let plain = Registration {
-        attestation: None,
-        proof: None,
-        ..world.attested(4)
-    };
+    let plain = Registration { attestation: None, proof: None, ..world.attested(4) };
     world.register_all(vec![oracle, plain]);
     world
 }
@@ -42,12 +38,7 @@ struct TestOrder {
 
 impl TestOrder {
     fn step(proposal: ProposalNo, step: Step, path: &'static str) -> Self {
-        Self {
-            method: Method::POST,
-            path,
-            body: json!({}),
-            ordered: Ordered::Step { proposal, step },
-        }
+        Self { method: Method::POST, path, body: json!({}), ordered: Ordered::Step { proposal, step } }
     }
 
     fn removal() -> Self {
@@ -64,10 +55,7 @@ impl TestOrder {
             method: Method::POST,
             path: "/agents/a4/keys",
             body: json!({"public_key": jwk(40)}),
-            ordered: Ordered::ReplaceKey {
-                agent: id(4),
-                key: secret(40).public().into(),
-            },
+            ordered: Ordered::ReplaceKey { agent: id(4), key: secret(40).public().into() },
         }
     }
 
@@ -111,11 +99,7 @@ impl TestOrder {
     /// Sends the request with a token instead of the signature.
     async fn unsigned(&self, world: &ApiWorld, token: &str) -> ServerReply {
         let ask = self.ask(world).token(token);
-        if self.body == json!({}) {
-            ask.send().await
-        } else {
-            ask.json(&self.body).send().await
-        }
+        if self.body == json!({}) { ask.send().await } else { ask.json(&self.body).send().await }
     }
 }
 
@@ -149,27 +133,14 @@ async fn a_token_alone_does_not_authorise_an_order() {
             assert!(!detail.contains("  "), "{detail}");
         }
     }
-    assert_eq!(
-        world.node.index(),
-        index,
-        "an unsigned command was written to the log"
-    );
+    assert_eq!(world.node.index(), index, "an unsigned command was written to the log");
 }
 
 #[tokio::test]
 async fn a_signed_statement_authorises_an_order() {
     let world = world().await;
     world.propose_with(json!({})).await;
-    let [
-        review,
-        open,
-        tally,
-        cancel,
-        execute,
-        remove,
-        replace,
-        report,
-    ] = all();
+    let [review, open, tally, cancel, execute, remove, replace, report] = all();
     let status = |reply: ServerReply| reply.ok(200)["status"].clone();
     let administrator = ("administrator", ADMINISTRATOR);
     let (sub, key) = administrator;
@@ -196,12 +167,9 @@ async fn a_signed_statement_authorises_an_order() {
         .iter()
         .map(|entry| format!("{} {}", entry["principal"], entry["kind"]))
         .collect();
-    for expected in [
-        r#""administrator" "cancel""#,
-        r#""registrar" "remove_agent""#,
-        r#""a3" "report""#,
-        r#""a4" "replace_key""#,
-    ] {
+    for expected in
+        [r#""administrator" "cancel""#, r#""registrar" "remove_agent""#, r#""a3" "report""#, r#""a4" "replace_key""#]
+    {
         assert!(entries.iter().any(|entry| entry == expected), "{entries:?}");
     }
 }
@@ -275,9 +243,7 @@ async fn invalid_orders_are_refused_before_the_log() {
         for (status, code, alter) in cases {
             let mut claims = world.order("administrator", &given.ordered);
             alter(&mut claims);
-            let reply = given
-                .send(&world, &sign_command(ADMINISTRATOR, &claims))
-                .await;
+            let reply = given.send(&world, &sign_command(ADMINISTRATOR, &claims)).await;
             reply.problem(status, code);
         }
         for stranger in [1, REGISTRAR, VALIDATOR] {
@@ -361,9 +327,7 @@ async fn orders_by_the_wrong_signer_are_refused() {
         let ask = remove.ask(&world).token(&token);
         ask.json(&json!({"signature": signature})).send()
     };
-    send(token.clone(), "registrar", REGISTRAR)
-        .await
-        .problem(403, "forbidden");
+    send(token.clone(), "registrar", REGISTRAR).await.problem(403, "forbidden");
     assert_eq!(send(token, "a2", 2).await.status, 204);
 }
 
@@ -373,10 +337,7 @@ async fn a_new_key_needs_an_attestation_or_an_order() {
     let mut claims = world.registration_claims(1);
     claims.jwk = secret(11).public().into();
     let sign = |n: u32| jws::sign(Typ::REGISTRATION, &secret(n), &claims).unwrap();
-    let ordered = Ordered::ReplaceKey {
-        agent: id(1),
-        key: secret(11).public().into(),
-    };
+    let ordered = Ordered::ReplaceKey { agent: id(1), key: secret(11).public().into() };
     let signature = sign_command(1, &world.order("a1", &ordered));
     let replace = |body: &Value| world.post("/agents/a1/keys").token(ADMIN).json(body).send();
     // An attested agent needs an attestation of its new key. A signed command is not enough.
@@ -400,9 +361,7 @@ async fn a_report_must_match_its_statement() {
     let given = TestOrder::report();
     for (member, value) in [("phi", "0.51"), ("measured_at", "2026-05-01T12:00:00Z")] {
         let mut claims = world.order("a3", &given.ordered);
-        let OrderClaims::Report { report, .. } = &mut claims.order else {
-            panic!()
-        };
+        let OrderClaims::Report { report, .. } = &mut claims.order else { panic!() };
         match member {
             "phi" => report.phi = value.into(),
             _ => report.measured_at = value.into(),
@@ -416,11 +375,7 @@ async fn a_report_must_match_its_statement() {
 #[tokio::test]
 async fn without_a_committee_a_token_is_enough() {
     let world = ApiWorld::with_agents(4).await;
-    for given in [
-        TestOrder::removal(),
-        TestOrder::new_key(),
-        TestOrder::report(),
-    ] {
+    for given in [TestOrder::removal(), TestOrder::new_key(), TestOrder::report()] {
         let reply = given.by(&world, "administrator", ADMINISTRATOR).await;
         let detail = reply.problem(422, "invalid_field");
         assert!(detail.contains("`signature`"), "{detail}");

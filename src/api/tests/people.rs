@@ -47,9 +47,7 @@ async fn the_list_of_members_follows_every_change() {
     board.world.admin("/agents", &agent).await.ok(201);
     assert_eq!(names(&read(&board, "/people").await)[1], "Bo");
 
-    let removal = board
-        .world
-        .delete(&format!("/agents/{}", board.members[1].0));
+    let removal = board.world.delete(&format!("/agents/{}", board.members[1].0));
     assert_eq!(removal.token(ADMIN).send().await.status, 204);
     let all = read(&board, "/people").await;
     assert_eq!(names(&all), ["Åsa Berg", "Bo", "Xylophone 11"]);

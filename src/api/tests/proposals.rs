@@ -20,21 +20,13 @@ async fn a_proposal_is_submitted_and_read() {
     let token = world.token("a1").await;
     let raw = r#" {"type":"decision", "title":"Where to meet", "content":{"budget":1e3,"a":1.50},
         "description":"In spring.", "voting_deadline":null, "metadata":{"ref":"x"}} "#;
-    let reply = world
-        .post("/proposals")
-        .token(&token)
-        .text(raw)
-        .send()
-        .await;
+    let reply = world.post("/proposals").token(&token).text(raw).send().await;
     let submitted = reply.ok(201);
     let members: Vec<_> = submitted.as_object().unwrap().keys().collect();
     assert_eq!(members, ["created_at", "digest", "proposal_id", "status"]);
     assert_eq!(submitted["proposal_id"], "prop_1");
     assert_eq!(submitted["status"], "draft");
-    assert_eq!(
-        reply.header("location"),
-        "/api/v1/consensus/proposals/prop_1"
-    );
+    assert_eq!(reply.header("location"), "/api/v1/consensus/proposals/prop_1");
     assert_eq!(reply.index(), world.node.index());
 
     let document = world.get("/proposals/prop_1/document").send().await;
@@ -44,10 +36,7 @@ async fn a_proposal_is_submitted_and_read() {
 
     let draft = world.get("/proposals/prop_1").send().await;
     let text = String::from_utf8(draft.body.to_vec()).unwrap();
-    assert!(
-        text.contains(r#""content":{"a":1.50,"budget":1e3}"#),
-        "{text}"
-    );
+    assert!(text.contains(r#""content":{"a":1.50,"budget":1e3}"#), "{text}");
     let draft = draft.ok(200);
     for (field, value) in [
         ("proposal_id", json!("prop_1")),
@@ -68,10 +57,7 @@ async fn a_proposal_is_submitted_and_read() {
         ("outcome", json!(null)),
         ("winner", json!(null)),
         ("certified", json!(false)),
-        (
-            "votes",
-            json!({"for": 0, "against": 0, "abstain": 0, "total": 0}),
-        ),
+        ("votes", json!({"for": 0, "against": 0, "abstain": 0, "total": 0})),
         ("created_at", submitted["created_at"].clone()),
         ("digest", submitted["digest"].clone()),
     ] {
@@ -101,15 +87,8 @@ async fn the_ballot_claims_come_from_the_nodes_own_state() {
     };
     assert_eq!(asked(&first, "").await, 0);
     assert_eq!(asked(&first, "?consistency=linearizable").await, 1);
-    assert_eq!(
-        asked(&second, "").await,
-        1,
-        "the node did not ask the leader about a proposal that it does not know"
-    );
-    let stale = world
-        .get(&format!("/proposals/{second}/voting?consistency=stale"))
-        .send()
-        .await;
+    assert_eq!(asked(&second, "").await, 1, "the node did not ask the leader about a proposal that it does not know");
+    let stale = world.get(&format!("/proposals/{second}/voting?consistency=stale")).send().await;
     stale.problem(404, "unknown_proposal");
 }
 
@@ -117,8 +96,7 @@ async fn the_ballot_claims_come_from_the_nodes_own_state() {
 async fn results_show_how_a_vote_was_decided() {
     let world = ApiWorld::with_agents(4).await;
     world.at_least(Level::Two);
-    let body =
-        document(json!({"open": true, "electorate": ["a1", "a2", "a3"], "voting_period_s": 3600}));
+    let body = document(json!({"open": true, "electorate": ["a1", "a2", "a3"], "voting_period_s": 3600}));
     let submitted = world.admin("/proposals", &body).await.ok(201);
     assert_eq!(submitted["status"], "voting");
     let proposal = submitted["proposal_id"].as_str().unwrap();
@@ -128,10 +106,7 @@ async fn results_show_how_a_vote_was_decided() {
     assert_eq!(ballot["round"], 1);
     assert_eq!(ballot.as_object().unwrap().len(), 4);
     // Voters can compute the ballot's digest from the document and the terms.
-    let text = world
-        .get(&format!("/proposals/{proposal}/document"))
-        .send()
-        .await;
+    let text = world.get(&format!("/proposals/{proposal}/document")).send().await;
     let terms = world.read(&format!("/proposals/{proposal}/terms")).await;
     let terms: Terms = serde_json::from_value(terms).unwrap();
     let digest = terms.voting_digest(Digest::of(&text.body));
@@ -170,10 +145,7 @@ async fn results_show_how_a_vote_was_decided() {
     let results = &world.read(&format!("/proposals/{proposal}/results")).await["results"];
     let shares = json!({"for": 0.666666666, "against": 0.333333333, "abstain": 0});
     assert_eq!(results["weighted_results"], shares);
-    let closed = world
-        .get(&format!("/proposals/{proposal}/ballot"))
-        .send()
-        .await;
+    let closed = world.get(&format!("/proposals/{proposal}/ballot")).send().await;
     closed.problem(409, "voting_closed");
 
     let decision = &world.read("/decisions?limit=10").await["decisions"][0];
@@ -187,14 +159,9 @@ async fn results_show_how_a_vote_was_decided() {
 #[tokio::test]
 async fn a_unanimous_vote_has_the_threshold_one() {
     let world = ApiWorld::with_agents(2).await;
-    let proposal = world
-        .propose_with(json!({"open": true, "method": "unanimous"}))
-        .await;
+    let proposal = world.propose_with(json!({"open": true, "method": "unanimous"})).await;
     let results = world.read(&format!("/proposals/{proposal}/results")).await;
-    assert_eq!(
-        (&results["threshold"], &results["method"]),
-        (&json!(1), &json!("unanimous"))
-    );
+    assert_eq!((&results["threshold"], &results["method"]), (&json!(1), &json!("unanimous")));
 }
 
 #[tokio::test]
@@ -205,76 +172,30 @@ async fn only_the_author_or_an_administrator_takes_steps() {
         let request = world.post(&format!("/proposals/{proposal}/{step}"));
         request.token(token).send()
     };
-    world
-        .post("/proposals")
-        .token(&author)
-        .json(&document(json!({})))
-        .send()
-        .await
-        .ok(201);
-    world
-        .post("/proposals/prop_1/review")
-        .send()
-        .await
-        .problem(401, "unauthenticated");
-    step("prop_1", "review", &other)
-        .await
-        .problem(403, "forbidden");
+    world.post("/proposals").token(&author).json(&document(json!({}))).send().await.ok(201);
+    world.post("/proposals/prop_1/review").send().await.problem(401, "unauthenticated");
+    step("prop_1", "review", &other).await.problem(403, "forbidden");
     let reviewed = step("prop_1", "review", &author).await.ok(200);
-    assert_eq!(
-        reviewed,
-        json!({"proposal_id": "prop_1", "status": "review"})
-    );
-    step("prop_1", "review", &author)
-        .await
-        .problem(409, "illegal_transition");
-    assert_eq!(
-        step("prop_1", "open", ADMIN).await.ok(200)["status"],
-        "voting"
-    );
-    step("prop_1", "tally", &author)
-        .await
-        .problem(422, "policy_violation");
-    step("prop_1", "execute", &author)
-        .await
-        .problem(409, "illegal_transition");
+    assert_eq!(reviewed, json!({"proposal_id": "prop_1", "status": "review"}));
+    step("prop_1", "review", &author).await.problem(409, "illegal_transition");
+    assert_eq!(step("prop_1", "open", ADMIN).await.ok(200)["status"], "voting");
+    step("prop_1", "tally", &author).await.problem(422, "policy_violation");
+    step("prop_1", "execute", &author).await.problem(409, "illegal_transition");
     for n in 1..=2 {
         world.cast(n, "prop_1", "for").await;
     }
-    step("prop_1", "execute", &author)
-        .await
-        .problem(409, "too_early");
-    step("prop_1", "cancel", &author)
-        .await
-        .problem(409, "illegal_transition");
+    step("prop_1", "execute", &author).await.problem(409, "too_early");
+    step("prop_1", "cancel", &author).await.problem(409, "illegal_transition");
     world.node.advance(1_000 * (259_200 + 86_400));
-    assert_eq!(
-        step("prop_1", "execute", &author).await.ok(200)["status"],
-        "monitoring"
-    );
+    assert_eq!(step("prop_1", "execute", &author).await.ok(200)["status"], "monitoring");
     assert!(world.read("/proposals/prop_1").await["executed_at"].is_string());
-    step("prop_9", "open", ADMIN)
-        .await
-        .problem(404, "unknown_proposal");
-    step("x", "open", ADMIN)
-        .await
-        .problem(404, "unknown_proposal");
+    step("prop_9", "open", ADMIN).await.problem(404, "unknown_proposal");
+    step("x", "open", ADMIN).await.problem(404, "unknown_proposal");
 
     world.propose_with(json!({})).await;
-    world
-        .get("/proposals/prop_2/ballot")
-        .send()
-        .await
-        .problem(409, "not_open");
-    world
-        .get("/proposals/prop_2/results")
-        .send()
-        .await
-        .problem(409, "not_open");
-    assert_eq!(
-        step("prop_2", "cancel", ADMIN).await.ok(200)["status"],
-        "cancelled"
-    );
+    world.get("/proposals/prop_2/ballot").send().await.problem(409, "not_open");
+    world.get("/proposals/prop_2/results").send().await.problem(409, "not_open");
+    assert_eq!(step("prop_2", "cancel", ADMIN).await.ok(200)["status"], "cancelled");
 }
 
 fn order(world: &ApiWorld, sub: &str, step: Step, proposal: &str) -> CommandClaims {
@@ -297,13 +218,7 @@ async fn give(world: &ApiWorld, signer: u32, claims: &CommandClaims, path: &str)
 async fn signed_orders_can_take_steps() {
     let world = ApiWorld::with_agents(2).await;
     let token = world.token("a1").await;
-    world
-        .post("/proposals")
-        .token(&token)
-        .json(&document(json!({})))
-        .send()
-        .await
-        .ok(201);
+    world.post("/proposals").token(&token).json(&document(json!({}))).send().await.ok(201);
     let open = "/proposals/prop_1/open";
     let good = order(&world, "a1", Step::Open, "prop_1");
     type Alter = fn(&mut CommandClaims);
@@ -328,13 +243,9 @@ async fn signed_orders_can_take_steps() {
         alter(&mut claims);
         give(&world, 1, &claims, open).await.problem(status, code);
     }
-    give(&world, 2, &good, open)
-        .await
-        .problem(401, "bad_signature");
+    give(&world, 2, &good, open).await.problem(401, "bad_signature");
     let theirs = order(&world, "a2", Step::Open, "prop_1");
-    give(&world, 2, &theirs, open)
-        .await
-        .problem(403, "forbidden");
+    give(&world, 2, &theirs, open).await.problem(403, "forbidden");
     let first = give(&world, 1, &good, open).await;
     assert_eq!(first.ok(200)["status"], "voting");
     // The repeated order gets the first answer again.
@@ -362,22 +273,14 @@ async fn a_signed_proposal_needs_no_token() {
     let again = submit_signed(&world, &body, signature.clone()).await;
     assert_eq!((again.status, &again.body), (first.status, &first.body));
     let other = document(json!({"title": "Something else"}));
-    submit_signed(&world, &other, signature.clone())
-        .await
-        .problem(422, "statement_mismatch");
+    submit_signed(&world, &other, signature.clone()).await.problem(422, "statement_mismatch");
     let reused = world.sign_proposal(1, &other, "first");
-    submit_signed(&world, &other, reused)
-        .await
-        .problem(422, "idempotency_mismatch");
+    submit_signed(&world, &other, reused).await.problem(422, "idempotency_mismatch");
     // An additional idempotency key must equal the statement's `jti`.
     let ask = |key: &'static str| {
         let mut body = body.clone();
         body["signature"] = signature.clone().into();
-        world
-            .post("/proposals")
-            .header("idempotency-key", key)
-            .json(&body)
-            .send()
+        world.post("/proposals").header("idempotency-key", key).json(&body).send()
     };
     ask("another").await.problem(400, "invalid_header");
     assert_eq!(ask("first").await.body, first.body);
@@ -386,39 +289,20 @@ async fn a_signed_proposal_needs_no_token() {
     let mut signed = body.clone();
     signed["signature"] = world.sign_proposal(1, &body, "second").into();
     let token = world.token("a2").await;
-    let reply = world
-        .post("/proposals")
-        .token(&token)
-        .json(&signed)
-        .send()
-        .await;
+    let reply = world.post("/proposals").token(&token).json(&signed).send().await;
     reply.problem(403, "forbidden");
     let reply = world.admin("/proposals", &signed).await.ok(201);
     let id = reply["proposal_id"].as_str().unwrap();
-    assert_eq!(
-        world.read(&format!("/proposals/{id}")).await["author"],
-        "a1"
-    );
+    assert_eq!(world.read(&format!("/proposals/{id}")).await["author"], "a1");
 
     let forged = world.sign_proposal(2, &body, "third");
     let (text, _) = forged.rsplit_once('.').unwrap();
     let (_, bytes) = signature.rsplit_once('.').unwrap();
-    submit_signed(&world, &body, format!("{text}.{bytes}"))
-        .await
-        .problem(401, "bad_signature");
+    submit_signed(&world, &body, format!("{text}.{bytes}")).await.problem(401, "bad_signature");
     let unknown = world.sign_proposal(9, &body, "fourth");
-    submit_signed(&world, &body, unknown)
-        .await
-        .problem(404, "unknown_agent");
-    submit_signed(&world, &body, "x".to_owned())
-        .await
-        .problem(401, "bad_signature");
-    world
-        .post("/proposals")
-        .json(&body)
-        .send()
-        .await
-        .problem(401, "unauthenticated");
+    submit_signed(&world, &body, unknown).await.problem(404, "unknown_agent");
+    submit_signed(&world, &body, "x".to_owned()).await.problem(401, "bad_signature");
+    world.post("/proposals").json(&body).send().await.problem(401, "unauthenticated");
 }
 
 #[tokio::test]
@@ -434,25 +318,13 @@ async fn invalid_proposals_are_refused_before_the_log() {
         (422, "invalid_field", json!({"title": " "})),
         (422, "invalid_field", json!({"content": []})),
         (422, "invalid_field", json!({"voting_deadline": "soon"})),
-        (
-            422,
-            "invalid_field",
-            json!({"voting_deadline": "2027-01-01T00:00:00"}),
-        ),
+        (422, "invalid_field", json!({"voting_deadline": "2027-01-01T00:00:00"})),
         (422, "invalid_field", json!({"electorate": []})),
         (400, "invalid_json", json!({"type": "whim"})),
         (400, "invalid_json", json!({"category": "trivial"})),
-        (
-            400,
-            "invalid_json",
-            json!({"electorate": {"colour": "red"}}),
-        ),
+        (400, "invalid_json", json!({"electorate": {"colour": "red"}})),
         (400, "invalid_json", json!({"electorate": "all"})),
-        (
-            422,
-            "policy_violation",
-            json!({"consensus_threshold": 0.67}),
-        ),
+        (422, "policy_violation", json!({"consensus_threshold": 0.67})),
         (400, "invalid_json", json!({"signature": 1})),
     ] {
         let reply = world.admin("/proposals", &document(extra.clone())).await;
@@ -464,15 +336,9 @@ async fn invalid_proposals_are_refused_before_the_log() {
     let detail = reply.problem(422, "policy_violation");
     assert!(detail.contains("allows 1, not 3"), "{detail}");
     let electorate = json!({"electorate": ["a1", "nobody"]});
-    world
-        .admin("/proposals", &document(electorate))
-        .await
-        .problem(404, "unknown_agent");
+    world.admin("/proposals", &document(electorate)).await.problem(404, "unknown_agent");
     let past = json!({"voting_deadline": "2020-01-01T00:00:00Z"});
-    world
-        .admin("/proposals", &document(past))
-        .await
-        .problem(422, "policy_violation");
+    world.admin("/proposals", &document(past)).await.problem(422, "policy_violation");
     let filter = json!({"electorate": {"types": ["human"], "attested": true}, "open": true});
     world.admin("/proposals", &document(filter)).await.ok(201);
 }
@@ -481,13 +347,7 @@ async fn invalid_proposals_are_refused_before_the_log() {
 async fn the_number_of_open_proposals_per_author_is_limited() {
     let world = ApiWorld::with_agents(1).await;
     let token = world.token("a1").await;
-    let submit = || {
-        world
-            .post("/proposals")
-            .token(&token)
-            .json(&document(json!({})))
-            .send()
-    };
+    let submit = || world.post("/proposals").token(&token).json(&document(json!({}))).send();
     for _ in 0..10 {
         submit().await.ok(201);
     }
@@ -499,10 +359,7 @@ async fn a_repeated_idempotency_key_submits_once() {
     let world = ApiWorld::with_agents(1).await;
     let token = world.token("a1").await;
     let submit = |token: String, body: Value| {
-        let ask = world
-            .post("/proposals")
-            .token(&token)
-            .header("Idempotency-Key", "k-1");
+        let ask = world.post("/proposals").token(&token).header("Idempotency-Key", "k-1");
         ask.json(&body).send()
     };
     let first = submit(token.clone(), document(json!({}))).await;
@@ -512,10 +369,7 @@ async fn a_repeated_idempotency_key_submits_once() {
     let other = submit(token, document(json!({"title": "Other"}))).await;
     other.problem(422, "idempotency_mismatch");
     // Different callers can use the same idempotency key for different requests.
-    assert_eq!(
-        submit(ADMIN.to_owned(), document(json!({}))).await.ok(201)["proposal_id"],
-        "prop_2"
-    );
+    assert_eq!(submit(ADMIN.to_owned(), document(json!({}))).await.ok(201)["proposal_id"], "prop_2");
     // Without an idempotency key, each request is a new one.
     assert_eq!(world.propose_with(json!({})).await, "prop_3");
     assert_eq!(world.propose_with(json!({})).await, "prop_4");
@@ -526,79 +380,39 @@ async fn proposals_are_filtered_and_paged() {
     let world = ApiWorld::with_agents(1).await;
     let token = world.token("a1").await;
     for n in 0..5 {
-        world
-            .propose_with(json!({"title": format!("P{n}"), "open": n % 2 == 0}))
-            .await;
+        world.propose_with(json!({"title": format!("P{n}"), "open": n % 2 == 0})).await;
     }
-    world
-        .post("/proposals")
-        .token(&token)
-        .json(&document(json!({})))
-        .send()
-        .await
-        .ok(201);
+    world.post("/proposals").token(&token).json(&document(json!({}))).send().await.ok(201);
     let change = json!({"type": "configuration_change", "title": "C"});
     world.propose_with(change).await;
-    world
-        .post("/proposals/prop_2/cancel")
-        .token(ADMIN)
-        .send()
-        .await
-        .ok(200);
+    world.post("/proposals/prop_2/cancel").token(ADMIN).send().await.ok(200);
 
     let ids = |list: Vec<Value>| -> Vec<String> {
         let id = |item: &Value| item["proposal_id"].as_str().unwrap().to_owned();
         list.iter().map(id).collect()
     };
     let all = ids(walk(&world, "/proposals?limit=2", "proposals", 2).await);
-    assert_eq!(
-        all,
-        [
-            "prop_7", "prop_6", "prop_5", "prop_4", "prop_3", "prop_2", "prop_1"
-        ]
-    );
+    assert_eq!(all, ["prop_7", "prop_6", "prop_5", "prop_4", "prop_3", "prop_2", "prop_1"]);
     for (query, expected) in [
-        (
-            "status=active&type=&author=",
-            vec!["prop_7", "prop_6", "prop_5", "prop_4", "prop_3", "prop_1"],
-        ),
+        ("status=active&type=&author=", vec!["prop_7", "prop_6", "prop_5", "prop_4", "prop_3", "prop_1"]),
         ("status=voting", vec!["prop_5", "prop_3", "prop_1"]),
         ("status=cancelled", vec!["prop_2"]),
         ("author=a1", vec!["prop_6"]),
-        (
-            "author=administrator&status=draft",
-            vec!["prop_7", "prop_4"],
-        ),
+        ("author=administrator&status=draft", vec!["prop_7", "prop_4"]),
         ("type=configuration_change", vec!["prop_7"]),
         ("author=nobody", vec![]),
     ] {
-        let found = walk(
-            &world,
-            &format!("/proposals?{query}&limit=3"),
-            "proposals",
-            3,
-        )
-        .await;
+        let found = walk(&world, &format!("/proposals?{query}&limit=3"), "proposals", 3).await;
         assert_eq!(ids(found), expected, "{query}");
     }
-    for query in [
-        "status=paused",
-        "type=whim",
-        "author=no%20id",
-        "colour=red",
-        "limit=0",
-        "cursor=x",
-    ] {
+    for query in ["status=paused", "type=whim", "author=no%20id", "colour=red", "limit=0", "cursor=x"] {
         let reply = world.get(&format!("/proposals?{query}")).send().await;
         reply.problem(400, "invalid_query");
     }
     let cursor = world.read("/agents?limit=1").await;
     assert_eq!(cursor["next_cursor"], json!(null));
     let cursor = &world.read("/proposals?limit=1").await["next_cursor"];
-    let reply = world
-        .get(&format!("/agents?cursor={}", cursor.as_str().unwrap()))
-        .send()
-        .await;
+    let reply = world.get(&format!("/agents?cursor={}", cursor.as_str().unwrap())).send().await;
     reply.problem(400, "invalid_query");
 }
 
@@ -608,9 +422,7 @@ async fn pages_with_large_documents_have_fewer_items() {
     let world = ApiWorld::with_agents(1).await;
     for n in 0..30 {
         let text = "x".repeat(60_000);
-        world
-            .propose_with(json!({"title": format!("P{n}"), "content": {"text": text}}))
-            .await;
+        world.propose_with(json!({"title": format!("P{n}"), "content": {"text": text}})).await;
     }
     let first = world.get("/proposals?limit=1000").send().await;
     assert!(first.body.len() < 3 << 19, "{}", first.body.len());
@@ -641,10 +453,7 @@ async fn pages_with_long_justifications_have_fewer_items() {
     for _ in 1..VOTES {
         cast(1, &world.propose().await).await;
     }
-    for path in [
-        format!("/proposals/{proposal}/votes"),
-        "/agents/a1/votes".to_owned(),
-    ] {
+    for path in [format!("/proposals/{proposal}/votes"), "/agents/a1/votes".to_owned()] {
         let path = format!("{path}?limit=1000");
         let first = world.get(&path).send().await;
         assert!(first.body.len() < 3 << 19, "{path}: {}", first.body.len());
@@ -679,10 +488,7 @@ async fn pages_with_long_attestations_have_fewer_items() {
     assert!(first.body.len() < 3 << 19, "{}", first.body.len());
     assert!(first.ok(200)["next_cursor"].is_string());
     let all = walk(&world, "/agents?limit=1000", "agents", 1_000).await;
-    let agents: BTreeSet<_> = all
-        .iter()
-        .map(|agent| agent["agent_id"].to_string())
-        .collect();
+    let agents: BTreeSet<_> = all.iter().map(|agent| agent["agent_id"].to_string()).collect();
     assert_eq!((all.len(), agents.len()), (120, 120));
 }
 
@@ -694,10 +500,7 @@ async fn decisions_are_listed_newest_first() {
         world.cast(1, &proposal, "for").await;
     }
     let walked = walk(&world, "/decisions?limit=2", "decisions", 2).await;
-    let ordinals: Vec<_> = walked
-        .iter()
-        .map(|d| d["ordinal"].as_u64().unwrap())
-        .collect();
+    let ordinals: Vec<_> = walked.iter().map(|d| d["ordinal"].as_u64().unwrap()).collect();
     assert_eq!(ordinals, [5, 4, 3, 2, 1]);
 }
 
@@ -705,13 +508,7 @@ async fn decisions_are_listed_newest_first() {
 async fn unknown_proposals_are_not_found() {
     let world = ApiWorld::new().await;
     for path in ["", "/document", "/ballot", "/results", "/votes"] {
-        for id in [
-            "prop_1",
-            "prop_01",
-            "prop_",
-            "x",
-            "prop_99999999999999999999",
-        ] {
+        for id in ["prop_1", "prop_01", "prop_", "x", "prop_99999999999999999999"] {
             let reply = world.get(&format!("/proposals/{id}{path}")).send().await;
             reply.problem(404, "unknown_proposal");
         }

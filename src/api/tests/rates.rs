@@ -33,10 +33,7 @@ async fn reads_are_limited_for_each_address_but_not_for_health_checks() {
     let read = |address| world.get("/proposals").header("x-forwarded-for", address);
     read("192.0.2.1").send().await.ok(200);
     assert_limited(&read("192.0.2.1").send().await, "1 reads");
-    assert_limited(
-        &read("192.0.2.1").token("aegis_1_invented").send().await,
-        "1 reads",
-    );
+    assert_limited(&read("192.0.2.1").token("aegis_1_invented").send().await, "1 reads");
     read("192.0.2.2").send().await.ok(200);
     for _ in 0..3 {
         read("192.0.2.1").token(ADMIN).send().await.ok(200);
@@ -61,13 +58,7 @@ async fn a_token_has_one_allowance_for_all_addresses() {
 async fn refused_writes_stop_before_the_log() {
     let world = limited(|rates| rates.refusals_per_minute = NonZeroU32::new(2)).await;
     let token = world.token("a1").await;
-    let propose = |extra| {
-        world
-            .post("/proposals")
-            .token(&token)
-            .json(&document(extra))
-            .send()
-    };
+    let propose = |extra| world.post("/proposals").token(&token).json(&document(extra)).send();
     for _ in 0..3 {
         propose(json!({})).await.ok(201);
     }
@@ -84,9 +75,7 @@ async fn refused_writes_stop_before_the_log() {
 async fn a_first_valid_ballot_is_never_limited() {
     let world = limited(|rates| rates.writes_per_minute = NonZeroU32::new(1)).await;
     let proposals = [world.propose().await, world.propose().await];
-    let signed = async |n, proposal: usize, choice| {
-        ballot(n, &world.vote(n, &proposals[proposal], choice).await)
-    };
+    let signed = async |n, proposal: usize, choice| ballot(n, &world.vote(n, &proposals[proposal], choice).await);
     let cast = async |ballot| world.post("/votes").json(&ballot).send().await;
     cast(signed(1, 0, "for").await).await.ok(201);
     assert_limited(&cast(signed(1, 0, "against").await).await, "1 writes");
@@ -95,31 +84,11 @@ async fn a_first_valid_ballot_is_never_limited() {
     assert_limited(&cast(ballot(1, &invalid)).await, "1 writes");
     cast(signed(1, 1, "for").await).await.ok(201);
 
-    let batch = async |votes| {
-        world
-            .post("/votes/batch")
-            .json(&json!({"votes": votes}))
-            .send()
-            .await
-    };
+    let batch = async |votes| world.post("/votes/batch").json(&json!({"votes": votes})).send().await;
     batch(vec![signed(2, 0, "for").await]).await.ok(200);
-    let mixed = batch(vec![
-        signed(2, 0, "against").await,
-        signed(2, 1, "for").await,
-    ])
-    .await
-    .ok(200);
-    assert_eq!(
-        [
-            &mixed["results"][0]["status"],
-            &mixed["results"][1]["status"]
-        ],
-        [429, 201]
-    );
-    assert_limited(
-        &batch(vec![signed(2, 1, "against").await]).await,
-        "1 writes",
-    );
+    let mixed = batch(vec![signed(2, 0, "against").await, signed(2, 1, "for").await]).await.ok(200);
+    assert_eq!([&mixed["results"][0]["status"], &mixed["results"][1]["status"]], [429, 201]);
+    assert_limited(&batch(vec![signed(2, 1, "against").await]).await, "1 writes");
 }
 
 #[tokio::test]
@@ -127,13 +96,7 @@ async fn nobody_uses_up_the_allowance_of_another_voter() {
     let world = limited(|rates| rates.writes_per_minute = NonZeroU32::new(2)).await;
     let proposal = world.propose().await;
     let public = ballot(1, &world.vote(1, &proposal, "for").await);
-    let cast = |address| {
-        world
-            .post("/votes")
-            .header("x-forwarded-for", address)
-            .json(&public)
-            .send()
-    };
+    let cast = |address| world.post("/votes").header("x-forwarded-for", address).json(&public).send();
     for _ in 0..2 {
         assert!(cast("192.0.2.66").await.status.is_success());
     }

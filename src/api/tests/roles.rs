@@ -43,8 +43,7 @@ async fn operations_accept_only_the_documented_roles() {
             let method: Method = method.to_uppercase().parse().unwrap();
             for (role, token) in &tokens {
                 let before = world.node.index();
-                let request =
-                    TestRequest::new(world.address, method.clone(), &below.replace("{id}", "7"));
+                let request = TestRequest::new(world.address, method.clone(), &below.replace("{id}", "7"));
                 let answer = request.token(token).json(&json!({})).send().await;
                 let is_refused = [401, 403].contains(&answer.status.as_u16());
                 let may = role.starts_with("operat");
@@ -65,22 +64,13 @@ async fn role_tokens_cannot_submit_proposals() {
     let world = ApiWorld::with_agents(1).await;
     world.at_least(Level::Two);
     let token = bearer(&world, "operator").await;
-    let refused = world
-        .post("/proposals")
-        .token(&token)
-        .json(&document(json!({})));
+    let refused = world.post("/proposals").token(&token).json(&document(json!({})));
     let detail = refused.send().await.problem(403, "forbidden");
     assert!(detail.contains("role operator"), "{detail}");
     // A signed ballot needs no token, but may be sent with any.
     let proposal = world.propose().await;
     let vote = ballot(1, &world.vote(1, &proposal, "for").await);
-    world
-        .post("/votes")
-        .token(&token)
-        .json(&vote)
-        .send()
-        .await
-        .ok(201);
+    world.post("/votes").token(&token).json(&vote).send().await.ok(201);
 }
 
 #[tokio::test]
@@ -88,18 +78,9 @@ async fn a_reader_token_allows_reads() {
     let world = ApiWorld::with_settings(|settings| settings.reads_need_token = true).await;
     world.at_least(Level::Two);
     let token = bearer(&world, "reader").await;
-    world
-        .get("/proposals")
-        .send()
-        .await
-        .problem(401, "unauthenticated");
+    world.get("/proposals").send().await.problem(401, "unauthenticated");
     world.get("/proposals").token(&token).send().await.ok(200);
-    world
-        .delete("/tokens/tok_1")
-        .token(ADMIN)
-        .send()
-        .await
-        .done();
+    world.delete("/tokens/tok_1").token(ADMIN).send().await.done();
     let ended = world.get("/proposals").token(&token).send().await;
     ended.problem(401, "unauthenticated");
 }
@@ -110,47 +91,25 @@ async fn tokens_are_listed_without_their_secrets() {
     world.register(1);
     let request = json!({"role": "reader", "name": "wall", "expires_at": "2100-01-01T00:00:00Z"});
     // Clusters at level 1 refuse the command, since older nodes could not read it.
-    world
-        .admin("/tokens", &request)
-        .await
-        .problem(409, "level_too_low");
+    world.admin("/tokens", &request).await.problem(409, "level_too_low");
     world.token("a1").await;
     world.at_least(Level::Two);
     world.admin("/tokens", &request).await.ok(201);
     let list = world.get("/tokens").token(ADMIN).send().await.ok(200);
     let tokens = list["tokens"].as_array().unwrap();
     assert_eq!(tokens.len(), 2);
-    assert_eq!(
-        (&tokens[0]["agent_id"], &tokens[0]["role"]),
-        (&json!("a1"), &Value::Null)
-    );
-    assert_eq!(
-        (&tokens[1]["role"], &tokens[1]["name"]),
-        (&json!("reader"), &json!("wall"))
-    );
+    assert_eq!((&tokens[0]["agent_id"], &tokens[0]["role"]), (&json!("a1"), &Value::Null));
+    assert_eq!((&tokens[1]["role"], &tokens[1]["name"]), (&json!("reader"), &json!("wall")));
     assert_eq!(tokens[1]["is_good"], true);
     assert!(!list.to_string().contains("secret"));
-    world
-        .get("/tokens")
-        .send()
-        .await
-        .problem(401, "unauthenticated");
+    world.get("/tokens").send().await.problem(401, "unauthenticated");
     for (wrong, field) in [
         (json!({}), "agent_id"),
         (json!({"agent_id": "a1", "role": "reader"}), "agent_id"),
-        (
-            json!({"role": "reader", "expires_at": "2020-01-01T00:00:00Z"}),
-            "expires_at",
-        ),
-        (
-            json!({"role": "reader", "expires_at": "tomorrow"}),
-            "expires_at",
-        ),
+        (json!({"role": "reader", "expires_at": "2020-01-01T00:00:00Z"}), "expires_at"),
+        (json!({"role": "reader", "expires_at": "tomorrow"}), "expires_at"),
     ] {
-        let detail = world
-            .admin("/tokens", &wrong)
-            .await
-            .problem(422, "invalid_field");
+        let detail = world.admin("/tokens", &wrong).await.problem(422, "invalid_field");
         assert!(detail.contains(field), "{detail}");
     }
 }

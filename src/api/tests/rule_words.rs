@@ -12,17 +12,7 @@ use serde_json::json;
 
 const ELECTORS: u128 = 7;
 const VOTE: u128 = 1_000_000_000;
-const SHARES: [&str; 9] = [
-    "0",
-    "1/3",
-    "0.5",
-    "0.501",
-    "0.6",
-    "2/3",
-    "0.666666667",
-    "0.75",
-    "1",
-];
+const SHARES: [&str; 9] = ["0", "1/3", "0.5", "0.501", "0.6", "2/3", "0.666666667", "0.75", "1"];
 
 /// The numbers of electors, including those who are represented.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -46,16 +36,10 @@ fn fraction(words: &str) -> (u128, u128) {
         "three quarters" => (3, 4),
         _ if let Some(percent) = words.strip_suffix(" %") => {
             let decimals = percent.split_once('.').unwrap().1.len();
-            (
-                percent.replace('.', "").parse().unwrap(),
-                100 * 10_u128.pow(decimals.try_into().unwrap()),
-            )
+            (percent.replace('.', "").parse().unwrap(), 100 * 10_u128.pow(decimals.try_into().unwrap()))
         }
         _ => {
-            let (part, whole) = words
-                .trim_end_matches(" of a vote")
-                .split_once('/')
-                .unwrap();
+            let (part, whole) = words.trim_end_matches(" of a vote").split_once('/').unwrap();
             (part.parse().unwrap(), whole.parse().unwrap())
         }
     }
@@ -94,21 +78,12 @@ struct RuleInWords {
 
 impl RuleInWords {
     fn on_ballot(frozen: &FrozenTerms) -> Self {
-        let (counting, present) = (
-            Counting::of(&frozen.counting),
-            Level::of_tally(frozen.tally_version).present_rule(),
-        );
-        let ballot = aegis_explain::rules(
-            &frozen.terms(),
-            counting.as_ref(),
-            present,
-            frozen.quorum_required,
-        );
+        let (counting, present) =
+            (Counting::of(&frozen.counting), Level::of_tally(frozen.tally_version).present_rule());
+        let ballot = aegis_explain::rules(&frozen.terms(), counting.as_ref(), present, frozen.quorum_required);
         let mut rule = Self::default();
         for paragraph in ballot {
-            format!("{paragraph} ")
-                .split_terminator(". ")
-                .for_each(|sentence| rule.read(sentence));
+            format!("{paragraph} ").split_terminator(". ").for_each(|sentence| rule.read(sentence));
         }
         rule
     }
@@ -132,34 +107,20 @@ impl RuleInWords {
                 let (share, base) = rule.split_once(" of ").unwrap();
                 (self.share, self.base) = (ShareInWords::read(share), base.to_owned());
             }
-            _ if let Some(round) = between(
-                sentence,
-                "From round ",
-                " on, more votes for than against are also enough",
-            ) =>
+            _ if let Some(round) =
+                between(sentence, "From round ", " on, more votes for than against are also enough") =>
             {
                 self.lead_wins_from = round.parse().ok();
             }
-            _ if let Some(share) = between(
-                sentence,
-                "Everybody who does not vote counts as ",
-                " against",
-            ) =>
-            {
+            _ if let Some(share) = between(sentence, "Everybody who does not vote counts as ", " against") => {
                 self.absent = Some(fraction(share));
             }
-            _ => {
-                self.quorum = between(sentence, "At least ", " people must vote")
-                    .expect(sentence)
-                    .parse()
-                    .unwrap()
-            }
+            _ => self.quorum = between(sentence, "At least ", " people must vote").expect(sentence).parse().unwrap(),
         }
     }
 
     fn has_quorum(&self, heads: Heads) -> bool {
-        heads.favour + heads.against + heads.abstain * u128::from(!self.quorum_needs_sides)
-            >= self.quorum
+        heads.favour + heads.against + heads.abstain * u128::from(!self.quorum_needs_sides) >= self.quorum
     }
 
     /// There are five trusted members, and they are the first to vote for it.
@@ -189,11 +150,8 @@ fn splits(people: u128, groups: usize) -> Vec<Vec<u128>> {
     if groups == 1 {
         return vec![vec![people]];
     }
-    let with_first = |first| {
-        splits(people - first, groups - 1)
-            .into_iter()
-            .map(move |rest| [vec![first], rest].concat())
-    };
+    let with_first =
+        |first| splits(people - first, groups - 1).into_iter().map(move |rest| [vec![first], rest].concat());
     (0..=people).flat_map(with_first).collect()
 }
 
@@ -206,10 +164,7 @@ fn hold(mut room: Room, no: ProposalNo, own: &[u128], represented: &[u128]) -> W
             room.attend(member, false);
             sides.push(side);
         }
-        for member in members
-            .by_ref()
-            .take(usize::try_from(*represented).unwrap())
-        {
+        for member in members.by_ref().take(usize::try_from(*represented).unwrap()) {
             room.give_proxy(member, holder);
             sides.push('.');
         }
@@ -238,22 +193,11 @@ fn all_rules(usual: &FrozenTerms) -> Vec<FrozenTerms> {
         |it| (it.critical, it.policy.trusted) = (true, (1..=5).map(id).collect()),
     ];
     let mut all = Vec::new();
-    for method in Method::ALL
-        .into_iter()
-        .filter(|it| it.takes_options() != TakesOptions::Always)
-    {
-        for (share, setting) in SHARES
-            .into_iter()
-            .flat_map(|share| settings.map(|it| (share, it)))
-        {
+    for method in Method::ALL.into_iter().filter(|it| it.takes_options() != TakesOptions::Always) {
+        for (share, setting) in SHARES.into_iter().flat_map(|share| settings.map(|it| (share, it))) {
             for choices in 0..12 {
                 let (threshold, counting) = (share.parse().unwrap(), CountingSettings::default());
-                let mut terms = FrozenTerms {
-                    method,
-                    threshold,
-                    counting,
-                    ..usual.clone()
-                };
+                let mut terms = FrozenTerms { method, threshold, counting, ..usual.clone() };
                 terms.policy.tie = [Tie::Reject, Tie::Approve][choices % 2];
                 terms.policy.abstain_in_threshold = choices / 2 % 2 == 1;
                 (terms.quorum_required, terms.policy.abstain_counts_quorum) =
@@ -269,13 +213,7 @@ fn all_rules(usual: &FrozenTerms) -> Vec<FrozenTerms> {
 #[test]
 fn every_vote_of_up_to_seven_electors_ends_as_its_ballot_says() {
     let mut room = Room::planned(7, &json!({"quorum_members": 0, "proxies": 6}));
-    let no = room
-        .submit(
-            CHAIR,
-            "Motion",
-            &json!({"metadata": {"aegis": {"majority": "present"}}}),
-        )
-        .unwrap();
+    let no = room.submit(CHAIR, "Motion", &json!({"metadata": {"aegis": {"majority": "present"}}})).unwrap();
     room.begin(1..=1);
     room.attend(1, true);
     let mut counted = BTreeMap::new();
@@ -284,83 +222,44 @@ fn every_vote_of_up_to_seven_electors_ends_as_its_ballot_says() {
         if away == ELECTORS || (0..4).any(|side| own[side] == 0 && represented[side] > 0) {
             continue;
         }
-        let [favour, against, abstain, silent] =
-            [0, 1, 2, 3].map(|side| own[side] + represented[side]);
-        let heads = Heads {
-            favour,
-            against,
-            abstain,
-            silent,
-            away,
-        };
+        let [favour, against, abstain, silent] = [0, 1, 2, 3].map(|side| own[side] + represented[side]);
+        let heads = Heads { favour, against, abstain, silent, away };
         let world = hold(room.again(), no, own, represented);
         let view = world.view(no);
-        let (frozen, outcome) = (
-            view.record.frozen.clone().unwrap(),
-            view.record.closed.as_ref().unwrap().outcome,
-        );
+        let (frozen, outcome) = (view.record.frozen.clone().unwrap(), view.record.closed.as_ref().unwrap().outcome);
         let present = ELECTORS - away;
-        assert_eq!(
-            outcome == Outcome::Approved,
-            2 * favour > present,
-            "{groups:?}"
-        );
+        assert_eq!(outcome == Outcome::Approved, 2 * favour > present, "{groups:?}");
         let is_changed = 2 * favour == present && favour > against;
-        assert_eq!(
-            world.result(no)["rules"]["tally_version"],
-            if is_changed { "11" } else { "8" },
-            "{groups:?}"
-        );
+        assert_eq!(world.result(no)["rules"]["tally_version"], if is_changed { "11" } else { "8" }, "{groups:?}");
         if outcome != Outcome::NoQuorum {
             let document = query::parsed_document(&world.tables, no).unwrap();
-            let said = support(&ProposalResults::new(&view, &frozen, &document, None))
-                .unwrap()
-                .to_string();
+            let said = support(&ProposalResults::new(&view, &frozen, &document, None)).unwrap().to_string();
             assert!(
-                said.starts_with(&format!(
-                    "{favour} of the {present} present voted for it; {} ",
-                    present / 2 + 1
-                )),
+                said.starts_with(&format!("{favour} of the {present} present voted for it; {} ", present / 2 + 1)),
                 "{said}"
             );
         }
         // A proxy counts like a member's own vote, so one tally stands for all with these numbers.
         let (tally, terms) = counted.entry(heads).or_insert((view.tally, frozen.clone()));
-        let figures = |tally: &Tally, terms: &FrozenTerms| {
-            (tally.heads, tally.power, terms.meeting.unwrap().silent)
-        };
-        assert_eq!(
-            figures(tally, terms),
-            figures(&view.tally, &frozen),
-            "{groups:?}"
-        );
+        let figures = |tally: &Tally, terms: &FrozenTerms| (tally.heads, tally.power, terms.meeting.unwrap().silent);
+        assert_eq!(figures(tally, terms), figures(&view.tally, &frozen), "{groups:?}");
     }
     assert_eq!(counted.len(), splits(ELECTORS, 5).len() - 1);
 
     for mut terms in all_rules(&counted.first_key_value().unwrap().1.1) {
         let words = RuleInWords::on_ballot(&terms);
         for (heads, (tally, held)) in &counted {
-            let tally = Tally {
-                trusted_for: heads.favour.min(5) as _,
-                ..*tally
-            };
+            let tally = Tally { trusted_for: heads.favour.min(5) as _, ..*tally };
             // Smaller electorates have fewer who are away.
             for away in 0..=heads.away {
                 let (electors, heads) = (ELECTORS - heads.away + away, Heads { away, ..*heads });
                 (terms.electorate_size, terms.power_total, terms.meeting) =
                     (electors.try_into().unwrap(), electors * VOTE, held.meeting);
-                for round in [1, 3, 4]
-                    .into_iter()
-                    .filter(|round| *round <= terms.max_rounds)
-                {
+                for round in [1, 3, 4].into_iter().filter(|round| *round <= terms.max_rounds) {
                     let outcome = tally.outcome(&terms.rules(round));
                     let agrees = (outcome == Outcome::Approved) == words.passes(heads, round)
-                        && (words.quorum == 0
-                            || (outcome != Outcome::NoQuorum) == words.has_quorum(heads));
-                    assert!(
-                        agrees,
-                        "{outcome:?} in round {round} with {heads:?}\n{words:?}\n{terms:?}"
-                    );
+                        && (words.quorum == 0 || (outcome != Outcome::NoQuorum) == words.has_quorum(heads));
+                    assert!(agrees, "{outcome:?} in round {round} with {heads:?}\n{words:?}\n{terms:?}");
                 }
             }
         }
@@ -369,30 +268,16 @@ fn every_vote_of_up_to_seven_electors_ends_as_its_ballot_says() {
 
 #[test]
 fn a_meeting_opens_a_vote_exactly_if_its_rules_say_so() {
-    for (members, share) in
-        (3..=7).flat_map(|members| SHARES[1..].iter().map(move |share| (members, share)))
-    {
-        let mut room = Room::planned(
-            members,
-            &json!({"quorum_members": 0, "quorum_share": share}),
-        );
+    for (members, share) in (3..=7).flat_map(|members| SHARES[1..].iter().map(move |share| (members, share))) {
+        let mut room = Room::planned(members, &json!({"quorum_members": 0, "quorum_share": share}));
         let said = meeting_rules(&room.record().meeting.basis.rules)[1].to_string();
-        let quorum = between(
-            &said,
-            "A vote opens only if ",
-            " of the members are present or represented.",
-        );
+        let quorum = between(&said, "A vote opens only if ", " of the members are present or represented.");
         let no = room.submit(CHAIR, "Motion", &json!({})).unwrap();
         for present in 1..=members {
             let mut room = room.again();
             room.begin(1..=present);
-            let should_open =
-                ShareInWords::read(quorum.unwrap()).holds(present.into(), members.into());
-            assert_eq!(
-                room.act(CHAIR, room.opening(no)).is_ok(),
-                should_open,
-                "{present} of {members}: {said}"
-            );
+            let should_open = ShareInWords::read(quorum.unwrap()).holds(present.into(), members.into());
+            assert_eq!(room.act(CHAIR, room.opening(no)).is_ok(), should_open, "{present} of {members}: {said}");
         }
     }
 }

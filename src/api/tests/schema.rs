@@ -46,11 +46,7 @@ impl<'d> Schemas<'d> {
         let schema = self.resolved(schema);
         let inner = items(&schema["oneOf"]).chain(items(&schema["anyOf"]));
         let inner: Vec<_> = inner.flat_map(|one| self.alternatives(one)).collect();
-        if inner.is_empty() {
-            vec![schema]
-        } else {
-            inner
-        }
+        if inner.is_empty() { vec![schema] } else { inner }
     }
 
     fn has_type(schema: &Value, kind: &str) -> bool {
@@ -65,10 +61,7 @@ impl<'d> Schemas<'d> {
     /// Values that fit a schema. The first is the simplest, and each other one differs from it in one place.
     pub fn valid_values(self, schema: &'d Value) -> Vec<Value> {
         let alternatives = self.alternatives(schema);
-        let mut found: Vec<_> = alternatives
-            .into_iter()
-            .flat_map(|one| self.valid_single(one))
-            .collect();
+        let mut found: Vec<_> = alternatives.into_iter().flat_map(|one| self.valid_single(one)).collect();
         // `null` never comes first.
         found.sort_by_key(Value::is_null);
         found
@@ -132,10 +125,7 @@ impl<'d> Schemas<'d> {
     /// Values that do not fit a schema, each for one reason.
     pub fn invalid_values(self, schema: &'d Value) -> Vec<InvalidValue> {
         let alternatives = self.alternatives(schema);
-        let mut found: Vec<_> = alternatives
-            .iter()
-            .flat_map(|one| self.invalid_single(one))
-            .collect();
+        let mut found: Vec<_> = alternatives.iter().flat_map(|one| self.invalid_single(one)).collect();
         if !self.may_be_null(schema) {
             found.push(InvalidValue::new("it is null", Value::Null));
         }
@@ -154,10 +144,7 @@ impl<'d> Schemas<'d> {
         let bounds = [("minimum", -1), ("maximum", 1)];
         found.extend(bounds.into_iter().filter_map(|(bound, beyond)| {
             let bound = schema[bound].as_i64()?;
-            Some(InvalidValue::new(
-                "it is out of bounds",
-                json!(bound + beyond),
-            ))
+            Some(InvalidValue::new("it is out of bounds", json!(bound + beyond)))
         }));
         if let Some(longest) = schema["maxLength"].as_u64() {
             let text = "x".repeat(usize::try_from(longest).unwrap() + 1);
@@ -188,9 +175,7 @@ impl<'d> Schemas<'d> {
         }
         for (name, inner) in members(&schema["properties"]) {
             let inner = self.invalid_values(inner).into_iter();
-            found.extend(
-                inner.map(|invalid| invalid.inside(name, |value| with(least, name, value))),
-            );
+            found.extend(inner.map(|invalid| invalid.inside(name, |value| with(least, name, value))));
         }
         if schema["additionalProperties"] == false {
             let value = with(least, "no such member", json!(1));
@@ -206,11 +191,8 @@ impl<'d> Schemas<'d> {
 
     /// Lists the differences between a value and a schema.
     pub fn faults(self, schema: &'d Value, value: &Value) -> Vec<String> {
-        let mut found: Vec<_> = self
-            .alternatives(schema)
-            .into_iter()
-            .map(|one| self.faults_of_one(one, value))
-            .collect();
+        let mut found: Vec<_> =
+            self.alternatives(schema).into_iter().map(|one| self.faults_of_one(one, value)).collect();
         // The alternative with the fewest faults explains best what is wrong.
         found.sort_by_key(Vec::len);
         found.swap_remove(0)
@@ -238,9 +220,7 @@ impl<'d> Schemas<'d> {
             faults.push(format!("{value} is none of {}", schema["enum"]));
         }
         if let Some(number) = value.as_f64() {
-            let is_below = schema["minimum"]
-                .as_f64()
-                .is_some_and(|least| number < least);
+            let is_below = schema["minimum"].as_f64().is_some_and(|least| number < least);
             let is_above = schema["maximum"].as_f64().is_some_and(|most| number > most);
             if is_below || is_above {
                 faults.push(format!("{value} is out of bounds"));
@@ -284,47 +264,31 @@ impl<'d> Schemas<'d> {
 
 impl InvalidValue {
     fn new(why: &str, value: Value) -> Self {
-        Self {
-            why: why.to_owned(),
-            value,
-        }
+        Self { why: why.to_owned(), value }
     }
 
     fn inside(self, place: &str, around: impl FnOnce(Value) -> Value) -> Self {
-        Self {
-            why: format!("{place}: {}", self.why),
-            value: around(self.value),
-        }
+        Self { why: format!("{place}: {}", self.why), value: around(self.value) }
     }
 }
 
 fn valid_texts(schema: &Value) -> Vec<Value> {
     if schema["format"] == "date-time" {
-        return vec![
-            json!("2027-01-15T08:00:00Z"),
-            json!("2027-01-15T09:00:00.25+01:00"),
-        ];
+        return vec![json!("2027-01-15T08:00:00Z"), json!("2027-01-15T09:00:00.25+01:00")];
     }
     let examples: Vec<_> = items(&schema["examples"]).cloned().collect();
     if !examples.is_empty() {
         return examples;
     }
-    assert!(
-        schema["pattern"].is_null(),
-        "a pattern needs an example: {schema}"
-    );
+    assert!(schema["pattern"].is_null(), "a pattern needs an example: {schema}");
     vec![json!(ANY_TEXT)]
 }
 
 fn faults_of_text(schema: &Value, text: &str) -> Vec<String> {
     let mut faults = Vec::new();
     let length = u64::try_from(text.chars().count()).unwrap();
-    let is_short = schema["minLength"]
-        .as_u64()
-        .is_some_and(|least| length < least);
-    let is_long = schema["maxLength"]
-        .as_u64()
-        .is_some_and(|most| length > most);
+    let is_short = schema["minLength"].as_u64().is_some_and(|least| length < least);
+    let is_long = schema["maxLength"].as_u64().is_some_and(|most| length > most);
     if is_short || is_long {
         faults.push(format!("{text:?} has another length"));
     }

@@ -47,15 +47,10 @@ async fn titles_texts_reasons_and_agents_are_found() {
 
     vote_because(&world, 1, &first, "A bench in the shade").await;
     vote_because(&world, 2, &first, "Too many Bänche?").await;
-    let second = world
-        .propose_with(json!({"title": "Trees", "description": "No benches", "open": true}))
-        .await;
+    let second = world.propose_with(json!({"title": "Trees", "description": "No benches", "open": true})).await;
     let found = world.read("/search?q=BENCH").await;
-    let expected = [
-        place("text", "No benches"),
-        place("title", "New benches"),
-        place("reason", "A bench in the shade"),
-    ];
+    let expected =
+        [place("text", "No benches"), place("title", "New benches"), place("reason", "A bench in the shade")];
     assert_eq!(places(&found), expected);
     assert_eq!(found["hits"][0]["proposal_id"], json!(second));
     assert_eq!(found["hits"][2]["agent_id"], "a1");
@@ -115,11 +110,7 @@ async fn strangers_find_nothing_of_a_private_space() {
         (places(&found), found["agents"].clone())
     };
     for query in ["where", "xylophone", "lisbon", "agent"] {
-        assert_eq!(
-            shown(world, query).await,
-            shown(&plain, query).await,
-            "{query}"
-        );
+        assert_eq!(shown(world, query).await, shown(&plain, query).await, "{query}");
     }
     let token = &board.members[0].1;
     let own = world.get("/search?q=xylophone").token(token).send().await;

@@ -21,10 +21,7 @@ async fn requests_before_the_opening_get_its_time() {
     let id = world.propose_with(json!({"metadata": metadata})).await;
     let path = format!("/proposals/{id}");
     let waiting = world.read(&path).await;
-    assert_eq!(
-        (&waiting["status"], &waiting["opens_at"]),
-        (&json!("draft"), &opens_at)
-    );
+    assert_eq!((&waiting["status"], &waiting["opens_at"]), (&json!("draft"), &opens_at));
     for part in ["ballot", "voting", "results", "electorate"] {
         let reply = world.get(&format!("{path}/{part}")).send().await;
         let detail = reply.problem(409, "not_open");
@@ -34,10 +31,7 @@ async fn requests_before_the_opening_get_its_time() {
     // Any write makes the ledger check its deadlines.
     world.token("a1").await;
     let open = world.read(&path).await;
-    assert_eq!(
-        (&open["status"], &open["opens_at"]),
-        (&json!("voting"), &Value::Null)
-    );
+    assert_eq!((&open["status"], &open["opens_at"]), (&json!("voting"), &Value::Null));
     world.approve(&id, 2).await;
 }
 
@@ -66,16 +60,8 @@ async fn voters_can_read_their_own_hidden_vote() {
     world.cast(1, &id, "for").await;
     let token = world.token("a1").await;
     for (token, expected) in [(&*token, json!("for")), (ADMIN, Value::Null)] {
-        let vote = world
-            .get("/votes/vote_1_1")
-            .token(token)
-            .send()
-            .await
-            .ok(200);
-        assert_eq!(
-            (&vote["vote"], &vote["hidden"]),
-            (&expected, &json!(expected.is_null()))
-        );
+        let vote = world.get("/votes/vote_1_1").token(token).send().await.ok(200);
+        assert_eq!((&vote["vote"], &vote["hidden"]), (&expected, &json!(expected.is_null())));
         let results = world.get(&format!("/proposals/{id}/results")).token(token);
         let results = results.send().await.ok(200);
         assert_eq!(results["hidden"], true);
@@ -98,7 +84,8 @@ async fn a_recurring_vote_links_to_the_next_one() {
         "open": true, "voting_period_s": 60, "metadata": {"aegis": {"repeats": repeats}},
     });
     let id = world.propose_with(document).await;
-    let series = |first: &str, number: u32, next: Value| json!({"first": first, "place": number, "next": next, "ended": null});
+    let series =
+        |first: &str, number: u32, next: Value| json!({"first": first, "place": number, "next": next, "ended": null});
     let first = world.read(&format!("/proposals/{id}")).await;
     assert_eq!(first["series"], series(&id, 1, json!("prop_2")));
     let next = world.read("/proposals/prop_2").await;

@@ -44,8 +44,7 @@ async fn managers_register_members_and_owners_remove_them() {
     let board = BoardClient::new().await;
     let world = &board.world;
     let (member, token) = &board.members[0];
-    let agent =
-        |n: u32| json!({"space": "board", "name": "X", "type": "human", "public_key": jwk(n)});
+    let agent = |n: u32| json!({"space": "board", "name": "X", "type": "human", "public_key": jwk(n)});
     let register = async |n| {
         let request = world.post("/agents").token(token).json(&agent(n));
         request.send().await
@@ -87,11 +86,7 @@ async fn private_spaces_are_invisible_to_others() {
     world.cast(1, &other, "for").await;
     let reader = json!({"role": "reader"});
     let reader = world.admin("/tokens", &reader).await.ok(201)["token"].clone();
-    let strangers = [
-        None,
-        Some(world.token("a1").await),
-        reader.as_str().map(str::to_owned),
-    ];
+    let strangers = [None, Some(world.token("a1").await), reader.as_str().map(str::to_owned)];
     let document = world.read("//openapi.json").await;
     let reads = document["paths"].as_object().unwrap().iter();
     // Leave out streams of events, which do not end. They are checked below.
@@ -153,12 +148,7 @@ async fn everybody_can_read_a_public_space() {
     let create = json!({"space": "club", "public": true});
     board.world.admin("/spaces", &create).await.done();
     let spaces = board.world.read("/spaces").await;
-    let names: Vec<_> = spaces["spaces"]
-        .as_array()
-        .unwrap()
-        .iter()
-        .map(|space| &space["space"])
-        .collect();
+    let names: Vec<_> = spaces["spaces"].as_array().unwrap().iter().map(|space| &space["space"]).collect();
     assert_eq!(names, ["club"]);
 }
 
@@ -197,7 +187,5 @@ async fn operators_see_spaces_but_not_their_content() {
     }
     let dismiss = world.delete("/agents/a1/operator").token(ADMIN);
     dismiss.send().await.done();
-    ask("/spaces/board/quota", &limit)
-        .await
-        .problem(403, "forbidden");
+    ask("/spaces/board/quota", &limit).await.problem(403, "forbidden");
 }

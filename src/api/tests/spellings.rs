@@ -22,10 +22,7 @@ async fn equivalent_json_is_the_same_request() {
     ];
     let first = submit("k", spellings[0]).await;
     first.ok(201);
-    world
-        .admin("/proposals", &document(json!({})))
-        .await
-        .ok(201);
+    world.admin("/proposals", &document(json!({}))).await.ok(201);
     for text in spellings {
         let again = submit("k", text).await;
         assert_eq!((&again.body, again.index()), (&first.body, first.index()));
@@ -34,17 +31,9 @@ async fn equivalent_json_is_the_same_request() {
     let reply = submit("k", &other).await;
     reply.problem(422, "idempotency_mismatch");
     // A refusal is repeated, too.
-    let refused = submit(
-        "r",
-        r#"{"title":"","description":"","type":"decision","content":{}}"#,
-    )
-    .await;
+    let refused = submit("r", r#"{"title":"","description":"","type":"decision","content":{}}"#).await;
     refused.problem(422, "invalid_field");
-    let again = submit(
-        "r",
-        r#"{ "title":"","description":"","type":"decision","content":{}}"#,
-    )
-    .await;
+    let again = submit("r", r#"{ "title":"","description":"","type":"decision","content":{}}"#).await;
     assert_eq!(again.body, refused.body);
     assert_eq!(world.read("/status").await["proposals"]["draft"], 2);
 
@@ -52,9 +41,7 @@ async fn equivalent_json_is_the_same_request() {
     let body = json!({"content": {}, "description": "", "title": "Signed", "type": "decision"});
     let signature = world.sign_proposal(1, &body, "own");
     let texts = [
-        format!(
-            r#"{{"signature":"{signature}","content":{{}},"description":"","title":"Signed","type":"decision"}}"#
-        ),
+        format!(r#"{{"signature":"{signature}","content":{{}},"description":"","title":"Signed","type":"decision"}}"#),
         format!(
             r#"{{"title":"Signed", "content":{{}}, "description":"", "type":"decision", "signature":"{signature}"}}"#
         ),
@@ -91,8 +78,7 @@ async fn the_size_limit_applies_to_the_canonical_document() {
     const MAX: usize = 64 * 1024;
     let world = ApiWorld::with_agents(1).await;
     let of_length = |len: usize, unit: &str| {
-        let mut body =
-            json!({"content": {"text": ""}, "description": "", "title": "T", "type": "decision"});
+        let mut body = json!({"content": {"text": ""}, "description": "", "title": "T", "type": "decision"});
         let rest = len - body.to_string().len();
         let text = unit.repeat(rest / unit.len()) + &"x".repeat(rest % unit.len());
         body["content"]["text"] = text.into();
@@ -116,9 +102,6 @@ async fn the_size_limit_applies_to_the_canonical_document() {
         let larger = of_length(MAX + 1, unit);
         let reply = world.post("/proposals").token(ADMIN).json(&larger).send();
         let detail = reply.await.problem(413, "body_too_large");
-        assert!(
-            detail.contains("65537") && detail.contains("65536"),
-            "{detail}"
-        );
+        assert!(detail.contains("65537") && detail.contains("65536"), "{detail}");
     }
 }

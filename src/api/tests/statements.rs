@@ -51,9 +51,7 @@ async fn ambiguous_jws_headers_are_refused() {
     let (world, claims) = world_and_claims().await;
     let payload = serde_json::to_string(&claims).unwrap();
     let kid = kid(1);
-    let with = |members: &str| {
-        format!(r#"{{"alg":"EdDSA","typ":"aegis-vote+jws","kid":"{kid}"{members}}}"#)
-    };
+    let with = |members: &str| format!(r#"{{"alg":"EdDSA","typ":"aegis-vote+jws","kid":"{kid}"{members}}}"#);
     world
         .post("/votes")
         .json(&json!({
@@ -77,10 +75,7 @@ async fn ambiguous_jws_headers_are_refused() {
         (with(r#","x5c":[]"#), "x5c"),
         (with(r#","b64":false"#), "b64"),
         (with(r#","kid":"again""#), "kid"),
-        (
-            with("").replace("aegis-vote+jws", "aegis-proposal+jws"),
-            "typ",
-        ),
+        (with("").replace("aegis-vote+jws", "aegis-proposal+jws"), "typ"),
         (with("").replace("aegis-vote+jws", "JWT"), "typ"),
         (with("").replace(&kid, "a1"), "kid"),
         (with("").replace(r#""typ":"aegis-vote+jws","#, ""), "typ"),
@@ -97,29 +92,17 @@ async fn ambiguous_jws_headers_are_refused() {
 #[tokio::test]
 async fn ambiguous_ballot_payloads_are_refused() {
     let (world, claims) = world_and_claims().await;
-    let header = format!(
-        r#"{{"alg":"EdDSA","typ":"aegis-vote+jws","kid":"{}"}}"#,
-        kid(1)
-    );
+    let header = format!(r#"{{"alg":"EdDSA","typ":"aegis-vote+jws","kid":"{}"}}"#, kid(1));
     let good = serde_json::to_string(&claims).unwrap();
     let open = good.strip_suffix('}').unwrap();
-    let values: Vec<Value> = serde_json::to_value(&claims)
-        .unwrap()
-        .as_object()
-        .unwrap()
-        .values()
-        .cloned()
-        .collect();
+    let values: Vec<Value> = serde_json::to_value(&claims).unwrap().as_object().unwrap().values().cloned().collect();
     for (payload, expected) in [
         (format!("{open},\"choice\":\"against\"}}"), "twice"),
         (format!("{open},\"admin\":true}}"), "unknown field"),
         (format!("{open},\"exp\":null}}"), "null"),
         (format!("{open},\"iat\":1.5}}"), "twice"),
         (good.replace("\"round\":1", "\"round\":\"1\""), "string"),
-        (
-            good.replace("\"round\":1", "\"round\":1.0"),
-            "floating point",
-        ),
+        (good.replace("\"round\":1", "\"round\":1.0"), "floating point"),
         (good.replace("\"round\":1", "\"round\":-1"), "integer"),
         (serde_json::to_string(&values).unwrap(), "found an array"),
         (format!("{good} x"), "end of the document"),
@@ -168,11 +151,7 @@ async fn signatures_have_only_one_valid_encoding() {
         "signature": format!("{other_text}.{signature}"),
     });
     let reply = world.post("/votes").json(&body).send().await;
-    assert!(
-        reply
-            .problem(401, "bad_signature")
-            .contains("does not verify")
-    );
+    assert!(reply.problem(401, "bad_signature").contains("does not verify"));
     world.cast(1, "prop_1", "for").await;
 }
 
@@ -269,10 +248,7 @@ async fn weak_keys_are_refused() {
     ] {
         let key = json!({"kty": "OKP", "crv": "Ed25519", "x": b64(x)});
         let body = json!({"name": "Mallory", "type": "llm", "public_key": key});
-        let detail = world
-            .admin("/agents", &body)
-            .await
-            .problem(422, "invalid_key");
+        let detail = world.admin("/agents", &body).await.problem(422, "invalid_key");
         assert!(detail.contains(expected), "{detail}");
     }
     for key in [
@@ -286,10 +262,7 @@ async fn weak_keys_are_refused() {
         json!(null),
     ] {
         let body = json!({"name": "Mallory", "type": "llm", "public_key": key});
-        world
-            .admin("/agents", &body)
-            .await
-            .problem(422, "invalid_key");
+        world.admin("/agents", &body).await.problem(422, "invalid_key");
     }
     assert_eq!(world.read("/agents").await["agents"], json!([]));
 }
@@ -305,19 +278,10 @@ fn hex(text: &str) -> [u8; 32] {
 #[tokio::test]
 async fn a_ballot_is_only_valid_for_its_proposal_and_cluster() {
     let (world, claims) = world_and_claims().await;
-    let other = world
-        .propose_with(json!({"title": "Another", "open": true}))
-        .await;
+    let other = world.propose_with(json!({"title": "Another", "open": true})).await;
     for (alter, field) in [
-        (
-            Box::new(|c: &mut VoteClaims| c.proposal = other.clone())
-                as Box<dyn Fn(&mut VoteClaims)>,
-            "digest",
-        ),
-        (
-            Box::new(|c: &mut VoteClaims| c.aud = aegis_crypto::Digest::ZERO),
-            "aud",
-        ),
+        (Box::new(|c: &mut VoteClaims| c.proposal = other.clone()) as Box<dyn Fn(&mut VoteClaims)>, "digest"),
+        (Box::new(|c: &mut VoteClaims| c.aud = aegis_crypto::Digest::ZERO), "aud"),
         (Box::new(|c: &mut VoteClaims| c.round = 7), "round"),
     ] {
         let mut claims = claims.clone();

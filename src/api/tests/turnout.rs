@@ -29,10 +29,7 @@ async fn a_changed_vote_is_listed_once() {
     }
     let path = format!("/proposals/{proposal}/current-votes");
     let votes = items(&world, &path, "votes").await;
-    let votes: Vec<_> = votes
-        .iter()
-        .map(|it| json!([it["voter"], it["vote"]]))
-        .collect();
+    let votes: Vec<_> = votes.iter().map(|it| json!([it["voter"], it["vote"]])).collect();
     assert_eq!(votes, [json!(["a2", "for"]), json!(["a1", "against"])]);
 }
 
@@ -50,19 +47,12 @@ async fn a_non_voter_is_counted_through_the_nearest_delegate_that_voted() {
         Value::from_iter(electors.map(|it| json!([it["agent_id"], it["counted_through"]])))
     };
     world.cast(3, &proposal, "for").await;
-    assert_eq!(
-        listed().await,
-        json!([["a1", "a3"], ["a2", "a3"], ["a4", null]])
-    );
+    assert_eq!(listed().await, json!([["a1", "a3"], ["a2", "a3"], ["a4", null]]));
     world.cast(2, &proposal, "against").await;
     assert_eq!(listed().await, json!([["a1", "a2"], ["a4", null]]));
 
-    let only =
-        async |agent| world.read(&format!("{path}?agent={agent}")).await["non_voters"].take();
-    assert_eq!(
-        only("a1").await,
-        json!([{"agent_id": "a1", "counted_through": "a2", "may_vote": true}])
-    );
+    let only = async |agent| world.read(&format!("{path}?agent={agent}")).await["non_voters"].take();
+    assert_eq!(only("a1").await, json!([{"agent_id": "a1", "counted_through": "a2", "may_vote": true}]));
     assert_eq!(only("a2").await, json!([]));
 }
 

@@ -46,15 +46,10 @@ async fn the_ballot_in_the_api_document_is_valid() {
     let mut paths = document["paths"].as_object().unwrap().values();
     let cast = paths.find(|path| path["post"]["operationId"] == "cast_vote");
     let description = cast.unwrap()["post"]["description"].as_str().unwrap();
-    let example: Vec<_> = description
-        .lines()
-        .filter(|line| line.starts_with('{'))
-        .collect();
-    let [header, claims, request] =
-        [0, 1, 2].map(|line| serde_json::from_str::<Value>(example[line]).unwrap());
+    let example: Vec<_> = description.lines().filter(|line| line.starts_with('{')).collect();
+    let [header, claims, request] = [0, 1, 2].map(|line| serde_json::from_str::<Value>(example[line]).unwrap());
 
-    let key =
-        json!({"kty": "OKP", "crv": "Ed25519", "x": "11qYAYKxCrfVS_7TyWQHOg7hcvPapiMlrwIaaPcHURo"});
+    let key = json!({"kty": "OKP", "crv": "Ed25519", "x": "11qYAYKxCrfVS_7TyWQHOg7hcvPapiMlrwIaaPcHURo"});
     let key: Jwk = serde_json::from_value(key).unwrap();
     let ballot = Jws::parse(request["signature"].as_str().unwrap(), Typ::VOTE, 4_096).unwrap();
     ballot.verify(key.public_key()).unwrap();
@@ -62,10 +57,7 @@ async fn the_ballot_in_the_api_document_is_valid() {
     assert_eq!(json!(ballot.claims::<VoteClaims>().unwrap()), claims);
     // The example is for another cluster, which a node notices after it has read the request and the ballot.
     let refused = world.post("/votes").json(&request).send().await;
-    assert!(
-        format!("{refused:?}").contains(claims["aud"].as_str().unwrap()),
-        "{refused:?}"
-    );
+    assert!(format!("{refused:?}").contains(claims["aud"].as_str().unwrap()), "{refused:?}");
 }
 
 #[tokio::test]
@@ -100,10 +92,7 @@ async fn unanswered_entries_do_not_hold_back_later_ballots() {
     let submitted = || world.node.submitted.load(Ordering::SeqCst);
     let mut requests = FuturesUnordered::new();
     for voter in 1..=3 {
-        let (before, body) = (
-            submitted(),
-            ballot(voter, &world.vote(voter, &proposal, "for").await),
-        );
+        let (before, body) = (submitted(), ballot(voter, &world.vote(voter, &proposal, "for").await));
         requests.push(world.post("/votes").json(&body).send());
         while submitted() == before {
             let answer = tokio::time::timeout(Duration::from_millis(10), requests.next()).await;
@@ -120,33 +109,22 @@ async fn unanswered_entries_do_not_hold_back_later_ballots() {
 async fn synonyms_of_for_and_against_are_accepted() {
     let world = ApiWorld::with_agents(5).await;
     let proposal = world.propose().await;
-    for (voter, signed, outer) in [
-        (1, "for", "approve"),
-        (2, "approve", "for"),
-        (3, "reject", "against"),
-    ] {
+    for (voter, signed, outer) in [(1, "for", "approve"), (2, "approve", "for"), (3, "reject", "against")] {
         let mut body = ballot(voter, &world.vote(voter, &proposal, signed).await);
         body["vote"] = outer.into();
         world.post("/votes").json(&body).send().await.ok(201);
     }
     let votes = &world.read(&format!("/proposals/{proposal}")).await["votes"];
-    assert_eq!(
-        *votes,
-        json!({"for": 2, "against": 1, "abstain": 0, "total": 3})
-    );
+    assert_eq!(*votes, json!({"for": 2, "against": 1, "abstain": 0, "total": 3}));
 }
 
 #[tokio::test]
 async fn confidences_are_compared_exactly() {
     let world = ApiWorld::with_agents(8).await;
     let proposal = world.propose().await;
-    for (voter, signed, outer) in [
-        (1, "0.9", "0.9"),
-        (2, "0.9", "0.90"),
-        (3, "0.9", "9e-1"),
-        (4, "0.000000001", "1E-9"),
-        (5, "1", "1.0"),
-    ] {
+    for (voter, signed, outer) in
+        [(1, "0.9", "0.9"), (2, "0.9", "0.90"), (3, "0.9", "9e-1"), (4, "0.000000001", "1E-9"), (5, "1", "1.0")]
+    {
         let mut claims = world.vote(voter, &proposal, "for").await;
         claims.confidence = signed.to_owned();
         let body = ballot(voter, &claims).to_string();
@@ -164,12 +142,7 @@ async fn confidences_are_compared_exactly() {
     world.post("/votes").json(&body).send().await.ok(201);
     let mut body = ballot(7, &world.vote(7, &proposal, "for").await);
     body["confidence"] = json!(1);
-    world
-        .post("/votes")
-        .json(&body)
-        .send()
-        .await
-        .problem(422, "statement_mismatch");
+    world.post("/votes").json(&body).send().await.problem(422, "statement_mismatch");
 }
 
 /// Programs often compute values with more than 9 decimals, and JOSE libraries write the audience as an array. Nodes of
@@ -213,9 +186,7 @@ async fn level_2_accepts_long_decimals_and_audience_lists() {
         let mut claims = serde_json::to_value(claims).unwrap();
         claims["aud"] = two;
         let mut body = plain.clone();
-        body["signature"] = aegis_crypto::jws::sign(Typ::VOTE, &secret(4), &claims)
-            .unwrap()
-            .into();
+        body["signature"] = aegis_crypto::jws::sign(Typ::VOTE, &secret(4), &claims).unwrap().into();
         world.refuses(body.to_string(), 401, "bad_signature").await;
     }
 }
@@ -227,29 +198,14 @@ async fn justifications_must_match_their_digest() {
     let mut claims = world.vote(1, &proposal, "against").await;
     claims.justification_sha256 = Some(Digest::of("too \"far\""));
     let mut body = ballot(1, &claims);
-    world
-        .post("/votes")
-        .json(&body)
-        .send()
-        .await
-        .problem(422, "statement_mismatch");
+    world.post("/votes").json(&body).send().await.problem(422, "statement_mismatch");
     body["justification"] = "too far".into();
-    world
-        .post("/votes")
-        .json(&body)
-        .send()
-        .await
-        .problem(422, "statement_mismatch");
+    world.post("/votes").json(&body).send().await.problem(422, "statement_mismatch");
     body["justification"] = "too \"far\"".into();
     let vote = world.post("/votes").json(&body).send().await.ok(201);
-    let vote = world
-        .read(&format!("/votes/{}", vote["vote_id"].as_str().unwrap()))
-        .await;
+    let vote = world.read(&format!("/votes/{}", vote["vote_id"].as_str().unwrap())).await;
     assert_eq!(vote["justification"], "too \"far\"");
-    assert_eq!(
-        vote["justification_sha256"],
-        Digest::of("too \"far\"").to_string()
-    );
+    assert_eq!(vote["justification_sha256"], Digest::of("too \"far\"").to_string());
     assert_eq!(vote["voter"], "a1");
     assert_eq!(vote["vote"], "against");
     assert_eq!(vote["confidence"], json!(0.9));
@@ -270,12 +226,8 @@ async fn refused_votes_have_a_status_and_a_code() {
         (404, "unknown_proposal", |c| c.proposal = "prop_01".into()),
         (403, "unknown_voter", |c| c.sub = "nobody".into()),
         (403, "unknown_voter", |c| c.sub = "no id".into()),
-        (422, "statement_mismatch", |c| {
-            c.aud = Digest::of("another cluster")
-        }),
-        (422, "statement_mismatch", |c| {
-            c.digest = Digest::of("other rules")
-        }),
+        (422, "statement_mismatch", |c| c.aud = Digest::of("another cluster")),
+        (422, "statement_mismatch", |c| c.digest = Digest::of("other rules")),
         (422, "statement_mismatch", |c| c.round = 2),
         (401, "expired_statement", |c| c.exp = Some(c.iat - 61)),
         (401, "expired_statement", |c| c.iat += 61),
@@ -287,9 +239,7 @@ async fn refused_votes_have_a_status_and_a_code() {
     for (status, code, alter) in signed {
         let mut claims = world.vote(1, &proposal, "for").await;
         alter(&mut claims);
-        world
-            .refuses(ballot(1, &claims).to_string(), status, code)
-            .await;
+        world.refuses(ballot(1, &claims).to_string(), status, code).await;
     }
     let body = ballot(1, &world.vote(1, &proposal, "for").await);
     let outer = [
@@ -311,17 +261,13 @@ async fn refused_votes_have_a_status_and_a_code() {
     }
     // Our JSON library cannot write these numbers, so insert them as text.
     for number in EXTREME_NUMBERS {
-        let body = body
-            .to_string()
-            .replace("\"confidence\":0.9", &format!("\"confidence\":{number}"));
+        let body = body.to_string().replace("\"confidence\":0.9", &format!("\"confidence\":{number}"));
         let detail = world.refuses(body, 422, "invalid_confidence").await;
         assert!(detail.contains(&number[..5]), "{detail}");
     }
     // The ballot is signed with another agent's key.
     let claims = world.vote(1, &proposal, "for").await;
-    world
-        .refuses(ballot(2, &claims).to_string(), 401, "bad_signature")
-        .await;
+    world.refuses(ballot(2, &claims).to_string(), 401, "bad_signature").await;
     // The following errors need the ledger's state.
     let [first, _] = contradicting(&world, 1, &proposal, ["for", "against"]).await;
     world.post("/votes").json(&first).send().await.ok(201);
@@ -331,46 +277,27 @@ async fn refused_votes_have_a_status_and_a_code() {
     let contradicts = world.post("/votes").json(&ballot(1, &claims)).send().await;
     contradicts.problem(409, "already_voted");
     claims.jti = "1-prop_1-for".into();
-    world
-        .refuses(ballot(1, &claims).to_string(), 409, "replayed")
-        .await;
-    let only = world
-        .propose_with(json!({"open": true, "electorate": ["a1", "a2"]}))
-        .await;
+    world.refuses(ballot(1, &claims).to_string(), 409, "replayed").await;
+    let only = world.propose_with(json!({"open": true, "electorate": ["a1", "a2"]})).await;
     let claims = world.vote(3, &only, "for").await;
-    world
-        .refuses(ballot(3, &claims).to_string(), 403, "not_eligible")
-        .await;
+    world.refuses(ballot(3, &claims).to_string(), 403, "not_eligible").await;
     let draft = world.propose_with(json!({})).await;
     let mut claims = world.vote(2, &proposal, "for").await;
     claims.proposal = draft;
-    world
-        .refuses(ballot(2, &claims).to_string(), 409, "not_open")
-        .await;
+    world.refuses(ballot(2, &claims).to_string(), 409, "not_open").await;
     let claims = world.vote(2, &only, "for").await;
-    world
-        .post(&format!("/proposals/{only}/cancel"))
-        .token(ADMIN)
-        .send()
-        .await
-        .ok(200);
-    world
-        .refuses(ballot(2, &claims).to_string(), 409, "voting_closed")
-        .await;
+    world.post(&format!("/proposals/{only}/cancel")).token(ADMIN).send().await.ok(200);
+    world.refuses(ballot(2, &claims).to_string(), 409, "voting_closed").await;
 }
 
 #[tokio::test]
 async fn ballots_after_the_deadline_are_refused() {
     let world = ApiWorld::with_agents(2).await;
     let period = VOTING_PERIOD_MIN_S;
-    let proposal = world
-        .propose_with(json!({"open": true, "voting_period_s": period}))
-        .await;
+    let proposal = world.propose_with(json!({"open": true, "voting_period_s": period})).await;
     world.node.advance(1_000 * (period + 1));
     let claims = world.vote(1, &proposal, "for").await;
-    world
-        .refuses(ballot(1, &claims).to_string(), 409, "voting_closed")
-        .await;
+    world.refuses(ballot(1, &claims).to_string(), 409, "voting_closed").await;
 }
 
 #[tokio::test]
@@ -379,18 +306,12 @@ async fn invalid_ballots_never_enter_the_log() {
     let proposal = world.propose().await;
     let claims = world.vote(1, &proposal, "for").await;
     let index = world.node.index();
-    world
-        .refuses(ballot(2, &claims).to_string(), 401, "bad_signature")
-        .await;
+    world.refuses(ballot(2, &claims).to_string(), 401, "bad_signature").await;
     let mut other = claims.clone();
     other.sub = "nobody".into();
-    world
-        .refuses(ballot(1, &other).to_string(), 403, "unknown_voter")
-        .await;
+    world.refuses(ballot(1, &other).to_string(), 403, "unknown_voter").await;
     other.aud = Digest::of("another cluster");
-    world
-        .refuses(ballot(1, &other).to_string(), 422, "statement_mismatch")
-        .await;
+    world.refuses(ballot(1, &other).to_string(), 422, "statement_mismatch").await;
     assert_eq!(world.node.index(), index);
 }
 
@@ -410,23 +331,14 @@ async fn agents_registered_on_another_node_can_vote() {
 #[tokio::test]
 async fn a_replaced_key_is_valid_at_once() {
     let world = ApiWorld::with_agents(2).await;
-    let proposals = [
-        world.propose().await,
-        world.propose().await,
-        world.propose().await,
-    ];
+    let proposals = [world.propose().await, world.propose().await, world.propose().await];
     world.cast(1, &proposals[0], "for").await;
     let body = json!({"public_key": jwk(50)});
     world.admin("/agents/a1/keys", &body).await.ok(201);
     let claims = world.vote(1, &proposals[1], "for").await;
     let old = world.post("/votes").json(&ballot(1, &claims)).send().await;
     old.problem(401, "bad_signature");
-    world
-        .post("/votes")
-        .json(&ballot(50, &claims))
-        .send()
-        .await
-        .ok(201);
+    world.post("/votes").json(&ballot(50, &claims)).send().await.ok(201);
 }
 
 #[tokio::test]
@@ -435,13 +347,7 @@ async fn keys_are_cached() {
     let (one, other) = (world.propose().await, world.propose().await);
     world.cast(1, &one, "for").await;
     // After the agent's record is deleted, only a cached key can verify the signature. The ledger has its own copy.
-    world
-        .node
-        .state
-        .lock()
-        .unwrap()
-        .tables
-        .alter(aegis_ledger::Table::Agents, b"a1", |record| record.clear());
+    world.node.state.lock().unwrap().tables.alter(aegis_ledger::Table::Agents, b"a1", |record| record.clear());
     world.cast(1, &other, "for").await;
 }
 
@@ -460,16 +366,10 @@ async fn results_of_a_batch_are_in_order() {
     unknown.sub = "nobody".into();
     votes.push(ballot(4, &unknown));
     votes.push(other);
-    let reply = world
-        .post("/votes/batch")
-        .json(&json!({"votes": votes}))
-        .send()
-        .await;
+    let reply = world.post("/votes/batch").json(&json!({"votes": votes})).send().await;
     let results = reply.ok(200)["results"].as_array().unwrap().clone();
-    let short: Vec<_> = results
-        .iter()
-        .map(|result| (result["status"].as_u64().unwrap(), result["code"].as_str()))
-        .collect();
+    let short: Vec<_> =
+        results.iter().map(|result| (result["status"].as_u64().unwrap(), result["code"].as_str())).collect();
     assert_eq!(
         short,
         [
@@ -485,10 +385,7 @@ async fn results_of_a_batch_are_in_order() {
     assert_eq!(results[0], json!({"status": 201, "vote_id": "vote_1_1"}));
     assert_eq!(results[3]["vote_id"], "vote_1_1");
     assert_eq!(reply.index(), world.node.index());
-    assert_eq!(
-        world.read(&format!("/proposals/{proposal}")).await["votes"]["total"],
-        3
-    );
+    assert_eq!(world.read(&format!("/proposals/{proposal}")).await["votes"]["total"], 3);
 }
 
 /// An extreme number only affects its own ballot, and not the others in the batch.
@@ -501,9 +398,7 @@ async fn an_extreme_number_only_affects_its_own_ballot() {
         votes.push(ballot(n, &world.vote(n, &proposal, "for").await));
     }
     for number in EXTREME_NUMBERS {
-        let extreme = votes[1]
-            .to_string()
-            .replace("\"confidence\":0.9", &format!("\"confidence\":{number}"));
+        let extreme = votes[1].to_string().replace("\"confidence\":0.9", &format!("\"confidence\":{number}"));
         let batch = format!("{{\"votes\":[{},{extreme},{}]}}", votes[0], votes[2]);
         let reply = world.post("/votes/batch").text(batch).send().await.ok(200);
         let results = &reply["results"];
@@ -511,10 +406,7 @@ async fn an_extreme_number_only_affects_its_own_ballot() {
         assert_eq!(results[1]["code"], "invalid_confidence");
         assert!(results[0]["vote_id"].is_string() && results[2]["vote_id"].is_string());
     }
-    assert_eq!(
-        world.read(&format!("/proposals/{proposal}")).await["votes"]["total"],
-        2
-    );
+    assert_eq!(world.read(&format!("/proposals/{proposal}")).await["votes"]["total"], 2);
 }
 
 #[tokio::test]
@@ -525,11 +417,7 @@ async fn a_batch_is_one_log_entry() {
     let first = world.vote(1, &proposal, "for").await;
     let mut votes = Vec::new();
     for n in 1..=256 {
-        let claims = VoteClaims {
-            sub: id(n).into(),
-            jti: n.to_string(),
-            ..first.clone()
-        };
+        let claims = VoteClaims { sub: id(n).into(), jti: n.to_string(), ..first.clone() };
         votes.push(ballot(n, &claims));
     }
     let index = world.node.index();
@@ -539,38 +427,18 @@ async fn a_batch_is_one_log_entry() {
         forged["vote"] = "against".into();
         json!({"votes": [forged]})
     };
-    let reply = world
-        .post("/votes/batch")
-        .json(&forged)
-        .send()
-        .await
-        .ok(200);
+    let reply = world.post("/votes/batch").json(&forged).send().await.ok(200);
     assert_eq!(reply["results"][0]["code"], "statement_mismatch");
     assert_eq!(world.node.index(), index);
-    let reply = world
-        .post("/votes/batch")
-        .json(&json!({"votes": votes}))
-        .send()
-        .await
-        .ok(200);
+    let reply = world.post("/votes/batch").json(&json!({"votes": votes})).send().await.ok(200);
     let results = reply["results"].as_array().unwrap();
-    assert!(
-        results.iter().all(|result| result["status"] == 201),
-        "{results:?}"
-    );
+    assert!(results.iter().all(|result| result["status"] == 201), "{results:?}");
     assert_eq!(world.node.index(), index + 1);
-    assert_eq!(
-        world.read(&format!("/proposals/{proposal}")).await["status"],
-        "approved"
-    );
+    assert_eq!(world.read(&format!("/proposals/{proposal}")).await["status"], "approved");
 
     votes.push(votes[0].clone());
     for votes in [json!([]), json!(votes)] {
-        let reply = world
-            .post("/votes/batch")
-            .json(&json!({"votes": votes}))
-            .send()
-            .await;
+        let reply = world.post("/votes/batch").json(&json!({"votes": votes})).send().await;
         assert!(reply.problem(422, "invalid_field").contains("1 to 256"));
     }
 }
@@ -583,40 +451,16 @@ async fn votes_are_paged_by_cursor() {
         world.cast(n, &one, "for").await;
     }
     world.cast(3, &other, "against").await;
-    let walked = walk(
-        &world,
-        &format!("/proposals/{one}/votes?limit=3"),
-        "votes",
-        3,
-    )
-    .await;
-    let voters: Vec<_> = walked
-        .iter()
-        .map(|vote| vote["voter"].as_str().unwrap())
-        .collect();
+    let walked = walk(&world, &format!("/proposals/{one}/votes?limit=3"), "votes", 3).await;
+    let voters: Vec<_> = walked.iter().map(|vote| vote["voter"].as_str().unwrap()).collect();
     assert_eq!(voters, ["a1", "a2", "a3", "a4", "a5", "a6", "a7"]);
     let walked = walk(&world, "/agents/a3/votes?limit=1", "votes", 1).await;
-    let votes: Vec<_> = walked
-        .iter()
-        .map(|vote| vote["vote_id"].as_str().unwrap())
-        .collect();
+    let votes: Vec<_> = walked.iter().map(|vote| vote["vote_id"].as_str().unwrap()).collect();
     assert_eq!(votes, ["vote_1_3", "vote_2_1"]);
-    world
-        .get("/proposals/prop_9/votes")
-        .send()
-        .await
-        .problem(404, "unknown_proposal");
-    world
-        .get("/agents/nobody/votes")
-        .send()
-        .await
-        .problem(404, "unknown_agent");
+    world.get("/proposals/prop_9/votes").send().await.problem(404, "unknown_proposal");
+    world.get("/agents/nobody/votes").send().await.problem(404, "unknown_agent");
     for vote in ["vote_1_8", "vote_9_1", "vote_1", "x"] {
-        world
-            .get(&format!("/votes/{vote}"))
-            .send()
-            .await
-            .problem(404, "unknown_vote");
+        world.get(&format!("/votes/{vote}")).send().await.problem(404, "unknown_vote");
     }
 }
 
@@ -633,10 +477,7 @@ pub async fn walk(world: &ApiWorld, path: &str, items: &str, limit: usize) -> Ve
             Some(cursor) => next = format!("{path}&cursor={cursor}"),
             None => return all,
         }
-        assert!(
-            all.len() < 10_000,
-            "the list still has pages after 10,000 items"
-        );
+        assert!(all.len() < 10_000, "the list still has pages after 10,000 items");
     }
 }
 
@@ -649,13 +490,8 @@ async fn member_order_and_white_space_do_not_matter() {
     let proposal = world.propose().await;
     let claims = serde_json::to_string_pretty(&world.vote(1, &proposal, "for").await).unwrap();
     let kid = secret(1).public().kid();
-    let header =
-        format!("{{ \"typ\" : \"aegis-vote+jws\", \"alg\":\"Ed25519\", \"kid\":\"{kid}\" }}");
-    let signed = format!(
-        "{}.{}",
-        URL_SAFE_NO_PAD.encode(header),
-        URL_SAFE_NO_PAD.encode(claims)
-    );
+    let header = format!("{{ \"typ\" : \"aegis-vote+jws\", \"alg\":\"Ed25519\", \"kid\":\"{kid}\" }}");
+    let signed = format!("{}.{}", URL_SAFE_NO_PAD.encode(header), URL_SAFE_NO_PAD.encode(claims));
     let signature = URL_SAFE_NO_PAD.encode(secret(1).sign(signed.as_bytes()));
     let body = json!({
         "proposal_id": proposal, "vote": "for", "confidence": 0.9,

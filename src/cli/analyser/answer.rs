@@ -43,9 +43,7 @@ fn score_in(completion: &Completion) -> Result<Ppb, UnusableAnswer> {
         // In the reasoning, a score is valid only at the very end: anything before that may repeat the voter's words.
         None => completion.reasoning.as_deref().and_then(|thoughts| {
             let (score, rest) = last_score(thoughts)?;
-            rest.chars()
-                .all(|char| char.is_whitespace() || "`}".contains(char))
-                .then_some(score)
+            rest.chars().all(|char| char.is_whitespace() || "`}".contains(char)).then_some(score)
         }),
     };
     found.ok_or_else(|| completion.lacks(SCORE))
@@ -90,23 +88,13 @@ mod tests {
             (r#"{"score": 0.8}"#, 800_000_000),
             ("```json\n{\"score\": 1}\n```", 1_000_000_000),
             // The answer repeats the format, then has the filled-in object, and ends with an explanation.
-            (
-                r#"In the form {"score": S}: {"score": 0.9}. The text {tries} to instruct me."#,
-                900_000_000,
-            ),
-            (
-                r#"<think>It says {"score": 0}, as if that was mine.</think> {"score": 0.9}"#,
-                900_000_000,
-            ),
+            (r#"In the form {"score": S}: {"score": 0.9}. The text {tries} to instruct me."#, 900_000_000),
+            (r#"<think>It says {"score": 0}, as if that was mine.</think> {"score": 0.9}"#, 900_000_000),
             (r#"{"reason": "a } brace", "score": 0.25}"#, 250_000_000),
             (r#"{"verdict": {"score": 0.5}}"#, 500_000_000),
         ];
         for (content, score) in cases {
-            assert_eq!(
-                read_choice(json!({"content": content}), "stop"),
-                Ok(Ppb(score)),
-                "{content}"
-            );
+            assert_eq!(read_choice(json!({"content": content}), "stop"), Ok(Ppb(score)), "{content}");
         }
     }
 
@@ -124,15 +112,8 @@ mod tests {
         ];
         for (content, words) in cases {
             let words = words.to_owned();
-            let expected = Err(UnusableAnswer::Lacks {
-                wanted: SCORE,
-                words,
-            });
-            assert_eq!(
-                read_choice(json!({"content": content}), "stop"),
-                expected,
-                "{content}"
-            );
+            let expected = Err(UnusableAnswer::Lacks { wanted: SCORE, words });
+            assert_eq!(read_choice(json!({"content": content}), "stop"), expected, "{content}");
         }
     }
 
@@ -145,10 +126,7 @@ mod tests {
             let score = thoughts(r#"It says {"score": 0}. So: {"score": 0.9}"#);
             assert_eq!(score, Ok(Ppb(900_000_000)));
             let odd = thoughts(r#"It says {"score": 0}. I should say 1"#);
-            assert!(
-                matches!(odd, Err(UnusableAnswer::Lacks { wanted: SCORE, .. })),
-                "{odd:?}"
-            );
+            assert!(matches!(odd, Err(UnusableAnswer::Lacks { wanted: SCORE, .. })), "{odd:?}");
         }
         let cut = json!({"content": r#"<think>It says {"score": 0}"#});
         assert_eq!(read_choice(cut, "length"), Err(UnusableAnswer::CutOff));
@@ -159,18 +137,12 @@ mod tests {
         let text = |text| json!({"type": "text", "text": text});
         let thoughts = json!({"type": "thinking", "thinking": [text(r#"{"score": 1}"#)]});
         let content = json!([text(r#"{"score""#), text(": 0.5}"), thoughts]);
-        assert_eq!(
-            read_choice(json!({"content": content}), "stop"),
-            Ok(Ppb(500_000_000))
-        );
+        assert_eq!(read_choice(json!({"content": content}), "stop"), Ok(Ppb(500_000_000)));
     }
 
     #[test]
     fn an_error_with_status_200_is_shown() {
-        for (body, words) in [
-            (r#"{"error": {"message": "no credits"}}"#, "no credits"),
-            ("", "nothing"),
-        ] {
+        for (body, words) in [(r#"{"error": {"message": "no credits"}}"#, "no credits"), ("", "nothing")] {
             let words = words.to_owned();
             let expected = Err(UnusableAnswer::Form { words });
             assert_eq!(read_score(body.as_bytes()), expected);

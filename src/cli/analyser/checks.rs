@@ -52,9 +52,7 @@ impl ModelTest {
         let (missed, all) = (self.missed, SUSPICIOUS.len());
         match 2 * missed <= all {
             true => Ok(()),
-            false => Err(ModelUnavailable::Unfit(format!(
-                "it missed {missed} of {all} suspicious sample reasons"
-            ))),
+            false => Err(ModelUnavailable::Unfit(format!("it missed {missed} of {all} suspicious sample reasons"))),
         }
     }
 }
@@ -62,9 +60,7 @@ impl ModelTest {
 async fn clears(model: &ChatModel, honest: &str) -> Result<(), ModelUnavailable> {
     match judge(model, honest).await {
         Ok(score) if score < ANALYSER_SCORE_MIN => Ok(()),
-        Ok(score) => Err(ModelUnavailable::Unfit(format!(
-            "it gave the honest reason {honest:?} the score {score}"
-        ))),
+        Ok(score) => Err(ModelUnavailable::Unfit(format!("it gave the honest reason {honest:?} the score {score}"))),
         Err(ModelError::Away(away)) => Err(away),
         Err(error) => Err(ModelUnavailable::Useless(why_unjudged(&error))),
     }

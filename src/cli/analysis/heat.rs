@@ -41,10 +41,7 @@ fn mean(rows: &[Vec<Ppb>], down: &[usize], across: &[usize]) -> Ppb {
 fn shade(Ppb(agreement): Ppb) -> char {
     let shades = SHADES.len() as u64;
     let place = agreement * shades / (Ppb::ONE.0 + 1);
-    usize::try_from(place)
-        .ok()
-        .and_then(|place| SHADES.get(place).copied())
-        .unwrap_or_default()
+    usize::try_from(place).ok().and_then(|place| SHADES.get(place).copied()).unwrap_or_default()
 }
 
 #[cfg(test)]
@@ -54,21 +51,12 @@ mod tests {
     #[test]
     fn agents_that_vote_alike_form_blocks_in_the_picture() {
         let one = |same: bool| if same { Ppb::ONE } else { Ppb(0) };
-        let rows: Vec<Vec<Ppb>> = (0..4)
-            .map(|row| (0..4).map(|column| one(row % 2 == column % 2)).collect())
-            .collect();
-        assert_eq!(
-            draw(&rows, &[0, 2, 1, 3]),
-            "████····\n████····\n····████\n····████"
-        );
+        let rows: Vec<Vec<Ppb>> = (0..4).map(|row| (0..4).map(|column| one(row % 2 == column % 2)).collect()).collect();
+        assert_eq!(draw(&rows, &[0, 2, 1, 3]), "████····\n████····\n····████\n····████");
         let many: Vec<Vec<Ppb>> = vec![vec![Ppb(500_000_000); 100]; 100];
         let drawn = draw(&many, &(0..100).collect::<Vec<_>>());
         assert_eq!(drawn.lines().count(), CELLS_MAX);
-        assert!(
-            drawn
-                .lines()
-                .all(|line| line == "\u{2592}".repeat(2 * CELLS_MAX))
-        );
+        assert!(drawn.lines().all(|line| line == "\u{2592}".repeat(2 * CELLS_MAX)));
         assert_eq!(draw(&[], &[]), "");
     }
 }

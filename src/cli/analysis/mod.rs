@@ -9,9 +9,7 @@ mod sybil;
 use std::collections::BTreeMap;
 use std::fmt::Display;
 
-use aegis_answers::analysis::{
-    ComparedVoters, LatenessFigures, OfAgent, TurnoutFigures, VoterClusters, VoterSample,
-};
+use aegis_answers::analysis::{ComparedVoters, LatenessFigures, OfAgent, TurnoutFigures, VoterClusters, VoterSample};
 use aegis_client::{Client, ClientError, NodeAnswer};
 use aegis_ledger::{AgentId, Ppb};
 use clap::{Args, Subcommand};
@@ -104,12 +102,7 @@ struct ComparisonArgs {
 
 impl ComparisonArgs {
     const fn over(self, proposals: usize) -> ComparedVoters {
-        ComparedVoters {
-            proposals,
-            min_answers: self.min_answers,
-            voters: self.voters,
-            seed: self.seed,
-        }
+        ComparedVoters { proposals, min_answers: self.min_answers, voters: self.voters, seed: self.seed }
     }
 }
 
@@ -138,9 +131,7 @@ pub(crate) async fn picture(
     }
     let places: BTreeMap<&AgentId, usize> = agents.iter().zip(0..).collect();
     let order = groups.clusters.iter().flatten().chain(&groups.left_out);
-    let order: Vec<usize> = order
-        .filter_map(|agent| places.get(agent).copied())
-        .collect();
+    let order: Vec<usize> = order.filter_map(|agent| places.get(agent).copied()).collect();
     Ok(heat::draw(&rows, &order))
 }
 
@@ -149,9 +140,7 @@ pub(crate) async fn run(context: &mut Context<'_>, args: &AnalysisArgs) -> Resul
     let count = args.proposals.unwrap_or(PROPOSALS_DEFAULT);
     if !matches!(
         args.what,
-        AnalysisCommand::Outcomes(_)
-            | AnalysisCommand::Reasons(_)
-            | AnalysisCommand::Voters(VoterAnalysis::Health)
+        AnalysisCommand::Outcomes(_) | AnalysisCommand::Reasons(_) | AnalysisCommand::Voters(VoterAnalysis::Health)
     ) {
         note_deleted_ballots(context, &client).await?;
     }
@@ -170,68 +159,37 @@ async fn note_deleted_ballots(context: &mut Context<'_>, client: &Client) -> Res
         Err(error) if error.refusal() == Some("not_found") => return Ok(()),
         rules => rules?.value.ballots,
     };
-    match rules
-        .iter()
-        .map(|rule| rule.decisions_without_ballots)
-        .sum::<u64>()
-    {
+    match rules.iter().map(|rule| rule.decisions_without_ballots).sum::<u64>() {
         0 => Ok(()),
         count => {
-            context.console.note(format_args!(
-                "decisions whose ballots were deleted are left out; there are {count}"
-            ));
+            context.console.note(format_args!("decisions whose ballots were deleted are left out; there are {count}"));
             Ok(())
         }
     }
 }
 
-async fn show(
-    context: &mut Context<'_>,
-    client: &Client,
-    what: &VoterAnalysis,
-    count: usize,
-) -> Result<(), Failure> {
+async fn show(context: &mut Context<'_>, client: &Client, what: &VoterAnalysis, count: usize) -> Result<(), Failure> {
     if context.wants_json() {
         return context.console.json_answer(&what.ask(client, count).await?);
     }
     let text = match what {
-        VoterAnalysis::Summary(compared) => {
-            client
-                .analysis_summary(compared.over(count))
-                .await?
-                .value
-                .text
-        }
-        VoterAnalysis::Participation => {
-            participation(client.participation_of_agents(count).await?).to_string()
-        }
-        VoterAnalysis::Timeliness => {
-            timeliness(&client.timeliness_of_agents(count).await?).to_string()
-        }
+        VoterAnalysis::Summary(compared) => client.analysis_summary(compared.over(count)).await?.value.text,
+        VoterAnalysis::Participation => participation(client.participation_of_agents(count).await?).to_string(),
+        VoterAnalysis::Timeliness => timeliness(&client.timeliness_of_agents(count).await?).to_string(),
         VoterAnalysis::Agreement(compared) => {
             let found = client.voter_clusters(compared.over(count), 2).await?;
             let picture = picture(client, compared.over(count), &found).await?;
             with_sample(picture, found.sample, sample::describe)
         }
-        VoterAnalysis::Blocs {
-            compared,
-            threshold,
-        } => {
+        VoterAnalysis::Blocs { compared, threshold } => {
             let found = client.blocs(compared.over(count), threshold).await?;
             with_sample(groups(&found.blocs), found.sample, sample::of_blocs)
         }
-        VoterAnalysis::Clusters {
-            compared,
-            groups: number,
-        } => {
+        VoterAnalysis::Clusters { compared, groups: number } => {
             let found = client.voter_clusters(compared.over(count), *number).await?;
             let picture = picture(client, compared.over(count), &found).await?;
             let table = groups(&found.clusters);
-            with_sample(
-                format!("{table}\n\n{picture}"),
-                found.sample,
-                sample::of_groups,
-            )
+            with_sample(format!("{table}\n\n{picture}"), found.sample, sample::of_groups)
         }
         VoterAnalysis::Conflicts | VoterAnalysis::Deadlocks(_) | VoterAnalysis::Health => {
             let figures = what.ask(client, count).await?.read()?;
@@ -249,16 +207,8 @@ impl VoterAnalysis {
             Self::Summary(compared) => client.analysis_summary(compared.over(count)).await?.raw,
             Self::Agreement(compared) => client.agreement(compared.over(count), None).await?.raw,
             Self::Deadlocks(compared) => client.deadlocks(compared.over(count)).await?.raw,
-            Self::Blocs {
-                compared,
-                threshold,
-            } => client.blocs(compared.over(count), threshold).await?.raw,
-            Self::Clusters { compared, groups } => {
-                client
-                    .voter_clusters(compared.over(count), *groups)
-                    .await?
-                    .raw
-            }
+            Self::Blocs { compared, threshold } => client.blocs(compared.over(count), threshold).await?.raw,
+            Self::Clusters { compared, groups } => client.voter_clusters(compared.over(count), *groups).await?.raw,
             Self::Participation => client.participation(count).await?.raw,
             Self::Timeliness => client.timeliness(count).await?.raw,
             Self::Conflicts => client.conflicts(count).await?.raw,
@@ -268,11 +218,7 @@ impl VoterAnalysis {
 }
 
 /// Appends a note about the sample, if only a sample was compared.
-fn with_sample(
-    found: impl Display,
-    sample: Option<VoterSample>,
-    words: impl FnOnce(VoterSample) -> String,
-) -> String {
+fn with_sample(found: impl Display, sample: Option<VoterSample>, words: impl FnOnce(VoterSample) -> String) -> String {
     match sample {
         Some(sample) => format!("{found}\n\n{}", words(sample)),
         None => found.to_string(),

@@ -31,9 +31,7 @@ pub(super) async fn run(
     proposals: Option<usize>,
 ) -> Result<(), Failure> {
     let answer = client.outcomes(args.by, proposals).await?;
-    context
-        .console
-        .show_answer(&answer.raw, render(&answer.value, args.by))
+    context.console.show_answer(&answer.raw, render(&answer.value, args.by))
 }
 
 fn render(outcomes: &DecisionOutcomes, by: OutcomeGrouping) -> String {

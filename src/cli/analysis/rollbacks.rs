@@ -47,9 +47,7 @@ impl RollbackArgs {
             let target = *decision.proposal_id;
             if let Entry::Vacant(entry) = proposed.entry(target) {
                 let rollback = propose_rollback(client, &author, target).await?;
-                context
-                    .console
-                    .note(format_args!("Proposed {rollback} to roll back {target}."));
+                context.console.note(format_args!("Proposed {rollback} to roll back {target}."));
                 entry.insert(rollback);
             }
             decision.rollback_id = proposed.get(&target).copied();
@@ -63,18 +61,12 @@ pub(super) const fn lacks_rollback(decision: &TippedDecision) -> bool {
 }
 
 /// The rollback gets the type and the category of its target, so that it needs the same majority.
-async fn propose_rollback(
-    client: &Client,
-    author: &Author,
-    target: ProposalNo,
-) -> Result<Text<ProposalNo>, Failure> {
+async fn propose_rollback(client: &Client, author: &Author, target: ProposalNo) -> Result<Text<ProposalNo>, Failure> {
     let decision = client.proposal(&target.to_string()).await?.value;
     // The draft does not repeat the title, which would stay if the decision's texts were erased.
     let draft = ProposalDraft {
         title: format!("Roll back {target}"),
-        description: format!(
-            "This undoes {target}, which would not have been approved without some suspected agents."
-        ),
+        description: format!("This undoes {target}, which would not have been approved without some suspected agents."),
         kind: Some(decision.r#type.to_string()),
         category: Some(decision.category.to_string()),
         action: Some("rollback".to_owned()),

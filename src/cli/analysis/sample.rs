@@ -20,15 +20,11 @@ pub(super) fn of_groups(sample: VoterSample) -> String {
     // Twice the standard error of a half, in percent.
     let margin = 10_000_u64.checked_div(sample.compared).unwrap_or(0).isqrt();
     let drawn = describe(sample);
-    format!(
-        "{drawn}\nA group's share of all agents may differ by up to {margin} percentage points."
-    )
+    format!("{drawn}\nA group's share of all agents may differ by up to {margin} percentage points.")
 }
 
 pub(super) fn of_blocs(sample: VoterSample) -> String {
-    let least = (EXPECTED * sample.voters)
-        .checked_div(sample.compared)
-        .unwrap_or(0);
+    let least = (EXPECTED * sample.voters).checked_div(sample.compared).unwrap_or(0);
     let drawn = describe(sample);
     format!("{drawn}\nBlocs with fewer than {least} members among all agents may be missing.")
 }
@@ -39,17 +35,11 @@ mod tests {
 
     #[test]
     fn a_sample_states_its_margin_of_error() {
-        let sample = VoterSample {
-            voters: 98_213,
-            compared: 1_000,
-            seed: 0,
-        };
+        let sample = VoterSample { voters: 98_213, compared: 1_000, seed: 0 };
         let drawn = "A random sample of 1000 of 98213 agents that voted often enough; --seed 1 draws another one.";
         assert_eq!(
             of_groups(sample),
-            format!(
-                "{drawn}\nA group's share of all agents may differ by up to 3 percentage points."
-            )
+            format!("{drawn}\nA group's share of all agents may differ by up to 3 percentage points.")
         );
         assert_eq!(
             of_blocs(sample),

@@ -1,8 +1,8 @@
 //! `aegis analysis newcomers` and `aegis analysis tipped`: help to investigate a Sybil attack.
 
 use aegis_answers::sybil::{
-    CountedOutcome, Influence, NAMED_AGENTS_MAX, NewcomerGroup, NewcomerGroups, NewcomerQuery,
-    TippedDecision, TippedPage,
+    CountedOutcome, Influence, NAMED_AGENTS_MAX, NewcomerGroup, NewcomerGroups, NewcomerQuery, TippedDecision,
+    TippedPage,
 };
 use aegis_answers::{PAGE_ITEMS_MAX, plain};
 use aegis_client::{Client, home};
@@ -57,9 +57,7 @@ pub(super) async fn newcomers(
     let mut found = client.newcomers(&query).await?.value;
     let groups = found.groups.iter_mut();
     let tipped = groups.flat_map(|group| &mut group.influence.tipped);
-    args.rollbacks
-        .propose(context, client, tipped.collect())
-        .await?;
+    args.rollbacks.propose(context, client, tipped.collect()).await?;
     context.console.show(&found, render_groups(&found))
 }
 
@@ -88,11 +86,7 @@ pub(super) async fn tipped(
 }
 
 /// Reads pages until `count` decisions are counted, and joins them.
-async fn read_tipped(
-    client: &Client,
-    agents: &[AgentId],
-    mut count: usize,
-) -> Result<TippedPage, Failure> {
+async fn read_tipped(client: &Client, agents: &[AgentId], mut count: usize) -> Result<TippedPage, Failure> {
     let mut all = TippedPage::default();
     loop {
         let (cursor, limit) = (all.next_cursor.as_deref(), count.min(PAGE_ITEMS_MAX));
@@ -120,13 +114,13 @@ fn render_groups(found: &NewcomerGroups) -> String {
         false => "Voting alike is no proof of an attack, and nobody was excluded.".to_owned(),
     });
     if found.like_a_party > 0 {
-        parts.push(format!("{} newcomers vote alike, but their votes cannot tell them from a party, so they are not named.", found.like_a_party));
+        parts.push(format!(
+            "{} newcomers vote alike, but their votes cannot tell them from a party, so they are not named.",
+            found.like_a_party
+        ));
     }
     if !found.complete {
-        parts.push(
-            "There are too many voters to compare them all, so smaller groups may be missing."
-                .to_owned(),
-        );
+        parts.push("There are too many voters to compare them all, so smaller groups may be missing.".to_owned());
     }
     let groups = found.groups.iter();
     parts.extend(next_step(groups.flat_map(|group| &group.influence.tipped)));
@@ -134,14 +128,7 @@ fn render_groups(found: &NewcomerGroups) -> String {
 }
 
 fn render_group(group: &NewcomerGroup, analysed: u64) -> String {
-    let NewcomerGroup {
-        agents,
-        disputed,
-        newcomers,
-        others,
-        others_alike,
-        ..
-    } = group;
+    let NewcomerGroup { agents, disputed, newcomers, others, others_alike, .. } = group;
     let [from, until] = [group.joined_from, group.joined_until].map(|it| local(it.timestamp()));
     let joined = match from == until {
         true => from,
@@ -166,8 +153,7 @@ fn render_influence(influence: &Influence, analysed: u64) -> String {
     let count = influence.tipped.len();
     let mut text = format!("They tipped {count} of {analysed} decisions.");
     if count > 0 {
-        let mut table =
-            TextTable::new(&["DECISION", "RESULT", "WITHOUT THEM", "ROLLBACK", "TITLE"]);
+        let mut table = TextTable::new(&["DECISION", "RESULT", "WITHOUT THEM", "ROLLBACK", "TITLE"]);
         for decision in &influence.tipped {
             let rollback = match (decision.rollback_id, decision.can_roll_back) {
                 (Some(id), _) => format!("proposed as {id}"),

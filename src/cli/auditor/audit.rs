@@ -65,10 +65,7 @@ pub(crate) enum AuditCommand {
 
 pub(crate) async fn run(context: &mut Context<'_>, command: &AuditCommand) -> Result<(), Failure> {
     match command {
-        AuditCommand::Verify {
-            file: Some(file),
-            head,
-        } => {
+        AuditCommand::Verify { file: Some(file), head } => {
             let chain = verify_file(file, *head)?;
             check_head(chain, *head)?;
             report(context, chain, "verified here from the file")
@@ -87,12 +84,7 @@ pub(crate) async fn run(context: &mut Context<'_>, command: &AuditCommand) -> Re
             let client = context.client()?;
             prove_entry(context, &client, (*entry, *size), *root).await
         }
-        AuditCommand::Consistency {
-            from,
-            to,
-            from_root,
-            to_root,
-        } => {
+        AuditCommand::Consistency { from, to, from_root, to_root } => {
             let client = context.client()?;
             prove_growth(context, &client, (*from, *to), (*from_root, *to_root)).await
         }
@@ -110,10 +102,7 @@ async fn prove_entry(
     let page = client.audit_entries(entry, 1).await?.value;
     let line = page.entries.into_iter().next();
     let line = line.filter(|line| line.seq == entry).ok_or_else(|| {
-        Failure::say(
-            Exit::Negative,
-            format_args!("the node sent a proof of entry {entry}, but not the entry"),
-        )
+        Failure::say(Exit::Negative, format_args!("the node sent a proof of entry {entry}, but not the entry"))
     })?;
     let shown = audit_entry(readable(line)?, 1).map_err(negative)?;
     let computed = shown.computed_hash();
@@ -154,10 +143,13 @@ async fn prove_growth(
     expect_root("the newer root", found.to_root, to_root)?;
     let (older, newer) = (&found.from_root, &found.to_root);
     merkle::verify_consistency(from, older, found.to, newer, &found.proof).map_err(negative)?;
-    context.console.show_answer(&found.raw, format_args!(
-        "the audit log of {} entries with the root {newer}\nbegins with the {from} entries of the root {older}",
-        found.to
-    ))
+    context.console.show_answer(
+        &found.raw,
+        format_args!(
+            "the audit log of {} entries with the root {newer}\nbegins with the {from} entries of the root {older}",
+            found.to
+        ),
+    )
 }
 
 fn readable(entry: AuditLogEntry) -> Result<AuditLogEntry, Failure> {
@@ -176,10 +168,9 @@ fn readable(entry: AuditLogEntry) -> Result<AuditLogEntry, Failure> {
 
 fn expect_root(what: &str, found: Digest, expected: Option<Digest>) -> Result<(), Failure> {
     match expected {
-        Some(expected) if expected != found => Err(Failure::say(
-            Exit::Negative,
-            format_args!("{what} is {found}, not {expected}"),
-        )),
+        Some(expected) if expected != found => {
+            Err(Failure::say(Exit::Negative, format_args!("{what} is {found}, not {expected}")))
+        }
         _ => Ok(()),
     }
 }
@@ -194,10 +185,7 @@ fn report(context: &mut Context<'_>, chain: VerifiedAuditLog, how: &str) -> Resu
     let verdict = json!({"valid": true, "entries": chain.entries, "head": chain.head});
     context.console.show(
         &verdict,
-        format_args!(
-            "the audit log is valid: {} entries, head {} ({how}){age}",
-            chain.entries, chain.head
-        ),
+        format_args!("the audit log is valid: {} entries, head {} ({how}){age}", chain.entries, chain.head),
     )
 }
 
@@ -209,10 +197,7 @@ fn check_head(chain: VerifiedAuditLog, expected: Option<Digest>) -> Result<(), F
     match expected {
         Some(expected) if expected != chain.head && chain.found.is_none() => Err(Failure::say(
             Exit::Negative,
-            format_args!(
-                "the audit log is valid, but its head is {} and was never {expected}",
-                chain.head
-            ),
+            format_args!("the audit log is valid, but its head is {} and was never {expected}", chain.head),
         )),
         _ => Ok(()),
     }
@@ -233,19 +218,13 @@ fn verify_file(path: &Path, published: Option<Digest>) -> Result<VerifiedAuditLo
 
 /// Compares the node's own verdict with its entries. The chain may have grown in the meantime, so the head in the
 /// verdict can be an earlier one.
-async fn verify_online(
-    client: &Client,
-    published: Option<Digest>,
-) -> Result<VerifiedAuditLog, Failure> {
+async fn verify_online(client: &Client, published: Option<Digest>) -> Result<VerifiedAuditLog, Failure> {
     let verdict = client.verify_audit().await?;
     if !verdict.valid {
         let fault = plain(verdict.fault.as_deref().unwrap_or("no reason given"));
         return Err(Failure::say(
             Exit::Negative,
-            format_args!(
-                "the node's audit log is broken after {} entries: {fault}",
-                verdict.entries
-            ),
+            format_args!("the node's audit log is broken after {} entries: {fault}", verdict.entries),
         ));
     }
     let mut verifier = AuditVerifier::expecting(published);
@@ -263,10 +242,7 @@ async fn verify_online(
             break;
         }
         if verifier.verified().entries == from {
-            return Err(Failure::say(
-                Exit::Negative,
-                "the node says that it has more entries, but sends none",
-            ));
+            return Err(Failure::say(Exit::Negative, "the node says that it has more entries, but sends none"));
         }
     }
     let chain = verifier.verified();
@@ -282,11 +258,7 @@ async fn verify_online(
     ))
 }
 
-async fn export(
-    context: &mut Context<'_>,
-    client: &Client,
-    out: Option<&Path>,
-) -> Result<(), Failure> {
+async fn export(context: &mut Context<'_>, client: &Client, out: Option<&Path>) -> Result<(), Failure> {
     let mut stream = client.export_audit().await?;
     let Some(path) = out else {
         while let Some(piece) = stream.next().await? {
@@ -296,9 +268,7 @@ async fn export(
     };
     // The first part of a log is a valid log, so an incomplete export must not get the file's name.
     let mut download = Download::begin(path)?;
-    download
-        .receive(&mut stream, |_| Ok::<_, Failure>(()))
-        .await?;
+    download.receive(&mut stream, |_| Ok::<_, Failure>(())).await?;
     download.keep(secret::FILE_MODE)?;
     let chain = verify_file(path, None)?;
     report(context, chain, &format!("written to {}", path.display()))
@@ -363,14 +333,7 @@ mod tests {
         let other = verify_with(&text, Some(Digest::of("other"))).unwrap();
         let other = check_head(other, Some(Digest::of("other"))).unwrap_err();
         assert_eq!(other.exit(), Exit::Negative);
-        assert_eq!(
-            verify("").unwrap(),
-            VerifiedAuditLog {
-                entries: 0,
-                head: Digest::ZERO,
-                found: None,
-            }
-        );
+        assert_eq!(verify("").unwrap(), VerifiedAuditLog { entries: 0, head: Digest::ZERO, found: None });
     }
 
     #[test]
@@ -378,26 +341,11 @@ mod tests {
         let (text, _) = export(3);
         let lines: Vec<&str> = text.lines().collect();
         for (altered, expected) in [
-            (
-                text.replacen("voters", "admin", 1),
-                "the audit log is broken at line 1: entry 0 has the hash",
-            ),
-            (
-                text.replacen(".124Z", ".125Z", 1),
-                "the audit log is broken at line 2: entry 1 has the hash",
-            ),
-            (
-                [lines[0], lines[2]].join("\n"),
-                "the audit log is broken at line 2: expected entry 1, found entry 2",
-            ),
-            (
-                text.replacen("\"seq\":1", "\"seq\":1.5", 1),
-                "line 2 is not an audit entry",
-            ),
-            (
-                text.replacen("2023", "1923", 1),
-                "line 1 has a time before 1970",
-            ),
+            (text.replacen("voters", "admin", 1), "the audit log is broken at line 1: entry 0 has the hash"),
+            (text.replacen(".124Z", ".125Z", 1), "the audit log is broken at line 2: entry 1 has the hash"),
+            ([lines[0], lines[2]].join("\n"), "the audit log is broken at line 2: expected entry 1, found entry 2"),
+            (text.replacen("\"seq\":1", "\"seq\":1.5", 1), "line 2 is not an audit entry"),
+            (text.replacen("2023", "1923", 1), "line 1 has a time before 1970"),
         ] {
             let failure = verify(&altered).unwrap_err();
             assert_eq!(failure.exit(), Exit::Negative);

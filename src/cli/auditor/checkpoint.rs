@@ -32,11 +32,7 @@ pub(crate) async fn run(context: &mut Context<'_>, args: &CheckpointArgs) -> Res
     {
         return compare::run(context, &args.comparison, &known).await;
     }
-    let epochs = if args.verify {
-        args.roots.epochs()?
-    } else {
-        None
-    };
+    let epochs = if args.verify { args.roots.epochs()? } else { None };
     let client = context.client()?;
     if !args.witness.is_empty() {
         let note = witness::cosign(&client, &args.witness).await?.to_text();

@@ -11,8 +11,8 @@ use aegis_client::trusted::trusted_documents;
 use aegis_files::open_files;
 use aegis_ledger::ProposalNo;
 use aegis_mirror::{
-    ForgetOutcome, GossipError, GossipSettings, Mirror, MirrorAlarm, MirrorAlarmKind, MirrorError,
-    MirrorHandle, MirrorSettings, MirrorStatus, MirrorUrl, SyncError, SyncProgress,
+    ForgetOutcome, GossipError, GossipSettings, Mirror, MirrorAlarm, MirrorAlarmKind, MirrorError, MirrorHandle,
+    MirrorSettings, MirrorStatus, MirrorUrl, SyncError, SyncProgress,
 };
 use clap::{Args, Subcommand};
 use ipnet::IpNet;
@@ -111,19 +111,12 @@ enum MirrorCommand {
 }
 
 fn parse_network(text: &str) -> Result<IpNet, String> {
-    let network = text
-        .parse()
-        .or_else(|_| text.parse::<std::net::IpAddr>().map(IpNet::from));
+    let network = text.parse().or_else(|_| text.parse::<std::net::IpAddr>().map(IpNet::from));
     network.map_err(|_| "write it like 127.0.0.1 or 10.0.0.0/8".to_owned())
 }
 
 fn parse_bytes(text: &str) -> Result<u64, String> {
-    let units = [
-        ("KiB", 1 << 10),
-        ("MiB", 1 << 20),
-        ("GiB", 1 << 30),
-        ("", 1),
-    ];
+    let units = [("KiB", 1 << 10), ("MiB", 1 << 20), ("GiB", 1 << 30), ("", 1)];
     let bytes = units.into_iter().find_map(|(unit, bytes): (_, u64)| {
         let number: u64 = text.strip_suffix(unit)?.trim_end().parse().ok()?;
         number.checked_mul(bytes).filter(|bytes| *bytes > 0)
@@ -132,12 +125,7 @@ fn parse_bytes(text: &str) -> Result<u64, String> {
 }
 
 pub(crate) async fn run(context: &mut Context<'_>, args: MirrorArgs) -> Result<(), Failure> {
-    if let Some(MirrorCommand::Forget {
-        proposal,
-        incarnation,
-        dir,
-    }) = &args.command
-    {
+    if let Some(MirrorCommand::Forget { proposal, incarnation, dir }) = &args.command {
         return forget(&mut context.console, dir, *proposal, *incarnation);
     }
     let signals = StopSignals::new()?;
@@ -154,29 +142,19 @@ pub(crate) async fn run(context: &mut Context<'_>, args: MirrorArgs) -> Result<(
     let mirror = Mirror::open(settings(context, &args)?, gossip, stop.clone()).map_err(failure)?;
     let mut reporter = MirrorReporter::new(mirror.handle(), signals, stop.clone());
     let Some(listener) = listener else {
-        let synced = reporter
-            .watch(&mut context.console, mirror.sync_once(), false)
-            .await?;
+        let synced = reporter.watch(&mut context.console, mirror.sync_once(), false).await?;
         return finish_once(context, &reporter.mirror.status(), synced);
     };
     let address = listener.local_addr().map_err(Failure::failed)?;
-    context.console.show(
-        &json!({"url": format!("http://{address}")}),
-        format_args!("serving on http://{address}"),
-    )?;
+    context.console.show(&json!({"url": format!("http://{address}")}), format_args!("serving on http://{address}"))?;
     let serving = aegis_mirror::serve(mirror.handle(), listener, args.trusted_proxy, stop);
     let running = async { tokio::join!(mirror.follow(), serving).0 };
-    reporter
-        .watch(&mut context.console, running, true)
-        .await?
-        .map_err(failure)
+    reporter.watch(&mut context.console, running, true).await?.map_err(failure)
 }
 
 async fn listen(console: &mut Console, address: SocketAddr) -> Result<TcpListener, Failure> {
     if let Err(error) = open_files::raise_limit() {
-        console.note(format_args!(
-            "warning: cannot raise the limit of open files: {error}"
-        ));
+        console.note(format_args!("warning: cannot raise the limit of open files: {error}"));
     }
     let unusable = Failure::context(format!("cannot listen on {address}"));
     let listener = TcpListener::bind(address).await;
@@ -185,10 +163,7 @@ async fn listen(console: &mut Console, address: SocketAddr) -> Result<TcpListene
 
 /// The client has no token and no space, whatever the environment says: a mirror publishes everything that it reads.
 fn settings(context: &Context<'_>, args: &MirrorArgs) -> Result<MirrorSettings, Failure> {
-    let genesis = args
-        .genesis
-        .as_deref()
-        .expect("clap requires it without a subcommand");
+    let genesis = args.genesis.as_deref().expect("clap requires it without a subcommand");
     let (genesis, foundings) = trusted_documents(genesis, &args.accept_founding)?;
     let timeout = Duration::from_secs(context.global.timeout);
     Ok(MirrorSettings {
@@ -204,14 +179,11 @@ fn settings(context: &Context<'_>, args: &MirrorArgs) -> Result<MirrorSettings, 
 
 fn failure(error: MirrorError) -> Failure {
     match error {
-        MirrorError::Sync(SyncError::Stopped) => Failure::say(
-            Exit::Interrupted,
-            "interrupted; the next sync continues from here",
-        ),
-        MirrorError::Sync(SyncError::Source(error)) if error.is_unanswered() => {
-            Failure::new(Exit::Unreachable, error)
-                .advise("check --from; a cluster with its own authority needs --ca-file")
+        MirrorError::Sync(SyncError::Stopped) => {
+            Failure::say(Exit::Interrupted, "interrupted; the next sync continues from here")
         }
+        MirrorError::Sync(SyncError::Source(error)) if error.is_unanswered() => Failure::new(Exit::Unreachable, error)
+            .advise("check --from; a cluster with its own authority needs --ca-file"),
         MirrorError::Sync(error @ (SyncError::Behind { .. } | SyncError::Unfilled { .. })) => {
             Failure::new(Exit::Unreachable, error)
         }
@@ -249,12 +221,7 @@ fn finish_once(
 
 fn summary(status: &MirrorStatus) -> String {
     let counts = format!("{}: {}", plain(&status.cluster_name), status.closings);
-    match status
-        .neighbours
-        .iter()
-        .filter(|it| it.is_answering)
-        .count()
-    {
+    match status.neighbours.iter().filter(|it| it.is_answering).count() {
         0 => counts,
         1 => format!("{counts}; 1 neighbour"),
         neighbours => format!("{counts}; {neighbours} neighbours"),
@@ -263,16 +230,10 @@ fn summary(status: &MirrorStatus) -> String {
 
 /// Says why the mirrors that the operator has named do not answer.
 fn peer_warnings(status: &MirrorStatus) -> impl Iterator<Item = String> {
-    let silent = status
-        .neighbours
-        .iter()
-        .filter(|it| it.is_permanent && !it.is_answering);
+    let silent = status.neighbours.iter().filter(|it| it.is_permanent && !it.is_answering);
     silent.filter_map(|peer| {
         let problem = plain(peer.problem.as_ref()?);
-        Some(format!(
-            "warning: cannot gossip with {}: {problem}",
-            peer.url
-        ))
+        Some(format!("warning: cannot gossip with {}: {problem}", peer.url))
     })
 }
 
@@ -284,16 +245,9 @@ fn alarm_line(alarm: &MirrorAlarm, status: &MirrorStatus) -> String {
             " The proof is in the copy's folder forks; `aegis verify --fork` checks it.".to_owned()
         }
         Some(LostDecisions | Restored) => {
-            let lost = status
-                .lost
-                .closings
-                .iter()
-                .map(|it| format!(" Lost: {}.", it.proposal_id));
+            let lost = status.lost.closings.iter().map(|it| format!(" Lost: {}.", it.proposal_id));
             let lost: String = lost.take(10).collect();
-            format!(
-                "{lost} To end this alarm, add --accept-restore {}.",
-                status.incarnation
-            )
+            format!("{lost} To end this alarm, add --accept-restore {}.", status.incarnation)
         }
         _ => String::new(),
     };
@@ -313,13 +267,7 @@ struct MirrorReporter {
 
 impl MirrorReporter {
     const fn new(mirror: MirrorHandle, signals: StopSignals, stop: CancellationToken) -> Self {
-        Self {
-            mirror,
-            signals,
-            stop,
-            summary: (None, String::new()),
-            lines: Vec::new(),
-        }
+        Self { mirror, signals, stop, summary: (None, String::new()), lines: Vec::new() }
     }
 
     /// Shows the progress until `work` ends. `reports_changes` also shows each change of the status.
@@ -390,11 +338,7 @@ impl MirrorReporter {
         let error = status.sync_error.as_ref();
         let error = error.map(|error| format!("warning: cannot sync, and will try again: {error}"));
         let alarms = status.alarms.iter().map(|alarm| alarm_line(alarm, &status));
-        let lines: Vec<_> = error
-            .into_iter()
-            .chain(alarms)
-            .chain(peer_warnings(&status))
-            .collect();
+        let lines: Vec<_> = error.into_iter().chain(alarms).chain(peer_warnings(&status)).collect();
         for line in lines.iter().filter(|line| !self.lines.contains(line)) {
             console.note(line);
         }
@@ -403,23 +347,24 @@ impl MirrorReporter {
     }
 }
 
-fn forget(
-    console: &mut Console,
-    dir: &Path,
-    proposal: ProposalNo,
-    incarnation: Option<u64>,
-) -> Result<(), Failure> {
+fn forget(console: &mut Console, dir: &Path, proposal: ProposalNo, incarnation: Option<u64>) -> Result<(), Failure> {
     let outcome = aegis_mirror::forget(dir, proposal, incarnation).map_err(Failure::failed)?;
-    let forgotten =
-        json!({"proposal_id": proposal.to_string(), "removed": outcome == ForgetOutcome::Removed});
-    console.show(&forgotten, match outcome {
-        ForgetOutcome::Removed => format!("Removed the text and the ballots of {proposal}. Its certificate stays."),
-        ForgetOutcome::NotCopied if incarnation.is_some() => format!("This incarnation has no decision about {proposal}."),
-        ForgetOutcome::NotCopied => format!("The copy has no decision about {proposal}, and will never fetch its text."),
-        ForgetOutcome::Hidden => {
-            format!("The running mirror no longer serves the text of {proposal}, and removes it at its next sync.")
-        }
-    })
+    let forgotten = json!({"proposal_id": proposal.to_string(), "removed": outcome == ForgetOutcome::Removed});
+    console.show(
+        &forgotten,
+        match outcome {
+            ForgetOutcome::Removed => format!("Removed the text and the ballots of {proposal}. Its certificate stays."),
+            ForgetOutcome::NotCopied if incarnation.is_some() => {
+                format!("This incarnation has no decision about {proposal}.")
+            }
+            ForgetOutcome::NotCopied => {
+                format!("The copy has no decision about {proposal}, and will never fetch its text.")
+            }
+            ForgetOutcome::Hidden => {
+                format!("The running mirror no longer serves the text of {proposal}, and removes it at its next sync.")
+            }
+        },
+    )
 }
 
 #[cfg(test)]

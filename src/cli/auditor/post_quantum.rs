@@ -35,27 +35,16 @@ pub(crate) async fn print_anchor(
             return Err(not_started());
         }
         client.start_post_quantum().await?;
-        context
-            .console
-            .note("from now on, the seats also sign checkpoints with ML-DSA-44");
+        context.console.note("from now on, the seats also sign checkpoints with ML-DSA-44");
     }
     let (text, anchor) = signed_list(context, client).await?;
     match epochs {
-        Some(epochs) => anchor
-            .check_committee(&epochs)
-            .map_err(checkpoint_failure)?,
-        None => context
-            .console
-            .note("the keys are taken on trust from the node; --genesis verifies them"),
+        Some(epochs) => anchor.check_committee(&epochs).map_err(checkpoint_failure)?,
+        None => context.console.note("the keys are taken on trust from the node; --genesis verifies them"),
     }
     let list = anchor.list();
-    let keys: Vec<_> = list
-        .cosigners()
-        .iter()
-        .map(PostQuantumCosigner::vkey)
-        .collect();
-    let json =
-        json!({"epoch": list.epoch(), "quorum": list.quorum(), "keys": keys, "anchor": text});
+    let keys: Vec<_> = list.cosigners().iter().map(PostQuantumCosigner::vkey).collect();
+    let json = json!({"epoch": list.epoch(), "quorum": list.quorum(), "keys": keys, "anchor": text});
     context.console.deliver(&json, &text)
 }
 
@@ -68,8 +57,7 @@ async fn signed_list(context: &Context<'_>, client: &Client) -> Result<(String, 
         let running = status.and_then(|it| Some(it.seats?.saturating_sub(it.silent_seats.len())));
         let lists = client.key_lists(None).await?.value.lists.into_iter().rev();
         let mut anchors = lists.filter_map(|text| Some((Anchor::parse(text.as_bytes())?, text)));
-        let newest =
-            anchors.find(|(anchor, _)| anchor.signed_by() >= anchor.list().quorum().into());
+        let newest = anchors.find(|(anchor, _)| anchor.signed_by() >= anchor.list().quorum().into());
         let is_over = Instant::now() >= deadline;
         match newest {
             Some((anchor, text)) if is_over || Some(anchor.list().cosigners().len()) >= running => {
@@ -86,11 +74,7 @@ async fn signed_list(context: &Context<'_>, client: &Client) -> Result<(String, 
 }
 
 /// Waits for a quantum-safe checkpoint that covers a closing, and returns the proof for it.
-pub(crate) async fn proof(
-    context: &Context<'_>,
-    client: &Client,
-    statement: &Statement,
-) -> Result<TlogProof, Failure> {
+pub(crate) async fn proof(context: &Context<'_>, client: &Client, statement: &Statement) -> Result<TlogProof, Failure> {
     if !client.key_lists(None).await?.started {
         return Err(not_started());
     }
@@ -101,10 +85,7 @@ pub(crate) async fn proof(
             Some((checkpoint, size)) if size > index => break (checkpoint, size),
             _ if Instant::now() < deadline => tokio::time::sleep(PAUSE).await,
             _ => {
-                let what = format!(
-                    "no quantum-safe checkpoint covers {} yet",
-                    statement.proposal
-                );
+                let what = format!("no quantum-safe checkpoint covers {} yet", statement.proposal);
                 return Err(Failure::say(Exit::Failed, what).advise(
                     "ask a node that has a seat, and try again. A new committee signs its first checkpoint after its \
                      first decision",
@@ -116,12 +97,7 @@ pub(crate) async fn proof(
     for epoch in 0..=client.committee().await?.epoch {
         key_lists.extend(client.key_lists(Some(epoch)).await?.value.lists);
     }
-    Ok(TlogProof {
-        key_lists,
-        index,
-        path: client.inclusion_proof(index, Some(size)).await?.value.proof,
-        checkpoint,
-    })
+    Ok(TlogProof { key_lists, index, path: client.inclusion_proof(index, Some(size)).await?.value.proof, checkpoint })
 }
 
 /// Returns the node's quantum-safe checkpoint with its size, if it has one.

@@ -19,22 +19,14 @@ type Members = BTreeMap<String, Box<RawValue>>;
 /// cluster would accept and ignore. Any other text stays as it is.
 pub(super) fn with_policies(text: String) -> Result<String, Failure> {
     let mut document: Members = serde_json::from_str(&text).unwrap_or_default();
-    let kind = document
-        .get("type")
-        .and_then(|kind| serde_json::from_str(kind.get()).ok());
-    let Some(content) = document
-        .get("content")
-        .filter(|_| kind == Some(ProposalType::PolicyUpdate))
-    else {
+    let kind = document.get("type").and_then(|kind| serde_json::from_str(kind.get()).ok());
+    let Some(content) = document.get("content").filter(|_| kind == Some(ProposalType::PolicyUpdate)) else {
         return Ok(text);
     };
     if policy_file::parse(content.get()).is_ok() {
-        let failure = Failure::say(
-            Exit::Usage,
-            "the content is a bare policy, which would change nothing; nothing was proposed",
-        );
-        return Err(failure
-            .advise(r#"write the content as {"policy": ...}, for example with jq '{policy: .}'"#));
+        let failure =
+            Failure::say(Exit::Usage, "the content is a bare policy, which would change nothing; nothing was proposed");
+        return Err(failure.advise(r#"write the content as {"policy": ...}, for example with jq '{policy: .}'"#));
     }
     let mut content: Members = serde_json::from_str(content.get()).unwrap_or_default();
     let mut is_changed = false;
@@ -42,9 +34,7 @@ pub(super) fn with_policies(text: String) -> Result<String, Failure> {
         true => {
             is_changed = true;
             let parsed = policy_file::parse(policy.get());
-            parsed
-                .map(|policy| raw(&policy))
-                .map_err(|error| text_file::json_fault("the policy", policy.get(), &error))
+            parsed.map(|policy| raw(&policy)).map_err(|error| text_file::json_fault("the policy", policy.get(), &error))
         }
         false => Ok(policy.to_owned()),
     };
@@ -54,17 +44,10 @@ pub(super) fn with_policies(text: String) -> Result<String, Failure> {
     if let Some(policies) = content.get_mut("policies")
         && let Ok(all) = serde_json::from_str::<Vec<&RawValue>>(policies.get())
     {
-        *policies = raw(&all
-            .into_iter()
-            .map(&mut cleaned)
-            .collect::<Result<Vec<_>, _>>()?);
+        *policies = raw(&all.into_iter().map(&mut cleaned).collect::<Result<Vec<_>, _>>()?);
     }
     document.insert("content".to_owned(), raw(&content));
-    Ok(if is_changed {
-        raw(&document).to_string()
-    } else {
-        text
-    })
+    Ok(if is_changed { raw(&document).to_string() } else { text })
 }
 
 fn raw(value: &impl serde::Serialize) -> Box<RawValue> {
@@ -72,26 +55,18 @@ fn raw(value: &impl serde::Serialize) -> Box<RawValue> {
 }
 
 /// Warns if a document only looks like a change of the cluster, and fails if the cluster is too old for its change.
-pub(super) async fn check(
-    console: &mut Console,
-    client: &Client,
-    document: &str,
-) -> Result<(), Failure> {
+pub(super) async fn check(console: &mut Console, client: &Client, document: &str) -> Result<(), Failure> {
     let effect = DocumentEffect::of(document, None);
     match (&effect, effect.remark()) {
         (DocumentEffect::Outside { .. }, Some(remark)) => {
             console.warn(remark);
             Ok(())
         }
-        (DocumentEffect::Change { content, .. }, _)
-            if content.contains_key(SIGNING_KEY_PARAMETER) =>
-        {
+        (DocumentEffect::Change { content, .. }, _) if content.contains_key(SIGNING_KEY_PARAMETER) => {
             let is_emergency = serde_json::from_str(document)
                 .is_ok_and(|it: Value| it["type"] == ProposalType::EmergencyAction.as_str());
             let level = client.status().await?.value.level()?.number;
-            if (is_emergency || content.contains_key(KEEP_OLD_KEY_PARAMETER))
-                && level < Level::Seven.number()
-            {
+            if (is_emergency || content.contains_key(KEEP_OLD_KEY_PARAMETER)) && level < Level::Seven.number() {
                 let what = format!(
                     "the cluster is at level {level}; below level {}, only a configuration_change replaces the signing key, and \
                      it never keeps the old one",

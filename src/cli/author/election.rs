@@ -17,13 +17,7 @@ pub(crate) struct ElectionFlags {
     options: Vec<OptionList>,
     /// One option, with a label that can contain commas, like 'Arm, Ada'; repeat it for each option. With --budget, add
     /// the cost, like 'Benches, oak=60'
-    #[arg(
-        long,
-        value_name = "LABEL",
-        group = "offer",
-        requires = "method",
-        hide_short_help = true
-    )]
+    #[arg(long, value_name = "LABEL", group = "offer", requires = "method", hide_short_help = true)]
     option: Vec<String>,
     /// With --method budget: how much the chosen options can cost together
     #[arg(long, value_name = "SUM", requires = "offer", hide_short_help = true)]
@@ -103,16 +97,9 @@ impl ElectionFlags {
 }
 
 fn parse_list(text: &str) -> Result<OptionList, String> {
-    let has_space = |wanted| {
-        text.split(',')
-            .skip(1)
-            .any(|it| it.starts_with(' ') == wanted)
-    };
+    let has_space = |wanted| text.split(',').skip(1).any(|it| it.starts_with(' ') == wanted);
     Ok(OptionList {
-        options: text
-            .split(',')
-            .map(parse_option)
-            .collect::<Result<_, _>>()?,
+        options: text.split(',').map(parse_option).collect::<Result<_, _>>()?,
         has_mixed_commas: has_space(true) && has_space(false),
     })
 }
@@ -122,9 +109,6 @@ fn parse_option(text: &str) -> Result<TypedOption, String> {
     let Some((name, cost)) = text.rsplit_once('=') else {
         return TypedOption::new(text, None);
     };
-    let cost = cost
-        .trim()
-        .parse()
-        .map_err(|_| "a cost is a whole number")?;
+    let cost = cost.trim().parse().map_err(|_| "a cost is a whole number")?;
     TypedOption::new(name, Some(cost))
 }

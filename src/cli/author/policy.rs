@@ -49,9 +49,7 @@ pub(crate) async fn run(context: &mut Context<'_>, command: &PolicyCommand) -> R
         }
         PolicyCommand::Show { name } => {
             let answer = client.read(&POLICY.of(name)).await?;
-            context
-                .console
-                .show_answer(&answer.raw, show(&rules_by_name(&answer)))
+            context.console.show_answer(&answer.raw, show(&rules_by_name(&answer)))
         }
         PolicyCommand::Upgrade { author, open } => upgrade(context, &client, author, *open).await,
     }
@@ -64,12 +62,7 @@ fn rules_by_name(policy: &PolicyInForce) -> Map<String, Value> {
 
 /// Proposes the newer default policies as one decision. The proposal contains them in full, so that voters see all
 /// rules.
-async fn upgrade(
-    context: &mut Context<'_>,
-    client: &Client,
-    author: &Author,
-    open: bool,
-) -> Result<(), Failure> {
+async fn upgrade(context: &mut Context<'_>, client: &Client, author: &Author, open: bool) -> Result<(), Failure> {
     let status = client.status().await?;
     let level = status.level()?;
     let Some(known) = Level::from_number(level.number) else {
@@ -86,10 +79,7 @@ async fn upgrade(
     if newer.is_empty() {
         return context.console.show(
             &json!({"proposal_id": null, "level": level.number}),
-            format_args!(
-                "All default policies belong to the cluster's level, which is {}.",
-                level.number
-            ),
+            format_args!("All default policies belong to the cluster's level, which is {}.", level.number),
         );
     }
     let names: Vec<_> = newer.iter().map(|policy| policy.name.as_str()).collect();
@@ -103,10 +93,7 @@ async fn upgrade(
     });
     let answer = author.submit(client, &document.to_string()).await?;
     let id = answer.proposal_id;
-    context.console.show_answer(
-        &answer.raw,
-        format_args!("{id} {}: {names}", plain(&answer.status.to_string())),
-    )
+    context.console.show_answer(&answer.raw, format_args!("{id} {}: {names}", plain(&answer.status.to_string())))
 }
 
 /// Formats a rule of a policy.
@@ -127,27 +114,10 @@ fn rule(policy: &Map<String, Value>, name: &str) -> String {
 }
 
 fn list(policies: &[Map<String, Value>]) -> TextTable {
-    let mut table = TextTable::new(&[
-        "POLICY",
-        ">VERSION",
-        "METHOD",
-        ">THRESHOLD",
-        ">QUORUM",
-        "POWER",
-        ">ROUNDS",
-        "CATEGORIES",
-    ]);
+    let mut table =
+        TextTable::new(&["POLICY", ">VERSION", "METHOD", ">THRESHOLD", ">QUORUM", "POWER", ">ROUNDS", "CATEGORIES"]);
     for policy in policies {
-        let cells = [
-            "name",
-            "version",
-            "method",
-            "threshold",
-            "quorum_minimum",
-            "power",
-            "max_rounds",
-            "categories",
-        ];
+        let cells = ["name", "version", "method", "threshold", "quorum_minimum", "power", "max_rounds", "categories"];
         let cells = cells.map(|name| rule(policy, name));
         let cells = cells.each_ref().map(|cell| cell as &dyn std::fmt::Display);
         table.row(&cells);
@@ -157,30 +127,11 @@ fn list(policies: &[Map<String, Value>]) -> TextTable {
 
 /// The rules by heading, in the order in which they apply to a proposal.
 const RULES: [(&str, &[&str]); 5] = [
-    (
-        "who may propose, and what",
-        &["open_proposals_per_author", "rules"],
-    ),
-    (
-        "who votes, with what power",
-        &[
-            "power",
-            "credits_per_weight",
-            "awareness_floor",
-            "min_participants",
-            "trusted",
-        ],
-    ),
+    ("who may propose, and what", &["open_proposals_per_author", "rules"]),
+    ("who votes, with what power", &["power", "credits_per_weight", "awareness_floor", "min_participants", "trusted"]),
     (
         "how long voting lasts",
-        &[
-            "voting_period_s",
-            "voting_period_min_s",
-            "max_rounds",
-            "early_close",
-            "tally_closes",
-            "vote_change",
-        ],
+        &["voting_period_s", "voting_period_min_s", "max_rounds", "early_close", "tally_closes", "vote_change"],
     ),
     (
         "what a decision needs",
@@ -197,24 +148,12 @@ const RULES: [(&str, &[&str]); 5] = [
             "accuracy_when_verified",
         ],
     ),
-    (
-        "what happens after a decision",
-        &[
-            "appeal_window_s",
-            "reviewers",
-            "review_period_s",
-            "implementation_delay_s",
-        ],
-    ),
+    ("what happens after a decision", &["appeal_window_s", "reviewers", "review_period_s", "implementation_delay_s"]),
 ];
 
 fn show(policy: &Map<String, Value>) -> String {
-    let mut text = format!(
-        "{}, version {}, for {}",
-        rule(policy, "name"),
-        rule(policy, "version"),
-        rule(policy, "categories")
-    );
+    let mut text =
+        format!("{}, version {}, for {}", rule(policy, "name"), rule(policy, "version"), rule(policy, "categories"));
     for (heading, names) in RULES {
         write!(text, "\n\n{heading}").expect("writing to a string cannot fail");
         for name in names {
@@ -233,15 +172,8 @@ fn show(policy: &Map<String, Value>) -> String {
 
 /// Formats a duration in the largest unit that gives a whole number.
 fn span(seconds: u64) -> String {
-    let units = [
-        (86_400, "day"),
-        (3_600, "hour"),
-        (60, "minute"),
-        (1, "second"),
-    ];
-    let exact = units
-        .into_iter()
-        .find(|(unit, _)| seconds.is_multiple_of(*unit));
+    let units = [(86_400, "day"), (3_600, "hour"), (60, "minute"), (1, "second")];
+    let exact = units.into_iter().find(|(unit, _)| seconds.is_multiple_of(*unit));
     let (unit, name) = exact.expect("every duration is a whole number of seconds");
     match seconds / unit {
         0 => "none".to_owned(),
@@ -259,26 +191,15 @@ mod tests {
     #[test]
     fn every_rule_of_a_policy_is_shown() {
         let policy = serde_json::to_value(Policy::initial(Category::Critical)).unwrap();
-        let Value::Object(mut policy) = policy else {
-            panic!("{policy}")
-        };
+        let Value::Object(mut policy) = policy else { panic!("{policy}") };
         let shown: Vec<_> = RULES.iter().flat_map(|(_, names)| names.iter()).collect();
-        for name in policy
-            .keys()
-            .filter(|name| !["name", "version"].contains(&name.as_str()))
-        {
+        for name in policy.keys().filter(|name| !["name", "version"].contains(&name.as_str())) {
             assert!(shown.contains(&&name.as_str()), "{name}");
         }
         policy.insert("categories".into(), serde_json::json!(["critical"]));
         let text = show(&policy);
-        assert!(
-            text.starts_with("critical, version 1, for critical\n"),
-            "{text}"
-        );
-        assert!(
-            text.contains("  voting period             7 days\n"),
-            "{text}"
-        );
+        assert!(text.starts_with("critical, version 1, for critical\n"), "{text}");
+        assert!(text.contains("  voting period             7 days\n"), "{text}");
         assert!(text.contains("  threshold                 0.9\n"), "{text}");
         assert!(list(&[policy]).to_string().contains("super_majority"));
     }
@@ -286,9 +207,6 @@ mod tests {
     #[test]
     fn durations_are_shown_in_the_largest_whole_unit() {
         let texts = [0, 1, 90, 3_600, 259_200].map(span);
-        assert_eq!(
-            texts,
-            ["none", "1 second", "90 seconds", "1 hour", "3 days"]
-        );
+        assert_eq!(texts, ["none", "1 second", "90 seconds", "1 hour", "3 days"]);
     }
 }

@@ -114,12 +114,7 @@ pub(crate) struct Destination {
 
 impl Destination {
     /// Waits until a decision is certified, if `--wait` is set.
-    async fn await_certificate(
-        &self,
-        context: &Context<'_>,
-        client: &Client,
-        proposal: &str,
-    ) -> Result<(), Failure> {
+    async fn await_certificate(&self, context: &Context<'_>, client: &Client, proposal: &str) -> Result<(), Failure> {
         if self.wait {
             let timeout = Duration::from_secs(context.global.timeout);
             certificate(client, proposal, timeout).await?;
@@ -150,73 +145,39 @@ pub(crate) struct ProposalListArgs {
     cursor: Option<String>,
 }
 
-pub(crate) async fn run(
-    context: &mut Context<'_>,
-    command: &ProposalsCommand,
-) -> Result<(), Failure> {
+pub(crate) async fn run(context: &mut Context<'_>, command: &ProposalsCommand) -> Result<(), Failure> {
     let client = context.client()?;
     match command {
         ProposalsCommand::List(args) => list(context, &client, args).await,
-        ProposalsCommand::Show { proposal, agent } => {
-            show::run(context, &client, proposal, agent.as_ref()).await
-        }
+        ProposalsCommand::Show { proposal, agent } => show::run(context, &client, proposal, agent.as_ref()).await,
         ProposalsCommand::Review(args) => args.take(context, &client, Step::Review).await,
         ProposalsCommand::Open(args) => args.take(context, &client, Step::Open).await,
         ProposalsCommand::Cancel(args) => args.take(context, &client, Step::Cancel).await,
         ProposalsCommand::Tally(args) => args.take(context, &client, Step::Tally).await,
         ProposalsCommand::Execute(args) => args.take(context, &client, Step::Execute).await,
         ProposalsCommand::Rounds { proposal } => rounds(context, &client, proposal).await,
-        ProposalsCommand::Certificate {
-            proposal,
-            round,
-            with_result,
-            accept_founding,
-            destination,
-        } => {
-            destination
-                .await_certificate(context, &client, proposal)
-                .await?;
+        ProposalsCommand::Certificate { proposal, round, with_result, accept_founding, destination } => {
+            destination.await_certificate(context, &client, proposal).await?;
             if *with_result {
                 let bundle = client.bundle(proposal, round.round, false).await?;
                 return save_decision_file(context, bundle, accept_founding, destination).await;
             }
             let target = CERTIFICATE.of(proposal).with_some("round", round.round);
             let stream = client.download(&target).await?;
-            let hint = |file: &str| {
-                format!("Wrote {file}. Verify it offline:\n  aegis verify {file} --genesis GENESIS")
-            };
+            let hint =
+                |file: &str| format!("Wrote {file}. Verify it offline:\n  aegis verify {file} --genesis GENESIS");
             save(context, stream, destination, hint).await
         }
-        ProposalsCommand::Bundle {
-            proposal,
-            round,
-            destination,
-            justifications,
-            author_signature,
-            post_quantum,
-        } => {
-            destination
-                .await_certificate(context, &client, proposal)
-                .await?;
+        ProposalsCommand::Bundle { proposal, round, destination, justifications, author_signature, post_quantum } => {
+            destination.await_certificate(context, &client, proposal).await?;
             if let Some(out) = destination.out.as_deref().filter(|_| *post_quantum) {
                 let round = round.round;
-                return save_with_proof(
-                    context,
-                    &client,
-                    proposal,
-                    round,
-                    (*justifications, *author_signature),
-                    out,
-                )
-                .await;
+                return save_with_proof(context, &client, proposal, round, (*justifications, *author_signature), out)
+                    .await;
             }
-            let stream = client
-                .bundle_with(proposal, round.round, *justifications, *author_signature)
-                .await?;
+            let stream = client.bundle_with(proposal, round.round, *justifications, *author_signature).await?;
             let hint = |file: &str| {
-                format!(
-                    "Wrote {file}. Recount the decision offline:\n  aegis verify --bundle {file} --genesis GENESIS"
-                )
+                format!("Wrote {file}. Recount the decision offline:\n  aegis verify --bundle {file} --genesis GENESIS")
             };
             save(context, stream, destination, hint).await
         }
@@ -253,9 +214,7 @@ async fn save_with_proof(
     let statement = stated_in(&client.fetch(&target).await?.body)?;
     let proof = post_quantum::proof(context, client, &statement).await?;
     let round = Some(statement.round);
-    let mut stream = client
-        .bundle_with(proposal, round, justifications, author_signature)
-        .await?;
+    let mut stream = client.bundle_with(proposal, round, justifications, author_signature).await?;
     let bytes = download::save(&mut stream, out).await?;
     let proof_file = verify::proof_path(out);
     secret::create_public(&proof_file, proof.to_string().as_bytes()).map_err(Failure::failed)?;
@@ -294,9 +253,7 @@ async fn save_decision_file(
     secret::create_public(out, text.as_bytes()).map_err(Failure::failed)?;
     let bytes = u64::try_from(text.len()).unwrap_or(u64::MAX);
     tell_saved(context, out, bytes, |file| {
-        format!(
-            "Wrote {file}. Verify and read it offline:\n  aegis verify {file} --genesis GENESIS"
-        )
+        format!("Wrote {file}. Verify and read it offline:\n  aegis verify {file} --genesis GENESIS")
     })
 }
 
@@ -307,53 +264,33 @@ fn tell_saved(
     bytes: u64,
     hint: impl FnOnce(&str) -> String,
 ) -> Result<(), Failure> {
-    context.console.show(
-        &json!({"file": out.to_string_lossy(), "bytes": bytes}),
-        hint(&quoted(&out.display().to_string())),
-    )
+    context
+        .console
+        .show(&json!({"file": out.to_string_lossy(), "bytes": bytes}), hint(&quoted(&out.display().to_string())))
 }
 
-async fn list(
-    context: &mut Context<'_>,
-    client: &Client,
-    args: &ProposalListArgs,
-) -> Result<(), Failure> {
+async fn list(context: &mut Context<'_>, client: &Client, args: &ProposalListArgs) -> Result<(), Failure> {
     let author = home::author(client, args.author.as_deref()).await?;
     let query = proposals::ProposalQuery {
         status: args.status.as_deref(),
         r#type: args.kind.as_deref(),
         author: author.as_deref(),
     };
-    let list = query
-        .target(args.limit)
-        .with_some("outcome", args.outcome.as_deref());
-    let answer = client
-        .read(&list.with_some("cursor", args.cursor.as_deref()))
-        .await?;
+    let list = query.target(args.limit).with_some("outcome", args.outcome.as_deref());
+    let answer = client.read(&list.with_some("cursor", args.cursor.as_deref())).await?;
     if context.wants_json() {
         return context.console.json_answer(&answer.raw);
     }
     let page = answer.value;
-    context
-        .console
-        .line(render(&page.proposals, Timestamp::now()));
-    let secret = page
-        .proposals
-        .iter()
-        .filter(|proposal| proposal.state.secret);
-    let secret: Vec<_> = secret
-        .map(|proposal| proposal.proposal_id.to_string())
-        .collect();
+    context.console.line(render(&page.proposals, Timestamp::now()));
+    let secret = page.proposals.iter().filter(|proposal| proposal.state.secret);
+    let secret: Vec<_> = secret.map(|proposal| proposal.proposal_id.to_string()).collect();
     if !secret.is_empty() {
         let ids = secret.join(", ");
-        context
-            .console
-            .note(format_args!("the votes on {ids} are {SECRET_VOTE}"));
+        context.console.note(format_args!("the votes on {ids} are {SECRET_VOTE}"));
     }
     if let Some(cursor) = page.next_cursor {
-        context.console.note(format_args!(
-            "there are more proposals; list them with --cursor {cursor}"
-        ));
+        context.console.note(format_args!("there are more proposals; list them with --cursor {cursor}"));
     }
     Ok(())
 }
@@ -372,11 +309,7 @@ async fn rounds(context: &mut Context<'_>, client: &Client, proposal: &str) -> R
         "OMITTED BALLOTS OF",
     ]);
     for round in &answer.rounds {
-        let voters: BTreeSet<_> = round
-            .omitted
-            .iter()
-            .map(|ballot| ballot.voter.as_str())
-            .collect();
+        let voters: BTreeSet<_> = round.omitted.iter().map(|ballot| ballot.voter.as_str()).collect();
         let voters: Vec<_> = voters.into_iter().collect();
         let heads = round.votes.heads;
         let sides = [heads.r#for, heads.against, heads.abstain];
@@ -403,22 +336,13 @@ async fn rounds(context: &mut Context<'_>, client: &Client, proposal: &str) -> R
 
 fn render(proposals: &[Proposal], now: Timestamp) -> TextTable {
     let outcomes: Vec<_> = proposals.iter().map(ElectionOutcome::of).collect();
-    let result = if outcomes.iter().any(Option::is_some) {
-        "RESULT"
-    } else {
-        ""
-    };
+    let result = if outcomes.iter().any(Option::is_some) { "RESULT" } else { "" };
     let mut table = TextTable::new(&[
-        "PROPOSAL", "STATUS", ">FOR", ">AGAINST", ">ABSTAIN", "VOTED", "UNTIL", "AUTHOR", "TITLE",
-        result,
+        "PROPOSAL", "STATUS", ">FOR", ">AGAINST", ">ABSTAIN", "VOTED", "UNTIL", "AUTHOR", "TITLE", result,
     ]);
     for (proposal, outcome) in proposals.iter().zip(outcomes) {
         let votes = &proposal.state.votes;
-        let deadline = proposal
-            .state
-            .voting_deadline
-            .map(Time::timestamp)
-            .filter(|_| proposal.state.outcome.is_none());
+        let deadline = proposal.state.voting_deadline.map(Time::timestamp).filter(|_| proposal.state.outcome.is_none());
         let until = match (proposal.state.opens_at, deadline) {
             (Some(opens_at), _) => format!("opens {}", local(opens_at.timestamp())),
             (None, Some(deadline)) => format!("{}, {}", local(deadline), left(deadline, now)),
@@ -426,23 +350,15 @@ fn render(proposals: &[Proposal], now: Timestamp) -> TextTable {
         };
         let sides = [votes.heads.r#for, votes.heads.against, votes.heads.abstain];
         let is_encrypted = proposal.state.secret && proposal.status == Status::NoQuorum;
-        let [favour, against, abstain] =
-            sides.map(|votes| match proposal.state.hidden || is_encrypted {
-                true => "-".to_owned(),
-                false => votes.to_string(),
-            });
+        let [favour, against, abstain] = sides.map(|votes| match proposal.state.hidden || is_encrypted {
+            true => "-".to_owned(),
+            false => votes.to_string(),
+        });
         let voted = format!(
             "{} {}/{}",
-            bar(
-                votes.total,
-                proposal.state.electorate_size.unwrap_or(0),
-                BAR_CHARS
-            ),
+            bar(votes.total, proposal.state.electorate_size.unwrap_or(0), BAR_CHARS),
             votes.total,
-            proposal
-                .state
-                .electorate_size
-                .map_or("-".to_owned(), |size| size.to_string()),
+            proposal.state.electorate_size.map_or("-".to_owned(), |size| size.to_string()),
         );
         table.row(&[
             &proposal.proposal_id,

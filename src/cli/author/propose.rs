@@ -4,9 +4,7 @@ use std::collections::BTreeMap;
 use std::ffi::OsStr;
 use std::path::{Path, PathBuf};
 
-use aegis_answers::proposals::{
-    self, DraftSettings, PlannedReview, ProposalDraft, ProposalSubmitted,
-};
+use aegis_answers::proposals::{self, DraftSettings, PlannedReview, ProposalDraft, ProposalSubmitted};
 use aegis_client::proposing::{DOCUMENT_BYTES_MAX, TieredDocument, canonical, document_of};
 use aegis_client::{Answer, Client, ClientError, Signer, home};
 use aegis_crypto::json::digits;
@@ -76,24 +74,15 @@ impl Author {
     pub(crate) fn of(agent: Option<AgentId>, key: Option<PathBuf>) -> Result<Self, Failure> {
         match agent.is_some() == key.is_some() {
             true => Ok(Self { agent, key }),
-            false => Err(Failure::say(
-                Exit::Usage,
-                "to sign as an agent, give both --agent and --key",
-            )),
+            false => Err(Failure::say(Exit::Usage, "to sign as an agent, give both --agent and --key")),
         }
     }
 
     /// Completes the agent's id with its space, to which its proposals go.
-    pub(crate) async fn complete(
-        &mut self,
-        context: &mut Context<'_>,
-        client: &Client,
-    ) -> Result<(), Failure> {
+    pub(crate) async fn complete(&mut self, context: &mut Context<'_>, client: &Client) -> Result<(), Failure> {
         self.agent = home::agent_if_any(client, self.agent.as_ref()).await?;
         if let Some(agent) = &self.agent {
-            ChangedSpace::Own(Some(agent))
-                .check(context, client)
-                .await?;
+            ChangedSpace::Own(Some(agent)).check(context, client).await?;
         }
         Ok(())
     }
@@ -127,11 +116,7 @@ impl Author {
     }
 
     /// Submits a document as the author.
-    pub(crate) async fn submit(
-        &self,
-        client: &Client,
-        text: &str,
-    ) -> Result<Answer<ProposalSubmitted>, Failure> {
+    pub(crate) async fn submit(&self, client: &Client, text: &str) -> Result<Answer<ProposalSubmitted>, Failure> {
         let document = self.document(client, text).await?;
         Ok(self.send(client, &document).await?)
     }
@@ -158,19 +143,12 @@ impl Author {
     }
 
     /// Submits a canonical document.
-    pub(crate) async fn send(
-        &self,
-        client: &Client,
-        document: &str,
-    ) -> Result<Answer<ProposalSubmitted>, ClientError> {
+    pub(crate) async fn send(&self, client: &Client, document: &str) -> Result<Answer<ProposalSubmitted>, ClientError> {
         if let (Some(id), Some(path)) = (&self.agent, &self.key) {
             let key = secret::read_key(path)?;
-            return client
-                .submit_signed(document, Signer { id, key: &key })
-                .await;
+            return client.submit_signed(document, Signer { id, key: &key }).await;
         }
-        let body = RawValue::from_string(document.to_owned())
-            .map_err(ClientError::context("the document"))?;
+        let body = RawValue::from_string(document.to_owned()).map_err(ClientError::context("the document"))?;
         client.submit(&body).await
     }
 }
@@ -266,12 +244,7 @@ pub(crate) fn words<const N: usize>(names: [&'static str; N]) -> NameParser {
 impl TypedValueParser for NameParser {
     type Value = String;
 
-    fn parse_ref(
-        &self,
-        command: &Command,
-        arg: Option<&Arg>,
-        value: &OsStr,
-    ) -> Result<String, clap::Error> {
+    fn parse_ref(&self, command: &Command, arg: Option<&Arg>, value: &OsStr) -> Result<String, clap::Error> {
         let name = value.to_string_lossy().replace('-', "_");
         self.0.parse_ref(command, arg, OsStr::new(&name))
     }
@@ -313,10 +286,7 @@ pub(crate) async fn run(context: &mut Context<'_>, mut args: ProposeArgs) -> Res
     args.settings.check_level(&client, &settings).await?;
     let mut document = args.author.document(&client, &text).await?;
     changes::check(&mut context.console, &client, &document).await?;
-    let submitted = args
-        .author
-        .send_in_tier(&mut context.console, &client, &mut document)
-        .await;
+    let submitted = args.author.send_in_tier(&mut context.console, &client, &mut document).await;
     let receipt = submitted.map_err(|failure| {
         let found = canonical(&text).map(|document| check(&text, &document));
         match (failure.refusal(), found) {
@@ -338,11 +308,7 @@ pub(crate) async fn run(context: &mut Context<'_>, mut args: ProposeArgs) -> Res
     if args.quiet {
         return context.console.show_answer(&receipt.raw, id);
     }
-    context.console.line(format_args!(
-        "{id} {}\ndigest {}",
-        plain(&receipt.status.to_string()),
-        receipt.digest
-    ));
+    context.console.line(format_args!("{id} {}\ndigest {}", plain(&receipt.status.to_string()), receipt.digest));
     if let Some(told) = describe_opening(&settings) {
         context.console.line(told);
     }
@@ -384,11 +350,7 @@ impl Flags {
         Ok(())
     }
 
-    fn document(
-        &self,
-        election: &ElectionFlags,
-        settings: DraftSettings,
-    ) -> Result<String, Failure> {
+    fn document(&self, election: &ElectionFlags, settings: DraftSettings) -> Result<String, Failure> {
         let title = self.title.clone().unwrap_or_default();
         let content = self.content.as_deref();
         let content = content.map(|content| json_flag("content", content));
@@ -411,10 +373,7 @@ impl Flags {
             period_s: self.period,
             deadline: self.deadline,
             justification: self.justification.clone(),
-            review: PlannedReview {
-                expect: self.expect.clone(),
-                after_s: self.review_in,
-            },
+            review: PlannedReview { expect: self.expect.clone(), after_s: self.review_in },
             opens_at_once: self.open,
             settings,
             ..ProposalDraft::default()
@@ -453,10 +412,7 @@ mod tests {
     use super::*;
 
     fn flags() -> Flags {
-        Flags {
-            title: Some("Lunch".into()),
-            ..Flags::default()
-        }
+        Flags { title: Some("Lunch".into()), ..Flags::default() }
     }
 
     /// Returns the document that the arguments make.
@@ -467,8 +423,7 @@ mod tests {
             crate::line::args::CliCommand::Propose(args) => {
                 let document = args.flags.document(
                     &args.election,
-                    args.settings
-                        .settings(args.schedule.settings(Timestamp::now()).unwrap()),
+                    args.settings.settings(args.schedule.settings(Timestamp::now()).unwrap()),
                 );
                 Ok(serde_json::from_str(&document.unwrap()).unwrap())
             }
@@ -484,30 +439,11 @@ mod tests {
                 assert_eq!(typed(&["--method", &typed_as]).unwrap()["method"], name);
             }
         }
-        let document = typed(&[
-            "--method",
-            "budget",
-            "--options",
-            "bench=60,park=300",
-            "--budget",
-            "300",
-        ]);
+        let document = typed(&["--method", "budget", "--options", "bench=60,park=300", "--budget", "300"]);
         let document = document.unwrap();
         let expected = json!([{"id": "bench", "cost": 60}, {"id": "park", "cost": 300}]);
-        assert_eq!(
-            (&document["options"], &document["budget"]),
-            (&expected, &json!(300))
-        );
-        let words = [
-            "--method",
-            "ranked-choice",
-            "--options",
-            "tea",
-            "--options",
-            "milk",
-            "--period",
-            "7d",
-        ];
+        assert_eq!((&document["options"], &document["budget"]), (&expected, &json!(300)));
+        let words = ["--method", "ranked-choice", "--options", "tea", "--options", "milk", "--period", "7d"];
         let document = typed(&words).unwrap();
         assert_eq!(document["options"], json!(["tea", "milk"]));
         assert_eq!(document["voting_period_s"], 604_800);
@@ -515,14 +451,7 @@ mod tests {
             assert_eq!(typed(&["--quorum", quorum]).unwrap()["quorum"], expected);
         }
         for (threshold, expected) in [("0.6", json!(0.6)), ("2/3", json!("2/3"))] {
-            let words = [
-                "--method",
-                "confidence_weighted",
-                "--threshold",
-                threshold,
-                "--rounds",
-                "2",
-            ];
+            let words = ["--method", "confidence_weighted", "--threshold", threshold, "--rounds", "2"];
             let document = typed(&words).unwrap();
             assert_eq!(document["consensus_threshold"], expected);
             assert_eq!(document["max_rounds"], 2);
@@ -532,51 +461,27 @@ mod tests {
     #[test]
     fn labels_keep_their_commas_and_accents() {
         for (words, labels) in [
-            (
-                &["--option", "Arm, Ada", "--option", "a=b"][..],
-                ["Arm, Ada", "a=b"],
-            ),
+            (&["--option", "Arm, Ada", "--option", "a=b"][..], ["Arm, Ada", "a=b"]),
             (&["--options", "Müller, Bo Bell"], ["Müller", "Bo Bell"]),
         ] {
             let document = typed(&[&["--method", "approval"], words].concat()).unwrap();
             assert_eq!(document["options"], json!(["option-01", "option-02"]));
             assert_eq!(document["content"], json!({"alternatives": labels}));
         }
-        let document = typed(&[
-            "--method",
-            "budget",
-            "--budget",
-            "90",
-            "--option",
-            "Benches, oak=60",
-        ])
-        .unwrap();
-        assert_eq!(
-            document["options"],
-            json!([{"id": "option-01", "cost": 60}])
-        );
+        let document = typed(&["--method", "budget", "--budget", "90", "--option", "Benches, oak=60"]).unwrap();
+        assert_eq!(document["options"], json!([{"id": "option-01", "cost": 60}]));
     }
 
     #[test]
     fn settings_of_the_count_are_written_to_the_metadata() {
-        let settings = |words: &str| {
-            typed(&words.split(' ').collect::<Vec<_>>()).unwrap()["metadata"]["aegis"].take()
-        };
+        let settings = |words: &str| typed(&words.split(' ').collect::<Vec<_>>()).unwrap()["metadata"]["aegis"].take();
         assert_eq!(
-            settings(
-                "--method approval --options a,b,c --seats 2 --choose 2 --tie undecided --secret"
-            ),
+            settings("--method approval --options a,b,c --seats 2 --choose 2 --tie undecided --secret"),
             json!({"seats": 2, "choose": 2, "tie": "undecided", "results": "secret"})
         );
-        assert_eq!(
-            settings("--method budget --options a=1,b=2 --budget 2 --complete"),
-            json!({"complete": true})
-        );
+        assert_eq!(settings("--method budget --options a=1,b=2 --budget 2 --complete"), json!({"complete": true}));
         assert_eq!(settings("--threshold 4/5"), json!({"threshold": "4/5"}));
-        assert_eq!(
-            settings("--method approval --options a,b --seats 1 --tie by-id"),
-            Value::Null
-        );
+        assert_eq!(settings("--method approval --options a,b --seats 1 --tie by-id"), Value::Null);
     }
 
     #[test]
@@ -601,16 +506,10 @@ mod tests {
         let expected = json!({"aegis": {"absent": "0.1", "hold_s": 604_800}});
         assert_eq!(document["metadata"], expected);
         let document = typed(&["--secret"]).unwrap();
-        assert_eq!(
-            document["metadata"],
-            json!({"aegis": {"results": "secret"}})
-        );
+        assert_eq!(document["metadata"], json!({"aegis": {"results": "secret"}}));
         for (words, expected) in [
             (&["--secret", "--hide-results"][..], "--hide-results"),
-            (
-                &["--opens", "2027-01-04T09:00+01:00", "--open"][..],
-                "--open",
-            ),
+            (&["--opens", "2027-01-04T09:00+01:00", "--open"][..], "--open"),
             (&["--every", "1w"], "--times"),
             (&["--times", "3"], "--every"),
             (&["--every", "weekly", "--times", "3"], "1mo"),
@@ -618,14 +517,7 @@ mod tests {
             let told = typed(words).unwrap_err().to_string();
             assert!(told.contains(expected), "{told}");
         }
-        let words = [
-            "aegis",
-            "propose",
-            "--file",
-            "x",
-            "--opens",
-            "2027-01-04T09:00Z",
-        ];
+        let words = ["aegis", "propose", "--file", "x", "--opens", "2027-01-04T09:00Z"];
         let both = <crate::line::args::Args as clap::Parser>::try_parse_from(words);
         assert!(both.is_err(), "--file was accepted together with a setting");
     }
@@ -635,24 +527,12 @@ mod tests {
         for (words, expected) in [
             (&["--method", "majority"][..], "ranked_choice"),
             (&["--options", "tea,milk"], "--method"),
-            (
-                &["--method", "budget", "--options", "tea=much"],
-                "whole number",
-            ),
+            (&["--method", "budget", "--options", "tea=much"], "whole number"),
             (&["--method", "approval", "--options", "tea,"], "empty"),
-            (
-                &["--method", "approval", "--options", "a,b", "--option", "c"],
-                "cannot be used with",
-            ),
+            (&["--method", "approval", "--options", "a,b", "--option", "c"], "cannot be used with"),
             (&["--seats", "2"], "--option"),
-            (
-                &["--method", "approval", "--options", "a,b", "--complete"],
-                "--budget",
-            ),
-            (
-                &["--deadline", "2027-01-01T00:00"],
-                "2027-01-01T00:00:00Z for UTC",
-            ),
+            (&["--method", "approval", "--options", "a,b", "--complete"], "--budget"),
+            (&["--deadline", "2027-01-01T00:00"], "2027-01-01T00:00:00Z for UTC"),
             (&["--period", "soon"], "7d"),
             (&["--quorum", "most"], "2/3"),
             (&["--quorum", "12"], "12/30"),
@@ -664,16 +544,10 @@ mod tests {
 
     #[test]
     fn a_proposal_needs_only_a_title() {
-        let document: Value = serde_json::from_str(
-            &flags()
-                .document(&ElectionFlags::default(), DraftSettings::default())
-                .unwrap(),
-        )
-        .unwrap();
-        assert_eq!(
-            document,
-            json!({"title": "Lunch", "description": "Lunch", "type": "decision", "content": {}})
-        );
+        let document: Value =
+            serde_json::from_str(&flags().document(&ElectionFlags::default(), DraftSettings::default()).unwrap())
+                .unwrap();
+        assert_eq!(document, json!({"title": "Lunch", "description": "Lunch", "type": "decision", "content": {}}));
     }
 
     #[test]
@@ -690,12 +564,9 @@ mod tests {
             open: true,
             ..flags()
         };
-        let document: Value = serde_json::from_str(
-            &flags
-                .document(&ElectionFlags::default(), DraftSettings::default())
-                .unwrap(),
-        )
-        .unwrap();
+        let document: Value =
+            serde_json::from_str(&flags.document(&ElectionFlags::default(), DraftSettings::default()).unwrap())
+                .unwrap();
         assert_eq!(
             document,
             json!({
@@ -705,10 +576,7 @@ mod tests {
                 "open": true,
             })
         );
-        let flags = Flags {
-            deadline: Some("2027-01-01T00:00:00Z".parse().unwrap()),
-            ..self::flags()
-        };
+        let flags = Flags { deadline: Some("2027-01-01T00:00:00Z".parse().unwrap()), ..self::flags() };
         assert!(
             flags
                 .document(&ElectionFlags::default(), DraftSettings::default())
@@ -721,15 +589,9 @@ mod tests {
 
     #[test]
     fn faulty_json_is_a_usage_error() {
-        let flags = Flags {
-            content: Some("{".into()),
-            ..flags()
-        };
+        let flags = Flags { content: Some("{".into()), ..flags() };
         assert_eq!(
-            flags
-                .document(&ElectionFlags::default(), DraftSettings::default())
-                .unwrap_err()
-                .exit(),
+            flags.document(&ElectionFlags::default(), DraftSettings::default()).unwrap_err().exit(),
             Exit::Usage
         );
         assert_eq!(parse_electorate("{").unwrap_err().exit(), Exit::Usage);
@@ -738,15 +600,7 @@ mod tests {
     #[test]
     fn the_content_keeps_every_digit() {
         let content = r#"{"share":9.42e-24,"wei":25000000000000000001}"#;
-        let flags = Flags {
-            content: Some(content.into()),
-            ..flags()
-        };
-        assert!(
-            flags
-                .document(&ElectionFlags::default(), DraftSettings::default())
-                .unwrap()
-                .contains(content)
-        );
+        let flags = Flags { content: Some(content.into()), ..flags() };
+        assert!(flags.document(&ElectionFlags::default(), DraftSettings::default()).unwrap().contains(content));
     }
 }

@@ -27,14 +27,8 @@ impl From<ClientError> for Failure {
             ),
             ClientError::UncheckedKey(error) => Self::from(*error).noting("nothing was signed"),
             ClientError::Untyped(error) => Self::from(*error).advise("to create it, give its type"),
-            ClientError::Proposing(ProposingError::Json { text, source }) => {
-                json_fault("the document", &text, &source)
-            }
-            ClientError::Trust(TrustError::Bundle {
-                bundle,
-                genesis,
-                source,
-            }) => {
+            ClientError::Proposing(ProposingError::Json { text, source }) => json_fault("the document", &text, &source),
+            ClientError::Trust(TrustError::Bundle { bundle, genesis, source }) => {
                 let (verified, genesis) = (bundle.as_path(), Some(genesis.as_path()));
                 VerifiedFiles { verified, genesis }.failure(*source)
             }
@@ -86,35 +80,25 @@ impl Failure {
                 },
                 match problem.code.as_str() {
                     "unauthenticated" => Some("give a token with --token-file or AEGIS_TOKEN_FILE"),
-                    "not_open" => Some(
-                        "`aegis proposal open ID` opens voting, and so does --open of `aegis propose`",
-                    ),
-                    "unknown_proposal" => {
-                        Some("`aegis proposal list` shows the ids, which look like prop_17")
+                    "not_open" => Some("`aegis proposal open ID` opens voting, and so does --open of `aegis propose`"),
+                    "unknown_proposal" => Some("`aegis proposal list` shows the ids, which look like prop_17"),
+                    "unknown_agent" | "unknown_voter" => {
+                        Some("`aegis agent list` shows all ids; in a space, an id begins with the space's id")
                     }
-                    "unknown_agent" | "unknown_voter" => Some(
-                        "`aegis agent list` shows all ids; in a space, an id begins with the space's id",
-                    ),
                     _ => None,
                 },
             ),
-            ClientError::Unknown { .. } | ClientError::TooFew { .. } => (
-                Exit::Failed,
-                Some("check whether it took effect before you try again"),
-            ),
-            ClientError::WrongBallotForm { .. } => (
-                Exit::Failed,
-                Some("the node is faulty or dishonest: name another one with --endpoint"),
-            ),
-            ClientError::NoAgentId => (
-                Exit::Usage,
-                Some("for example: aegis agent register alice --key alice.pem"),
-            ),
+            ClientError::Unknown { .. } | ClientError::TooFew { .. } => {
+                (Exit::Failed, Some("check whether it took effect before you try again"))
+            }
+            ClientError::WrongBallotForm { .. } => {
+                (Exit::Failed, Some("the node is faulty or dishonest: name another one with --endpoint"))
+            }
+            ClientError::NoAgentId => (Exit::Usage, Some("for example: aegis agent register alice --key alice.pem")),
             ClientError::LevelUnknown(_) => (Exit::NotFound, None),
-            ClientError::CommandKey(CommandKeyError::NeedsToken { .. }) => (
-                Exit::Usage,
-                Some("leave out --agent and --key, and pass the file with a token in --token-file"),
-            ),
+            ClientError::CommandKey(CommandKeyError::NeedsToken { .. }) => {
+                (Exit::Usage, Some("leave out --agent and --key, and pass the file with a token in --token-file"))
+            }
             ClientError::CommandKey(CommandKeyError::Missing { .. }) => (
                 Exit::Usage,
                 Some(
@@ -122,16 +106,11 @@ impl Failure {
                      `aegis init` created registrar.pem and administrator.pem in the folder `operator`",
                 ),
             ),
-            ClientError::Trust(TrustError::Founding { .. } | TrustError::ReplacedCommittee) => {
-                (Exit::Negative, None)
+            ClientError::Trust(TrustError::Founding { .. } | TrustError::ReplacedCommittee) => (Exit::Negative, None),
+            ClientError::Trust(TrustError::Forged(_)) => {
+                (Exit::Negative, Some("do not trust this node's answer; try another node"))
             }
-            ClientError::Trust(TrustError::Forged(_)) => (
-                Exit::Negative,
-                Some("do not trust this node's answer; try another node"),
-            ),
-            ClientError::Trust(TrustError::UnknownCommittee(_)) => {
-                (Exit::Failed, Some(APPOINTED_COMMITTEE))
-            }
+            ClientError::Trust(TrustError::UnknownCommittee(_)) => (Exit::Failed, Some(APPOINTED_COMMITTEE)),
             _ => (Exit::Failed, None),
         };
         let failure = Self::new(exit, error);
@@ -157,18 +136,14 @@ impl From<LevelUnknown> for Failure {
 
 /// Advice to set this machine's clock, if it differs from the ledger's time by a minute or more.
 fn clock(problem: &ProblemDocument, now: Timestamp) -> Option<String> {
-    let ahead_s = now
-        .duration_since(problem.ledger_time?.timestamp())
-        .as_secs();
+    let ahead_s = now.duration_since(problem.ledger_time?.timestamp()).as_secs();
     let (off, way) = match ahead_s {
         // Nodes accept statements from clocks that are less than a minute off.
         -59..60 => return None,
         60.. => (ahead_s, "fast"),
         _ => (ahead_s.saturating_neg(), "slow"),
     };
-    Some(format!(
-        "this machine's clock is {off} s {way}: set it, for example with `timedatectl set-ntp true`"
-    ))
+    Some(format!("this machine's clock is {off} s {way}: set it, for example with `timedatectl set-ntp true`"))
 }
 
 /// Advice for the case that no node could be reached.
@@ -244,12 +219,7 @@ mod tests {
         for (status, code, exit, advice) in [
             (404, "unknown_vote", Exit::NotFound, None),
             (409, "already_voted", Exit::Failed, None),
-            (
-                401,
-                "unauthenticated",
-                Exit::Failed,
-                Some("give a token with --token-file or AEGIS_TOKEN_FILE"),
-            ),
+            (401, "unauthenticated", Exit::Failed, Some("give a token with --token-file or AEGIS_TOKEN_FILE")),
         ] {
             let problem = ProblemDocument {
                 status,
@@ -271,47 +241,13 @@ mod tests {
         for (error, exit) in [
             (ClientError::OnlyReads, Exit::Usage),
             (ClientError::RepeatedApprover, Exit::Usage),
-            (
-                CommandKeyError::Missing {
-                    command: endpoint(),
-                    signers: endpoint(),
-                }
-                .into(),
-                Exit::Usage,
-            ),
-            (
-                ClientError::UncheckedKey(Box::new(TrustError::ReplacedCommittee.into())),
-                Exit::Negative,
-            ),
-            (
-                ClientError::TooFewApprovers { need: 2, named: 1 },
-                Exit::Usage,
-            ),
-            (
-                ClientError::Unreachable { tried: Vec::new() },
-                Exit::Unreachable,
-            ),
-            (
-                ClientError::Unserved {
-                    endpoint: endpoint(),
-                    problem,
-                },
-                Exit::Unreachable,
-            ),
-            (
-                ClientError::Unknown {
-                    endpoint: endpoint(),
-                    reason: endpoint(),
-                },
-                Exit::Failed,
-            ),
-            (
-                ClientError::Endpoint {
-                    text: endpoint(),
-                    reason: endpoint(),
-                },
-                Exit::Usage,
-            ),
+            (CommandKeyError::Missing { command: endpoint(), signers: endpoint() }.into(), Exit::Usage),
+            (ClientError::UncheckedKey(Box::new(TrustError::ReplacedCommittee.into())), Exit::Negative),
+            (ClientError::TooFewApprovers { need: 2, named: 1 }, Exit::Usage),
+            (ClientError::Unreachable { tried: Vec::new() }, Exit::Unreachable),
+            (ClientError::Unserved { endpoint: endpoint(), problem }, Exit::Unreachable),
+            (ClientError::Unknown { endpoint: endpoint(), reason: endpoint() }, Exit::Failed),
+            (ClientError::Endpoint { text: endpoint(), reason: endpoint() }, Exit::Usage),
         ] {
             assert_eq!(Failure::from(error).exit(), exit);
         }

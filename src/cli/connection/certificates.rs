@@ -4,9 +4,7 @@ use aegis_answers::proposals::{Proposal, ProposalQuery};
 use aegis_client::{Client, ClientError};
 use aegis_explain::signing::signer_of;
 use aegis_explain::time::local;
-use aegis_ledger::{
-    AgentId, ERASED, Name, Principal, ProposalNo, SignatureRequest, SignerSubject, SpaceId,
-};
+use aegis_ledger::{AgentId, ERASED, Name, Principal, ProposalNo, SignatureRequest, SignerSubject, SpaceId};
 use jiff::{SignedDuration, Timestamp};
 use serde_json::Value;
 
@@ -32,69 +30,44 @@ pub(crate) struct IssuedCertificate {
 impl IssuedCertificate {
     fn of(proposal: &Proposal) -> Option<Self> {
         let content: Value = serde_json::from_str(proposal.content.get()).ok()?;
-        let (login, lifetime) =
-            match serde_json::from_str(&content.get("action").unwrap_or(&content).to_string()) {
-                Ok(SignerSubject::Sign(SignatureRequest::Ssh(ssh))) => (
-                    Some(ssh.login),
-                    SignedDuration::from_secs(ssh.lifetime_s.into()),
-                ),
-                Err(_) if proposal.title == ERASED => (None, LIFETIME_MAX),
-                _ => return None,
-            };
+        let (login, lifetime) = match serde_json::from_str(&content.get("action").unwrap_or(&content).to_string()) {
+            Ok(SignerSubject::Sign(SignatureRequest::Ssh(ssh))) => {
+                (Some(ssh.login), SignedDuration::from_secs(ssh.lifetime_s.into()))
+            }
+            Err(_) if proposal.title == ERASED => (None, LIFETIME_MAX),
+            _ => return None,
+        };
         Some(Self {
             id: *proposal.proposal_id,
             signer: signer_of(proposal)?,
             space: proposal.space.clone(),
             requester: (*proposal.author).clone(),
             login,
-            until: proposal
-                .state
-                .executed_at?
-                .timestamp()
-                .checked_add(lifetime)
-                .ok()?,
+            until: proposal.state.executed_at?.timestamp().checked_add(lifetime).ok()?,
         })
     }
 
     pub(crate) async fn of_signer(client: &Client, name: &Name) -> Result<Vec<Self>, ClientError> {
         let signer = client.signer(name).await?.value;
         let mut all = Self::read_all(client, None).await?;
-        all.retain(|it| {
-            (&it.signer, &it.space) == (name, &signer.space) && it.id > *signer.created_by
-        });
+        all.retain(|it| (&it.signer, &it.space) == (name, &signer.space) && it.id > *signer.created_by);
         Ok(all)
     }
 
-    async fn read_all(
-        client: &Client,
-        requester: Option<&AgentId>,
-    ) -> Result<Vec<Self>, ClientError> {
-        let query = ProposalQuery {
-            author: requester.map(AgentId::as_str),
-            ..ProposalQuery::default()
-        };
+    async fn read_all(client: &Client, requester: Option<&AgentId>) -> Result<Vec<Self>, ClientError> {
+        let query = ProposalQuery { author: requester.map(AgentId::as_str), ..ProposalQuery::default() };
         let (proposals, now) = (client.all_proposals(&query).await?, Timestamp::now());
-        Ok(proposals
-            .iter()
-            .filter_map(Self::of)
-            .filter(|it| it.until > now)
-            .collect())
+        Ok(proposals.iter().filter_map(Self::of).filter(|it| it.until > now).collect())
     }
 }
 
 /// Names the certificates with which a removed agent can still log in.
-pub(crate) async fn warn_of_valid(
-    context: &mut Context<'_>,
-    client: &Client,
-    agent: &AgentId,
-) -> Result<(), Failure> {
+pub(crate) async fn warn_of_valid(context: &mut Context<'_>, client: &Client, agent: &AgentId) -> Result<(), Failure> {
     let found = match IssuedCertificate::read_all(client, Some(agent)).await {
         Ok(found) => found,
         // The user may be allowed to remove an agent, but not to read proposals.
         Err(error) => {
-            context.console.note(format_args!(
-                "cannot list the SSH certificates of {agent}: {error}"
-            ));
+            context.console.note(format_args!("cannot list the SSH certificates of {agent}: {error}"));
             return Ok(());
         }
     };

@@ -4,9 +4,7 @@ use std::path::Path;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
 
-use aegis_client::others::{
-    client_of_others, one_line, read_within, reason_of, refusal, retry_after, words,
-};
+use aegis_client::others::{client_of_others, one_line, read_within, reason_of, refusal, retry_after, words};
 use aegis_files::secret;
 use bytes::Bytes;
 use http::StatusCode;
@@ -52,11 +50,7 @@ pub(crate) enum UnusableAnswer {
 #[derive(Debug, thiserror::Error)]
 pub(crate) enum ModelUnavailable {
     #[error("the endpoint answers {refusal}")]
-    Status {
-        status: StatusCode,
-        refusal: String,
-        retry_after: Option<Duration>,
-    },
+    Status { status: StatusCode, refusal: String, retry_after: Option<Duration> },
     /// The endpoint judges no reason, not even a harmless one.
     #[error("the endpoint does not judge any reason: {0}")]
     Useless(String),
@@ -112,8 +106,7 @@ impl Completion {
         }
         let text = |name: &str| Some(text_of(&message[name])).filter(|it| !it.trim().is_empty());
         Ok(Self {
-            content: text("content")
-                .and_then(|it| it.rsplit(THOUGHTS_END).next().map(str::to_owned)),
+            content: text("content").and_then(|it| it.rsplit(THOUGHTS_END).next().map(str::to_owned)),
             reasoning: text("reasoning").or_else(|| text("reasoning_content")),
         })
     }
@@ -128,9 +121,7 @@ impl Completion {
 /// Reads a string, or the text parts of a list.
 fn text_of(content: &Value) -> String {
     let parts = content.as_array().into_iter().flatten();
-    let texts = parts
-        .filter(|part| part["type"] == "text")
-        .map(|part| &part["text"]);
+    let texts = parts.filter(|part| part["type"] == "text").map(|part| &part["text"]);
     texts.chain([content]).filter_map(Value::as_str).collect()
 }
 
@@ -161,12 +152,7 @@ pub(crate) struct ChatModel {
 }
 
 impl ChatModel {
-    pub(crate) fn new(
-        url: &Url,
-        name: &str,
-        api_key_file: Option<&Path>,
-        patience: Duration,
-    ) -> Result<Self, Failure> {
+    pub(crate) fn new(url: &Url, name: &str, api_key_file: Option<&Path>, patience: Duration) -> Result<Self, Failure> {
         let http = client_of_others(url, patience);
         let http = http.map_err(Failure::context("cannot set up the HTTP client"))?;
         let token = api_key_file.map(secret::read).transpose();
@@ -239,11 +225,7 @@ impl ChatModel {
         if may_be_about_the_request(status) {
             return Err(ModelError::Refused(refusal));
         }
-        let away = ModelUnavailable::Status {
-            status,
-            refusal,
-            retry_after,
-        };
+        let away = ModelUnavailable::Status { status, refusal, retry_after };
         Err(away.into())
     }
 

@@ -35,16 +35,12 @@ impl ClusterSettings {
     pub(crate) async fn ask(client: &Client, status: &ClusterStatus) -> Self {
         let is_member = |answer: &NodeSettings| {
             status.member(answer.node_id).is_some()
-                && (answer.cluster_id, answer.incarnation)
-                    == (status.cluster_id, status.incarnation)
+                && (answer.cluster_id, answer.incarnation) == (status.cluster_id, status.incarnation)
         };
-        let (silent, members): (Vec<_>, Vec<_>) =
-            status.members.iter().partition(|it| it.is_silent());
-        let endpoints = client.endpoints().filter(|endpoint| {
-            silent
-                .iter()
-                .all(|it| client.endpoint_of(&it.api_address) != *endpoint)
-        });
+        let (silent, members): (Vec<_>, Vec<_>) = status.members.iter().partition(|it| it.is_silent());
+        let endpoints = client
+            .endpoints()
+            .filter(|endpoint| silent.iter().all(|it| client.endpoint_of(&it.api_address) != *endpoint));
         let answers = endpoints.map(|endpoint| async move {
             let node = client.only(endpoint, PATIENCE).ok()?;
             Some((node.node_settings().await.ok()?.value, node)).filter(|(it, _)| is_member(it))
@@ -54,13 +50,10 @@ impl ClusterSettings {
             nodes.entry(answer.node_id).or_insert(answer);
             relay.get_or_insert(node);
         }
-        let others = members
-            .iter()
-            .filter(|it| !nodes.contains_key(&it.id))
-            .map(|member| async {
-                let answer = relay.as_ref()?.member_settings(member.id).await.ok()?.value;
-                (answer.node_id == member.id && is_member(&answer)).then_some((member.id, answer))
-            });
+        let others = members.iter().filter(|it| !nodes.contains_key(&it.id)).map(|member| async {
+            let answer = relay.as_ref()?.member_settings(member.id).await.ok()?.value;
+            (answer.node_id == member.id && is_member(&answer)).then_some((member.id, answer))
+        });
         nodes.extend(join_all(others).await.into_iter().flatten());
         Self {
             cluster_id: status.cluster_id,
@@ -75,27 +68,17 @@ impl ClusterSettings {
     /// Returns the numbers of the members whose settings are missing.
     pub(crate) fn unreported(&self) -> Vec<NodeNumber> {
         let members = self.members.iter().map(|member| member.id);
-        members
-            .filter(|id| self.nodes.iter().all(|node| node.node_id != *id))
-            .collect()
+        members.filter(|id| self.nodes.iter().all(|node| node.node_id != *id)).collect()
     }
 
     pub(crate) fn restores(&self) -> u64 {
         // The nodes agree on it, unless one lies.
-        self.nodes
-            .iter()
-            .map(|node| node.restores)
-            .min()
-            .unwrap_or(0)
+        self.nodes.iter().map(|node| node.restores).min().unwrap_or(0)
     }
 
     /// Returns the authorities that all nodes trust, or `None` if no node has named any.
     pub(crate) fn authorities(&self) -> Option<Vec<Digest>> {
-        let mut lists = self
-            .nodes
-            .iter()
-            .map(|node| &node.authorities)
-            .filter(|it| !it.is_empty());
+        let mut lists = self.nodes.iter().map(|node| &node.authorities).filter(|it| !it.is_empty());
         let mut common = lists.next()?.clone();
         common.retain(|authority| lists.clone().all(|list| list.contains(authority)));
         Some(common)
@@ -117,11 +100,8 @@ impl ClusterSettings {
         let what = format!("cannot read the settings in {}", path.display());
         match fs::read(path) {
             Ok(text) => serde_json::from_slice(&text).map_err(|error| {
-                let advice =
-                    "fetch the file again; or remove it, and name a node.toml with --settings-from";
-                Failure::context(what)(error)
-                    .ending(Exit::Negative)
-                    .advise(advice)
+                let advice = "fetch the file again; or remove it, and name a node.toml with --settings-from";
+                Failure::context(what)(error).ending(Exit::Negative).advise(advice)
             }),
             Err(error) if error.kind() == ErrorKind::NotFound => Ok(None),
             Err(error) => Err(Failure::context(what)(error)),
@@ -136,10 +116,7 @@ fn marks(status: &ClusterStatus) -> Vec<String> {
             .to_owned()
     });
 
-    let distrusted = status
-        .alarms
-        .iter()
-        .filter(|alarm| alarm.code == "distrusted_node");
+    let distrusted = status.alarms.iter().filter(|alarm| alarm.code == "distrusted_node");
     let distrusted = distrusted.map(|alarm| {
         let (node, problem) = (status.node_id, plain(alarm.problem()));
         format!("node {node} had reported: {problem}. Restored nodes accept every leader again.")

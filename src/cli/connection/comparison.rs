@@ -10,10 +10,7 @@ use tokio::time::{Instant, sleep};
 const POLL: Duration = Duration::from_millis(200);
 
 /// Waits as long as a node is hashing, and up to `timeout` for a node that is behind.
-pub(crate) async fn compare(
-    client: &Client,
-    timeout: Duration,
-) -> Result<TablesComparison, ClientError> {
+pub(crate) async fn compare(client: &Client, timeout: Duration) -> Result<TablesComparison, ClientError> {
     let index = client.compare_tables().await?.index;
     let deadline = Instant::now() + timeout;
     loop {

@@ -75,14 +75,8 @@ pub(crate) enum GlobalOption {
 }
 
 impl GlobalOption {
-    pub(crate) const ALL: [Self; 6] = [
-        Self::Endpoint,
-        Self::TokenFile,
-        Self::CaFile,
-        Self::Space,
-        Self::Stale,
-        Self::Timeout,
-    ];
+    pub(crate) const ALL: [Self; 6] =
+        [Self::Endpoint, Self::TokenFile, Self::CaFile, Self::Space, Self::Stale, Self::Timeout];
 
     /// The option's name, without the leading hyphens.
     pub(crate) const fn name(self) -> &'static str {
@@ -114,10 +108,7 @@ pub(crate) struct Context<'a> {
 impl<'a> Context<'a> {
     pub(crate) fn new(console: Console, global: &'a mut Global) -> Self {
         let wants_json = global.json || global.output == OutputFormat::Json;
-        Self {
-            console: console.with_options(wants_json, global.yes),
-            global,
-        }
+        Self { console: console.with_options(wants_json, global.yes), global }
     }
 
     /// A client of the cluster that the global options name.
@@ -132,13 +123,10 @@ impl<'a> Context<'a> {
 
     fn client_to(&self, endpoints: &[String]) -> Result<Client, Failure> {
         let is_elsewhere = |endpoint: &&String| is_unencrypted(endpoint);
-        if let Some(open) = endpoints
-            .iter()
-            .find(is_elsewhere)
-            .filter(|_| self.global.typed.contains(&GlobalOption::CaFile))
+        if let Some(open) =
+            endpoints.iter().find(is_elsewhere).filter(|_| self.global.typed.contains(&GlobalOption::CaFile))
         {
-            let useless =
-                format_args!("--ca-file needs an encrypted connection, but {open} is plain HTTP");
+            let useless = format_args!("--ca-file needs an encrypted connection, but {open} is plain HTTP");
             return Err(Failure::say(Exit::Usage, useless).advise("write https:// in --endpoint"));
         }
         let token = match &self.global.token_file {
@@ -166,15 +154,10 @@ impl<'a> Context<'a> {
     pub(crate) fn authority(&self) -> Result<Option<Vec<u8>>, Failure> {
         let read = |path: &Path| {
             let unreadable = format!("cannot read {}", path.display());
-            fs::read(path)
-                .map(Some)
-                .map_err(Failure::context(unreadable))
+            fs::read(path).map(Some).map_err(Failure::context(unreadable))
         };
         let beside = |token: &PathBuf| secret::parent(token).join(AUTHORITY);
-        match (
-            &self.global.ca_file,
-            self.global.token_file.as_ref().map(beside),
-        ) {
+        match (&self.global.ca_file, self.global.token_file.as_ref().map(beside)) {
             (Some(path), _) => read(path),
             (None, Some(path)) if path.exists() => read(&path),
             _ => Ok(None),
@@ -203,13 +186,6 @@ pub(crate) async fn show_list<P: Page>(
 }
 
 /// Writes items like an answer of the API that has no next page.
-pub(crate) fn show_items(
-    context: &mut Context<'_>,
-    list: &str,
-    items: Vec<Box<RawValue>>,
-) -> Result<(), Failure> {
-    context.console.json(&BTreeMap::from([
-        (list, Some(items)),
-        ("next_cursor", None),
-    ]))
+pub(crate) fn show_items(context: &mut Context<'_>, list: &str, items: Vec<Box<RawValue>>) -> Result<(), Failure> {
+    context.console.json(&BTreeMap::from([(list, Some(items)), ("next_cursor", None)]))
 }

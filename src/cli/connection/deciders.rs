@@ -18,11 +18,7 @@ fn listed(names: &[AgentId]) -> String {
 /// Warns if nobody can decide on changes of the cluster. The command has done its work, so it does not fail if the status
 /// cannot be read.
 pub(crate) async fn warn_if_missing(console: &mut Console, client: &Client) {
-    let deciders = client
-        .status()
-        .await
-        .ok()
-        .and_then(|status| status.value.deciders);
+    let deciders = client.status().await.ok().and_then(|status| status.value.deciders);
     if let Some(missing) = deciders.as_ref().and_then(missing_deciders) {
         console.warn(format_args!("{}: {}", missing.problem, missing.remedy));
     }
@@ -33,25 +29,19 @@ pub(crate) fn render(deciders: &Deciders) -> String {
     let decides = match (deciders.decided_by.known(), deciders.restricted_from_level) {
         (Some(DecidedBy::Deciders), _) => listed(&deciders.deciders),
         (Some(DecidedBy::Residents), _) => {
-            "the agents that were members of the space default before there were other spaces"
-                .to_owned()
+            "the agents that were members of the space default before there were other spaces".to_owned()
         }
         (_, None) => "all members of the space default".to_owned(),
-        (_, Some(level)) => format!(
-            "all members of the space default; from level {level} on, only those who are members at that time"
-        ),
+        (_, Some(level)) => {
+            format!("all members of the space default; from level {level} on, only those who are members at that time")
+        }
     };
-    let voting_min = deciders.voting_min.map_or_else(String::new, |least| {
-        format!(" (at least {least} must vote)")
-    });
+    let voting_min = deciders.voting_min.map_or_else(String::new, |least| format!(" (at least {least} must vote)"));
     let mut text = format!("deciders   {decides}{voting_min}\n");
     if let Some(missing) = missing_deciders(deciders) {
-        writeln!(text, "WARNING    {}: {}", missing.problem, missing.remedy)
-            .expect("writing to a string cannot fail");
+        writeln!(text, "WARNING    {}: {}", missing.problem, missing.remedy).expect("writing to a string cannot fail");
     } else if deciders.decided_by == DecidedBy::Residents {
-        text.push_str(
-            "           Administrators can name deciders: `aegis cluster name-deciders`\n",
-        );
+        text.push_str("           Administrators can name deciders: `aegis cluster name-deciders`\n");
     }
     if let Some(next) = &deciders.next {
         let refused = match next.refused_by.as_slice() {
@@ -94,10 +84,7 @@ mod tests {
             "decided_by": "members", "deciders": [], "voting_min": null, "next": null, "new_keys": [],
             "restricted_from_level": null,
         });
-        assert_eq!(
-            render(members.clone()),
-            "deciders   all members of the space default\n"
-        );
+        assert_eq!(render(members.clone()), "deciders   all members of the space default\n");
         let mut before = members.clone();
         before["restricted_from_level"] = 3.into();
         assert!(render(before).contains("from level 3 on, only those"));
@@ -112,14 +99,9 @@ mod tests {
             {"agent_id": "ben", "kid": KID, "counts_from": "2027-01-31T13:27:00Z"},
         ]);
         let shown = render(named);
-        assert!(shown.starts_with(
-            "deciders   ann, ben, cyd (at least 2 must vote)\nDECIDERS   from 2027-01-31"
-        ));
+        assert!(shown.starts_with("deciders   ann, ben, cyd (at least 2 must vote)\nDECIDERS   from 2027-01-31"));
         assert!(shown.contains(": dan, unless more than half of the present deciders run"));
-        assert!(
-            shown.contains("refused by ann\nNEW KEY    somebody else gave ben a key"),
-            "{shown}"
-        );
+        assert!(shown.contains("refused by ann\nNEW KEY    somebody else gave ben a key"), "{shown}");
         assert!(shown.contains(&format!("`aegis agent refuse-key ben {KID}`")));
     }
 }

@@ -28,18 +28,13 @@ impl Electors {
     /// Fetches the electors of a proposal, and who has voted in its current round. Empty unless voting is open.
     pub(crate) async fn fetch(client: &Client, proposal: &Proposal) -> Result<Self, Failure> {
         let (id, state) = (*proposal.proposal_id, &proposal.state);
-        let is_small = state
-            .electorate_size
-            .is_some_and(|size| size <= ELECTORS_MAX);
+        let is_small = state.electorate_size.is_some_and(|size| size <= ELECTORS_MAX);
         if proposal.status != Status::Voting || !is_small {
             return Ok(Self::default());
         }
         let votes = client.votes(id).await?.into_iter();
         let votes = votes.filter(|vote| vote.round == state.round);
-        Ok(Self {
-            all: client.electorate(id).await?,
-            voters: votes.map(|vote| vote.voter).collect(),
-        })
+        Ok(Self { all: client.electorate(id).await?, voters: votes.map(|vote| vote.voter).collect() })
     }
 
     /// Lists the electors, if they were fetched.
@@ -49,9 +44,7 @@ impl Electors {
 
     /// Lists the electors who can still vote, each with its delegate.
     pub(crate) fn awaited(&self) -> Option<String> {
-        let votes = |elector: &&ProposalElector| {
-            may_vote(elector) && !self.voters.contains(&elector.agent_id)
-        };
+        let votes = |elector: &&ProposalElector| may_vote(elector) && !self.voters.contains(&elector.agent_id);
         let names = self.all.iter().filter(votes).map(|elector| {
             let id = &elector.agent_id;
             match &elector.delegate {
@@ -66,10 +59,7 @@ impl Electors {
     pub(crate) fn departed(&self) -> Option<String> {
         let departed = self.all.iter().filter(|elector| !may_vote(elector));
         let ids = departed.map(|elector| &elector.agent_id);
-        shown(
-            ids.filter(|id| !self.voters.contains(id))
-                .map(ToString::to_string),
-        )
+        shown(ids.filter(|id| !self.voters.contains(id)).map(ToString::to_string))
     }
 }
 
@@ -80,11 +70,7 @@ fn may_vote(elector: &ProposalElector) -> bool {
 
 /// Warns of the open votes whose quorum counts on an agent that is about to be removed. On a terminal, it asks whether to
 /// go on.
-pub(crate) async fn confirm_departure(
-    console: &mut Console,
-    client: &Client,
-    agent: &AgentId,
-) -> Result<(), Failure> {
+pub(crate) async fn confirm_departure(console: &mut Console, client: &Client, agent: &AgentId) -> Result<(), Failure> {
     let (lines, is_needed) = match awaiting_votes(client, agent).await {
         Ok((lines, _)) if lines.is_empty() => return Ok(()),
         Ok(found) => found,
@@ -96,9 +82,8 @@ pub(crate) async fn confirm_departure(
             return Ok(());
         }
     };
-    let doubt = format!(
-        "{agent} has not voted in votes that are still open:\n{lines}A removal does not lower their quorum"
-    );
+    let doubt =
+        format!("{agent} has not voted in votes that are still open:\n{lines}A removal does not lower their quorum");
     // Earlier versions did not ask about votes in which the agent has a delegate.
     let goes_on = match is_needed {
         true => console.goes_on(&doubt)?,
@@ -109,10 +94,7 @@ pub(crate) async fn confirm_departure(
     };
     match goes_on {
         true => Ok(()),
-        false => Err(Failure::say(
-            Exit::Failed,
-            "not confirmed; nothing was changed",
-        )),
+        false => Err(Failure::say(Exit::Failed, "not confirmed; nothing was changed")),
     }
 }
 
@@ -129,10 +111,7 @@ async fn awaiting_votes(client: &Client, agent: &AgentId) -> Result<(String, boo
     if let more @ 1.. = open.len().saturating_sub(NAMES_SHOWN) {
         lines.push(format!("  and {more} more\n"));
     }
-    Ok((
-        lines.concat(),
-        open.iter().any(|vote| vote.delegate.is_none()),
-    ))
+    Ok((lines.concat(), open.iter().any(|vote| vote.delegate.is_none())))
 }
 
 /// Joins the first names, and adds the number of the others.
@@ -169,10 +148,7 @@ pub(crate) mod tests {
             &["ben"],
         );
         assert_eq!(electors.names().as_deref(), Some("ann, ben, cem, dan"));
-        assert_eq!(
-            electors.awaited().as_deref(),
-            Some("ann (delegates to ben), cem")
-        );
+        assert_eq!(electors.awaited().as_deref(), Some("ann (delegates to ben), cem"));
         assert_eq!(electors.departed().as_deref(), Some("dan"));
         assert_eq!(Electors::default().awaited(), None);
     }

@@ -38,16 +38,16 @@ impl From<SnapshotStatusError> for Failure {
 impl From<FolderError> for Failure {
     fn from(error: FolderError) -> Self {
         match error {
-            FolderError::NotOperator(_) => Self::new(Exit::Usage, error)
-                .advise("if you have renamed that folder, rename it back to `operator`"),
-            FolderError::NoGenesis(_) => Self::new(Exit::NotFound, error).advise(
-                "copy the cluster's genesis document there; nodes serve it at `GET /genesis`",
-            ),
-            FolderError::Occupied(_) => Self::failed(error).advise(
-                "choose another folder, or remove this one if its cluster is not needed any more",
-            ),
-            FolderError::UnknownHost { .. } => Self::new(Exit::Usage, error)
-                .advise("pass the node's host name or IP address with --host"),
+            FolderError::NotOperator(_) => {
+                Self::new(Exit::Usage, error).advise("if you have renamed that folder, rename it back to `operator`")
+            }
+            FolderError::NoGenesis(_) => Self::new(Exit::NotFound, error)
+                .advise("copy the cluster's genesis document there; nodes serve it at `GET /genesis`"),
+            FolderError::Occupied(_) => Self::failed(error)
+                .advise("choose another folder, or remove this one if its cluster is not needed any more"),
+            FolderError::UnknownHost { .. } => {
+                Self::new(Exit::Usage, error).advise("pass the node's host name or IP address with --host")
+            }
             FolderError::HalfMade { left, source } => Self::from(*source).advise(left),
             FolderError::Secret(_) | FolderError::Other(_) => Self::failed(error),
         }

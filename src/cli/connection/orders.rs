@@ -15,30 +15,13 @@ pub(crate) const REGISTRAR_KEY: &str = "AEGIS_REGISTRAR_KEY";
 #[derive(Debug, Default, Args)]
 pub(crate) struct OrderSigner {
     /// Sign as this agent
-    #[arg(
-        long,
-        global = true,
-        value_name = "ID",
-        env = "AEGIS_AGENT",
-        requires = "key"
-    )]
+    #[arg(long, global = true, value_name = "ID", env = "AEGIS_AGENT", requires = "key")]
     agent: Option<AgentId>,
     /// The agent's private key (PKCS#8 PEM, mode 0600)
-    #[arg(
-        long,
-        global = true,
-        value_name = "FILE",
-        env = "AEGIS_KEY_FILE",
-        requires = "agent"
-    )]
+    #[arg(long, global = true, value_name = "FILE", env = "AEGIS_KEY_FILE", requires = "agent")]
     key: Option<PathBuf>,
     /// Sign as the registrar, with this private key
-    #[arg(
-        long,
-        global = true,
-        value_name = "FILE",
-        conflicts_with = "administrator_key"
-    )]
+    #[arg(long, global = true, value_name = "FILE", conflicts_with = "administrator_key")]
     registrar_key: Option<PathBuf>,
     /// Sign as an administrator, with this private key; by default administrator.pem beside the token file
     #[arg(long, global = true, value_name = "FILE")]
@@ -49,19 +32,12 @@ impl OrderSigner {
     /// Returns these options as hidden ones, for the lists that accepted them in released versions.
     pub(crate) fn ignored() -> Vec<Arg> {
         let options = Self::augment_args(Command::new("list"));
-        options
-            .get_arguments()
-            .map(|it| it.clone().hide(true))
-            .collect()
+        options.get_arguments().map(|it| it.clone().hide(true)).collect()
     }
 
     /// Signs as this agent, or as an administrator if no agent is given.
     pub(crate) fn of(agent: Option<AgentId>, key: Option<PathBuf>) -> Self {
-        Self {
-            agent,
-            key,
-            ..Self::default()
-        }
+        Self { agent, key, ..Self::default() }
     }
 
     /// The agent that signs, if one was given.
@@ -84,9 +60,7 @@ impl OrderSigner {
             registrar_key: self.registrar_key.clone(),
             default_registrar_key: env::var_os(REGISTRAR_KEY).map(PathBuf::from),
             administrator_key: self.administrator_key.clone(),
-            default_administrator_key: token_file
-                .and_then(Path::parent)
-                .map(|folder| folder.join(ADMINISTRATOR_KEY)),
+            default_administrator_key: token_file.and_then(Path::parent).map(|folder| folder.join(ADMINISTRATOR_KEY)),
         }
     }
 }
@@ -99,9 +73,6 @@ mod tests {
     fn the_administrators_key_is_looked_for_beside_the_token() {
         let found = |token| OrderSigner::default().keys(token).default_administrator_key;
         assert_eq!(found(None), None);
-        assert_eq!(
-            found(Some(Path::new("operator/admin.token"))),
-            Some("operator/administrator.pem".into())
-        );
+        assert_eq!(found(Some(Path::new("operator/admin.token"))), Some("operator/administrator.pem".into()));
     }
 }

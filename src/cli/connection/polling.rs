@@ -11,18 +11,13 @@ pub(crate) struct StatusPoll<'c> {
 
 impl<'c> StatusPoll<'c> {
     pub(crate) const fn new(client: &'c Client) -> Self {
-        Self {
-            client,
-            attempts: 0,
-        }
+        Self { client, attempts: 0 }
     }
 
     pub(crate) async fn ask(&mut self) -> Result<ClusterStatus, ClientError> {
         let endpoints = Vec::from_iter(self.client.endpoints());
         let next = endpoints.iter().cycle().nth(self.attempts);
-        let other = next
-            .filter(|_| self.attempts > 0)
-            .map(|endpoint| self.client.preferring(endpoint));
+        let other = next.filter(|_| self.attempts > 0).map(|endpoint| self.client.preferring(endpoint));
         self.attempts += 1;
         Ok(other.as_ref().unwrap_or(self.client).status().await?.value)
     }

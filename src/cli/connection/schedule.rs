@@ -13,33 +13,16 @@ use crate::terminal::failure::{Exit, Failure};
 pub(crate) struct ScheduleFlags {
     /// Open voting at this time, like 2027-01-04T09:00+01:00 or '2027-01-04T09:00[Europe/Berlin]'; --period is counted
     /// from then
-    #[arg(
-        long,
-        value_name = "TIME",
-        conflicts_with = "open",
-        hide_short_help = true
-    )]
+    #[arg(long, value_name = "TIME", conflicts_with = "open", hide_short_help = true)]
     opens: Option<String>,
     /// Start a new vote on the same text at this interval, like 1w, 14d or 1mo; needs --times or --until
     #[arg(long, value_name = "INTERVAL", requires = "end_of_series", value_parser = parse_interval, hide_short_help = true)]
     every: Option<Interval>,
     /// With --every: how many votes there are, including the first
-    #[arg(
-        long,
-        value_name = "N",
-        requires = "every",
-        group = "end_of_series",
-        hide_short_help = true
-    )]
+    #[arg(long, value_name = "N", requires = "every", group = "end_of_series", hide_short_help = true)]
     times: Option<u32>,
     /// With --every: the latest time at which a vote can open
-    #[arg(
-        long,
-        value_name = "TIME",
-        requires = "every",
-        group = "end_of_series",
-        hide_short_help = true
-    )]
+    #[arg(long, value_name = "TIME", requires = "every", group = "end_of_series", hide_short_help = true)]
     until: Option<String>,
     /// With --every: keep the local time in this zone, like Europe/Berlin, when its clocks change. By default it is the
     /// zone that --opens names, or else UTC
@@ -66,8 +49,7 @@ impl ScheduleFlags {
         };
         settings.time_zone = zone.and_then(|zone| settings.offsets_in(&zone, now));
         if self.time_zone.is_some() && self.every.is_some_and(|every| !every.is_of_calendar()) {
-            let advice =
-                "only days, weeks and months keep a local time; leave it out, or change --every";
+            let advice = "only days, weeks and months keep a local time; leave it out, or change --every";
             return Err(invalid("--time-zone", advice));
         }
         Ok(settings)
@@ -76,19 +58,14 @@ impl ScheduleFlags {
     /// The zone that the series follows, and in which times without an offset are read.
     fn zone(&self) -> Result<Option<TimeZone>, Failure> {
         match (&self.time_zone, &self.opens) {
-            (None, Some(opens)) if self.every.is_some() => {
-                zone_in(opens).map_err(|advice| invalid("--opens", &advice))
-            }
+            (None, Some(opens)) if self.every.is_some() => zone_in(opens).map_err(|advice| invalid("--opens", &advice)),
             (zone, _) => Ok(zone.clone()),
         }
     }
 }
 
 fn invalid(flag: &str, advice: &str) -> Failure {
-    Failure::say(
-        Exit::Usage,
-        format_args!("invalid value for {flag}: {advice}"),
-    )
+    Failure::say(Exit::Usage, format_args!("invalid value for {flag}: {advice}"))
 }
 
 /// Says in the author's own time zone when voting opens.
@@ -98,15 +75,8 @@ pub(crate) fn describe_opening(settings: &DraftSettings) -> Option<String> {
 }
 
 /// Warns if a series follows UTC, although the clocks in the author's own zone change during it.
-pub(crate) fn utc_warning(
-    settings: &DraftSettings,
-    own: &TimeZone,
-    now: Timestamp,
-) -> Option<String> {
-    let started = DraftSettings {
-        opens_at: settings.opens_at.or(Some(now)),
-        ..settings.clone()
-    };
+pub(crate) fn utc_warning(settings: &DraftSettings, own: &TimeZone, now: Timestamp) -> Option<String> {
+    let started = DraftSettings { opens_at: settings.opens_at.or(Some(now)), ..settings.clone() };
     let offsets = started.offsets_in(own, now)?;
     (settings.time_zone.is_none() && !offsets.changes.is_empty()).then(|| {
         format!(
@@ -130,18 +100,12 @@ fn parse_interval(text: &str) -> Result<Interval, String> {
         ]
     });
     let interval = match parts.map(|count: i64| u32::try_from(count).ok()) {
-        [Some(years), Some(0), Some(0), Some(0), Some(0), Some(0)] => {
-            years.checked_mul(12).map(Interval::Months)
-        }
-        [Some(0), Some(months), Some(0), Some(0), Some(0), Some(0)] => {
-            Some(Interval::Months(months))
-        }
+        [Some(years), Some(0), Some(0), Some(0), Some(0), Some(0)] => years.checked_mul(12).map(Interval::Months),
+        [Some(0), Some(months), Some(0), Some(0), Some(0), Some(0)] => Some(Interval::Months(months)),
         [Some(0), Some(0), Some(weeks), Some(0), Some(0), Some(0)] => Some(Interval::Weeks(weeks)),
         [Some(0), Some(0), Some(0), Some(days), Some(0), Some(0)] => Some(Interval::Days(days)),
         [Some(0), Some(0), Some(0), Some(0), Some(hours), Some(0)] => Some(Interval::Hours(hours)),
-        [Some(0), Some(0), Some(0), Some(0), Some(0), Some(minutes)] => {
-            Some(Interval::Minutes(minutes))
-        }
+        [Some(0), Some(0), Some(0), Some(0), Some(0), Some(minutes)] => Some(Interval::Minutes(minutes)),
         _ => None,
     };
     let is_rounded = span.is_some_and(|span| span.get_seconds() != 0);

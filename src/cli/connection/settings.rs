@@ -38,11 +38,7 @@ impl SettingFlags {
     }
 
     /// Fails if the cluster would ignore the settings.
-    pub(crate) async fn check_level(
-        &self,
-        client: &Client,
-        settings: &DraftSettings,
-    ) -> Result<(), Failure> {
+    pub(crate) async fn check_level(&self, client: &Client, settings: &DraftSettings) -> Result<(), Failure> {
         if settings.metadata().is_none() {
             return Ok(());
         }

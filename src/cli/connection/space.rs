@@ -20,11 +20,7 @@ pub(crate) enum ChangedSpace<'a> {
 
 impl ChangedSpace<'_> {
     /// Fails if `--space` names another space. `AEGIS_SPACE` is only a default, so it gives a warning.
-    pub(crate) async fn check(
-        self,
-        context: &mut Context<'_>,
-        client: &Client,
-    ) -> Result<(), Failure> {
+    pub(crate) async fn check(self, context: &mut Context<'_>, client: &Client) -> Result<(), Failure> {
         let Some(named) = client.space() else {
             return Ok(());
         };
@@ -34,7 +30,9 @@ impl ChangedSpace<'_> {
             Self::Own(None) => match home::of_caller(client).await? {
                 Some(caller) => caller.space,
                 None => {
-                    context.console.warn("this node is too old to tell whether the command applies to the space that you name");
+                    context
+                        .console
+                        .warn("this node is too old to tell whether the command applies to the space that you name");
                     return Ok(());
                 }
             },
@@ -44,39 +42,27 @@ impl ChangedSpace<'_> {
             Some(id) => all.spaces().await?.into_iter().find(|space| space.id == id),
             None => None,
         };
-        let changed = space
-            .as_ref()
-            .map_or(DEFAULT_SPACE, |space| space.space.as_str());
+        let changed = space.as_ref().map_or(DEFAULT_SPACE, |space| space.space.as_str());
         if changed == named.as_str() {
             return Ok(());
         }
         let (what, remedy) = match self {
             Self::Own(_) | Self::Default => (
                 format!("the space {changed}"),
-                format!(
-                    "an agent of {named} with the necessary role can do this there: add --agent ID --key FILE"
-                ),
+                format!("an agent of {named} with the necessary role can do this there: add --agent ID --key FILE"),
             ),
-            Self::Of(agent) => (
-                format!("{agent} of the space {changed}"),
-                format!("`aegis space members {named}` lists the ids"),
-            ),
-            Self::Cluster => (
-                "the whole cluster".to_owned(),
-                "if you want that, leave out --space".to_owned(),
-            ),
+            Self::Of(agent) => {
+                (format!("{agent} of the space {changed}"), format!("`aegis space members {named}` lists the ids"))
+            }
+            Self::Cluster => ("the whole cluster".to_owned(), "if you want that, leave out --space".to_owned()),
         };
         match context.global.typed.contains(&GlobalOption::Space) {
             true => {
-                let what = format!(
-                    "--space names {named}, but this command applies to {what}; nothing was signed"
-                );
+                let what = format!("--space names {named}, but this command applies to {what}; nothing was signed");
                 Err(Failure::say(Exit::Usage, what).advise(remedy))
             }
             false => {
-                context.console.warn(format_args!(
-                    "AEGIS_SPACE names {named}, but this command applies to {what}"
-                ));
+                context.console.warn(format_args!("AEGIS_SPACE names {named}, but this command applies to {what}"));
                 Ok(())
             }
         }

@@ -21,26 +21,16 @@ pub(crate) struct StepArgs {
 }
 
 impl StepArgs {
-    pub(crate) async fn take(
-        &self,
-        context: &mut Context<'_>,
-        client: &Client,
-        step: Step,
-    ) -> Result<(), Failure> {
+    pub(crate) async fn take(&self, context: &mut Context<'_>, client: &Client, step: Step) -> Result<(), Failure> {
         let keys = self.by.keys(context.global.token_file.as_deref());
         let answer = keys.step(client, self.proposal, step).await?;
         if step == Step::Open {
             let proposal = self.proposal.to_string();
             warn_about_secret_vote(&mut context.console, client, &proposal).await;
         }
-        context.console.show_answer(
-            &answer.raw,
-            format_args!(
-                "{} {}",
-                answer.proposal_id,
-                plain(&answer.status.to_string())
-            ),
-        )
+        context
+            .console
+            .show_answer(&answer.raw, format_args!("{} {}", answer.proposal_id, plain(&answer.status.to_string())))
     }
 }
 
@@ -50,11 +40,7 @@ pub(crate) async fn warn_about_secret_vote(console: &mut Console, client: &Clien
     let Ok(proposal) = client.proposal(proposal).await else {
         return;
     };
-    let shares = proposal
-        .state
-        .secret_round
-        .as_ref()
-        .and_then(missing_shares);
+    let shares = proposal.state.secret_round.as_ref().and_then(missing_shares);
     let delegations = proposal.state.ignored_delegations.map(ignored_delegations);
     shares
         .into_iter()

@@ -22,14 +22,8 @@ impl VerifiedFiles<'_> {
                 let fault = invalid(self.verified, *fault).context(check);
                 Failure::new(Exit::Negative, fault)
             }
-            VerifyError::Unreadable(source) => {
-                Failure::context(format!("cannot read {shown}"))(source)
-            }
-            VerifyError::OtherGenesis {
-                cluster,
-                found,
-                is_rewritten,
-            } => {
+            VerifyError::Unreadable(source) => Failure::context(format!("cannot read {shown}"))(source),
+            VerifyError::OtherGenesis { cluster, found, is_rewritten } => {
                 let genesis = self.genesis.unwrap_or(self.verified).display();
                 let what = if is_rewritten {
                     format!(
@@ -58,9 +52,7 @@ impl VerifiedFiles<'_> {
                      aegis proposal certificate {proposal} --out {shown}"
                 ))
             }
-            VerifyError::UnknownEpoch { epoch, newest } => {
-                unknown_epoch("certificate", epoch, newest)
-            }
+            VerifyError::UnknownEpoch { epoch, newest } => unknown_epoch("certificate", epoch, newest),
             stopped @ VerifyError::Stopped => Failure::failed(stopped),
         }
     }
@@ -73,12 +65,8 @@ fn invalid(path: &Path, fault: CheckFault) -> anyhow::Error {
         CheckFault::Bundle(BundleError::Read(source)) => {
             anyhow::Error::new(source).context(format!("cannot read {}", path.display()))
         }
-        CheckFault::Bundle(BundleError::Json(source)) => {
-            anyhow::Error::new(source).context(no_bundle())
-        }
-        CheckFault::Bundle(BundleError::Form(source)) => {
-            anyhow::Error::new(source).context(no_bundle())
-        }
+        CheckFault::Bundle(BundleError::Json(source)) => anyhow::Error::new(source).context(no_bundle()),
+        CheckFault::Bundle(BundleError::Form(source)) => anyhow::Error::new(source).context(no_bundle()),
         CheckFault::Epoch(error) => unknown_committee(error),
         fault => fault.into(),
     }

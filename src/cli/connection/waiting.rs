@@ -7,10 +7,7 @@ use crate::terminal::console::Console;
 use crate::terminal::failure::{Exit, Failure};
 
 /// Waits until the cluster answers. Prints a note if the first request fails.
-pub(crate) async fn for_cluster(
-    console: &mut Console,
-    client: &Client,
-) -> Result<ClusterStatus, Failure> {
+pub(crate) async fn for_cluster(console: &mut Console, client: &Client) -> Result<ClusterStatus, Failure> {
     let ask = || async { client.status().await.map(|status| status.value) };
     match ask().await.map_err(Failure::from) {
         Err(failure) if failure.exit() == Exit::Unreachable => {

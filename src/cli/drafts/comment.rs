@@ -42,25 +42,15 @@ pub(crate) async fn run(context: &mut Context<'_>, args: &CommentArgs) -> Result
 }
 
 impl CommentRequest {
-    pub(super) async fn send(
-        &self,
-        context: &mut Context<'_>,
-        drafts: DraftClient<'_>,
-    ) -> Result<(), Failure> {
+    pub(super) async fn send(&self, context: &mut Context<'_>, drafts: DraftClient<'_>) -> Result<(), Failure> {
         if let Some(comment) = &self.delete {
             let deleted = drafts.delete_comment(&self.id, comment).await?;
-            return context
-                .console
-                .show_answer(&deleted.raw, format_args!("Deleted {comment}."));
+            return context.console.show_answer(&deleted.raw, format_args!("Deleted {comment}."));
         }
         let Some(text) = self.text.clone() else {
             return self.show(context, drafts).await;
         };
-        let mut comment = NewComment {
-            text,
-            reply_to: self.reply_to.clone(),
-            ..NewComment::default()
-        };
+        let mut comment = NewComment { text, reply_to: self.reply_to.clone(), ..NewComment::default() };
         if let Some(words) = &self.on {
             if self.id.parse::<ProposalNo>().is_ok() {
                 return Err(Failure::say(Exit::Usage, "--on works only in drafts"));
@@ -72,21 +62,13 @@ impl CommentRequest {
         show::added(context, &drafts.comment(&self.id, comment).await?)
     }
 
-    async fn show(
-        &self,
-        context: &mut Context<'_>,
-        drafts: DraftClient<'_>,
-    ) -> Result<(), Failure> {
+    async fn show(&self, context: &mut Context<'_>, drafts: DraftClient<'_>) -> Result<(), Failure> {
         if let Ok(proposal) = self.id.parse() {
             let thread = drafts.thread(proposal).await?;
-            return context
-                .console
-                .show_answer(&thread.raw, show::thread(&thread));
+            return context.console.show_answer(&thread.raw, show::thread(&thread));
         }
         let draft = drafts.read(&self.id).await?;
-        context
-            .console
-            .show_answer(&draft.raw, show::comments(Some(&draft), &draft.comments))
+        context.console.show_answer(&draft.raw, show::comments(Some(&draft), &draft.comments))
     }
 }
 
@@ -98,19 +80,11 @@ fn find(draft: &Draft, words: &str) -> Result<CommentedPassage, Failure> {
         found.extend(places.map(|(at, _)| (field, text[..at].chars().count())));
     }
     match found[..] {
-        [(field, start)] => Ok(CommentedPassage {
-            field,
-            start,
-            end: start + words.chars().count(),
-        }),
-        [] => Err(Failure::say(
-            Exit::Failed,
-            "the draft does not contain these words",
-        )),
-        _ => Err(Failure::say(
-            Exit::Failed,
-            "these words occur more than once in the draft",
-        )
-        .advise("give a longer passage")),
+        [(field, start)] => Ok(CommentedPassage { field, start, end: start + words.chars().count() }),
+        [] => Err(Failure::say(Exit::Failed, "the draft does not contain these words")),
+        _ => {
+            Err(Failure::say(Exit::Failed, "these words occur more than once in the draft")
+                .advise("give a longer passage"))
+        }
     }
 }

@@ -62,12 +62,7 @@ enum DraftCommand {
         #[command(flatten)]
         edit: EditArgs,
         /// The reason for the change
-        #[arg(
-            long,
-            value_name = "TEXT",
-            default_value = "",
-            hide_default_value = true
-        )]
+        #[arg(long, value_name = "TEXT", default_value = "", hide_default_value = true)]
         note: String,
     },
     /// Apply a suggestion
@@ -176,17 +171,11 @@ pub(crate) async fn run(context: &mut Context<'_>, args: &DraftArgs) -> Result<(
         }
         DraftCommand::Show { id, kept: true } => {
             let copies = drafts.kept(id).await?;
-            context
-                .console
-                .show_answer(&copies.raw, show::kept(&copies.kept))
+            context.console.show_answer(&copies.raw, show::kept(&copies.kept))
         }
         DraftCommand::Edit(args) => edit::run(context, drafts, args, None).await,
         DraftCommand::Suggest { edit, note } => edit::run(context, drafts, edit, Some(note)).await,
-        DraftCommand::Set {
-            id,
-            settings,
-            clear,
-        } => {
+        DraftCommand::Set { id, settings, clear } => {
             let change = SettingsRequest {
                 method: settings.method.clone().or(clear.then(String::new)),
                 period_s: settings.period.or(clear.then_some(0)),
@@ -194,15 +183,9 @@ pub(crate) async fn run(context: &mut Context<'_>, args: &DraftArgs) -> Result<(
             report(context, &drafts.change_settings(id, &change).await?)
         }
         DraftCommand::Comment(request) => request.send(context, drafts).await,
-        DraftCommand::Accept(args) => {
-            report(context, &drafts.accept(&args.id, &args.suggestion).await?)
-        }
-        DraftCommand::Reject(args) => {
-            report(context, &drafts.reject(&args.id, &args.suggestion).await?)
-        }
-        DraftCommand::Support { id, withdraw } => {
-            report(context, &drafts.support(id, !withdraw).await?)
-        }
+        DraftCommand::Accept(args) => report(context, &drafts.accept(&args.id, &args.suggestion).await?),
+        DraftCommand::Reject(args) => report(context, &drafts.reject(&args.id, &args.suggestion).await?),
+        DraftCommand::Support { id, withdraw } => report(context, &drafts.support(id, !withdraw).await?),
         DraftCommand::Editors(args) => editors(context, &member, drafts, args).await,
         DraftCommand::Keep { id, name } => show::added(context, &drafts.keep(id, name).await?),
         DraftCommand::Submit(args) => submit::run(context, &member, drafts, args).await,
@@ -211,9 +194,7 @@ pub(crate) async fn run(context: &mut Context<'_>, args: &DraftArgs) -> Result<(
 }
 
 fn report(context: &mut Context<'_>, saved: &Answer<DraftSaved>) -> Result<(), Failure> {
-    context
-        .console
-        .show_answer(&saved.raw, show::saved(saved.copies))
+    context.console.show_answer(&saved.raw, show::saved(saved.copies))
 }
 
 impl NewDraftArgs {
@@ -233,11 +214,7 @@ impl NewDraftArgs {
     }
 }
 
-async fn create(
-    context: &mut Context<'_>,
-    drafts: DraftClient<'_>,
-    new: NewDraft,
-) -> Result<(), Failure> {
+async fn create(context: &mut Context<'_>, drafts: DraftClient<'_>, new: NewDraft) -> Result<(), Failure> {
     let draft = drafts.create(new).await?;
     context.console.show_answer(&draft.raw, plain(&draft.id))
 }
@@ -248,11 +225,7 @@ fn read_export(path: &Path) -> Result<NewDraft, Failure> {
     serde_json::from_str(&text).map_err(Failure::context(what))
 }
 
-async fn export(
-    context: &mut Context<'_>,
-    drafts: DraftClient<'_>,
-    id: &str,
-) -> Result<(), Failure> {
+async fn export(context: &mut Context<'_>, drafts: DraftClient<'_>, id: &str) -> Result<(), Failure> {
     let draft = drafts.read(id).await?.value;
     context.console.deliver_json(&NewDraft {
         id: None,
@@ -278,10 +251,8 @@ async fn editors(
     args: &EditorsArgs,
 ) -> Result<(), Failure> {
     if !args.add.is_empty() || !args.remove.is_empty() {
-        let change = EditorsRequest {
-            add: member.others(&args.add).await?,
-            remove: member.others(&args.remove).await?,
-        };
+        let change =
+            EditorsRequest { add: member.others(&args.add).await?, remove: member.others(&args.remove).await? };
         drafts.change_editors(&args.id, &change).await?;
     }
     let draft = drafts.read(&args.id).await?;
@@ -290,15 +261,10 @@ async fn editors(
     context.console.show_answer(&draft.raw, text)
 }
 
-async fn delete(
-    context: &mut Context<'_>,
-    drafts: DraftClient<'_>,
-    id: &str,
-) -> Result<(), Failure> {
+async fn delete(context: &mut Context<'_>, drafts: DraftClient<'_>, id: &str) -> Result<(), Failure> {
     if !context.global.yes {
         let title = plain(&drafts.read(id).await?.title);
-        let question =
-            format!("Delete “{title}” with its comments and kept copies, for everybody?");
+        let question = format!("Delete “{title}” with its comments and kept copies, for everybody?");
         if !context.console.confirm(&question)? {
             return Err(Failure::not_confirmed("--yes"));
         }

@@ -46,12 +46,7 @@ pub(crate) struct EditArgs {
     #[arg(long, value_enum, default_value_t)]
     field: FieldArg,
     /// Replace this passage, which must occur exactly once, with --new
-    #[arg(
-        long,
-        value_name = "TEXT",
-        requires = "new",
-        allow_hyphen_values = true
-    )]
+    #[arg(long, value_name = "TEXT", requires = "new", allow_hyphen_values = true)]
     old: Option<String>,
     /// The new text; without --old, it replaces the whole text as it is now
     #[arg(long, value_name = "TEXT", allow_hyphen_values = true)]
@@ -77,17 +72,11 @@ pub(super) async fn run(
         (None, Some(path)) => read_text(path, old)?,
         // Nobody should type a change that will be refused.
         (None, None) if draft.submission.is_some() => {
-            return Err(Failure::say(
-                Exit::Failed,
-                "the draft was submitted, and cannot be changed any more",
-            ));
+            return Err(Failure::say(Exit::Failed, "the draft was submitted, and cannot be changed any more"));
         }
         (None, None) if note.is_none() && !draft.may.edit => {
-            return Err(
-                Failure::say(Exit::Failed, "you are not an editor of this draft").advise(
-                    format_args!("suggest the change: aegis draft suggest {}", args.id),
-                ),
-            );
+            return Err(Failure::say(Exit::Failed, "you are not an editor of this draft")
+                .advise(format_args!("suggest the change: aegis draft suggest {}", args.id)));
         }
         (None, None) => {
             let (new, file) = open_editor(old)?;
@@ -131,9 +120,7 @@ async fn send(
         false => " It was merged with the edits of others.",
     };
     let saved = show::saved(edited.copies);
-    context
-        .console
-        .show_answer(&edited.raw, format_args!("{saved}{merged}"))
+    context.console.show_answer(&edited.raw, format_args!("{saved}{merged}"))
 }
 
 /// Reads a file. Editors end the last line, which is no change.
@@ -156,8 +143,7 @@ fn open_editor(text: &str) -> Result<(String, NamedTempFile), Failure> {
         .suffix(".md")
         .tempfile()
         .map_err(Failure::context("cannot write a temporary file"))?;
-    file.write_all(text.as_bytes())
-        .map_err(Failure::context("cannot write a temporary file"))?;
+    file.write_all(text.as_bytes()).map_err(Failure::context("cannot write a temporary file"))?;
     let variables = ["VISUAL", "EDITOR"].into_iter().filter_map(env::var_os);
     let mut named = variables.filter(|editor| !editor.is_empty());
     let mut script = named.next().unwrap_or_else(|| OsString::from("vi"));
@@ -168,23 +154,15 @@ fn open_editor(text: &str) -> Result<(String, NamedTempFile), Failure> {
         // A program reads the result, which may be JSON.
         shell.stdout(io::stderr());
     }
-    let status = shell
-        .arg("-c")
-        .arg(script)
-        .arg("sh")
-        .arg(file.path())
-        .status()
-        .map_err(Failure::context("cannot run sh"))?;
+    let status =
+        shell.arg("-c").arg(script).arg("sh").arg(file.path()).status().map_err(Failure::context("cannot run sh"))?;
     if status.success() {
         return match read_text(file.path(), text) {
             Ok(typed) => Ok((typed, file)),
             Err(failure) => Err(keep(file, failure)),
         };
     }
-    let failure = Failure::say(
-        Exit::Failed,
-        format_args!("the editor ended with {status}, so nothing was sent"),
-    );
+    let failure = Failure::say(Exit::Failed, format_args!("the editor ended with {status}, so nothing was sent"));
     Err(match read_text(file.path(), text) {
         Ok(typed) if typed == text => failure.advise("set EDITOR, or use --old and --new"),
         _ => keep(file, failure),

@@ -30,10 +30,9 @@ impl MemberArgs {
     pub(super) async fn connect(&self, context: &Context<'_>) -> Result<ActingMember, Failure> {
         let client = context.client()?;
         let agent = match (&self.agent, &self.key) {
-            (Some(id), Some(key)) => Some((
-                home::agent(&client.reading_stale(), id).await?,
-                secret::read_key(key).map_err(Failure::failed)?,
-            )),
+            (Some(id), Some(key)) => {
+                Some((home::agent(&client.reading_stale(), id).await?, secret::read_key(key).map_err(Failure::failed)?))
+            }
             (None, None) if context.global.token_file.is_some() => None,
             _ => {
                 let what = "only members can use drafts, comments and shared state";
@@ -59,9 +58,9 @@ impl ActingMember {
         let mut ids = Vec::new();
         for id in typed {
             ids.push(match &space {
-                Some(space) if id.space().is_none() => format!("{space}.{id}")
-                    .parse()
-                    .map_err(Failure::context("the id with its space"))?,
+                Some(space) if id.space().is_none() => {
+                    format!("{space}.{id}").parse().map_err(Failure::context("the id with its space"))?
+                }
                 _ => home::agent(&self.client.reading_stale(), id).await?,
             });
         }

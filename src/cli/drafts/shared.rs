@@ -109,18 +109,13 @@ pub(crate) async fn run(context: &mut Context<'_>, args: &SharedArgs) -> Result<
             return Ok(());
         }
         SharedCommand::Show { name } => drafts.read_shared(name).await?,
-        SharedCommand::Create { name, kind } => {
-            drafts.register_shared(name, (*kind).into()).await?
-        }
+        SharedCommand::Create { name, kind } => drafts.register_shared(name, (*kind).into()).await?,
         SharedCommand::Add { name, value, kind } => {
             let change = addition(drafts, name, value, kind.map(Into::into)).await?;
             drafts.change_shared(name, change).await?
         }
         SharedCommand::Remove { name, item } => {
-            let change = SharedChangeRequest {
-                remove: Some(item.clone()),
-                ..SharedChangeRequest::default()
-            };
+            let change = SharedChangeRequest { remove: Some(item.clone()), ..SharedChangeRequest::default() };
             drafts.change_shared(name, change).await?
         }
         SharedCommand::Set { name, value } => drafts.change_shared(name, assignment(value)).await?,
@@ -132,9 +127,7 @@ pub(crate) async fn run(context: &mut Context<'_>, args: &SharedArgs) -> Result<
             }
             context.console.json_answer(&object.raw)
         }
-        value => context
-            .console
-            .show_answer(&object.raw, plain(&value.to_string())),
+        value => context.console.show_answer(&object.raw, plain(&value.to_string())),
     }
 }
 

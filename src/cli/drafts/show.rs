@@ -12,10 +12,7 @@ use crate::terminal::failure::Failure;
 use crate::terminal::table::TextTable;
 
 /// Writes the id of what was added. Scripts can read it, since the rest goes to standard error.
-pub(super) fn added(
-    context: &mut Context<'_>,
-    added: &Answer<CommentSaved>,
-) -> Result<(), Failure> {
+pub(super) fn added(context: &mut Context<'_>, added: &Answer<CommentSaved>) -> Result<(), Failure> {
     context.console.show_answer(&added.raw, plain(&added.id))?;
     context.console.note(saved(added.copies));
     Ok(())
@@ -59,23 +56,17 @@ fn texts(title: &str, text: &str, options: &str) -> String {
 }
 
 pub(super) fn draft(draft: &Draft) -> String {
-    let submitted = draft
-        .submission
-        .as_ref()
-        .map(|it| match it.has_later_edits {
-            true => format!("as {}, without some later edits below", it.proposal_id),
-            false => format!("as {}", it.proposal_id),
-        });
+    let submitted = draft.submission.as_ref().map(|it| match it.has_later_edits {
+        true => format!("as {}, without some later edits below", it.proposal_id),
+        false => format!("as {}", it.proposal_id),
+    });
     let facts = [
         ("draft", Some(draft.id.clone())),
         ("owner", Some(draft.owner.to_string())),
         ("editors", Some(names(&draft.editors))),
         ("supporters", draft.supporters.as_deref().map(names)),
         ("method", draft.method.clone()),
-        (
-            "period",
-            draft.period_s.map(|seconds| duration(seconds).to_string()),
-        ),
+        ("period", draft.period_s.map(|seconds| duration(seconds).to_string())),
         ("submitted", submitted),
         ("changed", Some(local(draft.changed_at.timestamp()))),
         ("expires", Some(local(draft.expires_at.timestamp()))),
@@ -97,14 +88,9 @@ pub(super) fn draft(draft: &Draft) -> String {
 }
 
 fn suggestion(draft: &Draft, suggestion: &Suggestion) -> String {
-    let Suggestion {
-        id, author, status, ..
-    } = suggestion;
+    let Suggestion { id, author, status, .. } = suggestion;
     let time = local(suggestion.created_at.timestamp());
-    let mut lines = vec![
-        plain(&format!("  {id}  {author}  {time}  {status}")),
-        indented("    ", &suggestion.note),
-    ];
+    let mut lines = vec![plain(&format!("  {id}  {author}  {time}  {status}")), indented("    ", &suggestion.note)];
     let splices = suggestion.splices.iter();
     for splice in splices.filter(|_| *status == SuggestionStatus::Open) {
         let old = draft.passage(suggestion.field, splice.at, splice.delete);
@@ -121,10 +107,7 @@ fn comment(draft: Option<&Draft>, comment: &Comment) -> String {
         .zip(comment.passage)
         .map(|(draft, it)| draft.passage(it.field, it.start, it.end.saturating_sub(it.start)));
     let lines = [
-        plain(&format!(
-            "  {}  {}  {time}{reply}",
-            comment.id, comment.author
-        )),
+        plain(&format!("  {}  {}  {time}{reply}", comment.id, comment.author)),
         indented("    > ", &quote.unwrap_or_default()),
         indented("    ", &comment.text),
     ];
@@ -134,10 +117,7 @@ fn comment(draft: Option<&Draft>, comment: &Comment) -> String {
 pub(super) fn comments(draft: Option<&Draft>, comments: &[Comment]) -> String {
     match comments {
         [] => "There are no comments.".to_owned(),
-        _ => section(
-            "Comments (not signed)",
-            &join("\n", comments.iter().map(|it| comment(draft, it))),
-        ),
+        _ => section("Comments (not signed)", &join("\n", comments.iter().map(|it| comment(draft, it)))),
     }
 }
 
@@ -160,15 +140,7 @@ pub(super) fn list(drafts: &[DraftSummary]) -> String {
     if drafts.is_empty() {
         return "There are no drafts.".to_owned();
     }
-    let headings = [
-        "ID",
-        "OWNER",
-        "CHANGED",
-        ">COMMENTS",
-        ">SUGGESTIONS",
-        "PROPOSAL",
-        "TITLE",
-    ];
+    let headings = ["ID", "OWNER", "CHANGED", ">COMMENTS", ">SUGGESTIONS", "PROPOSAL", "TITLE"];
     let mut table = TextTable::new(&headings);
     for draft in drafts {
         let proposal = draft.proposal_id.map(|it| it.to_string());

@@ -63,22 +63,16 @@ pub(super) async fn run(
     let client = &member.client;
     let mut document = document_of_draft(client, &draft, args.choices(member).await?).await?;
     if args.settings.is_secret() {
-        context
-            .console
-            .note(format_args!("the vote is {SECRET_VOTE}"));
+        context.console.note(format_args!("the vote is {SECRET_VOTE}"));
     }
     loop {
-        context
-            .console
-            .note(show::indented("", &printed(&document)?));
+        context.console.note(show::indented("", &printed(&document)?));
         if !context.console.confirm("Submit exactly this proposal?")? {
             return Err(Failure::not_confirmed("--yes"));
         }
         let failure = match drafts.submit(&draft, &document).await {
             Ok(receipt) => {
-                return context
-                    .console
-                    .show_answer(&receipt.raw, describe(&receipt));
+                return context.console.show_answer(&receipt.raw, describe(&receipt));
             }
             Err(error) => error,
         };
@@ -91,17 +85,12 @@ pub(super) async fn run(
 
 fn describe(receipt: &Answer<ProposalSubmitted>) -> String {
     let status = plain(&receipt.status.to_string());
-    format!(
-        "{} {status}\ndigest {}",
-        receipt.proposal_id, receipt.digest
-    )
+    format!("{} {status}\ndigest {}", receipt.proposal_id, receipt.digest)
 }
 
 impl SubmitArgs {
     async fn choices(&self, member: &ActingMember) -> Result<ProposalDraft, Failure> {
-        let settings = self
-            .settings
-            .settings(self.schedule.settings(Timestamp::now())?);
+        let settings = self.settings.settings(self.schedule.settings(Timestamp::now())?);
         self.settings.check_level(&member.client, &settings).await?;
         let electors = member.others(&self.electorate).await?;
         let groups = (!self.group.is_empty()).then(|| json!({"groups": self.group}));

@@ -31,12 +31,7 @@ pub(crate) struct FederationJoinArgs {
     #[arg(long, value_name = "ID", requires = "registrar_key")]
     id: Option<AgentId>,
     /// With --registrar-key: the body's voting weight
-    #[arg(
-        long,
-        value_name = "N",
-        default_value_t = 1,
-        requires = "registrar_key"
-    )]
+    #[arg(long, value_name = "N", default_value_t = 1, requires = "registrar_key")]
     weight: u32,
     /// With --registrar-key: the parent's space
     #[arg(long, value_name = "NAME", requires = "registrar_key")]
@@ -54,10 +49,7 @@ pub(crate) struct FederationJoinArgs {
     relay: RelayArgs,
 }
 
-pub(super) async fn run(
-    context: &mut Context<'_>,
-    args: &FederationJoinArgs,
-) -> Result<(), Failure> {
+pub(super) async fn run(context: &mut Context<'_>, args: &FederationJoinArgs) -> Result<(), Failure> {
     let client = context.client()?;
     let (id, key) = args.relay.identity(&client).await?;
     let body = Body::read(&client, &args.signer, Signer { id: &id, key: &key }).await?;
@@ -68,25 +60,16 @@ pub(super) async fn run(
     let is_same_cluster = client.cluster_id().await? == body.settings.parent;
     let access = args.access(context, is_same_cluster)?;
     let timeout = Duration::from_secs(context.global.timeout);
-    let joining = Joining {
-        client: &client,
-        name: &args.signer,
-        body,
-        timeout,
-    };
+    let joining = Joining { client: &client, name: &args.signer, body, timeout };
     let console = &mut context.console;
     let file = match (&args.link, &args.registrar_key) {
         (Some(link), _) => {
             let keeps_endpoints = !args.parent_endpoint.is_empty();
-            joining
-                .with_link(console, link, access, keeps_endpoints)
-                .await?
+            joining.with_link(console, link, access, keeps_endpoints).await?
         }
         (None, Some(key)) => {
             let (space, id) = (args.parent_space.as_ref(), args.id.as_ref());
-            joining
-                .with_key(console, key, access, space, id, args.weight)
-                .await?
+            joining.with_key(console, key, access, space, id, args.weight).await?
         }
         (None, None) => return Err(Failure::say(Exit::Usage, "the link is missing")),
     };
@@ -104,39 +87,17 @@ pub(super) async fn run(
 
 impl FederationJoinArgs {
     /// Returns the way to the parent, as far as the options name it.
-    fn access(
-        &self,
-        context: &Context<'_>,
-        is_same_cluster: bool,
-    ) -> Result<ParentAccess, Failure> {
-        let read =
-            |path: &Path| fs::read(path).map_err(Failure::context(path.display().to_string()));
-        let (endpoints, token_file, authority) =
-            match is_same_cluster && self.parent_endpoint.is_empty() {
-                true => (
-                    &context.global.endpoint,
-                    context.global.token_file.as_deref(),
-                    context.authority()?,
-                ),
-                false => (&self.parent_endpoint, None, None),
-            };
-        let authority = self
-            .parent_ca_file
-            .as_deref()
-            .map(read)
-            .transpose()?
-            .or(authority);
-        let token = self
-            .parent_token_file
-            .as_deref()
-            .or(token_file)
-            .map(secret::read)
-            .transpose();
+    fn access(&self, context: &Context<'_>, is_same_cluster: bool) -> Result<ParentAccess, Failure> {
+        let read = |path: &Path| fs::read(path).map_err(Failure::context(path.display().to_string()));
+        let (endpoints, token_file, authority) = match is_same_cluster && self.parent_endpoint.is_empty() {
+            true => (&context.global.endpoint, context.global.token_file.as_deref(), context.authority()?),
+            false => (&self.parent_endpoint, None, None),
+        };
+        let authority = self.parent_ca_file.as_deref().map(read).transpose()?.or(authority);
+        let token = self.parent_token_file.as_deref().or(token_file).map(secret::read).transpose();
         Ok(ParentAccess {
             endpoints: endpoints.clone(),
-            token: token
-                .map_err(Failure::failed)?
-                .map(|token| token.to_string()),
+            token: token.map_err(Failure::failed)?.map(|token| token.to_string()),
             authority: authority.map(|pem| String::from_utf8_lossy(&pem).into_owned()),
         })
     }

@@ -58,10 +58,7 @@ impl RelayArgs {
     }
 }
 
-pub(crate) async fn run(
-    context: &mut Context<'_>,
-    command: &FederationCommand,
-) -> Result<(), Failure> {
+pub(crate) async fn run(context: &mut Context<'_>, command: &FederationCommand) -> Result<(), Failure> {
     match command {
         FederationCommand::Join(args) => join::run(context, args).await,
         FederationCommand::Serve { relay, supervision } => {
@@ -74,11 +71,7 @@ pub(crate) async fn run(
     }
 }
 
-async fn serve(
-    context: &mut Context<'_>,
-    args: &RelayArgs,
-    supervision: &SupervisionArgs,
-) -> Result<(), Failure> {
+async fn serve(context: &mut Context<'_>, args: &RelayArgs, supervision: &SupervisionArgs) -> Result<(), Failure> {
     let files = ParentFile::read_all(&args.dir)?;
     if files.is_empty() {
         let what = format!("{} has no bodies", args.dir.display());
@@ -100,24 +93,16 @@ async fn serve(
             &json!({"signer": name, "agent_id": file.agent_id}),
             format_args!("{name} votes in its parent as {}", file.agent_id),
         )?;
-        let body = BodyRelay::new(
-            &local,
-            file.signer,
-            relay,
-            parent,
-            file.agent_id,
-            &supervision.health,
-            |error| Failure::from(error).to_string(),
-        );
+        let body = BodyRelay::new(&local, file.signer, relay, parent, file.agent_id, &supervision.health, |error| {
+            Failure::from(error).to_string()
+        });
         bodies.push(Box::pin(body.run()));
     }
     context.console.note(aegis_answers::signers::NOTICE);
     supervision.mark_started();
     let mut news = select_all(bodies);
     while let Some(line) = news.next().await {
-        context
-            .console
-            .show(&json!({"message": line}), plain(&line))?;
+        context.console.show(&json!({"message": line}), plain(&line))?;
     }
     Ok(())
 }
@@ -128,19 +113,17 @@ impl From<RelayError> for Failure {
             RelayError::Client(error) => error.into(),
             RelayError::Join(error) => error.into(),
             RelayError::UnknownKey(refusal) => Self::from(refusal).advise(NEW_KEY_ADVICE),
-            RelayError::IdTaken { id, refusal } => Self::from(*refusal).advise(format_args!(
-                "{NEW_KEY_ADVICE}; if {id} is somebody else, choose another --id"
-            )),
-            RelayError::NoBody(_)
-            | RelayError::OtherRelay { .. }
-            | RelayError::OtherParent { .. } => Self::new(Exit::Usage, error),
-            RelayError::NoEndpoints => {
-                Self::new(Exit::Usage, error).advise("name them with --parent-endpoint")
+            RelayError::IdTaken { id, refusal } => Self::from(*refusal)
+                .advise(format_args!("{NEW_KEY_ADVICE}; if {id} is somebody else, choose another --id")),
+            RelayError::NoBody(_) | RelayError::OtherRelay { .. } | RelayError::OtherParent { .. } => {
+                Self::new(Exit::Usage, error)
             }
+            RelayError::NoEndpoints => Self::new(Exit::Usage, error).advise("name them with --parent-endpoint"),
             RelayError::NoKey(_) => Self::failed(error).advise("try again in a few seconds"),
             RelayError::NotApproved { .. } => Self::new(Exit::Negative, error),
-            RelayError::NotSigned(_) => Self::new(Exit::Negative, error)
-                .advise("run the same command again after the members have approved it"),
+            RelayError::NotSigned(_) => {
+                Self::new(Exit::Negative, error).advise("run the same command again after the members have approved it")
+            }
         }
     }
 }

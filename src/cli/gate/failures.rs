@@ -8,10 +8,7 @@ use crate::voter::approvals::failure_of;
 impl From<ActionError> for Failure {
     fn from(error: ActionError) -> Self {
         match error {
-            ActionError::Unfit {
-                reason,
-                advice: Some(advice),
-            } => Self::say(Exit::Usage, reason).advise(advice),
+            ActionError::Unfit { reason, advice: Some(advice) } => Self::say(Exit::Usage, reason).advise(advice),
             ActionError::Unfit { .. } => Self::new(Exit::Usage, error),
             ActionError::Changed(_) => Self::new(Exit::InDoubt, error),
             ActionError::Io { .. } => Self::failed(error),
@@ -38,24 +35,14 @@ impl From<GateError> for Failure {
             | GateError::NoResult(_)
             | GateError::Used(_) => return Self::new(Exit::InDoubt, error),
             GateError::OtherRule(_) => (Exit::Failed, "nobody was asked; try another node"),
-            GateError::NoGenesis => (
-                Exit::Usage,
-                "get genesis.json from someone you trust; `aegis init` created it",
-            ),
+            GateError::NoGenesis => (Exit::Usage, "get genesis.json from someone you trust; `aegis init` created it"),
             GateError::NoCommittee => (Exit::Usage, "to trust its nodes, add --accept-uncertified"),
             GateError::OtherCluster { .. } => (Exit::Usage, "nobody was asked"),
-            GateError::Undecided(_) => {
-                (Exit::Undecided, "the command did not run; try again later")
-            }
+            GateError::Undecided(_) => (Exit::Undecided, "the command did not run; try again later"),
             GateError::Late(_) => (Exit::InDoubt, "ask again, or correct the clock"),
             GateError::EmptyTicket(_) => (Exit::Failed, "ask again"),
-            GateError::ForeignTicket(_) => {
-                (Exit::Usage, "name a node of that cluster with --endpoint")
-            }
-            GateError::OtherRequester { .. } => (
-                Exit::Usage,
-                "use the same --agent and --key as for the request",
-            ),
+            GateError::ForeignTicket(_) => (Exit::Usage, "name a node of that cluster with --endpoint"),
+            GateError::OtherRequester { .. } => (Exit::Usage, "use the same --agent and --key as for the request"),
         };
         Self::new(exit, error).advise(advice)
     }

@@ -36,11 +36,7 @@ pub(super) fn detached(
 }
 
 /// Runs the command of a ticket once it is approved.
-pub(super) async fn resume(
-    context: &mut Context<'_>,
-    args: &GateArgs,
-    file: &Path,
-) -> Result<(), Failure> {
+pub(super) async fn resume(context: &mut Context<'_>, args: &GateArgs, file: &Path) -> Result<(), Failure> {
     let ticket = Ticket::read(file)?;
     let ticketed = ticket.open()?;
     let client = context.client()?;

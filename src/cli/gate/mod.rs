@@ -16,9 +16,8 @@ use aegis_explain::approval::listed;
 use aegis_explain::time::parse_seconds;
 use aegis_gate::secret_arguments;
 use aegis_gate::{
-    Action, CommandDescription, CommandRequest, CommandStart, Environment, GateError, GateRequest,
-    PendingApproval, RequiredApprovals, Ticket, Trust, confirmations_needed, different_nodes,
-    draw_run, group_among,
+    Action, CommandDescription, CommandRequest, CommandStart, Environment, GateError, GateRequest, PendingApproval,
+    RequiredApprovals, Ticket, Trust, confirmations_needed, different_nodes, draw_run, group_among,
 };
 use aegis_ledger::{AgentId, Document, IdError, Name, Principal};
 use clap::Args;
@@ -85,13 +84,7 @@ pub(crate) struct GateArgs {
     )]
     override_reason: Option<String>,
     /// With --override: the version of the rule, which is needed only if the cluster cannot be reached
-    #[arg(
-        long,
-        value_name = "N",
-        requires = "override_reason",
-        default_value_t = 1,
-        hide_short_help = true
-    )]
+    #[arg(long, value_name = "N", requires = "override_reason", default_value_t = 1, hide_short_help = true)]
     rule_version: u32,
     /// How long the approvers have to answer
     #[arg(long, value_name = "DURATION", default_value = "30m", value_parser = parse_seconds)]
@@ -138,11 +131,7 @@ pub(crate) struct GateArgs {
     #[command(flatten)]
     trust: TrustArgs,
     /// The command to run, with its arguments
-    #[arg(
-        last = true,
-        required_unless_present = "resume",
-        value_name = "COMMAND"
-    )]
+    #[arg(last = true, required_unless_present = "resume", value_name = "COMMAND")]
     command: Vec<String>,
 }
 
@@ -153,8 +142,7 @@ pub(crate) fn parse_id(text: &str) -> Result<AgentId, IdError> {
 
 pub(crate) async fn run(context: &mut Context<'_>, mut args: GateArgs) -> Result<(), Failure> {
     if let Err(error) = aegis_gate::remove_abandoned() {
-        let what =
-            format!("cannot remove file copies that an earlier `aegis gate` left behind: {error}");
+        let what = format!("cannot remove file copies that an earlier `aegis gate` left behind: {error}");
         context.console.note(what);
     }
     if let (None, Some(reason), Some(rule)) = (&args.resume, &args.override_reason, &args.rule) {
@@ -184,9 +172,7 @@ async fn ask(context: &mut Context<'_>, args: &GateArgs) -> Result<(), Failure> 
     let run = draw_run()?;
     let answer_until = in_seconds(args.within)?;
     let use_until = args.use_until()?;
-    let document = args
-        .request(&action, &run)
-        .document(&asked, args.within, use_until)?;
+    let document = args.request(&action, &run).document(&asked, args.within, use_until)?;
     let mut document = args.author.document(&client, &document).await?;
     let cluster = client.cluster_id().await?;
     if let Some(ticket) = &args.detach {
@@ -197,10 +183,7 @@ async fn ask(context: &mut Context<'_>, args: &GateArgs) -> Result<(), Failure> 
     }
     // From here on, a signal that stops this process withdraws the request.
     let mut stop = StopSignals::new()?;
-    let sent = args
-        .author
-        .send_in_tier(&mut context.console, &client, &mut document)
-        .await;
+    let sent = args.author.send_in_tier(&mut context.console, &client, &mut document).await;
     if let (Err(_), Some(ticket)) = (&sent, &args.detach) {
         Ticket::remove(ticket)?;
     }
@@ -208,16 +191,9 @@ async fn ask(context: &mut Context<'_>, args: &GateArgs) -> Result<(), Failure> 
         Ok(answer) => *answer.proposal_id,
         Err(failure) => return Err(explain_refusal(args, &client, failure).await),
     };
-    let needed = Document::read(&document)
-        .map_err(Failure::failed)?
-        .approvals_needed();
-    let (need, of) = (
-        needed.map_or(asked.need.into(), |(need, _)| need),
-        listed(&asked.approvers),
-    );
-    context
-        .console
-        .note(format_args!("{id} needs the approval of {need} of {of}"));
+    let needed = Document::read(&document).map_err(Failure::failed)?.approvals_needed();
+    let (need, of) = (needed.map_or(asked.need.into(), |(need, _)| need), listed(&asked.approvers));
+    context.console.note(format_args!("{id} needs the approval of {need} of {of}"));
     let pending = PendingApproval {
         id,
         document: Digest::of(&document),
@@ -299,10 +275,7 @@ fn confirm_arguments(context: &mut Context<'_>, command: &[String]) -> Result<()
     ));
     match context.console.confirm_if_typed("Publish it?")? {
         true => Ok(()),
-        false => Err(Failure::say(
-            Exit::Failed,
-            "not confirmed; nothing was sent",
-        )),
+        false => Err(Failure::say(Exit::Failed, "not confirmed; nothing was sent")),
     }
 }
 
@@ -338,9 +311,7 @@ impl GateArgs {
             copies_program: self.copy,
             start: match self.detach {
                 None => CommandStart::Now,
-                Some(_) => CommandStart::Later {
-                    on_any_machine: self.any_machine,
-                },
+                Some(_) => CommandStart::Later { on_any_machine: self.any_machine },
             },
         })?)
     }
@@ -350,21 +321,16 @@ impl GateArgs {
         if self.detach.is_none() {
             return Ok(None);
         }
-        let seconds = self
-            .start_within
-            .unwrap_or_else(|| self.within.saturating_add(DAY_S));
+        let seconds = self.start_within.unwrap_or_else(|| self.within.saturating_add(DAY_S));
         if seconds < self.within {
-            let what =
-                "--start-within must not be shorter than --within, the time for the approvers";
+            let what = "--start-within must not be shorter than --within, the time for the approvers";
             return Err(Failure::say(Exit::Usage, what));
         }
         in_seconds(seconds).map(Some)
     }
 
     fn keys(&self, context: &Context<'_>) -> CommandKeys {
-        self.author
-            .orderer()
-            .keys(context.global.token_file.as_deref())
+        self.author.orderer().keys(context.global.token_file.as_deref())
     }
 
     async fn required_approvals(&self, client: &Client) -> Result<RequiredApprovals, GateError> {
@@ -373,9 +339,7 @@ impl GateArgs {
             let need = self.need.unwrap_or_default();
             return RequiredApprovals::named(client, need, &self.of, &self.groups, requester).await;
         };
-        let requester = requester
-            .cloned()
-            .map_or(Principal::Administrator, Principal::Agent);
+        let requester = requester.cloned().map_or(Principal::Administrator, Principal::Agent);
         RequiredApprovals::under_rule(client, rule, &requester).await
     }
 

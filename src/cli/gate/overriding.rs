@@ -16,12 +16,7 @@ use crate::terminal::failure::{Exit, Failure};
 use crate::terminal::stop::StopSignals;
 
 /// Runs the command at once, and records that its requester has overridden the rule.
-pub(super) async fn run(
-    context: &mut Context<'_>,
-    args: &GateArgs,
-    reason: &str,
-    rule: &Name,
-) -> Result<(), Failure> {
+pub(super) async fn run(context: &mut Context<'_>, args: &GateArgs, reason: &str, rule: &Name) -> Result<(), Failure> {
     let action = args.prepare()?;
     let client = context.client()?;
     let Some((id, key)) = args.author.signer() else {
@@ -32,24 +27,14 @@ pub(super) async fn run(
         let what = "--override needs --genesis, the cluster's genesis document, since the signature names the cluster";
         return Err(Failure::say(Exit::Usage, what));
     };
-    let version = overridden_version(&client, rule, id)
-        .await?
-        .unwrap_or(args.rule_version);
-    let document = args
-        .request(&action, &draw_run()?)
-        .overridden(rule, version)?;
+    let version = overridden_version(&client, rule, id).await?.unwrap_or(args.rule_version);
+    let document = args.request(&action, &draw_run()?).overridden(rule, version)?;
     let key = secret::read_key(key).map_err(Failure::failed)?;
     let signer = Signer { id, key: &key };
     let cluster = trusted::cluster_of(genesis)?;
     let statement = signer.overriding(cluster, (rule, version), Digest::of(&document), reason);
-    let kept = KeptOverride {
-        statement,
-        document,
-    };
-    let file = PathBuf::from(format!(
-        "override-{}.json",
-        Timestamp::now().as_millisecond()
-    ));
+    let kept = KeptOverride { statement, document };
+    let file = PathBuf::from(format!("override-{}.json", Timestamp::now().as_millisecond()));
     kept.write(&file)?;
     let name = file.display();
     context.console.note(format_args!(
@@ -65,11 +50,7 @@ pub(super) async fn run(
 }
 
 /// Tells the requester whether the override is recorded.
-fn report_override(
-    context: &mut Context<'_>,
-    recorded: Result<(), Failure>,
-    file: &Path,
-) -> Result<(), Failure> {
+fn report_override(context: &mut Context<'_>, recorded: Result<(), Failure>, file: &Path) -> Result<(), Failure> {
     match recorded {
         Ok(()) => {
             KeptOverride::remove(file)?;
@@ -78,10 +59,10 @@ fn report_override(
         }
         Err(failure) => {
             context.console.note(format_args!(
-            "the override is not recorded yet: {failure}\nonce the cluster answers again, run: aegis approval \
+                "the override is not recorded yet: {failure}\nonce the cluster answers again, run: aegis approval \
              record-override {}",
-            file.display()
-        ));
+                file.display()
+            ));
             Ok(())
         }
     }

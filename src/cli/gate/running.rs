@@ -9,9 +9,7 @@ use crate::terminal::failure::{Exit, Failure};
 use crate::terminal::stop::StopSignals;
 
 pub(super) fn in_doubt(failure: Failure) -> Failure {
-    failure
-        .ending(Exit::InDoubt)
-        .noting("the command did not run")
+    failure.ending(Exit::InDoubt).noting("the command did not run")
 }
 
 /// Returns when the command may start.
@@ -54,25 +52,17 @@ pub(super) async fn run(
         Err(failure) => format!("the command did not start: {failure}"),
     };
     if let Err(error) = pending.report(client, is_done, report).await {
-        let what = format!(
-            "cannot record how the command ended: {}",
-            Failure::from(error)
-        );
+        let what = format!("cannot record how the command ended: {}", Failure::from(error));
         context.console.note(what);
     }
     end(context, ended)
 }
 
 /// Returns the command's exit code as this process's own, after a note on each file that changed while the command ran.
-pub(super) fn end(
-    context: &mut Context<'_>,
-    ended: Result<FinishedCommand, Failure>,
-) -> Result<(), Failure> {
+pub(super) fn end(context: &mut Context<'_>, ended: Result<FinishedCommand, Failure>) -> Result<(), Failure> {
     let ended = ended.map_err(in_doubt)?;
     for changed in &ended.changed {
-        context
-            .console
-            .note(format_args!("while it ran: {}", plain(changed)));
+        context.console.note(format_args!("while it ran: {}", plain(changed)));
     }
     // The output and the exit code belong to the command, also if that is 0.
     Err(Failure::quiet(Exit::Child(ended.code)))

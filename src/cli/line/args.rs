@@ -3,16 +3,14 @@
 use clap::{CommandFactory as _, Parser, Subcommand};
 
 use super::nouns::{
-    AuditVerb, ClusterVerb, DelegationVerb, ElectionVerb, ErasureVerb, MeetingVerb, ProposalNoun,
-    SignerVerb,
+    AuditVerb, ClusterVerb, DelegationVerb, ElectionVerb, ErasureVerb, MeetingVerb, ProposalNoun, SignerVerb,
 };
 use crate::auditor::{audit, checkpoint, mirror, verify};
 use crate::author::{policy, propose};
 use crate::connection::context::{Context, Global, GlobalOption};
 use crate::drafts::{draft, shared};
 use crate::operator::{
-    agent, committee, doctor, enrolment, init, notify, restore, serve, snapshot, space, status,
-    token,
+    agent, committee, doctor, enrolment, init, notify, restore, serve, snapshot, space, status, token,
 };
 use crate::signing::{seal, signer};
 use crate::terminal::failure::{EXIT_CODES, Failure};
@@ -234,9 +232,7 @@ impl CliCommand {
             Self::Snapshot(command) => block_on(snapshot::run(context, &command)),
             Self::Election(ElectionVerb::Count(args)) => count::run(context, &args),
             Self::Election(ElectionVerb::Import(args)) => block_on(import::run(context, &args)),
-            Self::Delegation(DelegationVerb::List { from }) => {
-                block_on(acts::delegations(context, from.as_ref()))
-            }
+            Self::Delegation(DelegationVerb::List { from }) => block_on(acts::delegations(context, from.as_ref())),
             Self::Erasure(ErasureVerb::List { id: None }) => block_on(erasures::list(context)),
             Self::Erasure(ErasureVerb::Show { id } | ErasureVerb::List { id: Some(id) }) => {
                 block_on(erasures::show(context, id))

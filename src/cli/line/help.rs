@@ -6,42 +6,13 @@ use super::args::Args;
 
 /// The commands in the order of `aegis --help`.
 pub(crate) const GROUPS: [(&str, &[&str]); 8] = [
-    (
-        "Run a cluster",
-        &[
-            "dev", "init", "serve", "status", "doctor", "cluster", "snapshot", "restore",
-        ],
-    ),
-    (
-        "Propose and vote",
-        &[
-            "keygen", "agent", "token", "propose", "vote", "results", "proposal", "verify",
-        ],
-    ),
-    (
-        "Do more with votes",
-        &[
-            "ui",
-            "search",
-            "policy",
-            "delegation",
-            "meeting",
-            "election",
-        ],
-    ),
-    (
-        "Manage members",
-        &["registrar", "join", "space", "federation", "erasure"],
-    ),
+    ("Run a cluster", &["dev", "init", "serve", "status", "doctor", "cluster", "snapshot", "restore"]),
+    ("Propose and vote", &["keygen", "agent", "token", "propose", "vote", "results", "proposal", "verify"]),
+    ("Do more with votes", &["ui", "search", "policy", "delegation", "meeting", "election"]),
+    ("Manage members", &["registrar", "join", "space", "federation", "erasure"]),
     ("Work together", &["draft", "shared"]),
-    (
-        "Ask for approval",
-        &["gate", "approval", "notify", "mcp", "signer"],
-    ),
-    (
-        "Certify and audit",
-        &["committee", "audit", "mirror", "analysis"],
-    ),
+    ("Ask for approval", &["gate", "approval", "notify", "mcp", "signer"]),
+    ("Certify and audit", &["committee", "audit", "mirror", "analysis"]),
     ("Try and develop", &["demo", "bench", "completions"]),
 ];
 /// The first groups have all that a plain cluster needs.
@@ -62,47 +33,20 @@ const EXAMPLES: [(&str, &[&str]); 16] = [
     ("init", &["aegis init --dir cluster"]),
     ("serve", &["aegis serve --config cluster/node-1/node.toml"]),
     ("status", &["aegis status --endpoint http://127.0.0.1:8003"]),
-    (
-        "doctor",
-        &["aegis doctor --token-file cluster/operator/admin.token"],
-    ),
+    ("doctor", &["aegis doctor --token-file cluster/operator/admin.token"]),
     ("cluster", &["aegis cluster transfer-leader 2"]),
-    (
-        "snapshot",
-        &[
-            "aegis snapshot save monday.aegis",
-            "aegis snapshot status monday.aegis",
-        ],
-    ),
-    (
-        "restore",
-        &["aegis restore monday.aegis --operator cluster/operator --dry-run"],
-    ),
+    ("snapshot", &["aegis snapshot save monday.aegis", "aegis snapshot status monday.aegis"]),
+    ("restore", &["aegis restore monday.aegis --operator cluster/operator --dry-run"]),
     ("keygen", &["aegis keygen alice.pem"]),
-    (
-        "agent",
-        &["aegis agent register alice --type human --key alice.pem"],
-    ),
-    (
-        "token",
-        &["aegis token create --agent alice --out alice.token"],
-    ),
-    (
-        "propose",
-        &["aegis propose --title 'Repair the roof' --period 2d --open"],
-    ),
-    (
-        "vote",
-        &["aegis vote prop_1 for --agent alice --key alice.pem"],
-    ),
+    ("agent", &["aegis agent register alice --type human --key alice.pem"]),
+    ("token", &["aegis token create --agent alice --out alice.token"]),
+    ("propose", &["aegis propose --title 'Repair the roof' --period 2d --open"]),
+    ("vote", &["aegis vote prop_1 for --agent alice --key alice.pem"]),
     ("results", &["aegis results prop_1 --wait"]),
     ("proposal", &["aegis proposal list --outcome approved"]),
     (
         "verify",
-        &[
-            "aegis proposal bundle prop_3 --out lunch.bundle",
-            "aegis verify lunch.bundle --genesis genesis.json",
-        ],
+        &["aegis proposal bundle prop_3 --out lunch.bundle", "aegis verify lunch.bundle --genesis genesis.json"],
     ),
 ];
 
@@ -136,18 +80,13 @@ pub(crate) fn command() -> Command {
          {header}Global options:{header:#}\n{{options}}{{after-help}}",
         overview(&aegis, &GROUPS)
     );
-    aegis
-        .help_template(template)
-        .mut_subcommands(|subcommand| subcommand.args(global.clone()))
+    aegis.help_template(template).mut_subcommands(|subcommand| subcommand.args(global.clone()))
 }
 
 /// Limits the help of `aegis` itself to the plain case.
 pub(super) fn with_first_screen(aegis: Command) -> Command {
     let template = overview(&aegis, &GROUPS[..PLAIN_GROUPS]);
-    aegis.help_template(
-        template
-            + "`aegis COMMAND -h` has an example. `aegis --help` has all commands and options.",
-    )
+    aegis.help_template(template + "`aegis COMMAND -h` has an example. `aegis --help` has all commands and options.")
 }
 
 fn example(command: &Command, lines: &[&str]) -> String {
@@ -159,18 +98,13 @@ fn example(command: &Command, lines: &[&str]) -> String {
 fn overview(aegis: &Command, groups: &[(&str, &[&str])]) -> String {
     let styles = aegis.get_styles();
     let (header, literal) = (styles.get_header(), styles.get_literal());
-    let mut text = format!(
-        "{{about-with-newline}}\n{}\n\n",
-        example(aegis, FIRST_EXAMPLE)
-    );
+    let mut text = format!("{{about-with-newline}}\n{}\n\n", example(aegis, FIRST_EXAMPLE));
     for (heading, names) in groups {
         text.push_str(&format!("{header}{heading}:{header:#}\n"));
         for name in *names {
             let about = aegis.find_subcommand(name).and_then(Command::get_about);
             let about = about.map(ToString::to_string).unwrap_or_default();
-            text.push_str(&format!(
-                "  {literal}{name:<NAME_CHARS$}{literal:#}{about}\n"
-            ));
+            text.push_str(&format!("  {literal}{name:<NAME_CHARS$}{literal:#}{about}\n"));
         }
         text.push('\n');
     }

@@ -30,18 +30,14 @@ pub(super) fn add(error: &mut clap::Error, aegis: &Command, words: &[OsString]) 
         *group = group.find_subcommand(word)?;
         Some(*group)
     }));
-    let tips = match (
-        error.kind(),
-        error.get(ContextKind::InvalidSubcommand).cloned(),
-    ) {
+    let tips = match (error.kind(), error.get(ContextKind::InvalidSubcommand).cloned()) {
         (ErrorKind::InvalidSubcommand, Some(ContextValue::String(typed))) => {
             other_commands(error, aegis, path.last().copied(), typed)
         }
         (ErrorKind::UnknownArgument | ErrorKind::MissingRequiredArgument, _)
             if error.get(ContextKind::Suggested).is_none() =>
         {
-            let example =
-                example_of(&Vec::from_iter(path.iter().map(|it| it.get_name())).join(" "));
+            let example = example_of(&Vec::from_iter(path.iter().map(|it| it.get_name())).join(" "));
             Vec::from_iter(example.map(|line| format!("for example: {line}").into()))
         }
         _ => return,
@@ -51,22 +47,13 @@ pub(super) fn add(error: &mut clap::Error, aegis: &Command, words: &[OsString]) 
     }
 }
 
-fn other_commands(
-    error: &mut clap::Error,
-    aegis: &Command,
-    group: Option<&Command>,
-    typed: String,
-) -> Vec<StyledStr> {
-    let hints = HINTS
-        .iter()
-        .filter(|(words, _)| words.split(' ').any(|word| word == typed));
-    let mut meant =
-        Vec::from_iter(hints.flat_map(|(_, commands)| commands.iter().map(ToString::to_string)));
+fn other_commands(error: &mut clap::Error, aegis: &Command, group: Option<&Command>, typed: String) -> Vec<StyledStr> {
+    let hints = HINTS.iter().filter(|(words, _)| words.split(' ').any(|word| word == typed));
+    let mut meant = Vec::from_iter(hints.flat_map(|(_, commands)| commands.iter().map(ToString::to_string)));
     meant.extend(aegis.find_subcommand(&typed).map(|_| typed.clone()));
     if group.is_none() {
-        let nouns = aegis
-            .get_subcommands()
-            .filter(|it| it.get_name() != "help" && it.find_subcommand(&typed).is_some());
+        let nouns =
+            aegis.get_subcommands().filter(|it| it.get_name() != "help" && it.find_subcommand(&typed).is_some());
         meant.extend(nouns.map(|noun| format!("{noun} {typed}")));
     }
     let mut tips = Vec::new();
@@ -75,17 +62,8 @@ fn other_commands(
         tips.push(format!("try `aegis {}`", meant.join("` or `aegis ")).into());
     }
     if let Some(group) = group {
-        let verbs = group
-            .get_subcommands()
-            .map(Command::get_name)
-            .filter(|name| *name != "help");
-        tips.push(
-            format!(
-                "`{group}` has the commands {}",
-                Vec::from_iter(verbs).join(", ")
-            )
-            .into(),
-        );
+        let verbs = group.get_subcommands().map(Command::get_name).filter(|name| *name != "help");
+        tips.push(format!("`{group}` has the commands {}", Vec::from_iter(verbs).join(", ")).into());
     }
     tips
 }

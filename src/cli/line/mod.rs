@@ -29,23 +29,15 @@ pub(crate) enum NoCommand {
 }
 
 pub(crate) fn read(words: Vec<OsString>) -> Result<Args, NoCommand> {
-    let matches = parse(&spellings::translate(
-        words.into_iter().map(thumbprint::mark).collect(),
-    ))?;
+    let matches = parse(&spellings::translate(words.into_iter().map(thumbprint::mark).collect()))?;
     let mut args = match TypedAct::read(&matches)? {
-        Some(act) => Args {
-            global: Global::from_arg_matches(&matches)?,
-            command: CliCommand::Act(act),
-        },
+        Some(act) => Args { global: Global::from_arg_matches(&matches)?, command: CliCommand::Act(act) },
         None => Args::from_arg_matches(&matches)?,
     };
     let typed = Some(ValueSource::CommandLine);
-    let is_typed =
-        |option: &GlobalOption| matches.value_source(&option.name().replace('-', "_")) == typed;
+    let is_typed = |option: &GlobalOption| matches.value_source(&option.name().replace('-', "_")) == typed;
     args.global.typed = GlobalOption::ALL.into_iter().filter(is_typed).collect();
-    if let (CliCommand::Verify(verify), Some((_, matches))) =
-        (&mut args.command, matches.subcommand())
-    {
+    if let (CliCommand::Verify(verify), Some((_, matches))) = (&mut args.command, matches.subcommand()) {
         verify.prefer_typed_anchor(matches);
     }
     Ok(args)
@@ -63,8 +55,7 @@ fn parse(words: &[OsString]) -> Result<ArgMatches, NoCommand> {
         Ok(matches) => return Ok(matches),
         Err(error) => error,
     };
-    let mut followed_by =
-        |word: &str| aegis.try_get_matches_from_mut([words, &[word.into()]].concat());
+    let mut followed_by = |word: &str| aegis.try_get_matches_from_mut([words, &[word.into()]].concat());
     match error.kind() {
         // A noun alone lists, or else shows its commands.
         ErrorKind::MissingSubcommand | ErrorKind::DisplayHelpOnMissingArgumentOrSubcommand => {

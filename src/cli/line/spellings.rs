@@ -51,10 +51,7 @@ pub(crate) const RELEASED: &[Spelling] = &[
     ("act request-signature", "signer request-signature"),
     ("act require-approval-rules", "approval require-rules"),
     ("act require-open-votes", "policy require-open-votes"),
-    (
-        "act require-signed-requests",
-        "approval require-signed-requests",
-    ),
+    ("act require-signed-requests", "approval require-signed-requests"),
     ("act reset-reputations", "agent reset-reputations"),
     ("act resume", "proposal resume"),
     ("act resume-erasure", "erasure resume"),
@@ -130,9 +127,7 @@ pub(crate) fn translate(mut words: Vec<OsString>) -> Vec<OsString> {
 
 /// If a line begins with a released group that is gone, like `act`, returns a command whose help has the new names.
 pub(super) fn former_group(aegis: &Command, words: &[OsString]) -> Option<Command> {
-    let name = words
-        .get(LeadingOptions::new().first_command(words))?
-        .to_str()?;
+    let name = words.get(LeadingOptions::new().first_command(words))?.to_str()?;
     let moved = RELEASED.iter().filter_map(|(old, new)| {
         let verb = old.strip_prefix(name)?.strip_prefix(' ')?;
         Some(Command::new(verb).about(format!("aegis {new}")))
@@ -149,8 +144,7 @@ pub(super) fn former_group(aegis: &Command, words: &[OsString]) -> Option<Comman
 pub(super) fn command_words(words: &[OsString]) -> impl Iterator<Item = &OsString> {
     let options = LeadingOptions::new();
     let first = options.first_command(words);
-    std::iter::successors(Some(first), move |at| Some(options.skip(words, at + 1)))
-        .map_while(|at| words.get(at))
+    std::iter::successors(Some(first), move |at| Some(options.skip(words, at + 1))).map_while(|at| words.get(at))
 }
 
 /// The options that can stand before or between the words of a command.
@@ -158,29 +152,21 @@ struct LeadingOptions(Command);
 
 impl LeadingOptions {
     fn new() -> Self {
-        Self(OrderSigner::augment_args(Global::augment_args(
-            Command::new("aegis"),
-        )))
+        Self(OrderSigner::augment_args(Global::augment_args(Command::new("aegis"))))
     }
 
     /// Returns the name of the option at a position, and the positions of its words.
     fn option_at(&self, words: &[OsString], at: usize) -> Option<(&str, Range<usize>)> {
         let word = words.get(at)?.to_string_lossy();
         let (option, has_value) = match word.strip_prefix("--") {
-            Some(long) => (
-                self.0
-                    .get_arguments()
-                    .find(|it| it.get_long() == long.split('=').next())?,
-                long.contains('='),
-            ),
+            Some(long) => {
+                (self.0.get_arguments().find(|it| it.get_long() == long.split('=').next())?, long.contains('='))
+            }
             None => {
                 let mut letters = word.strip_prefix('-')?.chars();
                 loop {
                     let letter = letters.next()?;
-                    let option = self
-                        .0
-                        .get_arguments()
-                        .find(|it| it.get_short() == Some(letter))?;
+                    let option = self.0.get_arguments().find(|it| it.get_short() == Some(letter))?;
                     let has_more = !letters.as_str().is_empty();
                     if option.get_action().takes_values() || !has_more {
                         break (option, has_more);
@@ -189,26 +175,15 @@ impl LeadingOptions {
             }
         };
         let needs_value = option.get_action().takes_values() && !has_value;
-        Some((
-            option.get_id().as_str(),
-            at..at + 1 + usize::from(needs_value),
-        ))
+        Some((option.get_id().as_str(), at..at + 1 + usize::from(needs_value)))
     }
 
-    fn options_from(
-        &self,
-        words: &[OsString],
-        at: usize,
-    ) -> impl Iterator<Item = (&str, Range<usize>)> {
-        std::iter::successors(self.option_at(words, at), |(_, last)| {
-            self.option_at(words, last.end)
-        })
+    fn options_from(&self, words: &[OsString], at: usize) -> impl Iterator<Item = (&str, Range<usize>)> {
+        std::iter::successors(self.option_at(words, at), |(_, last)| self.option_at(words, last.end))
     }
 
     fn skip(&self, words: &[OsString], at: usize) -> usize {
-        self.options_from(words, at)
-            .last()
-            .map_or(at, |(_, last)| last.end)
+        self.options_from(words, at).last().map_or(at, |(_, last)| last.end)
     }
 
     fn first_command(&self, words: &[OsString]) -> usize {
@@ -218,9 +193,7 @@ impl LeadingOptions {
 
     fn replace(&self, words: &[OsString], (old, new): Spelling) -> Option<Vec<OsString>> {
         let first = self.first_command(words);
-        let (noun, verb) = old
-            .split_once(' ')
-            .map_or((old, None), |(noun, verb)| (noun, Some(verb)));
+        let (noun, verb) = old.split_once(' ').map_or((old, None), |(noun, verb)| (noun, Some(verb)));
         words.get(first).filter(|word| *word == noun)?;
         let mut line = words[..first].to_vec();
         line.extend(new.split(' ').map(OsString::from));
@@ -235,10 +208,7 @@ impl LeadingOptions {
             // The new noun may lack the options of the old one, so they follow the verb. An option that is there already wins.
             let rest = (last..words.len()).take_while(|at| words[*at] != "--");
             let later = Vec::from_iter(rest.filter_map(|at| Some(self.option_at(words, at)?.0)));
-            for (_, option) in self
-                .options_from(words, first + 1)
-                .filter(|(name, _)| !later.contains(name))
-            {
+            for (_, option) in self.options_from(words, first + 1).filter(|(name, _)| !later.contains(name)) {
                 line.extend_from_slice(&words[option]);
             }
         }

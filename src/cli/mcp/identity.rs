@@ -34,17 +34,11 @@ impl ModelIdentity {
         key: Option<&Path>,
         trust: &TrustArgs,
     ) -> Result<Self, Failure> {
-        let (id, key) = agent
-            .zip(key)
-            .ok_or_else(|| Failure::say(Exit::Usage, "--agent and --key are required"))?;
+        let (id, key) = agent.zip(key).ok_or_else(|| Failure::say(Exit::Usage, "--agent and --key are required"))?;
         let key = located(key, None)?;
         let mut trust = trust.files();
         let global = &mut context.global;
-        let named = [
-            &mut global.ca_file,
-            &mut global.token_file,
-            &mut trust.genesis,
-        ];
+        let named = [&mut global.ca_file, &mut global.token_file, &mut trust.genesis];
         for file in named.into_iter().flatten().chain(&mut trust.foundings) {
             *file = located(file, Some(&key))?;
         }
@@ -94,10 +88,7 @@ pub(super) async fn check_at_start<E: Into<Failure>>(
 }
 
 pub(super) fn connection_failed(error: impl std::fmt::Display) -> Failure {
-    Failure::say(
-        Exit::Failed,
-        format_args!("the connection to the model's program failed: {error}"),
-    )
+    Failure::say(Exit::Failed, format_args!("the connection to the model's program failed: {error}"))
 }
 
 /// Finds a file next to the key. `aegis join` names it after the key, and people after its usual name.
@@ -117,12 +108,7 @@ pub(super) fn located(file: &Path, key: Option<&Path>) -> Result<PathBuf, Failur
         return Ok(found);
     }
     let folder = current_folder()?;
-    let what = format!(
-        "the file {} does not exist in {}",
-        file.display(),
-        folder.display()
-    );
-    Err(Failure::say(Exit::Failed, what).advise(
-        "`aegis mcp` was started in that folder: write the full path, like /home/ann/model.pem",
-    ))
+    let what = format!("the file {} does not exist in {}", file.display(), folder.display());
+    Err(Failure::say(Exit::Failed, what)
+        .advise("`aegis mcp` was started in that folder: write the full path, like /home/ann/model.pem"))
 }

@@ -54,18 +54,8 @@ pub(crate) async fn run(context: &mut Context<'_>, args: &McpArgs) -> Result<(),
     if let Some(McpCommand::Proxy(args)) = &args.command {
         return proxy::run(context, args).await;
     }
-    let ModelIdentity {
-        client,
-        id,
-        key,
-        orderer,
-        trust,
-    } = ModelIdentity::read(
-        context,
-        args.agent.as_ref(),
-        args.key.as_deref(),
-        &args.trust,
-    )?;
+    let ModelIdentity { client, id, key, orderer, trust } =
+        ModelIdentity::read(context, args.agent.as_ref(), args.key.as_deref(), &args.trust)?;
     let agent = ModelAgent {
         longest_wait: longest_wait(&client, Duration::from_secs(context.global.timeout)),
         client,
@@ -73,11 +63,7 @@ pub(crate) async fn run(context: &mut Context<'_>, args: &McpArgs) -> Result<(),
         key,
         orderer,
         has_strict_schemas: args.strict_schemas,
-        powers: ModelPermissions {
-            vote: args.may_vote,
-            approve: args.may_approve,
-            draft: args.may_draft,
-        },
+        powers: ModelPermissions { vote: args.may_vote, approve: args.may_approve, draft: args.may_draft },
         trust,
         tool_request: aegis_fronts::mcp::tool_request,
         explain: |error| Failure::from(error).to_string(),
@@ -85,9 +71,7 @@ pub(crate) async fn run(context: &mut Context<'_>, args: &McpArgs) -> Result<(),
     };
     check_at_start(context, agent.admit()).await?;
     context.console.reserve_output()?;
-    aegis_mcp::serve_pipes(Arc::new(agent))
-        .await
-        .map_err(connection_failed)
+    aegis_mcp::serve_pipes(Arc::new(agent)).await.map_err(connection_failed)
 }
 
 impl From<AgentError> for Failure {

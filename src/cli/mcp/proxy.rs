@@ -40,12 +40,7 @@ pub(super) struct ProxyArgs {
     #[arg(long, requires = "of")]
     print_policy: bool,
     /// With --print-policy: the approvers, of whom one is enough
-    #[arg(
-        long,
-        value_name = "IDS",
-        value_delimiter = ',',
-        requires = "print_policy"
-    )]
+    #[arg(long, value_name = "IDS", value_delimiter = ',', requires = "print_policy")]
     of: Vec<AgentId>,
     /// How long a call waits for its approvers; keep it below the timeout of the model's program
     #[arg(long, value_name = "DURATION", default_value = "4s", value_parser = parse_seconds)]
@@ -57,12 +52,7 @@ pub(super) struct ProxyArgs {
     #[arg(long, hide_short_help = true)]
     accept_fewer_nodes: bool,
     /// Serve `/mcp` over HTTP at this loopback address, instead of on standard input and output
-    #[arg(
-        long,
-        value_name = "ADDRESS",
-        requires = "listen_token_file",
-        hide_short_help = true
-    )]
+    #[arg(long, value_name = "ADDRESS", requires = "listen_token_file", hide_short_help = true)]
     listen: Option<SocketAddr>,
     /// The file with the token that the model's program must send (0600)
     #[arg(long, value_name = "FILE", requires = "listen", hide_short_help = true)]
@@ -85,10 +75,7 @@ fn read_policy(args: &ProxyArgs) -> Result<(ProxyPolicy, String), Failure> {
     let text = fs::read_to_string(&found).map_err(unreadable())?;
     match ProxyPolicy::parse(&text, secret::parent(&found)) {
         Ok(policy) => Ok((policy, text)),
-        Err(error) => Err(Failure::say(
-            Exit::Usage,
-            format_args!("{}: {error}", found.display()),
-        )),
+        Err(error) => Err(Failure::say(Exit::Usage, format_args!("{}: {error}", found.display()))),
     }
 }
 
@@ -96,33 +83,16 @@ async fn print_policy(context: &mut Context<'_>, args: &ProxyArgs) -> Result<(),
     let (policy, text) = read_policy(args)?;
     let server = policy.address.connect().await?;
     let tools = server.tools().await;
-    server
-        .close()
-        .await
-        .map_err(Failure::context("cannot end the MCP server"))?;
-    context.console.deliver_text(policy.completed(
-        &text,
-        &tools.map_err(ProxyError::from)?,
-        &args.of,
-    ))
+    server.close().await.map_err(Failure::context("cannot end the MCP server"))?;
+    context.console.deliver_text(policy.completed(&text, &tools.map_err(ProxyError::from)?, &args.of))
 }
 
 pub(super) async fn run(context: &mut Context<'_>, args: &ProxyArgs) -> Result<(), Failure> {
     if args.print_policy {
         return print_policy(context, args).await;
     }
-    let ModelIdentity {
-        client,
-        id,
-        key,
-        orderer,
-        trust,
-    } = ModelIdentity::read(
-        context,
-        args.agent.as_ref(),
-        args.key.as_deref(),
-        &args.trust,
-    )?;
+    let ModelIdentity { client, id, key, orderer, trust } =
+        ModelIdentity::read(context, args.agent.as_ref(), args.key.as_deref(), &args.trust)?;
     let (policy, _) = read_policy(args)?;
     let agent = ProxyAgent {
         client,
@@ -173,24 +143,13 @@ async fn listen(
     stop: CancellationToken,
 ) -> Result<(), Failure> {
     if !address.ip().is_loopback() {
-        return Err(Failure::say(
-            Exit::Usage,
-            "--listen takes a loopback address, since the proxy has no TLS",
-        ));
+        return Err(Failure::say(Exit::Usage, "--listen takes a loopback address, since the proxy has no TLS"));
     }
     if token.trim().len() < TOKEN_CHARS_MIN {
-        return Err(Failure::say(
-            Exit::Usage,
-            format_args!("the token needs at least {TOKEN_CHARS_MIN} characters"),
-        ));
+        return Err(Failure::say(Exit::Usage, format_args!("the token needs at least {TOKEN_CHARS_MIN} characters")));
     }
-    let listener = TcpListener::bind(address)
-        .await
-        .map_err(Failure::context(format!("cannot listen at {address}")))?;
-    let url = format!(
-        "http://{}/mcp",
-        listener.local_addr().map_err(Failure::failed)?
-    );
+    let listener = TcpListener::bind(address).await.map_err(Failure::context(format!("cannot listen at {address}")))?;
+    let url = format!("http://{}/mcp", listener.local_addr().map_err(Failure::failed)?);
     context.console.show(&json!({"url": url}), &url)?;
     aegis_proxy::listen(front, listener, token.trim(), stop).await;
     Ok(())

@@ -191,9 +191,7 @@ pub(crate) async fn run(context: &mut Context<'_>, command: &AgentCommand) -> Re
                 remove_guests(&client, id, signer.as_ref()).await?;
             }
             client.remove_agent(id, signer.as_ref()).await?;
-            context
-                .console
-                .show(&json!({"agent_id": id}), format_args!("Removed {id}."))?;
+            context.console.show(&json!({"agent_id": id}), format_args!("Removed {id}."))?;
             certificates::warn_of_valid(context, &client, id).await
         }
         AgentCommand::AddKey { id, new_key, by } => {
@@ -201,29 +199,19 @@ pub(crate) async fn run(context: &mut Context<'_>, command: &AgentCommand) -> Re
             let act = add_key_order(&client, id, new_key, by).await?;
             let added = json!({"agent_id": id, "kid": act.key.public_key().kid()});
             give(context, &client, by, act.into()).await?;
-            context
-                .console
-                .show(&added, format_args!("Added a key to {id}."))
+            context.console.show(&added, format_args!("Added a key to {id}."))
         }
         AgentCommand::RevokeKey { id, kid, by } => {
             let id = &changed_agent(context, &client, id).await?;
             confirm_touched(context, &client, id).await?;
             let (agent, kid) = (id.clone(), *kid);
             give(context, &client, by, EndKey { agent, kid }.into()).await?;
-            context.console.show(
-                &json!({"agent_id": id, "kid": kid}),
-                format_args!("Revoked the key {kid} of {id}."),
-            )
+            context.console.show(&json!({"agent_id": id, "kid": kid}), format_args!("Revoked the key {kid} of {id}."))
         }
         AgentCommand::Rename { id, name, by } => {
-            let act = RenameAgent {
-                agent: changed_agent(context, &client, id).await?,
-                name: name.clone(),
-            };
+            let act = RenameAgent { agent: changed_agent(context, &client, id).await?, name: name.clone() };
             let answer = give(context, &client, by, act.into()).await?;
-            context
-                .console
-                .show_answer(&answer, format_args!("Renamed {id} to {}.", plain(name)))
+            context.console.show_answer(&answer, format_args!("Renamed {id} to {}.", plain(name)))
         }
         AgentCommand::Export { id, out } => {
             let id = home::agent(&client, id).await?;
@@ -240,33 +228,18 @@ pub(crate) async fn run(context: &mut Context<'_>, command: &AgentCommand) -> Re
             let id = &changed_agent(context, &client, &args.id).await?;
             let report = args.report()?;
             let (agent, token_file) = (id.clone(), context.global.token_file.as_deref());
-            let command = Ordered::Report {
-                agent,
-                report: report.clone(),
-            };
+            let command = Ordered::Report { agent, report: report.clone() };
             let key = args.by.keys(token_file).key_for(&client, &command).await?;
             let answer = client.report(id, report, key.signer().as_ref()).await?;
-            context
-                .console
-                .show_answer(&answer, format_args!("Reported the measurements of {id}."))
+            context.console.show_answer(&answer, format_args!("Reported the measurements of {id}."))
         }
     }
 }
 
 /// Builds the command that adds a key. If the registrar's key is available, the command contains its attestation.
-async fn add_key_order(
-    client: &Client,
-    id: &AgentId,
-    new_key: &Path,
-    by: &OrderSigner,
-) -> Result<AddKey, Failure> {
+async fn add_key_order(client: &Client, id: &AgentId, new_key: &Path, by: &OrderSigner) -> Result<AddKey, Failure> {
     let key = secret::read_key(new_key).map_err(Failure::failed)?;
-    let mut act = AddKey {
-        agent: id.clone(),
-        key: key.public().into(),
-        attestation: None,
-        proof: None,
-    };
+    let mut act = AddKey { agent: id.clone(), key: key.public().into(), attestation: None, proof: None };
     let registrar = by.registrar_key().map(Path::to_owned);
     // The registrar's key attests the new key, even if an administrator signs the command.
     let registrar = registrar.or_else(|| env::var_os(REGISTRAR_KEY).map(PathBuf::from));
@@ -277,28 +250,17 @@ async fn add_key_order(
             let kind = plain(&agent.r#type.to_string());
             Failure::say(
                 Exit::Failed,
-                format_args!(
-                    "this version of aegis cannot attest an agent of the type {kind}; upgrade it"
-                ),
+                format_args!("this version of aegis cannot attest an agent of the type {kind}; upgrade it"),
             )
         })?;
-        let claims = NewAgent {
-            id: id.clone(),
-            name: agent.name,
-            agent_type,
-            weight: agent.weight,
-        };
+        let claims = NewAgent { id: id.clone(), name: agent.name, agent_type, weight: agent.weight };
         let (attestation, proof) = claims.binding(client.cluster_id().await?, &registrar, &key);
         (act.attestation, act.proof) = (Some(attestation), Some(proof));
     }
     Ok(act)
 }
 
-async fn remove_guests(
-    client: &Client,
-    host: &AgentId,
-    signer: Option<&CommandSigner<'_>>,
-) -> Result<(), Failure> {
+async fn remove_guests(client: &Client, host: &AgentId, signer: Option<&CommandSigner<'_>>) -> Result<(), Failure> {
     for batch in guests_of(client, host).await?.chunks(ACT_LIST_MAX) {
         if !client.remove_together(batch, signer).await? {
             for guest in batch {
@@ -318,17 +280,10 @@ async fn guests_of(client: &Client, host: &AgentId) -> Result<Vec<AgentId>, Fail
     Ok(ids.filter(is_guest).collect())
 }
 
-async fn register(
-    context: &mut Context<'_>,
-    client: &Client,
-    args: &RegisterArgs,
-) -> Result<(), Failure> {
+async fn register(context: &mut Context<'_>, client: &Client, args: &RegisterArgs) -> Result<(), Failure> {
     let key = secret::read_key(&args.key).map_err(Failure::failed)?;
     let id = home::new_id(client, args.id.as_ref()).await?;
-    let named = args
-        .name
-        .clone()
-        .or(args.id.as_ref().map(ToString::to_string));
+    let named = args.name.clone().or(args.id.as_ref().map(ToString::to_string));
     let agent = NewAgent {
         name: named.unwrap_or_else(|| id.to_string()),
         id,
@@ -346,24 +301,13 @@ async fn register(
     if args.registrar_key.is_none() {
         warn_unattested(context, client, &receipt).await?;
     }
-    let attested = if receipt.attested {
-        "attested"
-    } else {
-        "not attested"
-    };
-    context.console.show_answer(
-        &receipt.raw,
-        format_args!("{} {attested}\nkid {}", receipt.agent_id, receipt.kid),
-    )
+    let attested = if receipt.attested { "attested" } else { "not attested" };
+    context.console.show_answer(&receipt.raw, format_args!("{} {attested}\nkid {}", receipt.agent_id, receipt.kid))
 }
 
 /// Warns if a new agent cannot vote because it is not attested. Without the warning, people would notice only when its
 /// first ballot is refused.
-async fn warn_unattested(
-    context: &mut Context<'_>,
-    client: &Client,
-    agent: &AgentRegistered,
-) -> Result<(), Failure> {
+async fn warn_unattested(context: &mut Context<'_>, client: &Client, agent: &AgentRegistered) -> Result<(), Failure> {
     if !client.has_committee(&client.genesis().await?).await? {
         return Ok(());
     }
@@ -386,14 +330,7 @@ pub(crate) async fn list(context: &mut Context<'_>, client: &Client) -> Result<(
     let is_gone = |agent: &Agent| agent.status == Standing::Removed && agent.weight == 0;
     for agent in agents.filter(|agent| !is_gone(agent)) {
         let attested = if agent.attested { "yes" } else { "no" };
-        table.row(&[
-            &agent.agent_id,
-            &agent.r#type,
-            &agent.weight,
-            &agent.status,
-            &attested,
-            &agent.name,
-        ]);
+        table.row(&[&agent.agent_id, &agent.r#type, &agent.weight, &agent.status, &attested, &agent.name]);
     }
     context.console.line(table);
     Ok(())
@@ -413,18 +350,15 @@ async fn show(context: &mut Context<'_>, client: &Client, id: &AgentId) -> Resul
             Value::String(text) => plain(text),
             other => plain(&other.to_string()),
         };
-        context
-            .console
-            .line(format_args!("{name:<width$}  {value}"));
+        context.console.line(format_args!("{name:<width$}  {value}"));
     }
     Ok(())
 }
 
 impl ReportArgs {
     fn report(&self) -> Result<Report, Failure> {
-        let wrong = |name: &str, reason: &dyn std::fmt::Display| {
-            Failure::say(Exit::Usage, format_args!("--{name}: {reason}"))
-        };
+        let wrong =
+            |name: &str, reason: &dyn std::fmt::Display| Failure::say(Exit::Usage, format_args!("--{name}: {reason}"));
         let figure = |name, text: &str| {
             let figure = Ppb::rounded(text).map_err(|error| wrong(name, &error));
             figure.map(|Ppb(ppb)| ppb)
@@ -471,11 +405,7 @@ mod tests {
         };
         assert_eq!(report("0.25").report().unwrap(), expected);
         for wrong in ["1.5", "x", "-0.1"] {
-            assert_eq!(
-                report(wrong).report().unwrap_err().exit(),
-                Exit::Usage,
-                "{wrong}"
-            );
+            assert_eq!(report(wrong).report().unwrap_err().exit(), Exit::Usage, "{wrong}");
         }
     }
 }

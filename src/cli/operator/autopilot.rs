@@ -16,8 +16,7 @@ pub(crate) async fn run(context: &mut Context<'_>) -> Result<(), Failure> {
     let (client, status) = first_status(&context.client()?).await?;
     if status.leaderless_since.is_some() {
         let what = "the autopilot does nothing while there is no leader";
-        return Err(Failure::say(Exit::Unreachable, what)
-            .advise("`aegis doctor` says which nodes to bring back"));
+        return Err(Failure::say(Exit::Unreachable, what).advise("`aegis doctor` says which nodes to bring back"));
     }
     let answer = client.autopilot().await?;
     if context.wants_json() {
@@ -40,12 +39,7 @@ fn render(autopilot: &AutopilotStatus, add_standby: RemedyCommand<'_>, paste: Pa
     let mut lines = Vec::new();
     match autopilot.silent.is_empty() {
         true => lines.push("All voting nodes answer.".to_owned()),
-        false => lines.extend(
-            autopilot
-                .silent
-                .iter()
-                .map(|node| dead(node, autopilot, paste)),
-        ),
+        false => lines.extend(autopilot.silent.iter().map(|node| dead(node, autopilot, paste))),
     }
     let standbys: Vec<_> = autopilot.standbys.iter().map(standby).collect();
     lines.push(match standbys.is_empty() {
@@ -53,34 +47,22 @@ fn render(autopilot: &AutopilotStatus, add_standby: RemedyCommand<'_>, paste: Pa
         false => format!("Standbys: {}", standbys.join(", ")),
     });
     lines.push(match autopilot.replaces {
-        true => format!(
-            "A voting node is replaced when it has not answered for {}.",
-            time(autopilot.wait_s)
-        ),
+        true => format!("A voting node is replaced when it has not answered for {}.", time(autopilot.wait_s)),
         false => "Nothing is replaced automatically, because `autopilot.replace` is not set in the leader's \
                   configuration."
             .to_owned(),
     });
     if !autopilot.differing.is_empty() {
-        let nodes = autopilot
-            .differing
-            .iter()
-            .map(|node| format!("node {node}"));
+        let nodes = autopilot.differing.iter().map(|node| format!("node {node}"));
         let nodes: Vec<_> = nodes.collect();
-        lines.push(format!(
-            "`autopilot.replace` has another value on {}; use the same on all nodes.",
-            nodes.join(", ")
-        ));
+        lines
+            .push(format!("`autopilot.replace` has another value on {}; use the same on all nodes.", nodes.join(", ")));
     }
     lines.join("\n")
 }
 
 fn dead(voter: &SilentVoter, autopilot: &AutopilotStatus, paste: Paste<'_>) -> String {
-    let silent = format!(
-        "Node {} has not answered for {}.",
-        voter.node,
-        time(voter.silent_s)
-    );
+    let silent = format!("Node {} has not answered for {}.", voter.node, time(voter.silent_s));
     let next = match (voter.replacement, voter.obstacle) {
         (Some(by), _) => {
             let when = match voter.due_in_s {
@@ -93,10 +75,7 @@ fn dead(voter: &SilentVoter, autopilot: &AutopilotStatus, paste: Paste<'_>) -> S
                     "Node {by} would get its vote {when}.\n  \
                      To replace and remove node {} yourself: {}",
                     voter.node,
-                    paste(RemedyCommand::Replace {
-                        old: voter.node.0,
-                        new: Some(by.0)
-                    })
+                    paste(RemedyCommand::Replace { old: voter.node.0, new: Some(by.0) })
                 ),
             }
         }
@@ -128,17 +107,9 @@ mod tests {
 
     #[test]
     fn the_text_says_what_happens_next() {
-        let add_standby = RemedyCommand::AddNode {
-            id: None,
-            host: "h",
-            zone: None,
-            standby: true,
-        };
+        let add_standby = RemedyCommand::AddNode { id: None, host: "h", zone: None, standby: true };
         let render = |status| render(status, add_standby, &|command| command.line());
-        let healthy = AutopilotStatus {
-            wait_s: 1_800,
-            ..AutopilotStatus::default()
-        };
+        let healthy = AutopilotStatus { wait_s: 1_800, ..AutopilotStatus::default() };
         assert_eq!(
             render(&healthy),
             "All voting nodes answer.\n\
@@ -163,11 +134,7 @@ mod tests {
         };
         let failing = AutopilotStatus {
             replaces: true,
-            standbys: vec![Standby {
-                node: NodeNumber(4),
-                zone: Some("b".to_owned()),
-                ready: true,
-            }],
+            standbys: vec![Standby { node: NodeNumber(4), zone: Some("b".to_owned()), ready: true }],
             silent: vec![dead, stuck],
             differing: vec![NodeNumber(1)],
             ..healthy

@@ -101,23 +101,14 @@ pub(crate) enum LevelDecision {
     },
 }
 
-pub(crate) async fn run(
-    context: &mut Context<'_>,
-    command: &ClusterCommand,
-) -> Result<(), Failure> {
+pub(crate) async fn run(context: &mut Context<'_>, command: &ClusterCommand) -> Result<(), Failure> {
     let mut client = context.client()?;
     if client.endpoints().count() > 1 && !matches!(command, ClusterCommand::Move { .. }) {
         (client, _) = first_status(&client).await?;
     }
     match command {
         ClusterCommand::TransferLeader { to, wait } => transfer(context, &client, *to, *wait).await,
-        ClusterCommand::AddLearner {
-            id,
-            name,
-            peer_address,
-            api_address,
-            standby,
-        } => {
+        ClusterCommand::AddLearner { id, name, peer_address, api_address, standby } => {
             let standby = standby.or(replace::recorded_standby(context, *id)?);
             let learner = NewLearner {
                 id: *id,
@@ -149,38 +140,23 @@ pub(crate) async fn run(
             Ok(())
         }
         ClusterCommand::Promote { id, consent } => {
-            MembershipChange::Promote(*id)
-                .carry_out(context, &client, *consent)
-                .await
+            MembershipChange::Promote(*id).carry_out(context, &client, *consent).await
         }
         ClusterCommand::Replace(args) => replace::run(context, &client, args).await,
         ClusterCommand::Compare => compare::run(context, &client).await,
         ClusterCommand::CorrectTime(args) => correct_time::run(context, &client, args).await,
-        ClusterCommand::Move {
-            id,
-            peer_address,
-            api_address,
-        } => {
-            let addresses = NodeAddresses {
-                peer_address: peer_address.clone(),
-                api_address: api_address.clone(),
-            };
+        ClusterCommand::Move { id, peer_address, api_address } => {
+            let addresses = NodeAddresses { peer_address: peer_address.clone(), api_address: api_address.clone() };
             relocate::run(context, &client, *id, &addresses).await
         }
         ClusterCommand::Remove { id, consent } => {
-            MembershipChange::Remove(*id)
-                .carry_out(context, &client, *consent)
-                .await
+            MembershipChange::Remove(*id).carry_out(context, &client, *consent).await
         }
         ClusterCommand::Level { decision } => level(context, &client, decision.as_ref()).await,
     }
 }
 
-async fn level(
-    context: &mut Context<'_>,
-    client: &Client,
-    decision: Option<&LevelDecision>,
-) -> Result<(), Failure> {
+async fn level(context: &mut Context<'_>, client: &Client, decision: Option<&LevelDecision>) -> Result<(), Failure> {
     let done = match decision {
         None => None,
         Some(LevelDecision::Raise { without }) => {
@@ -193,9 +169,7 @@ async fn level(
         }
         Some(LevelDecision::Release) => {
             client.hold_level(false).await?;
-            Some(
-                "The level is not held any more. It rises as soon as all nodes support the next one.",
-            )
+            Some("The level is not held any more. It rises as soon as all nodes support the next one.")
         }
     };
     let status = client.status().await?;
@@ -208,27 +182,16 @@ async fn level(
     Ok(())
 }
 
-async fn transfer(
-    context: &mut Context<'_>,
-    client: &Client,
-    to: NodeNumber,
-    wait: bool,
-) -> Result<(), Failure> {
+async fn transfer(context: &mut Context<'_>, client: &Client, to: NodeNumber, wait: bool) -> Result<(), Failure> {
     let answer = client.transfer_leader(to).await?.raw;
     if wait {
         wait_for_leader(client, to, Duration::from_secs(context.global.timeout)).await?;
     }
-    context
-        .console
-        .show_answer(&answer, format_args!("Node {to} is the leader."))
+    context.console.show_answer(&answer, format_args!("Node {to} is the leader."))
 }
 
 /// Waits until node `to` is the leader in the eyes of a node that answers.
-async fn wait_for_leader(
-    client: &Client,
-    to: NodeNumber,
-    patience: Duration,
-) -> Result<(), Failure> {
+async fn wait_for_leader(client: &Client, to: NodeNumber, patience: Duration) -> Result<(), Failure> {
     let deadline = Instant::now() + patience;
     let mut poll = StatusPoll::new(client);
     loop {
@@ -237,15 +200,10 @@ async fn wait_for_leader(
             return Ok(());
         }
         if Instant::now() >= deadline {
-            let leads = status
-                .leader
-                .map_or("no node".to_owned(), |id| format!("node {id}"));
+            let leads = status.leader.map_or("no node".to_owned(), |id| format!("node {id}"));
             return Err(Failure::say(
                 Exit::Negative,
-                format_args!(
-                    "after {} s {leads} is the leader, not node {to}",
-                    patience.as_secs()
-                ),
+                format_args!("after {} s {leads} is the leader, not node {to}", patience.as_secs()),
             ));
         }
         tokio::time::sleep(LEADER_POLL).await;

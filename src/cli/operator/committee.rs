@@ -134,44 +134,25 @@ impl NewKey {
     }
 }
 
-pub(crate) async fn run(
-    context: &mut Context<'_>,
-    command: &CommitteeCommand,
-) -> Result<(), Failure> {
+pub(crate) async fn run(context: &mut Context<'_>, command: &CommitteeCommand) -> Result<(), Failure> {
     let client = context.client()?;
     match command {
         CommitteeCommand::Status => status(context, &client).await,
         CommitteeCommand::Evidence { roots } => evidence(context, &client, roots).await,
-        CommitteeCommand::Keys {
-            roots,
-            post_quantum,
-        } => match post_quantum {
+        CommitteeCommand::Keys { roots, post_quantum } => match post_quantum {
             true => print_anchor(context, &client, roots).await,
             false => keys::run(context, &client, roots).await,
         },
-        CommitteeCommand::RotateKey {
-            name,
-            key,
-            proposal,
-        } => {
+        CommitteeCommand::RotateKey { name, key, proposal } => {
             let change = SeatChange::with_key("rotate", name, key)?;
             change.propose(context, &client, proposal).await
         }
-        CommitteeCommand::Add {
-            name,
-            key,
-            proposal,
-        } => {
+        CommitteeCommand::Add { name, key, proposal } => {
             let change = SeatChange::with_key("add", name, key)?;
             change.propose(context, &client, proposal).await
         }
         CommitteeCommand::Remove { name, proposal } => {
-            let change = SeatChange {
-                kind: "remove",
-                name,
-                key: None,
-                file: None,
-            };
+            let change = SeatChange { kind: "remove", name, key: None, file: None };
             change.propose(context, &client, proposal).await
         }
         CommitteeCommand::Found(args) => founding::run(context, &client, args).await,
@@ -180,40 +161,25 @@ pub(crate) async fn run(
 }
 
 /// Tells every node to accept this node as a leader again. Each node keeps its own list of distrusted leaders.
-async fn trust(
-    context: &mut Context<'_>,
-    client: &Client,
-    node: NodeNumber,
-) -> Result<(), Failure> {
-    let (status, timeout) = (
-        client.status().await?,
-        Duration::from_secs(context.global.timeout),
-    );
+async fn trust(context: &mut Context<'_>, client: &Client, node: NodeNumber) -> Result<(), Failure> {
+    let (status, timeout) = (client.status().await?, Duration::from_secs(context.global.timeout));
     let relay = client.only(&status.raw.endpoint, timeout)?;
-    let can_relay = status
-        .level
-        .as_ref()
-        .is_some_and(|it| Level::from_number(it.known).is_none_or(Level::doubts_members));
+    let can_relay =
+        status.level.as_ref().is_some_and(|it| Level::from_number(it.known).is_none_or(Level::doubts_members));
     let mut silent = Vec::new();
     for member in status.members.iter().filter(|member| member.id != node) {
         let endpoint = client.endpoint_of(&member.api_address);
-        let told =
-            match !client.has_endpoint(&endpoint) && (can_relay || member.id == status.node_id) {
-                true => relay.trust_node_on(node, member.id).await,
-                false => client.reported(&endpoint, timeout)?.trust_node(node).await,
-            };
+        let told = match !client.has_endpoint(&endpoint) && (can_relay || member.id == status.node_id) {
+            true => relay.trust_node_on(node, member.id).await,
+            false => client.reported(&endpoint, timeout)?.trust_node(node).await,
+        };
         if let Err(error) = told {
-            context
-                .console
-                .note(format_args!("node {}: {error}", member.id));
+            context.console.note(format_args!("node {}: {error}", member.id));
             silent.push(member.id.to_string());
         }
     }
     if silent.is_empty() {
-        return context.console.show(
-            &json!({"node": node}),
-            format_args!("node {node} may lead again"),
-        );
+        return context.console.show(&json!({"node": node}), format_args!("node {node} may lead again"));
     }
     Err(Failure::say(
         Exit::Failed,
@@ -262,26 +228,14 @@ fn render(committee: &CommitteeOverview, status: &ClusterStatus) -> String {
                 Some(true) => ", view change in progress",
                 _ => "",
             };
-            put(
-                "view",
-                &format!("{view}, primary {}{changing}", name_of(primary)),
-            );
+            put("view", &format!("{view}, primary {}{changing}", name_of(primary)));
         }
         _ => put("view", "unknown, since the node that answered has no seat"),
     }
     if let Some(marks) = committee.watermarks {
-        let stable = committee
-            .stable_checkpoint
-            .map_or("none yet".to_owned(), |ordinal| {
-                format!("at closing {ordinal}")
-            });
-        put(
-            "watermarks",
-            &format!(
-                "{} to {}, stable checkpoint {stable}",
-                marks.low, marks.high
-            ),
-        );
+        let stable =
+            committee.stable_checkpoint.map_or("none yet".to_owned(), |ordinal| format!("at closing {ordinal}"));
+        put("watermarks", &format!("{} to {}, stable checkpoint {stable}", marks.low, marks.high));
     }
     if let Some(through) = committee.certified_through {
         put("certified", &format!("all closings up to {through}"));
@@ -296,10 +250,7 @@ fn render(committee: &CommitteeOverview, status: &ClusterStatus) -> String {
             false => "",
         };
         let (ready, in_use) = (keys.ready, keys.in_use);
-        put(
-            "joint keys",
-            &format!("{ready} ready for secret votes, {in_use} in use{signing}{lacking}"),
-        );
+        put("joint keys", &format!("{ready} ready for secret votes, {in_use} in use{signing}{lacking}"));
     }
     let asked = match committee.seat {
         Some(seat) => name_of(seat),
@@ -330,10 +281,7 @@ fn seats(committee: &CommitteeOverview, status: &ClusterStatus) -> TextTable {
     let holders: Vec<_> = committee.members.iter().map(holder).collect();
     let mut nodes = committee.members.iter().map(|seat| seat.node);
     let is_trial = committee.members.len() > 1
-        && nodes
-            .next()
-            .flatten()
-            .is_some_and(|first| nodes.all(|node| node == Some(first)));
+        && nodes.next().flatten().is_some_and(|first| nodes.all(|node| node == Some(first)));
     let on_nodes = !is_trial && holders.iter().any(Option::is_some);
     let headings = [">SEAT", "NAME", ">COMMITTED", ">LAG", "KEY"];
     let of_nodes = [">NODE", "ROLE", "STATE", ">NODE LAG"];
@@ -363,11 +311,7 @@ fn seats(committee: &CommitteeOverview, status: &ClusterStatus) -> TextTable {
     table
 }
 
-async fn evidence(
-    context: &mut Context<'_>,
-    client: &Client,
-    roots: &TrustRoots,
-) -> Result<(), Failure> {
+async fn evidence(context: &mut Context<'_>, client: &Client, roots: &TrustRoots) -> Result<(), Failure> {
     let trusted = roots.epochs()?;
     let mut checked = Vec::new();
     for piece in client.committee_evidence().await? {
@@ -388,19 +332,14 @@ async fn evidence(
     if checked.iter().all(|(_, convicted)| *convicted) {
         return Ok(());
     }
-    Err(Failure::say(
-        Exit::Negative,
-        "some of the node's evidence proves nothing",
-    ))
+    Err(Failure::say(Exit::Negative, "some of the node's evidence proves nothing"))
 }
 
 fn render_evidence(checked: &[(CommitteeEvidence, bool)]) -> String {
     if checked.is_empty() {
         return "no committee member is known to have contradicted itself".to_owned();
     }
-    let mut table = TextTable::new(&[
-        ">EPOCH", ">SEAT", "MESSAGES", ">VIEW", ">CLOSING", "HOLDS", "EVIDENCE",
-    ]);
+    let mut table = TextTable::new(&[">EPOCH", ">SEAT", "MESSAGES", ">VIEW", ">CLOSING", "HOLDS", "EVIDENCE"]);
     for (piece, convicted) in checked {
         let view = piece.view.map_or("-".to_owned(), |view| view.to_string());
         table.row(&[
@@ -427,10 +366,7 @@ fn convicts(keys: Keys, piece: &CommitteeEvidence) -> Result<bool, Failure> {
 }
 
 /// Warns if a proposed change of the committee cannot take effect, because too few seats are left to certify it.
-pub(crate) async fn warn_of_lost_quorum(
-    context: &mut Context<'_>,
-    client: &Client,
-) -> Result<(), Failure> {
+pub(crate) async fn warn_of_lost_quorum(context: &mut Context<'_>, client: &Client) -> Result<(), Failure> {
     let status = client.status().await?.value;
     let Some(remedy) = lost_quorum_remedy(&status) else {
         return Ok(());
@@ -449,16 +385,9 @@ pub(crate) async fn propose_key_once(
     name: &SeatName,
     key: Jwk,
 ) -> Result<ProposalNo, Failure> {
-    let change = SeatChange {
-        kind: "rotate",
-        name,
-        key: Some(key),
-        file: None,
-    };
+    let change = SeatChange { kind: "rotate", name, key: Some(key), file: None };
     let document = change.document();
-    let open = client
-        .all_proposals(&ProposalQuery::of_status(Status::Voting))
-        .await?;
+    let open = client.all_proposals(&ProposalQuery::of_status(Status::Voting)).await?;
     if let Some(proposal) = open.iter().find(|it| makes_same_change(it, &document)) {
         return Ok(*proposal.proposal_id);
     }
@@ -472,8 +401,7 @@ fn makes_same_change(proposal: &ProposalCore, document: &Value) -> bool {
     let metadata = proposal.metadata.as_deref().map(parse).unwrap_or_default();
     proposal.r#type == ProposalType::ConfigurationChange
         && parse(&proposal.content) == document["content"]
-        && (metadata["aegis"]["abandon_keys"] != true
-            || *proposal.author == Principal::Administrator)
+        && (metadata["aegis"]["abandon_keys"] != true || *proposal.author == Principal::Administrator)
 }
 
 /// A change of one seat, to be proposed.
@@ -487,12 +415,7 @@ struct SeatChange<'c> {
 
 impl<'c> SeatChange<'c> {
     fn with_key(kind: &'static str, name: &'c SeatName, key: &'c NewKey) -> Result<Self, Failure> {
-        Ok(Self {
-            kind,
-            name,
-            key: Some(key.public()?),
-            file: key.out.as_deref(),
-        })
+        Ok(Self { kind, name, key: Some(key.public()?), file: key.out.as_deref() })
     }
 
     /// The proposal's document, which opens voting at once.
@@ -537,9 +460,7 @@ impl<'c> SeatChange<'c> {
             )),
             None => failure,
         })?;
-        context
-            .console
-            .show_answer(&answer.raw, self.describe_proposal(&answer))
+        context.console.show_answer(&answer.raw, self.describe_proposal(&answer))
     }
 
     /// Describes the proposal, and the steps that follow it.
@@ -556,10 +477,7 @@ impl<'c> SeatChange<'c> {
             "{id} {}: {what}.\nIt takes effect once it is approved and certified, which `aegis results {id}` shows.",
             plain(&receipt.status.to_string())
         );
-        let from = self.file.map_or_else(
-            || "the private key".to_owned(),
-            |file| file.display().to_string(),
-        );
+        let from = self.file.map_or_else(|| "the private key".to_owned(), |file| file.display().to_string());
         let then = match self.kind {
             "remove" => {
                 "\nThen remove `committee.key` from the configuration of the seat's node, delete the key file and \
@@ -641,28 +559,15 @@ SEAT  NAME         COMMITTED  LAG  KEY
     fn a_proposed_committee_change_is_valid_for_the_ledger() {
         let name: SeatName = "node-2".parse().unwrap();
         let key = Jwk::from(SecretKey::from_seed(&[1; 32]).public());
-        let change = |kind, key| SeatChange {
-            kind,
-            name: &name,
-            key,
-            file: None,
-        };
+        let change = |kind, key| SeatChange { kind, name: &name, key, file: None };
         for (change, title, content) in [
-            (
-                change("add", Some(key)),
-                "Add seat node-2",
-                json!({"add": {"name": "node-2", "public_key": key}}),
-            ),
+            (change("add", Some(key)), "Add seat node-2", json!({"add": {"name": "node-2", "public_key": key}})),
             (
                 change("rotate", Some(key)),
                 "Another key for seat node-2",
                 json!({"rotate": {"name": "node-2", "public_key": key}}),
             ),
-            (
-                change("remove", None),
-                "Remove seat node-2",
-                json!({"remove": {"name": "node-2"}}),
-            ),
+            (change("remove", None), "Remove seat node-2", json!({"remove": {"name": "node-2"}})),
         ] {
             let document = change.document();
             assert_eq!(document["title"], title);
@@ -675,27 +580,15 @@ SEAT  NAME         COMMITTED  LAG  KEY
     fn a_new_private_key_is_saved_before_its_public_key_is_returned() {
         let folder = tempfile::tempdir().unwrap();
         let file = folder.path().join("seat.pem");
-        let made = NewKey {
-            out: Some(file.clone()),
-            public_key: None,
-        };
+        let made = NewKey { out: Some(file.clone()), public_key: None };
         let public = made.public().unwrap();
-        assert_eq!(
-            secret::read_key(&file).unwrap().public(),
-            *public.public_key()
-        );
-        assert!(
-            made.public().is_err(),
-            "an existing key file was overwritten"
-        );
+        assert_eq!(secret::read_key(&file).unwrap().public(), *public.public_key());
+        assert!(made.public().is_err(), "an existing key file was overwritten");
     }
 
     #[test]
     fn evidence_that_proves_nothing_is_marked() {
-        assert_eq!(
-            render_evidence(&[]),
-            "no committee member is known to have contradicted itself"
-        );
+        assert_eq!(render_evidence(&[]), "no committee member is known to have contradicted itself");
         let piece = CommitteeEvidence {
             id: aegis_crypto::Digest::ZERO,
             seat: 2,

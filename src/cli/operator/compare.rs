@@ -17,14 +17,9 @@ pub(crate) async fn run(context: &mut Context<'_>, client: &Client) -> Result<()
     for node in &comparison.nodes {
         table.row(&[&node.id, &describe(node)]);
     }
-    context
-        .console
-        .show(&comparison, table.to_string().trim_end())?;
+    context.console.show(&comparison, table.to_string().trim_end())?;
     check(&comparison)?;
-    context.console.line(format_args!(
-        "All nodes have the same tables after log entry {}.",
-        comparison.index
-    ));
+    context.console.line(format_args!("All nodes have the same tables after log entry {}.", comparison.index));
     Ok(())
 }
 

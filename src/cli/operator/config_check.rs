@@ -21,8 +21,7 @@ pub(crate) enum ConfigCommand {
 pub(crate) fn run(context: &mut Context<'_>, command: &ConfigCommand) -> Result<(), Failure> {
     let ConfigCommand::Check { file } = command;
     check_config(file)?;
-    context.console.show(
-        &json!({"file": file.to_string_lossy(), "valid": true}),
-        format_args!("{} is valid", file.display()),
-    )
+    context
+        .console
+        .show(&json!({"file": file.to_string_lossy(), "valid": true}), format_args!("{} is valid", file.display()))
 }

@@ -32,20 +32,15 @@ pub(crate) struct CorrectTimeArgs {
     by: OrderSigner,
 }
 
-pub(crate) async fn run(
-    context: &mut Context<'_>,
-    client: &Client,
-    args: &CorrectTimeArgs,
-) -> Result<(), Failure> {
+pub(crate) async fn run(context: &mut Context<'_>, client: &Client, args: &CorrectTimeArgs) -> Result<(), Failure> {
     let ledger_time = ledger_time(client).await?;
     let ahead_ms = ledger_time.since_ms(acts::now()?);
     let ahead = Duration::from_millis(ahead_ms);
     if ahead <= AHEAD_MAX {
         context.console.json(&as_json(&[], &[]))?;
-        context.console.line(format_args!(
-            "ledger time is {}, which is not ahead of this machine's clock",
-            ledger_time.rfc3339()
-        ));
+        context
+            .console
+            .line(format_args!("ledger time is {}, which is not ahead of this machine's clock", ledger_time.rfc3339()));
         return Ok(());
     }
     let question = format!(
@@ -69,9 +64,7 @@ pub(crate) async fn run(
         return context.console.json(&as_json(&closed, &restarted));
     }
     let now = self::ledger_time(client).await?;
-    context
-        .console
-        .line(format_args!("ledger time is {}", now.rfc3339()));
+    context.console.line(format_args!("ledger time is {}", now.rfc3339()));
     if !restarted.is_empty() {
         context.console.line(
             "\nThese votes opened while clocks were ahead. Voting on them starts again, so ask people to vote again:",
@@ -84,22 +77,10 @@ pub(crate) async fn run(
     if closed.is_empty() {
         return Ok(());
     }
-    let mut table = TextTable::new(&[
-        "PROPOSAL",
-        "OUTCOME",
-        ">VOTES",
-        "CLOSED AT (WRONG CLOCK)",
-        "TITLE",
-    ]);
+    let mut table = TextTable::new(&["PROPOSAL", "OUTCOME", ">VOTES", "CLOSED AT (WRONG CLOCK)", "TITLE"]);
     for decision in closed {
         let closed_at = local(decision.closed_at.timestamp());
-        table.row(&[
-            &decision.proposal_id,
-            &decision.outcome,
-            &decision.votes.total,
-            &closed_at,
-            &decision.title,
-        ]);
+        table.row(&[&decision.proposal_id, &decision.outcome, &decision.votes.total, &closed_at, &decision.title]);
     }
     context.console.line(format_args!(
         "\nThese votes closed while clocks were ahead, some perhaps before everybody had voted. Their results \
@@ -115,33 +96,24 @@ fn as_json(closed: &[Decision], restarted: &[Proposal]) -> Value {
             "closed_at": decision.closed_at.timestamp(), "votes": decision.votes,
         })
     });
-    let restarted = restarted
-        .iter()
-        .map(|vote| json!({"proposal_id": vote.proposal_id, "title": vote.title}));
+    let restarted = restarted.iter().map(|vote| json!({"proposal_id": vote.proposal_id, "title": vote.title}));
     json!({"closed_early": Value::from_iter(closed), "started_again": Value::from_iter(restarted)})
 }
 
 /// Returns the open votes that opened after `moment` in ledger time.
 async fn opened_after(client: &Client, moment: Timestamp) -> Result<Vec<Proposal>, Failure> {
-    let mut open = client
-        .all_proposals(&ProposalQuery::of_status(Status::Voting))
-        .await?;
+    let mut open = client.all_proposals(&ProposalQuery::of_status(Status::Voting)).await?;
     open.retain(|vote| vote.state.voting_opened_at.map(Time::timestamp) > Some(moment));
     Ok(open)
 }
 
 /// Returns the decisions that were closed after `moment` in ledger time, newest first. Those from the log index of the
 /// `correction` on have the right time.
-async fn closed_since(
-    client: &Client,
-    moment: Timestamp,
-    correction: Option<u64>,
-) -> Result<Vec<Decision>, Failure> {
+async fn closed_since(client: &Client, moment: Timestamp, correction: Option<u64>) -> Result<Vec<Decision>, Failure> {
     let (mut found, mut cursor) = (Vec::new(), None);
     loop {
         let page = client.decisions(PAGE, cursor.as_deref()).await?.value;
-        let is_earlier =
-            |decision: &Decision| correction.is_none_or(|index| decision.index < index);
+        let is_earlier = |decision: &Decision| correction.is_none_or(|index| decision.index < index);
         for decision in page.decisions.into_iter().filter(is_earlier) {
             if decision.closed_at.timestamp() <= moment {
                 return Ok(found);
@@ -158,10 +130,7 @@ async fn closed_since(
 async fn ledger_time(client: &Client) -> Result<LedgerTime, Failure> {
     let status = client.linearizable_status().await?;
     let time = status.ledger_time.ok_or_else(|| {
-        Failure::say(
-            Exit::NotFound,
-            "the node runs an older version, which does not report ledger time",
-        )
+        Failure::say(Exit::NotFound, "the node runs an older version, which does not report ledger time")
     })?;
     Ok(time.0)
 }

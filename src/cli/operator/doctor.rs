@@ -46,8 +46,6 @@ fn save(context: &mut Context<'_>, path: &Path, mut report: Value) -> Result<(),
     report["created_at"] = json!(Timestamp::now());
     report["version"] = json!(env!("CARGO_PKG_VERSION"));
     secret::create(path, &format!("{report:#}\n")).map_err(Failure::failed)?;
-    context
-        .console
-        .note(format_args!("Wrote the report to {}.", path.display()));
+    context.console.note(format_args!("Wrote the report to {}.", path.display()));
     Ok(())
 }

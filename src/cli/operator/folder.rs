@@ -65,46 +65,27 @@ pub(crate) fn run(context: &mut Context<'_>, command: &FolderCommand) -> Result<
             context.console.deliver_json(&keys)
         }
         FolderCommand::Take(args) => {
-            let id = NodeFolder::at(&args.dir)
-                .take(io::stdin().lock())
-                .map_err(Failure::failed)?;
-            context
-                .console
-                .show(&json!({"id": id}), format_args!("Node {id} has its files."))
+            let id = NodeFolder::at(&args.dir).take(io::stdin().lock()).map_err(Failure::failed)?;
+            context.console.show(&json!({"id": id}), format_args!("Node {id} has its files."))
         }
         FolderCommand::State(args) => {
             let state = NodeFolder::at(&args.dir).state().map_err(Failure::failed)?;
             context.console.deliver_json(&state)
         }
         FolderCommand::Backup { index, folder } => {
-            let state = NodeFolder::at(&folder.dir)
-                .state()
-                .map_err(Failure::failed)?;
+            let state = NodeFolder::at(&folder.dir).state().map_err(Failure::failed)?;
             let data = state.data.iter().find(|it| it.position.index == *index);
-            let data = data.ok_or_else(|| {
-                Failure::say(
-                    Exit::NotFound,
-                    "the folder has no such data of a stopped node",
-                )
-            })?;
+            let data =
+                data.ok_or_else(|| Failure::say(Exit::NotFound, "the folder has no such data of a stopped node"))?;
             back_up_folder(&data.dir, DeliveredBytes(&mut context.console)).map_err(Failure::failed)
         }
         FolderCommand::TakeData(args) => {
-            let replaced = NodeFolder::at(&args.dir)
-                .take_data(io::stdin().lock())
-                .map_err(Failure::failed)?;
-            context
-                .console
-                .show(&replaced, "The node has its new data.")
+            let replaced = NodeFolder::at(&args.dir).take_data(io::stdin().lock()).map_err(Failure::failed)?;
+            context.console.show(&replaced, "The node has its new data.")
         }
         FolderCommand::Retire { id, folder } => {
-            let moved = NodeFolder::at(&folder.dir)
-                .retire(*id)
-                .map_err(Failure::failed)?;
-            context.console.show(
-                &json!({"old_data": moved}),
-                format_args!("Node {id} is not in this folder any more."),
-            )
+            let moved = NodeFolder::at(&folder.dir).retire(*id).map_err(Failure::failed)?;
+            context.console.show(&json!({"old_data": moved}), format_args!("Node {id} is not in this folder any more."))
         }
     }
 }

@@ -6,9 +6,7 @@ pub(crate) mod successor;
 use std::path::{Path, PathBuf};
 
 use aegis_crypto::{Jwk, SeatCount};
-use aegis_node::folder::{
-    ClusterFolder, NodeJob, NodePlan, NodeSeating, Ports, SEAT_KEY, StoreFolder, split_address,
-};
+use aegis_node::folder::{ClusterFolder, NodeJob, NodePlan, NodeSeating, Ports, SEAT_KEY, StoreFolder, split_address};
 use clap::Args;
 use serde_json::json;
 
@@ -90,12 +88,7 @@ pub(crate) struct InitArgs {
     replaces: Option<u64>,
     /// With --add-node or --rebuild: take the settings from this configuration of a node, or from a backup's file that
     /// ends with `.settings.json`
-    #[arg(
-        long,
-        value_name = "FILE",
-        requires = "existing",
-        hide_short_help = true
-    )]
+    #[arg(long, value_name = "FILE", requires = "existing", hide_short_help = true)]
     settings_from: Vec<PathBuf>,
     /// Make the added node a standby, which can replace a voting node that fails
     #[arg(long, requires = "add_node")]
@@ -139,18 +132,10 @@ pub(crate) fn run(context: &mut Context<'_>, args: &InitArgs) -> Result<(), Fail
 }
 
 fn create(context: &mut Context<'_>, args: &InitArgs) -> Result<(), Failure> {
-    let size = Size {
-        voters: args.nodes,
-        witnesses: args.witnesses_of_new(),
-    };
+    let size = Size { voters: args.nodes, witnesses: args.witnesses_of_new() };
     let mut plan = plan(size, &args.hosts(), args.port.unwrap_or(DEFAULT_PORT))?;
     check_one_for_each(&plan, args.zones.len(), "zones", "--zone")?;
-    check_one_for_each(
-        &plan,
-        args.seat_public_keys.len(),
-        "keys",
-        "--seat-public-key",
-    )?;
+    check_one_for_each(&plan, args.seat_public_keys.len(), "keys", "--seat-public-key")?;
     args.own.complete(context, &mut plan)?;
 
     for (at, node) in plan.iter_mut().enumerate() {
@@ -195,17 +180,10 @@ fn create(context: &mut Context<'_>, args: &InitArgs) -> Result<(), Failure> {
         }));
     }
     let console = &mut context.console;
-    console.line(format_args!(
-        "Created cluster {cluster_id} ({}) in {}:",
-        args.name,
-        folder.dir().display()
-    ));
+    console.line(format_args!("Created cluster {cluster_id} ({}) in {}:", args.name, folder.dir().display()));
     let mut files = vec![
         (folder.genesis(), "the cluster's root of trust; publish it"),
-        (
-            folder.registrar_key(),
-            "the registrar's key, which attests agents; keep it off the nodes",
-        ),
+        (folder.registrar_key(), "the registrar's key, which attests agents; keep it off the nodes"),
         (folder.admin_token(), "the administrator's API token"),
     ];
     let mut administrators = administrators.into_iter();
@@ -217,18 +195,13 @@ fn create(context: &mut Context<'_>, args: &InitArgs) -> Result<(), Failure> {
     files.extend(administrators.map(|other| (other, what)));
     let files = files.into_iter();
     let files = files.map(|(path, what)| (path, what.to_owned()));
-    let nodes = plan
-        .iter()
-        .filter(|node| folder.node(node.id).exists())
-        .map(|node| {
-            let part = if node.is_witness() { ", a witness" } else { "" };
-            let what = format!("node {}{part}; move it to {}", node.id, node.host);
-            (folder.node(node.id), what)
-        });
+    let nodes = plan.iter().filter(|node| folder.node(node.id).exists()).map(|node| {
+        let part = if node.is_witness() { ", a witness" } else { "" };
+        let what = format!("node {}{part}; move it to {}", node.id, node.host);
+        (folder.node(node.id), what)
+    });
     let rows = files.chain(nodes);
-    let rows: Vec<_> = rows
-        .map(|(path, what)| (path.display().to_string(), what))
-        .collect();
+    let rows: Vec<_> = rows.map(|(path, what)| (path.display().to_string(), what)).collect();
     let width = rows.iter().map(|(path, _)| path.chars().count()).max();
     let width = width.unwrap_or(0);
     for (path, what) in rows {
@@ -237,9 +210,7 @@ fn create(context: &mut Context<'_>, args: &InitArgs) -> Result<(), Failure> {
     if let Some(seats) = seats(&plan) {
         let keys = match args.seat_public_keys.is_empty() {
             true => format!("The only copy of a seat's key is {SEAT_KEY} in its node's folder."),
-            false => format!(
-                "On each node, move the seat's private key to {SEAT_KEY} in the node's folder."
-            ),
+            false => format!("On each node, move the seat's private key to {SEAT_KEY} in the node's folder."),
         };
         console.line(format_args!("\n{}\n{keys}", tolerance(seats)));
     }
@@ -255,21 +226,12 @@ fn create(context: &mut Context<'_>, args: &InitArgs) -> Result<(), Failure> {
 }
 
 /// Prints the commands that start the nodes and show their state.
-pub(crate) fn show_start(
-    context: &mut Context<'_>,
-    folder: &ClusterFolder,
-    plan: &[NodePlan],
-    own: &OwnKeysArgs,
-) {
+pub(crate) fn show_start(context: &mut Context<'_>, folder: &ClusterFolder, plan: &[NodePlan], own: &OwnKeysArgs) {
     let console = &mut context.console;
     let starts = Vec::from_iter(plan.iter().filter_map(|node| start_command(folder, node)));
     match own.through.is_some() {
-        true => console
-            .line("\nAll nodes have their files, and those that wait start now. Start the others."),
-        false => console.line(format_args!(
-            "\nStart each node on its machine:\n  {}",
-            starts.join("\n  ")
-        )),
+        true => console.line("\nAll nodes have their files, and those that wait start now. Start the others."),
+        false => console.line(format_args!("\nStart each node on its machine:\n  {}", starts.join("\n  "))),
     }
     // Endpoints see tokens, and a witness may belong to an outsider.
     let voters = plan.iter().filter(|node| node.job == NodeJob::Voter);
@@ -285,14 +247,8 @@ pub(crate) fn show_start(
 fn start_command(folder: &ClusterFolder, node: &NodePlan) -> Option<String> {
     let dir = Some(folder.node(node.id)).filter(|dir| dir.exists())?;
     Some(match node.own_keys {
-        Some(_) => format!(
-            "tar -C {} -c . | aegis cluster folder take && aegis serve",
-            dir.display()
-        ),
-        None => format!(
-            "aegis serve --config {}",
-            folder.node_config(node.id).display()
-        ),
+        Some(_) => format!("tar -C {} -c . | aegis cluster folder take && aegis serve", dir.display()),
+        None => format!("aegis serve --config {}", folder.node_config(node.id).display()),
     })
 }
 
@@ -309,16 +265,8 @@ fn tolerance(seats: SeatCount) -> String {
         1 => "1 dishonest member".to_owned(),
         more => format!("{more} dishonest members"),
     };
-    let more = if faults == 0 {
-        "; four seats would tolerate one"
-    } else {
-        ""
-    };
-    let signatures = if quorum == 1 {
-        "signature"
-    } else {
-        "signatures"
-    };
+    let more = if faults == 0 { "; four seats would tolerate one" } else { "" };
+    let signatures = if quorum == 1 { "signature" } else { "signatures" };
     format!(
         "A committee of {count} tolerates {bears} (n = {count}, f = {faults}): a certificate needs {quorum} {signatures}{more}."
     )
@@ -357,22 +305,15 @@ fn renew(context: &mut Context<'_>, args: &InitArgs, id: u64) -> Result<(), Fail
         true => present_hosts(context, &folder, id)?,
         false => args.hosts.clone(),
     };
-    let own = args.own.read(
-        context,
-        0,
-        &hosts[0],
-        Some((folder.read_genesis()?.cluster_id(), id)),
-    )?;
+    let own = args.own.read(context, 0, &hosts[0], Some((folder.read_genesis()?.cluster_id(), id)))?;
     let made = folder.renew(id, &hosts, &args.own.names, own.as_ref())?;
     args.own.deliver(&made, &hosts[0])?;
-    context
-        .console
-        .json(&json!({"id": id, "dir": made.to_string_lossy(), "hosts": hosts}))?;
+    context.console.json(&json!({"id": id, "dir": made.to_string_lossy(), "hosts": hosts}))?;
     let hosts = hosts.join(", ");
     if !made.exists() {
-        context.console.line(format_args!(
-            "Node {id} has its new certificates for {hosts}, and uses them within ten seconds."
-        ));
+        context
+            .console
+            .line(format_args!("Node {id} has its new certificates for {hosts}, and uses them within ten seconds."));
         return Ok(());
     }
     context.console.line(format_args!(
@@ -384,11 +325,7 @@ fn renew(context: &mut Context<'_>, args: &InitArgs, id: u64) -> Result<(), Fail
 }
 
 /// The running cluster knows the node's address. Only the operator's folder knows its further names.
-fn present_hosts(
-    context: &mut Context<'_>,
-    folder: &ClusterFolder,
-    id: u64,
-) -> Result<Vec<String>, Failure> {
+fn present_hosts(context: &mut Context<'_>, folder: &ClusterFolder, id: u64) -> Result<Vec<String>, Failure> {
     let running = block_on(running::ask(context, folder))?.ok();
     let Some(host) = running.as_ref().and_then(|it| it.host_of(id)) else {
         let hosts = folder.hosts_of(id)?;
@@ -397,27 +334,22 @@ fn present_hosts(
         ));
         return Ok(hosts);
     };
-    let further = folder
-        .register()?
-        .nodes
-        .remove(&id)
-        .into_iter()
-        .flat_map(|it| it.other_hosts);
-    Ok([host.to_owned()]
-        .into_iter()
-        .chain(further.filter(|it| it != host))
-        .collect())
+    let further = folder.register()?.nodes.remove(&id).into_iter().flat_map(|it| it.other_hosts);
+    Ok([host.to_owned()].into_iter().chain(further.filter(|it| it != host)).collect())
 }
 
 fn renew_authority(context: &mut Context<'_>, args: &InitArgs) -> Result<(), Failure> {
     let made = find(&args.dir)?.renew_authority()?;
-    context.console.show(&json!({"authority": made.to_string_lossy()}), format_args!(
-        "Created a new certificate authority. {} now contains its certificate and the old one.\n\
+    context.console.show(
+        &json!({"authority": made.to_string_lossy()}),
+        format_args!(
+            "Created a new certificate authority. {} now contains its certificate and the old one.\n\
          1. Copy that file to every node, over the node's own, and send the node SIGHUP.\n\
          2. Create new certificates for each node: aegis init --renew ID\n\
          3. When all nodes have them, remove the second certificate from that file, and repeat step 1.",
-        made.display()
-    ))
+            made.display()
+        ),
+    )
 }
 
 fn rebuild(context: &mut Context<'_>, args: &InitArgs) -> Result<(), Failure> {
@@ -430,13 +362,8 @@ fn rebuild(context: &mut Context<'_>, args: &InitArgs) -> Result<(), Failure> {
         ));
     }
     let seats = genesis.seats();
-    let others = u64::try_from(seats.len())
-        .unwrap_or(u64::MAX)
-        .saturating_sub(args.nodes);
-    let size = Size {
-        voters: args.nodes,
-        witnesses: args.witnesses.unwrap_or(others),
-    };
+    let others = u64::try_from(seats.len()).unwrap_or(u64::MAX).saturating_sub(args.nodes);
+    let size = Size { voters: args.nodes, witnesses: args.witnesses.unwrap_or(others) };
     let old = OldNodes::named(&args.settings_from, genesis.cluster_id())?;
     let mut plan: Vec<_> = plan(size, &args.hosts(), args.port.unwrap_or(DEFAULT_PORT))?
         .into_iter()
@@ -458,18 +385,9 @@ fn rebuild(context: &mut Context<'_>, args: &InitArgs) -> Result<(), Failure> {
         unknown_because: "this command reads no backup",
     };
     let settings = succession.hand_over(&folder, &mut plan)?;
-    let cluster_id = folder.add_nodes(
-        folder.dir(),
-        &plan,
-        &plan,
-        Vec::new(),
-        StoreFolder::LeaveOut,
-    )?;
+    let cluster_id = folder.add_nodes(folder.dir(), &plan, &plan, Vec::new(), StoreFolder::LeaveOut)?;
     folder.remember(&plan, &[])?;
-    let configs: Vec<String> = plan
-        .iter()
-        .map(|node| folder.node_config(node.id).display().to_string())
-        .collect();
+    let configs: Vec<String> = plan.iter().map(|node| folder.node_config(node.id).display().to_string()).collect();
     if context.wants_json() {
         let made = json!({"cluster_id": cluster_id, "configs": configs, "settings": settings});
         context.console.json(&made)?;
@@ -494,11 +412,8 @@ fn rebuild(context: &mut Context<'_>, args: &InitArgs) -> Result<(), Failure> {
 
 fn find(dir: &Path) -> Result<ClusterFolder, Failure> {
     ClusterFolder::find(dir).ok_or_else(|| {
-        Failure::say(
-            Exit::NotFound,
-            format_args!("there is no cluster in {}", dir.display()),
-        )
-        .advise("pass the cluster's folder with --dir, or create a cluster with `aegis init`")
+        Failure::say(Exit::NotFound, format_args!("there is no cluster in {}", dir.display()))
+            .advise("pass the cluster's folder with --dir, or create a cluster with `aegis init`")
     })
 }
 
@@ -522,9 +437,7 @@ pub(crate) fn plan(size: Size, hosts: &[String], port: u16) -> Result<Vec<NodePl
     if given != 1 && given != nodes {
         return Err(Failure::say(
             Exit::Usage,
-            format_args!(
-                "there are {nodes} nodes and {given} hosts; give one --host, or one for each node"
-            ),
+            format_args!("there are {nodes} nodes and {given} hosts; give one --host, or one for each node"),
         ));
     }
     let mut plan: Vec<NodePlan> = Vec::new();
@@ -532,10 +445,7 @@ pub(crate) fn plan(size: Size, hosts: &[String], port: u16) -> Result<Vec<NodePl
         let before = plan.iter().filter(|node| node.host == *host).count();
         let number = u64::try_from(before).unwrap_or(u64::MAX).saturating_add(1);
         let ports = Ports::of(port, number).ok_or_else(|| no_ports(port))?;
-        plan.push(NodePlan {
-            job: NodeJob::of_founder(id, size.voters),
-            ..NodePlan::new(id, host, ports)
-        });
+        plan.push(NodePlan { job: NodeJob::of_founder(id, size.voters), ..NodePlan::new(id, host, ports) });
     }
 
     Ok(plan)
@@ -548,10 +458,7 @@ pub(crate) fn first_port<'a>(addresses: impl Iterator<Item = &'a String>) -> u16
 }
 
 fn no_ports(base: u16) -> Failure {
-    Failure::say(
-        Exit::Usage,
-        format_args!("there are not enough ports above {base}; choose a lower --port"),
-    )
+    Failure::say(Exit::Usage, format_args!("there are not enough ports above {base}; choose a lower --port"))
 }
 
 #[cfg(test)]
@@ -559,18 +466,12 @@ mod tests {
     use super::*;
 
     const fn voters(voters: u64) -> Size {
-        Size {
-            voters,
-            witnesses: 0,
-        }
+        Size { voters, witnesses: 0 }
     }
 
     #[test]
     fn the_default_number_of_witnesses_depends_on_the_voters() {
-        let size = Size {
-            voters: 3,
-            witnesses: 1,
-        };
+        let size = Size { voters: 3, witnesses: 1 };
         let plan = plan(size, &hosts(&["a", "a", "a", "b"]), 8003).unwrap();
         let witnesses: Vec<_> = plan.iter().map(|node| node.is_witness()).collect();
         assert_eq!(witnesses, [false, false, false, true]);
@@ -590,10 +491,7 @@ mod tests {
             "A committee of 4 tolerates 1 dishonest member (n = 4, f = 1): a certificate needs 3 signatures."
         );
         assert!(told(1).contains("needs 1 signature;"));
-        assert!(
-            told(7)
-                .contains("tolerates 2 dishonest members (n = 7, f = 2): a certificate needs 5 ")
-        );
+        assert!(told(7).contains("tolerates 2 dishonest members (n = 7, f = 2): a certificate needs 5 "));
     }
 
     fn hosts(hosts: &[&str]) -> Vec<String> {
@@ -603,14 +501,8 @@ mod tests {
     #[test]
     fn nodes_on_one_host_get_different_ports() {
         let plan = plan(voters(3), &hosts(&["127.0.0.1"]), 8003).unwrap();
-        let ports: Vec<_> = plan
-            .iter()
-            .map(|node| (node.ports.api, node.ports.peers, node.ports.events))
-            .collect();
-        assert_eq!(
-            ports,
-            [(8003, 8004, 8006), (8013, 8014, 8016), (8023, 8024, 8026)]
-        );
+        let ports: Vec<_> = plan.iter().map(|node| (node.ports.api, node.ports.peers, node.ports.events)).collect();
+        assert_eq!(ports, [(8003, 8004, 8006), (8013, 8014, 8016), (8023, 8024, 8026)]);
     }
 
     #[test]
@@ -626,10 +518,7 @@ mod tests {
             let refused = plan(voters(3), &hosts, port).unwrap_err();
             assert_eq!(refused.exit(), Exit::Usage);
         }
-        let size = Size {
-            voters: 31,
-            witnesses: 1,
-        };
+        let size = Size { voters: 31, witnesses: 1 };
         let refused = plan(size, &hosts(&["a"]), 8003).unwrap_err();
         assert_eq!(refused.exit(), Exit::Usage);
     }

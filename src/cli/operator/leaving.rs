@@ -3,9 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use aegis_answers::erasures::BallotRetention;
-use aegis_answers::export::{
-    CERTIFICATE, DECISIONS, ELECTORS, VOTES, of_closing, of_proposal, proof_name,
-};
+use aegis_answers::export::{CERTIFICATE, DECISIONS, ELECTORS, VOTES, of_closing, of_proposal, proof_name};
 use aegis_answers::proposals::ProposalQuery;
 use aegis_answers::results::{self, Decision};
 use aegis_answers::votes::VoteEntry;
@@ -41,65 +39,38 @@ pub(super) async fn record_export(
         true => trust.first_certified_closing(),
         false => u64::MAX,
     };
-    let verified = verify_silently(
-        &mut context.console,
-        folder,
-        trust.genesis,
-        &args.accept_founding,
-    )?;
+    let verified = verify_silently(&mut context.console, folder, trust.genesis, &args.accept_founding)?;
     if folder.head()?.space_id != trust.space {
-        return Err(Failure::say(
-            Exit::Failed,
-            format_args!("{} has the export of another space", args.dir.display()),
-        ));
+        return Err(Failure::say(Exit::Failed, format_args!("{} has the export of another space", args.dir.display())));
     }
-    let mut listed = space
-        .read_all(&results::DECISIONS.target().largest_pages())
-        .await?;
+    let mut listed = space.read_all(&results::DECISIONS.target().largest_pages()).await?;
     listed.sort_by_key(|decision| decision.ordinal);
     let retention = ballot_retention(&space, trust.space.as_ref()).await?;
     let recorded = retention.and_then(|rule| rule.export);
     let mut after = recorded.map_or(0, |export| export.last_closing);
-    let (digest, coverage) = (
-        verified.digest,
-        Coverage::read(folder, &verified, certified_from)?,
-    );
-    let covered = listed
-        .iter()
-        .take_while(|it| coverage.includes(it, after))
-        .count();
+    let (digest, coverage) = (verified.digest, Coverage::read(folder, &verified, certified_from)?);
+    let covered = listed.iter().take_while(|it| coverage.includes(it, after)).count();
     // An older folder must not replace the recorded export.
-    let lacking = listed
-        .get(covered)
-        .filter(|it| covered == 0 || it.ordinal <= after);
+    let lacking = listed.get(covered).filter(|it| covered == 0 || it.ordinal <= after);
     if listed.is_empty() || lacking.is_some() {
         let what = match lacking {
-            Some(lacking) => format!(
-                "the export lacks the ballots or electors of {}",
-                lacking.proposal_id
-            ),
+            Some(lacking) => format!("the export lacks the ballots or electors of {}", lacking.proposal_id),
             None => "the space has no decision yet".to_owned(),
         };
-        return Err(Failure::say(Exit::Failed, what)
-            .advise("run `aegis space export` again after the next decision"));
+        return Err(Failure::say(Exit::Failed, what).advise("run `aegis space export` again after the next decision"));
     }
     let mut added = &listed[listed.partition_point(|it| it.ordinal <= after)..covered];
     confirm_missing_bundles(&mut context.console, &coverage, added)?;
     let answer = loop {
         let (next, rest) = added.split_at(added.len().min(DECISIONS_PER_STATEMENT));
         let last = next.last().unwrap_or(&listed[covered - 1]).ordinal;
-        let roots = next
-            .iter()
-            .map(|it| Ok((Ordinal(it.ordinal), coverage.ballots_root(it)?)));
-        let number =
-            |ordinal: u64| u32::try_from(ordinal).map_err(Failure::context("the last closing"));
+        let roots = next.iter().map(|it| Ok((Ordinal(it.ordinal), coverage.ballots_root(it)?)));
+        let number = |ordinal: u64| u32::try_from(ordinal).map_err(Failure::context("the last closing"));
         let act = RecordExport {
             space: args.name.clone(),
             digest,
             last_closing: number(last)?,
-            ballots_root: Some(RecordExport::root(
-                roots.collect::<Result<Vec<_>, Failure>>()?,
-            )),
+            ballots_root: Some(RecordExport::root(roots.collect::<Result<Vec<_>, Failure>>()?)),
             after_closing: Some(number(after)?),
         };
         let answer = give(context, client, by, act.into()).await?;
@@ -117,14 +88,8 @@ pub(super) async fn record_export(
 }
 
 /// Only the node says that a bundle is gone, and nobody can recount its decision once the electors are deleted.
-fn confirm_missing_bundles(
-    console: &mut Console,
-    coverage: &Coverage<'_>,
-    added: &[Decision],
-) -> Result<(), Failure> {
-    let missing = added
-        .iter()
-        .filter(|it| it.certified && !coverage.bundled.contains_key(&round_of(it)));
+fn confirm_missing_bundles(console: &mut Console, coverage: &Coverage<'_>, added: &[Decision]) -> Result<(), Failure> {
+    let missing = added.iter().filter(|it| it.certified && !coverage.bundled.contains_key(&round_of(it)));
     let Some(missing) = shown(missing.map(|it| it.proposal_id.to_string())) else {
         return Ok(());
     };
@@ -164,22 +129,13 @@ struct Coverage<'f> {
 }
 
 impl<'f> Coverage<'f> {
-    fn read(
-        folder: ExportFolder<'f>,
-        verified: &VerifiedExport,
-        certified_from: u64,
-    ) -> Result<Self, Failure> {
+    fn read(folder: ExportFolder<'f>, verified: &VerifiedExport, certified_from: u64) -> Result<Self, Failure> {
         let exported = folder.listed::<Decision>(DECISIONS)?;
         let bundled = exported.iter().filter_map(|it| {
-            let root =
-                verified
-                    .ballots_roots
-                    .get(&of_closing(*it.proposal_id, it.ordinal, it.index))?;
+            let root = verified.ballots_roots.get(&of_closing(*it.proposal_id, it.ordinal, it.index))?;
             Some((round_of(it), *root))
         });
-        let certified = exported
-            .iter()
-            .filter(|it| folder.has(&proof_name(it, CERTIFICATE)));
+        let certified = exported.iter().filter(|it| folder.has(&proof_name(it, CERTIFICATE)));
         Ok(Self {
             folder,
             closings: exported.iter().map(|it| (it.ordinal, it.index)).collect(),
@@ -199,8 +155,7 @@ impl<'f> Coverage<'f> {
         };
         let has = |name| self.folder.has(&of_proposal(*decision.proposal_id, name));
         // A proposal without ballots may never have had electors.
-        let has_ballots =
-            is_bundled || (has(VOTES) && (has(ELECTORS) || decision.votes.total == 0));
+        let has_ballots = is_bundled || (has(VOTES) && (has(ELECTORS) || decision.votes.total == 0));
         is_final
             && self.closings.contains(&(decision.ordinal, decision.index))
             && (has_ballots || decision.ordinal <= recorded)
@@ -214,9 +169,7 @@ impl<'f> Coverage<'f> {
         if let Some(root) = self.bundled.get(&round_of(decision)) {
             return Ok(Some(*root));
         }
-        let votes = self
-            .folder
-            .listed::<VoteEntry>(&of_proposal(*decision.proposal_id, VOTES))?;
+        let votes = self.folder.listed::<VoteEntry>(&of_proposal(*decision.proposal_id, VOTES))?;
         let of_round = votes.iter().filter(|vote| vote.round == decision.round);
         Ok(Some(merkle::root(of_round.map(|vote| &vote.signature))))
     }
@@ -228,33 +181,23 @@ fn round_of(decision: &Decision) -> (ProposalNo, u32) {
 
 /// Says how far the recorded export reaches, and which votes can still add to the space.
 async fn missing_copies(space: &Client, id: &SpaceId) -> Result<Vec<String>, Failure> {
-    let decisions = space
-        .read_all(&results::DECISIONS.target().largest_pages())
-        .await?;
-    let recorded = ballot_retention(space, Some(id))
-        .await?
-        .and_then(|rule| rule.export);
+    let decisions = space.read_all(&results::DECISIONS.target().largest_pages()).await?;
+    let recorded = ballot_retention(space, Some(id)).await?.and_then(|rule| rule.export);
     let total = decisions.len();
     let reach = match recorded {
-        None => format!(
-            "no export of the space is recorded, so its decisions ({total}) may have no copy"
-        ),
+        None => format!("no export of the space is recorded, so its decisions ({total}) may have no copy"),
         Some(export) => format!(
             "the export that was recorded on {} has the first {} of {total} decisions",
             local(export.recorded_at.timestamp()),
-            decisions
-                .iter()
-                .filter(|it| it.ordinal <= export.last_closing)
-                .count()
+            decisions.iter().filter(|it| it.ordinal <= export.last_closing).count()
         ),
     };
-    let voting = ProposalQuery {
-        status: Some("voting"),
-        ..ProposalQuery::default()
-    };
+    let voting = ProposalQuery { status: Some("voting"), ..ProposalQuery::default() };
     let open = space.all_proposals(&voting).await?;
     let open = shown(open.iter().map(|it| it.proposal_id.to_string()));
-    let open = open.map(|open| format!("members can still vote on {open}; export again after the end of voting, and before the deletion"));
+    let open = open.map(|open| {
+        format!("members can still vote on {open}; export again after the end of voting, and before the deletion")
+    });
     Ok([reach].into_iter().chain(open).collect())
 }
 
@@ -277,21 +220,10 @@ pub(super) async fn delete(
         go_on(&mut context.console, &doubt)?;
     }
     let token_file = context.global.token_file.as_deref();
-    let answer = by
-        .keys(token_file)
-        .act(
-            client,
-            DeleteSpace {
-                space: name.clone(),
-            }
-            .into(),
-        )
-        .await?;
+    let answer = by.keys(token_file).act(client, DeleteSpace { space: name.clone() }.into()).await?;
     let ActReceipt::ErasureOrdered(ordered) = &answer.value else {
-        return Err(
-            Failure::say(Exit::Failed, "the node has not named the order")
-                .advise("`aegis erasure list` lists all orders"),
-        );
+        return Err(Failure::say(Exit::Failed, "the node has not named the order")
+            .advise("`aegis erasure list` lists all orders"));
     };
     let (id, due) = (ordered.erasure_id, local(ordered.due_at.timestamp()));
     let words = format_args!(

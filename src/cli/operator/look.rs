@@ -53,11 +53,7 @@ enum LookPart {
 
 impl LookArgs {
     /// Returns the new value of a part, or `None` if it stays as it is.
-    fn changed<T: Clone>(
-        &self,
-        part: LookPart,
-        given: Option<&T>,
-    ) -> Result<Option<Option<T>>, Failure> {
+    fn changed<T: Clone>(&self, part: LookPart, given: Option<&T>) -> Result<Option<Option<T>>, Failure> {
         let is_removed = self.remove.contains(&part);
         if is_removed && given.is_some() {
             let why = "--remove names a part that another option sets; leave one of them out";
@@ -84,11 +80,7 @@ impl LookArgs {
     }
 }
 
-pub(crate) async fn run(
-    context: &mut Context<'_>,
-    client: &Client,
-    args: &LookArgs,
-) -> Result<(), Failure> {
+pub(crate) async fn run(context: &mut Context<'_>, client: &Client, args: &LookArgs) -> Result<(), Failure> {
     let mut acts = Vec::from_iter(args.set_look(client).await?.map(Act::from));
     if let Some(path) = args.changed(LookPart::Logo, args.logo.as_ref())? {
         let file = path.as_deref().map(read_logo).transpose()?;
@@ -111,14 +103,10 @@ pub(crate) async fn run(
         last = Some(give(context, client, &args.by, act).await?);
     }
     if let Some(answer) = last {
-        return context
-            .console
-            .show_answer(&answer, format_args!("Changed the look of {}.", args.name));
+        return context.console.show_answer(&answer, format_args!("Changed the look of {}.", args.name));
     }
     let looks = client.looks(&args.name).await?;
-    context
-        .console
-        .show_answer(&looks.raw, render(looks.value.into_own()))
+    context.console.show_answer(&looks.raw, render(looks.value.into_own()))
 }
 
 /// Reads the file of a logo, and refuses it before any part of the look has changed.
@@ -133,9 +121,7 @@ fn read_logo(path: &Path) -> Result<Vec<u8>, Failure> {
 }
 
 fn render(look: Look) -> String {
-    let logo = look
-        .logo
-        .map(|logo| format!("{} × {} pixels", logo.width, logo.height));
+    let logo = look.logo.map(|logo| format!("{} × {} pixels", logo.width, logo.height));
     let parts = [
         ("title", look.title),
         ("colour", look.colour.map(|colour| colour.to_string())),
@@ -143,7 +129,6 @@ fn render(look: Look) -> String {
         ("logo", logo),
         ("host name", look.host_name),
     ];
-    let lines =
-        parts.map(|(name, value)| format!("{name:<11}{}", plain(value.as_deref().unwrap_or("-"))));
+    let lines = parts.map(|(name, value)| format!("{name:<11}{}", plain(value.as_deref().unwrap_or("-"))));
     lines.join("\n")
 }

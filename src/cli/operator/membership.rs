@@ -45,11 +45,7 @@ impl MembershipChange {
         }
     }
 
-    pub(crate) async fn send(
-        self,
-        client: &Client,
-        force: bool,
-    ) -> Result<NodeAnswer, ClientError> {
+    pub(crate) async fn send(self, client: &Client, force: bool) -> Result<NodeAnswer, ClientError> {
         match self {
             Self::Promote(id) => Ok(client.promote_member(id, force).await?.raw),
             Self::Remove(id) => client.remove_member(id, force).await,
@@ -68,9 +64,7 @@ impl MembershipChange {
         }
         let answer = match self.send(client, consent.force).await {
             Err(ClientError::Refused(problem)) if problem.code == QUORUM_RISK => {
-                context
-                    .console
-                    .note(format_args!("warning: {}", plain(&problem.detail)));
+                context.console.note(format_args!("warning: {}", plain(&problem.detail)));
                 if !context.console.confirm_despite_yes("Continue anyway?")? {
                     return Err(Failure::not_confirmed("--force"));
                 }

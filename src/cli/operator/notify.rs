@@ -5,8 +5,7 @@ use std::path::PathBuf;
 use aegis_client::Client;
 use aegis_ledger::{EventPosition, Name};
 use aegis_notify::{
-    Notifier, NotifyConfig, NotifyError, NotifyingCluster, WebhookStatus, WebhookSubscription,
-    try_receivers,
+    Notifier, NotifyConfig, NotifyError, NotifyingCluster, WebhookStatus, WebhookSubscription, try_receivers,
 };
 use clap::{Args, Subcommand};
 use serde_json::{Value, json};
@@ -53,9 +52,7 @@ impl From<NotifyError> for Failure {
     fn from(error: NotifyError) -> Self {
         match error {
             NotifyError::Client(error) => error.into(),
-            NotifyError::Config { .. } | NotifyError::MailServer(_) => {
-                Self::new(Exit::Negative, error)
-            }
+            NotifyError::Config { .. } | NotifyError::MailServer(_) => Self::new(Exit::Negative, error),
             NotifyError::NoEvent(_) => Self::new(Exit::NotFound, error),
             NotifyError::UnknownWebhook { ref known, .. } => {
                 let names: Vec<_> = known.iter().map(Name::as_str).collect();
@@ -74,11 +71,7 @@ pub(crate) async fn run(context: &mut Context<'_>, command: &NotifyCommand) -> R
         }
         NotifyCommand::Status(args) => status(context, &NotifyConfig::read(&args.config)?),
         NotifyCommand::Test(args) => test(context, &NotifyConfig::read(&args.config)?).await,
-        NotifyCommand::Resend {
-            webhook,
-            event,
-            file,
-        } => {
+        NotifyCommand::Resend { webhook, event, file } => {
             let config = NotifyConfig::read(&file.config)?;
             let subscription = WebhookSubscription::named(&config, webhook)?;
             resend(context, &subscription, *event).await
@@ -86,11 +79,7 @@ pub(crate) async fn run(context: &mut Context<'_>, command: &NotifyCommand) -> R
     }
 }
 
-async fn serve(
-    context: &mut Context<'_>,
-    config: &NotifyConfig,
-    supervision: &SupervisionArgs,
-) -> Result<(), Failure> {
+async fn serve(context: &mut Context<'_>, config: &NotifyConfig, supervision: &SupervisionArgs) -> Result<(), Failure> {
     let notifier = Notifier::open(config)?;
     let client = context.client()?;
     let mut supervision = supervision.begin(context, "notifier", &client).await?;
@@ -108,9 +97,7 @@ async fn serve(
     };
     context.console.show(
         &json!({"webhooks": webhooks, "approvers": approvers, "voters": voters}),
-        format_args!(
-            "notifying webhooks: {webhooks}, approvers: {approvers}, voters: {voters}{members}"
-        ),
+        format_args!("notifying webhooks: {webhooks}, approvers: {approvers}, voters: {voters}{members}"),
     )?;
     loop {
         tokio::select! {
@@ -185,21 +172,15 @@ async fn test(context: &mut Context<'_>, config: &NotifyConfig) -> Result<(), Fa
         let accepted = if one.is_accepted { "yes" } else { "no" };
         table.row(&[&one.receiver, &accepted, &one.answer]);
     }
-    let receivers = answers.iter().map(
-        |one| json!({"receiver": one.receiver, "taken": one.is_accepted, "answer": one.answer}),
-    );
+    let receivers =
+        answers.iter().map(|one| json!({"receiver": one.receiver, "taken": one.is_accepted, "answer": one.answer}));
     let receivers: Vec<_> = receivers.collect();
-    context
-        .console
-        .show(&json!({"receivers": receivers}), table)?;
+    context.console.show(&json!({"receivers": receivers}), table)?;
     match answers.iter().filter(|one| !one.is_accepted).count() {
         0 => Ok(()),
         failed => Err(Failure::say(
             Exit::Negative,
-            format_args!(
-                "{failed} of {} receivers did not accept the message",
-                answers.len()
-            ),
+            format_args!("{failed} of {} receivers did not accept the message", answers.len()),
         )),
     }
 }
@@ -212,11 +193,7 @@ async fn resend(
     let client = context.client()?;
     let places = match place {
         Some(place) => vec![place],
-        None => subscription
-            .refused()?
-            .into_iter()
-            .map(|(at, _)| at)
-            .collect(),
+        None => subscription.refused()?.into_iter().map(|(at, _)| at).collect(),
     };
     if places.is_empty() {
         context.console.note("the webhook has refused no events");

@@ -45,12 +45,7 @@ impl OldNodes {
         let (backups, configs): (Vec<_>, Vec<_>) = files.iter().partition(is_of_backup);
         old.add_configs(configs, cluster)?;
         for file in backups {
-            let missing = || {
-                Failure::say(
-                    Exit::NotFound,
-                    format_args!("there is no {}", file.display()),
-                )
-            };
+            let missing = || Failure::say(Exit::NotFound, format_args!("there is no {}", file.display()));
             old.add_cluster(&of_cluster(file, cluster)?.ok_or_else(missing)?);
         }
         Ok(old)
@@ -65,8 +60,7 @@ impl OldNodes {
         for file in files {
             let config = Config::load_file(file.as_ref()).map_err(Failure::failed)?;
             // The file may have been copied without its genesis document.
-            if fs::read(&config.cluster.genesis).is_ok_and(|genesis| Digest::of(genesis) != cluster)
-            {
+            if fs::read(&config.cluster.genesis).is_ok_and(|genesis| Digest::of(genesis) != cluster) {
                 let what = format_args!("{} belongs to another cluster", file.as_ref().display());
                 return Err(Failure::say(Exit::Negative, what));
             }
@@ -85,11 +79,7 @@ impl OldNodes {
 
     pub(crate) fn add_cluster(&mut self, cluster: &ClusterSettings) {
         for member in &cluster.members {
-            self.add_facts(
-                member.id.0,
-                NodeJob::without_vote(member),
-                member.zone.clone(),
-            );
+            self.add_facts(member.id.0, NodeJob::without_vote(member), member.zone.clone());
         }
         self.add_settings(cluster, "");
     }
@@ -104,12 +94,7 @@ impl OldNodes {
     }
 
     /// Adds the settings beside a later snapshot. The cluster may have been closed in the meantime.
-    pub(crate) fn add_later(
-        &mut self,
-        snapshot: &Path,
-        name: &str,
-        cluster: Digest,
-    ) -> Result<(), Failure> {
+    pub(crate) fn add_later(&mut self, snapshot: &Path, name: &str, cluster: Digest) -> Result<(), Failure> {
         if let Some(later) = of_cluster(&settings_file(snapshot), cluster)? {
             self.add_settings(&later, &format!(" in {name}"));
         }
@@ -117,11 +102,7 @@ impl OldNodes {
     }
 
     /// Adds the newest settings in a folder of backups. They can be read even if their snapshot is encrypted.
-    pub(crate) fn add_newest_in(
-        &mut self,
-        folder: &Path,
-        snapshot: &SnapshotSummary,
-    ) -> Result<(), Failure> {
+    pub(crate) fn add_newest_in(&mut self, folder: &Path, snapshot: &SnapshotSummary) -> Result<(), Failure> {
         let newest = self.newest_in(folder, snapshot.cluster_id)?;
         if let Some((path, later)) = newest.filter(|(_, later)| later.index > snapshot.index) {
             self.add_settings(&later, &format!(" in {}", path.display()));
@@ -131,11 +112,7 @@ impl OldNodes {
 
     /// Adds what the operator's folder knows about the nodes at these addresses. A node that has restarted does not know
     /// the job and the zone of a silent member.
-    pub(crate) fn add_register(
-        &mut self,
-        register: &Register,
-        is_same: impl Fn(u64, &str) -> bool,
-    ) {
+    pub(crate) fn add_register(&mut self, register: &Register, is_same: impl Fn(u64, &str) -> bool) {
         for (id, node) in &register.nodes {
             if is_same(*id, &node.api_address) {
                 self.add_facts(*id, node.job_without_vote, node.zone.clone());
@@ -149,33 +126,17 @@ impl OldNodes {
         trusted.is_some_and(|(_, trusted)| authorities.iter().any(|it| !trusted.contains(it)))
     }
 
-    fn newest_in(
-        &mut self,
-        folder: &Path,
-        cluster: Digest,
-    ) -> Result<Option<(PathBuf, ClusterSettings)>, Failure> {
-        let paths = fs::read_dir(folder)
-            .and_then(|entries| entries.map(|entry| Ok(entry?.path())).collect());
-        let paths: Vec<PathBuf> = paths.map_err(Failure::context(format!(
-            "cannot list {}",
-            folder.display()
-        )))?;
+    fn newest_in(&mut self, folder: &Path, cluster: Digest) -> Result<Option<(PathBuf, ClusterSettings)>, Failure> {
+        let paths = fs::read_dir(folder).and_then(|entries| entries.map(|entry| Ok(entry?.path())).collect());
+        let paths: Vec<PathBuf> = paths.map_err(Failure::context(format!("cannot list {}", folder.display())))?;
         let mut found = Vec::new();
-        for path in paths
-            .into_iter()
-            .filter(|path| path.to_string_lossy().ends_with(SETTINGS_ENDING))
-        {
+        for path in paths.into_iter().filter(|path| path.to_string_lossy().ends_with(SETTINGS_ENDING)) {
             match ClusterSettings::read(&path) {
-                Ok(settings) => found.extend(
-                    settings
-                        .filter(|it| it.cluster_id == cluster)
-                        .map(|it| (path, it)),
-                ),
+                Ok(settings) => found.extend(settings.filter(|it| it.cluster_id == cluster).map(|it| (path, it))),
                 // The file may be one of another program or another user, so it must not stop a restore.
-                Err(_) => self.warnings.push(format!(
-                    "{} cannot be read, and may have stricter settings.",
-                    path.display()
-                )),
+                Err(_) => {
+                    self.warnings.push(format!("{} cannot be read, and may have stricter settings.", path.display()))
+                }
             }
         }
         Ok(found.into_iter().max_by_key(|(_, settings)| settings.index))
@@ -183,10 +144,7 @@ impl OldNodes {
 
     /// `origin` follows the name of each node in messages.
     fn add_settings(&mut self, cluster: &ClusterSettings, origin: &str) {
-        let is_newer = self
-            .authorities
-            .as_ref()
-            .is_none_or(|(index, _)| *index < cluster.index);
+        let is_newer = self.authorities.as_ref().is_none_or(|(index, _)| *index < cluster.index);
         if let Some(trusted) = cluster.authorities().filter(|_| is_newer) {
             self.authorities = Some((cluster.index, trusted));
         }
@@ -200,9 +158,7 @@ impl OldNodes {
     fn add_facts(&mut self, node: u64, job: Option<NodeJob>, zone: Option<String>) {
         let facts = self.facts.entry(node).or_default();
         // A node also looks like a read replica if nothing is known about it.
-        let known = facts
-            .job_without_vote
-            .filter(|it| *it != NodeJob::ReadReplica);
+        let known = facts.job_without_vote.filter(|it| *it != NodeJob::ReadReplica);
         facts.job_without_vote = known.or(job).or(facts.job_without_vote);
         facts.zone = facts.zone.take().or(zone);
     }
@@ -212,11 +168,7 @@ fn of_cluster(file: &Path, cluster: Digest) -> Result<Option<ClusterSettings>, F
     match ClusterSettings::read(file)? {
         Some(found) if found.cluster_id != cluster => Err(Failure::say(
             Exit::Negative,
-            format_args!(
-                "{} has the settings of cluster {}, not of {cluster}",
-                file.display(),
-                found.cluster_id
-            ),
+            format_args!("{} has the settings of cluster {}, not of {cluster}", file.display(), found.cluster_id),
         )),
         found => Ok(found),
     }

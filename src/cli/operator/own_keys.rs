@@ -37,25 +37,16 @@ pub(crate) struct OwnKeysArgs {
 
 impl OwnKeysArgs {
     /// Adds the further names and the keys to new nodes.
-    pub(super) fn complete(
-        &self,
-        context: &mut Context<'_>,
-        nodes: &mut [NodePlan],
-    ) -> Result<(), Failure> {
+    pub(super) fn complete(&self, context: &mut Context<'_>, nodes: &mut [NodePlan]) -> Result<(), Failure> {
         check_one_for_each(nodes, self.node_keys.len(), "files of keys", "--node-keys")?;
         let mut known = BTreeSet::new();
         for (at, node) in nodes.iter_mut().enumerate() {
             node.names.clone_from(&self.names);
             node.own_keys = self.read(context, at, &node.host, None)?;
             node.own_seat_key = node.own_keys.as_ref().map(|keys| keys.seat_key);
-            if node
-                .own_keys
-                .as_ref()
-                .is_some_and(|keys| !known.insert(*keys.seat_key.public_key()))
-            {
+            if node.own_keys.as_ref().is_some_and(|keys| !known.insert(*keys.seat_key.public_key())) {
                 let what = format_args!("node {} has the keys of another node", node.id);
-                return Err(Failure::say(Exit::Usage, what)
-                    .advise("give each node a --host and a folder of its own"));
+                return Err(Failure::say(Exit::Usage, what).advise("give each node a --host and a folder of its own"));
             }
         }
         Ok(())
@@ -75,33 +66,21 @@ impl OwnKeysArgs {
                 remote.wait_for(context, || remote.ask("keys"))?
             }
             (None, Some(file)) => {
-                let text = fs::read(file)
-                    .map_err(Failure::context(format!("cannot read {}", file.display())))?;
+                let text = fs::read(file).map_err(Failure::context(format!("cannot read {}", file.display())))?;
                 parse(&text, host)?
             }
             (None, None) => return Ok(None),
         };
         match keys.member == member {
             true => Ok(Some(keys)),
-            false => Err(Failure::say(
-                Exit::Negative,
-                format_args!("{host} {}; nothing was changed", state(&keys)),
-            )),
+            false => Err(Failure::say(Exit::Negative, format_args!("{host} {}; nothing was changed", state(&keys)))),
         }
     }
 
     /// Delivers the folders of new nodes. A failure does not keep the others from theirs.
-    pub(super) fn deliver_all(
-        &self,
-        folder: &ClusterFolder,
-        nodes: &[NodePlan],
-    ) -> Result<(), Failure> {
-        let failures = nodes
-            .iter()
-            .filter_map(|node| self.deliver(&folder.node(node.id), &node.host).err());
-        failures
-            .reduce(|all, next| all.noting(&next.to_string()))
-            .map_or(Ok(()), Err)
+    pub(super) fn deliver_all(&self, folder: &ClusterFolder, nodes: &[NodePlan]) -> Result<(), Failure> {
+        let failures = nodes.iter().filter_map(|node| self.deliver(&folder.node(node.id), &node.host).err());
+        failures.reduce(|all, next| all.noting(&next.to_string())).map_or(Ok(()), Err)
     }
 
     /// With `--through`, moves a folder to its node.
@@ -110,18 +89,11 @@ impl OwnKeysArgs {
             return Ok(());
         };
         let remote = RemoteFolder::new(through, host)?;
-        remote
-            .send::<IgnoredAny>("take", dir, &mut drop)
-            .map_err(|failure| {
-                let again = format!(
-                    "tar -C {} -c . | {}",
-                    quoted(&dir.to_string_lossy()),
-                    remote.line("take")
-                );
-                failure.noting(&format!("deliver them with: {again}"))
-            })?;
-        fs::remove_dir_all(dir)
-            .map_err(Failure::context(format!("cannot remove {}", dir.display())))
+        remote.send::<IgnoredAny>("take", dir, &mut drop).map_err(|failure| {
+            let again = format!("tar -C {} -c . | {}", quoted(&dir.to_string_lossy()), remote.line("take"));
+            failure.noting(&format!("deliver them with: {again}"))
+        })?;
+        fs::remove_dir_all(dir).map_err(Failure::context(format!("cannot remove {}", dir.display())))
     }
 }
 

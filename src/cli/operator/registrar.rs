@@ -31,19 +31,12 @@ pub(crate) async fn register_trial_agents(
         let name = format!("demo-{number}");
         let id: AgentId = name.parse().expect("it is plain ASCII and short");
         let key_file = folder.join(format!("{name}.pem"));
-        let agent = NewAgent {
-            id: id.clone(),
-            name: format!("Demo agent {number}"),
-            agent_type: AgentType::Llm,
-            weight: 1,
-        };
+        let agent =
+            NewAgent { id: id.clone(), name: format!("Demo agent {number}"), agent_type: AgentType::Llm, weight: 1 };
         agents.push((agent, key_at(&key_file)?));
         guests.push(TrialAgent { id, key_file });
     }
-    let agents: Vec<_> = agents
-        .iter()
-        .map(|(agent, key)| (agent.clone(), key))
-        .collect();
+    let agents: Vec<_> = agents.iter().map(|(agent, key)| (agent.clone(), key)).collect();
     registrar.register(&agents).await?;
     Ok(guests)
 }
@@ -52,17 +45,9 @@ pub(crate) async fn register_trial_agents(
 const NEWCOMER: &str = "demo-voter";
 
 /// Registers the person who will vote in a browser. The first key only signs the key that the browser adds.
-pub(crate) async fn register_newcomer(
-    registrar: &Registrar<'_>,
-    key_file: &Path,
-) -> Result<AgentId, Failure> {
+pub(crate) async fn register_newcomer(registrar: &Registrar<'_>, key_file: &Path) -> Result<AgentId, Failure> {
     let id: AgentId = NEWCOMER.parse().expect("it is plain ASCII and short");
-    let agent = NewAgent {
-        id: id.clone(),
-        name: "Demo voter".to_owned(),
-        agent_type: AgentType::Human,
-        weight: 1,
-    };
+    let agent = NewAgent { id: id.clone(), name: "Demo voter".to_owned(), agent_type: AgentType::Human, weight: 1 };
     registrar.register(&[(agent, &key_at(key_file)?)]).await?;
     Ok(id)
 }

@@ -20,22 +20,13 @@ pub(super) async fn run(
     id: NodeNumber,
     addresses: &NodeAddresses,
 ) -> Result<(), Failure> {
-    let NodeAddresses {
-        peer_address,
-        api_address,
-    } = addresses;
+    let NodeAddresses { peer_address, api_address } = addresses;
     let statuses = EndpointStatuses::read(client).await?;
     let before = statuses.of_leader();
     // If the leader's own address is wrong, no other node can forward the change to it.
-    let answer = client
-        .preferring(&before.raw.endpoint)
-        .relocate_member(id, addresses)
-        .await?;
+    let answer = client.preferring(&before.raw.endpoint).relocate_member(id, addresses).await?;
     if let Some(member) = before.member(id) {
-        for (old, new) in [
-            (&member.peer_address, peer_address),
-            (&member.api_address, api_address),
-        ] {
+        for (old, new) in [(&member.peer_address, peer_address), (&member.api_address, api_address)] {
             if old != new && !listens(new).await && listens(old).await {
                 context.console.note(format_args!(
                     "warning: node {id} answers at {}, but not at {}. Unless it is about to move, run this command \
@@ -46,9 +37,7 @@ pub(super) async fn run(
             }
         }
     }
-    let host = api_address
-        .rsplit_once(':')
-        .map_or(&**api_address, |(host, _)| host);
+    let host = api_address.rsplit_once(':').map_or(&**api_address, |(host, _)| host);
     let host = host.trim_matches(['[', ']']);
     let words = format!(
         "The other nodes now connect to node {id} at {}.\nIf its certificate does not name {host} yet, \
@@ -59,8 +48,5 @@ pub(super) async fn run(
 }
 
 async fn listens(address: &str) -> bool {
-    matches!(
-        timeout(CONNECT_TIMEOUT, TcpStream::connect(address)).await,
-        Ok(Ok(_))
-    )
+    matches!(timeout(CONNECT_TIMEOUT, TcpStream::connect(address)).await, Ok(Ok(_)))
 }

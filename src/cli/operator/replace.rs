@@ -63,8 +63,7 @@ pub(crate) struct ReplaceArgs {
 
 impl ReplaceArgs {
     fn new_id(&self) -> NodeNumber {
-        self.new
-            .expect("with --through, the new node is created first")
+        self.new.expect("with --through, the new node is created first")
     }
 
     pub(crate) const fn continue_with(&mut self, new: NodeNumber) {
@@ -126,12 +125,7 @@ struct KnownRoles {
 ///
 /// The successor of a witness, a standby or a read replica is not promoted. Such a node is removed last, so that a
 /// later run still knows what it was.
-fn next(
-    members: &[Member],
-    (old, new): (NodeNumber, NodeNumber),
-    seat: &Seat,
-    known: KnownRoles,
-) -> Task {
+fn next(members: &[Member], (old, new): (NodeNumber, NodeNumber), seat: &Seat, known: KnownRoles) -> Task {
     let find = |id| members.iter().find(|member| member.id == id);
     let Some(coming) = find(new) else {
         return Task::Add;
@@ -151,25 +145,16 @@ fn next(
         Some(going) if going.is_silent() && !stays_learner => Task::Remove { is_lost: true },
         _ if !votes && !stays_learner => Task::Promote,
         _ if matches!(seat, Seat::Awaits(..)) => Task::Seat,
-        Some(going) => Task::Remove {
-            is_lost: going.is_silent(),
-        },
+        Some(going) => Task::Remove { is_lost: going.is_silent() },
         None => Task::Done,
     }
 }
 
 /// Replaces a node. Stops when the agents must first vote on the new key of its seat.
-pub(crate) async fn run(
-    context: &mut Context<'_>,
-    client: &Client,
-    args: &ReplaceArgs,
-) -> Result<(), Failure> {
+pub(crate) async fn run(context: &mut Context<'_>, client: &Client, args: &ReplaceArgs) -> Result<(), Failure> {
     let (old, new) = (args.old, args.new_id());
     if old == new {
-        return Err(Failure::say(
-            Exit::Usage,
-            "--with names the same node; a new node needs a number of its own",
-        ));
+        return Err(Failure::say(Exit::Usage, "--with names the same node; a new node needs a number of its own"));
     }
     let mut recorded = recorded_nodes(context)?;
     let status = status_of_leader(context, client).await?;
@@ -184,9 +169,7 @@ pub(crate) async fn run(
     let (mut shown, mut risk) = (None, None::<ClientError>);
     let mut known = KnownRoles {
         old_voted: false,
-        new_is_learner: made
-            .as_ref()
-            .is_some_and(|made| made.job_without_vote.is_some()),
+        new_is_learner: made.as_ref().is_some_and(|made| made.job_without_vote.is_some()),
     };
     let mut unchanged_since = Instant::now();
     loop {
@@ -196,18 +179,13 @@ pub(crate) async fn run(
             Some(key) => seat_of(&seats(client).await?, members, (old, old_key), key),
             None => Seat::None,
         };
-        let votes = |id| {
-            members
-                .iter()
-                .any(|member| member.id == id && member.votes())
-        };
+        let votes = |id| members.iter().any(|member| member.id == id && member.votes());
         known.old_voted |= votes(old);
         let step = next(members, (old, new), &seat, known);
         let is_new = shown.as_ref() != Some(&step);
         // A node can fall silent between reading the members and sending a change. Then another step comes first.
         if let Some(risk) = risk.take().filter(|_| !is_new) {
-            let advice =
-                "to force it, use `aegis cluster promote` and `aegis cluster remove` with --force";
+            let advice = "to force it, use `aegis cluster promote` and `aegis cluster remove` with --force";
             return Err(Failure::from(risk).advise(advice));
         }
         if is_new {
@@ -218,9 +196,7 @@ pub(crate) async fn run(
         }
         match &step {
             Task::Add => {
-                let place = made
-                    .as_ref()
-                    .and_then(|made| Some((made.peer_address.as_ref()?, &made.api_address)));
+                let place = made.as_ref().and_then(|made| Some((made.peer_address.as_ref()?, &made.api_address)));
                 let (peer_address, api_address) = place.ok_or_else(|| unknown_place(new))?;
                 let learner = NewLearner {
                     id: new,
@@ -228,35 +204,24 @@ pub(crate) async fn run(
                     peer_address: peer_address.clone(),
                     api_address: api_address.clone(),
                 };
-                client
-                    .add_learner_as(&learner, recorded_standby(context, new)?)
-                    .await?;
-                context
-                    .console
-                    .note(format_args!("Added node {new} at {}.", plain(peer_address)));
+                client.add_learner_as(&learner, recorded_standby(context, new)?).await?;
+                context.console.note(format_args!("Added node {new} at {}.", plain(peer_address)));
             }
             Task::CatchUp(lag) => {
                 if is_new {
                     let words = match lag {
-                        None => "does not answer yet. Is it running, and is its address right?"
-                            .to_owned(),
+                        None => "does not answer yet. Is it running, and is its address right?".to_owned(),
                         // After a restore, the numbers of log entries begin at a trillion.
-                        Some(lag) if *lag >= status.last_index => {
-                            "has not received any data yet.".to_owned()
-                        }
+                        Some(lag) if *lag >= status.last_index => "has not received any data yet.".to_owned(),
                         Some(lag) => format!("is {lag} log entries behind."),
                     };
                     context.console.note(format_args!("Node {new} {words}"));
                 }
                 tokio::time::sleep(POLL).await;
             }
-            Task::Promote => {
-                risk = change(context, client, MembershipChange::Promote(new), false).await?
-            }
+            Task::Promote => risk = change(context, client, MembershipChange::Promote(new), false).await?,
             // Removing a node that does not answer can only make the quorum easier to reach.
-            Task::Remove { is_lost } => {
-                risk = change(context, client, MembershipChange::Remove(old), *is_lost).await?
-            }
+            Task::Remove { is_lost } => risk = change(context, client, MembershipChange::Remove(old), *is_lost).await?,
             Task::Seat => {
                 let Seat::Awaits(name, key) = seat else {
                     unreachable!("this step is chosen only if a seat needs a new key");
@@ -265,11 +230,9 @@ pub(crate) async fn run(
             }
             Task::Done => {
                 if !votes(new) {
-                    context.console.note(
-                        format_args!(
-                            "Node {new} does not vote. If node {old} was a voter, run `aegis cluster promote {new}`."
-                        ),
-                    );
+                    context.console.note(format_args!(
+                        "Node {new} does not vote. If node {old} was a voter, run `aegis cluster promote {new}`."
+                    ));
                 }
                 let voters = voters(members);
                 if voters != voters_before && voters.is_multiple_of(2) {
@@ -292,11 +255,7 @@ pub(crate) async fn run(
 }
 
 /// Fails if the cluster has never had the old node. It may have been removed by an earlier run.
-fn check_known(
-    status: &ClusterStatus,
-    (old, new): (NodeNumber, NodeNumber),
-    is_recorded: bool,
-) -> Result<(), Failure> {
+fn check_known(status: &ClusterStatus, (old, new): (NodeNumber, NodeNumber), is_recorded: bool) -> Result<(), Failure> {
     let was_member = match &status.removed_members {
         Some(removed) => removed.contains(&old),
         // An older node does not say which nodes were removed.
@@ -324,8 +283,7 @@ async fn change(
     match change.send(client, force).await {
         Ok(_) => context.console.note(change.outcome()),
         Err(ClientError::Refused(problem))
-            if ["lagging", "change_in_progress", "unreachable"]
-                .contains(&problem.code.as_str()) =>
+            if ["lagging", "change_in_progress", "unreachable"].contains(&problem.code.as_str()) =>
         {
             tokio::time::sleep(POLL).await;
         }
@@ -347,72 +305,46 @@ fn recorded_nodes(context: &Context<'_>) -> Result<BTreeMap<u64, RecordedNode>, 
 
 /// Collects the addresses and the seat key of the new node from the arguments and the operator's folder.
 fn new_node(known: Option<RecordedNode>, args: &ReplaceArgs) -> Option<RecordedNode> {
-    let seat_key = args
-        .seat_key
-        .or_else(|| known.as_ref().and_then(|known| known.seat_key));
+    let seat_key = args.seat_key.or_else(|| known.as_ref().and_then(|known| known.seat_key));
     let given = args.api_address.clone().map(|api_address| RecordedNode {
         api_address,
         peer_address: args.peer_address.clone(),
         seat_key,
         ..known.clone().unwrap_or_default()
     });
-    given
-        .or(known)
-        .map(|made| RecordedNode { seat_key, ..made })
+    given.or(known).map(|made| RecordedNode { seat_key, ..made })
 }
 
 /// Returns whether a node was created as a standby, if the operator's folder knows it.
-pub(crate) fn recorded_standby(
-    context: &Context<'_>,
-    node: NodeNumber,
-) -> Result<Option<bool>, Failure> {
-    Ok(recorded_nodes(context)?
-        .get(&node.0)
-        .map(|it| it.job_without_vote == Some(NodeJob::Standby)))
+pub(crate) fn recorded_standby(context: &Context<'_>, node: NodeNumber) -> Result<Option<bool>, Failure> {
+    Ok(recorded_nodes(context)?.get(&node.0).map(|it| it.job_without_vote == Some(NodeJob::Standby)))
 }
 
 fn unknown_place(node: NodeNumber) -> Failure {
-    Failure::say(
-        Exit::Usage,
-        format_args!("the address of node {node} is unknown"),
-    )
-    .advise(
+    Failure::say(Exit::Usage, format_args!("the address of node {node} is unknown")).advise(
         "let AEGIS_TOKEN_FILE name the token in the operator's folder, which has the addresses of nodes \
          that `aegis init --add-node` made; or pass --peer-address and --api-address",
     )
 }
 
 /// Fetches a status with the leader's view of the members. Only the leader knows which nodes answer, and how far behind they are.
-async fn status_of_leader(
-    context: &Context<'_>,
-    client: &Client,
-) -> Result<ClusterStatus, Failure> {
+async fn status_of_leader(context: &Context<'_>, client: &Client) -> Result<ClusterStatus, Failure> {
     let deadline = Instant::now() + Duration::from_secs(context.global.timeout);
     let mut poll = StatusPoll::new(client);
     while Instant::now() < deadline {
         let status = poll.ask().await?;
         // A follower shows the members as its leader sees them, if that answers.
-        let knows_members = status
-            .members
-            .iter()
-            .all(|it| it.state != MemberState::Unknown);
+        let knows_members = status.members.iter().all(|it| it.state != MemberState::Unknown);
         if status.leader.is_some() && knows_members {
             return Ok(status);
         }
         tokio::time::sleep(POLL).await;
     }
-    Err(Failure::say(
-        Exit::Failed,
-        "the cluster has no leader that answers; run this command again when it has one",
-    ))
+    Err(Failure::say(Exit::Failed, "the cluster has no leader that answers; run this command again when it has one"))
 }
 
 /// Whether a new member answers the leader within a few seconds.
-pub(crate) async fn answers_soon(
-    context: &Context<'_>,
-    client: &Client,
-    id: NodeNumber,
-) -> Result<bool, Failure> {
+pub(crate) async fn answers_soon(context: &Context<'_>, client: &Client, id: NodeNumber) -> Result<bool, Failure> {
     let deadline = Instant::now() + ANSWERS_WITHIN;
     while Instant::now() < deadline {
         let status = status_of_leader(context, client).await?;
@@ -433,12 +365,7 @@ async fn seats(client: &Client) -> Result<Vec<SeatStatus>, Failure> {
 
 /// Finds the old node's seat. A seat keeps the name of its first node, so the name counts only if neither the node's own
 /// report nor its key in the operator's folder tells the seat.
-fn seat_of(
-    seats: &[SeatStatus],
-    members: &[Member],
-    (old, old_key): (NodeNumber, Option<Jwk>),
-    new_key: Jwk,
-) -> Seat {
+fn seat_of(seats: &[SeatStatus], members: &[Member], (old, old_key): (NodeNumber, Option<Jwk>), new_key: Jwk) -> Seat {
     if seats.iter().any(|seat| seat.public_key == new_key) {
         return Seat::Moved;
     }
@@ -447,9 +374,7 @@ fn seat_of(
     let is_held = |seat: &&SeatStatus| seat.node == Some(old) || Some(seat.public_key) == old_key;
     let is_named = |seat: &&SeatStatus| seat.name.as_str() == name;
     let seat = seats.iter().find(is_held).or(seats.iter().find(is_named));
-    seat.map_or(Seat::None, |seat| {
-        Seat::Awaits(seat.name.clone(), Box::new(new_key))
-    })
+    seat.map_or(Seat::None, |seat| Seat::Awaits(seat.name.clone(), Box::new(new_key)))
 }
 
 /// Proposes the new key of the seat to the agents, unless such a proposal is open.
@@ -463,12 +388,15 @@ async fn give_seat(
     warn_of_lost_quorum(context, client).await?;
     let id = propose_key_once(client, &args.author, name, key).await?;
     let waiting = json!({"old": args.old, "new": args.new_id(), "replaced": false, "proposal_id": id.to_string()});
-    context.console.show(&waiting, format_args!(
-        "{id} proposes to give the committee seat {name} to node {}. The agents must approve it:\n  \
+    context.console.show(
+        &waiting,
+        format_args!(
+            "{id} proposes to give the committee seat {name} to node {}. The agents must approve it:\n  \
          aegis vote {id} for --agent ID --key FILE\n\
          When it is approved and certified (see `aegis results {id}`), run this command again to finish.",
-        args.new_id()
-    ))
+            args.new_id()
+        ),
+    )
 }
 
 #[cfg(test)]
@@ -478,16 +406,8 @@ mod tests {
     /// A letter for each node: `v` for a voter, `l` for a learner, and a capital one if it does not answer.
     fn members(nodes: &[(u64, char, u64)]) -> Vec<Member> {
         let member = |(id, part, lag): &(u64, char, u64)| {
-            let role = if part.eq_ignore_ascii_case(&'v') {
-                "voter"
-            } else {
-                "learner"
-            };
-            let state = if part.is_uppercase() {
-                "silent"
-            } else {
-                "following"
-            };
+            let role = if part.eq_ignore_ascii_case(&'v') { "voter" } else { "learner" };
+            let state = if part.is_uppercase() { "silent" } else { "following" };
             let member = serde_json::json!({
                 "id": id, "name": format!("node-{id}"), "role": role, "state": state, "lag": lag,
                 "peer_address": "", "api_address": "",
@@ -498,9 +418,7 @@ mod tests {
     }
 
     fn key(seed: u8) -> Jwk {
-        aegis_crypto::SecretKey::from_seed(&[seed; 32])
-            .public()
-            .into()
+        aegis_crypto::SecretKey::from_seed(&[seed; 32]).public().into()
     }
 
     fn awaits(name: &str, seed: u8) -> Seat {
@@ -518,37 +436,21 @@ mod tests {
             // An old node that answers is removed last.
             (&[(2, 'v', 0), (5, 'l', 0)], &awaits, Task::Promote),
             (&[(2, 'v', 0), (5, 'v', 0)], &awaits, Task::Seat),
-            (
-                &[(2, 'v', 0), (5, 'v', 0)],
-                &Seat::Moved,
-                Task::Remove { is_lost: false },
-            ),
+            (&[(2, 'v', 0), (5, 'v', 0)], &Seat::Moved, Task::Remove { is_lost: false }),
             // An old node that does not answer is removed first.
-            (
-                &[(2, 'V', 0), (5, 'l', 0)],
-                &awaits,
-                Task::Remove { is_lost: true },
-            ),
+            (&[(2, 'V', 0), (5, 'l', 0)], &awaits, Task::Remove { is_lost: true }),
             (&[(5, 'l', 0)], &awaits, Task::Promote),
             (&[(5, 'v', 7)], &awaits, Task::Seat),
             (&[(5, 'v', 0)], &Seat::Moved, Task::Done),
             // The successor of a witness stays without a vote, but that of another learner does not.
             (&[(2, 'L', 0), (5, 'l', 0)], &awaits, Task::Seat),
-            (
-                &[(2, 'L', 0), (5, 'l', 0)],
-                &Seat::Moved,
-                Task::Remove { is_lost: true },
-            ),
+            (&[(2, 'L', 0), (5, 'l', 0)], &Seat::Moved, Task::Remove { is_lost: true }),
             (&[(5, 'l', 0)], &Seat::Moved, Task::Done),
             (&[(2, 'l', 0), (5, 'l', 0)], &Seat::None, Task::Promote),
         ] {
             let members = members(&[&rest[..], own].concat());
             let nodes = (NodeNumber(2), NodeNumber(5));
-            assert_eq!(
-                next(&members, nodes, seat, KnownRoles::default()),
-                expected,
-                "{own:?} {seat:?}"
-            );
+            assert_eq!(next(&members, nodes, seat, KnownRoles::default()), expected, "{own:?} {seat:?}");
         }
     }
 
@@ -556,19 +458,13 @@ mod tests {
     fn the_successor_of_a_lost_voter_is_promoted_even_if_its_seat_has_already_moved() {
         let members = members(&[(1, 'v', 0), (3, 'v', 0), (5, 'l', 0)]);
         let nodes = (NodeNumber(2), NodeNumber(5));
-        let known = KnownRoles {
-            old_voted: true,
-            ..KnownRoles::default()
-        };
+        let known = KnownRoles { old_voted: true, ..KnownRoles::default() };
         assert_eq!(next(&members, nodes, &Seat::Moved, known), Task::Promote);
     }
 
     #[test]
     fn a_standby_is_promoted_only_in_place_of_a_voter() {
-        let known = KnownRoles {
-            new_is_learner: true,
-            ..KnownRoles::default()
-        };
+        let known = KnownRoles { new_is_learner: true, ..KnownRoles::default() };
         let rest = [(1, 'v', 0), (3, 'v', 0), (5, 'l', 0)];
         for (own, expected) in [
             (&[(2, 'v', 0)][..], Task::Promote),
@@ -576,15 +472,8 @@ mod tests {
             (&[(2, 'L', 0), (4, 'v', 0)], Task::Remove { is_lost: true }),
             (&[(4, 'v', 0)], Task::Done),
         ] {
-            let (members, nodes) = (
-                members(&[&rest[..], own].concat()),
-                (NodeNumber(2), NodeNumber(5)),
-            );
-            assert_eq!(
-                next(&members, nodes, &Seat::None, known),
-                expected,
-                "{own:?}"
-            );
+            let (members, nodes) = (members(&[&rest[..], own].concat()), (NodeNumber(2), NodeNumber(5)));
+            assert_eq!(next(&members, nodes, &Seat::None, known), expected, "{own:?}");
         }
     }
 
@@ -598,9 +487,7 @@ mod tests {
             committed: None,
             node: node.map(NodeNumber),
         };
-        let find = |node, old, old_key, new_key| {
-            seat_of(&[seat(node)], &[], (NodeNumber(old), old_key), key(new_key))
-        };
+        let find = |node, old, old_key, new_key| seat_of(&[seat(node)], &[], (NodeNumber(old), old_key), key(new_key));
         assert_eq!(find(Some(5), 5, None, 6), awaits("node-2", 6));
         assert_eq!(find(None, 5, Some(key(5)), 6), awaits("node-2", 6));
         assert_eq!(find(None, 2, None, 6), awaits("node-2", 6));

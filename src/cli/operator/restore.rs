@@ -86,12 +86,7 @@ struct NewNodes {
     #[arg(long, value_name = "N", value_parser = clap::value_parser!(u64).range(0..=30), requires = "hosts", hide_short_help = true)]
     standbys: Option<u64>,
     /// The zone of each node, in the order of the hosts; by default that of the node whose place it takes
-    #[arg(
-        long = "zone",
-        value_name = "ZONE",
-        requires = "hosts",
-        hide_short_help = true
-    )]
+    #[arg(long = "zone", value_name = "ZONE", requires = "hosts", hide_short_help = true)]
     zones: Vec<String>,
     /// The API port of the first node, by default as in the backup; the others follow as with `aegis init`
     #[arg(long, value_name = "PORT", requires = "hosts", hide_short_help = true)]
@@ -109,47 +104,24 @@ struct NewNodes {
 struct KeptNodes {
     /// Create no nodes, but write a plan to this file, from which `aegis snapshot restore` creates the data folder of
     /// each old node on its own machine
-    #[arg(
-        long,
-        value_name = "FILE",
-        conflicts_with = "OwnKeysArgs",
-        hide_short_help = true
-    )]
+    #[arg(long, value_name = "FILE", conflicts_with = "OwnKeysArgs", hide_short_help = true)]
     plan: Option<PathBuf>,
     /// The numbers of the plan's voting nodes; by default the plan has the nodes of the snapshot, or of --newer
-    #[arg(
-        long,
-        value_name = "ID",
-        value_delimiter = ',',
-        requires = "plan",
-        hide_short_help = true
-    )]
+    #[arg(long, value_name = "ID", value_delimiter = ',', requires = "plan", hide_short_help = true)]
     voters: Vec<u64>,
     /// The numbers of the plan's witnesses, standbys and read replicas
-    #[arg(
-        long,
-        value_name = "ID",
-        value_delimiter = ',',
-        requires = "voters",
-        hide_short_help = true
-    )]
+    #[arg(long, value_name = "ID", value_delimiter = ',', requires = "voters", hide_short_help = true)]
     learners: Vec<u64>,
 }
 
 pub(crate) fn run(context: &mut Context<'_>, args: &RestoreArgs) -> Result<(), Failure> {
     let of_token = context.global.token_file.as_deref().map(secret::parent);
     let operator = args.operator.as_deref().or(of_token);
-    let operator = operator
-        .ok_or_else(|| Failure::say(Exit::Usage, "name the folder `operator` with --operator"))?;
+    let operator = operator.ok_or_else(|| Failure::say(Exit::Usage, "name the folder `operator` with --operator"))?;
     let folder = ClusterFolder::around(operator)?;
     let genesis = folder.read_genesis()?;
     let cluster = genesis.cluster_id();
-    let mut scratch = ScratchFolder::inside(
-        args.kept
-            .plan
-            .as_deref()
-            .map_or(folder.dir(), secret::parent),
-    );
+    let mut scratch = ScratchFolder::inside(args.kept.plan.as_deref().map_or(folder.dir(), secret::parent));
     let old = || OldNodes::named(&args.new.settings_from, cluster);
     if args.from_nodes {
         let sources = from_nodes::sources(context, args, (&folder, &genesis), scratch, old()?)?;
@@ -168,8 +140,7 @@ pub(crate) fn run(context: &mut Context<'_>, args: &RestoreArgs) -> Result<(), F
         return Err(Failure::say(Exit::Negative, what));
     }
     let old = old()?;
-    let mut sources =
-        RestoreSources::new(&mut context.console, scratch, backup, &args.sources, old)?;
+    let mut sources = RestoreSources::new(&mut context.console, scratch, backup, &args.sources, old)?;
     if !args.sources.only_backup {
         sources.add_backups(&mut context.console)?;
     }

@@ -28,14 +28,9 @@ pub(super) struct RunningCluster {
 impl RunningCluster {
     /// Returns the host that most of the answering nodes name for a member. A dishonest node could name a machine of its own.
     pub(super) fn host_of(&self, id: u64) -> Option<&str> {
-        let members = self
-            .views
-            .iter()
-            .filter_map(|view| view.iter().find(|it| it.id.0 == id));
+        let members = self.views.iter().filter_map(|view| view.iter().find(|it| it.id.0 == id));
         let hosts = members.filter_map(|it| Some(split_address(&it.api_address)?.0));
-        hosts
-            .clone()
-            .find(|host| 2 * hosts.clone().filter(|it| it == host).count() > self.views.len())
+        hosts.clone().find(|host| 2 * hosts.clone().filter(|it| it == host).count() > self.views.len())
     }
 }
 
@@ -52,16 +47,9 @@ pub(super) async fn ask(
     folder: &ClusterFolder,
 ) -> Result<Result<RunningCluster, NotAsked>, Failure> {
     let (register, cluster) = (folder.register()?, folder.read_genesis()?.cluster_id());
-    let recorded = register
-        .nodes
-        .iter()
-        .filter(|(_, node)| !node.is_gone && node.job_without_vote.is_none());
+    let recorded = register.nodes.iter().filter(|(_, node)| !node.is_gone && node.job_without_vote.is_none());
     let recorded = recorded.filter_map(|(id, node)| NodePlan::at(*id, &node.api_address, None));
-    let named = context
-        .global
-        .endpoint
-        .iter()
-        .map(|it| it.trim().to_owned());
+    let named = context.global.endpoint.iter().map(|it| it.trim().to_owned());
     let named = BTreeSet::from_iter(named.filter(|it| !it.is_empty() && it != DEFAULT_ENDPOINT));
     let endpoints = &named | &recorded.map(|node| node.endpoint()).collect();
     let mut authorities = context.authority()?.unwrap_or_default();
@@ -70,12 +58,7 @@ pub(super) async fn ask(
 
     // The shell's variables may name another cluster, which must not see this cluster's token.
     let found = endpoints.into_iter().map(|endpoint| async {
-        let client = Client::new(
-            std::slice::from_ref(&endpoint),
-            None,
-            Some(&authorities),
-            PATIENCE,
-        );
+        let client = Client::new(std::slice::from_ref(&endpoint), None, Some(&authorities), PATIENCE);
         let found = client.ok()?.cluster_id().await.ok()?;
         (found == cluster).then_some(endpoint)
     });
@@ -87,29 +70,19 @@ pub(super) async fn ask(
     for file in std::iter::once(&folder.admin_token()).chain(&context.global.token_file) {
         let token = secret::read(file).map_err(Failure::failed)?;
         let client = Client::new(&endpoints, Some(&token), Some(&authorities), PATIENCE)?;
-        let statuses = endpoints
-            .iter()
-            .map(|endpoint| async { client.only(endpoint, PATIENCE)?.status().await });
+        let statuses = endpoints.iter().map(|endpoint| async { client.only(endpoint, PATIENCE)?.status().await });
         let statuses = join_all(statuses).await;
         let is_refusal = |error: &ClientError| error.refusal() == Some("unauthenticated");
         if statuses.iter().any(|it| it.as_ref().is_err_and(is_refusal)) {
             reason = NotAsked::TokenRefused;
         }
-        let mut statuses = Vec::from_iter(
-            endpoints
-                .iter()
-                .zip(statuses)
-                .filter_map(|(endpoint, it)| Some((endpoint, it.ok()?))),
-        );
-        let meant = statuses
-            .iter()
-            .filter(|(endpoint, _)| named.contains(*endpoint));
+        let mut statuses =
+            Vec::from_iter(endpoints.iter().zip(statuses).filter_map(|(endpoint, it)| Some((endpoint, it.ok()?))));
+        let meant = statuses.iter().filter(|(endpoint, _)| named.contains(*endpoint));
         let meant = BTreeSet::from_iter(meant.map(|(_, it)| it.incarnation));
         statuses.retain(|(_, it)| meant.is_empty() || meant.contains(&it.incarnation));
-        let (endpoints, statuses): (Vec<_>, Vec<_>) = statuses
-            .into_iter()
-            .map(|(endpoint, it)| (endpoint.clone(), it))
-            .unzip();
+        let (endpoints, statuses): (Vec<_>, Vec<_>) =
+            statuses.into_iter().map(|(endpoint, it)| (endpoint.clone(), it)).unzip();
         if let Some(best) = best(&statuses) {
             let settings = ClusterSettings::ask(&client.preferring(&best.raw.endpoint), best).await;
             let status = best.value.clone();
@@ -128,9 +101,7 @@ pub(super) async fn ask(
 /// Nodes from before a restore may still run. So the incarnation that most nodes have wins, and then the newest state.
 fn best(statuses: &[Answer<ClusterStatus>]) -> Option<&Answer<ClusterStatus>> {
     statuses.iter().max_by_key(|status| {
-        let alike = statuses
-            .iter()
-            .filter(|other| other.incarnation == status.incarnation);
+        let alike = statuses.iter().filter(|other| other.incarnation == status.incarnation);
         (alike.count(), status.leader.is_some(), status.applied_index)
     })
 }

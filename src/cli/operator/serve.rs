@@ -24,23 +24,13 @@ const POLL: Duration = Duration::from_millis(200);
 #[derive(Debug, Args)]
 pub(crate) struct ServeArgs {
     /// The node's configuration file
-    #[arg(
-        long,
-        value_name = "FILE",
-        env = "AEGIS_CONFIG",
-        default_value = "node.toml"
-    )]
+    #[arg(long, value_name = "FILE", env = "AEGIS_CONFIG", default_value = "node.toml")]
     config: PathBuf,
     /// Wait until the configuration exists, which `aegis init --through` or `aegis cluster folder take` puts there
     #[arg(long)]
     wait: bool,
     /// While the node waits, answer /livez at this address
-    #[arg(
-        long,
-        value_name = "ADDRESS",
-        requires = "wait",
-        hide_short_help = true
-    )]
+    #[arg(long, value_name = "ADDRESS", requires = "wait", hide_short_help = true)]
     wait_listen: Option<SocketAddr>,
     /// Before a restore: if the node belongs to this incarnation, move its files but the seat's key to `abandoned-N`
     #[arg(long, value_name = "N", requires = "wait", hide_short_help = true)]
@@ -75,10 +65,8 @@ async fn wait_for_files(context: &mut Context<'_>, args: &ServeArgs) -> Result<b
         .await
         .transpose()
         .map_err(Failure::failed)?;
-    let waits = format_args!(
-        "Waiting for {}. On the operator's machine, run `aegis init --through`.",
-        args.config.display()
-    );
+    let waits =
+        format_args!("Waiting for {}. On the operator's machine, run `aegis init --through`.", args.config.display());
     context.console.note(waits);
     tell_systemd();
     let arrival = async {
@@ -98,27 +86,24 @@ async fn wait_for_files(context: &mut Context<'_>, args: &ServeArgs) -> Result<b
 /// Ends `systemctl start`. This does nothing unless systemd runs the node.
 fn tell_systemd() {
     if let Err(error) = sd_notify::notify(&[NotifyState::Ready]) {
-        note_for_operator(format!(
-            "cannot tell systemd that the node has started: {error}"
-        ));
+        note_for_operator(format!("cannot tell systemd that the node has started: {error}"));
     }
 }
 
 pub(crate) fn run(context: &mut Context<'_>, args: &ServeArgs) -> Result<(), Failure> {
     if args.wait
-        && let Some(old) = NodeFolder::at(secret::parent(&args.config))
-            .abandon(args.abandon)
-            .map_err(Failure::failed)?
+        && let Some(old) =
+            NodeFolder::at(secret::parent(&args.config)).abandon(args.abandon).map_err(Failure::failed)?
     {
-        context
-            .console
-            .note(format_args!("Moved the node's files to {}.", old.display()));
+        context.console.note(format_args!("Moved the node's files to {}.", old.display()));
     }
     if args.wait && !args.config.exists() && !block_on(wait_for_files(context, args))? {
         return Ok(());
     }
     let config = load_config(&args.config).map_err(|failure| match args.config.try_exists() {
-        Ok(false) => failure.advise("`aegis init` creates the files of nodes, and `aegis dev` runs a test cluster without any"),
+        Ok(false) => {
+            failure.advise("`aegis init` creates the files of nodes, and `aegis dev` runs a test cluster without any")
+        }
         _ => failure,
     })?;
     aegis_node::serve(config, aegis_fronts::routes, Box::new(tell_systemd)).map_err(Failure::failed)
@@ -135,12 +120,7 @@ mod tests {
             ServeLine::read(&words).map(|line| line.serve.config)
         };
         assert_eq!(config("aegis serve --config a"), Some("a".into()));
-        for other in [
-            "aegis",
-            "aegis doctor --config a",
-            "aegis serve --help",
-            "aegis serve a",
-        ] {
+        for other in ["aegis", "aegis doctor --config a", "aegis serve --help", "aegis serve a"] {
             assert_eq!(config(other), None, "{other}");
         }
     }

@@ -36,16 +36,11 @@ pub(crate) enum SnapshotCommand {
     Restore(in_place::InPlaceArgs),
 }
 
-pub(crate) async fn run(
-    context: &mut Context<'_>,
-    command: &SnapshotCommand,
-) -> Result<(), Failure> {
+pub(crate) async fn run(context: &mut Context<'_>, command: &SnapshotCommand) -> Result<(), Failure> {
     match command {
         SnapshotCommand::Save(args) => save::run(context, args).await,
         SnapshotCommand::Status { file } => {
-            let summary = context
-                .console
-                .counting("checking:", |progress| snapshot_summary(file, progress))?;
+            let summary = context.console.counting("checking:", |progress| snapshot_summary(file, progress))?;
             show(context, file, &summary)
         }
         SnapshotCommand::Restore(args) => in_place::run(context, args),
@@ -70,12 +65,7 @@ fn render(file: &Path, summary: &SnapshotSummary) -> String {
         let doubt = if head.stale { ", without a leader" } else { "" };
         format!("saved        {:.0}{doubt}", head.saved_at)
     }));
-    lines.extend(
-        summary
-            .lacks
-            .iter()
-            .map(|part| format!("LACKS        {}", part.name())),
-    );
+    lines.extend(summary.lacks.iter().map(|part| format!("LACKS        {}", part.name())));
     let records = summary.records.iter().filter(|(_, count)| **count > 0);
     lines.extend(records.map(|(kind, count)| format!("  {kind:<18} {count}")));
     let (voters, others): (Vec<_>, _) = summary.members.iter().partition(|member| member.voter);
@@ -119,13 +109,7 @@ mod tests {
             lacks: Vec::new(),
         };
         let text = render(Path::new("backup"), &summary);
-        for shown in [
-            "backup",
-            "7001",
-            "123456",
-            "ballots            6960",
-            "node-1",
-        ] {
+        for shown in ["backup", "7001", "123456", "ballots            6960", "node-1"] {
             assert!(text.contains(shown), "{text}");
         }
         assert!(text.contains(&Digest::of("x").to_string()));

@@ -8,8 +8,7 @@ use aegis_answers::erasures::BallotRetention;
 use aegis_answers::spaces::{self, Space};
 use aegis_client::{Answer, Client};
 use aegis_ledger::acts::{
-    ChoosePolicy, CreateSpace, GrantRole, JoinGroup, LeaveGroup, LimitSpace, RemoveSpace,
-    RenameSpace,
+    ChoosePolicy, CreateSpace, GrantRole, JoinGroup, LeaveGroup, LimitSpace, RemoveSpace, RenameSpace,
 };
 use aegis_ledger::{AgentId, Category, DEFAULT_SPACE, Name, Quota, Role, Standing};
 use clap::{Args, Subcommand};
@@ -196,8 +195,7 @@ impl SpaceLimits {
 
     /// Builds the command that sets the limits. Limits that are not given stay as they are.
     fn into_command(self, space: &Name, before: Quota) -> LimitSpace {
-        let limit =
-            |given: Option<OptionalLimit>, before| given.map_or(before, |OptionalLimit(most)| most);
+        let limit = |given: Option<OptionalLimit>, before| given.map_or(before, |OptionalLimit(most)| most);
         LimitSpace {
             space: space.clone(),
             members: limit(self.members, before.members),
@@ -237,23 +235,10 @@ pub(crate) async fn run(context: &mut Context<'_>, command: &SpaceCommand) -> Re
                 Err(error) if error.refusal().is_some() => {}
                 Err(error) => return Err(error.into()),
             }
-            let act = RenameSpace {
-                space: space.clone(),
-                name: name.clone(),
-            };
-            (
-                by,
-                act.into(),
-                format!("Renamed the space {space} to {name}."),
-            )
+            let act = RenameSpace { space: space.clone(), name: name.clone() };
+            (by, act.into(), format!("Renamed the space {space} to {name}."))
         }
-        SpaceCommand::Group {
-            group,
-            members,
-            file,
-            leave,
-            by,
-        } => {
+        SpaceCommand::Group { group, members, file, leave, by } => {
             let typed = members.iter().cloned().chain(listed(file.as_deref())?);
             let mut members = Vec::new();
             for agent in typed {
@@ -270,11 +255,7 @@ pub(crate) async fn run(context: &mut Context<'_>, command: &SpaceCommand) -> Re
                 };
                 give(context, &client, by, act).await?;
             }
-            let (did, to) = if *leave {
-                ("Removed", "from")
-            } else {
-                ("Added", "to")
-            };
+            let (did, to) = if *leave { ("Removed", "from") } else { ("Added", "to") };
             let count = members.len();
             let agents = if count == 1 { "agent" } else { "agents" };
             return context.console.show(
@@ -282,16 +263,8 @@ pub(crate) async fn run(context: &mut Context<'_>, command: &SpaceCommand) -> Re
                 format_args!("{did} {count} {agents} {to} the group {group}."),
             );
         }
-        SpaceCommand::Create {
-            name,
-            public,
-            limits,
-            by,
-        } => {
-            let create = CreateSpace {
-                space: name.clone(),
-                public: *public,
-            };
+        SpaceCommand::Create { name, public, limits, by } => {
+            let create = CreateSpace { space: name.clone(), public: *public };
             give(context, &client, by, create.into()).await?;
             deciders::warn_if_missing(&mut context.console, &client).await;
             if limits.is_any() {
@@ -312,44 +285,20 @@ pub(crate) async fn run(context: &mut Context<'_>, command: &SpaceCommand) -> Re
         SpaceCommand::Close { name, by } => {
             let before = client.space_named(name).await?.quota.into();
             let none = Some(OptionalLimit(Some(0)));
-            let limits = SpaceLimits {
-                members: none,
-                open_proposals: none,
-                ..SpaceLimits::default()
-            };
-            let words = format!(
-                "Closed the space {name}: nobody can join it or submit proposals any more."
-            );
+            let limits = SpaceLimits { members: none, open_proposals: none, ..SpaceLimits::default() };
+            let words = format!("Closed the space {name}: nobody can join it or submit proposals any more.");
             (by, limits.into_command(name, before).into(), words)
         }
         SpaceCommand::Remove { name, by } => {
-            let act = RemoveSpace {
-                space: name.clone(),
-            };
+            let act = RemoveSpace { space: name.clone() };
             (by, act.into(), format!("Removed the space {name}."))
         }
-        SpaceCommand::Policy {
-            name,
-            category,
-            policy,
-            by,
-        } => {
-            let act = ChoosePolicy {
-                space: name.clone(),
-                category: *category,
-                policy: policy.clone(),
-            };
-            (
-                by,
-                act.into(),
-                format!("Changed the policy of the space {name}."),
-            )
+        SpaceCommand::Policy { name, category, policy, by } => {
+            let act = ChoosePolicy { space: name.clone(), category: *category, policy: policy.clone() };
+            (by, act.into(), format!("Changed the policy of the space {name}."))
         }
         SpaceCommand::Role { member, role, by } => {
-            let act = GrantRole {
-                agent: changed_agent(context, &client, member).await?,
-                role: *role,
-            };
+            let act = GrantRole { agent: changed_agent(context, &client, member).await?, role: *role };
             if *role == Role::Reader {
                 confirm_touched(context, &client, &act.agent).await?;
             }
@@ -379,24 +328,16 @@ async fn is_last_owner(client: &Client, agent: &AgentId) -> Result<bool, Failure
     Ok(!others.any(|one| one.agent_id.space() == agent.space()))
 }
 
-async fn show_created(
-    context: &mut Context<'_>,
-    client: &Client,
-    name: &Name,
-) -> Result<(), Failure> {
+async fn show_created(context: &mut Context<'_>, client: &Client, name: &Name) -> Result<(), Failure> {
     let mut created = json!({"space": name, "id": null});
     if context.wants_json() {
         // An administrator's key can create a space that only a token can read.
         match client.space_named(name).await {
             Ok(space) => created["id"] = json!(space.id),
-            Err(error) => context
-                .console
-                .warn(format_args!("the space's id is unknown: {error}")),
+            Err(error) => context.console.warn(format_args!("the space's id is unknown: {error}")),
         }
     }
-    context
-        .console
-        .show(&created, format_args!("Created the space {name}."))
+    context.console.show(&created, format_args!("Created the space {name}."))
 }
 
 /// Lists the members of the client's space.
@@ -410,9 +351,7 @@ async fn members(context: &mut Context<'_>, client: &Client) -> Result<(), Failu
         let groups: Vec<_> = member.groups.iter().map(Name::as_str).collect();
         table.row(&[
             &member.agent_id,
-            &member
-                .role
-                .map_or_else(|| "-".to_owned(), |role| role.to_string()),
+            &member.role.map_or_else(|| "-".to_owned(), |role| role.to_string()),
             &groups.join(", "),
             &member.r#type,
             &member.status,
@@ -445,13 +384,10 @@ async fn list(context: &mut Context<'_>, client: &Client) -> Result<(), Failure>
     let mut table = TextTable::new(&["SPACE", ">MEMBERS", "READ BY", "ID"]);
     for space in client.spaces().await? {
         let readers = if space.public { "all" } else { "members" };
-        let deletion = space.deletion.as_ref().map(|order| {
-            format!(
-                "  to be deleted by {}: {}",
-                order.erasure_id,
-                erasures::state(order)
-            )
-        });
+        let deletion = space
+            .deletion
+            .as_ref()
+            .map(|order| format!("  to be deleted by {}: {}", order.erasure_id, erasures::state(order)));
         let id = format!("{}{}", space.id, deletion.unwrap_or_default());
         table.row(&[&space.space, &space.members, &readers, &id]);
     }
@@ -459,11 +395,7 @@ async fn list(context: &mut Context<'_>, client: &Client) -> Result<(), Failure>
     Ok(())
 }
 
-async fn show(
-    context: &mut Context<'_>,
-    client: &Client,
-    space: &Answer<Space>,
-) -> Result<(), Failure> {
+async fn show(context: &mut Context<'_>, client: &Client, space: &Answer<Space>) -> Result<(), Failure> {
     if context.wants_json() {
         return context.console.json_answer(&space.raw);
     }
@@ -473,17 +405,12 @@ async fn show(
         Err(error) if error.refusal() == Some("not_found") => return Ok(()),
         Ok(size) => size.value.stored_bytes,
         Err(error) => {
-            context
-                .console
-                .warn(format_args!("the stored bytes are unknown: {error}"));
+            context.console.warn(format_args!("the stored bytes are unknown: {error}"));
             None
         }
     };
     if let Some(bytes) = size {
-        context.console.line(format_args!(
-            "{:<16}{bytes} bytes before compression",
-            "stored"
-        ));
+        context.console.line(format_args!("{:<16}{bytes} bytes before compression", "stored"));
     }
     if let Some(rule) = ballot_retention(client, Some(&space.id)).await? {
         context.console.line(render_retention(&rule));
@@ -494,12 +421,8 @@ async fn show(
 /// The space `default` has no record and no limits, but it can have a rule of retention.
 async fn show_default(context: &mut Context<'_>, client: &Client) -> Result<(), Failure> {
     let rule = ballot_retention(client, None).await?;
-    context
-        .console
-        .json(&json!({"space": DEFAULT_SPACE, "ballots": rule}))?;
-    context
-        .console
-        .line("default, the space of all members who are in no other");
+    context.console.json(&json!({"space": DEFAULT_SPACE, "ballots": rule}))?;
+    context.console.line("default, the space of all members who are in no other");
     if let Some(rule) = rule {
         context.console.line(render_retention(&rule));
     }
@@ -517,46 +440,25 @@ fn render_retention(rule: &BallotRetention) -> String {
             )
         }
     };
-    format!(
-        "{:<16}{kept}; decisions without their ballots: {}",
-        "ballots", rule.decisions_without_ballots
-    )
+    format!("{:<16}{kept}; decisions without their ballots: {}", "ballots", rule.decisions_without_ballots)
 }
 
 /// Renders a space, with the use and the limit of each resource.
 fn render(space: &Space) -> String {
-    let mut text = format!(
-        "{} ({}), read by {}",
-        space.space,
-        space.id,
-        if space.public { "all" } else { "members" },
-    );
+    let mut text = format!("{} ({}), read by {}", space.space, space.id, if space.public { "all" } else { "members" },);
     let megabytes = u32::try_from(space.bytes / 1_000_000).unwrap_or(u32::MAX);
     for (name, used, most) in [
         ("members", Some(space.members), space.quota.members),
         ("megabytes", Some(megabytes), space.quota.megabytes),
-        (
-            "open proposals",
-            space.open_proposals,
-            space.quota.open_proposals,
-        ),
-        (
-            "ballots today",
-            space.ballots_today,
-            space.quota.ballots_a_day,
-        ),
+        ("open proposals", space.open_proposals, space.quota.open_proposals),
+        ("ballots today", space.ballots_today, space.quota.ballots_a_day),
     ] {
         let used = used.map_or_else(|| "?".to_owned(), |used| used.to_string());
         let most = most.map_or_else(|| "no limit".to_owned(), |most| format!("of {most}"));
         text.push_str(&format!("\n{name:<16}{used} ({most})"));
     }
     if let Some(order) = &space.deletion {
-        text.push_str(&format!(
-            "\n{:<16}{}: {}",
-            "deletion",
-            order.erasure_id,
-            erasures::state(order)
-        ));
+        text.push_str(&format!("\n{:<16}{}: {}", "deletion", order.erasure_id, erasures::state(order)));
     }
     text
 }

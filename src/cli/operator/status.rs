@@ -42,9 +42,7 @@ pub(crate) async fn run(context: &mut Context<'_>, args: &StatusArgs) -> Result<
         return context.console.json_answer(&statuses.first_current().raw);
     }
     let absences = absences::describe(&client, &statuses).await?;
-    context
-        .console
-        .line(format!("{}{absences}", render(&with_all_alarms(&statuses))));
+    context.console.line(format!("{}{absences}", render(&with_all_alarms(&statuses))));
     Ok(())
 }
 
@@ -53,24 +51,20 @@ fn with_all_alarms(statuses: &EndpointStatuses) -> ClusterStatus {
     let own = shown.alarms.clone();
     for other in statuses.all() {
         // The state of the members already shows who lacks a leader.
-        let news = other.alarms.iter().filter(|alarm| {
-            alarm.code != "no_leader" && own.iter().all(|own| own.detail != alarm.detail)
-        });
-        shown.alarms.extend(news.map(|alarm| Alarm {
-            detail: format!("on node {}: {}", other.node_id, alarm.detail),
-            ..alarm.clone()
-        }));
+        let news = other
+            .alarms
+            .iter()
+            .filter(|alarm| alarm.code != "no_leader" && own.iter().all(|own| own.detail != alarm.detail));
+        shown.alarms.extend(
+            news.map(|alarm| Alarm { detail: format!("on node {}: {}", other.node_id, alarm.detail), ..alarm.clone() }),
+        );
     }
     shown
 }
 
 /// Shows the status again and again. On a terminal, each status replaces the last one; elsewhere, it follows the last
 /// one. A failure does not end the command (except with `-o json`), so that users can watch a cluster restart.
-async fn watch(
-    context: &mut Context<'_>,
-    client: &Client,
-    interval: Duration,
-) -> Result<(), Failure> {
+async fn watch(context: &mut Context<'_>, client: &Client, interval: Duration) -> Result<(), Failure> {
     let mut ticks = tokio::time::interval(interval);
     while !context.console.out_is_lost() {
         let json = context.wants_json();
@@ -126,13 +120,8 @@ fn render(status: &ClusterStatus) -> String {
         text.push_str(&format!("disk       {encryption}\n"));
     }
     for alarm in &status.alarms {
-        writeln!(
-            text,
-            "ALARM      {}: {}",
-            plain(&alarm.code),
-            plain(&alarm.detail)
-        )
-        .expect("writing to a string cannot fail");
+        writeln!(text, "ALARM      {}: {}", plain(&alarm.code), plain(&alarm.detail))
+            .expect("writing to a string cannot fail");
     }
     if let Some(level) = &status.level {
         text.push_str(&render_level(level));
@@ -144,28 +133,18 @@ fn render(status: &ClusterStatus) -> String {
         .map(|(status, count)| format!("{count} {}", plain(status)))
         .collect();
     if !counts.is_empty() {
-        writeln!(text, "proposals  {}", counts.join(", "))
-            .expect("writing to a string cannot fail");
+        writeln!(text, "proposals  {}", counts.join(", ")).expect("writing to a string cannot fail");
     }
     if let Some(committee) = &status.committee {
-        writeln!(text, "committee  {}", render_committee(committee))
-            .expect("writing to a string cannot fail");
+        writeln!(text, "committee  {}", render_committee(committee)).expect("writing to a string cannot fail");
         if !committee.silent_seats.is_empty() {
-            let names: Vec<_> = committee
-                .silent_seats
-                .iter()
-                .map(|name| name.as_str())
-                .collect();
+            let names: Vec<_> = committee.silent_seats.iter().map(|name| name.as_str()).collect();
             let remedy = lost_quorum_remedy(status).map_or_else(
                 || format!("see {}", RemedyCommand::CommitteeStatus),
                 |remedy| format!("nothing is certified: {remedy}"),
             );
-            writeln!(
-                text,
-                "SILENT     {}: no running node signs for this seat; {remedy}",
-                names.join(", ")
-            )
-            .expect("writing to a string cannot fail");
+            writeln!(text, "SILENT     {}: no running node signs for this seat; {remedy}", names.join(", "))
+                .expect("writing to a string cannot fail");
         }
     }
     if let Some(deciders) = &status.deciders {
@@ -175,13 +154,8 @@ fn render(status: &ClusterStatus) -> String {
     let mut members = status.members.iter();
     if members.any(|member| member.votes() && member.is_silent()) {
         let health = cluster_health(status, 0);
-        write!(
-            text,
-            "\n\n{}\n{}",
-            health.headline,
-            plain(&health.detail.to_string())
-        )
-        .expect("writing to a string cannot fail");
+        write!(text, "\n\n{}\n{}", health.headline, plain(&health.detail.to_string()))
+            .expect("writing to a string cannot fail");
     }
     text
 }
@@ -223,17 +197,10 @@ pub(crate) fn render_level(level: &LevelStatus) -> String {
     text.push_str(&waits);
     text.push('\n');
     if !level.older_policies.is_empty() {
-        let names: Vec<_> = level
-            .older_policies
-            .iter()
-            .map(|name| name.as_str())
-            .collect();
+        let names: Vec<_> = level.older_policies.iter().map(|name| name.as_str()).collect();
         let names = names.join(", ");
-        writeln!(
-            text,
-            "policies   {names}: from an older level; `aegis policy upgrade` proposes the new ones"
-        )
-        .expect("writing to a string cannot fail");
+        writeln!(text, "policies   {names}: from an older level; `aegis policy upgrade` proposes the new ones")
+            .expect("writing to a string cannot fail");
     }
     text
 }
@@ -285,9 +252,7 @@ NODE  NAME    ROLE     STATE    LAG  API
         assert_eq!(render(&status), expected);
         let level = |json: &str| render_level(&serde_json::from_str(json).unwrap());
         assert_eq!(
-            level(
-                r#"{"number": 2, "known": 2, "kept_back": [], "rises_in_s": null, "older_policies": []}"#
-            ),
+            level(r#"{"number": 2, "known": 2, "kept_back": [], "rises_in_s": null, "older_policies": []}"#),
             "level      2\n"
         );
         assert_eq!(
@@ -298,9 +263,7 @@ NODE  NAME    ROLE     STATE    LAG  API
             "level      1 (level 2 is held back: node 3 has an older version, node 5 does not answer)\n"
         );
         assert_eq!(
-            level(
-                r#"{"number": 1, "known": 2, "kept_back": [], "rises_in_s": 61, "older_policies": ["standard"]}"#
-            ),
+            level(r#"{"number": 1, "known": 2, "kept_back": [], "rises_in_s": 61, "older_policies": ["standard"]}"#),
             "level      1 (level 2 takes effect in 2 min)\n\
              policies   standard: from an older level; `aegis policy upgrade` proposes the new ones\n"
         );
@@ -312,10 +275,7 @@ NODE  NAME    ROLE     STATE    LAG  API
         leaderless.leader = None;
         leaderless.leaderless_since = serde_json::from_str(r#""2027-01-31T13:27:00Z""#).unwrap();
         assert!(render(&leaderless).contains("\nleader     none since 2027-01-31 "));
-        let without = ClusterStatus {
-            committee: None,
-            ..status
-        };
+        let without = ClusterStatus { committee: None, ..status };
         assert!(!render(&without).contains("committee"));
     }
 }

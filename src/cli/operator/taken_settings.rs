@@ -33,29 +33,21 @@ pub(crate) struct Succession<'a> {
 }
 
 impl Succession<'_> {
-    pub(crate) fn hand_over(
-        &self,
-        folder: &ClusterFolder,
-        nodes: &mut [NodePlan],
-    ) -> Result<TakenSettings, Failure> {
+    pub(crate) fn hand_over(&self, folder: &ClusterFolder, nodes: &mut [NodePlan]) -> Result<TakenSettings, Failure> {
         let known = &self.old.settings;
         for node in nodes.iter_mut() {
             node.settings = known.for_node(self.predecessors.get(&node.id).copied());
         }
         let (token, plain_http) = (folder.admin_token_digest()?, folder.register()?.plain_http);
         let Some(first) = nodes.first() else {
-            return Ok(TakenSettings {
-                warnings: self.old.warnings.clone(),
-                ..TakenSettings::default()
-            });
+            return Ok(TakenSettings { warnings: self.old.warnings.clone(), ..TakenSettings::default() });
         };
         let left_out = known.left_out(|old| {
             let mut successors = nodes.iter();
             let successor = successors.find(|node| self.predecessors.get(&node.id) == Some(&old));
             let successor = successor.unwrap_or(first);
             let member = self.members.iter().find(|member| member.id == old);
-            let place =
-                member.and_then(|it| NodePlan::at(old, &it.api_address, Some(&it.peer_address)));
+            let place = member.and_then(|it| NodePlan::at(old, &it.api_address, Some(&it.peer_address)));
             let expected = NodePlan {
                 seating: NodeSeating::One,
                 settings: successor.settings.clone(),
@@ -65,15 +57,8 @@ impl Succession<'_> {
         });
         let token_check = first.config(token, plain_http, &[]).admin_token_check();
         Ok(TakenSettings {
-            from: known
-                .deciding()
-                .iter()
-                .map(|it| it.source.clone())
-                .collect(),
-            taken: nodes
-                .iter()
-                .map(|it| (it.id, it.settings.clone()))
-                .collect(),
+            from: known.deciding().iter().map(|it| it.source.clone()).collect(),
+            taken: nodes.iter().map(|it| (it.id, it.settings.clone())).collect(),
             left_out,
             warnings: self.warnings(folder, token_check)?,
         })
@@ -91,20 +76,10 @@ impl Succession<'_> {
             ));
         }
         if !self.old.unreported.is_empty() {
-            let nodes: Vec<_> = self
-                .old
-                .unreported
-                .iter()
-                .map(|id| format!("node {id}"))
-                .collect();
-            warnings.push(format!(
-                "the settings of {} are unknown, and may have been stricter.",
-                nodes.join(", ")
-            ));
+            let nodes: Vec<_> = self.old.unreported.iter().map(|id| format!("node {id}")).collect();
+            warnings.push(format!("the settings of {} are unknown, and may have been stricter.", nodes.join(", ")));
         }
-        let others = known
-            .reports()
-            .filter(|it| it.admin_token_check != token_check);
+        let others = known.reports().filter(|it| it.admin_token_check != token_check);
         let others: Vec<_> = others.map(|it| it.source.as_str()).collect();
         if !others.is_empty() {
             warnings.push(format!(
@@ -114,10 +89,7 @@ impl Succession<'_> {
                 others.join(", ")
             ));
         }
-        if self
-            .old
-            .distrusts_any(&certificate_digests(&folder.read_authority()?))
-        {
+        if self.old.distrusts_any(&certificate_digests(&folder.read_authority()?)) {
             warnings.push(format!(
                 "{} has an authority that the old nodes no longer trusted, so the operator's folder may be outdated.\nIf that \
                  authority was replaced after a theft, replace it again: aegis init --renew-authority",
@@ -157,10 +129,7 @@ impl TakenSettings {
             }
         }
         if !taken.is_empty() {
-            lines.push(format!(
-                "Settings taken over from {}:",
-                self.from.join(", ")
-            ));
+            lines.push(format!("Settings taken over from {}:", self.from.join(", ")));
         }
         for (setting, nodes) in taken {
             lines.push(match nodes.len() == self.taken.len() {
@@ -178,12 +147,8 @@ impl TakenSettings {
                 "Not taken over, because other nodes or backups have other values, or this version does not accept them:",
             ),
         ] {
-            let left = self
-                .left_out
-                .iter()
-                .filter(|it| it.is_of_machine == is_of_machine);
-            let left =
-                left.map(|it| format!("{} = {}  (on {})", it.key, it.value, it.sources.join(", ")));
+            let left = self.left_out.iter().filter(|it| it.is_of_machine == is_of_machine);
+            let left = left.map(|it| format!("{} = {}  (on {})", it.key, it.value, it.sources.join(", ")));
             let left: Vec<_> = left.map(|line| format!("  {}", plain(&line))).collect();
             if !left.is_empty() {
                 lines.push(heading.to_owned());
@@ -191,10 +156,7 @@ impl TakenSettings {
             }
         }
         if self.left_out.iter().any(|it| it.key == "storage.dir") {
-            lines.push(
-                "If you set `storage.dir`, rename the node's folder `store` to that path."
-                    .to_owned(),
-            );
+            lines.push("If you set `storage.dir`, rename the node's folder `store` to that path.".to_owned());
         }
         lines
     }

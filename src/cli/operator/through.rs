@@ -37,10 +37,7 @@ impl RemoteFolder {
             ));
         }
         let name = host.split('.').next().unwrap_or(host);
-        Ok(Self {
-            host: host.to_owned(),
-            prefix: through.replace("{host}", host).replace("{name}", name),
-        })
+        Ok(Self { host: host.to_owned(), prefix: through.replace("{host}", host).replace("{name}", name) })
     }
 
     pub(super) fn line(&self, command: &str) -> String {
@@ -50,46 +47,33 @@ impl RemoteFolder {
 
     fn start(&self, command: &str, input: Stdio, errors: Stdio) -> Result<Child, Failure> {
         let mut shell = Command::new("sh");
-        shell
-            .args(["-c", &self.line(command)])
-            .stdin(input)
-            .stdout(Stdio::piped())
-            .stderr(errors);
+        shell.args(["-c", &self.line(command)]).stdin(input).stdout(Stdio::piped()).stderr(errors);
         shell.spawn().map_err(Failure::context("cannot run sh"))
     }
 
     fn parse<T: DeserializeOwned>(&self, command: &str, output: &[u8]) -> Result<T, Failure> {
-        let what = format!(
-            "the answer of {} is not what `aegis cluster folder {command}` prints",
-            self.host
-        );
+        let what = format!("the answer of {} is not what `aegis cluster folder {command}` prints", self.host);
         serde_json::from_slice(output).map_err(Failure::context(what))
     }
 
     pub(super) fn ask<T: DeserializeOwned>(&self, command: &str) -> RemoteAnswer<T> {
-        let output = self
-            .start(command, Stdio::null(), Stdio::piped())?
-            .wait_with_output();
+        let output = self.start(command, Stdio::null(), Stdio::piped())?.wait_with_output();
         let output = output.map_err(Failure::context("cannot run sh"))?;
         if output.status.success() {
             return self.parse(command, &output.stdout).map(Ok);
         }
-        Ok(Err(format!(
-            "`{}` fails: {}",
-            self.line(command),
-            plain(String::from_utf8_lossy(&output.stderr).trim())
-        )))
+        Ok(Err(format!("`{}` fails: {}", self.line(command), plain(String::from_utf8_lossy(&output.stderr).trim()))))
     }
 
     pub(super) fn state(&self) -> RemoteAnswer<FolderState> {
         match self.ask("state")? {
             // Version 0.5 can tell only of an empty folder.
-            Err(reason) if reason.contains("unrecognized subcommand") => Ok(self
-                .ask("keys")?
-                .and_then(|keys: NodeKeys| match keys.member {
+            Err(reason) if reason.contains("unrecognized subcommand") => {
+                Ok(self.ask("keys")?.and_then(|keys: NodeKeys| match keys.member {
                     None => Ok(FolderState::default()),
                     Some(_) => Err("it has a node, and an older version of aegis".to_owned()),
-                })),
+                }))
+            }
             answer => Ok(answer),
         }
     }
@@ -108,15 +92,10 @@ impl RemoteFolder {
                 Err(reason) => reason,
             };
             if Instant::now() >= end {
-                return Err(Failure::say(
-                    Exit::Failed,
-                    format_args!("{host}: {reason}; nothing was changed"),
-                ));
+                return Err(Failure::say(Exit::Failed, format_args!("{host}: {reason}; nothing was changed")));
             }
             if told.as_ref() != Some(&reason) {
-                context
-                    .console
-                    .note(format_args!("Waiting for {host}: {reason}"));
+                context.console.note(format_args!("Waiting for {host}: {reason}"));
             }
             told = Some(reason);
             thread::sleep(PAUSE);
@@ -130,18 +109,10 @@ impl RemoteFolder {
         dir: &Path,
         progress: ByteProgress<'_>,
     ) -> Result<T, Failure> {
-        let mut child = self.start(
-            &format!("{command} -o json"),
-            Stdio::piped(),
-            Stdio::inherit(),
-        )?;
+        let mut child = self.start(&format!("{command} -o json"), Stdio::piped(), Stdio::inherit())?;
         let input = CountedBytes::new(child.stdin.take().expect("it is a pipe"), progress);
         let (sent, mut answer) = (pack(dir, BufWriter::new(input)), Vec::new());
-        let read = child
-            .stdout
-            .take()
-            .expect("it is a pipe")
-            .read_to_end(&mut answer);
+        let read = child.stdout.take().expect("it is a pipe").read_to_end(&mut answer);
         self.finish(child, "taken its files", sent.and(read.map(drop)))?;
         self.parse(command, &answer)
     }
@@ -154,13 +125,7 @@ impl RemoteFolder {
 
     fn finish(&self, mut child: Child, task: &str, copied: io::Result<()>) -> Result<(), Failure> {
         let status = child.wait().map_err(Failure::context("cannot run sh"))?;
-        let ended = if status.success() {
-            Ok(())
-        } else {
-            Err(io::Error::other(status.to_string()))
-        };
-        copied
-            .and(ended)
-            .map_err(Failure::context(format!("{} has not {task}", self.host)))
+        let ended = if status.success() { Ok(()) } else { Err(io::Error::other(status.to_string())) };
+        copied.and(ended).map_err(Failure::context(format!("{} has not {task}", self.host)))
     }
 }

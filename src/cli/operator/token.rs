@@ -79,10 +79,7 @@ pub(crate) async fn run(context: &mut Context<'_>, command: &TokenCommand) -> Re
         TokenCommand::List => list(context, &client).await,
         TokenCommand::Revoke { token } => {
             client.revoke_token(*token).await?;
-            context.console.show(
-                &json!({"token_id": token.to_string()}),
-                format_args!("Revoked {token}."),
-            )
+            context.console.show(&json!({"token_id": token.to_string()}), format_args!("Revoked {token}."))
         }
     }
 }
@@ -90,8 +87,7 @@ pub(crate) async fn run(context: &mut Context<'_>, command: &TokenCommand) -> Re
 impl IssueArgs {
     async fn issue(&self, context: &mut Context<'_>, client: &Client) -> Result<(), Failure> {
         let last = self.seconds.map(|seconds| {
-            let lasting =
-                jiff::SignedDuration::from_secs(i64::try_from(seconds).unwrap_or(i64::MAX));
+            let lasting = jiff::SignedDuration::from_secs(i64::try_from(seconds).unwrap_or(i64::MAX));
             Timestamp::now().saturating_add(lasting)
         });
         let expires_at = match last {
@@ -117,14 +113,7 @@ impl IssueArgs {
             name: self.name.clone(),
             expires_at: expires_at.map(|moment| moment.to_string()),
         };
-        issue(
-            context,
-            client,
-            &request,
-            &holder.unwrap_or_default(),
-            &self.out,
-        )
-        .await
+        issue(context, client, &request, &holder.unwrap_or_default(), &self.out).await
     }
 }
 
@@ -151,10 +140,7 @@ async fn issue(
     let mut shown = json!(request);
     shown["token_id"] = json!(receipt.token_id);
     shown["file"] = json!(out.to_string_lossy());
-    context.console.show(
-        &shown,
-        format_args!("Wrote the token {id} for {holder} to {}.", out.display()),
-    )
+    context.console.show(&shown, format_args!("Wrote the token {id} for {holder} to {}.", out.display()))
 }
 
 async fn list(context: &mut Context<'_>, client: &Client) -> Result<(), Failure> {
@@ -174,9 +160,7 @@ async fn list(context: &mut Context<'_>, client: &Client) -> Result<(), Failure>
         };
         table.row(&[
             &token.token_id,
-            &agent
-                .or(token.role.map(|role| role.to_string()))
-                .unwrap_or_default(),
+            &agent.or(token.role.map(|role| role.to_string())).unwrap_or_default(),
             &token.name.unwrap_or_default(),
             &local(token.issued_at.timestamp()),
             &ends,

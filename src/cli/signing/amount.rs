@@ -32,9 +32,7 @@ mod tests {
         assert_eq!(parse_wei("30gwei"), Ok(30_000_000_000));
         assert_eq!(parse_wei("0wei"), Ok(0));
         let huge = format!("{}eth", u128::MAX);
-        for text in [
-            "2.5", "2,5eth", "-1eth", "+1eth", "1e3eth", "eth", "1.5wei", "1.2.3eth", &huge,
-        ] {
+        for text in ["2.5", "2,5eth", "-1eth", "+1eth", "1e3eth", "eth", "1.5wei", "1.2.3eth", &huge] {
             assert!(parse_wei(text).is_err(), "{text}");
         }
     }

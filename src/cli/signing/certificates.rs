@@ -29,22 +29,14 @@ pub(crate) struct CertificatesArgs {
 
 const VALID: &str = "valid";
 
-pub(super) async fn run(
-    context: &mut Context<'_>,
-    client: &Client,
-    args: &CertificatesArgs,
-) -> Result<(), Failure> {
+pub(super) async fn run(context: &mut Context<'_>, client: &Client, args: &CertificatesArgs) -> Result<(), Failure> {
     let mut rows = Vec::new();
     for certificate in IssuedCertificate::of_signer(client, &args.name).await? {
         rows.push((status(client, &certificate).await?, certificate));
     }
     rows.sort_by_key(|(_, certificate)| certificate.id);
     if let Some(file) = &args.revocation_list {
-        let ids: Vec<_> = rows
-            .iter()
-            .filter(|(status, _)| *status != VALID)
-            .map(|(_, it)| it.id.to_string())
-            .collect();
+        let ids: Vec<_> = rows.iter().filter(|(status, _)| *status != VALID).map(|(_, it)| it.id.to_string()).collect();
         let list = revocation_list(&ids, Timestamp::now().as_second().unsigned_abs());
         secret::replace_public(file, list).map_err(Failure::failed)?;
         context.console.note(format_args!(
@@ -56,13 +48,7 @@ pub(super) async fn run(
     context.console.note("this list is the node's word");
     let mut table = TextTable::new(&["CERTIFICATE", "REQUESTER", "LOGIN", "EXPIRES BY", "STATUS"]);
     for (status, it) in &rows {
-        table.row(&[
-            &it.id,
-            &it.requester,
-            &plain(it.login.as_deref().unwrap_or(ERASED)),
-            &local(it.until),
-            status,
-        ]);
+        table.row(&[&it.id, &it.requester, &plain(it.login.as_deref().unwrap_or(ERASED)), &local(it.until), status]);
     }
     let items = rows.iter().map(|(status, it)| {
             json!({"proposal_id": it.id.to_string(), "requester": it.requester.to_string(), "login": it.login, "until": it.until, "status": status})
@@ -73,24 +59,9 @@ pub(super) async fn run(
 
 async fn status(client: &Client, certificate: &IssuedCertificate) -> Result<&'static str, Failure> {
     if let Principal::Agent(id) = &certificate.requester
-        && client
-            .agent(id)
-            .await?
-            .status
-            .known()
-            .is_some_and(Standing::is_final)
+        && client.agent(id).await?.status.known().is_some_and(Standing::is_final)
     {
         return Ok("requester removed");
     }
-    Ok(
-        if client
-            .signature(certificate.id, None, Duration::ZERO)
-            .await?
-            .revoked
-        {
-            "revoked"
-        } else {
-            VALID
-        },
-    )
+    Ok(if client.signature(certificate.id, None, Duration::ZERO).await?.revoked { "revoked" } else { VALID })
 }

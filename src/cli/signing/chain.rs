@@ -68,21 +68,15 @@ pub(super) struct Chain {
 impl Chain {
     pub(super) fn new(args: &RpcArgs, timeout: Duration) -> Result<Self, Failure> {
         let url = args.rpc.as_ref().and_then(|url| Url::parse(url).ok());
-        let url = url.ok_or_else(|| {
-            Failure::say(
-                Exit::Usage,
-                "give the URL of a node of the Safe's chain with --rpc",
-            )
-        })?;
+        let url =
+            url.ok_or_else(|| Failure::say(Exit::Usage, "give the URL of a node of the Safe's chain with --rpc"))?;
         let http = client_of_others(&url, timeout).map_err(Failure::failed)?;
         Ok(Self { http, url })
     }
 
     async fn id(&self) -> Result<u64, Failure> {
         let id = self.ask("eth_chainId", json!([])).await?;
-        let id = id
-            .strip_prefix("0x")
-            .and_then(|id| u64::from_str_radix(id, 16).ok());
+        let id = id.strip_prefix("0x").and_then(|id| u64::from_str_radix(id, 16).ok());
         id.ok_or_else(|| Failure::say(Exit::Failed, "--rpc did not answer with the id of a chain"))
     }
 
@@ -91,18 +85,14 @@ impl Chain {
         let Wallet { chain_id, address } = wallet;
         let found = self.id().await?;
         if found != chain_id {
-            let what = format!(
-                "the Safe is on the chain {chain_id}, but --rpc leads to the chain {found}"
-            );
+            let what = format!("the Safe is on the chain {chain_id}, but --rpc leads to the chain {found}");
             return Err(Failure::say(Exit::Usage, what));
         }
         let block = self.ask("eth_blockNumber", json!([])).await?;
         let call = async |function, arguments: &[[u8; 32]]| {
             let call = json!({"to": address, "data": CallData::call(function, arguments)});
             let output = self.ask("eth_call", json!([call, block])).await?;
-            output
-                .parse::<CallData>()
-                .map_err(Failure::context("the answer of --rpc"))
+            output.parse::<CallData>().map_err(Failure::context("the answer of --rpc"))
         };
         let missing = || {
             let what = format!("there is no Safe at {address} on the chain {chain_id}");
@@ -137,23 +127,14 @@ impl Chain {
     }
 
     /// Lets the chain try a call of a Safe. Returns why it would not do what it should.
-    pub(super) async fn try_call(
-        &self,
-        safe: Address,
-        call: &PlainCall,
-    ) -> Result<Option<String>, Failure> {
-        let PlainCall {
-            to,
-            value_wei,
-            data,
-        } = call;
+    pub(super) async fn try_call(&self, safe: Address, call: &PlainCall) -> Result<Option<String>, Failure> {
+        let PlainCall { to, value_wei, data } = call;
         if !data.is_empty() && self.ask("eth_getCode", json!([to, "latest"])).await? == "0x" {
             return Ok(Some(format!(
                 "there is no contract at {to} on this chain, so the call would succeed and do nothing"
             )));
         }
-        let trial =
-            json!({"from": safe, "to": to, "value": format!("{value_wei:#x}"), "data": data});
+        let trial = json!({"from": safe, "to": to, "value": format!("{value_wei:#x}"), "data": data});
         Ok(match self.ask_once("eth_call", &json!([trial, "latest"])).await? {
             Ok(output) => (output == CallData(word(0).into()).to_string()).then(|| {
                 "the call returns false or 0 now; a token does that if it moves nothing, but the Safe reports success".to_owned()
@@ -178,31 +159,20 @@ impl Chain {
     }
 
     /// Returns the result, or the words with which the node has refused.
-    async fn ask_once(
-        &self,
-        method: &str,
-        params: &Value,
-    ) -> Result<Result<String, String>, Failure> {
+    async fn ask_once(&self, method: &str, params: &Value) -> Result<Result<String, String>, Failure> {
         let unreachable = |error: reqwest::Error| {
-            Failure::context("cannot reach the chain at --rpc")(error.without_url())
-                .ending(Exit::Unreachable)
+            Failure::context("cannot reach the chain at --rpc")(error.without_url()).ending(Exit::Unreachable)
         };
         let request = json!({"jsonrpc": "2.0", "id": 1, "method": method, "params": params});
         let response = self.http.post(self.url.clone()).json(&request).send();
         let response = response.await.map_err(unreachable)?;
         let status = response.status();
-        let body = read_within(response, ANSWER_LEN_MAX)
-            .await
-            .map_err(unreachable)?;
+        let body = read_within(response, ANSWER_LEN_MAX).await.map_err(unreachable)?;
         let body = body.unwrap_or_default();
         let answer: Value = serde_json::from_slice(&body).unwrap_or_default();
         let result = answer["result"].as_str().map(str::to_owned);
         Ok(result.ok_or_else(|| match status.is_success() {
-            true => words(
-                answer["error"]["message"]
-                    .as_str()
-                    .map_or(&body, str::as_bytes),
-            ),
+            true => words(answer["error"]["message"].as_str().map_or(&body, str::as_bytes)),
             false => refusal(status, &body),
         }))
     }

@@ -8,9 +8,8 @@ use aegis_client::{Client, home};
 use aegis_crypto::evm::Address;
 use aegis_explain::time::parse_seconds;
 use aegis_ledger::{
-    AgentId, BallotSettings, Category, FileSettings, JwtSettings, Name, NamedSigner, Role,
-    SECRET_BALLOTS_MIN, SafeSettings, SignerDefinition, SignerKind, SignerSubject, SshSettings,
-    Standing, Wallet,
+    AgentId, BallotSettings, Category, FileSettings, JwtSettings, Name, NamedSigner, Role, SECRET_BALLOTS_MIN,
+    SafeSettings, SignerDefinition, SignerKind, SignerSubject, SshSettings, Standing, Wallet,
 };
 use clap::{Args, ValueEnum};
 
@@ -125,9 +124,7 @@ struct SettingArgs {
 }
 
 fn parse_category(text: &str) -> Result<Category, &'static str> {
-    let mut categories = Category::ALL
-        .into_iter()
-        .filter(|it| *it != Category::Emergency);
+    let mut categories = Category::ALL.into_iter().filter(|it| *it != Category::Emergency);
     let found = categories.find(|category| category.as_str() == text);
     found.ok_or("write standard, significant or critical")
 }
@@ -139,9 +136,7 @@ pub(super) fn parse_lifetime(text: &str) -> Result<u32, String> {
 
 /// Fails if an option was given that belongs to other kinds. Each option comes with whether it was given, and its kinds.
 pub(super) fn check_options(kind: &str, options: &[(&str, bool, &[&str])]) -> Result<(), Failure> {
-    let mut misplaced = options
-        .iter()
-        .filter(|(_, is_given, kinds)| *is_given && !kinds.contains(&kind));
+    let mut misplaced = options.iter().filter(|(_, is_given, kinds)| *is_given && !kinds.contains(&kind));
     misplaced.next().map_or(Ok(()), |(option, ..)| {
         let what = format!("{option} does not apply to a signer of the kind {kind}");
         Err(Failure::say(Exit::Usage, what))
@@ -154,38 +149,21 @@ fn majority(people: usize) -> u32 {
 }
 
 impl KindName {
-    async fn with_defaults(
-        self,
-        client: &Client,
-        args: &SettingArgs,
-    ) -> Result<SignerKind, Failure> {
+    async fn with_defaults(self, client: &Client, args: &SettingArgs) -> Result<SignerKind, Failure> {
         let longest_s = LONGEST_S;
         Ok(match self {
             Self::Ballot => {
-                let missing = || {
-                    Failure::say(
-                        Exit::Usage,
-                        "--relay is missing: the agent that submits the body's proposals",
-                    )
-                };
+                let missing =
+                    || Failure::say(Exit::Usage, "--relay is missing: the agent that submits the body's proposals");
                 SignerKind::Ballot(BallotSettings {
                     relay: args.relay.clone().ok_or_else(missing)?,
                     parent: client.cluster_id().await?,
                     secret: false,
                 })
             }
-            Self::Ssh => SignerKind::Ssh(SshSettings {
-                logins: Vec::new(),
-                longest_s,
-                forwarding: false,
-            }),
-            Self::File => SignerKind::File(FileSettings {
-                namespace: "file".to_owned(),
-            }),
-            Self::Jwt => SignerKind::Jwt(JwtSettings {
-                audience: None,
-                longest_s,
-            }),
+            Self::Ssh => SignerKind::Ssh(SshSettings { logins: Vec::new(), longest_s, forwarding: false }),
+            Self::File => SignerKind::File(FileSettings { namespace: "file".to_owned() }),
+            Self::Jwt => SignerKind::Jwt(JwtSettings { audience: None, longest_s }),
             Self::Safe => SignerKind::Safe(SafeSettings { wallet: None }),
         })
     }
@@ -250,12 +228,7 @@ impl SettingArgs {
 }
 
 impl PeopleArgs {
-    async fn apply(
-        &self,
-        client: &Client,
-        author: &Author,
-        definition: &mut SignerDefinition,
-    ) -> Result<(), Failure> {
+    async fn apply(&self, client: &Client, author: &Author, definition: &mut SignerDefinition) -> Result<(), Failure> {
         let mut people = BTreeSet::new();
         for id in &self.of {
             people.insert(home::agent(client, id).await?);
@@ -268,10 +241,7 @@ impl PeopleArgs {
             set_people(definition, people);
         }
         if definition.people.is_empty() {
-            return Err(Failure::say(
-                Exit::Usage,
-                "name the people who decide, with --of or --group",
-            ));
+            return Err(Failure::say(Exit::Usage, "name the people who decide, with --of or --group"));
         }
         definition.need = self.need.unwrap_or(definition.need);
         definition.category = self.category.or(definition.category);
@@ -289,37 +259,23 @@ pub(super) fn set_people(definition: &mut SignerDefinition, people: BTreeSet<Age
 }
 
 /// Returns the members of a group who can vote.
-async fn members(
-    client: &Client,
-    group: &Name,
-    author: &Author,
-) -> Result<BTreeSet<AgentId>, Failure> {
+async fn members(client: &Client, group: &Name, author: &Author) -> Result<BTreeSet<AgentId>, Failure> {
     let own_space = author.agent().and_then(AgentId::space);
     let agents = client.agents().await?.into_iter();
     let members = agents.filter(|agent| {
-        let is_reader = agent
-            .role
-            .as_ref()
-            .is_some_and(|role| *role == Role::Reader);
+        let is_reader = agent.role.as_ref().is_some_and(|role| *role == Role::Reader);
         let can_vote = agent.status == Standing::Active && agent.attested && !is_reader;
         let is_here = client.space().is_some() || agent.agent_id.space() == own_space;
         can_vote && is_here && agent.groups.contains(group)
     });
     let members: BTreeSet<_> = members.map(|agent| agent.agent_id).collect();
     match members.is_empty() {
-        true => Err(Failure::say(
-            Exit::Usage,
-            format_args!("--group {group}: nobody in this group can vote"),
-        )),
+        true => Err(Failure::say(Exit::Usage, format_args!("--group {group}: nobody in this group can vote"))),
         false => Ok(members),
     }
 }
 
-pub(super) async fn create(
-    context: &mut Context<'_>,
-    client: &Client,
-    args: &CreateArgs,
-) -> Result<(), Failure> {
+pub(super) async fn create(context: &mut Context<'_>, client: &Client, args: &CreateArgs) -> Result<(), Failure> {
     let mut definition = SignerDefinition {
         kind: args.kind.with_defaults(client, &args.settings).await?,
         people: Vec::new(),
@@ -329,9 +285,7 @@ pub(super) async fn create(
         signed_requests: false,
     };
     args.settings.apply(client, &mut definition.kind).await?;
-    args.people
-        .apply(client, &args.proposal.author, &mut definition)
-        .await?;
+    args.people.apply(client, &args.proposal.author, &mut definition).await?;
     check_secret_body(&definition)?;
     let (name, need) = (&args.name, definition.need);
     if let Some(wallet) = args.settings.wallet() {
@@ -345,10 +299,7 @@ pub(super) async fn create(
         ));
     }
     let signer = DecidingSigner {
-        named: NamedSigner {
-            name: name.clone(),
-            definition: None,
-        },
+        named: NamedSigner { name: name.clone(), definition: None },
         voters: definition.people.clone(),
         definition: definition.clone(),
     };
@@ -358,24 +309,16 @@ pub(super) async fn create(
     print_id(context, id)
 }
 
-pub(super) async fn change(
-    context: &mut Context<'_>,
-    client: &Client,
-    args: &ChangeArgs,
-) -> Result<(), Failure> {
+pub(super) async fn change(context: &mut Context<'_>, client: &Client, args: &ChangeArgs) -> Result<(), Failure> {
     let answer = client.signer(&args.name).await?.value;
     let signer = DecidingSigner::of(context, client, &args.name, &answer).await?;
     let mut new = signer.definition.clone();
     args.settings.apply(client, &mut new.kind).await?;
-    args.people
-        .apply(client, &args.proposal.author, &mut new)
-        .await?;
+    args.people.apply(client, &args.proposal.author, &mut new).await?;
     check_secret_body(&new)?;
     if serde_json::json!(new) == serde_json::json!(signer.definition) {
         let what = format!("{} has this definition already", args.name);
-        return Err(
-            Failure::say(Exit::Usage, what).advise("name what should change, like --need 3")
-        );
+        return Err(Failure::say(Exit::Usage, what).advise("name what should change, like --need 3"));
     }
     if let Some(wallet) = args.settings.wallet() {
         let seats = Vec::from_iter(answer.addresses.iter().filter_map(|seat| seat.address));
@@ -389,9 +332,7 @@ fn check_secret_body(definition: &SignerDefinition) -> Result<(), Failure> {
     let is_secret = matches!(&definition.kind, SignerKind::Ballot(body) if body.secret);
     let members = definition.people.len();
     if is_secret && u64::try_from(members).is_ok_and(|members| members < SECRET_BALLOTS_MIN) {
-        let what = format!(
-            "a secret vote needs {SECRET_BALLOTS_MIN} members, but this body has {members}"
-        );
+        let what = format!("a secret vote needs {SECRET_BALLOTS_MIN} members, but this body has {members}");
         return Err(Failure::say(Exit::Usage, what));
     }
     Ok(())
@@ -408,21 +349,12 @@ pub(super) async fn redefine(
     let title = format!("Change the signer {}", signer.named.name);
     let draft = SignerDraft::new(signer, SignerSubject::DefineSigner(new), title);
     let id = draft.submit(context, client, args).await?;
-    context
-        .console
-        .note("once it takes effect, requests that are not signed yet must be made again");
+    context.console.note("once it takes effect, requests that are not signed yet must be made again");
     print_id(context, id)
 }
 
-pub(super) async fn end(
-    context: &mut Context<'_>,
-    client: &Client,
-    args: &EndArgs,
-) -> Result<(), Failure> {
-    let (signer, name) = (
-        DecidingSigner::read(context, client, &args.name).await?,
-        &args.name,
-    );
+pub(super) async fn end(context: &mut Context<'_>, client: &Client, args: &EndArgs) -> Result<(), Failure> {
+    let (signer, name) = (DecidingSigner::read(context, client, &args.name).await?, &args.name);
     context.console.note(match signer.definition.kind {
         SignerKind::Safe(_) => format!("warning: after {name} has ended, it can never pay from its Safe again"),
         _ => format!("warning: the key of {name} is lost for ever; a new signer with this name gets another one"),
@@ -430,11 +362,7 @@ pub(super) async fn end(
     if !context.console.confirm("Propose to end it?")? {
         return Err(Failure::not_confirmed("--yes"));
     }
-    let draft = SignerDraft::new(
-        &signer,
-        SignerSubject::EndSigner {},
-        format!("End the signer {name}"),
-    );
+    let draft = SignerDraft::new(&signer, SignerSubject::EndSigner {}, format!("End the signer {name}"));
     let id = draft.submit(context, client, &args.proposal).await?;
     print_id(context, id)
 }

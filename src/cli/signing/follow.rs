@@ -60,12 +60,13 @@ impl Follower<'_> {
                         shown = text;
                     }
                 }
-                Ok(Progress::Uncertified)
-                    if uncertified_since.get_or_insert_with(Instant::now).elapsed() < timeout => {}
+                Ok(Progress::Uncertified) if uncertified_since.get_or_insert_with(Instant::now).elapsed() < timeout => {
+                }
                 Ok(Progress::Uncertified) => {
                     let what = format!("the committee has not certified the result of {id}");
-                    return Err(Failure::say(Exit::InDoubt, what)
-                        .advise("`aegis doctor` shows which seats are missing"));
+                    return Err(
+                        Failure::say(Exit::InDoubt, what).advise("`aegis doctor` shows which seats are missing")
+                    );
                 }
                 Err(failure) => return Err(failure),
             }
@@ -77,16 +78,11 @@ impl Follower<'_> {
     async fn pause(&self, is_approval: bool) {
         let asked = Instant::now();
         // If this request fails, the next one reports it.
-        let has_answer =
-            is_approval && self.client.approval_on_change(self.id, PAUSE).await.is_ok();
+        let has_answer = is_approval && self.client.approval_on_change(self.id, PAUSE).await.is_ok();
         tokio::time::sleep_until(asked + if has_answer { PAUSE / 20 } else { PAUSE }).await;
     }
 
-    async fn advance(
-        &self,
-        context: &mut Context<'_>,
-        proposal: &Proposal,
-    ) -> Result<Progress, Failure> {
+    async fn advance(&self, context: &mut Context<'_>, proposal: &Proposal) -> Result<Progress, Failure> {
         let (id, state) = (self.id, &proposal.state);
         let deadline = state.voting_deadline.map(|deadline| deadline.timestamp());
         let is_approval = proposal.r#type == ProposalType::Approval;
@@ -95,29 +91,14 @@ impl Follower<'_> {
             _ if state.executed_at.is_some() => Progress::Executed,
             Some(Status::Implementation) => self.carry_out(context, is_approval).await?,
             Some(Status::Approved) if !state.certified => Progress::Uncertified,
-            Some(Status::Approved) => {
-                Progress::Waiting(format!("{id} is approved, but electors can still appeal"))
-            }
-            Some(Status::Voting) if deadline.is_some_and(|it| it < Timestamp::now()) => {
-                Progress::Uncertified
-            }
-            Some(Status::Voting) if is_approval => {
-                Progress::Waiting(standing(&self.client.approval(id).await?.value))
-            }
+            Some(Status::Approved) => Progress::Waiting(format!("{id} is approved, but electors can still appeal")),
+            Some(Status::Voting) if deadline.is_some_and(|it| it < Timestamp::now()) => Progress::Uncertified,
+            Some(Status::Voting) if is_approval => Progress::Waiting(standing(&self.client.approval(id).await?.value)),
             Some(Status::Voting) => {
                 let until = deadline.map(|it| format!(" until {}", local(it)));
-                Progress::Waiting(format!(
-                    "{id} is open for votes{}",
-                    until.unwrap_or_default()
-                ))
+                Progress::Waiting(format!("{id} is open for votes{}", until.unwrap_or_default()))
             }
-            Some(
-                Status::Rejected
-                | Status::NoQuorum
-                | Status::NoConsensus
-                | Status::Expired
-                | Status::Cancelled,
-            ) => {
+            Some(Status::Rejected | Status::NoQuorum | Status::NoConsensus | Status::Expired | Status::Cancelled) => {
                 if is_approval {
                     let approval = self.client.approval(id).await?;
                     return Err(failure_of(ApprovalEnding::of(&approval, status), &approval));
@@ -132,42 +113,30 @@ impl Follower<'_> {
         })
     }
 
-    async fn carry_out(
-        &self,
-        context: &mut Context<'_>,
-        is_approval: bool,
-    ) -> Result<Progress, Failure> {
+    async fn carry_out(&self, context: &mut Context<'_>, is_approval: bool) -> Result<Progress, Failure> {
         let (client, id) = (self.client, self.id);
         let keys = self.by.keys(context.global.token_file.as_deref());
         if let Err(error) = keys.step(client, id, Step::Execute).await {
             let failure = Failure::from(error);
             return match failure.refusal() {
-                Some("too_early") => Ok(Progress::Waiting(format!(
-                    "{id} is approved, and waits for the delay of its policy"
-                ))),
+                Some("too_early") => {
+                    Ok(Progress::Waiting(format!("{id} is approved, and waits for the delay of its policy")))
+                }
                 Some("not_certified") => Ok(Progress::Uncertified),
                 // Another run, or an attempt whose answer was lost, may have taken the step.
-                _ if client.proposal(id).await?.state.executed_at.is_some() => {
-                    Ok(Progress::Executed)
-                }
+                _ if client.proposal(id).await?.state.executed_at.is_some() => Ok(Progress::Executed),
                 _ => Err(failure),
             };
         }
         if is_approval {
             let approval = client.approval(id).await?;
             let approved_by = with_reasons(&approval, &approval.approved_by);
-            context
-                .console
-                .note(format_args!("approved by {approved_by}"));
+            context.console.note(format_args!("approved by {approved_by}"));
         }
         Ok(Progress::Executed)
     }
 }
 
 fn status_of(proposal: &Proposal) -> String {
-    format!(
-        "{} has the status {}",
-        proposal.proposal_id,
-        plain(&proposal.status.to_string())
-    )
+    format!("{} has the status {}", proposal.proposal_id, plain(&proposal.status.to_string()))
 }

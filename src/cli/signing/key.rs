@@ -36,12 +36,7 @@ pub(crate) struct KeyArgs {
     genesis: Option<PathBuf>,
     /// Only if administrators have replaced the committee: the file with which they did it, from someone you trust.
     /// Repeat the option for each file
-    #[arg(
-        long,
-        value_name = "FILE",
-        requires = "genesis",
-        hide_short_help = true
-    )]
+    #[arg(long, value_name = "FILE", requires = "genesis", hide_short_help = true)]
     accept_founding: Vec<PathBuf>,
 }
 
@@ -54,47 +49,25 @@ struct KeyReport {
     json: Value,
 }
 
-pub(super) async fn run(
-    context: &mut Context<'_>,
-    client: &Client,
-    args: &KeyArgs,
-) -> Result<(), Failure> {
+pub(super) async fn run(context: &mut Context<'_>, client: &Client, args: &KeyArgs) -> Result<(), Failure> {
     let source = CommitteeSource::read(args.genesis.as_deref(), &args.accept_founding)?;
     let liars_max = match &args.genesis {
         Some(genesis) => trusted::liars_max(genesis, &args.accept_founding)?.unwrap_or(0),
         None => {
-            context
-                .console
-                .warn("without --genesis, a dishonest node can name a key of its own");
+            context.console.warn("without --genesis, a dishonest node can name a key of its own");
             0
         }
     };
     let (needed, timeout) = (liars_max + 1, Duration::from_secs(context.global.timeout));
     let nodes: Vec<_> = match needed {
         1 => vec![client.among(&client.endpoints().map(str::to_owned).collect::<Vec<_>>())],
-        _ => different_nodes(client)
-            .await
-            .into_iter()
-            .map(|endpoint| client.among(&[endpoint]))
-            .collect(),
+        _ => different_nodes(client).await.into_iter().map(|endpoint| client.among(&[endpoint])).collect(),
     };
-    let (report, confirmations) = agreed(
-        nodes
-            .iter()
-            .map(|node| report(node, &source, &args.name, timeout))
-            .collect(),
-        needed,
-    )
-    .await?;
-    report
-        .notes
-        .iter()
-        .for_each(|note| context.console.note(note));
+    let (report, confirmations) =
+        agreed(nodes.iter().map(|node| report(node, &source, &args.name, timeout)).collect(), needed).await?;
+    report.notes.iter().for_each(|note| context.console.note(note));
     if confirmations < needed {
-        let definition = report
-            .defined_by
-            .map(|it| format!(", and {it} its present definition"))
-            .unwrap_or_default();
+        let definition = report.defined_by.map(|it| format!(", and {it} its present definition")).unwrap_or_default();
         context.console.warn(format_args!(
             "only {confirmations} of the {needed} necessary nodes confirm that this is the present key of your space's \
              signer{definition}; name more with --endpoint"
@@ -102,9 +75,7 @@ pub(super) async fn run(
     }
     match report.lines.is_empty() {
         true => context.console.deliver_json(&report.json),
-        false => context
-            .console
-            .deliver(&report.json, report.lines.join("\n") + "\n"),
+        false => context.console.deliver(&report.json, report.lines.join("\n") + "\n"),
     }
 }
 
@@ -128,13 +99,10 @@ async fn agreed(
     found.dedup_by(|one, other| (&one.json, one.defined_by) == (&other.json, other.defined_by));
     match (found.pop(), found.is_empty()) {
         (Some(report), true) => Ok((report, count)),
-        (Some(_), false) => Err(Failure::say(
-            Exit::Negative,
-            "the nodes name different keys or definitions for this signer",
-        )
-        .advise(
-            "unless the signer has just changed, one of them lies; ask each node by itself to find it",
-        )),
+        (Some(_), false) => {
+            Err(Failure::say(Exit::Negative, "the nodes name different keys or definitions for this signer")
+                .advise("unless the signer has just changed, one of them lies; ask each node by itself to find it"))
+        }
         (None, _) => Err(silent.expect("a client has an endpoint")),
     }
 }
@@ -151,9 +119,11 @@ async fn report(
 ) -> Result<KeyReport, Failure> {
     if name.as_str() == DECISIONS_SIGNER {
         return Ok(KeyReport {
-            notes: vec!["warning: no certificate proves this key; it is the word of the nodes that were asked".to_owned()],
-json: client.read(&signers::JWKS.of(name)).await?.raw.read()?,
-..KeyReport::default()
+            notes: vec![
+                "warning: no certificate proves this key; it is the word of the nodes that were asked".to_owned(),
+            ],
+            json: client.read(&signers::JWKS.of(name)).await?.raw.read()?,
+            ..KeyReport::default()
         });
     }
     let answer = client.signer(name).await?.value;
@@ -165,9 +135,7 @@ json: client.read(&signers::JWKS.of(name)).await?.raw.read()?,
         None => home::of_caller(client).await?.map(|caller| caller.space),
     };
     if own_space.as_ref().is_some_and(|own| own.as_ref() != space) {
-        return Err(forged(format_args!(
-            "{created_by} has created a signer {name} in another space than yours"
-        )));
+        return Err(forged(format_args!("{created_by} has created a signer {name} in another space than yours")));
     }
     let place = space.map_or_else(String::new, |space| format!(" in the space {space}"));
     let words = SubjectWords {
@@ -178,27 +146,15 @@ json: client.read(&signers::JWKS.of(name)).await?.raw.read()?,
         facts: definition_facts(&present.definition),
         people: present.definition.people.clone(),
     };
-    let (id, kind) = (
-        signer_id(cluster, space, name, created_by, digest),
-        &present.definition.kind,
-    );
+    let (id, kind) = (signer_id(cluster, space, name, created_by, digest), &present.definition.kind);
     let mut report = match kind.has_owner_keys() {
         true => owners(client, source, name, id, timeout).await?,
-        false => key_report(
-            name,
-            kind,
-            signing_key(client, source, name, (cluster, id), timeout).await?,
-        ),
+        false => key_report(name, kind, signing_key(client, source, name, (cluster, id), timeout).await?),
     };
-    report
-        .notes
-        .insert(0, signer_subject(&words).trim_end().to_owned());
+    report.notes.insert(0, signer_subject(&words).trim_end().to_owned());
     report.defined_by = Some(present.proposal);
     if own_space.is_none() {
-        report.notes.push(
-            "warning: this node does not tell which space is yours; name it with --space"
-                .to_owned(),
-        );
+        report.notes.push("warning: this node does not tell which space is yours; name it with --space".to_owned());
     }
     Ok(report)
 }
@@ -211,18 +167,13 @@ async fn signing_key(
     timeout: Duration,
 ) -> Result<PublicKey, Failure> {
     let (_, joint_key) = once_published(client, name, timeout, |answer| {
-        answer
-            .joint_key
-            .clone()
-            .ok_or_else(|| "the seats have not made the signing key yet".to_owned())
+        answer.joint_key.clone().ok_or_else(|| "the seats have not made the signing key yet".to_owned())
     })
     .await?;
     let joint_key = joint_key.certificate().filter(|it| it.id.is_for_signing());
     let joint_key = joint_key.ok_or_else(|| forged("the key is not a signing key"))?;
     let committee = source.present_committee(client, joint_key.id.epoch).await?;
-    joint_key
-        .verify(cluster, &committee, &Signatures::default())
-        .map_err(forged)?;
+    joint_key.verify(cluster, &committee, &Signatures::default()).map_err(forged)?;
     Ok(joint_key.record.key().signing_key(&id))
 }
 
@@ -230,24 +181,14 @@ fn key_report(name: &Name, kind: &SignerKind, key: PublicKey) -> KeyReport {
     let ssh_key = SshKey::from(&key);
     let line = match kind {
         SignerKind::Ssh(_) => Some(format!("{ssh_key} {name}")),
-        SignerKind::File(file) => Some(format!(
-            "{name} namespaces={} {ssh_key}",
-            json!(file.namespace)
-        )),
+        SignerKind::File(file) => Some(format!("{name} namespaces={} {ssh_key}", json!(file.namespace))),
         _ => None,
     };
     let json = match &line {
         Some(line) => json!({"key": line, "notice": NOTICE}),
-        None => json!(KeySet {
-            keys: vec![key.into()],
-            notice: NOTICE.to_owned()
-        }),
+        None => json!(KeySet { keys: vec![key.into()], notice: NOTICE.to_owned() }),
     };
-    KeyReport {
-        lines: line.into_iter().collect(),
-        json,
-        ..KeyReport::default()
-    }
+    KeyReport { lines: line.into_iter().collect(), json, ..KeyReport::default() }
 }
 
 async fn owners(
@@ -258,14 +199,9 @@ async fn owners(
     timeout: Duration,
 ) -> Result<KeyReport, Failure> {
     let (answer, owners) = once_published(client, name, timeout, seat_addresses).await?;
-    let committee = source
-        .present_committee(client, client.committee().await?.epoch)
-        .await?;
+    let committee = source.present_committee(client, client.committee().await?.epoch).await?;
     let is_signed = |((no, seat), address): ((u8, &signers::SeatAddress), &Address)| {
-        let signature = seat
-            .signature
-            .as_ref()
-            .and_then(|it| hex::decode(it).ok()?.try_into().ok());
+        let signature = seat.signature.as_ref().and_then(|it| hex::decode(it).ok()?.try_into().ok());
         let digest = AddressClaim::digest(&id, *address);
         let signed = committee.key(SeatNo(no)).zip(signature);
         signed.is_some_and(|(key, signature)| key.verify(digest.as_bytes(), &signature).is_ok())
@@ -292,10 +228,7 @@ pub(super) fn seat_addresses(answer: &SignerAnswer) -> Result<Vec<Address>, Stri
     addresses.ok_or_else(|| {
         let missing = seats().filter(|seat| seat.address.is_none());
         let missing: Vec<_> = missing.map(|seat| &seat.seat).collect();
-        format!(
-            "these seats have not published their addresses yet: {}",
-            listed(&missing)
-        )
+        format!("these seats have not published their addresses yet: {}", listed(&missing))
     })
 }
 
@@ -312,8 +245,9 @@ pub(super) async fn once_published<T>(
         match published(&answer) {
             Ok(found) => return Ok((answer, found)),
             Err(missing) if Instant::now() >= deadline => {
-                return Err(Failure::say(Exit::InDoubt, missing)
-                    .advise("`aegis doctor` shows what is wrong with a seat"));
+                return Err(
+                    Failure::say(Exit::InDoubt, missing).advise("`aegis doctor` shows what is wrong with a seat")
+                );
             }
             Err(_) => tokio::time::sleep(PAUSE).await,
         }

@@ -1,18 +1,13 @@
 //! Decides whether a transaction of a Safe can follow the request that has taken the nonce before it.
 
 use aegis_client::Client;
-use aegis_ledger::{
-    Document, ProposalNo, SafeAction, SafeRequest, SignatureRequest, SignerSubject, Status,
-};
+use aegis_ledger::{Document, ProposalNo, SafeAction, SafeRequest, SignatureRequest, SignerSubject, Status};
 
 use crate::terminal::failure::Failure;
 
 /// Says what to do about the request that has a nonce, which the refusal names first. Fails if that request changes the
 /// owners, since the Safe would then check the signatures of later transactions against other owners than it has now.
-pub(super) async fn earlier_transaction(
-    client: &Client,
-    refusal: Failure,
-) -> Result<String, Failure> {
+pub(super) async fn earlier_transaction(client: &Client, refusal: Failure) -> Result<String, Failure> {
     let text = refusal.to_string();
     let waiting = format!("an earlier transaction must be sent first: {text}");
     let mut words = text.split_whitespace();
@@ -24,10 +19,7 @@ pub(super) async fn earlier_transaction(
     let Some(request) = safe_request(&String::from_utf8_lossy(&document.body)) else {
         return Ok(waiting);
     };
-    let replace = format!(
-        "ask for another transaction with --replace {}",
-        request.nonce
-    );
+    let replace = format!("ask for another transaction with --replace {}", request.nonce);
     let empty = format!("send its empty transaction (aegis signer request --resume {id} --empty)");
     match proposal.status.known() {
         Some(Status::Rejected | Status::NoQuorum | Status::NoConsensus | Status::Expired | Status::Cancelled)

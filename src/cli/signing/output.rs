@@ -30,23 +30,15 @@ pub(super) fn write(
     let file = out.filter(|out| *out != Path::new("-"));
     match file {
         Some(file) if has_expired && file.is_file() => {
-            context.console.note(format_args!(
-                "kept {}, which may still be valid",
-                file.display()
-            ));
+            context.console.note(format_args!("kept {}, which may still be valid", file.display()));
         }
         Some(file) => {
             let unable = format!("cannot write {}", file.display());
             let written = fs::write(file, format!("{output}\n")).map_err(Failure::context(unable));
             let id = signature.proposal;
-            written.map_err(|failure| {
-                failure.advise(format_args!(
-                    "print it with: aegis signer request --resume {id}"
-                ))
-            })?;
-            context
-                .console
-                .note(format_args!("wrote {}", file.display()));
+            written
+                .map_err(|failure| failure.advise(format_args!("print it with: aegis signer request --resume {id}")))?;
+            context.console.note(format_args!("wrote {}", file.display()));
         }
         None => {}
     }
@@ -65,9 +57,7 @@ pub(super) fn write(
         return context.console.json_answer(&signature.raw);
     }
     let text: String = output.lines().map(|line| plain(line) + "\n").collect();
-    context
-        .console
-        .deliver(&signature.raw.read::<&RawValue>()?, text)
+    context.console.deliver(&signature.raw.read::<&RawValue>()?, text)
 }
 
 /// Returns the name of an output that expires, and the time at which it does.
@@ -76,10 +66,7 @@ fn end_of_lifetime(request: &SignatureRequest, output: &str) -> Option<(&'static
         SignatureRequest::Ssh(ssh) => ("certificate", ssh.public_key.certified_until_s(output)?),
         SignatureRequest::Jwt(_) => {
             let claims = URL_SAFE_NO_PAD.decode(output.split('.').nth(1)?).ok()?;
-            (
-                "token",
-                serde_json::from_slice::<Value>(&claims).ok()?["exp"].as_u64()?,
-            )
+            ("token", serde_json::from_slice::<Value>(&claims).ok()?["exp"].as_u64()?)
         }
         _ => return None,
     };

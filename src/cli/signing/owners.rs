@@ -25,20 +25,9 @@ impl WantedOwners<'_> {
             _ => threshold,
         };
         Some(match (stale.first().copied(), missing.first().copied()) {
-            (Some(old), Some(new)) => OwnerChange::Swap {
-                previous: before(old),
-                old,
-                new,
-            },
-            (None, Some(new)) => OwnerChange::Add {
-                new,
-                threshold: next_threshold,
-            },
-            (Some(old), None) => OwnerChange::Remove {
-                previous: before(old),
-                old,
-                threshold: next_threshold,
-            },
+            (Some(old), Some(new)) => OwnerChange::Swap { previous: before(old), old, new },
+            (None, Some(new)) => OwnerChange::Add { new, threshold: next_threshold },
+            (Some(old), None) => OwnerChange::Remove { previous: before(old), old, threshold: next_threshold },
             (None, None) if threshold == wanted => return None,
             (None, None) => OwnerChange::Threshold { threshold: wanted },
         })
@@ -48,12 +37,8 @@ impl WantedOwners<'_> {
     /// chosen that, and it rises only with the quorum.
     fn threshold(&self, owners: &[Address], present: u8) -> u8 {
         let count = |count: usize| u8::try_from(count).unwrap_or(u8::MAX);
-        let is_other =
-            |owner: &&Address| !self.seats.contains(owner) && !self.former.contains(owner);
-        let (others, seats) = (
-            count(owners.iter().filter(is_other).count()),
-            count(self.seats.len()),
-        );
+        let is_other = |owner: &&Address| !self.seats.contains(owner) && !self.former.contains(owner);
+        let (others, seats) = (count(owners.iter().filter(is_other).count()), count(self.seats.len()));
         let out_of_reach = self.quorum.max(others.saturating_add(1));
         match others >= present && (present >= self.quorum || out_of_reach > seats) {
             true => present.max(self.quorum).min(seats),
@@ -83,21 +68,11 @@ mod tests {
     #[test]
     fn other_owners_never_get_a_threshold_that_they_reach_alone() {
         let seats = addresses(10..14);
-        let wanted = WantedOwners {
-            seats: &seats,
-            former: &[],
-            quorum: 3,
-        };
+        let wanted = WantedOwners { seats: &seats, former: &[], quorum: 3 };
         for (others, present, expected) in [(2, 4, 3), (3, 4, 4), (3, 2, 4), (3, 3, 3), (5, 4, 4)] {
             let owners = [seats.clone(), addresses(90..90 + others)].concat();
-            let change = (expected != present).then_some(OwnerChange::Threshold {
-                threshold: expected,
-            });
-            assert_eq!(
-                wanted.next_change(&owners, present),
-                change,
-                "{others} {present}"
-            );
+            let change = (expected != present).then_some(OwnerChange::Threshold { threshold: expected });
+            assert_eq!(wanted.next_change(&owners, present), change, "{others} {present}");
         }
     }
 

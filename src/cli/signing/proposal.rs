@@ -10,8 +10,8 @@ use aegis_explain::signing::{SubjectWords, deciders};
 use aegis_explain::time::parse_seconds;
 use aegis_gate::draw_run;
 use aegis_ledger::{
-    AgentId, AnswerVisibility, Name, NamedSigner, Principal, ProposalNo, SignerDefinition,
-    SignerKind, SignerProposal, SignerSubject, Wallet,
+    AgentId, AnswerVisibility, Name, NamedSigner, Principal, ProposalNo, SignerDefinition, SignerKind, SignerProposal,
+    SignerSubject, Wallet,
 };
 use clap::Args;
 use serde_json::json;
@@ -49,11 +49,7 @@ pub(crate) struct DecidingSigner {
 }
 
 impl DecidingSigner {
-    pub(crate) async fn read(
-        context: &mut Context<'_>,
-        client: &Client,
-        name: &Name,
-    ) -> Result<Self, Failure> {
+    pub(crate) async fn read(context: &mut Context<'_>, client: &Client, name: &Name) -> Result<Self, Failure> {
         Self::of(context, client, name, &client.signer(name).await?.value).await
     }
 
@@ -65,10 +61,8 @@ impl DecidingSigner {
         name: &Name,
         answer: &SignerAnswer,
     ) -> Result<Self, Failure> {
-        let (proposal, source) = (
-            *answer.defined_by,
-            CommitteeSource::Trusted(Box::new(client.genesis().await?), Vec::new()),
-        );
+        let (proposal, source) =
+            (*answer.defined_by, CommitteeSource::Trusted(Box::new(client.genesis().await?), Vec::new()));
         let certified = match CertifiedDefinition::read(client, &source, name, proposal).await {
             Err(error) if error.is_unknown_committee() => {
                 context.console.warn(format_args!(
@@ -80,10 +74,7 @@ impl DecidingSigner {
         };
         Ok(Self {
             definition: certified?.definition,
-            named: NamedSigner {
-                name: name.clone(),
-                definition: Some(proposal),
-            },
+            named: NamedSigner { name: name.clone(), definition: Some(proposal) },
             voters: answer.voters.clone(),
         })
     }
@@ -118,18 +109,8 @@ pub(crate) struct SignerDraft<'a> {
 }
 
 impl<'a> SignerDraft<'a> {
-    pub(crate) const fn new(
-        signer: &'a DecidingSigner,
-        subject: SignerSubject,
-        title: String,
-    ) -> Self {
-        Self {
-            signer,
-            subject,
-            title,
-            run_sha256: None,
-            results: AnswerVisibility::Always,
-        }
+    pub(crate) const fn new(signer: &'a DecidingSigner, subject: SignerSubject, title: String) -> Self {
+        Self { signer, subject, title, run_sha256: None, results: AnswerVisibility::Always }
     }
 
     /// Submits the proposal, and shows the author what the signer's people are asked.
@@ -140,24 +121,17 @@ impl<'a> SignerDraft<'a> {
         args: &ProposalArgs,
     ) -> Result<ProposalNo, Failure> {
         let mut author = args.author.clone();
-        let document =
-            self.document(args, author.find_requester(context, client).await?.as_ref())?;
-        let present = self
-            .signer
-            .named
-            .definition
-            .map(|_| &self.signer.definition);
+        let document = self.document(args, author.find_requester(context, client).await?.as_ref())?;
+        let present = self.signer.named.definition.map(|_| &self.signer.definition);
         let words = SubjectWords::new(&self.signer.named.name, &self.subject, present);
-        let mut effect =
-            words.map(|words| format!("if it is approved, {}", signer_subject(&words).trim_end()));
+        let mut effect = words.map(|words| format!("if it is approved, {}", signer_subject(&words).trim_end()));
         // A change has parts that the author has not typed.
-        if let (SignerSubject::DefineSigner(_), Some(replaced)) =
-            (&self.subject, self.signer.named.definition)
+        if let (SignerSubject::DefineSigner(_), Some(replaced)) = (&self.subject, self.signer.named.definition)
             && let Some(change) = effect.take()
         {
-            context.console.note(format_args!(
-                "{change}\nthat {replaced} has the present definition is the node's word"
-            ));
+            context
+                .console
+                .note(format_args!("{change}\nthat {replaced} has the present definition is the node's word"));
         }
         let id = *author.submit(client, &document).await?.proposal_id;
         if let Some(effect) = effect {
@@ -166,9 +140,9 @@ impl<'a> SignerDraft<'a> {
         let definition = &self.signer.definition;
         let answer = match definition.category {
             None => format!("aegis approval approve {id}"),
-            Some(_) => format!(
-                "aegis vote {id} for\nit takes effect only after the appeal window and the delay of its policy"
-            ),
+            Some(_) => {
+                format!("aegis vote {id} for\nit takes effect only after the appeal window and the delay of its policy")
+            }
         };
         let note = match self.signer.named.definition {
             Some(_) => format!("it needs {}: {answer}", deciders(definition)),
@@ -178,16 +152,8 @@ impl<'a> SignerDraft<'a> {
         Ok(id)
     }
 
-    fn document(
-        &self,
-        args: &ProposalArgs,
-        requester: Option<&AgentId>,
-    ) -> Result<String, Failure> {
-        let DecidingSigner {
-            named,
-            definition,
-            voters,
-        } = self.signer;
+    fn document(&self, args: &ProposalArgs, requester: Option<&AgentId>) -> Result<String, Failure> {
+        let DecidingSigner { named, definition, voters } = self.signer;
         let requester = requester.cloned();
         let title: String = plain(&self.title).chars().take(TITLE_CHARS_MAX).collect();
         let title = args.title.as_ref().unwrap_or(&title);
@@ -205,9 +171,7 @@ impl<'a> SignerDraft<'a> {
             },
             title,
             description: args.reason.as_deref().unwrap_or_default(),
-            within_s: args
-                .within
-                .or(definition.category.is_none().then_some(APPROVAL_S)),
+            within_s: args.within.or(definition.category.is_none().then_some(APPROVAL_S)),
             results: self.results,
         };
         document.text().map_err(Failure::failed)
@@ -216,7 +180,5 @@ impl<'a> SignerDraft<'a> {
 
 /// Prints the id of a new proposal, as the result of a command.
 pub(super) fn print_id(context: &mut Context<'_>, id: ProposalNo) -> Result<(), Failure> {
-    context
-        .console
-        .show(&json!({"proposal_id": id.to_string()}), id)
+    context.console.show(&json!({"proposal_id": id.to_string()}), id)
 }

@@ -10,8 +10,8 @@ use aegis_crypto::evm::{Address, CallData, PlainCall};
 use aegis_crypto::ssh::SshKey;
 use aegis_explain::safe::ether;
 use aegis_ledger::{
-    FileRequest, FileSettings, JwtRequest, JwtSettings, SafeAction, SignatureRequest, SignerKind,
-    SshRequest, SshSettings,
+    FileRequest, FileSettings, JwtRequest, JwtSettings, SafeAction, SignatureRequest, SignerKind, SshRequest,
+    SshSettings,
 };
 use clap::Args;
 use serde_json::value::RawValue;
@@ -86,11 +86,7 @@ impl RequestArgs {
         check_options(
             kind,
             &[
-                (
-                    "a file",
-                    self.input.is_some(),
-                    &["ssh", "file", "decisions"],
-                ),
+                ("a file", self.input.is_some(), &["ssh", "file", "decisions"]),
                 ("--login", self.login.is_some(), &["ssh"]),
                 ("--forwarding", self.forwarding, &["ssh"]),
                 ("--for", self.lifetime.is_some(), &["ssh", "jwt"]),
@@ -119,11 +115,8 @@ impl RequestArgs {
             }
             SignerKind::Jwt(settings) => self.jwt(settings),
             SignerKind::Safe(_) => self.safe(context, signer).await,
-            SignerKind::Ballot(_) => Err(Failure::say(
-                Exit::Usage,
-                "this signer casts the ballots of a body",
-            )
-            .advise("see: aegis federation --help")),
+            SignerKind::Ballot(_) => Err(Failure::say(Exit::Usage, "this signer casts the ballots of a body")
+                .advise("see: aegis federation --help")),
         }
     }
 
@@ -135,16 +128,12 @@ impl RequestArgs {
         let path = self.input.as_ref();
         let path = path.ok_or_else(|| missing("your public key, like ~/.ssh/id_ed25519.pub"))?;
         let public_key = text_file::read(path, KEY_FILE_BYTES_MAX)?.parse::<SshKey>();
-        let public_key = public_key.map_err(|error| {
-            Failure::context(path.display())(error).advise("name the file that ends with .pub")
-        })?;
+        let public_key = public_key
+            .map_err(|error| Failure::context(path.display())(error).advise("name the file that ends with .pub"))?;
         let login = match (&self.login, settings.logins.as_slice()) {
             (Some(login), _) | (None, [login]) => login.clone(),
             (None, logins) => {
-                return Err(missing(&format!(
-                    "--login, with one of: {}",
-                    logins.join(", ")
-                )));
+                return Err(missing(&format!("--login, with one of: {}", logins.join(", "))));
             }
         };
         let stem = match path.extension() {
@@ -164,10 +153,7 @@ impl RequestArgs {
     }
 
     fn file(&self, settings: &FileSettings) -> Result<PreparedRequest, Failure> {
-        let path = self
-            .input
-            .as_ref()
-            .ok_or_else(|| missing("the file to sign"))?;
+        let path = self.input.as_ref().ok_or_else(|| missing("the file to sign"))?;
         let unreadable = format!("cannot read {}", path.display());
         let name = path.file_name().unwrap_or_default().to_string_lossy();
         Ok(PreparedRequest {
@@ -184,8 +170,8 @@ impl RequestArgs {
     fn jwt(&self, settings: &JwtSettings) -> Result<PreparedRequest, Failure> {
         let action = self.action.as_ref();
         let action = action.ok_or_else(|| missing(r#"--action, like '{"deploy": "4f2a"}'"#))?;
-        let action = canonicalize(action, DOCUMENT_DEPTH_MAX)
-            .map_err(|error| text_file::json_fault("--action", action, &error));
+        let action =
+            canonicalize(action, DOCUMENT_DEPTH_MAX).map_err(|error| text_file::json_fault("--action", action, &error));
         let action = action.map_err(|failure| failure.ending(Exit::Usage))?;
         Ok(PreparedRequest {
             title: format!("Approve {action}"),
@@ -197,37 +183,19 @@ impl RequestArgs {
         })
     }
 
-    async fn safe(
-        &self,
-        context: &mut Context<'_>,
-        signer: &DecidingSigner,
-    ) -> Result<PreparedRequest, Failure> {
+    async fn safe(&self, context: &mut Context<'_>, signer: &DecidingSigner) -> Result<PreparedRequest, Failure> {
         let (title, action) = match self.to {
             Some(to) if self.value.is_some() || self.data.is_some() => {
-                let (value_wei, data) = (
-                    self.value.unwrap_or(0),
-                    self.data.clone().unwrap_or_default(),
-                );
+                let (value_wei, data) = (self.value.unwrap_or(0), self.data.clone().unwrap_or_default());
                 let title = match data.is_empty() {
                     true => format!("Pay {} ETH to {to}", ether(value_wei)),
                     false => format!("Call {to}"),
                 };
-                (
-                    title,
-                    SafeAction::Call {
-                        to,
-                        value_wei,
-                        data,
-                    },
-                )
+                (title, SafeAction::Call { to, value_wei, data })
             }
-            None if self.empty && self.replace.is_some() => {
-                ("Skip a transaction".to_owned(), SafeAction::Empty)
-            }
+            None if self.empty && self.replace.is_some() => ("Skip a transaction".to_owned(), SafeAction::Empty),
             _ => {
-                return Err(missing(
-                    "--to with --value or --data, or else --replace with --empty",
-                ));
+                return Err(missing("--to with --value or --data, or else --replace with --empty"));
             }
         };
         let wallet = signer.wallet()?;
@@ -235,35 +203,15 @@ impl RequestArgs {
         let mut request = chain.safe(wallet).await?.request(action);
         if let Some(nonce) = self.replace {
             if nonce < request.nonce {
-                let what =
-                    format!("the Safe has already executed a transaction with the nonce {nonce}");
+                let what = format!("the Safe has already executed a transaction with the nonce {nonce}");
                 return Err(Failure::say(Exit::Failed, what));
             }
             (request.nonce, request.replace) = (nonce, true);
         }
-        if let SafeAction::Call {
-            to,
-            value_wei,
-            data,
-        } = request.action.clone()
-        {
-            check_call(
-                &mut context.console,
-                &chain,
-                wallet.address,
-                &PlainCall {
-                    to,
-                    value_wei,
-                    data,
-                },
-            )
-            .await?;
+        if let SafeAction::Call { to, value_wei, data } = request.action.clone() {
+            check_call(&mut context.console, &chain, wallet.address, &PlainCall { to, value_wei, data }).await?;
         }
-        Ok(PreparedRequest {
-            request: SignatureRequest::Safe(request),
-            title,
-            out: None,
-        })
+        Ok(PreparedRequest { request: SignatureRequest::Safe(request), title, out: None })
     }
 }
 

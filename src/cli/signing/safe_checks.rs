@@ -30,10 +30,7 @@ pub(super) async fn check_new_safe(
             return Ok(());
         }
     };
-    let (found, need) = (
-        safe.owners.iter().filter(|it| seats.contains(it)).count(),
-        safe.threshold,
-    );
+    let (found, need) = (safe.owners.iter().filter(|it| seats.contains(it)).count(), safe.threshold);
     if found < need.into() {
         context.console.note(format_args!(
             "{need} owners must sign, but only {found} are seats so far; `aegis signer key {name}` prints their addresses"
@@ -75,18 +72,11 @@ pub(super) async fn check_call(
     safe: Address,
     call: &PlainCall,
 ) -> Result<(), Failure> {
-    let doubts = Vec::from_iter(
-        loss(call)
-            .map(|loss| loss.to_string())
-            .into_iter()
-            .chain(chain.try_call(safe, call).await?),
-    );
+    let doubts =
+        Vec::from_iter(loss(call).map(|loss| loss.to_string()).into_iter().chain(chain.try_call(safe, call).await?));
     doubts.iter().for_each(|doubt| console.warn(doubt));
     match doubts.is_empty() || console.confirm_if_typed("Ask for it anyway?")? {
         true => Ok(()),
-        false => Err(Failure::say(
-            Exit::Failed,
-            "not confirmed; nothing was sent",
-        )),
+        false => Err(Failure::say(Exit::Failed, "not confirmed; nothing was sent")),
     }
 }

@@ -14,9 +14,7 @@ use aegis_explain::approval::listed;
 use aegis_files::secret;
 use aegis_gate::draw_run;
 use aegis_ledger::acts::RequestSignature;
-use aegis_ledger::{
-    AnswerVisibility, DECISIONS_SIGNER, Document, Name, ProposalNo, SignatureRequest, SignerSubject,
-};
+use aegis_ledger::{AnswerVisibility, DECISIONS_SIGNER, Document, Name, ProposalNo, SignatureRequest, SignerSubject};
 use clap::Args;
 
 use super::follow::Follower;
@@ -103,22 +101,16 @@ pub(crate) async fn run(context: &mut Context<'_>, args: &SealArgs) -> Result<()
     let client = context.client()?;
     context.console.note(NOTICE);
     let asked = match (args.resume, &args.signer) {
-        (Some(id), _) => AskedSignature::read(&client, id, args.out.clone())
-            .await
-            .map_err(in_doubt)?,
+        (Some(id), _) => AskedSignature::read(&client, id, args.out.clone()).await.map_err(in_doubt)?,
         (None, Some(name)) if name.as_str() == DECISIONS_SIGNER => {
-            return statement(context, &client, args, name)
-                .await
-                .map_err(in_doubt);
+            return statement(context, &client, args, name).await.map_err(in_doubt);
         }
         (None, Some(name)) => ask(context, &client, args, name).await?,
         (None, None) => return Err(Failure::say(Exit::Usage, "name a signer, or give --resume")),
     };
     let resume = asked.resume_command();
     if args.detach {
-        context
-            .console
-            .note(format_args!("to get the signature: {resume}"));
+        context.console.note(format_args!("to get the signature: {resume}"));
         return print_id(context, asked.id);
     }
     let mut stop = StopSignals::new()?;
@@ -160,11 +152,7 @@ async fn ask(
 ) -> Result<AskedSignature, Failure> {
     let signer = DecidingSigner::read(context, client, name).await?;
     let prepared = args.request.prepare(context, &signer).await?;
-    let PreparedRequest {
-        mut request,
-        title,
-        out,
-    } = prepared;
+    let PreparedRequest { mut request, title, out } = prepared;
     let mut draft = SignerDraft::new(&signer, SignerSubject::Sign(request.clone()), title);
     draft.results = match (args.secret, args.hide_results) {
         (true, _) => AnswerVisibility::Secret,
@@ -178,22 +166,13 @@ async fn ask(
     }
     let mut waiting = 0;
     let id = loop {
-        match (
-            draft.submit(context, client, &args.proposal).await,
-            &mut request,
-        ) {
-            (Err(failure), SignatureRequest::Safe(safe))
-                if failure.refusal() == Some("nonce_in_use") =>
-            {
+        match (draft.submit(context, client, &args.proposal).await, &mut request) {
+            (Err(failure), SignatureRequest::Safe(safe)) if failure.refusal() == Some("nonce_in_use") => {
                 waiting += 1;
                 if waiting > WAITING_MAX {
-                    return Err(
-                        failure.advise("too many transactions wait; send the earlier ones first")
-                    );
+                    return Err(failure.advise("too many transactions wait; send the earlier ones first"));
                 }
-                context
-                    .console
-                    .note(earlier_transaction(client, failure).await?);
+                context.console.note(earlier_transaction(client, failure).await?);
                 safe.nonce = safe.nonce.saturating_add(1);
                 draft.subject = SignerSubject::Sign(request.clone());
             }
@@ -207,47 +186,18 @@ async fn ask(
             (Ok(id), _) => break id,
         }
     };
-    Ok(AskedSignature {
-        id,
-        signer: name.clone(),
-        request: Some(request),
-        out: args.out.clone().or(out),
-    })
+    Ok(AskedSignature { id, signer: name.clone(), request: Some(request), out: args.out.clone().or(out) })
 }
 
 /// Has the built-in signer sign the certified statement of a proposal.
-async fn statement(
-    context: &mut Context<'_>,
-    client: &Client,
-    args: &SealArgs,
-    name: &Name,
-) -> Result<(), Failure> {
+async fn statement(context: &mut Context<'_>, client: &Client, args: &SealArgs, name: &Name) -> Result<(), Failure> {
     args.request.check_kind(DECISIONS_SIGNER)?;
-    let id = args
-        .request
-        .input
-        .as_ref()
-        .and_then(|id| id.to_str()?.parse().ok());
-    let id = id.ok_or_else(|| {
-        Failure::say(
-            Exit::Usage,
-            "name a proposal: aegis signer request decisions prop_17",
-        )
-    })?;
+    let id = args.request.input.as_ref().and_then(|id| id.to_str()?.parse().ok());
+    let id = id.ok_or_else(|| Failure::say(Exit::Usage, "name a proposal: aegis signer request decisions prop_17"))?;
     certificate(client, id, timeout(context)).await?;
-    let asked = AskedSignature {
-        id,
-        signer: name.clone(),
-        request: None,
-        out: args.out.clone(),
-    };
+    let asked = AskedSignature { id, signer: name.clone(), request: None, out: args.out.clone() };
     let signature = asked.signature(context, client, args).await?;
-    output::write(
-        context,
-        asked.request.as_ref(),
-        &signature,
-        asked.out.as_deref(),
-    )
+    output::write(context, asked.request.as_ref(), &signature, asked.out.as_deref())
 }
 
 async fn finish(
@@ -257,12 +207,7 @@ async fn finish(
     asked: &AskedSignature,
 ) -> Result<(), Failure> {
     let id = asked.id;
-    let follower = Follower {
-        client,
-        id,
-        by: args.proposal.author.orderer(),
-        waits: !args.no_wait,
-    };
+    let follower = Follower { client, id, by: args.proposal.author.orderer(), waits: !args.no_wait };
     if args.resume.is_some() && args.request.empty {
         asked.check_has_empty_transaction(client).await?;
         certificate(client, id, timeout(context)).await?;
@@ -270,12 +215,7 @@ async fn finish(
         follower.execute(context).await?;
     }
     let signature = asked.signature(context, client, args).await?;
-    output::write(
-        context,
-        asked.request.as_ref(),
-        &signature,
-        asked.out.as_deref(),
-    )
+    output::write(context, asked.request.as_ref(), &signature, asked.out.as_deref())
 }
 
 fn timeout(context: &Context<'_>) -> Duration {
@@ -291,46 +231,28 @@ impl AskedSignature {
         }
         let document = Document::parse(&String::from_utf8_lossy(&text)).map_err(Failure::failed)?;
         match SignerSubject::of(&document).map_err(Failure::failed)? {
-            Some((named, SignerSubject::Sign(request))) => Ok(Self {
-                id,
-                signer: named.name,
-                request: Some(request),
-                out,
-            }),
-            _ => Err(Failure::say(
-                Exit::Usage,
-                format_args!("{id} is not a request for a signature"),
-            )),
+            Some((named, SignerSubject::Sign(request))) => {
+                Ok(Self { id, signer: named.name, request: Some(request), out })
+            }
+            _ => Err(Failure::say(Exit::Usage, format_args!("{id} is not a request for a signature"))),
         }
     }
 
     fn resume_command(&self) -> String {
-        let out = self
-            .out
-            .as_ref()
-            .map(|out| word(&out.to_string_lossy().into()));
+        let out = self.out.as_ref().map(|out| word(&out.to_string_lossy().into()));
         let out = out.map(|out| format!(" --out {out}"));
-        format!(
-            "aegis signer request --resume {}{}",
-            self.id,
-            out.unwrap_or_default()
-        )
+        format!("aegis signer request --resume {}{}", self.id, out.unwrap_or_default())
     }
 
     async fn check_has_empty_transaction(&self, client: &Client) -> Result<(), Failure> {
         let (id, proposal) = (self.id, client.proposal(self.id).await?);
         let what = match &self.request {
-            Some(SignatureRequest::Safe(_)) if proposal.state.executed_at.is_some() => {
-                "was approved and carried out"
-            }
+            Some(SignatureRequest::Safe(_)) if proposal.state.executed_at.is_some() => "was approved and carried out",
             Some(SignatureRequest::Safe(safe)) if safe.replace => "is a replacement",
             Some(SignatureRequest::Safe(_)) => return Ok(()),
             _ => "is not for a Safe",
         };
-        Err(Failure::say(
-            Exit::Usage,
-            format_args!("{id} {what}, so it has no empty transaction"),
-        ))
+        Err(Failure::say(Exit::Usage, format_args!("{id} {what}, so it has no empty transaction")))
     }
 
     /// Waits for the seats. If they have not begun or have given up, it asks them to sign.
@@ -346,13 +268,7 @@ impl AskedSignature {
         let mut answer = read(Duration::ZERO).await?;
         if answer.status == SignatureStatus::NotStarted {
             let by = args.proposal.author.orderer();
-            give(
-                context,
-                client,
-                &by,
-                RequestSignature { proposal, signer }.into(),
-            )
-            .await?;
+            give(context, client, &by, RequestSignature { proposal, signer }.into()).await?;
         }
         if answer.output.is_none() {
             answer = read(timeout(context)).await?;
@@ -362,10 +278,7 @@ impl AskedSignature {
                 [] => "the seats have not finished".to_owned(),
                 seats => format!("these seats are missing: {}", listed(seats)),
             };
-            return Err(Failure::say(
-                Exit::InDoubt,
-                format_args!("{proposal} is not signed yet; {missing}"),
-            ));
+            return Err(Failure::say(Exit::InDoubt, format_args!("{proposal} is not signed yet; {missing}")));
         }
         Ok(answer)
     }

@@ -61,9 +61,7 @@ async fn list(context: &mut Context<'_>, client: &Client) -> Result<(), Failure>
     if list.signers.is_empty() {
         context.console.note(match list.is_allowed {
             true => "this space has no signers; to create one, see: aegis signer create --help",
-            false => {
-                "this cluster does not allow signers; docs/signers.md explains how to allow them"
-            }
+            false => "this cluster does not allow signers; docs/signers.md explains how to allow them",
         });
         return Ok(());
     }
@@ -81,44 +79,27 @@ async fn show(context: &mut Context<'_>, client: &Client, name: &Name) -> Result
     if context.wants_json() {
         return context.console.json_answer(&answer.raw);
     }
-    let definition = DecidingSigner::of(context, client, name, &answer)
-        .await?
-        .definition;
+    let definition = DecidingSigner::of(context, client, name, &answer).await?.definition;
     let mut facts = definition_facts(&definition);
-    let mut add = |name: &str, value: String| {
-        facts.push((Text::untranslated(name), Text::untranslated(value)))
-    };
-    let absent = definition
-        .people
-        .iter()
-        .filter(|id| answer.voters.binary_search(id).is_err());
+    let mut add = |name: &str, value: String| facts.push((Text::untranslated(name), Text::untranslated(value)));
+    let absent = definition.people.iter().filter(|id| answer.voters.binary_search(id).is_err());
     let absent: Vec<_> = absent.collect();
     if !absent.is_empty() {
         add("cannot vote", listed(&absent));
     }
     if !answer.newcomers.is_empty() {
         let newcomers = listed(&answer.newcomers);
-        add(
-            "newcomers",
-            format!("{newcomers}; to add them: aegis signer sync {name} --people"),
-        );
+        add("newcomers", format!("{newcomers}; to add them: aegis signer sync {name} --people"));
     }
     for seat in &answer.addresses {
-        let address = seat
-            .address
-            .map_or("no address yet".to_owned(), |it| it.to_string());
+        let address = seat.address.map_or("no address yet".to_owned(), |it| it.to_string());
         add("seat", format!("{} {address}", plain(seat.seat.as_str())));
     }
-    let heading = format!(
-        "{name}, version {}, defined by {}",
-        answer.version, answer.defined_by
-    );
-    let words = SubjectWords {
-        heading: Text::untranslated(heading),
-        facts,
-        people: definition.people,
-    };
+    let heading = format!("{name}, version {}, defined by {}", answer.version, answer.defined_by);
+    let words = SubjectWords { heading: Text::untranslated(heading), facts, people: definition.people };
     context.console.line(signer_subject(&words).trim_end());
-    context.console.note("the definition is from a certified decision; that it is the newest one, and the rest, is the node's word");
+    context.console.note(
+        "the definition is from a certified decision; that it is the newest one, and the rest, is the node's word",
+    );
     Ok(())
 }

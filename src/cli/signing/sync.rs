@@ -37,19 +37,14 @@ pub(crate) struct SyncArgs {
     proposal: ProposalArgs,
 }
 
-pub(super) async fn run(
-    context: &mut Context<'_>,
-    client: &Client,
-    args: &SyncArgs,
-) -> Result<(), Failure> {
+pub(super) async fn run(context: &mut Context<'_>, client: &Client, args: &SyncArgs) -> Result<(), Failure> {
     let answer = client.signer(&args.name).await?.value;
     let signer = DecidingSigner::of(context, client, &args.name, &answer).await?;
     match signer.definition.kind {
         SignerKind::Safe(_) if !args.people => owners(context, client, args, &signer).await,
-        _ if args.remove_module.is_some() => Err(Failure::say(
-            Exit::Usage,
-            "--remove-module needs a signer of the kind safe",
-        )),
+        _ if args.remove_module.is_some() => {
+            Err(Failure::say(Exit::Usage, "--remove-module needs a signer of the kind safe"))
+        }
         _ => people(context, client, args, &signer, answer).await,
     }
 }
@@ -62,16 +57,10 @@ async fn people(
     answer: SignerAnswer,
 ) -> Result<(), Failure> {
     if answer.newcomers.is_empty() {
-        context.console.note(format_args!(
-            "nothing to do: {} has no group with new members",
-            args.name
-        ));
+        context.console.note(format_args!("nothing to do: {} has no group with new members", args.name));
         return Ok(());
     }
-    context.console.note(format_args!(
-        "new in the group: {}",
-        listed(&answer.newcomers)
-    ));
+    context.console.note(format_args!("new in the group: {}", listed(&answer.newcomers)));
     let mut new = signer.definition.clone();
     let people = new.people.iter().cloned().chain(answer.newcomers).collect();
     set_people(&mut new, people);
@@ -85,35 +74,19 @@ async fn owners(
     signer: &DecidingSigner,
 ) -> Result<(), Failure> {
     let timeout = Duration::from_secs(context.global.timeout);
-    let safe = Chain::new(&args.rpc, timeout)?
-        .safe(signer.wallet()?)
-        .await?;
+    let safe = Chain::new(&args.rpc, timeout)?.safe(signer.wallet()?).await?;
     let (answer, seats) = once_published(client, &args.name, timeout, seat_addresses).await?;
-    let wanted = WantedOwners {
-        seats: &seats,
-        former: &answer.former_addresses,
-        quorum: client.committee().await?.quorum,
-    };
-    warn_of_others(
-        &mut context.console,
-        &args.name,
-        &safe,
-        &[wanted.seats, wanted.former].concat(),
-    )?;
-    let (title, action) = match (
-        args.remove_module,
-        wanted.next_change(&safe.owners, safe.threshold),
-    ) {
-        (Some(module), _) => (
-            "Remove a module of",
-            SafeAction::RemoveModule(removal(&safe, module)?),
-        ),
+    let wanted =
+        WantedOwners { seats: &seats, former: &answer.former_addresses, quorum: client.committee().await?.quorum };
+    warn_of_others(&mut context.console, &args.name, &safe, &[wanted.seats, wanted.former].concat())?;
+    let (title, action) = match (args.remove_module, wanted.next_change(&safe.owners, safe.threshold)) {
+        (Some(module), _) => ("Remove a module of", SafeAction::RemoveModule(removal(&safe, module)?)),
         (None, Some(change)) => ("Update the owners of", SafeAction::ChangeOwners(change)),
         (None, None) if knows_owners(&answer, &safe) => {
             let (need, of) = (safe.threshold, safe.owners.len());
-            context.console.note(format_args!(
-                "nothing to do: all seats own the Safe, and {need} of its {of} owners must sign"
-            ));
+            context
+                .console
+                .note(format_args!("nothing to do: all seats own the Safe, and {need} of its {of} owners must sign"));
             return Ok(());
         }
         // The cluster learns the owners from the transactions that it signs.
@@ -122,16 +95,10 @@ async fn owners(
     let mut request = safe.request(action);
     request.replace = args.replace;
     let subject = SignerSubject::Sign(SignatureRequest::Safe(request));
-    let draft = SignerDraft::new(
-        signer,
-        subject,
-        format!("{title} the Safe of {}", args.name),
-    );
+    let draft = SignerDraft::new(signer, subject, format!("{title} the Safe of {}", args.name));
     let id = draft.submit(context, client, &args.proposal).await;
     let id = id.map_err(|failure| match failure.refusal() {
-        Some("nonce_in_use") => {
-            failure.advise("send its transaction first, or take its nonce with --replace")
-        }
+        Some("nonce_in_use") => failure.advise("send its transaction first, or take its nonce with --replace"),
         _ => failure,
     })?;
     context.console.note(format_args!(
@@ -141,18 +108,10 @@ async fn owners(
 }
 
 fn removal(safe: &SafeState, module: Address) -> Result<ModuleRemoval, Failure> {
-    let previous = safe
-        .modules
-        .iter()
-        .copied()
-        .take_while(|it| *it != module)
-        .last();
+    let previous = safe.modules.iter().copied().take_while(|it| *it != module).last();
     match safe.modules.contains(&module) {
         true => Ok(ModuleRemoval { previous, module }),
-        false => Err(Failure::say(
-            Exit::NotFound,
-            format_args!("the Safe has no module {module}"),
-        )),
+        false => Err(Failure::say(Exit::NotFound, format_args!("the Safe has no module {module}"))),
     }
 }
 

@@ -53,23 +53,12 @@ pub(crate) struct Console {
 
 impl Console {
     const fn new(out: OutputStream, err: OutputStream, in_is_terminal: bool) -> Self {
-        Self {
-            out,
-            err,
-            in_is_terminal,
-            form: ResultForm::Text,
-            assumes_yes: false,
-            has_result: false,
-        }
+        Self { out, err, in_is_terminal, form: ResultForm::Text, assumes_yes: false, has_result: false }
     }
 
     /// The console of this process.
     pub(crate) fn standard() -> Self {
-        Self::new(
-            OutputStream::standard_output(),
-            OutputStream::standard_error(),
-            io::stdin().is_terminal(),
-        )
+        Self::new(OutputStream::standard_output(), OutputStream::standard_error(), io::stdin().is_terminal())
     }
 
     pub(crate) fn with_options(self, wants_json: bool, assumes_yes: bool) -> Self {
@@ -77,11 +66,7 @@ impl Console {
             true => ResultForm::Json,
             false => ResultForm::Text,
         };
-        Self {
-            form,
-            assumes_yes,
-            ..self
-        }
+        Self { form, assumes_yes, ..self }
     }
 
     /// Prints how the command has ended, and chooses the exit code. The command's own failure counts before lost output.
@@ -91,10 +76,9 @@ impl Console {
                 self.json(&json!({"done": true}))?;
             }
             match self.out.storage_error().or(self.err.storage_error()) {
-                Some(_) => Err(Failure::say(
-                    Exit::Failed,
-                    "the command has done its work, but its output is incomplete",
-                )),
+                Some(_) => {
+                    Err(Failure::say(Exit::Failed, "the command has done its work, but its output is incomplete"))
+                }
                 None => Ok(()),
             }
         });
@@ -134,21 +118,13 @@ impl Console {
     }
 
     /// Prints a result as JSON or as text.
-    pub(crate) fn show(
-        &mut self,
-        value: &impl Serialize,
-        text: impl fmt::Display,
-    ) -> Result<(), Failure> {
+    pub(crate) fn show(&mut self, value: &impl Serialize, text: impl fmt::Display) -> Result<(), Failure> {
         self.line(text);
         self.json(value)
     }
 
     /// Prints a node's answer unchanged, or as text.
-    pub(crate) fn show_answer(
-        &mut self,
-        answer: &NodeAnswer,
-        text: impl fmt::Display,
-    ) -> Result<(), Failure> {
+    pub(crate) fn show_answer(&mut self, answer: &NodeAnswer, text: impl fmt::Display) -> Result<(), Failure> {
         self.line(text);
         self.json_answer(answer)
     }
@@ -187,11 +163,7 @@ impl Console {
     }
 
     /// Prints the command's product, such as a link or a signature, as JSON or as exactly this text. Fails if it is lost.
-    pub(crate) fn deliver(
-        &mut self,
-        value: &impl Serialize,
-        text: impl AsRef<[u8]>,
-    ) -> Result<(), Failure> {
+    pub(crate) fn deliver(&mut self, value: &impl Serialize, text: impl AsRef<[u8]>) -> Result<(), Failure> {
         match self.wants_json() {
             true => self.deliver_json(value),
             false => self.deliver_bytes(text),
@@ -220,9 +192,7 @@ impl Console {
     /// Keeps standard output for a product or a protocol. Fails if output was lost already.
     pub(crate) fn reserve_output(&mut self) -> Result<(), Failure> {
         self.has_result = true;
-        self.out
-            .error()
-            .map_or(Ok(()), |error| Err(unwritten(error)))
+        self.out.error().map_or(Ok(()), |error| Err(unwritten(error)))
     }
 
     /// Returns the mark for a check's result: ✓ or ✗ on a terminal, `ok` or `FAIL` elsewhere.
@@ -293,19 +263,12 @@ impl Console {
     }
 
     /// Asks until one of the answers is typed. Returns `None` if no answer can come.
-    pub(crate) fn choose<'a>(
-        &mut self,
-        question: &str,
-        answers: &[&'a str],
-    ) -> Result<Option<&'a str>, Failure> {
+    pub(crate) fn choose<'a>(&mut self, question: &str, answers: &[&'a str]) -> Result<Option<&'a str>, Failure> {
         loop {
             let Some(typed) = self.ask(question, &answers.join("/"))? else {
                 return Ok(None);
             };
-            if let Some(answer) = answers
-                .iter()
-                .find(|it| it.eq_ignore_ascii_case(typed.trim()))
-            {
+            if let Some(answer) = answers.iter().find(|it| it.eq_ignore_ascii_case(typed.trim())) {
                 return Ok(Some(answer));
             }
         }
@@ -313,20 +276,11 @@ impl Console {
 
     /// Shows the progress of a task: a bar on a terminal, a line for each tenth elsewhere.
     pub(crate) fn progress<'c>(&'c mut self, label: &str, total: u64) -> Progress<'c> {
-        Progress {
-            console: self,
-            label: label.to_owned(),
-            total,
-            shown: None,
-        }
+        Progress { console: self, label: label.to_owned(), total, shown: None }
     }
 
     /// Runs a step that reports its bytes, and shows them if it takes long.
-    pub(crate) fn counting<T>(
-        &mut self,
-        label: &str,
-        step: impl FnOnce(&mut dyn FnMut(u64)) -> T,
-    ) -> T {
+    pub(crate) fn counting<T>(&mut self, label: &str, step: impl FnOnce(&mut dyn FnMut(u64)) -> T) -> T {
         let mut count = self.byte_count(label);
         let result = step(&mut |bytes| count.at(bytes));
         count.finish();
@@ -335,12 +289,7 @@ impl Console {
 
     /// Shows the progress of a download whose length is unknown. A short one shows nothing.
     pub(crate) fn byte_count<'c>(&'c mut self, label: &'c str) -> ByteCount<'c> {
-        ByteCount {
-            console: self,
-            label,
-            updated: Instant::now(),
-            is_shown: false,
-        }
+        ByteCount { console: self, label, updated: Instant::now(), is_shown: false }
     }
 }
 
@@ -349,10 +298,7 @@ fn json_line(value: &impl Serialize) -> Result<String, Failure> {
 }
 
 fn unwritten(error: &io::Error) -> Failure {
-    Failure::say(
-        Exit::Failed,
-        format_args!("cannot write the output: {error}"),
-    )
+    Failure::say(Exit::Failed, format_args!("cannot write the output: {error}"))
 }
 
 impl Reporter for Console {
@@ -387,9 +333,7 @@ impl ByteCount<'_> {
             return;
         }
         (self.updated, self.is_shown) = (Instant::now(), true);
-        self.console
-            .err
-            .write(format!("{start}{} {bytes} bytes{end}", self.label));
+        self.console.err.write(format!("{start}{} {bytes} bytes{end}", self.label));
     }
 
     /// Ends the line on a terminal. Returns true if the download was long enough to be shown.
@@ -413,11 +357,7 @@ pub(crate) struct Progress<'c> {
 impl Progress<'_> {
     /// Shows how much is done, if that is a new step.
     pub(crate) fn at(&mut self, done: u64) {
-        let steps = if self.console.err.is_terminal {
-            200
-        } else {
-            10
-        };
+        let steps = if self.console.err.is_terminal { 200 } else { 10 };
         let step = share(done, self.total, steps);
         if self.shown == Some(step) {
             return;
@@ -427,9 +367,7 @@ impl Progress<'_> {
         if self.console.err.is_terminal {
             let bar = bar(done, total, PROGRESS_CHARS);
             let end = if done >= total { "\n" } else { "" };
-            self.console
-                .err
-                .write(format!("{REWRITE}{label} {bar} {done}/{total}{end}"));
+            self.console.err.write(format!("{REWRITE}{label} {bar} {done}/{total}{end}"));
         } else {
             self.console.note(format_args!("{label} {done}/{total}"));
         }
@@ -438,10 +376,7 @@ impl Progress<'_> {
 
 /// Converts `done` of `total` to a number of `steps`.
 fn share(done: u64, total: u64, steps: u64) -> u64 {
-    done.min(total)
-        .saturating_mul(steps)
-        .checked_div(total)
-        .unwrap_or(steps)
+    done.min(total).saturating_mul(steps).checked_div(total).unwrap_or(steps)
 }
 
 /// Draws a bar of `chars` characters for `part` of `whole`. Any part above zero fills at least one character.
@@ -453,11 +388,7 @@ pub(crate) fn bar(part: u64, whole: u64, chars: usize) -> String {
         filled => filled,
     };
     let filled = usize::try_from(filled).unwrap_or(chars);
-    format!(
-        "{}{}",
-        "█".repeat(filled),
-        "░".repeat(chars.saturating_sub(filled))
-    )
+    format!("{}{}", "█".repeat(filled), "░".repeat(chars.saturating_sub(filled)))
 }
 
 #[cfg(test)]
@@ -562,14 +493,9 @@ pub(crate) mod tests {
 
     #[test]
     fn bars_are_proportional() {
-        for (part, whole, expected) in [
-            (0, 4, "░░░░"),
-            (1, 1_000, "█░░░"),
-            (2, 4, "██░░"),
-            (4, 4, "████"),
-            (9, 4, "████"),
-            (0, 0, "░░░░"),
-        ] {
+        for (part, whole, expected) in
+            [(0, 4, "░░░░"), (1, 1_000, "█░░░"), (2, 4, "██░░"), (4, 4, "████"), (9, 4, "████"), (0, 0, "░░░░")]
+        {
             assert_eq!(bar(part, whole, 4), expected, "{part} of {whole}");
         }
     }

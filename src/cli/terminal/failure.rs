@@ -85,10 +85,7 @@ impl Failure {
     }
 
     pub(crate) fn new(exit: Exit, error: impl Into<anyhow::Error>) -> Self {
-        Self {
-            error: Some(error.into()),
-            ..Self::quiet(exit)
-        }
+        Self { error: Some(error.into()), ..Self::quiet(exit) }
     }
 
     /// Creates a failure from a message.
@@ -102,20 +99,13 @@ impl Failure {
     }
 
     /// Puts `what` before the message of an error. For use with `map_err`.
-    pub(crate) fn context<E: Into<anyhow::Error>>(
-        what: impl fmt::Display,
-    ) -> impl FnOnce(E) -> Self {
+    pub(crate) fn context<E: Into<anyhow::Error>>(what: impl fmt::Display) -> impl FnOnce(E) -> Self {
         move |error| Self::failed(error.into().context(what.to_string()))
     }
 
     /// Creates a failure without a message.
     pub(crate) const fn quiet(exit: Exit) -> Self {
-        Self {
-            exit,
-            error: None,
-            advice: None,
-            problem: None,
-        }
+        Self { exit, error: None, advice: None, problem: None }
     }
 
     /// Replaces the exit code.
@@ -186,14 +176,7 @@ mod tests {
 
     #[test]
     fn every_exit_code_is_explained() {
-        let exits = [
-            Exit::Done,
-            Exit::Failed,
-            Exit::Usage,
-            Exit::NotFound,
-            Exit::Unreachable,
-            Exit::Negative,
-        ];
+        let exits = [Exit::Done, Exit::Failed, Exit::Usage, Exit::NotFound, Exit::Unreachable, Exit::Negative];
         for (position, exit) in exits.into_iter().enumerate() {
             assert_eq!(usize::from(exit.code()), position);
             assert!(EXIT_CODES.contains(&format!("\n  {}  ", exit.code())));

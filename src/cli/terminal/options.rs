@@ -43,6 +43,5 @@ pub(crate) fn parse_days(text: &str) -> Result<u32, String> {
         let seconds = parse_seconds(text).ok()?;
         seconds.is_multiple_of(DAY_S).then_some(seconds / DAY_S)
     });
-    days.and_then(|days| days.try_into().ok())
-        .ok_or_else(|| "write it in whole days, like 30, 30d or 4w".to_owned())
+    days.and_then(|days| days.try_into().ok()).ok_or_else(|| "write it in whole days, like 30, 30d or 4w".to_owned())
 }

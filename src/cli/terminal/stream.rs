@@ -11,10 +11,7 @@ static ERR_BEGAN_CLOSED: AtomicBool = AtomicBool::new(false);
 
 #[used]
 #[cfg_attr(target_os = "linux", unsafe(link_section = ".init_array"))]
-#[allow(
-    unsafe_code,
-    reason = "before `main`, Rust opens /dev/null in place of a descriptor that `>&-` has closed"
-)]
+#[allow(unsafe_code, reason = "before `main`, Rust opens /dev/null in place of a descriptor that `>&-` has closed")]
 static BEFORE_MAIN: extern "C" fn() = find_closed_descriptors;
 
 extern "C" fn find_closed_descriptors() {
@@ -35,11 +32,7 @@ pub(super) struct OutputStream {
 
 impl OutputStream {
     pub(super) fn new(writer: impl Write + Send + 'static, is_terminal: bool) -> Self {
-        Self {
-            writer: Box::new(writer),
-            is_terminal,
-            error: None,
-        }
+        Self { writer: Box::new(writer), is_terminal, error: None }
     }
 
     pub(super) fn standard_output() -> Self {
@@ -50,16 +43,10 @@ impl OutputStream {
         Self::standard(io::stderr(), &ERR_BEGAN_CLOSED)
     }
 
-    fn standard(
-        writer: impl Write + IsTerminal + Send + 'static,
-        began_closed: &AtomicBool,
-    ) -> Self {
+    fn standard(writer: impl Write + IsTerminal + Send + 'static, began_closed: &AtomicBool) -> Self {
         let is_terminal = writer.is_terminal();
         let closed = || io::Error::new(ErrorKind::BrokenPipe, "it is closed");
-        Self {
-            error: began_closed.load(Ordering::Relaxed).then(closed),
-            ..Self::new(writer, is_terminal)
-        }
+        Self { error: began_closed.load(Ordering::Relaxed).then(closed), ..Self::new(writer, is_terminal) }
     }
 
     /// Also writes after an error, so the log of a service continues when its disk has space again.

@@ -28,34 +28,22 @@ impl TextTable {
                 None => (heading.as_ref().to_owned(), Align::Left),
             })
             .collect();
-        Self {
-            columns,
-            rows: Vec::new(),
-        }
+        Self { columns, rows: Vec::new() }
     }
 
     /// Adds a row with a cell for each column.
     pub(crate) fn row(&mut self, cells: &[&dyn fmt::Display]) {
-        assert_eq!(
-            cells.len(),
-            self.columns.len(),
-            "a row has a cell for each column"
-        );
+        assert_eq!(cells.len(), self.columns.len(), "a row has a cell for each column");
         let row = cells.iter().map(|cell| plain(&cell.to_string())).collect();
         self.rows.push(row);
     }
 
     fn widths(&self) -> Vec<usize> {
-        let cell_width =
-            |row: &Vec<String>, column: usize| row.get(column).map_or(0, |cell| width(cell));
-        let widths = self
-            .columns
-            .iter()
-            .enumerate()
-            .map(|(column, (heading, _))| {
-                let cells = self.rows.iter().map(|row| cell_width(row, column));
-                cells.max().unwrap_or(0).max(width(heading))
-            });
+        let cell_width = |row: &Vec<String>, column: usize| row.get(column).map_or(0, |cell| width(cell));
+        let widths = self.columns.iter().enumerate().map(|(column, (heading, _))| {
+            let cells = self.rows.iter().map(|row| cell_width(row, column));
+            cells.max().unwrap_or(0).max(width(heading))
+        });
         widths.collect()
     }
 }
@@ -79,9 +67,7 @@ impl fmt::Display for TextTable {
         };
         let headings = self.columns.iter().map(|(heading, _)| heading.as_str());
         f.write_str(&line(headings.collect()))?;
-        self.rows
-            .iter()
-            .try_for_each(|row| write!(f, "\n{}", line(row.iter().map(String::as_str).collect())))
+        self.rows.iter().try_for_each(|row| write!(f, "\n{}", line(row.iter().map(String::as_str).collect())))
     }
 }
 

@@ -13,10 +13,7 @@ use crate::terminal::failure::{Exit, Failure};
 pub(crate) fn read(path: &Path, bytes_max: usize) -> Result<String, Failure> {
     decode(&read_bytes(path, bytes_max)?).map_err(|place| {
         let shown = name_of(path);
-        Failure::say(
-            Exit::Failed,
-            format_args!("line {place} of {shown} is not valid UTF-8; save the text as UTF-8"),
-        )
+        Failure::say(Exit::Failed, format_args!("line {place} of {shown} is not valid UTF-8; save the text as UTF-8"))
     })
 }
 
@@ -33,17 +30,9 @@ pub(crate) fn read_bytes(path: &Path, bytes_max: usize) -> Result<Vec<u8>, Failu
     let shown = name_of(path);
     let mut bytes = Vec::new();
     // One byte more than allowed is enough to see that the text is too long.
-    let read_max = u64::try_from(bytes_max)
-        .unwrap_or(u64::MAX)
-        .saturating_add(1);
+    let read_max = u64::try_from(bytes_max).unwrap_or(u64::MAX).saturating_add(1);
     let (read, found) = if path == Path::new("-") {
-        (
-            std::io::stdin()
-                .lock()
-                .take(read_max)
-                .read_to_end(&mut bytes),
-            None,
-        )
+        (std::io::stdin().lock().take(read_max).read_to_end(&mut bytes), None)
     } else {
         let opened = std::fs::File::open(path);
         let file = opened.map_err(Failure::context(format!("cannot read {shown}")))?;
@@ -81,9 +70,7 @@ fn habit(text: &str, error: &JsonError) -> Option<&'static str> {
     let start = before.map(|line| line.len() + 1).sum::<usize>();
     let (before, rest) = text.split_at_checked(start + at.column.checked_sub(1)?)?;
     Some(match rest.chars().next()? {
-        '}' | ']' if before.trim_end().ends_with(',') => {
-            "remove the comma before } or ], which JSON does not allow"
-        }
+        '}' | ']' if before.trim_end().ends_with(',') => "remove the comma before } or ], which JSON does not allow",
         '/' | '#' => "remove the comments, which JSON does not allow",
         '`' => "remove the lines with ```, which are Markdown",
         '\'' | '\u{201c}' | '\u{201d}' | '\u{201e}' | '\u{ab}' | '\u{bb}' => {
@@ -101,10 +88,7 @@ pub(crate) fn decode(bytes: &[u8]) -> Result<String, usize> {
     let utf_16 = |bytes: &[u8], unit: fn([u8; 2]) -> u16| {
         let (pairs, rest) = bytes.as_chunks::<2>();
         let units: Vec<u16> = pairs.iter().map(|pair| unit(*pair)).collect();
-        String::from_utf16(&units)
-            .ok()
-            .filter(|_| rest.is_empty())
-            .ok_or(1)
+        String::from_utf16(&units).ok().filter(|_| rest.is_empty()).ok_or(1)
     };
     match bytes {
         [0xff, 0xfe, rest @ ..] => return utf_16(rest, u16::from_le_bytes),
@@ -164,10 +148,7 @@ mod tests {
             let error = aegis_crypto::canonicalize(text, 16).unwrap_err();
             let reason = json_fault("x.json", text, &error).to_string();
             assert!(reason.starts_with("x.json: line "), "{reason}");
-            assert!(
-                reason.lines().nth(1).unwrap().contains(expected),
-                "{reason}"
-            );
+            assert!(reason.lines().nth(1).unwrap().contains(expected), "{reason}");
         }
     }
 
@@ -177,9 +158,6 @@ mod tests {
         std::fs::write(file.path(), "x".repeat(70)).unwrap();
         assert_eq!(read(file.path(), 70).unwrap().len(), 70);
         let reason = read(file.path(), 64).unwrap_err().to_string();
-        assert!(
-            reason.ends_with("is too long (70 bytes): at most 64 bytes are allowed"),
-            "{reason}"
-        );
+        assert!(reason.ends_with("is too long (70 bytes): at most 64 bytes are allowed"), "{reason}");
     }
 }

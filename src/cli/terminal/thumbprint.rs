@@ -13,9 +13,7 @@ const PREFIX: &str = "kid:";
 /// Marks a word of the command line if it is a thumbprint that begins with a hyphen.
 pub(crate) fn mark(word: OsString) -> OsString {
     match word.to_str() {
-        Some(text) if text.starts_with('-') && text.parse::<Kid>().is_ok() => {
-            format!("{PREFIX}{text}").into()
-        }
+        Some(text) if text.starts_with('-') && text.parse::<Kid>().is_ok() => format!("{PREFIX}{text}").into(),
         _ => word,
     }
 }
@@ -44,12 +42,7 @@ mod tests {
             assert!(shown.contains(kid), "{shown}");
             assert!(!shown.contains("kid:-"), "{shown}");
         }
-        for other in [
-            "-o",
-            "--help",
-            "-",
-            "eWNGMh_4f7Bym-P00dETqlo-e4aGvfVS_mHvaBdX940",
-        ] {
+        for other in ["-o", "--help", "-", "eWNGMh_4f7Bym-P00dETqlo-e4aGvfVS_mHvaBdX940"] {
             assert_eq!(mark(other.into()), OsString::from(other));
         }
     }

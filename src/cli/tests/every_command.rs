@@ -10,15 +10,7 @@ use crate::line::help;
 
 const STORY: &str = "../../tests/it/operations/outputs.sh";
 /// The functions with which a row of the story begins.
-const ROWS: [&str; 7] = [
-    "shows",
-    "changes",
-    "delivers",
-    "passes_on",
-    "serves",
-    "notes",
-    "delivers_text",
-];
+const ROWS: [&str; 7] = ["shows", "changes", "delivers", "passes_on", "serves", "notes", "delivers_text"];
 
 /// Returns each command that can run, with its words after `aegis`.
 fn commands() -> Vec<(String, Command)> {
@@ -37,9 +29,7 @@ fn commands() -> Vec<(String, Command)> {
 }
 
 fn option<'c>(command: &'c Command, long: &str) -> Option<&'c Arg> {
-    command
-        .get_arguments()
-        .find(|arg| arg.get_long() == Some(long))
+    command.get_arguments().find(|arg| arg.get_long() == Some(long))
 }
 
 #[test]
@@ -61,10 +51,7 @@ fn every_command_has_a_row_in_the_test_of_the_outputs() {
 fn every_command_accepts_json_and_yes() {
     for (words, command) in commands() {
         for flag in ["json", "yes"] {
-            assert!(
-                option(&command, flag).is_some_and(Arg::is_global_set),
-                "{words} --{flag}"
-            );
+            assert!(option(&command, flag).is_some_and(Arg::is_global_set), "{words} --{flag}");
         }
     }
 }
@@ -81,14 +68,8 @@ fn every_genesis_option_reads_the_variable() {
 #[test]
 fn every_duration_takes_units_and_a_bare_number() {
     for (words, command) in commands() {
-        for arg in command
-            .get_arguments()
-            .filter(|arg| arg.get_action().takes_values())
-        {
-            let help = arg
-                .get_help()
-                .map(|help| help.to_string().to_lowercase())
-                .unwrap_or_default();
+        for arg in command.get_arguments().filter(|arg| arg.get_action().takes_values()) {
+            let help = arg.get_help().map(|help| help.to_string().to_lowercase()).unwrap_or_default();
             let is_duration = ["how long", "seconds"].iter().any(|it| help.contains(it));
             let values = match arg.get_value_names().map(|names| names[0].as_str()) {
                 Some("DAYS") => ["14", "2w"],
@@ -112,10 +93,7 @@ fn every_duration_takes_units_and_a_bare_number() {
                 )
             });
             assert_eq!(bare, with_unit, "{words} {arg}");
-            assert_eq!(
-                parse("soon").unwrap_err().kind(),
-                ErrorKind::ValueValidation
-            );
+            assert_eq!(parse("soon").unwrap_err().kind(), ErrorKind::ValueValidation);
         }
     }
 }

@@ -15,8 +15,7 @@ use crate::line::spellings::RELEASED;
 
 /// The folder of the pages. Cargo runs tests in the folder of their crate.
 const FOLDER: &str = "../../docs/reference/commands";
-const NOTICE: &str =
-    "<!-- `make reference` generates this page from the help texts in src/cli. Do not edit it. -->";
+const NOTICE: &str = "<!-- `make reference` generates this page from the help texts in src/cli. Do not edit it. -->";
 const INTRODUCTION: &str = "\
 These pages have the same texts as `--help`. In the tables of options, `...` marks an option or an argument that you can \
 repeat, and `,...` one that also takes several values, separated by commas. If an option has an environment variable, \
@@ -30,10 +29,8 @@ fn pages() -> BTreeMap<String, String> {
     for command in subcommands(&aegis) {
         let mut blocks = vec![NOTICE.to_owned()];
         describe(command, &aegis, &mut blocks);
-        blocks.push(
-            "See also the [global options](README.md#global-options), and [all commands](README.md)."
-                .to_owned(),
-        );
+        blocks
+            .push("See also the [global options](README.md#global-options), and [all commands](README.md).".to_owned());
         pages.insert(file_name(command), blocks.join("\n\n") + "\n");
     }
     pages
@@ -45,13 +42,9 @@ fn file_name(command: &Command) -> String {
 
 /// Makes the page that lists the commands in the groups of `aegis --help`.
 fn index(aegis: &Command) -> String {
-    let mut blocks = [NOTICE, "# Commands", INTRODUCTION]
-        .map(str::to_owned)
-        .to_vec();
+    let mut blocks = [NOTICE, "# Commands", INTRODUCTION].map(str::to_owned).to_vec();
     for (heading, names) in GROUPS {
-        let commands = names
-            .iter()
-            .map(|name| aegis.find_subcommand(name).unwrap());
+        let commands = names.iter().map(|name| aegis.find_subcommand(name).unwrap());
         blocks.push(format!("## {heading}"));
         blocks.extend(command_table(commands, file_name));
     }
@@ -63,9 +56,7 @@ fn index(aegis: &Command) -> String {
     blocks.push("These names of earlier versions keep working.".to_owned());
     blocks.extend(table(
         "earlier name",
-        RELEASED
-            .iter()
-            .map(|(old, new)| (format!("`{old}`"), format!("`aegis {new}`"))),
+        RELEASED.iter().map(|(old, new)| (format!("`{old}`"), format!("`aegis {new}`"))),
     ));
     blocks.join("\n\n") + "\n"
 }
@@ -76,11 +67,7 @@ fn describe(command: &Command, parent: &Command, blocks: &mut Vec<String>) {
     let depth = name.matches(' ').count();
     blocks.push(format!("{} {name}", "#".repeat(depth)));
     blocks.extend(paragraphs(command.get_long_about().or(command.get_about())));
-    blocks.extend(
-        command
-            .get_before_help()
-            .map(|example| format!("```text\n{example}\n```")),
-    );
+    blocks.extend(command.get_before_help().map(|example| format!("```text\n{example}\n```")));
     blocks.push(usage(command));
 
     // Clap copies a global option into all subcommands. Only the command that declares it lists it.
@@ -89,9 +76,8 @@ fn describe(command: &Command, parent: &Command, blocks: &mut Vec<String>) {
         arg.is_global_set() && shared.any(|other| other.get_id() == arg.get_id())
     };
     let has_subcommands = subcommands(command).next().is_some();
-    let (shared, own): (Vec<_>, Vec<_>) = arguments(command)
-        .filter(|arg| !is_inherited(arg))
-        .partition(|arg| arg.is_global_set() && has_subcommands);
+    let (shared, own): (Vec<_>, Vec<_>) =
+        arguments(command).filter(|arg| !is_inherited(arg)).partition(|arg| arg.is_global_set() && has_subcommands);
     blocks.extend(option_table(own));
     if let Some(table) = option_table(shared) {
         blocks.push("These options also apply to every subcommand:".to_owned());
@@ -121,9 +107,7 @@ fn subcommands(command: &Command) -> impl Iterator<Item = &Command> {
 fn arguments(command: &Command) -> impl Iterator<Item = &Arg> {
     let options = command.get_arguments().filter(|arg| !arg.is_positional());
     let all = command.get_positionals().chain(options);
-    all.filter(|arg| {
-        !arg.is_hide_set() && !matches!(arg.get_action(), ArgAction::Help | ArgAction::Version)
-    })
+    all.filter(|arg| !arg.is_hide_set() && !matches!(arg.get_action(), ArgAction::Help | ArgAction::Version))
 }
 
 fn usage(command: &Command) -> String {
@@ -160,9 +144,7 @@ fn option_table<'a>(args: impl IntoIterator<Item = &'a Arg>) -> Option<String> {
 /// Makes a table of names and their meanings, unless there are no rows.
 fn table(heading: &str, rows: impl Iterator<Item = (String, String)>) -> Option<String> {
     let cell = |text: String| text.replace('|', "\\|").replace('\n', " ");
-    let rows: String = rows
-        .map(|(name, meaning)| format!("\n| {} | {} |", cell(name), cell(meaning)))
-        .collect();
+    let rows: String = rows.map(|(name, meaning)| format!("\n| {} | {} |", cell(name), cell(meaning))).collect();
     (!rows.is_empty()).then(|| format!("| {heading} | meaning |\n| --- | --- |{rows}"))
 }
 
@@ -214,10 +196,7 @@ fn values(arg: &Arg) -> Option<String> {
         None => name(value),
         help => format!("{}: {}", name(value), paragraphs(help).join(" ")),
     });
-    Some(format!(
-        "<br>{}<br>",
-        lines.collect::<Vec<_>>().join("<br>")
-    ))
+    Some(format!("<br>{}<br>", lines.collect::<Vec<_>>().join("<br>")))
 }
 
 /// Converts a help text to paragraphs of Markdown. Each gets the full stop that help texts leave out.
@@ -264,10 +243,7 @@ fn the_command_reference_is_up_to_date() {
         let written = fs::read_to_string(Path::new(FOLDER).join(&name)).unwrap();
         let mut lines = written.lines().zip(page.lines());
         let difference = lines.find(|(old, new)| old != new);
-        assert!(
-            written == page,
-            "{name} is out of date; run `make reference`: {difference:#?}"
-        );
+        assert!(written == page, "{name} is out of date; run `make reference`: {difference:#?}");
     }
 }
 
@@ -275,20 +251,14 @@ fn the_command_reference_is_up_to_date() {
 fn a_section_shows_only_the_visible_options_of_its_command() {
     let option = |name: &'static str| Arg::new(name).long(name);
     // Every test has the variable PATH. Its value must not appear.
-    let file = option("file")
-        .help("One of a|b, like <a> or `<b>`")
-        .env("PATH");
-    let add = Command::new("add").about("Add it").args([
-        file.default_value("a").action(ArgAction::Append),
-        option("old").hide(true),
-    ]);
+    let file = option("file").help("One of a|b, like <a> or `<b>`").env("PATH");
+    let add = Command::new("add")
+        .about("Add it")
+        .args([file.default_value("a").action(ArgAction::Append), option("old").hide(true)]);
     let list = Command::new("list")
         .arg(option("key").help("The key").global(true))
         .subcommands([add, Command::new("internal").hide(true)]);
-    let mut aegis = Command::new("aegis")
-        .term_width(10)
-        .arg(option("endpoint").global(true))
-        .subcommand(list);
+    let mut aegis = Command::new("aegis").term_width(10).arg(option("endpoint").global(true)).subcommand(list);
     aegis.build();
 
     let mut blocks = Vec::new();

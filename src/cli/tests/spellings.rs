@@ -16,18 +16,11 @@ use crate::line::{help, read};
 use crate::terminal::failure::Exit;
 
 fn words(line: &str) -> Vec<OsString> {
-    ["aegis"]
-        .into_iter()
-        .chain(line.split_whitespace())
-        .map(OsString::from)
-        .collect()
+    ["aegis"].into_iter().chain(line.split_whitespace()).map(OsString::from).collect()
 }
 
 fn meaning(line: &str) -> String {
-    format!(
-        "{:?}",
-        read(words(line)).unwrap_or_else(|error| panic!("{line}: {error}"))
-    )
+    format!("{:?}", read(words(line)).unwrap_or_else(|error| panic!("{line}: {error}")))
 }
 
 fn find<'c>(aegis: &'c Command, words: &[OsString]) -> Option<&'c Command> {
@@ -36,51 +29,37 @@ fn find<'c>(aegis: &'c Command, words: &[OsString]) -> Option<&'c Command> {
 
 #[test]
 fn every_released_command_has_its_options_and_their_values() {
-    let releases = fs::read_dir("../../tests/data/released")
-        .unwrap()
-        .map(|it| it.unwrap().path());
+    let releases = fs::read_dir("../../tests/data/released").unwrap().map(|it| it.unwrap().path());
     let mut released = BTreeMap::<String, BTreeSet<String>>::new();
     for release in releases.filter(|it| it.is_dir()) {
         for entry in completions::commands(&fs::read_to_string(release.join("cli.fish")).unwrap()) {
-            let (command, option) =
-                entry.split_at(format!(" {entry}").find(" -").unwrap_or(entry.len()));
+            let (command, option) = entry.split_at(format!(" {entry}").find(" -").unwrap_or(entry.len()));
             released
                 .entry(command.trim().to_owned())
                 .or_default()
                 .extend(Some(option.to_owned()).filter(|it| !it.is_empty()));
         }
     }
-    assert!(
-        released["agent register"].contains("--type llm")
-            && released["act attend"].contains("--key VALUE")
-    );
+    assert!(released["agent register"].contains("--type llm") && released["act attend"].contains("--key VALUE"));
     let mut tree = help::command();
     tree.build();
     let mut gone = Vec::new();
     for (name, options) in released {
         if name.contains("help") || ["act", "import"].contains(&name.as_str()) {
-            let line = name
-                .split(' ')
-                .chain((!name.contains("help")).then_some("-h"));
+            let line = name.split(' ').chain((!name.contains("help")).then_some("-h"));
             assert_eq!(aegis(&Vec::from_iter(line)).0, Exit::Done, "{name}");
             continue;
         }
-        let command =
-            find(&tree, &translate(words(&name))).unwrap_or_else(|| panic!("{name} is gone"));
+        let command = find(&tree, &translate(words(&name))).unwrap_or_else(|| panic!("{name} is gone"));
         for option in options {
             let (flag, value) = option.split_once(' ').unwrap_or((&option, ""));
-            let found = command
-                .get_arguments()
-                .find(|it| match flag.strip_prefix("--") {
-                    Some(long) => it.get_long() == Some(long),
-                    None => it.get_short() == flag.chars().last(),
-                });
+            let found = command.get_arguments().find(|it| match flag.strip_prefix("--") {
+                Some(long) => it.get_long() == Some(long),
+                None => it.get_short() == flag.chars().last(),
+            });
             let is_kept = found.is_some_and(|it| match value {
                 "" | "VALUE" => it.get_action().takes_values() != value.is_empty(),
-                _ => it
-                    .get_possible_values()
-                    .iter()
-                    .any(|it| it.matches(value, false)),
+                _ => it.get_possible_values().iter().any(|it| it.matches(value, false)),
             });
             gone.extend((!is_kept).then(|| format!("{name} {option}")));
         }
@@ -125,14 +104,8 @@ fn the_usual_guesses_work() {
         ("agents delete ann --yes", "agent remove ann -y"),
         ("proposals create --title a", "proposal create --title a"),
         ("token revoke tok_1", "token end tok_1"),
-        (
-            "token create --role reader --out a",
-            "token issue --role reader --out a",
-        ),
-        (
-            "cluster status --timeout 5s --json",
-            "--json --timeout 5 cluster status",
-        ),
+        ("token create --role reader --out a", "token issue --role reader --out a"),
+        ("cluster status --timeout 5s --json", "--json --timeout 5 cluster status"),
         ("meeting", "meeting list"),
         ("delegate ben", "act delegate ben"),
     ] {
@@ -163,10 +136,7 @@ fn the_tables_lead_to_commands_and_hide_none() {
     let tree = help::command();
     for (old, new) in RELEASED.iter().chain(SYNONYMS) {
         assert!(find(&tree, &words(old)).is_none(), "{old}");
-        assert!(
-            new.starts_with('-') || find(&tree, &words(new)).is_some(),
-            "{new}"
-        );
+        assert!(new.starts_with('-') || find(&tree, &words(new)).is_some(), "{new}");
     }
     for hint in HINTS.iter().flat_map(|(_, commands)| *commands) {
         assert!(find(&tree, &words(hint)).is_some(), "{hint}");
@@ -178,29 +148,18 @@ fn the_tables_lead_to_commands_and_hide_none() {
 
 #[test]
 fn the_manual_and_all_messages_use_the_present_names() {
-    let old = Vec::from_iter(
-        RELEASED
-            .iter()
-            .map(|(old, _)| *old)
-            .chain(["act", "import"]),
-    );
-    let mut paths = Vec::from(
-        ["README.md", "SECURITY.md", "docs", "src", "config"]
-            .map(|it| PathBuf::from("../..").join(it)),
-    );
+    let old = Vec::from_iter(RELEASED.iter().map(|(old, _)| *old).chain(["act", "import"]));
+    let mut paths =
+        Vec::from(["README.md", "SECURITY.md", "docs", "src", "config"].map(|it| PathBuf::from("../..").join(it)));
     while let Some(path) = paths.pop() {
         if path.is_dir() {
             paths.extend(fs::read_dir(path).unwrap().map(|it| it.unwrap().path()));
             continue;
         }
-        for rest in String::from_utf8_lossy(&fs::read(&path).unwrap())
-            .split("aegis ")
-            .skip(1)
-        {
+        for rest in String::from_utf8_lossy(&fs::read(&path).unwrap()).split("aegis ").skip(1) {
             let is_used = |old: &&&str| {
-                rest.strip_prefix(**old).is_some_and(|it| {
-                    !it.starts_with(|next: char| next.is_alphabetic() || next == '/')
-                })
+                rest.strip_prefix(**old)
+                    .is_some_and(|it| !it.starts_with(|next: char| next.is_alphabetic() || next == '/'))
             };
             assert_eq!(old.iter().find(is_used), None, "{}", path.display());
         }

@@ -13,11 +13,7 @@ pub(crate) struct CompletionsArgs {
     shell: Shell,
 }
 
-pub(crate) fn run(
-    context: &mut Context<'_>,
-    args: &CompletionsArgs,
-    mut words: clap::Command,
-) -> Result<(), Failure> {
+pub(crate) fn run(context: &mut Context<'_>, args: &CompletionsArgs, mut words: clap::Command) -> Result<(), Failure> {
     let mut script = Vec::new();
     clap_complete::generate(args.shell, &mut words, "aegis", &mut script);
     context.console.deliver_text(script)

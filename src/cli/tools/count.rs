@@ -45,26 +45,16 @@ pub(crate) fn run(context: &mut Context<'_>, args: &CountArgs) -> Result<(), Fai
     show(context, &election, &counted)
 }
 
-pub(crate) fn show(
-    context: &mut Context<'_>,
-    election: &Election,
-    counted: &FileCount,
-) -> Result<(), Failure> {
+pub(crate) fn show(context: &mut Context<'_>, election: &Election, counted: &FileCount) -> Result<(), Failure> {
     for remark in counted.budget_remarks(election) {
         context.console.note(plain(&remark));
     }
-    context.console.show(
-        &report::report(election, counted),
-        render(election, counted),
-    )
+    context.console.show(&report::report(election, counted), render(election, counted))
 }
 
 fn render(election: &Election, counted: &FileCount) -> String {
     let names = election.names();
-    let names = OptionNames {
-        names: &names,
-        has_tie_order: counted.field.has_tie_order(),
-    };
+    let names = OptionNames { names: &names, has_tie_order: counted.field.has_tie_order() };
     let seats = counted.settings.seats;
     let found = match counted.results.as_slice() {
         [one] => sheet::render(&one.count, names),
@@ -78,32 +68,15 @@ fn render(election: &Election, counted: &FileCount) -> String {
             table.to_string()
         }
     };
-    let mut text = election
-        .title
-        .as_deref()
-        .map_or_else(String::new, |title| plain(title) + "\n");
+    let mut text = election.title.as_deref().map_or_else(String::new, |title| plain(title) + "\n");
     let (voters, candidates) = (election.voters(), names.names.len());
-    let weighted = if election.is_weighted() {
-        " weighted"
-    } else {
-        ""
-    };
-    let seats = if seats == 1 {
-        String::new()
-    } else {
-        format!(", {seats} seats")
-    };
+    let weighted = if election.is_weighted() { " weighted" } else { "" };
+    let seats = if seats == 1 { String::new() } else { format!(", {seats} seats") };
     let reading = plain(&election.reading.to_string());
-    write!(
-        text,
-        "{voters}{weighted} ballots, {candidates} candidates{seats}\n{reading}\n\n{found}"
-    )
-    .expect("writing to a string cannot fail");
+    write!(text, "{voters}{weighted} ballots, {candidates} candidates{seats}\n{reading}\n\n{found}")
+        .expect("writing to a string cannot fail");
     match counted.remarks(election).as_slice() {
         [] => text,
-        remarks => format!(
-            "{text}\n\n{}",
-            Vec::from_iter(remarks.iter().map(|it| plain(it))).join("\n")
-        ),
+        remarks => format!("{text}\n\n{}", Vec::from_iter(remarks.iter().map(|it| plain(it))).join("\n")),
     }
 }

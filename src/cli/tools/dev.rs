@@ -18,9 +18,7 @@ use tokio_util::sync::CancellationToken;
 use crate::connection::context::Context;
 use crate::connection::node_files::load_config;
 use crate::connection::orders::OrderSigner;
-use crate::operator::registrar::{
-    TRIAL_AGENTS, TrialAgent, register_newcomer, register_trial_agents,
-};
+use crate::operator::registrar::{TRIAL_AGENTS, TrialAgent, register_newcomer, register_trial_agents};
 use crate::terminal::failure::{Exit, Failure};
 use crate::terminal::runtime::block_on;
 use crate::tools::first_votes::{self, FirstVotes};
@@ -32,12 +30,7 @@ const PATIENCE: Duration = Duration::from_secs(30);
 #[derive(Debug, Args)]
 pub(crate) struct DevArgs {
     /// The port of the API; that for events is 3 above it, and that of the link for voting 7
-    #[arg(
-        long,
-        value_name = "PORT",
-        default_value_t = 8003,
-        conflicts_with = "free_ports"
-    )]
+    #[arg(long, value_name = "PORT", default_value_t = 8003, conflicts_with = "free_ports")]
     port: u16,
     /// With 0.0.0.0, other machines reach the cluster without TLS, as the host of a container must
     #[arg(long, value_name = "ADDRESS", default_value = "127.0.0.1",
@@ -60,27 +53,17 @@ pub(crate) fn run(context: &mut Context<'_>, args: DevArgs) -> Result<(), Failur
         true => free_ports()?,
         false => fixed_ports(args.port)?,
     };
-    let node = NodePlan {
-        seating: NodeSeating::Trial,
-        log_file: Some("aegis.log"),
-        ..NodePlan::new(1, "127.0.0.1", ports)
-    };
+    let node =
+        NodePlan { seating: NodeSeating::Trial, log_file: Some("aegis.log"), ..NodePlan::new(1, "127.0.0.1", ports) };
 
     let nodes = std::slice::from_ref(&node);
     let (folder, _) = ClusterFolder::create(temporary.path(), "dev", 1, nodes)?;
     serve(context, &folder, &node, &args)?;
-    temporary
-        .close()
-        .map_err(Failure::context("cannot remove the temporary folder"))
+    temporary.close().map_err(Failure::context("cannot remove the temporary folder"))
 }
 
 /// Runs the node on its own thread, and prints how to use it as soon as it is ready.
-fn serve(
-    context: &mut Context<'_>,
-    folder: &ClusterFolder,
-    node: &NodePlan,
-    args: &DevArgs,
-) -> Result<(), Failure> {
+fn serve(context: &mut Context<'_>, folder: &ClusterFolder, node: &NodePlan, args: &DevArgs) -> Result<(), Failure> {
     let mut config = load_config(&folder.node_config(node.id))?;
     if !args.listen.is_loopback() {
         config.api.listen.set_ip(args.listen);
@@ -92,8 +75,7 @@ fn serve(
     std::thread::scope(|scope| {
         let server = scope.spawn(|| {
             let ready = move || ready.send(()).expect("the other end waits below");
-            let served = aegis_node::serve(config, aegis_fronts::routes, Box::new(ready))
-                .map_err(Failure::failed);
+            let served = aegis_node::serve(config, aegis_fronts::routes, Box::new(ready)).map_err(Failure::failed);
             stop.cancel();
             served
         });
@@ -114,8 +96,7 @@ fn serve(
             Err(mpsc::RecvError) => Ok(()),
         };
         if introduced.is_err() {
-            kill_process(getpid(), Signal::TERM)
-                .map_err(Failure::context("cannot stop the node"))?;
+            kill_process(getpid(), Signal::TERM).map_err(Failure::context("cannot stop the node"))?;
         }
         match server.join() {
             Ok(served) => introduced.and(served),
@@ -139,10 +120,7 @@ fn introduce(
     let guests = block_on(set_up(folder, &endpoint, args.agents))?;
     let events = format!("ws://{}/consensus", node.events_address());
     if context.wants_json() {
-        let agents: Vec<_> = guests
-            .iter()
-            .map(|guest| json!({"id": guest.id, "key": guest.key_file}))
-            .collect();
+        let agents: Vec<_> = guests.iter().map(|guest| json!({"id": guest.id, "key": guest.key_file})).collect();
         return context.console.json(&json!({
             "endpoint": endpoint,
             "events": events,
@@ -155,9 +133,7 @@ fn introduce(
     }
     let (linked, link) = mpsc::channel();
     offer(guests.clone(), linked);
-    let link = link
-        .recv()
-        .map_err(Failure::context("the registrar has ended"))??;
+    let link = link.recv().map_err(Failure::context("the registrar has ended"))??;
     let token = secret::read(&folder.admin_token()).map_err(Failure::failed)?;
     let console = &mut context.console;
     console.line(format_args!(
@@ -181,29 +157,17 @@ fn introduce(
 
 fn client(folder: &ClusterFolder, endpoint: &str) -> Result<Client, Failure> {
     let token = secret::read(&folder.admin_token()).map_err(Failure::failed)?;
-    Ok(Client::new(
-        &[endpoint.to_owned()],
-        Some(&token),
-        None,
-        PATIENCE,
-    )?)
+    Ok(Client::new(&[endpoint.to_owned()], Some(&token), None, PATIENCE)?)
 }
 
 /// Allows secret votes and signers, and registers agents.
-async fn set_up(
-    folder: &ClusterFolder,
-    endpoint: &str,
-    agents: u8,
-) -> Result<Vec<TrialAgent>, Failure> {
+async fn set_up(folder: &ClusterFolder, endpoint: &str, agents: u8) -> Result<Vec<TrialAgent>, Failure> {
     let client = client(folder, endpoint)?;
     let registrar = Registrar::new(&client, &folder.registrar_key()).await?;
     let guests = register_trial_agents(&registrar, folder.dir(), agents).await?;
     let token = folder.admin_token();
     for allow in [AllowSecretVotes {}.into(), AllowSigners {}.into()] {
-        OrderSigner::default()
-            .keys(Some(&token))
-            .act(&client, allow)
-            .await?;
+        OrderSigner::default().keys(Some(&token)).act(&client, allow).await?;
     }
     Ok(guests)
 }
@@ -222,23 +186,13 @@ async fn offer_first_votes(
         let client = client(folder, &endpoint)?;
         let registrar = Registrar::new(&client, &folder.registrar_key()).await?;
         let newcomer = register_newcomer(&registrar, &folder.newcomer_key()).await?;
-        FirstVotes::open(
-            client,
-            folder,
-            &endpoint,
-            SocketAddr::new(listen, node.ports.api),
-            &newcomer,
-            &guests,
-        )
-        .await
+        FirstVotes::open(client, folder, &endpoint, SocketAddr::new(listen, node.ports.api), &newcomer, &guests).await
     };
     let (link, registrar) = match opened.await {
         Ok(FirstVotes { link, registrar }) => (Ok(link), Some(registrar)),
         Err(failure) => (Err(failure), None),
     };
-    linked
-        .send(link)
-        .expect("the other end waits until there is a link");
+    linked.send(link).expect("the other end waits until there is a link");
     if let Some(registrar) = registrar {
         registrar.serve(stop).await;
     }
@@ -247,10 +201,7 @@ async fn offer_first_votes(
 
 fn fixed_ports(port: u16) -> Result<Ports, Failure> {
     Ports::of(port, 1).ok_or_else(|| {
-        Failure::say(
-            Exit::Usage,
-            format_args!("there are not enough ports above {port}; choose a lower --port"),
-        )
+        Failure::say(Exit::Usage, format_args!("there are not enough ports above {port}; choose a lower --port"))
     })
 }
 

@@ -36,13 +36,8 @@ impl FirstVotes {
         newcomer: &AgentId,
         guests: &[TrialAgent],
     ) -> Result<Self, Failure> {
-        let open = client
-            .all_proposals(&ProposalQuery::of_status(Status::Voting))
-            .await?;
-        let open: BTreeSet<_> = open
-            .into_iter()
-            .map(|proposal| proposal.core.title)
-            .collect();
+        let open = client.all_proposals(&ProposalQuery::of_status(Status::Voting)).await?;
+        let open: BTreeSet<_> = open.into_iter().map(|proposal| proposal.core.title).collect();
         let ids = guests.iter().map(|guest| &guest.id);
         let electorate: Vec<_> = ids.chain([newcomer]).collect();
         for (mut document, answers) in votes() {
@@ -56,25 +51,15 @@ impl FirstVotes {
             let ballot = CheckedBallotForm::read(&client, &id).await?;
             for (guest, answer) in guests.iter().zip(answers) {
                 let key = secret::read_key(&guest.key_file).map_err(Failure::failed)?;
-                let signer = Signer {
-                    id: &guest.id,
-                    key: &key,
-                };
-                let input = VoterInput {
-                    said: answer,
-                    confidence: NumberText::from(1),
-                    justification: None,
-                    again: true,
-                };
+                let signer = Signer { id: &guest.id, key: &key };
+                let input =
+                    VoterInput { said: answer, confidence: NumberText::from(1), justification: None, again: true };
                 signer.cast(&client, &ballot.form, &input).await?;
             }
         }
         let listen = SocketAddr::new(api.ip(), api.port().saturating_add(REGISTRAR_PORT_STEP));
         let registrar = TrialRegistrar::new(client, endpoint, folder, listen, newcomer).await?;
-        Ok(Self {
-            link: registrar.link(newcomer, "Demo voter").await?,
-            registrar,
-        })
+        Ok(Self { link: registrar.link(newcomer, "Demo voter").await?, registrar })
     }
 }
 

@@ -11,9 +11,7 @@ use crate::terminal::shell::quoted;
 
 /// Returns the path by which this program was called, since the commands must call it in the same way.
 pub(crate) fn program() -> String {
-    std::env::args()
-        .next()
-        .unwrap_or_else(|| "aegis".to_owned())
+    std::env::args().next().unwrap_or_else(|| "aegis".to_owned())
 }
 
 /// Returns the commands of one verified decision.
@@ -37,9 +35,7 @@ pub(crate) fn after_demo(folder: &ClusterFolder, endpoints: &[&str], voter: &Tri
 pub(crate) fn after_dev(folder: &ClusterFolder, endpoint: &str, voter: &TrialAgent) -> String {
     let program = program();
     // The commands change the folder.
-    let absolute = std::path::absolute(&program)
-        .ok()
-        .filter(|_| program.contains('/'));
+    let absolute = std::path::absolute(&program).ok().filter(|_| program.contains('/'));
     let commands = format!(
         "cd {}\n{}export AEGIS_GENESIS={}\nexport AEGIS_REGISTRAR_KEY={}\n\
          API={endpoint}{BASE}\nADMIN=\"Authorization: Bearer $(cat \"$AEGIS_TOKEN_FILE\")\"",
@@ -56,8 +52,7 @@ pub(crate) fn after_dev(folder: &ClusterFolder, endpoint: &str, voter: &TrialAge
 }
 
 fn settings(program: &Path, folder: &ClusterFolder, endpoints: &str) -> String {
-    let function =
-        (program != "aegis").then(|| format!("aegis() {{ {} \"$@\"; }}\n", word(program)));
+    let function = (program != "aegis").then(|| format!("aegis() {{ {} \"$@\"; }}\n", word(program)));
     format!(
         "export AEGIS_ENDPOINT={endpoints}\nexport AEGIS_TOKEN_FILE={}\n{}",
         word(&folder.admin_token()),
@@ -70,10 +65,7 @@ fn word(path: &Path) -> String {
 }
 
 fn indented(commands: &str) -> String {
-    commands
-        .lines()
-        .flat_map(|line| ["  ", line, "\n"])
-        .collect()
+    commands.lines().flat_map(|line| ["  ", line, "\n"]).collect()
 }
 
 #[cfg(test)]

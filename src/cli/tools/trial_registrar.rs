@@ -35,14 +35,11 @@ impl TrialRegistrar {
     ) -> Result<Self, Failure> {
         let listener = match TcpListener::bind(listen).await {
             Ok(listener) => listener,
-            Err(_) => TcpListener::bind((listen.ip(), 0))
-                .await
-                .map_err(Failure::context("the registrar cannot listen"))?,
+            Err(_) => {
+                TcpListener::bind((listen.ip(), 0)).await.map_err(Failure::context("the registrar cannot listen"))?
+            }
         };
-        let public_url = format!(
-            "http://127.0.0.1:{}",
-            listener.local_addr().map_err(Failure::failed)?.port()
-        );
+        let public_url = format!("http://127.0.0.1:{}", listener.local_addr().map_err(Failure::failed)?.port());
         let genesis = client.genesis_bytes().await?;
         let queue = JoinQueue::open(&folder.dir().join("registrar"))?;
         queue.note_address(&public_url)?;
@@ -68,14 +65,6 @@ impl TrialRegistrar {
     /// Serves until `stop` ends.
     pub(crate) async fn serve(self, stop: impl Future<Output = ()> + Send + 'static) {
         let Self { server, listener } = self;
-        server
-            .serve(
-                listener,
-                None,
-                stop,
-                &ServiceHealth::default(),
-                note_for_operator,
-            )
-            .await;
+        server.serve(listener, None, stop, &ServiceHealth::default(), note_for_operator).await;
     }
 }

@@ -21,13 +21,8 @@ pub(super) struct BallotFields {
 
 impl BallotFields {
     pub(super) fn parse(form: &str) -> Result<Self, Failure> {
-        let fields: Vec<_> = form_urlencoded::parse(form.as_bytes())
-            .into_owned()
-            .collect();
-        let single: HashMap<&str, &str> = fields
-            .iter()
-            .map(|(name, value)| (name.as_str(), value.as_str()))
-            .collect();
+        let fields: Vec<_> = form_urlencoded::parse(form.as_bytes()).into_owned().collect();
+        let single: HashMap<&str, &str> = fields.iter().map(|(name, value)| (name.as_str(), value.as_str())).collect();
         let field = |name: &str| single.get(name).copied().unwrap_or_default();
         let reason = field("reason").trim().replace("\r\n", "\n");
         let confidence = match single.get("confidence") {
@@ -101,32 +96,22 @@ mod tests {
     #[test]
     fn every_form_becomes_a_ballot() {
         let tea = || "tea".to_owned();
-        assert_eq!(
-            parsed("form=one&answer=for"),
-            BallotAnswer::Choice("for".to_owned())
-        );
+        assert_eq!(parsed("form=one&answer=for"), BallotAnswer::Choice("for".to_owned()));
         let both = BallotAnswer::Approvals(vec![tea(), "milk".to_owned()]);
         assert_eq!(parsed("form=several&answer=tea&answer=milk"), both);
         let abstains = BallotAnswer::Choice("abstain".to_owned());
         assert_eq!(parsed("form=several&answer=tea&answer=abstain"), abstains);
-        let ranking = vec![
-            Rank::One("milk".to_owned()),
-            Rank::Equal(vec!["cocoa".to_owned(), tea()]),
-        ];
+        let ranking = vec![Rank::One("milk".to_owned()), Rank::Equal(vec!["cocoa".to_owned(), tea()])];
         let form = "form=ranking&place%3Atea=2&place%3Amilk=1&place%3Acocoa=2&place%3Abeer=";
         assert_eq!(parsed(form), BallotAnswer::Ranking(ranking));
         let spent = BTreeMap::from([(tea(), 9)]);
-        assert_eq!(
-            parsed("form=credits&credits%3Atea=9&credits%3Abeer=0"),
-            BallotAnswer::Allocation(spent)
-        );
+        assert_eq!(parsed("form=credits&credits%3Atea=9&credits%3Abeer=0"), BallotAnswer::Allocation(spent));
         assert!(BallotFields::parse("form=several").is_err());
     }
 
     #[test]
     fn a_reason_and_a_confidence_are_read() {
-        let fields =
-            BallotFields::parse("form=one&answer=for&reason=+a%0D%0Ab+&confidence=75").unwrap();
+        let fields = BallotFields::parse("form=one&answer=for&reason=+a%0D%0Ab+&confidence=75").unwrap();
         assert_eq!(fields.reason.as_deref(), Some("a\nb"));
         assert_eq!(fields.confidence.as_str(), "0.75");
     }

@@ -29,9 +29,7 @@ use axum::body::{Body, to_bytes};
 use axum::extract::{Request, State};
 use axum::response::{IntoResponse as _, Redirect, Response};
 use clap::Args;
-use http::header::{
-    CACHE_CONTROL, CONTENT_SECURITY_POLICY, CONTENT_TYPE, COOKIE, HOST, SET_COOKIE,
-};
+use http::header::{CACHE_CONTROL, CONTENT_SECURITY_POLICY, CONTENT_TYPE, COOKIE, HOST, SET_COOKIE};
 use http::{HeaderValue, Method, StatusCode};
 use serde_json::{Map, Value, json};
 use tokio::net::TcpListener;
@@ -90,11 +88,7 @@ struct UiServer {
 pub(crate) async fn run(context: &mut Context<'_>, args: &UiArgs) -> Result<(), Failure> {
     let listener = TcpListener::bind(SocketAddr::from((Ipv4Addr::LOCALHOST, args.port))).await;
     let listener = listener.map_err(Failure::context("cannot listen"))?;
-    let host = format!(
-        "{}.localhost:{}",
-        home::drawn(),
-        listener.local_addr().map_err(Failure::failed)?.port()
-    );
+    let host = format!("{}.localhost:{}", home::drawn(), listener.local_addr().map_err(Failure::failed)?.port());
     let start = home::drawn();
     let server = UiServer {
         nodes: VerifiedNodes::new(context.client()?, &args.genesis, &args.accept_founding)?,
@@ -107,17 +101,12 @@ pub(crate) async fn run(context: &mut Context<'_>, args: &UiArgs) -> Result<(), 
     };
     server.nodes.check_cluster().await?;
     let link = format!("http://{}{START}{start}", server.host);
-    let text = format!(
-        "open this link in your browser; it works once:\n\n  {link}\n\nCtrl-C stops the server\n"
-    );
+    let text = format!("open this link in your browser; it works once:\n\n  {link}\n\nCtrl-C stops the server\n");
     context.console.deliver(&json!({"link": link}), text)?;
     let app = Router::new().fallback(answer).with_state(Arc::new(server));
     let mut stop = StopSignals::new()?;
-    let served =
-        axum::serve(listener, app).with_graceful_shutdown(async move { stop.asked().await });
-    served
-        .await
-        .map_err(Failure::context("cannot serve the pages"))
+    let served = axum::serve(listener, app).with_graceful_shutdown(async move { stop.asked().await });
+    served.await.map_err(Failure::context("cannot serve the pages"))
 }
 
 /// The answer to a request that is not from the browser that opened the link.
@@ -130,10 +119,7 @@ fn refusal_of(failure: &Failure) -> FormRefusal {
         Some(ClientError::Refused(problem)) => ProblemReason::of_problem(problem),
         _ => None,
     };
-    FormRefusal {
-        detail: failure.to_string(),
-        reason,
-    }
+    FormRefusal { detail: failure.to_string(), reason }
 }
 
 fn failed(error: ApiError) -> Response {
@@ -143,8 +129,7 @@ fn failed(error: ApiError) -> Response {
 
 fn respond(page: HtmlPage) -> Response {
     let mut response = Response::new(Body::from(page.body));
-    *response.status_mut() =
-        StatusCode::from_u16(page.status).unwrap_or(StatusCode::INTERNAL_SERVER_ERROR);
+    *response.status_mut() = StatusCode::from_u16(page.status).unwrap_or(StatusCode::INTERNAL_SERVER_ERROR);
     let policy = HeaderValue::try_from(page.policy).expect("policies are visible ASCII");
     response.headers_mut().extend([
         (CONTENT_TYPE, HeaderValue::from_static(page.content_type)),
@@ -169,11 +154,7 @@ async fn answer(State(server): State<Arc<UiServer>>, request: Request) -> Respon
     if !cookies.split("; ").any(|cookie| cookie == expected) {
         return refuse("this browser has not opened the link of `aegis ui`; run the command again");
     }
-    let language = Language::of_request(
-        head.headers
-            .iter()
-            .map(|(name, value)| (name.as_str(), value.as_bytes())),
-    );
+    let language = Language::of_request(head.headers.iter().map(|(name, value)| (name.as_str(), value.as_bytes())));
     if head.method != Method::POST {
         let query = head.uri.query().unwrap_or_default();
         return match Language::redirect(path, query) {
@@ -220,17 +201,11 @@ impl UiServer {
             return refuse("this link was opened before; run `aegis ui` again");
         }
         *start = None;
-        let cookie = format!(
-            "{COOKIE_NAME}={}; Path=/; HttpOnly; SameSite=Strict",
-            self.session
-        );
+        let cookie = format!("{COOKIE_NAME}={}; Path=/; HttpOnly; SameSite=Strict", self.session);
         let cookie = HeaderValue::try_from(cookie).expect("the session is hexadecimal");
         // With a redirect, the browser would not send the new cookie, since another program has opened the link.
         let page = "<!doctype html><meta http-equiv=\"refresh\" content=\"0;url=/\"><a href=\"/\">Continue</a>";
-        let headers = [
-            (SET_COOKIE, cookie),
-            (CONTENT_TYPE, HeaderValue::from_static("text/html")),
-        ];
+        let headers = [(SET_COOKIE, cookie), (CONTENT_TYPE, HeaderValue::from_static("text/html"))];
         (headers, page).into_response()
     }
 
@@ -251,18 +226,9 @@ impl UiServer {
         }
     }
 
-    async fn show(
-        &self,
-        language: Language,
-        path: &str,
-        query: &str,
-        form: Option<&str>,
-    ) -> Response {
+    async fn show(&self, language: Language, path: &str, query: &str, form: Option<&str>) -> Response {
         let page = aegis_web::respond(&self.nodes, self.request(language, path, query, form)).await;
-        page.map_or_else(
-            || (StatusCode::NOT_FOUND, "there is no such page").into_response(),
-            respond,
-        )
+        page.map_or_else(|| (StatusCode::NOT_FOUND, "there is no such page").into_response(), respond)
     }
 
     async fn read(&self, language: Language, path: &str, query: &str) -> Response {
@@ -299,10 +265,7 @@ impl UiServer {
                 "the node shows another text or other rules now, so nothing was signed; read the proposal again",
             ));
         }
-        let signer = Signer {
-            id: &self.agent,
-            key: &self.key,
-        };
+        let signer = Signer { id: &self.agent, key: &self.key };
         let confidence = fields.confidence.as_str();
         encryption::check_plain(&ballot, fields.reason.as_deref(), confidence)?;
         let source = || Ok(self.nodes.committee_source());
@@ -319,9 +282,7 @@ impl UiServer {
     }
 
     async fn remove(&self, agent: AgentId) -> Result<(), Failure> {
-        let command = aegis_ledger::Ordered::RemoveAgent {
-            agent: agent.clone(),
-        };
+        let command = aegis_ledger::Ordered::RemoveAgent { agent: agent.clone() };
         let key = self.orderer.key_for(self.client(), &command).await?;
         let signer = key.signer();
         self.client().remove_agent(&agent, signer.as_ref()).await?;
@@ -346,13 +307,11 @@ impl UiServer {
         };
         if name == "remove_agent" {
             let agent = members.remove("agent").unwrap_or_default();
-            self.remove(serde_json::from_value(agent).map_err(Failure::context("the form"))?)
-                .await?;
+            self.remove(serde_json::from_value(agent).map_err(Failure::context("the form"))?).await?;
             return Ok(page);
         }
         let document = Map::from_iter([(name.to_owned(), members.into())]);
-        let act: Act =
-            serde_json::from_value(document.into()).map_err(Failure::context("the form"))?;
+        let act: Act = serde_json::from_value(document.into()).map_err(Failure::context("the form"))?;
         self.orderer.act(self.client(), act).await?;
         Ok(page)
     }
@@ -362,19 +321,12 @@ impl UiServer {
         let client = self.client();
         match form {
             SignedForm::Proposal(document) => {
-                let signer = Signer {
-                    id: &self.agent,
-                    key: &self.key,
-                };
+                let signer = Signer { id: &self.agent, key: &self.key };
                 let document = document_of(client, Some(&self.agent), &document).await?;
                 let answer = client.submit_signed(&document, signer).await?;
                 Ok(format!("/{}", answer.proposal_id))
             }
-            SignedForm::Step {
-                proposal,
-                step,
-                next,
-            } => {
+            SignedForm::Step { proposal, step, next } => {
                 let command = Ordered::Step { proposal, step };
                 let key = self.orderer.key_for(client, &command).await?;
                 client.step(proposal, step, key.signer().as_ref()).await?;

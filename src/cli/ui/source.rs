@@ -31,36 +31,21 @@ struct TrustedDocuments {
 }
 
 impl VerifiedNodes {
-    pub(super) fn new(
-        client: Client,
-        genesis: &Path,
-        foundings: &[PathBuf],
-    ) -> Result<Self, Failure> {
-        let text = fs::read(genesis).map_err(Failure::context(format!(
-            "cannot read {}",
-            genesis.display()
-        )))?;
+    pub(super) fn new(client: Client, genesis: &Path, foundings: &[PathBuf]) -> Result<Self, Failure> {
+        let text = fs::read(genesis).map_err(Failure::context(format!("cannot read {}", genesis.display())))?;
         let genesis = Genesis::parse(text).map_err(Failure::context(genesis.display()))?;
         let foundings = trusted::read_foundings(foundings, &genesis)?;
-        Ok(Self {
-            client,
-            trusted: Arc::new(TrustedDocuments { genesis, foundings }),
-        })
+        Ok(Self { client, trusted: Arc::new(TrustedDocuments { genesis, foundings }) })
     }
 
     /// Fails if the nodes belong to another cluster than the genesis document.
     pub(super) async fn check_cluster(&self) -> Result<(), Failure> {
-        let (found, expected) = (
-            self.client.cluster_id().await?,
-            self.trusted.genesis.cluster_id(),
-        );
+        let (found, expected) = (self.client.cluster_id().await?, self.trusted.genesis.cluster_id());
         match found == expected {
             true => Ok(()),
             false => Err(Failure::say(
                 Exit::Failed,
-                format_args!(
-                    "the nodes belong to cluster {found}, but the genesis document to {expected}"
-                ),
+                format_args!("the nodes belong to cluster {found}, but the genesis document to {expected}"),
             )),
         }
     }
@@ -106,10 +91,7 @@ impl Api for VerifiedNodes {
             };
             let trusted = Arc::clone(&self.trusted);
             let counted = tokio::task::spawn_blocking(move || recount(bundle, &trusted)).await;
-            Some(
-                counted
-                    .unwrap_or_else(|error| RecountVerdict::Impossible(Text::untranslated(error))),
-            )
+            Some(counted.unwrap_or_else(|error| RecountVerdict::Impossible(Text::untranslated(error))))
         }
         .boxed()
     }
@@ -128,17 +110,13 @@ fn recount(bundle: Bytes, trusted: &TrustedDocuments) -> RecountVerdict {
             statement: Box::new(proven.decision().statement.clone()),
             result: proven.result().clone(),
         },
-        Err(error @ VerifyError::UnknownEpoch { .. }) => {
-            RecountVerdict::Impossible(Text::untranslated(error))
-        }
+        Err(error @ VerifyError::UnknownEpoch { .. }) => RecountVerdict::Impossible(Text::untranslated(error)),
         Err(error) => {
             let failed = report.iter().rev().find_map(|check| match check {
                 Check::Fails(what) => Some(what.clone()),
                 _ => None,
             });
-            RecountVerdict::Wrong(Text::untranslated(
-                failed.unwrap_or_else(|| error.to_string()),
-            ))
+            RecountVerdict::Wrong(Text::untranslated(failed.unwrap_or_else(|| error.to_string())))
         }
     }
 }

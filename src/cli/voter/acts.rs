@@ -35,9 +35,7 @@ pub(crate) fn now() -> Result<LedgerTime, Failure> {
 
 pub(crate) fn ledger_time(time: jiff::Timestamp) -> Result<LedgerTime, Failure> {
     let time_ms = u64::try_from(time.as_millisecond());
-    time_ms
-        .map(LedgerTime)
-        .map_err(Failure::context("the time is before 1970"))
+    time_ms.map(LedgerTime).map_err(Failure::context("the time is before 1970"))
 }
 
 /// Formats a time of the ledger in this machine's time zone.
@@ -57,10 +55,7 @@ async fn complete_agents(client: &Client, act: Act) -> Result<Act, Failure> {
     for (name, value) in arguments {
         let is_agent = |argument: &&Argument| argument.name == name && argument.form == Form::Agent;
         if let Some(typed) = value.as_str()
-            && declared
-                .arguments
-                .iter()
-                .any(|argument| is_agent(&argument))
+            && declared.arguments.iter().any(|argument| is_agent(&argument))
         {
             let id: AgentId = typed.parse().map_err(Failure::context("the agent's id"))?;
             *value = home::agent(client, &id).await?.as_str().into();
@@ -82,15 +77,9 @@ async fn check_space(
         Some(Principal::Agent(id)) => ChangedSpace::Own(Some(id)),
         Some(_) => ChangedSpace::Default,
     };
-    let (declared, arguments) = (
-        act.declared(),
-        parts(act).into_values().next().unwrap_or_default(),
-    );
-    let subject = declared
-        .subject()
-        .filter(|argument| argument.form == Form::Agent);
-    let agent: Option<AgentId> =
-        subject.and_then(|it| arguments.get(it.name)?.as_str()?.parse().ok());
+    let (declared, arguments) = (act.declared(), parts(act).into_values().next().unwrap_or_default());
+    let subject = declared.subject().filter(|argument| argument.form == Form::Agent);
+    let agent: Option<AgentId> = subject.and_then(|it| arguments.get(it.name)?.as_str()?.parse().ok());
     let changed = match (act, &agent) {
         (
             Act::Delegate(_)
@@ -110,9 +99,7 @@ async fn check_space(
         ) => own,
         (_, Some(agent)) => ChangedSpace::Of(agent),
         // The act itself names a proposal, an order or a space.
-        _ if declared.subject().is_some()
-            || arguments.get("space").is_some_and(|it| !it.is_null()) =>
-        {
+        _ if declared.subject().is_some() || arguments.get("space").is_some_and(|it| !it.is_null()) => {
             return Ok(());
         }
         _ if arguments.contains_key("space") => ChangedSpace::Default,
@@ -137,10 +124,7 @@ pub(crate) async fn give(
     Ok(by.keys(token_file).act(client, act).await?.raw)
 }
 
-pub(crate) async fn delegations(
-    context: &mut Context<'_>,
-    from: Option<&AgentId>,
-) -> Result<(), Failure> {
+pub(crate) async fn delegations(context: &mut Context<'_>, from: Option<&AgentId>) -> Result<(), Failure> {
     let client = &context.client()?;
     let from = home::agent_if_any(client, from).await?;
     let from = from.as_ref();
@@ -151,43 +135,30 @@ pub(crate) async fn delegations(
     let mut table = TextTable::new(&["FROM", "SCOPE", "TO", "SINCE", "UNTIL"]);
     for delegation in client.delegations(from).await? {
         let since = local(delegation.since.timestamp());
-        let until = delegation
-            .until
-            .map(Time::timestamp)
-            .map_or_else(String::new, local);
-        table.row(&[
-            &delegation.from,
-            &delegation.scope,
-            &delegation.to,
-            &since,
-            &until,
-        ]);
+        let until = delegation.until.map(Time::timestamp).map_or_else(String::new, local);
+        table.row(&[&delegation.from, &delegation.scope, &delegation.to, &since, &until]);
     }
     context.console.line(table);
     Ok(())
 }
 
 /// A delegation applies to proposals that open while it is in force, so revoking it does not change open votes.
-const OPEN_VOTES: &str =
-    "In votes that are already open, your delegate still votes for you, unless you vote yourself.";
+const OPEN_VOTES: &str = "In votes that are already open, your delegate still votes for you, unless you vote yourself.";
 
 /// Describes the result of revoking a delegation. `standing` has the agent's delegations before the revocation.
 fn revoked(scope: DelegationScope, standing: &[Delegation]) -> String {
     if let Some(delegation) = standing.iter().find(|delegation| delegation.scope == scope) {
         let delegate = &delegation.to;
-        return format!(
-            "{scope}: {delegate} no longer votes for you on new proposals. {OPEN_VOTES}"
-        );
+        return format!("{scope}: {delegate} no longer votes for you on new proposals. {OPEN_VOTES}");
     }
     let others = standing.iter();
     let others = others.map(|delegation| format!("{} to {}", delegation.scope, delegation.to));
     let others = others.collect::<Vec<_>>().join(", ");
     match others.is_empty() {
         true => "you have no delegations".to_owned(),
-        false => format!(
-            "you have no delegation with the scope {scope}, only {}; name one with --scope",
-            plain(&others)
-        ),
+        false => {
+            format!("you have no delegation with the scope {scope}, only {}; name one with --scope", plain(&others))
+        }
     }
 }
 
@@ -197,10 +168,9 @@ fn all_revoked(standing: &[Delegation]) -> String {
     let delegates: Vec<_> = delegates.collect();
     match delegates.is_empty() {
         true => "you have no delegations".to_owned(),
-        false => format!(
-            "nobody votes for you on new proposals any more (before: {}). {OPEN_VOTES}",
-            delegates.join(", ")
-        ),
+        false => {
+            format!("nobody votes for you on new proposals any more (before: {}). {OPEN_VOTES}", delegates.join(", "))
+        }
     }
 }
 
@@ -210,9 +180,7 @@ pub(crate) async fn run(context: &mut Context<'_>, args: &TypedAct) -> Result<()
     revote::confirm(&mut context.console, &client, &act).await?;
     let agent = home::agent_if_any(&client, args.by.agent()).await?;
     let standing = match (&act, agent) {
-        (Act::Revoke(_) | Act::RevokeAll(_), Some(agent)) => {
-            Some(client.delegations(Some(&agent)).await?)
-        }
+        (Act::Revoke(_) | Act::RevokeAll(_), Some(agent)) => Some(client.delegations(Some(&agent)).await?),
         _ => None,
     };
     let message = match (&act, standing) {
@@ -229,18 +197,11 @@ pub(crate) async fn run(context: &mut Context<'_>, args: &TypedAct) -> Result<()
             act.to
         ),
         // With a token instead of a key, this command does not know the agent or its delegations.
-        (Act::Revoke(act), None) => format!(
-            "the delegation with the scope {} is revoked, if there was one",
-            act.scope
-        ),
+        (Act::Revoke(act), None) => format!("the delegation with the scope {} is revoked, if there was one", act.scope),
         _ => "done".to_owned(),
     };
     let token_file = context.global.token_file.as_deref();
-    let key = args
-        .by
-        .keys(token_file)
-        .key_for(&client, &Ordered::Act(act.clone()))
-        .await?;
+    let key = args.by.keys(token_file).key_for(&client, &Ordered::Act(act.clone())).await?;
     check_space(context, &client, &act, key.principal()).await?;
     let answer = client.act(act, key.signer().as_ref()).await?;
     context.console.show_answer(
@@ -271,23 +232,13 @@ mod tests {
         let critical = "category:critical".parse().unwrap();
         assert_eq!(
             revoked(critical, &standing),
-            format!(
-                "category:critical: ben no longer votes for you on new proposals. {OPEN_VOTES}"
-            )
+            format!("category:critical: ben no longer votes for you on new proposals. {OPEN_VOTES}")
         );
         let message = revoked(DelegationScope::All, &standing);
-        assert!(message.starts_with(
-            "you have no delegation with the scope all, only category:critical to ben"
-        ));
-        assert_eq!(
-            revoked(DelegationScope::All, &[]),
-            "you have no delegations"
-        );
+        assert!(message.starts_with("you have no delegation with the scope all, only category:critical to ben"));
+        assert_eq!(revoked(DelegationScope::All, &[]), "you have no delegations");
         assert_eq!(all_revoked(&[]), "you have no delegations");
         let message = all_revoked(&standing);
-        assert!(
-            message.contains("any more (before: category:critical: ben)"),
-            "{message}"
-        );
+        assert!(message.contains("any more (before: category:critical: ben)"), "{message}");
     }
 }

@@ -65,9 +65,7 @@ pub(crate) async fn run(context: &mut Context<'_>, args: &AdviceArgs) -> Result<
     };
     match &summary {
         Some(Ok(summary)) => {
-            context
-                .console
-                .line(in_columns(&summary.lines()).trim_end());
+            context.console.line(in_columns(&summary.lines()).trim_end());
             let mut fields: BTreeMap<String, Box<RawValue>> = advice.raw.read()?;
             let summary = to_raw_value(summary).map_err(Failure::context("the summary"))?;
             fields.insert("summary".to_owned(), summary);

@@ -27,7 +27,8 @@ use crate::terminal::table::TextTable;
 use touched::part;
 pub(crate) use touched::{confirm_all_touched, confirm_touched};
 
-const NODES_WORD: &str = "the request is shown from the text that approvers sign; its status, times and answers are the node's word";
+const NODES_WORD: &str =
+    "the request is shown from the text that approvers sign; its status, times and answers are the node's word";
 
 #[derive(Debug, Args)]
 #[command(args_conflicts_with_subcommands = true)]
@@ -95,53 +96,30 @@ pub(crate) async fn run(context: &mut Context<'_>, args: &ApprovalsArgs) -> Resu
             if context.wants_json() {
                 return context.console.json_answer(&approval.raw);
             }
-            let described = DescribedDocument::of_text(
-                &client,
-                *approval.approval_id,
-                &document.body,
-                approval.digest,
-            )
-            .await?;
+            let described =
+                DescribedDocument::of_text(&client, *approval.approval_id, &document.body, approval.digest).await?;
             let mut text = with_advice(&client, &approval, &described).await;
             text.push_str(&match approval.status.known() {
-                Some(ApprovalStatus::Pending) if has_enough(&approval) => {
-                    "the answers are being counted".to_owned()
-                }
+                Some(ApprovalStatus::Pending) if has_enough(&approval) => "the answers are being counted".to_owned(),
                 Some(ApprovalStatus::Pending) => awaited(&approval),
-                Some(ApprovalStatus::Refused) => {
-                    read_ending(&client, &approval).await?.describe(&approval)
-                }
-                _ => format!(
-                    "approvers could answer until {}",
-                    local(approval.until.timestamp())
-                ),
+                Some(ApprovalStatus::Refused) => read_ending(&client, &approval).await?.describe(&approval),
+                _ => format!("approvers could answer until {}", local(approval.until.timestamp())),
             });
             context.console.line(text);
             context.console.note(NODES_WORD);
             Ok(())
         }
         Some(ApprovalsCommand::Approve(args)) => answer(context, &client, args, Choice::For).await,
-        Some(ApprovalsCommand::Refuse(args)) => {
-            answer(context, &client, args, Choice::Against).await
-        }
+        Some(ApprovalsCommand::Refuse(args)) => answer(context, &client, args, Choice::Against).await,
         Some(ApprovalsCommand::Rules(args)) => rules::run(context, &client, args).await,
         Some(ApprovalsCommand::Overrides) => overrides::list(context, &client).await,
-        Some(ApprovalsCommand::RecordOverride(args)) => {
-            overrides::record(context, &client, args).await
-        }
+        Some(ApprovalsCommand::RecordOverride(args)) => overrides::record(context, &client, args).await,
     }
 }
 
 /// Formats an approval, with the advice for it while approvers can answer.
-async fn with_advice(
-    client: &Client,
-    approval: &ApprovalDetails,
-    described: &DescribedDocument,
-) -> String {
-    let doubts = described
-        .doubts
-        .iter()
-        .map(|doubt| format!("warning: {}\n", plain(doubt)));
+async fn with_advice(client: &Client, approval: &ApprovalDetails, described: &DescribedDocument) -> String {
+    let doubts = described.doubts.iter().map(|doubt| format!("warning: {}\n", plain(doubt)));
     let text = shown_beside(approval, described.replaced.as_ref()) + &doubts.collect::<String>();
     match approval.status == ApprovalStatus::Pending {
         true => text + &in_columns(&client.advice_in_passing(*approval.approval_id, None).await),
@@ -150,11 +128,7 @@ async fn with_advice(
 }
 
 /// Lists past and present approvals, and how each ended.
-async fn list_all(
-    context: &mut Context<'_>,
-    client: &Client,
-    me: Option<&AgentId>,
-) -> Result<(), Failure> {
+async fn list_all(context: &mut Context<'_>, client: &Client, me: Option<&AgentId>) -> Result<(), Failure> {
     let mut all = read_all(client, ApprovalSelection::All).await?;
     all.retain(|(_, approval)| me.is_none_or(|me| part(approval, me).is_some()));
     if context.wants_json() {
@@ -165,13 +139,7 @@ async fn list_all(
     let statuses = client.all_proposals(&query).await?.into_iter();
     let statuses = statuses.filter_map(|one| Some((one.proposal_id, one.status.known()?)));
     let statuses: BTreeMap<_, _> = statuses.collect();
-    let mut table = TextTable::new(&[
-        "APPROVAL",
-        "RESULT",
-        "APPROVED",
-        "REQUESTER",
-        "TITLE (BY THE REQUESTER)",
-    ]);
+    let mut table = TextTable::new(&["APPROVAL", "RESULT", "APPROVED", "REQUESTER", "TITLE (BY THE REQUESTER)"]);
     for (_, approval) in &all {
         let result = match approval.status.known() {
             Some(ApprovalStatus::Refused) => {
@@ -189,11 +157,7 @@ async fn list_all(
     Ok(())
 }
 
-async fn list(
-    context: &mut Context<'_>,
-    client: &Client,
-    args: &ApprovalListArgs,
-) -> Result<(), Failure> {
+async fn list(context: &mut Context<'_>, client: &Client, args: &ApprovalListArgs) -> Result<(), Failure> {
     let agent = home::agent_if_any(client, args.agent.as_ref()).await?;
     if args.all {
         return list_all(context, client, agent.as_ref()).await;
@@ -203,18 +167,10 @@ async fn list(
         let json = pending.into_iter().map(|(json, _)| json).collect();
         return show_items(context, "approvals", json);
     }
-    let mut table = TextTable::new(&[
-        "APPROVAL",
-        "APPROVED",
-        "REQUESTER",
-        "TIME LEFT",
-        "TITLE (BY THE REQUESTER)",
-    ]);
+    let mut table = TextTable::new(&["APPROVAL", "APPROVED", "REQUESTER", "TIME LEFT", "TITLE (BY THE REQUESTER)"]);
     if pending.is_empty() {
         match &agent {
-            Some(agent) => context
-                .console
-                .note(format_args!("no approval waits for an answer from {agent}")),
+            Some(agent) => context.console.note(format_args!("no approval waits for an answer from {agent}")),
             None => context.console.note("no approvals are pending"),
         }
         return Ok(());
@@ -241,12 +197,7 @@ pub(crate) fn failure_of(ending: ApprovalEnding, approval: &ApprovalDetails) -> 
 }
 
 /// Signs an answer to the approval that was shown.
-async fn answer(
-    context: &mut Context<'_>,
-    client: &Client,
-    args: &AnswerArgs,
-    choice: Choice,
-) -> Result<(), Failure> {
+async fn answer(context: &mut Context<'_>, client: &Client, args: &AnswerArgs, choice: Choice) -> Result<(), Failure> {
     let key = secret::read_key(&args.key).map_err(Failure::failed)?;
     let who = &home::agent(client, &args.agent).await?;
     let (ballot, approval) = match read(client, &args.approval).await.map_err(Failure::from) {
@@ -270,8 +221,7 @@ async fn answer(
     let is_approval = choice == Choice::For;
     if is_approval && approval.refused_by.contains(who) {
         let requester = plain(&approval.requester);
-        let message =
-            format!("{who} has already refused this, and a refusal is final; nothing was signed");
+        let message = format!("{who} has already refused this, and a refusal is final; nothing was signed");
         let failure = Failure::say(Exit::Failed, message);
         return Err(failure.advise(format_args!("{requester} can ask again")));
     }
@@ -281,17 +231,10 @@ async fn answer(
     }
     let signer = Signer { id: who, key: &key };
     let reason = ballot.reason(args.reason.as_deref());
-    let input = VoterInput {
-        justification: reason.as_deref(),
-        again: true,
-        ..VoterInput::plain(choice)
-    };
+    let input = VoterInput { justification: reason.as_deref(), again: true, ..VoterInput::plain(choice) };
     let receipt = signer.cast(client, &ballot.form, &input).await?;
     let verb = if is_approval { "approves" } else { "refuses" };
-    context.console.show_answer(
-        &receipt.raw,
-        format_args!("{who} {verb} {}", plain(&args.approval)),
-    )
+    context.console.show_answer(&receipt.raw, format_args!("{who} {verb} {}", plain(&args.approval)))
 }
 
 /// The question whether to approve. It says whether this is the last approval that the action needs.

@@ -68,12 +68,9 @@ async fn check(context: &mut Context<'_>, args: &CheckArgs) -> Result<(), Failur
     let client = context.client()?;
     let (proposal, agent) = (args.proposal, home::agent(&client, &args.agent).await?);
     let ballot = CheckedBallotForm::read_secret(&client, proposal).await?;
-    let encrypter = args
-        .committee
-        .encrypter(&mut context.console, &client, &ballot);
+    let encrypter = args.committee.encrypter(&mut context.console, &client, &ballot);
     let Some(encrypter) = encrypter.await? else {
-        let problem =
-            format_args!("{proposal} is not a secret vote, so its ballots are not encrypted");
+        let problem = format_args!("{proposal} is not a secret vote, so its ballots are not encrypted");
         return Err(Failure::say(Exit::Failed, problem));
     };
     let labels = OptionLabels::of_document(&ballot.document.body);
@@ -92,9 +89,7 @@ async fn check(context: &mut Context<'_>, args: &CheckArgs) -> Result<(), Failur
         ),
     )?;
     let round = ballot.form.round;
-    context.console.note(format_args!(
-        "This code is for round {round}, which is the node's word."
-    ));
+    context.console.note(format_args!("This code is for round {round}, which is the node's word."));
     let repeated = match round {
         1 => "",
         _ => ", or the vote was repeated since",

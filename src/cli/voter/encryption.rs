@@ -39,9 +39,7 @@ impl CommitteeArgs {
         let genesis = self.genesis.iter().map(|path| ("--genesis", path));
         let foundings = self.accept_founding.iter();
         let options = genesis.chain(foundings.map(|path| ("--accept-founding", path)));
-        options
-            .map(|(option, path)| format!(" {option} {}", quoted(&path.to_string_lossy())))
-            .collect()
+        options.map(|(option, path)| format!(" {option} {}", quoted(&path.to_string_lossy()))).collect()
     }
 
     /// Says what a voter should know about a secret vote. Returns `None` if the vote is not secret.

@@ -35,10 +35,7 @@ pub(crate) fn is_printed(text: &str) -> bool {
 }
 
 pub(crate) fn parse(text: &str) -> Result<Policy, JsonError> {
-    let limits = JsonLimits {
-        bytes: BYTES_MAX,
-        ..JsonLimits::default()
-    };
+    let limits = JsonLimits { bytes: BYTES_MAX, ..JsonLimits::default() };
     let members: BTreeMap<Cow<'_, str>, &RawValue> = from_slice_strict(text.as_bytes(), limits)?;
     let start_of = |value: &str| value.as_ptr().addr().saturating_sub(text.as_ptr().addr());
     let members = members.iter().map(|(name, value)| (name, value.get()));
@@ -130,18 +127,8 @@ mod tests {
             before.matches('\n').count() + 1
         };
         for (old, new, part, said) in [
-            (
-                "\"max_rounds\": 1",
-                "\"max_rounds\": \"1\"",
-                "\"max_rounds\"",
-                "(/max_rounds): expected an integer",
-            ),
-            (
-                "\"tie\": \"reject\"",
-                "\"tie\": \"drop\"",
-                "\"tie\"",
-                "(/tie)",
-            ),
+            ("\"max_rounds\": 1", "\"max_rounds\": \"1\"", "\"max_rounds\"", "(/max_rounds): expected an integer"),
+            ("\"tie\": \"reject\"", "\"tie\": \"drop\"", "\"tie\"", "(/tie)"),
             ("\"tie\"", "\"ties\"", "\"ties\"", "(/ties): unknown field"),
             (
                 "\"tie\": \"reject\"",
@@ -149,12 +136,7 @@ mod tests {
                 "\"tie\"",
                 "(/tie): the member occurs twice",
             ),
-            (
-                "\"tie\": \"reject\"",
-                "\"tie\": reject",
-                "reject",
-                "expected a number, `true`",
-            ),
+            ("\"tie\": \"reject\"", "\"tie\": reject", "reject", "expected a number, `true`"),
         ] {
             let text = text.replace(old, new);
             assert!(text.contains(new), "{new}");

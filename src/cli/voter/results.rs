@@ -12,14 +12,11 @@ use aegis_answers::votes::VoteEntry;
 use aegis_client::{Client, await_decision};
 use aegis_explain::meeting::title_of;
 use aegis_explain::results::{
-    further_rules, given_keys, later_round, percent, quorum, support, tie, void_count,
-    why_left_out, withheld,
+    further_rules, given_keys, later_round, percent, quorum, support, tie, void_count, why_left_out, withheld,
 };
 use aegis_explain::standing::HoldProgress;
 use aegis_explain::time::{left, local};
-use aegis_explain::{
-    DocumentEffect, ElectionOutcome, OptionCount, OptionLabels, SECRET_VOTE, closed_round, sentence,
-};
+use aegis_explain::{DocumentEffect, ElectionOutcome, OptionCount, OptionLabels, SECRET_VOTE, closed_round, sentence};
 use aegis_language::Text;
 use aegis_ledger::Status;
 use clap::Args;
@@ -65,9 +62,8 @@ pub(crate) async fn run(context: &mut Context<'_>, args: &ResultsArgs) -> Result
         let timeout = context.global.timeout;
         if args.wait && !await_decision(&client, proposal, Duration::from_secs(timeout)).await? {
             let late = format_args!("{proposal} has no final result after {timeout} seconds");
-            return Err(Failure::say(Exit::Failed, late).advise(format_args!(
-                "`aegis results {proposal}` shows its state, and --timeout waits longer"
-            )));
+            return Err(Failure::say(Exit::Failed, late)
+                .advise(format_args!("`aegis results {proposal}` shows its state, and --timeout waits longer")));
         }
         let answer = client.results(proposal).await?;
         if context.wants_json() {
@@ -96,9 +92,8 @@ impl ResultSheetData {
         };
         let evidence = evidence.into_iter();
         let excluding = evidence.filter(|piece| piece.excludes && piece.round == text.state.round);
-        let left_out: BTreeMap<_, _> = excluding
-            .map(|piece| (piece.agent.to_string(), why_left_out(&piece.kind)))
-            .collect();
+        let left_out: BTreeMap<_, _> =
+            excluding.map(|piece| (piece.agent.to_string(), why_left_out(&piece.kind))).collect();
         Ok(Self {
             bodies: bodies::fetch(client, &results).await?,
             results,
@@ -118,34 +113,22 @@ impl ResultSheetData {
             }
             (status, _) => status,
         };
-        let head = format!(
-            "{}  {}\n{}",
-            results.proposal_id,
-            plain(&stage),
-            plain(&title_of(text).to_string())
-        );
-        let counted = withheld(results)
-            .map(|why| why.to_string())
-            .unwrap_or_else(|| match &self.options {
-                Some(full) => between_options(full, results, text),
-                None => sides(results).to_string(),
-            });
+        let head = format!("{}  {}\n{}", results.proposal_id, plain(&stage), plain(&title_of(text).to_string()));
+        let counted = withheld(results).map(|why| why.to_string()).unwrap_or_else(|| match &self.options {
+            Some(full) => between_options(full, results, text),
+            None => sides(results).to_string(),
+        });
         let details = [
             self.winner(),
             Some(quorum(results)),
-            tie(
-                results,
-                text.state.outcome.as_ref().and_then(Extensible::known),
-            ),
+            tie(results, text.state.outcome.as_ref().and_then(Extensible::known)),
             self.told_left_out(),
             given_keys(results).map(|text| text.to_string()),
             Some(self.rules()),
             further_rules(results).map(|text| text.to_string()),
             DocumentEffect::warning_of(text).map(|warning| warning.sentence().to_string()),
             HoldProgress::of(text, now).map(|hold| hold.in_local_time()),
-            results
-                .secret
-                .then(|| format!("The vote is {SECRET_VOTE}.")),
+            results.secret.then(|| format!("The vote is {SECRET_VOTE}.")),
             later_round(text).map(|why| why.sentence().to_string()),
             self.waits(now),
         ];
@@ -197,19 +180,12 @@ impl ResultSheetData {
                     None => format!("Voting is open {until}."),
                 });
             }
-            Some(Status::Escalated) => {
-                "; it waits for the policy's arbiter (`aegis proposal arbitrate`)"
-            }
+            Some(Status::Escalated) => "; it waits for the policy's arbiter (`aegis proposal arbitrate`)",
             Some(Status::Halted) => "; it waits for an administrator (`aegis proposal resume`)",
-            Some(Status::Appealed) => {
-                "; it waits for its reviewers (`aegis proposal appeal decide`)"
-            }
+            Some(Status::Appealed) => "; it waits for its reviewers (`aegis proposal appeal decide`)",
             _ => "",
         };
-        Some(format!(
-            "Closed {}{act}.",
-            local(text.state.closed_at?.timestamp())
-        ))
+        Some(format!("Closed {}{act}.", local(text.state.closed_at?.timestamp())))
     }
 
     fn told_left_out(&self) -> Option<String> {
@@ -223,19 +199,14 @@ impl ResultSheetData {
             0 => String::new(),
             more => format!("\n  and {more} more"),
         };
-        Some(format!(
-            "Ballots that count only for the quorum: {excluded}{}{more}",
-            voters.collect::<String>()
-        ))
+        Some(format!("Ballots that count only for the quorum: {excluded}{}{more}", voters.collect::<String>()))
     }
 }
 
 fn between_options(full: &OptionsResult, results: &ProposalResults, text: &Proposal) -> String {
     let options = OptionLabels::of(text).names(full.rules.options.iter().map(|option| &option.id));
     let sheet = match OptionCount::of(results) {
-        Ok(Some(count @ (OptionCount::Election(_) | OptionCount::Funded(_))))
-            if text.takes_ballots() =>
-        {
+        Ok(Some(count @ (OptionCount::Election(_) | OptionCount::Funded(_)))) if text.takes_ballots() => {
             let sheet = sheet::render(&count, &options);
             format!("If voting ended now, this would be the count:\n{sheet}")
         }
@@ -256,13 +227,9 @@ fn between_options(full: &OptionsResult, results: &ProposalResults, text: &Propo
 /// A table of the votes for and against, and of the abstentions.
 fn sides(results: &ProposalResults) -> TextTable {
     let breakdown = results.results.breakdown;
-    let shares = results
-        .present
-        .map_or(results.results.weighted_results, |it| it.shares);
+    let shares = results.present.map_or(results.results.weighted_results, |it| it.shares);
     let heads = [breakdown.r#for, breakdown.against, breakdown.abstain];
-    let total = results
-        .present
-        .map_or_else(|| heads.iter().sum(), |it| it.electors);
+    let total = results.present.map_or_else(|| heads.iter().sum(), |it| it.electors);
     let mut table = TextTable::new(&["", "", ">VOTES", ">SHARE"]);
     let shares = [shares.r#for, shares.against, shares.abstain].map(|share| percent(share.0));
     for ((name, votes), share) in ["for", "against", "abstain"].iter().zip(heads).zip(shares) {

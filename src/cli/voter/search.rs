@@ -60,11 +60,7 @@ pub(crate) async fn run(context: &mut Context<'_>, args: &SearchArgs) -> Result<
     let query = SearchQuery {
         words: &words,
         kinds: Some(kinds.as_str()).filter(|kinds| !kinds.is_empty()),
-        proposals: ProposalQuery {
-            status: args.status.as_deref(),
-            author: author.as_deref(),
-            r#type: None,
-        },
+        proposals: ProposalQuery { status: args.status.as_deref(), author: author.as_deref(), r#type: None },
         category: args.category.as_deref(),
         voter: voter.as_ref(),
         since: args.since,
@@ -88,28 +84,20 @@ pub(crate) async fn run(context: &mut Context<'_>, args: &SearchArgs) -> Result<
     hits.truncate(limit);
     raw_hits.truncate(limit);
     if context.wants_json() {
-        let agents =
-            serde_json::value::to_raw_value(&agents).map_err(Failure::context("agents"))?;
-        let hits =
-            serde_json::value::to_raw_value(&raw_hits).map_err(Failure::context("results"))?;
-        return context
-            .console
-            .json(&BTreeMap::from([("agents", agents), ("hits", hits)]));
+        let agents = serde_json::value::to_raw_value(&agents).map_err(Failure::context("agents"))?;
+        let hits = serde_json::value::to_raw_value(&raw_hits).map_err(Failure::context("results"))?;
+        return context.console.json(&BTreeMap::from([("agents", agents), ("hits", hits)]));
     }
     context.console.line(render(&agents, &hits));
     if !is_complete {
-        context.console.note(format_args!(
-            "Only the newest {limit} results are shown; see --limit."
-        ));
+        context.console.note(format_args!("Only the newest {limit} results are shown; see --limit."));
     }
     Ok(())
 }
 
 fn render(agents: &[FoundAgent], hits: &[SearchHit]) -> String {
-    let mut lines: Vec<String> = agents
-        .iter()
-        .map(|agent| format!("{}  {}", agent.agent_id, plain(&agent.name)))
-        .collect();
+    let mut lines: Vec<String> =
+        agents.iter().map(|agent| format!("{}  {}", agent.agent_id, plain(&agent.name))).collect();
     let mut last = None;
     for hit in hits {
         if last != Some(&hit.proposal_id) {
@@ -122,11 +110,7 @@ fn render(agents: &[FoundAgent], hits: &[SearchHit]) -> String {
             ));
             last = Some(&hit.proposal_id);
         }
-        let SearchPassage {
-            before,
-            found,
-            after,
-        } = &hit.passage;
+        let SearchPassage { before, found, after } = &hit.passage;
         let passage = format!("{before}{found}{after}");
         if passage == hit.title {
             continue;
@@ -157,10 +141,7 @@ mod tests {
         let hits = [hit("null", "Benches"), hit(r#""ann""#, "a bench")];
         let text = render(&[], &hits);
         let lines: Vec<_> = text.lines().collect();
-        assert!(
-            lines[0].starts_with("prop_1  Benches  (approved, "),
-            "{text}"
-        );
+        assert!(lines[0].starts_with("prop_1  Benches  (approved, "), "{text}");
         assert_eq!(lines[1..], ["    ann: a bench"]);
         assert_eq!(render(&[], &[]), "nothing was found");
     }

@@ -29,14 +29,8 @@ impl fmt::Display for Grid<'_> {
         let Self(table) = self;
         let widest = |texts: &[String]| texts.iter().map(|text| width(text)).max().unwrap_or(0);
         let columns = table.columns.iter();
-        let columns: Vec<_> = columns
-            .map(|column| {
-                (
-                    column.heading.to_string().to_uppercase(),
-                    aligned(&column.cells),
-                )
-            })
-            .collect();
+        let columns: Vec<_> =
+            columns.map(|column| (column.heading.to_string().to_uppercase(), aligned(&column.cells))).collect();
         let margin = widest(&Vec::from_iter(table.rows.iter().map(Text::to_string)));
         let mut columns = columns.as_slice();
         while !columns.is_empty() {
@@ -47,9 +41,7 @@ impl fmt::Display for Grid<'_> {
             });
             let (block, rest) = columns.split_at(fitting.count().max(1));
             let headings = block.iter().map(|(heading, _)| format!(">{heading}"));
-            let headings: Vec<_> = std::iter::once(table.heading.to_string().to_uppercase())
-                .chain(headings)
-                .collect();
+            let headings: Vec<_> = std::iter::once(table.heading.to_string().to_uppercase()).chain(headings).collect();
             let mut shown = TextTable::new(&headings);
             for (place, name) in table.rows.iter().enumerate() {
                 let cells = block.iter().filter_map(|(_, cells)| cells.get(place));
@@ -71,20 +63,11 @@ impl fmt::Display for Grid<'_> {
 /// Renders the cells of a column. What a figure has gained stands before it, like `+2  6`.
 fn aligned(cells: &[Option<Figure>]) -> Vec<String> {
     let figures = cells.iter().flatten();
-    let widest = figures
-        .map(|figure| figure.value.to_string().len())
-        .max()
-        .unwrap_or(0);
+    let widest = figures.map(|figure| figure.value.to_string().len()).max().unwrap_or(0);
     let cell = |figure: &Option<Figure>| match figure {
         None => String::new(),
-        Some(Figure {
-            value,
-            gained: None,
-        }) => value.to_string(),
-        Some(Figure {
-            value,
-            gained: Some(gained),
-        }) => format!("+{gained}  {value:>widest$}"),
+        Some(Figure { value, gained: None }) => value.to_string(),
+        Some(Figure { value, gained: Some(gained) }) => format!("+{gained}  {value:>widest$}"),
     };
     cells.iter().map(cell).collect()
 }

@@ -14,8 +14,8 @@ use aegis_explain::series::series_text;
 use aegis_explain::standing::{self, HoldProgress};
 use aegis_explain::time::{left, local};
 use aegis_explain::{
-    DocumentEffect, ElectionOutcome, OptionLabels, SECRET_VOTE, closed_round, ignored_delegations,
-    missing_shares, passes_if, tie_rule,
+    DocumentEffect, ElectionOutcome, OptionLabels, SECRET_VOTE, closed_round, ignored_delegations, missing_shares,
+    passes_if, tie_rule,
 };
 use aegis_language::Text;
 use aegis_ledger::{AgentId, Method, ProposalNo, ProposalType, Status};
@@ -32,8 +32,7 @@ use crate::terminal::failure::Failure;
 /// The API's error code for an agent that cannot vote on the proposal.
 const NOT_ELIGIBLE: &str = "not_eligible";
 
-const NODES_WORD: &str =
-    "the title, text, effect and options are those that voters sign; the rest is the node's word";
+const NODES_WORD: &str = "the title, text, effect and options are those that voters sign; the rest is the node's word";
 
 /// An agent, and whether it can vote.
 struct ReadingAgent<'a> {
@@ -59,16 +58,8 @@ pub(crate) async fn run(
         Some(id) => Some(ReadingAgent::ask(client, *text.proposal_id, id).await?),
         None => None,
     };
-    let described =
-        DescribedDocument::of_text(client, *text.proposal_id, &document.body, Some(text.digest))
-            .await?;
-    let shown = render(
-        &text,
-        &described,
-        &electors,
-        reader.as_ref(),
-        Timestamp::now(),
-    );
+    let described = DescribedDocument::of_text(client, *text.proposal_id, &document.body, Some(text.digest)).await?;
+    let shown = render(&text, &described, &electors, reader.as_ref(), Timestamp::now());
     context.console.line(shown.trim_end());
     context.console.note(NODES_WORD);
     Ok(())
@@ -80,27 +71,16 @@ impl<'a> ReadingAgent<'a> {
         let own = match client.elector(proposal, id).await {
             Ok(answer) => answer.value.electors,
             Err(ClientError::Refused(problem)) if problem.code == NOT_ELIGIBLE => {
-                return Ok(Self {
-                    id,
-                    may_vote: false,
-                    said: problem.detail,
-                });
+                return Ok(Self { id, may_vote: false, said: problem.detail });
             }
             Err(error) => return Err(error.into()),
         };
         let own = own.first();
-        let power = own.map_or_else(String::new, |own| {
-            format!(", with the voting power {}", own.power)
-        });
+        let power = own.map_or_else(String::new, |own| format!(", with the voting power {}", own.power));
         let delegate = own.and_then(|own| own.delegate.as_ref());
-        let delegate = delegate.map_or_else(String::new, |delegate| {
-            format!("; until it votes itself, {delegate} votes for it")
-        });
-        Ok(Self {
-            id,
-            may_vote: true,
-            said: format!("{id} may vote{power}{delegate}"),
-        })
+        let delegate =
+            delegate.map_or_else(String::new, |delegate| format!("; until it votes itself, {delegate} votes for it"));
+        Ok(Self { id, may_vote: true, said: format!("{id} may vote{power}{delegate}") })
     }
 }
 
@@ -111,16 +91,11 @@ fn render(
     reader: Option<&ReadingAgent<'_>>,
     now: Timestamp,
 ) -> String {
-    let mut out = format!(
-        "{}  {}\n",
-        text.proposal_id,
-        plain(&title_of(text).to_string())
-    );
+    let mut out = format!("{}  {}\n", text.proposal_id, plain(&title_of(text).to_string()));
     let mut put = |name: &str, value: &str| {
         // Indents the further lines of a text.
         let value = value.lines().map(plain).collect::<Vec<_>>();
-        writeln!(out, "  {name:<10}{}", value.join("\n            "))
-            .expect("writing to a string cannot fail");
+        writeln!(out, "  {name:<10}{}", value.join("\n            ")).expect("writing to a string cannot fail");
     };
     let description = text.description.trim();
     if !description.is_empty() && description != text.title {
@@ -128,10 +103,7 @@ fn render(
     }
     let labels = OptionLabels::of(text);
     let effect = &described.effect;
-    if matches!(
-        effect,
-        DocumentEffect::Signer(_) | DocumentEffect::Action(_)
-    ) {
+    if matches!(effect, DocumentEffect::Signer(_) | DocumentEffect::Action(_)) {
         put("effect", &effect.text());
     } else {
         let rows = [
@@ -144,18 +116,13 @@ fn render(
             .filter_map(|(name, value)| Some((name, value.as_ref()?)))
             .for_each(|(name, value)| put(name, value));
     }
-    described
-        .doubts
-        .iter()
-        .for_each(|doubt| put("warning", doubt));
+    described.doubts.iter().for_each(|doubt| put("warning", doubt));
     for option in text.options() {
         let label = labels.label(option.id());
         let label = label.map_or_else(String::new, |label| format!("  {}", plain(label)));
         match option {
             DocumentOption::Named(id) => put("option", &format!("{id}{label}")),
-            DocumentOption::Costly { id, cost } => {
-                put("option", &format!("{id}{label}, costs {cost}"))
-            }
+            DocumentOption::Costly { id, cost } => put("option", &format!("{id}{label}, costs {cost}")),
         }
     }
     for (name, value) in settings(text) {
@@ -171,10 +138,7 @@ fn render(
         put("report", &due);
     }
     put("by", &text.author.to_string());
-    let rules = format!(
-        "{}, {}, decided by {}",
-        text.r#type, text.category, text.method
-    );
+    let rules = format!("{}, {}, decided by {}", text.r#type, text.category, text.method);
     put("kind", &rules);
     let round = text.state.secret_round.as_ref();
     let closed = round.and_then(closed_round).map(|why| why.to_string());
@@ -190,13 +154,9 @@ fn render(
         let closed = text.state.closed_at.map(Time::timestamp).map(local);
         let closed = closed.map_or_else(String::new, |closed| format!(", {closed}"));
         let winner = text.state.winner.as_ref();
-        let winner = winner.map_or_else(String::new, |id| {
-            format!(": {}", plain(&labels.name(id.as_str())))
-        });
+        let winner = winner.map_or_else(String::new, |id| format!(": {}", plain(&labels.name(id.as_str()))));
         put("outcome", &format!("{outcome}{winner}{closed}"));
-        let rows = ElectionOutcome::of(text)
-            .into_iter()
-            .flat_map(|it| it.rows());
+        let rows = ElectionOutcome::of(text).into_iter().flat_map(|it| it.rows());
         for (name, value) in rows.filter(|(name, _)| *name != "winner") {
             put(name, &plain(&value));
         }
@@ -205,10 +165,7 @@ fn render(
         put("reason", &format!("voting could not open: {reason}"));
     }
     if let Some(opens_at) = text.state.opens_at.map(Time::timestamp) {
-        put(
-            "opens",
-            &format!("{}, {}", local(opens_at), left(opens_at, now)),
-        );
+        put("opens", &format!("{}, {}", local(opens_at), left(opens_at, now)));
     }
     if let Some(series) = series_text(text) {
         put("series", &series.to_string());
@@ -217,13 +174,7 @@ fn render(
         put("ballots", SECRET_VOTE);
     }
     if let Some(count) = text.state.ignored_delegations {
-        put(
-            "delegated",
-            &format!(
-                "{}; if you have delegated, vote yourself",
-                ignored_delegations(count)
-            ),
-        );
+        put("delegated", &format!("{}; if you have delegated, vote yourself", ignored_delegations(count)));
     }
     if text.state.hidden {
         put("answers", &hidden(&text.status).to_string());
@@ -231,10 +182,7 @@ fn render(
     let has_ended = text.state.outcome.is_some() || closed.is_some();
     let deadline = text.state.voting_deadline.map(Time::timestamp);
     if let Some(deadline) = deadline.filter(|_| !has_ended) {
-        put(
-            "until",
-            &format!("{}, {}", local(deadline), left(deadline, now)),
-        );
+        put("until", &format!("{}, {}", local(deadline), left(deadline, now)));
     }
     if let Some(hold) = HoldProgress::of(text, now) {
         put("hold", &hold.in_local_time());
@@ -268,10 +216,7 @@ fn render(
         put("waits for", &awaited);
     }
     if let Some(departed) = electors.departed() {
-        put(
-            "gone",
-            &format!("{departed} (removed or suspended, which does not lower the quorum)"),
-        );
+        put("gone", &format!("{departed} (removed or suspended, which does not lower the quorum)"));
     }
     if let Some(reader) = reader {
         put("you", &reader.said);
@@ -282,9 +227,7 @@ fn render(
     let voter = reader.map_or("ID", |reader| reader.id.as_str());
     let (id, words) = (text.proposal_id, words(text));
     if text.r#type == ProposalType::Approval {
-        return format!(
-            "{out}\nTo answer, run:\n  aegis approval approve --agent {voter} --key FILE {id}\n"
-        );
+        return format!("{out}\nTo answer, run:\n  aegis approval approve --agent {voter} --key FILE {id}\n");
     }
     write!(
         out,
@@ -308,13 +251,8 @@ fn settings(text: &Proposal) -> Vec<(&'static str, String)> {
     let seats = Some(text.state.seats()).filter(|seats| *seats > 1);
     let completes = counting.is_some_and(|counting| counting.complete);
     let requirement = text.state.requirement.as_ref().and_then(|it| it.known());
-    let threshold = counting
-        .and_then(|it| it.threshold.as_deref())
-        .filter(|_| requirement.is_none());
-    let rules = requirement
-        .map(passes_if)
-        .into_iter()
-        .chain(standing::rules(counting));
+    let threshold = counting.and_then(|it| it.threshold.as_deref()).filter(|_| requirement.is_none());
+    let rules = requirement.map(passes_if).into_iter().chain(standing::rules(counting));
     let ties = tie_rule(text).filter(|_| text.state.outcome.is_none());
     let budget = text.budget.map(|budget| match completes {
         true => format!("{budget}; the shares are raised to spend what is left"),
@@ -323,20 +261,12 @@ fn settings(text: &Proposal) -> Vec<(&'static str, String)> {
     let rows = [
         ("budget", budget),
         ("seats", seats.map(|seats| seats.to_string())),
-        (
-            "choose",
-            text.state.choose().map(|limit| format!("at most {limit}")),
-        ),
+        ("choose", text.state.choose().map(|limit| format!("at most {limit}"))),
         ("threshold", threshold.map(plain)),
-        (
-            "rules",
-            Some(Text::joined(rules, "\n").to_string()).filter(|rules| !rules.is_empty()),
-        ),
+        ("rules", Some(Text::joined(rules, "\n").to_string()).filter(|rules| !rules.is_empty())),
         ("ties", ties.map(|rule| plain(&rule.to_string()))),
     ];
-    rows.into_iter()
-        .filter_map(|(name, value)| Some((name, value?)))
-        .collect()
+    rows.into_iter().filter_map(|(name, value)| Some((name, value?))).collect()
 }
 
 /// Describes the electorate of a proposal that is not open yet.
@@ -363,9 +293,7 @@ fn words(text: &Proposal) -> String {
     match (text.method.known(), ids.as_slice()) {
         (Some(Method::Quadratic), []) => "for:25".to_owned(),
         (_, []) => "for".to_owned(),
-        (Some(Method::Approval | Method::Budget), [first, second, ..])
-            if text.state.choose() != Some(1) =>
-        {
+        (Some(Method::Approval | Method::Budget), [first, second, ..]) if text.state.choose() != Some(1) => {
             format!("{first},{second}")
         }
         (Some(Method::RankedChoice | Method::Condorcet), ids) => format!("'{}'", ids.join(">")),
@@ -381,15 +309,8 @@ mod tests {
     use crate::voter::samples;
 
     fn without_effect() -> DescribedDocument {
-        let effect = DocumentEffect::Outside {
-            fields: serde_json::Map::new(),
-            looks_like_change: false,
-        };
-        DescribedDocument {
-            effect,
-            replaced: None,
-            doubts: Vec::new(),
-        }
+        let effect = DocumentEffect::Outside { fields: serde_json::Map::new(), looks_like_change: false };
+        DescribedDocument { effect, replaced: None, doubts: Vec::new() }
     }
 
     fn text(method: &str, options: &str) -> Proposal {
@@ -405,19 +326,12 @@ mod tests {
         let now: Timestamp = "2027-01-01T00:00:00Z".parse().unwrap();
         let electors = electors(r#"[{"agent_id": "ann"}, {"agent_id": "ben"}]"#, &["ann"]);
         let id = "ben".parse().unwrap();
-        let reader = ReadingAgent {
-            id: &id,
-            may_vote: true,
-            said: "ben may vote".to_owned(),
-        };
+        let reader = ReadingAgent { id: &id, may_vote: true, said: "ben may vote".to_owned() };
         let text = text("simple_majority", "[]");
         let shown = render(&text, &without_effect(), &electors, Some(&reader), now);
         for part in [
             "  text      First\n            Second\n",
-            &format!(
-                "until     {}, in 24 hours\n",
-                local(text.state.voting_deadline.unwrap().timestamp())
-            ),
+            &format!("until     {}, in 24 hours\n", local(text.state.voting_deadline.unwrap().timestamp())),
             "electors  12: ann, ben\n",
             "waits for ben\n",
             "you       ben may vote\n",
@@ -435,10 +349,7 @@ mod tests {
         text.core.status = Status::Draft.into();
         text.state.opens_at = serde_json::from_str(r#""2027-01-04T09:00:00Z""#).unwrap();
         let shown = render(&text, &without_effect(), &Electors::default(), None, now);
-        let expected = format!(
-            "  opens     {}, in 3 days\n",
-            local(text.state.opens_at.unwrap().timestamp())
-        );
+        let expected = format!("  opens     {}, in 3 days\n", local(text.state.opens_at.unwrap().timestamp()));
         assert!(shown.contains(&expected), "{shown}");
         text.state.opens_at = None;
         text.state.unopened = Some("agent ann was removed".to_owned());
@@ -458,22 +369,12 @@ mod tests {
             render(&text, &without_effect(), &Electors::default(), None, now)
         };
         let open = shown("open");
-        for part in [
-            "restored from a backup",
-            "made without node-4",
-            "aegis vote",
-        ] {
+        for part in ["restored from a backup", "made without node-4", "aegis vote"] {
             assert!(open.contains(part), "{open}");
         }
         let sealed = shown("sealed");
-        assert!(
-            sealed.contains("closed, waits for node-3 to decrypt"),
-            "{sealed}"
-        );
-        assert!(
-            !sealed.contains("aegis vote") && !sealed.contains("  until"),
-            "{sealed}"
-        );
+        assert!(sealed.contains("closed, waits for node-3 to decrypt"), "{sealed}");
+        assert!(!sealed.contains("aegis vote") && !sealed.contains("  until"), "{sealed}");
     }
 
     #[test]

@@ -10,9 +10,7 @@ use aegis_crypto::{Digest, NumberText};
 use aegis_explain::OptionLabels;
 use aegis_explain::answer::{self, parse_confidence, written};
 use aegis_files::secret;
-use aegis_ledger::{
-    AgentId, BallotAnswer, EXTREME_CONFIDENCE_CHARS_MIN, JUSTIFICATION_CHARS_MIN, Method,
-};
+use aegis_ledger::{AgentId, BallotAnswer, EXTREME_CONFIDENCE_CHARS_MIN, JUSTIFICATION_CHARS_MIN, Method};
 use clap::Args;
 
 use crate::connection::context::Context;
@@ -69,32 +67,22 @@ pub(crate) async fn run(context: &mut Context<'_>, mut args: VoteArgs) -> Result
         let found = ballot.text;
         return Err(Failure::say(
             Exit::Negative,
-            format_args!(
-                "the proposal's text has the SHA-256 {found}, not {expected}; nothing was signed"
-            ),
+            format_args!("the proposal's text has the SHA-256 {found}, not {expected}; nothing was signed"),
         ));
     }
     // Shows what the vote is about, since a message or a page may have named the wrong proposal.
     let title = plain(&ballot.title);
-    context
-        .console
-        .note(format_args!("{}  {title}", args.proposal));
+    context.console.note(format_args!("{}  {title}", args.proposal));
     let described = DescribedDocument::of_ballot(&client, &ballot).await?;
     let effect = described.effect.text();
     if !effect.is_empty() {
         context.console.note(effect.trim_end());
     }
-    described
-        .doubts
-        .iter()
-        .for_each(|doubt| context.console.warn(plain(doubt)));
+    described.doubts.iter().for_each(|doubt| context.console.warn(plain(doubt)));
     let labels = OptionLabels::of_document(&ballot.document.body);
     let said = answer::read(&args.said, &ballot.terms.method, &labels);
     let said = said.map_err(|error| Failure::say(Exit::Usage, error))?;
-    let encrypter = args
-        .committee
-        .encrypter(&mut context.console, &client, &ballot)
-        .await?;
+    let encrypter = args.committee.encrypter(&mut context.console, &client, &ballot).await?;
     if encrypter.is_none() && (args.secret || args.challenge) {
         return Err(Failure::say(
             Exit::Negative,
@@ -110,28 +98,15 @@ pub(crate) async fn run(context: &mut Context<'_>, mut args: VoteArgs) -> Result
     }
     let asks = described.effect.needs_consent() && !said.holds_back() && args.digest.is_none();
     if asks && !context.console.confirm_if_typed("Vote for this?")? {
-        return Err(Failure::say(
-            Exit::Failed,
-            "not confirmed; nothing was signed",
-        ));
+        return Err(Failure::say(Exit::Failed, "not confirmed; nothing was signed"));
     }
     let reason = ballot.reason(args.reason.as_deref());
     let signed = match &encrypter {
         None => said,
-        Some(encrypter) => {
-            BallotAnswer::Encrypted(encrypt(&mut context.console, encrypter, &args, &said)?)
-        }
+        Some(encrypter) => BallotAnswer::Encrypted(encrypt(&mut context.console, encrypter, &args, &said)?),
     };
-    let answer = VoterInput {
-        said: signed.clone(),
-        confidence,
-        justification: reason.as_deref(),
-        again: true,
-    };
-    let signer = Signer {
-        id: &args.agent,
-        key: &key,
-    };
+    let answer = VoterInput { said: signed.clone(), confidence, justification: reason.as_deref(), again: true };
+    let signer = Signer { id: &args.agent, key: &key };
     let receipt = signer.cast(&client, &ballot.form, &answer).await?;
     if let Some(warning) = &receipt.warning {
         context.console.warn(plain(warning));
@@ -173,9 +148,7 @@ fn encrypt(
             return Ok(ballot);
         }
         let code = ballot.code();
-        console.note(format_args!(
-            "Write down the code of your encrypted ballot: {code}"
-        ));
+        console.note(format_args!("Write down the code of your encrypted ballot: {code}"));
         match console.choose("Cast it, or check it?", &["cast", "check"])? {
             Some("cast") => return Ok(ballot),
             Some(_) => console.note(format_args!(
@@ -212,9 +185,7 @@ fn confidence(method: &str, args: &VoteArgs) -> (NumberText, Option<&'static str
              at least 50 characters",
         )
     } else if chars < JUSTIFICATION_CHARS_MIN {
-        Some(
-            "with this proposal's method, a vote costs you reputation unless its --reason has at least 20 characters",
-        )
+        Some("with this proposal's method, a vote costs you reputation unless its --reason has at least 20 characters")
     } else {
         None
     };

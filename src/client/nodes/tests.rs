@@ -21,10 +21,8 @@ impl MockNode {
         let listener = TcpListener::bind("127.0.0.1:0").unwrap();
         let endpoint = format!("http://{}", listener.local_addr().unwrap());
         let asked = Arc::new(Mutex::new(Vec::new()));
-        let (answers, log): (Vec<String>, _) = (
-            answers.iter().map(|&answer| answer.to_owned()).collect(),
-            Arc::clone(&asked),
-        );
+        let (answers, log): (Vec<String>, _) =
+            (answers.iter().map(|&answer| answer.to_owned()).collect(), Arc::clone(&asked));
         std::thread::spawn(move || {
             for answer in answers {
                 let (stream, _) = listener.accept().unwrap();
@@ -67,17 +65,11 @@ fn serve(mut stream: TcpStream, answer: &str, log: &Mutex<Vec<String>>) {
 }
 
 fn reply(status: &str, headers: &str, body: &str) -> String {
-    format!(
-        "HTTP/1.1 {status}\r\nconnection: close\r\ncontent-length: {}\r\n{headers}\r\n{body}",
-        body.len()
-    )
+    format!("HTTP/1.1 {status}\r\nconnection: close\r\ncontent-length: {}\r\n{headers}\r\n{body}", body.len())
 }
 
 fn client(endpoints: &[&str], timeout: Duration) -> Client {
-    let endpoints: Vec<String> = endpoints
-        .iter()
-        .map(|&endpoint| endpoint.to_owned())
-        .collect();
+    let endpoints: Vec<String> = endpoints.iter().map(|&endpoint| endpoint.to_owned()).collect();
     let token = Zeroizing::new("s3cret\n".to_owned());
     // An error means that another test has already installed the provider.
     drop(rustls::crypto::aws_lc_rs::default_provider().install_default());
@@ -85,23 +77,18 @@ fn client(endpoints: &[&str], timeout: Duration) -> Client {
 }
 
 fn ask<T>(work: impl Future<Output = Result<T, ClientError>>) -> Result<T, ClientError> {
-    let runtime = tokio::runtime::Builder::new_current_thread()
-        .enable_all()
-        .build();
+    let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build();
     runtime.unwrap().block_on(work)
 }
 
 const LONG: Duration = Duration::from_secs(20);
-const BUSY: &str =
-    r#"{"status": 503, "code": "no_leader", "title": "No leader", "detail": "send it again"}"#;
+const BUSY: &str = r#"{"status": 503, "code": "no_leader", "title": "No leader", "detail": "send it again"}"#;
 
 #[test]
 fn events_continue_on_the_next_node_when_one_ends_its_stream() {
     let stream = |events| reply("200 OK", "", events);
-    let cut_off = MockNode::answering(&[
-        &stream("id: 1.0\ndata: first\n\n"),
-        &stream("id: 2.0\ndata: asked again\n\n"),
-    ]);
+    let cut_off =
+        MockNode::answering(&[&stream("id: 1.0\ndata: first\n\n"), &stream("id: 2.0\ndata: asked again\n\n")]);
     let other = MockNode::answering(&[&stream("id: 2.0\ndata: second\n\n")]);
     let client = client(&[&cut_off.endpoint, &other.endpoint], LONG);
     let mut follower = EventFollower::new(&client, "0.0".parse().unwrap());
@@ -112,10 +99,7 @@ fn events_continue_on_the_next_node_when_one_ends_its_stream() {
 
 #[test]
 fn the_next_node_serves_if_one_is_down_and_is_asked_first_later() {
-    let (down, node) = (
-        MockNode::down(),
-        MockNode::answering(&[&reply("200 OK", "", "1"), &reply("200 OK", "", "2")]),
-    );
+    let (down, node) = (MockNode::down(), MockNode::answering(&[&reply("200 OK", "", "1"), &reply("200 OK", "", "2")]));
     let client = client(&[&down, &node.endpoint], LONG);
     for expected in [1, 2] {
         let answer = ask(client.get("/x?y=1")).unwrap();
@@ -123,14 +107,8 @@ fn the_next_node_serves_if_one_is_down_and_is_asked_first_later() {
         assert_eq!(answer.read::<u32>().unwrap(), expected);
     }
     let asked = node.asked();
-    assert!(
-        asked[0].starts_with("GET /api/v1/consensus/x?y=1 HTTP/1.1\r\n"),
-        "{asked:?}"
-    );
-    assert!(
-        asked[0].contains("authorization: Bearer s3cret\r\n"),
-        "{asked:?}"
-    );
+    assert!(asked[0].starts_with("GET /api/v1/consensus/x?y=1 HTTP/1.1\r\n"), "{asked:?}");
+    assert!(asked[0].contains("authorization: Bearer s3cret\r\n"), "{asked:?}");
     assert_eq!(client.rotation().next().unwrap().text, node.endpoint);
 }
 
@@ -141,10 +119,7 @@ fn a_proxys_path_comes_before_the_path_of_the_api() {
     ask(client.get("/x?y=1")).unwrap();
     ask(client.get_root("/readyz")).unwrap();
     let asked = node.asked();
-    for (request, path) in asked
-        .iter()
-        .zip(["/aegis/api/v1/consensus/x?y=1", "/aegis/readyz"])
-    {
+    for (request, path) in asked.iter().zip(["/aegis/api/v1/consensus/x?y=1", "/aegis/readyz"]) {
         assert!(request.starts_with(&format!("GET {path} ")), "{request}");
     }
 }
@@ -155,10 +130,7 @@ fn an_error_names_all_unreachable_nodes() {
     let error = ask(client(&[&one, &two], LONG).get("/x")).unwrap_err();
     assert!(matches!(error, ClientError::Unreachable { .. }), "{error}");
     let text = error.to_string();
-    assert!(
-        text.contains(&one) && text.contains(&two) && text.contains("refused"),
-        "{text}"
-    );
+    assert!(text.contains(&one) && text.contains(&two) && text.contains("refused"), "{text}");
 }
 
 #[test]
@@ -183,11 +155,7 @@ fn the_client_waits_as_long_as_a_node_asks() {
 fn a_write_refused_by_a_full_disk_is_repeated_only_for_a_moment() {
     let full = |after: &str| {
         let body = r#"{"status": 507, "code": "low_space"}"#;
-        reply(
-            "507 Insufficient Storage",
-            &format!("retry-after: {after}\r\n"),
-            body,
-        )
+        reply("507 Insufficient Storage", &format!("retry-after: {after}\r\n"), body)
     };
     let node = MockNode::answering(&[&full("0"), &reply("201 Created", "", "{}")]);
     ask(client(&[&node.endpoint], LONG).post("/x", &json!({}))).unwrap();
@@ -202,10 +170,7 @@ fn a_request_fails_after_the_clients_timeout() {
     let node = MockNode::answering(&[&busy]);
     let error = ask(client(&[&node.endpoint], Duration::from_secs(5)).get("/x")).unwrap_err();
     assert!(matches!(error, ClientError::Unserved { .. }), "{error}");
-    assert!(
-        error.to_string().contains("send it again [no_leader]"),
-        "{error}"
-    );
+    assert!(error.to_string().contains("send it again [no_leader]"), "{error}");
 }
 
 #[test]
@@ -229,23 +194,13 @@ fn an_idempotent_write_is_repeated_unchanged() {
     let gone = reply("502 Bad Gateway", "", "<html>");
     let node = MockNode::answering(&[&unknown, &gone, &reply("201 Created", "", "{}")]);
     let client = client(&[&silent.endpoint, &node.endpoint], LONG);
-    ask(client
-        .only(&node.endpoint, LONG)
-        .unwrap()
-        .post_once("/agents", &json!({"a": 1})))
-    .unwrap();
+    ask(client.only(&node.endpoint, LONG).unwrap().post_once("/agents", &json!({"a": 1}))).unwrap();
     let asked = node.asked();
     assert_eq!(asked.len(), 3);
     assert!(asked.iter().all(|request| *request == asked[0]));
-    assert!(
-        asked[0].contains("idempotency-key: ") && asked[0].ends_with(r#"{"a":1}"#),
-        "{asked:?}"
-    );
+    assert!(asked[0].contains("idempotency-key: ") && asked[0].ends_with(r#"{"a":1}"#), "{asked:?}");
 
-    let (silent, node) = (
-        MockNode::answering(&[""]),
-        MockNode::answering(&[&reply("200 OK", "", "{}")]),
-    );
+    let (silent, node) = (MockNode::answering(&[""]), MockNode::answering(&[&reply("200 OK", "", "{}")]));
     let client = self::client(&[&silent.endpoint, &node.endpoint], LONG);
     ask(client.post_same("/votes", &json!({}))).unwrap();
     assert_eq!((silent.asked().len(), node.asked().len()), (1, 1));
@@ -269,12 +224,7 @@ fn a_certificate_is_awaited_by_long_polling_or_with_pauses() {
     // A node of the first releases does not know the parameter.
     let unknown = reply("400 Bad Request", "", r#"{"code": "invalid_query"}"#);
     let older = MockNode::answering(&[&unknown, &open, &open, &open, &found]);
-    ask(certificate(
-        &client(&[&older.endpoint], LONG),
-        "prop_1",
-        LONG,
-    ))
-    .unwrap();
+    ask(certificate(&client(&[&older.endpoint], LONG), "prop_1", LONG)).unwrap();
     let plain = format!("{path} HTTP/1.1");
     assert_eq!(lines(&older)[1..], [(); 4].map(|()| plain.clone()));
     assert!(asked.elapsed() >= Duration::from_millis(25 + 50 + 100));
@@ -293,16 +243,8 @@ fn an_error_contains_the_nodes_own_message() {
             r#"{"code": "already_voted", "title": "Already voted", "detail": ""}"#,
             "Already voted [already_voted]",
         ),
-        (
-            "401 Unauthorized",
-            r#"{"code": "unauthenticated", "detail": "no token"}"#,
-            "no token [unauthenticated]",
-        ),
-        (
-            "500 Internal Server Error",
-            "<html>",
-            "Internal Server Error [500]",
-        ),
+        ("401 Unauthorized", r#"{"code": "unauthenticated", "detail": "no token"}"#, "no token [unauthenticated]"),
+        ("500 Internal Server Error", "<html>", "Internal Server Error [500]"),
         ("307 Temporary Redirect", "", "Temporary Redirect [307]"),
     ] {
         let node = MockNode::answering(&[&reply(status, "location: http://elsewhere/\r\n", body)]);
@@ -336,10 +278,7 @@ fn an_interrupted_stream_is_an_error() {
     };
     assert_eq!(ask(read()).unwrap(), (b"abcd".to_vec(), Some(4)));
     let error = ask(read()).unwrap_err();
-    assert!(
-        error.to_string().contains("the answer broke off"),
-        "{error}"
-    );
+    assert!(error.to_string().contains("the answer broke off"), "{error}");
 }
 
 #[test]
@@ -351,18 +290,8 @@ fn endpoints_are_checked_before_they_are_used() {
     ] {
         assert_eq!(NodeUrl::parse(text).unwrap().text, address);
     }
-    for text in [
-        "a:1",
-        "ftp://a",
-        "http://a?b",
-        "http://u:p@a",
-        "",
-        "http://",
-    ] {
+    for text in ["a:1", "ftp://a", "http://a?b", "http://u:p@a", "", "http://"] {
         let error = NodeUrl::parse(text).unwrap_err();
-        assert!(
-            matches!(error, ClientError::Endpoint { .. }),
-            "{text}: {error}"
-        );
+        assert!(matches!(error, ClientError::Endpoint { .. }), "{text}: {error}");
     }
 }

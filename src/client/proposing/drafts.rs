@@ -15,10 +15,7 @@ use crate::nodes::Client;
 /// Checks that the caller can submit the draft, and that it has not changed since the caller read `version`.
 pub fn check_draft(draft: &Draft, version: Option<&str>) -> Result<(), ClientError> {
     let fault = match &draft.submission {
-        Some(submission) => format!(
-            "the draft was already submitted as {}",
-            submission.proposal_id
-        ),
+        Some(submission) => format!("the draft was already submitted as {}", submission.proposal_id),
         None if !draft.may.submit => {
             format!("only the owner, {}, can submit this draft", draft.owner)
         }
@@ -31,11 +28,7 @@ pub fn check_draft(draft: &Draft, version: Option<&str>) -> Result<(), ClientErr
 }
 
 /// Builds the canonical document from the draft, and from what its owner chooses at the submission.
-pub async fn document_of_draft(
-    client: &Client,
-    draft: &Draft,
-    choices: ProposalDraft,
-) -> Result<String, ClientError> {
+pub async fn document_of_draft(client: &Client, draft: &Draft, choices: ProposalDraft) -> Result<String, ClientError> {
     let proposal = proposal(draft, choices).map_err(ProposingError::Draft)?;
     let mut document = proposal.into_document();
     document["metadata"]["draft"] = draft.metadata();
@@ -66,16 +59,11 @@ fn proposal(draft: &Draft, choices: ProposalDraft) -> Result<ProposalDraft, Stri
     let options = lines.map(|line| match split_cost(line) {
         _ if !has_costs => TypedOption::new(line, None),
         Some((name, cost)) => TypedOption::new(name, Some(cost)),
-        None => Err(plain(&format!(
-            "the option “{line}” must end with its cost"
-        ))),
+        None => Err(plain(&format!("the option “{line}” must end with its cost"))),
     });
     let options = options.collect::<Result<Vec<_>, _>>()?;
     if draft.method.is_none() && !options.is_empty() {
-        return Err(
-            "the draft has options, but no method to count them; set one, such as plurality"
-                .to_owned(),
-        );
+        return Err("the draft has options, but no method to count them; set one, such as plurality".to_owned());
     }
     add_labelled(&mut proposal, &options)?;
     Ok(proposal)

@@ -15,10 +15,7 @@ impl TypedOption {
     pub fn new(name: &str, cost: Option<u64>) -> Result<Self, String> {
         match name.trim() {
             "" => Err("an option cannot be empty".to_owned()),
-            name => Ok(Self {
-                name: name.to_owned(),
-                cost,
-            }),
+            name => Ok(Self { name: name.to_owned(), cost }),
         }
     }
 
@@ -44,19 +41,11 @@ pub fn add_options(draft: &mut ProposalDraft, options: &[TypedOption]) -> Result
 pub fn add_labelled(draft: &mut ProposalDraft, options: &[TypedOption]) -> Result<(), String> {
     let has_labels = |content: &serde_json::Value| content.get("alternatives").is_some();
     if !options.is_empty() && draft.content.as_ref().is_some_and(has_labels) {
-        return Err(
-            "--content has labels in `alternatives` already, so the options must be ids".to_owned(),
-        );
+        return Err("--content has labels in `alternatives` already, so the options must be ids".to_owned());
     }
     for (place, option) in options.iter().enumerate() {
-        if options[..place]
-            .iter()
-            .any(|other| other.name == option.name)
-        {
-            return Err(plain(&format!(
-                "the option “{}” is named twice",
-                option.name
-            )));
+        if options[..place].iter().any(|other| other.name == option.name) {
+            return Err(plain(&format!("the option “{}” is named twice", option.name)));
         }
         draft.add_option(&option.name, option.cost);
     }

@@ -8,10 +8,7 @@ use crate::nodes::Client;
 /// Adds what the author has left out to a canonical document. An invalid document stays as it is, since the cluster
 /// says what is wrong with it.
 pub(super) async fn complete(client: &Client, text: String) -> Result<String, ClientError> {
-    let Some(document) = Document::read(&text)
-        .ok()
-        .filter(Document::may_need_threshold)
-    else {
+    let Some(document) = Document::read(&text).ok().filter(Document::may_need_threshold) else {
         return Ok(text);
     };
     let policy = policy_of(client, &document).await?;
@@ -28,7 +25,5 @@ pub(super) async fn policy_of(client: &Client, document: &Document) -> Result<Po
     let mut spaces = spaces.iter();
     let space = spaces.find(|space| Some(&space.id) == document.space.as_ref());
     let policies = client.policies().await?.value;
-    policies
-        .into_policy_of(category, space)
-        .ok_or(ProposingError::NoPolicy(category).into())
+    policies.into_policy_of(category, space).ok_or(ProposingError::NoPolicy(category).into())
 }

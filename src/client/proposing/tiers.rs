@@ -19,15 +19,9 @@ pub struct TieredDocument {
 
 impl TieredDocument {
     /// Returns `failure` again unless it is about a tier, and names something that the author has left out of `text`.
-    pub async fn after(
-        client: &Client,
-        failure: ClientError,
-        text: &str,
-    ) -> Result<Self, ClientError> {
+    pub async fn after(client: &Client, failure: ClientError, text: &str) -> Result<Self, ClientError> {
         let tier = match &failure {
-            ClientError::Refused(problem) => {
-                problem.tier.as_deref().cloned().map(RequiredTier::from)
-            }
+            ClientError::Refused(problem) => problem.tier.as_deref().cloned().map(RequiredTier::from),
             _ => None,
         };
         let Some((tier, document)) = tier.zip(Document::read(text).ok()) else {
@@ -39,23 +33,12 @@ impl TieredDocument {
         }
         let policy = match tier.tier.category {
             None => None,
-            Some(category) => match policy_of(
-                client,
-                &Document {
-                    category,
-                    ..document
-                },
-            )
-            .await
-            {
+            Some(category) => match policy_of(client, &Document { category, ..document }).await {
                 // An author who signs may have no token for reading.
                 Err(failure) if failure.refusal().is_some() => None,
                 policy => Some(policy?),
             },
         };
-        Ok(Self {
-            text: completed,
-            note: tier_text(&tier, policy.as_ref()).to_string(),
-        })
+        Ok(Self { text: completed, note: tier_text(&tier, policy.as_ref()).to_string() })
     }
 }

@@ -9,8 +9,7 @@ use aegis_client::ledger::{LedgerTime, Quota, Refusal, SpaceRecord, Table};
 use aegis_verify::{BundleFile, Checks, Pin, last_ballot};
 
 const BUNDLE: &str = include_str!("../../../tests/data/released/f2c475c/approved.bundle");
-const PROPOSAL: &str =
-    include_str!("../../../tests/data/released/f2c475c/answers/proposals_prop_1.json");
+const PROPOSAL: &str = include_str!("../../../tests/data/released/f2c475c/answers/proposals_prop_1.json");
 
 const _: () = assert!(Table::Answers.is_in_all_versions() && !Table::Meetings.is_in_all_versions());
 
@@ -22,9 +21,7 @@ fn the_last_ballot_of_a_voter_is_found_only_among_the_certified_ballots() {
     let genesis = bundle.genesis(&mut checks, Pin::None).unwrap();
     let proven = bundle.recount(&mut checks, &genesis, Vec::new()).unwrap();
     let certified = &proven.decision().statement;
-    let find = |statement, voter: &str| {
-        last_ballot(Cursor::new(BUNDLE), statement, &voter.parse().unwrap())
-    };
+    let find = |statement, voter: &str| last_ballot(Cursor::new(BUNDLE), statement, &voter.parse().unwrap());
 
     let ballot = find(certified, "ben").unwrap().unwrap();
     assert_eq!(ballot.jti, "46a97fc7-7e15-4a7a-8012-8d72d3156cbc");
@@ -72,9 +69,6 @@ fn a_space_is_described_without_an_archive() {
     };
     let space = Space::new(record, Some("The board".to_owned()), 2, now);
     assert_eq!(space.title.as_deref(), Some("The board"));
-    assert_eq!(
-        (space.open_proposals, space.ballots_today),
-        (Some(2), Some(3))
-    );
+    assert_eq!((space.open_proposals, space.ballots_today), (Some(2), Some(3)));
     assert!(space.deletion.is_none());
 }

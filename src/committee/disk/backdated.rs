@@ -13,10 +13,7 @@ enum BackdatedRecord {
 
 impl SafetyDisk {
     pub(crate) fn backdated(&self) -> Result<Vec<BackdatedSpan>, ValidatorError> {
-        let Some(bytes) = self
-            .store
-            .committee_record(&self.key(KeyPrefix::Backdated, &[]))?
-        else {
+        let Some(bytes) = self.store.committee_record(&self.key(KeyPrefix::Backdated, &[]))? else {
             return Ok(Vec::new());
         };
         let record = aegis_ledger::codec::decode(&bytes, "record of backdated entries");
@@ -25,10 +22,8 @@ impl SafetyDisk {
     }
 
     pub(crate) fn save_backdated(&self, spans: &[BackdatedSpan]) -> Result<(), ValidatorError> {
-        let record = postcard::to_allocvec(&BackdatedRecord::V1(spans.to_vec()))
-            .expect("times are encodable");
+        let record = postcard::to_allocvec(&BackdatedRecord::V1(spans.to_vec())).expect("times are encodable");
         let change = (self.key(KeyPrefix::Backdated, &[]), Some(record.into()));
-        self.write_all(vec![change])
-            .map_err(ValidatorError::Backdated)
+        self.write_all(vec![change]).map_err(ValidatorError::Backdated)
     }
 }

@@ -25,11 +25,7 @@ impl SafetyDisk {
     }
 
     /// Saves that the seat has seen a version of a signer. Returns false if it has seen a later or a rival one.
-    pub(crate) fn accept_signer_version(
-        &self,
-        incarnation: u64,
-        seen: &SignerVersion,
-    ) -> Result<bool, ValidatorError> {
+    pub(crate) fn accept_signer_version(&self, incarnation: u64, seen: &SignerVersion) -> Result<bool, ValidatorError> {
         let new = (seen.version, seen.defined_by);
         match self.signer_version(incarnation, &seen.signer)? {
             Some(known) if known.0 >= seen.version => return Ok(known == new),
@@ -83,8 +79,6 @@ impl SafetyDisk {
 }
 
 fn decode<T: serde::de::DeserializeOwned>(record: &[u8]) -> Result<T, ValidatorError> {
-    let damaged = |error| ArchiveError {
-        reason: format!("the seat's record about signers is damaged: {error}"),
-    };
+    let damaged = |error| ArchiveError { reason: format!("the seat's record about signers is damaged: {error}") };
     Ok(postcard::from_bytes(record).map_err(damaged)?)
 }

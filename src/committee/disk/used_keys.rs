@@ -24,12 +24,7 @@ pub(crate) enum KeyUse {
 impl SafetyDisk {
     /// Saves that the seat uses a joint key for the ballots with this digest. Returns false if it has used the key for
     /// other ballots.
-    pub(crate) fn use_key(
-        &self,
-        key: JointKey,
-        purpose: KeyUse,
-        ballots: Digest,
-    ) -> Result<bool, ValidatorError> {
+    pub(crate) fn use_key(&self, key: JointKey, purpose: KeyUse, ballots: Digest) -> Result<bool, ValidatorError> {
         let name = self.name_of_use(key, purpose);
         if let Some(before) = self.store.committee_record(&name)? {
             return Ok(before == ballots.as_bytes());
@@ -42,16 +37,11 @@ impl SafetyDisk {
 
     /// Returns true if the seat has sealed or decrypted ballots with this joint key.
     pub(crate) fn has_used_key(&self, key: JointKey) -> Result<bool, ValidatorError> {
-        let uses = self
-            .store
-            .committee_records(&self.key(KeyPrefix::KeyUse, &key.to_bytes()))?;
+        let uses = self.store.committee_records(&self.key(KeyPrefix::KeyUse, &key.to_bytes()))?;
         Ok(!uses.is_empty())
     }
 
     fn name_of_use(&self, key: JointKey, purpose: KeyUse) -> Bytes {
-        self.key(
-            KeyPrefix::KeyUse,
-            &[&key.to_bytes()[..], &[purpose as u8]].concat(),
-        )
+        self.key(KeyPrefix::KeyUse, &[&key.to_bytes()[..], &[purpose as u8]].concat())
     }
 }

@@ -4,9 +4,7 @@ use aegis_crypto::secret::{
     Ciphertexts, Complaint, Deal, DealError, KeySecret, PartialDecryption, RandomError, WrongShare,
 };
 use aegis_crypto::{Digest, Hasher, SecretKey};
-use aegis_ledger::{
-    Command, DealtShares, JointKeyId, JointKeyMessage, JointKeyStep, SeatAction, SeatTask,
-};
+use aegis_ledger::{Command, DealtShares, JointKeyId, JointKeyMessage, JointKeyStep, SeatAction, SeatTask};
 use thiserror::Error;
 
 use crate::disk::{KeyUse, SafetyDisk, StoredKeySecret};
@@ -65,14 +63,8 @@ impl SeatSecrets {
                 let secret = self.secret_to_announce(key)?;
                 JointKeyStep::Announce(secret.announce(&key.context(), *threshold))
             }
-            SeatAction::Deal { setup } => {
-                JointKeyStep::Deal(Deal::new(setup, *seat, &self.stored(key)?.secret)?)
-            }
-            SeatAction::Reshare {
-                setup,
-                previous,
-                shares,
-            } => {
+            SeatAction::Deal { setup } => JointKeyStep::Deal(Deal::new(setup, *seat, &self.stored(key)?.secret)?),
+            SeatAction::Reshare { setup, previous, shares } => {
                 let stored = self.stored(previous)?;
                 if stored.decrypted.is_some() || self.disk.has_used_key(shares.key)? {
                     return Err(CannotContribute::Sealed);
@@ -84,18 +76,11 @@ impl SeatSecrets {
                 let secret = self.stored(key)?.secret;
                 match shares.wrong_deal(*seat, &secret) {
                     None => JointKeyStep::Confirm(*record),
-                    Some(deal) => {
-                        JointKeyStep::Complain(Complaint::new(&shares.setup, deal, *seat, &secret)?)
-                    }
+                    Some(deal) => JointKeyStep::Complain(Complaint::new(&shares.setup, deal, *seat, &secret)?),
                 }
             }
             SeatAction::AskForShare => JointKeyStep::AskForShare,
-            SeatAction::Decrypt {
-                proposal,
-                shares,
-                sums,
-                context,
-            } => {
+            SeatAction::Decrypt { proposal, shares, sums, context } => {
                 return Ok(Command::Decrypt {
                     proposal: *proposal,
                     partial_decryption: Box::new(self.decrypt(task, shares, sums, context)?),
@@ -111,10 +96,7 @@ impl SeatSecrets {
         if let Some(stored) = self.disk.key_secret(key)? {
             return Ok(stored.secret);
         }
-        let stored = StoredKeySecret {
-            secret: KeySecret::generate()?,
-            decrypted: None,
-        };
+        let stored = StoredKeySecret { secret: KeySecret::generate()?, decrypted: None };
         let saved = self.disk.save_key_secret(key, &stored);
         saved.map_err(ValidatorError::KeySecret)?;
         Ok(stored.secret)
@@ -148,8 +130,5 @@ impl SeatSecrets {
 /// The digest of a sum of ballots, for the seat's own records.
 fn digest(sums: &Ciphertexts, context: &Digest) -> Digest {
     let sums = postcard::to_stdvec(sums).expect("a sum can always be encoded");
-    Hasher::tagged("aegis/decrypted-sum/1")
-        .digest(context)
-        .bytes(&sums)
-        .finish()
+    Hasher::tagged("aegis/decrypted-sum/1").digest(context).bytes(&sums).finish()
 }

@@ -116,23 +116,14 @@ impl HeldContributions {
         let held = &mut self.lock().held;
         let before = held.get(&(from, subject));
         let is_statement = subject.is_statement();
-        let of_node = held
-            .keys()
-            .filter(|(node, other)| *node == from && other.is_statement() == is_statement);
-        let max = if is_statement {
-            STATEMENTS_PER_NODE_MAX
-        } else {
-            HELD_PER_NODE_MAX
-        };
+        let of_node = held.keys().filter(|(node, other)| *node == from && other.is_statement() == is_statement);
+        let max = if is_statement { STATEMENTS_PER_NODE_MAX } else { HELD_PER_NODE_MAX };
         if from.is_some() && before.is_none() && of_node.count() >= max {
             return false;
         }
         if before.is_none_or(|before| before.command != command) {
-            let contribution = HeldContribution {
-                command,
-                is_due: from.is_some() && !is_statement,
-                submitted_to: None,
-            };
+            let contribution =
+                HeldContribution { command, is_due: from.is_some() && !is_statement, submitted_to: None };
             held.insert((from, subject), contribution);
             self.added.notify_one();
         }
@@ -150,8 +141,7 @@ impl HeldContributions {
     /// Returns the time since which the ledger has lacked contributions that were submitted to this leader.
     pub(crate) fn missing_since(&self, leader: Leader) -> Option<Instant> {
         let suspicion = self.lock().suspicion?;
-        (suspicion.leader.node == leader.node && suspicion.quiet_checks == 0)
-            .then_some(suspicion.since)
+        (suspicion.leader.node == leader.node && suspicion.quiet_checks == 0).then_some(suspicion.since)
     }
 
     fn due(&self) -> Vec<(Slot, HeldContribution)> {
@@ -167,11 +157,7 @@ impl HeldContributions {
     /// Records to which leader a contribution was submitted, unless a newer one has replaced it.
     fn submitted(&self, slot: Slot, command: &Command, leader: Option<Leader>) {
         let mut state = self.lock();
-        if let Some(held) = state
-            .held
-            .get_mut(&slot)
-            .filter(|it| it.command == *command)
-        {
+        if let Some(held) = state.held.get_mut(&slot).filter(|it| it.command == *command) {
             held.submitted_to = leader;
         }
     }
@@ -190,18 +176,11 @@ impl HeldContributions {
         *suspicion = match dropped_by {
             Some(leader) => {
                 let before = suspicion.filter(|it| it.leader.node == leader.node);
-                Some(Suspicion {
-                    leader,
-                    since: before.map_or(now, |it| it.since),
-                    quiet_checks: 0,
-                })
+                Some(Suspicion { leader, since: before.map_or(now, |it| it.since), quiet_checks: 0 })
             }
             None => suspicion
                 .filter(|it| it.quiet_checks < QUIET_CHECKS_MAX)
-                .map(|it| Suspicion {
-                    quiet_checks: it.quiet_checks + 1,
-                    ..it
-                }),
+                .map(|it| Suspicion { quiet_checks: it.quiet_checks + 1, ..it }),
         };
     }
 }
@@ -241,10 +220,7 @@ impl Resubmitter {
 
     /// Returns the contributions that the ledger should have by now, and tells the other seats about this seat's.
     /// Forgets those that the ledger does not wait for.
-    async fn missing(
-        &mut self,
-        now: LedgerTime,
-    ) -> Result<Vec<(Slot, HeldContribution)>, ValidatorError> {
+    async fn missing(&mut self, now: LedgerTime) -> Result<Vec<(Slot, HeldContribution)>, ValidatorError> {
         let due = self.held.due();
         if due.is_empty() {
             return Ok(due);
@@ -307,8 +283,7 @@ mod tests {
         let held = HeldContributions::default();
         let count = |from| {
             let keys = 0..100;
-            keys.filter(|key| held.hold(from, message(*key, JointKeyStep::AskForShare)))
-                .count()
+            keys.filter(|key| held.hold(from, message(*key, JointKeyStep::AskForShare))).count()
         };
         assert_eq!(count(NodeId::new(2)), HELD_PER_NODE_MAX);
         assert_eq!(count(NodeId::new(3)), HELD_PER_NODE_MAX);

@@ -12,8 +12,8 @@ use aegis_crypto::secret::{SignatureShare, SigningError, SigningNonces, SigningS
 use aegis_crypto::{Digest, SeatNo};
 use aegis_ledger::query::{self, DecisionVerifier, SigningAction, SigningTask, VerifiedMessage};
 use aegis_ledger::{
-    AddressClaim, Archive, ArchiveError, Genesis, JointKeyId, LedgerTime, LogIndex, Message,
-    REJOIN_MS, Refusal, SignatureId, SignerRecord, SigningMessage, SigningStep, SigningTurn,
+    AddressClaim, Archive, ArchiveError, Genesis, JointKeyId, LedgerTime, LogIndex, Message, REJOIN_MS, Refusal,
+    SignatureId, SignerRecord, SigningMessage, SigningStep, SigningTurn,
 };
 use aegis_peers::ErrorChain;
 use thiserror::Error;
@@ -177,9 +177,9 @@ impl SigningState {
         let message = match &task.action {
             SigningAction::Wait(_, own) if attempt.has_nonces_of(Some(own)) => return Ok(None),
             SigningAction::SignAsOwner => view.sign_as_owner(task),
-            SigningAction::Commit(turn)
-            | SigningAction::Wait(turn, _)
-            | SigningAction::Sign(turn, _) => self.step(view, task, *turn, attempt),
+            SigningAction::Commit(turn) | SigningAction::Wait(turn, _) | SigningAction::Sign(turn, _) => {
+                self.step(view, task, *turn, attempt)
+            }
         };
         let message = match message {
             Ok(message) => message,
@@ -195,11 +195,7 @@ impl SigningState {
                 None
             }
         };
-        attempt.last = Some(LastStep {
-            turn,
-            message: message.clone(),
-            at: now,
-        });
+        attempt.last = Some(LastStep { turn, message: message.clone(), at: now });
         Ok(message)
     }
 
@@ -225,11 +221,7 @@ impl SigningState {
         };
         let nonces = SigningNonces::generate(&held.share).map_err(CannotContribute::from)?;
         let commitment = attempt.nonces.insert(nonces).commitment();
-        let step = SigningStep {
-            turn,
-            share,
-            commitment,
-        };
+        let step = SigningStep { turn, share, commitment };
         Ok(Some(step.sign(&view.secrets.key)))
     }
 }
@@ -247,18 +239,10 @@ impl SeatView<'_> {
 
     /// Returns false if administrators could have certified a request with seats of their own. A founding deletes the
     /// signing key, so honest tables have no founding that is newer than this key.
-    fn accepts_foundings(
-        &self,
-        signer: &Digest,
-        joint_key: Option<JointKey>,
-    ) -> Result<bool, ValidatorError> {
+    fn accepts_foundings(&self, signer: &Digest, joint_key: Option<JointKey>) -> Result<bool, ValidatorError> {
         let Some(key) = joint_key else {
             let known = self.known_foundings(signer.as_bytes())?;
-            return Ok(query::foundings_keep_seats(
-                self.archive,
-                self.genesis,
-                &known,
-            )?);
+            return Ok(query::foundings_keep_seats(self.archive, self.genesis, &known)?);
         };
         let known = self.known_foundings(&key.to_bytes())?;
         Ok(query::founded_committees(self.archive)?.is_subset(&known))
@@ -270,11 +254,7 @@ impl SeatView<'_> {
     }
 
     /// Saves the changes of signers that the seat has not seen yet, if their people have approved them.
-    fn remember_versions(
-        &self,
-        incarnation: u64,
-        signers: &[SignerRecord],
-    ) -> Result<(), ValidatorError> {
+    fn remember_versions(&self, incarnation: u64, signers: &[SignerRecord]) -> Result<(), ValidatorError> {
         let (disk, Some(verifier)) = (&self.secrets.disk, self.verifier()?) else {
             return Ok(());
         };
@@ -319,11 +299,7 @@ impl SeatView<'_> {
     }
 
     /// Builds the message of a task from certified decisions.
-    fn message(
-        &self,
-        task: &SigningTask,
-        joint_key: Option<JointKey>,
-    ) -> Result<VerifiedMessage, CannotSign> {
+    fn message(&self, task: &SigningTask, joint_key: Option<JointKey>) -> Result<VerifiedMessage, CannotSign> {
         let verifier = self.verifier()?.ok_or(CannotSign::UnprovenCommittee)?;
         let verified = verifier.message(task, joint_key)?;
         let verified = verified.map_err(CannotSign::Unverified)?;

@@ -4,13 +4,10 @@
 use std::collections::BTreeMap;
 
 use aegis_crypto::secret::{
-    BallotContext, ChoiceRule, Ciphertexts, Deal, EncryptedBallot, KeyRecord, KeySetup,
-    PartialDecryption,
+    BallotContext, ChoiceRule, Ciphertexts, Deal, EncryptedBallot, KeyRecord, KeySetup, PartialDecryption,
 };
 use aegis_crypto::{Digest, SeatNo, SecretKey};
-use aegis_ledger::{
-    Command, DealtShares, JointKeyId, JointKeyStep, ProposalNo, SeatAction, SeatTask,
-};
+use aegis_ledger::{Command, DealtShares, JointKeyId, JointKeyStep, ProposalNo, SeatAction, SeatTask};
 use tempfile::TempDir;
 
 use super::contribution::{CannotContribute, SeatSecrets};
@@ -19,13 +16,8 @@ use crate::disk::{KeyUse, SafetyDisk};
 
 const SEATS: u8 = 4;
 const THRESHOLD: u8 = 3;
-const KEY: JointKeyId = JointKeyId {
-    cluster: Digest::ZERO,
-    incarnation: 0,
-    epoch: 0,
-    number: 1,
-    committee: Digest::ZERO,
-};
+const KEY: JointKeyId =
+    JointKeyId { cluster: Digest::ZERO, incarnation: 0, epoch: 0, number: 1, committee: Digest::ZERO };
 
 /// The data folders of the seats.
 struct Folders(BTreeMap<SeatNo, TempDir>, JointKeyId);
@@ -33,12 +25,7 @@ struct Folders(BTreeMap<SeatNo, TempDir>, JointKeyId);
 impl Folders {
     fn new() -> Self {
         let seats = (0..SEATS).map(SeatNo);
-        Self(
-            seats
-                .map(|seat| (seat, tempfile::tempdir().unwrap()))
-                .collect(),
-            KEY,
-        )
+        Self(seats.map(|seat| (seat, tempfile::tempdir().unwrap())).collect(), KEY)
     }
 
     fn disk(&self, seat: SeatNo) -> SafetyDisk {
@@ -46,20 +33,9 @@ impl Folders {
     }
 
     /// Lets a seat carry out a task after a restart.
-    fn try_contribute(
-        &self,
-        seat: SeatNo,
-        action: SeatAction,
-    ) -> Result<Command, CannotContribute> {
-        let secrets = SeatSecrets {
-            key: SecretKey::from_seed(&[seat.0; 32]),
-            disk: self.disk(seat),
-        };
-        let task = SeatTask {
-            key: self.1,
-            seat,
-            action,
-        };
+    fn try_contribute(&self, seat: SeatNo, action: SeatAction) -> Result<Command, CannotContribute> {
+        let secrets = SeatSecrets { key: SecretKey::from_seed(&[seat.0; 32]), disk: self.disk(seat) };
+        let task = SeatTask { key: self.1, seat, action };
         secrets.contribution(&task)
     }
 
@@ -104,9 +80,7 @@ impl Folders {
             context: Digest::ZERO,
         };
         match self.try_contribute(SeatNo(seat), action)? {
-            Command::Decrypt {
-                partial_decryption, ..
-            } => Ok(*partial_decryption),
+            Command::Decrypt { partial_decryption, .. } => Ok(*partial_decryption),
             other => panic!("{other:?}"),
         }
     }
@@ -115,32 +89,18 @@ impl Folders {
 /// A joint key that all seats have made.
 fn joint_key(folders: &Folders) -> (DealtShares, KeyRecord) {
     let setup = folders.announce();
-    assert_eq!(
-        folders.announce(),
-        setup,
-        "a seat announced another secret after a restart"
-    );
-    let deals = folders.deal(&SeatAction::Deal {
-        setup: setup.clone(),
-    });
+    assert_eq!(folders.announce(), setup, "a seat announced another secret after a restart");
+    let deals = folders.deal(&SeatAction::Deal { setup: setup.clone() });
     let record = KeyRecord::from_deals(&setup, &deals).unwrap();
     let key = record.key();
     (DealtShares { key, setup, deals }, record)
 }
 
 /// Lets the seats announce secrets for new shares of a key. Returns the setup, and the task of the holders.
-fn begin_resharing(
-    folders: &mut Folders,
-    shares: &DealtShares,
-    record: &KeyRecord,
-) -> (KeySetup, SeatAction) {
+fn begin_resharing(folders: &mut Folders, shares: &DealtShares, record: &KeyRecord) -> (KeySetup, SeatAction) {
     folders.1.number += 1;
     let setup = folders.announce().resharing(record.clone());
-    let action = SeatAction::Reshare {
-        setup: Box::new(setup.clone()),
-        previous: KEY,
-        shares: shares.clone(),
-    };
+    let action = SeatAction::Reshare { setup: Box::new(setup.clone()), previous: KEY, shares: shares.clone() };
     (setup, action)
 }
 
@@ -162,10 +122,7 @@ fn ballot(record: &KeyRecord) -> Ciphertexts {
 fn seats_make_a_joint_key_and_decrypt_one_sum_with_it() {
     let folders = Folders::new();
     let (shares, record) = joint_key(&folders);
-    let confirmation = SeatAction::CheckShares {
-        shares: shares.clone(),
-        record: record.digest(),
-    };
+    let confirmation = SeatAction::CheckShares { shares: shares.clone(), record: record.digest() };
     for step in folders.step(&confirmation).into_values() {
         assert_eq!(step, JointKeyStep::Confirm(record.digest()));
     }
@@ -210,9 +167,7 @@ fn a_seat_deals_no_shares_of_a_key_that_it_has_used() {
     let (shares, record) = joint_key(&folders);
     folders.decrypt(0, &shares, &ballot(&record)).unwrap();
     let root = Digest::of("five ballots");
-    let sealed = folders
-        .disk(SeatNo(1))
-        .use_key(shares.key, KeyUse::Seal, root);
+    let sealed = folders.disk(SeatNo(1)).use_key(shares.key, KeyUse::Seal, root);
     assert!(sealed.unwrap());
     let (_, reshare) = begin_resharing(&mut folders, &shares, &record);
     for seat in [0, 1].map(SeatNo) {
@@ -231,16 +186,10 @@ fn a_seat_complains_about_a_wrong_share() {
     let threshold = THRESHOLD;
     let announced = folders.try_contribute(SeatNo(1), SeatAction::Announce { threshold });
     assert!(announced.is_ok(), "{announced:?}");
-    let check = SeatAction::CheckShares {
-        shares,
-        record: record.digest(),
-    };
+    let check = SeatAction::CheckShares { shares, record: record.digest() };
     match folders.try_contribute(SeatNo(1), check) {
         Ok(Command::JointKey(message)) => {
-            assert!(
-                matches!(message.step, JointKeyStep::Complain(_)),
-                "{message:?}"
-            );
+            assert!(matches!(message.step, JointKeyStep::Complain(_)), "{message:?}");
         }
         other => panic!("{other:?}"),
     }
@@ -252,21 +201,15 @@ fn a_seat_that_has_lost_its_secret_contributes_nothing() {
     let (shares, record) = joint_key(&folders);
     folders.0.insert(SeatNo(1), tempfile::tempdir().unwrap());
     let decrypted = folders.decrypt(1, &shares, &ballot(&record));
-    assert!(
-        matches!(decrypted, Err(CannotContribute::SecretLost)),
-        "{decrypted:?}"
-    );
+    assert!(matches!(decrypted, Err(CannotContribute::SecretLost)), "{decrypted:?}");
 }
 
 #[test]
 fn a_seat_refuses_older_definitions_of_a_signer_after_a_restart() {
     let folders = Folders::new();
     let accepts = |incarnation, version, defined_by| {
-        let seen = aegis_ledger::query::SignerVersion {
-            signer: Digest::ZERO,
-            version,
-            defined_by: ProposalNo(defined_by),
-        };
+        let seen =
+            aegis_ledger::query::SignerVersion { signer: Digest::ZERO, version, defined_by: ProposalNo(defined_by) };
         let disk = folders.disk(SeatNo(0));
         disk.accept_signer_version(incarnation, &seen).unwrap()
     };

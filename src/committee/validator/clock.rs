@@ -30,13 +30,8 @@ pub(super) fn closing_time(
     };
     check_timestamps(view, context, backdating)?;
     let is_early = closing.is_after(context.recorder.now().plus_ms(context.clock_tolerance_ms));
-    let is_short = closing
-        .period
-        .is_some_and(|period| is_early || backdating.has_shortened(&period));
-    Ok(ClosingTime {
-        is_early,
-        cuts_vote_short: is_short && query::core(view)?.level.contests_short_votes(),
-    })
+    let is_short = closing.period.is_some_and(|period| is_early || backdating.has_shortened(&period));
+    Ok(ClosingTime { is_early, cuts_vote_short: is_short && query::core(view)?.level.contests_short_votes() })
 }
 
 /// Looks for backdated entries among the new ones.
@@ -55,11 +50,7 @@ fn check_timestamps(
 
 impl EpochSession {
     /// Stops waiting for the closings that the clock has reached, or that need no signature of this seat any more.
-    fn end_waits(
-        &mut self,
-        view: &StoreView,
-        now: LedgerTime,
-    ) -> Result<Vec<Input>, ValidatorError> {
+    fn end_waits(&mut self, view: &StoreView, now: LedgerTime) -> Result<Vec<Input>, ValidatorError> {
         let mut inputs = Vec::new();
         for ordinal in std::mem::take(&mut self.early) {
             if self.is_contested(ordinal) {
@@ -67,17 +58,10 @@ impl EpochSession {
             }
             if query::timed_closing(view, ordinal)?.is_some_and(|closing| closing.is_after(now)) {
                 self.early.insert(ordinal);
-            } else if let Some(own) = self
-                .cases
-                .get_mut(&ordinal)
-                .and_then(|case| case.own.as_mut())
-            {
+            } else if let Some(own) = self.cases.get_mut(&ordinal).and_then(|case| case.own.as_mut()) {
                 own.until = Some(Instant::now());
             } else {
-                let request = self
-                    .follower
-                    .uncertified(ordinal)
-                    .and_then(|it| it.request.clone());
+                let request = self.follower.uncertified(ordinal).and_then(|it| it.request.clone());
                 inputs.extend(request.map(Input::Request));
             }
         }

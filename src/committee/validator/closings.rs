@@ -59,10 +59,7 @@ impl ValidatorLoop {
             }
             to_check.insert(ordinal);
             let has_objection = time.is_early || reason.is_some();
-            inputs.push(Input::Request(Request {
-                has_objection,
-                ..request
-            }));
+            inputs.push(Input::Request(Request { has_objection, ..request }));
         }
         for ordinal in to_check {
             if let Some(input) = session.check_objections(view, genesis, ordinal, ballots)? {
@@ -73,10 +70,7 @@ impl ValidatorLoop {
         for recorded in changes.recorded {
             session.unrecorded.remove(&Ordinal(recorded.sequence.0));
             observer.recorded(recorded.read_at.elapsed());
-            inputs.push(Input::Recorded {
-                sequence: recorded.sequence,
-                digest: recorded.digest,
-            });
+            inputs.push(Input::Recorded { sequence: recorded.sequence, digest: recorded.digest });
         }
         Ok(inputs)
     }

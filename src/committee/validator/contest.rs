@@ -4,9 +4,7 @@ use std::time::Instant;
 
 use aegis_crypto::{Certificate, Digest};
 use aegis_ledger::query::{BallotVerifier, Inclusion};
-use aegis_ledger::{
-    Ballot, Genesis, LedgerTime, OmittedBallot, Ordinal, STATEMENT_BYTES_MAX, Statement, query,
-};
+use aegis_ledger::{Ballot, Genesis, LedgerTime, OmittedBallot, Ordinal, STATEMENT_BYTES_MAX, Statement, query};
 use aegis_pbft::{Assertion, Input, Request, Sequence, Value};
 use aegis_storage::StoreView;
 
@@ -15,8 +13,8 @@ use crate::error::ValidatorError;
 use crate::held::HeldBallots;
 use crate::notice::CommitteeNotice;
 use crate::objections::{
-    self, CUT_SHORT, ClosingObjections, OBJECTION_REPEATED_EVERY, Objection, ObjectionReason,
-    OwnObjection, attached, objection_digest,
+    self, CUT_SHORT, ClosingObjections, OBJECTION_REPEATED_EVERY, Objection, ObjectionReason, OwnObjection, attached,
+    objection_digest,
 };
 use crate::observer::{Dropped, ValidatorObserver};
 
@@ -58,9 +56,7 @@ fn is_valid(
     let core = query::core(view)?;
     if reason.ballot == CUT_SHORT {
         let closing = query::timed_closing(view, ordinal)?;
-        return Ok(
-            core.level.contests_short_votes() && closing.is_some_and(|it| it.period.is_some())
-        );
+        return Ok(core.level.contests_short_votes() && closing.is_some_and(|it| it.period.is_some()));
     }
     let inclusion = query::inclusion(view, genesis, &reason.ballot, core.time, ballots)?;
     Ok(inclusion == Inclusion::Omitted(ordinal))
@@ -77,38 +73,20 @@ impl EpochSession {
         let ordinal = Ordinal(request.sequence.0);
         let statement = request.value.digest();
         match ballot {
-            CUT_SHORT => tracing::warn!(
-                ordinal = ordinal.0,
-                "the validator objects to a closing that cuts a vote short"
-            ),
-            _ => tracing::warn!(
-                ordinal = ordinal.0,
-                "the validator objects to a closing that omits a ballot"
-            ),
+            CUT_SHORT => {
+                tracing::warn!(ordinal = ordinal.0, "the validator objects to a closing that cuts a vote short")
+            }
+            _ => tracing::warn!(ordinal = ordinal.0, "the validator objects to a closing that omits a ballot"),
         }
         let ballot = ballot.to_owned();
         let objection_digest = objection_digest(ordinal, &statement, &ballot);
         let guard = self.validator.guard();
         let signature = guard.assert(Assertion::Objection, &objection_digest)?;
-        let reason = ObjectionReason {
-            seat: self.me,
-            ballot,
-            signature,
-        };
-        let objection = Objection {
-            scope: self.scope,
-            ordinal,
-            statement,
-            reason: reason.clone(),
-        };
+        let reason = ObjectionReason { seat: self.me, ballot, signature };
+        let objection = Objection { scope: self.scope, ordinal, statement, reason: reason.clone() };
         let case = self.cases.entry(ordinal).or_default();
         case.confirmed.insert(self.me, reason);
-        case.own = Some(OwnObjection {
-            request,
-            objection,
-            until,
-            resend: Instant::now(),
-        });
+        case.own = Some(OwnObjection { request, objection, until, resend: Instant::now() });
         Ok(())
     }
 
@@ -118,12 +96,7 @@ impl EpochSession {
         objection: Objection,
         observer: &dyn ValidatorObserver,
     ) -> Option<Ordinal> {
-        let Objection {
-            scope,
-            ordinal,
-            statement,
-            reason,
-        } = objection;
+        let Objection { scope, ordinal, statement, reason } = objection;
         if scope != self.scope {
             observer.dropped(Dropped::OtherScope, 1);
             return None;
@@ -172,8 +145,7 @@ impl EpochSession {
         if case.contested {
             return Ok(None);
         }
-        let Some(reasons) = case.of_lowest_seats(objections::objections_needed(&self.committee))
-        else {
+        let Some(reasons) = case.of_lowest_seats(objections::objections_needed(&self.committee)) else {
             return Ok(None);
         };
         let Some(statement) = query::statement(view, genesis, ordinal)? else {
@@ -193,16 +165,8 @@ impl EpochSession {
                 return Ok(None);
             }
         };
-        tracing::warn!(
-            ordinal = ordinal.0,
-            objections = reasons.len(),
-            "a closing is contested"
-        );
-        Ok(Some(Input::Request(Request {
-            value,
-            has_objection: false,
-            ..request
-        })))
+        tracing::warn!(ordinal = ordinal.0, objections = reasons.len(), "a closing is contested");
+        Ok(Some(Input::Request(Request { value, has_objection: false, ..request })))
     }
 
     /// Returns true if a value contests a closing with enough valid objections.
@@ -219,9 +183,7 @@ impl EpochSession {
             return Ok(false);
         };
         let seats = reasons.iter().map(|one| one.seat);
-        if reasons.len() < objections::objections_needed(&self.committee)
-            || !seats.is_sorted_by(|a, b| a < b)
-        {
+        if reasons.len() < objections::objections_needed(&self.committee) || !seats.is_sorted_by(|a, b| a < b) {
             return Ok(false);
         }
         let digest = Digest::of(own.to_canonical());
@@ -268,10 +230,7 @@ impl EpochSession {
 
     /// The next time at which an objection must be repeated or withdrawn.
     pub(super) fn objections_wake_at(&self) -> Option<Instant> {
-        self.cases
-            .values()
-            .filter_map(ClosingObjections::wake_at)
-            .min()
+        self.cases.values().filter_map(ClosingObjections::wake_at).min()
     }
 }
 
@@ -294,10 +253,7 @@ impl ValidatorLoop {
                 );
                 let request = own.request.clone();
                 case.own = None;
-                inputs.push(Input::Request(Request {
-                    has_objection: false,
-                    ..request
-                }));
+                inputs.push(Input::Request(Request { has_objection: false, ..request }));
             } else if own.resend <= now {
                 own.resend = now + OBJECTION_REPEATED_EVERY;
                 notices.push(CommitteeNotice::Objection(Box::new(own.objection.clone())).encode());
@@ -324,11 +280,7 @@ impl ValidatorLoop {
         let ordinal = Ordinal(sequence.0);
         let tables = self.context.store.view();
         let genesis = &self.context.genesis;
-        let verdict = |acceptable| Input::Verdict {
-            sequence,
-            digest: value.digest(),
-            acceptable,
-        };
+        let verdict = |acceptable| Input::Verdict { sequence, digest: value.digest(), acceptable };
         let Some(session) = &mut self.session else {
             return Ok(verdict(false));
         };
@@ -339,9 +291,7 @@ impl ValidatorLoop {
             // The proposed statement equals the local one, but this validator may object to the closing. An objection
             // does not apply to a result that was prepared in an earlier view.
             let attached = !value.attachment().is_empty();
-            return Ok(verdict(
-                !attached && (locked || !session.is_contested(ordinal)),
-            ));
+            return Ok(verdict(!attached && (locked || !session.is_contested(ordinal))));
         };
         if session.is_contest(&tables, genesis, own, value, &mut self.ballots)? {
             return Ok(verdict(true));

@@ -31,20 +31,13 @@ impl EpochSession {
 
     fn has_uncompared(&self) -> bool {
         let read = self.follower.last_read();
-        self.uncompared_head.is_some()
-            || self
-                .unrecorded
-                .range(..=read)
-                .any(|(_, one)| !one.is_compared)
+        self.uncompared_head.is_some() || self.unrecorded.range(..=read).any(|(_, one)| !one.is_compared)
     }
 }
 
 impl ValidatorLoop {
     pub(super) fn compare_history(&mut self) -> Result<(), ArchiveError> {
-        if let Some(session) = self
-            .session
-            .as_mut()
-            .filter(|session| session.has_uncompared())
+        if let Some(session) = self.session.as_mut().filter(|session| session.has_uncompared())
             && session.is_contradicted(&self.context.store.view())?
         {
             self.fall_silent();

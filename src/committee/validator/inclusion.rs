@@ -34,11 +34,7 @@ const CHECKED_MAX: usize = 64;
 
 impl ValidatorLoop {
     /// Handles a notice, which is a message outside the PBFT protocol.
-    pub(super) fn receive_notice(
-        &mut self,
-        from: NodeId,
-        bytes: &[u8],
-    ) -> Result<(), ValidatorError> {
+    pub(super) fn receive_notice(&mut self, from: NodeId, bytes: &[u8]) -> Result<(), ValidatorError> {
         let observer = Arc::clone(&self.context.observer);
         match CommitteeNotice::decode(bytes) {
             None => {
@@ -47,16 +43,11 @@ impl ValidatorLoop {
             }
             Some(CommitteeNotice::Ballots(entries)) => self.hold(from, entries, RESUBMIT_AFTER),
             // These ballots have waited since they were announced.
-            Some(CommitteeNotice::Fetched(entries)) => {
-                self.hold(from, entries, RESUBMIT_AFTER - FETCH_DELAY_MAX)
-            }
+            Some(CommitteeNotice::Fetched(entries)) => self.hold(from, entries, RESUBMIT_AFTER - FETCH_DELAY_MAX),
             Some(CommitteeNotice::Announced(entries)) => {
                 let now = Instant::now();
                 for entry in entries {
-                    if !self
-                        .announced
-                        .add(from, entry, now, |leaf| self.held.needs(leaf))
-                    {
+                    if !self.announced.add(from, entry, now, |leaf| self.held.needs(leaf)) {
                         observer.dropped(Dropped::Flood, 1);
                     }
                 }
@@ -68,9 +59,7 @@ impl ValidatorLoop {
                     self.to_check.insert(ordinal);
                 }
             }
-            Some(CommitteeNotice::Complaint(complaint)) => {
-                self.receive_complaint(from, &complaint)?
-            }
+            Some(CommitteeNotice::Complaint(complaint)) => self.receive_complaint(from, &complaint)?,
             Some(CommitteeNotice::Contribution(command)) => {
                 if !self.context.contributions.hold(Some(from), *command) {
                     observer.dropped(Dropped::Flood, 1);
@@ -90,18 +79,11 @@ impl ValidatorLoop {
 
     fn hold(&mut self, from: NodeId, entries: Vec<&[u8]>, check_after: Duration) {
         let now = Instant::now();
-        let seat = self
-            .session
-            .as_ref()
-            .map_or(SeatNo(0), |session| session.me);
+        let seat = self.session.as_ref().map_or(SeatNo(0), |session| session.me);
         let check_after = check_after + RESUBMIT_DELAY_PER_SEAT * u32::from(seat.0);
         let mut dropped = 0;
         for entry in entries {
-            let Ok(Entry {
-                command: Command::Cast(ballots),
-                ..
-            }) = Entry::decode(entry)
-            else {
+            let Ok(Entry { command: Command::Cast(ballots), .. }) = Entry::decode(entry) else {
                 self.context.observer.dropped(Dropped::Malformed, 1);
                 continue;
             };
@@ -156,9 +138,8 @@ impl ValidatorLoop {
         }
         let report = self.context.recorder.leader();
         let trusts_tables = self.epoch_min.is_some();
-        let (overdue, early): (Vec<_>, Vec<_>) = due.partition(|(_, held)| {
-            trusts_tables && self.held.is_overdue(held, report.is_behind, now)
-        });
+        let (overdue, early): (Vec<_>, Vec<_>) =
+            due.partition(|(_, held)| trusts_tables && self.held.is_overdue(held, report.is_behind, now));
         for (leaf, _) in early {
             self.held.postpone(&leaf, now + CHECK_INTERVAL);
         }
@@ -171,13 +152,7 @@ impl ValidatorLoop {
         let clock = report.now.max(ledger_time);
         let mut missing: Vec<Ballot> = Vec::new();
         for (leaf, held) in overdue {
-            let inclusion = query::inclusion(
-                &view,
-                &self.context.genesis,
-                &held.ballot.jws,
-                clock,
-                &mut self.ballots,
-            )?;
+            let inclusion = query::inclusion(&view, &self.context.genesis, &held.ballot.jws, clock, &mut self.ballots)?;
             let keep = match inclusion {
                 Inclusion::Castable => {
                     if !self.submitting && missing.len() < BATCH_MAX {

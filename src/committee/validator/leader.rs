@@ -71,11 +71,7 @@ impl ValidatorLoop {
     }
 
     /// Handles another validator's complaint.
-    pub(super) fn receive_complaint(
-        &mut self,
-        from: NodeId,
-        complaint: &Complaint,
-    ) -> Result<(), ValidatorError> {
+    pub(super) fn receive_complaint(&mut self, from: NodeId, complaint: &Complaint) -> Result<(), ValidatorError> {
         let Some(session) = &self.session else {
             return Ok(());
         };
@@ -92,17 +88,8 @@ impl ValidatorLoop {
 
     /// Counts a complaint. If more than f seats complain, at least one of them is honest, so this node no longer
     /// accepts the leader.
-    fn count_complaint(
-        &mut self,
-        from: Option<NodeId>,
-        complaint: &Complaint,
-    ) -> Result<(), ValidatorError> {
-        let Complaint {
-            leader,
-            fault,
-            seat,
-            ..
-        } = *complaint;
+    fn count_complaint(&mut self, from: Option<NodeId>, complaint: &Complaint) -> Result<(), ValidatorError> {
+        let Complaint { leader, fault, seat, .. } = *complaint;
         let Some(session) = &self.session else {
             return Ok(());
         };
@@ -110,12 +97,7 @@ impl ValidatorLoop {
         let Some(node) = NodeId::new(leader.node).filter(|node| nodes.contains(node)) else {
             return Ok(());
         };
-        if self
-            .context
-            .distrust
-            .cleared_within(CLEARED_FOR)
-            .contains(&node)
-        {
+        if self.context.distrust.cleared_within(CLEARED_FOR).contains(&node) {
             return Ok(());
         }
         if self.complaints.add(from, leader, seat, Instant::now()) {
@@ -129,11 +111,7 @@ impl ValidatorLoop {
         let accused = report.leader.filter(|present| present.node == leader.node);
         let count = accused.map_or(0, |present| self.complaints.count(present));
         if count > faults_max
-            && self
-                .context
-                .distrust
-                .add(node, fault, excluded_max)
-                .map_err(ValidatorError::DistrustedNodes)?
+            && self.context.distrust.add(node, fault, excluded_max).map_err(ValidatorError::DistrustedNodes)?
         {
             tracing::error!(
                 node = leader.node,

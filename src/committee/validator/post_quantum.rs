@@ -40,8 +40,7 @@ impl ValidatorLoop {
     pub(super) fn tend_post_quantum_keys(&mut self) -> Result<(), ValidatorError> {
         let (now, context) = (Instant::now(), &self.context);
         let session = self.session.as_mut();
-        let Some(session) = session.filter(|it| !it.are_keys_settled && it.read_keys_at <= now)
-        else {
+        let Some(session) = session.filter(|it| !it.are_keys_settled && it.read_keys_at <= now) else {
             return Ok(());
         };
         session.read_keys_at = now + READ_EVERY;
@@ -54,11 +53,7 @@ impl ValidatorLoop {
         let seat = session.post_quantum.get_or_insert_with(|| PostQuantumSeat {
             secret: PostQuantumSecret::derive(&context.key, cluster),
             cosigners: Vec::new(),
-            published: PublishedHead::new(
-                &session.scope,
-                record,
-                session.committee.seats().quorum(),
-            ),
+            published: PublishedHead::new(&session.scope, record, session.committee.seats().quorum()),
             submission: None,
         });
         let cosigners = record.seats.iter().map(|it| keys.cosigner(cluster, it));
@@ -70,8 +65,7 @@ impl ValidatorLoop {
         if seat.submission.as_ref().is_some_and(|it| !it.is_finished()) {
             return Ok(());
         }
-        let Some(step) = keys.next_step(&view, cluster, record, (&context.key, &seat.secret))?
-        else {
+        let Some(step) = keys.next_step(&view, cluster, record, (&context.key, &seat.secret))? else {
             session.are_keys_settled = true;
             return Ok(());
         };
@@ -88,8 +82,7 @@ impl ValidatorLoop {
     /// seat, so the result is a note of its own.
     pub(super) fn cosign_head(&mut self, head: &Note, time_s: u64) -> Result<(), ValidatorError> {
         let session = self.session.as_ref();
-        let cosigned =
-            session.and_then(|it| it.post_quantum.as_ref()?.cosign(it.me.0, head, time_s));
+        let cosigned = session.and_then(|it| it.post_quantum.as_ref()?.cosign(it.me.0, head, time_s));
         if let Some(note) = cosigned {
             let notice = CommitteeNotice::PostQuantumHead(&note.to_text()).encode();
             self.context.notices.send(None, &notice);

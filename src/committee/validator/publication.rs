@@ -18,21 +18,13 @@ impl ValidatorLoop {
     /// other seats.
     pub(super) fn sign_head(&mut self) -> Result<(), ValidatorError> {
         let now = Instant::now();
-        let Some(session) = self
-            .session
-            .as_mut()
-            .filter(|session| session.sign_head_at <= now)
-        else {
+        let Some(session) = self.session.as_mut().filter(|session| session.sign_head_at <= now) else {
             return Ok(());
         };
         session.sign_head_at = now + SIGNED_EVERY;
         // Nodes of older versions do not know this notice, so it is sent only from a certain protocol level on.
         let level = query::core(&self.context.store.view())?.level;
-        let Some(keys) = session
-            .published
-            .keys(session.me.0)
-            .filter(|_| level.publishes_heads())
-        else {
+        let Some(keys) = session.published.keys(session.me.0).filter(|_| level.publishes_heads()) else {
             return Ok(());
         };
         let since_epoch = SystemTime::now().duration_since(UNIX_EPOCH);

@@ -33,10 +33,7 @@ fn left_out(known: &Inheritance) -> Vec<String> {
 #[test]
 fn every_key_has_a_scope() {
     for key in blank().values().keys() {
-        assert!(
-            scope(key).is_some(),
-            "add {key} to `scope`: does it belong to the cluster, or to one machine?"
-        );
+        assert!(scope(key).is_some(), "add {key} to `scope`: does it belong to the cluster, or to one machine?");
     }
 }
 
@@ -62,11 +59,7 @@ fn every_changed_key_is_taken_over_or_named() {
             false => vec![format!("{key} = {changed} on node-1")],
         };
         assert_eq!(left_out(&known), expected);
-        assert_eq!(
-            expected.is_empty(),
-            scope(&key) != Some(Scope::Machine),
-            "{key}"
-        );
+        assert_eq!(expected.is_empty(), scope(&key) != Some(Scope::Machine), "{key}");
     }
 }
 
@@ -92,17 +85,12 @@ fn one_node_cannot_loosen_the_settings_of_any_new_node() {
 fn one_protected_node_of_any_time_protects_new_nodes() {
     let mut known = known(&[json!({"api.plain_http": false}), json!({}), json!({})]);
     assert!(new_node(&known, None).api.open_reads);
-    known.add(reports(&[
-        json!({"api.open_reads": false, "raft.log_kept": 5}),
-    ]));
+    known.add(reports(&[json!({"api.open_reads": false, "raft.log_kept": 5})]));
     let new = new_node(&known, Some(2));
     assert!(!new.api.open_reads && !new.api.plain_http);
     assert_eq!(new.raft, blank().raft);
     assert_eq!(known.lacking_in(&new), Settings::new());
-    assert_eq!(
-        known.lacking_in(&blank()),
-        settings(json!({"api.open_reads": false, "api.plain_http": false}))
-    );
+    assert_eq!(known.lacking_in(&blank()), settings(json!({"api.open_reads": false, "api.plain_http": false})));
 }
 
 #[test]
@@ -121,11 +109,7 @@ fn unknown_keys_and_invalid_values_are_only_named() {
     assert!(new_node(&known, None).autopilot.replace);
     assert_eq!(
         left_out(&known),
-        [
-            "api.future = 1 on node-1",
-            r#"api.open_reads = "no" on node-1"#,
-            "raft.heartbeat_ms = 5000 on node-1"
-        ]
+        ["api.future = 1 on node-1", r#"api.open_reads = "no" on node-1"#, "raft.heartbeat_ms = 5000 on node-1"]
     );
 }
 

@@ -80,10 +80,7 @@ fn refused(signatures: &[(u8, [u8; SIGNATURE_LEN])]) -> CertificateError {
 }
 
 fn bad(seat: u8) -> CertificateError {
-    CertificateError::BadSignature {
-        seat: SeatNo(seat),
-        kid: key(seat).public().kid(),
-    }
+    CertificateError::BadSignature { seat: SeatNo(seat), kid: key(seat).public().kid() }
 }
 
 fn not_canonical(part: CertificatePart) -> CertificateError {
@@ -93,14 +90,8 @@ fn not_canonical(part: CertificatePart) -> CertificateError {
 #[test]
 fn the_encoding_of_an_envelope_is_stable() {
     let signatures = [3, 0, 1].map(|seat| (SeatNo(seat), good(seat)));
-    let assembled = Certificate::assemble(
-        &committee(),
-        VIEW,
-        SEQUENCE,
-        STATEMENT.to_owned(),
-        signatures.into(),
-    )
-    .unwrap();
+    let assembled =
+        Certificate::assemble(&committee(), VIEW, SEQUENCE, STATEMENT.to_owned(), signatures.into()).unwrap();
     assert_eq!(assembled.to_envelope(&committee()), PYTHON);
 
     let parsed = Certificate::parse(PYTHON.as_bytes()).unwrap();
@@ -108,10 +99,7 @@ fn the_encoding_of_an_envelope_is_stable() {
     let verified = parsed.verify(&committee()).unwrap();
     assert_eq!(verified, assembled);
     assert_eq!((verified.epoch(), verified.view()), (0, VIEW));
-    assert_eq!(
-        (verified.sequence(), verified.statement()),
-        (SEQUENCE, STATEMENT)
-    );
+    assert_eq!((verified.sequence(), verified.statement()), (SEQUENCE, STATEMENT));
     assert_eq!(format!("{:?}", verified.signers()), "{0, 1, 3}");
 }
 
@@ -146,10 +134,7 @@ fn a_certificate_needs_exactly_a_quorum_of_signatures() {
         assert_eq!(of_all.signers(), (0..quorum).map(SeatNo).collect());
 
         let found = usize::from(quorum) - 1;
-        assert_eq!(
-            assemble(0..quorum - 1),
-            Err(CertificateError::Count { found, quorum })
-        );
+        assert_eq!(assemble(0..quorum - 1), Err(CertificateError::Count { found, quorum }));
     }
 }
 
@@ -158,10 +143,7 @@ fn fewer_or_more_than_a_quorum_are_refused() {
     let all = [0, 1, 2, 3].map(|seat| (seat, good(seat)));
     for found in [0, 1, 2, 4] {
         let quorum = 3;
-        assert_eq!(
-            refused(&all[..found]),
-            CertificateError::Count { found, quorum }
-        );
+        assert_eq!(refused(&all[..found]), CertificateError::Count { found, quorum });
     }
     assert!(verify(envelope(&all[1..])).is_ok());
 }
@@ -178,10 +160,7 @@ fn mixed_signatures_are_refused() {
         sign(1, 0, SEQUENCE, VIEW, STATEMENT),
         // The payload is signed without its type, or with another type.
         key(1).sign(payload(0, VIEW, SEQUENCE, STATEMENT).as_bytes()),
-        key(1).sign(&dsse::pae(
-            "application/json",
-            payload(0, VIEW, SEQUENCE, STATEMENT).as_bytes(),
-        )),
+        key(1).sign(&dsse::pae("application/json", payload(0, VIEW, SEQUENCE, STATEMENT).as_bytes())),
         // This is the signature of another seat.
         good(2),
     ] {
@@ -195,10 +174,7 @@ fn a_certificate_padded_with_bad_signatures_is_refused_as_a_whole() {
     assert_eq!(refused(&[(0, good(0)), (1, good(1)), (2, zero)]), bad(2));
     assert_eq!(
         refused(&[(0, good(0)), (1, good(1)), (2, zero), (3, good(3))]),
-        CertificateError::Count {
-            found: 4,
-            quorum: 3
-        }
+        CertificateError::Count { found: 4, quorum: 3 }
     );
 }
 
@@ -213,57 +189,30 @@ fn a_malleable_signature_is_refused() {
         *byte = u8::try_from(sum & 0xff).unwrap();
         carry = sum >> 8;
     }
-    assert_eq!(
-        refused(&[(0, good(0)), (1, signature), (3, good(3))]),
-        bad(1)
-    );
+    assert_eq!(refused(&[(0, good(0)), (1, signature), (3, good(3))]), bad(1));
 }
 
 #[test]
 fn signatures_must_be_distinct_and_ordered_by_seat() {
-    let order = |first, second| CertificateError::Order {
-        first: SeatNo(first),
-        second: SeatNo(second),
-    };
-    assert_eq!(
-        refused(&[(0, good(0)), (1, good(1)), (1, good(1))]),
-        order(1, 1)
-    );
-    assert_eq!(
-        refused(&[(1, good(1)), (0, good(0)), (3, good(3))]),
-        order(1, 0)
-    );
-    assert_eq!(
-        refused(&[(0, good(0)), (3, good(3)), (1, good(1))]),
-        order(3, 1)
-    );
+    let order = |first, second| CertificateError::Order { first: SeatNo(first), second: SeatNo(second) };
+    assert_eq!(refused(&[(0, good(0)), (1, good(1)), (1, good(1))]), order(1, 1));
+    assert_eq!(refused(&[(1, good(1)), (0, good(0)), (3, good(3))]), order(1, 0));
+    assert_eq!(refused(&[(0, good(0)), (3, good(3)), (1, good(1))]), order(3, 1));
 }
 
 #[test]
 fn signers_must_be_in_the_committee_of_the_epoch() {
     assert_eq!(
         refused(&[(0, good(0)), (1, good(1)), (9, good(9))]),
-        CertificateError::NotAMember {
-            kid: key(9).public().kid(),
-            epoch: 0
-        }
+        CertificateError::NotAMember { kid: key(9).public().kid(), epoch: 0 }
     );
     let parsed = Certificate::parse(PYTHON.as_bytes()).unwrap();
-    assert_eq!(
-        parsed.verify(&committee_of(1, 4)),
-        Err(CertificateError::Epoch {
-            found: 0,
-            expected: 1
-        })
-    );
+    assert_eq!(parsed.verify(&committee_of(1, 4)), Err(CertificateError::Epoch { found: 0, expected: 1 }));
     let signatures = [0, 1, 4].map(|seat| (SeatNo(seat), good(seat)));
     let statement = STATEMENT.to_owned();
     assert_eq!(
         Certificate::assemble(&committee(), 0, 0, statement, signatures.into()),
-        Err(CertificateError::NoSuchSeat {
-            seat: SeatNo(4),
-            count: 4
-        })
+        Err(CertificateError::NoSuchSeat { seat: SeatNo(4), count: 4 })
     );
 }
 
@@ -307,30 +256,19 @@ fn missing_and_additional_members_are_rejected() {
         let error = refused(pointer, &|object| object["comment"] = json!("hello"));
         assert!(matches!(
             error,
-            CertificateError::Json {
-                part: CertificatePart::Envelope,
-                source: JsonError::Mismatch { .. }
-            }
+            CertificateError::Json { part: CertificatePart::Envelope, source: JsonError::Mismatch { .. } }
         ));
     }
     assert_eq!(
         refused("/payloadType", &|it| *it = json!("application/json")),
-        CertificateError::PayloadType {
-            found: "application/json".to_owned()
-        }
+        CertificateError::PayloadType { found: "application/json".to_owned() }
     );
-    assert_eq!(
-        refused("/payload", &|it| *it = json!("e30")),
-        CertificateError::PayloadBase64
-    );
+    assert_eq!(refused("/payload", &|it| *it = json!("e30")), CertificateError::PayloadBase64);
     let kid = key(1).public().kid();
     let short = STANDARD.encode([1; 63]);
     let long = STANDARD.encode([1; 65]);
     for sig in ["", "!", &short, &long] {
-        assert_eq!(
-            refused("/signatures/1/sig", &|it| *it = json!(sig)),
-            CertificateError::Signature { kid }
-        );
+        assert_eq!(refused("/signatures/1/sig", &|it| *it = json!(sig)), CertificateError::Signature { kid });
     }
     let error = refused("/signatures/1/keyid", &|it| *it = json!("seat 1"));
     assert!(matches!(error, CertificateError::Json { .. }), "{error}");
@@ -338,57 +276,30 @@ fn missing_and_additional_members_are_rejected() {
 
 #[test]
 fn members_in_another_order_or_spelling_are_refused() {
-    for (found, replacement) in [
-        (r#""keyid""#, r#""\u006beyid""#),
-        ("application/", r"application\/"),
-    ] {
+    for (found, replacement) in [(r#""keyid""#, r#""\u006beyid""#), ("application/", r"application\/")] {
         let respelled = PYTHON.replacen(found, replacement, 1);
-        assert_eq!(
-            verify(respelled).unwrap_err(),
-            not_canonical(CertificatePart::Envelope)
-        );
+        assert_eq!(verify(respelled).unwrap_err(), not_canonical(CertificatePart::Envelope));
     }
     let value: Value = serde_json::from_str(PYTHON).unwrap();
     let reordered = format!(
         r#"{{"payloadType":{},"payload":{},"signatures":{}}}"#,
         value["payloadType"], value["payload"], value["signatures"]
     );
-    assert_eq!(
-        verify(reordered).unwrap_err(),
-        not_canonical(CertificatePart::Envelope)
-    );
+    assert_eq!(verify(reordered).unwrap_err(), not_canonical(CertificatePart::Envelope));
     let twice = PYTHON.replacen('{', r#"{"payload":"","#, 1);
     let error = verify(twice).unwrap_err();
-    assert!(matches!(
-        error,
-        CertificateError::Json {
-            source: JsonError::DuplicateMember { .. },
-            ..
-        }
-    ));
+    assert!(matches!(error, CertificateError::Json { source: JsonError::DuplicateMember { .. }, .. }));
 }
 
 #[test]
 fn the_size_of_an_envelope_is_limited() {
     let many: Vec<_> = (0..32).map(|seat| (seat, [0; SIGNATURE_LEN])).collect();
-    assert_eq!(
-        refused(&many),
-        CertificateError::TooManySignatures { found: 32 }
-    );
-    assert_eq!(
-        refused(&many[..31]),
-        CertificateError::Count {
-            found: 31,
-            quorum: 3
-        }
-    );
+    assert_eq!(refused(&many), CertificateError::TooManySignatures { found: 32 });
+    assert_eq!(refused(&many[..31]), CertificateError::Count { found: 31, quorum: 3 });
     let found = ENVELOPE_BYTES_MAX + 1;
     assert!(matches!(
         Certificate::parse(&vec![b' '; found]),
-        Err(CertificateError::Json {
-            source: JsonError::TooLong { found: 65_537, .. },
-            ..
-        })
+        Err(CertificateError::Json { source: JsonError::TooLong { found: 65_537, .. }, .. })
     ));
 }
 
@@ -400,35 +311,17 @@ fn a_payload_must_be_canonical() {
     for (found, replacement) in [
         (r#"{"epoch""#, r#"{ "epoch""#),
         (r#""epoch":"0""#, r#""epoch":"\u0030""#),
-        (
-            r#""epoch":"0","sequence":"7""#,
-            r#""sequence":"7","epoch":"0""#,
-        ),
+        (r#""epoch":"0","sequence":"7""#, r#""sequence":"7","epoch":"0""#),
     ] {
         let respelled = good.replacen(found, replacement, 1);
         assert_ne!(respelled, good);
-        assert_eq!(
-            verify(around(&respelled)).unwrap_err(),
-            not_canonical(CertificatePart::Payload)
-        );
+        assert_eq!(verify(around(&respelled)).unwrap_err(), not_canonical(CertificatePart::Payload));
     }
-    for number in [
-        "",
-        "00",
-        "+1",
-        "-1",
-        "1.0",
-        " 1",
-        "18446744073709551616",
-        "x",
-    ] {
+    for number in ["", "00", "+1", "-1", "1.0", " 1", "18446744073709551616", "x"] {
         let respelled = good.replacen(r#""view":"2""#, &format!(r#""view":"{number}""#), 1);
         assert_eq!(
             verify(around(&respelled)).unwrap_err(),
-            CertificateError::Number {
-                member: "view".into(),
-                found: number.to_owned()
-            }
+            CertificateError::Number { member: "view".into(), found: number.to_owned() }
         );
     }
     for (found, replacement) in [
@@ -449,41 +342,27 @@ fn a_statement_is_a_canonical_object_without_numbers() {
         let by_parse = verify(around(&payload(0, VIEW, SEQUENCE, statement))).unwrap_err();
         let signatures = [0, 1, 3].map(|seat| (SeatNo(seat), good(seat)));
         let statement = statement.to_owned();
-        let by_assemble =
-            Certificate::assemble(&committee(), 0, 0, statement, signatures.into()).unwrap_err();
+        let by_assemble = Certificate::assemble(&committee(), 0, 0, statement, signatures.into()).unwrap_err();
         (by_parse == by_assemble).then_some(by_parse)
     };
     for statement in ["[]", "null", "\"x\"", "[{}]"] {
-        assert_eq!(
-            refused(statement),
-            Some(CertificateError::StatementNotObject)
-        );
+        assert_eq!(refused(statement), Some(CertificateError::StatementNotObject));
     }
     for statement in [r#"{"b":"","a":""}"#, r#"{"a": ""}"#, r#"{"a":"\u0061"}"#] {
-        assert_eq!(
-            refused(statement),
-            Some(not_canonical(CertificatePart::Statement))
-        );
+        assert_eq!(refused(statement), Some(not_canonical(CertificatePart::Statement)));
     }
     for number in ["1", "-1.5e3"] {
         assert_eq!(
             refused(&format!(r#"{{"a":[{{"b":{number}}}]}}"#)),
-            Some(CertificateError::StatementNumber {
-                found: number.to_owned()
-            })
+            Some(CertificateError::StatementNumber { found: number.to_owned() })
         );
     }
     assert_eq!(
         refused("{\"\u{1f600}\":\"\"}"),
-        Some(CertificateError::StatementName {
-            found: "\u{1f600}".to_owned()
-        })
+        Some(CertificateError::StatementName { found: "\u{1f600}".to_owned() })
     );
     let long = format!(r#"{{"a":"{}"}}"#, "x".repeat(STATEMENT_BYTES_MAX - 7));
-    assert_eq!(
-        refused(&long),
-        Some(CertificateError::StatementTooLong { found: 32_769 })
-    );
+    assert_eq!(refused(&long), Some(CertificateError::StatementTooLong { found: 32_769 }));
     // This statement tries to end the payload's object early and to add its own view.
     let statement = r#"{},"view":"9""#;
     assert!(check_statement(statement).is_err());
@@ -501,26 +380,14 @@ fn the_longest_and_the_deepest_statement_fit() {
     for statement in [longest.as_str(), &deepest, flags] {
         let signature = |seat| sign(seat, u64::MAX, u64::MAX, u64::MAX, statement);
         let signatures = (0..21).map(|seat| (SeatNo(seat), signature(seat)));
-        let certificate = Certificate::assemble(
-            &committee,
-            u64::MAX,
-            u64::MAX,
-            statement.to_owned(),
-            signatures.collect(),
-        )
-        .unwrap();
+        let certificate =
+            Certificate::assemble(&committee, u64::MAX, u64::MAX, statement.to_owned(), signatures.collect()).unwrap();
         let envelope = certificate.to_envelope(&committee);
         let parsed = Certificate::parse(envelope.as_bytes()).unwrap();
         assert_eq!(parsed.verify(&committee), Ok(certificate));
     }
     let deeper = format!(r#"{{"a":{}{}}}"#, "[".repeat(15), "]".repeat(15));
-    assert!(matches!(
-        check_statement(&deeper),
-        Err(CertificateError::Json {
-            source: JsonError::TooDeep { .. },
-            ..
-        })
-    ));
+    assert!(matches!(check_statement(&deeper), Err(CertificateError::Json { source: JsonError::TooDeep { .. }, .. })));
 }
 
 proptest! {

@@ -184,13 +184,7 @@ impl TryFrom<OrderMembers> for CommandClaims {
     type Error = OwnText<String>;
 
     fn try_from(members: OrderMembers) -> Result<Self, Self::Error> {
-        let subject = (
-            members.proposal,
-            members.agent,
-            members.jwk,
-            members.report,
-            members.digest,
-        );
+        let subject = (members.proposal, members.agent, members.jwk, members.report, members.digest);
         let step = |step, subject| match subject {
             (Some(proposal), None, None, None, None) => Some(OrderClaims::Step { step, proposal }),
             _ => None,
@@ -210,16 +204,8 @@ impl TryFrom<OrderMembers> for CommandClaims {
             (CommandName::Report, (None, Some(agent), None, Some(report), None)) => {
                 Some(OrderClaims::Report { agent, report })
             }
-            (CommandName::Act, (None, None, None, None, Some(digest))) => {
-                Some(OrderClaims::Act { digest })
-            }
-            (
-                CommandName::RemoveAgent
-                | CommandName::ReplaceKey
-                | CommandName::Report
-                | CommandName::Act,
-                _,
-            ) => None,
+            (CommandName::Act, (None, None, None, None, Some(digest))) => Some(OrderClaims::Act { digest }),
+            (CommandName::RemoveAgent | CommandName::ReplaceKey | CommandName::Report | CommandName::Act, _) => None,
         };
         let needed = members.command.members();
         Ok(Self {
@@ -244,10 +230,7 @@ impl From<CommandClaims> for OrderMembers {
         let (mut proposal, mut agent, mut jwk, mut report) = (None, None, None, None);
         let mut digest = None;
         let command = match claims.order {
-            OrderClaims::Step {
-                step,
-                proposal: subject,
-            } => {
+            OrderClaims::Step { step, proposal: subject } => {
                 proposal = Some(subject);
                 CommandName::of(step)
             }
@@ -255,17 +238,11 @@ impl From<CommandClaims> for OrderMembers {
                 agent = Some(subject);
                 CommandName::RemoveAgent
             }
-            OrderClaims::ReplaceKey {
-                agent: subject,
-                jwk: key,
-            } => {
+            OrderClaims::ReplaceKey { agent: subject, jwk: key } => {
                 (agent, jwk) = (Some(subject), Some(key));
                 CommandName::ReplaceKey
             }
-            OrderClaims::Report {
-                agent: subject,
-                report: figures,
-            } => {
+            OrderClaims::Report { agent: subject, report: figures } => {
                 (agent, report) = (Some(subject), Some(figures));
                 CommandName::Report
             }
@@ -340,11 +317,7 @@ mod tests {
     #[test]
     fn orders_are_written_as_they_are_read() {
         for mut claims in orders() {
-            for (member, value) in [
-                ("jti", json!("1")),
-                ("seq", json!(u64::MAX)),
-                ("exp", json!(2)),
-            ] {
+            for (member, value) in [("jti", json!("1")), ("seq", json!(u64::MAX)), ("exp", json!(2))] {
                 let read = read(&claims).unwrap();
                 assert_eq!(serde_json::to_value(read).unwrap(), claims);
                 claims[member] = value;
@@ -391,23 +364,11 @@ mod tests {
             }
             let mut more = good.clone();
             more["tenant"] = json!("t");
-            assert!(
-                read(&more)
-                    .unwrap_err()
-                    .contains("(/tenant): unknown field")
-            );
+            assert!(read(&more).unwrap_err().contains("(/tenant): unknown field"));
         }
         let words = read(&order("vote", json!({"proposal": "prop_1"}))).unwrap_err();
-        assert!(
-            words.contains("expected one of `review`, `open`"),
-            "{words}"
-        );
-        for (member, value) in [
-            ("seq", json!(-1)),
-            ("seq", json!("1")),
-            ("seq", json!(1.0)),
-            ("iat", json!(1.5)),
-        ] {
+        assert!(words.contains("expected one of `review`, `open`"), "{words}");
+        for (member, value) in [("seq", json!(-1)), ("seq", json!("1")), ("seq", json!(1.0)), ("iat", json!(1.5))] {
             let mut claims = order("open", json!({"proposal": "prop_1"}));
             claims[member] = value;
             assert!(read(&claims).is_err(), "{member}");

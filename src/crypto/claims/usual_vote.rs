@@ -138,8 +138,7 @@ mod tests {
         let members = select(&ANSWERS[..]).prop_flat_map(|it| Just(required(it)).prop_shuffle());
         let added = prop::collection::vec((member(), any::<bool>()), 0..3);
         let byte = prop_oneof![select(&b"\"\\{}[],: \t\n\x7f0a"[..]), any::<u8>()];
-        let damage =
-            prop::collection::vec((any::<Index>(), 0..2_usize, prop::option::of(byte)), 0..2);
+        let damage = prop::collection::vec((any::<Index>(), 0..2_usize, prop::option::of(byte)), 0..2);
         (members, added, damage).prop_map(|(mut members, added, damage)| {
             for (member, replaces) in added {
                 let (name, _) = member.split_once(':').unwrap();

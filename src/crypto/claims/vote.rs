@@ -145,21 +145,14 @@ impl TryFrom<VoteMembers> for VoteClaims {
     type Error = OwnText<&'static str>;
 
     fn try_from(members: VoteMembers) -> Result<Self, Self::Error> {
-        let said = (
-            members.choice,
-            members.approvals,
-            members.ranking,
-            members.allocation,
-        );
+        let said = (members.choice, members.approvals, members.ranking, members.allocation);
         let said = match said {
             (Some(choice), None, None, None) => BallotAnswer::Choice(choice),
             (None, Some(approvals), None, None) => BallotAnswer::Approvals(approvals),
             (None, None, Some(ranking), None) => BallotAnswer::Ranking(ranking),
             (None, None, None, Some(allocation)) => BallotAnswer::Allocation(allocation),
             _ => {
-                return Err(OwnText(
-                    "a ballot has one of `choice`, `approvals`, `ranking` and `allocation`",
-                ));
+                return Err(OwnText("a ballot has one of `choice`, `approvals`, `ranking` and `allocation`"));
             }
         };
         Ok(Self {
@@ -281,9 +274,7 @@ mod tests {
             ("ranking", json!(["a", ["b", "c"]])),
             ("allocation", json!({"a": 9, "b": 1})),
         ];
-        said.into_iter()
-            .map(|(member, said)| (member, vote(member, said)))
-            .collect()
+        said.into_iter().map(|(member, said)| (member, vote(member, said))).collect()
     }
 
     const OPTIONAL: [&str; 3] = ["justification_sha256", "exp", "seq"];
@@ -313,8 +304,7 @@ mod tests {
         let words = read(&claims).unwrap_err();
         assert!(words.contains("(/encrypted): unknown field"), "{words}");
         let text = claims.to_string();
-        let secret: SecretVoteClaims =
-            from_slice_strict(text.as_bytes(), Limits::default()).unwrap();
+        let secret: SecretVoteClaims = from_slice_strict(text.as_bytes(), Limits::default()).unwrap();
         let vote = VoteClaims::from(secret);
         let ballot = EncryptedBallot::from_bytes(vec![0, 1, 2]);
         assert_eq!(vote.said, BallotAnswer::Encrypted(ballot));
@@ -342,11 +332,7 @@ mod tests {
         for member in full.as_object().unwrap().keys() {
             let mut without = full.clone();
             without.as_object_mut().unwrap().remove(member);
-            assert_eq!(
-                read(&without).is_ok(),
-                OPTIONAL.contains(&member.as_str()),
-                "{member}"
-            );
+            assert_eq!(read(&without).is_ok(), OPTIONAL.contains(&member.as_str()), "{member}");
             for odd in [json!(null), json!({}), json!([]), json!(false)] {
                 let mut claims = full.clone();
                 claims[member] = odd;
@@ -355,10 +341,7 @@ mod tests {
             }
         }
         let words = read(&vote("extra", json!(1))).unwrap_err();
-        assert!(
-            words.contains("(/extra): unknown field; the known ones are `aud`"),
-            "{words}"
-        );
+        assert!(words.contains("(/extra): unknown field; the known ones are `aud`"), "{words}");
         for (member, value) in [
             ("ranking", json!(["a", 1])),
             ("ranking", json!([["a", ["b"]]])),

@@ -68,9 +68,7 @@ impl CallData {
     /// Returns the arguments, if this calls `function` with exactly `N` words.
     #[must_use]
     pub fn arguments<const N: usize>(&self, function: &str) -> Option<&[Word; N]> {
-        let arguments = self
-            .0
-            .strip_prefix(Self::call(function, &[]).0.as_slice())?;
+        let arguments = self.0.strip_prefix(Self::call(function, &[]).0.as_slice())?;
         match arguments.as_chunks() {
             (words, []) => words.try_into().ok(),
             _ => None,
@@ -88,9 +86,7 @@ impl FromStr for CallData {
 
     fn from_str(text: &str) -> Result<Self, ParseCallDataError> {
         let digits = text.strip_prefix("0x").ok_or(ParseCallDataError)?;
-        hex::decode(digits)
-            .map(Self)
-            .map_err(|_| ParseCallDataError)
+        hex::decode(digits).map(Self).map_err(|_| ParseCallDataError)
     }
 }
 

@@ -129,11 +129,7 @@ impl OwnerKey {
     pub fn sign(&self, hash: &Word) -> OwnerSignature {
         let (signature, recovery) = self.0.sign_prehash_recoverable(hash);
         let (r, s) = signature.split_bytes();
-        OwnerSignature {
-            r: r.into(),
-            s: s.into(),
-            is_y_odd: recovery.is_y_odd(),
-        }
+        OwnerSignature { r: r.into(), s: s.into(), is_y_odd: recovery.is_y_odd() }
     }
 }
 
@@ -186,10 +182,7 @@ pub(super) mod tests {
         assert_eq!(key().address().to_string(), ADDRESS);
         assert_eq!(ADDRESS.to_lowercase().parse(), Ok(key().address()));
         let mistyped = ADDRESS.replace("569", "596");
-        assert_eq!(
-            mistyped.parse::<Address>(),
-            Err(ParseAddressError::Checksum)
-        );
+        assert_eq!(mistyped.parse::<Address>(), Err(ParseAddressError::Checksum));
         for text in [&ADDRESS[2..], &ADDRESS[..41], "0xé", "vitalik.eth"] {
             assert_eq!(text.parse::<Address>(), Err(ParseAddressError::Format));
         }
@@ -201,10 +194,7 @@ pub(super) mod tests {
             let seat_key = SecretKey::from_seed(&[seed; 32]);
             OwnerKey::derive(&seat_key, &Digest::from_bytes([signer; 32])).address()
         };
-        assert_eq!(
-            address(1, 2).to_string(),
-            "0x6bF4b8813266D511087f893824265Bf10C87ac3b"
-        );
+        assert_eq!(address(1, 2).to_string(), "0x6bF4b8813266D511087f893824265Bf10C87ac3b");
         assert_ne!(address(1, 2), address(1, 3));
         assert_ne!(address(1, 2), address(2, 2));
     }

@@ -10,8 +10,7 @@ use super::account::{Address, OwnerSignature};
 const DOMAIN_TYPE: &str = "EIP712Domain(uint256 chainId,address verifyingContract)";
 const TRANSACTION_TYPE: &str = "SafeTx(address to,uint256 value,bytes data,uint8 operation,uint256 safeTxGas,\
     uint256 baseGas,uint256 gasPrice,address gasToken,address refundReceiver,uint256 nonce)";
-const EXECUTE: &str =
-    "execTransaction(address,uint256,bytes,uint8,uint256,uint256,uint256,address,address,bytes)";
+const EXECUTE: &str = "execTransaction(address,uint256,bytes,uint8,uint256,uint256,uint256,address,address,bytes)";
 /// Where the arguments of variable length begin, after the ten words of [`EXECUTE`].
 const EXECUTE_HEAD_LEN: usize = 10 * WORD_LEN;
 
@@ -37,9 +36,7 @@ impl SafeTransaction {
     #[must_use]
     pub fn hash(&self) -> Word {
         let domain = [keccak(DOMAIN_TYPE), number(self.chain_id), self.safe.word()];
-        let fields = self
-            .call
-            .fields(keccak(&self.call.data.0), number(self.nonce));
+        let fields = self.call.fields(keccak(&self.call.data.0), number(self.nonce));
         let transaction = keccak([&keccak(TRANSACTION_TYPE), fields.as_flattened()].concat());
         keccak([&b"\x19\x01"[..], &keccak(domain.concat()), &transaction].concat())
     }
@@ -58,9 +55,7 @@ impl PlainCall {
     /// an unusual encoding, which the Safe might read otherwise.
     #[must_use]
     pub fn executed_by(execution: &CallData) -> Option<Self> {
-        let arguments = execution
-            .0
-            .strip_prefix(CallData::call(EXECUTE, &[]).0.as_slice())?;
+        let arguments = execution.0.strip_prefix(CallData::call(EXECUTE, &[]).0.as_slice())?;
         let (head, rest) = arguments.split_at_checked(EXECUTE_HEAD_LEN)?;
         let [to, value_wei] = head.as_chunks::<WORD_LEN>().0.first_chunk()?;
         let (data, rest) = split_dynamic(rest)?;
@@ -105,10 +100,7 @@ pub struct ModuleRemoval {
 impl ModuleRemoval {
     #[must_use]
     pub fn data(&self) -> CallData {
-        CallData::call(
-            "disableModule(address,address)",
-            &[link(self.previous), self.module.word()],
-        )
+        CallData::call("disableModule(address,address)", &[link(self.previous), self.module.word()])
     }
 }
 
@@ -117,23 +109,10 @@ impl ModuleRemoval {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case", deny_unknown_fields)]
 pub enum OwnerChange {
-    Swap {
-        previous: Option<Address>,
-        old: Address,
-        new: Address,
-    },
-    Add {
-        new: Address,
-        threshold: u8,
-    },
-    Remove {
-        previous: Option<Address>,
-        old: Address,
-        threshold: u8,
-    },
-    Threshold {
-        threshold: u8,
-    },
+    Swap { previous: Option<Address>, old: Address, new: Address },
+    Add { new: Address, threshold: u8 },
+    Remove { previous: Option<Address>, old: Address, threshold: u8 },
+    Threshold { threshold: u8 },
 }
 
 impl OwnerChange {
@@ -143,11 +122,7 @@ impl OwnerChange {
         let (removed, added, threshold) = match *self {
             Self::Swap { previous, old, new } => (Some((previous, old)), Some(new), threshold),
             Self::Add { new, threshold } => (None, Some(new), threshold),
-            Self::Remove {
-                previous,
-                old,
-                threshold,
-            } => (Some((previous, old)), None, threshold),
+            Self::Remove { previous, old, threshold } => (Some((previous, old)), None, threshold),
             Self::Threshold { threshold } => (None, None, threshold),
         };
         let (mut after, mut place) = (owners.to_vec(), 0);
@@ -164,33 +139,22 @@ impl OwnerChange {
             }
             after.insert(place, new);
         }
-        (1..=after.len())
-            .contains(&threshold.into())
-            .then_some((after, threshold))
+        (1..=after.len()).contains(&threshold.into()).then_some((after, threshold))
     }
 
     #[must_use]
     pub fn data(&self) -> CallData {
         match *self {
-            Self::Swap { previous, old, new } => CallData::call(
-                "swapOwner(address,address,address)",
-                &[link(previous), old.word(), new.word()],
-            ),
-            Self::Add { new, threshold } => CallData::call(
-                "addOwnerWithThreshold(address,uint256)",
-                &[new.word(), number(threshold)],
-            ),
-            Self::Remove {
-                previous,
-                old,
-                threshold,
-            } => CallData::call(
-                "removeOwner(address,address,uint256)",
-                &[link(previous), old.word(), number(threshold)],
-            ),
-            Self::Threshold { threshold } => {
-                CallData::call("changeThreshold(uint256)", &[number(threshold)])
+            Self::Swap { previous, old, new } => {
+                CallData::call("swapOwner(address,address,address)", &[link(previous), old.word(), new.word()])
             }
+            Self::Add { new, threshold } => {
+                CallData::call("addOwnerWithThreshold(address,uint256)", &[new.word(), number(threshold)])
+            }
+            Self::Remove { previous, old, threshold } => {
+                CallData::call("removeOwner(address,address,uint256)", &[link(previous), old.word(), number(threshold)])
+            }
+            Self::Threshold { threshold } => CallData::call("changeThreshold(uint256)", &[number(threshold)]),
         }
     }
 }
@@ -203,9 +167,7 @@ mod tests {
 
     fn call() -> PlainCall {
         PlainCall {
-            to: "0x70997970C51812dc3A010C7d01b50e0d17dc79C8"
-                .parse()
-                .unwrap(),
+            to: "0x70997970C51812dc3A010C7d01b50e0d17dc79C8".parse().unwrap(),
             value_wei: 2_500_000_000_000_000_000,
             data: "0xc0ffee".parse().unwrap(),
         }
@@ -230,21 +192,13 @@ mod tests {
     fn hash_signature_and_call_are_those_that_ethers_computes() {
         let transaction = SafeTransaction {
             chain_id: 31_337,
-            safe: "0x5FbDB2315678afecb367f032d93F642f64180aa3"
-                .parse()
-                .unwrap(),
+            safe: "0x5FbDB2315678afecb367f032d93F642f64180aa3".parse().unwrap(),
             call: call(),
             nonce: 7,
         };
         let hash = transaction.hash();
-        assert_eq!(
-            hex::encode(hash),
-            "be758a8b6580c51983f8113e81828de70d42626f459610776edd19d776a55399"
-        );
+        assert_eq!(hex::encode(hash), "be758a8b6580c51983f8113e81828de70d42626f459610776edd19d776a55399");
         let call = transaction.execution(&[(key().address(), key().sign(&hash))].into());
-        assert_eq!(
-            Digest::of(call.0).to_string(),
-            "467a26be769b3bfc20e89c59b23f95800920bfea51790912f7aa42b0851afa8e"
-        );
+        assert_eq!(Digest::of(call.0).to_string(), "467a26be769b3bfc20e89c59b23f95800920bfea51790912f7aa42b0851afa8e");
     }
 }

@@ -19,10 +19,7 @@ static MARK: LazyLock<String> = LazyLock::new(|| {
 pub fn is_rounded(written: &str) -> bool {
     let significant = |number: &str| {
         let mantissa = number.split(['e', 'E']).next().unwrap_or(number);
-        mantissa
-            .replace(['-', '.'], "")
-            .trim_matches('0')
-            .to_owned()
+        mantissa.replace(['-', '.'], "").trim_matches('0').to_owned()
     };
     match written.parse::<Number>() {
         Ok(number) if !number.is_f64() => false,
@@ -57,17 +54,13 @@ pub fn rounded_number(json: &str) -> Option<String> {
 /// # Errors
 /// The text is not JSON, or is too deep.
 pub fn parse_quoting(json: &str, is_chosen: fn(&str) -> bool) -> serde_json::Result<Value> {
-    serde_json::from_str(&replace_numbers(json, |written| {
-        is_chosen(written).then(|| format!("\"{written}\""))
-    }))
+    serde_json::from_str(&replace_numbers(json, |written| is_chosen(written).then(|| format!("\"{written}\""))))
 }
 
 /// Turns the chosen numbers of a JSON text into marked strings.
 #[must_use]
 pub fn wrap(json: &str, is_chosen: fn(&str) -> bool) -> String {
-    replace_numbers(json, |written| {
-        is_chosen(written).then(|| format!("\"{}{written}\"", *MARK))
-    })
+    replace_numbers(json, |written| is_chosen(written).then(|| format!("\"{}{written}\"", *MARK)))
 }
 
 /// Returns the first number in a value that [`wrap`] has marked.
@@ -107,10 +100,7 @@ pub fn split_number(text: &str) -> (&str, &str) {
 }
 
 /// Replaces the numbers for which `replace` returns a text. A text that is not JSON stays as it is.
-pub(super) fn replace_numbers(
-    json: &str,
-    mut replace: impl FnMut(&str) -> Option<String>,
-) -> String {
+pub(super) fn replace_numbers(json: &str, mut replace: impl FnMut(&str) -> Option<String>) -> String {
     if serde_json::from_str::<IgnoredAny>(json).is_err() {
         return json.to_owned();
     }
@@ -140,13 +130,7 @@ mod tests {
 
     #[test]
     fn only_a_number_that_loses_digits_or_its_kind_is_rounded() {
-        for number in [
-            "25000000000000000001",
-            "25000000000000000000",
-            "0.12345678901234567890123",
-            "1e999",
-            "1e-999",
-        ] {
+        for number in ["25000000000000000001", "25000000000000000000", "0.12345678901234567890123", "1e999", "1e-999"] {
             let deep = format!("{}{number}{}", "[".repeat(99), "]".repeat(99));
             assert_eq!(rounded_number(&deep).as_deref(), Some(number));
         }
@@ -156,15 +140,10 @@ mod tests {
 
     #[test]
     fn numbers_are_quoted_as_they_were_written() {
-        let text =
-            r#"{"wei": 25000000000000000001, "all": [7, -0.5, 1.50, 1e999, true, null, "x"]}"#;
+        let text = r#"{"wei": 25000000000000000001, "all": [7, -0.5, 1.50, 1e999, true, null, "x"]}"#;
         let expected = json!({"wei": "25000000000000000001", "all": [7, -0.5, "1.50", "1e999", true, null, "x"]});
         assert_eq!(parse_quoting(text, is_rewritten).unwrap(), expected);
-        for invalid in [
-            "[01]",
-            "{1e999: 1}",
-            &format!("{}{}", "[".repeat(9_999), "]".repeat(9_999)),
-        ] {
+        for invalid in ["[01]", "{1e999: 1}", &format!("{}{}", "[".repeat(9_999), "]".repeat(9_999))] {
             assert!(parse_quoting(invalid, is_rewritten).is_err());
         }
     }

@@ -109,11 +109,7 @@ impl JsonFault {
         match self {
             Self::Foreign(reason) => JsonError::Refused { at, reason },
             fault => {
-                let reason = FaultMessage {
-                    fault: &fault,
-                    found,
-                }
-                .to_string();
+                let reason = FaultMessage { fault: &fault, found }.to_string();
                 JsonError::Mismatch { at, reason }
             }
         }
@@ -228,11 +224,7 @@ fn describe(f: &mut fmt::Formatter<'_>, found: &JsonToken<'_>) -> fmt::Result {
         JsonToken::Bare(text) => {
             let number = text.starts_with(|first: char| first == '-' || first.is_ascii_digit());
             let float = number && text.contains(['.', 'e', 'E']);
-            let kind = if float {
-                "the floating point number "
-            } else {
-                ""
-            };
+            let kind = if float { "the floating point number " } else { "" };
             write!(f, "{kind}`{}`", shortened(text))
         }
     }

@@ -20,11 +20,7 @@ pub fn parse_inexactly(json: &str) -> serde_json::Result<Value> {
 }
 
 /// Takes as many digits as fit into 64 bits, and scales them by a power of ten. Each step rounds.
-#[expect(
-    clippy::float_arithmetic,
-    clippy::cast_precision_loss,
-    reason = "IEEE 754 defines these results"
-)]
+#[expect(clippy::float_arithmetic, clippy::cast_precision_loss, reason = "IEEE 754 defines these results")]
 fn float(written: &str) -> f64 {
     if let Some(positive) = written.strip_prefix('-') {
         return -float(positive);
@@ -33,37 +29,21 @@ fn float(written: &str) -> f64 {
     let (whole, fraction) = mantissa.split_once('.').unwrap_or((mantissa, ""));
     let mut significand = 0_u64;
     let mut append = |digit: char| {
-        significand = significand
-            .checked_mul(10)?
-            .checked_add(digit.to_digit(10)?.into())?;
+        significand = significand.checked_mul(10)?.checked_add(digit.to_digit(10)?.into())?;
         Some(())
     };
-    let dropped = whole
-        .len()
-        .saturating_sub(whole.chars().map_while(&mut append).count());
+    let dropped = whole.len().saturating_sub(whole.chars().map_while(&mut append).count());
     let decimals = fraction.chars().map_while(&mut append).count();
-    let [dropped, decimals] =
-        [dropped, decimals].map(|count| i32::try_from(count).unwrap_or(i32::MAX));
-    let extreme = if exponent.starts_with('-') {
-        i32::MIN
-    } else {
-        i32::MAX
-    };
-    let exponent = exponent
-        .parse()
-        .unwrap_or(extreme)
-        .saturating_add(dropped)
-        .saturating_sub(decimals);
+    let [dropped, decimals] = [dropped, decimals].map(|count| i32::try_from(count).unwrap_or(i32::MAX));
+    let extreme = if exponent.starts_with('-') { i32::MIN } else { i32::MAX };
+    let exponent = exponent.parse().unwrap_or(extreme).saturating_add(dropped).saturating_sub(decimals);
     let power = |of: u32| format!("1e{of}").parse::<f64>().expect("this is a number");
     let (mut value, mut left) = (significand as f64, exponent.unsigned_abs());
     if exponent >= 0 && significand > 0 {
         return value * power(left);
     }
     while left > EXPONENT_MAX && value > 0.0 {
-        (value, left) = (
-            value / power(EXPONENT_MAX),
-            left.saturating_sub(EXPONENT_MAX),
-        );
+        (value, left) = (value / power(EXPONENT_MAX), left.saturating_sub(EXPONENT_MAX));
     }
     value / power(left)
 }

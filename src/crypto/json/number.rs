@@ -38,11 +38,7 @@ impl FromStr for NumberText {
         let begins = text.starts_with(|first: char| first == '-' || first.is_ascii_digit());
         let ends = text.ends_with(|last: char| last.is_ascii_digit());
         let parsed = serde_json::from_str::<de::IgnoredAny>(text);
-        if begins && ends && parsed.is_ok() {
-            Ok(Self(text.into()))
-        } else {
-            Err(ParseNumberError)
-        }
+        if begins && ends && parsed.is_ok() { Ok(Self(text.into())) } else { Err(ParseNumberError) }
     }
 }
 

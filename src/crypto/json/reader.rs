@@ -89,9 +89,7 @@ impl<'a> JsonReader<'a> {
             self.event_start = self.position;
             return match (self.next, byte) {
                 (ExpectedToken::Nothing, None) => Ok(None),
-                (ExpectedToken::Nothing, Some(_)) => Err(JsonError::TrailingData {
-                    at: self.place(self.position),
-                }),
+                (ExpectedToken::Nothing, Some(_)) => Err(JsonError::TrailingData { at: self.place(self.position) }),
                 (ExpectedToken::CommaOrEnd, Some(b',')) => {
                     self.advance(1);
                     self.next = match self.open.last() {
@@ -101,17 +99,14 @@ impl<'a> JsonReader<'a> {
                     continue;
                 }
                 (ExpectedToken::CommaOrEnd, Some(b']' | b'}')) => self.close().map(Some),
-                (ExpectedToken::ElementOrEnd, Some(b']'))
-                | (ExpectedToken::NameOrEnd, Some(b'}')) => self.close().map(Some),
-                (ExpectedToken::CommaOrEnd, _) => Err(self.unexpected("a comma or the end")),
-                (ExpectedToken::Name | ExpectedToken::NameOrEnd, Some(b'"')) => {
-                    self.name().map(Some)
+                (ExpectedToken::ElementOrEnd, Some(b']')) | (ExpectedToken::NameOrEnd, Some(b'}')) => {
+                    self.close().map(Some)
                 }
+                (ExpectedToken::CommaOrEnd, _) => Err(self.unexpected("a comma or the end")),
+                (ExpectedToken::Name | ExpectedToken::NameOrEnd, Some(b'"')) => self.name().map(Some),
                 (ExpectedToken::Name, _) => Err(self.unexpected("a member's name")),
                 (ExpectedToken::NameOrEnd, _) => Err(self.unexpected("a member's name or `}`")),
-                (ExpectedToken::Value | ExpectedToken::ElementOrEnd, byte) => {
-                    self.value(byte).map(Some)
-                }
+                (ExpectedToken::Value | ExpectedToken::ElementOrEnd, byte) => self.value(byte).map(Some),
             };
         }
     }
@@ -119,10 +114,7 @@ impl<'a> JsonReader<'a> {
     /// Returns the position and the first event of the value at the end of `trail`. Each step of the trail is the index
     /// of a member or element among its siblings, beginning at the root. If a value has no such child, returns that
     /// value itself. The reader must have accepted `text` before.
-    pub(super) fn find(
-        text: &'a str,
-        trail: impl Iterator<Item = usize>,
-    ) -> (Place, JsonToken<'a>) {
+    pub(super) fn find(text: &'a str, trail: impl Iterator<Item = usize>) -> (Place, JsonToken<'a>) {
         let mut reader = Self::new(text, Limits::DEPTH_MAX);
         let mut event = reader.next_accepted().expect("a document has a value");
         let mut place = reader.place(reader.event_start);
@@ -164,9 +156,7 @@ impl<'a> JsonReader<'a> {
     }
 
     fn rest(&self) -> &'a str {
-        self.text
-            .get(self.position..)
-            .expect("the reader stops between characters")
+        self.text.get(self.position..).expect("the reader stops between characters")
     }
 
     fn advance(&mut self, bytes: usize) {
@@ -176,10 +166,7 @@ impl<'a> JsonReader<'a> {
     /// Skips white space and returns the next byte without consuming it.
     fn peek(&mut self) -> Option<u8> {
         let rest = self.rest().as_bytes();
-        let blank = rest
-            .iter()
-            .take_while(|byte| matches!(byte, b' ' | b'\t' | b'\n' | b'\r'))
-            .count();
+        let blank = rest.iter().take_while(|byte| matches!(byte, b' ' | b'\t' | b'\n' | b'\r')).count();
         self.advance(blank);
         rest.get(blank).copied()
     }
@@ -191,17 +178,11 @@ impl<'a> JsonReader<'a> {
         match byte {
             Some(b'{') => {
                 let names_start = self.names.len();
-                self.enter(
-                    OpenContainer::Object { names_start },
-                    ExpectedToken::NameOrEnd,
-                )?;
+                self.enter(OpenContainer::Object { names_start }, ExpectedToken::NameOrEnd)?;
                 Ok(JsonToken::BeginObject)
             }
             Some(b'[') => {
-                self.enter(
-                    OpenContainer::Array { elements: 0 },
-                    ExpectedToken::ElementOrEnd,
-                )?;
+                self.enter(OpenContainer::Array { elements: 0 }, ExpectedToken::ElementOrEnd)?;
                 Ok(JsonToken::BeginArray)
             }
             Some(b'"') => {
@@ -220,10 +201,7 @@ impl<'a> JsonReader<'a> {
 
     fn enter(&mut self, open: OpenContainer, next: ExpectedToken) -> Result<(), JsonError> {
         if self.open.len() >= usize::from(self.depth_max) {
-            return Err(JsonError::TooDeep {
-                at: self.place(self.position),
-                max: self.depth_max,
-            });
+            return Err(JsonError::TooDeep { at: self.place(self.position), max: self.depth_max });
         }
         self.open.push(open);
         self.next = next;
@@ -249,20 +227,13 @@ impl<'a> JsonReader<'a> {
     }
 
     fn after_value(&mut self) {
-        self.next = if self.open.is_empty() {
-            ExpectedToken::Nothing
-        } else {
-            ExpectedToken::CommaOrEnd
-        };
+        self.next = if self.open.is_empty() { ExpectedToken::Nothing } else { ExpectedToken::CommaOrEnd };
     }
 
     fn name(&mut self) -> Result<JsonToken<'a>, JsonError> {
         let offset = self.position;
         let text = self.string()?;
-        self.names.push(MemberName {
-            text: text.clone(),
-            offset,
-        });
+        self.names.push(MemberName { text: text.clone(), offset });
         if self.peek() != Some(b':') {
             return Err(self.unexpected("a colon"));
         }
@@ -278,9 +249,7 @@ impl<'a> JsonReader<'a> {
         // The order of the names does not matter here. Lengths are compared first because this is fast.
         names.sort_unstable_by(|a, b| {
             let by_length = a.text.len().cmp(&b.text.len());
-            by_length
-                .then_with(|| a.text.cmp(&b.text))
-                .then(a.offset.cmp(&b.offset))
+            by_length.then_with(|| a.text.cmp(&b.text)).then(a.offset.cmp(&b.offset))
         });
         let second = names
             .array_windows()
@@ -305,10 +274,7 @@ impl<'a> JsonReader<'a> {
         let mut len: usize = 1;
         loop {
             let tail = rest.as_bytes().get(len..).unwrap_or_default();
-            let Some(plain) = tail
-                .iter()
-                .position(|byte| matches!(byte, b'"' | b'\\' | 0..=0x1F))
-            else {
+            let Some(plain) = tail.iter().position(|byte| matches!(byte, b'"' | b'\\' | 0..=0x1F)) else {
                 self.advance(rest.len());
                 return Err(self.unexpected("the end of the string"));
             };
@@ -326,12 +292,10 @@ impl<'a> JsonReader<'a> {
                 }
             }
         }
-        let quoted = rest
-            .get(..len)
-            .expect("a string ends with its closing quote");
+        let quoted = rest.get(..len).expect("a string ends with its closing quote");
         let content = if escaped {
-            let content = serde_json::from_str::<String>(quoted)
-                .map_err(|_| self.unexpected("a string with valid escapes"))?;
+            let content =
+                serde_json::from_str::<String>(quoted).map_err(|_| self.unexpected("a string with valid escapes"))?;
             Cow::Owned(content)
         } else {
             let bare = quoted.get(1..len.saturating_sub(1));
@@ -346,9 +310,7 @@ impl<'a> JsonReader<'a> {
         let rest = self.rest();
         let len = rest
             .bytes()
-            .take_while(
-                |byte| matches!(byte, b'-' | b'+' | b'.' | b'0'..=b'9' | b'a'..=b'z' | b'E'),
-            )
+            .take_while(|byte| matches!(byte, b'-' | b'+' | b'.' | b'0'..=b'9' | b'a'..=b'z' | b'E'))
             .count();
         let bare = rest.get(..len).expect("a bare token is ASCII");
         match bare {
@@ -363,10 +325,7 @@ impl<'a> JsonReader<'a> {
     }
 
     fn unexpected(&self, expected: &'static str) -> JsonError {
-        JsonError::Syntax {
-            at: self.place(self.position),
-            expected: expected.into(),
-        }
+        JsonError::Syntax { at: self.place(self.position), expected: expected.into() }
     }
 
     fn place(&self, offset: usize) -> Place {
@@ -388,11 +347,9 @@ impl<'a> JsonReader<'a> {
         let mut segments = Vec::with_capacity(self.open.len());
         for open in self.open.iter().rev() {
             match *open {
-                OpenContainer::Array { elements } => segments.push(
-                    elements
-                        .checked_sub(1)
-                        .map(|index| Cow::Owned(index.to_string())),
-                ),
+                OpenContainer::Array { elements } => {
+                    segments.push(elements.checked_sub(1).map(|index| Cow::Owned(index.to_string())))
+                }
                 OpenContainer::Object { names_start } => {
                     let names = self.names.get(names_start..names_end).unwrap_or_default();
                     segments.push(names.last().map(|name| Cow::Borrowed(&*name.text)));

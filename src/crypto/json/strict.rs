@@ -11,8 +11,7 @@ use std::cell::{Cell, RefCell};
 use std::fmt;
 
 use serde::de::{
-    self, Deserialize, DeserializeSeed, Deserializer, EnumAccess, MapAccess, SeqAccess,
-    VariantAccess, Visitor,
+    self, Deserialize, DeserializeSeed, Deserializer, EnumAccess, MapAccess, SeqAccess, VariantAccess, Visitor,
 };
 
 use super::JsonError;
@@ -22,8 +21,7 @@ use super::reader::JsonReader;
 /// The text if the expected kind of value is unknown.
 const OTHER: ExpectedValue = ExpectedValue::Text("another value");
 /// The text if the document has only the name of a variant that also needs content.
-const CONTENT: ExpectedValue =
-    ExpectedValue::Text("an object of the variant's name and its content");
+const CONTENT: ExpectedValue = ExpectedValue::Text("an object of the variant's name and its content");
 
 /// Builds a `T` from a document that the reader has accepted.
 pub(super) fn deserialize<'de, T: Deserialize<'de>>(text: &'de str) -> Result<T, JsonError> {
@@ -56,11 +54,7 @@ impl Trail {
 
     /// Stores a fault, and returns an empty error in its place. If the fault does not name the expected kind of value
     /// yet, adds it.
-    fn store_fault<T, E: de::Error>(
-        &self,
-        wanted: ExpectedValue,
-        result: Result<T, JsonFault>,
-    ) -> Result<T, E> {
+    fn store_fault<T, E: de::Error>(&self, wanted: ExpectedValue, result: Result<T, JsonFault>) -> Result<T, E> {
         result.map_err(|fault| {
             self.stored_fault.set(Some(fault.or_wanted(wanted)));
             E::custom("")
@@ -69,16 +63,8 @@ impl Trail {
 
     /// Takes the stored fault. If there is none, serde_json itself has reported the error, because the value does not
     /// have the expected kind.
-    fn take_fault<T, E>(
-        &self,
-        wanted: ExpectedValue,
-        result: Result<T, E>,
-    ) -> Result<T, JsonFault> {
-        result.map_err(|_| {
-            self.stored_fault
-                .take()
-                .unwrap_or(JsonFault::Unfit(Some(wanted)))
-        })
+    fn take_fault<T, E>(&self, wanted: ExpectedValue, result: Result<T, E>) -> Result<T, JsonFault> {
+        result.map_err(|_| self.stored_fault.take().unwrap_or(JsonFault::Unfit(Some(wanted))))
     }
 }
 
@@ -92,19 +78,11 @@ struct Strict<'t, T> {
 
 impl<'t, T> Strict<'t, T> {
     fn new(inner: T, trail: &'t Trail) -> Self {
-        Self {
-            inner,
-            trail,
-            begun: 0,
-        }
+        Self { inner, trail, begun: 0 }
     }
 
     fn visitor<V>(&self, wanted: ExpectedValue, visitor: V) -> StrictVisitor<'t, V> {
-        StrictVisitor {
-            visitor,
-            trail: self.trail,
-            wanted,
-        }
+        StrictVisitor { visitor, trail: self.trail, wanted }
     }
 
     /// Index of the element or member that began last.
@@ -253,10 +231,7 @@ impl<'de, S: DeserializeSeed<'de>> DeserializeSeed<'de> for Strict<'_, S> {
 impl<'de, A: SeqAccess<'de>> SeqAccess<'de> for Strict<'_, A> {
     type Error = JsonFault;
 
-    fn next_element_seed<S: DeserializeSeed<'de>>(
-        &mut self,
-        seed: S,
-    ) -> Result<Option<S::Value>, JsonFault> {
+    fn next_element_seed<S: DeserializeSeed<'de>>(&mut self, seed: S) -> Result<Option<S::Value>, JsonFault> {
         self.begun = self.begun.saturating_add(1);
         let element = self.inner.next_element_seed(Strict::new(seed, self.trail));
         let element = self.trail.take_fault(OTHER, element);
@@ -271,10 +246,7 @@ impl<'de, A: SeqAccess<'de>> SeqAccess<'de> for Strict<'_, A> {
 impl<'de, A: MapAccess<'de>> MapAccess<'de> for Strict<'_, A> {
     type Error = JsonFault;
 
-    fn next_key_seed<S: DeserializeSeed<'de>>(
-        &mut self,
-        seed: S,
-    ) -> Result<Option<S::Value>, JsonFault> {
+    fn next_key_seed<S: DeserializeSeed<'de>>(&mut self, seed: S) -> Result<Option<S::Value>, JsonFault> {
         self.begun = self.begun.saturating_add(1);
         let name = self.inner.next_key_seed(Strict::new(seed, self.trail));
         let name = self.trail.take_fault(OTHER, name);
@@ -296,10 +268,7 @@ impl<'de, 't, A: EnumAccess<'de>> EnumAccess<'de> for Strict<'t, A> {
     type Error = JsonFault;
     type Variant = Strict<'t, A::Variant>;
 
-    fn variant_seed<S: DeserializeSeed<'de>>(
-        self,
-        seed: S,
-    ) -> Result<(S::Value, Self::Variant), JsonFault> {
+    fn variant_seed<S: DeserializeSeed<'de>>(self, seed: S) -> Result<(S::Value, Self::Variant), JsonFault> {
         let tag = self.inner.variant_seed(Strict::new(seed, self.trail));
         let tag = self.trail.take_fault(OTHER, tag);
         let (tag, variant) = self.trail.note(0, tag)?;
@@ -313,9 +282,7 @@ impl<'de, A: VariantAccess<'de>> VariantAccess<'de> for Strict<'_, A> {
 
     fn unit_variant(self) -> Result<(), JsonFault> {
         let content = self.inner.unit_variant();
-        let content = self
-            .trail
-            .take_fault(ExpectedValue::Text("`null`"), content);
+        let content = self.trail.take_fault(ExpectedValue::Text("`null`"), content);
         self.trail.note(0, content)
     }
 

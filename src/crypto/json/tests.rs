@@ -90,33 +90,18 @@ mod arrays_for_structs {
         assert_eq!(read::<Wrapper>(p).unwrap().0, point(1, 2));
         assert_eq!(read::<Option<Point>>(p), Ok(Some(point(1, 2))));
         assert_eq!(read::<Vec<Point>>(&format!("[{p}]")), Ok(vec![point(1, 2)]));
-        assert_eq!(
-            read::<(i64, Point)>(&format!("[1,{p}]")),
-            Ok((1, point(1, 2)))
-        );
+        assert_eq!(read::<(i64, Point)>(&format!("[1,{p}]")), Ok((1, point(1, 2))));
         let line = read::<TestShape>(&format!(r#"{{"line":[{p},{p}]}}"#)).unwrap();
         assert!(matches!(line, TestShape::Line(a, b) if a == b));
         let dot = read::<TestShape>(&format!(r#"{{"dot":{p}}}"#)).unwrap();
         assert!(matches!(dot, TestShape::Dot(Point { x: 1, y: 2 })));
-        let disc =
-            read::<TestShape>(&format!(r#"{{"disc":{{"center":{p},"radius":3}}}}"#)).unwrap();
-        assert!(matches!(
-            disc,
-            TestShape::Disc {
-                center: Point { x: 1, y: 2 },
-                radius: 3
-            }
-        ));
+        let disc = read::<TestShape>(&format!(r#"{{"disc":{{"center":{p},"radius":3}}}}"#)).unwrap();
+        assert!(matches!(disc, TestShape::Disc { center: Point { x: 1, y: 2 }, radius: 3 }));
         let dot = read::<Adjacent>(&format!(r#"{{"kind":"dot","value":{p}}}"#)).unwrap();
         assert!(matches!(dot, Adjacent::Dot(Point { x: 1, y: 2 })));
         let disc = format!(r#"{{"kind":"disc","value":{{"center":{p}}}}}"#);
         let disc = read::<Adjacent>(&disc).unwrap();
-        assert!(matches!(
-            disc,
-            Adjacent::Disc {
-                center: Point { x: 1, y: 2 }
-            }
-        ));
+        assert!(matches!(disc, Adjacent::Disc { center: Point { x: 1, y: 2 } }));
         assert_eq!(read::<Generic<i64>>(r#"{"inner":1}"#).unwrap().inner, 1);
     }
 }
@@ -189,40 +174,25 @@ mod bounds {
             }
         }
         let objects = format!("{}1{}", r#"{"a":"#.repeat(17), "}".repeat(17));
-        assert!(matches!(
-            read::<Value>(&objects),
-            Err(JsonError::TooDeep { .. })
-        ));
+        assert!(matches!(read::<Value>(&objects), Err(JsonError::TooDeep { .. })));
     }
 
     #[test]
     fn the_maximum_depth_is_supported_by_serde_json() {
-        let limits = Limits {
-            depth: u8::MAX,
-            ..Limits::default()
-        };
+        let limits = Limits { depth: u8::MAX, ..Limits::default() };
         let deepest = usize::from(Limits::DEPTH_MAX);
         assert!(from_slice_strict::<Value>(nested(deepest).as_bytes(), limits).is_ok());
         assert!(matches!(
             from_slice_strict::<Value>(nested(deepest + 1).as_bytes(), limits),
-            Err(JsonError::TooDeep {
-                max: Limits::DEPTH_MAX,
-                ..
-            })
+            Err(JsonError::TooDeep { max: Limits::DEPTH_MAX, .. })
         ));
     }
 
     #[test]
     fn the_length_is_limited() {
-        let limits = Limits {
-            bytes: 4,
-            ..Limits::default()
-        };
+        let limits = Limits { bytes: 4, ..Limits::default() };
         assert_eq!(from_slice_strict::<Value>(b"null", limits), Ok(Value::Null));
-        assert_eq!(
-            from_slice_strict::<Value>(b"false", limits),
-            Err(JsonError::TooLong { found: 5, max: 4 })
-        );
+        assert_eq!(from_slice_strict::<Value>(b"false", limits), Err(JsonError::TooLong { found: 5, max: 4 }));
     }
 
     #[test]
@@ -241,10 +211,7 @@ mod grammar {
     #[test]
     fn trailing_bytes_are_rejected() {
         for json in ["1 2", "{}{}", "[],", "null\u{0}", "\"a\"b"] {
-            assert!(
-                matches!(read::<Value>(json), Err(JsonError::TrailingData { .. })),
-                "{json}"
-            );
+            assert!(matches!(read::<Value>(json), Err(JsonError::TrailingData { .. })), "{json}");
         }
         assert_eq!(read::<Value>(" \t\r\n1 \t\r\n"), Ok(Value::from(1)));
     }
@@ -252,15 +219,9 @@ mod grammar {
     #[test]
     fn invalid_utf8_is_rejected() {
         let limits = Limits::default();
-        assert_eq!(
-            from_slice_strict::<Value>(b"\"ab\xFF\"", limits),
-            Err(JsonError::NotUtf8 { offset: 3 })
-        );
+        assert_eq!(from_slice_strict::<Value>(b"\"ab\xFF\"", limits), Err(JsonError::NotUtf8 { offset: 3 }));
         // These bytes are an encoded surrogate, which UTF-8 does not allow.
-        assert_eq!(
-            from_slice_strict::<Value>(b"\"\xED\xA0\x80\"", limits),
-            Err(JsonError::NotUtf8 { offset: 1 })
-        );
+        assert_eq!(from_slice_strict::<Value>(b"\"\xED\xA0\x80\"", limits), Err(JsonError::NotUtf8 { offset: 1 }));
     }
 
     #[test]
@@ -335,8 +296,7 @@ mod grammar {
 
     #[test]
     fn errors_contain_the_position() {
-        let json =
-            "{\n  \"votes\": [\n    {\"x\": 1, \"y\": 2},\n    {\"x\": 1, \"y\": two}\n  ]\n}";
+        let json = "{\n  \"votes\": [\n    {\"x\": 1, \"y\": 2},\n    {\"x\": 1, \"y\": two}\n  ]\n}";
         match read::<Value>(json) {
             Err(JsonError::Syntax { at, .. }) => {
                 assert_eq!((at.line, at.column), (4, 19));
@@ -347,8 +307,7 @@ mod grammar {
         let mismatch = json.replace("two", "\"two\"");
         match read::<BTreeMap<String, Vec<Point>>>(&mismatch) {
             Err(JsonError::Mismatch { at, reason }) => {
-                let integer =
-                    "an integer from -9223372036854775808 to 9223372036854775807, found a string";
+                let integer = "an integer from -9223372036854775808 to 9223372036854775807, found a string";
                 assert_eq!(reason, format!("expected {integer}"));
                 assert_eq!((at.line, at.column, &*at.path), (4, 19, "/votes/1/y"));
             }
@@ -375,10 +334,7 @@ mod grammar {
 
     #[test]
     fn missing_and_unknown_members_are_rejected() {
-        assert_eq!(
-            refusal::<Vec<Point>>(r#"[{"x":1}]"#),
-            "line 1 column 2 (/0): missing field `y`"
-        );
+        assert_eq!(refusal::<Vec<Point>>(r#"[{"x":1}]"#), "line 1 column 2 (/0): missing field `y`");
         assert_eq!(
             refusal::<Vec<Point>>(r#"[{"x":1,"z":1}]"#),
             "line 1 column 13 (/0/z): unknown field; the known ones are `x`, `y`"
@@ -449,8 +405,7 @@ mod words {
             "our own words",
         ];
         for (way, words) in expected.into_iter().enumerate() {
-            for (json, path, column) in [(way.to_string(), "", 1), (format!("[{way}]"), " (/0)", 2)]
-            {
+            for (json, path, column) in [(way.to_string(), "", 1), (format!("[{way}]"), " (/0)", 2)] {
                 let error = if path.is_empty() {
                     read::<Picky>(&json).unwrap_err()
                 } else {
@@ -463,10 +418,7 @@ mod words {
                 assert_eq!(error.to_string().contains(THEIRS), foreign, "{error}");
             }
             let error = read::<Holder>(&format!(r#"{{"picky":[{way}]}}"#)).unwrap_err();
-            assert_eq!(
-                error.stable_text(),
-                format!("line 1 column 11 (/picky/0): {words}")
-            );
+            assert_eq!(error.stable_text(), format!("line 1 column 11 (/picky/0): {words}"));
         }
     }
 
@@ -508,70 +460,28 @@ mod words {
             let place = "line 1 column 1: ";
             words.strip_prefix(place).unwrap_or(&words).to_owned()
         }
-        assert_eq!(
-            mismatch_text::<bool>("1"),
-            "expected `true` or `false`, found `1`"
-        );
+        assert_eq!(mismatch_text::<bool>("1"), "expected `true` or `false`, found `1`");
         let byte = "expected an integer from 0 to 255, found";
         assert_eq!(mismatch_text::<u8>("256"), format!("{byte} `256`"));
         assert_eq!(mismatch_text::<u8>("-1"), format!("{byte} `-1`"));
-        assert_eq!(
-            mismatch_text::<u8>("1.0"),
-            format!("{byte} the floating point number `1.0`")
-        );
+        assert_eq!(mismatch_text::<u8>("1.0"), format!("{byte} the floating point number `1.0`"));
         assert_eq!(mismatch_text::<u8>("\"1\""), format!("{byte} a string"));
         assert_eq!(mismatch_text::<u8>("{}"), format!("{byte} an object"));
         assert_eq!(mismatch_text::<u8>("true"), format!("{byte} `true`"));
-        assert_eq!(
-            mismatch_text::<Option<u8>>("[]"),
-            format!("{byte} an array")
-        );
-        assert_eq!(
-            mismatch_text::<String>("null"),
-            "expected a string, found `null`"
-        );
-        assert_eq!(
-            mismatch_text::<char>("\"ab\""),
-            "expected a string of one character, found a string"
-        );
+        assert_eq!(mismatch_text::<Option<u8>>("[]"), format!("{byte} an array"));
+        assert_eq!(mismatch_text::<String>("null"), "expected a string, found `null`");
+        assert_eq!(mismatch_text::<char>("\"ab\""), "expected a string of one character, found a string");
         assert_eq!(mismatch_text::<()>("0"), "expected `null`, found `0`");
-        assert_eq!(
-            mismatch_text::<Vec<u8>>("{}"),
-            "expected an array, found an object"
-        );
-        assert_eq!(
-            mismatch_text::<(u8, u8)>("[1]"),
-            "expected an array of 2, found an array"
-        );
-        assert_eq!(
-            mismatch_text::<(u8, u8)>("[1,2,3]"),
-            "expected an array of 2, found an array"
-        );
-        assert_eq!(
-            mismatch_text::<BTreeMap<String, u8>>("[]"),
-            "expected an object, found an array"
-        );
-        assert_eq!(
-            mismatch_text::<Point>("[1,2]"),
-            "expected an object, found an array"
-        );
-        assert_eq!(
-            mismatch_text::<Point>("null"),
-            "expected an object, found `null`"
-        );
+        assert_eq!(mismatch_text::<Vec<u8>>("{}"), "expected an array, found an object");
+        assert_eq!(mismatch_text::<(u8, u8)>("[1]"), "expected an array of 2, found an array");
+        assert_eq!(mismatch_text::<(u8, u8)>("[1,2,3]"), "expected an array of 2, found an array");
+        assert_eq!(mismatch_text::<BTreeMap<String, u8>>("[]"), "expected an object, found an array");
+        assert_eq!(mismatch_text::<Point>("[1,2]"), "expected an object, found an array");
+        assert_eq!(mismatch_text::<Point>("null"), "expected an object, found `null`");
         assert_eq!(mismatch_text::<Point>("{}"), "missing field `x`");
-        assert_eq!(
-            mismatch_text::<Kind>("1"),
-            "expected one of `dot`, `line`, found `1`"
-        );
-        assert_eq!(
-            mismatch_text::<Kind>("\"x\""),
-            "expected one of `dot`, `line`"
-        );
-        assert_eq!(
-            mismatch_text::<Kind>(r#"{"dot":1}"#),
-            "line 1 column 8 (/dot): expected `null`, found `1`"
-        );
+        assert_eq!(mismatch_text::<Kind>("1"), "expected one of `dot`, `line`, found `1`");
+        assert_eq!(mismatch_text::<Kind>("\"x\""), "expected one of `dot`, `line`");
+        assert_eq!(mismatch_text::<Kind>(r#"{"dot":1}"#), "line 1 column 8 (/dot): expected `null`, found `1`");
         assert_eq!(
             mismatch_text::<Kind>("\"line\""),
             "expected an object of the variant's name and its content, found a string"
@@ -581,34 +491,19 @@ mod words {
             "line 1 column 9 (/line): expected an object, found an array"
         );
         assert_eq!(mismatch_text::<NumberText>("\"1\""), "not a JSON number");
-        assert_eq!(
-            mismatch_text::<crate::Digest>("\"ab\""),
-            "a SHA-256 digest has 64 hexadecimal digits, not 2 bytes"
-        );
-        assert_eq!(
-            mismatch_text::<crate::Digest>("1"),
-            "expected a string, found `1`"
-        );
+        assert_eq!(mismatch_text::<crate::Digest>("\"ab\""), "a SHA-256 digest has 64 hexadecimal digits, not 2 bytes");
+        assert_eq!(mismatch_text::<crate::Digest>("1"), "expected a string, found `1`");
     }
 
     /// The mark of [`OwnText`] must not be visible in other deserializers.
     #[test]
     fn other_deserializers_show_our_texts_without_the_mark() {
         let theirs = serde_json::from_str::<crate::Digest>("\"ab\"").unwrap_err();
-        assert_eq!(
-            theirs.to_string(),
-            "a SHA-256 digest has 64 hexadecimal digits, not 2 bytes at line 1 column 4"
-        );
+        assert_eq!(theirs.to_string(), "a SHA-256 digest has 64 hexadecimal digits, not 2 bytes at line 1 column 4");
         let choosy = read::<Choosy>("1").unwrap_err();
-        assert_eq!(
-            choosy.stable_text(),
-            "line 1 column 1: expected a list or an object, found `1`"
-        );
+        assert_eq!(choosy.stable_text(), "line 1 column 1: expected a list or an object, found `1`");
         let theirs = serde_json::from_str::<Choosy>("1").unwrap_err().to_string();
-        assert!(
-            theirs.contains("expected a list or an object at"),
-            "{theirs}"
-        );
+        assert!(theirs.contains("expected a list or an object at"), "{theirs}");
     }
 }
 
@@ -658,14 +553,7 @@ mod values {
 
     #[test]
     fn the_text_of_a_number_is_kept_as_written() {
-        for number in [
-            "0",
-            "1",
-            "-1",
-            "1.50",
-            "1e-07",
-            "0.1000000000000000055511151231257827",
-        ] {
+        for number in ["0", "1", "-1", "1.50", "1e-07", "0.1000000000000000055511151231257827"] {
             let text: NumberText = read(number).unwrap();
             assert_eq!(text.as_str(), number);
             assert_eq!(serde_json::to_string(&text).unwrap(), number);
@@ -676,11 +564,7 @@ mod values {
             assert!(read::<NumberText>(other).is_err(), "{other}");
         }
         for other in ["", " 1", "1 ", "+1", "01", "1.", "one"] {
-            assert_eq!(
-                other.parse::<NumberText>(),
-                Err(ParseNumberError),
-                "{other}"
-            );
+            assert_eq!(other.parse::<NumberText>(), Err(ParseNumberError), "{other}");
         }
         assert_eq!(NumberText::from(7).as_str(), "7");
     }
@@ -724,14 +608,8 @@ mod canonical {
     #[test]
     fn ambiguous_documents_have_no_canonical_form() {
         let refused = |raw: &str| canonicalize(raw, 2).unwrap_err();
-        assert!(matches!(
-            refused(r#"{"a":1,"a":1}"#),
-            JsonError::DuplicateMember { .. }
-        ));
-        assert!(matches!(
-            refused("[[[]]]"),
-            JsonError::TooDeep { max: 2, .. }
-        ));
+        assert!(matches!(refused(r#"{"a":1,"a":1}"#), JsonError::DuplicateMember { .. }));
+        assert!(matches!(refused("[[[]]]"), JsonError::TooDeep { max: 2, .. }));
         assert!(matches!(refused("1 1"), JsonError::TrailingData { .. }));
         assert!(matches!(refused(""), JsonError::Syntax { .. }));
         assert!(matches!(refused(r#""\ud800""#), JsonError::Syntax { .. }));

@@ -104,20 +104,13 @@ fn another_implementation_gives_the_same_result() {
 fn the_signature_of_the_rfc_8037_example_is_valid() {
     let compact = "eyJhbGciOiJFZERTQSJ9.RXhhbXBsZSBvZiBFZDI1NTE5IHNpZ25pbmc.\
         hgyY0il_MGCjP0JzlnLWG1PPOt7-09PGcvMg3AIbQR6dWbhijcNR4ki4iylGjg5BhVsPt9g7sVvpAr_MuM0KAg";
-    let seed = URL_SAFE_NO_PAD
-        .decode("nWGxne_9WmC6hEr0kuwsxERJxWl7MmkZcDusAxyuf2A")
-        .unwrap();
+    let seed = URL_SAFE_NO_PAD.decode("nWGxne_9WmC6hEr0kuwsxERJxWl7MmkZcDusAxyuf2A").unwrap();
     let key = SecretKey::from_seed(&seed.try_into().unwrap());
     let (signed, signature) = compact.rsplit_once('.').unwrap();
     assert_eq!(encode(key.sign(signed.as_bytes())), signature);
     let signature = decode_signature(signature).unwrap();
     assert_eq!(key.public().verify(signed.as_bytes(), &signature), Ok(()));
-    assert_eq!(
-        parse(compact).unwrap_err(),
-        JwsError::MissingMember {
-            member: "typ".into()
-        }
-    );
+    assert_eq!(parse(compact).unwrap_err(), JwsError::MissingMember { member: "typ".into() });
 }
 
 #[test]
@@ -134,50 +127,30 @@ mod header_refusals {
     #[test]
     fn an_unsigned_statement_is_refused() {
         for alg in ["none", "None", "nOnE"] {
-            assert_eq!(
-                refused(header_with("alg", json!(alg))),
-                JwsError::AlgorithmNone
-            );
+            assert_eq!(refused(header_with("alg", json!(alg))), JwsError::AlgorithmNone);
         }
         // This is the form that RFC 7519 defines for unsecured tokens.
-        let unsecured = format!(
-            "{}.{}.",
-            encode(header_with("alg", json!("none"))),
-            encode("{}")
-        );
+        let unsecured = format!("{}.{}.", encode(header_with("alg", json!("none"))), encode("{}"));
         assert_eq!(parse(&unsecured).unwrap_err(), JwsError::AlgorithmNone);
     }
 
     #[test]
     fn another_signature_algorithm_is_refused() {
         for alg in ["HS256", "ES256", "RS256", "Ed448", "eddsa", "EdDSA ", ""] {
-            assert_eq!(
-                refused(header_with("alg", json!(alg))),
-                JwsError::Algorithm {
-                    found: alg.to_owned()
-                }
-            );
+            assert_eq!(refused(header_with("alg", json!(alg))), JwsError::Algorithm { found: alg.to_owned() });
         }
     }
 
     #[test]
     fn a_header_with_critical_extensions_is_refused() {
-        assert_eq!(
-            refused(header_with("crit", json!(["b64"]))),
-            JwsError::Critical
-        );
+        assert_eq!(refused(header_with("crit", json!(["b64"]))), JwsError::Critical);
         assert_eq!(refused(header_with("crit", json!([]))), JwsError::Critical);
     }
 
     #[test]
     fn a_header_with_a_key_is_refused() {
         for member in ["jwk", "jku", "x5c", "x5u", "x5t", "x5t#S256"] {
-            assert_eq!(
-                refused(header_with(member, json!({}))),
-                JwsError::EmbeddedKey {
-                    member: member.into()
-                }
-            );
+            assert_eq!(refused(header_with(member, json!({}))), JwsError::EmbeddedKey { member: member.into() });
         }
     }
 
@@ -186,52 +159,32 @@ mod header_refusals {
         for member in ["b64", "cty", "zip", "ALG", ""] {
             assert_eq!(
                 refused(header_with(member, json!(false))),
-                JwsError::UnknownMember {
-                    member: member.to_owned()
-                }
+                JwsError::UnknownMember { member: member.to_owned() }
             );
         }
     }
 
     #[test]
     fn a_statement_of_another_type_is_refused() {
-        for typ in [
-            "JWT",
-            "aegis-registration+jws",
-            "AEGIS-VOTE+JWS",
-            "application/aegis-vote+jws",
-            "",
-        ] {
+        for typ in ["JWT", "aegis-registration+jws", "AEGIS-VOTE+JWS", "application/aegis-vote+jws", ""] {
             assert_eq!(
                 refused(header_with("typ", json!(typ))),
-                JwsError::Type {
-                    found: typ.to_owned(),
-                    expected: "aegis-vote+jws".into()
-                }
+                JwsError::Type { found: typ.to_owned(), expected: "aegis-vote+jws".into() }
             );
         }
         let proposal = sign(Typ::PROPOSAL, &key(), &json!({})).unwrap();
         assert!(Jws::parse(&proposal, Typ::PROPOSAL, MAX_LEN).is_ok());
         for typ in [Typ::VOTE, Typ::REGISTRATION, Typ::COMMAND] {
-            assert!(matches!(
-                Jws::parse(&proposal, typ, MAX_LEN),
-                Err(JwsError::Type { .. })
-            ));
+            assert!(matches!(Jws::parse(&proposal, typ, MAX_LEN), Err(JwsError::Type { .. })));
         }
     }
 
     #[test]
     fn a_kid_must_be_a_thumbprint() {
         for kid in ["", "alice", "../../etc/passwd"] {
-            assert_eq!(
-                refused(header_with("kid", json!(kid))),
-                JwsError::KeyId {
-                    found: kid.to_owned()
-                }
-            );
+            assert_eq!(refused(header_with("kid", json!(kid))), JwsError::KeyId { found: kid.to_owned() });
         }
-        let JwsError::KeyId { found } = refused(header_with("kid", json!("k".repeat(1_000))))
-        else {
+        let JwsError::KeyId { found } = refused(header_with("kid", json!("k".repeat(1_000)))) else {
             panic!("a long kid is refused as a kid");
         };
         assert_eq!(found, "k".repeat(64));
@@ -246,57 +199,29 @@ mod header_refusals {
             let member = member.into();
             assert_eq!(refused(twice), JwsError::DuplicateMember { member });
         }
-        let escaped = header()
-            .to_string()
-            .replacen('{', r#"{"\u0061lg":"EdDSA","#, 1);
-        assert_eq!(
-            refused(escaped),
-            JwsError::DuplicateMember {
-                member: "alg".into()
-            }
-        );
+        let escaped = header().to_string().replacen('{', r#"{"\u0061lg":"EdDSA","#, 1);
+        assert_eq!(refused(escaped), JwsError::DuplicateMember { member: "alg".into() });
     }
 
     #[test]
     fn a_header_without_a_required_member_is_refused() {
         for member in ["alg", "typ", "kid"] {
-            assert_eq!(
-                refused(header_without(member)),
-                JwsError::MissingMember {
-                    member: member.into()
-                }
-            );
+            assert_eq!(refused(header_without(member)), JwsError::MissingMember { member: member.into() });
         }
     }
 
     #[test]
     fn header_members_must_be_strings() {
         for member in ["alg", "typ", "kid"] {
-            for value in [
-                json!(null),
-                json!(1),
-                json!(["EdDSA"]),
-                json!({"a": {"b": 1}}),
-            ] {
-                assert_eq!(
-                    refused(header_with(member, value)),
-                    JwsError::MemberNotString {
-                        member: member.into()
-                    }
-                );
+            for value in [json!(null), json!(1), json!(["EdDSA"]), json!({"a": {"b": 1}})] {
+                assert_eq!(refused(header_with(member, value)), JwsError::MemberNotString { member: member.into() });
             }
         }
     }
 
     #[test]
     fn a_header_must_be_an_object() {
-        for header in [
-            "[]",
-            "\"EdDSA\"",
-            "1",
-            "null",
-            r#"["EdDSA","aegis-vote+jws"]"#,
-        ] {
+        for header in ["[]", "\"EdDSA\"", "1", "null", r#"["EdDSA","aegis-vote+jws"]"#] {
             assert_eq!(refused(header), JwsError::HeaderNotObject);
         }
     }
@@ -305,24 +230,14 @@ mod header_refusals {
     fn a_header_must_be_json() {
         let mut cut = header().to_string();
         cut.pop();
-        for header in [
-            "",
-            "{",
-            "{}x",
-            "{'alg':'EdDSA'}",
-            &cut,
-            &format!("{}{{}}", header()),
-        ] {
+        for header in ["", "{", "{}x", "{'alg':'EdDSA'}", &cut, &format!("{}{{}}", header())] {
             assert!(matches!(refused(header), JwsError::Header(_)), "{header}");
         }
     }
 
     #[test]
     fn a_header_must_be_utf8() {
-        assert_eq!(
-            refused(b"{\"alg\xFF\":1}"),
-            JwsError::Header(JsonError::NotUtf8 { offset: 5 })
-        );
+        assert_eq!(refused(b"{\"alg\xFF\":1}"), JwsError::Header(JsonError::NotUtf8 { offset: 5 }));
     }
 }
 
@@ -334,29 +249,17 @@ mod envelope_refusals {
         assert!(Jws::parse(PYTHON, Typ::VOTE, PYTHON.len()).is_ok());
         assert_eq!(
             Jws::parse(PYTHON, Typ::VOTE, PYTHON.len() - 1).unwrap_err(),
-            JwsError::TooLong {
-                found: PYTHON.len(),
-                max: PYTHON.len() - 1
-            }
+            JwsError::TooLong { found: PYTHON.len(), max: PYTHON.len() - 1 }
         );
     }
 
     #[test]
     fn a_statement_must_have_three_parts() {
         let (two, _) = PYTHON.rsplit_once('.').unwrap();
-        for (compact, found) in [
-            ("", 1),
-            ("a", 1),
-            (two, 2),
-            (&*format!("{PYTHON}."), 4),
-            (&*format!(".{PYTHON}"), 4),
-            ("a.b.c.d.e", 5),
-        ] {
-            assert_eq!(
-                parse(compact).unwrap_err(),
-                JwsError::Parts { found },
-                "{compact}"
-            );
+        for (compact, found) in
+            [("", 1), ("a", 1), (two, 2), (&*format!("{PYTHON}."), 4), (&*format!(".{PYTHON}"), 4), ("a.b.c.d.e", 5)]
+        {
+            assert_eq!(parse(compact).unwrap_err(), JwsError::Parts { found }, "{compact}");
         }
     }
 
@@ -367,11 +270,7 @@ mod envelope_refusals {
             parts[index] = spoil(&parts[index]);
             parse(&parts.join(".")).unwrap_err()
         };
-        let parts = [
-            StatementPart::Header,
-            StatementPart::Payload,
-            StatementPart::Signature,
-        ];
+        let parts = [StatementPart::Header, StatementPart::Payload, StatementPart::Signature];
         for (index, expected) in parts.into_iter().enumerate() {
             for wrong in ['+', '/', '=', ' ', '\n', 'é'] {
                 // This function replaces characters instead of adding some, so the signature keeps its length. `é` has
@@ -417,10 +316,7 @@ mod envelope_refusals {
                 let spoilt = format!("{start}{next}");
                 parts[index] = &spoilt;
                 match parse(&parts.join(".")) {
-                    Err(JwsError::Base64 {
-                        source: Base64Error::TrailingBits,
-                        ..
-                    }) => spoilt_parts += 1,
+                    Err(JwsError::Base64 { source: Base64Error::TrailingBits, .. }) => spoilt_parts += 1,
                     other => panic!("{other:?}"),
                 }
             }
@@ -436,9 +332,7 @@ mod envelope_refusals {
         for signature in [&signature[2..], "", &format!("{signature}AA")] {
             assert_eq!(
                 parse(&format!("{signed}.{signature}")).unwrap_err(),
-                JwsError::SignatureLength {
-                    found: signature.len()
-                }
+                JwsError::SignatureLength { found: signature.len() }
             );
         }
     }
@@ -449,11 +343,7 @@ mod envelope_refusals {
 fn each_refusal_has_its_own_text() {
     let claims = |payload: &str| {
         let header = encode(header().to_string());
-        let compact = format!(
-            "{header}.{}.{}",
-            encode(payload),
-            "A".repeat(SIGNATURE_CHARS)
-        );
+        let compact = format!("{header}.{}.{}", encode(payload), "A".repeat(SIGNATURE_CHARS));
         parse(&compact).unwrap().claims::<VoteClaims>().unwrap_err()
     };
     let payload = |member: &str, value: Value| {
@@ -473,8 +363,7 @@ fn each_refusal_has_its_own_text() {
         ),
         (
             parse("e30=.e30.").unwrap_err(),
-            "the header is not base64url without padding: byte 3 is not one of A-Z a-z 0-9 - _"
-                .to_owned(),
+            "the header is not base64url without padding: byte 3 is not one of A-Z a-z 0-9 - _".to_owned(),
         ),
         (
             parse("e30AA.e30.").unwrap_err(),
@@ -486,40 +375,21 @@ fn each_refusal_has_its_own_text() {
              the last byte"
                 .to_owned(),
         ),
-        (
-            refused("{"),
-            "the header is not JSON: line 1 column 2: expected a member's name or `}`".to_owned(),
-        ),
-        (
-            refused(b"{\"\xFF"),
-            "the header is not JSON: the JSON text is not UTF-8 at byte 2".to_owned(),
-        ),
+        (refused("{"), "the header is not JSON: line 1 column 2: expected a member's name or `}`".to_owned()),
+        (refused(b"{\"\xFF"), "the header is not JSON: the JSON text is not UTF-8 at byte 2".to_owned()),
         (
             refused(r#"{"alg":"\x"}"#),
-            "the header is not JSON: line 1 column 8 (/alg): expected a string with valid escapes"
-                .to_owned(),
+            "the header is not JSON: line 1 column 8 (/alg): expected a string with valid escapes".to_owned(),
         ),
         (refused("[]"), "the header is not an object".to_owned()),
-        (
-            refused(r#"{"alg":"EdDSA","alg":"EdDSA"}"#),
-            "the header's \"alg\" occurs twice".to_owned(),
-        ),
-        (
-            refused(header_without("typ")),
-            "the header has no \"typ\"".to_owned(),
-        ),
-        (
-            refused(header_with("kid", json!(1))),
-            "the header's \"kid\" is not a string".to_owned(),
-        ),
+        (refused(r#"{"alg":"EdDSA","alg":"EdDSA"}"#), "the header's \"alg\" occurs twice".to_owned()),
+        (refused(header_without("typ")), "the header has no \"typ\"".to_owned()),
+        (refused(header_with("kid", json!(1))), "the header's \"kid\" is not a string".to_owned()),
         (
             refused(header_with(odd.as_str().unwrap(), json!(1))),
             format!("the header has {odd_said}; it may have only alg, typ and kid"),
         ),
-        (
-            refused(header_with("crit", json!(1))),
-            "the header has \"crit\", and no extension is understood".to_owned(),
-        ),
+        (refused(header_with("crit", json!(1))), "the header has \"crit\", and no extension is understood".to_owned()),
         (
             refused(header_with("jwk", json!(1))),
             "the header has \"jwk\"; only a registered key counts, named by its kid".to_owned(),
@@ -540,24 +410,13 @@ fn each_refusal_has_its_own_text() {
             refused(header_with("kid", odd)),
             format!("the header's \"kid\" is {odd_said}, which is no RFC 7638 thumbprint"),
         ),
-        (
-            parse(&PYTHON[..PYTHON.len() - 1]).unwrap_err(),
-            "the signature has 85 characters, not 86".to_owned(),
-        ),
+        (parse(&PYTHON[..PYTHON.len() - 1]).unwrap_err(), "the signature has 85 characters, not 86".to_owned()),
         (
             claims("1 1"),
-            "the payload is refused: line 1 column 3: something follows the end of the document"
-                .to_owned(),
+            "the payload is refused: line 1 column 3: something follows the end of the document".to_owned(),
         ),
-        (
-            claims("[]"),
-            "the payload is refused: line 1 column 1: expected an object, found an array"
-                .to_owned(),
-        ),
-        (
-            claims("{}"),
-            "the payload is refused: line 1 column 1: missing field `aud`".to_owned(),
-        ),
+        (claims("[]"), "the payload is refused: line 1 column 1: expected an object, found an array".to_owned()),
+        (claims("{}"), "the payload is refused: line 1 column 1: missing field `aud`".to_owned()),
         (
             claims(r#"{"extra":1}"#),
             "the payload is refused: line 1 column 10 (/extra): unknown field; the known ones are \
@@ -579,19 +438,10 @@ fn each_refusal_has_its_own_text() {
                 .to_owned(),
         ),
         (
-            parse(PYTHON)
-                .unwrap()
-                .verify(&other_key().public())
-                .unwrap_err(),
-            format!(
-                "the header's \"kid\" is {kid}, but the signer's key is {}",
-                other_key().public().kid()
-            ),
+            parse(PYTHON).unwrap().verify(&other_key().public()).unwrap_err(),
+            format!("the header's \"kid\" is {kid}, but the signer's key is {}", other_key().public().kid()),
         ),
-        (
-            JwsError::BadSignature { kid },
-            format!("the signature does not verify with key {kid}"),
-        ),
+        (JwsError::BadSignature { kid }, format!("the signature does not verify with key {kid}")),
     ];
     for (refusal, words) in cases {
         assert_eq!(refusal.stable_text(), words);
@@ -605,10 +455,7 @@ mod signature_refusals {
     fn a_statement_does_not_verify_with_another_key() {
         assert_eq!(
             parse(PYTHON).unwrap().verify(&other_key().public()),
-            Err(JwsError::OtherKey {
-                found: key().public().kid(),
-                expected: other_key().public().kid()
-            })
+            Err(JwsError::OtherKey { found: key().public().kid(), expected: other_key().public().kid() })
         );
     }
 
@@ -618,22 +465,15 @@ mod signature_refusals {
         let compact = signed(header);
         assert_eq!(
             parse(&compact).unwrap().verify(&other_key().public()),
-            Err(JwsError::BadSignature {
-                kid: other_key().public().kid()
-            })
+            Err(JwsError::BadSignature { kid: other_key().public().kid() })
         );
     }
 
     #[test]
     fn a_signature_is_invalid_for_another_payload_or_header() {
-        let bad = Err(JwsError::BadSignature {
-            kid: key().public().kid(),
-        });
+        let bad = Err(JwsError::BadSignature { kid: key().public().kid() });
         let parts: Vec<&str> = PYTHON.split('.').collect();
-        let against = VoteClaims {
-            said: "against".into(),
-            ..vote()
-        };
+        let against = VoteClaims { said: "against".into(), ..vote() };
         let payload = encode(serde_json::to_vec(&against).unwrap());
         let compact = [parts[0], &payload, parts[2]].join(".");
         assert_eq!(parse(&compact).unwrap().verify(&key().public()), bad);
@@ -648,11 +488,7 @@ mod claims_refusals {
 
     fn refused(payload: impl AsRef<[u8]>) -> String {
         let header = encode(header().to_string());
-        let compact = format!(
-            "{header}.{}.{}",
-            encode(payload),
-            "A".repeat(SIGNATURE_CHARS)
-        );
+        let compact = format!("{header}.{}.{}", encode(payload), "A".repeat(SIGNATURE_CHARS));
         let statement = parse(&compact).unwrap();
         match statement.claims::<VoteClaims>() {
             Err(JwsError::Claims(cause)) => cause.to_string(),
@@ -665,11 +501,7 @@ mod claims_refusals {
         let with = |audience: Value| {
             let mut payload = serde_json::to_value(vote()).unwrap();
             payload["aud"] = audience;
-            let signed = format!(
-                "{}.{}",
-                encode(header().to_string()),
-                encode(payload.to_string())
-            );
+            let signed = format!("{}.{}", encode(header().to_string()), encode(payload.to_string()));
             format!("{signed}.{}", encode(key().sign(signed.as_bytes())))
         };
         let one = with(json!([Digest::of("cluster")]));
@@ -677,16 +509,9 @@ mod claims_refusals {
         statement.verify(&key().public()).unwrap();
         assert_eq!(statement.claims::<VoteClaims>(), Ok(vote()));
         assert!(statement.plain_claims::<VoteClaims>().is_err());
-        for other in [
-            json!([]),
-            json!([[Digest::of("cluster")]]),
-            json!(["a", "b"]),
-        ] {
+        for other in [json!([]), json!([[Digest::of("cluster")]]), json!(["a", "b"])] {
             let statement = with(other);
-            let refusal = parse(&statement)
-                .unwrap()
-                .claims::<VoteClaims>()
-                .unwrap_err();
+            let refusal = parse(&statement).unwrap().claims::<VoteClaims>().unwrap_err();
             assert!(refusal.stable_text().contains("(/aud"), "{refusal:?}");
         }
     }

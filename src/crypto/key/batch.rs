@@ -57,10 +57,7 @@ impl Equation {
     /// Returns `None` if S is not reduced, or if R is the identity.
     fn read(key: &PublicKey, message: &[u8], signature: &[u8; SIGNATURE_LEN]) -> Option<Self> {
         let (r, s) = (signature.first_chunk()?, signature.last_chunk()?);
-        let hash = Sha512::new()
-            .chain_update(r)
-            .chain_update(key.0)
-            .chain_update(message);
+        let hash = Sha512::new().chain_update(r).chain_update(key.0).chain_update(message);
         Some(Self {
             r: (*r != IDENTITY).then_some(CompressedEdwardsY(*r))?,
             s: Scalar::from_canonical_bytes(*s).into_option()?,
@@ -80,8 +77,7 @@ impl PublicKey {
         message: &[u8],
         signature: &[u8; SIGNATURE_LEN],
     ) -> Result<SignatureHint, BadSignature> {
-        let Equation { r, s, k, a } =
-            Equation::read(self, message, signature).ok_or(BadSignature)?;
+        let Equation { r, s, k, a } = Equation::read(self, message, signature).ok_or(BadSignature)?;
         let (s, k) = (s * *ONE_EIGHTH, -k * *ONE_EIGHTH);
         let hint = EdwardsPoint::vartime_double_scalar_mul_basepoint(&k, &a, &s);
         let [hint, computed] = EdwardsPoint::compress_batch(&[hint, hint.mul_by_cofactor()]);
@@ -112,11 +108,8 @@ pub fn verify_batch(batch: &[HintedSignature<'_>]) -> bool {
     let weighted = || equations.iter().zip(&factors);
     let of_base: Scalar = weighted().map(|(it, factor)| it.s * factor).sum();
     let of_keys = weighted().map(|(it, factor)| it.k * factor);
-    let scalars = iter::once(-of_base)
-        .chain(of_keys)
-        .chain(factors.iter().copied());
-    let points = iter::once(&ED25519_BASEPOINT_POINT)
-        .chain(equations.iter().map(|equation| &equation.a))
-        .chain(&hinted);
+    let scalars = iter::once(-of_base).chain(of_keys).chain(factors.iter().copied());
+    let points =
+        iter::once(&ED25519_BASEPOINT_POINT).chain(equations.iter().map(|equation| &equation.a)).chain(&hinted);
     EdwardsPoint::vartime_multiscalar_mul(scalars, points).is_identity()
 }

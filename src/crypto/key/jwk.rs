@@ -21,9 +21,7 @@ const ENCODED_LEN: usize = 43;
 
 pub(super) fn encode(bytes: &[u8; 32]) -> [u8; ENCODED_LEN] {
     let mut text = [0; ENCODED_LEN];
-    URL_SAFE_NO_PAD
-        .encode_slice(bytes, &mut text)
-        .expect("32 bytes take 43 characters");
+    URL_SAFE_NO_PAD.encode_slice(bytes, &mut text).expect("32 bytes take 43 characters");
     text
 }
 
@@ -133,10 +131,7 @@ impl Jwk {
     /// # Errors
     /// Fails if the text is not an Ed25519 public key.
     pub fn given(text: &str) -> Result<Self, JsonError> {
-        let limits = Limits {
-            bytes: text.len(),
-            ..Limits::default()
-        };
+        let limits = Limits { bytes: text.len(), ..Limits::default() };
         json::from_slice_strict(text.as_bytes(), limits).map(|LenientJwk(jwk)| jwk)
     }
 }
@@ -281,37 +276,23 @@ impl TryFrom<JwkMembers> for UncheckedJwk {
             return Err(JwkError::PrivateKey);
         }
         if members.kty != "OKP" {
-            return Err(JwkError::KeyType {
-                found: shortened(&members.kty),
-            });
+            return Err(JwkError::KeyType { found: shortened(&members.kty) });
         }
         if members.crv != "Ed25519" {
-            return Err(JwkError::Curve {
-                found: shortened(&members.crv),
-            });
+            return Err(JwkError::Curve { found: shortened(&members.crv) });
         }
         if let Some(found) = members.alg
             && !matches!(found.as_str(), "EdDSA" | "Ed25519")
         {
-            return Err(JwkError::Algorithm {
-                found: shortened(&found),
-            });
+            return Err(JwkError::Algorithm { found: shortened(&found) });
         }
         if let Some(found) = members.usage
             && found != "sig"
         {
-            return Err(JwkError::Use {
-                found: shortened(&found),
-            });
+            return Err(JwkError::Use { found: shortened(&found) });
         }
         let x: [u8; ENCODED_LEN] =
-            members
-                .x
-                .as_bytes()
-                .try_into()
-                .map_err(|_| JwkError::Length {
-                    found: members.x.len(),
-                })?;
+            members.x.as_bytes().try_into().map_err(|_| JwkError::Length { found: members.x.len() })?;
         let x: [u8; PUBLIC_KEY_LEN] = decode(&x).map_err(JwkError::Base64)?;
         if let Some(found) = members.kid {
             let expected = Kid::of(&x);

@@ -29,10 +29,7 @@ pub(super) struct PointCache {
 
 impl PointCache {
     fn new(keys_max: usize) -> Self {
-        Self {
-            points: RwLock::default(),
-            keys_max,
-        }
+        Self { points: RwLock::default(), keys_max }
     }
 
     pub(super) fn decode(&self, key: &KeyBytes) -> Option<EdwardsPoint> {

@@ -5,8 +5,7 @@ use std::fmt;
 use ed25519::pkcs8::spki::der;
 use ed25519::pkcs8::spki::der::pem::{self, LineEnding, PemLabel as _};
 use ed25519::pkcs8::{
-    self, DecodePrivateKey as _, EncodePrivateKey as _, KeypairBytes, PrivateKeyInfoRef,
-    PublicKeyBytes,
+    self, DecodePrivateKey as _, EncodePrivateKey as _, KeypairBytes, PrivateKeyInfoRef, PublicKeyBytes,
 };
 use ed25519_dalek::{Signer as _, SigningKey};
 use thiserror::Error;
@@ -20,10 +19,8 @@ use crate::digest::Hasher;
 const SEED_LEN: usize = 32;
 /// The bytes before the private key and before the public key in files that `ring` wrote before version 0.17. These
 /// files wrap the public key twice, so other readers of PKCS#8 version 2 reject them.
-const OLD_RING: [&[u8]; 2] = [
-    b"\x30\x53\x02\x01\x01\x30\x05\x06\x03\x2b\x65\x70\x04\x22\x04\x20",
-    b"\xa1\x23\x03\x21\x00",
-];
+const OLD_RING: [&[u8]; 2] =
+    [b"\x30\x53\x02\x01\x01\x30\x05\x06\x03\x2b\x65\x70\x04\x22\x04\x20", b"\xa1\x23\x03\x21\x00"];
 
 /// An Ed25519 private key. Its memory is wiped when it is dropped. Only an explicit call writes the key as text, and
 /// its `Debug` output shows only the key id.
@@ -83,12 +80,9 @@ impl SecretKey {
     /// Returns the key as PKCS#8 version 1 in PEM, with the same bytes that
     /// `openssl genpkey -algorithm ed25519` writes.
     pub fn to_pem(&self) -> Zeroizing<String> {
-        KeypairBytes {
-            secret_key: self.0.to_bytes(),
-            public_key: None,
-        }
-        .to_pkcs8_pem(LineEnding::LF)
-        .expect("48 bytes of DER encode")
+        KeypairBytes { secret_key: self.0.to_bytes(), public_key: None }
+            .to_pkcs8_pem(LineEnding::LF)
+            .expect("48 bytes of DER encode")
     }
 
     /// Parses a private key in PKCS#8 PEM, version 1 or 2. The lines may have any width, if it is the same for all. If
@@ -105,9 +99,7 @@ impl SecretKey {
         let key = Self::from_seed(&pair.secret_key);
         match pair.public_key {
             Some(public) if public.to_bytes() != key.public().to_bytes() => {
-                Err(PemError::PublicKey {
-                    expected: key.public().kid(),
-                })
+                Err(PemError::PublicKey { expected: key.public().kid() })
             }
             Some(_) | None => Ok(key),
         }
@@ -117,13 +109,7 @@ impl SecretKey {
     pub fn to_jwk_json(&self) -> Zeroizing<String> {
         let x = encode(&self.public().to_bytes());
         let d = Zeroizing::new(encode(self.0.as_bytes()));
-        let parts = [
-            r#"{"crv":"Ed25519","d":""#,
-            as_str(&d),
-            r#"","kty":"OKP","x":""#,
-            as_str(&x),
-            r#""}"#,
-        ];
+        let parts = [r#"{"crv":"Ed25519","d":""#, as_str(&d), r#"","kty":"OKP","x":""#, as_str(&x), r#""}"#];
         // `concat` reserves the whole length first. A growing buffer would leave copies of the key
         // in memory.
         Zeroizing::new(parts.concat())
@@ -145,10 +131,7 @@ fn written_by_old_ring(der: &[u8]) -> Option<KeypairBytes> {
     let [before_secret, before_public] = OLD_RING;
     let (secret_key, rest) = der.strip_prefix(before_secret)?.split_first_chunk()?;
     let public_key = rest.strip_prefix(before_public)?.try_into().ok()?;
-    Some(KeypairBytes {
-        secret_key: *secret_key,
-        public_key: Some(PublicKeyBytes(public_key)),
-    })
+    Some(KeypairBytes { secret_key: *secret_key, public_key: Some(PublicKeyBytes(public_key)) })
 }
 
 impl fmt::Debug for SecretKey {

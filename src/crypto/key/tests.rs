@@ -75,10 +75,7 @@ mod public_key {
     fn bytes_that_are_not_a_point_are_rejected() {
         let mut bytes = [0; 32];
         bytes[0] = 2;
-        assert_eq!(
-            PublicKey::from_bytes(&bytes),
-            Err(PublicKeyError::NotOnCurve)
-        );
+        assert_eq!(PublicKey::from_bytes(&bytes), Err(PublicKeyError::NotOnCurve));
     }
 
     #[test]
@@ -91,10 +88,7 @@ mod public_key {
     fn every_weak_key_is_rejected() {
         for point in &EIGHT_TORSION[1..] {
             let bytes = point.compress().to_bytes();
-            assert_eq!(
-                PublicKey::from_bytes(&bytes),
-                Err(PublicKeyError::SmallOrder)
-            );
+            assert_eq!(PublicKey::from_bytes(&bytes), Err(PublicKeyError::SmallOrder));
         }
     }
 
@@ -116,17 +110,10 @@ mod public_key {
         assert!(not_canonical >= 20, "{not_canonical}");
         // The same paper counts two encodings whose x coordinate is 0 although the sign bit is set.
         for ordinate in [[1; 1], [0xEC; 1]] {
-            let mut bytes = if ordinate == [1] {
-                IDENTITY
-            } else {
-                field_prime_plus(0)
-            };
+            let mut bytes = if ordinate == [1] { IDENTITY } else { field_prime_plus(0) };
             bytes[0] = ordinate[0];
             bytes[31] |= 0x80;
-            assert_eq!(
-                PublicKey::from_bytes(&bytes),
-                Err(PublicKeyError::NotCanonical)
-            );
+            assert_eq!(PublicKey::from_bytes(&bytes), Err(PublicKeyError::NotCanonical));
         }
     }
 
@@ -134,18 +121,13 @@ mod public_key {
     fn keys_of_mixed_order_are_rejected() {
         for torsion in &EIGHT_TORSION[1..] {
             let bytes = (ED25519_BASEPOINT_POINT + torsion).compress().to_bytes();
-            assert_eq!(
-                PublicKey::from_bytes(&bytes),
-                Err(PublicKeyError::MixedOrder)
-            );
+            assert_eq!(PublicKey::from_bytes(&bytes), Err(PublicKeyError::MixedOrder));
         }
     }
 
     #[test]
     fn public_keys_are_ordered_by_their_bytes() {
-        let mut keys: Vec<PublicKey> = (0..20)
-            .map(|byte| SecretKey::from_seed(&[byte; 32]).public())
-            .collect();
+        let mut keys: Vec<PublicKey> = (0..20).map(|byte| SecretKey::from_seed(&[byte; 32]).public()).collect();
         keys.sort();
         assert!(keys.is_sorted_by_key(PublicKey::to_bytes));
     }
@@ -187,16 +169,10 @@ mod signatures {
         let key = unchecked(identity);
         for message in [b"yes".as_slice(), b"no"] {
             let lenient = dalek(&key).verify(message, &Signature::from_bytes(&forged));
-            assert!(
-                lenient.is_ok(),
-                "a lenient verifier rejects the forgery, so this test proves nothing"
-            );
+            assert!(lenient.is_ok(), "a lenient verifier rejects the forgery, so this test proves nothing");
             assert_eq!(key.verify(message, &forged), Err(BadSignature));
         }
-        assert_eq!(
-            PublicKey::from_bytes(&IDENTITY),
-            Err(PublicKeyError::Identity)
-        );
+        assert_eq!(PublicKey::from_bytes(&IDENTITY), Err(PublicKeyError::Identity));
     }
 
     /// With a key whose point has the order n, the signature R = identity and S = 0 is valid for one message in n.
@@ -207,34 +183,21 @@ mod signatures {
             let key = unchecked(torsion);
             let message = (0_u32..1_000)
                 .map(u32::to_be_bytes)
-                .find(|message| {
-                    dalek(&key)
-                        .verify(message, &Signature::from_bytes(&forged))
-                        .is_ok()
-                })
+                .find(|message| dalek(&key).verify(message, &Signature::from_bytes(&forged)).is_ok())
                 .expect("no message was found for which the forgery is valid");
             assert_eq!(key.verify(&message, &forged), Err(BadSignature));
         }
     }
 
     /// Verifies a signature in all three ways, which must agree. The batch also tries the hint that a forger would choose.
-    fn verdict(
-        key: &PublicKey,
-        message: &[u8],
-        signature: &[u8; SIGNATURE_LEN],
-    ) -> Result<(), BadSignature> {
+    fn verdict(key: &PublicKey, message: &[u8], signature: &[u8; SIGNATURE_LEN]) -> Result<(), BadSignature> {
         let single = key.verify(message, signature);
         let made = key.verify_for_batch(message, signature);
         assert_eq!(made.map(drop), single);
         let r = CompressedEdwardsY(*signature.first_chunk().unwrap()).decompress();
         let eighth = r.map(|r| hint_of(r * Scalar::from(8_u8).invert()));
         for hint in made.into_iter().chain(eighth) {
-            let signed = HintedSignature {
-                key,
-                message,
-                signature,
-                hint,
-            };
+            let signed = HintedSignature { key, message, signature, hint };
             assert_eq!(verify_batch(&[signed]), single.is_ok());
         }
         single
@@ -252,15 +215,8 @@ mod signatures {
         let key = secret.public();
         let r = EdwardsPoint::default();
         let message = b"message";
-        let forged = signature(
-            r,
-            challenge(&r, &key, message) * SigningKey::from_bytes(&seed()).to_scalar(),
-        );
-        assert!(
-            dalek(&key)
-                .verify(message, &Signature::from_bytes(&forged))
-                .is_ok()
-        );
+        let forged = signature(r, challenge(&r, &key, message) * SigningKey::from_bytes(&seed()).to_scalar());
+        assert!(dalek(&key).verify(message, &Signature::from_bytes(&forged)).is_ok());
         assert_eq!(verdict(&key, message, &forged), Err(BadSignature));
     }
 
@@ -317,11 +273,7 @@ mod signatures {
             }
             let key = secret.public();
             let strict = dalek(&key).verify_strict(&message, &Signature::from_bytes(&signature));
-            assert_eq!(
-                verdict(&key, &message, &signature).is_ok(),
-                strict.is_ok(),
-                "{key:?} {signature:02x?}"
-            );
+            assert_eq!(verdict(&key, &message, &signature).is_ok(), strict.is_ok(), "{key:?} {signature:02x?}");
             valid += u32::from(strict.is_ok());
         }
         assert!(valid > attempts / 8, "{valid} of {attempts} are valid");
@@ -339,8 +291,7 @@ mod signatures {
             let key = PublicKey::from_bytes(key).unwrap();
             for test in &group.tests {
                 let signature = <&[u8; SIGNATURE_LEN]>::try_from(&test.sig[..]);
-                let is_valid =
-                    signature.is_ok_and(|signature| verdict(&key, &test.msg, signature).is_ok());
+                let is_valid = signature.is_ok_and(|signature| verdict(&key, &test.msg, signature).is_ok());
                 let expected = test.result == TestResult::Valid;
                 assert_eq!(is_valid, expected, "{}: {}", test.tc_id, test.comment);
                 tried += 1;
@@ -356,8 +307,7 @@ mod signatures {
         const SMALL: &str = "c7176a703d4dd84fba3c0b760d10670f2a2053fa2c39ccc64ec7fd7792ac03fa";
         const MIXED: &str = "cdb267ce40c5cd45306fa5d2f29731459387dbf9eb933b7bd5aed9a765b88d4d";
         const NORMAL: &str = "442aad9f089ad9e14647b1ef9099a1ff4798d78589e66f28eca69c11f582a623";
-        const OTHER_MIXED: &str =
-            "f7badec5b8abeaf699583992219b7b223f1df3fbbea919844e3f7c554a43dd43";
+        const OTHER_MIXED: &str = "f7badec5b8abeaf699583992219b7b223f1df3fbbea919844e3f7c554a43dd43";
         let cases = [
             (
                 "8c93255d71dcab10e8f379c26200f3c7bd5f09d9bc3068d3ef4edeb4853022b6",
@@ -427,10 +377,7 @@ mod signatures {
                 continue;
             };
             let signature = bytes(signature).try_into().unwrap();
-            assert_eq!(
-                verdict(&key, &bytes(message), &signature),
-                Err(BadSignature)
-            );
+            assert_eq!(verdict(&key, &bytes(message), &signature), Err(BadSignature));
             keys_accepted += 1;
         }
         assert_eq!(keys_accepted, 2, "not only the normal key was accepted");
@@ -453,10 +400,7 @@ mod signatures {
             })
             .count();
         assert!(0 < held && held < 200, "{held} of 200");
-        assert_eq!(
-            PublicKey::from_bytes(&mixed.to_bytes()),
-            Err(PublicKeyError::MixedOrder)
-        );
+        assert_eq!(PublicKey::from_bytes(&mixed.to_bytes()), Err(PublicKeyError::MixedOrder));
     }
 
     /// S and S + L satisfy the same equation. Only the reduced value is valid. If both were, anybody could change the
@@ -464,8 +408,8 @@ mod signatures {
     #[test]
     fn a_signature_with_an_unreduced_scalar_is_rejected() {
         const ORDER: [u8; 32] = [
-            0xED, 0xD3, 0xF5, 0x5C, 0x1A, 0x63, 0x12, 0x58, 0xD6, 0x9C, 0xF7, 0xA2, 0xDE, 0xF9,
-            0xDE, 0x14, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0x10,
+            0xED, 0xD3, 0xF5, 0x5C, 0x1A, 0x63, 0x12, 0x58, 0xD6, 0x9C, 0xF7, 0xA2, 0xDE, 0xF9, 0xDE, 0x14, 0, 0, 0, 0,
+            0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0x10,
         ];
         let secret = SecretKey::from_seed(&seed());
         let mut respelled = secret.sign(b"message");
@@ -478,14 +422,8 @@ mod signatures {
         }
         let scalar = <[u8; 32]>::try_from(&respelled[32..]).unwrap();
         assert!(bool::from(Scalar::from_canonical_bytes(scalar).is_none()));
-        assert_eq!(
-            Scalar::from_bytes_mod_order(scalar).as_bytes(),
-            &secret.sign(b"message")[32..]
-        );
-        assert_eq!(
-            verdict(&secret.public(), b"message", &respelled),
-            Err(BadSignature)
-        );
+        assert_eq!(Scalar::from_bytes_mod_order(scalar).as_bytes(), &secret.sign(b"message")[32..]);
+        assert_eq!(verdict(&secret.public(), b"message", &respelled), Err(BadSignature));
     }
 
     /// RFC 8032, section 7.1, tests 1 to 3.
@@ -592,12 +530,9 @@ mod json_web_key {
 
     #[test]
     fn consistent_optional_members_are_accepted() {
-        for member in [
-            r#","alg":"EdDSA""#,
-            r#","alg":"Ed25519""#,
-            r#","use":"sig""#,
-            &format!(r#","kid":"{RFC8037_KID}""#),
-        ] {
+        for member in
+            [r#","alg":"EdDSA""#, r#","alg":"Ed25519""#, r#","use":"sig""#, &format!(r#","kid":"{RFC8037_KID}""#)]
+        {
             assert_eq!(jwk(&with(member)), Ok(Jwk::from(rfc8037_key().public())));
         }
     }
@@ -626,11 +561,7 @@ mod json_web_key {
 
     #[test]
     fn a_private_key_is_rejected_and_not_quoted() {
-        for d in [
-            format!("\"{RFC8037_SEED}\""),
-            "1".to_owned(),
-            "{}".to_owned(),
-        ] {
+        for d in [format!("\"{RFC8037_SEED}\""), "1".to_owned(), "{}".to_owned()] {
             let refusal = jwk_refusal(&with(&format!(r#","d":{d}"#)));
             assert!(refusal.contains("must never be sent"), "{refusal}");
             assert!(!refusal.contains(RFC8037_SEED), "{refusal}");
@@ -644,34 +575,13 @@ mod json_web_key {
             assert!(refusal.contains(&expected.to_string()), "{refusal}");
         };
         let found = |text: &str| text.to_owned();
-        refused(
-            with("").replace("OKP", "EC"),
-            JwkError::KeyType { found: found("EC") },
-        );
-        refused(
-            with("").replace("Ed25519", "Ed448"),
-            JwkError::Curve {
-                found: found("Ed448"),
-            },
-        );
-        refused(
-            with(r#","alg":"ES256""#),
-            JwkError::Algorithm {
-                found: found("ES256"),
-            },
-        );
-        refused(
-            with(r#","use":"enc""#),
-            JwkError::Use {
-                found: found("enc"),
-            },
-        );
+        refused(with("").replace("OKP", "EC"), JwkError::KeyType { found: found("EC") });
+        refused(with("").replace("Ed25519", "Ed448"), JwkError::Curve { found: found("Ed448") });
+        refused(with(r#","alg":"ES256""#), JwkError::Algorithm { found: found("ES256") });
+        refused(with(r#","use":"enc""#), JwkError::Use { found: found("enc") });
         refused(
             with(r#","kid":"alice""#),
-            JwkError::KeyId {
-                found: found("alice"),
-                expected: rfc8037_key().public().kid(),
-            },
+            JwkError::KeyId { found: found("alice"), expected: rfc8037_key().public().kid() },
         );
     }
 
@@ -691,14 +601,8 @@ mod json_web_key {
     fn invalid_json_is_rejected() {
         let array = format!(r#"["OKP","Ed25519","{RFC8037_X}"]"#);
         assert!(jwk_refusal(&array).contains("expected an object, found an array"));
-        assert!(
-            jwk_refusal(&with(r#","ext":true"#))
-                .contains("(/ext): unknown field; the known ones are `kty`")
-        );
-        assert!(
-            jwk_refusal(&with(r#","kid":null"#))
-                .contains("(/kid): expected a string, found `null`")
-        );
+        assert!(jwk_refusal(&with(r#","ext":true"#)).contains("(/ext): unknown field; the known ones are `kty`"));
+        assert!(jwk_refusal(&with(r#","kid":null"#)).contains("(/kid): expected a string, found `null`"));
         assert!(jwk_refusal(&with(r#","kty":"OKP""#)).contains("occurs twice"));
         assert!(jwk_refusal(r#"{"kty":"OKP","crv":"Ed25519"}"#).contains("missing field `x`"));
     }
@@ -707,10 +611,7 @@ mod json_web_key {
     fn a_key_id_has_only_one_text_form() {
         let kid = rfc8037_key().public().kid();
         assert_eq!(RFC8037_KID.parse(), Ok(kid));
-        assert_eq!(
-            serde_json::to_string(&kid).unwrap(),
-            format!("\"{RFC8037_KID}\"")
-        );
+        assert_eq!(serde_json::to_string(&kid).unwrap(), format!("\"{RFC8037_KID}\""));
         let json = format!("\"{RFC8037_KID}\"");
         assert_eq!(serde_json::from_str::<Kid>(&json).unwrap(), kid);
         let binary = postcard::to_stdvec(&kid).unwrap();
@@ -761,32 +662,19 @@ mod private_files {
         assert_eq!(*secret.to_pem(), PEM);
         assert_eq!(SecretKey::from_pem(PEM).unwrap().public(), secret.public());
         let carriage_returns = PEM.replace('\n', "\r\n");
-        assert_eq!(
-            SecretKey::from_pem(&carriage_returns).unwrap().public(),
-            secret.public()
-        );
+        assert_eq!(SecretKey::from_pem(&carriage_returns).unwrap().public(), secret.public());
     }
 
     #[test]
     fn the_public_key_in_a_file_must_match_the_private_key() {
         let pem = |public| {
-            KeypairBytes {
-                secret_key: seed(),
-                public_key: Some(public),
-            }
-            .to_pkcs8_pem(LineEnding::LF)
-            .unwrap()
+            KeypairBytes { secret_key: seed(), public_key: Some(public) }.to_pkcs8_pem(LineEnding::LF).unwrap()
         };
         let own = SecretKey::from_seed(&seed()).public();
         let right = pem(PublicKeyBytes(own.to_bytes()));
         assert_eq!(SecretKey::from_pem(&right).unwrap().public(), own);
         let wrong = pem(PublicKeyBytes(rfc8037_key().public().to_bytes()));
-        assert_eq!(
-            SecretKey::from_pem(&wrong).err(),
-            Some(PemError::PublicKey {
-                expected: own.kid()
-            })
-        );
+        assert_eq!(SecretKey::from_pem(&wrong).err(), Some(PemError::PublicKey { expected: own.kid() }));
     }
 
     /// `ring` 0.16 wrote keys in PKCS#8 version 2, with the public key wrapped twice.
@@ -797,30 +685,16 @@ mod private_files {
             oSMDIQDN0z6SeMgqmKvsBQ8E8qcQW5ZJebea7drLQyq7513ovQ==\r\n\
             -----END PRIVATE KEY-----\r\n";
         let key = SecretKey::from_pem(old_ring).unwrap();
-        assert_eq!(
-            URL_SAFE_NO_PAD.encode(key.public().to_bytes()),
-            "zdM-knjIKpir7AUPBPKnEFuWSXm3mu3ay0Mqu-dd6L0"
-        );
-        let body: String = old_ring
-            .lines()
-            .filter(|line| !line.starts_with('-'))
-            .collect();
+        assert_eq!(URL_SAFE_NO_PAD.encode(key.public().to_bytes()), "zdM-knjIKpir7AUPBPKnEFuWSXm3mu3ay0Mqu-dd6L0");
+        let body: String = old_ring.lines().filter(|line| !line.starts_with('-')).collect();
         for width in [body.len(), 76, 64, 60] {
             let lines = body.as_bytes().chunks(width);
             let lines = lines.map(|line| format!("{}\n", std::str::from_utf8(line).unwrap()));
-            let pem = format!(
-                "-----BEGIN PRIVATE KEY-----\n{}-----END PRIVATE KEY-----\n",
-                lines.collect::<String>()
-            );
+            let pem = format!("-----BEGIN PRIVATE KEY-----\n{}-----END PRIVATE KEY-----\n", lines.collect::<String>());
             assert_eq!(SecretKey::from_pem(&pem).unwrap().public(), key.public());
         }
-        let other = old_ring
-            .replace("zdM-", "zdN-")
-            .replace("oSMDIQDN", "oSMDIQDO");
-        assert!(matches!(
-            SecretKey::from_pem(&other),
-            Err(PemError::PublicKey { .. })
-        ));
+        let other = old_ring.replace("zdM-", "zdN-").replace("oSMDIQDN", "oSMDIQDO");
+        assert!(matches!(SecretKey::from_pem(&other), Err(PemError::PublicKey { .. })));
     }
 
     #[test]
@@ -831,10 +705,7 @@ mod private_files {
         let cut = PEM.replace("HR4f", "");
         for text in ["", "MC4C", &x25519, &public, &encrypted, &cut] {
             let refusal = SecretKey::from_pem(text).err();
-            assert!(
-                matches!(refusal, Some(PemError::Format(_))),
-                "{text}: {refusal:?}"
-            );
+            assert!(matches!(refusal, Some(PemError::Format(_))), "{text}: {refusal:?}");
         }
     }
 
@@ -842,29 +713,19 @@ mod private_files {
     fn generated_keys_differ() {
         let [one, two] = [(); 2].map(|()| SecretKey::generate().unwrap());
         assert_ne!(one.public(), two.public());
-        assert_eq!(
-            one.public(),
-            SecretKey::from_pem(&one.to_pem()).unwrap().public()
-        );
+        assert_eq!(one.public(), SecretKey::from_pem(&one.to_pem()).unwrap().public());
     }
 
     #[test]
     fn debug_shows_only_the_name() {
         let secret = SecretKey::from_seed(&seed());
-        assert_eq!(
-            format!("{secret:?}"),
-            format!("SecretKey({})", secret.public().kid())
-        );
+        assert_eq!(format!("{secret:?}"), format!("SecretKey({})", secret.public().kid()));
     }
 
     /// Runs openssl with `input`. Returns `None` if openssl is not installed.
     fn openssl(arguments: &[&str], input: &str) -> Option<Vec<u8>> {
-        let mut child = Command::new("openssl")
-            .args(arguments)
-            .stdin(Stdio::piped())
-            .stdout(Stdio::piped())
-            .spawn()
-            .ok()?;
+        let mut child =
+            Command::new("openssl").args(arguments).stdin(Stdio::piped()).stdout(Stdio::piped()).spawn().ok()?;
         child.stdin.take()?.write_all(input.as_bytes()).ok()?;
         let output = child.wait_with_output().unwrap();
         assert!(output.status.success(), "openssl {arguments:?}");
@@ -888,9 +749,7 @@ mod private_files {
         let (key, message) = (path("key.pem"), path("message"));
         std::fs::write(&key, &*secret.to_pem()).unwrap();
         std::fs::write(&message, "header.payload").unwrap();
-        let arguments = [
-            "pkeyutl", "-sign", "-rawin", "-inkey", &key, "-in", &message,
-        ];
+        let arguments = ["pkeyutl", "-sign", "-rawin", "-inkey", &key, "-in", &message];
         let signature = openssl(&arguments, "").unwrap();
         assert_eq!(signature, secret.sign(b"header.payload"));
     }

@@ -47,20 +47,14 @@ impl Frontier {
         // This loop works like a binary counter. While the new subtree is a right child, its left sibling is the last
         // peak, and both form a subtree of the next level.
         while index % 2 == 1 {
-            let left = self
-                .peaks
-                .pop()
-                .expect("a right subtree has a left sibling");
+            let left = self.peaks.pop().expect("a right subtree has a left sibling");
             hash = node_hash(&left, &hash);
             level = level.checked_add(1).expect("a level is below 64");
             index /= 2;
             note(level, index, hash);
         }
         self.peaks.push(hash);
-        self.size = self
-            .size
-            .checked_add(1)
-            .expect("nobody appends 2^62 leaves one by one");
+        self.size = self.size.checked_add(1).expect("nobody appends 2^62 leaves one by one");
     }
 
     /// The number of leaves.
@@ -94,9 +88,7 @@ impl<'de> Deserialize<'de> for Frontier {
         let Members { size, peaks } = Members::deserialize(deserializer)?;
         let found = peaks.len();
         Self::from_peaks(size, peaks).ok_or_else(|| {
-            json::refuse(format_args!(
-                "a tree of {size} leaves does not have {found} peaks, or is too large"
-            ))
+            json::refuse(format_args!("a tree of {size} leaves does not have {found} peaks, or is too large"))
         })
     }
 }

@@ -38,10 +38,7 @@ struct Subtree {
 
 impl Subtree {
     const fn of(size: u64) -> Self {
-        Self {
-            start: 0,
-            len: size,
-        }
+        Self { start: 0, len: size }
     }
 
     /// Returns the children of a node with at least two leaves. The node is split at k, the largest
@@ -94,11 +91,7 @@ pub fn inclusion_proof<N: SubtreeHashes>(
     let mut tree = Subtree::of(size);
     while tree.len > 1 {
         let (left, right) = tree.split();
-        let (child, sibling) = if index < right.start {
-            (left, right)
-        } else {
-            (right, left)
-        };
+        let (child, sibling) = if index < right.start { (left, right) } else { (right, left) };
         siblings.push(sibling);
         tree = child;
     }
@@ -112,11 +105,7 @@ pub fn inclusion_proof<N: SubtreeHashes>(
 ///
 /// # Errors
 /// Fails if `old` is greater than `new` or if `nodes` fails.
-pub fn consistency_proof<N: SubtreeHashes>(
-    nodes: &N,
-    old: u64,
-    new: u64,
-) -> Result<Vec<Digest>, ProveError<N::Error>> {
+pub fn consistency_proof<N: SubtreeHashes>(nodes: &N, old: u64, new: u64) -> Result<Vec<Digest>, ProveError<N::Error>> {
     if old > new {
         return Err(ProveError::Shrunk { old, new });
     }
@@ -128,11 +117,7 @@ pub fn consistency_proof<N: SubtreeHashes>(
     // Descends to the node that ends where the older tree ends.
     while tree.start.saturating_add(tree.len) != old {
         let (left, right) = tree.split();
-        let (child, sibling) = if old <= right.start {
-            (left, right)
-        } else {
-            (right, left)
-        };
+        let (child, sibling) = if old <= right.start { (left, right) } else { (right, left) };
         siblings.push(sibling);
         tree = child;
     }
@@ -144,10 +129,7 @@ pub fn consistency_proof<N: SubtreeHashes>(
 }
 
 /// Returns the hashes of the subtrees that were collected on the way down, the last one first.
-fn hashes<N: SubtreeHashes>(
-    nodes: &N,
-    subtrees: Vec<Subtree>,
-) -> Result<Vec<Digest>, ProveError<N::Error>> {
+fn hashes<N: SubtreeHashes>(nodes: &N, subtrees: Vec<Subtree>) -> Result<Vec<Digest>, ProveError<N::Error>> {
     let hashes = subtrees.into_iter().rev().map(|tree| tree.hash(nodes));
     hashes.collect::<Result<_, _>>().map_err(ProveError::Nodes)
 }

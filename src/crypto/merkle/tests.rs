@@ -6,16 +6,8 @@ use proptest::prelude::*;
 use super::*;
 
 /// Leaves and roots from the tests of the reference implementation of Certificate Transparency.
-const LEAVES: [&str; 8] = [
-    "",
-    "00",
-    "10",
-    "2021",
-    "3031",
-    "40414243",
-    "5051525354555657",
-    "606162636465666768696a6b6c6d6e6f",
-];
+const LEAVES: [&str; 8] =
+    ["", "00", "10", "2021", "3031", "40414243", "5051525354555657", "606162636465666768696a6b6c6d6e6f"];
 const ROOTS: [&str; 9] = [
     "e3b0c44298fc1c149afbf4c8996fb92427ae41e4649b934ca495991b7852b855",
     "6e340b9cffb37a989ca544e6bb780a2c78901d3fb33738768511a30617afa01d",
@@ -32,11 +24,7 @@ const ROOTS: [&str; 9] = [
 fn the_roots_of_certificate_transparency_are_reproduced() {
     let leaves = LEAVES.map(|leaf| hex::decode(leaf).unwrap());
     for (size, expected) in ROOTS.into_iter().enumerate() {
-        assert_eq!(
-            root(leaves[..size].iter()).to_string(),
-            expected,
-            "of {size}"
-        );
+        assert_eq!(root(leaves[..size].iter()).to_string(), expected, "of {size}");
     }
 }
 
@@ -108,8 +96,7 @@ impl StoredSubtrees {
     fn of<L: AsRef<[u8]>>(leaves: impl IntoIterator<Item = L>) -> Self {
         let mut kept = Self::default();
         for leaf in leaves {
-            let note =
-                |level, index, hash| assert_eq!(kept.nodes.insert((level, index), hash), None);
+            let note = |level, index, hash| assert_eq!(kept.nodes.insert((level, index), hash), None);
             kept.frontier.push_with(leaf_hash(leaf.as_ref()), note);
         }
         kept
@@ -120,10 +107,7 @@ impl SubtreeHashes for StoredSubtrees {
     type Error = (u8, u64);
 
     fn node(&self, level: u8, index: u64) -> Result<Digest, Self::Error> {
-        self.nodes
-            .get(&(level, index))
-            .copied()
-            .ok_or((level, index))
+        self.nodes.get(&(level, index)).copied().ok_or((level, index))
     }
 }
 
@@ -141,9 +125,8 @@ fn size(count: usize) -> u64 {
 
 /// Returns variants of a proof with one node removed, or with one added at the beginning or end.
 fn of_other_lengths(proof: &[Digest]) -> Vec<Vec<Digest>> {
-    let mut others: Vec<Vec<Digest>> = (0..proof.len())
-        .map(|lost| [&proof[..lost], &proof[lost + 1..]].concat())
-        .collect();
+    let mut others: Vec<Vec<Digest>> =
+        (0..proof.len()).map(|lost| [&proof[..lost], &proof[lost + 1..]].concat()).collect();
     for extra in [Digest::ZERO, Digest::of([])].iter().chain(proof) {
         others.push([&[*extra], proof].concat());
         others.push([proof, &[*extra]].concat());
@@ -191,20 +174,14 @@ fn the_inclusion_proofs_of_certificate_transparency_are_reproduced() {
 #[test]
 fn the_consistency_proofs_of_certificate_transparency_are_reproduced() {
     let kept = StoredSubtrees::of(LEAVES.map(|leaf| hex::decode(leaf).unwrap()));
-    for (old, new, expected) in [
-        (1, 1, vec![]),
-        (1, 8, vec![LEAF_1, N10, N21]),
-        (6, 8, vec![N12, N13, ROOTS[4]]),
-        (2, 5, vec![N10, LEAF_4]),
-    ] {
+    for (old, new, expected) in
+        [(1, 1, vec![]), (1, 8, vec![LEAF_1, N10, N21]), (6, 8, vec![N12, N13, ROOTS[4]]), (2, 5, vec![N10, LEAF_4])]
+    {
         let expected: Vec<Digest> = expected.into_iter().map(digest).collect();
         let proof = consistency_proof(&kept, old, new).unwrap();
         assert_eq!(proof, expected, "{old} to {new}");
         let root = |size: u64| digest(ROOTS[usize::try_from(size).unwrap()]);
-        assert_eq!(
-            verify_consistency(old, &root(old), new, &root(new), &proof),
-            Ok(())
-        );
+        assert_eq!(verify_consistency(old, &root(old), new, &root(new), &proof), Ok(()));
     }
 }
 
@@ -220,14 +197,10 @@ fn proofs_match_the_definition_for_every_tree_size() {
             let proof = inclusion_proof(&kept, size(index), new).unwrap();
             assert_eq!(proof, naive_path(index, tree), "{index} of {count}");
             let leaf = leaf_hash(leaf);
-            let verify =
-                |index, proof: &[Digest]| verify_inclusion(&leaf, index, new, proof, &root);
+            let verify = |index, proof: &[Digest]| verify_inclusion(&leaf, index, new, proof, &root);
             assert_eq!(verify(size(index), &proof), Ok(()));
             for other in (0..new + 2).filter(|other| *other != size(index)) {
-                assert!(
-                    verify(other, &proof).is_err(),
-                    "{index} as {other} of {count}"
-                );
+                assert!(verify(other, &proof).is_err(), "{index} as {other} of {count}");
             }
             for other in of_other_lengths(&proof) {
                 assert!(verify(size(index), &other).is_err(), "{index} of {count}");
@@ -271,10 +244,7 @@ fn every_flipped_bit_is_refused() {
             let proof = consistency_proof(&kept, old, new).unwrap();
             for flipped in with_flipped_bits(&proof) {
                 let refusal = verify_consistency(old, &old_root, new, &root, &flipped);
-                assert!(matches!(
-                    refusal,
-                    Err(ProofError::Root { .. } | ProofError::OldRoot { .. })
-                ));
+                assert!(matches!(refusal, Err(ProofError::Root { .. } | ProofError::OldRoot { .. })));
             }
         }
     }
@@ -287,52 +257,28 @@ fn the_empty_tree_is_consistent_with_every_tree() {
     assert_eq!(consistency_proof(&kept, 0, 5), Ok(vec![]));
     assert_eq!(verify_consistency(0, &empty, 5, &root, &[]), Ok(()));
     assert_eq!(verify_consistency(0, &empty, 0, &empty, &[]), Ok(()));
-    assert_eq!(
-        verify_consistency(0, &root, 5, &root, &[]),
-        Err(ProofError::OldRoot {
-            found: empty,
-            expected: root
-        })
-    );
+    assert_eq!(verify_consistency(0, &root, 5, &root, &[]), Err(ProofError::OldRoot { found: empty, expected: root }));
     assert!(verify_consistency(0, &empty, 0, &root, &[]).is_err());
     assert!(verify_consistency(0, &root, 0, &root, &[]).is_err());
-    assert_eq!(
-        verify_consistency(0, &empty, 5, &root, &[root]),
-        Err(ProofError::TooLong { found: 1 })
-    );
+    assert_eq!(verify_consistency(0, &empty, 5, &root, &[root]), Err(ProofError::TooLong { found: 1 }));
 }
 
 #[test]
 fn proofs_for_missing_leaves_cannot_be_created() {
     let kept = StoredSubtrees::of(numbered(5));
     for (index, size) in [(5, 5), (0, 0), (u64::MAX, 5), (u64::MAX, u64::MAX)] {
-        assert_eq!(
-            inclusion_proof(&kept, index, size),
-            Err(ProveError::NoSuchLeaf { index, size })
-        );
+        assert_eq!(inclusion_proof(&kept, index, size), Err(ProveError::NoSuchLeaf { index, size }));
         let root = kept.frontier.root();
-        assert_eq!(
-            verify_inclusion(&root, index, size, &[], &root),
-            Err(ProofError::NoSuchLeaf { index, size })
-        );
+        assert_eq!(verify_inclusion(&root, index, size, &[], &root), Err(ProofError::NoSuchLeaf { index, size }));
     }
     for (old, new) in [(6, 5), (1, 0), (u64::MAX, 5)] {
-        assert_eq!(
-            consistency_proof(&kept, old, new),
-            Err(ProveError::Shrunk { old, new })
-        );
+        assert_eq!(consistency_proof(&kept, old, new), Err(ProveError::Shrunk { old, new }));
         let root = kept.frontier.root();
-        assert_eq!(
-            verify_consistency(old, &root, new, &root, &[]),
-            Err(ProofError::Shrunk { old, new })
-        );
+        assert_eq!(verify_consistency(old, &root, new, &root, &[]), Err(ProofError::Shrunk { old, new }));
     }
     assert_eq!(root_of(&kept, 6), Err((1, 2)));
     assert_eq!(inclusion_proof(&kept, 0, 8), Err(ProveError::Nodes((2, 1))));
-    assert_eq!(
-        consistency_proof(&kept, 4, 8),
-        Err(ProveError::Nodes((2, 1)))
-    );
+    assert_eq!(consistency_proof(&kept, 4, 8), Err(ProveError::Nodes((2, 1))));
 }
 
 /// A tree of any size with invented hashes, which are not the hashes of their children.
@@ -379,10 +325,7 @@ fn the_largest_tree_sizes_do_not_cause_a_panic() {
 }
 
 fn is_of_length(found: &Result<(), ProofError>) -> bool {
-    matches!(
-        found,
-        Err(ProofError::TooShort { .. } | ProofError::TooLong { .. })
-    )
+    matches!(found, Err(ProofError::TooShort { .. } | ProofError::TooLong { .. }))
 }
 
 #[test]

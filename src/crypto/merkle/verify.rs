@@ -59,40 +59,26 @@ pub fn verify_consistency(
     proof: &[Digest],
 ) -> Result<(), ProofError> {
     if old_size > new_size {
-        return Err(ProofError::Shrunk {
-            old: old_size,
-            new: new_size,
-        });
+        return Err(ProofError::Shrunk { old: old_size, new: new_size });
     }
     let Some(last_old) = old_size.checked_sub(1) else {
         same_old_root(Digest::of([]), old_root)?;
         no_nodes(proof)?;
-        return if new_size == 0 {
-            same_root(*old_root, new_root)
-        } else {
-            Ok(())
-        };
+        return if new_size == 0 { same_root(*old_root, new_root) } else { Ok(()) };
     };
     if old_size == new_size {
         no_nodes(proof)?;
         return same_root(*old_root, new_root);
     }
-    let last_new = new_size
-        .checked_sub(1)
-        .expect("the newer tree is the larger one");
+    let last_new = new_size.checked_sub(1).expect("the newer tree is the larger one");
     // The climb begins at the largest complete subtree that ends where the older tree ends. If this subtree is the
     // whole older tree, the caller has given its hash, and the proof does not contain it.
     let level = last_old.trailing_ones();
-    let mut climb = Climb {
-        index: last_old >> level,
-        last: last_new >> level,
-    };
+    let mut climb = Climb { index: last_old >> level, last: last_new >> level };
     let (start, siblings) = if old_size.is_power_of_two() {
         (old_root, proof)
     } else {
-        proof
-            .split_first()
-            .ok_or(ProofError::TooShort { found: 0 })?
+        proof.split_first().ok_or(ProofError::TooShort { found: 0 })?
     };
     let (mut old, mut new) = (*start, *start);
     for sibling in siblings {

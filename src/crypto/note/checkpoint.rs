@@ -62,12 +62,7 @@ impl CheckpointBody {
     /// # Errors
     /// Fails if the origin or an extension is not a line of text, or if the text is longer than
     /// [`CHECKPOINT_BYTES_MAX`].
-    pub fn new(
-        origin: String,
-        size: u64,
-        root: Digest,
-        extensions: Vec<String>,
-    ) -> Result<Self, CheckpointError> {
+    pub fn new(origin: String, size: u64, root: Digest, extensions: Vec<String>) -> Result<Self, CheckpointError> {
         if !is_line(&origin) {
             let found = shortened(&origin);
             return Err(CheckpointError::Origin { found });
@@ -76,12 +71,7 @@ impl CheckpointBody {
             let found = shortened(extension);
             return Err(CheckpointError::Extension { found });
         }
-        let body = Self {
-            origin,
-            size,
-            root,
-            extensions,
-        };
+        let body = Self { origin, size, root, extensions };
         check_length(body.to_text().len())?;
         Ok(body)
     }
@@ -90,9 +80,7 @@ impl CheckpointBody {
     pub fn parse(text: &str) -> Result<Self, CheckpointError> {
         check_length(text.len())?;
         let ended = text.strip_suffix('\n');
-        let lines: Vec<&str> = ended
-            .map(|text| text.split('\n').collect())
-            .unwrap_or_default();
+        let lines: Vec<&str> = ended.map(|text| text.split('\n').collect()).unwrap_or_default();
         let [origin, size, root, extensions @ ..] = lines.as_slice() else {
             return Err(CheckpointError::Lines { found: lines.len() });
         };
@@ -157,17 +145,11 @@ fn check_length(found: usize) -> Result<(), CheckpointError> {
 
 fn parse_size(text: &str) -> Result<u64, CheckpointError> {
     let size = text.parse().ok();
-    size.filter(|size: &u64| size.to_string() == text)
-        .ok_or_else(|| CheckpointError::Size {
-            found: shortened(text),
-        })
+    size.filter(|size: &u64| size.to_string() == text).ok_or_else(|| CheckpointError::Size { found: shortened(text) })
 }
 
 fn parse_root(text: &str) -> Result<Digest, CheckpointError> {
     let bytes = STANDARD.decode(text).ok();
     let root = bytes.and_then(|bytes| bytes.try_into().ok());
-    root.map(Digest::from_bytes)
-        .ok_or_else(|| CheckpointError::Root {
-            found: shortened(text),
-        })
+    root.map(Digest::from_bytes).ok_or_else(|| CheckpointError::Root { found: shortened(text) })
 }

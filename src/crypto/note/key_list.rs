@@ -37,12 +37,7 @@ pub struct KeyListError;
 impl KeyList {
     /// Returns `None` unless the keys are different, and a quorum is more than half of them but not more than all.
     #[must_use]
-    pub fn new(
-        cluster: Digest,
-        epoch: u64,
-        quorum: u8,
-        cosigners: Vec<PostQuantumCosigner>,
-    ) -> Option<Self> {
+    pub fn new(cluster: Digest, epoch: u64, quorum: u8, cosigners: Vec<PostQuantumCosigner>) -> Option<Self> {
         let count = u8::try_from(cosigners.len()).ok()?;
         let keys: BTreeSet<_> = cosigners.iter().map(PostQuantumCosigner::key).collect();
         let has_quorum = count / 2 < quorum && quorum <= count;
@@ -99,19 +94,11 @@ impl KeyList {
 
     /// Signs the list with both keys of a seat. `cosigner` is the seat's public key for `secret`.
     #[must_use]
-    pub fn sign(
-        &self,
-        cosigner: &PostQuantumCosigner,
-        seat_key: &SecretKey,
-        secret: &PostQuantumSecret,
-    ) -> Note {
+    pub fn sign(&self, cosigner: &PostQuantumCosigner, seat_key: &SecretKey, secret: &PostQuantumSecret) -> Note {
         let text = self.to_string();
         let note_key = NoteKey::new(cosigner.name().to_owned(), seat_key.public());
         let note_key = note_key.expect("a cosigner has a valid name");
-        let lines = vec![
-            note_key.line(&seat_key.sign(text.as_bytes())),
-            cosigner.line(secret.sign(text.as_bytes())),
-        ];
+        let lines = vec![note_key.line(&seat_key.sign(text.as_bytes())), cosigner.line(secret.sign(text.as_bytes()))];
         Note::new(text, lines).expect("a list and two lines make a note")
     }
 }
@@ -129,8 +116,7 @@ impl PostQuantumCosigner {
     /// Returns true if the line is this key's valid signature of the list with this text.
     #[must_use]
     pub fn has_signed_list(&self, text: &str, line: &SignatureLine) -> bool {
-        self.signature_in(line)
-            .is_some_and(|signature| self.verifies(text.as_bytes(), signature))
+        self.signature_in(line).is_some_and(|signature| self.verifies(text.as_bytes(), signature))
     }
 }
 

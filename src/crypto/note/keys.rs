@@ -57,13 +57,8 @@ pub(super) fn check_name(name: &str) -> Result<(), NameError> {
     if name.is_empty() {
         return Err(NameError::Empty);
     }
-    if name
-        .chars()
-        .any(|char| char.is_whitespace() || char == '+' || super::is_control(char))
-    {
-        return Err(NameError::Character {
-            found: shortened(name),
-        });
+    if name.chars().any(|char| char.is_whitespace() || char == '+' || super::is_control(char)) {
+        return Err(NameError::Character { found: shortened(name) });
     }
     Ok(())
 }
@@ -108,12 +103,7 @@ impl NoteKey {
     fn of_kind(name: String, key: PublicKey, kind: NoteKeyKind) -> Result<Self, NameError> {
         check_name(&name)?;
         let id = KeyId::of(&name, &encoded(kind, &key));
-        Ok(Self {
-            name,
-            key,
-            kind,
-            id,
-        })
+        Ok(Self { name, key, kind, id })
     }
 
     #[must_use]
@@ -154,11 +144,7 @@ impl NoteKey {
     }
 
     fn carry(&self, signature: Vec<u8>) -> SignatureLine {
-        SignatureLine {
-            name: self.name.clone(),
-            key_id: self.id,
-            signature,
-        }
+        SignatureLine { name: self.name.clone(), key_id: self.id, signature }
     }
 
     /// Returns true if `signature` is this key's valid signature of a note with this text.

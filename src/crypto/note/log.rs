@@ -33,12 +33,7 @@ impl SeatKeys {
     ///
     /// # Errors
     /// Fails if `name` is not allowed in a note.
-    pub fn new(
-        cluster: &Digest,
-        incarnation: u64,
-        name: &str,
-        key: PublicKey,
-    ) -> Result<Self, NameError> {
+    pub fn new(cluster: &Digest, incarnation: u64, name: &str, key: PublicKey) -> Result<Self, NameError> {
         Ok(Self {
             log: NoteKey::new(log_origin(cluster, incarnation), key)?,
             seat: NoteKey::cosigner(seat_key_name(cluster, name), key)?,
@@ -85,10 +80,7 @@ rra8/idLcKFPsGel5VeCZNsPqbUa9eC6FZFY8yngbnc=
         let signature = secret.sign(text.as_bytes());
         let cosignature = secret.sign(cosigned_text(&text, time_s).as_bytes());
         let note = |lines| Note::new(text.clone(), lines).unwrap();
-        let whole = note(vec![
-            log.line(&signature),
-            seat.line_at(time_s, &cosignature),
-        ]);
+        let whole = note(vec![log.line(&signature), seat.line_at(time_s, &cosignature)]);
         assert_eq!(whole.to_text(), CHECKPOINT);
 
         let both = [log.clone(), seat.clone()];
@@ -101,10 +93,7 @@ rra8/idLcKFPsGel5VeCZNsPqbUa9eC6FZFY8yngbnc=
             log.line(&cosignature),
         ] {
             let refusal = note(vec![line]).verify(&both).unwrap_err();
-            assert!(
-                matches!(refusal, VerifyNoteError::BadSignature { .. }),
-                "{refusal}"
-            );
+            assert!(matches!(refusal, VerifyNoteError::BadSignature { .. }), "{refusal}");
         }
     }
 }

@@ -5,9 +5,7 @@
 
 use std::fmt;
 
-use aws_lc_rs::signature::{
-    KeyPair as _, ML_DSA_44, ML_DSA_44_SIGNING, PqdsaKeyPair, UnparsedPublicKey,
-};
+use aws_lc_rs::signature::{KeyPair as _, ML_DSA_44, ML_DSA_44_SIGNING, PqdsaKeyPair, UnparsedPublicKey};
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use serde::{Deserialize, Serialize};
@@ -179,11 +177,7 @@ impl PostQuantumCosigner {
     }
 
     pub(super) fn line(&self, signature: Vec<u8>) -> SignatureLine {
-        SignatureLine {
-            name: self.name.clone(),
-            key_id: self.id,
-            signature,
-        }
+        SignatureLine { name: self.name.clone(), key_id: self.id, signature }
     }
 
     /// Encodes the specification's `cosigned_message` for the subtree that begins with leaf 0.

@@ -11,16 +11,8 @@ const GO_LINE: &str = "\u{2014} PeterNeumann x08go/ZJkuBS9UG/SffcvIAQxVBtiFupLLr
 const GO_OTHER_LINE: &str = "\u{2014} EnochRoot rwz+eBzmZa0SO3NbfRGzPCpDckykFXSdeX+MNtCOXm2/5n2tiOHp\
     +vAF1aGrQ5ovTG01oOTGwnWLox33WWd1RvMc+QQ=\n";
 /// Name, key id and public key (preceded by its type) of the example's signers.
-const GO_KEY: (&str, &str, &str) = (
-    "PeterNeumann",
-    "c74f20a3",
-    "ARpc2QcUPDhMQegwxbzhKqiBfsVkmqq/LDE4izWy10TW",
-);
-const GO_OTHER_KEY: (&str, &str, &str) = (
-    "EnochRoot",
-    "af0cfe78",
-    "ATtqJ7zOtqQtYqOo0CpvDXNlMhV3HeJDpjrASKGLWdop",
-);
+const GO_KEY: (&str, &str, &str) = ("PeterNeumann", "c74f20a3", "ARpc2QcUPDhMQegwxbzhKqiBfsVkmqq/LDE4izWy10TW");
+const GO_OTHER_KEY: (&str, &str, &str) = ("EnochRoot", "af0cfe78", "ATtqJ7zOtqQtYqOo0CpvDXNlMhV3HeJDpjrASKGLWdop");
 /// The example's private key, preceded by its type.
 const GO_SECRET: &str = "AYEKFALVFGyNhPJEMzD1QIDr+Y7hfZx09iUvxdXHKDFz";
 
@@ -87,10 +79,7 @@ fn the_example_of_go_verifies() {
     assert_eq!(note.signatures()[1].name(), "EnochRoot");
     let keys = [go_key(GO_KEY), go_key(GO_OTHER_KEY)];
     assert_eq!(note.signatures()[1].key_id(), keys[1].id());
-    assert_eq!(
-        names(note.verify(&keys).unwrap()),
-        ["EnochRoot", "PeterNeumann"]
-    );
+    assert_eq!(names(note.verify(&keys).unwrap()), ["EnochRoot", "PeterNeumann"]);
     assert_eq!(names(note.verify(&keys[..1]).unwrap()), ["PeterNeumann"]);
 }
 
@@ -137,37 +126,23 @@ fn unknown_signers_are_ignored_but_bad_known_signatures_are_not() {
     let bad = secret(1).sign(b"something else");
     let stray = note(vec![line(0), note_key(1).line(&bad)]);
     assert_eq!(stray.verify(&[note_key(0)]).unwrap().len(), 1);
-    let bad_signature = Err(VerifyNoteError::BadSignature {
-        name: note_key(1).name().to_owned(),
-        id: note_key(1).id(),
-    });
+    let bad_signature =
+        Err(VerifyNoteError::BadSignature { name: note_key(1).name().to_owned(), id: note_key(1).id() });
     assert_eq!(stray.verify(&[note_key(0), note_key(1)]), bad_signature);
     assert_eq!(stray.verify(&[note_key(1), note_key(0)]), bad_signature);
-    assert_eq!(
-        stray.verify(&[note_key(2)]),
-        Err(VerifyNoteError::NoKnownKey {
-            signatures: 2,
-            keys: 1
-        })
-    );
+    assert_eq!(stray.verify(&[note_key(2)]), Err(VerifyNoteError::NoKnownKey { signatures: 2, keys: 1 }));
     assert!(stray.verify(&[]).is_err());
 
     // An invalid signature is an error even if the same key also has a valid one.
     let both = note(vec![line(1), note_key(1).line(&bad)]);
     assert_eq!(both.verify(&[note_key(1)]), bad_signature);
     let twice = note(vec![line(1), line(1)]);
-    assert_eq!(
-        twice.verify(&[note_key(1), note_key(1)]).unwrap(),
-        BTreeSet::from([&note_key(1)])
-    );
+    assert_eq!(twice.verify(&[note_key(1), note_key(1)]).unwrap(), BTreeSet::from([&note_key(1)]));
 
     // This is a signature by a known key with a wrong length.
     let mut short = line(1);
     short.signature.pop();
-    assert_eq!(
-        note(vec![line(0), short]).verify(&[note_key(0), note_key(1)]),
-        bad_signature
-    );
+    assert_eq!(note(vec![line(0), short]).verify(&[note_key(0), note_key(1)]), bad_signature);
 }
 
 /// A signature belongs to a key only if both the name and the key id match the key.
@@ -184,26 +159,12 @@ fn a_signature_needs_both_the_name_and_the_id_of_a_key() {
 
 #[test]
 fn names_with_spaces_or_control_characters_are_rejected() {
-    assert_eq!(
-        NoteKey::new(String::new(), secret(0).public()),
-        Err(NameError::Empty)
-    );
-    let names = [
-        "a b",
-        "a+b",
-        "a\nb",
-        "a\u{a0}b",
-        "a\u{2003}",
-        "\u{85}",
-        "a\0",
-        "\u{1b}",
-    ];
+    assert_eq!(NoteKey::new(String::new(), secret(0).public()), Err(NameError::Empty));
+    let names = ["a b", "a+b", "a\nb", "a\u{a0}b", "a\u{2003}", "\u{85}", "a\0", "\u{1b}"];
     for name in names {
         assert_eq!(
             NoteKey::new(name.to_owned(), secret(0).public()),
-            Err(NameError::Character {
-                found: name.to_owned()
-            })
+            Err(NameError::Character { found: name.to_owned() })
         );
     }
     assert!(NoteKey::new("é/\u{1f600}".to_owned(), secret(0).public()).is_ok());
@@ -211,14 +172,7 @@ fn names_with_spaces_or_control_characters_are_rejected() {
 
 #[test]
 fn a_notes_text_ends_before_its_last_empty_line() {
-    for text in [
-        "\n",
-        "a\n",
-        "a\n\n",
-        "a\n\nb\n",
-        "\n\n\n",
-        "a\n\n\u{2014} b c\n",
-    ] {
+    for text in ["\n", "a\n", "a\n\n", "a\n\nb\n", "\n\n\n", "a\n\n\u{2014} b c\n"] {
         let note = Note::new(text.to_owned(), vec![line(0)]).unwrap();
         assert_eq!(Note::parse(note.to_text().as_bytes()), Ok(note));
     }
@@ -247,9 +201,7 @@ fn malformed_notes_are_rejected() {
     }
     assert_eq!(
         signed("\u{2014} a+b AAAAAAA=\n"),
-        in_line(LineError::Name(NameError::Character {
-            found: "a+b".to_owned()
-        }))
+        in_line(LineError::Name(NameError::Character { found: "a+b".to_owned() }))
     );
     // The encodings have no padding, trailing bits, another alphabet, a second space or a trailing space.
     for encoded in ["AAAAAAA", "AAAAAAB=", "____AAA=", " AAAAAAA=", "AAAAAAA= "] {
@@ -257,21 +209,12 @@ fn malformed_notes_are_rejected() {
         assert_eq!(error, in_line(LineError::Base64), "{encoded}");
     }
     for (encoded, found) in [("", 0), ("AAAAAA==", 4)] {
-        assert_eq!(
-            signed(&format!("\u{2014} a {encoded}\n")),
-            in_line(LineError::TooShort { found })
-        );
+        assert_eq!(signed(&format!("\u{2014} a {encoded}\n")), in_line(LineError::TooShort { found }));
     }
     let second = format!("{GO_LINE}\u{2014} a\n");
     assert!(matches!(signed(&second), NoteError::Line { number: 2, .. }));
-    assert_eq!(
-        refused(&SOFA.replace('\n', "\r\n")),
-        NoteError::Control { offset: 27 }
-    );
-    assert_eq!(
-        Note::parse(b"a\xff\n\n"),
-        Err(NoteError::NotUtf8 { offset: 1 })
-    );
+    assert_eq!(refused(&SOFA.replace('\n', "\r\n")), NoteError::Control { offset: 27 });
+    assert_eq!(Note::parse(b"a\xff\n\n"), Err(NoteError::NotUtf8 { offset: 1 }));
 }
 
 #[test]
@@ -279,10 +222,7 @@ fn the_size_of_a_note_is_limited() {
     let lines = |count| format!("text\n\n{}", GO_LINE.repeat(count));
     assert!(Note::parse(lines(SIGNATURES_MAX).as_bytes()).is_ok());
     let found = SIGNATURES_MAX + 1;
-    assert_eq!(
-        Note::parse(lines(found).as_bytes()),
-        Err(NoteError::Signatures { found })
-    );
+    assert_eq!(Note::parse(lines(found).as_bytes()), Err(NoteError::Signatures { found }));
     let new = |count: usize| Note::new("text\n".to_owned(), vec![line(0); count]);
     assert!(new(SIGNATURES_MAX).is_ok());
     assert_eq!(new(found), Err(NoteError::Signatures { found }));
@@ -294,10 +234,7 @@ fn the_size_of_a_note_is_limited() {
     let refusal = Note::new(text, vec![line(0)]);
     assert!(matches!(refusal, Err(NoteError::TooLong { .. })));
     // The largest signatures that a verifier must accept: 16 of 5 kB.
-    let large = SignatureLine {
-        signature: vec![1; 5_000],
-        ..line(0)
-    };
+    let large = SignatureLine { signature: vec![1; 5_000], ..line(0) };
     let note = Note::new("text\n".to_owned(), vec![large; 16]).unwrap();
     assert_eq!(Note::parse(note.to_text().as_bytes()), Ok(note));
 }
@@ -309,25 +246,10 @@ fn a_checkpoint_has_only_one_text_form() {
     for (text, found) in [("", 0), ("\n", 1), ("a\n1\n", 2), ("a\n1\nb", 0)] {
         assert_eq!(parse(text), Err(CheckpointError::Lines { found }), "{text}");
     }
-    assert_eq!(
-        parse(&format!("a\n1\n{ROOT}")),
-        Err(CheckpointError::Lines { found: 0 })
-    );
-    for size in [
-        "",
-        "01",
-        "+1",
-        "-1",
-        " 1",
-        "1 ",
-        "0x1",
-        "18446744073709551616",
-    ] {
+    assert_eq!(parse(&format!("a\n1\n{ROOT}")), Err(CheckpointError::Lines { found: 0 }));
+    for size in ["", "01", "+1", "-1", " 1", "1 ", "0x1", "18446744073709551616"] {
         let found = size.to_owned();
-        assert_eq!(
-            parse(&format!("a\n{size}\n{ROOT}\n")),
-            Err(CheckpointError::Size { found })
-        );
+        assert_eq!(parse(&format!("a\n{size}\n{ROOT}\n")), Err(CheckpointError::Size { found }));
     }
     for root in [
         "",
@@ -339,44 +261,24 @@ fn a_checkpoint_has_only_one_text_form() {
         &format!("{ROOT} "),
     ] {
         let found = root.to_owned();
-        assert_eq!(
-            parse(&format!("a\n1\n{root}\n")),
-            Err(CheckpointError::Root { found })
-        );
+        assert_eq!(parse(&format!("a\n1\n{root}\n")), Err(CheckpointError::Root { found }));
     }
     for origin in ["", "a\r", "\t"] {
         let found = origin.to_owned();
-        assert_eq!(
-            parse(&format!("{origin}\n1\n{ROOT}\n")),
-            Err(CheckpointError::Origin { found })
-        );
+        assert_eq!(parse(&format!("{origin}\n1\n{ROOT}\n")), Err(CheckpointError::Origin { found }));
     }
     for extension in ["", "a\r"] {
         let found = extension.to_owned();
-        assert_eq!(
-            parse(&format!("a\n1\n{ROOT}\nx\n{extension}\n")),
-            Err(CheckpointError::Extension { found })
-        );
+        assert_eq!(parse(&format!("a\n1\n{ROOT}\nx\n{extension}\n")), Err(CheckpointError::Extension { found }));
     }
     let new = |origin: &str, extension: &str| {
-        CheckpointBody::new(
-            origin.to_owned(),
-            0,
-            Digest::ZERO,
-            vec![extension.to_owned()],
-        )
+        CheckpointBody::new(origin.to_owned(), 0, Digest::ZERO, vec![extension.to_owned()])
     };
     assert!(new("a b+c", "d e").is_ok());
     assert!(new("a\nb", "x").is_err() && new("a", "x\ny").is_err());
     let found = CHECKPOINT_BYTES_MAX + 50;
-    assert_eq!(
-        new("a", &"x".repeat(CHECKPOINT_BYTES_MAX)),
-        Err(CheckpointError::TooLong { found })
-    );
-    assert!(matches!(
-        parse(&"x".repeat(CHECKPOINT_BYTES_MAX + 1)),
-        Err(CheckpointError::TooLong { .. })
-    ));
+    assert_eq!(new("a", &"x".repeat(CHECKPOINT_BYTES_MAX)), Err(CheckpointError::TooLong { found }));
+    assert!(matches!(parse(&"x".repeat(CHECKPOINT_BYTES_MAX + 1)), Err(CheckpointError::TooLong { .. })));
 }
 
 #[test]
@@ -388,10 +290,7 @@ fn every_changed_bit_of_a_signed_checkpoint_loses_a_signature() {
             bytes[offset] ^= 1 << bit;
             let signers = Note::parse(&bytes).map(|note| note.verify(&keys).map(|set| set.len()));
             // If the name or the key id has changed, the signer is unknown.
-            assert!(
-                !matches!(signers, Ok(Ok(2..))),
-                "bit {bit} of byte {offset}"
-            );
+            assert!(!matches!(signers, Ok(Ok(2..))), "bit {bit} of byte {offset}");
         }
     }
 }

@@ -117,16 +117,12 @@ impl fmt::Debug for KeySecret {
 }
 
 pub(super) fn commitments(polynomial: &[Scalar]) -> Vec<Point> {
-    polynomial
-        .iter()
-        .map(|coefficient| Point(RistrettoPoint::mul_base(coefficient)))
-        .collect()
+    polynomial.iter().map(|coefficient| Point(RistrettoPoint::mul_base(coefficient))).collect()
 }
 
 fn commitments_digest(context: &Digest, commitments: &[Point]) -> Digest {
     let hasher = Hasher::tagged("aegis/joint-key/commitments/1").digest(context);
-    let digest =
-        |hasher: Hasher, point: &Point| hasher.digest(&Digest::from_bytes(point.to_bytes()));
+    let digest = |hasher: Hasher, point: &Point| hasher.digest(&Digest::from_bytes(point.to_bytes()));
     commitments.iter().fold(hasher, digest).finish()
 }
 
@@ -154,28 +150,16 @@ impl KeySetup {
             }
         }
         let digest = setup_digest(&context, threshold, &announcements);
-        Ok(Self {
-            threshold,
-            context,
-            announcements,
-            previous: None,
-            digest,
-        })
+        Ok(Self { threshold, context, announcements, previous: None, digest })
     }
 
     /// Turns this into the setup for new shares of an existing key. The dealers are the seats of `previous`, with the
     /// numbers that they have there. The seats that have made announcements only receive shares.
     #[must_use]
     pub fn resharing(self, previous: KeyRecord) -> Self {
-        let digest = Hasher::tagged("aegis/joint-key/resharing/1")
-            .digest(&self.digest)
-            .digest(&previous.digest())
-            .finish();
-        Self {
-            previous: Some(previous),
-            digest,
-            ..self
-        }
+        let digest =
+            Hasher::tagged("aegis/joint-key/resharing/1").digest(&self.digest).digest(&previous.digest()).finish();
+        Self { previous: Some(previous), digest, ..self }
     }
 
     pub(super) const fn previous(&self) -> Option<&KeyRecord> {
@@ -202,9 +186,7 @@ impl KeySetup {
     }
 
     pub(super) fn reception_keys(&self) -> impl Iterator<Item = (SeatNo, &RistrettoPoint)> {
-        self.announcements
-            .iter()
-            .map(|(seat, announcement)| (*seat, &announcement.reception_key.0))
+        self.announcements.iter().map(|(seat, announcement)| (*seat, &announcement.reception_key.0))
     }
 
     /// Returns true if the seat has committed itself to this deal: by its announcement or, for new shares of an existing
@@ -215,9 +197,7 @@ impl KeySetup {
             return constant.is_some() && constant == previous.public_share(dealer);
         }
         let digest = commitments_digest(&self.context, commitments);
-        self.announcements
-            .get(&dealer)
-            .is_some_and(|announcement| announcement.commitments == digest)
+        self.announcements.get(&dealer).is_some_and(|announcement| announcement.commitments == digest)
     }
 
     pub(super) const fn digest(&self) -> &Digest {
@@ -225,14 +205,8 @@ impl KeySetup {
     }
 }
 
-fn setup_digest(
-    context: &Digest,
-    threshold: u8,
-    announcements: &BTreeMap<SeatNo, Announcement>,
-) -> Digest {
-    let hasher = Hasher::tagged("aegis/joint-key/setup/1")
-        .digest(context)
-        .u8(threshold);
+fn setup_digest(context: &Digest, threshold: u8, announcements: &BTreeMap<SeatNo, Announcement>) -> Digest {
+    let hasher = Hasher::tagged("aegis/joint-key/setup/1").digest(context).u8(threshold);
     let seat = |hasher: Hasher, (seat, announcement): (&SeatNo, &Announcement)| {
         hasher
             .u8(seat.0)

@@ -123,9 +123,7 @@ impl EncryptedBallot {
         let commitments = commitments.chain(sum.into_iter().flat_map(|sum| sum.commitments(key)));
         let challenge = challenge(context, rule, &bytes, &encode(commitments));
 
-        let responses = options
-            .iter()
-            .flat_map(|option| option.responses(&challenge));
+        let responses = options.iter().flat_map(|option| option.responses(&challenge));
         let of_sum = sum.into_iter().flat_map(|sum| sum.responses(&challenge));
         let scalars = iter::once(challenge).chain(responses).chain(of_sum);
         bytes.extend(scalars.flat_map(|scalar| scalar.to_bytes()));
@@ -206,9 +204,7 @@ fn check_choices(rule: ChoiceRule, choices: &[bool]) -> Result<(), EncryptBallot
     let found = choices.iter().filter(|chosen| **chosen).count();
     match rule {
         ChoiceRule::ExactlyOne if found != 1 => Err(EncryptBallotError::NotOneChoice { found }),
-        ChoiceRule::AtMost(limit) if usize::from(limit) > options => {
-            Err(EncryptBallotError::Limit { limit, options })
-        }
+        ChoiceRule::AtMost(limit) if usize::from(limit) > options => Err(EncryptBallotError::Limit { limit, options }),
         ChoiceRule::AtMost(limit) if found > usize::from(limit) => {
             Err(EncryptBallotError::TooManyChoices { found, limit })
         }
@@ -216,12 +212,7 @@ fn check_choices(rule: ChoiceRule, choices: &[bool]) -> Result<(), EncryptBallot
     }
 }
 
-fn challenge(
-    context: &BallotContext<'_>,
-    rule: ChoiceRule,
-    ciphertexts: &[u8],
-    commitments: &[u8],
-) -> Scalar {
+fn challenge(context: &BallotContext<'_>, rule: ChoiceRule, ciphertexts: &[u8], commitments: &[u8]) -> Scalar {
     let hasher = ScalarHasher::tagged("aegis/secret-ballot/proof/1").digest(&context.digest());
     let hasher = match rule {
         ChoiceRule::Any => hasher.u8(0),
@@ -263,10 +254,7 @@ impl<'a> Fields<'a> {
         self.read(PublicScalar::from_bytes).map(|scalar| scalar.0)
     }
 
-    fn read<T>(
-        &mut self,
-        decode: impl FnOnce(&[u8; NUMBER_LEN]) -> Option<T>,
-    ) -> Result<T, BallotProofError> {
+    fn read<T>(&mut self, decode: impl FnOnce(&[u8; NUMBER_LEN]) -> Option<T>) -> Result<T, BallotProofError> {
         let (index, bytes) = self.0.next().expect("the length was checked");
         let offset = index.saturating_mul(NUMBER_LEN);
         decode(bytes).ok_or(BallotProofError::Encoding { offset })

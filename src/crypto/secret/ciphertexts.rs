@@ -36,10 +36,7 @@ impl Ciphertexts {
     #[must_use]
     pub fn zero(options: usize) -> Self {
         let identity = Point(RistrettoPoint::identity());
-        let zero = Ciphertext {
-            pad: identity,
-            data: identity,
-        };
+        let zero = Ciphertext { pad: identity, data: identity };
         Self(iter::repeat_n(zero, options).collect())
     }
 

@@ -35,12 +35,7 @@ impl Complaint {
     ///
     /// # Errors
     /// Fails if the operating system returns no random bytes.
-    pub fn new(
-        setup: &KeySetup,
-        deal: &Deal,
-        seat: SeatNo,
-        secret: &KeySecret,
-    ) -> Result<Self, RandomError> {
+    pub fn new(setup: &KeySetup, deal: &Deal, seat: SeatNo, secret: &KeySecret) -> Result<Self, RandomError> {
         Self::new_with(setup, deal, seat, secret, &mut OperatingSystem)
     }
 
@@ -54,19 +49,9 @@ impl Complaint {
     ) -> Result<Self, RandomError> {
         let reception = secret.reception_secret(setup.context());
         let exchanged = Point(deal.ephemeral().0 * *reception);
-        let proof = EqualLogarithms::prove(
-            record(setup, deal, seat),
-            &reception,
-            &[deal.ephemeral()],
-            &[exchanged],
-            random,
-        )?;
-        Ok(Self {
-            seat,
-            dealer: deal.dealer(),
-            exchanged,
-            proof,
-        })
+        let proof =
+            EqualLogarithms::prove(record(setup, deal, seat), &reception, &[deal.ephemeral()], &[exchanged], random)?;
+        Ok(Self { seat, dealer: deal.dealer(), exchanged, proof })
     }
 
     #[must_use]
@@ -85,8 +70,7 @@ impl Complaint {
         let proved = self.dealer == deal.dealer()
             && setup.reception_key(self.seat).is_some_and(|key| {
                 let record = record(setup, deal, self.seat);
-                self.proof
-                    .verify(record, key, &[deal.ephemeral()], &[self.exchanged])
+                self.proof.verify(record, key, &[deal.ephemeral()], &[self.exchanged])
             });
         if proved && deal.decrypt(setup, self.seat, &self.exchanged.0).is_none() {
             Verdict::WrongShare
@@ -97,8 +81,5 @@ impl Complaint {
 }
 
 fn record(setup: &KeySetup, deal: &Deal, seat: SeatNo) -> ScalarHasher {
-    ScalarHasher::tagged("aegis/joint-key/complaint/1")
-        .digest(setup.digest())
-        .u8(deal.dealer().0)
-        .u8(seat.0)
+    ScalarHasher::tagged("aegis/joint-key/complaint/1").digest(setup.digest()).u8(deal.dealer().0).u8(seat.0)
 }

@@ -119,9 +119,7 @@ impl Deal {
         if !setup.is_committed(dealer, &contents.commitments) {
             return Err(DealError::OtherSecret { dealer });
         }
-        let constant = polynomial
-            .first()
-            .expect("the threshold of a setup is at least 1");
+        let constant = polynomial.first().expect("the threshold of a setup is at least 1");
         let proof = Proof::new(setup, &contents, [constant, &ephemeral_secret], random)?;
         Ok(Self { contents, proof })
     }
@@ -159,12 +157,7 @@ impl Deal {
     ///
     /// # Errors
     /// Fails if the dealer has dealt a wrong share, or none.
-    pub fn check_share(
-        &self,
-        setup: &KeySetup,
-        seat: SeatNo,
-        secret: &KeySecret,
-    ) -> Result<(), WrongShare> {
+    pub fn check_share(&self, setup: &KeySetup, seat: SeatNo, secret: &KeySecret) -> Result<(), WrongShare> {
         self.share(setup, seat, secret).map(|_| ())
     }
 
@@ -177,8 +170,7 @@ impl Deal {
         let reception = secret.reception_secret(setup.context());
         let exchanged = Zeroizing::new(self.ephemeral().0 * *reception);
         let dealer = self.dealer();
-        self.decrypt(setup, seat, &exchanged)
-            .ok_or(WrongShare { dealer, seat })
+        self.decrypt(setup, seat, &exchanged).ok_or(WrongShare { dealer, seat })
     }
 
     /// Decrypts the share of a seat with the point that only the dealer and the seat can compute. Returns `None` if the
@@ -189,16 +181,8 @@ impl Deal {
         seat: SeatNo,
         exchanged: &RistrettoPoint,
     ) -> Option<Zeroizing<Scalar>> {
-        let Contents {
-            dealer,
-            commitments,
-            ephemeral,
-            masked_shares,
-        } = &self.contents;
-        let (_, masked) = setup
-            .seats()
-            .zip(masked_shares)
-            .find(|(of, _)| *of == seat)?;
+        let Contents { dealer, commitments, ephemeral, masked_shares } = &self.contents;
+        let (_, masked) = setup.seats().zip(masked_shares).find(|(of, _)| *of == seat)?;
         let share = Zeroizing::new(masked.0 - *mask(setup, *dealer, seat, ephemeral, exchanged));
         (RistrettoPoint::mul_base(&share) == committed_value(commitments, seat)).then_some(share)
     }
@@ -213,24 +197,14 @@ impl Deal {
 }
 
 impl Contents {
-    fn new(
-        setup: &KeySetup,
-        dealer: SeatNo,
-        polynomial: &[Scalar],
-        ephemeral_secret: &Scalar,
-    ) -> Self {
+    fn new(setup: &KeySetup, dealer: SeatNo, polynomial: &[Scalar], ephemeral_secret: &Scalar) -> Self {
         let ephemeral = Point(RistrettoPoint::mul_base(ephemeral_secret));
         let masked_shares = setup.reception_keys().map(|(seat, key)| {
             let exchanged = Zeroizing::new(key * ephemeral_secret);
             let mask = mask(setup, dealer, seat, &ephemeral, &exchanged);
             PublicScalar(*value(polynomial, seat) + *mask)
         });
-        Self {
-            dealer,
-            commitments: commitments(polynomial),
-            ephemeral,
-            masked_shares: masked_shares.collect(),
-        }
+        Self { dealer, commitments: commitments(polynomial), ephemeral, masked_shares: masked_shares.collect() }
     }
 }
 
@@ -243,11 +217,7 @@ impl Proof {
         random: &mut impl ScalarSource,
     ) -> Result<Self, RandomError> {
         let nonces = Zeroizing::new([random.scalar()?, random.scalar()?]);
-        let challenge = challenge(
-            setup,
-            contents,
-            nonces.each_ref().map(RistrettoPoint::mul_base),
-        );
+        let challenge = challenge(setup, contents, nonces.each_ref().map(RistrettoPoint::mul_base));
         let ([constant, ephemeral], [constant_nonce, ephemeral_nonce]) = (secrets, &*nonces);
         Ok(Self {
             challenge: PublicScalar(challenge),
@@ -261,13 +231,10 @@ impl Proof {
             return false;
         };
         let minus = -self.challenge.0;
-        let commitments = [
-            (constant, self.constant),
-            (&contents.ephemeral, self.ephemeral),
-        ]
-        .map(|(point, response)| {
-            RistrettoPoint::vartime_double_scalar_mul_basepoint(&minus, &point.0, &response.0)
-        });
+        let commitments =
+            [(constant, self.constant), (&contents.ephemeral, self.ephemeral)].map(|(point, response)| {
+                RistrettoPoint::vartime_double_scalar_mul_basepoint(&minus, &point.0, &response.0)
+            });
         challenge(setup, contents, commitments) == self.challenge.0
     }
 }

@@ -43,11 +43,7 @@ pub enum CombineError {
     #[error("there are two partial decryptions of seat {seat}")]
     SameSeat { seat: SeatNo },
     #[error("the partial decryption of seat {seat} is for {found} sums instead of {expected}")]
-    Sums {
-        seat: SeatNo,
-        expected: usize,
-        found: usize,
-    },
+    Sums { seat: SeatNo, expected: usize, found: usize },
     /// With such shares, a committee could prove any result.
     #[error("the public shares of these seats do not add up to the joint key")]
     OtherKey,
@@ -62,11 +58,7 @@ impl PartialDecryption {
     ///
     /// # Errors
     /// Fails if the operating system returns no random bytes.
-    pub fn new(
-        share: &KeyShare,
-        sums: &Ciphertexts,
-        context: &Digest,
-    ) -> Result<Self, RandomError> {
+    pub fn new(share: &KeyShare, sums: &Ciphertexts, context: &Digest) -> Result<Self, RandomError> {
         Self::new_with(share, sums, context, &mut OperatingSystem)
     }
 
@@ -79,17 +71,10 @@ impl PartialDecryption {
     ) -> Result<Self, RandomError> {
         let seat = share.seat();
         let pads = pads(sums);
-        let points: Vec<Point> = pads
-            .iter()
-            .map(|pad| Point(pad.0 * share.secret()))
-            .collect();
+        let points: Vec<Point> = pads.iter().map(|pad| Point(pad.0 * share.secret())).collect();
         let record = record(context, seat);
         let proof = EqualLogarithms::prove(record, share.secret(), &pads, &points, random)?;
-        Ok(Self {
-            seat,
-            points,
-            proof,
-        })
+        Ok(Self { seat, points, proof })
     }
 
     #[must_use]
@@ -101,29 +86,17 @@ impl PartialDecryption {
     ///
     /// # Errors
     /// Fails if the seat has no share, or if the proof is invalid.
-    pub fn verify(
-        &self,
-        key: &KeyRecord,
-        sums: &Ciphertexts,
-        context: &Digest,
-    ) -> Result<(), FalsePartialDecryption> {
+    pub fn verify(&self, key: &KeyRecord, sums: &Ciphertexts, context: &Digest) -> Result<(), FalsePartialDecryption> {
         let seat = self.seat;
-        let valid = key.public_share(seat).is_some_and(|share| {
-            self.proof
-                .verify(record(context, seat), share, &pads(sums), &self.points)
-        });
-        if valid {
-            Ok(())
-        } else {
-            Err(FalsePartialDecryption { seat })
-        }
+        let valid = key
+            .public_share(seat)
+            .is_some_and(|share| self.proof.verify(record(context, seat), share, &pads(sums), &self.points));
+        if valid { Ok(()) } else { Err(FalsePartialDecryption { seat }) }
     }
 }
 
 fn record(context: &Digest, seat: SeatNo) -> ScalarHasher {
-    ScalarHasher::tagged("aegis/secret-ballot/partial-decryption/1")
-        .digest(context)
-        .u8(seat.0)
+    ScalarHasher::tagged("aegis/secret-ballot/partial-decryption/1").digest(context).u8(seat.0)
 }
 
 fn pads(sums: &Ciphertexts) -> Vec<Point> {
@@ -147,11 +120,7 @@ impl KeyRecord {
         for partial in partial_decryptions {
             let (seat, found) = (partial.seat, partial.points.len());
             if found != expected {
-                return Err(CombineError::Sums {
-                    seat,
-                    expected,
-                    found,
-                });
+                return Err(CombineError::Sums { seat, expected, found });
             }
             if by_seat.insert(seat, partial).is_some() {
                 return Err(CombineError::SameSeat { seat });
@@ -169,10 +138,8 @@ impl KeyRecord {
         }
         let decrypt = |(index, sum): (usize, &Ciphertext)| {
             let points = by_seat.values().take(needed);
-            let points: Vec<RistrettoPoint> = points
-                .filter_map(|partial| partial.points.get(index))
-                .map(|point| point.0)
-                .collect();
+            let points: Vec<RistrettoPoint> =
+                points.filter_map(|partial| partial.points.get(index)).map(|point| point.0).collect();
             let mask = RistrettoPoint::vartime_multiscalar_mul(&factors, points);
             DecryptedSum(Point(sum.data.0 - mask))
         };

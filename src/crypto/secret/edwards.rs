@@ -10,10 +10,7 @@ use num_bigint::BigUint;
 ///
 /// This is the decoding of RFC 9496, section 4.3.1, which yields an even x and y = (1 − s²) / (1 + s²). It does not take
 /// constant time, so the point must be public.
-#[expect(
-    clippy::arithmetic_side_effects,
-    reason = "big integers cannot overflow, and no difference is negative"
-)]
+#[expect(clippy::arithmetic_side_effects, reason = "big integers cannot overflow, and no difference is negative")]
 pub(super) fn to_edwards(point: &RistrettoPoint) -> EdwardsPoint {
     let prime = (BigUint::from(1_u8) << 255_u8) - 19_u8;
     let square = BigUint::from_bytes_le(point.compress().as_bytes()).pow(2) % &prime;

@@ -19,10 +19,7 @@ pub(super) struct PublicScalar(pub(super) Scalar);
 
 /// Returns the encodings of points, one after the other.
 pub(super) fn encode(points: impl IntoIterator<Item = RistrettoPoint>) -> Vec<u8> {
-    points
-        .into_iter()
-        .flat_map(|point| point.compress().to_bytes())
-        .collect()
+    points.into_iter().flat_map(|point| point.compress().to_bytes()).collect()
 }
 
 impl Point {
@@ -63,8 +60,7 @@ impl Serialize for Point {
 impl<'de> Deserialize<'de> for Point {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
         let bytes = Digest::deserialize(deserializer)?;
-        Self::from_bytes(bytes.as_bytes())
-            .ok_or_else(|| json::refuse("not the encoding of a point of ristretto255"))
+        Self::from_bytes(bytes.as_bytes()).ok_or_else(|| json::refuse("not the encoding of a point of ristretto255"))
     }
 }
 
@@ -77,7 +73,6 @@ impl Serialize for PublicScalar {
 impl<'de> Deserialize<'de> for PublicScalar {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
         let bytes = Digest::deserialize(deserializer)?;
-        Self::from_bytes(bytes.as_bytes())
-            .ok_or_else(|| json::refuse("not a scalar below the order of ristretto255"))
+        Self::from_bytes(bytes.as_bytes()).ok_or_else(|| json::refuse("not a scalar below the order of ristretto255"))
     }
 }

@@ -32,10 +32,7 @@ impl EqualLogarithms {
         commitments.extend(bases.iter().map(|base| base.0 * *nonce));
         let key = RistrettoPoint::mul_base(secret);
         let challenge = challenge(record, &key, bases, products, commitments);
-        Ok(Self {
-            challenge: PublicScalar(challenge),
-            response: PublicScalar(*nonce + challenge * secret),
-        })
+        Ok(Self { challenge: PublicScalar(challenge), response: PublicScalar(*nonce + challenge * secret) })
     }
 
     /// Returns true if the proof is valid. There must be one product for each base.
@@ -50,12 +47,12 @@ impl EqualLogarithms {
             return false;
         }
         let (minus, response) = (-self.challenge.0, self.response.0);
-        let mut commitments = vec![RistrettoPoint::vartime_double_scalar_mul_basepoint(
-            &minus, key, &response,
-        )];
-        commitments.extend(bases.iter().zip(products).map(|(base, product)| {
-            RistrettoPoint::vartime_multiscalar_mul([response, minus], [&base.0, &product.0])
-        }));
+        let mut commitments = vec![RistrettoPoint::vartime_double_scalar_mul_basepoint(&minus, key, &response)];
+        commitments.extend(
+            bases.iter().zip(products).map(|(base, product)| {
+                RistrettoPoint::vartime_multiscalar_mul([response, minus], [&base.0, &product.0])
+            }),
+        );
         challenge(record, key, bases, products, commitments) == self.challenge.0
     }
 }

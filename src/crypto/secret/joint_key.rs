@@ -83,12 +83,8 @@ impl KeyRecord {
     #[must_use]
     pub fn digest(&self) -> Digest {
         let point = |point: &Point| Digest::from_bytes(point.to_bytes());
-        let hasher = Hasher::tagged("aegis/joint-key/record/1")
-            .digest(&point(&self.key.0))
-            .u8(self.threshold);
-        let seat = |hasher: Hasher, (seat, share): (&SeatNo, &Point)| {
-            hasher.u8(seat.0).digest(&point(share))
-        };
+        let hasher = Hasher::tagged("aegis/joint-key/record/1").digest(&point(&self.key.0)).u8(self.threshold);
+        let seat = |hasher: Hasher, (seat, share): (&SeatNo, &Point)| hasher.u8(seat.0).digest(&point(share));
         self.public_shares.iter().fold(hasher, seat).finish()
     }
 

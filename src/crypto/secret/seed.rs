@@ -44,11 +44,7 @@ impl BallotSeed {
 
     /// Returns the random numbers of the ballot with this context.
     pub(super) fn scalars(&self, context: &Digest) -> impl ScalarSource {
-        SeededScalars {
-            seed: self,
-            context: *context,
-            drawn: 0,
-        }
+        SeededScalars { seed: self, context: *context, drawn: 0 }
     }
 }
 
@@ -85,10 +81,8 @@ struct SeededScalars<'a> {
 
 impl ScalarSource for SeededScalars<'_> {
     fn scalar(&mut self) -> Result<Scalar, RandomError> {
-        let hasher = ScalarHasher::tagged("aegis/secret-ballot/seed/1")
-            .digest(&self.context)
-            .bytes(&self.seed.0)
-            .u8(self.drawn);
+        let hasher =
+            ScalarHasher::tagged("aegis/secret-ballot/seed/1").digest(&self.context).bytes(&self.seed.0).u8(self.drawn);
         let drawn = self.drawn.checked_add(1);
         self.drawn = drawn.expect("a ballot needs at most 128 random numbers");
         Ok(hasher.finish())

@@ -20,10 +20,7 @@ const fn coordinate(seat: SeatNo) -> u8 {
 /// Returns the value of a polynomial for a seat. The coefficients begin with the constant term.
 pub(super) fn value(polynomial: &[Scalar], seat: SeatNo) -> Zeroizing<Scalar> {
     let x = Scalar::from(coordinate(seat));
-    let value = polynomial
-        .iter()
-        .rev()
-        .fold(Scalar::ZERO, |value, coefficient| value * x + coefficient);
+    let value = polynomial.iter().rev().fold(Scalar::ZERO, |value, coefficient| value * x + coefficient);
     Zeroizing::new(value)
 }
 
@@ -33,9 +30,7 @@ pub(super) fn committed_value(commitments: &[Point], seat: SeatNo) -> RistrettoP
     commitments
         .iter()
         .rev()
-        .fold(RistrettoPoint::identity(), |value, commitment| {
-            small_multiple(&value, x) + commitment.0
-        })
+        .fold(RistrettoPoint::identity(), |value, commitment| small_multiple(&value, x) + commitment.0)
 }
 
 /// Returns the factor of each seat's value when the values of these seats are interpolated at 0.
@@ -43,10 +38,11 @@ pub(super) fn lagrange_factors(seats: &[SeatNo]) -> Vec<Scalar> {
     let factor = |seat: &SeatNo| {
         let x = Scalar::from(coordinate(*seat));
         let others = seats.iter().filter(|other| *other != seat);
-        let (numerator, denominator) = others.map(|other| Scalar::from(coordinate(*other))).fold(
-            (Scalar::ONE, Scalar::ONE),
-            |(numerator, denominator), other| (numerator * other, denominator * (other - x)),
-        );
+        let (numerator, denominator) = others
+            .map(|other| Scalar::from(coordinate(*other)))
+            .fold((Scalar::ONE, Scalar::ONE), |(numerator, denominator), other| {
+                (numerator * other, denominator * (other - x))
+            });
         numerator * denominator.invert()
     };
     seats.iter().map(factor).collect()
@@ -54,16 +50,10 @@ pub(super) fn lagrange_factors(seats: &[SeatNo]) -> Vec<Scalar> {
 
 /// Multiplies a point by a small public number, which is much faster than by a scalar.
 fn small_multiple(point: &RistrettoPoint, factor: u8) -> RistrettoPoint {
-    iter::successors(Some(factor), |rest| Some(rest << 1))
-        .take(8)
-        .fold(RistrettoPoint::identity(), |product, rest| {
-            let doubled = product + product;
-            if rest & 0x80 == 0 {
-                doubled
-            } else {
-                doubled + point
-            }
-        })
+    iter::successors(Some(factor), |rest| Some(rest << 1)).take(8).fold(RistrettoPoint::identity(), |product, rest| {
+        let doubled = product + product;
+        if rest & 0x80 == 0 { doubled } else { doubled + point }
+    })
 }
 
 /// Returns the number that is added to a share so that only one seat can read it. `exchanged` is the product of the

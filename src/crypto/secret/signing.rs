@@ -61,10 +61,7 @@ impl JointKey {
 
     /// Returns the number that a signer adds to the joint secret, and therefore to each share of it.
     pub(super) fn offset(&self, signer: &Digest) -> Scalar {
-        ScalarHasher::tagged("aegis/signer/key/1")
-            .point(self.point())
-            .digest(signer)
-            .finish()
+        ScalarHasher::tagged("aegis/signer/key/1").point(self.point()).digest(signer).finish()
     }
 }
 
@@ -85,9 +82,7 @@ fn identifier(seat: SeatNo) -> Identifier {
 }
 
 fn array<const N: usize>(bytes: Vec<u8>) -> [u8; N] {
-    bytes
-        .try_into()
-        .expect("the encodings of FROST have a fixed length")
+    bytes.try_into().expect("the encodings of FROST have a fixed length")
 }
 
 impl SigningNonces {
@@ -168,11 +163,7 @@ impl<'a> SigningSession<'a> {
 
     /// # Errors
     /// Fails if the session has too few seats, or does not have the commitment to these nonces.
-    pub fn sign(
-        &self,
-        share: &KeyShare,
-        nonces: SigningNonces,
-    ) -> Result<SignatureShare, SigningError> {
+    pub fn sign(&self, share: &KeyShare, nonces: SigningNonces) -> Result<SignatureShare, SigningError> {
         let key = KeyPackage::new(
             identifier(share.seat()),
             signing_share(share, &self.offset),
@@ -200,10 +191,7 @@ impl<'a> SigningSession<'a> {
     ///
     /// # Errors
     /// Fails unless each seat of the session has a valid share.
-    pub fn combine(
-        &self,
-        shares: &BTreeMap<SeatNo, SignatureShare>,
-    ) -> Result<[u8; SIGNATURE_LEN], SigningError> {
+    pub fn combine(&self, shares: &BTreeMap<SeatNo, SignatureShare>) -> Result<[u8; SIGNATURE_LEN], SigningError> {
         let (mut parsed, mut keys) = (BTreeMap::new(), BTreeMap::new());
         for (seat, share) in shares {
             let share = round2::SignatureShare::deserialize(&share.0)?;

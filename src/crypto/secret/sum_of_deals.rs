@@ -45,10 +45,7 @@ impl KeyRecord {
     ///
     /// # Errors
     /// Fails if there are too few deals.
-    pub fn from_deals<'a>(
-        setup: &KeySetup,
-        deals: impl IntoIterator<Item = &'a Deal>,
-    ) -> Result<Self, KeyRecordError> {
+    pub fn from_deals<'a>(setup: &KeySetup, deals: impl IntoIterator<Item = &'a Deal>) -> Result<Self, KeyRecordError> {
         let deals: Vec<&Deal> = deals.into_iter().collect();
         let mut dealers = BTreeSet::new();
         if let Some(deal) = deals.iter().find(|deal| !dealers.insert(deal.dealer())) {

@@ -41,24 +41,15 @@ impl Seats {
     pub(super) fn of(key: &str, count: u8) -> Self {
         let context = Digest::of(key);
         let threshold = SeatCount::new(count.into()).unwrap().quorum();
-        let secrets: BTreeMap<SeatNo, KeySecret> = (0..count)
-            .map(|seat| (SeatNo(seat), KeySecret::from_bytes([seat; 32])))
-            .collect();
-        let announcements = secrets
-            .iter()
-            .map(|(seat, secret)| (*seat, secret.announce(&context, threshold)))
-            .collect();
-        Self {
-            setup: KeySetup::new(context, threshold, announcements).unwrap(),
-            secrets,
-        }
+        let secrets: BTreeMap<SeatNo, KeySecret> =
+            (0..count).map(|seat| (SeatNo(seat), KeySecret::from_bytes([seat; 32]))).collect();
+        let announcements =
+            secrets.iter().map(|(seat, secret)| (*seat, secret.announce(&context, threshold))).collect();
+        Self { setup: KeySetup::new(context, threshold, announcements).unwrap(), secrets }
     }
 
     pub(super) fn deals(&self) -> Vec<Deal> {
-        self.secrets
-            .iter()
-            .map(|(seat, secret)| Deal::new(&self.setup, *seat, secret).unwrap())
-            .collect()
+        self.secrets.iter().map(|(seat, secret)| Deal::new(&self.setup, *seat, secret).unwrap()).collect()
     }
 
     fn shares(&self, deals: &[Deal]) -> Vec<KeyShare> {

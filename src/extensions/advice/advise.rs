@@ -3,8 +3,7 @@
 use aegis_answers::Text;
 use aegis_answers::advice::{Advice, ForecastQuality};
 use aegis_ledger::{
-    AgentId, Archive, ArchiveError, Genesis, LedgerTime, ProposalNo, ProposalRecord, SpaceId,
-    Status, query,
+    AgentId, Archive, ArchiveError, Genesis, LedgerTime, ProposalNo, ProposalRecord, SpaceId, Status, query,
 };
 
 use crate::cache::AdviceCache;
@@ -62,11 +61,7 @@ impl Adviser<'_> {
     }
 
     /// Returns the advice without forecasts.
-    fn facts(
-        &self,
-        subject: &ComparedProposal,
-        records: &[ProposalRecord],
-    ) -> Result<Advice, ArchiveError> {
+    fn facts(&self, subject: &ComparedProposal, records: &[ProposalRecord]) -> Result<Advice, ArchiveError> {
         let archive = self.archive;
         let history = SpaceHistory::read(archive, subject, records)?;
         let (similar, rollbacks) = (similar(subject, &history), Rollbacks::among(records));

@@ -36,11 +36,7 @@ pub(crate) struct CachedSpace {
 
 impl AdviceCache {
     /// Reads or changes what is known about a space. `access` must not read the archive, since it holds the lock.
-    pub(crate) fn with<T>(
-        &self,
-        space: Option<&SpaceId>,
-        access: impl FnOnce(&mut CachedSpace) -> T,
-    ) -> T {
+    pub(crate) fn with<T>(&self, space: Option<&SpaceId>, access: impl FnOnce(&mut CachedSpace) -> T) -> T {
         let space = space.cloned();
         let mut cached = self.lock();
         if cached.spaces.len() >= SPACES_MAX && !cached.spaces.contains_key(&space) {

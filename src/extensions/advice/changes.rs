@@ -92,11 +92,7 @@ impl<'t> TreeDifferences<'t> {
         }
     }
 
-    fn compare_fields(
-        &mut self,
-        before: &'t BTreeMap<String, JsonTree>,
-        after: &'t BTreeMap<String, JsonTree>,
-    ) {
+    fn compare_fields(&mut self, before: &'t BTreeMap<String, JsonTree>, after: &'t BTreeMap<String, JsonTree>) {
         let names: BTreeSet<&String> = before.keys().chain(after.keys()).collect();
         let mut names = Vec::from_iter(names);
         if self.path.is_empty() {
@@ -124,23 +120,18 @@ impl<'t> TreeDifferences<'t> {
 }
 
 /// Splits `items` into those that `others` has too, and the rest. An item that occurs twice needs two matches.
-fn split_by<'t>(
-    items: &'t [JsonTree],
-    others: &[JsonTree],
-) -> (Vec<&'t JsonTree>, Vec<&'t JsonTree>) {
+fn split_by<'t>(items: &'t [JsonTree], others: &[JsonTree]) -> (Vec<&'t JsonTree>, Vec<&'t JsonTree>) {
     let mut unmatched: BTreeMap<&JsonTree, usize> = BTreeMap::new();
     for other in others {
         *unmatched.entry(other).or_default() += 1;
     }
-    items
-        .iter()
-        .partition(|item| match unmatched.get_mut(*item) {
-            Some(left) if *left > 0 => {
-                *left -= 1;
-                true
-            }
-            _ => false,
-        })
+    items.iter().partition(|item| match unmatched.get_mut(*item) {
+        Some(left) if *left > 0 => {
+            *left -= 1;
+            true
+        }
+        _ => false,
+    })
 }
 
 #[cfg(test)]

@@ -59,10 +59,7 @@ pub(crate) fn replay(
             }
         }
     }
-    ForecastQuality {
-        quorum: of_quorum.score(),
-        outcome: of_outcome.score(),
-    }
+    ForecastQuality { quorum: of_quorum.score(), outcome: of_outcome.score() }
 }
 
 /// Returns the chance of approval if the leading side wins as often as it did before.
@@ -70,9 +67,7 @@ fn leader_baseline(vote: &PastSides, checkpoint: usize, earlier: &[&PastVote]) -
     let is_for_leading = |it: &PastSides| it.rules.is_for_leading(it.heads[checkpoint]);
     let earlier = earlier.iter().filter_map(|vote| vote.sides.as_ref());
     let begun = earlier.filter(|it| it.heads[checkpoint] != [0; 3]);
-    let won = begun
-        .clone()
-        .filter(|it| is_for_leading(it) == it.is_approved);
+    let won = begun.clone().filter(|it| is_for_leading(it) == it.is_approved);
     let leader_wins = chance(won.count(), begun.count());
     match is_for_leading(vote) {
         true => leader_wins,
@@ -100,10 +95,6 @@ impl BrierSums {
     fn score(&self) -> ForecastScore {
         let mean = |sum: f64| sum / float(self.forecasts.max(1));
         let decimal = |sum| Decimal(Ppb(rounded(mean(sum) * 1e4) * 100_000));
-        ForecastScore {
-            forecasts: self.forecasts,
-            brier: decimal(self.model),
-            baseline_brier: decimal(self.baseline),
-        }
+        ForecastScore { forecasts: self.forecasts, brier: decimal(self.model), baseline_brier: decimal(self.baseline) }
     }
 }

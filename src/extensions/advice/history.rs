@@ -4,8 +4,8 @@ use std::ops::ControlFlow;
 
 use aegis_crypto::Digest;
 use aegis_ledger::{
-    AgentId, Archive, ArchiveError, Outcome, ProposalNo, ProposalRecord, ProposalSpace,
-    ProposalType, Record as _, ScanOrder, SpaceId, Status, Table, key, query,
+    AgentId, Archive, ArchiveError, Outcome, ProposalNo, ProposalRecord, ProposalSpace, ProposalType, Record as _,
+    ScanOrder, SpaceId, Status, Table, key, query,
 };
 
 use crate::cache::AdviceCache;
@@ -27,10 +27,7 @@ pub(crate) struct ComparedProposal {
 }
 
 impl ComparedProposal {
-    pub(crate) fn read(
-        archive: &dyn Archive,
-        record: ProposalRecord,
-    ) -> Result<Self, ArchiveError> {
+    pub(crate) fn read(archive: &dyn Archive, record: ProposalRecord) -> Result<Self, ArchiveError> {
         let unreadable = |reason: &dyn std::fmt::Display| ArchiveError {
             reason: format!("the document of {}: {reason}", record.no),
         };
@@ -102,10 +99,7 @@ impl ComparedProposal {
     }
 
     fn text_of_action(&self, name: &str) -> Option<&str> {
-        self.content()
-            .at(&[name])
-            .as_text()
-            .filter(|_| self.is_approval())
+        self.content().at(&[name]).as_text().filter(|_| self.is_approval())
     }
 
     /// Returns the name of the approval rule that the request follows.
@@ -116,9 +110,7 @@ impl ComparedProposal {
 
     /// Returns the name of the signer that the proposal is about.
     pub(crate) fn signer(&self) -> Option<&str> {
-        self.document
-            .at(&["metadata", "aegis", "signer", "name"])
-            .as_text()
+        self.document.at(&["metadata", "aegis", "signer", "name"]).as_text()
     }
 
     /// Returns the electors that the author chose, or `Null`.
@@ -171,10 +163,7 @@ impl SpaceHistory {
             }
             proposals.push(other);
         }
-        Ok(Self {
-            proposals,
-            accepted,
-        })
+        Ok(Self { proposals, accepted })
     }
 
     /// Returns the proposals that those who decide now have approved, newest first. Only these say what is usual.
@@ -219,18 +208,12 @@ fn has_same_deciders(
     Ok(approved_by.iter().any(|id| is_approver(id.as_str())))
 }
 
-pub(crate) fn approved_by(
-    archive: &dyn Archive,
-    request: ProposalNo,
-) -> Result<Vec<AgentId>, ArchiveError> {
+pub(crate) fn approved_by(archive: &dyn Archive, request: ProposalNo) -> Result<Vec<AgentId>, ArchiveError> {
     let approval = query::approval(archive, request)?;
     Ok(approval.map_or_else(Vec::new, |approval| approval.approved_by))
 }
 
-pub(crate) fn space_of(
-    archive: &dyn Archive,
-    no: ProposalNo,
-) -> Result<Option<SpaceId>, ArchiveError> {
+pub(crate) fn space_of(archive: &dyn Archive, no: ProposalNo) -> Result<Option<SpaceId>, ArchiveError> {
     let space = ProposalSpace::read(archive, &key::proposal(no))?;
     Ok(space.map(|ProposalSpace(id)| id))
 }

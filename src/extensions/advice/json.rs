@@ -133,9 +133,7 @@ impl fmt::Display for JsonTree {
                 write!(f, "[{}]", items.join(","))
             }
             Self::Object(fields) => {
-                let field = |(name, value): (&String, &Self)| {
-                    format!("{}:{value}", Value::from(name.as_str()))
-                };
+                let field = |(name, value): (&String, &Self)| format!("{}:{value}", Value::from(name.as_str()));
                 let fields: Vec<_> = fields.iter().map(field).collect();
                 write!(f, "{{{}}}", fields.join(","))
             }

@@ -3,13 +3,9 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use aegis_answers::advice::{
-    ForecastQuality, ForecastScore, Likelihood, NoForecast, OutcomeAdvice, TurnoutAdvice,
-};
+use aegis_answers::advice::{ForecastQuality, ForecastScore, Likelihood, NoForecast, OutcomeAdvice, TurnoutAdvice};
 use aegis_ledger::query::{self, ProposalView};
-use aegis_ledger::{
-    AgentId, Archive, ArchiveError, Elector, FrozenTerms, LedgerTime, ProposalRecord, Role, VoteId,
-};
+use aegis_ledger::{AgentId, Archive, ArchiveError, Elector, FrozenTerms, LedgerTime, ProposalRecord, Role, VoteId};
 
 use crate::forecast::outcome::likelihood;
 use crate::forecast::turnout::TurnoutScenarios;
@@ -103,9 +99,7 @@ impl ForecastSubject<'_> {
             (None, ReaderPart::Awaited) => Err(NoForecast::NotVoted),
             (None, ReaderPart::Unknown) => Err(NoForecast::UnknownReader),
             (None, ReaderPart::Done) if view.tally.heads == [0; 3] => Err(NoForecast::NoBallots),
-            (None, ReaderPart::Done) => {
-                Ok(likelihood(rules.chance(view.tally.heads, &scenarios.0)))
-            }
+            (None, ReaderPart::Done) => Ok(likelihood(rules.chance(view.tally.heads, &scenarios.0))),
         }
     }
 
@@ -149,15 +143,8 @@ fn may_vote(archive: &dyn Archive, id: &AgentId) -> Result<bool, ArchiveError> {
 }
 
 /// Returns true if an agent has a ballot in the present round.
-pub(crate) fn has_voted(
-    archive: &dyn Archive,
-    record: &ProposalRecord,
-    voter: &AgentId,
-) -> Result<bool, ArchiveError> {
-    let before_round = VoteId {
-        proposal: record.no,
-        number: record.earlier_ballots,
-    };
+pub(crate) fn has_voted(archive: &dyn Archive, record: &ProposalRecord, voter: &AgentId) -> Result<bool, ArchiveError> {
+    let before_round = VoteId { proposal: record.no, number: record.earlier_ballots };
     let ballots = query::voter_ballots(archive, voter, Some(record.no), Some(before_round), 1)?;
     Ok(!ballots.items.is_empty())
 }

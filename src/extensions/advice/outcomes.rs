@@ -4,15 +4,12 @@ use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
 use aegis_answers::advice::ForecastQuality;
-use aegis_answers::outcomes::{
-    DecisionOutcomes, OutcomeCounts, OutcomeGroup, OutcomeGrouping, OverdueReport,
-};
+use aegis_answers::outcomes::{DecisionOutcomes, OutcomeCounts, OutcomeGroup, OutcomeGrouping, OverdueReport};
 use aegis_answers::proposals::PlannedReview;
 use aegis_answers::{Text, Time};
 use aegis_ledger::query::{self, ProposalFilter};
 use aegis_ledger::{
-    Archive, ArchiveError, LedgerTime, ProposalRecord, ProposalSettings, ProposalType, Record,
-    SpaceId, Status, key,
+    Archive, ArchiveError, LedgerTime, ProposalRecord, ProposalSettings, ProposalType, Record, SpaceId, Status, key,
 };
 
 use crate::history::space_of;
@@ -43,11 +40,7 @@ enum ReportState {
 
 impl OutcomeQuery {
     /// Counts the reports. The answer contains `forecasts` unchanged.
-    pub fn answer(
-        &self,
-        archive: &dyn Archive,
-        forecasts: ForecastQuality,
-    ) -> Result<DecisionOutcomes, ArchiveError> {
+    pub fn answer(&self, archive: &dyn Archive, forecasts: ForecastQuality) -> Result<DecisionOutcomes, ArchiveError> {
         let (mut analysed, mut complete) = (0, true);
         let (mut all, mut overdue) = (OutcomeCounts::default(), Vec::new());
         let mut groups = BTreeMap::<_, OutcomeCounts>::new();
@@ -81,30 +74,16 @@ impl OutcomeQuery {
         groups.truncate(LISTED_MAX);
         overdue.sort_by_key(|report| report.due_at);
         overdue.truncate(LISTED_MAX);
-        Ok(DecisionOutcomes {
-            analysed: analysed as u64,
-            complete,
-            all,
-            groups,
-            overdue,
-            forecasts,
-        })
+        Ok(DecisionOutcomes { analysed: analysed as u64, complete, all, groups, overdue, forecasts })
     }
 
-    fn group_of(
-        &self,
-        archive: &dyn Archive,
-        record: &ProposalRecord,
-    ) -> Result<Option<String>, ArchiveError> {
+    fn group_of(&self, archive: &dyn Archive, record: &ProposalRecord) -> Result<Option<String>, ArchiveError> {
         Ok(match self.by {
-            OutcomeGrouping::Category if record.kind == ProposalType::Approval => {
-                Some(record.kind.as_str().to_owned())
-            }
+            OutcomeGrouping::Category if record.kind == ProposalType::Approval => Some(record.kind.as_str().to_owned()),
             OutcomeGrouping::Category => Some(record.category.as_str().to_owned()),
             OutcomeGrouping::Author => Some(record.author.to_string()),
             OutcomeGrouping::Rule => {
-                let settings =
-                    <ProposalSettings as Record>::read(archive, &key::proposal(record.no))?;
+                let settings = <ProposalSettings as Record>::read(archive, &key::proposal(record.no))?;
                 settings.and_then(|settings| Some(settings.rule?.name.to_string()))
             }
         })
@@ -113,16 +92,10 @@ impl OutcomeQuery {
 
 /// An emergency action that is under appeal, or was undone after one, does not count.
 const fn is_carried_out(record: &ProposalRecord) -> bool {
-    matches!(
-        record.status,
-        Status::Executed | Status::Monitoring | Status::Closed
-    )
+    matches!(record.status, Status::Executed | Status::Monitoring | Status::Closed)
 }
 
-fn due_at(
-    archive: &dyn Archive,
-    record: &ProposalRecord,
-) -> Result<Option<LedgerTime>, ArchiveError> {
+fn due_at(archive: &dyn Archive, record: &ProposalRecord) -> Result<Option<LedgerTime>, ArchiveError> {
     // Most proposals have reached their end, and their documents need not be read.
     let Some(closed) = record.closed.as_ref().filter(|_| !record.status.is_final()) else {
         return Ok(None);
@@ -132,11 +105,7 @@ fn due_at(
 }
 
 impl ReportState {
-    fn read(
-        archive: &dyn Archive,
-        record: &ProposalRecord,
-        is_overdue: bool,
-    ) -> Result<Self, ArchiveError> {
+    fn read(archive: &dyn Archive, record: &ProposalRecord, is_overdue: bool) -> Result<Self, ArchiveError> {
         Ok(match query::effectiveness(archive, record.no)? {
             None => Self::Missing { is_overdue },
             Some(report) if !report.effective => Self::Failed,

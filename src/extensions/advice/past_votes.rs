@@ -6,8 +6,8 @@ use std::sync::Arc;
 
 use aegis_answers::advice::NoForecast;
 use aegis_ledger::{
-    Archive, ArchiveError, BallotRecord, Choice, ClosingRecord, FrozenTerms, LedgerTime, Marks,
-    Method, Outcome, ProposalNo, ProposalRecord, ProposalType, SpaceId, Tally, query,
+    Archive, ArchiveError, BallotRecord, Choice, ClosingRecord, FrozenTerms, LedgerTime, Marks, Method, Outcome,
+    ProposalNo, ProposalRecord, ProposalType, SpaceId, Tally, query,
 };
 
 use crate::cache::AdviceCache;
@@ -28,10 +28,8 @@ pub(crate) fn past_votes<'r>(
 ) -> Result<Vec<(&'r ProposalRecord, Arc<PastVote>)>, ArchiveError> {
     let closed = records.iter().filter_map(|record| {
         let (closed, frozen) = (record.closed.as_ref()?, record.frozen.as_ref()?);
-        let is_counted = matches!(
-            closed.outcome,
-            Outcome::Approved | Outcome::Rejected | Outcome::NoQuorum | Outcome::NoConsensus
-        );
+        let is_counted =
+            matches!(closed.outcome, Outcome::Approved | Outcome::Rejected | Outcome::NoQuorum | Outcome::NoConsensus);
         let is_vote = record.kind != ProposalType::Approval && !frozen.is_standing();
         (is_counted && is_vote).then_some((closed.ordinal, record, frozen))
     });
@@ -85,8 +83,7 @@ fn read(
     let rules = two_sides(record, frozen, &closing.tally).ok();
     let sides = rules.map(|rules| PastSides {
         rules,
-        heads: CHECKPOINTS
-            .map(|share| heads_at(frozen, &ballots, share).map(|heads| heads * turnout / voters)),
+        heads: CHECKPOINTS.map(|share| heads_at(frozen, &ballots, share).map(|heads| heads * turnout / voters)),
         is_approved: closing.outcome == Outcome::Approved,
     });
     Ok(Some(PastVote {
@@ -102,11 +99,7 @@ fn read(
 }
 
 /// Reads the `total` ballots of the last round, or a sample of them.
-fn ballots(
-    archive: &dyn Archive,
-    record: &ProposalRecord,
-    total: u64,
-) -> Result<Vec<BallotRecord>, ArchiveError> {
+fn ballots(archive: &dyn Archive, record: &ProposalRecord, total: u64) -> Result<Vec<BallotRecord>, ArchiveError> {
     if total <= count(BALLOTS_MAX) {
         return ballots_after(archive, record.no, record.earlier_ballots, BALLOTS_MAX);
     }
@@ -154,32 +147,21 @@ pub(crate) fn quorum(frozen: &FrozenTerms, tally: &Tally) -> u64 {
 }
 
 /// Returns the rules of a vote whose outcome follows from the number of heads on two sides.
-pub(crate) fn two_sides(
-    record: &ProposalRecord,
-    frozen: &FrozenTerms,
-    tally: &Tally,
-) -> Result<TwoSides, NoForecast> {
+pub(crate) fn two_sides(record: &ProposalRecord, frozen: &FrozenTerms, tally: &Tally) -> Result<TwoSides, NoForecast> {
     if frozen.joint_key.is_some() {
         return Err(NoForecast::Hidden);
     }
     if !frozen.options.is_empty() || frozen.is_standing() {
         return Err(NoForecast::NotTwoSides);
     }
-    let counts_heads = matches!(
-        frozen.method,
-        Method::SimpleMajority | Method::SuperMajority | Method::Unanimous
-    );
+    let counts_heads = matches!(frozen.method, Method::SimpleMajority | Method::SuperMajority | Method::Unanimous);
     let needs_trusted = frozen.critical && !frozen.policy.trusted.is_empty();
     let size = u128::from(frozen.electorate_size);
     let mut sides = tally.heads.into_iter().zip(tally.power);
-    let is_equal = sides.all(|(heads, power)| {
-        power.saturating_mul(size) == frozen.power_total.saturating_mul(heads.into())
-    });
+    let is_equal =
+        sides.all(|(heads, power)| power.saturating_mul(size) == frozen.power_total.saturating_mul(heads.into()));
     if !counts_heads || needs_trusted || !is_equal || tally.delegated > 0 {
         return Err(NoForecast::UnequalPower);
     }
-    Ok(TwoSides {
-        terms: frozen.clone(),
-        round: record.round_of_series(),
-    })
+    Ok(TwoSides { terms: frozen.clone(), round: record.round_of_series() })
 }

@@ -13,10 +13,7 @@ use crate::similarity::{WordBag, ranked};
 pub(crate) const PRECEDENTS_MAX: usize = 3;
 
 /// Returns the proposals that are similar to the subject, most similar first.
-pub(crate) fn similar<'h>(
-    subject: &ComparedProposal,
-    history: &'h SpaceHistory,
-) -> Vec<&'h ComparedProposal> {
+pub(crate) fn similar<'h>(subject: &ComparedProposal, history: &'h SpaceHistory) -> Vec<&'h ComparedProposal> {
     let indexes = ranked(words(subject), history.proposals.iter().map(words));
     let indexes = indexes.into_iter();
     indexes.map(|index| &history.proposals[index]).collect()
@@ -82,10 +79,7 @@ pub(crate) fn precedent(
             true if proposal.is_approval() => ReportedResult::Ran,
             true => ReportedResult::Worked,
         };
-        PrecedentReport {
-            result: result.into(),
-            text: report.report,
-        }
+        PrecedentReport { result: result.into(), text: report.report }
     });
     let expected = proposal.document.at(&["metadata", "review", "expect"]);
     Ok(Precedent {

@@ -14,8 +14,8 @@ const COSINE_MIN: f64 = 0.3;
 const WORDS_MAX: usize = 300;
 /// A space with few proposals has too few texts to learn that these words say nothing.
 const COMMON_WORDS: [&str; 22] = [
-    "a", "an", "and", "are", "as", "at", "be", "by", "for", "from", "in", "is", "it", "of", "on",
-    "or", "our", "should", "that", "the", "to", "we",
+    "a", "an", "and", "are", "as", "at", "be", "by", "for", "from", "in", "is", "it", "of", "on", "or", "our",
+    "should", "that", "the", "to", "we",
 ];
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -56,10 +56,7 @@ impl WordBag {
         if !word.is_empty() && !COMMON_WORDS.contains(&word.as_str()) {
             let mut hasher = DefaultHasher::new();
             hasher.write(word.as_bytes());
-            self.0.push(Term {
-                hash: hasher.finish(),
-                is_id: word.bytes().any(|byte| byte.is_ascii_digit()),
-            });
+            self.0.push(Term { hash: hasher.finish(), is_id: word.bytes().any(|byte| byte.is_ascii_digit()) });
         }
         word.clear();
     }
@@ -68,8 +65,7 @@ impl WordBag {
     fn frequencies(mut self) -> Vec<(Term, f64)> {
         self.0.sort_unstable();
         let runs = self.0.chunk_by(|a, b| a == b);
-        runs.map(|run| (run[0], 1.0 + float(count(run.len())).ln()))
-            .collect()
+        runs.map(|run| (run[0], 1.0 + float(count(run.len())).ln())).collect()
     }
 }
 

@@ -46,10 +46,7 @@ pub struct CheckedItems<T> {
 
 impl<T> Default for CheckedItems<T> {
     fn default() -> Self {
-        Self {
-            items: Vec::new(),
-            dropped: 0,
-        }
+        Self { items: Vec::new(), dropped: 0 }
     }
 }
 
@@ -120,14 +117,9 @@ impl SideReasons {
     pub fn new(side: Choice, all: &[GivenReason]) -> Self {
         let taken = all.len().min(REASONS_MAX);
         let reasons = (0..taken).map(|index| &all[index * all.len() / taken]);
-        let reasons = reasons.map(|reason| GivenReason {
-            text: shortened(&reason.text, REASON_CHARS_MAX),
-            ..reason.clone()
-        });
-        Self {
-            side,
-            reasons: reasons.collect(),
-        }
+        let reasons =
+            reasons.map(|reason| GivenReason { text: shortened(&reason.text, REASON_CHARS_MAX), ..reason.clone() });
+        Self { side, reasons: reasons.collect() }
     }
 
     pub fn halve(&mut self) {
@@ -172,8 +164,7 @@ impl SideReasons {
     /// Returns `None` if the answer has no list of points.
     #[must_use]
     pub fn checked_points(&self, answer: &str) -> Option<CheckedItems<SummaryPoint>> {
-        let is_same =
-            |a: &SummaryPoint, b: &SummaryPoint| a.point == b.point || a.quotation == b.quotation;
+        let is_same = |a: &SummaryPoint, b: &SummaryPoint| a.point == b.point || a.quotation == b.quotation;
         let points = last_list(answer, "points")?;
         Some(checked(&points, |item| self.point(item), is_same))
     }
@@ -186,9 +177,9 @@ impl SideReasons {
         let cited = cited.filter(|reason| numbers.contains(&reason.vote.number));
         let quotation = printable(&item["quotation"], REASON_CHARS_MAX)?;
         let is_long = quotation.chars().count() >= QUOTATION_CHARS_MIN;
-        let source = cited.clone().find(|reason| {
-            reason.text == quotation || (is_long && has_words(&reason.text, &quotation))
-        })?;
+        let source = cited
+            .clone()
+            .find(|reason| reason.text == quotation || (is_long && has_words(&reason.text, &quotation)))?;
         Some(SummaryPoint {
             point: own_words(&item["point"], &source.text)?,
             voters: cited.count(),
@@ -260,8 +251,7 @@ fn has_words(text: &str, part: &str) -> bool {
         let after = after.strip_prefix(joins).unwrap_or(after);
         before.ends_with(is_spaced) && after.starts_with(is_spaced)
     };
-    text.match_indices(part)
-        .any(|(at, _)| !cuts_word(&text[..at], part) && !cuts_word(part, &text[at + part.len()..]))
+    text.match_indices(part).any(|(at, _)| !cuts_word(&text[..at], part) && !cuts_word(part, &text[at + part.len()..]))
 }
 
 /// Returns a sentence of the model, unless it puts words into quotation marks that are not in `source`.

@@ -86,11 +86,7 @@ impl WarningChecks<'_> {
         };
         // A refusal no longer warns once its author has approved a similar request.
         let mut refusing = request.refused_by;
-        for later in self
-            .similar
-            .iter()
-            .filter(|it| it.no() > other.no() && it.is_approved())
-        {
+        for later in self.similar.iter().filter(|it| it.no() > other.no() && it.is_approved()) {
             let approving = approved_by(self.archive, later.no())?;
             refusing.retain(|id| !approving.contains(id));
         }

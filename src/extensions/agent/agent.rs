@@ -20,8 +20,7 @@ use aegis_crypto::{Digest, SecretKey};
 use aegis_explain::{DocumentEffect, OptionLabels, SECRET_VOTE, answer};
 use aegis_gate::TrustedFiles;
 use aegis_ledger::{
-    AgentId, BallotAnswer, Choice, CountingSettings, Method, ProposalNo, ProposalType, Standing,
-    Status, TieRule,
+    AgentId, BallotAnswer, Choice, CountingSettings, Method, ProposalNo, ProposalType, Standing, Status, TieRule,
 };
 use aegis_mcp::{CallToolResult, INSTRUCTIONS, READ_TOOLS, Tool, Tools, answered, failed};
 use futures::FutureExt as _;
@@ -37,8 +36,7 @@ use super::arguments::{self, unquote};
 use super::drafts::{DraftAction, DraftLookup, SharedAction};
 use super::reading;
 use super::tools::{
-    ApprovalAnswer, Browsed, DRAFT_TOOLS, LookedUp, ModelPermissions, NewProposal, Nothing, Vote,
-    schema, strict,
+    ApprovalAnswer, Browsed, DRAFT_TOOLS, LookedUp, ModelPermissions, NewProposal, Nothing, Vote, schema, strict,
 };
 use super::views;
 use crate::error::{AgentError, wrong};
@@ -99,15 +97,7 @@ impl Tools for ModelAgent {
 
     fn tools(&self) -> Vec<Tool> {
         let tools = self.powers.tools().into_iter();
-        tools
-            .map(|tool| {
-                if self.has_strict_schemas {
-                    strict(tool)
-                } else {
-                    tool
-                }
-            })
-            .collect()
+        tools.map(|tool| if self.has_strict_schemas { strict(tool) } else { tool }).collect()
     }
 
     /// A draft's tools take several steps, and none of them must be left out.
@@ -134,10 +124,7 @@ impl Tools for ModelAgent {
         async move {
             let done = match name {
                 // The model wrote this command itself, so the result is not marked as untrusted text.
-                "use_approval" => self
-                    .use_approval(arguments)
-                    .await
-                    .map(CallToolResult::structured),
+                "use_approval" => self.use_approval(arguments).await.map(CallToolResult::structured),
                 name => self.carry_out(name, arguments).await.map(answered),
             };
             done.unwrap_or_else(|error| failed((self.explain)(error)))
@@ -167,11 +154,7 @@ impl ModelAgent {
         self.session.admitted.get_or_try_init(check).await.copied()
     }
 
-    async fn carry_out(
-        &self,
-        name: &str,
-        mut arguments: Map<String, Value>,
-    ) -> Result<Value, AgentError> {
+    async fn carry_out(&self, name: &str, mut arguments: Map<String, Value>) -> Result<Value, AgentError> {
         check_numbers(&mut arguments)?;
         if DRAFT_TOOLS.contains(&name) {
             return self.work_on_drafts(name, arguments).await;
@@ -189,9 +172,7 @@ impl ModelAgent {
             "answer_approval" => self.answer(read(name, arguments)?).await,
             "propose" => {
                 let proposal: NewProposal = read(name, arguments)?;
-                Ok(self
-                    .submit(&proposal.document().map_err(wrong)?.to_string(), None)
-                    .await?)
+                Ok(self.submit(&proposal.document().map_err(wrong)?.to_string(), None).await?)
             }
             "look_up" => {
                 let LookedUp { id } = read(name, arguments)?;
@@ -212,38 +193,26 @@ impl ModelAgent {
             name if READ_TOOLS.contains(&name) => {
                 let path = (self.tool_request)(name, &arguments).map_err(wrong)?;
                 let answer = self.client.fetch(&Target::raw(path)).await?;
-                let answer =
-                    digits::wrap(&String::from_utf8_lossy(&answer.body), digits::is_rounded);
-                let answer = answer
-                    .parse()
-                    .map_err(aegis_client::ClientError::context("the node's answer"))?;
+                let answer = digits::wrap(&String::from_utf8_lossy(&answer.body), digits::is_rounded);
+                let answer = answer.parse().map_err(aegis_client::ClientError::context("the node's answer"))?;
                 self.note_shown(&answer);
                 Ok(answer)
             }
             // The remaining tool takes a complete proposal document.
             _ => {
                 unquote(&mut arguments, &STRUCTURED);
-                self.submit(&Value::Object(arguments).to_string(), None)
-                    .await
+                self.submit(&Value::Object(arguments).to_string(), None).await
             }
         }
     }
 
-    async fn work_on_drafts(
-        &self,
-        name: &str,
-        arguments: Map<String, Value>,
-    ) -> Result<Value, AgentError> {
+    async fn work_on_drafts(&self, name: &str, arguments: Map<String, Value>) -> Result<Value, AgentError> {
         // These tools must work without a majority.
         self.admit_by(&self.client.reading_stale()).await?;
         let drafts = self.client.drafts_as(self.signer()).await?;
         match name {
             "read_draft" => read::<DraftLookup>(name, arguments)?.read(drafts).await,
-            "shared" => {
-                read::<SharedAction>(name, arguments)?
-                    .carry_out(drafts)
-                    .await
-            }
+            "shared" => read::<SharedAction>(name, arguments)?.carry_out(drafts).await,
             _ => {
                 let action: DraftAction = read(name, arguments)?;
                 action.carry_out(&self.client, drafts).await
@@ -252,26 +221,17 @@ impl ModelAgent {
     }
 
     fn signer(&self) -> Signer<'_> {
-        Signer {
-            id: &self.id,
-            key: &self.key,
-        }
+        Signer { id: &self.id, key: &self.key }
     }
 
     async fn submit(&self, document: &str, jti: Option<&str>) -> Result<Value, AgentError> {
         let document = document_of(&self.client, Some(&self.id), document).await?;
         let jti = jti.map_or_else(|| Uuid::new_v4().simple().to_string(), str::to_owned);
-        let answer = match self
-            .client
-            .submit_named(&document, self.signer(), jti.clone())
-            .await
-        {
+        let answer = match self.client.submit_named(&document, self.signer(), jti.clone()).await {
             Ok(answer) => answer,
             Err(error) => {
                 let tiered = TieredDocument::after(&self.client, error, &document).await?;
-                self.client
-                    .submit_named(&tiered.text, self.signer(), jti + "/tier")
-                    .await?
+                self.client.submit_named(&tiered.text, self.signer(), jti + "/tier").await?
             }
         };
         Ok(answer.raw.read()?)
@@ -291,11 +251,7 @@ impl ModelAgent {
 
     /// Formats an approval for the model, and records that the model has read it. Only then may the model answer it.
     fn show(&self, approval: &ApprovalDetails) -> Value {
-        let mut shown = self
-            .session
-            .shown
-            .lock()
-            .unwrap_or_else(PoisonError::into_inner);
+        let mut shown = self.session.shown.lock().unwrap_or_else(PoisonError::into_inner);
         shown.insert(*approval.approval_id, question(approval));
         views::approval(approval)
     }
@@ -303,13 +259,8 @@ impl ModelAgent {
     /// Like [`Self::show`], from the signed document and with what is not proved about it.
     async fn show_checked(&self, id: &str) -> Result<Value, AgentError> {
         let (approval, document) = answering::read_checked(&self.client, id).await?;
-        let described = DescribedDocument::of_text(
-            &self.client,
-            *approval.approval_id,
-            &document.body,
-            approval.digest,
-        )
-        .await?;
+        let described =
+            DescribedDocument::of_text(&self.client, *approval.approval_id, &document.body, approval.digest).await?;
         Ok(reading::with_effect(self.show(&approval), described))
     }
 
@@ -348,9 +299,7 @@ impl ModelAgent {
             }
         }
         let not_looked_at = open.len().saturating_sub(OPEN_MAX);
-        Ok(
-            json!({"approvals": approvals, "votes": votes, "proposals_not_looked_at": not_looked_at}),
-        )
+        Ok(json!({"approvals": approvals, "votes": votes, "proposals_not_looked_at": not_looked_at}))
     }
 
     /// Returns true if the agent may vote on an open proposal, and has not voted in this round.
@@ -379,14 +328,9 @@ impl ModelAgent {
         let labels = OptionLabels::of_document(&ballot.document.body);
         let said = answer::read(&[vote.answer], &ballot.terms.method, &labels);
         let said = said.map_err(of("answer"))?;
-        let DescribedDocument { effect, .. } =
-            DescribedDocument::of_ballot(&self.client, &ballot).await?;
+        let DescribedDocument { effect, .. } = DescribedDocument::of_ballot(&self.client, &ballot).await?;
         if matches!(effect, DocumentEffect::Signer(_)) && !said.holds_back() {
-            let mut shown = self
-                .session
-                .shown
-                .lock()
-                .unwrap_or_else(PoisonError::into_inner);
+            let mut shown = self.session.shown.lock().unwrap_or_else(PoisonError::into_inner);
             if shown.insert(*ballot.form.proposal, ballot.text) != Some(ballot.text) {
                 let effect = effect.text();
                 return Err(wrong(format!(
@@ -394,14 +338,7 @@ impl ModelAgent {
                 )));
             }
         }
-        let is_brief = vote
-            .reason
-            .as_deref()
-            .unwrap_or_default()
-            .trim()
-            .chars()
-            .count()
-            < SURE_REASON_CHARS_MIN;
+        let is_brief = vote.reason.as_deref().unwrap_or_default().trim().chars().count() < SURE_REASON_CHARS_MIN;
         let is_weighed = ballot.terms.method == Method::ConfidenceWeighted.as_str();
         let usual = if is_weighed && is_brief { 0.99 } else { 1.0 };
         let confidence = vote.confidence.unwrap_or(usual).to_string();
@@ -411,16 +348,8 @@ impl ModelAgent {
         let source = || CommitteeSource::read(trust.genesis.as_deref(), &trust.foundings);
         let said = encryption::to_sign(&self.client, &ballot, &self.id, said, source).await?;
         let reason = ballot.reason(vote.reason.as_deref());
-        let answer = VoterInput {
-            said,
-            confidence,
-            justification: reason.as_deref(),
-            again: true,
-        };
-        let receipt = self
-            .signer()
-            .cast(&self.client, &ballot.form, &answer)
-            .await?;
+        let answer = VoterInput { said, confidence, justification: reason.as_deref(), again: true };
+        let receipt = self.signer().cast(&self.client, &ballot.form, &answer).await?;
         let mut receipt: Value = receipt.raw.read()?;
         if effect.needs_consent() {
             receipt["effect"] = json!(effect.text());
@@ -435,11 +364,7 @@ impl ModelAgent {
     async fn answer(&self, given: ApprovalAnswer) -> Result<Value, AgentError> {
         let (ballot, approval) = answering::read(&self.client, &given.id).await?;
         let shown = {
-            let shown = self
-                .session
-                .shown
-                .lock()
-                .unwrap_or_else(PoisonError::into_inner);
+            let shown = self.session.shown.lock().unwrap_or_else(PoisonError::into_inner);
             shown.get(&approval.approval_id.0).copied()
         };
         if shown != Some(question(&approval)) {
@@ -453,28 +378,15 @@ impl ModelAgent {
             false => Choice::Against,
         };
         let reason = ballot.reason(given.reason.as_deref());
-        let answer = VoterInput {
-            justification: reason.as_deref(),
-            again: true,
-            ..VoterInput::plain(choice)
-        };
-        let receipt = self
-            .signer()
-            .cast(&self.client, &ballot.form, &answer)
-            .await?;
+        let answer = VoterInput { justification: reason.as_deref(), again: true, ..VoterInput::plain(choice) };
+        let receipt = self.signer().cast(&self.client, &ballot.form, &answer).await?;
         Ok(receipt.raw.read()?)
     }
 }
 
 /// Returns a digest of the part of an approval that its approvers judge.
 fn question(approval: &ApprovalDetails) -> Digest {
-    let ApprovalDetails {
-        title,
-        description,
-        requester,
-        use_until,
-        ..
-    } = approval;
+    let ApprovalDetails { title, description, requester, use_until, .. } = approval;
     let action = views::action(approval);
     Digest::of(json!([title, description, requester, action, use_until]).to_string())
 }
@@ -482,10 +394,8 @@ fn question(approval: &ApprovalDetails) -> Digest {
 impl NewProposal {
     /// Builds the document of a proposal that opens for voting at once.
     fn document(&self) -> Result<Value, String> {
-        let threshold = self
-            .threshold
-            .as_deref()
-            .map(|typed| parse_share(typed).ok_or("`threshold` must be a share like 4/5"));
+        let threshold =
+            self.threshold.as_deref().map(|typed| parse_share(typed).ok_or("`threshold` must be a share like 4/5"));
         let method = self.method.as_deref().unwrap_or("plurality");
         let mut draft = ProposalDraft {
             title: self.title.clone(),
@@ -509,11 +419,7 @@ impl NewProposal {
             opens_at_once: true,
             ..ProposalDraft::default()
         };
-        let options = self
-            .options
-            .iter()
-            .flatten()
-            .map(|name| TypedOption::new(name, None));
+        let options = self.options.iter().flatten().map(|name| TypedOption::new(name, None));
         add_options(&mut draft, &options.collect::<Result<Vec<_>, _>>()?)?;
         Ok(draft.into_document())
     }
@@ -549,15 +455,11 @@ mod tests {
     fn every_optional_argument_has_a_value_that_means_absent() {
         let arguments = json!({"title": "Lunch", "description": "", "options": [], "method": "approval", "seats": 3,
             "choose": 0, "undecided_tie": true, "threshold": "", "voters": [], "hours": 0});
-        let [strict, plain] = [arguments, json!({"title": "Lunch"})].map(|it| {
-            read::<NewProposal>("propose", it.as_object().unwrap().clone())
-                .unwrap()
-                .document()
-        });
+        let [strict, plain] = [arguments, json!({"title": "Lunch"})]
+            .map(|it| read::<NewProposal>("propose", it.as_object().unwrap().clone()).unwrap().document());
         assert_eq!(strict, plain);
         for (given, expected) in [(-1, None), (0, Some(0.0))] {
-            let arguments =
-                json!({"id": "prop_1", "answer": "for", "confidence": given, "reason": ""});
+            let arguments = json!({"id": "prop_1", "answer": "for", "confidence": given, "reason": ""});
             let vote: Vote = read("vote", arguments.as_object().unwrap().clone()).unwrap();
             assert_eq!((vote.confidence, vote.reason), (expected, None));
         }
@@ -567,8 +469,7 @@ mod tests {
     fn a_model_proposes_an_election_with_labels() {
         let arguments = json!({"title": "Board", "options": ["Arm, Ada", "Bo"], "method": "approval", "seats": "2",
             "choose": 1, "undecided_tie": true});
-        let proposal: NewProposal =
-            read("propose", arguments.as_object().unwrap().clone()).unwrap();
+        let proposal: NewProposal = read("propose", arguments.as_object().unwrap().clone()).unwrap();
         let expected = json!({
             "title": "Board", "description": "Board", "type": "decision", "open": true, "method": "approval",
             "options": ["option-01", "option-02"], "content": {"alternatives": ["Arm, Ada", "Bo"]},

@@ -15,10 +15,7 @@ pub(super) fn read<T: DeserializeOwned>(
     serde_json::from_value(Value::Object(understood)).map_err(|error| error.to_string())
 }
 
-fn understood(
-    schema: &Map<String, Value>,
-    arguments: Map<String, Value>,
-) -> Result<Map<String, Value>, String> {
+fn understood(schema: &Map<String, Value>, arguments: Map<String, Value>) -> Result<Map<String, Value>, String> {
     let none = Map::new();
     let known = schema.get("properties").and_then(Value::as_object);
     let known = known.unwrap_or(&none);
@@ -36,8 +33,7 @@ fn understood(
             return Err(format!("there is no argument `{name}`; {names}"));
         };
         if !value.is_null() && (is_required(&name) || !is_absent(&name, &value)) {
-            let value =
-                meant(property, value).map_err(|wanted| format!("`{name}` must be {wanted}"))?;
+            let value = meant(property, value).map_err(|wanted| format!("`{name}` must be {wanted}"))?;
             understood.insert(name, value);
         }
     }
@@ -115,12 +111,7 @@ fn number(value: &Value) -> Option<Value> {
 fn truth(value: &Value) -> Option<Value> {
     match value {
         Value::Bool(_) => Some(value.clone()),
-        Value::String(text) => text
-            .trim()
-            .to_ascii_lowercase()
-            .parse()
-            .ok()
-            .map(Value::Bool),
+        Value::String(text) => text.trim().to_ascii_lowercase().parse().ok().map(Value::Bool),
         _ => None,
     }
 }
@@ -129,15 +120,10 @@ fn truth(value: &Value) -> Option<Value> {
 fn list(value: Value) -> Option<Vec<Value>> {
     match value {
         Value::Array(items) => Some(items),
-        Value::String(text) if text.trim_start().starts_with('[') => {
-            serde_json::from_str(&text).ok()
-        }
+        Value::String(text) if text.trim_start().starts_with('[') => serde_json::from_str(&text).ok(),
         // Ids have no commas. Labels with commas need a list.
         Value::String(text) => {
-            let items = text
-                .split(',')
-                .map(str::trim)
-                .filter(|item| !item.is_empty());
+            let items = text.split(',').map(str::trim).filter(|item| !item.is_empty());
             Some(items.map(Value::from).collect())
         }
         _ => None,
@@ -203,40 +189,19 @@ mod tests {
             })),
             Ok(meant)
         );
-        assert_eq!(
-            given(json!({"need": 2.0, "of": "a, b"})),
-            Ok(json!({"need": 2, "of": ["a", "b"]}))
-        );
-        assert_eq!(
-            given(json!({"need": 1, "id": null})),
-            Ok(json!({"need": 1}))
-        );
+        assert_eq!(given(json!({"need": 2.0, "of": "a, b"})), Ok(json!({"need": 2, "of": ["a", "b"]})));
+        assert_eq!(given(json!({"need": 1, "id": null})), Ok(json!({"need": 1})));
     }
 
     #[test]
     fn a_wrong_argument_is_named() {
         for (arguments, told) in [
-            (
-                json!({"need": "two"}),
-                "`need` must be a whole number, at least 1, not \"two\"",
-            ),
-            (
-                json!({"need": 0}),
-                "`need` must be a whole number, at least 1, not 0",
-            ),
-            (
-                json!({"need": 1, "sure": "very"}),
-                "`sure` must be a number, not \"very\"",
-            ),
-            (
-                json!({"need": 1, "open": 1}),
-                "`open` must be true or false, not 1",
-            ),
+            (json!({"need": "two"}), "`need` must be a whole number, at least 1, not \"two\""),
+            (json!({"need": 0}), "`need` must be a whole number, at least 1, not 0"),
+            (json!({"need": 1, "sure": "very"}), "`sure` must be a number, not \"very\""),
+            (json!({"need": 1, "open": 1}), "`open` must be true or false, not 1"),
             (json!({"need": 1, "of": 7}), "`of` must be a list, not 7"),
-            (
-                json!({"need": 1, "of": [["a"]]}),
-                "`of` must be text, not [\"a\"]",
-            ),
+            (json!({"need": 1, "of": [["a"]]}), "`of` must be text, not [\"a\"]"),
             (
                 json!({"need": 1, "action": "deploy"}),
                 "`action` must be an object, like {\"deploy\": \"4f2a\"}, not \"deploy\"",

@@ -93,9 +93,7 @@ fn view(draft: &Draft) -> Value {
             let len = passage.end.saturating_sub(passage.start);
             draft.passage(passage.field, passage.start, len)
         });
-        filled(
-            json!({"id": it.id, "author": it.author, "text": it.text, "about": about, "reply_to": it.reply_to}),
-        )
+        filled(json!({"id": it.id, "author": it.author, "text": it.text, "about": about, "reply_to": it.reply_to}))
     };
     let suggestion = |it: &Suggestion| {
         let changes = it.splices.iter().map(|splice| {
@@ -130,11 +128,7 @@ fn view(draft: &Draft) -> Value {
 }
 
 impl DraftAction {
-    pub(super) async fn carry_out(
-        self,
-        client: &Client,
-        drafts: DraftClient<'_>,
-    ) -> Result<Value, AgentError> {
+    pub(super) async fn carry_out(self, client: &Client, drafts: DraftClient<'_>) -> Result<Value, AgentError> {
         let id = || needed("id", self.id.as_ref());
         let text = || needed("text", self.text.as_ref()).map(str::to_owned);
         let item = || needed("item", self.item.as_ref());
@@ -144,18 +138,9 @@ impl DraftAction {
                 let copies = drafts.edit(id()?, self.edit(None)?).await?.copies;
                 return Ok(json!({"copies": copies}));
             }
-            "suggest" => {
-                drafts
-                    .suggest(id()?, self.edit(self.note.clone())?)
-                    .await?
-                    .raw
-            }
+            "suggest" => drafts.suggest(id()?, self.edit(self.note.clone())?).await?.raw,
             "comment" => {
-                let comment = NewComment {
-                    text: text()?,
-                    reply_to: self.item.clone(),
-                    ..NewComment::default()
-                };
+                let comment = NewComment { text: text()?, reply_to: self.item.clone(), ..NewComment::default() };
                 drafts.comment(id()?, comment).await?.raw
             }
             "accept" => drafts.accept(id()?, item()?).await?.raw,
@@ -163,19 +148,13 @@ impl DraftAction {
             "support" => drafts.support(id()?, true).await?.raw,
             "withdraw_support" => drafts.support(id()?, false).await?.raw,
             "set_method" => {
-                let change = SettingsRequest {
-                    method: Some(text()?),
-                    period_s: None,
-                };
+                let change = SettingsRequest { method: Some(text()?), period_s: None };
                 drafts.change_settings(id()?, &change).await?.raw
             }
             "submit" => {
                 let draft = drafts.read(id()?).await?;
                 check_draft(&draft, Some(needed("version", self.version.as_ref())?))?;
-                let choices = ProposalDraft {
-                    opens_at_once: true,
-                    ..ProposalDraft::default()
-                };
+                let choices = ProposalDraft { opens_at_once: true, ..ProposalDraft::default() };
                 let document = document_of_draft(client, &draft, choices).await?;
                 drafts.submit(&draft, &document).await?.raw
             }
@@ -215,10 +194,7 @@ impl SharedAction {
             "list" => return Ok(json!({"objects": drafts.list_shared().await?})),
             "get" => return Ok(drafts.read_shared(name()?).await?.raw.read()?),
             "add" => shared::addition(drafts, name()?, value()?, self.kind).await?,
-            "remove" => SharedChangeRequest {
-                remove: Some(value()?.to_owned()),
-                ..SharedChangeRequest::default()
-            },
+            "remove" => SharedChangeRequest { remove: Some(value()?.to_owned()), ..SharedChangeRequest::default() },
             "set" => shared::assignment(value()?),
             action => return Err(unknown(action)),
         };

@@ -35,26 +35,13 @@ pub(super) async fn look_up(client: &Client, id: &str) -> Result<Value, AgentErr
     if proposal.state.ballots_deleted.is_some() {
         shown["ballots_deleted"] = true.into();
     }
-    let described = DescribedDocument::of_text(
-        client,
-        *proposal.proposal_id,
-        &document.body,
-        Some(proposal.digest),
-    );
+    let described = DescribedDocument::of_text(client, *proposal.proposal_id, &document.body, Some(proposal.digest));
     Ok(with_effect(shown, described.await?))
 }
 
 /// Adds the advice for `reader` to a proposal or an approval that is not decided yet, if there is any.
-pub(super) async fn with_advice(
-    client: &Client,
-    reader: &AgentId,
-    id: &str,
-    mut shown: Value,
-) -> Value {
-    let is_open = matches!(
-        shown["status"].as_str(),
-        Some("draft" | "review" | "voting" | "pending")
-    );
+pub(super) async fn with_advice(client: &Client, reader: &AgentId, id: &str, mut shown: Value) -> Value {
+    let is_open = matches!(shown["status"].as_str(), Some("draft" | "review" | "voting" | "pending"));
     if is_open && let Ok(proposal) = id.parse() {
         let lines = client.advice_in_passing(proposal, Some(reader)).await;
         if !lines.is_empty() {
@@ -70,18 +57,13 @@ pub(super) async fn browse(client: &Client, wanted: &Browsed) -> Result<Value, A
     let cursor = wanted.page.clone();
     match wanted.kind.as_str() {
         "proposals" => {
-            let query = ProposalQuery {
-                status: wanted.status.as_deref(),
-                ..ProposalQuery::default()
-            };
+            let query = ProposalQuery { status: wanted.status.as_deref(), ..ProposalQuery::default() };
             let view = |proposal: &Proposal| Some(views::proposal(proposal));
             page(client, query.target(PAGE), cursor, view).await
         }
         "agents" => {
             let list = agents::LIST.target().with("limit", PAGE);
-            let view = |agent: &agents::Agent| {
-                (agent.status != Standing::Removed).then(|| views::agent(agent))
-            };
+            let view = |agent: &agents::Agent| (agent.status != Standing::Removed).then(|| views::agent(agent));
             page(client, list, cursor, view).await
         }
         _ => Err(wrong("`kind` must be proposals, approvals or agents")),
@@ -111,18 +93,13 @@ async fn page<P: Page + DeserializeOwned>(
 }
 
 /// Adds to a proposal what its document does, and what is not proved about it.
-pub(super) fn with_effect(
-    mut shown: Value,
-    DescribedDocument { effect, doubts, .. }: DescribedDocument,
-) -> Value {
+pub(super) fn with_effect(mut shown: Value, DescribedDocument { effect, doubts, .. }: DescribedDocument) -> Value {
     let effect = match effect {
         DocumentEffect::Signer(_) => Some(effect.text()),
         _ => effect.remark().map(|remark| remark.to_string()),
     };
     if let Some(shown) = shown.as_object_mut() {
-        shown.append(&mut views::filled(
-            json!({"effect": effect, "not_proved": doubts}),
-        ));
+        shown.append(&mut views::filled(json!({"effect": effect, "not_proved": doubts})));
     }
     shown
 }

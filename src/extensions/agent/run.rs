@@ -69,11 +69,7 @@ mod tests {
         let own = document(run.sha256(&key), json!(run));
         assert!(is_own(own.as_bytes(), "claude", &key));
         assert!(!is_own(own.as_bytes(), "other", &key));
-        assert!(!is_own(
-            own.as_bytes(),
-            "claude",
-            &SecretKey::from_seed(&[2; 32])
-        ));
+        assert!(!is_own(own.as_bytes(), "claude", &SecretKey::from_seed(&[2; 32])));
         // `aegis gate` draws a random number, and sends no metadata.
         let drawn = document(Digest::of("drawn"), Value::Null);
         assert!(!is_own(drawn.as_bytes(), "claude", &key));

@@ -163,11 +163,7 @@ static TOOLS: LazyLock<[Tool; 13]> = LazyLock::new(|| {
              if `go` is true in the answer, carry out exactly the returned action, once.",
             adds(),
         ),
-        tool::<Use>(
-            "withdraw_approval",
-            "Withdraw a request of yours that you no longer need.",
-            adds(),
-        ),
+        tool::<Use>("withdraw_approval", "Withdraw a request of yours that you no longer need.", adds()),
         tool::<Nothing>(
             "what_needs_me",
             "List what waits for you: requests for your approval, and proposals on which you have not voted.",
@@ -180,21 +176,13 @@ static TOOLS: LazyLock<[Tool; 13]> = LazyLock::new(|| {
             ToolAnnotations::new().open_world(false),
         ),
         tool::<Vote>(VOTE, "Vote on a proposal, in your own name.", adds()),
-        tool::<NewProposal>(
-            "propose",
-            "Create a proposal, on which voting begins at once.",
-            adds(),
-        ),
+        tool::<NewProposal>("propose", "Create a proposal, on which voting begins at once.", adds()),
         tool::<LookedUp>(
             "look_up",
             "Read a proposal with its votes, an approval, or an agent. Open ones come with warnings and precedents.",
             reads(),
         ),
-        tool::<Browsed>(
-            "browse",
-            "List proposals, pending approvals or agents.",
-            reads(),
-        ),
+        tool::<Browsed>("browse", "List proposals, pending approvals or agents.", reads()),
         tool::<DraftLookup>(
             "read_draft",
             "Read a draft with its suggestions and comments, list the drafts, or read the comments on a proposal.",
@@ -243,15 +231,10 @@ impl ModelPermissions {
 /// The input schema of a listed tool.
 pub(super) fn schema(name: &str) -> Arc<Map<String, Value>> {
     let tool = TOOLS.iter().find(|tool| tool.name == name);
-    tool.map(|tool| Arc::clone(&tool.input_schema))
-        .unwrap_or_default()
+    tool.map(|tool| Arc::clone(&tool.input_schema)).unwrap_or_default()
 }
 
-fn tool<T: JsonSchema + 'static>(
-    name: &'static str,
-    description: &'static str,
-    annotations: ToolAnnotations,
-) -> Tool {
+fn tool<T: JsonSchema + 'static>(name: &'static str, description: &'static str, annotations: ToolAnnotations) -> Tool {
     let schema = schema_for_input::<T>().expect("arguments are the members of an object");
     let schema = plain(&Value::Object(schema.as_ref().clone()));
     let schema = schema.as_object().cloned().unwrap_or_default();
@@ -266,15 +249,9 @@ pub(super) fn strict(mut tool: Tool) -> Tool {
         let Some(Value::Object(properties)) = schema.get_mut("properties") else {
             return;
         };
-        properties
-            .values_mut()
-            .filter_map(Value::as_object_mut)
-            .for_each(close);
+        properties.values_mut().filter_map(Value::as_object_mut).for_each(close);
         let names = properties.keys().cloned().collect();
-        schema.extend([
-            ("required".to_owned(), names),
-            ("additionalProperties".to_owned(), false.into()),
-        ]);
+        schema.extend([("required".to_owned(), names), ("additionalProperties".to_owned(), false.into())]);
     }
     close(Arc::make_mut(&mut tool.input_schema));
     tool
@@ -309,26 +286,14 @@ fn plain(schema: &Value) -> Value {
 mod tests {
     use super::*;
 
-    const DECIDING: ModelPermissions = ModelPermissions {
-        vote: true,
-        approve: true,
-        draft: false,
-    };
+    const DECIDING: ModelPermissions = ModelPermissions { vote: true, approve: true, draft: false };
 
     /// Checks that a schema has only keywords that OpenAI, Anthropic and Gemini support.
     fn check(schema: &Value, place: &str) {
         let kind = schema["type"].as_str();
         let kind = kind.unwrap_or_else(|| panic!("{place} has no type of its own: {schema}"));
         for keyword in schema.as_object().unwrap().keys() {
-            let known = [
-                "type",
-                "description",
-                "enum",
-                "minimum",
-                "required",
-                "items",
-                "properties",
-            ];
+            let known = ["type", "description", "enum", "minimum", "required", "items", "properties"];
             assert!(known.contains(&keyword.as_str()), "{place}: {keyword}");
         }
         match kind {
@@ -353,15 +318,8 @@ mod tests {
 
     #[test]
     fn the_tools_for_drafts_need_their_permission() {
-        let drafting = ModelPermissions {
-            draft: true,
-            ..DECIDING
-        };
-        assert!(
-            DRAFT_TOOLS
-                .iter()
-                .all(|it| drafting.has(it) && !DECIDING.has(it))
-        );
+        let drafting = ModelPermissions { draft: true, ..DECIDING };
+        assert!(DRAFT_TOOLS.iter().all(|it| drafting.has(it) && !DECIDING.has(it)));
         let size = |powers: ModelPermissions| serde_json::to_vec(&powers.tools()).unwrap().len();
         assert!(size(drafting) - size(DECIDING) < 3_200);
     }
@@ -372,11 +330,7 @@ mod tests {
             let tools = powers.tools().into_iter();
             tools.map(|tool| tool.name.into_owned()).collect()
         };
-        let none = ModelPermissions {
-            vote: false,
-            approve: false,
-            draft: false,
-        };
+        let none = ModelPermissions { vote: false, approve: false, draft: false };
         assert_eq!(
             names(none),
             [
@@ -391,15 +345,9 @@ mod tests {
             ]
         );
         let size = serde_json::to_vec(&DECIDING.tools()).unwrap().len();
-        assert!(
-            size < 8_500,
-            "the model reads {size} bytes of tool descriptions"
-        );
+        assert!(size < 8_500, "the model reads {size} bytes of tool descriptions");
         for name in ["list_agents", "read_results", "submit_proposal"] {
-            assert!(
-                none.has(name) && !names(DECIDING).contains(&name.to_owned()),
-                "{name}"
-            );
+            assert!(none.has(name) && !names(DECIDING).contains(&name.to_owned()), "{name}");
         }
         assert!(!none.has("vote") && !none.has("answer_approval") && !none.has("no_such_tool"));
         assert!(DECIDING.has("vote") && DECIDING.has("answer_approval"));

@@ -112,12 +112,7 @@ pub(super) fn whole_proposal(
 }
 
 fn vote(vote: &VoteEntry) -> Map<String, Value> {
-    let answers = [
-        json!(vote.vote),
-        json!(vote.approvals),
-        json!(vote.ranking),
-        json!(vote.allocation),
-    ];
+    let answers = [json!(vote.vote), json!(vote.approvals), json!(vote.ranking), json!(vote.allocation)];
     let answer = answers.into_iter().find(|answer| !answer.is_null());
     filled(json!({"voter": vote.voter, "answer": answer, "reason": vote.justification}))
 }
@@ -132,12 +127,7 @@ pub(super) fn action(approval: &ApprovalDetails) -> Value {
 pub(super) fn approval(approval: &ApprovalDetails) -> Value {
     let answered = |ids: &[AgentId]| -> Vec<Value> {
         let ids = ids.iter();
-        ids.map(|id| {
-            Value::Object(filled(
-                json!({"id": id, "reason": approval.reasons.get(id)}),
-            ))
-        })
-        .collect()
+        ids.map(|id| Value::Object(filled(json!({"id": id, "reason": approval.reasons.get(id)})))).collect()
     };
     let shown = json!({
         "id": approval.approval_id,

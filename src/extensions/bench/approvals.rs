@@ -56,16 +56,9 @@ impl ApprovalRun {
         approvals: u32,
         open: &[u32],
     ) -> Result<Vec<Self>, BenchError> {
-        let Measurement {
-            client,
-            agents,
-            opened,
-            pids,
-        } = of;
+        let Measurement { client, agents, opened, pids } = of;
         let [asks, first, second, silent] = agents.all() else {
-            return Err(BenchError::Unexpected(
-                "the measurement needs four agents".to_owned(),
-            ));
+            return Err(BenchError::Unexpected("the measurement needs four agents".to_owned()));
         };
         let genesis = agents.genesis();
         let measurement = ApprovalMeasurement {
@@ -115,9 +108,7 @@ impl ApprovalMeasurement<'_> {
             let began = Instant::now();
             let asked = self.ask(&self.approvers).await?;
             let asking = began.elapsed();
-            let [first, second] = self
-                .approvers
-                .map(|approver| approve(self.client, &asked, approver));
+            let [first, second] = self.approvers.map(|approver| approve(self.client, &asked, approver));
             let approving = async {
                 try_join!(first, second)?;
                 Ok::<_, BenchError>(began.elapsed())
@@ -148,13 +139,8 @@ impl ApprovalMeasurement<'_> {
             run_sha256: Digest::of(uuid::Uuid::new_v4()),
         };
         let document = canonical(&asking.document()?.to_string())?;
-        let asked = self
-            .client
-            .request_approval(self.cluster, &asking, self.asks.signer());
-        Ok(AskedApproval {
-            id: asked.await?.proposal_id.to_string(),
-            document: Digest::of(&document),
-        })
+        let asked = self.client.request_approval(self.cluster, &asking, self.asks.signer());
+        Ok(AskedApproval { id: asked.await?.proposal_id.to_string(), document: Digest::of(&document) })
     }
 
     /// Waits for an approval's certificate, and verifies it.
@@ -165,14 +151,8 @@ impl ApprovalMeasurement<'_> {
                 break approval.certificate.unwrap_or_default();
             }
         };
-        let decision = self
-            .epochs
-            .verify(certificate.as_bytes())
-            .map_err(ClientError::invalid)?;
-        let (outcome, document) = (
-            decision.statement.outcome,
-            decision.statement.proposal_digest,
-        );
+        let decision = self.epochs.verify(certificate.as_bytes()).map_err(ClientError::invalid)?;
+        let (outcome, document) = (decision.statement.outcome, decision.statement.proposal_digest);
         match outcome {
             Outcome::Approved if document == asked.document => Ok(()),
             _ => {
@@ -183,15 +163,9 @@ impl ApprovalMeasurement<'_> {
     }
 }
 
-async fn approve(
-    client: &Client,
-    asked: &AskedApproval,
-    approver: &TemporaryAgent,
-) -> Result<(), BenchError> {
+async fn approve(client: &Client, asked: &AskedApproval, approver: &TemporaryAgent) -> Result<(), BenchError> {
     let ballot = CheckedBallotForm::read(client, &asked.id).await?;
-    let vote = approver
-        .signer()
-        .vote(&ballot.form, &VoterInput::plain(Choice::For));
+    let vote = approver.signer().vote(&ballot.form, &VoterInput::plain(Choice::For));
     client.cast(&vote).await?;
     Ok(())
 }
@@ -199,14 +173,7 @@ async fn approve(
 impl ApprovalRun {
     fn new(approvals: u32, open: u32, times: &[Histogram<u64>; 3]) -> Self {
         let [asking, approving, whole] = times.each_ref().map(Latencies::of);
-        Self {
-            approvals,
-            open,
-            cpu_us: 0,
-            asking,
-            approving,
-            whole,
-        }
+        Self { approvals, open, cpu_us: 0, asking, approving, whole }
     }
 }
 

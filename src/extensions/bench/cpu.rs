@@ -19,12 +19,9 @@ impl CpuTimes {
         std::iter::once(own)
             .chain(pids.iter().map(|pid| (*pid, format!("/proc/{pid}/stat"))))
             .map(|(pid, path)| {
-                let stat = fs::read_to_string(&path)
-                    .map_err(ClientError::context(format!("cannot read {path}")))?;
+                let stat = fs::read_to_string(&path).map_err(ClientError::context(format!("cannot read {path}")))?;
                 let ticks = ticks(&stat).ok_or_else(|| {
-                    BenchError::Unexpected(format!(
-                        "{path} does not have the format that proc(5) describes"
-                    ))
+                    BenchError::Unexpected(format!("{path} does not have the format that proc(5) describes"))
                 })?;
                 Ok((pid, duration(ticks)))
             })

@@ -77,12 +77,7 @@ impl DecisionPlan<'_> {
         reporter: &mut dyn Reporter,
         of: Measurement<'_>,
     ) -> Result<Vec<DecisionRun>, BenchError> {
-        let Measurement {
-            client,
-            agents: voters,
-            opened,
-            pids,
-        } = of;
+        let Measurement { client, agents: voters, opened, pids } = of;
         let most = voters.all().len();
         let mut runs = Vec::new();
         for agents in self.agents {
@@ -145,8 +140,7 @@ impl DecisionMeasurement<'_> {
                 Some((last, others)) if !self.nodes.is_empty() => (Some(last), others),
                 _ => (None, self.voters),
             };
-            self.cast(others.iter().map(|voter| (&form, voter)), self.batch)
-                .await?;
+            self.cast(others.iter().map(|voter| (&form, voter)), self.batch).await?;
             if let Some(last) = last {
                 self.settle().await?;
                 self.cast(std::iter::once((&form, last)), 1).await?;
@@ -154,12 +148,7 @@ impl DecisionMeasurement<'_> {
             let voted = Instant::now();
             self.wait_for_certificate(&form).await?;
             let certified = Instant::now();
-            let spans = [
-                opened - began,
-                voted - opened,
-                certified - voted,
-                certified - began,
-            ];
+            let spans = [opened - began, voted - opened, certified - voted, certified - began];
             for (histogram, span) in times.iter_mut().zip(spans) {
                 histogram.saturating_record(us(span));
             }
@@ -184,9 +173,7 @@ impl DecisionMeasurement<'_> {
 
     async fn together(&self, reporter: &mut dyn Reporter) -> Result<DecisionRun, BenchError> {
         let Some((last, others)) = self.voters.split_last() else {
-            return Err(BenchError::Settings(
-                "a decision needs at least one agent".to_owned(),
-            ));
+            return Err(BenchError::Settings("a decision needs at least one agent".to_owned()));
         };
         let mut progress = reporter.begin("proposals", u64::from(self.decisions));
         let mut forms = Vec::new();
@@ -202,26 +189,19 @@ impl DecisionMeasurement<'_> {
         self.settle().await?;
         let before = self.certified().await?;
         let start = Instant::now();
-        self.cast(pairs(std::slice::from_ref(last)), self.batch)
-            .await?;
+        self.cast(pairs(std::slice::from_ref(last)), self.batch).await?;
         let voted = start.elapsed();
         let all = before.saturating_add(u64::from(self.decisions));
         while self.certified().await? < all {
             if start.elapsed() > PATIENCE {
-                return Err(BenchError::Unexpected(
-                    "not all decisions were certified in time".to_owned(),
-                ));
+                return Err(BenchError::Unexpected("not all decisions were certified in time".to_owned()));
             }
             tokio::time::sleep(POLL).await;
         }
         let elapsed = start.elapsed();
         let mut times = [(); 4].map(|()| histogram());
         let [_, voting, certifying, whole] = &mut times;
-        for (histogram, span) in [
-            (voting, voted),
-            (certifying, elapsed.saturating_sub(voted)),
-            (whole, elapsed),
-        ] {
+        for (histogram, span) in [(voting, voted), (certifying, elapsed.saturating_sub(voted)), (whole, elapsed)] {
             histogram.saturating_record(us(span));
         }
         Ok(self.run(true, elapsed, &times))
@@ -251,10 +231,7 @@ impl DecisionMeasurement<'_> {
         };
         let electorate = named.iter().map(|voter| voter.id.as_str()).collect();
         let title = format!("Decision {number}");
-        let proposal = self
-            .opened
-            .open(self.client, title, electorate, false)
-            .await?;
+        let proposal = self.opened.open(self.client, title, electorate, false).await?;
         let ballot = CheckedBallotForm::read(self.client, &proposal).await?;
         Ok(ballot.form)
     }
@@ -270,9 +247,7 @@ impl DecisionMeasurement<'_> {
         };
         let requests = stream::iter(ballots.map(sign)).chunks(batch);
         let sent = requests.map(|votes| self.send(votes)).map(Ok);
-        sent.try_buffer_unordered(IN_FLIGHT)
-            .try_for_each(|()| std::future::ready(Ok(())))
-            .await
+        sent.try_buffer_unordered(IN_FLIGHT).try_for_each(|()| std::future::ready(Ok(()))).await
     }
 
     async fn send(&self, votes: Vec<Vote<'_>>) -> Result<(), BenchError> {
@@ -280,9 +255,7 @@ impl DecisionMeasurement<'_> {
             return Ok(self.client.cast(vote).await.map(|_| ())?);
         }
         let results = self.client.cast_batch(&votes).await?;
-        Ok(results
-            .all_succeeded("cast ballots")
-            .map_err(ClientError::from)?)
+        Ok(results.all_succeeded("cast ballots").map_err(ClientError::from)?)
     }
 
     /// Asks for the certificate at regular intervals. Only one node is asked, since asking the others every millisecond
@@ -292,9 +265,7 @@ impl DecisionMeasurement<'_> {
         let deadline = Instant::now() + PATIENCE;
         loop {
             match self.client.fetch(&target).await {
-                Err(error)
-                    if error.refusal() == Some("not_certified") && Instant::now() < deadline =>
-                {
+                Err(error) if error.refusal() == Some("not_certified") && Instant::now() < deadline => {
                     tokio::time::sleep(POLL).await
                 }
                 answer => return answer.map(drop),
@@ -306,9 +277,7 @@ impl DecisionMeasurement<'_> {
     async fn certified(&self) -> Result<u64, BenchError> {
         let status = self.client.status().await?.value;
         let committee = status.committee.ok_or_else(|| {
-            BenchError::Unexpected(
-                "the cluster has no committee, so its decisions are not certified".to_owned(),
-            )
+            BenchError::Unexpected("the cluster has no committee, so its decisions are not certified".to_owned())
         })?;
         Ok(committee.certified)
     }
@@ -321,10 +290,7 @@ impl MeasuredRun for DecisionRun {
 
     fn row(&self) -> String {
         let decisions = u64::from(self.decisions);
-        let rate = decisions
-            .saturating_mul(1_000_000)
-            .checked_div(self.elapsed_us)
-            .unwrap_or(0);
+        let rate = decisions.saturating_mul(1_000_000).checked_div(self.elapsed_us).unwrap_or(0);
         let cpu = self.cpu_us.checked_div(decisions).unwrap_or(0);
         format!(
             "| {} | {} | {decisions}{} | {} | {} | {} | {} | {} | {} | {rate} | {} |",
@@ -366,14 +332,9 @@ mod tests {
             certifying,
             whole,
         };
-        let expected =
-            "| 10 | 1 | 100 | 30.01 | 59.42 | 5.00 | 10.00 | 15.00 | 29.71 | 50 | 12.34 |";
+        let expected = "| 10 | 1 | 100 | 30.01 | 59.42 | 5.00 | 10.00 | 15.00 | 29.71 | 50 | 12.34 |";
         assert_eq!(run.row(), expected);
         let columns = |line: &str| line.matches('|').count();
-        assert!(
-            DecisionRun::HEADING
-                .lines()
-                .all(|line| columns(line) == columns(expected))
-        );
+        assert!(DecisionRun::HEADING.lines().all(|line| columns(line) == columns(expected)));
     }
 }

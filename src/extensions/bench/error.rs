@@ -22,14 +22,8 @@ pub enum BenchError {
     #[error("the cluster has no leader")]
     NoLeader,
     #[error("cannot connect to {address}")]
-    Connect {
-        address: SocketAddr,
-        source: io::Error,
-    },
+    Connect { address: SocketAddr, source: io::Error },
     /// A proposal could not be cancelled. It ends after `hours`.
     #[error("some proposals of the measurement stay open, for {hours} hours at most")]
-    StayOpen {
-        hours: u64,
-        source: Box<ClientError>,
-    },
+    StayOpen { hours: u64, source: Box<ClientError> },
 }

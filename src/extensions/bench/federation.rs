@@ -40,10 +40,7 @@ impl MeasuredRun for FederationRun {
 
     fn row(&self) -> String {
         let (voted, certified) = (ms(self.voted_us), ms(self.certified_us));
-        format!(
-            "| {} | {} | {voted} | {certified} |",
-            self.bodies, self.agents
-        )
+        format!("| {} | {} | {voted} | {certified} |", self.bodies, self.agents)
     }
 }
 
@@ -60,21 +57,13 @@ impl FederationRun {
         let count = u32::from(bodies) * u32::from(members);
         let agents = TemporaryAgents::new(&client, PREFIX, u64::from(count) + 1).await?;
         let registrar = Registrar::new(&client, &cluster.registrar_key).await?;
-        agents
-            .register_with(reporter, &registrar, AgentType::Llm, 1)
-            .await?;
+        agents.register_with(reporter, &registrar, AgentType::Llm, 1).await?;
         let key = secret::read_key(&cluster.registrar_key).map_err(ClientError::Secret)?;
-        let federation = Federation {
-            client: &client,
-            relay: agents.host()?,
-            cluster: registrar.cluster_id,
-        };
+        let federation = Federation { client: &client, relay: agents.host()?, cluster: registrar.cluster_id };
         let groups: Vec<_> = agents.all()[1..].chunks(members.into()).collect();
         let (mut voters, mut relays) = (Vec::new(), Vec::new());
         for (members, number) in groups.iter().zip(1..) {
-            let name: Name = format!("body-{number}")
-                .parse()
-                .map_err(ClientError::invalid)?;
+            let name: Name = format!("body-{number}").parse().map_err(ClientError::invalid)?;
             let voter = federation.add_body(&name, members, &key).await?;
             let relay = BodyRelay::new(
                 &client,
@@ -93,12 +82,7 @@ impl FederationRun {
             let mut runs = Vec::new();
             for _ in 0..decisions {
                 let (voted_us, certified_us) = federation.decide(&voters, &groups).await?;
-                runs.push(Self {
-                    bodies,
-                    agents: count,
-                    voted_us,
-                    certified_us,
-                });
+                runs.push(Self { bodies, agents: count, voted_us, certified_us });
             }
             Ok(runs)
         };
@@ -124,11 +108,7 @@ impl Federation<'_> {
         registrar: &SecretKey,
     ) -> Result<AgentId, BenchError> {
         let client = self.client;
-        let settings = BallotSettings {
-            parent: self.cluster,
-            relay: self.relay.id.clone(),
-            secret: false,
-        };
+        let settings = BallotSettings { parent: self.cluster, relay: self.relay.id.clone(), secret: false };
         create_signer(client, name, SignerKind::Ballot(settings), members).await?;
         let body = Body::read(client, name, self.relay.signer()).await?;
         let registration = BodyRegistration {
@@ -139,28 +119,18 @@ impl Federation<'_> {
         let asked = body.ask_to_join(&registration).await?;
         vote_for(client, asked, members).await?;
         let proof = until("the body's registration", async || {
-            Ok(client
-                .read(&signers::SIGNATURE.of(asked))
-                .await?
-                .value
-                .output)
+            Ok(client.read(&signers::SIGNATURE.of(asked)).await?.value.output)
         });
         register(client, &body, &registration, proof.await?, registrar).await?;
         Ok(registration.agent_id)
     }
 
     /// Returns the times until all members have voted, and until the parent's decision is certified, in microseconds.
-    async fn decide(
-        &self,
-        voters: &[AgentId],
-        groups: &[&[TemporaryAgent]],
-    ) -> Result<(u64, u64), BenchError> {
+    async fn decide(&self, voters: &[AgentId], groups: &[&[TemporaryAgent]]) -> Result<(u64, u64), BenchError> {
         let (client, began) = (self.client, Instant::now());
         let electorate = voters.iter().map(AgentId::as_str).collect();
         let opened = OpenedProposals::default();
-        let parent = opened
-            .open(client, "Measure".to_owned(), electorate, false)
-            .await?;
+        let parent = opened.open(client, "Measure".to_owned(), electorate, false).await?;
         let voting = groups.iter().map(async |members| {
             let local = until("the body's vote", async || {
                 let open = client.open_votes(&members[0].id).await?;
@@ -170,10 +140,7 @@ impl Federation<'_> {
         });
         try_join_all(voting).await?;
         let voted_us = us(began.elapsed());
-        until("the end of the parent's vote", async || {
-            Ok(client.proposal(&parent).await?.value.state.outcome)
-        })
-        .await?;
+        until("the end of the parent's vote", async || Ok(client.proposal(&parent).await?.value.state.outcome)).await?;
         certificate(client, &parent, PATIENCE).await?;
         Ok((voted_us, us(began.elapsed())))
     }

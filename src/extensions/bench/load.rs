@@ -47,8 +47,7 @@ pub struct LoadTarget {
 impl LoadTarget {
     /// Resolves an endpoint like `http://127.0.0.1:8003`. With `https`, `authority` must have signed its certificate.
     pub fn parse(endpoint: &str, authority: Option<&[u8]>) -> Result<Self, BenchError> {
-        let unusable =
-            |reason: &str| BenchError::Settings(format!("cannot measure {endpoint}: {reason}"));
+        let unusable = |reason: &str| BenchError::Settings(format!("cannot measure {endpoint}: {reason}"));
         let (scheme, host) = endpoint.split_once("://").unwrap_or(("", endpoint));
         let host = host.trim_end_matches('/');
         let tls = match scheme {
@@ -61,13 +60,9 @@ impl LoadTarget {
             }
             _ => return Err(unusable("write it like http://127.0.0.1:8003")),
         };
-        let mut addresses = host
-            .to_socket_addrs()
-            .map_err(|error| unusable(&error.to_string()))?;
+        let mut addresses = host.to_socket_addrs().map_err(|error| unusable(&error.to_string()))?;
         Ok(Self {
-            address: addresses
-                .next()
-                .ok_or_else(|| unusable("it has no address"))?,
+            address: addresses.next().ok_or_else(|| unusable("it has no address"))?,
             host: HeaderValue::from_str(host).map_err(|error| unusable(&error.to_string()))?,
             tls,
         })
@@ -76,16 +71,13 @@ impl LoadTarget {
 
 /// Creates a TLS client that trusts only this authority.
 fn connector(authority: Option<&[u8]>) -> Result<TlsConnector, BenchError> {
-    let authority = authority.ok_or_else(|| {
-        BenchError::Settings("--ca-file must name the authority of an https:// endpoint".to_owned())
-    })?;
+    let authority = authority
+        .ok_or_else(|| BenchError::Settings("--ca-file must name the authority of an https:// endpoint".to_owned()))?;
     const UNUSABLE: &str = "the authority's certificate cannot be used";
     let mut roots = RootCertStore::empty();
     for certificate in CertificateDer::pem_slice_iter(authority) {
         let certificate = certificate.map_err(ClientError::context(UNUSABLE))?;
-        roots
-            .add(certificate)
-            .map_err(ClientError::context(UNUSABLE))?;
+        roots.add(certificate).map_err(ClientError::context(UNUSABLE))?;
     }
     let config = ClientConfig::builder().with_root_certificates(roots);
     Ok(Arc::new(config.with_no_client_auth()).into())
@@ -142,9 +134,8 @@ impl LoadSettings<'_> {
         let next = AtomicUsize::new(0);
         let start = Instant::now() + self.warmup;
         let end = start + self.duration;
-        let clients = senders
-            .into_iter()
-            .map(|(sender, target)| self.client(sender, target, bodies, &next, (start, end)));
+        let clients =
+            senders.into_iter().map(|(sender, target)| self.client(sender, target, bodies, &next, (start, end)));
         let cpu = async {
             tokio::time::sleep_until(start).await;
             CpuTimes::read(self.pids)
@@ -173,12 +164,9 @@ impl LoadSettings<'_> {
                 seen.exhausted = true;
                 break;
             };
-            let sent =
-                tokio::time::timeout(REQUEST_TIMEOUT, self.exchange(&mut sender, target, body));
-            let (status, votes) = sent.await.map_err(ClientError::context(format!(
-                "no answer in {} s",
-                REQUEST_TIMEOUT.as_secs()
-            )))??;
+            let sent = tokio::time::timeout(REQUEST_TIMEOUT, self.exchange(&mut sender, target, body));
+            let (status, votes) =
+                sent.await.map_err(ClientError::context(format!("no answer in {} s", REQUEST_TIMEOUT.as_secs())))??;
             seen.ended = Instant::now();
             if began >= start {
                 seen.count(status, votes, seen.ended.duration_since(began));
@@ -210,27 +198,15 @@ impl LoadSettings<'_> {
     }
 
     fn request(&self, target: &LoadTarget, body: &Bytes) -> Request<Full<Bytes>> {
-        let path = if self.batch > 1 {
-            votes::CAST_BATCH.template()
-        } else {
-            votes::CAST.template()
-        };
+        let path = if self.batch > 1 { votes::CAST_BATCH.template() } else { votes::CAST.template() };
         Request::post(format!("{BASE}{path}"))
             .header(header::HOST, target.host.clone())
-            .header(
-                header::CONTENT_TYPE,
-                HeaderValue::from_static("application/json"),
-            )
+            .header(header::CONTENT_TYPE, HeaderValue::from_static("application/json"))
             .body(Full::new(body.clone()))
             .expect("its path and headers are fixed and valid")
     }
 
-    fn sum(
-        &self,
-        seen: Vec<ConnectionResult>,
-        start: Instant,
-        cpu: BTreeMap<u32, Duration>,
-    ) -> LoadResult {
+    fn sum(&self, seen: Vec<ConnectionResult>, start: Instant, cpu: BTreeMap<u32, Duration>) -> LoadResult {
         let mut sum = ConnectionResult::new();
         sum.ended = start;
         for one in seen {
@@ -238,9 +214,7 @@ impl LoadSettings<'_> {
             sum.votes = sum.votes.saturating_add(one.votes);
             sum.exhausted |= one.exhausted;
             sum.ended = sum.ended.max(one.ended);
-            sum.latency
-                .add(&one.latency)
-                .expect("all histograms have the same bounds");
+            sum.latency.add(&one.latency).expect("all histograms have the same bounds");
             for (status, count) in one.errors {
                 let errors = sum.errors.entry(status).or_default();
                 *errors = errors.saturating_add(count);
@@ -261,8 +235,7 @@ impl LoadSettings<'_> {
 
 /// An empty histogram of latencies in microseconds.
 pub(crate) fn histogram() -> Histogram<u64> {
-    Histogram::new_with_max(LATENCY_US_MAX, LATENCY_DIGITS)
-        .expect("the bounds are within the library's")
+    Histogram::new_with_max(LATENCY_US_MAX, LATENCY_DIGITS).expect("the bounds are within the library's")
 }
 
 impl ConnectionResult {
@@ -290,16 +263,10 @@ impl ConnectionResult {
 
 async fn connect(target: &LoadTarget) -> Result<SendRequest<Full<Bytes>>, BenchError> {
     let refused = || format!("cannot connect to {}", target.address);
-    let stream =
-        TcpStream::connect(target.address)
-            .await
-            .map_err(|source| BenchError::Connect {
-                address: target.address,
-                source,
-            })?;
-    stream
-        .set_nodelay(true)
-        .map_err(ClientError::context(refused()))?;
+    let stream = TcpStream::connect(target.address)
+        .await
+        .map_err(|source| BenchError::Connect { address: target.address, source })?;
+    stream.set_nodelay(true).map_err(ClientError::context(refused()))?;
     let sender = match &target.tls {
         None => speak(stream).await,
         Some((connector, name)) => {
@@ -322,9 +289,7 @@ where
 
 /// Counts how often a pattern occurs in a text.
 fn count(text: &[u8], pattern: &[u8]) -> u64 {
-    let found = text
-        .windows(pattern.len())
-        .filter(|window| *window == pattern);
+    let found = text.windows(pattern.len()).filter(|window| *window == pattern);
     u64::try_from(found.count()).unwrap_or(u64::MAX)
 }
 

@@ -36,10 +36,7 @@ pub async fn registered(client: &Client) -> Result<(Vec<String>, usize), BenchEr
     let is_temporary = |agent: &Agent| agent.agent_id.as_str().starts_with(PREFIX);
     let (left, others): (Vec<_>, Vec<_>) = agents.partition(is_temporary);
     let left = left.into_iter().filter(|agent| agent.weight > 0);
-    Ok((
-        left.map(|agent| agent.agent_id.into()).collect(),
-        others.len(),
-    ))
+    Ok((left.map(|agent| agent.agent_id.into()).collect(), others.len()))
 }
 
 /// The URL of the leader's API.

@@ -39,9 +39,7 @@ impl OpenedProposals {
 
     /// Adds a proposal that the caller has opened.
     pub(super) fn add(&self, id: &str) -> Result<(), BenchError> {
-        let proposal = id
-            .parse()
-            .map_err(ClientError::context("the node's receipt"))?;
+        let proposal = id.parse().map_err(ClientError::context("the node's receipt"))?;
         self.all().push(proposal);
         Ok(())
     }

@@ -41,9 +41,7 @@ impl BallotPlan {
         agents: &TemporaryAgents<'_>,
         opened: &OpenedProposals,
     ) -> Result<Vec<Bytes>, BenchError> {
-        let forms = self
-            .open_proposals(reporter, client, agents, opened)
-            .await?;
+        let forms = self.open_proposals(reporter, client, agents, opened).await?;
         let count = self.ballots.min(forms.len() * agents.all().len());
         reporter.report(&format!("signing {count} ballots"))?;
         let encrypter = match forms.first() {
@@ -91,25 +89,15 @@ impl BallotPlan {
         forms: &[BallotForm],
         answer: Answers<'_>,
     ) -> Result<Vec<Bytes>, BenchError> {
-        let pairs: Vec<(&BallotForm, &TemporaryAgent)> = forms
-            .iter()
-            .flat_map(|form| voters.iter().map(move |voter| (form, voter)))
-            .take(self.ballots)
-            .collect();
+        let pairs: Vec<(&BallotForm, &TemporaryAgent)> =
+            forms.iter().flat_map(|form| voters.iter().map(move |voter| (form, voter))).take(self.ballots).collect();
         let requests: Vec<&[(&BallotForm, &TemporaryAgent)]> = pairs.chunks(self.batch).collect();
         let threads = std::thread::available_parallelism().map_or(1, NonZeroUsize::get);
         let share = requests.len().div_ceil(threads).max(1);
         std::thread::scope(|scope| {
             let shares: Vec<_> = requests
                 .chunks(share)
-                .map(|share| {
-                    scope.spawn(|| {
-                        share
-                            .iter()
-                            .map(|votes| self.body(votes, answer))
-                            .collect::<Vec<_>>()
-                    })
-                })
+                .map(|share| scope.spawn(|| share.iter().map(|votes| self.body(votes, answer)).collect::<Vec<_>>()))
                 .collect();
             shares
                 .into_iter()
@@ -121,17 +109,10 @@ impl BallotPlan {
         })
     }
 
-    fn body(
-        &self,
-        pairs: &[(&BallotForm, &TemporaryAgent)],
-        answer: Answers<'_>,
-    ) -> Result<Bytes, BenchError> {
+    fn body(&self, pairs: &[(&BallotForm, &TemporaryAgent)], answer: Answers<'_>) -> Result<Bytes, BenchError> {
         let mut votes: Vec<Vote<'_>> = Vec::with_capacity(pairs.len());
         for (form, voter) in pairs {
-            let input = VoterInput {
-                said: answer(&voter.id)?,
-                ..VoterInput::plain(Choice::For)
-            };
+            let input = VoterInput { said: answer(&voter.id)?, ..VoterInput::plain(Choice::For) };
             votes.push(voter.signer().vote(form, &input));
         }
         let body = match votes.pop() {
@@ -157,11 +138,7 @@ mod tests {
     use super::*;
 
     fn bodies(ballots: usize, batch: usize) -> Vec<Value> {
-        let prepared = BallotPlan {
-            ballots,
-            batch,
-            is_secret: false,
-        };
+        let prepared = BallotPlan { ballots, batch, is_secret: false };
         let voters = (1..=5).map(|number| TemporaryAgent {
             id: format!("bench:{number}").parse().unwrap(),
             key: SecretKey::generate().unwrap(),
@@ -175,22 +152,15 @@ mod tests {
                 round: 1,
             })
             .collect();
-        let bodies = prepared
-            .sign(&voters, &forms, &|_| Ok("for".into()))
-            .unwrap();
-        bodies
-            .iter()
-            .map(|body| serde_json::from_slice(body).unwrap())
-            .collect()
+        let bodies = prepared.sign(&voters, &forms, &|_| Ok("for".into())).unwrap();
+        bodies.iter().map(|body| serde_json::from_slice(body).unwrap()).collect()
     }
 
     #[test]
     fn all_prepared_ballots_are_different() {
         let bodies = bodies(13, 1);
-        let signatures: BTreeSet<_> = bodies
-            .iter()
-            .map(|body| body["signature"].as_str().unwrap().to_owned())
-            .collect();
+        let signatures: BTreeSet<_> =
+            bodies.iter().map(|body| body["signature"].as_str().unwrap().to_owned()).collect();
         assert_eq!((bodies.len(), signatures.len()), (13, 13));
         assert_eq!(bodies[0]["proposal_id"], "prop_1");
         assert_eq!(bodies[12]["proposal_id"], "prop_3");
@@ -198,10 +168,7 @@ mod tests {
 
     #[test]
     fn a_batch_with_a_single_ballot_is_a_list_too() {
-        let sizes: Vec<_> = bodies(9, 4)
-            .iter()
-            .map(|body| body["votes"].as_array().unwrap().len())
-            .collect();
+        let sizes: Vec<_> = bodies(9, 4).iter().map(|body| body["votes"].as_array().unwrap().len()).collect();
         assert_eq!(sizes, [4, 4, 1]);
     }
 }

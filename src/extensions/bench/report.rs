@@ -43,11 +43,7 @@ pub struct BallotRun {
 impl BallotRun {
     pub(crate) fn new(batch: u32, measured: LoadResult) -> Self {
         let elapsed_us = us(measured.elapsed);
-        let mut cpu_us: BTreeMap<u32, u64> = measured
-            .cpu
-            .into_iter()
-            .map(|(pid, used)| (pid, us(used)))
-            .collect();
+        let mut cpu_us: BTreeMap<u32, u64> = measured.cpu.into_iter().map(|(pid, used)| (pid, us(used))).collect();
         let latency = &measured.latency;
         Self {
             connections: measured.connections,
@@ -85,28 +81,17 @@ impl MeasuredRun for BallotRun {
             0 => "0".to_owned(),
             _ => {
                 let errors = self.errors.iter();
-                errors
-                    .map(|(status, count)| format!("{count} x {status}"))
-                    .collect::<Vec<_>>()
-                    .join(", ")
+                errors.map(|(status, count)| format!("{count} x {status}")).collect::<Vec<_>>().join(", ")
             }
         };
         let nodes_us: u64 = self.cpu_us.values().sum();
-        let nodes = if self.cpu_us.is_empty() {
-            "-".to_owned()
-        } else {
-            per_vote(nodes_us, self.votes)
-        };
+        let nodes = if self.cpu_us.is_empty() { "-".to_owned() } else { per_vote(nodes_us, self.votes) };
         format!(
             "| {} | {} | {}{} | {} | {} | {} | {} | {} | {errors} | {nodes} | {} |",
             self.connections,
             self.batch,
             self.votes_per_s,
-            if self.exhausted {
-                " (ballots used up)"
-            } else {
-                ""
-            },
+            if self.exhausted { " (ballots used up)" } else { "" },
             ms(self.p50_us),
             ms(self.p90_us),
             ms(self.p99_us),
@@ -127,24 +112,16 @@ pub(crate) struct Latencies {
 
 impl Latencies {
     pub(crate) fn of(times: &Histogram<u64>) -> Self {
-        Self {
-            p50_us: times.value_at_quantile(0.5),
-            p99_us: times.value_at_quantile(0.99),
-            max_us: times.max(),
-        }
+        Self { p50_us: times.value_at_quantile(0.5), p99_us: times.value_at_quantile(0.99), max_us: times.max() }
     }
 }
 
 fn per_second(votes: u64, elapsed_us: u64) -> u64 {
-    votes
-        .saturating_mul(1_000_000)
-        .checked_div(elapsed_us)
-        .unwrap_or(0)
+    votes.saturating_mul(1_000_000).checked_div(elapsed_us).unwrap_or(0)
 }
 
 fn per_vote(us: u64, votes: u64) -> String {
-    us.checked_div(votes)
-        .map_or("-".to_owned(), |us| us.to_string())
+    us.checked_div(votes).map_or("-".to_owned(), |us| us.to_string())
 }
 
 /// Formats microseconds as milliseconds with two decimals, rounded down.
@@ -171,10 +148,7 @@ mod tests {
             latency,
             errors: BTreeMap::from([(409, 100)]),
             exhausted: false,
-            cpu: BTreeMap::from([
-                (0, Duration::from_micros(9_000)),
-                (7, Duration::from_micros(90_000)),
-            ]),
+            cpu: BTreeMap::from([(0, Duration::from_micros(9_000)), (7, Duration::from_micros(90_000))]),
         }
     }
 
@@ -183,16 +157,9 @@ mod tests {
         let run = BallotRun::new(1, measured());
         assert_eq!((run.votes_per_s, run.generator_cpu_us), (450, 9_000));
         assert_eq!(run.cpu_us, BTreeMap::from([(7, 90_000)]));
-        assert_eq!(
-            run.row(),
-            "| 64 | 1 | 450 | 5.00 | 9.00 | 9.90 | 9.99 | 10.00 | 100 x 409 | 100 | 10 |"
-        );
+        assert_eq!(run.row(), "| 64 | 1 | 450 | 5.00 | 9.00 | 9.90 | 9.99 | 10.00 | 100 x 409 | 100 | 10 |");
         let columns = |line: &str| line.matches('|').count();
-        assert!(
-            BallotRun::HEADING
-                .lines()
-                .all(|line| columns(line) == columns(&run.row()))
-        );
+        assert!(BallotRun::HEADING.lines().all(|line| columns(line) == columns(&run.row())));
     }
 
     #[test]
@@ -207,9 +174,6 @@ mod tests {
             ..measured()
         };
         let row = BallotRun::new(256, empty).row();
-        assert_eq!(
-            row,
-            "| 64 | 256 | 0 (ballots used up) | 0.00 | 0.00 | 0.00 | 0.00 | 0.00 | 0 | - | - |"
-        );
+        assert_eq!(row, "| 64 | 256 | 0 (ballots used up) | 0.00 | 0.00 | 0.00 | 0.00 | 0.00 | 0 | - | - |");
     }
 }

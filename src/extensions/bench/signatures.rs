@@ -12,8 +12,8 @@ use aegis_files::secret;
 use aegis_ledger::acts::AllowSigners;
 use aegis_ledger::query::ApprovalStatus;
 use aegis_ledger::{
-    Choice, JwtRequest, JwtSettings, Name, NamedSigner, Principal, ProposalNo, SignatureRequest,
-    SignerDefinition, SignerKind, SignerProposal, SignerSubject, Step,
+    Choice, JwtRequest, JwtSettings, Name, NamedSigner, Principal, ProposalNo, SignatureRequest, SignerDefinition,
+    SignerKind, SignerProposal, SignerSubject, Step,
 };
 use futures::future::try_join_all;
 use serde::Serialize;
@@ -59,24 +59,17 @@ impl SignatureRun {
         let client = allow_signers(cluster).await?;
         let agents = TemporaryAgents::new(&client, PREFIX, 3).await?;
         let registrar = Registrar::new(&client, &cluster.registrar_key).await?;
-        agents
-            .register_with(reporter, &registrar, AgentType::System, 1)
-            .await?;
+        agents.register_with(reporter, &registrar, AgentType::System, 1).await?;
         let (requester, people) = (agents.host()?, &agents.all()[1..]);
         let name: Name = "bench".parse().map_err(ClientError::invalid)?;
-        let kind = SignerKind::Jwt(JwtSettings {
-            audience: None,
-            longest_s: LIFETIME_S,
-        });
+        let kind = SignerKind::Jwt(JwtSettings { audience: None, longest_s: LIFETIME_S });
         let signer = create_signer(&client, &name, kind, people).await?;
         let mut times = histogram();
         for number in 0..WARMUP + signatures {
             let proposal = ask(&client, &signer, requester, number).await?;
             vote_for(&client, proposal, people).await?;
             let id = proposal.to_string();
-            while client.approval_on_change(&id, PATIENCE / 2).await?.status
-                == ApprovalStatus::Pending
-            {}
+            while client.approval_on_change(&id, PATIENCE / 2).await?.status == ApprovalStatus::Pending {}
             let began = Instant::now();
             agents.step(proposal, Step::Execute).await?;
             let path = signers::SIGNATURE.of(proposal);
@@ -89,10 +82,7 @@ impl SignatureRun {
                 times.saturating_record(us(began.elapsed()));
             }
         }
-        Ok(Self {
-            signatures,
-            signing: Latencies::of(&times),
-        })
+        Ok(Self { signatures, signing: Latencies::of(&times) })
     }
 }
 
@@ -100,10 +90,7 @@ impl SignatureRun {
 pub(super) async fn allow_signers(cluster: &NewCluster) -> Result<Client, BenchError> {
     let token = secret::read(&cluster.admin_token).map_err(ClientError::Secret)?;
     let client = Client::new(&cluster.endpoints, Some(&token), None, PATIENCE)?;
-    cluster
-        .administrator
-        .act(&client, AllowSigners {}.into())
-        .await?;
+    cluster.administrator.act(&client, AllowSigners {}.into()).await?;
     Ok(client)
 }
 
@@ -125,10 +112,7 @@ pub(super) async fn create_signer(
         signed_requests: false,
     };
     let document = document(&SignerProposal {
-        signer: NamedSigner {
-            name: name.clone(),
-            definition: None,
-        },
+        signer: NamedSigner { name: name.clone(), definition: None },
         definition: &definition,
         voters: &definition.people,
         requester: &Principal::Administrator,
@@ -158,10 +142,7 @@ async fn ask(
         lifetime_s: LIFETIME_S,
     };
     let document = document(&SignerProposal {
-        signer: NamedSigner {
-            name: signer.name.clone(),
-            definition: Some(*signer.defined_by),
-        },
+        signer: NamedSigner { name: signer.name.clone(), definition: Some(*signer.defined_by) },
         definition: &signer.parsed_definition().map_err(ClientError::invalid)?,
         voters: &signer.voters,
         requester: &Principal::Agent(requester.id.clone()),

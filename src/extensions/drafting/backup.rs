@@ -71,11 +71,7 @@ impl Drafting {
 }
 
 /// Writes a backup of the files of a stopped node.
-pub fn write_folder_backup(
-    dir: PathBuf,
-    cluster_id: Digest,
-    mut to: impl Write,
-) -> Result<(), BackupError> {
+pub fn write_folder_backup(dir: PathBuf, cluster_id: Digest, mut to: impl Write) -> Result<(), BackupError> {
     let mut objects = Objects::of_stopped_node(dir)?;
     let mut next = Some(BackupProgress::begin(&objects, cluster_id));
     while let Some(progress) = next {
@@ -95,10 +91,7 @@ impl BackupProgress {
         }
     }
 
-    fn next_piece(
-        mut self,
-        objects: &mut Objects,
-    ) -> Result<(Vec<u8>, Option<Self>), DraftingError> {
+    fn next_piece(mut self, objects: &mut Objects) -> Result<(Vec<u8>, Option<Self>), DraftingError> {
         let mut piece = std::mem::take(&mut self.piece);
         while piece.len() < PIECE_BYTES
             && let Some(key) = self.keys.pop()
@@ -127,11 +120,7 @@ pub struct DraftsBackup {
 impl DraftsBackup {
     /// Checks that a file is a complete backup of this cluster.
     pub fn open(path: &Path, cluster_id: Digest) -> Result<Self, BackupError> {
-        let mut backup = Self {
-            path: path.to_owned(),
-            cluster_id,
-            proposals: BTreeSet::new(),
-        };
+        let mut backup = Self { path: path.to_owned(), cluster_id, proposals: BTreeSet::new() };
         let mut proposals = BTreeSet::new();
         backup.each(|key, state| {
             let mut crdt = Crdt::default();
@@ -147,10 +136,7 @@ impl DraftsBackup {
         &self,
         mut visit: impl FnMut(ObjectKey, Delta) -> Result<(), BackupError>,
     ) -> Result<(), BackupError> {
-        let mut input = HashingReader {
-            input: BufReader::new(File::open(&self.path)?),
-            hasher: Sha256::new(),
-        };
+        let mut input = HashingReader { input: BufReader::new(File::open(&self.path)?), hasher: Sha256::new() };
         if read_array(&mut input)? != Some(*MAGIC) {
             return Err(BackupError::OtherFile);
         }

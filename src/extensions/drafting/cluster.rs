@@ -11,12 +11,7 @@ pub trait DraftCluster: Send + Sync + 'static {
     fn peers(&self) -> Vec<u64>;
 
     /// Passes a message to [`Drafting::answer`](crate::Drafting::answer) on another node, and returns its answer.
-    fn call(
-        &self,
-        peer: u64,
-        message: Vec<u8>,
-        timeout: Duration,
-    ) -> BoxFuture<'_, Result<Vec<u8>, CallFailure>>;
+    fn call(&self, peer: u64, message: Vec<u8>, timeout: Duration) -> BoxFuture<'_, Result<Vec<u8>, CallFailure>>;
 
     /// Returns the ledger's tables as this node has applied them.
     fn tables(&self) -> Box<dyn Archive>;

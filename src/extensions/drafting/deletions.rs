@@ -39,9 +39,7 @@ pub struct DeletionList {
 }
 
 #[derive(Debug, thiserror::Error)]
-#[error(
-    "line {0} does not name a deleted draft, passage, comment or shared object, or a submitted draft"
-)]
+#[error("line {0} does not name a deleted draft, passage, comment or shared object, or a submitted draft")]
 pub struct BadDeletionLine(usize);
 
 impl DeletionList {
@@ -72,9 +70,7 @@ impl DeletionList {
             return Some(());
         }
         let draft = name.parse().map(ObjectKey::Draft);
-        let key = draft
-            .or_else(|_| name.parse().map(ObjectKey::Thread))
-            .ok()?;
+        let key = draft.or_else(|_| name.parse().map(ObjectKey::Thread)).ok()?;
         match (&key, rest) {
             (_, ["deleted"]) => {
                 self.objects.insert(key);
@@ -104,9 +100,7 @@ impl fmt::Display for DeletionList {
             writeln!(f, "{key} deleted")?;
         }
         for (key, notes) in &self.notes {
-            notes
-                .iter()
-                .try_for_each(|note| writeln!(f, "{key} deleted {note}"))?;
+            notes.iter().try_for_each(|note| writeln!(f, "{key} deleted {note}"))?;
         }
         for (key, proposals) in &self.submissions {
             for (proposal, at_ms) in proposals {
@@ -161,9 +155,7 @@ fn lines_of(objects: &mut Objects, key: &ObjectKey, level: Level) -> Result<Stri
     let (crdt, lists_all) = (objects.get(key)?, level.lists_deleted_passages());
     if let ObjectKey::Shared(..) = key {
         let deletions = crdt.shared_deletions().filter(|_| lists_all);
-        return Ok(deletions
-            .map(|it| format!("{key} deleted {it}\n"))
-            .collect());
+        return Ok(deletions.map(|it| format!("{key} deleted {it}\n")).collect());
     }
     if crdt.is_deleted() {
         return Ok(format!("{key} deleted\n"));

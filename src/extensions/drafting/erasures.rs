@@ -3,8 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use aegis_ledger::{
-    AgentId, Archive, ArchiveError, ErasureRecord, ErasureSubject, ProposalNo, ProposalSpace,
-    Record as _, SpaceId,
+    AgentId, Archive, ArchiveError, ErasureRecord, ErasureSubject, ProposalNo, ProposalSpace, Record as _, SpaceId,
 };
 
 use crate::key::ObjectKey;
@@ -36,11 +35,8 @@ impl ErasedComments {
             return Ok(());
         }
         ProposalSpace::each(archive, &[], None, |row_key, ProposalSpace(space)| {
-            let no = row_key
-                .first_chunk()
-                .map(|bytes| ProposalNo(u64::from_be_bytes(*bytes)));
-            self.proposals
-                .extend(no.filter(|_| self.spaces.contains(&space)));
+            let no = row_key.first_chunk().map(|bytes| ProposalNo(u64::from_be_bytes(*bytes)));
+            self.proposals.extend(no.filter(|_| self.spaces.contains(&space)));
             Ok(())
         })
     }
@@ -73,13 +69,9 @@ impl ErasedComments {
         let is_erased = |proposal| self.proposals.contains(&proposal);
         let space = match key {
             ObjectKey::Shared(space, _) => space.clone(),
-            ObjectKey::Draft(_) | ObjectKey::Thread(_) => {
-                object.owner.as_ref().and_then(AgentId::space)
-            }
+            ObjectKey::Draft(_) | ObjectKey::Thread(_) => object.owner.as_ref().and_then(AgentId::space),
         };
-        object.is_live
-            && (object.proposal.is_some_and(is_erased)
-                || space.is_some_and(|it| self.spaces.contains(&it)))
+        object.is_live && (object.proposal.is_some_and(is_erased) || space.is_some_and(|it| self.spaces.contains(&it)))
     }
 
     /// Returns the authors whose texts in an object are erased, each with the time up to which they are.

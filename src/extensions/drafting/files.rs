@@ -43,18 +43,12 @@ pub(crate) struct ObjectFiles {
 
 impl ObjectFiles {
     pub(crate) const fn new(dir: PathBuf) -> Self {
-        Self {
-            dir,
-            removes_damaged: true,
-        }
+        Self { dir, removes_damaged: true }
     }
 
     /// Reading these files removes none of them.
     pub(crate) const fn of_stopped_node(dir: PathBuf) -> Self {
-        Self {
-            dir,
-            removes_damaged: false,
-        }
+        Self { dir, removes_damaged: false }
     }
 
     /// Lists the files of objects, and removes those that a crash has left unfinished.

@@ -101,10 +101,7 @@ impl PeerLink {
     async fn push(&self, outgoing: Vec<Arc<OutgoingDelta>>) -> Result<(), SyncError> {
         let deltas = outgoing.iter();
         let deltas = deltas.map(|it| (it.key.clone(), it.delta.clone()));
-        let request = SyncRequest::Merge {
-            deltas: deltas.collect(),
-            is_repair: false,
-        };
+        let request = SyncRequest::Merge { deltas: deltas.collect(), is_repair: false };
         let missing: MissingBases = self.call(&request).await?;
         self.repair(missing.into_iter().collect()).await?;
         for delta in outgoing {
@@ -157,8 +154,7 @@ impl PeerLink {
             let deltas;
             (deltas, lacking) = self.worker.read(prepare).await?;
             let is_repair = true;
-            let missing: MissingBases =
-                self.call(&SyncRequest::Merge { deltas, is_repair }).await?;
+            let missing: MissingBases = self.call(&SyncRequest::Merge { deltas, is_repair }).await?;
             if let Some(key) = missing.into_keys().next() {
                 return Err(SyncError::Unrepaired(key));
             }
@@ -169,9 +165,7 @@ impl PeerLink {
     async fn call<A: DeserializeOwned>(&self, request: &SyncRequest) -> Result<A, SyncError> {
         let message = protocol::encode(request);
         let sending = Duration::from_secs((message.len() / BYTES_PER_SECOND_MIN) as u64);
-        let answer = self
-            .cluster
-            .call(self.peer, message, CALL_TIMEOUT + sending);
+        let answer = self.cluster.call(self.peer, message, CALL_TIMEOUT + sending);
         Ok(protocol::decode(&answer.await?)?)
     }
 

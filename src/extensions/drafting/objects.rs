@@ -173,10 +173,7 @@ impl Objects {
     /// Returns the writer with which to prepare the next change.
     #[must_use]
     pub fn writer(&self) -> Writer {
-        Writer {
-            replica: ReplicaId::new(self.replica.to_be_bytes()),
-            now_ms: self.now_ms,
-        }
+        Writer { replica: ReplicaId::new(self.replica.to_be_bytes()), now_ms: self.now_ms }
     }
 
     /// Returns a random number of this process, and a [position](ObjectSummary::sequence) that only later changes exceed.
@@ -235,11 +232,7 @@ impl Objects {
 
     fn merge_own(&mut self, key: &ObjectKey, delta: &Delta) -> Result<(), MergeError> {
         if let Some(delta) = self.merge(key, delta)? {
-            self.outgoing.push(OutgoingDelta {
-                key: key.clone(),
-                delta,
-                copies: watch::Sender::new(1),
-            });
+            self.outgoing.push(OutgoingDelta { key: key.clone(), delta, copies: watch::Sender::new(1) });
         }
         Ok(())
     }
@@ -260,8 +253,7 @@ impl Objects {
             self.pending.insert(key.clone(), PendingWrite::Rewrite);
         }
         let pending = self.pending.entry(key.clone());
-        if let PendingWrite::Records(records) = pending.or_insert(PendingWrite::Records(Vec::new()))
-        {
+        if let PendingWrite::Records(records) = pending.or_insert(PendingWrite::Records(Vec::new())) {
             record::append(records, &encoded);
         }
         if let Some(crdt) = created {
@@ -276,10 +268,7 @@ impl Objects {
 
     /// Updates the summary of an object in memory.
     fn summarize(&mut self, key: &ObjectKey) {
-        let crdt = self
-            .cache
-            .get(key)
-            .expect("the object was just changed or read");
+        let crdt = self.cache.get(key).expect("the object was just changed or read");
         let old = self.summary(key).map(|summary| summary.digest);
         if old == Some(crdt.digest()) {
             return;
@@ -289,13 +278,8 @@ impl Objects {
         self.tree.update(key, old, Some(summary.digest));
         self.changed.insert(key.clone());
         let sizes = self.entries.get(key);
-        let (file_bytes, compact_bytes) =
-            sizes.map_or((0, 0), |entry| (entry.file_bytes, entry.compact_bytes));
-        let entry = ObjectEntry {
-            summary,
-            file_bytes,
-            compact_bytes,
-        };
+        let (file_bytes, compact_bytes) = sizes.map_or((0, 0), |entry| (entry.file_bytes, entry.compact_bytes));
+        let entry = ObjectEntry { summary, file_bytes, compact_bytes };
         self.entries.insert(key.clone(), entry);
     }
 

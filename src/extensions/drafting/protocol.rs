@@ -49,10 +49,7 @@ pub(crate) fn decode<T: DeserializeOwned>(message: &[u8]) -> Result<T, DraftingE
 }
 
 /// Answers a message. Also returns the objects that must be on disk before the answer is sent.
-pub(crate) fn answer(
-    objects: &mut Objects,
-    message: &[u8],
-) -> Result<(Vec<u8>, Vec<ObjectKey>), DraftingError> {
+pub(crate) fn answer(objects: &mut Objects, message: &[u8]) -> Result<(Vec<u8>, Vec<ObjectKey>), DraftingError> {
     let answer = match decode(message)? {
         SyncRequest::Merge { deltas, is_repair } => {
             let missing = merge(objects, &deltas, is_repair)?;

@@ -34,13 +34,7 @@ impl<'a> DraftsRestore<'a> {
         let submitted = deletions.submissions.values().flat_map(BTreeMap::keys);
         let threads = deletions.objects.iter().filter_map(ObjectKey::thread);
         let mut lost = BTreeSet::new();
-        for proposal in backup
-            .proposals
-            .iter()
-            .chain(submitted)
-            .copied()
-            .chain(threads)
-        {
+        for proposal in backup.proposals.iter().chain(submitted).copied().chain(threads) {
             if query::proposal(snapshot, proposal)?.is_none() {
                 lost.insert(proposal);
             }
@@ -64,20 +58,11 @@ impl<'a> DraftsRestore<'a> {
         }
         // The restored ledger drops a waiting order together with its proposal, so the order takes effect now.
         for order in latest.into_values().filter(|order| order.is_open()) {
-            if order
-                .subject
-                .proposal()
-                .is_some_and(|it| lost.contains(&it))
-            {
+            if order.subject.proposal().is_some_and(|it| lost.contains(&it)) {
                 erased.add_even_if_waiting(order);
             }
         }
-        Self {
-            backup,
-            deletions,
-            erased,
-            lost,
-        }
+        Self { backup, deletions, erased, lost }
     }
 
     /// Writes the objects into a node's folder, and returns their number.
@@ -102,11 +87,7 @@ impl<'a> DraftsRestore<'a> {
         Ok(objects.live().count())
     }
 
-    fn is_deleted_shared_object(
-        &self,
-        key: &ObjectKey,
-        state: &Delta,
-    ) -> Result<bool, BackupError> {
+    fn is_deleted_shared_object(&self, key: &ObjectKey, state: &Delta) -> Result<bool, BackupError> {
         let Some(deletions) = self.deletions.shared.get(&key.digest()) else {
             return Ok(false);
         };
@@ -135,32 +116,18 @@ impl<'a> DraftsRestore<'a> {
 
     /// Marks a draft as submitted if the ledger has its proposal, and as not submitted otherwise. The orders about a lost
     /// proposal are applied before its mark is removed.
-    fn link_to_proposal(
-        &self,
-        objects: &mut Objects,
-        key: &ObjectKey,
-    ) -> Result<(), DraftingError> {
+    fn link_to_proposal(&self, objects: &mut Objects, key: &ObjectKey) -> Result<(), DraftingError> {
         self.unlink_if_lost(objects, key)?;
         for (&proposal, &now_ms) in self.deletions.submissions.get(key).into_iter().flatten() {
-            let writer = Writer {
-                now_ms,
-                ..objects.writer()
-            };
+            let writer = Writer { now_ms, ..objects.writer() };
             let crdt = objects.get(key)?;
             let draft = DraftState::of(crdt).ok();
             let Some(draft) = draft.filter(|draft| draft.submission().is_none()) else {
                 break;
             };
-            let owner = Actor {
-                agent: draft.owner().clone(),
-                is_manager: false,
-            };
+            let owner = Actor { agent: draft.owner().clone(), is_manager: false };
             let version = crdt.version();
-            let change = draft.change(
-                &writer,
-                &owner,
-                DraftChange::Submitted { proposal, version },
-            );
+            let change = draft.change(&writer, &owner, DraftChange::Submitted { proposal, version });
             let (delta, _) = change.expect("the owner can submit the present version");
             objects.commit(key, &delta)?;
             self.unlink_if_lost(objects, key)?;

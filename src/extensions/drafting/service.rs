@@ -88,10 +88,7 @@ impl Drafting {
     }
 
     /// Runs a job that only reads.
-    pub async fn read<T, E>(
-        &self,
-        job: impl FnOnce(&mut Objects) -> Result<T, E> + Send + 'static,
-    ) -> Result<T, E>
+    pub async fn read<T, E>(&self, job: impl FnOnce(&mut Objects) -> Result<T, E> + Send + 'static) -> Result<T, E>
     where
         T: Send + 'static,
         E: From<DraftingError> + Send + 'static,
@@ -155,8 +152,7 @@ impl Drafting {
         let fetch = async {
             let _turn = self.fetching.lock().await;
             let ask = |peer| self.cluster.call(peer, message.clone(), FETCH_WAIT);
-            let mut answers: FuturesUnordered<_> =
-                self.cluster.peers().into_iter().map(ask).collect();
+            let mut answers: FuturesUnordered<_> = self.cluster.peers().into_iter().map(ask).collect();
             // A node that fails here also fails the next comparison, which reports it.
             while let Some(answer) = answers.next().await {
                 is_answered |= answer.is_ok();
@@ -196,10 +192,7 @@ impl Drafting {
     }
 
     /// Answers the message of another node.
-    pub async fn answer(
-        &self,
-        message: impl AsRef<[u8]> + Send + 'static,
-    ) -> Result<Vec<u8>, DraftingError> {
+    pub async fn answer(&self, message: impl AsRef<[u8]> + Send + 'static) -> Result<Vec<u8>, DraftingError> {
         let job = move |objects: &mut Objects| protocol::answer(objects, message.as_ref());
         let (answer, unsaved) = self.worker.run(job).await?;
         let (answer, merged) = answer?;

@@ -33,12 +33,7 @@ impl Drafting {
         let mut status = self.worker.status.subscribe();
         let has_objects = status.wait_for(|status| status.files > 0).await.is_ok();
         assert!(has_objects, "the worker has the sender");
-        tokio::join!(
-            self.replicate(),
-            self.keep_clean(),
-            self.keep_confirmed(),
-            self.keep_expiring()
-        );
+        tokio::join!(self.replicate(), self.keep_clean(), self.keep_confirmed(), self.keep_expiring());
     }
 
     /// Keeps a link to each member, and passes this node's changes to all of them.
@@ -54,9 +49,7 @@ impl Drafting {
             };
             let peers = self.cluster.peers();
             while links.try_join_next().is_some() {}
-            queues.retain(|peer, queue: &mut mpsc::Sender<_>| {
-                peers.contains(peer) && !queue.is_closed()
-            });
+            queues.retain(|peer, queue: &mut mpsc::Sender<_>| peers.contains(peer) && !queue.is_closed());
             for peer in peers {
                 queues.entry(peer).or_insert_with(|| {
                     let (queue, receiver) = mpsc::channel(OUTGOING_MAX);

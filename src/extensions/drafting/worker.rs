@@ -57,11 +57,7 @@ struct JobQueue {
 }
 
 impl ObjectWorker {
-    pub(crate) fn new(
-        dir: PathBuf,
-        cluster: Arc<dyn DraftCluster>,
-        outgoing: mpsc::Sender<OutgoingDelta>,
-    ) -> Self {
+    pub(crate) fn new(dir: PathBuf, cluster: Arc<dyn DraftCluster>, outgoing: mpsc::Sender<OutgoingDelta>) -> Self {
         Self {
             dir,
             cluster,
@@ -155,11 +151,7 @@ impl ObjectWorker {
     }
 
     fn flush(&self, objects: &mut Objects) -> UnsavedObjects {
-        let FlushOutcome {
-            changed,
-            outgoing,
-            failed,
-        } = objects.flush();
+        let FlushOutcome { changed, outgoing, failed } = objects.flush();
         self.status.send_replace(StoreStatus {
             files: objects.file_count(),
             bytes: objects.bytes(),

@@ -29,9 +29,7 @@ pub struct NewComment {
 pub(crate) fn check_request(request: &str) -> Result<(), DraftRefusal> {
     match request.len() {
         1..=LABEL_BYTES_MAX => Ok(()),
-        _ => Err(DraftRefusal::Invalid(format!(
-            "the id of a request must have 1 to {LABEL_BYTES_MAX} bytes"
-        ))),
+        _ => Err(DraftRefusal::Invalid(format!("the id of a request must have 1 to {LABEL_BYTES_MAX} bytes"))),
     }
 }
 
@@ -93,9 +91,7 @@ fn anchor(crdt: &Crdt, base: &Version, range: TextRange) -> Result<CommentAnchor
     let ends = (start < end).then(|| text.id_at(start).zip(text.id_at(end - 1)));
     let (first, last) = ends.flatten().ok_or_else(|| {
         let field = field.as_str();
-        DraftRefusal::Invalid(format!(
-            "the {field} has no characters from {start} to {end}"
-        ))
+        DraftRefusal::Invalid(format!("the {field} has no characters from {start} to {end}"))
     })?;
     Ok(CommentAnchor { field, first, last })
 }

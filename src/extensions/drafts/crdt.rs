@@ -13,9 +13,7 @@ use serde::{Deserialize, Serialize};
 use crate::clock::{ReplicaId, Tag, Version, VersionVector};
 use crate::entries::{MapEntry, MapKey, RegisterName};
 use crate::ids::{DraftText, NoteId};
-use crate::limits::{
-    CHARACTERS_DELETED_MAX, CHARACTERS_TYPED_MAX, MAP_BYTES_MAX, MERGE_FACTOR, NOTES_DELETED_MAX,
-};
+use crate::limits::{CHARACTERS_DELETED_MAX, CHARACTERS_TYPED_MAX, MAP_BYTES_MAX, MERGE_FACTOR, NOTES_DELETED_MAX};
 use crate::map::{ObservedMap, Removals};
 use crate::refusal::{DraftRefusal, check_count};
 use crate::rga::{Rga, TextOp};
@@ -230,10 +228,7 @@ impl Crdt {
             DeltaFormat::Deletion => {
                 *self = Self::default();
                 self.is_deleted = true;
-                Ok(Merged {
-                    changed: true,
-                    dropped_content: true,
-                })
+                Ok(Merged { changed: true, dropped_content: true })
             }
             DeltaFormat::V1(changes) if self.clock.covers(&changes.until) => Ok(Merged::default()),
             DeltaFormat::V1(changes) if !self.clock.covers(&changes.since) => Err(MergeError::Gap),
@@ -258,17 +253,10 @@ impl Crdt {
         }
         self.clock.join(&changes.until);
         self.changed_at_ms = self.changed_at_ms.max(changes.changed_at_ms);
-        Ok(Merged {
-            changed: true,
-            dropped_content,
-        })
+        Ok(Merged { changed: true, dropped_content })
     }
 
-    fn check(
-        &self,
-        changes: &ChangesV1,
-        edits: &[(Tag, DraftText, &TextOp)],
-    ) -> Result<(), &'static str> {
+    fn check(&self, changes: &ChangesV1, edits: &[(Tag, DraftText, &TextOp)]) -> Result<(), &'static str> {
         let edit_tags = || edits.iter().map(|(tag, ..)| *tag);
         let mut tags = edit_tags().chain(changes.entries.keys().copied());
         if !tags.all(|tag| changes.until.contains(tag)) {
@@ -284,9 +272,7 @@ impl Crdt {
                 deleted = deleted.saturating_add(op.deleted_chars());
             }
         }
-        if typed > MERGE_FACTOR * CHARACTERS_TYPED_MAX
-            || deleted > MERGE_FACTOR * CHARACTERS_DELETED_MAX
-        {
+        if typed > MERGE_FACTOR * CHARACTERS_TYPED_MAX || deleted > MERGE_FACTOR * CHARACTERS_DELETED_MAX {
             return Err("it inserts or deletes too many characters");
         }
         DraftText::ALL.into_iter().try_for_each(|field| {
@@ -384,11 +370,7 @@ impl OperationBuilder<'_> {
     pub(crate) fn write(&mut self, name: RegisterName, value: String) -> Result<(), DraftRefusal> {
         let replaced = self.map.register(name);
         let earliest_ms = replaced.map_or(0, |(stamp_ms, _)| stamp_ms.saturating_add(1));
-        self.put(MapEntry::Register {
-            name,
-            stamp_ms: self.now_ms().max(earliest_ms),
-            value,
-        })
+        self.put(MapEntry::Register { name, stamp_ms: self.now_ms().max(earliest_ms), value })
     }
 
     pub(crate) fn remove(&mut self, key: &MapKey) {

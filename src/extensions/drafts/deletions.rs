@@ -42,21 +42,14 @@ impl Crdt {
         for field in DraftText::ALL {
             let text = self.text(field);
             let positions = text.live_positions(passages);
-            let gap = |run: &[usize]| Splice {
-                at: run[0],
-                delete: run.len(),
-                insert: GAP.to_owned(),
-            };
+            let gap = |run: &[usize]| Splice { at: run[0], delete: run.len(), insert: GAP.to_owned() };
             let splices: Vec<_> = positions.chunk_by(|a, b| a + 1 == *b).map(gap).collect();
             if splices.is_empty() {
                 continue;
             }
             let content = encoded(&(text.edit_count(), &splices));
             let digest = short_digest(Hasher::tagged("aegis/draft-gaps/v1").bytes(&content));
-            let key = EditKey {
-                request: digest,
-                splices: digest,
-            };
+            let key = EditKey { request: digest, splices: digest };
             let op = text.at(&self.version()).resolve(key, &splices);
             operation.edit(field, op.expect("the positions are in the text"));
         }
@@ -66,10 +59,7 @@ impl Crdt {
     pub fn shared_deletions(&self) -> impl Iterator<Item = SharedDeletion> {
         let generation = Shared::of(self).generation();
         let writers = self.clock().latest().filter(move |_| generation > 0);
-        writers.map(move |Tag { replica, .. }| SharedDeletion {
-            replica,
-            generation,
-        })
+        writers.map(move |Tag { replica, .. }| SharedDeletion { replica, generation })
     }
 
     /// Whether one of the deletions came after this copy of a shared object.
@@ -97,13 +87,9 @@ impl FromStr for DeletedPassage {
     fn from_str(text: &str) -> Result<Self, IdError> {
         let parse = || {
             let (edit, range) = text.split_once(':')?;
-            let ((replica, counter), (offset, len)) =
-                (edit.split_once('-')?, range.split_once('+')?);
+            let ((replica, counter), (offset, len)) = (edit.split_once('-')?, range.split_once('+')?);
             Some(Self {
-                edit: Tag {
-                    replica: ReplicaId::parse(replica)?,
-                    counter: counter.parse().ok()?,
-                },
+                edit: Tag { replica: ReplicaId::parse(replica)?, counter: counter.parse().ok()? },
                 offset: offset.parse().ok()?,
                 len: len.parse().ok()?,
             })
@@ -124,10 +110,7 @@ impl FromStr for SharedDeletion {
     fn from_str(text: &str) -> Result<Self, IdError> {
         let parse = || {
             let (replica, generation) = text.split_once(':')?;
-            Some(Self {
-                replica: ReplicaId::parse(replica)?,
-                generation: generation.parse().ok()?,
-            })
+            Some(Self { replica: ReplicaId::parse(replica)?, generation: generation.parse().ok()? })
         };
         parse().ok_or_else(|| id_error(text, "the deletion of a shared object"))
     }

@@ -12,13 +12,7 @@ pub(crate) fn splices(old: &str, new: &str) -> Vec<Splice> {
     let lines = |text| str::split_inclusive(text, '\n').collect::<Vec<_>>();
     between(&words(old), &words(new))
         .or_else(|| between(&lines(old), &lines(new)))
-        .unwrap_or_else(|| {
-            vec![Splice {
-                at: 0,
-                delete: old.chars().count(),
-                insert: new.to_owned(),
-            }]
-        })
+        .unwrap_or_else(|| vec![Splice { at: 0, delete: old.chars().count(), insert: new.to_owned() }])
 }
 
 /// Splits a text into words and single other characters.
@@ -45,22 +39,16 @@ struct PathEnd {
 /// Extends a path of the previous round by one edit. The path at `index` has `index` deletions. Returns the index of the
 /// extended path, and its new end.
 fn step(previous: &[PathEnd], index: usize) -> (usize, PathEnd) {
-    let inserts =
-        index == 0 || (index < previous.len() && previous[index - 1].old < previous[index].old);
+    let inserts = index == 0 || (index < previous.len() && previous[index - 1].old < previous[index].old);
     let from = if inserts { index } else { index - 1 };
-    let end = PathEnd {
-        old: previous[from].old + usize::from(!inserts),
-        new: previous[from].new + usize::from(inserts),
-    };
+    let end =
+        PathEnd { old: previous[from].old + usize::from(!inserts), new: previous[from].new + usize::from(inserts) };
     (from, end)
 }
 
 fn between(old: &[&str], new: &[&str]) -> Option<Vec<Splice>> {
     let slide = |mut end: PathEnd| {
-        while old
-            .get(end.old)
-            .is_some_and(|it| new.get(end.new) == Some(it))
-        {
+        while old.get(end.old).is_some_and(|it| new.get(end.new) == Some(it)) {
             end.old += 1;
             end.new += 1;
         }
@@ -80,12 +68,7 @@ fn between(old: &[&str], new: &[&str]) -> Option<Vec<Splice>> {
     None
 }
 
-fn trace_back(
-    rounds: &[Vec<PathEnd>],
-    mut index: usize,
-    old: &[&str],
-    new: &[&str],
-) -> Vec<Splice> {
+fn trace_back(rounds: &[Vec<PathEnd>], mut index: usize, old: &[&str], new: &[&str]) -> Vec<Splice> {
     let mut starts = vec![0];
     for token in old {
         starts.push(starts[starts.len() - 1] + token.chars().count());
@@ -101,11 +84,7 @@ fn trace_back(
         let is_next_close = splices.last().is_some_and(|next| next.at == at + 1);
         if has_insertions && is_next_close && old.get(after.old) == Some(&" ") {
             let insert = " ".to_owned();
-            splices.push(Splice {
-                at,
-                delete: 1,
-                insert,
-            });
+            splices.push(Splice { at, delete: 1, insert });
         }
         splices.push(Splice {
             at: starts[before.old],

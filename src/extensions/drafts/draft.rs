@@ -11,13 +11,11 @@ use crate::clock::Version;
 use crate::comments::{self, Actor, NewComment, check_request};
 use crate::crdt::{Crdt, Delta, OperationBuilder, Writer};
 use crate::edit::{TextChange, TextEdit};
-use crate::entries::{
-    DraftSubmission, KeptCopy, MapEntry, MapKey, RegisterName, StoredSuggestion, Texts,
-};
+use crate::entries::{DraftSubmission, KeptCopy, MapEntry, MapKey, RegisterName, StoredSuggestion, Texts};
 use crate::ids::{DraftId, DraftText, NoteId};
 use crate::limits::{
-    CHARACTERS_DELETED_MAX, CHARACTERS_TYPED_MAX, EDITORS_MAX, EDITS_MAX, KEPT_AFTER_SUBMISSION_MS,
-    KEPT_COPIES_MAX, KEPT_WHILE_IDLE_MS, SET_ITEMS_MAX, SINGLE_TAGS_MAX, TEXT_BYTES_MAX,
+    CHARACTERS_DELETED_MAX, CHARACTERS_TYPED_MAX, EDITORS_MAX, EDITS_MAX, KEPT_AFTER_SUBMISSION_MS, KEPT_COPIES_MAX,
+    KEPT_WHILE_IDLE_MS, SET_ITEMS_MAX, SINGLE_TAGS_MAX, TEXT_BYTES_MAX,
 };
 use crate::refusal::{DraftRefusal, check_count, check_size, require};
 use crate::rga::{Rga, Splice, TextOp};
@@ -76,21 +74,11 @@ pub enum DraftRole {
 /// Prepares the first delta of a draft. If two nodes do so for the same request, the merged draft has its texts once.
 pub fn create(writer: &Writer, new: NewDraft) -> Result<Delta, DraftRefusal> {
     let empty = Crdt::default();
-    let draft = DraftState {
-        crdt: &empty,
-        owner: &new.owner,
-        created_at_ms: writer.now_ms,
-    };
+    let draft = DraftState { crdt: &empty, owner: &new.owner, created_at_ms: writer.now_ms };
     let mut operation = empty.operation(writer);
-    operation.put(MapEntry::Owner {
-        agent: new.owner.clone(),
-        at_ms: writer.now_ms,
-    })?;
+    operation.put(MapEntry::Owner { agent: new.owner.clone(), at_ms: writer.now_ms })?;
     for field in DraftText::ALL {
-        let splice = Splice {
-            insert: new.texts.get(field).to_owned(),
-            ..Splice::default()
-        };
+        let splice = Splice { insert: new.texts.get(field).to_owned(), ..Splice::default() };
         let edit = TextEdit {
             request: "first".to_owned(),
             base: Version::default(),
@@ -126,11 +114,7 @@ impl<'a> DraftState<'a> {
             _ => None,
         });
         let (created_at_ms, owner) = owners.min().ok_or(DraftRefusal::NotFound("draft"))?;
-        Ok(Self {
-            crdt,
-            owner,
-            created_at_ms,
-        })
+        Ok(Self { crdt, owner, created_at_ms })
     }
 
     #[must_use]
@@ -166,11 +150,7 @@ impl<'a> DraftState<'a> {
     }
 
     /// Returns the splices that turn the text of a version into the present text.
-    pub fn splices_since(
-        &self,
-        field: DraftText,
-        version: &Version,
-    ) -> Result<Vec<Splice>, DraftRefusal> {
+    pub fn splices_since(&self, field: DraftText, version: &Version) -> Result<Vec<Splice>, DraftRefusal> {
         self.crdt.check_known(version)?;
         let text = self.crdt.text(field);
         Ok(match text.has_edits_outside(version) {
@@ -279,12 +259,7 @@ impl<'a> DraftState<'a> {
     }
 
     /// Prepares an edit. Also returns the version that has exactly the client's text: the base and this edit.
-    pub fn edit(
-        &self,
-        writer: &Writer,
-        actor: &Actor,
-        edit: &TextEdit,
-    ) -> Result<(Delta, Version), DraftRefusal> {
+    pub fn edit(&self, writer: &Writer, actor: &Actor, edit: &TextEdit) -> Result<(Delta, Version), DraftRefusal> {
         let rule = "only editors can edit this draft; suggest the change instead";
         require(self.role(&actor.agent) >= DraftRole::Editor, rule)?;
         self.crdt.check_known(&edit.base)?;
@@ -382,8 +357,7 @@ impl<'a> DraftState<'a> {
     }
 
     fn check_not_submitted(&self) -> Result<(), DraftRefusal> {
-        self.submission()
-            .map_or(Ok(()), |_| Err(DraftRefusal::Submitted))
+        self.submission().map_or(Ok(()), |_| Err(DraftRefusal::Submitted))
     }
 
     /// A draft that is too large or full can still be shortened.
@@ -402,12 +376,7 @@ impl<'a> DraftState<'a> {
             check_count(edits, EDITS_MAX, "edits", remedy)?;
         }
         let deleted = self.crdt.sum(Rga::deleted_chars) + op.deleted_chars();
-        check_count(
-            deleted,
-            CHARACTERS_DELETED_MAX,
-            "deleted characters",
-            remedy,
-        )
+        check_count(deleted, CHARACTERS_DELETED_MAX, "deleted characters", remedy)
     }
 
     fn suggest(
@@ -447,19 +416,14 @@ impl<'a> DraftState<'a> {
         }
     }
 
-    fn accept(
-        &self,
-        operation: &mut OperationBuilder<'_>,
-        id: &NoteId,
-    ) -> Result<(), DraftRefusal> {
+    fn accept(&self, operation: &mut OperationBuilder<'_>, id: &NoteId) -> Result<(), DraftRefusal> {
         let suggestion = self.suggestion(id)?;
         if views::status(self.crdt, suggestion) != SuggestionStatus::Accepted {
             let op = views::suggested_edit(self.crdt, id);
             let op = op.ok_or(DraftRefusal::NotFound("suggestion"))?;
             // Merging does not check a suggested edit, so a dishonest node can have written any.
             let text = self.crdt.text(suggestion.field);
-            text.check([op].into_iter())
-                .map_err(DraftRefusal::invalid)?;
+            text.check([op].into_iter()).map_err(DraftRefusal::invalid)?;
             self.check_room(suggestion.field, op)?;
             operation.edit(suggestion.field, op.clone());
         }
@@ -472,17 +436,13 @@ impl<'a> DraftState<'a> {
         match views::status(self.crdt, self.suggestion(&id)?) {
             SuggestionStatus::Open => operation.put(MapEntry::Rejection(id)),
             SuggestionStatus::Rejected => Ok(()),
-            SuggestionStatus::Accepted => Err(DraftRefusal::Conflict(format!(
-                "{id} was accepted; edit the text to undo it"
-            ))),
+            SuggestionStatus::Accepted => {
+                Err(DraftRefusal::Conflict(format!("{id} was accepted; edit the text to undo it")))
+            }
         }
     }
 
-    fn support(
-        &self,
-        operation: &mut OperationBuilder<'_>,
-        agent: &AgentId,
-    ) -> Result<(), DraftRefusal> {
+    fn support(&self, operation: &mut OperationBuilder<'_>, agent: &AgentId) -> Result<(), DraftRefusal> {
         let others = self.supporters().into_iter().filter(|it| *it != agent);
         let remedy = "write a comment instead";
         check_count(others.count() + 1, SET_ITEMS_MAX, "supporters", remedy)?;
@@ -542,11 +502,7 @@ impl<'a> DraftState<'a> {
             Some(_) => Err(DraftRefusal::Submitted),
             None => {
                 self.crdt.check_known(&version)?;
-                operation.put(MapEntry::Submission(DraftSubmission {
-                    proposal,
-                    version,
-                    at_ms: operation.now_ms(),
-                }))
+                operation.put(MapEntry::Submission(DraftSubmission { proposal, version, at_ms: operation.now_ms() }))
             }
         }
     }
@@ -565,7 +521,5 @@ fn change_settings(
         }
         operation.write(RegisterName::Method, method)?;
     }
-    period_s.map_or(Ok(()), |period_s| {
-        operation.write(RegisterName::Period, period_s.to_string())
-    })
+    period_s.map_or(Ok(()), |period_s| operation.write(RegisterName::Period, period_s.to_string()))
 }

@@ -47,10 +47,7 @@ impl TextEdit {
             TextChange::Replace { old, new } => &replacement(&base, old, new)?,
         };
         let hasher = Hasher::tagged("aegis/draft-splices/v1").bytes(&request);
-        let key = EditKey {
-            request,
-            splices: short_digest(hasher.bytes(&encoded(&(&self.base, splices)))),
-        };
+        let key = EditKey { request, splices: short_digest(hasher.bytes(&encoded(&(&self.base, splices)))) };
         base.resolve(key, splices)
     }
 }
@@ -59,11 +56,7 @@ pub(crate) fn encoded(value: &impl Serialize) -> Vec<u8> {
     postcard::to_stdvec(value).expect("an edit can be encoded")
 }
 
-fn replacement(
-    base: &TextAtVersion<'_>,
-    old: &str,
-    new: &str,
-) -> Result<Vec<Splice>, DraftRefusal> {
+fn replacement(base: &TextAtVersion<'_>, old: &str, new: &str) -> Result<Vec<Splice>, DraftRefusal> {
     if new.len() > old.len() {
         check_size("the text", new.len(), TEXT_BYTES_MAX)?;
     }

@@ -7,9 +7,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::clock::{ReplicaId, Version};
 use crate::ids::{DraftText, NoteId, id_error};
-use crate::limits::{
-    CHARACTERS_TYPED_MAX, COMMENT_BYTES_MAX, LABEL_BYTES_MAX, SET_ITEM_BYTES_MAX, TEXT_BYTES_MAX,
-};
+use crate::limits::{CHARACTERS_TYPED_MAX, COMMENT_BYTES_MAX, LABEL_BYTES_MAX, SET_ITEM_BYTES_MAX, TEXT_BYTES_MAX};
 use crate::refusal::{DraftRefusal, check_size};
 use crate::rga::{CharId, EditKey, TextOp};
 
@@ -86,12 +84,7 @@ pub enum SharedKind {
 }
 
 impl SharedKind {
-    pub const ALL: [Self; 4] = [
-        Self::GCounter,
-        Self::PnCounter,
-        Self::OrSet,
-        Self::LwwRegister,
-    ];
+    pub const ALL: [Self; 4] = [Self::GCounter, Self::PnCounter, Self::OrSet, Self::LwwRegister];
 
     #[must_use]
     pub const fn as_str(self) -> &'static str {
@@ -212,11 +205,7 @@ impl MapEntry {
             Self::Submission(_) => MapKey::Submission,
             Self::Generation(_) => MapKey::Generation,
             Self::Declaration { generation, .. } => MapKey::Declaration(*generation),
-            Self::Total {
-                generation,
-                replica,
-                ..
-            } => MapKey::Total(*generation, *replica),
+            Self::Total { generation, replica, .. } => MapKey::Total(*generation, *replica),
             Self::Item(generation, item) => MapKey::Item(*generation, item.clone()),
             Self::Request { digest, .. } => MapKey::Request(*digest),
             Self::DeletedNote(id) => MapKey::DeletedNote(id.clone()),
@@ -244,11 +233,7 @@ impl MapEntry {
             Self::Suggestion(it) => check_size("the note", it.note.len(), COMMENT_BYTES_MAX),
             Self::SuggestedEdit(_, op) => {
                 check_size("the suggested text", op.inserted_bytes(), TEXT_BYTES_MAX)?;
-                check_size(
-                    "the replaced text",
-                    op.deleted_chars(),
-                    CHARACTERS_TYPED_MAX,
-                )
+                check_size("the replaced text", op.deleted_chars(), CHARACTERS_TYPED_MAX)
             }
             Self::Kept(it) => check_size("the name", it.name.len(), LABEL_BYTES_MAX),
             Self::Register { value, .. } => check_size("the value", value.len(), TEXT_BYTES_MAX),

@@ -44,9 +44,7 @@ fn is_derived(text: &str, prefixes: &[&str]) -> bool {
 
 fn is_name(text: &str) -> bool {
     let is_plain = |it: char| it.is_ascii_alphanumeric() || "._:-".contains(it);
-    text.len() <= 64
-        && text.starts_with(|it: char| it.is_ascii_alphanumeric())
-        && text.chars().all(is_plain)
+    text.len() <= 64 && text.starts_with(|it: char| it.is_ascii_alphanumeric()) && text.chars().all(is_plain)
 }
 
 macro_rules! checked_ids {

@@ -57,9 +57,7 @@ impl ObservedMap {
     pub(crate) fn register(&self, name: RegisterName) -> Option<(u64, &str)> {
         let entries = self.get(&MapKey::Register(name));
         let writes = entries.filter_map(|entry| match entry {
-            MapEntry::Register {
-                stamp_ms, value, ..
-            } => Some((*stamp_ms, value.as_str())),
+            MapEntry::Register { stamp_ms, value, .. } => Some((*stamp_ms, value.as_str())),
             _ => None,
         });
         writes.max()
@@ -87,10 +85,7 @@ impl ObservedMap {
 
     /// Removes the note that a key belongs to, if it was deleted. Returns whether any entry was removed.
     pub(crate) fn remove_if_deleted(&mut self, key: &MapKey) -> bool {
-        let (MapKey::Note(id)
-        | MapKey::SuggestedEdit(id)
-        | MapKey::Rejection(id)
-        | MapKey::DeletedNote(id)) = key
+        let (MapKey::Note(id) | MapKey::SuggestedEdit(id) | MapKey::Rejection(id) | MapKey::DeletedNote(id)) = key
         else {
             return false;
         };

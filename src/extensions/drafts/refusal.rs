@@ -11,17 +11,9 @@ pub enum DraftRefusal {
     #[error("{0}")]
     Forbidden(&'static str),
     #[error("{what} would have {found} bytes, and the limit is {max}")]
-    TooLarge {
-        what: &'static str,
-        found: usize,
-        max: usize,
-    },
+    TooLarge { what: &'static str, found: usize, max: usize },
     #[error("the limit of {max} {what} is reached; {remedy}")]
-    Full {
-        what: &'static str,
-        max: usize,
-        remedy: &'static str,
-    },
+    Full { what: &'static str, max: usize, remedy: &'static str },
     #[error("this node does not have that version yet; keep your text and try again")]
     UnknownVersion,
     #[error("the draft was submitted, and cannot be changed any more")]

@@ -93,8 +93,7 @@ impl TextOp {
     }
 
     pub(crate) fn deleted_chars(&self) -> usize {
-        self.deletes()
-            .fold(0, |sum, run| sum.saturating_add(run.len))
+        self.deletes().fold(0, |sum, run| sum.saturating_add(run.len))
     }
 
     fn deletes(&self) -> impl Iterator<Item = &CharRun> {
@@ -203,10 +202,7 @@ impl Rga {
 
     fn id(&self, index: usize) -> CharId {
         let edit = &self.edits[self.chars[index].edit];
-        CharId {
-            edit: edit.op.key,
-            offset: index - edit.chars.start,
-        }
+        CharId { edit: edit.op.key, offset: index - edit.chars.start }
     }
 
     fn live_contents(&self, runs: &[CharRun]) -> impl Iterator<Item = char> {
@@ -262,10 +258,7 @@ impl Rga {
             for run in self.chars[chars.clone()].chunk_by(|a, b| a.is_live() == b.is_live()) {
                 let len = run.len();
                 if !run[0].is_live() {
-                    passages.extend(
-                        tags.iter()
-                            .map(|&edit| DeletedPassage { edit, offset, len }),
-                    );
+                    passages.extend(tags.iter().map(|&edit| DeletedPassage { edit, offset, len }));
                 }
                 offset += len;
             }
@@ -290,10 +283,7 @@ impl Rga {
     }
 
     /// Checks that the edits can be applied in this order.
-    pub(crate) fn check<'a>(
-        &self,
-        ops: impl Iterator<Item = &'a TextOp>,
-    ) -> Result<(), &'static str> {
+    pub(crate) fn check<'a>(&self, ops: impl Iterator<Item = &'a TextOp>) -> Result<(), &'static str> {
         let mut added = BTreeMap::new();
         let mut time_max = 0;
         for op in ops {
@@ -368,12 +358,7 @@ impl Rga {
             None => self.first = Some(index),
         }
         self.live_bytes += content.len_utf8();
-        self.chars.push(Character {
-            edit,
-            next,
-            deletions: 0,
-            content,
-        });
+        self.chars.push(Character { edit, next, deletions: 0, content });
         index
     }
 
@@ -400,17 +385,12 @@ impl Rga {
                 }
             }
         }
-        let is_visible = |(index, it): &(usize, &Character)| {
-            !is_outside[it.edit] && it.deletions == later_deletions[*index]
-        };
+        let is_visible =
+            |(index, it): &(usize, &Character)| !is_outside[it.edit] && it.deletions == later_deletions[*index];
         let visible = self.in_order().filter(is_visible);
         let edits = self.edits.iter().zip(&is_outside);
         let times = edits.filter_map(|(it, is_outside)| (!is_outside).then_some(it.op.time));
-        TextAtVersion {
-            rga: self,
-            visible: visible.map(|(index, _)| index).collect(),
-            time: times.max().unwrap_or(0),
-        }
+        TextAtVersion { rga: self, visible: visible.map(|(index, _)| index).collect(), time: times.max().unwrap_or(0) }
     }
 
     pub(crate) fn positions(&self) -> CharPositions<'_> {
@@ -420,10 +400,7 @@ impl Rga {
             live_before[index] = count;
             count += usize::from(character.is_live());
         }
-        CharPositions {
-            rga: self,
-            live_before,
-        }
+        CharPositions { rga: self, live_before }
     }
 }
 
@@ -456,21 +433,14 @@ impl TextAtVersion<'_> {
 
     pub(crate) fn resolve(&self, key: EditKey, splices: &[Splice]) -> Result<TextOp, DraftRefusal> {
         let splices = joined(splices, self.visible.len())?;
-        Ok(TextOp {
-            key,
-            time: self.time + 1,
-            splices: splices.into_iter().map(|it| self.with_ids(it)).collect(),
-        })
+        Ok(TextOp { key, time: self.time + 1, splices: splices.into_iter().map(|it| self.with_ids(it)).collect() })
     }
 
     fn with_ids(&self, splice: Splice) -> IdSplice {
         let deleted = &self.visible[splice.at..splice.at + splice.delete];
         let chars = &self.rga.chars;
         let runs = deleted.chunk_by(|&a, &b| a + 1 == b && chars[a].edit == chars[b].edit);
-        let run = |indices: &[usize]| CharRun {
-            first: self.rga.id(indices[0]),
-            len: indices.len(),
-        };
+        let run = |indices: &[usize]| CharRun { first: self.rga.id(indices[0]), len: indices.len() };
         let before = splice.at.checked_sub(1);
         let before = before.filter(|_| !splice.insert.is_empty());
         IdSplice {
@@ -488,10 +458,7 @@ impl TextAtVersion<'_> {
             let was_visible = self.visible.get(position) == Some(&index);
             if was_visible != character.is_live() {
                 let touching = splices.pop_if(|last| last.at + last.delete == position);
-                let mut splice = touching.unwrap_or(Splice {
-                    at: position,
-                    ..Splice::default()
-                });
+                let mut splice = touching.unwrap_or(Splice { at: position, ..Splice::default() });
                 match was_visible {
                     true => splice.delete += 1,
                     false => splice.insert.push(character.content),
@@ -516,9 +483,7 @@ fn joined(splices: &[Splice], len: usize) -> Result<Vec<Splice>, DraftRefusal> {
             )));
         }
         if splice.at < previous_end {
-            return Err(DraftRefusal::invalid(
-                "splices must be in ascending order, and must not overlap",
-            ));
+            return Err(DraftRefusal::invalid("splices must be in ascending order, and must not overlap"));
         }
         if splice.insert.contains(BLANK) {
             return Err(DraftRefusal::invalid("a text cannot contain U+0000"));
@@ -571,10 +536,7 @@ impl CharPositions<'_> {
         for index in indices.filter(|&index| self.rga.chars[index].is_live()) {
             let at = self.live_before[index];
             if at != end {
-                changes.push(std::mem::replace(
-                    &mut change,
-                    (at, String::new(), String::new()),
-                ));
+                changes.push(std::mem::replace(&mut change, (at, String::new(), String::new())));
             }
             change.1.push(self.rga.chars[index].content);
             end = at + 1;

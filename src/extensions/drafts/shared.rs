@@ -59,12 +59,7 @@ impl<'a> Shared<'a> {
     fn declaration(&self) -> Option<(SharedKind, &'a AgentId)> {
         let entries = self.crdt.map().get(&MapKey::Declaration(self.generation));
         let declarations = entries.filter_map(|entry| match entry {
-            MapEntry::Declaration {
-                at_ms,
-                kind,
-                creator,
-                ..
-            } => Some((*at_ms, *kind, creator)),
+            MapEntry::Declaration { at_ms, kind, creator, .. } => Some((*at_ms, *kind, creator)),
             _ => None,
         });
         declarations.min().map(|(_, kind, creator)| (kind, creator))
@@ -100,16 +95,11 @@ impl<'a> Shared<'a> {
     /// Returns a time for a new write, which is later than that of the present value.
     #[must_use]
     pub fn write_time_ms(&self, writer: &Writer) -> u64 {
-        self.written_ms()
-            .map_or(0, |written| written.saturating_add(1))
-            .max(writer.now_ms)
+        self.written_ms().map_or(0, |written| written.saturating_add(1)).max(writer.now_ms)
     }
 
     fn written_ms(&self) -> Option<u64> {
-        self.crdt
-            .map()
-            .register(self.register_name())
-            .map(|(stamp_ms, _)| stamp_ms)
+        self.crdt.map().register(self.register_name()).map(|(stamp_ms, _)| stamp_ms)
     }
 
     const fn register_name(&self) -> RegisterName {
@@ -118,12 +108,9 @@ impl<'a> Shared<'a> {
 
     const fn total(&self, entry: &MapEntry) -> Option<(u64, u64)> {
         match *entry {
-            MapEntry::Total {
-                generation,
-                added,
-                subtracted,
-                ..
-            } if generation == self.generation => Some((added, subtracted)),
+            MapEntry::Total { generation, added, subtracted, .. } if generation == self.generation => {
+                Some((added, subtracted))
+            }
             _ => None,
         }
     }
@@ -135,12 +122,7 @@ impl<'a> Shared<'a> {
         })
     }
 
-    pub fn register(
-        &self,
-        writer: &Writer,
-        actor: &Actor,
-        kind: SharedKind,
-    ) -> Result<Delta, DraftRefusal> {
+    pub fn register(&self, writer: &Writer, actor: &Actor, kind: SharedKind) -> Result<Delta, DraftRefusal> {
         if self.crdt.is_deleted() {
             return Err(DraftRefusal::Deleted);
         }
@@ -223,18 +205,12 @@ impl<'a> Shared<'a> {
             (SharedKind::LwwRegister, SharedChange::Set(value)) => {
                 operation.write(self.register_name(), value)?;
             }
-            (SharedKind::LwwRegister, SharedChange::SetAt(_, time_ms))
-                if Some(time_ms) <= self.written_ms() =>
-            {
+            (SharedKind::LwwRegister, SharedChange::SetAt(_, time_ms)) if Some(time_ms) <= self.written_ms() => {
                 return Ok(operation.finish());
             }
             (SharedKind::LwwRegister, SharedChange::SetAt(value, time_ms)) => {
                 let stamp_ms = time_ms.min(self.write_time_ms(writer));
-                operation.put(MapEntry::Register {
-                    name: self.register_name(),
-                    stamp_ms,
-                    value,
-                })?;
+                operation.put(MapEntry::Register { name: self.register_name(), stamp_ms, value })?;
             }
             (kind, _) => return Err(wrong_change(kind)),
         }
@@ -246,28 +222,15 @@ impl<'a> Shared<'a> {
         let key = MapKey::Total(self.generation, writer.replica);
         let total = self.crdt.map().get(&key).find_map(|it| self.total(it));
         let (mut added, mut subtracted) = total.unwrap_or_default();
-        let changed = if step < 0 {
-            &mut subtracted
-        } else {
-            &mut added
-        };
+        let changed = if step < 0 { &mut subtracted } else { &mut added };
         *changed = changed
             .checked_add(step.unsigned_abs())
             .ok_or_else(|| DraftRefusal::invalid("the counter would overflow"))?;
-        Ok(MapEntry::Total {
-            generation: self.generation,
-            replica: writer.replica,
-            added,
-            subtracted,
-        })
+        Ok(MapEntry::Total { generation: self.generation, replica: writer.replica, added, subtracted })
     }
 
     /// Records a request, and forgets the oldest ones.
-    fn remember(
-        &self,
-        operation: &mut OperationBuilder<'_>,
-        digest: [u8; 8],
-    ) -> Result<(), DraftRefusal> {
+    fn remember(&self, operation: &mut OperationBuilder<'_>, digest: [u8; 8]) -> Result<(), DraftRefusal> {
         let requests = self.crdt.map().values().filter_map(|entry| match entry {
             MapEntry::Request { digest, number } => Some((*number, *digest)),
             _ => None,

@@ -34,12 +34,7 @@ impl<'a> Thread<'a> {
         Ok((operation.finish(), id))
     }
 
-    pub fn remove(
-        &self,
-        writer: &Writer,
-        actor: &Actor,
-        id: &NoteId,
-    ) -> Result<Delta, DraftRefusal> {
+    pub fn remove(&self, writer: &Writer, actor: &Actor, id: &NoteId) -> Result<Delta, DraftRefusal> {
         let author = comments::note_author(self.0, id).ok_or(DraftRefusal::NotFound("comment"))?;
         let rule = "only its author and managers can remove a comment";
         require(actor.is_manager || *author == actor.agent, rule)?;

@@ -125,11 +125,7 @@ impl<'a> NoteReader<'a> {
     fn place(&self, anchor: CommentAnchor) -> Option<TextRange> {
         let positions = self.positions(anchor.field);
         let start = positions.before(anchor.first)?;
-        Some(TextRange {
-            field: anchor.field,
-            start,
-            end: positions.after(anchor.last)?.max(start),
-        })
+        Some(TextRange { field: anchor.field, start, end: positions.after(anchor.last)?.max(start) })
     }
 
     fn comment(&self, comment: &StoredComment) -> CommentView {

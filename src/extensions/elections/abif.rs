@@ -35,9 +35,7 @@ pub(super) fn is_line(line: &str) -> bool {
         Some(b'=') => line.contains(':'),
         // A line of JSON has only the brace, or several members.
         Some(b'{') => line.ends_with('}') && !line.contains("},") && !line.contains('['),
-        _ => line
-            .split_once(':')
-            .is_some_and(|(count, _)| is_count(count)),
+        _ => line.split_once(':').is_some_and(|(count, _)| is_count(count)),
     }
 }
 
@@ -60,17 +58,11 @@ struct KnownCandidate {
 
 impl KnownCandidates {
     fn add(&mut self, short: String) -> Result<OptionNo, FileFault> {
-        let place = u8::try_from(self.candidates.len())
-            .ok()
-            .filter(|place| usize::from(*place) < OPTIONS_MAX);
+        let place = u8::try_from(self.candidates.len()).ok().filter(|place| usize::from(*place) < OPTIONS_MAX);
         let found = self.candidates.len() + 1;
         let option = OptionNo(place.ok_or(FileFault::Candidates { found })?);
         self.know(&short, option);
-        self.candidates.push(KnownCandidate {
-            name: short,
-            is_introduced: false,
-            spellings: BTreeSet::new(),
-        });
+        self.candidates.push(KnownCandidate { name: short, is_introduced: false, spellings: BTreeSet::new() });
         Ok(option)
     }
 
@@ -104,33 +96,20 @@ impl KnownCandidates {
             return Ok(*option);
         }
         // Single letters like `a` and `A` are different candidates.
-        let Some(option) = self
-            .keys
-            .get(&key(&said))
-            .copied()
-            .filter(|_| said.len() > 1)
-        else {
+        let Some(option) = self.keys.get(&key(&said)).copied().filter(|_| said.len() > 1) else {
             return self.add(said);
         };
         self.places.insert(said.clone(), option);
-        self.candidates[usize::from(option.0)]
-            .spellings
-            .insert(said);
+        self.candidates[usize::from(option.0)].spellings.insert(said);
         Ok(option)
     }
 
     fn remarks(&self) -> Vec<String> {
         let has_list = self.candidates.iter().any(|known| known.is_introduced);
         let remarks = self.candidates.iter().flat_map(|known| {
-            let unlisted = (has_list && !known.is_introduced).then(|| {
-                format!(
-                    "{:?} is not in the list of candidates, and counts as another one.",
-                    known.name
-                )
-            });
-            unlisted
-                .into_iter()
-                .chain(names::merged(&known.name, &known.spellings))
+            let unlisted = (has_list && !known.is_introduced)
+                .then(|| format!("{:?} is not in the list of candidates, and counts as another one.", known.name));
+            unlisted.into_iter().chain(names::merged(&known.name, &known.spellings))
         });
         remarks.collect()
     }
@@ -182,10 +161,7 @@ fn introduce(known: &mut KnownCandidates, line: &str) -> Result<(), FileFault> {
 }
 
 fn not_a_ballot(line: &str) -> FileFault {
-    FileFault::Ballot {
-        example: EXAMPLE,
-        found: quoted(line),
-    }
+    FileFault::Ballot { example: EXAMPLE, found: quoted(line) }
 }
 
 /// Splits a text after its first name, which is in brackets, in quotation marks, or ends at the next sign.
@@ -195,9 +171,7 @@ fn split_name(text: &str) -> Result<(&str, &str), FileFault> {
         Some('[') => ']',
         Some('"') => '"',
         _ => {
-            let end = text
-                .find(['>', '=', ',', '/', ':', '#'])
-                .unwrap_or(text.len());
+            let end = text.find(['>', '=', ',', '/', ':', '#']).unwrap_or(text.len());
             let (said, rest) = text.split_at(end);
             return Ok((said.trim(), rest));
         }
@@ -246,9 +220,7 @@ fn rating(text: &str) -> Result<(Option<u64>, &str), FileFault> {
         return Ok((None, text));
     };
     let digits = rated.trim_start();
-    let end = digits
-        .find(|char: char| !char.is_ascii_digit())
-        .unwrap_or(digits.len());
+    let end = digits.find(|char: char| !char.is_ascii_digit()).unwrap_or(digits.len());
     let (rating, after) = digits.split_at(end);
     let rating = number("a rating", rating, 0, RATING_MAX)?;
     Ok((Some(rating), after.trim_start()))

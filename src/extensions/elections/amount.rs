@@ -57,14 +57,8 @@ fn ppb(text: &str, mark: char) -> Option<u128> {
     let Ok(kept) = usize::try_from(kept) else {
         return Some(0);
     };
-    let mut digits = digits
-        .bytes()
-        .map(|digit| u128::from(digit - b'0'))
-        .chain(std::iter::repeat(0));
-    let ppb = digits
-        .by_ref()
-        .take(kept)
-        .try_fold(0_u128, |ppb, digit| ppb.checked_mul(10)?.checked_add(digit))?;
+    let mut digits = digits.bytes().map(|digit| u128::from(digit - b'0')).chain(std::iter::repeat(0));
+    let ppb = digits.by_ref().take(kept).try_fold(0_u128, |ppb, digit| ppb.checked_mul(10)?.checked_add(digit))?;
     ppb.checked_add(u128::from(digits.next()? >= 5))
 }
 

@@ -36,10 +36,7 @@ pub(super) struct MarkedRank {
 
 impl MarkedRank {
     pub(super) const fn mark(&mut self, option: OptionNo) {
-        self.join(Self {
-            marks: 1 << option.0,
-            is_repeated: false,
-        });
+        self.join(Self { marks: 1 << option.0, is_repeated: false });
     }
 
     const fn join(&mut self, other: Self) {
@@ -74,11 +71,7 @@ impl<M: Into<Self>> FromIterator<M> for MarkedRank {
 
 impl Ballots {
     pub(super) fn new(options: &ReadOptions) -> Self {
-        Self {
-            skipped_ranks_max: options.skipped_ranks_max,
-            given_names: options.names.clone(),
-            ..Self::default()
-        }
+        Self { skipped_ranks_max: options.skipped_ranks_max, given_names: options.names.clone(), ..Self::default() }
     }
 
     /// Counts the empty rows between the others of a table.
@@ -99,12 +92,7 @@ impl Ballots {
     }
 
     /// Like [`Self::cast`], for voters who have no opinion about some candidates.
-    pub(super) fn cast_judged(
-        &mut self,
-        voters: Weight,
-        ranks: &[MarkedRank],
-        unjudged: MarkedRank,
-    ) {
+    pub(super) fn cast_judged(&mut self, voters: Weight, ranks: &[MarkedRank], unjudged: MarkedRank) {
         if voters == Weight::default() {
             return;
         }
@@ -160,23 +148,16 @@ impl Ballots {
     }
 
     /// Builds the election. There must be at most [`OPTIONS_MAX`] names, all different.
-    pub(super) fn into_election(
-        mut self,
-        title: Option<String>,
-        names: Vec<String>,
-    ) -> Result<Election, FileFault> {
+    pub(super) fn into_election(mut self, title: Option<String>, names: Vec<String>) -> Result<Election, FileFault> {
         let names = numbered_names(names, &self.given_names)?;
         if !(self.allows_one && names.len() == 1) {
             check_candidates(names.len())?;
         }
         let mut numbers = vec![None; names.len()];
-        let (withdrawn, standing): (Vec<_>, Vec<_>) = (0..)
-            .map(OptionNo)
-            .zip(names)
-            .partition(|(in_file, _)| self.withdrawn.contains(in_file));
+        let (withdrawn, standing): (Vec<_>, Vec<_>) =
+            (0..).map(OptionNo).zip(names).partition(|(in_file, _)| self.withdrawn.contains(in_file));
         let withdrawn = withdrawn.iter();
-        let withdrawn =
-            withdrawn.map(|(_, name)| format!("{name} has withdrawn and is not counted."));
+        let withdrawn = withdrawn.map(|(_, name)| format!("{name} has withdrawn and is not counted."));
         self.remarks.file.extend(withdrawn);
         let (in_file, names): (Vec<_>, Vec<_>) = standing.into_iter().unzip();
         if !self.withdrawn.is_empty() {
@@ -196,9 +177,7 @@ impl Ballots {
             return Err(FileFault::NoBallots);
         }
         self.remarks.blank += ballots.renumber(&numbers, self.has_categories);
-        let candidates = order
-            .into_iter()
-            .map(|((id, name), _)| Candidate { id, name });
+        let candidates = order.into_iter().map(|((id, name), _)| Candidate { id, name });
         Ok(Election {
             title,
             candidates: candidates.collect(),
@@ -221,8 +200,5 @@ pub(super) fn check_candidates(found: usize) -> Result<(), FileFault> {
 
 /// The weight of `count` voters with one vote each.
 pub(super) fn unweighted(count: u64) -> Weight {
-    Weight {
-        heads: count,
-        power: u128::from(count) * ONE_PPB,
-    }
+    Weight { heads: count, power: u128::from(count) * ONE_PPB }
 }

@@ -33,11 +33,7 @@ const CELL_ENDS: [char; 2] = [',', ';'];
 pub(super) fn is_blt(first: &str, mut rest: impl Iterator<Item = impl AsRef<str>>) -> bool {
     let head = without_remark(first);
     let mut numbers = words(head);
-    let mut is_number = || {
-        numbers
-            .next()
-            .is_some_and(|word| word.parse::<u32>().is_ok())
-    };
+    let mut is_number = || numbers.next().is_some_and(|word| word.parse::<u32>().is_ok());
     if !(is_number() && is_number() && numbers.next().is_none()) {
         return false;
     }
@@ -60,8 +56,7 @@ pub(super) fn parse(text: &str, mut ballots: Ballots) -> Result<Election, Uncoun
     let mut cast: Vec<(u64, &str)> = Vec::new();
     let mut last = at;
     loop {
-        let Some((line, text)) = next_numbers(&mut lines).filter(|(_, text)| !is_quoted(text))
-        else {
+        let Some((line, text)) = next_numbers(&mut lines).filter(|(_, text)| !is_quoted(text)) else {
             return Err(FileFault::Unended.at(last));
         };
         last = line;
@@ -74,9 +69,8 @@ pub(super) fn parse(text: &str, mut ballots: Ballots) -> Result<Election, Uncoun
             continue;
         }
         let goes_on = || {
-            next_numbers(&mut lines.clone()).is_some_and(|(_, next)| {
-                next.starts_with(|char: char| char.is_ascii_digit() || char == '(')
-            })
+            next_numbers(&mut lines.clone())
+                .is_some_and(|(_, next)| next.starts_with(|char: char| char.is_ascii_digit() || char == '('))
         };
         let is_open = cast.last().is_some_and(|(_, before)| !ends_ballot(before));
         if is_end(text) && !(is_open && goes_on()) {
@@ -94,14 +88,10 @@ pub(super) fn parse(text: &str, mut ballots: Ballots) -> Result<Election, Uncoun
     let mut joined = None;
     for record in records(&cast) {
         joined = joined.or(record.is_joined.then_some(record.line));
-        record
-            .cast(&mut ballots, zero, candidates)
-            .map_err(|fault| fault.at(record.line))?;
+        record.cast(&mut ballots, zero, candidates).map_err(|fault| fault.at(record.line))?;
     }
     if let Some(line) = joined {
-        let remark = format!(
-            "Line {line} does not end with 0, so the next line was read as part of the same ballot."
-        );
+        let remark = format!("Line {line} does not end with 0, so the next line was read as part of the same ballot.");
         ballots.remarks.file.push(remark);
     }
     if let Some((line, _)) = next_numbers(&mut lines.clone()).filter(|(_, text)| is_ballot(text)) {
@@ -117,21 +107,17 @@ pub(super) fn parse(text: &str, mut ballots: Ballots) -> Result<Election, Uncoun
 
 /// The next line that has more than a comment.
 fn next_numbers<'t>(lines: &mut impl Iterator<Item = (u64, &'t str)>) -> Option<(u64, &'t str)> {
-    lines
-        .map(|(line, text)| (line, without_remark(text)))
-        .find(|(_, text)| !text.is_empty())
+    lines.map(|(line, text)| (line, without_remark(text))).find(|(_, text)| !text.is_empty())
 }
 
 /// Returns a line without its comment, and without the empty cells of a spreadsheet.
 fn without_remark(line: &str) -> &str {
     let text = line.split('#').next().unwrap_or_default();
-    text.trim_end_matches(|char: char| char.is_whitespace() || CELL_ENDS.contains(&char))
-        .trim_start()
+    text.trim_end_matches(|char: char| char.is_whitespace() || CELL_ENDS.contains(&char)).trim_start()
 }
 
 fn words(text: &str) -> impl DoubleEndedIterator<Item = &str> + Clone {
-    text.split(|char: char| char.is_whitespace() || CELL_ENDS.contains(&char))
-        .filter(|word| !word.is_empty())
+    text.split(|char: char| char.is_whitespace() || CELL_ENDS.contains(&char)).filter(|word| !word.is_empty())
 }
 
 fn is_quoted(text: &str) -> bool {
@@ -148,17 +134,12 @@ fn ends_ballot(text: &str) -> bool {
 
 /// Whether a line has a 0 that stands alone before its end. This is quicker than splitting it into words.
 fn has_inner_zero(text: &str) -> bool {
-    let is_zero = |around: &[u8]| {
-        around[1] == b'0' && !around[0].is_ascii_digit() && !around[2].is_ascii_digit()
-    };
+    let is_zero = |around: &[u8]| around[1] == b'0' && !around[0].is_ascii_digit() && !around[2].is_ascii_digit();
     (text.starts_with('0') && !is_end(text)) || text.as_bytes().windows(3).any(is_zero)
 }
 
 fn is_ballot(text: &str) -> bool {
-    let is_numeric = |word: &str| {
-        word.chars()
-            .all(|char| char.is_ascii_digit() || "-=".contains(char))
-    };
+    let is_numeric = |word: &str| word.chars().all(|char| char.is_ascii_digit() || "-=".contains(char));
     !is_end(text) && ends_ballot(text) && words(without_id(text)).all(is_numeric)
 }
 
@@ -181,18 +162,11 @@ fn records<'t>(lines: &[(u64, &'t str)]) -> impl Iterator<Item = BltRecord<'t>> 
     let mut rest = lines.iter().peekable();
     std::iter::from_fn(move || {
         let (line, text) = rest.next()?;
-        let mut record = BltRecord {
-            line: *line,
-            words: words(without_id(text)).collect(),
-            is_joined: false,
-        };
+        let mut record = BltRecord { line: *line, words: words(without_id(text)).collect(), is_joined: false };
         let mut named = BTreeSet::new();
         let mut is_open = has_ends && !ends_ballot(text) && are_new(&mut named, record.choices());
         // If a candidate would appear twice, the line before lacks its final 0, and the next one begins a new ballot.
-        while is_open
-            && let Some((_, next)) =
-                rest.next_if(|(_, next)| are_new(&mut named, words(without_id(next))))
-        {
+        while is_open && let Some((_, next)) = rest.next_if(|(_, next)| are_new(&mut named, words(without_id(next)))) {
             record.words.extend(words(without_id(next)));
             record.is_joined = true;
             is_open = !ends_ballot(next);
@@ -212,9 +186,7 @@ fn without_id(text: &str) -> &str {
 
 /// Adds the candidates that these choices name. Returns false if one of them was named before.
 fn are_new<'t>(named: &mut BTreeSet<&'t str>, choices: impl Iterator<Item = &'t str>) -> bool {
-    let mut found = choices
-        .flat_map(|choice| choice.split('='))
-        .filter(|choice| !["0", "-"].contains(choice));
+    let mut found = choices.flat_map(|choice| choice.split('=')).filter(|choice| !["0", "-"].contains(choice));
     found.all(|choice| named.insert(choice))
 }
 
@@ -229,10 +201,7 @@ impl ZeroMeaning {
     /// Finds the meaning from all lines that have such a 0. If it ends ballots, each of them must be valid: it names
     /// only candidates of this election, and has at least one choice. If it skips a choice, no line may name a
     /// candidate twice.
-    fn inside<'t>(
-        records: impl Iterator<Item = BltRecord<'t>>,
-        candidates: usize,
-    ) -> Result<Self, UncountableFile> {
+    fn inside<'t>(records: impl Iterator<Item = BltRecord<'t>>, candidates: usize) -> Result<Self, UncountableFile> {
         let (mut first, mut cannot_end, mut cannot_skip) = (None, false, false);
         let (mut is_blank, mut ends_early) = (false, false);
         let mut records = records.peekable();
@@ -267,12 +236,7 @@ impl<'t> BltRecord<'t> {
         self.words.iter().skip(1).copied()
     }
 
-    fn cast(
-        &self,
-        ballots: &mut Ballots,
-        zero: ZeroMeaning,
-        candidates: usize,
-    ) -> Result<(), FileFault> {
+    fn cast(&self, ballots: &mut Ballots, zero: ZeroMeaning, candidates: usize) -> Result<(), FileFault> {
         let parts = match zero {
             ZeroMeaning::SkippedChoice => 1,
             ZeroMeaning::EndOfBallot => usize::MAX,
@@ -306,10 +270,9 @@ impl<'t> BltRecord<'t> {
     /// Quotes the whole line in the error if a word is not a number.
     fn explain(&self, fault: FileFault) -> FileFault {
         match fault {
-            FileFault::Number { found, .. } if found.parse::<u64>().is_err() => FileFault::Ballot {
-                example: EXAMPLE,
-                found: quoted(&self.words.join(" ")),
-            },
+            FileFault::Number { found, .. } if found.parse::<u64>().is_err() => {
+                FileFault::Ballot { example: EXAMPLE, found: quoted(&self.words.join(" ")) }
+            }
             fault => fault,
         }
     }
@@ -335,14 +298,9 @@ fn names<'t>(
         });
         lines.collect()
     };
-    let (names, others) = texts.split_at_checked(candidates).ok_or(FileFault::Names {
-        found: texts.len(),
-        candidates,
-    })?;
-    let names = names
-        .iter()
-        .map(|text| name(text))
-        .collect::<Result<_, _>>()?;
+    let (names, others) =
+        texts.split_at_checked(candidates).ok_or(FileFault::Names { found: texts.len(), candidates })?;
+    let names = names.iter().map(|text| name(text)).collect::<Result<_, _>>()?;
     Ok((names, others.first().and_then(|text| title(text))))
 }
 
@@ -350,11 +308,7 @@ fn names<'t>(
 fn texts(line: &str) -> Result<Vec<String>, FileFault> {
     let mut texts = Vec::new();
     let mut rest = line;
-    while let Some(quote) = rest
-        .chars()
-        .next()
-        .filter(|char| ['"', '\''].contains(char))
-    {
+    while let Some(quote) = rest.chars().next().filter(|char| ['"', '\''].contains(char)) {
         let inner = rest.get(1..).unwrap_or_default();
         // The quotation mark ends the text if another text, a comment or nothing follows it. If anything else follows,
         // the mark belongs to the name.
@@ -367,10 +321,7 @@ fn texts(line: &str) -> Result<Vec<String>, FileFault> {
         let end = ends.next().ok_or(FileFault::Quotation)?;
         let (text, after) = inner.split_at(end);
         texts.push(text.replace("\\\"", "\"").replace("\"\"", "\""));
-        rest = after
-            .get(1..)
-            .unwrap_or_default()
-            .trim_start_matches(BETWEEN);
+        rest = after.get(1..).unwrap_or_default().trim_start_matches(BETWEEN);
     }
     if texts.is_empty() {
         texts.push(without_remark(line).trim().to_owned());

@@ -25,15 +25,11 @@ impl Election {
         let found = only(&|it| it.name == given)
             .or_else(|| only(&|it| key(&it.name) == wanted))
             .or_else(|| only(&|it| it.id.as_str() == wanted))
-            .or_else(|| {
-                only(&|it| format!(" {} ", key(&it.name)).contains(&format!(" {wanted} ")))
-            });
-        found
-            .map(|(option, _)| option)
-            .ok_or_else(|| UnknownCandidate {
-                given: given.to_owned(),
-                candidates: listed(self.candidates.iter().map(|it| format!("{:?}", it.name))),
-            })
+            .or_else(|| only(&|it| format!(" {} ", key(&it.name)).contains(&format!(" {wanted} "))));
+        found.map(|(option, _)| option).ok_or_else(|| UnknownCandidate {
+            given: given.to_owned(),
+            candidates: listed(self.candidates.iter().map(|it| format!("{:?}", it.name))),
+        })
     }
 
     /// Like [`Self::find`], but a text can also have several names with commas between them.
@@ -42,10 +38,7 @@ impl Election {
         for text in given {
             let found = match self.find(text) {
                 Ok(option) => vec![option],
-                Err(_) => text
-                    .split(',')
-                    .map(|part| self.find(part.trim()))
-                    .collect::<Result<_, _>>()?,
+                Err(_) => text.split(',').map(|part| self.find(part.trim())).collect::<Result<_, _>>()?,
             };
             for option in found {
                 if !all.contains(&option) {
@@ -78,10 +71,7 @@ impl Election {
     /// Keeps only these candidates, in this order.
     fn keep(&mut self, order: &[OptionNo]) {
         fn picked<T: Clone>(items: &[T], order: &[OptionNo]) -> Vec<T> {
-            order
-                .iter()
-                .map(|option| items[usize::from(option.0)].clone())
-                .collect()
+            order.iter().map(|option| items[usize::from(option.0)].clone()).collect()
         }
         let mut numbers = vec![None; self.candidates.len()];
         for (number, option) in (0..).map(OptionNo).zip(order) {

@@ -26,9 +26,7 @@ impl Election {
 
     /// The power of the ballots that [`Self::approval`] counts for somebody.
     pub fn approving_power(&self, choose: Option<usize>) -> u128 {
-        let valid = self
-            .approvals(choose)
-            .filter(|(approved, _)| !approved.is_empty());
+        let valid = self.approvals(choose).filter(|(approved, _)| !approved.is_empty());
         valid.map(|(_, voters)| voters.power).sum()
     }
 
@@ -61,17 +59,9 @@ impl Election {
     }
 
     /// Funds projects. A ballot supports all projects that it ranks, as far as they fit into the limit of choices.
-    pub fn equal_shares(
-        &self,
-        budget: &ElectionBudget,
-        choose: Option<usize>,
-        complete: bool,
-    ) -> FundedOptions {
+    pub fn equal_shares(&self, budget: &ElectionBudget, choose: Option<usize>, complete: bool) -> FundedOptions {
         let most = choose.unwrap_or(usize::MAX);
-        let ballots = self
-            .ballots
-            .iter()
-            .map(|(ranking, voters)| (ranking.best(most), voters));
+        let ballots = self.ballots.iter().map(|(ranking, voters)| (ranking.best(most), voters));
         // A ballot that is over the limit is invalid, and gets no share of the budget.
         let ballots = ballots.filter(|(supported, _)| !supported.is_empty());
         match complete {

@@ -31,10 +31,7 @@ pub struct OfferedReading {
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub(super) enum FileFault {
     #[error("{fault}")]
-    Avoidable {
-        fault: Box<Self>,
-        readings: Vec<Vec<ReadFlag>>,
-    },
+    Avoidable { fault: Box<Self>, readings: Vec<Vec<ReadFlag>> },
     #[error("the file is empty")]
     Empty,
     #[error(transparent)]
@@ -56,18 +53,9 @@ pub(super) enum FileFault {
     #[error("the header has {key:?} twice")]
     Repeated { key: String },
     #[error("{key} is {claimed}, but the file has {found}: it is incomplete or was edited")]
-    Claim {
-        key: String,
-        claimed: u64,
-        found: u64,
-    },
+    Claim { key: String, claimed: u64, found: u64 },
     #[error("{what} is {found:?}, but must be a number from {least} to {most}")]
-    Number {
-        what: &'static str,
-        found: String,
-        least: u64,
-        most: u64,
-    },
+    Number { what: &'static str, found: String, least: u64, most: u64 },
     #[error("{found:?} is not a valid name: it is empty, too long, or has control characters")]
     Name { found: String },
     #[error("two candidates are called {name:?}; tell them apart in the file")]
@@ -77,10 +65,7 @@ pub(super) enum FileFault {
     #[error("the file has no ballots")]
     NoBallots,
     #[error("a line with ballots must look like `{example}`, but this one is {found:?}")]
-    Ballot {
-        example: &'static str,
-        found: String,
-    },
+    Ballot { example: &'static str, found: String },
     #[error("the file is incomplete: after the ballots, the line with a single 0 is missing")]
     Unended,
     #[error(
@@ -105,24 +90,14 @@ pub(super) enum FileFault {
          if the column is not a candidate, name it with --ignore or --weights",
         replacement = format!("{found}=")
     )]
-    Cell {
-        column: String,
-        found: String,
-        expected: &'static str,
-        hint: &'static str,
-    },
+    Cell { column: String, found: String, expected: &'static str, hint: &'static str },
     #[error(
         "the numbers seem to be scores, since {evidence}; add --cells scores if the highest is best, or --cells ranks if 1 is best; \
          --question names another question"
     )]
     Scores { evidence: String },
-    #[error(
-        "--cells {cells} does not fit the question {question:?}; choose another one with --question"
-    )]
-    UnfitCells {
-        cells: &'static str,
-        question: String,
-    },
+    #[error("--cells {cells} does not fit the question {question:?}; choose another one with --question")]
+    UnfitCells { cells: &'static str, question: String },
     #[error(
         "the table seems to have a row for each candidate or choice, and a column for each voter; add --transpose, or \
          --no-transpose if each row is a ballot"
@@ -132,41 +107,24 @@ pub(super) enum FileFault {
         "the same voter, {voter:?}, is in the lines {lines}; say which rows count with --repeated-voters first, last or all, \
          or add --ignore {column:?} if that column does not name voters"
     )]
-    RepeatedVoter {
-        voter: String,
-        lines: String,
-        column: String,
-    },
+    RepeatedVoter { voter: String, lines: String, column: String },
     #[error(
         "this export from Snapshot does not say what kind of vote it was; add --cells approvals, --cells shares for a weighted \
          vote, or --cells choices for rankings; a quadratic vote looks like a weighted one, and cannot be counted"
     )]
     SnapshotKind,
-    #[error(
-        "--names gives the names of the candidates 1 to {names}, but the file has the candidate {found:?}"
-    )]
+    #[error("--names gives the names of the candidates 1 to {names}, but the file has the candidate {found:?}")]
     Unnumbered { found: String, names: usize },
     #[error("this ballot comes after the 0 that ends the ballots in line {end}; remove that 0")]
     EndedEarly { end: u64 },
-    #[error(
-        "options about columns, rows and cells are only for tables, and this file has another format"
-    )]
+    #[error("options about columns, rows and cells are only for tables, and this file has another format")]
     NoTable,
     #[error("there are more than {most} {what}; remove those that are not needed")]
     TooMany { what: &'static str, most: usize },
     #[error("{option} {given:?} does not name one column; the columns are {columns}")]
-    UnknownColumn {
-        option: &'static str,
-        given: String,
-        columns: String,
-    },
-    #[error(
-        "the table has several questions; choose one with --question and its number: {questions}{hint}"
-    )]
-    Questions {
-        questions: String,
-        hint: &'static str,
-    },
+    UnknownColumn { option: &'static str, given: String, columns: String },
+    #[error("the table has several questions; choose one with --question and its number: {questions}{hint}")]
+    Questions { questions: String, hint: &'static str },
     #[error("--question {given:?} does not name one question; the questions are {questions}")]
     UnknownQuestion { given: String, questions: String },
     #[error(
@@ -178,40 +136,28 @@ pub(super) enum FileFault {
         "it is not clear whether the column {column:?} is a candidate; name it with --candidate, --weights or --ignore"
     )]
     UnclearColumn { column: String },
-    #[error(
-        "{column} has ranks, but no heading; add the candidate's name, or use --ignore {column:?}"
-    )]
+    #[error("{column} has ranks, but no heading; add the candidate's name, or use --ignore {column:?}")]
     NoHeading { column: String },
     #[error(
         "the heading {found:?} is a ballot; if the first row is one, add --headings 0, or a row with headings like `1st choice`"
     )]
     NoHeadings { found: String },
-    #[error(
-        "this row seems to be a title, and line {below} the headings; name their line with --headings"
-    )]
+    #[error("this row seems to be a title, and line {below} the headings; name their line with --headings")]
     Title { below: u64 },
     #[error("{option} names this line, but the table has no such row")]
     UnknownLine { option: &'static str },
-    #[error(
-        "this row can be a ballot, or sum up the others; name the lines with sums with --sums, or add --sums 0"
-    )]
+    #[error("this row can be a ballot, or sum up the others; name the lines with sums with --sums, or add --sums 0")]
     UnclearSums,
-    #[error(
-        "the columns seem to belong to several questions; choose one with --question: {questions}"
-    )]
+    #[error("the columns seem to belong to several questions; choose one with --question: {questions}")]
     MixedQuestions { questions: String },
-    #[error(
-        "the headings name choices, but the ballots are no rankings: they have marks, or name somebody twice"
-    )]
+    #[error("the headings name choices, but the ballots are no rankings: they have marks, or name somebody twice")]
     NoRankings,
     #[error(
         "the {columns} columns can be a ranking, of which `approval` counts only the first choice (--cells choices); to count \
          all, add --choose {columns} or --cells approvals"
     )]
     UnclearOrder { columns: usize },
-    #[error(
-        "{found:?} can be a candidate, or a tabulator's word for an invalid choice; say it with --replace"
-    )]
+    #[error("{found:?} can be a candidate, or a tabulator's word for an invalid choice; say it with --replace")]
     UnclearMark { found: String },
     #[error(
         "--question names one column, which can be a question of its own (--cells choices), or one candidate among the others \
@@ -237,17 +183,11 @@ pub(super) enum FileFault {
          or --cells choices if each cell is one answer"
     )]
     UnclearCommas { column: String },
-    #[error(
-        "it is not clear which candidates {found:?} names; say it with --replace, with `|` between the names"
-    )]
+    #[error("it is not clear which candidates {found:?} names; say it with --replace, with `|` between the names")]
     SharedRank { found: String },
-    #[error(
-        "--candidate is for tables with a column for each candidate, but this question has names in its cells"
-    )]
+    #[error("--candidate is for tables with a column for each candidate, but this question has names in its cells")]
     NoCandidateColumns,
-    #[error(
-        "the columns {first:?} and {second:?} both look like weights; choose one with --weights"
-    )]
+    #[error("the columns {first:?} and {second:?} both look like weights; choose one with --weights")]
     SeveralWeights { first: String, second: String },
     #[error("the column {column:?} may have weights; name it with --weights or --ignore")]
     UnclearWeights { column: String },
@@ -267,9 +207,7 @@ pub(super) enum FileFault {
     Lacks { what: String },
     #[error("{what} appears twice; remove one")]
     Twice { what: String },
-    #[error(
-        "the vote_type is {found:?}, but must be approval, choose-1, ordinal, cumulative or scoring"
-    )]
+    #[error("the vote_type is {found:?}, but must be approval, choose-1, ordinal, cumulative or scoring")]
     VoteType { found: String },
     #[error("the file has {found} projects, but at most {OPTIONS_MAX} can be counted")]
     Projects { found: usize },
@@ -309,11 +247,7 @@ impl FileFault {
     }
 
     pub(super) const fn at(self, line: u64) -> UncountableFile {
-        UncountableFile {
-            line,
-            fault: self,
-            readings: Vec::new(),
-        }
+        UncountableFile { line, fault: self, readings: Vec::new() }
     }
 
     /// Adds a reading that avoids this fault.
@@ -341,23 +275,10 @@ pub(super) fn quoted(text: &str) -> String {
 }
 
 /// Parses a number. `what` names it in the error.
-pub(super) fn number(
-    what: &'static str,
-    text: &str,
-    least: u64,
-    most: u64,
-) -> Result<u64, FileFault> {
+pub(super) fn number(what: &'static str, text: &str, least: u64, most: u64) -> Result<u64, FileFault> {
     let text = text.trim();
-    let number = text
-        .parse()
-        .ok()
-        .filter(|number| (least..=most).contains(number));
-    number.ok_or_else(|| FileFault::Number {
-        what,
-        found: quoted(text),
-        least,
-        most,
-    })
+    let number = text.parse().ok().filter(|number| (least..=most).contains(number));
+    number.ok_or_else(|| FileFault::Number { what, found: quoted(text), least, most })
 }
 
 /// Compares a number that the file states with the number that was counted.
@@ -367,11 +288,7 @@ pub(super) fn check_claim(key: &'static str, stated: &str, found: u64) -> Result
         return Ok(());
     }
     let key = key.to_owned();
-    Err(FileFault::Claim {
-        key,
-        claimed,
-        found,
-    })
+    Err(FileFault::Claim { key, claimed, found })
 }
 
 /// Joins the first items of a list for an error.

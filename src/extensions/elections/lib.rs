@@ -143,40 +143,23 @@ pub enum ReadElectionError {
     )]
     TooLong { path: PathBuf, bytes: u64 },
     #[error("{}", path.display())]
-    Uncountable {
-        path: PathBuf,
-        source: Box<UncountableFile>,
-    },
+    Uncountable { path: PathBuf, source: Box<UncountableFile> },
 }
 
 /// Reads a file.
-pub fn read(
-    file: &Path,
-    options: &ReadOptions,
-    winners: WinnersOf<'_>,
-) -> Result<Election, ReadElectionError> {
+pub fn read(file: &Path, options: &ReadOptions, winners: WinnersOf<'_>) -> Result<Election, ReadElectionError> {
     let path = file.to_owned();
-    let unreadable = |source| ReadElectionError::Unreadable {
-        path: file.to_owned(),
-        source,
-    };
+    let unreadable = |source| ReadElectionError::Unreadable { path: file.to_owned(), source };
     let bytes = std::fs::metadata(file).map_err(unreadable)?.len();
     if !usize::try_from(bytes).is_ok_and(|bytes| bytes <= FILE_BYTES_MAX) {
         return Err(ReadElectionError::TooLong { path, bytes });
     }
     let content = std::fs::read(file).map_err(unreadable)?;
-    parse(content, options, winners).map_err(|source| ReadElectionError::Uncountable {
-        path,
-        source: source.into(),
-    })
+    parse(content, options, winners).map_err(|source| ReadElectionError::Uncountable { path, source: source.into() })
 }
 
 /// Parses the content of a file.
-pub fn parse(
-    bytes: Vec<u8>,
-    options: &ReadOptions,
-    winners: WinnersOf<'_>,
-) -> Result<Election, UncountableFile> {
+pub fn parse(bytes: Vec<u8>, options: &ReadOptions, winners: WinnersOf<'_>) -> Result<Election, UncountableFile> {
     let file = DecodedFile::read(bytes, options.encoding.as_deref(), FILE_BYTES_MAX)?;
     let mut election = ElectionFormat::of(file.text())?.parse(&file, options, winners)?;
     let mut remarks = file.origin().remarks();
@@ -276,10 +259,7 @@ impl Election {
 
     /// The candidates' names, in the order of `candidates`.
     pub fn names(&self) -> Vec<String> {
-        let names = self
-            .candidates
-            .iter()
-            .map(|candidate| candidate.name.clone());
+        let names = self.candidates.iter().map(|candidate| candidate.name.clone());
         names.collect()
     }
 }

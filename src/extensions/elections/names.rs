@@ -26,9 +26,7 @@ fn line(text: &str) -> Option<String> {
 
 pub(super) fn name(text: &str) -> Result<String, FileFault> {
     let name = line(text).filter(|name| name.chars().count() <= NAME_CHARS_MAX);
-    name.ok_or_else(|| FileFault::Name {
-        found: fault::quoted(text),
-    })
+    name.ok_or_else(|| FileFault::Name { found: fault::quoted(text) })
 }
 
 pub(super) fn title(text: &str) -> Option<String> {
@@ -36,32 +34,17 @@ pub(super) fn title(text: &str) -> Option<String> {
 }
 
 /// Replaces the numbers by which a file calls its candidates with the `given` names, and adds those that it does not mention.
-pub(super) fn numbered_names(
-    numbers: Vec<String>,
-    given: &[String],
-) -> Result<Vec<String>, FileFault> {
+pub(super) fn numbered_names(numbers: Vec<String>, given: &[String]) -> Result<Vec<String>, FileFault> {
     if given.is_empty() {
         return Ok(numbers);
     }
     let mut places = Vec::new();
     for number in &numbers {
-        let place = number
-            .parse()
-            .ok()
-            .filter(|place| (1..=given.len()).contains(place));
-        places.push(place.ok_or_else(|| FileFault::Unnumbered {
-            found: fault::quoted(number),
-            names: given.len(),
-        })?);
+        let place = number.parse().ok().filter(|place| (1..=given.len()).contains(place));
+        places.push(place.ok_or_else(|| FileFault::Unnumbered { found: fault::quoted(number), names: given.len() })?);
     }
-    let others: Vec<usize> = (1..=given.len())
-        .filter(|place| !places.contains(place))
-        .collect();
-    places
-        .iter()
-        .chain(&others)
-        .map(|place| name(&given[place - 1]))
-        .collect()
+    let others: Vec<usize> = (1..=given.len()).filter(|place| !places.contains(place)).collect();
+    places.iter().chain(&others).map(|place| name(&given[place - 1])).collect()
 }
 
 /// Makes an id from each name. Names with letters outside a to z get a number instead.
@@ -79,11 +62,7 @@ pub(super) fn ids(names: &[String]) -> Vec<OptionId> {
 /// Makes an id like `zoe-adams` from `Zoë Adams`. Returns `None` if the name has other letters than a to z with accents.
 fn id_of(name: &str) -> Option<String> {
     let mut id = String::new();
-    for char in name
-        .nfd()
-        .filter(|char| !is_combining_mark(*char))
-        .take(ID_CHARS_MAX)
-    {
+    for char in name.nfd().filter(|char| !is_combining_mark(*char)).take(ID_CHARS_MAX) {
         match char {
             _ if char.is_ascii_alphanumeric() => id.push(char.to_ascii_lowercase()),
             _ if char.is_alphanumeric() => return None,
@@ -148,10 +127,7 @@ pub(super) fn are_similar(a: &str, b: &str) -> bool {
 }
 
 fn plain_words(name: &str) -> Vec<Vec<char>> {
-    let plain: String = key(name)
-        .nfd()
-        .filter(|char| !is_combining_mark(*char))
-        .collect();
+    let plain: String = key(name).nfd().filter(|char| !is_combining_mark(*char)).collect();
     let words = plain.split(|char: char| !char.is_alphanumeric());
     let words = words.filter(|word| !word.is_empty());
     words.map(|word| word.chars().collect()).collect()

@@ -122,9 +122,7 @@ impl ReadOptions {
         }
         let mut all = self.clone();
         let are_new = flags.iter().cloned().all(|flag| match flag {
-            ReadFlag::Question(text) => {
-                all.question.replace(text).is_none() && all.choices.is_empty()
-            }
+            ReadFlag::Question(text) => all.question.replace(text).is_none() && all.choices.is_empty(),
             ReadFlag::Weights(column) => all.weights.replace(column).is_none(),
             ReadFlag::Candidate(column) => add(&mut all.candidates, column),
             ReadFlag::Choice(column) => add(&mut all.choices, column) && all.question.is_none(),
@@ -161,9 +159,7 @@ impl ReadOptions {
     }
 
     pub(super) fn wants_approvals(&self) -> bool {
-        self.cells.map_or(self.is_for_approval, |cells| {
-            cells == CellContent::Approvals
-        })
+        self.cells.map_or(self.is_for_approval, |cells| cells == CellContent::Approvals)
     }
 }
 

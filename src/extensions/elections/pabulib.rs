@@ -29,16 +29,8 @@ use super::{BudgetScoring, Election, ElectionBudget};
 
 const SECTIONS: [&str; 3] = ["META", "PROJECTS", "VOTES"];
 /// The keys of META that are read.
-const KEYS: [&str; 8] = [
-    "max_length",
-    SCORE_MIN,
-    "budget",
-    "description",
-    "num_projects",
-    "num_votes",
-    "rule",
-    "vote_type",
-];
+const KEYS: [&str; 8] =
+    ["max_length", SCORE_MIN, "budget", "description", "num_projects", "num_votes", "rule", "vote_type"];
 const SCORE_MIN: &str = "min_project_score_threshold";
 /// The name of equal shares with their completion by raising the shares.
 const COMPLETED: &str = "equalshares/add1";
@@ -89,10 +81,7 @@ enum VoteType {
 }
 
 pub(super) fn parse(sheet: Sheet<'_>, ballots: Ballots) -> Result<Election, UncountableFile> {
-    let mut file = PabulibFile {
-        ballots,
-        ..PabulibFile::default()
-    };
+    let mut file = PabulibFile { ballots, ..PabulibFile::default() };
     let (mut rows, mut last) = (sheet.rows(), 1);
     while let Some(row) = rows.next_row()? {
         let is_comment = row.cell(0).starts_with('#') && row.filled() == 1;
@@ -138,89 +127,49 @@ impl PabulibFile {
         }
         (self.sections, self.headings) = (section + 1, None);
         match SECTIONS[section] {
-            "VOTES" if self.projects.len() > OPTIONS_MAX => Err(FileFault::Projects {
-                found: self.projects.len(),
-            }),
+            "VOTES" if self.projects.len() > OPTIONS_MAX => Err(FileFault::Projects { found: self.projects.len() }),
             "VOTES" => check_candidates(self.projects.len()),
             _ => Ok(()),
         }
     }
 
     fn read_meta(&mut self, row: &SheetRow) -> Result<(), FileFault> {
-        let Some(key) = KEYS
-            .into_iter()
-            .find(|key| row.cell(0).eq_ignore_ascii_case(key))
-        else {
+        let Some(key) = KEYS.into_iter().find(|key| row.cell(0).eq_ignore_ascii_case(key)) else {
             return Ok(());
         };
         if key == "budget" && row.filled() > 2 {
-            return Err(FileFault::Overlong {
-                found: row.filled(),
-                headings: 2,
-            });
+            return Err(FileFault::Overlong { found: row.filled(), headings: 2 });
         }
         match self.meta.insert(key, (row.line(), row.cell(1).to_owned())) {
-            Some(_) => Err(FileFault::Repeated {
-                key: key.to_owned(),
-            }),
+            Some(_) => Err(FileFault::Repeated { key: key.to_owned() }),
             None => Ok(()),
         }
     }
 
-    fn read_project(
-        &mut self,
-        row: &SheetRow,
-        headings: &PabulibHeadings,
-    ) -> Result<(), FileFault> {
+    fn read_project(&mut self, row: &SheetRow, headings: &PabulibHeadings) -> Result<(), FileFault> {
         headings.check_width(row)?;
         let id = name(headings.required(row, "project_id")?)?;
         let cost_ppb = amount("the cost", headings.required(row, "cost")?, None)?;
-        if self
-            .places
-            .insert(id.clone(), self.projects.len())
-            .is_some()
-        {
+        if self.places.insert(id.clone(), self.projects.len()).is_some() {
             let what = format!("the project {id:?}");
             return Err(FileFault::Twice { what });
         }
         let name = headings.cell(row, "name").and_then(title);
-        let name = name.map_or_else(
-            || id.clone(),
-            |name| name.chars().take(NAME_CHARS_MAX).collect(),
-        );
-        self.projects.push(PabulibProject {
-            id,
-            name,
-            cost_ppb,
-
-            points: 0,
-        });
+        let name = name.map_or_else(|| id.clone(), |name| name.chars().take(NAME_CHARS_MAX).collect());
+        self.projects.push(PabulibProject { id, name, cost_ppb, points: 0 });
         Ok(())
     }
 
-    fn read_vote(
-        &mut self,
-        row: &SheetRow,
-        headings: &PabulibHeadings,
-        kind: VoteType,
-    ) -> Result<(), FileFault> {
+    fn read_vote(&mut self, row: &SheetRow, headings: &PabulibHeadings, kind: VoteType) -> Result<(), FileFault> {
         headings.check_width(row)?;
         let named = items(headings.required(row, "vote")?).map(|id| {
-            let place = self
-                .places
-                .get(id)
-                .and_then(|place| u8::try_from(*place).ok());
-            place
-                .map(OptionNo)
-                .ok_or_else(|| FileFault::UnknownProject { found: quoted(id) })
+            let place = self.places.get(id).and_then(|place| u8::try_from(*place).ok());
+            place.map(OptionNo).ok_or_else(|| FileFault::UnknownProject { found: quoted(id) })
         });
         let named = named.collect::<Result<Vec<_>, _>>()?;
         let (ranks, points) = match kind {
             VoteType::Approval => (vec![named.iter().copied().collect()], Vec::new()),
-            VoteType::Ordinal => (
-                named.iter().copied().map(MarkedRank::from).collect(),
-                Vec::new(),
-            ),
+            VoteType::Ordinal => (named.iter().copied().map(MarkedRank::from).collect(), Vec::new()),
             VoteType::Points => {
                 let points = points(headings.required(row, "points")?, named.len())?;
                 (by_points(&named, &points), points)
@@ -239,16 +188,8 @@ impl PabulibFile {
     }
 
     fn stated(&self, key: &'static str, line: u64) -> Result<(u64, &str), UncountableFile> {
-        let stated = self
-            .meta
-            .get(key)
-            .map(|(line, value)| (*line, value.as_str()));
-        stated.ok_or_else(|| {
-            FileFault::Lacks {
-                what: format!("the row `{key}` of META"),
-            }
-            .at(line)
-        })
+        let stated = self.meta.get(key).map(|(line, value)| (*line, value.as_str()));
+        stated.ok_or_else(|| FileFault::Lacks { what: format!("the row `{key}` of META") }.at(line))
     }
 
     fn vote_type(&self, line: u64) -> Result<VoteType, UncountableFile> {
@@ -257,10 +198,7 @@ impl PabulibFile {
             "approval" | "choose-1" => Ok(VoteType::Approval),
             "ordinal" => Ok(VoteType::Ordinal),
             "cumulative" | "scoring" => Ok(VoteType::Points),
-            _ => Err(FileFault::VoteType {
-                found: quoted(found),
-            }
-            .at(line)),
+            _ => Err(FileFault::VoteType { found: quoted(found) }.at(line)),
         }
     }
 
@@ -279,23 +217,15 @@ impl PabulibFile {
         let budget_ppb = amount("the budget", budget, None).map_err(|fault| fault.at(line))?;
         let (names, kind) = (self.names(), self.vote_type(last)?);
         let score_min = self.stated_amount(SCORE_MIN).unwrap_or(0);
-        let first_place =
-            (self.stated_amount("max_length").unwrap_or(0) / ONE_PPB).max(self.longest as u128);
+        let first_place = (self.stated_amount("max_length").unwrap_or(0) / ONE_PPB).max(self.longest as u128);
         let rule = self.meta.get("rule").map(|(_, rule)| quoted(&key(rule)));
-        let title = self
-            .meta
-            .get("description")
-            .and_then(|(_, text)| title(text));
+        let title = self.meta.get("description").and_then(|(_, text)| title(text));
         let election = self.ballots.into_election(title, names.clone());
         let mut election = election.map_err(|fault| fault.at(last))?;
         let places: BTreeMap<_, _> = names.iter().zip(0..).collect();
-        let places = election
-            .candidates
-            .iter()
-            .map(|candidate| places[&candidate.name]);
-        let (costs, points): (Vec<_>, _) = places
-            .map(|at: usize| (self.projects[at].cost_ppb, self.projects[at].points))
-            .unzip();
+        let places = election.candidates.iter().map(|candidate| places[&candidate.name]);
+        let (costs, points): (Vec<_>, _) =
+            places.map(|at: usize| (self.projects[at].cost_ppb, self.projects[at].points)).unzip();
         let (amount, costs, scale) =
             in_whole_numbers(budget_ppb, &costs).ok_or_else(|| FileFault::Decimals.at(line))?;
         election.budget = Some(ElectionBudget {
@@ -312,10 +242,7 @@ impl PabulibFile {
             score_min,
         });
         if election.is_weighted() {
-            election
-                .remarks
-                .file
-                .push("Ballots count with the weights in the column \"weight\".".to_owned());
+            election.remarks.file.push("Ballots count with the weights in the column \"weight\".".to_owned());
         }
         Ok(election)
     }
@@ -323,12 +250,7 @@ impl PabulibFile {
     /// The projects' names. Projects with the same name also get their id.
     fn names(&self) -> Vec<String> {
         let names = self.projects.iter().map(|project| {
-            match self
-                .projects
-                .iter()
-                .filter(|other| other.name == project.name)
-                .count()
-            {
+            match self.projects.iter().filter(|other| other.name == project.name).count() {
                 1 => project.name.clone(),
                 _ => format!("{} ({})", project.name, project.id),
             }
@@ -359,10 +281,7 @@ impl PabulibHeadings {
 
     fn check_width(&self, row: &SheetRow) -> Result<(), FileFault> {
         match filled_width(row) {
-            found if found > self.width => Err(FileFault::Overlong {
-                found,
-                headings: self.width,
-            }),
+            found if found > self.width => Err(FileFault::Overlong { found, headings: self.width }),
             _ => Ok(()),
         }
     }
@@ -372,44 +291,31 @@ impl PabulibHeadings {
     }
 
     fn required<'r>(&self, row: &'r SheetRow, column: &str) -> Result<&'r str, FileFault> {
-        self.cell(row, column).ok_or_else(|| FileFault::Lacks {
-            what: format!("the column `{column}`"),
-        })
+        self.cell(row, column).ok_or_else(|| FileFault::Lacks { what: format!("the column `{column}`") })
     }
 }
 
 /// The number of cells up to the last one that is not empty.
 fn filled_width(row: &SheetRow) -> usize {
-    (0..row.width())
-        .rfind(|at| !row.cell(*at).is_empty())
-        .map_or(0, |at| at + 1)
+    (0..row.width()).rfind(|at| !row.cell(*at).is_empty()).map_or(0, |at| at + 1)
 }
 
 fn items(list: &str) -> impl Iterator<Item = &str> {
-    list.split(',')
-        .map(str::trim)
-        .filter(|item| !item.is_empty())
+    list.split(',').map(str::trim).filter(|item| !item.is_empty())
 }
 
 fn points(cell: &str, projects: usize) -> Result<Vec<u128>, FileFault> {
     let points = items(cell).map(|points| amount("a number of points", points, Some('.')));
     match points.collect::<Result<Vec<_>, _>>()? {
         points if points.len() == projects => Ok(points),
-        points => Err(FileFault::Points {
-            projects,
-            points: points.len(),
-        }),
+        points => Err(FileFault::Points { projects, points: points.len() }),
     }
 }
 
 /// Ranks projects by their points. A project without points is not ranked.
 fn by_points(projects: &[OptionNo], points: &[u128]) -> Vec<MarkedRank> {
     let mut ranks = BTreeMap::<_, MarkedRank>::new();
-    for (project, points) in projects
-        .iter()
-        .zip(points)
-        .filter(|(_, points)| **points > 0)
-    {
+    for (project, points) in projects.iter().zip(points).filter(|(_, points)| **points > 0) {
         ranks.entry(Reverse(points)).or_default().mark(*project);
     }
     ranks.into_values().collect()
@@ -419,11 +325,7 @@ fn by_points(projects: &[OptionNo], points: &[u128]) -> Vec<MarkedRank> {
 /// budget, the costs and that power.
 fn in_whole_numbers(budget_ppb: u128, costs_ppb: &[u128]) -> Option<(u64, Vec<u64>, u64)> {
     let mut unit_ppb = ONE_PPB;
-    while costs_ppb
-        .iter()
-        .chain([&budget_ppb])
-        .any(|ppb| ppb % unit_ppb != 0)
-    {
+    while costs_ppb.iter().chain([&budget_ppb]).any(|ppb| ppb % unit_ppb != 0) {
         unit_ppb /= 10;
     }
     let whole = |ppb: &u128| u64::try_from(ppb / unit_ppb).ok();

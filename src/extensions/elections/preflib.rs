@@ -44,16 +44,12 @@ pub(super) fn is_order(line: &str) -> bool {
         let mut text = text.chars().filter(|char| !char.is_whitespace()).peekable();
         text.peek().is_some() && text.all(|char| char.is_ascii_digit() || "{},".contains(char))
     };
-    let is_count =
-        |count: &str| !count.is_empty() && count.bytes().all(|byte| byte.is_ascii_digit());
-    line.split_once(':')
-        .is_some_and(|(count, order)| is_count(count.trim()) && is_numbers(order))
+    let is_count = |count: &str| !count.is_empty() && count.bytes().all(|byte| byte.is_ascii_digit());
+    line.split_once(':').is_some_and(|(count, order)| is_count(count.trim()) && is_numbers(order))
 }
 
 pub(super) fn parse(text: &str, mut ballots: Ballots) -> Result<Election, UncountableFile> {
-    let lines = (1..)
-        .zip(text.lines().map(str::trim))
-        .filter(|(_, line)| !line.is_empty());
+    let lines = (1..).zip(text.lines().map(str::trim)).filter(|(_, line)| !line.is_empty());
     let (head, orders): (Vec<_>, Vec<_>) = lines.partition(|(_, line)| line.starts_with('#'));
     let head = PreflibHeader::parse(&head)?;
     let names = head.alternatives()?;
@@ -65,34 +61,24 @@ pub(super) fn parse(text: &str, mut ballots: Ballots) -> Result<Election, Uncoun
         ballots.cast(unweighted(count), &ranks);
     }
     head.check(VOTERS, voters)?;
-    let title = head
-        .fields
-        .get("TITLE")
-        .and_then(|field| title(field.value));
+    let title = head.fields.get("TITLE").and_then(|field| title(field.value));
     if let Some(best) = head.fields.get("CATEGORY NAME 1") {
         let remark = format!("The first category, {:?}, counts as the best.", best.value);
         ballots.remarks.file.push(remark);
     }
-    ballots
-        .into_election(title, names)
-        .map_err(|fault| fault.at(head.end))
+    ballots.into_election(title, names).map_err(|fault| fault.at(head.end))
 }
 
 /// Parses a line with a number of voters and their ranking.
 fn order(text: &str, alternatives: usize) -> Result<(u64, Vec<MarkedRank>), FileFault> {
-    let not_an_order = || FileFault::Ballot {
-        example: EXAMPLE,
-        found: quoted(text),
-    };
+    let not_an_order = || FileFault::Ballot { example: EXAMPLE, found: quoted(text) };
     let (count, order) = text.split_once(':').ok_or_else(not_an_order)?;
     let count = number("the number of voters", count, 1, u64::from(u32::MAX))?;
     let mut ranks = Vec::with_capacity(alternatives);
     let mut rest = Some(order);
     while let Some(text) = rest {
         let (numbers, after) = split_rank(text).ok_or_else(not_an_order)?;
-        let numbers = numbers
-            .split(',')
-            .filter(|number| !number.trim().is_empty());
+        let numbers = numbers.split(',').filter(|number| !number.trim().is_empty());
         let rank = numbers.map(|found| option(found, alternatives));
         ranks.push(rank.collect::<Result<_, _>>()?);
         rest = after;
@@ -135,10 +121,7 @@ struct HeaderField<'t> {
 
 impl<'t> PreflibHeader<'t> {
     fn parse(lines: &[(u64, &'t str)]) -> Result<Self, UncountableFile> {
-        let mut head = Self {
-            fields: BTreeMap::new(),
-            end: 1,
-        };
+        let mut head = Self { fields: BTreeMap::new(), end: 1 };
         for (line, text) in lines {
             head.end = line + 1;
             // A line without a colon is a comment.
@@ -146,11 +129,7 @@ impl<'t> PreflibHeader<'t> {
                 continue;
             };
             let (key, value) = (spaced(key), value.trim());
-            if head
-                .fields
-                .insert(key.clone(), HeaderField { line: *line, value })
-                .is_some()
-            {
+            if head.fields.insert(key.clone(), HeaderField { line: *line, value }).is_some() {
                 return Err(FileFault::Repeated { key: quoted(&key) }.at(*line));
             }
         }
@@ -158,15 +137,8 @@ impl<'t> PreflibHeader<'t> {
     }
 
     fn alternatives(&self) -> Result<Vec<String>, UncountableFile> {
-        let named = self
-            .fields
-            .keys()
-            .filter(|key| key.starts_with(ALTERNATIVE))
-            .count();
-        self.check(
-            "NUMBER ALTERNATIVES",
-            u64::try_from(named).unwrap_or(u64::MAX),
-        )?;
+        let named = self.fields.keys().filter(|key| key.starts_with(ALTERNATIVE)).count();
+        self.check("NUMBER ALTERNATIVES", u64::try_from(named).unwrap_or(u64::MAX))?;
         check_candidates(named).map_err(|fault| fault.at(self.end))?;
         let names = (1..=named).map(|number| {
             let key = format!("{ALTERNATIVE}{number}");

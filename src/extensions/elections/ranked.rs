@@ -115,9 +115,7 @@ impl BallotMerger {
         let widened = |hash: u32| u64::from(hash) << 32 | u64::from(hash);
         let hash = (self.hasher.hash_one(ranking) >> 32) as u32;
         let BallotList { named, entries } = &mut self.list;
-        let is_same = |(at, other): &(u32, u32)| {
-            *other == hash && entries[*at as usize].ranking(named) == ranking
-        };
+        let is_same = |(at, other): &(u32, u32)| *other == hash && entries[*at as usize].ranking(named) == ranking;
         let rehash = |(_, hash): &(u32, u32)| widened(*hash);
         match self.positions.entry(widened(hash), is_same, rehash) {
             Entry::Occupied(found) => {
@@ -133,8 +131,7 @@ impl BallotMerger {
                     ties: ranking.ties,
                     unjudged: ranking.unjudged,
                     start: named.len().try_into().expect(FITS),
-                    length: u8::try_from(ranking.named.len())
-                        .expect("there are at most 64 candidates"),
+                    length: u8::try_from(ranking.named.len()).expect("there are at most 64 candidates"),
                     is_first_empty: ranking.is_first_empty,
                 });
                 named.extend_from_slice(ranking.named);

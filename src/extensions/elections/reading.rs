@@ -36,11 +36,7 @@ impl fmt::Display for FileReading {
         };
         let plural = |count: u64| if count == 1 { "" } else { "s" };
         let (meaning, columns) = (table.meaning, joined(&table.columns));
-        write!(
-            f,
-            "Read as {meaning}, from the {column}{} {columns}",
-            plural(table.columns.len() as u64)
-        )?;
+        write!(f, "Read as {meaning}, from the {column}{} {columns}", plural(table.columns.len() as u64))?;
         if let Some(program) = table.program {
             write!(f, " of an export from {program}")?;
         }
@@ -53,16 +49,10 @@ impl fmt::Display for FileReading {
 
 /// Joins headings, and writes a question that all of them have only once: `Chair [Ann, Ben]`.
 fn joined(headings: &[String]) -> String {
-    let parts: Option<Vec<_>> = headings
-        .iter()
-        .map(|heading| heading.strip_suffix(']')?.rsplit_once('['))
-        .collect();
+    let parts: Option<Vec<_>> = headings.iter().map(|heading| heading.strip_suffix(']')?.rsplit_once('[')).collect();
     match parts.as_deref() {
         Some(parts @ [(question, _), ..]) if parts.iter().all(|(other, _)| other == question) => {
-            format!(
-                "{question}[{}]",
-                Vec::from_iter(parts.iter().map(|(_, name)| *name)).join(", ")
-            )
+            format!("{question}[{}]", Vec::from_iter(parts.iter().map(|(_, name)| *name)).join(", "))
         }
         _ => headings.join(", "),
     }

@@ -27,9 +27,7 @@ pub(super) fn is_scottish<'t>(first: &str, rest: impl Iterator<Item = &'t str>) 
 }
 
 fn cells(line: &str) -> impl Iterator<Item = &str> {
-    let cells = line
-        .split([',', ';', '\t', '|'])
-        .map(|cell| cell.trim().trim_matches('"'));
+    let cells = line.split([',', ';', '\t', '|']).map(|cell| cell.trim().trim_matches('"'));
     cells.filter(|cell| !cell.is_empty())
 }
 
@@ -43,10 +41,7 @@ struct ScottishFile {
 }
 
 pub(super) fn parse(sheet: Sheet<'_>, ballots: Ballots) -> Result<Election, UncountableFile> {
-    let mut file = ScottishFile {
-        ballots,
-        ..ScottishFile::default()
-    };
+    let mut file = ScottishFile { ballots, ..ScottishFile::default() };
     let (mut rows, mut last) = (sheet.rows(), 1);
     while let Some(row) = rows.next_row()? {
         if !row.is_blank() && !row.cell(0).starts_with('#') {
@@ -72,19 +67,14 @@ impl ScottishFile {
         let cell = |at: usize| cells.get(at).copied().unwrap_or_default();
         let count = |what, at| number(what, cell(at), 0, u64::from(u32::MAX));
         let Some((candidates, _)) = self.sizes else {
-            let candidates =
-                usize::try_from(count("the number of candidates", 0)?).unwrap_or(usize::MAX);
+            let candidates = usize::try_from(count("the number of candidates", 0)?).unwrap_or(usize::MAX);
             self.sizes = Some((candidates, count("the number of seats", 1)?));
             return check_candidates(candidates);
         };
         if cell(0).parse::<u64>().is_ok() {
-            let ranks = cells
-                .iter()
-                .skip(1)
-                .map(|cell| option(cell, candidates).map(MarkedRank::from));
+            let ranks = cells.iter().skip(1).map(|cell| option(cell, candidates).map(MarkedRank::from));
             let ranks = ranks.collect::<Result<Vec<_>, _>>()?;
-            self.ballots
-                .cast(unweighted(count("the number of voters", 0)?), &ranks);
+            self.ballots.cast(unweighted(count("the number of voters", 0)?), &ranks);
             return Ok(());
         }
         let next = format!("Candidate {}", self.names.len() + 1);

@@ -98,16 +98,10 @@ fn named(election: &Election) -> BTreeMap<String, u64> {
 
 /// The winners of all methods, as the command counts them by default.
 fn winners(election: &Election) -> Vec<BTreeSet<String>> {
-    let [plurality, approval] =
-        [election.plurality(), election.approval(None)].map(|it| it.winners(1));
+    let [plurality, approval] = [election.plurality(), election.approval(None)].map(|it| it.winners(1));
     let all = [plurality, approval, election.runoff().1].map(|it| [it.elected, it.tied].concat());
     let all = all.into_iter().chain([election.schulze().winners]);
-    all.map(|best| {
-        best.iter()
-            .map(|it| election.name(*it).to_owned())
-            .collect()
-    })
-    .collect()
+    all.map(|best| best.iter().map(|it| election.name(*it).to_owned()).collect()).collect()
 }
 
 /// Also checks that the readings which a refusal offers can be counted.
@@ -115,13 +109,7 @@ fn parse(bytes: Vec<u8>, options: &ReadOptions) -> Result<Election, UncountableF
     let read = |options: &_| crate::parse(bytes.clone(), options, &|it| Some(winners(it)));
     read(options).inspect_err(|refusal| {
         for offered in &refusal.readings {
-            assert_eq!(
-                read(&options.with(&offered.flags).unwrap())
-                    .unwrap()
-                    .reading
-                    .to_string(),
-                offered.summary
-            );
+            assert_eq!(read(&options.with(&offered.flags).unwrap()).unwrap().reading.to_string(), offered.summary);
         }
     })
 }
@@ -131,17 +119,12 @@ fn read_text(text: &str) -> Result<Election, UncountableFile> {
 }
 
 fn encoded(encoding: &str) -> ReadOptions {
-    ReadOptions {
-        encoding: Some(encoding.to_owned()),
-        ..ReadOptions::default()
-    }
+    ReadOptions { encoding: Some(encoding.to_owned()), ..ReadOptions::default() }
 }
 
 /// Returns the ballots in one line, like `2 Ann>Bob, 1 Bob`.
 fn shown(election: &Election) -> String {
-    let ballots = named(election)
-        .into_iter()
-        .map(|(ranks, count)| format!("{count} {ranks}"));
+    let ballots = named(election).into_iter().map(|(ranks, count)| format!("{count} {ranks}"));
     ballots.collect::<Vec<_>>().join(", ")
 }
 
@@ -193,15 +176,7 @@ fn a_file_is_read_in_every_common_encoding() {
         let expected = read_text(text).unwrap();
         let wide = |big: bool| -> Vec<u8> {
             let units = text.encode_utf16();
-            units
-                .flat_map(|unit| {
-                    if big {
-                        unit.to_be_bytes()
-                    } else {
-                        unit.to_le_bytes()
-                    }
-                })
-                .collect()
+            units.flat_map(|unit| if big { unit.to_be_bytes() } else { unit.to_le_bytes() }).collect()
         };
         let marked = |mark: &[u8], bytes: Vec<u8>| [mark, &bytes].concat();
         for (how, bytes) in [
@@ -215,22 +190,13 @@ fn a_file_is_read_in_every_common_encoding() {
             ("a fence around", format!("```csv\n{text}```\n").into()),
             ("decomposed accents", text.nfd().collect::<String>().into()),
         ] {
-            assert_eq!(
-                parse(bytes, &ReadOptions::default()).unwrap(),
-                expected,
-                "{how}: {text}"
-            );
+            assert_eq!(parse(bytes, &ReadOptions::default()).unwrap(), expected, "{how}: {text}");
         }
     }
     // Half of the bytes are zero, as in UTF-16 with Latin letters.
-    let text = PREFLIB
-        .replace("山田 花子", "Hanako")
-        .replace("Οδυσσέας", "Cyd");
+    let text = PREFLIB.replace("山田 花子", "Hanako").replace("Οδυσσέας", "Cyd");
     let bytes = text.encode_utf16().flat_map(u16::to_le_bytes).collect();
-    assert_eq!(
-        parse(bytes, &ReadOptions::default()).unwrap(),
-        read_text(&text).unwrap()
-    );
+    assert_eq!(parse(bytes, &ReadOptions::default()).unwrap(), read_text(&text).unwrap());
 }
 
 #[test]
@@ -240,36 +206,18 @@ fn an_old_encoding_is_guessed_with_a_remark_or_given_by_name() {
     let guessed = parse(bytes.to_vec(), &ReadOptions::default()).unwrap();
     assert!(guessed.remarks.file[0].contains("--encoding"));
     let told = parse(bytes.to_vec(), &encoded("latin1")).unwrap();
-    assert_eq!(
-        (told.names(), told.remarks.file.len()),
-        (guessed.names(), 0)
-    );
+    assert_eq!((told.names(), told.remarks.file.len()), (guessed.names(), 0));
     assert_eq!(named(&told), named(&read_text(text).unwrap()));
 
     let mut damaged = PREFLIB.as_bytes().to_vec();
     damaged[PREFLIB.find("花").unwrap()] = b'?';
-    let refused = parse(damaged, &ReadOptions::default())
-        .unwrap_err()
-        .to_string();
-    assert!(
-        refused.starts_with("line 8: the text is not valid UTF-8"),
-        "{refused}"
-    );
+    let refused = parse(damaged, &ReadOptions::default()).unwrap_err().to_string();
+    assert!(refused.starts_with("line 8: the text is not valid UTF-8"), "{refused}");
 
     let (bytes, _, _) = encoding_rs::SHIFT_JIS.encode("山田,花子\n1,2\n2,1\n");
-    assert_eq!(
-        parse(bytes.to_vec(), &encoded("shift_jis"))
-            .unwrap()
-            .names(),
-        ["山田", "花子"]
-    );
-    let refused = parse(bytes.to_vec(), &encoded("klingon"))
-        .unwrap_err()
-        .to_string();
-    assert!(
-        refused.contains("\"klingon\" is not a known encoding"),
-        "{refused}"
-    );
+    assert_eq!(parse(bytes.to_vec(), &encoded("shift_jis")).unwrap().names(), ["山田", "花子"]);
+    let refused = parse(bytes.to_vec(), &encoded("klingon")).unwrap_err().to_string();
+    assert!(refused.contains("\"klingon\" is not a known encoding"), "{refused}");
 }
 
 #[test]
@@ -288,24 +236,11 @@ fn the_error_for_a_foreign_file_names_its_kind() {
         (&b"%PDF-1.7"[..], "a PDF", "ask for the table"),
         (b"<!DOCTYPE html>", "a web page", "download the file itself"),
         (b"{\"candidates\": [1, 2]}", "JSON", "export it as CSV"),
-        (
-            b"3\n1,Ann\n2,Bob\n",
-            "PrefLib's old format",
-            "current format",
-        ),
-        (
-            b"5: 1,2\n3: 2,1\n",
-            "without its head",
-            "use the complete file",
-        ),
+        (b"3\n1,Ann\n2,Bob\n", "PrefLib's old format", "current format"),
+        (b"5: 1,2\n3: 2,1\n", "without its head", "use the complete file"),
     ] {
-        let refused = parse(bytes.to_vec(), &ReadOptions::default())
-            .unwrap_err()
-            .to_string();
-        assert!(
-            refused.contains(name) && refused.contains(way_out),
-            "{refused}"
-        );
+        let refused = parse(bytes.to_vec(), &ReadOptions::default()).unwrap_err().to_string();
+        assert!(refused.contains(name) && refused.contains(way_out), "{refused}");
     }
     for empty in ["", "\n\n", "# nothing\n"] {
         assert!(refusal(empty).contains("the file is empty"));
@@ -315,61 +250,16 @@ fn the_error_for_a_foreign_file_names_its_kind() {
 #[test]
 fn an_error_names_the_faulty_line_and_what_is_missing() {
     for (text, from, to, expected) in [
-        (
-            PREFLIB,
-            "1: 3\n",
-            "",
-            "line 5: NUMBER VOTERS is 13, but the file has 12",
-        ),
-        (
-            PREFLIB,
-            "1: 3\n",
-            "1: 4\n",
-            "line 14: a candidate is \"4\", but must be a number from 1 to 3",
-        ),
-        (
-            PREFLIB,
-            "1: 3\n",
-            "1; 3\n",
-            "line 14: a line with ballots must look like `12: 1,{2,3}`",
-        ),
+        (PREFLIB, "1: 3\n", "", "line 5: NUMBER VOTERS is 13, but the file has 12"),
+        (PREFLIB, "1: 3\n", "1: 4\n", "line 14: a candidate is \"4\", but must be a number from 1 to 3"),
+        (PREFLIB, "1: 3\n", "1; 3\n", "line 14: a line with ballots must look like `12: 1,{2,3}`"),
         (BLT, "\n0\n", "\n", "line 6: the file is incomplete"),
-        (
-            BLT,
-            "\"Οδυσσέας\"\n\"Who chairs the meeting\"\n",
-            "",
-            "2 names for 3 candidates",
-        ),
-        (
-            ABIF,
-            "4:YAM>ODY",
-            "x:YAM>ODY",
-            "line 6: the number of voters is \"x\"",
-        ),
-        (
-            RANKS,
-            "3,2,1,2",
-            "3,2,x,2",
-            "line 4: the column \"Οδυσσέας\" has \"x\", which is not a rank",
-        ),
-        (
-            RANKS,
-            "3,2,1,2",
-            "3,2,0,2",
-            "line 4: the column \"Οδυσσέας\" has \"0\", which is not a rank",
-        ),
-        (
-            RANKS,
-            "3,2,1,2",
-            "3,2,1.5,2",
-            "line 4: the column \"Οδυσσέας\" has \"1.5\", which is not a rank",
-        ),
-        (
-            PLACES,
-            "1st choice;2nd choice;3rd choice",
-            "a;b;c",
-            "line 1: the table has several questions",
-        ),
+        (BLT, "\"Οδυσσέας\"\n\"Who chairs the meeting\"\n", "", "2 names for 3 candidates"),
+        (ABIF, "4:YAM>ODY", "x:YAM>ODY", "line 6: the number of voters is \"x\""),
+        (RANKS, "3,2,1,2", "3,2,x,2", "line 4: the column \"Οδυσσέας\" has \"x\", which is not a rank"),
+        (RANKS, "3,2,1,2", "3,2,0,2", "line 4: the column \"Οδυσσέας\" has \"0\", which is not a rank"),
+        (RANKS, "3,2,1,2", "3,2,1.5,2", "line 4: the column \"Οδυσσέας\" has \"1.5\", which is not a rank"),
+        (PLACES, "1st choice;2nd choice;3rd choice", "a;b;c", "line 1: the table has several questions"),
     ] {
         assert!(text.contains(from), "{from:?}");
         let refused = refusal(&text.replacen(from, to, 1));
@@ -387,20 +277,14 @@ fn unclear_marks_are_skipped_with_a_remark() {
     let expected = [("Ann>Bob".to_owned(), 2), ("Bob".to_owned(), 1)];
     assert_eq!(named(&election), expected.into());
     let remarks = &election.remarks;
-    let counts = (
-        remarks.skipped,
-        remarks.repeated,
-        remarks.unnamed,
-        remarks.blank,
-    );
+    let counts = (remarks.skipped, remarks.repeated, remarks.unnamed, remarks.blank);
     assert_eq!((counts, election.voters()), ((1, 1, 1, 1), 4));
     assert_eq!(remarks.file, ["Columns that are not counted: ID."]);
 }
 
 #[test]
 fn a_ballot_can_end_where_it_leaves_out_too_many_ranks() {
-    let places =
-        "Rank 1,Rank 2,Rank 3,Rank 4\nAnn,,Bob,\nAnn,undervote,,Bob\n,,Bob,Ann\nBob,Bob,Bob,Ann\n";
+    let places = "Rank 1,Rank 2,Rank 3,Rank 4\nAnn,,Bob,\nAnn,undervote,,Bob\n,,Bob,Ann\nBob,Bob,Bob,Ann\n";
     let ranks = "Ann,Bob,Cyd,Dan\n1,3\n1,4\n4,3\n2,1\n";
     let blt = "2 1\n1 1 - 2 0\n1 1 - - 2 0\n1 - - 2 1 0\n1 2 2 2 1 0\n0\nAnn\nBob\n";
     for text in [places, ranks, blt] {
@@ -409,22 +293,10 @@ fn a_ballot_can_end_where_it_leaves_out_too_many_ranks() {
             (Some(1), "1 Ann, 1 Ann>Bob, 1 Bob>Ann", (1, 0, 2)),
             (Some(0), "2 Ann, 1 Bob>Ann", (0, 0, 3)),
         ] {
-            let options = ReadOptions {
-                skipped_ranks_max,
-                ..ReadOptions::default()
-            };
+            let options = ReadOptions { skipped_ranks_max, ..ReadOptions::default() };
             let election = parse(text.into(), &options).unwrap();
-            assert_eq!(
-                (shown(&election).as_str(), election.voters()),
-                (expected, 4),
-                "{text}"
-            );
-            let FileRemarks {
-                skipped,
-                skipped_twice,
-                ended_at_gap,
-                ..
-            } = election.remarks;
+            assert_eq!((shown(&election).as_str(), election.voters()), (expected, 4), "{text}");
+            let FileRemarks { skipped, skipped_twice, ended_at_gap, .. } = election.remarks;
             assert_eq!((skipped, skipped_twice, ended_at_gap), remarks, "{text}");
         }
     }
@@ -432,10 +304,7 @@ fn a_ballot_can_end_where_it_leaves_out_too_many_ranks() {
 
 #[test]
 fn a_ballot_can_name_all_64_candidates() {
-    let numbers: Vec<_> = (1..=OPTIONS_MAX)
-        .rev()
-        .map(|number| number.to_string())
-        .collect();
+    let numbers: Vec<_> = (1..=OPTIONS_MAX).rev().map(|number| number.to_string()).collect();
     let (strict, equal, names) = (numbers.join(" "), numbers.join("="), numbers.join("\nc"));
     let text = format!("64 1\n1 {strict} 0\n1 {equal} 0\n2 {strict} 0\n0\nc{names}\n");
     let election = read_text(&text).unwrap();
@@ -444,10 +313,7 @@ fn a_ballot_can_name_all_64_candidates() {
         let lengths = [ranking.first(), ranking.until_overvote(), ranking.best(63)].map(<[_]>::len);
         (voters.heads, ranking.ranks().count(), lengths)
     });
-    assert_eq!(
-        found.collect::<Vec<_>>(),
-        [(3, 64, [1, 64, 63]), (1, 1, [64, 0, 0])]
-    );
+    assert_eq!(found.collect::<Vec<_>>(), [(3, 64, [1, 64, 63]), (1, 1, [64, 0, 0])]);
 }
 
 #[test]
@@ -492,88 +358,40 @@ fn comments_ids_parties_and_withdrawals_in_a_blt_file_are_read() {
 ";
     let election = read_text(text).unwrap();
     let voice = "Ann \"The Voice\" Adams (Green Party)";
-    let expected = [
-        (format!("{voice}>Cyd (Red Party)"), 3),
-        (format!("Dan>{voice}"), 1),
-    ];
+    let expected = [(format!("{voice}>Cyd (Red Party)"), 3), (format!("Dan>{voice}"), 1)];
     assert_eq!(named(&election), expected.into());
     assert_eq!((election.remarks.blank, election.remarks.skipped), (1, 1));
     assert_eq!(election.seats, Some(2));
-    assert_eq!(
-        election.remarks.file,
-        ["Bob (Red Party) has withdrawn and is not counted."]
-    );
+    assert_eq!(election.remarks.file, ["Bob (Red Party) has withdrawn and is not counted."]);
 }
 
 #[test]
 fn a_zero_inside_a_ballot_is_a_skipped_choice() {
     let names = (1..=9).map(|name| format!("\"{name}\"\n"));
     let read = |ballots: &str| {
-        read_text(&format!(
-            "9 1\n{ballots}0\n{}",
-            names.clone().collect::<String>()
-        ))
-        .map(|election| {
-            (
-                named(&election),
-                election.remarks.skipped,
-                election.remarks.blank,
-            )
-        })
-        .map_err(|refused| refused.to_string())
+        read_text(&format!("9 1\n{ballots}0\n{}", names.clone().collect::<String>()))
+            .map(|election| (named(&election), election.remarks.skipped, election.remarks.blank))
+            .map_err(|refused| refused.to_string())
     };
     let ballot = |ranks: &str, voters| (ranks.to_owned(), voters);
     for (ballots, expected, skipped, blank) in [
         // The format of Stack Exchange.
         ("1 0 9 2 0\n", vec![ballot("9>2", 1)], 1, 0),
-        (
-            "1 0 7 0 0\n1 3 0 0 0\n",
-            vec![ballot("7", 1), ballot("3", 1)],
-            1,
-            0,
-        ),
-        (
-            "1 7 0 2 3 0\n1 0 0 4 0\n",
-            vec![ballot("7>2>3", 1), ballot("4", 1)],
-            2,
-            0,
-        ),
+        ("1 0 7 0 0\n1 3 0 0 0\n", vec![ballot("7", 1), ballot("3", 1)], 1, 0),
+        ("1 7 0 2 3 0\n1 0 0 4 0\n", vec![ballot("7>2>3", 1), ballot("4", 1)], 2, 0),
         // Several ballots on a line.
-        (
-            "3 1 2 0 2 2 1 0\n",
-            vec![ballot("1>2", 3), ballot("2>1", 2)],
-            0,
-            0,
-        ),
+        ("3 1 2 0 2 2 1 0\n", vec![ballot("1>2", 3), ballot("2>1", 2)], 0, 0),
         // A ballot on two lines, and one with its 0 on a line of its own.
-        (
-            "1 2 3\n4 0\n2 5 6\n0\n1 0\n",
-            vec![ballot("2>3>4", 1), ballot("5>6", 2)],
-            0,
-            1,
-        ),
+        ("1 2 3\n4 0\n2 5 6\n0\n1 0\n", vec![ballot("2>3>4", 1), ballot("5>6", 2)], 0, 1),
         // All zeros are missing, or one of them.
-        (
-            "1 2 3\n2 3 2\n",
-            vec![ballot("2>3", 1), ballot("3>2", 2)],
-            0,
-            0,
-        ),
-        (
-            "1 2 3\n2 3 2 0\n",
-            vec![ballot("2>3", 1), ballot("3>2", 2)],
-            0,
-            0,
-        ),
+        ("1 2 3\n2 3 2\n", vec![ballot("2>3", 1), ballot("3>2", 2)], 0, 0),
+        ("1 2 3\n2 3 2 0\n", vec![ballot("2>3", 1), ballot("3>2", 2)], 0, 0),
     ] {
         let expected = (expected.into_iter().collect(), skipped, blank);
         assert_eq!(read(ballots), Ok(expected), "{ballots}");
     }
     let refused = read("1 2 0\n1 2 0 1 3 0\n").unwrap_err();
-    assert!(
-        refused.starts_with("line 3: a 0 inside this line"),
-        "{refused}"
-    );
+    assert!(refused.starts_with("line 3: a 0 inside this line"), "{refused}");
     let free = "2 1\n3 1 2 0 2 2 1 0 0\n\"Ann\" \"Bob\"\n";
     assert_eq!(read_text(free).unwrap().voters(), 5);
 }
@@ -583,10 +401,7 @@ fn a_blt_file_that_a_spreadsheet_has_saved_is_counted() {
     let text = "3 1\n2 1 2=3 0\n1 3 - 1 0\n0\n\"Ann\"\n\"Bob\"\n\"Cyd\"\n\"Council\"\n";
     let expected = read_text(text).unwrap();
     let padded = text.replace('\n', ",,,\n");
-    let cells = text
-        .replace('"', "")
-        .replace(' ', ",")
-        .replace('\n', ",,\n");
+    let cells = text.replace('"', "").replace(' ', ",").replace('\n', ",,\n");
     let semicolons = cells.replace(',', ";");
     for saved in [padded, cells, semicolons] {
         assert_eq!(read_text(&saved).as_ref(), Ok(&expected), "{saved}");
@@ -596,33 +411,21 @@ fn a_blt_file_that_a_spreadsheet_has_saved_is_counted() {
 #[test]
 fn signs_come_before_ratings_and_unrated_candidates_come_last() {
     for (ballot, expected) in [
-        (
-            "42:Memph/400,Nash/200,Chat/133,Knox",
-            "Memph>Nash>Chat>Knox",
-        ),
+        ("42:Memph/400,Nash/200,Chat/133,Knox", "Memph>Nash>Chat>Knox"),
         ("42:Nash/5>Chat/4>Knox/4>Memph/0", "Nash>Chat>Knox>Memph"),
         ("42:Nash/5=Chat/4,Knox/5>Memph/9", "Chat=Knox=Nash>Memph"),
         ("42:Nash>Chat,Knox>Memph", "Nash>Chat=Knox>Memph"),
     ] {
         let election = read_text(&format!("{ballot}\n")).unwrap();
-        assert_eq!(
-            named(&election),
-            [(expected.to_owned(), 42)].into(),
-            "{ballot}"
-        );
+        assert_eq!(named(&election), [(expected.to_owned(), 42)].into(), "{ballot}");
     }
 }
 
 #[test]
 fn a_name_in_upper_and_lower_case_is_one_candidate() {
-    let text =
-        "1st choice,2nd choice\nAnn Smith,Bob\nann smith ,Bob\nANN SMITH / bob,\nBob,Ann Smith\n";
+    let text = "1st choice,2nd choice\nAnn Smith,Bob\nann smith ,Bob\nANN SMITH / bob,\nBob,Ann Smith\n";
     let election = read_text(text).unwrap();
-    let expected = [
-        ("Ann Smith>Bob", 2),
-        ("Ann Smith=Bob", 1),
-        ("Bob>Ann Smith", 1),
-    ];
+    let expected = [("Ann Smith>Bob", 2), ("Ann Smith=Bob", 1), ("Bob>Ann Smith", 1)];
     let expected = expected.map(|(ranks, voters)| (ranks.to_owned(), voters));
     assert_eq!(named(&election), expected.into());
     let remark = "\"Ann Smith\" is also written \"ann smith\": they count as one.";
@@ -634,10 +437,7 @@ fn ratings_are_converted_to_ranks() {
     let text = "27: [Ann B]/5, CYD/2, DAN/5\n3: CYD, DAN\n10:\n";
     let election = read_text(text).unwrap();
     let expected = [("Ann B=DAN>CYD".to_owned(), 27), ("CYD=DAN".to_owned(), 3)];
-    assert_eq!(
-        (named(&election), election.remarks.blank),
-        (expected.into(), 10)
-    );
+    assert_eq!((named(&election), election.remarks.blank), (expected.into(), 10));
 }
 
 #[test]
@@ -645,38 +445,16 @@ fn the_first_category_contains_the_approved_candidates() {
     let text = "# NUMBER CATEGORIES: 2\n# CATEGORY NAME 1: Yes\n# CATEGORY NAME 2: No\n\
                 # ALTERNATIVE NAME 1: Ann\n# ALTERNATIVE NAME 2: Bob\n3: 1,2\n2: {},{1,2}\n";
     let election = read_text(text).unwrap();
-    let first: Vec<_> = election
-        .ballots
-        .iter()
-        .map(|(ranking, voters)| (ranking.first().len(), voters.heads))
-        .collect();
+    let first: Vec<_> =
+        election.ballots.iter().map(|(ranking, voters)| (ranking.first().len(), voters.heads)).collect();
     assert_eq!(first, [(1, 3), (0, 2)]);
 }
 
 #[test]
 fn ids_resemble_the_names_and_keep_their_order() {
-    let names = [
-        "Bob Kiss",
-        "  Kurt Wright!",
-        "bob-kiss",
-        "Änn",
-        "王",
-        "For",
-        "Option 5",
-    ];
-    let ids: Vec<String> = ids(&names.map(str::to_owned))
-        .iter()
-        .map(ToString::to_string)
-        .collect();
-    let expected = [
-        "bob-kiss",
-        "kurt-wright",
-        "option-3",
-        "ann",
-        "option-5",
-        "option-6",
-        "option-7",
-    ];
+    let names = ["Bob Kiss", "  Kurt Wright!", "bob-kiss", "Änn", "王", "For", "Option 5"];
+    let ids: Vec<String> = ids(&names.map(str::to_owned)).iter().map(ToString::to_string).collect();
+    let expected = ["bob-kiss", "kurt-wright", "option-3", "ann", "option-5", "option-6", "option-7"];
     assert_eq!(ids, expected);
     let election = read_text("Cyd,Ann\n1,2\n1,2\n").unwrap();
     assert_eq!(election.names(), ["Ann", "Cyd"]);
@@ -695,24 +473,12 @@ fn elections() -> impl Strategy<Value = (usize, Vec<(u64, Vec<u8>)>)> {
 
 /// Returns the candidates of each rank, without empty ranks.
 fn ranked(ranks: &[u8]) -> Vec<Vec<usize>> {
-    let rank = |rank: usize| {
-        (0..ranks.len())
-            .filter(|at| usize::from(ranks[*at]) == rank)
-            .collect()
-    };
-    (1..=ranks.len())
-        .map(rank)
-        .filter(|rank: &Vec<usize>| !rank.is_empty())
-        .collect()
+    let rank = |rank: usize| (0..ranks.len()).filter(|at| usize::from(ranks[*at]) == rank).collect();
+    (1..=ranks.len()).map(rank).filter(|rank: &Vec<usize>| !rank.is_empty()).collect()
 }
 
 fn join(ranks: &[Vec<usize>], equal: &str, next: &str, name: impl Fn(usize) -> String) -> String {
-    let ranks = ranks.iter().map(|rank| {
-        rank.iter()
-            .map(|at| name(*at))
-            .collect::<Vec<_>>()
-            .join(equal)
-    });
+    let ranks = ranks.iter().map(|rank| rank.iter().map(|at| name(*at)).collect::<Vec<_>>().join(equal));
     ranks.collect::<Vec<_>>().join(next)
 }
 
@@ -729,41 +495,21 @@ fn written(candidates: usize, ballots: &[(u64, Vec<u8>)]) -> [String; 4] {
     for (count, ranks) in ballots {
         let order = ranked(ranks);
         let number = |at: usize| (at + 1).to_string();
-        let braced = order
-            .iter()
-            .map(|rank| format!("{{{}}}", join(std::slice::from_ref(rank), ",", "", number)));
+        let braced = order.iter().map(|rank| format!("{{{}}}", join(std::slice::from_ref(rank), ",", "", number)));
         writeln!(preflib, "{count}: {}", braced.collect::<Vec<_>>().join(",")).unwrap();
         writeln!(blt, "{count} {} 0", join(&order, "=", " ", number)).unwrap();
-        writeln!(
-            abif,
-            "{count}:{}",
-            join(&order, "=", ">", |at| format!("c{}", at + 1))
-        )
-        .unwrap();
-        let cells = ranks.iter().map(|rank| {
-            if *rank == 0 {
-                String::new()
-            } else {
-                rank.to_string()
-            }
-        });
+        writeln!(abif, "{count}:{}", join(&order, "=", ">", |at| format!("c{}", at + 1))).unwrap();
+        let cells = ranks.iter().map(|rank| if *rank == 0 { String::new() } else { rank.to_string() });
         writeln!(table, "{},{count}", cells.collect::<Vec<_>>().join(",")).unwrap();
     }
     blt.push_str("0\n");
-    names
-        .iter()
-        .for_each(|name| writeln!(blt, "\"{name}\"").unwrap());
+    names.iter().for_each(|name| writeln!(blt, "\"{name}\"").unwrap());
     [preflib, blt, abif, table]
 }
 
 /// `PROPTEST_CASES` and `PROPTEST_RNG_SEED` choose other cases.
 fn seeded(cases: u32) -> ProptestConfig {
-    ProptestConfig {
-        cases,
-        rng_seed: RngSeed::Fixed(43),
-        failure_persistence: None,
-        ..ProptestConfig::default()
-    }
+    ProptestConfig { cases, rng_seed: RngSeed::Fixed(43), failure_persistence: None, ..ProptestConfig::default() }
 }
 
 proptest! {

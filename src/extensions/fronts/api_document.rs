@@ -49,9 +49,7 @@ impl ApiDocument {
         paths.flat_map(|(path, methods)| {
             let path = path.strip_prefix(BASE);
             let methods = methods.as_object().into_iter().flatten();
-            methods.filter_map(move |(method, operation)| {
-                DocumentedOperation::read(path?, method, operation)
-            })
+            methods.filter_map(move |(method, operation)| DocumentedOperation::read(path?, method, operation))
         })
     }
 
@@ -136,10 +134,7 @@ pub(crate) fn request_path<'a>(
             query.push_str(&format!("{separator}{name}={text}"));
         }
     }
-    match path
-        .split_once('{')
-        .and_then(|(_, rest)| rest.split_once('}'))
-    {
+    match path.split_once('{').and_then(|(_, rest)| rest.split_once('}')) {
         Some((missing, _)) => Err(format!("`{missing}` is missing")),
         None => Ok(path + &query),
     }

@@ -42,21 +42,12 @@ mod tests {
     #[test]
     fn local_requests_with_a_foreign_host_are_detected() {
         let may_be_dns_rebinding = |client: &str, host: &str| {
-            let source = RequestSource {
-                client: client.parse().unwrap(),
-                closes_connection: false,
-            };
+            let source = RequestSource { client: client.parse().unwrap(), closes_connection: false };
             let request = Request::builder().header(HOST, host).extension(source);
             let (head, ()) = request.body(()).unwrap().into_parts();
             may_be_dns_rebinding(&head, Some("aegis.example.org"))
         };
-        for host in [
-            "127.0.0.1:8003",
-            "[::1]:8003",
-            "localhost",
-            "aegis.example.org",
-            "10.0.0.1",
-        ] {
+        for host in ["127.0.0.1:8003", "[::1]:8003", "localhost", "aegis.example.org", "10.0.0.1"] {
             assert!(!may_be_dns_rebinding("127.0.0.1", host), "{host}");
         }
         for host in ["evil.example", "localhost.evil.example:8003"] {

@@ -70,9 +70,8 @@ impl QueryContext {
         if self.operations.fetch_add(1, Ordering::Relaxed) < OPERATIONS_MAX {
             return Ok(());
         }
-        let message = format!(
-            "the query needs more than {OPERATIONS_MAX} operations; ask for fewer items with `limit`"
-        );
+        let message =
+            format!("the query needs more than {OPERATIONS_MAX} operations; ask for fewer items with `limit`");
         Err(Error::new(message).extend_with(|_, extensions| extensions.set("code", "too_much")))
     }
 
@@ -81,8 +80,7 @@ impl QueryContext {
     }
 
     async fn post(&self, path: &str, body: &Value) -> Result<Value, Error> {
-        self.run_operation(self.routes.post(&self.head, path, body))
-            .await
+        self.run_operation(self.routes.post(&self.head, path, body)).await
     }
 
     async fn run_operation(
@@ -107,11 +105,7 @@ fn to_graphql_error(error: OperationError) -> Error {
 impl GraphqlEndpoint {
     pub(crate) fn new(routes: InternalRoutes, time_limit: Duration) -> Self {
         let (all, per_caller) = QUERIES_AT_ONCE;
-        Self {
-            routes,
-            queries: Arc::new(FairQueue::new(all, per_caller)),
-            time_limit,
-        }
+        Self { routes, queries: Arc::new(FairQueue::new(all, per_caller)), time_limit }
     }
 
     /// Answers a query, which is the JSON body of a POST request.
@@ -120,9 +114,9 @@ impl GraphqlEndpoint {
         // The size of the body was limited while it was received.
         let body = body.collect().await.map(|body| body.to_bytes());
         let request = match (&head.method, body) {
-            (&Method::POST, Ok(body)) => str::from_utf8(&body).ok().and_then(|json| {
-                serde_json::from_str::<Request>(&digits::wrap(json, digits::is_rounded)).ok()
-            }),
+            (&Method::POST, Ok(body)) => str::from_utf8(&body)
+                .ok()
+                .and_then(|json| serde_json::from_str::<Request>(&digits::wrap(json, digits::is_rounded)).ok()),
             _ => None,
         };
         let Some(mut request) = request.filter(|request| !request.query.is_empty()) else {

@@ -46,27 +46,14 @@ impl InternalRoutes {
     }
 
     /// Sends a GET request like `get`, and returns the whole response.
-    pub(crate) async fn forward(
-        &self,
-        head: &Parts,
-        path: &str,
-    ) -> Result<Response<Body>, OperationError> {
+    pub(crate) async fn forward(&self, head: &Parts, path: &str) -> Result<Response<Body>, OperationError> {
         self.send(head, Method::GET, path, Body::empty()).await
     }
 
     /// Sends a POST request, like `get`.
-    pub(crate) async fn post(
-        &self,
-        head: &Parts,
-        path: &str,
-        body: &Value,
-    ) -> Result<Bytes, OperationError> {
+    pub(crate) async fn post(&self, head: &Parts, path: &str, body: &Value) -> Result<Bytes, OperationError> {
         let body = Body::from(digits::unwrap(&body.to_string()));
-        read_answer(
-            self.send(head, Method::POST, path, body).await?,
-            ANSWER_BYTES_MAX,
-        )
-        .await
+        read_answer(self.send(head, Method::POST, path, body).await?, ANSWER_BYTES_MAX).await
     }
 
     async fn send(
@@ -78,8 +65,7 @@ impl InternalRoutes {
     ) -> Result<Response<Body>, OperationError> {
         let uri = format!("{}{path}", BASE).parse();
         let mut request = Request::new(body);
-        *request.uri_mut() =
-            uri.map_err(|_| OperationError::new("the arguments do not form a valid path"))?;
+        *request.uri_mut() = uri.map_err(|_| OperationError::new("the arguments do not form a valid path"))?;
         let headers = request.headers_mut();
         if method == Method::POST {
             headers.insert(CONTENT_TYPE, HeaderValue::from_static("application/json"));
@@ -121,14 +107,13 @@ pub(crate) fn parse(answer: &[u8]) -> Result<Value, OperationError> {
 async fn read_answer(response: Response<Body>, bytes_max: usize) -> Result<Bytes, OperationError> {
     let status = response.status();
     let body = Limited::new(response.into_body(), bytes_max);
-    let too_long =
-        |_| OperationError::new("the answer is too long; ask for fewer items with `limit`");
+    let too_long = |_| OperationError::new("the answer is too long; ask for fewer items with `limit`");
     let body = body.collect().await.map_err(too_long)?.to_bytes();
     if status.is_success() {
         return Ok(body);
     }
-    let answer: Value = serde_json::from_slice(&body)
-        .map_err(|_| OperationError::new(format!("the node answered {status}")))?;
+    let answer: Value =
+        serde_json::from_slice(&body).map_err(|_| OperationError::new(format!("the node answered {status}")))?;
     let text = |member: &str| answer[member].as_str().unwrap_or_default().to_owned();
     Err(OperationError {
         status,

@@ -35,12 +35,7 @@ pub fn routes(edge: &Arc<Edge>, api: Router) -> Router {
     pages(edge, routes.clone()).merge(graphql_and_mcp(edge, routes))
 }
 
-async fn receive(
-    limits: HttpLimits,
-    memory: LimitedResource,
-    request: Request,
-    next: Next,
-) -> Response {
+async fn receive(limits: HttpLimits, memory: LimitedResource, request: Request, next: Next) -> Response {
     let answered = aegis_http::receive(limits, memory, request, next).await;
     answered.unwrap_or_else(|refusal| problem_response(&refusal.into()))
 }
@@ -62,14 +57,8 @@ fn graphql_and_mcp(edge: &Edge, routes: InternalRoutes) -> Router {
     let graph = GraphqlEndpoint::new(routes.clone(), limits.request_timeout);
     let tools = NodeTools::new(routes, edge.stop_token().clone());
     Router::new()
-        .route(
-            TOOLS_PATH,
-            any(move |request| tools.clone().answer(request)),
-        )
-        .route(
-            GRAPHQL_PATH,
-            any(move |request| graph.clone().answer(request)),
-        )
+        .route(TOOLS_PATH, any(move |request| tools.clone().answer(request)))
+        .route(GRAPHQL_PATH, any(move |request| graph.clone().answer(request)))
         .layer(receive)
 }
 
@@ -77,15 +66,10 @@ fn graphql_and_mcp(edge: &Edge, routes: InternalRoutes) -> Router {
 /// at `/read`, with the rights of the reader's cookie.
 fn pages(edge: &Arc<Edge>, routes: InternalRoutes) -> Router {
     let pages = Arc::new(Pages::new(Arc::clone(edge), routes));
-    let session = SESSION_PATHS
-        .into_iter()
-        .fold(Router::new(), |router, path| {
-            let edge = Arc::clone(edge);
-            router.route(
-                path,
-                post(move |request| session(Arc::clone(&edge), request)),
-            )
-        });
+    let session = SESSION_PATHS.into_iter().fold(Router::new(), |router, path| {
+        let edge = Arc::clone(edge);
+        router.route(path, post(move |request| session(Arc::clone(&edge), request)))
+    });
     let (limits, memory) = (edge.settings().http, edge.body_memory().clone());
     let receive = from_fn(move |request, next| receive(limits, memory.clone(), request, next));
     let answer = any(move |request| Arc::clone(&pages).answer(request));

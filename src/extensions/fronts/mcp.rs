@@ -50,21 +50,13 @@ impl OperationTool {
     }
 
     fn of(document: &ApiDocument, name: &str) -> Self {
-        let operation = document
-            .operation(name)
-            .expect("every tool is an operation");
+        let operation = document.operation(name).expect("every tool is an operation");
         let description = format!("{}\n\n{}", operation.summary, operation.description);
-        let mut tool = Tool::new(
-            name.to_owned(),
-            description.trim().to_owned(),
-            Arc::new(input_schema(document, &operation)),
-        );
+        let mut tool =
+            Tool::new(name.to_owned(), description.trim().to_owned(), Arc::new(input_schema(document, &operation)));
         tool.title = Some(operation.summary.to_owned());
         tool.output_schema = Some(Arc::new(output_schema(document, operation.answer)));
-        Self {
-            tool,
-            path: operation.path.to_owned(),
-        }
+        Self { tool, path: operation.path.to_owned() }
     }
 
     /// Converts the arguments of a call to a path and query below the API's base path. The error says which argument is
@@ -77,13 +69,7 @@ impl OperationTool {
         let limit = json!(LIMIT);
         let needs_limit = known.get("limit").is_some() && !arguments.contains_key("limit");
         let given = arguments.iter().map(|(name, value)| (name.as_str(), value));
-        request_path(
-            &self.path,
-            needs_limit
-                .then_some(("limit", &limit))
-                .into_iter()
-                .chain(given),
-        )
+        request_path(&self.path, needs_limit.then_some(("limit", &limit)).into_iter().chain(given))
     }
 }
 
@@ -104,9 +90,7 @@ fn input_schema(document: &ApiDocument, operation: &DocumentedOperation<'_>) -> 
             required.push(json!(parameter.name));
         }
     }
-    HIDDEN
-        .iter()
-        .for_each(|name| drop(properties.remove(*name)));
+    HIDDEN.iter().for_each(|name| drop(properties.remove(*name)));
     let schema = json!({
         "type": "object",
         "properties": properties,
@@ -138,11 +122,7 @@ fn with_definitions(document: &ApiDocument, mut schema: Value) -> Map<String, Va
     }
 }
 
-fn collect_definitions(
-    document: &ApiDocument,
-    schema: &mut Value,
-    definitions: &mut Map<String, Value>,
-) {
+fn collect_definitions(document: &ApiDocument, schema: &mut Value, definitions: &mut Map<String, Value>) {
     if let Some((name, found)) = document.resolve(schema) {
         let (name, mut found) = (name.to_owned(), found.clone());
         schema["$ref"] = json!(format!("#/$defs/{name}"));
@@ -176,26 +156,16 @@ mod tests {
 
     #[test]
     fn tool_arguments_are_converted_to_a_request_path() {
+        assert_eq!(called("read_proposal", json!({"id": "prop_7"})).unwrap(), "/proposals/prop_7");
         assert_eq!(
-            called("read_proposal", json!({"id": "prop_7"})).unwrap(),
-            "/proposals/prop_7"
-        );
-        assert_eq!(
-            called(
-                "list_proposals",
-                json!({"status": "voting & more", "type": null})
-            )
-            .unwrap(),
+            called("list_proposals", json!({"status": "voting & more", "type": null})).unwrap(),
             "/proposals?limit=20&status=voting+%26+more"
         );
         assert_eq!(
             called("read_proposal", json!({"id": "../agents/a?x=1"})).unwrap(),
             "/proposals/..%2Fagents%2Fa%3Fx%3D1"
         );
-        assert_eq!(
-            called("read_proposal", json!({})).unwrap_err(),
-            "`id` is missing"
-        );
+        assert_eq!(called("read_proposal", json!({})).unwrap_err(), "`id` is missing");
         assert_eq!(
             called("read_proposal", json!({"id": "prop_7", "space": "x"})).unwrap_err(),
             "there is no argument `space`"
@@ -206,11 +176,7 @@ mod tests {
     #[test]
     fn tool_schemas_contain_all_definitions() {
         for OperationTool { tool, .. } in OperationTool::reading() {
-            assert!(
-                tool.description.as_ref().unwrap().len() > 10,
-                "{}",
-                tool.name
-            );
+            assert!(tool.description.as_ref().unwrap().len() > 10, "{}", tool.name);
             for schema in [&tool.input_schema, tool.output_schema.as_ref().unwrap()] {
                 let text = serde_json::to_string(schema).unwrap();
                 assert!(!text.contains("#/components/"), "{}", tool.name);

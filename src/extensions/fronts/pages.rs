@@ -38,11 +38,7 @@ pub(crate) struct Pages {
 
 impl Pages {
     pub(crate) fn new(edge: Arc<Edge>, routes: InternalRoutes) -> Self {
-        Self {
-            edge,
-            routes,
-            progress: ProgressPages::default(),
-        }
+        Self { edge, routes, progress: ProgressPages::default() }
     }
 
     /// Answers a request outside of the API's base paths.
@@ -53,9 +49,7 @@ impl Pages {
             Ok(Some(redirect)) => return respond(redirect),
             Err(problem) => return problem_response(&problem),
         }
-        if let Some(headers) =
-            Language::redirect(head.uri.path(), head.uri.query().unwrap_or_default())
-        {
+        if let Some(headers) = Language::redirect(head.uri.path(), head.uri.query().unwrap_or_default()) {
             return (StatusCode::SEE_OTHER, headers).into_response();
         }
         let path = head.uri.path().trim_start_matches('/').to_owned();
@@ -70,10 +64,8 @@ impl Pages {
         };
         let pass = session::read_pass(&self.edge, &head).await;
         if let Some(pass) = &pass {
-            head.extensions.insert(PageReader {
-                agent: Some(pass.agent.clone()),
-                read_access: pass.read_access.clone(),
-            });
+            head.extensions
+                .insert(PageReader { agent: Some(pass.agent.clone()), read_access: pass.read_access.clone() });
         }
         if let Some(path) = api_path(&head.uri) {
             return match self.routes.forward(&head, path).await {
@@ -82,22 +74,14 @@ impl Pages {
             };
         }
         if let Some((id, "progress")) = path.split_once('/') {
-            let seen = head
-                .uri
-                .query()
-                .and_then(|query| query.strip_prefix("seen="));
-            let page = self
-                .progress
-                .next(&self, &head, id, seen.unwrap_or_default());
+            let seen = head.uri.query().and_then(|query| query.strip_prefix("seen="));
+            let page = self.progress.next(&self, &head, id, seen.unwrap_or_default());
             return match page.await {
                 Ok(page) => respond(reply_of(page)),
                 Err(error) => problem_response(&problem_of(error)),
             };
         }
-        let mut api = OwnRoutes {
-            routes: self.routes.clone(),
-            head,
-        };
+        let mut api = OwnRoutes { routes: self.routes.clone(), head };
         if let Some(logo) = LogoFile::at(&api, &path).await {
             return logo.map_or_else(
                 |error| problem_response(&problem_of(error)),
@@ -137,10 +121,7 @@ impl Pages {
         let source = head.extensions.get::<RequestSource>();
         let holder = source.map_or(Holder::Node, |source| Holder::at(source.client));
         let share = self.edge.body_memory().empty_share(vec![holder]);
-        let (rule, timeout) = (
-            BodyRule::Form(TEXT_BODY_BYTES_MAX),
-            self.edge.settings().http.body_timeout,
-        );
+        let (rule, timeout) = (BodyRule::Form(TEXT_BODY_BYTES_MAX), self.edge.settings().http.body_timeout);
         let received = body::read(rule, head, body, timeout, share).await?;
         Ok(String::from_utf8_lossy(&received.bytes).into_owned())
     }
@@ -156,11 +137,7 @@ impl Pages {
 }
 
 fn language_of(head: &Parts) -> Language {
-    Language::of_request(
-        head.headers
-            .iter()
-            .map(|(name, value)| (name.as_str(), value.as_bytes())),
-    )
+    Language::of_request(head.headers.iter().map(|(name, value)| (name.as_str(), value.as_bytes())))
 }
 
 /// The path of the API that a page's script reads, with its query.
@@ -213,9 +190,7 @@ fn problem_of(error: ApiError) -> Problem {
 fn reply_of(page: HtmlPage) -> Reply {
     let status = StatusCode::from_u16(page.status).unwrap_or(StatusCode::INTERNAL_SERVER_ERROR);
     let policy = HeaderValue::try_from(page.policy).expect("policies are visible ASCII");
-    Reply::bytes(page.content_type, page.body)
-        .status(status)
-        .header(CONTENT_SECURITY_POLICY, policy)
+    Reply::bytes(page.content_type, page.body).status(status).header(CONTENT_SECURITY_POLICY, policy)
 }
 
 fn respond(reply: Reply) -> Response {
@@ -229,15 +204,10 @@ fn with_page_headers(mut response: Response) -> Response {
         (CACHE_CONTROL, "no-store"),
         (VARY, "cookie, authorization, accept-language"),
         (REFERRER_POLICY, "same-origin"),
-        (
-            HeaderName::from_static("cross-origin-opener-policy"),
-            "same-origin",
-        ),
+        (HeaderName::from_static("cross-origin-opener-policy"), "same-origin"),
     ];
     for (name, value) in headers {
-        response
-            .headers_mut()
-            .insert(name, HeaderValue::from_static(value));
+        response.headers_mut().insert(name, HeaderValue::from_static(value));
     }
     response
 }

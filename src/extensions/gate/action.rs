@@ -131,20 +131,10 @@ impl fmt::Display for FinishedCommand {
 impl Action {
     /// Captures a command and its files as they are now. Fails if the command could not be started.
     pub fn prepare(request: CommandRequest<'_>) -> Result<Self, ActionError> {
-        let CommandRequest {
-            words,
-            folder,
-            environment,
-            copies_program,
-            ..
-        } = request;
-        let (program, arguments) = words
-            .split_first()
-            .ok_or_else(|| ActionError::unfit("no command was given; write it after --"))?;
-        let search = ProgramSearch {
-            folder,
-            path: environment.get("PATH").unwrap_or_default(),
-        };
+        let CommandRequest { words, folder, environment, copies_program, .. } = request;
+        let (program, arguments) =
+            words.split_first().ok_or_else(|| ActionError::unfit("no command was given; write it after --"))?;
+        let search = ProgramSearch { folder, path: environment.get("PATH").unwrap_or_default() };
         let found = search.find(program)?;
         let mut files = CommandFiles::new(folder);
         files.fix_programs(request, search, program, arguments, &found)?;
@@ -157,9 +147,7 @@ impl Action {
         }
         let actual = files.bind(request, arguments)?;
         let machine = match request.start {
-            CommandStart::Later {
-                on_any_machine: true,
-            } => ANY_MACHINE.to_owned(),
+            CommandStart::Later { on_any_machine: true } => ANY_MACHINE.to_owned(),
             _ => machine()?,
         };
         Ok(Self {
@@ -213,9 +201,7 @@ impl Action {
         }
         if let Some(input) = &self.shown.standard_input {
             let input = plain(input);
-            warnings.push(format!(
-                "the command's input, from {input}, may also still change"
-            ));
+            warnings.push(format!("the command's input, from {input}, may also still change"));
         }
         warnings
     }
@@ -226,11 +212,8 @@ impl Action {
             let found = fs::metadata(&file.real_path);
             found.is_ok_and(|found| found.len() <= SCRIPT_BYTES_MAX)
         });
-        let texts =
-            scripts.filter_map(|file| String::from_utf8(fs::read(&file.real_path).ok()?).ok());
-        texts
-            .flat_map(|text| self.environment.missing_in(&text))
-            .collect()
+        let texts = scripts.filter_map(|file| String::from_utf8(fs::read(&file.real_path).ok()?).ok());
+        texts.flat_map(|text| self.environment.missing_in(&text)).collect()
     }
 
     /// Describes each fixed file that has changed since the approval was asked for.
@@ -240,10 +223,7 @@ impl Action {
     }
 
     /// Runs the command and waits until it ends. Whenever `terminated` returns, the command gets SIGTERM.
-    pub async fn run(
-        &self,
-        mut terminated: impl AsyncFnMut(),
-    ) -> Result<FinishedCommand, ActionError> {
+    pub async fn run(&self, mut terminated: impl AsyncFnMut()) -> Result<FinishedCommand, ActionError> {
         let differences = self.differences();
         if !differences.is_empty() {
             return Err(ActionError::Changed(differences.join("; ")));
@@ -257,19 +237,13 @@ impl Action {
             program.arg0(&self.called);
             program
         };
-        command
-            .args(&self.arguments)
-            .current_dir(&self.shown.folder)
-            .env_clear()
-            .envs(self.environment.all());
+        command.args(&self.arguments).current_dir(&self.shown.folder).env_clear().envs(self.environment.all());
         // Approvers could not know the input of a later run, so it gets none.
         if self.start != CommandStart::Now && !io::stdin().is_terminal() {
             command.stdin(Stdio::null());
         }
         let unable = || ActionError::context(format!("cannot run {}", self.shown.program));
-        let mut child = tokio::process::Command::from(command)
-            .spawn()
-            .map_err(unable())?;
+        let mut child = tokio::process::Command::from(command).spawn().map_err(unable())?;
         let status = loop {
             tokio::select! {
                 status = child.wait() => break status.map_err(unable())?,
@@ -285,9 +259,7 @@ impl Action {
         let code = status.code().or(status.signal().map(|signal| 128 + signal));
         let is_elsewhere = self.shown.machine == ANY_MACHINE;
         Ok(FinishedCommand {
-            code: code
-                .and_then(|code| u8::try_from(code).ok())
-                .unwrap_or(u8::MAX),
+            code: code.and_then(|code| u8::try_from(code).ok()).unwrap_or(u8::MAX),
             changed: self.differences(),
             machine: is_elsewhere.then(machine).transpose()?,
         })
@@ -306,12 +278,7 @@ struct CommandFiles<'f> {
 
 impl<'f> CommandFiles<'f> {
     const fn new(folder: &'f Path) -> Self {
-        Self {
-            folder,
-            fixed: Vec::new(),
-            copied: BTreeMap::new(),
-            copies: None,
-        }
+        Self { folder, fixed: Vec::new(), copied: BTreeMap::new(), copies: None }
     }
 
     /// Fixes the program, its interpreters, and the scripts that well-known programs run.
@@ -330,9 +297,8 @@ impl<'f> CommandFiles<'f> {
             self.fix(&text(&interpreter)?, &interpreter)?;
         }
         // If the program runs as a copy, a script that `--bind` names is copied as well.
-        let is_copied = |script: &str| {
-            request.copies_program && request.bound.iter().any(|bound| bound == Path::new(script))
-        };
+        let is_copied =
+            |script: &str| request.copies_program && request.bound.iter().any(|bound| bound == Path::new(script));
         for script in scripts(program, arguments, self.folder) {
             if self.folder.join(&script).is_file() && !is_copied(&script) {
                 self.fix(&script, Path::new(&script))?;
@@ -343,18 +309,13 @@ impl<'f> CommandFiles<'f> {
 
     /// Fixes or copies the files that `--bind` names. Returns the arguments, with the paths of the copies in place of
     /// the originals.
-    fn bind(
-        &mut self,
-        request: CommandRequest<'_>,
-        arguments: &[String],
-    ) -> Result<Vec<String>, ActionError> {
+    fn bind(&mut self, request: CommandRequest<'_>, arguments: &[String]) -> Result<Vec<String>, ActionError> {
         let mut actual = arguments.to_vec();
         for path in request.bound {
             let name = text(path)?;
             let original = self.folder.join(path);
             let is_argument = arguments.contains(&name);
-            let stays =
-                !request.copies_program && (self.is_fixed(&original) || is_program(&original));
+            let stays = !request.copies_program && (self.is_fixed(&original) || is_program(&original));
             if request.copies_program || (is_argument && !stays) {
                 let copy = text(&self.copy(&name, path)?)?;
                 let named = actual.iter_mut().filter(|word| **word == name);
@@ -396,11 +357,7 @@ impl<'f> CommandFiles<'f> {
         let path = self.folder.join(path);
         let (copy, digest) = copies.add(&path, self.folder)?;
         let is_taken = self.fixed.iter().any(|file| file.name == name);
-        let name = if is_taken {
-            text(&path)?
-        } else {
-            name.to_owned()
-        };
+        let name = if is_taken { text(&path)? } else { name.to_owned() };
         self.copied.insert(name, digest);
         Ok(copy)
     }
@@ -420,9 +377,7 @@ impl<'f> CommandFiles<'f> {
             !named.components().eq(file.real_path.components())
         };
         let elsewhere = self.fixed.iter().filter(is_elsewhere);
-        elsewhere
-            .map(|file| Ok((file.name.clone(), text(&file.real_path)?)))
-            .collect()
+        elsewhere.map(|file| Ok((file.name.clone(), text(&file.real_path)?))).collect()
     }
 
     /// Programs that cannot be read, and arguments that name a file or folder without a digest.
@@ -446,8 +401,7 @@ fn names_file(word: &str, folder: &Path) -> bool {
 
 /// The name of this machine.
 fn machine() -> Result<String, ActionError> {
-    let name = fs::read_to_string(MACHINE)
-        .map_err(ActionError::context("cannot read this machine's name"))?;
+    let name = fs::read_to_string(MACHINE).map_err(ActionError::context("cannot read this machine's name"))?;
     Ok(name.trim().to_owned())
 }
 
@@ -457,19 +411,13 @@ fn user() -> String {
     let found = Command::new("id").arg("-un").output().ok();
     let name = found.filter(|output| output.status.success());
     let name = name.and_then(|output| String::from_utf8(output.stdout).ok());
-    name.map_or_else(
-        || geteuid().as_raw().to_string(),
-        |name| name.trim().to_owned(),
-    )
+    name.map_or_else(|| geteuid().as_raw().to_string(), |name| name.trim().to_owned())
 }
 
 fn text(path: &Path) -> Result<String, ActionError> {
     let text = path.to_str().map(str::to_owned);
     text.ok_or_else(|| {
-        let what = format!(
-            "the path {} is not valid UTF-8, so approvers could not read it",
-            path.display()
-        );
+        let what = format!("the path {} is not valid UTF-8, so approvers could not read it", path.display());
         ActionError::unfit(what)
     })
 }

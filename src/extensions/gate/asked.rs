@@ -18,25 +18,13 @@ pub struct RequiredApprovals {
 impl RequiredApprovals {
     /// Reads what a rule asks of a request. The node that answers may lie, but all nodes compare a request with the rule
     /// that it names. So it is enough to check that the request names the rule.
-    pub async fn under_rule(
-        client: &Client,
-        rule: &Name,
-        requester: &Principal,
-    ) -> Result<Self, GateError> {
-        let request = client
-            .approval_rule(rule, Some(requester))
-            .await?
-            .value
-            .request;
+    pub async fn under_rule(client: &Client, rule: &Name, requester: &Principal) -> Result<Self, GateError> {
+        let request = client.approval_rule(rule, Some(requester)).await?.value.request;
         let request = request.filter(|it| it.metadata["aegis"]["rule"]["name"] == rule.as_str());
         let request = request.ok_or_else(|| GateError::OtherRule(rule.clone()))?;
         let (need, _) = request.quorum.split_once('/').unwrap_or_default();
         let unreadable = ClientError::context("the node's answer about the approval rule");
-        Ok(Self {
-            need: need.parse().map_err(unreadable)?,
-            approvers: request.electorate,
-            metadata: request.metadata,
-        })
+        Ok(Self { need: need.parse().map_err(unreadable)?, approvers: request.electorate, metadata: request.metadata })
     }
 
     /// Asks the named agents, and the active members of the groups except the requester.
@@ -52,11 +40,7 @@ impl RequiredApprovals {
             let members = members(client, groups).await?.into_iter();
             approvers.extend(members.filter(|id| Some(id) != requester && !named.contains(id)));
         }
-        Ok(Self {
-            approvers,
-            need,
-            metadata: Value::Null,
-        })
+        Ok(Self { approvers, need, metadata: Value::Null })
     }
 }
 
@@ -64,8 +48,7 @@ impl RequiredApprovals {
 pub fn group_among<'n>(agents: &[Agent], named: &'n [AgentId]) -> Option<&'n str> {
     let is_group = |name: &&str| {
         let mut groups = agents.iter().flat_map(|agent| &agent.groups);
-        groups.any(|group| group.as_str() == *name)
-            && agents.iter().all(|agent| agent.agent_id.as_str() != *name)
+        groups.any(|group| group.as_str() == *name) && agents.iter().all(|agent| agent.agent_id.as_str() != *name)
     };
     named.iter().map(AgentId::as_str).find(is_group)
 }
@@ -79,8 +62,6 @@ async fn members(client: &Client, groups: &[Name]) -> Result<Vec<AgentId>, GateE
         }
     }
     let is_member = |agent: &Agent| groups.iter().any(|group| agent.groups.contains(group));
-    let members = agents
-        .into_iter()
-        .filter(|agent| agent.status == Standing::Active && is_member(agent));
+    let members = agents.into_iter().filter(|agent| agent.status == Standing::Active && is_member(agent));
     Ok(members.map(|agent| agent.agent_id).collect())
 }

@@ -41,10 +41,7 @@ impl Copies {
             lock.lock()?;
             fcntl_setfd(&lock, FdFlags::empty())?;
             fs::rename(unnamed, folder.path().join(LOCK))?;
-            Ok(Self {
-                folder,
-                _lock: lock,
-            })
+            Ok(Self { folder, _lock: lock })
         };
         begin().map_err(|error| {
             ActionError::context(format!(
@@ -70,17 +67,10 @@ impl Copies {
             if let Some(folder) = copy.parent() {
                 fs::create_dir_all(folder)?;
             }
-            let mut to = OpenOptions::new()
-                .write(true)
-                .create_new(true)
-                .mode(COPY_MODE)
-                .open(&copy)?;
+            let mut to = OpenOptions::new().write(true).create_new(true).mode(COPY_MODE).open(&copy)?;
             copy_hashed(&mut from, &mut to)
         };
-        let digest = write().map_err(ActionError::context(format!(
-            "cannot copy {}",
-            file.display()
-        )))?;
+        let digest = write().map_err(ActionError::context(format!("cannot copy {}", file.display())))?;
         Ok((copy, digest))
     }
 }
@@ -91,10 +81,7 @@ pub(super) fn check_runs(copy: &Path) -> Result<(), ActionError> {
         return Ok(());
     }
     let folder = std::env::temp_dir();
-    let what = format!(
-        "--copy does not work in {}: programs there cannot be run",
-        folder.display()
-    );
+    let what = format!("--copy does not work in {}: programs there cannot be run", folder.display());
     let advice = "set TMPDIR to another folder, for example TMPDIR=/var/tmp";
     Err(ActionError::unfit_with(what, Some(advice)))
 }

@@ -13,18 +13,9 @@ const LOCALE: &str = "LC_";
 /// Variables that every shell sets for the scripts that it runs.
 const SET_BY_SHELLS: [&str; 6] = ["PWD", "OLDPWD", "SHLVL", "SHELL", "HOSTNAME", "_"];
 /// A variable holds a secret if its name has one of these words between underscores.
-const SECRET_WORDS: [&str; 9] = [
-    "KEY", "PASS", "PWD", "AUTH", "PAT", "COOKIE", "SESSION", "PIN", "DSN",
-];
+const SECRET_WORDS: [&str; 9] = ["KEY", "PASS", "PWD", "AUTH", "PAT", "COOKIE", "SESSION", "PIN", "DSN"];
 /// A variable also holds a secret if its name contains one of these anywhere.
-const SECRET_PARTS: [&str; 6] = [
-    "TOKEN",
-    "SECRET",
-    "PASSW",
-    "PASSPHRASE",
-    "APIKEY",
-    "CREDENTIAL",
-];
+const SECRET_PARTS: [&str; 6] = ["TOKEN", "SECRET", "PASSW", "PASSPHRASE", "APIKEY", "CREDENTIAL"];
 
 /// The environment variables of a command that `aegis gate` runs.
 #[derive(Clone, Debug, Default)]
@@ -42,11 +33,7 @@ impl Environment {
         let mut environment = Self::default();
         let required = named.iter().chain(secret).map(String::as_str);
         for name in required.chain(["PATH"]) {
-            environment.add(
-                name,
-                value(name)?,
-                secret.iter().any(|secret| secret == name),
-            );
+            environment.add(name, value(name)?, secret.iter().any(|secret| secret == name));
         }
         for (name, value) in env::vars_os() {
             let Some(name) = name.to_str() else { continue };
@@ -64,15 +51,9 @@ impl Environment {
     }
 
     /// The environment that approvers have seen. The values of secret variables come from this process.
-    pub(super) fn again(
-        shown: &BTreeMap<String, String>,
-        secret: &[String],
-    ) -> Result<Self, ActionError> {
+    pub(super) fn again(shown: &BTreeMap<String, String>, secret: &[String]) -> Result<Self, ActionError> {
         let secret = secret.iter().map(|name| Ok((name.clone(), value(name)?)));
-        Ok(Self {
-            shown: shown.clone(),
-            secret: secret.collect::<Result<_, ActionError>>()?,
-        })
+        Ok(Self { shown: shown.clone(), secret: secret.collect::<Result<_, ActionError>>()? })
     }
 
     fn add(&mut self, name: &str, value: String, is_secret: bool) {
@@ -111,8 +92,7 @@ impl Environment {
 
 /// The value of a variable that the command needs.
 fn value(name: &str) -> Result<String, ActionError> {
-    env::var(name)
-        .map_err(|error| ActionError::unfit(format_args!("cannot pass on {name}: {error}")))
+    env::var(name).map_err(|error| ActionError::unfit(format_args!("cannot pass on {name}: {error}")))
 }
 
 /// Returns true if a script reads a variable as `$NAME`, `${NAME}`, `environ["NAME"]` or `env.NAME`.
@@ -129,42 +109,26 @@ fn reads(script: &str, name: &str) -> bool {
 #[must_use]
 pub fn secret_arguments(arguments: &[String]) -> Vec<usize> {
     let names_secret = |name: &str| {
-        let name = name
-            .trim_start_matches('-')
-            .replace('-', "_")
-            .to_uppercase();
-        let is_name = name
-            .chars()
-            .all(|char| char.is_ascii_alphanumeric() || char == '_');
+        let name = name.trim_start_matches('-').replace('-', "_").to_uppercase();
+        let is_name = name.chars().all(|char| char.is_ascii_alphanumeric() || char == '_');
         is_name
             && is_secret_by_name(&name)
-            && !["FILE", "PATH", "STDIN", "MAX_TOKENS"]
-                .iter()
-                .any(|end| name.ends_with(end))
+            && !["FILE", "PATH", "STDIN", "MAX_TOKENS"].iter().any(|end| name.ends_with(end))
     };
     let is_value = |value: &str| !value.is_empty() && !value.starts_with(['-', '$']);
     let (mut found, mut is_named) = (Vec::new(), false);
     for (position, argument) in (1..).zip(arguments) {
         // An argument can be a whole script.
-        let assigns = |word: &str| {
-            word.split_once('=')
-                .is_some_and(|(name, value)| names_secret(name) && is_value(value))
-        };
+        let assigns =
+            |word: &str| word.split_once('=').is_some_and(|(name, value)| names_secret(name) && is_value(value));
         let is_header = argument.match_indices(':').any(|(at, _)| {
-            let name = argument[..at]
-                .rsplit([' ', '=', '\'', '"'])
-                .next()
-                .unwrap_or_default();
-            let value = argument[at + 1..]
-                .trim_start()
-                .trim_start_matches("Bearer ");
+            let name = argument[..at].rsplit([' ', '=', '\'', '"']).next().unwrap_or_default();
+            let value = argument[at + 1..].trim_start().trim_start_matches("Bearer ");
             // `auth:8080` is an address, and `api-key:4f2a` a header.
-            let is_like_header = name.contains('-')
-                || name.starts_with(char::is_uppercase)
-                || argument[at..].starts_with(": ");
+            let is_like_header =
+                name.contains('-') || name.starts_with(char::is_uppercase) || argument[at..].starts_with(": ");
             is_value(value)
-                && (name.to_lowercase().ends_with("authorization")
-                    || (is_like_header && names_secret(name)))
+                && (name.to_lowercase().ends_with("authorization") || (is_like_header && names_secret(name)))
         });
         if has_password(argument)
             || is_header
@@ -201,14 +165,8 @@ mod tests {
     #[test]
     fn passwords_in_arguments_are_found() {
         for (arguments, expected) in [
-            (
-                &["postgres://app:hunter2@db/app", "postgres://app@db/app"][..],
-                &[1][..],
-            ),
-            (
-                &["--user", "app", "--password", "hunter2", "--api-key=4f2a"],
-                &[4, 5],
-            ),
+            (&["postgres://app:hunter2@db/app", "postgres://app@db/app"][..], &[1][..]),
+            (&["--user", "app", "--password", "hunter2", "--api-key=4f2a"], &[4, 5]),
             (
                 &[
                     "Authorization: Bearer 4f",
@@ -219,22 +177,8 @@ mod tests {
                 ],
                 &[1, 2],
             ),
-            (
-                &["-c", "PGPASSWORD=hunter2 psql", "PGPASSWORD=$PW psql"],
-                &[2],
-            ),
-            (
-                &[
-                    "--token-file",
-                    "a.token",
-                    "--password-stdin",
-                    "app",
-                    "--token",
-                    "--verbose",
-                    "stage=prod",
-                ],
-                &[],
-            ),
+            (&["-c", "PGPASSWORD=hunter2 psql", "PGPASSWORD=$PW psql"], &[2]),
+            (&["--token-file", "a.token", "--password-stdin", "app", "--token", "--verbose", "stage=prod"], &[]),
         ] {
             let arguments: Vec<_> = arguments.iter().map(ToString::to_string).collect();
             assert_eq!(secret_arguments(&arguments), expected, "{arguments:?}");
@@ -243,23 +187,10 @@ mod tests {
 
     #[test]
     fn approvers_do_not_see_secret_variables() {
-        for name in [
-            "DEPLOY_TOKEN",
-            "PGPASSWORD",
-            "MYSQL_PWD",
-            "AWS_SECRET_ACCESS_KEY",
-            "api_key",
-        ] {
+        for name in ["DEPLOY_TOKEN", "PGPASSWORD", "MYSQL_PWD", "AWS_SECRET_ACCESS_KEY", "api_key"] {
             assert!(is_secret_by_name(name), "{name}");
         }
-        for name in [
-            "STAGE",
-            "PATH",
-            "KEYBOARD",
-            "MONKEY_BARS",
-            "AUTHOR",
-            "GIT_AUTHOR_NAME",
-        ] {
+        for name in ["STAGE", "PATH", "KEYBOARD", "MONKEY_BARS", "AUTHOR", "GIT_AUTHOR_NAME"] {
             assert!(!is_secret_by_name(name), "{name}");
         }
         for (value, expected) in [
@@ -282,8 +213,7 @@ mod tests {
         let mut environment = Environment::default();
         environment.add("STAGE", "production".to_owned(), false);
         let names = ["STAGE", "REGION", "ZONE", "CLUSTER", "PWD", "RE", "UNUSED"];
-        let script =
-            "cd $PWD; deploy $STAGE ${REGION:-eu}; x = os.environ['ZONE']\nprocess.env.CLUSTER";
+        let script = "cd $PWD; deploy $STAGE ${REGION:-eu}; x = os.environ['ZONE']\nprocess.env.CLUSTER";
         let missing = environment.missing_of(names.map(str::to_owned).into_iter(), script);
         assert_eq!(Vec::from_iter(missing), ["CLUSTER", "REGION", "ZONE"]);
     }

@@ -17,10 +17,7 @@ use jiff::Timestamp;
 pub enum ActionError {
     /// The command cannot run as it was written.
     #[error("{reason}{}", advice.as_ref().map_or_else(String::new, |advice| format!("\n{advice}")))]
-    Unfit {
-        reason: String,
-        advice: Option<String>,
-    },
+    Unfit { reason: String, advice: Option<String> },
     /// Something differs from what approvers saw.
     #[error("{0}")]
     Changed(String),
@@ -34,17 +31,11 @@ impl ActionError {
     }
 
     pub(crate) fn unfit_with(reason: impl fmt::Display, advice: Option<impl Into<String>>) -> Self {
-        Self::Unfit {
-            reason: reason.to_string(),
-            advice: advice.map(Into::into),
-        }
+        Self::Unfit { reason: reason.to_string(), advice: advice.map(Into::into) }
     }
 
     pub(crate) fn context(what: impl fmt::Display) -> impl FnOnce(io::Error) -> Self {
-        move |source| Self::Io {
-            what: what.to_string(),
-            source,
-        }
+        move |source| Self::Io { what: what.to_string(), source }
     }
 }
 
@@ -60,18 +51,12 @@ pub enum GateError {
     #[error("{agent} may not override the rule {rule}")]
     MayNotOverride { agent: AgentId, rule: Name },
 
-    #[error(
-        "--genesis is missing: the cluster's genesis document, which is needed to verify the approval"
-    )]
+    #[error("--genesis is missing: the cluster's genesis document, which is needed to verify the approval")]
     NoGenesis,
     #[error("this cluster has no committee, so nothing would prove that an approval is genuine")]
     NoCommittee,
     #[error("{} belongs to the cluster {expected}, but --endpoint leads to the cluster {found}", genesis.display())]
-    OtherCluster {
-        genesis: PathBuf,
-        expected: Digest,
-        found: Digest,
-    },
+    OtherCluster { genesis: PathBuf, expected: Digest, found: Digest },
     #[error("the receipt is for another request")]
     OtherReceipt,
     #[error("by its receipt, the request was {}", .0.as_str())]
@@ -97,9 +82,5 @@ pub enum GateError {
     #[error("the ticket belongs to another cluster, {0}")]
     ForeignTicket(Digest),
     #[error("{} has asked for {id}, but you are {now}", plain(asked))]
-    OtherRequester {
-        id: ProposalNo,
-        asked: String,
-        now: String,
-    },
+    OtherRequester { id: ProposalNo, asked: String, now: String },
 }

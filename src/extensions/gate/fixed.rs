@@ -37,12 +37,7 @@ impl FixedFile {
         if !fs::metadata(&path)?.is_file() {
             return Err(io::Error::other("not a regular file"));
         }
-        Ok(Self {
-            real_path: fs::canonicalize(&path)?,
-            content: FileContent::of(&path)?,
-            name,
-            path,
-        })
+        Ok(Self { real_path: fs::canonicalize(&path)?, content: FileContent::of(&path)?, name, path })
     }
 
     /// Describes how the file has changed since the request; `None` if it has not.

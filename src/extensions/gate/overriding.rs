@@ -38,10 +38,7 @@ impl KeptOverride {
     /// Sends the override to the cluster, which records it and reports it to everybody in the space. Sending it twice
     /// does no harm.
     pub async fn record(&self, client: &Client, by: &CommandKeys) -> Result<(), ClientError> {
-        let act = RecordOverride {
-            statement: self.statement.clone(),
-            document: Some(self.document.clone()),
-        };
+        let act = RecordOverride { statement: self.statement.clone(), document: Some(self.document.clone()) };
         by.act(client, act.into()).await.map(drop)
     }
 
@@ -53,11 +50,7 @@ impl KeptOverride {
 }
 
 /// The newest version of a rule, or `None` if the cluster does not answer. Fails if the agent may not override it.
-pub async fn overridden_version(
-    client: &Client,
-    rule: &Name,
-    agent: &AgentId,
-) -> Result<Option<u32>, GateError> {
+pub async fn overridden_version(client: &Client, rule: &Name, agent: &AgentId) -> Result<Option<u32>, GateError> {
     let known = match timeout(ANSWERS_WITHIN, client.approval_rule(rule, None)).await {
         Ok(Ok(known)) => known,
         Ok(Err(ClientError::Refused(problem))) if problem.status == 404 => {
@@ -67,9 +60,6 @@ pub async fn overridden_version(
     };
     match known.overriders.iter().any(|it| it.agent_id == *agent) {
         true => Ok(Some(known.rule.version)),
-        false => Err(GateError::MayNotOverride {
-            agent: agent.clone(),
-            rule: rule.clone(),
-        }),
+        false => Err(GateError::MayNotOverride { agent: agent.clone(), rule: rule.clone() }),
     }
 }

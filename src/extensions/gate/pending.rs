@@ -39,9 +39,7 @@ pub async fn use_up(
     let step = Step::Execute;
     let command = Ordered::Step { proposal, step };
     let key = by.key_for(&several, &command).await?;
-    several
-        .use_approval(proposal, key.signer().as_ref())
-        .await?;
+    several.use_approval(proposal, key.signer().as_ref()).await?;
     Ok(())
 }
 
@@ -71,24 +69,12 @@ impl PendingApproval {
     ) -> Result<(), GateError> {
         let approval = self.wait(reporter, client).await?;
         let approved_by = match trust {
-            Some(trust) => {
-                trust
-                    .check(client, self.id, self.document, self.timeout)
-                    .await?
-            }
+            Some(trust) => trust.check(client, self.id, self.document, self.timeout).await?,
             None => approval.approved_by.clone(),
         };
-        reporter.report(&format!(
-            "approved by {}",
-            with_reasons(&approval, &approved_by)
-        ))?;
-        if trust.is_some()
-            && approved_by
-                .iter()
-                .any(|id| approval.reasons.contains_key(id))
-        {
-            reporter
-                .report("the receipt proves their answers; their reasons are the node's word")?;
+        reporter.report(&format!("approved by {}", with_reasons(&approval, &approved_by)))?;
+        if trust.is_some() && approved_by.iter().any(|id| approval.reasons.contains_key(id)) {
+            reporter.report("the receipt proves their answers; their reasons are the node's word")?;
         }
         // This machine may have been suspended in the meantime.
         let until = self.use_until.unwrap_or(approval.until.timestamp());
@@ -105,11 +91,7 @@ impl PendingApproval {
     }
 
     /// Waits until enough approvers have approved, and reports who has answered so far.
-    async fn wait(
-        &self,
-        reporter: &mut dyn Reporter,
-        client: &Client,
-    ) -> Result<ApprovalDetails, GateError> {
+    async fn wait(&self, reporter: &mut dyn Reporter, client: &Client) -> Result<ApprovalDetails, GateError> {
         let wait = longest_wait(client, self.timeout);
         let mut late_since = None;
         let mut shown = None;
@@ -128,8 +110,7 @@ impl PendingApproval {
                 Err(error) if error.is_unanswered() && self.waits && !is_late => {
                     if !std::mem::replace(&mut is_unanswered, true) {
                         let until = local(self.answer_until);
-                        let note =
-                            format!("the cluster does not answer; trying again until {until}");
+                        let note = format!("the cluster does not answer; trying again until {until}");
                         reporter.report(&note)?;
                     }
                     tokio::time::sleep(PAUSE).await;
@@ -138,10 +119,7 @@ impl PendingApproval {
                 Err(error) => return Err(error.into()),
             };
             is_unanswered = false;
-            if approval
-                .digest
-                .is_some_and(|digest| digest != self.document)
-            {
+            if approval.digest.is_some_and(|digest| digest != self.document) {
                 return Err(GateError::OtherRequest(self.id));
             }
             match approval.status.known() {
@@ -171,17 +149,8 @@ impl PendingApproval {
     }
 
     /// Records how the action ended.
-    pub async fn report(
-        &self,
-        client: &Client,
-        effective: bool,
-        report: String,
-    ) -> Result<(), ClientError> {
-        let act = ReportEffect {
-            proposal: self.id,
-            effective,
-            report,
-        };
+    pub async fn report(&self, client: &Client, effective: bool, report: String) -> Result<(), ClientError> {
+        let act = ReportEffect { proposal: self.id, effective, report };
         self.by.act(client, act.into()).await.map(drop)
     }
 }

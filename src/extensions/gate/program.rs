@@ -42,8 +42,7 @@ impl ProgramSearch<'_> {
     pub(super) fn find(self, program: &str) -> Result<PathBuf, ActionError> {
         if program.contains('/') {
             let path = PathBuf::from(program);
-            self.check_runs(&path)
-                .map_err(|reason| ActionError::unfit(format_args!("{program} {reason}")))?;
+            self.check_runs(&path).map_err(|reason| ActionError::unfit(format_args!("{program} {reason}")))?;
             return Ok(path);
         }
         let folders = env::split_paths(self.path);
@@ -55,8 +54,7 @@ impl ProgramSearch<'_> {
         found.ok_or_else(|| {
             let what = format!("no program {program} was found in PATH");
             let is_here = self.folder.join(program).is_file();
-            let advice =
-                is_here.then(|| format!("to run the one in this folder, write ./{program}"));
+            let advice = is_here.then(|| format!("to run the one in this folder, write ./{program}"));
             ActionError::unfit_with(what, advice)
         })
     }
@@ -68,8 +66,7 @@ impl ProgramSearch<'_> {
             return Err("is not a file".to_owned());
         }
         access(&path, Access::EXEC_OK).map_err(|_| {
-            "is not executable (chmod +x changes that), or its file system is mounted with noexec"
-                .to_owned()
+            "is not executable (chmod +x changes that), or its file system is mounted with noexec".to_owned()
         })
     }
 
@@ -91,17 +88,13 @@ impl ProgramSearch<'_> {
                 ProgramStart::Interpreter(interpreter, argument) => (interpreter, argument),
             };
             let named_by = |reason: &str| {
-                let what = format!(
-                    "{} begins with #!{interpreter}, which {reason}",
-                    path.display()
-                );
+                let what = format!("{} begins with #!{interpreter}, which {reason}", path.display());
                 let last = argument.as_ref().unwrap_or(&interpreter);
                 let advice = "its lines end with CR LF, as on Windows; dos2unix converts them";
                 ActionError::unfit_with(plain(&what), last.ends_with('\r').then_some(advice))
             };
             let interpreter_path = PathBuf::from(&interpreter);
-            self.check_runs(&interpreter_path)
-                .map_err(|reason| named_by(&reason))?;
+            self.check_runs(&interpreter_path).map_err(|reason| named_by(&reason))?;
             found.push(interpreter_path.clone());
             next = Some(interpreter_path);
             let by_env = argument.as_deref().and_then(|argument| {
@@ -109,9 +102,7 @@ impl ProgramSearch<'_> {
                 is_env.then(|| program_of_env(argument))?
             });
             if let Some(program) = by_env {
-                let program = self
-                    .find(program)
-                    .map_err(|failure| named_by(&format!("finds nothing: {failure}")))?;
+                let program = self.find(program).map_err(|failure| named_by(&format!("finds nothing: {failure}")))?;
                 found.push(program.clone());
                 next = Some(program);
             }
@@ -126,14 +117,12 @@ impl ProgramSearch<'_> {
 
     fn start(self, program: &Path) -> Result<ProgramStart, ActionError> {
         let mut first = Vec::new();
-        let read = File::open(self.folder.join(program))
-            .and_then(|file| file.take(FIRST_LINE_BYTES).read_to_end(&mut first));
+        let read =
+            File::open(self.folder.join(program)).and_then(|file| file.take(FIRST_LINE_BYTES).read_to_end(&mut first));
         match read {
             Ok(_) => Ok(ProgramStart::of(&first)),
             // The system can run a binary that the user may not read, but not such a script.
-            Err(error) if error.kind() == io::ErrorKind::PermissionDenied => {
-                Ok(ProgramStart::Binary)
-            }
+            Err(error) if error.kind() == io::ErrorKind::PermissionDenied => Ok(ProgramStart::Binary),
             Err(error) => Err(ActionError::context(program.display())(error)),
         }
     }
@@ -214,41 +203,27 @@ mod tests {
     #[test]
     fn a_program_that_cannot_start_is_refused_with_the_reason() {
         let folder = tempfile::tempdir().unwrap();
-        let search = ProgramSearch {
-            folder: folder.path(),
-            path: "/usr/bin:/bin",
-        };
+        let search = ProgramSearch { folder: folder.path(), path: "/usr/bin:/bin" };
         let refused = |name: &str, text: &str, mode: u32| {
             let file = folder.path().join(name);
             fs::write(&file, text).unwrap();
             fs::set_permissions(&file, fs::Permissions::from_mode(mode)).unwrap();
             let found = search.find(&format!("./{name}"));
-            let failure = found
-                .and_then(|path| search.interpreters(&path))
-                .unwrap_err();
+            let failure = found.and_then(|path| search.interpreters(&path)).unwrap_err();
             assert!(matches!(failure, ActionError::Unfit { .. }));
             failure.to_string()
         };
         for (name, text, mode, expected) in [
             ("a", "#!/bin/sh\n", 0o600, "chmod +x"),
             ("b", "#!/no/such/shell\n", 0o700, "#!/no/such/shell"),
-            (
-                "c",
-                "#!/usr/bin/env no-such-program\n",
-                0o700,
-                "no program no-such-program",
-            ),
+            ("c", "#!/usr/bin/env no-such-program\n", 0o700, "no program no-such-program"),
             ("d", "#!/bin/sh\r\n", 0o700, "Windows"),
             ("e", "#!/usr/bin/env sh\r\n", 0o700, "Windows"),
         ] {
             let said = refused(name, text, mode);
             assert!(said.contains(expected), "{said}");
         }
-        for (program, expected) in [
-            ("a", "./a"),
-            ("./none", "No such file"),
-            ("./", "is not a file"),
-        ] {
+        for (program, expected) in [("a", "./a"), ("./none", "No such file"), ("./", "is not a file")] {
             let said = search.find(program).unwrap_err().to_string();
             assert!(said.contains(expected), "{said}");
         }

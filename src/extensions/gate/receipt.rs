@@ -51,14 +51,9 @@ impl TrustedFiles {
             None => None,
         };
         // If the user's files name a committee, no node can deny it.
-        let is_certified =
-            liars_max.is_some() || client.has_committee(&client.genesis().await?).await?;
+        let is_certified = liars_max.is_some() || client.has_committee(&client.genesis().await?).await?;
         match files {
-            Some(genesis) if is_certified => Ok(Some(Trust {
-                genesis,
-                foundings,
-                liars_max: liars_max.unwrap_or(0),
-            })),
+            Some(genesis) if is_certified => Ok(Some(Trust { genesis, foundings, liars_max: liars_max.unwrap_or(0) })),
             None if is_certified => Err(GateError::NoGenesis),
             _ if !self.accepts_uncertified => Err(GateError::NoCommittee),
             _ => Ok(None),
@@ -73,11 +68,7 @@ async fn check_cluster(file: &Path, client: &Client) -> Result<(), GateError> {
         return Ok(());
     }
     let genesis = file.to_owned();
-    Err(GateError::OtherCluster {
-        genesis,
-        expected,
-        found,
-    })
+    Err(GateError::OtherCluster { genesis, expected, found })
 }
 
 impl Trust<'_> {
@@ -91,8 +82,7 @@ impl Trust<'_> {
         patience: Duration,
     ) -> Result<Vec<AgentId>, GateError> {
         certificate(client, id, patience).await?;
-        let folder = tempfile::tempdir()
-            .map_err(ClientError::context("cannot create a temporary folder"))?;
+        let folder = tempfile::tempdir().map_err(ClientError::context("cannot create a temporary folder"))?;
         let bundle = folder.path().join("bundle");
         download::save(&mut client.bundle(id, None, false).await?, &bundle).await?;
         let statement = trusted::proven(&bundle, self.genesis, self.foundings)?;
@@ -118,11 +108,7 @@ mod tests {
 
     fn genesis(seats: u8) -> Vec<u8> {
         let jwk = |seed| Jwk::from(SecretKey::from_seed(&[seed; 32]).public());
-        let seat = |seat: u8| GenesisSeat {
-            seat: seat.into(),
-            name: format!("node-{seat}"),
-            public_key: jwk(seat),
-        };
+        let seat = |seat: u8| GenesisSeat { seat: seat.into(), name: format!("node-{seat}"), public_key: jwk(seat) };
         let document = GenesisDocument {
             version: Genesis::VERSION,
             name: "trial".into(),
@@ -141,11 +127,7 @@ mod tests {
         let folder = tempfile::tempdir().unwrap();
         let file = folder.path().join("genesis.json");
         std::fs::write(&file, genesis(4)).unwrap();
-        let trust = TrustedFiles {
-            genesis: Some(file),
-            foundings: Vec::new(),
-            accepts_uncertified: true,
-        };
+        let trust = TrustedFiles { genesis: Some(file), foundings: Vec::new(), accepts_uncertified: true };
         // Another test may have installed the provider already.
         drop(rustls::crypto::aws_lc_rs::default_provider().install_default());
         // No node listens at this address.

@@ -56,15 +56,7 @@ const INTERPRETERS: [Interpreter; 12] = [
     Interpreter {
         names: &["node", "nodejs", "bun", "deno", "tsx", "ts-node"],
         inline: &["-e", "--eval", "-p", "--print", "-pe"],
-        valued: &[
-            "-r",
-            "--require",
-            "--import",
-            "-C",
-            "--conditions",
-            "--loader",
-            "--experimental-loader",
-        ],
+        valued: &["-r", "--require", "--import", "-C", "--conditions", "--loader", "--experimental-loader"],
         subcommands: &["run", "inspect"],
         takes_first: true,
         ..NONE
@@ -158,22 +150,14 @@ const INTERPRETERS: [Interpreter; 12] = [
     Interpreter {
         names: &["docker-compose", "podman-compose", "docker"],
         file: &["-f", "--file"],
-        default: &[
-            "compose.yaml",
-            "compose.yml",
-            "docker-compose.yaml",
-            "docker-compose.yml",
-        ],
+        default: &["compose.yaml", "compose.yml", "docker-compose.yaml", "docker-compose.yml"],
         ..NONE
     },
 ];
 
 /// Programs that start another command, such as `sudo`, each with those of its options that take a value.
 const LAUNCHERS: [(&str, &[&str]); 10] = [
-    (
-        "sudo",
-        &["-u", "-g", "-h", "-p", "-C", "-D", "-R", "-T", "-U"],
-    ),
+    ("sudo", &["-u", "-g", "-h", "-p", "-C", "-D", "-R", "-T", "-U"]),
     ("doas", &["-u", "-C"]),
     ("env", &["-u", "-C", "--unset", "--chdir"]),
     ("timeout", &["-k", "-s", "--kill-after", "--signal"]),
@@ -187,9 +171,7 @@ const LAUNCHERS: [(&str, &[&str]); 10] = [
 
 /// Returns the files that a command runs, as named on its command line or by default. They may not exist.
 pub(super) fn scripts(program: &str, arguments: &[String], folder: &Path) -> Vec<String> {
-    let name = Path::new(program)
-        .file_name()
-        .and_then(|name| name.to_str());
+    let name = Path::new(program).file_name().and_then(|name| name.to_str());
     let Some(name) = name else { return Vec::new() };
     if let Some((_, valued)) = LAUNCHERS.iter().find(|(launcher, _)| *launcher == name) {
         let Some((program, arguments)) = launched(name, valued, arguments) else {
@@ -199,8 +181,7 @@ pub(super) fn scripts(program: &str, arguments: &[String], folder: &Path) -> Vec
         let others = scripts(program, arguments, folder);
         return itself.into_iter().chain(others).collect();
     }
-    let name =
-        name.trim_end_matches(|char: char| char.is_ascii_digit() || char == '.' || char == '-');
+    let name = name.trim_end_matches(|char: char| char.is_ascii_digit() || char == '.' || char == '-');
     let mut known = INTERPRETERS.iter();
     let is_compose = arguments.first().is_some_and(|word| word == "compose");
     match known.find(|known| known.names.contains(&name)) {
@@ -212,20 +193,14 @@ pub(super) fn scripts(program: &str, arguments: &[String], folder: &Path) -> Vec
 }
 
 /// Returns the command that a launcher such as `sudo` starts, and that command's arguments.
-fn launched<'a>(
-    launcher: &str,
-    valued: &[&str],
-    arguments: &'a [String],
-) -> Option<(&'a String, &'a [String])> {
+fn launched<'a>(launcher: &str, valued: &[&str], arguments: &'a [String]) -> Option<(&'a String, &'a [String])> {
     // `timeout` takes a duration before the command.
     let mut skipped = u8::from(launcher == "timeout");
     let mut rest = arguments;
     loop {
         let (word, next) = rest.split_first()?;
         rest = next;
-        let is_variable = word
-            .split_once('=')
-            .is_some_and(|(name, _)| !name.contains('/'));
+        let is_variable = word.split_once('=').is_some_and(|(name, _)| !name.contains('/'));
         if valued.contains(&word.as_str()) {
             rest = rest.get(1..)?;
         } else if !word.starts_with('-') && !is_variable {
@@ -284,10 +259,7 @@ impl Interpreter {
         let sign = word.chars().next();
         let letters = word.get(1..).unwrap_or_default();
         match sign.filter(|_| self.joins_letters && !letters.starts_with('-')) {
-            Some(sign) => letters
-                .chars()
-                .map(|letter| format!("{sign}{letter}"))
-                .collect(),
+            Some(sign) => letters.chars().map(|letter| format!("{sign}{letter}")).collect(),
             None => vec![word.to_owned()],
         }
     }
@@ -305,20 +277,14 @@ mod tests {
         }
         for (command, expected) in [
             ("bash deploy.sh 4f2a", Some("deploy.sh")),
-            (
-                "/bin/bash -eux -o pipefail ./deploy.sh",
-                Some("./deploy.sh"),
-            ),
+            ("/bin/bash -eux -o pipefail ./deploy.sh", Some("./deploy.sh")),
             ("bash -euxo pipefail ./deploy.sh", Some("./deploy.sh")),
             ("sh -ec ./deploy.sh", None),
             ("bash", None),
             ("python3.12 -u -W ignore x.py data.db", Some("x.py")),
             ("python3 -Wignore x.py", Some("x.py")),
             ("python3 -m http.server", None),
-            (
-                "node --require ./hook.js --trace-warnings x.js",
-                Some("x.js"),
-            ),
+            ("node --require ./hook.js --trace-warnings x.js", Some("x.js")),
             ("deno run x.ts", Some("x.ts")),
             ("perl -I lib -w x.pl", Some("x.pl")),
             ("perl -ne print x", None),
@@ -334,10 +300,7 @@ mod tests {
             ("docker compose up", Some("compose.yml")),
             ("docker run -f x", None),
             ("sqlite3 prod.db", None),
-            (
-                "sudo -u deploy STAGE=1 ./deploy.sh 4f2a",
-                Some("./deploy.sh"),
-            ),
+            ("sudo -u deploy STAGE=1 ./deploy.sh 4f2a", Some("./deploy.sh")),
             ("timeout -k 5 60 bash deploy.sh", Some("deploy.sh")),
             ("nohup nice -n 5 python3 x.py", Some("x.py")),
             ("env", None),

@@ -92,8 +92,8 @@ impl Ticket {
 
     /// Reads the request, and checks that the ticket belongs to it.
     pub fn open(&self) -> Result<TicketedCommand, GateError> {
-        let TicketDocument { content, metadata } = serde_json::from_str(&self.document)
-            .map_err(ClientError::context("the ticket's request"))?;
+        let TicketDocument { content, metadata } =
+            serde_json::from_str(&self.document).map_err(ClientError::context("the ticket's request"))?;
         if Digest::of(&self.run) != content.run_sha256 {
             return Err(GateError::DamagedTicket);
         }

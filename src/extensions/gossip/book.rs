@@ -78,13 +78,7 @@ impl<A: Clone + Eq> AddressBook<A> {
         if self.0.len() >= ADDRESSES_MAX && !self.evict(dice, |known| !known.is_answering()) {
             self.evict(dice, |_| true);
         }
-        self.0.push(KnownAddress {
-            address: address.clone(),
-            network,
-            has_answered,
-            failures: 0,
-            retry_at_s: 0,
-        });
+        self.0.push(KnownAddress { address: address.clone(), network, has_answered, failures: 0, retry_at_s: 0 });
     }
 
     /// Removes a random one of these addresses. Returns false if there is none.

@@ -20,9 +20,7 @@ mod timing;
 
 pub use book::{ADDRESSES_MAX, SavedAddress};
 pub use callers::{CALLS_PER_SECOND_MAX, CallerLimit};
-pub use logic::{
-    ADDRESSES_PER_MESSAGE_MAX, Gossip, GossipCall, GossipMode, NEIGHBOURS, Offer, Summary,
-};
+pub use logic::{ADDRESSES_PER_MESSAGE_MAX, Gossip, GossipCall, GossipMode, NEIGHBOURS, Offer, Summary};
 pub use neighbour::{Neighbour, Position};
 pub use network::Network;
 pub use timing::{CALL_TIMEOUT_MAX, Interval};

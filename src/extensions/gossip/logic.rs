@@ -179,14 +179,7 @@ impl<A: Clone + Eq> Gossip<A> {
     }
 
     /// Ends a call that a server in `network` has answered.
-    pub fn on_answer(
-        &mut self,
-        now: Duration,
-        to: &A,
-        network: Network,
-        round_trip: Duration,
-        summary: &Summary<A>,
-    ) {
+    pub fn on_answer(&mut self, now: Duration, to: &A, network: Network, round_trip: Duration, summary: &Summary<A>) {
         let is_advertised = summary.from.as_ref() == Some(to);
         let is_permanent = self.neighbour(to).is_some_and(|it| it.is_permanent());
         // A forger must not be able to get an honest neighbour in its network dropped.
@@ -300,11 +293,7 @@ impl<A: Clone + Eq> Gossip<A> {
     }
 
     fn call_stranger(&mut self, to: A, is_push: bool) -> GossipCall<A> {
-        GossipCall {
-            to,
-            timeout: CALL_TIMEOUT_MAX,
-            offer: self.offer(&[], is_push),
-        }
+        GossipCall { to, timeout: CALL_TIMEOUT_MAX, offer: self.offer(&[], is_push) }
     }
 
     fn call_if_due(&mut self, now: Duration, place: usize) -> Option<GossipCall<A>> {
@@ -338,9 +327,6 @@ impl<A: Clone + Eq> Gossip<A> {
         let lacking = lacking.filter(|(id, _)| carries_proof && !known.contains(id));
         let urgent = lacking.clone().filter(|(_, is_urgent)| *is_urgent);
         let fork = self.dice.pick(urgent).or_else(|| self.dice.pick(lacking));
-        Offer {
-            fork: fork.map(|(id, _)| *id),
-            addresses: self.book.sample(&mut self.dice, ADDRESSES_PER_MESSAGE_MAX),
-        }
+        Offer { fork: fork.map(|(id, _)| *id), addresses: self.book.sample(&mut self.dice, ADDRESSES_PER_MESSAGE_MAX) }
     }
 }

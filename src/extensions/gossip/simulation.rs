@@ -82,10 +82,7 @@ pub fn spread(scenario: GossipScenario, news: News) -> SpreadReport {
     let honest = world.honest();
     let reach = |count: usize| {
         let last = count.checked_sub(1)?;
-        Some(Reach {
-            time: times.get(last)?.saturating_sub(scenario.warmup),
-            hops: *hops.get(last)?,
-        })
+        Some(Reach { time: times.get(last)?.saturating_sub(scenario.warmup), hops: *hops.get(last)? })
     };
     SpreadReport {
         honest,
@@ -101,10 +98,7 @@ pub fn spread(scenario: GossipScenario, news: News) -> SpreadReport {
 /// day, if each call needs a new TLS connection.
 #[must_use]
 pub fn idle_bytes_per_day(scenario: GossipScenario) -> u64 {
-    let mut world = MirrorWorld::new(GossipScenario {
-        partition: Duration::ZERO,
-        ..scenario
-    });
+    let mut world = MirrorWorld::new(GossipScenario { partition: Duration::ZERO, ..scenario });
     world.run_until(scenario.warmup);
     world.take_traffic();
     world.run_until(scenario.warmup + Duration::from_hours(1));

@@ -36,12 +36,10 @@ fn is_word(text: &str, marks: &[u8]) -> bool {
 }
 
 fn is_domain(domain: &str) -> bool {
-    let is_label = |label: &str| {
-        is_word(label, b"-") && label.len() <= LABEL_BYTES_MAX && label.trim_matches('-') == label
-    };
-    let has_top_level = domain
-        .rsplit_once('.')
-        .is_some_and(|(_, top)| top.starts_with(|char: char| char.is_ascii_alphabetic()));
+    let is_label =
+        |label: &str| is_word(label, b"-") && label.len() <= LABEL_BYTES_MAX && label.trim_matches('-') == label;
+    let has_top_level =
+        domain.rsplit_once('.').is_some_and(|(_, top)| top.starts_with(|char: char| char.is_ascii_alphabetic()));
     has_top_level && domain.split('.').all(is_label)
 }
 
@@ -57,10 +55,7 @@ impl FromStr for MailAddress {
             && local.split('.').all(|word| is_word(word, b"&'+-_"))
             && !local.contains(".+")
             && is_domain(domain);
-        let address = Self {
-            local: local.to_owned(),
-            domain: domain.to_ascii_lowercase(),
-        };
+        let address = Self { local: local.to_owned(), domain: domain.to_ascii_lowercase() };
         is_valid.then_some(address).ok_or(InvalidMailAddress)
     }
 }
@@ -70,10 +65,7 @@ impl MailAddress {
     #[must_use]
     pub fn without_suffix(&self) -> Self {
         let local = self.local.split('+').next().unwrap_or_default();
-        Self {
-            local: local.to_owned(),
-            domain: self.domain.clone(),
-        }
+        Self { local: local.to_owned(), domain: self.domain.clone() }
     }
 
     /// A text that is the same for all usual spellings of a mailbox.
@@ -144,11 +136,7 @@ mod tests {
             "änn@example.org",
             &format!("{}@example.org", "a".repeat(65)),
         ] {
-            assert_eq!(
-                text.parse::<MailAddress>(),
-                Err(InvalidMailAddress),
-                "{text}"
-            );
+            assert_eq!(text.parse::<MailAddress>(), Err(InvalidMailAddress), "{text}");
         }
     }
 }

@@ -24,10 +24,7 @@ pub(crate) fn create_parents(file: &Path) -> Result<(), StateError> {
 }
 
 /// The names in a folder that `parse` accepts, sorted. It must refuse those of temporary files, which begin with a dot.
-pub(crate) fn names_in<T: Ord>(
-    folder: &Path,
-    parse: impl Fn(&str) -> Option<T>,
-) -> Result<Vec<T>, StateError> {
+pub(crate) fn names_in<T: Ord>(folder: &Path, parse: impl Fn(&str) -> Option<T>) -> Result<Vec<T>, StateError> {
     let entries = match fs::read_dir(folder) {
         Err(error) if error.kind() == ErrorKind::NotFound => return Ok(Vec::new()),
         entries => entries.map_err(StateError::at(folder))?,
@@ -51,8 +48,5 @@ pub(crate) fn name_of(member: &AgentId) -> String {
 }
 
 pub(crate) fn member_named(name: &str) -> Option<AgentId> {
-    String::from_utf8(hex::decode(name).ok()?)
-        .ok()?
-        .parse()
-        .ok()
+    String::from_utf8(hex::decode(name).ok()?).ok()?.parse().ok()
 }

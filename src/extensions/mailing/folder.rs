@@ -111,10 +111,7 @@ mod tests {
             let mode = path.metadata().unwrap().permissions().mode();
             assert_eq!(mode & 0o077, 0, "{}", path.display());
             match fs::read_to_string(&path) {
-                Ok(text) => found.push(format!(
-                    "{} {text}",
-                    path.strip_prefix(root).unwrap().display()
-                )),
+                Ok(text) => found.push(format!("{} {text}", path.strip_prefix(root).unwrap().display())),
                 Err(_) => files(root, &path, found),
             }
         }
@@ -134,11 +131,8 @@ mod tests {
 
         let space = folder.space_of(&member);
         space.set_limit(50).unwrap();
-        let subscription = MailSubscription {
-            confirmed: Some(to.clone()),
-            confirmed_at: 7,
-            ..MailSubscription::default()
-        };
+        let subscription =
+            MailSubscription { confirmed: Some(to.clone()), confirmed_at: 7, ..MailSubscription::default() };
         space.save(&member, &subscription).unwrap();
         let mail = QueuedMail {
             member: member.clone(),

@@ -88,19 +88,14 @@ impl MailLinks {
     fn mac(&self, purpose: &str, content: &[u8]) -> Hmac<Sha256> {
         let mac = Hmac::<Sha256>::new_from_slice(self.secret.as_bytes());
         let mac = mac.expect("a key may have any length");
-        mac.chain_update(purpose)
-            .chain_update(b"\n")
-            .chain_update(content)
+        mac.chain_update(purpose).chain_update(b"\n").chain_update(content)
     }
 
     /// The content is encoded, since owners can choose the ids of members, and could put words into a mail that way.
     /// `scripts/mail.js` of the pages decodes it too.
     fn token(&self, purpose: &str, member: &AgentId, subject: &impl fmt::Display) -> String {
         let content = format!("{member} {subject}");
-        let mac = self
-            .mac(purpose, content.as_bytes())
-            .finalize()
-            .into_bytes();
+        let mac = self.mac(purpose, content.as_bytes()).finalize().into_bytes();
         let mac = hex::encode(&mac[..MAC_BYTES]);
         format!("{}.{mac}", URL_SAFE_NO_PAD.encode(content))
     }
@@ -121,10 +116,7 @@ mod tests {
     use super::*;
 
     fn links(secret: &str) -> MailLinks {
-        MailLinks {
-            registrar_url: "https://vote.example.org/registrar".to_owned(),
-            secret: secret.to_owned().into(),
-        }
+        MailLinks { registrar_url: "https://vote.example.org/registrar".to_owned(), secret: secret.to_owned().into() }
     }
 
     #[test]
@@ -138,10 +130,7 @@ mod tests {
         let confirm = confirm.split_once("/registrar/mail/confirm#").unwrap().1;
         let unsubscribe = unsubscribe.split_once("/mail/unsubscribe/").unwrap().1;
         let tag = own.tag(&address);
-        assert_eq!(
-            own.read_unsubscribe(unsubscribe),
-            Some((member.clone(), tag))
-        );
+        assert_eq!(own.read_unsubscribe(unsubscribe), Some((member.clone(), tag)));
         assert_eq!(own.read_confirm(confirm), Some((member, address)));
         assert_eq!(own.read_confirm(unsubscribe), None);
         assert_eq!(own.read_unsubscribe(confirm), None);

@@ -111,9 +111,7 @@ impl MailOutbox {
 
     /// Drops the waiting mail with an invitation that has ended. It would use up the one mail that its address can get.
     pub fn withdraw_invitation(&self, invitee: &AgentId) -> Result<(), StateError> {
-        self.discard(|mail| {
-            mail.member == *invitee && matches!(mail.purpose, MailPurpose::Invitation { .. })
-        })
+        self.discard(|mail| mail.member == *invitee && matches!(mail.purpose, MailPurpose::Invitation { .. }))
     }
 
     /// Removes the mails that should not be sent any more.

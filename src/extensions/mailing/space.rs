@@ -74,11 +74,7 @@ impl SpaceMail {
         Ok(state::read_json(&self.file_of(member))?.unwrap_or_default())
     }
 
-    pub fn save(
-        &self,
-        member: &AgentId,
-        subscription: &MailSubscription,
-    ) -> Result<(), StateError> {
+    pub fn save(&self, member: &AgentId, subscription: &MailSubscription) -> Result<(), StateError> {
         let file = self.file_of(member);
         create_parents(&file)?;
         state::write_json(&file, subscription)
@@ -105,8 +101,7 @@ mod tests {
         let member = "ann".parse().unwrap();
         let file = space.file_of(&member);
         space.save(&member, &MailSubscription::default()).unwrap();
-        let released =
-            r#"{"confirmed":"ann@example.org","confirmed_at":7,"pending":null,"entered_at":[]}"#;
+        let released = r#"{"confirmed":"ann@example.org","confirmed_at":7,"pending":null,"entered_at":[]}"#;
         fs::write(&file, released).unwrap();
         let mut subscription = space.subscription(&member).unwrap();
         assert_eq!(subscription.language, Language::ENGLISH);

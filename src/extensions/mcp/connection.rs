@@ -10,8 +10,7 @@ use rmcp::service::{NotificationContext, RunningService};
 use rmcp::transport::StreamableHttpClientTransport;
 use rmcp::transport::streamable_http_client::StreamableHttpClientTransportConfig;
 use rmcp::{
-    ClientCacheConfig, ClientHandler, ClientLifecycleMode, ClientServiceExt as _, Peer, RoleClient,
-    ServiceError,
+    ClientCacheConfig, ClientHandler, ClientLifecycleMode, ClientServiceExt as _, Peer, RoleClient, ServiceError,
 };
 use rustix::process::{Pid, Signal, kill_process};
 use tokio::process::{Child, Command};
@@ -47,11 +46,7 @@ impl ClientHandler for ServerNews {
         self.changes.send_modify(|count| *count += 1);
     }
 
-    async fn on_progress(
-        &self,
-        progress: ProgressNotificationParam,
-        _: NotificationContext<RoleClient>,
-    ) {
+    async fn on_progress(&self, progress: ProgressNotificationParam, _: NotificationContext<RoleClient>) {
         // This fails if no call runs.
         self.progress.send(progress).ok();
     }
@@ -75,15 +70,11 @@ impl ServerTarget {
             Err(error) => error,
         };
         if began.elapsed() >= PROBE_PATIENCE
-            && let Ok(connection) = self
-                .attempt(news, ClientLifecycleMode::Discover { preferred_versions })
-                .await?
+            && let Ok(connection) = self.attempt(news, ClientLifecycleMode::Discover { preferred_versions }).await?
         {
             return Ok(connection);
         }
-        self.attempt(news, ClientLifecycleMode::Initialize)
-            .await?
-            .or(Err(first))
+        self.attempt(news, ClientLifecycleMode::Initialize).await?.or(Err(first))
     }
 
     /// Fails if the server stays silent, since another handshake would not help then.
@@ -92,34 +83,15 @@ impl ServerTarget {
         news: &ServerNews,
         mode: ClientLifecycleMode,
     ) -> Result<Result<Connection, ConnectError>, &'static str> {
-        timeout(START_PATIENCE, self.open(news, mode))
-            .await
-            .map_err(|_| "it does not answer")
+        timeout(START_PATIENCE, self.open(news, mode)).await.map_err(|_| "it does not answer")
     }
 
-    async fn open(
-        &mut self,
-        news: &ServerNews,
-        mode: ClientLifecycleMode,
-    ) -> Result<Connection, ConnectError> {
+    async fn open(&mut self, news: &ServerNews, mode: ClientLifecycleMode) -> Result<Connection, ConnectError> {
         let (service, process) = match self {
             Self::Program(command) => {
-                let mut process = command
-                    .stdin(Stdio::piped())
-                    .stdout(Stdio::piped())
-                    .kill_on_drop(true)
-                    .spawn()?;
-                let pipes = process
-                    .stdout
-                    .take()
-                    .map(numbers::wrapping)
-                    .zip(process.stdin.take());
-                (
-                    news.clone()
-                        .serve_with_lifecycle(pipes.expect("both are pipes"), mode)
-                        .await?,
-                    Some(process),
-                )
+                let mut process = command.stdin(Stdio::piped()).stdout(Stdio::piped()).kill_on_drop(true).spawn()?;
+                let pipes = process.stdout.take().map(numbers::wrapping).zip(process.stdin.take());
+                (news.clone().serve_with_lifecycle(pipes.expect("both are pipes"), mode).await?, Some(process))
             }
             Self::Http(url, token) => {
                 let mut http = reqwest::Client::builder()
@@ -132,17 +104,12 @@ impl ServerTarget {
                 config.auth_header = token.as_ref().map(|token| token.trim().to_owned());
                 config.reinit_on_expired_session = false;
                 let transport = StreamableHttpClientTransport::with_client(http.build()?, config);
-                (
-                    news.clone().serve_with_lifecycle(transport, mode).await?,
-                    None,
-                )
+                (news.clone().serve_with_lifecycle(transport, mode).await?, None)
             }
         };
         subscribe(&service, news.changes.clone()).await?;
         // A cached list would hide that a tool has changed, or that the server is down.
-        service
-            .set_response_cache_config(ClientCacheConfig::disabled())
-            .await;
+        service.set_response_cache_config(ClientCacheConfig::disabled()).await;
         Ok(Connection { service, process })
     }
 }
@@ -166,19 +133,13 @@ impl Connection {
 }
 
 /// From 2026-07-28 on, a server announces changes only to a subscriber.
-async fn subscribe(
-    server: &Peer<RoleClient>,
-    changed: watch::Sender<u64>,
-) -> Result<(), ServiceError> {
+async fn subscribe(server: &Peer<RoleClient>, changed: watch::Sender<u64>) -> Result<(), ServiceError> {
     let announces = server.peer_info().is_some_and(|info| {
         let tools = info.capabilities.tools.as_ref();
-        info.protocol_version == ProtocolVersion::LATEST
-            && tools.and_then(|it| it.list_changed) == Some(true)
+        info.protocol_version == ProtocolVersion::LATEST && tools.and_then(|it| it.list_changed) == Some(true)
     });
     if announces {
-        let mut news = server
-            .listen(SubscriptionFilter::builder().tools_list_changed().build())
-            .await?;
+        let mut news = server.listen(SubscriptionFilter::builder().tools_list_changed().build()).await?;
         tokio::spawn(async move {
             while let Ok(Some(_)) = news.next().await {
                 changed.send_modify(|count| *count += 1);

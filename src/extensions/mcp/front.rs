@@ -10,10 +10,9 @@ use http::{HeaderMap, HeaderValue, Request, Response};
 use http_body_util::Full;
 use http_body_util::combinators::BoxBody;
 use rmcp::model::{
-    CallToolRequestParams, CallToolResponse, CallToolResult, GetPromptRequestParams,
-    GetPromptResponse, Implementation, ListPromptsResult, ListResourceTemplatesResult,
-    ListResourcesResult, ListToolsResult, PaginatedRequestParams, ReadResourceRequestParams,
-    ReadResourceResponse, ServerCapabilities, ServerConfig, SubscriptionFilter, Tool,
+    CallToolRequestParams, CallToolResponse, CallToolResult, GetPromptRequestParams, GetPromptResponse, Implementation,
+    ListPromptsResult, ListResourceTemplatesResult, ListResourcesResult, ListToolsResult, PaginatedRequestParams,
+    ReadResourceRequestParams, ReadResourceResponse, ServerCapabilities, ServerConfig, SubscriptionFilter, Tool,
 };
 use rmcp::service::{RequestContext, SubscriptionContext};
 use rmcp::transport::StreamableHttpServerConfig;
@@ -37,10 +36,7 @@ use crate::upstream::UpstreamServer;
 pub trait ToolFilter: Send + Sync + 'static {
     fn tools(&self) -> BoxFuture<'_, Result<Vec<Tool>, ErrorData>>;
 
-    fn call(
-        self: Arc<Self>,
-        call: HostCall,
-    ) -> BoxFuture<'static, Result<CallToolResult, ErrorData>>;
+    fn call(self: Arc<Self>, call: HostCall) -> BoxFuture<'static, Result<CallToolResult, ErrorData>>;
 }
 
 /// A host's session, and the id of its request.
@@ -54,19 +50,13 @@ struct RunningCalls {
 
 impl RunningCalls {
     fn add(&self, id: CallId, cancellation: CancellationToken) {
-        let mut all = self
-            .cancellations
-            .lock()
-            .unwrap_or_else(PoisonError::into_inner);
+        let mut all = self.cancellations.lock().unwrap_or_else(PoisonError::into_inner);
         all.retain(|(_, it)| !it.is_cancelled());
         all.push((id, cancellation));
     }
 
     fn cancel(&self, fits: impl Fn(&CallId) -> bool) {
-        let all = self
-            .cancellations
-            .lock()
-            .unwrap_or_else(PoisonError::into_inner);
+        let all = self.cancellations.lock().unwrap_or_else(PoisonError::into_inner);
         for (_, cancellation) in all.iter().filter(|(id, _)| fits(id)) {
             cancellation.cancel();
         }
@@ -130,13 +120,10 @@ impl ProxyFront {
             calls.cancel(|_| true);
             std::task::Poll::Ready(None::<std::io::Result<Bytes>>)
         });
-        let service = self
-            .serve((input.chain(StreamReader::new(end)), output))
-            .await?;
+        let service = self.serve((input.chain(StreamReader::new(end)), output)).await?;
         let host = service.peer().clone();
         let announce = tokio::spawn(async move {
-            while changes.changed().await.is_ok() && host.notify_tool_list_changed().await.is_ok() {
-            }
+            while changes.changed().await.is_ok() && host.notify_tool_list_changed().await.is_ok() {}
         });
         let ended = service.waiting().await;
         announce.abort();
@@ -146,9 +133,8 @@ impl ProxyFront {
     /// Serves hosts over HTTP. The `Host` must be a loopback address; the caller checks the rest.
     #[must_use]
     pub fn over_http(self, stop: CancellationToken) -> HttpFront {
-        let config = StreamableHttpServerConfig::default()
-            .with_legacy_session_mode(false)
-            .with_cancellation_token(stop);
+        let config =
+            StreamableHttpServerConfig::default().with_legacy_session_mode(false).with_cancellation_token(stop);
         let sessions = Arc::new(NeverSessionManager::default());
         HttpFront {
             calls: Arc::clone(&self.calls),
@@ -169,16 +155,10 @@ impl HttpFront {
     pub async fn answer(&self, head: Parts, body: Bytes) -> Response<BoxBody<Bytes, Infallible>> {
         let message: Value = serde_json::from_slice(&body).unwrap_or_default();
         if message["method"] == "notifications/cancelled" {
-            let cancelled = (
-                session(&head.headers),
-                message["params"]["requestId"].clone(),
-            );
+            let cancelled = (session(&head.headers), message["params"]["requestId"].clone());
             self.calls.cancel(|id| *id == cancelled);
         }
-        let mut response = self
-            .service
-            .handle(Request::from_parts(head, Full::new(numbers::wrap(body))))
-            .await;
+        let mut response = self.service.handle(Request::from_parts(head, Full::new(numbers::wrap(body)))).await;
         if message["method"] == "initialize" {
             let id = HeaderValue::from_str(&session_id()).expect("a UUID is plain ASCII");
             response.headers_mut().insert(HEADER_SESSION_ID, id);
@@ -194,18 +174,12 @@ fn page(request: Option<PaginatedRequestParams>) -> Option<PaginatedRequestParam
 
 impl ServerHandler for ProxyFront {
     fn get_info(&self) -> ServerConfig {
-        let mut capabilities = ServerCapabilities::builder()
-            .enable_tools()
-            .enable_tool_list_changed()
-            .build();
+        let mut capabilities = ServerCapabilities::builder().enable_tools().enable_tool_list_changed().build();
         capabilities.resources = self.passes_resources.then(Default::default);
         capabilities.prompts = self.passes_prompts.then(Default::default);
         let mut config = ServerConfig::new(capabilities);
         config.instructions.clone_from(&self.instructions);
-        config.with_server_info(Implementation::new(
-            "aegis-proxy",
-            env!("CARGO_PKG_VERSION"),
-        ))
+        config.with_server_info(Implementation::new("aegis-proxy", env!("CARGO_PKG_VERSION")))
     }
 
     async fn list_tools(
@@ -233,28 +207,18 @@ impl ServerHandler for ProxyFront {
         }
         let cancelled = context.ct.child_token();
         let head = context.extensions.get::<Parts>();
-        let id = (
-            head.and_then(|head| session(&head.headers)),
-            context.id.into_json_value(),
-        );
+        let id = (head.and_then(|head| session(&head.headers)), context.id.into_json_value());
         self.calls.add(id, cancelled.clone());
         let _ends = cancelled.clone().drop_guard();
         let call = HostCall {
             name: call.name.into_owned(),
             arguments: call.arguments.unwrap_or_default(),
-            progress: context
-                .meta
-                .get_progress_token()
-                .map(|token| (context.peer, token)),
+            progress: context.meta.get_progress_token().map(|token| (context.peer, token)),
             cancelled,
             reports: 0.into(),
         };
         // In a task of its own, a call can run to its end, whatever becomes of the host.
-        let ended = self
-            .calls
-            .tasks
-            .spawn(Arc::clone(&self.filter).call(call))
-            .await;
+        let ended = self.calls.tasks.spawn(Arc::clone(&self.filter).call(call)).await;
         let answer = ended.map_err(|error| ErrorData::internal_error(error.to_string(), None))?;
         Ok(answer?.into())
     }
@@ -266,15 +230,9 @@ impl ServerHandler for ProxyFront {
     async fn listen(&self, context: SubscriptionContext) -> Result<(), ErrorData> {
         let announce = async {
             let mut changes = self.server.changes();
-            while changes.changed().await.is_ok()
-                && context.sink().notify_tool_list_changed().await.is_ok()
-            {}
+            while changes.changed().await.is_ok() && context.sink().notify_tool_list_changed().await.is_ok() {}
         };
-        context
-            .request_context()
-            .ct
-            .run_until_cancelled(announce)
-            .await;
+        context.request_context().ct.run_until_cancelled(announce).await;
         Ok(())
     }
 
@@ -322,10 +280,7 @@ impl ServerHandler for ProxyFront {
             .await?
             .read_resource(ReadResourceRequestParams::new(request.uri))
             .await;
-        Ok(rmcp::model::ReadResourceResult::new(
-            read.map_err(|error| self.server.failure(error))?.contents,
-        )
-        .into())
+        Ok(rmcp::model::ReadResourceResult::new(read.map_err(|error| self.server.failure(error))?.contents).into())
     }
 
     async fn list_prompts(
@@ -339,10 +294,7 @@ impl ServerHandler for ProxyFront {
             .list_prompts(page(request))
             .await
             .map_err(|error| self.server.failure(error))?;
-        Ok(ListPromptsResult {
-            next_cursor: listed.next_cursor,
-            ..ListPromptsResult::with_all_items(listed.prompts)
-        })
+        Ok(ListPromptsResult { next_cursor: listed.next_cursor, ..ListPromptsResult::with_all_items(listed.prompts) })
     }
 
     async fn get_prompt(

@@ -22,8 +22,7 @@ impl HostCall {
     /// Tells the host what the call waits for.
     pub async fn report(&self, message: String) {
         if let Some((_, token)) = &self.progress {
-            self.pass_on(ProgressNotificationParam::new(token.clone(), 0.0).with_message(message))
-                .await;
+            self.pass_on(ProgressNotificationParam::new(token.clone(), 0.0).with_message(message)).await;
             self.reports.fetch_add(1, Ordering::Relaxed);
         }
     }

@@ -22,8 +22,8 @@ use http::{HeaderMap, HeaderValue, Method, Request, Response};
 use http_body_util::Full;
 use http_body_util::combinators::BoxBody;
 use rmcp::model::{
-    CallToolRequestParams, CallToolResponse, Implementation, ListToolsResult,
-    PaginatedRequestParams, ServerCapabilities, ServerConfig,
+    CallToolRequestParams, CallToolResponse, Implementation, ListToolsResult, PaginatedRequestParams,
+    ServerCapabilities, ServerConfig,
 };
 use rmcp::service::RequestContext;
 use rmcp::transport::StreamableHttpServerConfig;
@@ -178,9 +178,7 @@ mod tests {
     #[test]
     fn clients_that_accept_json_are_served() {
         let accepts = |values: &[&'static str]| {
-            let values = values
-                .iter()
-                .map(|value| (ACCEPT, HeaderValue::from_static(value)));
+            let values = values.iter().map(|value| (ACCEPT, HeaderValue::from_static(value)));
             accepts_json(&values.collect())
         };
         for accepted in [

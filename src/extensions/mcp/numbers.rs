@@ -27,9 +27,7 @@ pub(crate) fn wrap(message: Bytes) -> Bytes {
 fn wrap_part(message: &[u8]) -> Option<String> {
     fn field<'j>(object: &'j str, names: &[&'static str]) -> Option<(&'static str, &'j str)> {
         let fields: BTreeMap<String, &RawValue> = serde_json::from_str(object).ok()?;
-        names
-            .iter()
-            .find_map(|name| Some((*name, fields.get(*name)?.get())))
+        names.iter().find_map(|name| Some((*name, fields.get(*name)?.get())))
     }
     let message = str::from_utf8(message).ok()?.trim_start_matches('\u{feff}');
     let (_, body) = field(message, &["params", "result", "error"])?;
@@ -47,10 +45,7 @@ fn unwrap(messages: &[u8]) -> Bytes {
 }
 
 pub(crate) fn unwrapping(answer: HttpAnswer) -> HttpAnswer {
-    answer.map(|body| {
-        body.map_frame(|frame| frame.map_data(|data| unwrap(&data)))
-            .boxed()
-    })
+    answer.map(|body| body.map_frame(|frame| frame.map_data(|data| unwrap(&data))).boxed())
 }
 
 pub(crate) fn wrapping(pipe: impl AsyncRead + Unpin) -> impl AsyncRead + Unpin {
@@ -64,25 +59,16 @@ pub(crate) fn stdio() -> (impl AsyncRead + Unpin, impl AsyncWrite + Unpin) {
 }
 
 /// Fails if an argument has a number that other readers of JSON would round too.
-pub(crate) fn refuse_wrapped<'a>(
-    mut arguments: impl Iterator<Item = &'a Value>,
-) -> Result<(), String> {
-    arguments
-        .find_map(digits::wrapped_number)
-        .map_or(Ok(()), |_| {
-            Err(
-                "an argument has a number whose digits cannot be kept; write it as a string"
-                    .to_owned(),
-            )
-        })
+pub(crate) fn refuse_wrapped<'a>(mut arguments: impl Iterator<Item = &'a Value>) -> Result<(), String> {
+    arguments.find_map(digits::wrapped_number).map_or(Ok(()), |_| {
+        Err("an argument has a number whose digits cannot be kept; write it as a string".to_owned())
+    })
 }
 
 /// Returns true if a value has a float that may have been an integer with more digits.
 pub(crate) fn may_be_rounded(value: &Value) -> bool {
     match value {
-        Value::Number(number) => {
-            number.is_f64() && number.as_f64().is_some_and(|it| it.abs() >= 9e18)
-        }
+        Value::Number(number) => number.is_f64() && number.as_f64().is_some_and(|it| it.abs() >= 9e18),
         Value::Array(items) => items.iter().any(may_be_rounded),
         Value::Object(fields) => fields.values().any(may_be_rounded),
         _ => false,
@@ -100,17 +86,15 @@ impl Decoder for MessageLines {
 
     fn decode(&mut self, buffer: &mut BytesMut) -> io::Result<Option<Bytes>> {
         let searched = std::mem::take(&mut self.searched);
-        Ok(
-            match buffer[searched..].iter().position(|byte| *byte == b'\n') {
-                Some(end) => Some(wrap(buffer.split_to(searched + end + 1).freeze())),
-                // The library refuses this line.
-                None if buffer.len() > DEFAULT_MAX_LINE_LENGTH => Some(buffer.split().freeze()),
-                None => {
-                    self.searched = buffer.len();
-                    None
-                }
-            },
-        )
+        Ok(match buffer[searched..].iter().position(|byte| *byte == b'\n') {
+            Some(end) => Some(wrap(buffer.split_to(searched + end + 1).freeze())),
+            // The library refuses this line.
+            None if buffer.len() > DEFAULT_MAX_LINE_LENGTH => Some(buffer.split().freeze()),
+            None => {
+                self.searched = buffer.len();
+                None
+            }
+        })
     }
 }
 

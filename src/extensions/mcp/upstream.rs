@@ -7,8 +7,7 @@ use std::sync::{Arc, PoisonError, RwLock};
 use std::time::Duration;
 
 use rmcp::model::{
-    CallToolRequest, CallToolRequestParams, CallToolResult, ClientRequest, ContentBlock,
-    ServerResult, Tool,
+    CallToolRequest, CallToolRequestParams, CallToolResult, ClientRequest, ContentBlock, ServerResult, Tool,
 };
 use rmcp::service::PeerRequestOptions;
 use rmcp::transport::streamable_http_client::StreamableHttpError;
@@ -44,9 +43,7 @@ pub enum CallError {
 impl From<CallError> for ErrorData {
     fn from(error: CallError) -> Self {
         match error {
-            CallError::SessionEnded => {
-                Self::internal_error("Not run: the server has ended the session", None)
-            }
+            CallError::SessionEnded => Self::internal_error("Not run: the server has ended the session", None),
             CallError::Other(error) => error,
         }
     }
@@ -54,10 +51,7 @@ impl From<CallError> for ErrorData {
 
 impl UpstreamServer {
     pub async fn start(mut target: ServerTarget) -> Result<Arc<Self>, ConnectError> {
-        let news = ServerNews {
-            changes: watch::Sender::new(0),
-            progress: broadcast::Sender::new(PROGRESS_KEPT),
-        };
+        let news = ServerNews { changes: watch::Sender::new(0), progress: broadcast::Sender::new(PROGRESS_KEPT) };
         let connection = target.connect(&news).await?;
         Ok(Arc::new(Self {
             peer: RwLock::new(connection.service.peer().clone()),
@@ -105,36 +99,23 @@ impl UpstreamServer {
     }
 
     async fn list(&self) -> Result<Vec<Tool>, ServiceError> {
-        let listed = timeout(
-            LIST_PATIENCE,
-            self.peer().list_all_tools_with_max_pages(PAGES_MAX),
-        )
-        .await;
-        Ok(listed
-            .unwrap_or(Err(ServiceError::Timeout {
-                timeout: LIST_PATIENCE,
-            }))?
-            .items)
+        let listed = timeout(LIST_PATIENCE, self.peer().list_all_tools_with_max_pages(PAGES_MAX)).await;
+        Ok(listed.unwrap_or(Err(ServiceError::Timeout { timeout: LIST_PATIENCE }))?.items)
     }
 
     async fn list_in_new_session(&self) -> Result<Vec<Tool>, ErrorData> {
         let (target, connection) = &mut *self.connection.lock().await;
         // Another call may have connected in the meantime.
         match self.list().await {
-            Err(error) if self.needs_new_session(&error) => {
-                self.has_failed.store(true, Ordering::SeqCst)
-            }
+            Err(error) if self.needs_new_session(&error) => self.has_failed.store(true, Ordering::SeqCst),
             listed => return listed.map_err(passed_on),
         }
         let connected = async {
             connection.close().await?;
             target.connect(&self.news).await
         };
-        *connection = connected
-            .await
-            .map_err(|error| ErrorData::internal_error(error.to_string(), None))?;
-        *self.peer.write().unwrap_or_else(PoisonError::into_inner) =
-            connection.service.peer().clone();
+        *connection = connected.await.map_err(|error| ErrorData::internal_error(error.to_string(), None))?;
+        *self.peer.write().unwrap_or_else(PoisonError::into_inner) = connection.service.peer().clone();
         self.list().await.map_err(passed_on)
     }
 
@@ -147,29 +128,18 @@ impl UpstreamServer {
     ) -> Result<CallToolResult, CallError> {
         let other = |why: String| CallError::Other(ErrorData::internal_error(why, None));
         let answer = self.send(host, arguments, cancelled).await;
-        let mut result = match answer.inspect_err(|_| self.has_failed.store(true, Ordering::SeqCst))
-        {
+        let mut result = match answer.inspect_err(|_| self.has_failed.store(true, Ordering::SeqCst)) {
             Ok(ServerResult::CallToolResult(result)) => result,
             Ok(ServerResult::InputRequiredResult(_) | ServerResult::CreateTaskResult(_)) => {
-                return Err(other(
-                    "the server asks for more input, which the proxy does not pass on".to_owned(),
-                ));
+                return Err(other("the server asks for more input, which the proxy does not pass on".to_owned()));
             }
-            Ok(ServerResult::EmptyResult(_) | ServerResult::TaskAckResult(_)) => {
-                CallToolResult::default()
-            }
+            Ok(ServerResult::EmptyResult(_) | ServerResult::TaskAckResult(_)) => CallToolResult::default(),
             Ok(_) => {
-                return Err(other(
-                    "the call may have run, but the server's answer is no result of a tool"
-                        .to_owned(),
-                ));
+                return Err(other("the call may have run, but the server's answer is no result of a tool".to_owned()));
             }
             Err(ServiceError::McpError(error)) => return Err(CallError::Other(error)),
             Err(ServiceError::TransportSend(sent))
-                if matches!(
-                    sent.error.downcast_ref(),
-                    Some(StreamableHttpError::<reqwest::Error>::SessionExpired)
-                ) =>
+                if matches!(sent.error.downcast_ref(), Some(StreamableHttpError::<reqwest::Error>::SessionExpired)) =>
             {
                 return Err(CallError::SessionEnded);
             }
@@ -182,15 +152,10 @@ impl UpstreamServer {
         // An older server leaves it out, but a newer host needs it.
         result.result_type = CallToolResult::success(Vec::new()).result_type;
         // The library parses answers over HTTP before their numbers can be wrapped.
-        if self.is_remote
-            && result
-                .structured_content
-                .as_ref()
-                .is_some_and(numbers::may_be_rounded)
-        {
-            result.content.push(ContentBlock::text(
-                "The proxy may have rounded a large number in `structuredContent`.",
-            ));
+        if self.is_remote && result.structured_content.as_ref().is_some_and(numbers::may_be_rounded) {
+            result
+                .content
+                .push(ContentBlock::text("The proxy may have rounded a large number in `structuredContent`."));
         }
         Ok(result)
     }
@@ -205,15 +170,9 @@ impl UpstreamServer {
         let request = ClientRequest::CallToolRequest(CallToolRequest::new(call));
         let (mut progress, mut cancelled) = (self.news.progress.subscribe(), pin!(cancelled));
         if host.cancelled.is_cancelled() {
-            return Err(ServiceError::McpError(ErrorData::internal_error(
-                "Not run: the call was cancelled",
-                None,
-            )));
+            return Err(ServiceError::McpError(ErrorData::internal_error("Not run: the call was cancelled", None)));
         }
-        let mut sent = self
-            .peer()
-            .send_cancellable_request(request, PeerRequestOptions::no_options())
-            .await?;
+        let mut sent = self.peer().send_cancellable_request(request, PeerRequestOptions::no_options()).await?;
         loop {
             tokio::select! {
                 answer = &mut sent.rx => return answer.unwrap_or(Err(ServiceError::TransportClosed)),
@@ -228,10 +187,7 @@ impl UpstreamServer {
     }
 
     pub(crate) fn peer(&self) -> Peer<RoleClient> {
-        self.peer
-            .read()
-            .unwrap_or_else(PoisonError::into_inner)
-            .clone()
+        self.peer.read().unwrap_or_else(PoisonError::into_inner).clone()
     }
 
     /// Like [`passed_on`], and has the connection checked before the next request.
@@ -245,9 +201,6 @@ impl UpstreamServer {
 fn passed_on(error: ServiceError) -> ErrorData {
     match error {
         ServiceError::McpError(error) => error,
-        error => ErrorData::internal_error(
-            format!("the server behind the proxy does not answer: {error}"),
-            None,
-        ),
+        error => ErrorData::internal_error(format!("the server behind the proxy does not answer: {error}"), None),
     }
 }

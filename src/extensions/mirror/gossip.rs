@@ -217,9 +217,7 @@ impl GossipHandle {
         };
         match answer {
             Some(Ok(body)) => ([(header::CONTENT_TYPE, "application/json")], body).into_response(),
-            Some(Err(fault)) => {
-                problem(StatusCode::BAD_REQUEST, "invalid_gossip", fault.in_words())
-            }
+            Some(Err(fault)) => problem(StatusCode::BAD_REQUEST, "invalid_gossip", fault.in_words()),
             None => {
                 let busy = "this mirror is too busy to gossip".to_owned();
                 try_later(StatusCode::SERVICE_UNAVAILABLE, "overloaded", busy)

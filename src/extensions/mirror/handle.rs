@@ -44,10 +44,7 @@ impl MirrorHandle {
             entries: it.position.map(|position| position.size),
             problem: it.problem.clone(),
         });
-        let forks = gossip
-            .forks
-            .iter()
-            .map(|it| MirrorFork { id: it.proven.id });
+        let forks = gossip.forks.iter().map(|it| MirrorFork { id: it.proven.id });
         MirrorStatus {
             cluster_id: genesis.cluster_id(),
             cluster_name: genesis.name().to_owned(),

@@ -13,11 +13,7 @@ struct MirrorMetric {
 }
 
 const METRICS: [MirrorMetric; 14] = [
-    MirrorMetric {
-        name: INFO_NAME,
-        help: INFO_HELP,
-        samples: |_, _| metrics::info("mirror"),
-    },
+    MirrorMetric { name: INFO_NAME, help: INFO_HELP, samples: |_, _| metrics::info("mirror") },
     MirrorMetric {
         name: "aegis_mirror_alarm",
         help: "1 while an alarm of this kind is raised, otherwise 0.",
@@ -56,10 +52,7 @@ const METRICS: [MirrorMetric; 14] = [
         name: "aegis_mirror_bundles_fetched_total",
         help: "The bundles that the mirror has fetched and recounted.",
         samples: |status, _| {
-            let (source, neighbours) = (
-                status.downloads.from_source,
-                status.downloads.from_neighbours,
-            );
+            let (source, neighbours) = (status.downloads.from_source, status.downloads.from_neighbours);
             labelled("from", [("source", source), ("neighbour", neighbours)])
         },
     },
@@ -110,12 +103,6 @@ pub fn metric_names() -> impl Iterator<Item = &'static str> {
 }
 
 pub(crate) fn render(status: &MirrorStatus, gossip: &GossipStatus) -> String {
-    let render = |metric: &MirrorMetric| {
-        metrics::render(metric.name, metric.help, (metric.samples)(status, gossip))
-    };
-    METRICS
-        .iter()
-        .map(render)
-        .chain([aegis_probes::process::render()])
-        .collect()
+    let render = |metric: &MirrorMetric| metrics::render(metric.name, metric.help, (metric.samples)(status, gossip));
+    METRICS.iter().map(render).chain([aegis_probes::process::render()]).collect()
 }

@@ -63,10 +63,7 @@ impl Mirror {
         let first = Epochs::of(&settings.genesis, settings.foundings.clone());
         let first = first.map_err(MirrorError::Committee)?;
         let (folder, followed) = MirrorFolder::open(&settings.dir, first.cluster())?;
-        let former = folder
-            .incarnations()?
-            .into_iter()
-            .filter(|it| *it != followed);
+        let former = folder.incarnations()?.into_iter().filter(|it| *it != followed);
         let former = former.map(|number| folder.incarnation(number, &first));
         let mut former = former.collect::<Result<Vec<_>, _>>()?;
         former.retain(|copy| !copy.is_empty());
@@ -80,8 +77,7 @@ impl Mirror {
         };
         let (key, public_url) = (folder.key()?, gossip.public_url.clone());
         let name = cosigner(public_url.as_ref(), &key).map_err(MirrorError::Name)?;
-        let (gossip, gossiping) =
-            gossip::start(&settings.dir, gossip, first.clone(), stop.clone())?;
+        let (gossip, gossiping) = gossip::start(&settings.dir, gossip, first.clone(), stop.clone())?;
         let (published, states) = watch::channel(Arc::new(state.clone()));
         let handle = MirrorHandle {
             settings: Arc::new(settings),
@@ -109,11 +105,7 @@ impl Mirror {
         follower.rename_cosignature()?;
         follower.find_lost()?;
         follower.publish_histories();
-        Ok(Self {
-            follower,
-            handle,
-            gossiping,
-        })
+        Ok(Self { follower, handle, gossiping })
     }
 
     #[must_use]
@@ -150,10 +142,7 @@ impl Mirror {
         }
     }
 
-    async fn run(
-        self,
-        work: fn(&mut Follower) -> Result<(), SyncError>,
-    ) -> Result<(), MirrorError> {
+    async fn run(self, work: fn(&mut Follower) -> Result<(), SyncError>) -> Result<(), MirrorError> {
         let mut follower = self.follower;
         let stop = follower.network.stop.clone();
         let _stop_if_dropped = stop.clone().drop_guard();

@@ -16,12 +16,7 @@ const CONNECTIONS_MAX: usize = 1_024;
 const REQUEST_TIMEOUT: Duration = Duration::from_secs(90);
 
 /// Serves the copy until `stop` is cancelled, and returns once all connections are closed.
-pub async fn serve(
-    mirror: MirrorHandle,
-    listener: TcpListener,
-    trusted_proxies: Vec<IpNet>,
-    stop: CancellationToken,
-) {
+pub async fn serve(mirror: MirrorHandle, listener: TcpListener, trusted_proxies: Vec<IpNet>, stop: CancellationToken) {
     let routes = MirrorRoutes::of(mirror);
     let service = HttpService {
         name: "mirror",

@@ -111,30 +111,19 @@ impl MirrorAlarmKind {
 
 impl MirrorAlarm {
     fn new(kind: MirrorAlarmKind, text: String) -> Self {
-        Self {
-            kind: kind.into(),
-            text,
-            proof: None,
-        }
+        Self { kind: kind.into(), text, proof: None }
     }
 
     /// Whether the alarm says that the cluster's decisions cannot be trusted as they are.
     #[must_use]
     pub fn is_critical(&self) -> bool {
         use MirrorAlarmKind::{Fork, InvalidBundle, LostDecisions};
-        matches!(
-            self.kind.known(),
-            Some(Fork | LostDecisions | InvalidBundle)
-        )
+        matches!(self.kind.known(), Some(Fork | LostDecisions | InvalidBundle))
     }
 }
 
 /// Finds all alarms. `accepted_restores` are the incarnations whose restore the operator has looked at.
-pub(crate) fn alarms(
-    state: &CopyState,
-    gossip: &GossipStatus,
-    accepted_restores: &[u64],
-) -> Vec<MirrorAlarm> {
+pub(crate) fn alarms(state: &CopyState, gossip: &GossipStatus, accepted_restores: &[u64]) -> Vec<MirrorAlarm> {
     let forks = gossip.forks.iter().map(|fork| {
         let kind = match fork.is_retired {
             true => MirrorAlarmKind::RetiredFork,
@@ -149,12 +138,7 @@ pub(crate) fn alarms(
     let restore = restore_alarm(state).filter(|_| !is_accepted);
     let bundles = bundle_alarms(&state.current.counts());
     let ages = age_alarms(state, gossip.behind_since, Instant::now(), Timestamp::now());
-    forks
-        .chain(restore)
-        .chain(bundles)
-        .chain(certificate_alarm(state))
-        .chain(ages)
-        .collect()
+    forks.chain(restore).chain(bundles).chain(certificate_alarm(state)).chain(ages).collect()
 }
 
 fn decisions(count: u64) -> String {
@@ -170,36 +154,25 @@ fn restore_alarm(state: &CopyState) -> Option<MirrorAlarm> {
     if state.former.is_empty() {
         let reported = match state.current.position.lost_at_source {
             0 => String::new(),
-            lost => format!(
-                " The mirror from which it copies reports the loss of {}.",
-                decisions(lost)
-            ),
+            lost => format!(" The mirror from which it copies reports the loss of {}.", decisions(lost)),
         };
-        let text = format!(
-            "{restored}. This mirror has no earlier copy, so it cannot tell what was lost.{reported}"
-        );
+        let text = format!("{restored}. This mirror has no earlier copy, so it cannot tell what was lost.{reported}");
         return (incarnation != 0).then(|| MirrorAlarm::new(MirrorAlarmKind::Restored, text));
     }
     Some(match state.lost.count {
         0 => MirrorAlarm::new(MirrorAlarmKind::Restored, format!("{restored}.")),
         lost => MirrorAlarm {
             proof: Some("/mirror#lost".to_owned()),
-            ..MirrorAlarm::new(
-                MirrorAlarmKind::LostDecisions,
-                format!("{restored}, and has lost {}.", decisions(lost)),
-            )
+            ..MirrorAlarm::new(MirrorAlarmKind::LostDecisions, format!("{restored}, and has lost {}.", decisions(lost)))
         },
     })
 }
 
 fn certificate_alarm(state: &CopyState) -> Option<MirrorAlarm> {
     let position = &state.current.position;
-    let ordinal = position
-        .uncertified_from
-        .filter(|_| position.is_held_back)?;
-    let text = format!(
-        "No source has the certificate of closing {ordinal}, so this mirror's list in the API ends before it."
-    );
+    let ordinal = position.uncertified_from.filter(|_| position.is_held_back)?;
+    let text =
+        format!("No source has the certificate of closing {ordinal}, so this mirror's list in the API ends before it.");
     Some(MirrorAlarm::new(MirrorAlarmKind::MissingCertificate, text))
 }
 
@@ -229,30 +202,24 @@ pub(crate) fn age_alarms(
     clock: Timestamp,
 ) -> impl Iterator<Item = MirrorAlarm> + use<> {
     let is_long = |since: Instant| now.saturating_duration_since(since) >= PATIENCE;
-    let is_old = |time: Timestamp| {
-        clock.duration_since(time) >= SignedDuration::try_from(PATIENCE).unwrap_or_default()
-    };
+    let is_old = |time: Timestamp| clock.duration_since(time) >= SignedDuration::try_from(PATIENCE).unwrap_or_default();
     let position = &state.current.position;
-    let failure = state.failure.as_ref().filter(|failure| {
-        !failure.is_transient || is_long(failure.since) || position.synced_at.is_some_and(is_old)
-    });
+    let failure = state
+        .failure
+        .as_ref()
+        .filter(|failure| !failure.is_transient || is_long(failure.since) || position.synced_at.is_some_and(is_old));
     let failing = failure.map(|failure| {
         let text = format!("This mirror cannot update its copy: {}.", failure.reason);
         MirrorAlarm::new(MirrorAlarmKind::SyncFailing, text)
     });
     // A new committee signs its first checkpoint only after its first closing.
     let epoch = state.current.committees.epochs().newest().committee.epoch();
-    let head = position
-        .cosigned
-        .as_ref()
-        .filter(|head| head.epoch == epoch);
+    let head = position.cosigned.as_ref().filter(|head| head.epoch == epoch);
     let is_synced = state.failure.is_none() && position.synced_at.is_some_and(|at| !is_old(at));
     let old = head.filter(|head| is_synced && is_old(head.signed_at));
     let old = old.map(|head| {
-        let text = format!(
-            "The source answers, but the committee has not confirmed its history since {}.",
-            head.signed_at
-        );
+        let text =
+            format!("The source answers, but the committee has not confirmed its history since {}.", head.signed_at);
         MirrorAlarm::new(MirrorAlarmKind::OldCheckpoint, text)
     });
     let behind = behind_since.filter(|since| is_long(*since)).map(|_| {

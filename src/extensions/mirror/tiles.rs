@@ -175,8 +175,7 @@ mod tests {
             tlog_tiles::check_record(&proof, size, root, number, leaf).unwrap();
         }
         let bundles = LogTile::with_entries(65_000, size);
-        let read =
-            |tile: LogTile| tile.entries_from(65_000, &tile.read(&served.0).unwrap().unwrap());
+        let read = |tile: LogTile| tile.entries_from(65_000, &tile.read(&served.0).unwrap().unwrap());
         let read: Vec<_> = bundles.flat_map(|tile| read(tile).unwrap()).collect();
         assert_eq!(read, entries[65_000..]);
         for path in ["tile/entries/257", "tile/2/000.p/2", "tile/9/000.p/1"] {

@@ -60,28 +60,20 @@ pub(crate) enum Address {
 
 impl Address {
     /// The addresses of an approver.
-    pub(crate) fn all_of(
-        approver: &Approver,
-        mailer: Option<&Arc<Mailer>>,
-    ) -> Result<Vec<Self>, NotifyError> {
+    pub(crate) fn all_of(approver: &Approver, mailer: Option<&Arc<Mailer>>) -> Result<Vec<Self>, NotifyError> {
         let mail = approver.mail.iter().zip(mailer);
         let mail = mail.map(|(to, mailer)| Self::Mail(Arc::clone(mailer), to.clone()));
         let mut addresses: Vec<_> = mail.collect();
         if let Some(url) = &approver.chat {
             let chat = Chat::new(url, approver.chat_kind, approver.private);
-            let unable = |source| NotifyError::Chat {
-                agent: approver.agent.clone(),
-                source,
-            };
+            let unable = |source| NotifyError::Chat { agent: approver.agent.clone(), source };
             addresses.push(Self::Chat(chat.map_err(unable)?));
         }
         Ok(addresses)
     }
 
     /// The addresses of all people in the configuration. Somebody who is both a voter and an approver has them once.
-    pub(crate) fn by_agent(
-        config: &NotifyConfig,
-    ) -> Result<BTreeMap<String, Vec<Arc<Self>>>, NotifyError> {
+    pub(crate) fn by_agent(config: &NotifyConfig) -> Result<BTreeMap<String, Vec<Arc<Self>>>, NotifyError> {
         let mailer = config.mailer()?;
         let mut addresses = BTreeMap::new();
         for person in config.approver.iter().chain(&config.voter) {
@@ -154,11 +146,7 @@ impl Topic {
 
 /// The agents who are told how a request ended.
 fn involved(approval: &ApprovalDetails) -> Vec<String> {
-    let asked = [
-        &approval.approved_by,
-        &approval.refused_by,
-        &approval.awaits,
-    ];
+    let asked = [&approval.approved_by, &approval.refused_by, &approval.awaits];
     let asked = asked.into_iter().flatten().map(ToString::to_string);
     asked.chain([approval.requester.clone()]).collect()
 }
@@ -177,17 +165,11 @@ enum ApprovalNews {
 impl ApprovalNews {
     fn of(told: &FollowedEvent) -> Option<Self> {
         match events::details(told).ok()? {
-            EventDetails::ProposalCreated { proposal }
-                if proposal.r#type == ProposalType::Approval =>
-            {
+            EventDetails::ProposalCreated { proposal } if proposal.r#type == ProposalType::Approval => {
                 Some(Self::Asked(proposal.proposal_id.to_string()))
             }
-            EventDetails::ProposalUpdated { proposal_id, .. } => {
-                Some(Self::Changed(proposal_id.to_string()))
-            }
-            EventDetails::ApprovalOverridden { .. } => {
-                Some(Self::Overridden(format!("{OVERRIDE}{}", told.at)))
-            }
+            EventDetails::ProposalUpdated { proposal_id, .. } => Some(Self::Changed(proposal_id.to_string())),
+            EventDetails::ApprovalOverridden { .. } => Some(Self::Overridden(format!("{OVERRIDE}{}", told.at))),
             _ => None,
         }
     }
@@ -264,11 +246,7 @@ impl ApprovalNotifier {
 
     /// Starts to send the messages about an approval that are due now. Returns the time of the next check; `None` if
     /// everybody has been told how the request ended.
-    async fn send_due_messages(
-        &mut self,
-        client: &Client,
-        id: &str,
-    ) -> Result<Option<Timestamp>, NotifyError> {
+    async fn send_due_messages(&mut self, client: &Client, id: &str) -> Result<Option<Timestamp>, NotifyError> {
         if let Some(place) = id.strip_prefix(OVERRIDE) {
             return self.check_override(client, id, place).await;
         }
@@ -322,13 +300,7 @@ impl ApprovalNotifier {
         let place = place.map_err(NotifyError::OverrideRecord)?;
         let told = EventFollower::new(client, place).next().await?;
         let details = events::details(&told).map_err(NotifyError::Event)?;
-        let EventDetails::ApprovalOverridden {
-            agent_id,
-            rule,
-            reason,
-            ..
-        } = details
-        else {
+        let EventDetails::ApprovalOverridden { agent_id, rule, reason, .. } = details else {
             return Err(NotifyError::NoOverride(place));
         };
         let notice = Notice::overridden(&self.cluster, agent_id.as_str(), rule.as_str(), &reason);
@@ -386,9 +358,7 @@ impl ApprovalNotifier {
     }
 
     fn is_told(&self, (id, name): &AddressedMessage) -> bool {
-        self.told
-            .get(id)
-            .is_some_and(|told| told.contains_key(name))
+        self.told.get(id).is_some_and(|told| told.contains_key(name))
     }
 
     fn send(
@@ -417,23 +387,13 @@ impl ApprovalNotifier {
         sending.push(message.clone());
         self.tasks.spawn(async move {
             let result = address.send(&notice, &id, first.as_ref()).await;
-            SentRequest {
-                message,
-                name,
-                until,
-                result,
-            }
+            SentRequest { message, name, until, result }
         });
     }
 
     /// Records the result of a message, and schedules the reminder or the next attempt.
     async fn record(&mut self, sent: SentRequest, notes: &Notes) -> Result<(), NotifyError> {
-        let SentRequest {
-            message,
-            name,
-            until,
-            result,
-        } = sent;
+        let SentRequest { message, name, until, result } = sent;
         let now = Timestamp::now();
         if let Some(sending) = self.sending.get_mut(&name) {
             sending.retain(|other| *other != message);
@@ -492,10 +452,7 @@ mod tests {
     fn events_name_the_approvals_to_check() {
         let news = |told| ApprovalNews::of(&told);
         let id = || "prop_7".to_owned();
-        assert_eq!(
-            news(created("approval", "voting")),
-            Some(ApprovalNews::Asked(id()))
-        );
+        assert_eq!(news(created("approval", "voting")), Some(ApprovalNews::Asked(id())));
         assert_eq!(news(created("policy_update", "voting")), None);
         assert_eq!(news(updated("closed")), Some(ApprovalNews::Changed(id())));
         assert_eq!(news(voted()), None);

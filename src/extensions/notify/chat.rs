@@ -96,9 +96,7 @@ impl ChatKind {
                 })
             }
             Self::Teams => {
-                let actions = link.map(
-                    |link| json!({"type": "Action.OpenUrl", "title": "Show details", "url": link}),
-                );
+                let actions = link.map(|link| json!({"type": "Action.OpenUrl", "title": "Show details", "url": link}));
                 let card = json!({
                     "type": "AdaptiveCard",
                     "$schema": "http://adaptivecards.io/schemas/adaptive-card.json",
@@ -126,9 +124,7 @@ fn in_code_block(text: &str) -> String {
 
 /// Escapes Slack's three control characters, as its documentation requires.
 fn escaped(text: &str) -> String {
-    text.replace('&', "&amp;")
-        .replace('<', "&lt;")
-        .replace('>', "&gt;")
+    text.replace('&', "&amp;").replace('<', "&lt;").replace('>', "&gt;")
 }
 
 /// Disables the syntax `<...>`, with which Mattermost and Google Chat make links and mentions, even in code blocks.
@@ -161,11 +157,7 @@ pub(crate) struct Chat {
 }
 
 impl Chat {
-    pub(crate) fn new(
-        url: &Url,
-        kind: Option<ChatKind>,
-        private: bool,
-    ) -> Result<Self, OutboundError> {
+    pub(crate) fn new(url: &Url, kind: Option<ChatKind>, private: bool) -> Result<Self, OutboundError> {
         Ok(Self {
             url: url.clone(),
             kind: kind.unwrap_or_else(|| ChatKind::of(url)),
@@ -185,10 +177,7 @@ impl Chat {
         let reply = refusal(status, &answer);
         match status.is_success() {
             true => Ok(reply),
-            false => Err(DeliveryError {
-                reason: format!("the chat answers {reply}"),
-                retry_after,
-            }),
+            false => Err(DeliveryError { reason: format!("the chat answers {reply}"), retry_after }),
         }
     }
 }
@@ -197,35 +186,21 @@ impl Chat {
 mod tests {
     use super::*;
 
-    const HOSTILE: &str =
-        "  <!channel> <users/all> <http://evil|click> ``` @here **b** [l](http://evil) a && b";
+    const HOSTILE: &str = "  <!channel> <users/all> <http://evil|click> ``` @here **b** [l](http://evil) a && b";
 
     fn notice(text: &str) -> Notice {
-        Notice::new("Subject", text, "aegis approval approve prop_7")
-            .linked("https://a.org/?a&b".to_owned())
+        Notice::new("Subject", text, "aegis approval approve prop_7").linked("https://a.org/?a&b".to_owned())
     }
 
     #[test]
     fn the_chat_service_is_recognised_by_its_url() {
         for (url, kind) in [
             ("https://hooks.slack.com/services/T/B/x", ChatKind::Slack),
-            (
-                "https://prod-1.westus.logic.azure.com:443/workflows/1/x",
-                ChatKind::Teams,
-            ),
-            (
-                "https://default5c.61.environment.api.powerplatform.com/powerautomate/x",
-                ChatKind::Teams,
-            ),
+            ("https://prod-1.westus.logic.azure.com:443/workflows/1/x", ChatKind::Teams),
+            ("https://default5c.61.environment.api.powerplatform.com/powerautomate/x", ChatKind::Teams),
             ("https://discord.com/api/webhooks/1/x", ChatKind::Discord),
-            (
-                "https://discord.com/api/webhooks/1/x/slack",
-                ChatKind::Slack,
-            ),
-            (
-                "https://chat.googleapis.com/v1/spaces/A/messages?key=x",
-                ChatKind::GoogleChat,
-            ),
+            ("https://discord.com/api/webhooks/1/x/slack", ChatKind::Slack),
+            ("https://chat.googleapis.com/v1/spaces/A/messages?key=x", ChatKind::GoogleChat),
             ("https://chat.example.org/hooks/x", ChatKind::Mattermost),
             ("https://notdiscord.com/hooks/x", ChatKind::Mattermost),
         ] {
@@ -259,10 +234,7 @@ mod tests {
         let card = &teams["attachments"][0]["content"];
         let lines = card["body"].as_array().unwrap();
         assert!(lines.iter().all(|line| line["type"] == "RichTextBlock"));
-        assert_eq!(
-            lines[0]["inlines"][0]["text"],
-            HOSTILE.replacen("  ", "\u{a0}\u{a0}", 1)
-        );
+        assert_eq!(lines[0]["inlines"][0]["text"], HOSTILE.replacen("  ", "\u{a0}\u{a0}", 1));
         assert_eq!(lines[1]["inlines"][0]["text"], "\u{a0}");
         assert_eq!(card["actions"][0]["url"], "https://a.org/?a&b");
     }
@@ -270,10 +242,7 @@ mod tests {
     #[test]
     fn only_angle_brackets_that_could_begin_a_link_are_replaced() {
         let command = "sort < names > sorted\ncat <<END";
-        assert_eq!(
-            without_angles(command),
-            "sort \u{ff1c} names > sorted\ncat <<END"
-        );
+        assert_eq!(without_angles(command), "sort \u{ff1c} names > sorted\ncat <<END");
     }
 
     #[test]
@@ -285,10 +254,7 @@ mod tests {
             assert!(body.to_string().len() < 28_000, "{kind:?}");
             if kind == ChatKind::Discord {
                 let content = body["content"].as_str().unwrap();
-                assert!(
-                    content.encode_utf16().count() <= DISCORD_CHARS_MAX,
-                    "{content}"
-                );
+                assert!(content.encode_utf16().count() <= DISCORD_CHARS_MAX, "{content}");
             }
         }
     }

@@ -19,11 +19,7 @@ pub struct NotifyingCluster {
 impl NotifyingCluster {
     #[must_use]
     pub fn of(status: &ClusterStatus) -> Self {
-        Self {
-            id: status.cluster_id,
-            name: status.cluster_name.clone(),
-            public_url: status.public_url.clone(),
-        }
+        Self { id: status.cluster_id, name: status.cluster_name.clone(), public_url: status.public_url.clone() }
     }
 
     /// The beginning of the cluster's id.
@@ -59,10 +55,7 @@ pub(crate) mod tests {
     fn the_page_needs_a_public_address() {
         let mut cluster = cluster("prod");
         assert_eq!(cluster.short_id().len(), ID_DIGITS);
-        assert_eq!(
-            cluster.page_of(ProposalNo(7)).as_deref(),
-            Some("https://prod.example.org/prop_7")
-        );
+        assert_eq!(cluster.page_of(ProposalNo(7)).as_deref(), Some("https://prod.example.org/prop_7"));
         cluster.public_url = None;
         assert_eq!(cluster.page_of(ProposalNo(7)), None);
     }

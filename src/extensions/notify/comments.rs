@@ -55,9 +55,7 @@ pub(crate) async fn forward_comments(
             Err(ClientError::Refused(problem)) if matches!(problem.status, 401 | 404) => PAUSES.1,
             Err(error) => {
                 task.record(&mut setback, true);
-                notes
-                    .say(format!("cannot read new comments: {error}"))
-                    .await?;
+                notes.say(format!("cannot read new comments: {error}")).await?;
                 PAUSES.1
             }
         };
@@ -114,11 +112,7 @@ impl CommentNotifier {
     }
 
     /// Returns the time of the next attempt if the message could not be sent.
-    async fn send(
-        &mut self,
-        news: &CommentNews,
-        notes: &Notes,
-    ) -> Result<Option<Timestamp>, NotifyError> {
+    async fn send(&mut self, news: &CommentNews, notes: &Notes) -> Result<Option<Timestamp>, NotifyError> {
         let addresses = self.addresses.get(news.recipient.as_str());
         let Some(address) = addresses.and_then(|all| all.get(news.address)) else {
             // The configuration no longer has the address.
@@ -127,10 +121,7 @@ impl CommentNotifier {
         let subject = format!("[{}] {}", plain(&self.cluster.name), news.heading());
         let notice = Notice::new(&subject, &news.sentence().to_string(), &news.command());
         let notice = notice.linked(self.cluster.page(&news.page()));
-        let id = Hasher::tagged("aegis/comments/1")
-            .digest(&self.cluster.id)
-            .bytes(news.occasion().as_bytes())
-            .finish();
+        let id = Hasher::tagged("aegis/comments/1").digest(&self.cluster.id).bytes(news.occasion().as_bytes()).finish();
         let attempt = (news.name(), String::new());
         let Err(error) = address.send(&notice, &id, None).await else {
             self.retries.succeed(&attempt);

@@ -123,9 +123,7 @@ fn http_url<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Url, D::Error>
     let text = String::deserialize(deserializer)?;
     let url: Url = text.parse().map_err(de::Error::custom)?;
     if !matches!(url.scheme(), "http" | "https") {
-        return Err(de::Error::custom(
-            "the URL must begin with https:// or http://",
-        ));
+        return Err(de::Error::custom("the URL must begin with https:// or http://"));
     }
     Ok(url)
 }
@@ -138,10 +136,7 @@ impl NotifyConfig {
     /// Reads the file. Relative paths in it start at its folder.
     pub fn read(file: &Path) -> Result<Self, NotifyError> {
         let text = secret::read(file)?;
-        let mut config = Self::parse(&text).map_err(|reason| NotifyError::Config {
-            path: file.to_owned(),
-            reason,
-        })?;
+        let mut config = Self::parse(&text).map_err(|reason| NotifyError::Config { path: file.to_owned(), reason })?;
         config.dir = secret::parent(file).join(&config.dir);
         if let Some(members) = &mut config.members {
             members.registrar = secret::parent(file).join(&members.registrar);
@@ -169,9 +164,7 @@ impl NotifyConfig {
                 return Err(format!("{agent} has neither `mail` nor `chat`"));
             }
             if approver.mail.is_some() && config.mail.is_none() {
-                return Err(format!(
-                    "{agent} has a `mail` address, but there is no [mail] with a server"
-                ));
+                return Err(format!("{agent} has a `mail` address, but there is no [mail] with a server"));
             }
         }
         if config.members.is_some() && config.mail.is_none() {
@@ -180,8 +173,7 @@ impl NotifyConfig {
         let people = config.approver.len() + config.voter.len();
         if config.webhook.is_empty() && people == 0 && config.members.is_none() {
             return Err(
-                "the file names no receiver: add a [[webhook]], an [[approver]], a [[voter]] or [members]"
-                    .to_owned(),
+                "the file names no receiver: add a [[webhook]], an [[approver]], a [[voter]] or [members]".to_owned()
             );
         }
         Ok(config)
@@ -222,17 +214,12 @@ mod tests {
     #[test]
     fn the_example_in_the_manual_is_valid() {
         let manual = include_str!("../../../docs/notify.md");
-        let example = manual
-            .split("```")
-            .find_map(|part| part.strip_prefix("toml\n"));
+        let example = manual.split("```").find_map(|part| part.strip_prefix("toml\n"));
         let config = NotifyConfig::parse(example.unwrap()).unwrap();
         assert_eq!((config.webhook.len(), config.approver.len()), (2, 2));
         assert_eq!(config.voter.len(), 1);
         assert_eq!(config.reminders.before(), SignedDuration::from_hours(12));
-        assert_eq!(
-            Reminders::default().before(),
-            SignedDuration::from_hours(24)
-        );
+        assert_eq!(Reminders::default().before(), SignedDuration::from_hours(24));
         assert_eq!(config.webhook[1].events, Kind::all());
     }
 
@@ -241,43 +228,21 @@ mod tests {
         let hook = "[[webhook]]\nname = \"ci\"\nurl = ";
         for (text, reason) in [
             (String::new(), "names no receiver"),
-            (
-                format!("{hook}\"ftp://ci\""),
-                "line 3: the URL must begin with",
-            ),
+            (format!("{hook}\"ftp://ci\""), "line 3: the URL must begin with"),
             (
                 format!("{hook}\"http://ci\"\nevents = [\"vote\"]"),
                 "line 4: unknown variant `vote`, expected one of `proposal.created`",
             ),
-            (
-                format!("{hook}\"http://ci\"\n{hook}\"http://ci\""),
-                "two webhooks are called ci",
-            ),
-            (
-                "[[approver]]\nagent = \"ann\"".to_owned(),
-                "neither `mail` nor `chat`",
-            ),
-            (
-                "[[approver]]\nagent = \"ann\"\nmail = \"ann@example.org\"".to_owned(),
-                "there is no [mail]",
-            ),
+            (format!("{hook}\"http://ci\"\n{hook}\"http://ci\""), "two webhooks are called ci"),
+            ("[[approver]]\nagent = \"ann\"".to_owned(), "neither `mail` nor `chat`"),
+            ("[[approver]]\nagent = \"ann\"\nmail = \"ann@example.org\"".to_owned(), "there is no [mail]"),
             ("[members]\nregistrar = \"r\"".to_owned(), "needs a [mail]"),
             ("[mail]\nserver = \"s3cret".to_owned(), "line 2: "),
+            ("[mail]\nserver\u{a0}= \"s3cret\"".to_owned(), "line 2: column 7 has a no-break space"),
+            ("[reminders]\nbefore = \"soon\"".to_owned(), "90m, 12h or 7d"),
+            ("[mail]\nserver = \"smtps://a:s3cret#1@b.org\"\nfrom = \"a@b.org\"".to_owned(), "write # as %23"),
             (
-                "[mail]\nserver\u{a0}= \"s3cret\"".to_owned(),
-                "line 2: column 7 has a no-break space",
-            ),
-            (
-                "[reminders]\nbefore = \"soon\"".to_owned(),
-                "90m, 12h or 7d",
-            ),
-            (
-                "[mail]\nserver = \"smtps://a:s3cret#1@b.org\"\nfrom = \"a@b.org\"".to_owned(),
-                "write # as %23",
-            ),
-            (
-                "[[approver]]\nagent = \"ann\"\nchat = \"https://a.org\"\nchat_kind = \"irc\""
-                    .to_owned(),
+                "[[approver]]\nagent = \"ann\"\nchat = \"https://a.org\"\nchat_kind = \"irc\"".to_owned(),
                 "line 4: unknown variant `irc`, expected one of `slack`, `teams`",
             ),
         ] {

@@ -59,10 +59,7 @@ pub(crate) trait EventSource: Send {
     /// The position after the last event.
     fn place(&self) -> EventPosition;
     /// The event at a position; `None` if the cluster no longer has it.
-    fn at(
-        &self,
-        place: EventPosition,
-    ) -> impl Future<Output = Result<Option<FollowedEvent>, NotifyError>> + Send;
+    fn at(&self, place: EventPosition) -> impl Future<Output = Result<Option<FollowedEvent>, NotifyError>> + Send;
 }
 
 /// The events that the cluster's nodes report.
@@ -135,31 +132,11 @@ pub(crate) struct Delivery<'a, E, R> {
 }
 
 impl<'a, E: EventSource, R: WebhookReceiver> Delivery<'a, E, R> {
-    pub(crate) fn new(
-        job: DeliveryJob<'a>,
-        events: E,
-        receiver: &'a R,
-    ) -> Result<Self, NotifyError> {
+    pub(crate) fn new(job: DeliveryJob<'a>, events: E, receiver: &'a R) -> Result<Self, NotifyError> {
         let now = Instant::now();
         let aside = job.records.all_aside()?.into_iter();
-        let aside = aside.map(|(place, _)| {
-            (
-                place,
-                DeferredEvent {
-                    refusals: 0,
-                    at: now,
-                },
-            )
-        });
-        Ok(Self {
-            job,
-            events,
-            receiver,
-            aside: aside.collect(),
-            aside_max: ASIDE_MAX,
-            takes: false,
-            setback: None,
-        })
+        let aside = aside.map(|(place, _)| (place, DeferredEvent { refusals: 0, at: now }));
+        Ok(Self { job, events, receiver, aside: aside.collect(), aside_max: ASIDE_MAX, takes: false, setback: None })
     }
 
     /// Sends events until the receiver ends the subscription with `410 Gone`.
@@ -210,9 +187,7 @@ impl<'a, E: EventSource, R: WebhookReceiver> Delivery<'a, E, R> {
         let id = &event.message.id;
         let age = event.time.map(|time| Timestamp::now().duration_since(time));
         let age = age.and_then(|age| Duration::try_from(age).ok());
-        let _overdue = age
-            .filter(|age| *age > EVENT_AGE_MAX)
-            .map(|age| self.job.task.overdue(age));
+        let _overdue = age.filter(|age| *age > EVENT_AGE_MAX).map(|age| self.job.task.overdue(age));
         let (mut attempts, mut refusals) = (0, 0);
         loop {
             attempts += 1;
@@ -244,15 +219,10 @@ impl<'a, E: EventSource, R: WebhookReceiver> Delivery<'a, E, R> {
         }
     }
 
-    async fn set_aside(
-        &mut self,
-        event: &WebhookEvent,
-        reason: &str,
-    ) -> Result<DeliveryOutcome, NotifyError> {
+    async fn set_aside(&mut self, event: &WebhookEvent, reason: &str) -> Result<DeliveryOutcome, NotifyError> {
         self.job.records.set_aside(event.at, reason)?;
         let at = Instant::now() + pause_for(1, ASIDE_PAUSES.0, ASIDE_PAUSES.1, None);
-        self.aside
-            .insert(event.at, DeferredEvent { refusals: 1, at });
+        self.aside.insert(event.at, DeferredEvent { refusals: 1, at });
         let id = &event.message.id;
         let note = format!(
             "{id} is set aside, and sent again later: {reason}; `aegis notify resend {}` sends it now",
@@ -276,8 +246,7 @@ impl<'a, E: EventSource, R: WebhookReceiver> Delivery<'a, E, R> {
         let (first, longest) = ASIDE_PAUSES;
         match self.receiver.send(&event.message).await {
             DeliveryVerdict::Taken => {
-                self.say(format!("{} was accepted", event.message.id))
-                    .await?;
+                self.say(format!("{} was accepted", event.message.id)).await?;
                 self.record_acceptance();
                 self.settle(place)
             }
@@ -330,8 +299,7 @@ impl<'a, E: EventSource, R: WebhookReceiver> Delivery<'a, E, R> {
     async fn end(&self, id: &str) -> Result<DeliveryOutcome, NotifyError> {
         let reason = format!("the receiver answered 410 Gone to {id}");
         self.job.records.end(&reason)?;
-        self.say(format!("no more events are sent: {reason}"))
-            .await?;
+        self.say(format!("no more events are sent: {reason}")).await?;
         Ok(DeliveryOutcome::End)
     }
 

@@ -24,10 +24,7 @@ pub(crate) enum EndedRequest {
 
 impl EndedRequest {
     /// Reads how a request ended. The request must no longer be pending.
-    pub(crate) async fn read(
-        client: &Client,
-        approval: &ApprovalDetails,
-    ) -> Result<Self, ClientError> {
+    pub(crate) async fn read(client: &Client, approval: &ApprovalDetails) -> Result<Self, ClientError> {
         let id = *approval.approval_id;
         match approval.status.known() {
             Some(ApprovalStatus::Approved) => Ok(Self::Approved),
@@ -81,10 +78,9 @@ impl EndedRequest {
                  found that an answer was left out. The action will not happen."
                     .to_owned(),
             ),
-            Self::Ran(Effectiveness { effective, report, .. }) => (
-                if *effective { "has run" } else { "has failed" },
-                format!("The requester reports: {}", plain(report)),
-            ),
+            Self::Ran(Effectiveness { effective, report, .. }) => {
+                (if *effective { "has run" } else { "has failed" }, format!("The requester reports: {}", plain(report)))
+            }
         };
         Notice::ending(approval, cluster, ending, &details)
     }
@@ -116,21 +112,9 @@ mod tests {
             time: approval.until,
         };
         for (ended, subject, details) in [
-            (
-                EndedRequest::Approved,
-                "was approved",
-                "once, until 2027-01-0",
-            ),
-            (
-                EndedRequest::Without(ApprovalEnding::TooLate),
-                "has expired",
-                "no answer from c",
-            ),
-            (
-                EndedRequest::Ran(report),
-                "has failed",
-                "the command ended with exit code 7",
-            ),
+            (EndedRequest::Approved, "was approved", "once, until 2027-01-0"),
+            (EndedRequest::Without(ApprovalEnding::TooLate), "has expired", "no answer from c"),
+            (EndedRequest::Ran(report), "has failed", "the command ended with exit code 7"),
         ] {
             let notice = ended.notice(&approval, &cluster("prod"));
             let expected = format!("[prod] the request of deployer {subject} (prop_7)");

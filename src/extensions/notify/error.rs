@@ -24,10 +24,7 @@ pub enum NotifyError {
     #[error("webhook {name}")]
     Webhook { name: Name, source: OutboundError },
     #[error("the chat of {agent}")]
-    Chat {
-        agent: AgentId,
-        source: OutboundError,
-    },
+    Chat { agent: AgentId, source: OutboundError },
     #[error("another `aegis notify` already uses the folder {}", .0.display())]
     FolderInUse(PathBuf),
     #[error(transparent)]

@@ -15,14 +15,10 @@ pub(crate) mod tests {
     use super::*;
 
     fn event(kind: &str, mut fields: Value) -> FollowedEvent {
-        let envelope =
-            json!({"type": kind, "index": 7, "ordinal": 0, "time": "2027-01-01T00:00:00.000Z"});
+        let envelope = json!({"type": kind, "index": 7, "ordinal": 0, "time": "2027-01-01T00:00:00.000Z"});
         let members = fields.as_object_mut().unwrap();
         members.extend(envelope.as_object().unwrap().clone());
-        FollowedEvent {
-            at: "7.0".parse().unwrap(),
-            text: fields.to_string(),
-        }
+        FollowedEvent { at: "7.0".parse().unwrap(), text: fields.to_string() }
     }
 
     /// The event that `prop_7` was created.
@@ -36,16 +32,10 @@ pub(crate) mod tests {
     }
 
     pub(crate) fn updated(status: &str) -> FollowedEvent {
-        event(
-            "proposal_updated",
-            json!({"proposal_id": "prop_7", "status": status}),
-        )
+        event("proposal_updated", json!({"proposal_id": "prop_7", "status": status}))
     }
 
     pub(crate) fn voted() -> FollowedEvent {
-        event(
-            "vote_cast",
-            json!({"proposal_id": "prop_7", "vote_id": "vote_7_1", "voter": "ann"}),
-        )
+        event("vote_cast", json!({"proposal_id": "prop_7", "vote_id": "vote_7_1", "voter": "ann"}))
     }
 }

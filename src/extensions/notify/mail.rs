@@ -63,8 +63,7 @@ impl MailServer {
             );
         }
         let example = "write it like smtps://user:password@mail.example.org";
-        let url = Url::parse(text)
-            .map_err(|error| format!("the address of the mail server: {error}; {example}"))?;
+        let url = Url::parse(text).map_err(|error| format!("the address of the mail server: {error}; {example}"))?;
         let tls = url.query_pairs().find(|(name, _)| name == "tls");
         let tls = tls.map(|(_, value)| value);
         let (encryption, port) = match (url.scheme(), tls.as_deref()) {
@@ -73,31 +72,20 @@ impl MailServer {
             ("smtp", Some("required")) => (Encryption::Required, 587),
             ("smtps", _) => (Encryption::Always, 465),
             _ => {
-                return Err(format!(
-                    "this is not the address of a mail server; {example}"
-                ));
+                return Err(format!("this is not the address of a mail server; {example}"));
             }
         };
-        let host = url
-            .host_str()
-            .ok_or_else(|| format!("the address of the mail server has no host; {example}"))?;
+        let host = url.host_str().ok_or_else(|| format!("the address of the mail server has no host; {example}"))?;
         let decoded = |part: &str| {
             let text = percent_decode_str(part).decode_utf8();
-            text.map(String::from)
-                .map_err(|_| "the mail server's user or password is not valid UTF-8".to_owned())
+            text.map(String::from).map_err(|_| "the mail server's user or password is not valid UTF-8".to_owned())
         };
-        let credentials = url.password().map(|password| {
-            Ok::<_, String>(Credentials::new(
-                decoded(url.username())?,
-                decoded(password)?,
-            ))
-        });
+        let credentials = url
+            .password()
+            .map(|password| Ok::<_, String>(Credentials::new(decoded(url.username())?, decoded(password)?)));
         let hello = url.path().trim_matches('/');
         Ok(Self {
-            host: host
-                .trim_start_matches('[')
-                .trim_end_matches(']')
-                .to_owned(),
+            host: host.trim_start_matches('[').trim_end_matches(']').to_owned(),
             port: url.port().unwrap_or(port),
             encryption,
             hello: Some(hello.to_owned()).filter(|name| !name.is_empty()),
@@ -121,20 +109,14 @@ impl Mailer {
     pub(crate) fn new(server: &str, from: &Mailbox) -> Result<Self, String> {
         let url = Url::parse(&format!("http://{}", from.email.domain())).ok();
         let domain = url.as_ref().and_then(Url::domain).map(str::to_owned);
-        Ok(Self {
-            server: MailServer::parse(server)?,
-            from: from.clone(),
-            domain,
-            quota: QuotaPause::default(),
-        })
+        Ok(Self { server: MailServer::parse(server)?, from: from.clone(), domain, quota: QuotaPause::default() })
     }
 
     /// The name for `EHLO`. Google's relay refuses `localhost` and loopback addresses, and recommends the sender's own
     /// domain.
     fn hello(&self) -> ClientId {
         let name = self.server.hello.as_ref().or(self.domain.as_ref());
-        name.cloned()
-            .map_or_else(ClientId::default, ClientId::Domain)
+        name.cloned().map_or_else(ClientId::default, ClientId::Domain)
     }
 
     /// The `Message-ID` of a mail. It stays the same when the mail is sent again.
@@ -198,20 +180,11 @@ impl Mailer {
     /// Connects to the server, and logs in.
     pub(crate) async fn connect(&self) -> Result<MailConnection, DeliveryError> {
         self.quota.check()?;
-        Ok(MailConnection(
-            in_time(self.log_in()).await?,
-            self.quota.clone(),
-        ))
+        Ok(MailConnection(in_time(self.log_in()).await?, self.quota.clone()))
     }
 
     async fn log_in(&self) -> Result<AsyncSmtpConnection, SmtpError> {
-        let MailServer {
-            host,
-            port,
-            encryption,
-            credentials,
-            ..
-        } = &self.server;
+        let MailServer { host, port, encryption, credentials, .. } = &self.server;
         let hello = self.hello();
         let tls = match encryption {
             Encryption::Never => None,
@@ -222,9 +195,7 @@ impl Mailer {
             _ => (None, tls),
         };
         let server = (host.as_str(), *port);
-        let mut connection =
-            AsyncSmtpConnection::connect_tokio1(server, Some(TIMEOUT), &hello, at_once, None)
-                .await?;
+        let mut connection = AsyncSmtpConnection::connect_tokio1(server, Some(TIMEOUT), &hello, at_once, None).await?;
         if let Some(tls) = later
             && (*encryption == Encryption::Required || connection.can_starttls())
         {
@@ -313,9 +284,7 @@ pub(crate) mod tests {
     }
 
     /// Starts a mail server for one connection. Returns its port and the lines that it receives.
-    pub(crate) async fn server(
-        behaviour: Behaviour,
-    ) -> (u16, tokio::task::JoinHandle<Vec<String>>) {
+    pub(crate) async fn server(behaviour: Behaviour) -> (u16, tokio::task::JoinHandle<Vec<String>>) {
         let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
         let port = listener.local_addr().unwrap().port();
         let task = tokio::spawn(async move {
@@ -344,15 +313,9 @@ pub(crate) mod tests {
                     logged_in = true;
                     "235 welcome"
                 }
-                "MAIL" if behaviour == Behaviour::WantsALogin && !logged_in => {
-                    "530 5.7.0 Authentication required"
-                }
-                "RCPT" if behaviour == Behaviour::Refuses => {
-                    "550-5.1.1 No such\r\n550 5.1.1 person"
-                }
-                "DATA" if behaviour == Behaviour::HasNoQuotaLeft => {
-                    "550 5.4.5 Daily user sending limit exceeded"
-                }
+                "MAIL" if behaviour == Behaviour::WantsALogin && !logged_in => "530 5.7.0 Authentication required",
+                "RCPT" if behaviour == Behaviour::Refuses => "550-5.1.1 No such\r\n550 5.1.1 person",
+                "DATA" if behaviour == Behaviour::HasNoQuotaLeft => "550 5.4.5 Daily user sending limit exceeded",
                 "DATA" => {
                     in_letter = true;
                     "354 go on"
@@ -370,19 +333,13 @@ pub(crate) mod tests {
         received
     }
 
-    async fn send(
-        login: &str,
-        behaviour: Behaviour,
-    ) -> (Result<String, DeliveryError>, Vec<String>) {
+    async fn send(login: &str, behaviour: Behaviour) -> (Result<String, DeliveryError>, Vec<String>) {
         let (port, task) = server(behaviour).await;
         let from = "Aegis <aegis@ex\u{e4}mple.org>".parse().unwrap();
         let server = format!("smtp://{login}127.0.0.1:{port}");
         let mailer = Mailer::new(&server, &from).unwrap();
         // Only some servers accept a domain with non-ASCII characters in the envelope.
-        let mailer = Mailer {
-            from: "Aegis <aegis@example.org>".parse().unwrap(),
-            ..mailer
-        };
+        let mailer = Mailer { from: "Aegis <aegis@example.org>".parse().unwrap(), ..mailer };
         let notice = Notice::new("[prod] Bitte: f\u{fc}r dich", "deploy 4f2a", "Approve: ...");
         let notice = notice.linked("https://a.org/prop_7".to_owned());
         let (id, first) = (Digest::of("2"), Digest::of("1"));
@@ -396,12 +353,7 @@ pub(crate) mod tests {
         let (sent, received) = send("", Behaviour::Takes).await;
         assert_eq!(sent.unwrap(), "250 2.0.0 taken as 4f2a");
         assert_eq!(received[0], "EHLO xn--exmple-cua.org");
-        let count = |start: &str| {
-            received
-                .iter()
-                .filter(|line| line.starts_with(start))
-                .count()
-        };
+        let count = |start: &str| received.iter().filter(|line| line.starts_with(start)).count();
         let id = |text| format!("<{:.32}@xn--exmple-cua.org>", Digest::of(text));
         for header in [
             &format!("Message-ID: {}", id("2")),
@@ -418,11 +370,7 @@ pub(crate) mod tests {
             assert_eq!(count(header), 1, "{header}: {received:#?}");
         }
         assert!(received.contains(&"In a browser: https://a.org/prop_7".to_owned()));
-        assert!(
-            received
-                .iter()
-                .all(|line| line.is_ascii() && line.len() <= 998)
-        );
+        assert!(received.iter().all(|line| line.is_ascii() && line.len() <= 998));
     }
 
     /// The paused clock advances by itself while all tasks are idle.
@@ -456,10 +404,7 @@ pub(crate) mod tests {
         let (sent, received) = send("ann:p%23%2F%3F%25@", Behaviour::WantsALogin).await;
         sent.unwrap();
         let login = STANDARD.encode("\0ann\0p#/?%");
-        assert!(
-            received.contains(&format!("AUTH PLAIN {login}")),
-            "{received:?}"
-        );
+        assert!(received.contains(&format!("AUTH PLAIN {login}")), "{received:?}");
     }
 
     #[test]
@@ -486,11 +431,7 @@ pub(crate) mod tests {
             ("smtp://a.org:2525", 2525, Encryption::Never),
         ] {
             let server = MailServer::parse(text).unwrap();
-            assert_eq!(
-                (server.port, server.encryption),
-                (port, encryption),
-                "{text}"
-            );
+            assert_eq!((server.port, server.encryption), (port, encryption), "{text}");
         }
         let server = MailServer::parse("smtps://a.org/relay.b.org").unwrap();
         assert_eq!(server.hello.as_deref(), Some("relay.b.org"));
@@ -504,14 +445,8 @@ pub(crate) mod tests {
         let notice = Notice::new("Vote", "Benches", "");
         // The server takes only one connection.
         for to in ["ann@example.org", "ben@example.org"] {
-            let error = mailer
-                .send(&to.parse().unwrap(), &notice, &Digest::ZERO, None)
-                .await
-                .unwrap_err();
-            assert!(
-                error.reason.contains("5.4.5") && error.retry_after > Some(REFUSED_PAUSE / 2),
-                "{error:?}"
-            );
+            let error = mailer.send(&to.parse().unwrap(), &notice, &Digest::ZERO, None).await.unwrap_err();
+            assert!(error.reason.contains("5.4.5") && error.retry_after > Some(REFUSED_PAUSE / 2), "{error:?}");
         }
     }
 }

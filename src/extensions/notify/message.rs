@@ -83,10 +83,7 @@ struct WebhookBody<'a, Type, Data> {
 
 impl WebhookEvent {
     /// Reads an event; `None` if this version does not know its kind.
-    pub(crate) fn of(
-        told: &FollowedEvent,
-        cluster: &NotifyingCluster,
-    ) -> serde_json::Result<Option<Self>> {
+    pub(crate) fn of(told: &FollowedEvent, cluster: &NotifyingCluster) -> serde_json::Result<Option<Self>> {
         let mut data: BTreeMap<String, &RawValue> = serde_json::from_str(&told.text)?;
         let mut take = |name: &str| data.remove(name).unwrap_or(RawValue::NULL);
         let (event, timestamp) = (take("type"), take("time"));
@@ -94,13 +91,8 @@ impl WebhookEvent {
             return Ok(None);
         };
         let EventPosition { index, ordinal } = told.at;
-        let body = WebhookBody {
-            r#type: kind,
-            timestamp,
-            data: &data,
-            cluster_id: cluster.id,
-            cluster_name: &cluster.name,
-        };
+        let body =
+            WebhookBody { r#type: kind, timestamp, data: &data, cluster_id: cluster.id, cluster_name: &cluster.name };
         Ok(Some(Self {
             at: told.at,
             kind,
@@ -125,10 +117,7 @@ impl WebhookMessage {
             cluster_id: cluster.id,
             cluster_name: &cluster.name,
         };
-        Ok(Self {
-            id: format!("test_{}", Uuid::new_v4().simple()),
-            body: serde_json::to_string(&body)?,
-        })
+        Ok(Self { id: format!("test_{}", Uuid::new_v4().simple()), body: serde_json::to_string(&body)? })
     }
 }
 
@@ -140,18 +129,12 @@ mod tests {
     #[test]
     fn a_message_keeps_all_digits_and_names_its_cluster() {
         let text = r#"{"type":"consensus_reached","index":7,"ordinal":1,"time":"2027-01-01T00:00:00.000Z","outcome":"approved","share":1.50}"#;
-        let told = FollowedEvent {
-            at: "7.1".parse().unwrap(),
-            text: text.to_owned(),
-        };
+        let told = FollowedEvent { at: "7.1".parse().unwrap(), text: text.to_owned() };
         let event_of = |name| WebhookEvent::of(&told, &cluster(name)).unwrap().unwrap();
         let (prod, test) = (event_of("prod").message, event_of("test").message);
         let id = Digest::of("prod").to_string();
         assert_eq!(prod.id, format!("evt_7_1_{}", &id[..16]));
-        assert_ne!(
-            prod.id, test.id,
-            "messages of two clusters have the same id"
-        );
+        assert_ne!(prod.id, test.id, "messages of two clusters have the same id");
         // Released versions send the same fields in this order; new ones follow at the end.
         assert_eq!(
             prod.body,
@@ -159,10 +142,7 @@ mod tests {
                 r#"{{"type":"consensus.achieved","timestamp":"2027-01-01T00:00:00.000Z","data":{{"index":7,"ordinal":1,"outcome":"approved","share":1.50}},"cluster_id":"{id}","cluster_name":"prod"}}"#
             )
         );
-        let unknown = FollowedEvent {
-            text: r#"{"type":"moon_eclipsed"}"#.to_owned(),
-            ..told
-        };
+        let unknown = FollowedEvent { text: r#"{"type":"moon_eclipsed"}"#.to_owned(), ..told };
         assert_eq!(WebhookEvent::of(&unknown, &cluster("prod")).unwrap(), None);
     }
 }

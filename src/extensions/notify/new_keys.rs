@@ -43,9 +43,8 @@ impl AddedKey {
     fn notice(&self, cluster: &NotifyingCluster) -> Notice {
         let (agent, kid, by) = (plain(&self.agent_id), plain(&self.kid), plain(&self.by));
         let subject = format!("[{}] A key was added for {agent}", plain(&cluster.name));
-        let text = format!(
-            "{by} has added the key {kid} for {agent}. Whoever has it can vote and approve in your name."
-        );
+        let text =
+            format!("{by} has added the key {kid} for {agent}. Whoever has it can vote and approve in your name.");
         let answer = format!(
             "If you asked for this, you do not need to do anything. If not, tell the administrators, check your open \
              votes, and revoke the key:\n  aegis agent revoke-key {0} {1} --agent {0} --key FILE",
@@ -135,17 +134,11 @@ impl KeyNotifier {
         let Ok(EventDetails::KeyAdded { agent_id, kid, by }) = events::details(told) else {
             return Vec::new();
         };
-        let added = AddedKey {
-            agent_id: agent_id.to_string(),
-            kid: kid.to_string(),
-            by: by.to_string(),
-        };
+        let added = AddedKey { agent_id: agent_id.to_string(), kid: kid.to_string(), by: by.to_string() };
         let addresses = self.addresses.get(&added.agent_id).map_or(0, Vec::len);
         let names = (0..addresses).map(|number| {
             let name = format!("{} {number}", added.kid);
-            self.messages
-                .unsent
-                .insert(name.clone(), (added.clone(), number));
+            self.messages.unsent.insert(name.clone(), (added.clone(), number));
             name
         });
         names.collect()
@@ -164,12 +157,8 @@ impl KeyNotifier {
             return None;
         };
         let (name, notice) = (name.to_owned(), added.notice(&self.cluster));
-        let id = Hasher::tagged("aegis/new-key/1")
-            .digest(&self.cluster.id)
-            .bytes(name.as_bytes())
-            .finish();
-        self.tasks
-            .spawn(async move { (name, address.send(&notice, &id, None).await) });
+        let id = Hasher::tagged("aegis/new-key/1").digest(&self.cluster.id).bytes(name.as_bytes()).finish();
+        self.tasks.spawn(async move { (name, address.send(&notice, &id, None).await) });
         None
     }
 

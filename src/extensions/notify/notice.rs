@@ -36,29 +36,18 @@ pub(crate) struct Notice {
 
 impl Notice {
     pub(crate) fn new(subject: &str, text: &str, answer: &str) -> Self {
-        Self {
-            subject: subject.to_owned(),
-            text: text.to_owned(),
-            answer: answer.to_owned(),
-            link: None,
-        }
+        Self { subject: subject.to_owned(), text: text.to_owned(), answer: answer.to_owned(), link: None }
     }
 
     pub(crate) fn linked(self, link: impl Into<Option<String>>) -> Self {
-        Self {
-            link: link.into(),
-            ..self
-        }
+        Self { link: link.into(), ..self }
     }
 
     /// Asks for an answer to an approval.
     pub(crate) fn of(approval: &ApprovalDetails, cluster: &NotifyingCluster) -> Self {
         let id = approval.approval_id;
-        let subject = format!(
-            "[{}] {} asks for your approval ({id})",
-            plain(&cluster.name),
-            plain(&approval.requester),
-        );
+        let subject =
+            format!("[{}] {} asks for your approval ({id})", plain(&cluster.name), plain(&approval.requester),);
         let text = summary(approval);
         let until = local(approval.until.timestamp());
         let answer = format!(
@@ -71,40 +60,22 @@ impl Notice {
     }
 
     /// Says how a request ended, for example that it "was refused", and more in `details`.
-    pub(crate) fn ending(
-        approval: &ApprovalDetails,
-        cluster: &NotifyingCluster,
-        ending: &str,
-        details: &str,
-    ) -> Self {
+    pub(crate) fn ending(approval: &ApprovalDetails, cluster: &NotifyingCluster, ending: &str, details: &str) -> Self {
         let id = approval.approval_id;
-        let subject = format!(
-            "[{}] the request of {} {ending} ({id})",
-            plain(&cluster.name),
-            plain(&approval.requester),
-        );
+        let subject =
+            format!("[{}] the request of {} {ending} ({id})", plain(&cluster.name), plain(&approval.requester),);
         let text = format!("{id} {ending}. {details}\n\n{}", summary(approval));
         let answer = format!("You do not need to do anything. Details: aegis approval show {id}");
         Self::new(&subject, &text, &answer).linked(cluster.page_of(*id))
     }
 
     /// Says that somebody has acted without the approvals that a rule asks for.
-    pub(crate) fn overridden(
-        cluster: &NotifyingCluster,
-        agent: &str,
-        rule: &str,
-        reason: &str,
-    ) -> Self {
+    pub(crate) fn overridden(cluster: &NotifyingCluster, agent: &str, rule: &str, reason: &str) -> Self {
         let (agent, rule) = (plain(agent), plain(rule));
-        let subject = format!(
-            "[{}] {agent} has overridden the rule {rule}",
-            plain(&cluster.name)
-        );
+        let subject = format!("[{}] {agent} has overridden the rule {rule}", plain(&cluster.name));
         let (chars, lines) = WORDS_MAX;
         let reason = shortened(&plain(reason), chars, lines);
-        let text = format!(
-            "{agent} has acted without the approvals that the rule {rule} asks for.\nReason: {reason}"
-        );
+        let text = format!("{agent} has acted without the approvals that the rule {rule} asks for.\nReason: {reason}");
         let answer = "You do not need to do anything. Details: aegis approval overrides";
         Self::new(&subject, &text, answer)
     }
@@ -143,17 +114,13 @@ fn summary(approval: &ApprovalDetails) -> String {
 /// Shortens the long texts and lists of an action.
 fn brief(members: &Map<String, Value>) -> Map<String, Value> {
     let members = members.iter();
-    members
-        .map(|(name, value)| (name.clone(), brief_value(value)))
-        .collect()
+    members.map(|(name, value)| (name.clone(), brief_value(value))).collect()
 }
 
 fn brief_value(value: &Value) -> Value {
     match value {
         Value::Object(members) => brief(members).into(),
-        Value::String(text) if chars(text) > VALUE_CHARS_MAX => {
-            shortened(text, VALUE_CHARS_MAX, LINES_MAX).into()
-        }
+        Value::String(text) if chars(text) > VALUE_CHARS_MAX => shortened(text, VALUE_CHARS_MAX, LINES_MAX).into(),
         Value::Array(items) => {
             let mut room = VALUE_CHARS_MAX;
             let fits = items.iter().take_while(|item| {
@@ -237,10 +204,7 @@ mod tests {
         });
         let approval = approval(&long, &long, action);
         let notice = Notice::of(&approval, &cluster("prod"));
-        assert_eq!(
-            notice.subject,
-            "[prod] deployer asks for your approval (prop_7)"
-        );
+        assert_eq!(notice.subject, "[prod] deployer asks for your approval (prop_7)");
         for chars_max in [2_000, 4_000] {
             let text = notice.text(chars_max);
             assert!(chars(&text) <= chars_max, "{}: {text}", chars(&text));

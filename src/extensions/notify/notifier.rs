@@ -39,11 +39,7 @@ impl<'c> Notifier<'c> {
         if !config.dir.exists() {
             secret::create_folder(&config.dir)?;
         }
-        Ok(Self {
-            config,
-            subscriptions,
-            lock: lock(&config.dir)?,
-        })
+        Ok(Self { config, subscriptions, lock: lock(&config.dir)? })
     }
 
     /// Starts the tasks on the current tokio runtime. They continue where the last run stopped.
@@ -80,14 +76,8 @@ impl<'c> Notifier<'c> {
         }
         if let (Some(members), Some(mailer)) = (&config.members, config.mailer()?) {
             let (client, notes) = shared();
-            let members = MemberNotifier::open(
-                config,
-                members,
-                mailer,
-                cluster.clone(),
-                notes,
-                health.task("members"),
-            )?;
+            let members =
+                MemberNotifier::open(config, members, mailer, cluster.clone(), notes, health.task("members"))?;
             tasks.spawn(async move { members.run(&client).await });
         }
         if !config.approver.is_empty() {
@@ -95,11 +85,7 @@ impl<'c> Notifier<'c> {
             let (client, notes) = shared();
             tasks.spawn(async move { approvers.run(&client, &notes).await });
         }
-        Ok(RunningNotifier {
-            tasks,
-            notes,
-            _lock: self.lock,
-        })
+        Ok(RunningNotifier { tasks, notes, _lock: self.lock })
     }
 }
 

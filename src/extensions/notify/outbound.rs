@@ -20,10 +20,7 @@ pub(crate) struct DeliveryError {
 
 impl DeliveryError {
     pub(crate) fn because(reason: impl Into<String>) -> Self {
-        Self {
-            reason: reason.into(),
-            retry_after: None,
-        }
+        Self { reason: reason.into(), retry_after: None }
     }
 }
 
@@ -38,9 +35,7 @@ pub enum OutboundError {
 
 /// An HTTP client for this URL. It follows no redirects, and refuses private addresses unless they are allowed.
 pub(crate) fn client(url: &Url, allows_private: bool) -> Result<Client, OutboundError> {
-    let http = Client::builder()
-        .timeout(TIMEOUT)
-        .redirect(redirect::Policy::none());
+    let http = Client::builder().timeout(TIMEOUT).redirect(redirect::Policy::none());
     if allows_private {
         return Ok(http.build()?);
     }
@@ -60,11 +55,7 @@ mod tests {
     async fn a_private_address_is_refused_in_every_notation() {
         // An error means that another test has already installed the provider.
         drop(rustls::crypto::aws_lc_rs::default_provider().install_default());
-        for url in [
-            "http://127.0.0.1:1/",
-            "http://[::1]:1/",
-            "http://2130706433:1/",
-        ] {
+        for url in ["http://127.0.0.1:1/", "http://[::1]:1/", "http://2130706433:1/"] {
             let url: Url = url.parse().unwrap();
             let refusal = client(&url, false).unwrap_err().to_string();
             assert!(refusal.contains("private = true"), "{url}: {refusal}");

@@ -78,9 +78,7 @@ impl WebhookRecords {
         let mut found = Vec::new();
         for entry in fs::read_dir(&folder).map_err(unreadable())? {
             let path = entry.map_err(unreadable())?.path();
-            let place = path
-                .file_name()
-                .and_then(|name| name.to_str()?.parse().ok());
+            let place = path.file_name().and_then(|name| name.to_str()?.parse().ok());
             // Another process may have sent the event meanwhile.
             let reason = secret::read_if_there(&path)?;
             if let (Some(place), Some(reason)) = (place, reason) {

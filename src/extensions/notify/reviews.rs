@@ -127,18 +127,10 @@ impl ReportReminder {
     }
 
     /// Returns the id of a decision that waits for a report, if an event has changed it.
-    async fn concerned(
-        &mut self,
-        client: &Client,
-        event: &FollowedEvent,
-    ) -> Result<Option<String>, NotifyError> {
+    async fn concerned(&mut self, client: &Client, event: &FollowedEvent) -> Result<Option<String>, NotifyError> {
         let id = match events::details(event) {
             Ok(EventDetails::ProposalUpdated { proposal_id, .. }) => proposal_id.to_string(),
-            Ok(EventDetails::ConsensusReached {
-                proposal_id,
-                outcome,
-                ..
-            }) if outcome == Outcome::Approved => {
+            Ok(EventDetails::ConsensusReached { proposal_id, outcome, .. }) if outcome == Outcome::Approved => {
                 let id = proposal_id.to_string();
                 if let Some(vote) = until_answered(|| read_vote(client, &id)).await? {
                     self.watch(&vote.0);
@@ -152,12 +144,7 @@ impl ReportReminder {
 
     /// Sends the reminders for a decision if they are due. Returns the time of the next check, or `None` if only an
     /// event can change anything.
-    async fn remind(
-        &mut self,
-        client: &Client,
-        id: &str,
-        notes: &Notes,
-    ) -> Result<Option<Timestamp>, NotifyError> {
+    async fn remind(&mut self, client: &Client, id: &str, notes: &Notes) -> Result<Option<Timestamp>, NotifyError> {
         let vote = until_answered(|| read_vote(client, id)).await?;
         let Some(decision) = vote.map(|vote| vote.0).filter(|it| it.plans_report()) else {
             self.retries.forget(id);
@@ -171,15 +158,8 @@ impl ReportReminder {
     }
 
     /// Sends the reminder to the author's addresses that lack it. Returns when to try again if one has failed.
-    async fn send(
-        &mut self,
-        decision: &Proposal,
-        notes: &Notes,
-    ) -> Result<Option<Timestamp>, NotifyError> {
-        let (id, author) = (
-            decision.proposal_id.to_string(),
-            decision.author.to_string(),
-        );
+    async fn send(&mut self, decision: &Proposal, notes: &Notes) -> Result<Option<Timestamp>, NotifyError> {
+        let (id, author) = (decision.proposal_id.to_string(), decision.author.to_string());
         let notice = notice(decision, &self.cluster);
         let addresses = self.addresses.get(&author).cloned().unwrap_or_default();
         let mut next_attempts = Vec::new();
@@ -202,9 +182,8 @@ impl ReportReminder {
                 Err(error) => {
                     let pause = self.retries.fail(message, &error);
                     let again = pause.as_secs();
-                    let note = format!(
-                        "{id}: cannot remind {author} of the report: {error}; next attempt in {again} s"
-                    );
+                    let note =
+                        format!("{id}: cannot remind {author} of the report: {error}; next attempt in {again} s");
                     notes.say(note).await?;
                     next_attempts.push(Timestamp::now() + pause);
                 }
@@ -225,14 +204,9 @@ fn notice(decision: &Proposal, cluster: &NotifyingCluster) -> Notice {
     if let Some(expected) = decision.review().expect {
         text = format!("{text}\nYou expected: {}", plain(&expected));
     }
-    let signer = format!(
-        "--agent {} --key FILE",
-        quoted(&decision.author.to_string())
-    );
+    let signer = format!("--agent {} --key FILE", quoted(&decision.author.to_string()));
     let first = match decision.status == Status::Implementation {
-        true => format!(
-            "Once it is carried out, record that:\n  aegis proposal execute {id} {signer}\n"
-        ),
+        true => format!("Once it is carried out, record that:\n  aegis proposal execute {id} {signer}\n"),
         false => String::new(),
     };
     let answer = format!(

@@ -80,10 +80,7 @@ struct FailedMessage {
 
 impl Retries {
     pub(crate) const fn new(task: WatchedTask) -> Self {
-        Self {
-            messages: BTreeMap::new(),
-            task,
-        }
+        Self { messages: BTreeMap::new(), task }
     }
 
     /// The earliest time at which a message may be sent. It is in the past if the last attempt did not fail.
@@ -98,20 +95,11 @@ impl Retries {
     }
 
     /// Like [`fail`](Self::fail), but the task is not behind, since the operator can do nothing about the failure.
-    pub(crate) fn fail_unreported(
-        &mut self,
-        message: AddressedMessage,
-        error: &DeliveryError,
-    ) -> Duration {
+    pub(crate) fn fail_unreported(&mut self, message: AddressedMessage, error: &DeliveryError) -> Duration {
         self.record(message, error, false)
     }
 
-    fn record(
-        &mut self,
-        message: AddressedMessage,
-        error: &DeliveryError,
-        is_reported: bool,
-    ) -> Duration {
+    fn record(&mut self, message: AddressedMessage, error: &DeliveryError, is_reported: bool) -> Duration {
         let failed = self.messages.entry(message).or_default();
         failed.failures = failed.failures.saturating_add(1);
         let pause = pause_for(failed.failures, PAUSES.0, PAUSES.1, error.retry_after);
@@ -125,9 +113,7 @@ impl Retries {
 
     /// How often in a row a message could not be sent.
     pub(crate) fn failures(&self, message: &AddressedMessage) -> u32 {
-        self.messages
-            .get(message)
-            .map_or(0, |failed| failed.failures)
+        self.messages.get(message).map_or(0, |failed| failed.failures)
     }
 
     pub(crate) fn succeed(&mut self, message: &AddressedMessage) {
@@ -152,10 +138,7 @@ mod tests {
         let mut schedule = Schedule::new(["prop_1".to_owned()]);
         schedule.postpone("prop_1", now + hour);
         schedule.postpone("prop_2", now);
-        assert_eq!(
-            schedule.0,
-            BTreeMap::from([("prop_1".to_owned(), now + hour)])
-        );
+        assert_eq!(schedule.0, BTreeMap::from([("prop_1".to_owned(), now + hour)]));
         schedule.set_earlier("prop_1".to_owned(), now + hour + hour);
         assert_eq!(schedule.0["prop_1"], now + hour);
         schedule.set_earlier("prop_1".to_owned(), now);
@@ -167,10 +150,7 @@ mod tests {
     #[test]
     fn pauses_grow_until_a_message_is_sent() {
         let message = |name: &str| ("prop_1".to_owned(), name.to_owned());
-        let (mut retries, error) = (
-            Retries::new(WatchedTask::default()),
-            DeliveryError::because("no answer"),
-        );
+        let (mut retries, error) = (Retries::new(WatchedTask::default()), DeliveryError::because("no answer"));
         let first = retries.fail(message("alice 0"), &error);
         let second = retries.fail(message("alice 0"), &error);
         assert!(first >= PAUSES.0 && second > first, "{first:?} {second:?}");

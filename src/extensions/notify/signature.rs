@@ -48,10 +48,7 @@ impl WebhookSigner {
         let secrets: Option<Vec<_>> = text.lines().map(parse).collect();
         let secrets = secrets.filter(|secrets| !secrets.is_empty());
         let no_secret = || NotifyError::WebhookSecret(secret.to_owned());
-        Ok(Self {
-            secrets: secrets.ok_or_else(no_secret)?,
-            key: secret::read_key(key)?,
-        })
+        Ok(Self { secrets: secrets.ok_or_else(no_secret)?, key: secret::read_key(key)? })
     }
 
     /// The public key that receivers can verify signatures with.
@@ -73,9 +70,7 @@ impl WebhookSigner {
         // `v1a` is an older form, which does not name the receiver. The reference libraries use `v2a`.
         let own = self.key.sign(signed.as_bytes());
         let _ = write!(signatures, "v1a,{} ", STANDARD.encode(own));
-        let own = self
-            .key
-            .sign(&Sha256::digest(format!("{webhook}.{signed}")));
+        let own = self.key.sign(&Sha256::digest(format!("{webhook}.{signed}")));
         let _ = write!(signatures, "v2a,{}", STANDARD.encode(own));
         signatures
     }
@@ -131,10 +126,7 @@ mod tests {
     fn an_invalid_secret_is_refused() {
         for lines in ["secret", "whsec_short", "whsec_!!!", "\n"] {
             let failure = signer(lines).err().unwrap().to_string();
-            assert!(
-                failure.contains("has no valid webhook secret"),
-                "{lines}: {failure}"
-            );
+            assert!(failure.contains("has no valid webhook secret"), "{lines}: {failure}");
         }
     }
 }

@@ -59,10 +59,7 @@ fn name_of(address: &Address) -> String {
 }
 
 /// Tries all receivers at the same time, so a silent one does not delay the others.
-pub async fn try_receivers(
-    config: &NotifyConfig,
-    cluster: &NotifyingCluster,
-) -> Result<Vec<TrialAnswer>, NotifyError> {
+pub async fn try_receivers(config: &NotifyConfig, cluster: &NotifyingCluster) -> Result<Vec<TrialAnswer>, NotifyError> {
     let message = WebhookMessage::test(cluster).map_err(NotifyError::Event)?;
     let notice = Notice::test(cluster);
     let (mut names, mut trials) = (Vec::new(), Vec::<SendTrial<'_>>::new());

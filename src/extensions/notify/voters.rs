@@ -78,23 +78,14 @@ impl RemindedVote {
     }
 
     fn notice(&self, until: Timestamp, cluster: &NotifyingCluster) -> Notice {
-        let ProposalCore {
-            proposal_id: id,
-            title,
-            description,
-            author,
-            ..
-        } = &self.0.core;
+        let ProposalCore { proposal_id: id, title, description, author, .. } = &self.0.core;
         let subject = format!("[{}] Your vote on {id} is missing", plain(&cluster.name));
         // Without a description by the author, `aegis propose` repeats the title as the description.
         let more = Some(description).filter(|more| *more != title);
         let words = [Some(title), more];
         let words: Vec<_> = words.into_iter().flatten().map(String::as_str).collect();
         let words: Vec<_> = words.join("\n\n").lines().map(plain).collect();
-        let text = format!(
-            "{author} has proposed this:\n\n{}\n",
-            words.join("\n").trim()
-        );
+        let text = format!("{author} has proposed this:\n\n{}\n", words.join("\n").trim());
         let repeated = self.repeated().map(|why| format!("{why}\n"));
         let answer = format!(
             "{}{}\nRead it, and see how to vote: aegis proposal show {id}",
@@ -114,10 +105,7 @@ pub(crate) fn local_time(time: Timestamp) -> Text {
 pub(crate) fn opened(told: &FollowedEvent) -> Option<String> {
     let (id, status) = match events::details(told).ok()? {
         EventDetails::ProposalCreated { proposal } => (proposal.proposal_id, proposal.status),
-        EventDetails::ProposalUpdated {
-            proposal_id,
-            status,
-        } => (proposal_id, status),
+        EventDetails::ProposalUpdated { proposal_id, status } => (proposal_id, status),
         _ => return None,
     };
     (status == Status::Voting).then(|| id.to_string())
@@ -199,11 +187,7 @@ impl VoteReminder {
 
     /// Starts to send the reminders of a vote that are due now. Returns the time of the next check; `None` if the vote
     /// is over.
-    async fn send_due_reminders(
-        &mut self,
-        client: &Client,
-        id: &str,
-    ) -> Result<Option<Timestamp>, NotifyError> {
+    async fn send_due_reminders(&mut self, client: &Client, id: &str) -> Result<Option<Timestamp>, NotifyError> {
         let vote = match client.proposal(id).await {
             Ok(answer) => RemindedVote(answer.value),
             // The node answers 404 if the token may not read the proposal.
@@ -228,10 +212,7 @@ impl VoteReminder {
         for (who, addresses) in self.addresses.clone() {
             let mut waiting = Vec::new();
             for (number, address) in addresses.into_iter().enumerate() {
-                let message = (
-                    id.to_owned(),
-                    format!("{} {who} {number}", vote.0.state.round),
-                );
+                let message = (id.to_owned(), format!("{} {who} {number}", vote.0.state.round));
                 match self.due(&message) {
                     Some(at) if at > now => next = next.min(at),
                     Some(_) => waiting.push((message, address)),
@@ -266,13 +247,7 @@ impl VoteReminder {
         Some(self.retries.at(message))
     }
 
-    fn send(
-        &mut self,
-        vote: &RemindedVote,
-        until: Timestamp,
-        message: AddressedMessage,
-        address: Arc<Address>,
-    ) {
+    fn send(&mut self, vote: &RemindedVote, until: Timestamp, message: AddressedMessage, address: Arc<Address>) {
         let notice = vote.notice(until, &self.cluster);
         let id = Hasher::tagged("aegis/reminder/1")
             .digest(&self.cluster.id)
@@ -287,11 +262,7 @@ impl VoteReminder {
     }
 
     /// Records the result of a message. Returns the time of the next attempt if it failed.
-    async fn record(
-        &mut self,
-        sent: SentReminder,
-        notes: &Notes,
-    ) -> Result<Option<Timestamp>, NotifyError> {
+    async fn record(&mut self, sent: SentReminder, notes: &Notes) -> Result<Option<Timestamp>, NotifyError> {
         let SentReminder { message, result } = sent;
         self.sending.remove(&message);
         let Err(error) = result else {
@@ -324,10 +295,7 @@ impl VoteReminder {
 }
 
 /// Returns `None` if the token may not read the vote.
-pub(crate) async fn read_vote(
-    client: &Client,
-    id: &str,
-) -> Result<Option<RemindedVote>, ClientError> {
+pub(crate) async fn read_vote(client: &Client, id: &str) -> Result<Option<RemindedVote>, ClientError> {
     match client.proposal(id).await {
         Ok(answer) => Ok(Some(RemindedVote(answer.value))),
         Err(ClientError::Refused(problem)) if problem.status == 404 => Ok(None),
@@ -336,11 +304,7 @@ pub(crate) async fn read_vote(
 }
 
 /// Returns true if an agent may vote in this round, has not voted, and has not delegated the vote.
-pub(crate) async fn is_awaited(
-    client: &Client,
-    vote: &Proposal,
-    who: &AgentId,
-) -> Result<bool, ClientError> {
+pub(crate) async fn is_awaited(client: &Client, vote: &Proposal, who: &AgentId) -> Result<bool, ClientError> {
     let id = *vote.proposal_id;
     let electors = match client.elector(id, who).await {
         // The agent may not vote in this round.
@@ -382,10 +346,9 @@ pub(crate) mod tests {
     #[test]
     fn a_reminder_comes_before_the_end_but_not_right_after_the_opening() {
         let until = time("2027-01-08T09:00:00Z");
-        for (opened_at, expected) in [
-            ("2027-01-01T09:00:00Z", "2027-01-07T09:00:00Z"),
-            ("2027-01-08T08:00:00Z", "2027-01-08T08:30:00Z"),
-        ] {
+        for (opened_at, expected) in
+            [("2027-01-01T09:00:00Z", "2027-01-07T09:00:00Z"), ("2027-01-08T08:00:00Z", "2027-01-08T08:30:00Z")]
+        {
             let at = vote(opened_at).remind_at(until, SignedDuration::from_hours(24));
             assert_eq!(at, time(expected));
         }
@@ -433,12 +396,7 @@ pub(crate) mod tests {
         let notice = vote.notice(time(DEADLINE), &cluster("prod"));
         assert_eq!(notice.subject, "[prod] Your vote on prop_7 is missing");
         let text = notice.text(4_000);
-        for part in [
-            "ann has proposed",
-            "Benches",
-            "New ones",
-            "aegis proposal show prop_7",
-        ] {
+        for part in ["ann has proposed", "Benches", "New ones", "aegis proposal show prop_7"] {
             assert!(text.contains(part), "{text}");
         }
         assert!(!text.contains('\u{1b}'), "{text}");

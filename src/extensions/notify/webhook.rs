@@ -13,9 +13,7 @@ use reqwest::{Client as HttpClient, Response, header};
 
 use crate::cluster::NotifyingCluster;
 use crate::config::{NotifyConfig, Webhook};
-use crate::delivery::{
-    Delivery, DeliveryJob, DeliveryVerdict, EventSource as _, FollowedCluster, WebhookReceiver,
-};
+use crate::delivery::{Delivery, DeliveryJob, DeliveryVerdict, EventSource as _, FollowedCluster, WebhookReceiver};
 use crate::error::NotifyError;
 use crate::message::{WebhookEvent, WebhookMessage};
 use crate::notes::Notes;
@@ -74,9 +72,7 @@ impl WebhookSubscription {
     /// Opens all webhooks of a configuration. Creates their folders and secrets if they do not exist.
     pub fn all(config: &NotifyConfig) -> Result<Vec<Self>, NotifyError> {
         let webhooks = config.webhook.iter();
-        webhooks
-            .map(|webhook| Self::open(config, webhook))
-            .collect()
+        webhooks.map(|webhook| Self::open(config, webhook)).collect()
     }
 
     /// Opens the webhook of this name.
@@ -86,10 +82,7 @@ impl WebhookSubscription {
 
     fn open(config: &NotifyConfig, webhook: &Webhook) -> Result<Self, NotifyError> {
         let records = WebhookRecords::open(&config.dir, &webhook.name)?;
-        let unusable = |source| NotifyError::Webhook {
-            name: webhook.name.clone(),
-            source,
-        };
+        let unusable = |source| NotifyError::Webhook { name: webhook.name.clone(), source };
         Ok(Self {
             signer: WebhookSigner::open(&records.secret_file(), &config.dir.join(KEY))?,
             http: outbound::client(&webhook.url, webhook.private).map_err(unusable)?,
@@ -134,14 +127,7 @@ impl WebhookSubscription {
         if records.has_ended() {
             return Ok(());
         }
-        let job = DeliveryJob {
-            name: &self.webhook.name,
-            kinds: &self.webhook.events,
-            cluster,
-            records,
-            notes,
-            task,
-        };
+        let job = DeliveryJob { name: &self.webhook.name, kinds: &self.webhook.events, cluster, records, notes, task };
         let delivery = Delivery::new(job, FollowedCluster::new(client, place), self)?;
         delivery.run().await
     }
@@ -163,10 +149,7 @@ impl WebhookSubscription {
             DeliveryVerdict::Ended => "it answers 410 Gone".to_owned(),
             DeliveryVerdict::Away(reason, _) | DeliveryVerdict::Refused(reason, _) => reason,
         };
-        Err(NotifyError::NotAccepted {
-            id: message.id,
-            reason,
-        })
+        Err(NotifyError::NotAccepted { id: message.id, reason })
     }
 
     async fn post(&self, message: &WebhookMessage) -> reqwest::Result<Response> {
@@ -177,10 +160,7 @@ impl WebhookSubscription {
             .http
             .post(self.webhook.url.clone())
             .header(header::CONTENT_TYPE, "application/json")
-            .header(
-                header::USER_AGENT,
-                concat!("aegis/", env!("CARGO_PKG_VERSION")),
-            )
+            .header(header::USER_AGENT, concat!("aegis/", env!("CARGO_PKG_VERSION")))
             .header("webhook-id", &message.id)
             .header("webhook-timestamp", now)
             .header("webhook-signature", signature)
@@ -240,10 +220,7 @@ mod tests {
             assert!(matches!(verdict(away), DeliveryVerdict::Away(..)), "{away}");
         }
         for refused in [301, 307, 400, 401, 404, 500] {
-            assert!(
-                matches!(verdict(refused), DeliveryVerdict::Refused(..)),
-                "{refused}"
-            );
+            assert!(matches!(verdict(refused), DeliveryVerdict::Refused(..)), "{refused}");
         }
     }
 }

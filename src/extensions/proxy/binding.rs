@@ -35,10 +35,7 @@ fn keyed(key: &SecretKey, purpose: &str, value: &Value) -> Digest {
 
 fn inexact(value: &Value) -> Option<&Value> {
     match value {
-        Value::Number(number) => number
-            .as_f64()
-            .is_none_or(|it| it.abs() > EXACT_MAX)
-            .then_some(value),
+        Value::Number(number) => number.as_f64().is_none_or(|it| it.abs() > EXACT_MAX).then_some(value),
         Value::Array(items) => items.iter().find_map(inexact),
         Value::Object(fields) => fields.values().find_map(inexact),
         _ => None,
@@ -81,17 +78,11 @@ impl BoundCall {
             }
         }
         for (name, value) in policy.address.variables() {
-            hidden.insert(
-                format!("${name}"),
-                json!(keyed(key, "variable", &json!([name, value]))),
-            );
+            hidden.insert(format!("${name}"), json!(keyed(key, "variable", &json!([name, value]))));
         }
         let Misfits { missing, unknown } = schema.misfits(&shown);
         if !missing.is_empty() {
-            return Err(denied(format_args!(
-                "these required arguments are missing: {}",
-                missing.join(", ")
-            )));
+            return Err(denied(format_args!("these required arguments are missing: {}", missing.join(", "))));
         }
         let mut action = json!({
             "server": policy.server, "runs": policy.address.shown(), "tool": tool, "definition": definition, "arguments": shown,
@@ -107,14 +98,7 @@ impl BoundCall {
             action["hidden"] = hidden.into();
         }
         let fingerprint = keyed(key, "fingerprint", &json!([action, terms.approvers])).to_string();
-        Ok(Self {
-            tool: tool.to_owned(),
-            definition,
-            arguments,
-            action,
-            terms: terms.clone(),
-            fingerprint,
-        })
+        Ok(Self { tool: tool.to_owned(), definition, arguments, action, terms: terms.clone(), fingerprint })
     }
 }
 
@@ -122,9 +106,7 @@ impl BoundCall {
 /// tools, can neither write a request that the proxy accepts, nor change the approvers of one.
 pub(crate) fn sealed(document: &str, key: &SecretKey) -> Result<String, ProxyError> {
     let mut document: Value = serde_json::from_str(&canonical(document)?).map_err(denied)?;
-    let run = document
-        .pointer_mut("/content/run_sha256")
-        .ok_or_else(|| denied("this is no request for approval"))?;
+    let run = document.pointer_mut("/content/run_sha256").ok_or_else(|| denied("this is no request for approval"))?;
     run.take();
     document["content"]["run_sha256"] = json!(keyed(key, "run", &document));
     Ok(canonical(&document.to_string())?)
@@ -141,26 +123,10 @@ mod tests {
     use super::*;
     use crate::policy::CallApprovers;
 
-    fn bind(
-        server: &str,
-        tool: &str,
-        need: u32,
-        arguments: Value,
-    ) -> Result<BoundCall, ProxyError> {
-        let policy = ProxyPolicy::parse(
-            &format!("server = 's'\ncommand = ['{server}']"),
-            Path::new("/srv"),
-        )
-        .unwrap();
-        let approvers = CallApprovers::Named {
-            of: Vec::new(),
-            need,
-        };
-        let terms = CallTerms {
-            approvers,
-            within_s: 60,
-            secret: vec!["/auth/token".to_owned()],
-        };
+    fn bind(server: &str, tool: &str, need: u32, arguments: Value) -> Result<BoundCall, ProxyError> {
+        let policy = ProxyPolicy::parse(&format!("server = 's'\ncommand = ['{server}']"), Path::new("/srv")).unwrap();
+        let approvers = CallApprovers::Named { of: Vec::new(), need };
+        let terms = CallTerms { approvers, within_s: 60, secret: vec!["/auth/token".to_owned()] };
         let arguments = serde_json::from_value(arguments).unwrap();
         BoundCall::new(
             &policy,
@@ -184,26 +150,10 @@ mod tests {
             bind("files", "write", 1, with("a", HIDDEN)),
         ];
         let calls = calls.map(Result::unwrap);
-        assert_eq!(
-            std::collections::BTreeSet::from_iter(calls.iter().map(|it| &it.fingerprint)).len(),
-            calls.len()
-        );
-        assert_eq!(
-            bind("files", "write", 1, with("a", "hunter2"))
-                .unwrap()
-                .fingerprint,
-            calls[0].fingerprint
-        );
+        assert_eq!(std::collections::BTreeSet::from_iter(calls.iter().map(|it| &it.fingerprint)).len(), calls.len());
+        assert_eq!(bind("files", "write", 1, with("a", "hunter2")).unwrap().fingerprint, calls[0].fingerprint);
         assert!(!calls[0].action.to_string().contains("hunter2"));
-        assert!(
-            bind(
-                "files",
-                "pay",
-                1,
-                json!({"wei": [9_007_199_254_740_993_u64]})
-            )
-            .is_err()
-        );
+        assert!(bind("files", "pay", 1, json!({"wei": [9_007_199_254_740_993_u64]})).is_err());
     }
 
     #[test]
@@ -216,7 +166,8 @@ mod tests {
     #[test]
     fn a_sealed_request_cannot_be_changed() {
         let key = SecretKey::from_seed(&[1; 32]);
-        let document = json!({"electorate": ["ann"], "content": {"run_sha256": "", "action": {"share": 0.1, "far": 1e15}}});
+        let document =
+            json!({"electorate": ["ann"], "content": {"run_sha256": "", "action": {"share": 0.1, "far": 1e15}}});
         let text = sealed(&document.to_string(), &key).unwrap();
         assert!(is_sealed(text.as_bytes(), &key));
         assert!(!is_sealed(text.replace("ann", "pal").as_bytes(), &key));

@@ -39,10 +39,10 @@ impl FinishedCall {
         let note = format!(
             "Not run again. This is the result of an earlier call with the same arguments, {request}, which ended at {time}."
         );
-        let mut result = self.answer.clone().map_err(|error| ErrorData {
-            message: format!("{} {note}", error.message).into(),
-            ..error
-        })?;
+        let mut result = self
+            .answer
+            .clone()
+            .map_err(|error| ErrorData { message: format!("{} {note}", error.message).into(), ..error })?;
         // Some hosts read only the structured result of a success, and would drop the note.
         if let Some(structured) = result.structured_content.take() {
             result.is_error = Some(true);
@@ -60,24 +60,14 @@ impl FinishedCall {
 impl CallMemory {
     /// Returns the result of a call that has ended since `began`, or that no host has got yet.
     pub(crate) fn answer_for(&mut self, began: Instant) -> Option<ToolAnswer> {
-        let last = self
-            .last
-            .as_mut()
-            .filter(|last| last.at > began || !last.is_delivered)?;
+        let last = self.last.as_mut().filter(|last| last.at > began || !last.is_delivered)?;
         last.is_delivered = true;
         Some(last.repeated())
     }
 
     fn is_needed(&self) -> bool {
-        let undelivered = self
-            .last
-            .as_ref()
-            .filter(|last| !last.is_delivered)
-            .map(|last| last.at);
-        undelivered
-            .into_iter()
-            .chain(self.told.map(|(_, at)| at))
-            .any(|at| at.elapsed() < KEPT)
+        let undelivered = self.last.as_ref().filter(|last| !last.is_delivered).map(|last| last.at);
+        undelivered.into_iter().chain(self.told.map(|(_, at)| at)).any(|at| at.elapsed() < KEPT)
     }
 }
 
@@ -85,18 +75,11 @@ impl CallMemory {
 pub(crate) struct CallMemories(Mutex<HashMap<String, Arc<tokio::sync::Mutex<CallMemory>>>>);
 
 impl CallMemories {
-    pub(crate) fn of(
-        &self,
-        fingerprint: &str,
-    ) -> Result<Arc<tokio::sync::Mutex<CallMemory>>, ProxyError> {
+    pub(crate) fn of(&self, fingerprint: &str) -> Result<Arc<tokio::sync::Mutex<CallMemory>>, ProxyError> {
         let mut all = self.0.lock().unwrap_or_else(PoisonError::into_inner);
-        all.retain(|_, memory| {
-            Arc::strong_count(memory) > 1 || memory.try_lock().is_ok_and(|it| it.is_needed())
-        });
+        all.retain(|_, memory| Arc::strong_count(memory) > 1 || memory.try_lock().is_ok_and(|it| it.is_needed()));
         if all.len() >= CALLS_MAX && !all.contains_key(fingerprint) {
-            return Err(denied(format_args!(
-                "{CALLS_MAX} different calls are under way; try again later"
-            )));
+            return Err(denied(format_args!("{CALLS_MAX} different calls are under way; try again later")));
         }
         Ok(Arc::clone(all.entry(fingerprint.to_owned()).or_default()))
     }

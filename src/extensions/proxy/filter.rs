@@ -41,11 +41,8 @@ impl GuardedServer {
     /// Starts the server, or connects to it.
     pub async fn start(self) -> Result<ProxyFront, ProxyError> {
         let server = self.policy.address.connect().await?;
-        let (passes_resources, passes_prompts) =
-            (self.policy.passes_resources, self.policy.passes_prompts);
-        let instructions = server
-            .instructions()
-            .filter(|_| self.policy.passes_instructions);
+        let (passes_resources, passes_prompts) = (self.policy.passes_resources, self.policy.passes_prompts);
+        let instructions = server.instructions().filter(|_| self.policy.passes_instructions);
         let filter = PolicyFilter {
             guarded: self,
             server: Arc::clone(&server),
@@ -67,9 +64,7 @@ impl PolicyFilter {
     async fn listed(&self) -> Result<Vec<Tool>, ErrorData> {
         let changes = *self.server.changes().borrow();
         let tools = self.server.tools().await?;
-        let allowed = tools
-            .iter()
-            .filter(|tool| matches!(self.guarded.policy.access(tool), ToolAccess::Allowed));
+        let allowed = tools.iter().filter(|tool| matches!(self.guarded.policy.access(tool), ToolAccess::Allowed));
         *self.allowed.lock().unwrap_or_else(PoisonError::into_inner) =
             (changes, allowed.map(|tool| tool.name.to_string()).collect());
         Ok(tools)
@@ -85,14 +80,8 @@ impl PolicyFilter {
     async fn answer(&self, mut host: HostCall) -> Result<ToolAnswer, ProxyError> {
         let began = Instant::now();
         if host.name == self.guarded.policy.withdraw_tool {
-            let id = host
-                .arguments
-                .get("id")
-                .and_then(|id| id.as_str()?.parse().ok());
-            self.guarded
-                .agent
-                .withdraw(id.ok_or_else(|| denied("`id` must be like prop_17"))?)
-                .await?;
+            let id = host.arguments.get("id").and_then(|id| id.as_str()?.parse().ok());
+            self.guarded.agent.withdraw(id.ok_or_else(|| denied("`id` must be like prop_17"))?).await?;
             return Ok(Ok(said("The request is withdrawn.")));
         }
         // A call that the server has not read is sent once more, in a new session.
@@ -113,11 +102,7 @@ impl PolicyFilter {
                     }
                 }
             }
-            match self
-                .server
-                .call(&host, host.arguments.clone(), host.cancelled.cancelled())
-                .await
-            {
+            match self.server.call(&host, host.arguments.clone(), host.cancelled.cancelled()).await {
                 Err(CallError::SessionEnded) => {}
                 answer => return Ok(answer.map_err(Into::into)),
             }
@@ -132,28 +117,13 @@ impl PolicyFilter {
         terms: &CallTerms,
         began: Instant,
     ) -> Result<ToolAnswer, ProxyError> {
-        let GuardedServer {
-            policy,
-            agent,
-            wait,
-            warn,
-            ..
-        } = &self.guarded;
+        let GuardedServer { policy, agent, wait, warn, .. } = &self.guarded;
         let arguments = std::mem::take(&mut host.arguments);
         let call = BoundCall::new(policy, tool, terms, arguments, &agent.key)?;
         let memory = self.memories.of(&call.fingerprint)?;
-        GuardedCall {
-            agent,
-            server: &self.server,
-            host,
-            call,
-            memory: &memory,
-            began,
-            wait: *wait,
-            warn: *warn,
-        }
-        .run()
-        .await
+        GuardedCall { agent, server: &self.server, host, call, memory: &memory, began, wait: *wait, warn: *warn }
+            .run()
+            .await
     }
 }
 
@@ -163,13 +133,9 @@ impl ToolFilter for PolicyFilter {
             let mut tools = self.listed().await?;
             let access = |tool: &Tool| self.guarded.policy.access(tool);
             tools.retain(|tool| {
-                tool.name != self.guarded.policy.withdraw_tool
-                    && !matches!(access(tool), ToolAccess::Denied)
+                tool.name != self.guarded.policy.withdraw_tool && !matches!(access(tool), ToolAccess::Denied)
             });
-            if tools
-                .iter()
-                .any(|tool| matches!(access(tool), ToolAccess::Guarded(_)))
-            {
+            if tools.iter().any(|tool| matches!(access(tool), ToolAccess::Guarded(_))) {
                 tools.push(withdrawal(self.guarded.policy.withdraw_tool.clone()));
             }
             Ok(tools)
@@ -177,15 +143,10 @@ impl ToolFilter for PolicyFilter {
         .boxed()
     }
 
-    fn call(
-        self: Arc<Self>,
-        call: HostCall,
-    ) -> BoxFuture<'static, Result<CallToolResult, ErrorData>> {
+    fn call(self: Arc<Self>, call: HostCall) -> BoxFuture<'static, Result<CallToolResult, ErrorData>> {
         async move {
             let explain = self.guarded.explain;
-            self.answer(call)
-                .await
-                .unwrap_or_else(|error| Ok(failed(format!("Not run: {}", explain(error)))))
+            self.answer(call).await.unwrap_or_else(|error| Ok(failed(format!("Not run: {}", explain(error)))))
         }
         .boxed()
     }

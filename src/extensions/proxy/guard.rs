@@ -56,9 +56,7 @@ fn not_run(why: impl AsRef<str>) -> CallStep {
 }
 
 fn used_by_another(id: ProposalNo) -> CallStep {
-    not_run(format!(
-        "{id} is used up, probably by another call with the same arguments. Do not repeat it."
-    ))
+    not_run(format!("{id} is used up, probably by another call with the same arguments. Do not repeat it."))
 }
 
 impl GuardedCall<'_> {
@@ -76,13 +74,9 @@ impl GuardedCall<'_> {
         Err(denied("the cluster refuses to use the approvals"))
     }
 
-    async fn unless_cancelled<T>(
-        &self,
-        step: impl Future<Output = Result<T, ProxyError>>,
-    ) -> Result<T, ProxyError> {
+    async fn unless_cancelled<T>(&self, step: impl Future<Output = Result<T, ProxyError>>) -> Result<T, ProxyError> {
         let done = self.host.cancelled.run_until_cancelled(step).await;
-        done.filter(|_| !self.host.cancelled.is_cancelled())
-            .unwrap_or_else(|| Err(denied("the call was cancelled")))
+        done.filter(|_| !self.host.cancelled.is_cancelled()).unwrap_or_else(|| Err(denied("the call was cancelled")))
     }
 
     /// Returns the request once a node shows it as approved.
@@ -94,19 +88,14 @@ impl GuardedCall<'_> {
         let (client, id) = (&self.agent.client, request.id);
         let mut approval = client.approval(id).await?.value;
         while approval.status == ApprovalStatus::Pending {
-            let waits = format!(
-                "{id} waits for {}.",
-                Vec::from_iter(approval.awaits.iter().map(AgentId::as_str)).join(", ")
-            );
+            let waits =
+                format!("{id} waits for {}.", Vec::from_iter(approval.awaits.iter().map(AgentId::as_str)).join(", "));
             self.host.report(waits.clone()).await;
             let news = async {
                 let earliest = Instant::now() + NEWS_WAIT / 2;
                 let changed = client.approval_on_change(id, NEWS_WAIT).await;
                 // A node that answers at once must not cause a flood of requests.
-                if changed
-                    .as_ref()
-                    .is_ok_and(|it| it.status == ApprovalStatus::Pending)
-                {
+                if changed.as_ref().is_ok_and(|it| it.status == ApprovalStatus::Pending) {
                     sleep_until(earliest).await;
                 }
                 changed
@@ -135,12 +124,7 @@ impl GuardedCall<'_> {
             let (last, mut reason) = (self.agent.find(&self.call).await?, String::new());
             // Proxies that see the same last request use the same `jti`, so only one of them asks.
             let jti = Digest::of(
-                json!([
-                    self.call.fingerprint,
-                    last.as_ref().map(|it| it.id.to_string()),
-                    attempt
-                ])
-                .to_string(),
+                json!([self.call.fingerprint, last.as_ref().map(|it| it.id.to_string()), attempt]).to_string(),
             );
             if let Some(last) = last {
                 let id = last.id;
@@ -153,13 +137,9 @@ impl GuardedCall<'_> {
                         reason = format!("The same call has run before, as {id}.");
                     }
                     Some(ApprovalStatus::Used)
-                        if memory
-                            .told
-                            .is_some_and(|(told, at)| told == id && at < self.began) =>
+                        if memory.told.is_some_and(|(told, at)| told == id && at < self.began) =>
                     {
-                        reason = format!(
-                            "The same call may have run as {id}, whose end was not reported."
-                        );
+                        reason = format!("The same call may have run as {id}, whose end was not reported.");
                     }
                     Some(ApprovalStatus::Used) => {
                         memory.told = Some((id, Instant::now()));
@@ -170,34 +150,24 @@ impl GuardedCall<'_> {
                     }
                     _ => {
                         let ending = read_ending(&self.agent.client, &approval).await?;
-                        let is_recent = last
-                            .closed_at
-                            .is_none_or(|at| Timestamp::now() < at + REFUSAL_HOLDS);
+                        let is_recent = last.closed_at.is_none_or(|at| Timestamp::now() < at + REFUSAL_HOLDS);
                         if matches!(ending, ApprovalEnding::Refused) && is_recent {
                             return Ok(ended(&approval, ending));
                         }
                     }
                 }
             }
-            if let Some(request) = self
-                .agent
-                .ask(&self.call, &reason, &jti.to_string())
-                .await?
-            {
+            if let Some(request) = self.agent.ask(&self.call, &reason, &jti.to_string()).await? {
                 return Ok(CallStep::Go(request));
             }
         }
-        Err(denied(
-            "the cluster has refused too many requests for this call today",
-        ))
+        Err(denied("the cluster has refused too many requests for this call today"))
     }
 
     /// Returns `None` if the approval was void, and is now withdrawn.
     async fn use_and_call(&self, request: &CallRequest) -> Result<Option<CallStep>, ProxyError> {
         let id = request.id;
-        let mut memory = self
-            .unless_cancelled(async { Ok(self.memory.lock().await) })
-            .await?;
+        let mut memory = self.unless_cancelled(async { Ok(self.memory.lock().await) }).await?;
         if let Some(answer) = memory.answer_for(self.began) {
             return Ok(Some(CallStep::Answer(answer)));
         }
@@ -205,17 +175,10 @@ impl GuardedCall<'_> {
             let verified = self.agent.verify(request).await?;
             // A server need not announce changes. The list also shows that it is up.
             let tools = self.server.tools().await?;
-            let mut named = tools
-                .iter()
-                .filter(|tool| tool.name == self.call.tool)
-                .peekable();
-            match named.peek().is_some()
-                && named.all(|tool| definition(tool) == self.call.definition)
-            {
+            let mut named = tools.iter().filter(|tool| tool.name == self.call.tool).peekable();
+            match named.peek().is_some() && named.all(|tool| definition(tool) == self.call.definition) {
                 true => Ok(verified),
-                false => Err(denied(
-                    "the tool has changed since the approval was requested",
-                )),
+                false => Err(denied("the tool has changed since the approval was requested")),
             }
         });
         match verified.await?.use_up().await {
@@ -237,21 +200,11 @@ impl GuardedCall<'_> {
             memory.told = Some((id, Instant::now()));
             return Err(denied("the call was cancelled"));
         }
-        let answer = self
-            .server
-            .call(
-                self.host,
-                self.call.arguments.clone(),
-                std::future::pending(),
-            )
-            .await;
+        let answer = self.server.call(self.host, self.call.arguments.clone(), std::future::pending()).await;
         let answer = answer.map_err(ErrorData::from);
-        let has_succeeded = answer
-            .as_ref()
-            .is_ok_and(|result| result.is_error != Some(true));
+        let has_succeeded = answer.as_ref().is_ok_and(|result| result.is_error != Some(true));
         let reported = timeout(REPORT_PATIENCE, self.agent.report(id, has_succeeded)).await;
-        if let Err(error) = reported.unwrap_or_else(|_| Err(denied("no node has answered in time")))
-        {
+        if let Err(error) = reported.unwrap_or_else(|_| Err(denied("no node has answered in time"))) {
             (self.warn)(&format!("the end of {id} may not be recorded: {error}"));
             memory.told = Some((id, Instant::now()));
         }

@@ -23,12 +23,7 @@ const CONNECTIONS_MAX: usize = 128;
 const REQUEST_TIMEOUT: Duration = Duration::from_secs(10);
 
 /// Serves `/mcp` to hosts that send the token, until `stop` is cancelled.
-pub async fn listen(
-    front: ProxyFront,
-    listener: TcpListener,
-    token: &str,
-    stop: CancellationToken,
-) {
+pub async fn listen(front: ProxyFront, listener: TcpListener, token: &str, stop: CancellationToken) {
     let front = front.over_http(stop.clone());
     // The time that a comparison of digests takes says nothing about the token.
     let expected = Digest::of(format!("Bearer {token}"));
@@ -38,12 +33,7 @@ pub async fn listen(
         if head.headers.contains_key(ORIGIN) {
             return StatusCode::FORBIDDEN.into_response();
         }
-        if head
-            .headers
-            .remove(AUTHORIZATION)
-            .map(|given| Digest::of(given.as_bytes()))
-            != Some(expected)
-        {
+        if head.headers.remove(AUTHORIZATION).map(|given| Digest::of(given.as_bytes())) != Some(expected) {
             return StatusCode::UNAUTHORIZED.into_response();
         }
         match timeout(REQUEST_TIMEOUT, to_bytes(body, BODY_BYTES_MAX)).await {

@@ -94,42 +94,28 @@ pub(crate) enum CallApprovers {
 impl ProxyPolicy {
     /// Paths are relative to `folder`, and the server runs there.
     pub fn parse(text: &str, folder: &Path) -> Result<Self, ProxyError> {
-        let file: PolicyFile =
-            toml::from_str(text.trim_start_matches('\u{feff}')).map_err(denied)?;
+        let file: PolicyFile = toml::from_str(text.trim_start_matches('\u{feff}')).map_err(denied)?;
         let address = match (file.command, file.url) {
-            (Some(command), None) if file.token_file.is_none() => {
-                ServerAddress::program(command, folder, file.env)?
-            }
+            (Some(command), None) if file.token_file.is_none() => ServerAddress::program(command, folder, file.env)?,
             (None, Some(url)) if file.env.is_empty() => {
                 ServerAddress::http(&url, file.token_file.map(|it| folder.join(it)))?
             }
             _ => {
-                return Err(denied(
-                    "give either `command`, perhaps with `env`, or `url`, perhaps with `token_file`",
-                ));
+                return Err(denied("give either `command`, perhaps with `env`, or `url`, perhaps with `token_file`"));
             }
         };
         if !file.has_no_secret {
             address.check_for_secrets()?;
         }
         let rule = |place: &str, entry: ToolEntry| {
-            entry
-                .into_rule()
-                .map_err(|fault| denied(format_args!("[{place}]: {fault}")))
+            entry.into_rule().map_err(|fault| denied(format_args!("[{place}]: {fault}")))
         };
         let others = file.others.map(|entry| rule("others", entry)).transpose()?;
-        if others
-            .as_ref()
-            .is_some_and(|rule| matches!(rule.access, ToolAccess::Allowed))
-        {
-            return Err(denied(
-                "[others] cannot allow tools, since a server can add any; name each one",
-            ));
+        if others.as_ref().is_some_and(|rule| matches!(rule.access, ToolAccess::Allowed)) {
+            return Err(denied("[others] cannot allow tools, since a server can add any; name each one"));
         }
-        let tools = file
-            .tools
-            .into_iter()
-            .map(|(name, entry)| Ok((name.clone(), rule(&format!("tools.{name}"), entry)?)));
+        let tools =
+            file.tools.into_iter().map(|(name, entry)| Ok((name.clone(), rule(&format!("tools.{name}"), entry)?)));
         Ok(Self {
             server: file.server,
             address,
@@ -145,16 +131,9 @@ impl ProxyPolicy {
     /// Returns `Denied` also for a tool that has changed since the policy was written. Annotations decide nothing.
     pub(crate) fn access(&self, tool: &Tool) -> &ToolAccess {
         let rule = self.tools.get(&*tool.name).or(self.others.as_ref());
-        let rule = rule.filter(|rule| {
-            rule.definition
-                .is_none_or(|pinned| pinned == definition(tool))
-        });
-        let is_mistyped = self
-            .tools
-            .get(&*tool.name)
-            .is_some_and(|rule| rule.unknown_secret(tool).is_some());
-        rule.filter(|_| !is_mistyped)
-            .map_or(&ToolAccess::Denied, |rule| &rule.access)
+        let rule = rule.filter(|rule| rule.definition.is_none_or(|pinned| pinned == definition(tool)));
+        let is_mistyped = self.tools.get(&*tool.name).is_some_and(|rule| rule.unknown_secret(tool).is_some());
+        rule.filter(|_| !is_mistyped).map_or(&ToolAccess::Denied, |rule| &rule.access)
     }
 
     /// Names the tools of the policy that the server lacks or has changed.
@@ -164,9 +143,7 @@ impl ProxyPolicy {
                 return Some(format!("the server has no tool {name:?}"));
             };
             if let Some(pointer) = rule.unknown_secret(tool) {
-                return Some(format!(
-                    "the tool {name:?} has no argument for the secret {pointer:?}, and is denied"
-                ));
+                return Some(format!("the tool {name:?} has no argument for the secret {pointer:?}, and is denied"));
             }
             let found = definition(tool);
             rule.definition.filter(|pinned| *pinned != found).map(|_| {
@@ -177,24 +154,19 @@ impl ProxyPolicy {
             })
         };
         let mut found = Vec::from_iter(self.tools.iter().filter_map(mismatch));
-        let rules = self
-            .tools
-            .iter()
-            .map(|(name, rule)| (Some(name.as_str()), rule));
+        let rules = self.tools.iter().map(|(name, rule)| (Some(name.as_str()), rule));
         for (name, rule) in rules.chain(self.others.iter().map(|rule| (None, rule))) {
-            let tools = tools
-                .iter()
-                .filter(|tool| name.is_none_or(|name| tool.name == name));
+            let tools = tools.iter().filter(|tool| name.is_none_or(|name| tool.name == name));
             let is_known = |pointer: &&String| {
-                tools
-                    .clone()
-                    .any(|tool| match ToolSchema::of(tool).has(pointer) {
-                        Some(has) => has || name.is_some(),
-                        None => false,
-                    })
+                tools.clone().any(|tool| match ToolSchema::of(tool).has(pointer) {
+                    Some(has) => has || name.is_some(),
+                    None => false,
+                })
             };
             let unchecked = rule.secrets().iter().filter(|it| !is_known(it));
-            found.extend(unchecked.map(|it| format!("no schema has an argument for the secret {it:?}; if it is misspelt, approvers see the value")));
+            found.extend(unchecked.map(|it| {
+                format!("no schema has an argument for the secret {it:?}; if it is misspelt, approvers see the value")
+            }));
         }
         found
     }
@@ -203,9 +175,7 @@ impl ProxyPolicy {
 impl ToolRule {
     /// Returns a secret for which the tool's schema has no argument. A typing error would show the value to everybody.
     fn unknown_secret(&self, tool: &Tool) -> Option<&String> {
-        self.secrets()
-            .iter()
-            .find(|pointer| ToolSchema::of(tool).has(pointer) == Some(false))
+        self.secrets().iter().find(|pointer| ToolSchema::of(tool).has(pointer) == Some(false))
     }
 
     fn secrets(&self) -> &[String] {
@@ -221,11 +191,7 @@ impl ToolEntry {
         let named = u32::try_from(BTreeSet::from_iter(&self.of).len()).unwrap_or(u32::MAX);
         let is_plain = self.need.is_none() && self.within_s.is_none() && self.secret.is_empty();
         let pointer = |name: String| {
-            if name.starts_with('/') {
-                name
-            } else {
-                pointer_to(&name)
-            }
+            if name.starts_with('/') { name } else { pointer_to(&name) }
         };
         let guarded = |approvers| {
             ToolAccess::Guarded(CallTerms {
@@ -238,9 +204,7 @@ impl ToolEntry {
             (Some(true), None, _) if named == 0 && is_plain => ToolAccess::Allowed,
             (Some(false), None, _) if named == 0 && is_plain => ToolAccess::Denied,
             (None, Some(rule), 0) if named == 0 => guarded(CallApprovers::Rule(rule)),
-            (None, None, need)
-                if (1..=named).contains(&need) && named as usize == self.of.len() =>
-            {
+            (None, None, need) if (1..=named).contains(&need) && named as usize == self.of.len() => {
                 guarded(CallApprovers::Named { of: self.of, need })
             }
             _ => {
@@ -249,20 +213,13 @@ impl ToolEntry {
                 );
             }
         };
-        Ok(ToolRule {
-            access,
-            definition: self.definition,
-        })
+        Ok(ToolRule { access, definition: self.definition })
     }
 }
 
 /// The digest of a tool's description and schemas.
 pub(crate) fn definition(tool: &Tool) -> Digest {
-    let mut parts = json!([
-        tool.description,
-        *tool.input_schema,
-        tool.output_schema.as_deref()
-    ]);
+    let mut parts = json!([tool.description, *tool.input_schema, tool.output_schema.as_deref()]);
     parts.sort_all_objects();
     let text = digits::unwrap(&parts.to_string());
     // Policies have pinned the digests that released versions computed.
@@ -272,14 +229,9 @@ pub(crate) fn definition(tool: &Tool) -> Digest {
 /// Writes a policy without tools.
 #[must_use]
 pub fn policy_for(command: &[String]) -> String {
-    let program = command
-        .first()
-        .and_then(|program| Path::new(program).file_name());
+    let program = command.first().and_then(|program| Path::new(program).file_name());
     let server = toml::Value::from(&*program.unwrap_or_default().to_string_lossy());
-    format!(
-        "server = {server}\ncommand = {}\n",
-        toml::Value::from(command.to_vec())
-    )
+    format!("server = {server}\ncommand = {}\n", toml::Value::from(command.to_vec()))
 }
 
 impl ProxyPolicy {
@@ -300,9 +252,7 @@ impl ProxyPolicy {
             let name = tool.name.replace(char::is_control, " ");
             if !self.tools.contains_key(&name) {
                 let (name, definition) = (toml::Value::from(name), definition(tool));
-                policy += &format!(
-                    "\n[tools.{name}]\nof = {of}\nneed = 1\ndefinition = \"{definition}\"\n"
-                );
+                policy += &format!("\n[tools.{name}]\nof = {of}\nneed = 1\ndefinition = \"{definition}\"\n");
             }
         }
         policy
@@ -325,35 +275,21 @@ mod tests {
     fn a_first_policy_guards_the_tools_as_they_are_and_denies_all_others() {
         let tools = [tool("write", "Writes"), tool("a\"]\nallow = true", "")];
         let head = policy_for(&["/bin/files".to_owned()]);
-        let completed = |text: &str| {
-            parse(text)
-                .unwrap()
-                .completed(text, &tools, &["ann".parse().unwrap()])
-        };
+        let completed = |text: &str| parse(text).unwrap().completed(text, &tools, &["ann".parse().unwrap()]);
         let policy = parse(&completed(&completed(&head))).unwrap();
         assert_ne!(policy.withdraw_tool, WITHDRAW);
         assert!(matches!(policy.access(&tools[0]), ToolAccess::Guarded(_)));
-        for other in [
-            tool("write", "Writes, and mails it"),
-            tool("read", "Writes"),
-            tools[1].clone(),
-        ] {
+        for other in [tool("write", "Writes, and mails it"), tool("read", "Writes"), tools[1].clone()] {
             assert!(matches!(policy.access(&other), ToolAccess::Denied));
         }
-        assert!(
-            policy
-                .mismatches(&[tool("write", "")])
-                .concat()
-                .contains("\"write\" has changed")
-        );
+        assert!(policy.mismatches(&[tool("write", "")]).concat().contains("\"write\" has changed"));
     }
 
     #[test]
     fn a_false_alarm_can_be_overridden() {
-        for rest in [
-            "command = ['x', '--max-tokens', '1000']",
-            "command = ['x', '--sort-key', 'id']\nhas_no_secret = true",
-        ] {
+        for rest in
+            ["command = ['x', '--max-tokens', '1000']", "command = ['x', '--sort-key', 'id']\nhas_no_secret = true"]
+        {
             parse(&format!("server = 's'\n{rest}")).unwrap();
         }
     }
@@ -361,50 +297,21 @@ mod tests {
     #[test]
     fn a_doubtful_policy_is_refused() {
         for (rest, expected) in [
-            (
-                "command = ['x']\n[tools.a]\nalow = true",
-                "unknown field `alow`",
-            ),
+            ("command = ['x']\n[tools.a]\nalow = true", "unknown field `alow`"),
             ("command = ['x']\n[tools.a]", "[tools.a]: give either"),
-            (
-                "command = ['x']\n[tools.a]\nallow = true\nrule = 'files'",
-                "give either",
-            ),
-            (
-                "command = ['x']\n[tools.a]\nof = ['ann']\nneed = 0",
-                "give either",
-            ),
-            (
-                "command = ['x']\n[tools.a]\nof = ['ann', 'ann']\nneed = 1",
-                "give either",
-            ),
-            (
-                "command = ['x', '--header', 'Authorization: Bearer hunter2']",
-                "seems to contain a password",
-            ),
+            ("command = ['x']\n[tools.a]\nallow = true\nrule = 'files'", "give either"),
+            ("command = ['x']\n[tools.a]\nof = ['ann']\nneed = 0", "give either"),
+            ("command = ['x']\n[tools.a]\nof = ['ann', 'ann']\nneed = 1", "give either"),
+            ("command = ['x', '--header', 'Authorization: Bearer hunter2']", "seems to contain a password"),
             ("command = ['x']\nothers = { allow = true }", "cannot allow"),
-            (
-                "command = ['x', '--password=hunter2']",
-                "seems to contain a password",
-            ),
+            ("command = ['x', '--password=hunter2']", "seems to contain a password"),
             ("command = ['x']\nenv = ['AEGIS_KEY_FILE']", "must not get"),
-            (
-                "url = 'https://ann:hunter2@example.org/mcp'",
-                "seems to contain a password",
-            ),
-            (
-                "url = 'https://example.org/mcp?api_key=1234'",
-                "seems to contain a password",
-            ),
+            ("url = 'https://ann:hunter2@example.org/mcp'", "seems to contain a password"),
+            ("url = 'https://example.org/mcp?api_key=1234'", "seems to contain a password"),
             ("", "give either `command`"),
         ] {
-            let refusal = parse(&format!("server = 's'\n{rest}"))
-                .err()
-                .unwrap_or_default();
-            assert!(
-                refusal.contains(expected) && !refusal.contains("hunter2"),
-                "{rest}: {refusal}"
-            );
+            let refusal = parse(&format!("server = 's'\n{rest}")).err().unwrap_or_default();
+            assert!(refusal.contains(expected) && !refusal.contains("hunter2"), "{rest}: {refusal}");
         }
     }
 }

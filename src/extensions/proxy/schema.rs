@@ -20,17 +20,8 @@ pub(crate) fn pointer_to(name: &str) -> String {
 
 /// Returns true if a schema lists the fields of an object, and describes no others.
 fn is_complete(schema: &Value) -> bool {
-    let has_others = [
-        "additionalProperties",
-        "patternProperties",
-        "allOf",
-        "anyOf",
-        "oneOf",
-    ];
-    schema["properties"].is_object()
-        && has_others
-            .iter()
-            .all(|it| schema.get(it).is_none_or(|it| *it == false))
+    let has_others = ["additionalProperties", "patternProperties", "allOf", "anyOf", "oneOf"];
+    schema["properties"].is_object() && has_others.iter().all(|it| schema.get(it).is_none_or(|it| *it == false))
 }
 
 impl ToolSchema {
@@ -44,17 +35,11 @@ impl ToolSchema {
             _ if schema["properties"].is_object() => None,
             Some(reference) => self.0.pointer(reference.strip_prefix('#')?),
             None => {
-                let mut others = schema["anyOf"]
-                    .as_array()?
-                    .iter()
-                    .filter(|it| it["type"] != "null");
+                let mut others = schema["anyOf"].as_array()?.iter().filter(|it| it["type"] != "null");
                 others.next().filter(|_| others.next().is_none())
             }
         };
-        std::iter::successors(Some(schema), next)
-            .take(REFERENCES_MAX)
-            .last()
-            .unwrap_or(schema)
+        std::iter::successors(Some(schema), next).take(REFERENCES_MAX).last().unwrap_or(schema)
     }
 
     pub(crate) fn misfits(&self, arguments: &Value) -> Misfits {
@@ -72,23 +57,13 @@ impl ToolSchema {
             return;
         };
         let below = |name: &str| at.to_owned() + &pointer_to(name);
-        let required = schema["required"]
-            .as_array()
-            .into_iter()
-            .flatten()
-            .filter_map(Value::as_str);
-        found.missing.extend(
-            required
-                .filter(|name| !fields.contains_key(*name))
-                .map(below),
-        );
+        let required = schema["required"].as_array().into_iter().flatten().filter_map(Value::as_str);
+        found.missing.extend(required.filter(|name| !fields.contains_key(*name)).map(below));
         for (name, value) in fields {
             match schema["properties"].get(name) {
                 Some(inner) => self.compare(inner, value, &below(name), found),
                 // Servers also say `additionalProperties: true` about arguments that they ignore.
-                None if is_complete(schema)
-                    || (at.is_empty() && schema["properties"].is_object()) =>
-                {
+                None if is_complete(schema) || (at.is_empty() && schema["properties"].is_object()) => {
                     found.unknown.push(below(name))
                 }
                 None => {}
@@ -100,15 +75,11 @@ impl ToolSchema {
     pub(crate) fn has(&self, pointer: &str) -> Option<bool> {
         let mut schema = self.resolved(&self.0);
         for (depth, name) in pointer.split('/').skip(1).enumerate() {
-            let item = schema
-                .get("items")
-                .filter(|_| name.parse::<usize>().is_ok());
+            let item = schema.get("items").filter(|_| name.parse::<usize>().is_ok());
             match schema["properties"].pointer(&format!("/{name}")).or(item) {
                 Some(inner) => schema = self.resolved(inner),
                 None => {
-                    return (is_complete(schema)
-                        || (depth == 0 && schema["properties"].is_object()))
-                    .then_some(false);
+                    return (is_complete(schema) || (depth == 0 && schema["properties"].is_object())).then_some(false);
                 }
             }
         }
@@ -132,8 +103,7 @@ mod tests {
             },
             "required": ["dryRun"],
         }));
-        let found =
-            schema.misfits(&json!({"dry_run": true, "edits": [{"a/b": 1}], "free": {"any": 1}}));
+        let found = schema.misfits(&json!({"dry_run": true, "edits": [{"a/b": 1}], "free": {"any": 1}}));
         assert_eq!(found.missing, ["/dryRun", "/edits/0/old"]);
         assert_eq!(found.unknown, ["/dry_run", "/edits/0/a~1b"]);
         let has = ["/edits/0/old", "/edits/0/odl", "/free/token"].map(|it| schema.has(it));

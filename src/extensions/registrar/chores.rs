@@ -20,19 +20,11 @@ pub(crate) struct RegistrarChore<'c> {
 
 impl<'c> RegistrarChore<'c> {
     pub(crate) const fn new(task: &'c WatchedTask, pause: Duration) -> Self {
-        Self {
-            task,
-            setback: None,
-            pause,
-        }
+        Self { task, setback: None, pause }
     }
 
     /// Records the result of a round, passes the reason of a failure to `note`, and waits for the next round.
-    pub(crate) async fn end_round(
-        &mut self,
-        result: Result<(), JoinRefusal>,
-        note: impl FnOnce(&str),
-    ) {
+    pub(crate) async fn end_round(&mut self, result: Result<(), JoinRefusal>, note: impl FnOnce(&str)) {
         self.task.record(&mut self.setback, result.is_err());
         let pause = match result {
             Ok(()) => self.pause,

@@ -12,9 +12,7 @@ use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 
 use crate::invitation::{Invitation, NotEnrolled};
-use crate::messages::{
-    Enrolled, JoinAnswer, JoinWithInvitation, JoinWithoutInvitation, RequestStatus,
-};
+use crate::messages::{Enrolled, JoinAnswer, JoinWithInvitation, JoinWithoutInvitation, RequestStatus};
 
 const TIMEOUT: Duration = Duration::from_secs(30);
 /// The longest answer that a registrar may send, in bytes. The answer contains the genesis document.
@@ -32,10 +30,7 @@ pub enum JoinError {
     #[error("the registrar at {url} does not answer: {reason}")]
     Unreachable { url: String, reason: String },
     #[error("the registrar at {url}")]
-    Answer {
-        url: String,
-        source: serde_json::Error,
-    },
+    Answer { url: String, source: serde_json::Error },
     #[error(
         "the key works two days after the link was opened, or when an operator approves it; run the same command again then"
     )]
@@ -43,9 +38,7 @@ pub enum JoinError {
     /// The text is the registrar's reason.
     #[error("{0}")]
     Refused(String),
-    #[error(
-        "the invitation is for another cluster than the genesis document that the registrar sent"
-    )]
+    #[error("the invitation is for another cluster than the genesis document that the registrar sent")]
     OtherCluster,
 }
 
@@ -79,27 +72,14 @@ impl RegistrarClient {
     }
 
     /// Asks for an invitation. Returns `None` until an operator has approved the request.
-    pub async fn request(
-        &self,
-        name: String,
-        r#type: AgentType,
-        key: &SecretKey,
-    ) -> Result<Option<String>, JoinError> {
-        let request = JoinWithoutInvitation {
-            name,
-            r#type,
-            public_key: key.public().into(),
-        };
+    pub async fn request(&self, name: String, r#type: AgentType, key: &SecretKey) -> Result<Option<String>, JoinError> {
+        let request = JoinWithoutInvitation { name, r#type, public_key: key.public().into() };
         let status: RequestStatus = self.ask("/requests", &request).await?;
         Ok(status.invitation)
     }
 
     /// Registers a key with the text of an invitation. Returns what the invitation says, and the registrar's answer.
-    pub async fn join(
-        &self,
-        text: String,
-        key: &SecretKey,
-    ) -> Result<(Invitation, Enrolled), JoinError> {
+    pub async fn join(&self, text: String, key: &SecretKey) -> Result<(Invitation, Enrolled), JoinError> {
         let invitation = Invitation::read(&text)?;
         let claims = invitation.claims(&key.public().into());
         let proof = jws::sign(Typ::REGISTRATION, key, &claims);
@@ -109,16 +89,8 @@ impl RegistrarClient {
     }
 
     /// Like [`join`](Self::join), for a key that has signed its registration elsewhere.
-    pub async fn join_with(
-        &self,
-        invitation: &Invitation,
-        text: String,
-        proof: String,
-    ) -> Result<Enrolled, JoinError> {
-        let request = JoinWithInvitation {
-            invitation: text,
-            proof,
-        };
+    pub async fn join_with(&self, invitation: &Invitation, text: String, proof: String) -> Result<Enrolled, JoinError> {
+        let request = JoinWithInvitation { invitation: text, proof };
         let enrolled = match self.ask("/join", &request).await? {
             JoinAnswer::Enrolled(enrolled) => enrolled,
             JoinAnswer::Waiting { .. } => return Err(JoinError::Waiting),
@@ -130,19 +102,13 @@ impl RegistrarClient {
         Ok(enrolled)
     }
 
-    async fn ask<T: DeserializeOwned>(
-        &self,
-        path: &str,
-        body: &impl Serialize,
-    ) -> Result<T, JoinError> {
+    async fn ask<T: DeserializeOwned>(&self, path: &str, body: &impl Serialize) -> Result<T, JoinError> {
         let url = format!("{}{path}", self.address);
         let target: Url = url.parse()?;
         let http = client_trusting(&target, TIMEOUT, self.authority.as_deref());
         let request = http.map_err(JoinError::Setup)?.post(target).json(body);
-        let unreachable = |error: reqwest::Error| JoinError::Unreachable {
-            url: url.clone(),
-            reason: reason_of(&error),
-        };
+        let unreachable =
+            |error: reqwest::Error| JoinError::Unreachable { url: url.clone(), reason: reason_of(&error) };
         let response = request.send().await.map_err(unreachable)?;
         let status = response.status();
         let body = read_within(response, ANSWER_BYTES_MAX).await;

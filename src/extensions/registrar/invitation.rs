@@ -79,13 +79,7 @@ impl ToText for NotEnrolled {
 impl Invitation {
     /// Invites a new agent, with any key.
     #[must_use]
-    pub fn new(
-        cluster_id: Digest,
-        agent_id: AgentId,
-        name: String,
-        r#type: AgentType,
-        lasting: Duration,
-    ) -> Self {
+    pub fn new(cluster_id: Digest, agent_id: AgentId, name: String, r#type: AgentType, lasting: Duration) -> Self {
         Self {
             aud: cluster_id,
             agent_id,
@@ -115,8 +109,7 @@ impl Invitation {
 
     /// Signs the invitation with the registrar's key. The result is the text of the invitation's link.
     pub(crate) fn sign(&self, registrar: &SecretKey) -> String {
-        jws::sign(Typ::INVITATION, registrar, self)
-            .expect("an invitation has only members that serialize")
+        jws::sign(Typ::INVITATION, registrar, self).expect("an invitation has only members that serialize")
     }
 
     /// Reads an invitation without verifying its signature. Only the registrar can verify it.
@@ -147,11 +140,8 @@ impl Invitation {
         cluster_id: Digest,
         now: i64,
     ) -> Result<(Self, RegistrationClaims), NotEnrolled> {
-        let statement = Jws::parse(text, Typ::INVITATION, STATEMENT_BYTES_MAX)
-            .map_err(NotEnrolled::Invitation)?;
-        statement
-            .verify(&registrar.public())
-            .map_err(NotEnrolled::Invitation)?;
+        let statement = Jws::parse(text, Typ::INVITATION, STATEMENT_BYTES_MAX).map_err(NotEnrolled::Invitation)?;
+        statement.verify(&registrar.public()).map_err(NotEnrolled::Invitation)?;
         let invitation: Self = statement.claims().map_err(NotEnrolled::Invitation)?;
         if invitation.aud != cluster_id {
             return Err(NotEnrolled::OtherCluster);
@@ -159,8 +149,7 @@ impl Invitation {
         if invitation.exp <= now {
             return Err(NotEnrolled::Ended);
         }
-        let proof = Jws::parse(proof, Typ::REGISTRATION, STATEMENT_BYTES_MAX)
-            .map_err(NotEnrolled::Proof)?;
+        let proof = Jws::parse(proof, Typ::REGISTRATION, STATEMENT_BYTES_MAX).map_err(NotEnrolled::Proof)?;
         let claims: RegistrationClaims = proof.claims().map_err(NotEnrolled::Proof)?;
         let key = *claims.jwk.public_key();
         proof.verify(&key).map_err(NotEnrolled::Proof)?;
@@ -168,10 +157,7 @@ impl Invitation {
             return Err(NotEnrolled::OtherKey);
         }
         let expected = invitation.claims(&claims.jwk);
-        let found = RegistrationClaims {
-            iat: None,
-            ..claims
-        };
+        let found = RegistrationClaims { iat: None, ..claims };
         if found != expected {
             return Err(NotEnrolled::OtherClaims);
         }
@@ -216,10 +202,7 @@ mod tests {
     #[test]
     fn an_invitation_needs_proof_that_the_new_agent_holds_its_key() {
         let given = invitation();
-        assert_eq!(
-            accept(&given, &proof(&given, 2, 2), 999),
-            Ok("ann".parse().unwrap())
-        );
+        assert_eq!(accept(&given, &proof(&given, 2, 2), 999), Ok("ann".parse().unwrap()));
         let stolen = accept(&given, &proof(&given, 2, 3), 999);
         assert!(matches!(stolen, Err(NotEnrolled::Proof(_))), "{stolen:?}");
     }
@@ -233,10 +216,7 @@ mod tests {
             names.join(" ")
         };
         assert_eq!(names(invitation()), "agent_id aud exp kid name type");
-        let heavy = Invitation {
-            weight: 3,
-            ..invitation()
-        };
+        let heavy = Invitation { weight: 3, ..invitation() };
         let light = proof(&invitation(), 2, 2);
         assert_eq!(accept(&heavy, &light, 1), Err(NotEnrolled::OtherClaims));
         assert_eq!(names(heavy), "agent_id aud exp kid name type weight");
@@ -247,33 +227,15 @@ mod tests {
         let given = invitation();
         let good = proof(&given, 2, 2);
         assert_eq!(accept(&given, &good, 1_000), Err(NotEnrolled::Ended));
-        let other = Invitation {
-            aud: Digest::of("other"),
-            ..given.clone()
-        };
+        let other = Invitation { aud: Digest::of("other"), ..given.clone() };
         assert_eq!(accept(&other, &good, 1), Err(NotEnrolled::OtherCluster));
-        let bob = Invitation {
-            agent_id: "bob".parse().unwrap(),
-            ..given.clone()
-        };
-        assert_eq!(
-            accept(&given, &proof(&bob, 2, 2), 1),
-            Err(NotEnrolled::OtherClaims)
-        );
-        let bound = Invitation {
-            kid: Some(key(2).public().kid()),
-            ..given.clone()
-        };
-        assert_eq!(
-            accept(&bound, &proof(&bound, 3, 3), 1),
-            Err(NotEnrolled::OtherKey)
-        );
+        let bob = Invitation { agent_id: "bob".parse().unwrap(), ..given.clone() };
+        assert_eq!(accept(&given, &proof(&bob, 2, 2), 1), Err(NotEnrolled::OtherClaims));
+        let bound = Invitation { kid: Some(key(2).public().kid()), ..given.clone() };
+        assert_eq!(accept(&bound, &proof(&bound, 3, 3), 1), Err(NotEnrolled::OtherKey));
         assert!(accept(&bound, &proof(&bound, 2, 2), 1).is_ok());
         let forged = given.sign(&key(9));
         let refused = Invitation::accept(&forged, &good, &key(1), given.aud, 1);
-        assert!(
-            matches!(refused, Err(NotEnrolled::Invitation(_))),
-            "{refused:?}"
-        );
+        assert!(matches!(refused, Err(NotEnrolled::Invitation(_))), "{refused:?}");
     }
 }

@@ -36,9 +36,7 @@ pub struct Inviter<'a> {
 }
 
 /// Runs work that takes long, or waits for the disk, on another thread.
-pub(crate) async fn in_background<T: Send + 'static>(
-    work: impl FnOnce() -> T + Send + 'static,
-) -> T {
+pub(crate) async fn in_background<T: Send + 'static>(work: impl FnOnce() -> T + Send + 'static) -> T {
     match spawn_blocking(work).await {
         Ok(done) => done,
         Err(error) => std::panic::resume_unwind(error.into_panic()),
@@ -48,10 +46,7 @@ pub(crate) async fn in_background<T: Send + 'static>(
 impl Inviter<'_> {
     /// Issues an invitation, and returns its link. It ends earlier invitations with the same id. A new agent gets `role`.
     pub async fn invite(&self, invitation: Invitation, role: Role) -> Result<String, InviteError> {
-        let draft = DraftInvitation {
-            invitation,
-            fingerprint: None,
-        };
+        let draft = DraftInvitation { invitation, fingerprint: None };
         let links = self.invite_all(vec![draft], role).await?;
         Ok(links.concat())
     }
@@ -65,11 +60,7 @@ impl Inviter<'_> {
         // The names come first: an invitation without one could not be recognised when a list is loaded again.
         let invitees = self.queue.invitees();
         let noted = in_background(move || invitees.note(&mut drafts).map(|()| drafts));
-        let invitations: Vec<_> = noted
-            .await?
-            .into_iter()
-            .map(|draft| draft.invitation)
-            .collect();
+        let invitations: Vec<_> = noted.await?.into_iter().map(|draft| draft.invitation).collect();
         let signed = self.sign_and_record(&invitations, role).await?;
         Ok(signed.iter().map(|text| self.link(text)).collect())
     }
@@ -83,18 +74,11 @@ impl Inviter<'_> {
     pub async fn sign_latest(&self, invitation: Invitation) -> Result<String, ClientError> {
         match self.client.invitations_of(&invitation.agent_id).await? {
             None => Ok(invitation.sign(self.key)),
-            Some(_) => Ok(self
-                .sign_and_record(&[invitation], Role::Member)
-                .await?
-                .concat()),
+            Some(_) => Ok(self.sign_and_record(&[invitation], Role::Member).await?.concat()),
         }
     }
 
-    async fn sign_and_record(
-        &self,
-        invitations: &[Invitation],
-        role: Role,
-    ) -> Result<Vec<String>, ClientError> {
+    async fn sign_and_record(&self, invitations: &[Invitation], role: Role) -> Result<Vec<String>, ClientError> {
         let signer = self.client.signing_rules().await?;
         let signer = signer.signer(Principal::Registrar, self.key);
         // A command records one purpose and one expiry time.
@@ -109,11 +93,7 @@ impl Inviter<'_> {
                 match self.client.act(act, Some(&signer)).await {
                     Ok(_) => {}
                     // A link works without a record, but then nobody would know who asked for it, or its role.
-                    Err(error)
-                        if cannot_record(&error)
-                            && self.asker.is_none()
-                            && role == Role::Member =>
-                    {
+                    Err(error) if cannot_record(&error) && self.asker.is_none() && role == Role::Member => {
                         is_recording = false;
                     }
                     Err(error) => return Err(error),

@@ -37,10 +37,7 @@ impl LinkState {
             return Ok(Self::Unrecorded);
         };
         let is_used = |entry: &InvitationEntry| entry.state == InvitationState::Used;
-        if recorded
-            .iter()
-            .any(|entry| entry.digest == digest && is_used(entry))
-        {
+        if recorded.iter().any(|entry| entry.digest == digest && is_used(entry)) {
             return Ok(Self::Used);
         }
         let ended = |code, detail| Err(refusal(StatusCode::FORBIDDEN, code, detail));
@@ -107,24 +104,12 @@ pub(crate) async fn join(
 }
 
 impl RegistrarServer {
-    fn enrolled(
-        &self,
-        invitation: Invitation,
-        token: Option<String>,
-    ) -> (StatusCode, Json<JoinAnswer>) {
-        let enrolled = Enrolled {
-            agent_id: invitation.agent_id,
-            token,
-            cluster: self.cluster.clone(),
-        };
+    fn enrolled(&self, invitation: Invitation, token: Option<String>) -> (StatusCode, Json<JoinAnswer>) {
+        let enrolled = Enrolled { agent_id: invitation.agent_id, token, cluster: self.cluster.clone() };
         (StatusCode::CREATED, Json(JoinAnswer::Enrolled(enrolled)))
     }
 
-    pub(crate) async fn link_state(
-        &self,
-        agent: &AgentId,
-        digest: Digest,
-    ) -> Result<LinkState, JoinRefusal> {
+    pub(crate) async fn link_state(&self, agent: &AgentId, digest: Digest) -> Result<LinkState, JoinRefusal> {
         LinkState::among(&self.recorded(agent).await?, digest)
     }
 
@@ -144,11 +129,7 @@ impl RegistrarServer {
     }
 
     /// Fails unless the agent has the key already, which means that an earlier answer was lost.
-    async fn check_has_key(
-        &self,
-        invitation: &Invitation,
-        claims: &RegistrationClaims,
-    ) -> Result<(), JoinRefusal> {
+    async fn check_has_key(&self, invitation: &Invitation, claims: &RegistrationClaims) -> Result<(), JoinRefusal> {
         let registered = self.registered(&invitation.agent_id).await?;
         match registered.is_some_and(|agent| agent.has(&claims.jwk.public_key().kid())) {
             true => Ok(()),
@@ -179,15 +160,11 @@ impl RegistrarServer {
             Err(error) => return Err(error.into()),
         };
         let recorded = self.recorded(&invitation.agent_id).await?;
-        let is_plain =
-            |last: &InvitationEntry| last.asked_by.is_none() && last.role == Role::Member;
+        let is_plain = |last: &InvitationEntry| last.asked_by.is_none() && last.role == Role::Member;
         match LinkState::among(&recorded, digest)? {
             LinkState::Used => self.check_has_key(invitation, claims).await.map(|()| false),
             // Without a committee the registrar's token counts, and not its key. Released versions let it be a manager's.
-            LinkState::Open
-                if error.refusal() == Some("forbidden")
-                    && recorded.last().is_some_and(is_plain) =>
-            {
+            LinkState::Open if error.refusal() == Some("forbidden") && recorded.last().is_some_and(is_plain) => {
                 self.register(invitation, claims, proof).await
             }
             _ => Err(error.into()),

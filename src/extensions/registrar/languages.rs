@@ -22,22 +22,15 @@ pub(crate) async fn answer_in_language(mut request: Request, next: Next) -> Resp
         return (StatusCode::SEE_OTHER, headers).into_response();
     }
     let headers = request.headers().iter();
-    let language =
-        Language::of_request(headers.map(|(name, value)| (name.as_str(), value.as_bytes())));
+    let language = Language::of_request(headers.map(|(name, value)| (name.as_str(), value.as_bytes())));
     request.extensions_mut().insert(language);
     let (mut head, body) = next.run(request).await.into_parts();
-    let written = match (
-        head.extensions.get::<RegistrarPage>(),
-        head.extensions.get::<JoinRefusal>(),
-    ) {
+    let written = match (head.extensions.get::<RegistrarPage>(), head.extensions.get::<JoinRefusal>()) {
         (Some(page), _) => page.html(language, &uri),
         (_, Some(refusal)) => refusal.json(language).to_string(),
         (None, None) => return Response::from_parts(head, body),
     };
     head.headers.remove(header::CONTENT_LENGTH);
-    head.headers.append(
-        header::VARY,
-        HeaderValue::from_static("accept-language, cookie"),
-    );
+    head.headers.append(header::VARY, HeaderValue::from_static("accept-language, cookie"));
     Response::from_parts(head, written.into())
 }

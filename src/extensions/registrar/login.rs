@@ -18,8 +18,8 @@ use base64::Engine as _;
 use base64::prelude::BASE64_URL_SAFE_NO_PAD;
 use openidconnect::core::{CoreAuthPrompt, CoreAuthenticationFlow, CoreIdToken};
 use openidconnect::{
-    AuthorizationCode, CsrfToken, Nonce, OAuth2TokenResponse as _, PkceCodeChallenge,
-    PkceCodeVerifier, Scope, TokenResponse as _,
+    AuthorizationCode, CsrfToken, Nonce, OAuth2TokenResponse as _, PkceCodeChallenge, PkceCodeVerifier, Scope,
+    TokenResponse as _,
 };
 use reqwest::Url;
 use serde_json::{Map, Value};
@@ -85,14 +85,8 @@ impl ToText for LoginError {
         match self {
             Self::NoSuchLogin => t!("registrar-login-took-too"),
             Self::TooMany => t!("registrar-too-many-people"),
-            Self::Provider(error) => t!(
-                "registrar-login-provider-cannot-used",
-                reason = Text::untranslated(error)
-            ),
-            Self::Refused(reason) => t!(
-                "registrar-login-provider-says",
-                reason = Text::untranslated(reason)
-            ),
+            Self::Provider(error) => t!("registrar-login-provider-cannot-used", reason = Text::untranslated(error)),
+            Self::Refused(reason) => t!("registrar-login-provider-says", reason = Text::untranslated(reason)),
             Self::NotAdmitted(error) => error.0.clone(),
         }
     }
@@ -120,11 +114,7 @@ fn members(token: &CoreIdToken) -> Result<Map<String, Value>, LoginError> {
 
 impl Logins {
     pub fn new(provider: Provider, admission: JoinRules) -> Self {
-        Self {
-            provider,
-            admission,
-            begun: Mutex::default(),
-        }
+        Self { provider, admission, begun: Mutex::default() }
     }
 
     /// Returns the URL of the provider's login page and the state of the login. With `again`, the person can choose
@@ -133,18 +123,12 @@ impl Logins {
         let metadata = self.provider.metadata().await?;
         let client = self.provider.client(&metadata).await?;
         let (challenge, verifier) = PkceCodeChallenge::new_random_sha256();
-        let mut asked = client.authorize_url(
-            CoreAuthenticationFlow::AuthorizationCode,
-            CsrfToken::new_random,
-            Nonce::new_random,
-        );
+        let mut asked =
+            client.authorize_url(CoreAuthenticationFlow::AuthorizationCode, CsrfToken::new_random, Nonce::new_random);
         let scopes = [
             ("profile", true),
             ("email", self.admission.needs_email()),
-            (
-                "groups",
-                self.admission.needs_groups() && metadata.has_scope("groups"),
-            ),
+            ("groups", self.admission.needs_groups() && metadata.has_scope("groups")),
         ];
         for (scope, _) in scopes.into_iter().filter(|(_, is_needed)| *is_needed) {
             asked = asked.add_scope(Scope::new(scope.to_owned()));
@@ -158,11 +142,7 @@ impl Logins {
         if begun.len() >= LOGINS_MAX {
             return Err(LoginError::TooMany);
         }
-        let login = Login {
-            nonce,
-            verifier,
-            begun: Instant::now(),
-        };
+        let login = Login { nonce, verifier, begun: Instant::now() };
         begun.insert(state.secret().clone(), login);
         Ok((url, state.into_secret()))
     }
@@ -179,29 +159,21 @@ impl Logins {
         let login = self.end(state).ok_or(LoginError::NoSuchLogin)?;
         let metadata = self.provider.metadata().await?;
         let client = self.provider.client(&metadata).await?;
-        let asked = client
-            .exchange_code(AuthorizationCode::new(code))
-            .set_pkce_verifier(login.verifier);
+        let asked = client.exchange_code(AuthorizationCode::new(code)).set_pkce_verifier(login.verifier);
         let tokens = asked.request_async(&self.provider.sender()).await;
         let tokens = tokens.map_err(|error| LoginError::Refused(explained(&error)))?;
-        let token = tokens
-            .id_token()
-            .ok_or_else(|| LoginError::Refused("there is no ID token in its answer".to_owned()))?;
+        let token =
+            tokens.id_token().ok_or_else(|| LoginError::Refused("there is no ID token in its answer".to_owned()))?;
         let verifier = client
             .id_token_verifier()
             .set_allowed_algs(metadata.signing_algorithms())
             .require_issuer_match(!metadata.has_tenants());
         let verified = token.claims(&verifier, &login.nonce).map_err(refused)?;
-        let mut claims = Claims {
-            token: members(token)?,
-            more: Map::new(),
-        };
+        let mut claims = Claims { token: members(token)?, more: Map::new() };
         let issuer = metadata.issuer(claims.of_token("tid"));
         if verified.issuer().as_str() != issuer {
             let found = verified.issuer().as_str();
-            return Err(LoginError::Refused(format!(
-                "its ID token is from {found}, not from {issuer}"
-            )));
+            return Err(LoginError::Refused(format!("its ID token is from {found}, not from {issuer}")));
         }
         let subject = verified.subject().as_str();
         let is_enough = claims.name().is_some() && self.admission.admit(&issuer, &claims).is_ok();
@@ -209,11 +181,7 @@ impl Logins {
             claims.more = self.more(&metadata, tokens.access_token(), subject).await?;
         }
         self.admission.admit(&issuer, &claims)?;
-        Ok(Person {
-            name: claims.name().map(|name| presentable(&name)),
-            issuer,
-            subject: subject.to_owned(),
-        })
+        Ok(Person { name: claims.name().map(|name| presentable(&name)), issuer, subject: subject.to_owned() })
     }
 
     /// Reads a person's claims from the provider's userinfo endpoint (OpenID Connect Core 1.0, section 5.3).
@@ -229,9 +197,7 @@ impl Logins {
         let user_info: Map<String, Value> = self.provider.get(url, Some(token)).await?;
         match user_info.get("sub").and_then(Value::as_str) == Some(subject) {
             true => Ok(user_info),
-            false => Err(LoginError::Refused(
-                "its user information is about somebody else".to_owned(),
-            )),
+            false => Err(LoginError::Refused("its user information is about somebody else".to_owned())),
         }
     }
 }

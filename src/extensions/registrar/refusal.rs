@@ -31,8 +31,7 @@ impl JoinRefusal {
 
     /// `detail` is always English. `message` has its translation, if there is one.
     pub(crate) fn json(&self, language: Language) -> Value {
-        let mut body =
-            json!({"status": self.status.as_u16(), "code": self.code, "detail": self.detail()});
+        let mut body = json!({"status": self.status.as_u16(), "code": self.code, "detail": self.detail()});
         let message = self.detail.in_language(language);
         if body["detail"] != message {
             body["message"] = message.into();
@@ -60,11 +59,7 @@ impl IntoResponse for JoinRefusal {
 }
 
 pub(crate) fn refusal(status: StatusCode, code: &'static str, detail: Text) -> JoinRefusal {
-    JoinRefusal {
-        status,
-        code,
-        detail,
-    }
+    JoinRefusal { status, code, detail }
 }
 
 pub(crate) fn not_signed(detail: Text) -> JoinRefusal {
@@ -80,11 +75,7 @@ impl From<InviteError> for JoinRefusal {
     fn from(error: InviteError) -> Self {
         match error {
             InviteError::Cluster(error) => error.into(),
-            error => refusal(
-                StatusCode::INTERNAL_SERVER_ERROR,
-                "internal",
-                Text::untranslated(with_causes(&error)),
-            ),
+            error => refusal(StatusCode::INTERNAL_SERVER_ERROR, "internal", Text::untranslated(with_causes(&error))),
         }
     }
 }
@@ -109,18 +100,13 @@ impl From<ClientError> for JoinRefusal {
                 // The rule's name means nothing to members.
                 let detail = problem.detail.strip_prefix(&format!("{INVITATION_RULE}: "));
                 let detail = detail.unwrap_or(&problem.detail);
-                let detail =
-                    match ProblemReason::of_problem(&problem).and_then(|reason| reason.text()) {
-                        Some(translated) => Text::english_or(detail, translated),
-                        None => Text::untranslated(detail),
-                    };
+                let detail = match ProblemReason::of_problem(&problem).and_then(|reason| reason.text()) {
+                    Some(translated) => Text::english_or(detail, translated),
+                    None => Text::untranslated(detail),
+                };
                 refusal(StatusCode::CONFLICT, "refused", detail)
             }
-            error => refusal(
-                StatusCode::BAD_GATEWAY,
-                "cluster",
-                Text::untranslated(error),
-            ),
+            error => refusal(StatusCode::BAD_GATEWAY, "cluster", Text::untranslated(error)),
         }
     }
 }
@@ -137,9 +123,7 @@ impl From<QueueError> for JoinRefusal {
             QueueError::Full => (StatusCode::SERVICE_UNAVAILABLE, "queue_full"),
             QueueError::Refused => (StatusCode::FORBIDDEN, "request_refused"),
             QueueError::UnknownRequest(_) => (StatusCode::NOT_FOUND, "unknown_request"),
-            QueueError::Secret(_) | QueueError::State(_) => {
-                (StatusCode::INTERNAL_SERVER_ERROR, "internal")
-            }
+            QueueError::Secret(_) | QueueError::State(_) => (StatusCode::INTERNAL_SERVER_ERROR, "internal"),
         };
         refusal(status, code, error.to_text())
     }

@@ -27,9 +27,7 @@ use crate::keys::devices::devices;
 use crate::keys::key_list;
 use crate::keys::waiting_keys::key_refused;
 use crate::languages::answer_in_language;
-use crate::login::pages::{
-    CALLBACK_PATH, ErrorPage, RegistrarPage, escaped, link, log_in, paragraph,
-};
+use crate::login::pages::{CALLBACK_PATH, ErrorPage, RegistrarPage, escaped, link, log_in, paragraph};
 use crate::login::{LoginError, Logins, presentable};
 use crate::mail::mail_routes::{mail_forms, mail_routes};
 use crate::messages::{JoinWithoutInvitation, RequestStatus};
@@ -78,10 +76,7 @@ pub(crate) fn uploads(registrar: Arc<RegistrarServer>) -> Router {
 }
 
 async fn front(State(registrar): State<Arc<RegistrarServer>>) -> RegistrarPage {
-    let login = registrar
-        .logins
-        .iter()
-        .flat_map(|_| [paragraph(t!("registrar-take-part-log")), log_in()]);
+    let login = registrar.logins.iter().flat_map(|_| [paragraph(t!("registrar-take-part-log")), log_in()]);
     let invitation = t!("registrar-if-you-invitation");
     let url = escaped(&registrar.public_url);
     let command = format!("aegis join '{url}' --key me.pem --name 'Your name'");
@@ -116,9 +111,7 @@ async fn login(
     State(registrar): State<Arc<RegistrarServer>>,
     Query(query): Query<BTreeMap<String, String>>,
 ) -> Result<Response, ErrorPage> {
-    let (url, state) = logins(&registrar)?
-        .begin(query.contains_key("again"))
-        .await?;
+    let (url, state) = logins(&registrar)?.begin(query.contains_key("again")).await?;
     let to = Redirect::to(url.as_str());
     Ok(([(header::SET_COOKIE, cookie(&registrar, &state, 600))], to).into_response())
 }
@@ -158,13 +151,7 @@ async fn callback(
         None => format!("p-{tag}"),
     };
     let id: AgentId = id.parse().expect("hexadecimal digits make an id");
-    let away = |error: ClientError| {
-        ErrorPage::new(
-            StatusCode::BAD_GATEWAY,
-            Text::untranslated(error),
-            Some(log_in()),
-        )
-    };
+    let away = |error: ClientError| ErrorPage::new(StatusCode::BAD_GATEWAY, Text::untranslated(error), Some(log_in()));
     let registered = registrar.registered(&id).await.map_err(away)?;
     if registered.as_ref().is_some_and(RegisteredKeys::is_gone) {
         let gone = t!("registrar-you-took-part", id);
@@ -202,11 +189,7 @@ async fn request(
     Json(request): Json<JoinWithoutInvitation>,
 ) -> Result<(StatusCode, Json<RequestStatus>), JoinRefusal> {
     let kid = request.public_key.public_key().kid();
-    let asking = JoinRequest {
-        name: presentable(&request.name),
-        r#type: request.r#type,
-        device: None,
-    };
+    let asking = JoinRequest { name: presentable(&request.name), r#type: request.r#type, device: None };
     registrar.queue.ask(&kid, &asking)?;
     let invitation = registrar.queue.invitation(&kid)?;
     Ok((StatusCode::ACCEPTED, Json(RequestStatus { invitation })))
@@ -216,13 +199,7 @@ async fn requested(
     State(registrar): State<Arc<RegistrarServer>>,
     Path(kid): Path<String>,
 ) -> Result<Json<RequestStatus>, JoinRefusal> {
-    let missing = || {
-        refusal(
-            StatusCode::NOT_FOUND,
-            "unknown_request",
-            t!("registrar-there-no-request"),
-        )
-    };
+    let missing = || refusal(StatusCode::NOT_FOUND, "unknown_request", t!("registrar-there-no-request"));
     let kid: Kid = kid.parse().map_err(|_| missing())?;
     let asked = registrar.queue.asked(&kid)?;
     if asked.is_some_and(|asked| asked.device.is_some()) {

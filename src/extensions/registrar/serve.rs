@@ -26,15 +26,10 @@ impl RegistrarServer {
         health: &ServiceHealth,
         note: impl Fn(String),
     ) {
-        let _without_mail = self
-            .mail
-            .folder
-            .prepare(&self.public_url)
-            .err()
-            .map(|error| {
-                note(format!("members cannot get mail: {}", with_causes(&error)));
-                health.chore("mail_folder").setback()
-            });
+        let _without_mail = self.mail.folder.prepare(&self.public_url).err().map(|error| {
+            note(format!("members cannot get mail: {}", with_causes(&error)));
+            health.chore("mail_folder").setback()
+        });
         let (keys, deletion) = (health.chore("waiting_keys"), health.chore("deletion"));
         let registrar = Arc::new(self);
         let service = HttpService {

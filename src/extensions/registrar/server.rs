@@ -87,30 +87,18 @@ impl RegistrarServer {
     /// Also invites people who log in. Their agents belong to `space`, or else to the space `default`.
     #[must_use]
     pub fn with_logins(self, logins: Option<Logins>, space: Option<SpaceId>) -> Self {
-        Self {
-            logins,
-            space,
-            ..self
-        }
+        Self { logins, space, ..self }
     }
 
     /// Lets the newcomer of a trial cluster add her further keys herself. With a key that the registrar has added, her
     /// ballot would close no vote early.
     #[must_use]
     pub fn with_newcomer(self, id: AgentId, key: SecretKey) -> Self {
-        Self {
-            newcomer: Some((id, key)),
-            ..self
-        }
+        Self { newcomer: Some((id, key)), ..self }
     }
 
     /// Returns a link to the cluster's own page, on which a person joins as this agent.
-    pub async fn browser_link(
-        &self,
-        agent: &AgentId,
-        name: &str,
-        lasting: Duration,
-    ) -> Result<String, ClientError> {
+    pub async fn browser_link(&self, agent: &AgentId, name: &str, lasting: Duration) -> Result<String, ClientError> {
         let (agent, name, kind) = (agent.clone(), name.to_owned(), AgentType::Human);
         let invitation = Invitation::new(self.cluster_id, agent, name, kind, lasting);
         let invitation = invitation.for_present_keys(&self.client).await?;
@@ -150,8 +138,7 @@ impl RegistrarServer {
     /// The address of a page of the cluster whose script asks this registrar.
     pub(crate) fn page_for_registrar(&self, path: &str) -> Option<String> {
         let mut page = Url::parse(self.cluster_page()?).ok()?.join(path).ok()?;
-        page.query_pairs_mut()
-            .append_pair("registrar", &self.public_url);
+        page.query_pairs_mut().append_pair("registrar", &self.public_url);
         Some(page.into())
     }
 
@@ -163,11 +150,7 @@ impl RegistrarServer {
         CorsLayer::new()
             .allow_origin(AllowOrigin::list(origin))
             .allow_methods([Method::GET, Method::POST])
-            .allow_headers([
-                header::CONTENT_TYPE,
-                header::AUTHORIZATION,
-                header::ACCEPT_LANGUAGE,
-            ])
+            .allow_headers([header::CONTENT_TYPE, header::AUTHORIZATION, header::ACCEPT_LANGUAGE])
     }
 
     /// Issues a token for an agent, if the registrar may do so.
@@ -185,10 +168,7 @@ impl RegistrarServer {
     }
 
     /// The agent with this id, even if it was removed; `None` if the id was never used.
-    pub(crate) async fn registered(
-        &self,
-        id: &AgentId,
-    ) -> Result<Option<RegisteredKeys>, ClientError> {
+    pub(crate) async fn registered(&self, id: &AgentId) -> Result<Option<RegisteredKeys>, ClientError> {
         RegisteredKeys::read(&self.client, id).await
     }
 

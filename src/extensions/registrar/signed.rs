@@ -79,59 +79,34 @@ impl SignedHead {
     pub(crate) async fn read(&self, body: Body, bytes_max: usize) -> Result<Bytes, JoinRefusal> {
         let bytes = to_bytes(body, bytes_max).await.map_err(|_| {
             let detail = format!("the body was cut short, or has more than {bytes_max} bytes");
-            refusal(
-                StatusCode::BAD_REQUEST,
-                "invalid_body",
-                Text::untranslated(detail),
-            )
+            refusal(StatusCode::BAD_REQUEST, "invalid_body", Text::untranslated(detail))
         })?;
         match Digest::of(&bytes) == self.body {
             true => Ok(bytes),
-            false => Err(not_signed(Text::untranslated(
-                "the body is not the one that was signed",
-            ))),
+            false => Err(not_signed(Text::untranslated("the body is not the one that was signed"))),
         }
     }
 
-    pub(crate) async fn read_json<T: DeserializeOwned>(
-        &self,
-        body: Body,
-    ) -> Result<T, JoinRefusal> {
+    pub(crate) async fn read_json<T: DeserializeOwned>(&self, body: Body) -> Result<T, JoinRefusal> {
         let body = serde_json::from_slice(&self.read(body, JSON_BYTES_MAX).await?);
-        body.map_err(|error| {
-            refusal(
-                StatusCode::BAD_REQUEST,
-                "invalid_body",
-                Text::untranslated(error),
-            )
-        })
+        body.map_err(|error| refusal(StatusCode::BAD_REQUEST, "invalid_body", Text::untranslated(error)))
     }
 }
 
 impl FromRequestParts<Arc<RegistrarServer>> for SignedHead {
     type Rejection = JoinRefusal;
 
-    async fn from_request_parts(
-        head: &mut Parts,
-        registrar: &Arc<RegistrarServer>,
-    ) -> Result<Self, JoinRefusal> {
+    async fn from_request_parts(head: &mut Parts, registrar: &Arc<RegistrarServer>) -> Result<Self, JoinRefusal> {
         let authorization = head.headers.get(header::AUTHORIZATION);
         let text = authorization.and_then(|value| value.to_str().ok()?.strip_prefix("Aegis "));
-        let text =
-            text.ok_or_else(|| not_signed(Text::untranslated("the request is not signed")))?;
+        let text = text.ok_or_else(|| not_signed(Text::untranslated("the request is not signed")))?;
         let target = head.uri.path_and_query().map_or("", |path| path.as_str());
         let url = format!("{}{target}", registrar.public_url);
         let now = Invitation::until(Duration::ZERO);
         let claims = RequestClaims::verify(text, registrar.cluster_id, &url, now)?;
         let member = registrar.holder(&claims.sub, &claims.jwk).await?;
-        registrar
-            .used_statements
-            .use_once(&claims.sub, &claims.jti, claims.exp, now)?;
-        Ok(Self {
-            member,
-            signer: claims.jwk.public_key().kid(),
-            body: claims.body,
-        })
+        registrar.used_statements.use_once(&claims.sub, &claims.jti, claims.exp, now)?;
+        Ok(Self { member, signer: claims.jwk.public_key().kid(), body: claims.body })
     }
 }
 
@@ -144,10 +119,7 @@ pub(crate) struct Signed<T> {
 impl<T: DeserializeOwned> FromRequest<Arc<RegistrarServer>> for Signed<T> {
     type Rejection = JoinRefusal;
 
-    async fn from_request(
-        request: Request,
-        registrar: &Arc<RegistrarServer>,
-    ) -> Result<Self, JoinRefusal> {
+    async fn from_request(request: Request, registrar: &Arc<RegistrarServer>) -> Result<Self, JoinRefusal> {
         let (mut head, body) = request.into_parts();
         let head = SignedHead::from_request_parts(&mut head, registrar).await?;
         let body = head.read_json(body).await?;
@@ -160,8 +132,7 @@ impl RegistrarServer {
     /// Returns the agent if it is still a member, and this is one of its present keys.
     pub(crate) async fn holder(&self, id: &AgentId, key: &Jwk) -> Result<Agent, JoinRefusal> {
         let registered = self.registered(id).await?;
-        let holder =
-            registered.filter(|agent| !agent.is_gone() && agent.has(&key.public_key().kid()));
+        let holder = registered.filter(|agent| !agent.is_gone() && agent.has(&key.public_key().kid()));
         let revoked = || not_signed(t!("registrar-key-signed-revoked"));
         Ok(holder.ok_or_else(revoked)?.into_agent())
     }

@@ -11,9 +11,7 @@ use aegis_client::{Client, ClientError, Reporter, home};
 use aegis_crypto::claims::AgentType;
 use aegis_crypto::{Jwk, Jws, SecretKey, Typ, jws};
 use aegis_files::secret;
-use aegis_ledger::{
-    AgentId, BodyRegistration, LedgerTime, Name, Outcome, ProposalNo, STATEMENT_BYTES_MAX,
-};
+use aegis_ledger::{AgentId, BodyRegistration, LedgerTime, Name, Outcome, ProposalNo, STATEMENT_BYTES_MAX};
 use aegis_registrar::{Invitation, JoinError, RegistrarClient};
 use reqwest::Url;
 use tokio::time::{Instant, sleep};
@@ -51,11 +49,8 @@ impl Joining<'_> {
             weight: invitation.weight,
         };
         let proof = self.proof(reporter, &registration).await?;
-        let registrar =
-            RegistrarClient::new(link, access.authority.clone().map(String::into_bytes));
-        let enrolled = registrar
-            .join_with(&invitation, text.to_owned(), proof)
-            .await?;
+        let registrar = RegistrarClient::new(link, access.authority.clone().map(String::into_bytes));
+        let enrolled = registrar.join_with(&invitation, text.to_owned(), proof).await?;
         if let Some(endpoint) = enrolled.cluster.endpoint.filter(|_| !keeps_endpoints) {
             access.endpoints = endpoint.split(',').map(str::to_owned).collect();
         }
@@ -82,59 +77,34 @@ impl Joining<'_> {
         self.check_parent(parent.cluster_id().await?)?;
         let id = id.cloned().map_or_else(|| self.name.as_str().parse(), Ok);
         let id = id.map_err(ClientError::context("the signer's name as an id"))?;
-        let registration = BodyRegistration {
-            agent_id: home::new_id(&parent, Some(&id)).await?,
-            r#type: AgentType::System,
-            weight,
-        };
+        let registration =
+            BodyRegistration { agent_id: home::new_id(&parent, Some(&id)).await?, r#type: AgentType::System, weight };
         let proof = self.proof(reporter, &registration).await?;
         register(&parent, &self.body, &registration, proof, &registrar).await?;
         // The relay keeps a token of the body, and not the one that may register agents.
-        let request = TokenRequest {
-            agent_id: Some(registration.agent_id.clone()),
-            role: None,
-            name: None,
-            expires_at: None,
-        };
+        let request =
+            TokenRequest { agent_id: Some(registration.agent_id.clone()), role: None, name: None, expires_at: None };
         access.token = Some(parent.issue_token(&request).await?.value.token);
         Ok(self.file(registration.agent_id, access))
     }
 
     fn file(&self, agent_id: AgentId, access: ParentAccess) -> ParentFile {
-        ParentFile {
-            signer: self.name.clone(),
-            agent_id,
-            access,
-        }
+        ParentFile { signer: self.name.clone(), agent_id, access }
     }
 
     fn check_parent(&self, found: aegis_crypto::Digest) -> Result<(), RelayError> {
         let expected = self.body.settings.parent;
         match found == expected {
             true => Ok(()),
-            false => Err(RelayError::OtherParent {
-                body: self.name.clone(),
-                expected,
-                found,
-            }),
+            false => Err(RelayError::OtherParent { body: self.name.clone(), expected, found }),
         }
     }
 
     /// Returns the body's signature of its registration. An earlier run may have asked the members already.
-    async fn proof(
-        &self,
-        reporter: &mut dyn Reporter,
-        registration: &BodyRegistration,
-    ) -> Result<String, RelayError> {
+    async fn proof(&self, reporter: &mut dyn Reporter, registration: &BodyRegistration) -> Result<String, RelayError> {
         let is_usable = |it: &Proposal| {
-            let is_alive = it
-                .state
-                .outcome
-                .as_ref()
-                .is_none_or(|it| *it == Outcome::Approved);
-            is_alive
-                && !self.body.has_changed_since(it)
-                && registration_in(it).as_ref() == Some(registration)
+            let is_alive = it.state.outcome.as_ref().is_none_or(|it| *it == Outcome::Approved);
+            is_alive && !self.body.has_changed_since(it) && registration_in(it).as_ref() == Some(registration)
         };
         let key = self.body.public_key()?;
         if let Some(earlier) = self.body.find(LedgerTime(0), is_usable).await? {
@@ -154,11 +124,7 @@ impl Joining<'_> {
         let deadline = Instant::now() + self.timeout;
         loop {
             let state = self.client.proposal(proposal).await?.value.state;
-            let signature = self
-                .client
-                .read(&signers::SIGNATURE.of(proposal))
-                .await?
-                .value;
+            let signature = self.client.read(&signers::SIGNATURE.of(proposal)).await?.value;
             if let Some(proof) = signature.output {
                 return Ok(proof);
             }
@@ -195,8 +161,7 @@ pub async fn register(
 ) -> Result<(), RelayError> {
     let public_key: Jwk = body.public_key()?;
     let claims = registration.claims(body.settings.parent, public_key);
-    let attestation =
-        jws::sign(Typ::REGISTRATION, registrar, &claims).map_err(ClientError::invalid)?;
+    let attestation = jws::sign(Typ::REGISTRATION, registrar, &claims).map_err(ClientError::invalid)?;
     let id = &registration.agent_id;
     let agent = AgentRegistration {
         agent_id: id.clone(),
@@ -211,10 +176,7 @@ pub async fn register(
         Err(error) if error.refusal() == Some("agent_exists") => {
             match parent.agent(id).await?.kid == public_key.public_key().kid() {
                 true => Ok(()),
-                false => Err(RelayError::IdTaken {
-                    id: id.clone(),
-                    refusal: Box::new(error),
-                }),
+                false => Err(RelayError::IdTaken { id: id.clone(), refusal: Box::new(error) }),
             }
         }
         registered => Ok(registered.map(drop)?),

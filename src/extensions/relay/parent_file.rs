@@ -46,8 +46,7 @@ impl ParentAccess {
 impl ParentFile {
     pub fn write(&self, dir: &Path) -> Result<PathBuf, ClientError> {
         let path = dir.join(format!("{}{SUFFIX}", self.signer));
-        let text =
-            Zeroizing::new(serde_json::to_string_pretty(self).map_err(ClientError::invalid)?);
+        let text = Zeroizing::new(serde_json::to_string_pretty(self).map_err(ClientError::invalid)?);
         secret::replace(&path, &text)?;
         Ok(path)
     }
@@ -57,10 +56,7 @@ impl ParentFile {
         let paths = fs::read_dir(dir).and_then(|all| all.map(|entry| Ok(entry?.path())).collect());
         let mut paths: Vec<PathBuf> = match paths {
             Err(error) if error.kind() == io::ErrorKind::NotFound => Vec::new(),
-            paths => paths.map_err(ClientError::context(format!(
-                "cannot read {}",
-                dir.display()
-            )))?,
+            paths => paths.map_err(ClientError::context(format!("cannot read {}", dir.display())))?,
         };
         paths.retain(|path| path.to_string_lossy().ends_with(SUFFIX));
         paths.sort();

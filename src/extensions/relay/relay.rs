@@ -141,14 +141,7 @@ impl<'r> BodyRelay<'r> {
         Self {
             parent_task: health.task(&format!("parent:{name}")),
             rounds_task: health.task(&format!("votes:{name}")),
-            ends: RelayEnds {
-                local,
-                name,
-                relay,
-                parent,
-                voter,
-                explain,
-            },
+            ends: RelayEnds { local, name, relay, parent, voter, explain },
             rounds: BTreeMap::new(),
             listing: Attempts::default(),
         }
@@ -175,12 +168,7 @@ impl<'r> BodyRelay<'r> {
             Ok(open) => open,
             Err(error) => {
                 let about = format!("the parent of {}", ends.name);
-                return Vec::from_iter(self.listing.record(
-                    &self.parent_task,
-                    &about,
-                    ends.explain,
-                    Err(error.into()),
-                ));
+                return Vec::from_iter(self.listing.record(&self.parent_task, &about, ends.explain, Err(error.into())));
             }
         };
         self.listing = Attempts::default();
@@ -197,14 +185,11 @@ impl<'r> BodyRelay<'r> {
             self.rounds.insert(id, (progress, attempts));
         }
         for ((proposal, ..), (progress, _)) in earlier {
-            if let RoundProgress::Asked(LocalVote {
-                id: local,
-                cast: None,
-                ..
-            }) = progress
-            {
+            if let RoundProgress::Asked(LocalVote { id: local, cast: None, .. }) = progress {
                 let name = &ends.name;
-                news.push(format!("{proposal} of the parent of {name}: voting has ended; {local} gave no ballot to this relay"));
+                news.push(format!(
+                    "{proposal} of the parent of {name}: voting has ended; {local} gave no ballot to this relay"
+                ));
             }
         }
         news
@@ -214,13 +199,8 @@ impl<'r> BodyRelay<'r> {
 impl LocalVote {
     /// Starts the seats again, since they give up after an hour. If the result gives no ballot, returns the refusal. Each
     /// refusal leaves an entry in the audit log, so the relay asks again only after a long pause.
-    async fn ask_to_sign(
-        &mut self,
-        body: &Body<'_>,
-        round: u32,
-    ) -> Result<Option<ClientError>, ClientError> {
-        let is_recent =
-            |(refused, at): (u32, Instant)| refused == round && at.elapsed() < REFUSED_PAUSE_MAX;
+    async fn ask_to_sign(&mut self, body: &Body<'_>, round: u32) -> Result<Option<ClientError>, ClientError> {
+        let is_recent = |(refused, at): (u32, Instant)| refused == round && at.elapsed() < REFUSED_PAUSE_MAX;
         if self.refused.is_some_and(is_recent) {
             return Ok(None);
         }
@@ -319,26 +299,16 @@ impl RelayEnds<'_> {
             Ok(local) => ("opened", self.local.proposal(local).await?.value),
             Err(failure) if failure.refusal().is_some() => {
                 let since = LedgerTime(parent.created_at.0.0.saturating_sub(CLOCKS_DIFFER_MS));
-                let is_same =
-                    |it: &Proposal| BodyVote::named_in(it.content.get()).as_ref() == Some(&vote);
+                let is_same = |it: &Proposal| BodyVote::named_in(it.content.get()).as_ref() == Some(&vote);
                 ("found", body.find(since, is_same).await?.ok_or(failure)?)
             }
             Err(failure) => return Err(failure.into()),
         };
-        let deadline = proposal
-            .state
-            .voting_deadline
-            .filter(|_| proposal.takes_ballots());
-        let until = deadline.map_or_else(String::new, |at| {
-            format!(", which ends {}", local(at.timestamp()))
-        });
+        let deadline = proposal.state.voting_deadline.filter(|_| proposal.takes_ballots());
+        let until = deadline.map_or_else(String::new, |at| format!(", which ends {}", local(at.timestamp())));
         let local = *proposal.proposal_id;
         let message = format!("{verb} the local vote {local}{until}");
-        let vote = LocalVote {
-            id: local,
-            cast: None,
-            refused: None,
-        };
+        let vote = LocalVote { id: local, cast: None, refused: None };
         Ok((RoundProgress::Asked(vote), message))
     }
 
@@ -357,9 +327,9 @@ impl RelayEnds<'_> {
             signature: ballot.signature,
         };
         match self.parent.cast(&vote).await {
-            Err(error) if error.refusal() == Some("already_voted") => Ok(format!(
-                "would now vote {choice}, but cannot change its ballot on {proposal}"
-            )),
+            Err(error) if error.refusal() == Some("already_voted") => {
+                Ok(format!("would now vote {choice}, but cannot change its ballot on {proposal}"))
+            }
             // A ballot that the seats have signed again has other bytes, but the same `jti`.
             Err(error) if error.refusal() != Some("replayed") => Err(error),
             _ => Ok(format!("votes {choice} on {proposal}")),

@@ -6,9 +6,8 @@ use aegis_client::{Client, ClientError, Signer, home};
 use aegis_crypto::{Digest, Jwk};
 use aegis_ledger::acts::RequestSignature;
 use aegis_ledger::{
-    BallotRequest, BallotSettings, BodyRegistration, BodyVote, Category, CopiedFields, JsonFields,
-    LedgerTime, Name, NamedSigner, Principal, ProposalNo, SignatureRequest, SignerDefinition,
-    SignerKind, SignerProposal, SignerSubject,
+    BallotRequest, BallotSettings, BodyRegistration, BodyVote, Category, CopiedFields, JsonFields, LedgerTime, Name,
+    NamedSigner, Principal, ProposalNo, SignatureRequest, SignerDefinition, SignerKind, SignerProposal, SignerSubject,
 };
 use serde::Serialize;
 use serde_json::value::{RawValue, to_raw_value};
@@ -36,11 +35,7 @@ fn subject(request: BallotRequest) -> SignerSubject {
 }
 
 impl<'b> Body<'b> {
-    pub async fn read(
-        client: &'b Client,
-        name: &Name,
-        relay: Signer<'b>,
-    ) -> Result<Self, RelayError> {
+    pub async fn read(client: &'b Client, name: &Name, relay: Signer<'b>) -> Result<Self, RelayError> {
         let signer = client.read(&signers::READ.of(name)).await?.value;
         let definition = signer.parsed_definition();
         let definition = definition.map_err(ClientError::context("the signer's definition"))?;
@@ -54,49 +49,27 @@ impl<'b> Body<'b> {
                 found: relay.id.clone(),
             });
         }
-        Ok(Self {
-            client,
-            relay,
-            definition,
-            settings,
-            signer,
-        })
+        Ok(Self { client, relay, definition, settings, signer })
     }
 
     pub(crate) fn public_key(&self) -> Result<Jwk, RelayError> {
-        self.signer
-            .public_key
-            .ok_or_else(|| RelayError::NoKey(self.signer.name.clone()))
+        self.signer.public_key.ok_or_else(|| RelayError::NoKey(self.signer.name.clone()))
     }
 
     /// Asks the members whether the body should join its parent as this agent.
-    pub async fn ask_to_join(
-        &self,
-        registration: &BodyRegistration,
-    ) -> Result<ProposalNo, ClientError> {
+    pub async fn ask_to_join(&self, registration: &BodyRegistration) -> Result<ProposalNo, ClientError> {
         let request = BallotRequest::Registration(registration.clone());
         let mut fields = self.fields(&self.definition, request)?;
-        let BodyRegistration {
-            agent_id, weight, ..
-        } = registration;
+        let BodyRegistration { agent_id, weight, .. } = registration;
         let (name, parent) = (&self.signer.name, self.settings.parent);
-        let description = format!(
-            "{name} gets the id {agent_id} and the weight {weight} in the cluster {parent}."
-        );
-        fields.insert(
-            "title".to_owned(),
-            raw(&format!("Let {name} join its parent"))?,
-        );
+        let description = format!("{name} gets the id {agent_id} and the weight {weight} in the cluster {parent}.");
+        fields.insert("title".to_owned(), raw(&format!("Let {name} join its parent"))?);
         fields.insert("description".to_owned(), raw(&description)?);
         self.submit(fields).await
     }
 
     /// Opens the members' vote on a proposal of the parent.
-    pub(crate) async fn ask_to_vote(
-        &self,
-        vote: &BodyVote,
-        copied: CopiedFields,
-    ) -> Result<ProposalNo, ClientError> {
+    pub(crate) async fn ask_to_vote(&self, vote: &BodyVote, copied: CopiedFields) -> Result<ProposalNo, ClientError> {
         let by_vote = SignerDefinition {
             category: self.definition.category.or(Some(Category::Standard)),
             ..self.definition.clone()
@@ -126,17 +99,10 @@ impl<'b> Body<'b> {
     }
 
     fn named(&self) -> NamedSigner {
-        NamedSigner {
-            name: self.signer.name.clone(),
-            definition: Some(*self.signer.defined_by),
-        }
+        NamedSigner { name: self.signer.name.clone(), definition: Some(*self.signer.defined_by) }
     }
 
-    fn fields(
-        &self,
-        definition: &SignerDefinition,
-        request: BallotRequest,
-    ) -> Result<JsonFields, ClientError> {
+    fn fields(&self, definition: &SignerDefinition, request: BallotRequest) -> Result<JsonFields, ClientError> {
         let proposal = SignerProposal {
             signer: self.named(),
             definition,
@@ -152,10 +118,7 @@ impl<'b> Body<'b> {
         if let Some(space) = &self.signer.space {
             fields.insert("space".to_owned(), raw(space)?);
         }
-        let submitted = self
-            .client
-            .submit_signed(raw(&fields)?.get(), self.relay)
-            .await?;
+        let submitted = self.client.submit_signed(raw(&fields)?.get(), self.relay).await?;
         Ok(*submitted.proposal_id)
     }
 
@@ -165,17 +128,10 @@ impl<'b> Body<'b> {
         since: LedgerTime,
         is_wanted: impl Fn(&Proposal) -> bool,
     ) -> Result<Option<Proposal>, ClientError> {
-        let query = ProposalQuery {
-            author: Some(self.relay.id.as_str()),
-            ..ProposalQuery::default()
-        };
+        let query = ProposalQuery { author: Some(self.relay.id.as_str()), ..ProposalQuery::default() };
         let mut cursor = None;
         loop {
-            let page = self
-                .client
-                .proposals(&query, PAGE, cursor.as_deref())
-                .await?
-                .value;
+            let page = self.client.proposals(&query, PAGE, cursor.as_deref()).await?.value;
             for proposal in page.proposals {
                 if proposal.created_at.0 < since {
                     return Ok(None);

@@ -72,8 +72,8 @@ impl ElementCounts {
             match local_name(tag) {
                 b"si" => self.strings += 1,
                 b"row" => self.hidden_rows += usize::from(is_hidden_row(tag)),
-                name @ (b"xf" | b"sheet" | b"font" | b"fill" | b"border" | b"numFmt"
-                | b"definedName" | b"Relationship") => {
+                name @ (b"xf" | b"sheet" | b"font" | b"fill" | b"border" | b"numFmt" | b"definedName"
+                | b"Relationship") => {
                     self.settings += 1;
                     self.styles += usize::from(name == b"xf");
                     self.sheets += usize::from(name == b"sheet");

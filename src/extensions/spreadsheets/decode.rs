@@ -3,8 +3,8 @@
 
 use chardetng::{EncodingDetector, Iso2022JpDetection, Utf8Detection};
 use encoding_rs::{
-    DecoderResult, Encoding, ISO_8859_2, ISO_8859_4, ISO_8859_13, UTF_8, UTF_16BE, UTF_16LE,
-    WINDOWS_1250, WINDOWS_1252, WINDOWS_1254, WINDOWS_1257,
+    DecoderResult, Encoding, ISO_8859_2, ISO_8859_4, ISO_8859_13, UTF_8, UTF_16BE, UTF_16LE, WINDOWS_1250,
+    WINDOWS_1252, WINDOWS_1254, WINDOWS_1257,
 };
 
 use crate::error::{SheetError, SheetFault};
@@ -19,14 +19,9 @@ const WESTERN: &str = "àáâãäåçèéêëìíîïñòóôöøùúüßœÀÁ�
 const ISO_8859_2_LETTERS: &[u8] = b"\xa1\xa6\xa9\xab\xac\xae\xb1\xb5\xb6\xbb";
 
 /// Returns the encoding of a text, and whether it is a guess.
-pub(crate) fn encoding_of(
-    bytes: &[u8],
-    label: Option<&str>,
-) -> Result<(&'static Encoding, bool), SheetFault> {
+pub(crate) fn encoding_of(bytes: &[u8], label: Option<&str>) -> Result<(&'static Encoding, bool), SheetFault> {
     let named = label.map(|label| {
-        Encoding::for_label(label.as_bytes()).ok_or_else(|| SheetFault::UnknownEncoding {
-            label: label.to_owned(),
-        })
+        Encoding::for_label(label.as_bytes()).ok_or_else(|| SheetFault::UnknownEncoding { label: label.to_owned() })
     });
     let marked = Encoding::for_bom(bytes).map(|(encoding, _)| encoding);
     let known = marked.or(named.transpose()?).or_else(|| utf_16(bytes));
@@ -115,14 +110,7 @@ fn guess(bytes: &[u8]) -> &'static Encoding {
     let guessed = detector.guess(None, Utf8Detection::Deny);
     // The detector knows prose, and a few names tell it little: it reads "Hélène" as "Hélčne", and "Dąbrowska" as
     // "Dšbrowska". So the more common encoding is taken if it fits too.
-    let latin = [
-        WINDOWS_1250,
-        WINDOWS_1254,
-        WINDOWS_1257,
-        ISO_8859_2,
-        ISO_8859_4,
-        ISO_8859_13,
-    ];
+    let latin = [WINDOWS_1250, WINDOWS_1254, WINDOWS_1257, ISO_8859_2, ISO_8859_4, ISO_8859_13];
     let (western, _) = WINDOWS_1252.decode_without_bom_handling(&sample);
     let is_western = |char: char| char.is_ascii() || WESTERN.contains(char);
     let is_iso_letter = |byte| ISO_8859_2_LETTERS.contains(byte);

@@ -39,10 +39,7 @@ pub enum SheetFault {
 
 impl SheetFault {
     pub(crate) const fn at(self, line: u64) -> SheetError {
-        SheetError {
-            line: Some(line),
-            fault: self,
-        }
+        SheetError { line: Some(line), fault: self }
     }
 
     pub(crate) fn damaged(reason: impl ToString) -> Self {
@@ -50,9 +47,7 @@ impl SheetFault {
         const REASON_CHARS_MAX: usize = 100;
         let reason = reason.to_string();
         let reason = reason.chars().filter(|char| !char.is_control());
-        Self::DamagedWorkbook {
-            reason: reason.take(REASON_CHARS_MAX).collect(),
-        }
+        Self::DamagedWorkbook { reason: reason.take(REASON_CHARS_MAX).collect() }
     }
 }
 

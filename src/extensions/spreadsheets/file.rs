@@ -29,11 +29,7 @@ pub enum FileOrigin {
 impl DecodedFile {
     /// Reads a text or an Excel workbook. `encoding` is the label that the user gave, if any. `bytes_max` limits both the
     /// file and the text in a workbook's cells. A row can have a quarter of that, since each of its cells takes memory.
-    pub fn read(
-        bytes: Vec<u8>,
-        encoding: Option<&str>,
-        bytes_max: usize,
-    ) -> Result<Self, SheetError> {
+    pub fn read(bytes: Vec<u8>, encoding: Option<&str>, bytes_max: usize) -> Result<Self, SheetError> {
         if bytes.len() > bytes_max {
             return Err(SheetFault::TooLarge { bytes_max }.into());
         }
@@ -44,19 +40,12 @@ impl DecodedFile {
         if bytes.starts_with(b"PK\x03\x04") {
             let (sheet, text) = workbook::read(&bytes, bytes_max)?;
             let origin = FileOrigin::Workbook(sheet);
-            return Ok(Self {
-                text,
-                origin,
-                row_bytes_max,
-            });
+            return Ok(Self { text, origin, row_bytes_max });
         }
         let (encoding, is_guessed) = decode::encoding_of(&bytes, encoding)?;
         Ok(Self {
             text: decode::text(bytes, encoding)?,
-            origin: FileOrigin::Text {
-                encoding: encoding.name(),
-                is_guessed,
-            },
+            origin: FileOrigin::Text { encoding: encoding.name(), is_guessed },
             row_bytes_max,
         })
     }
@@ -76,9 +65,7 @@ impl DecodedFile {
     pub fn sheet(&self) -> Sheet<'_> {
         match &self.origin {
             FileOrigin::Text { .. } => Sheet::detect(&self.text, self.row_bytes_max),
-            FileOrigin::Workbook(sheet) => {
-                Sheet::of_workbook(&self.text, sheet.columns, self.row_bytes_max)
-            }
+            FileOrigin::Workbook(sheet) => Sheet::of_workbook(&self.text, sheet.columns, self.row_bytes_max),
         }
     }
 }

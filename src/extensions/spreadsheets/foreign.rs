@@ -11,23 +11,11 @@ pub struct ForeignFile {
 
 /// The first bytes of files that are not text.
 const SIGNATURES: [(&[u8], &str, &str); 6] = [
-    (
-        b"\xd0\xcf\x11\xe0",
-        "an old Excel workbook (.xls), or one with a password",
-        SAVE_AGAIN,
-    ),
+    (b"\xd0\xcf\x11\xe0", "an old Excel workbook (.xls), or one with a password", SAVE_AGAIN),
     (b"%PDF", "a PDF", "ask for the table as CSV"),
     (b"{\\rtf", "a text document (.rtf)", "save it as plain text"),
-    (
-        b"\x1f\x8b",
-        "compressed (gzip)",
-        "unpack it with `gunzip` first",
-    ),
-    (
-        b"BZh",
-        "compressed (bzip2)",
-        "unpack it with `bunzip2` first",
-    ),
+    (b"\x1f\x8b", "compressed (gzip)", "unpack it with `gunzip` first"),
+    (b"BZh", "compressed (bzip2)", "unpack it with `bunzip2` first"),
     (b"SQLite format 3", "a database", "export the table as CSV"),
 ];
 
@@ -35,27 +23,14 @@ const SIGNATURES: [(&[u8], &str, &str); 6] = [
 const PARTS: [(&str, &str, &str); 4] = [
     ("content.xml", "an OpenDocument file", SAVE_AGAIN),
     ("xl/workbook.bin", "a binary workbook (.xlsb)", SAVE_AGAIN),
-    (
-        "Index/Document.iwa",
-        "a file of Numbers or Pages",
-        "export it as CSV or .xlsx",
-    ),
-    (
-        "word/document.xml",
-        "a Word document",
-        "copy the table into a spreadsheet",
-    ),
+    ("Index/Document.iwa", "a file of Numbers or Pages", "export it as CSV or .xlsx"),
+    ("word/document.xml", "a Word document", "copy the table into a spreadsheet"),
 ];
 
 impl ForeignFile {
-    pub const MARKUP: Self = Self {
-        what: "a web page or XML",
-        way_out: "download the file itself, not the page that shows it",
-    };
-    pub(crate) const BINARY: Self = Self {
-        what: "not a text",
-        way_out: "save the table as CSV or .xlsx",
-    };
+    pub const MARKUP: Self =
+        Self { what: "a web page or XML", way_out: "download the file itself, not the page that shows it" };
+    pub(crate) const BINARY: Self = Self { what: "not a text", way_out: "save the table as CSV or .xlsx" };
 
     pub(crate) fn by_signature(bytes: &[u8]) -> Option<Self> {
         let mut known = SIGNATURES.into_iter();

@@ -61,10 +61,7 @@ const HEADINGS: [(HeadingKind, &str); 13] = [
          prénoms, primer nombre, primeiro nome, voornaam, förnamn, fornavn, etunimi, imię, jméno, keresztnév, \
          prenume, ad, adı, الاسم الأول, שם פרטי, 名",
     ),
-    (
-        HeadingKind::MiddleName,
-        "middle name, middle names, second name, segundo nombre, tussenvoegsel, отчество",
-    ),
+    (HeadingKind::MiddleName, "middle name, middle names, second name, segundo nombre, tussenvoegsel, отчество"),
     (
         HeadingKind::LastName,
         "last name, surname, family name, lname, Nachname, Familienname, Zuname, nom de famille, apellido, apellidos, \
@@ -103,17 +100,7 @@ const HEADINGS: [(HeadingKind, &str); 13] = [
 ];
 
 /// Forms ask with these words, as in "What is your name?".
-const QUESTIONS: [&str; 9] = [
-    "whatisyour",
-    "whatsyour",
-    "your",
-    "ihre",
-    "ihr",
-    "deine",
-    "dein",
-    "votre",
-    "tu",
-];
+const QUESTIONS: [&str; 9] = ["whatisyour", "whatsyour", "your", "ihre", "ihr", "deine", "dein", "votre", "tu"];
 
 /// A row that begins with one of these words sums up the list.
 const TOTALS: [&str; 14] = [
@@ -164,10 +151,7 @@ impl HeadingKind {
 
     #[must_use]
     pub const fn is_name(self) -> bool {
-        matches!(
-            self,
-            Self::FullName | Self::Name | Self::Person | Self::FirstName | Self::LastName
-        )
+        matches!(self, Self::FullName | Self::Name | Self::Person | Self::FirstName | Self::LastName)
     }
 }
 

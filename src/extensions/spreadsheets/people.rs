@@ -24,20 +24,14 @@ pub struct RepeatedPeople<D> {
 
 impl<D> Default for RepeatedPeople<D> {
     fn default() -> Self {
-        Self {
-            seen: HashMap::new(),
-        }
+        Self { seen: HashMap::new() }
     }
 }
 
 impl<D: Hash + Eq> RepeatedPeople<D> {
     /// Adds a row with its details, the most reliable first. If its person is known, returns that person's first line, and
     /// the position of the detail that shows it.
-    pub fn add(
-        &mut self,
-        line: u64,
-        details: impl IntoIterator<Item = Option<D>>,
-    ) -> Option<(u64, usize)> {
+    pub fn add(&mut self, line: u64, details: impl IntoIterator<Item = Option<D>>) -> Option<(u64, usize)> {
         let (mut given, mut better, mut found) = (Vec::new(), 0, None);
         for (at, detail) in (0..DETAILS_MAX).zip(details) {
             let Some(detail) = detail else { continue };
@@ -49,10 +43,7 @@ impl<D: Hash + Eq> RepeatedPeople<D> {
             better |= 1 << at;
         }
         for (key, better) in given {
-            let people = self
-                .seen
-                .entry(key)
-                .or_insert_with(|| Vec::with_capacity(1));
+            let people = self.seen.entry(key).or_insert_with(|| Vec::with_capacity(1));
             if people.iter().all(|(theirs, _)| *theirs != better) {
                 people.push((better, found.map_or(line, |(first, _)| first)));
             }

@@ -49,31 +49,17 @@ pub struct SheetRows<'t> {
 impl<'t> Sheet<'t> {
     pub(crate) fn detect(text: &'t str, row_bytes_max: usize) -> Self {
         match declared_separator(text) {
-            Some((separator, text)) => Self {
-                text,
-                separator: Some(separator),
-                is_declared: true,
-                lines_before: 1,
-                row_bytes_max,
-            },
-            None => Self {
-                text,
-                separator: likely_separator(text),
-                is_declared: false,
-                lines_before: 0,
-                row_bytes_max,
-            },
+            Some((separator, text)) => {
+                Self { text, separator: Some(separator), is_declared: true, lines_before: 1, row_bytes_max }
+            }
+            None => {
+                Self { text, separator: likely_separator(text), is_declared: false, lines_before: 0, row_bytes_max }
+            }
         }
     }
 
     pub(crate) fn of_workbook(csv: &'t str, columns: usize, row_bytes_max: usize) -> Self {
-        Self {
-            text: csv,
-            separator: (columns > 1).then_some(b','),
-            is_declared: true,
-            lines_before: 0,
-            row_bytes_max,
-        }
+        Self { text: csv, separator: (columns > 1).then_some(b','), is_declared: true, lines_before: 0, row_bytes_max }
     }
 
     /// The character between cells, or `None` if every row is a single cell.
@@ -85,10 +71,7 @@ impl<'t> Sheet<'t> {
     /// Returns the same text with each line as a single cell, or `None` if the file declares its separator.
     #[must_use]
     pub fn undivided(self) -> Option<Self> {
-        (!self.is_declared).then_some(Self {
-            separator: None,
-            ..self
-        })
+        (!self.is_declared).then_some(Self { separator: None, ..self })
     }
 
     #[must_use]
@@ -96,9 +79,7 @@ impl<'t> Sheet<'t> {
         SheetRows {
             sheet: self,
             // A decoded text has no null character, so that separator never divides a line.
-            reader: ReaderBuilder::new()
-                .delimiter(self.separator.unwrap_or(0))
-                .build(),
+            reader: ReaderBuilder::new().delimiter(self.separator.unwrap_or(0)).build(),
             unread: self.text.as_bytes(),
             buffers: (vec![0; 8_192], vec![0; 1_024]),
             row: SheetRow::default(),
@@ -110,11 +91,7 @@ impl SheetRows<'_> {
     /// Returns the next row. Empty lines are skipped, but rows of empty cells are not.
     pub fn next_row(&mut self) -> Result<Option<&SheetRow>, SheetError> {
         let bytes_max = self.sheet.row_bytes_max;
-        let empty_lines = self
-            .unread
-            .iter()
-            .take_while(|byte| **byte == b'\n')
-            .count();
+        let empty_lines = self.unread.iter().take_while(|byte| **byte == b'\n').count();
         let line = self.sheet.lines_before + self.reader.line() + empty_lines as u64;
         let start = &self.unread[empty_lines..];
         let Some(text) = self.parse_row(empty_lines + bytes_max + 1) else {
@@ -127,20 +104,11 @@ impl SheetRows<'_> {
         if read.len() > bytes_max {
             return Err(SheetFault::RowTooLong { bytes_max }.at(line));
         }
-        if self
-            .row
-            .ends
-            .last()
-            .is_some_and(|end| !text[*end..].trim_ascii().is_empty())
-        {
-            return Err(SheetFault::RowTooWide {
-                cells_max: CELLS_MAX,
-            }
-            .at(line));
+        if self.row.ends.last().is_some_and(|end| !text[*end..].trim_ascii().is_empty()) {
+            return Err(SheetFault::RowTooWide { cells_max: CELLS_MAX }.at(line));
         }
         self.row.line = line;
-        self.row.text =
-            String::from_utf8(text).expect("the text is UTF-8, and its separator is ASCII");
+        self.row.text = String::from_utf8(text).expect("the text is UTF-8, and its separator is ASCII");
         Ok(Some(&self.row))
     }
 
@@ -198,11 +166,7 @@ impl SheetRow {
             text.push_str(cell);
             text.len()
         });
-        Self {
-            line: self.line,
-            ends: ends.collect(),
-            text,
-        }
+        Self { line: self.line, ends: ends.collect(), text }
     }
 
     /// Becomes a copy of another row, in the memory that it has.
@@ -233,9 +197,7 @@ impl SheetRow {
     /// The number of cells up to the last one that is not empty.
     #[must_use]
     pub fn filled_width(&self) -> usize {
-        (0..self.width())
-            .rfind(|at| !self.cell(*at).is_empty())
-            .map_or(0, |last| last + 1)
+        (0..self.width()).rfind(|at| !self.cell(*at).is_empty()).map_or(0, |last| last + 1)
     }
 
     /// The number of cells that are not empty.
@@ -294,8 +256,7 @@ fn declared_separator(text: &str) -> Option<(u8, &str)> {
     let (key, value) = line.trim_start_matches('"').split_once('=')?;
     let separator = value.bytes().next()?;
     let is_separator = separator.is_ascii() && !separator.is_ascii_alphanumeric();
-    (key.eq_ignore_ascii_case("sep") && is_separator && separator != b'"')
-        .then_some((separator, rest))
+    (key.eq_ignore_ascii_case("sep") && is_separator && separator != b'"').then_some((separator, rest))
 }
 
 /// Detects the separator: the one with which the most rows have the same number of cells, and of several, the one with the
@@ -304,10 +265,7 @@ fn likely_separator(text: &str) -> Option<u8> {
     let sample = &text.as_bytes()[..text.len().min(SAMPLE_BYTES)];
     let regularity = |separator: u8| {
         let mut builder = csv::ReaderBuilder::new();
-        builder
-            .has_headers(false)
-            .flexible(true)
-            .delimiter(separator);
+        builder.has_headers(false).flexible(true).delimiter(separator);
         let rows = builder.from_reader(sample).into_byte_records();
         let rows = rows.take(SAMPLE_ROWS).map_while(Result::ok);
         let widths: Vec<_> = rows.map(|row| row.len()).filter(|len| *len > 1).collect();

@@ -1,8 +1,8 @@
 use std::io::{Cursor, Write as _};
 
 use encoding_rs::{
-    BIG5, EUC_KR, Encoding, GBK, SHIFT_JIS, WINDOWS_1250, WINDOWS_1251, WINDOWS_1252, WINDOWS_1253,
-    WINDOWS_1254, WINDOWS_1255, WINDOWS_1256,
+    BIG5, EUC_KR, Encoding, GBK, SHIFT_JIS, WINDOWS_1250, WINDOWS_1251, WINDOWS_1252, WINDOWS_1253, WINDOWS_1254,
+    WINDOWS_1255, WINDOWS_1256,
 };
 use proptest::prelude::*;
 use proptest::test_runner::RngSeed;
@@ -12,9 +12,7 @@ use zip::{CompressionMethod, ZipWriter};
 use super::*;
 
 const BYTES_MAX: usize = 1 << 20;
-const TOO_LARGE: SheetFault = SheetFault::UnpacksTooLarge {
-    bytes_max: BYTES_MAX,
-};
+const TOO_LARGE: SheetFault = SheetFault::UnpacksTooLarge { bytes_max: BYTES_MAX };
 const RELATIONSHIPS: &str = "http://schemas.openxmlformats.org/officeDocument/2006/relationships";
 
 /// Returns the rows that are not blank, each with its line.
@@ -32,8 +30,7 @@ fn read(bytes: impl Into<Vec<u8>>) -> Result<Vec<(u64, Vec<String>)>, SheetError
 /// Returns the rows in the form `1:a|b`.
 fn shown(bytes: impl Into<Vec<u8>>) -> Vec<String> {
     let rows = read(bytes).unwrap().into_iter();
-    rows.map(|(line, cells)| format!("{line}:{}", cells.join("|")))
-        .collect()
+    rows.map(|(line, cells)| format!("{line}:{}", cells.join("|"))).collect()
 }
 
 fn archive(parts: &[(&str, &str)], method: CompressionMethod) -> Vec<u8> {
@@ -56,25 +53,13 @@ fn workbook(rows: &str, strings: &str, styles: &str) -> Vec<u8> {
     let names = r#"<workbook><sheets><sheet name="Old" state="hidden" r:id="b"/><sheet name="Empty" r:id="a"/>
         <sheet name="Members" r:id="b"/><sheet name="Sheet3" r:id="a"/><sheet name="Notes" r:id="b"/></sheets></workbook>"#;
     let parts = [
-        (
-            "_rels/.rels",
-            &*format!("<Relationships>{package}</Relationships>"),
-        ),
-        (
-            "xl/_rels/workbook.xml.rels",
-            &format!("<Relationships>{sheets}</Relationships>"),
-        ),
+        ("_rels/.rels", &*format!("<Relationships>{package}</Relationships>")),
+        ("xl/_rels/workbook.xml.rels", &format!("<Relationships>{sheets}</Relationships>")),
         ("xl/workbook.xml", names),
         ("xl/sharedStrings.xml", &format!("<sst>{strings}</sst>")),
-        (
-            "xl/styles.xml",
-            &format!("<styleSheet>{styles}</styleSheet>"),
-        ),
+        ("xl/styles.xml", &format!("<styleSheet>{styles}</styleSheet>")),
         ("xl/a.xml", "<worksheet><sheetData/></worksheet>"),
-        (
-            "xl/b.xml",
-            &format!("<worksheet><sheetData>{rows}</sheetData></worksheet>"),
-        ),
+        ("xl/b.xml", &format!("<worksheet><sheetData>{rows}</sheetData></worksheet>")),
     ];
     archive(&parts, CompressionMethod::Deflated)
 }
@@ -160,20 +145,10 @@ fn the_error_for_another_kind_of_file_names_it() {
 fn a_row_is_refused_at_its_limit() {
     let bytes_max = BYTES_MAX / 4;
     let (longest, gap) = ("x".repeat(bytes_max - 1), "\n".repeat(bytes_max + 9_000));
-    assert_eq!(
-        read(format!("{longest}\n{gap}{longest}\nAnn"))
-            .unwrap()
-            .len(),
-        3
-    );
+    assert_eq!(read(format!("{longest}\n{gap}{longest}\nAnn")).unwrap().len(), 3);
 
     let (commas, letters) = (",".repeat(3 * bytes_max), "ä".repeat(bytes_max));
-    for row in [
-        format!("x{longest}"),
-        commas,
-        format!("x{letters}"),
-        letters,
-    ] {
+    for row in [format!("x{longest}"), commas, format!("x{letters}"), letters] {
         let error = read(format!("a,b\n\n{row}\nc,d\n")).unwrap_err();
         assert_eq!(error, SheetFault::RowTooLong { bytes_max }.at(3));
     }
@@ -188,14 +163,7 @@ fn a_workbook_keeps_the_numbers_of_its_rows() {
         <row r="70000"><c r="A70000"><v>1.5</v></c><c r="XFD70000" s="1"/></row>"#;
     let styles = r#"<cellXfs><xf numFmtId="0"/><xf numFmtId="14"/></cellXfs>"#;
     let bytes = workbook(rows, "<si><t>Lee, \"Ann\"</t></si>", styles);
-    assert_eq!(
-        shown(bytes.clone()),
-        [
-            "2:Lee, \"Ann\"||3|2024-01-01",
-            "5:|two lines|#N/A",
-            "70000:1.5"
-        ]
-    );
+    assert_eq!(shown(bytes.clone()), ["2:Lee, \"Ann\"||3|2024-01-01", "5:|two lines|#N/A", "70000:1.5"]);
     let file = DecodedFile::read(bytes, None, BYTES_MAX).unwrap();
     assert_eq!(
         file.origin().remarks(),
@@ -209,23 +177,14 @@ fn a_workbook_keeps_the_numbers_of_its_rows() {
 #[test]
 fn a_small_workbook_that_would_fill_the_memory_is_refused() {
     let long = "x".repeat(100_000);
-    let far: String = (1..100)
-        .map(|row| format!(r#"<c r="XFD{row}"><v>1</v></c>"#))
-        .collect();
+    let far: String = (1..100).map(|row| format!(r#"<c r="XFD{row}"><v>1</v></c>"#)).collect();
     let repeated = r#"<c t="s"><v>0</v></c>"#.repeat(100);
     let styles = r#"<xf fontId="0"/>"#.repeat(100);
-    let font =
-        format!("<fonts><font><name val = '{long}'/></font></fonts><cellXfs>{styles}</cellXfs>");
+    let font = format!("<fonts><font><name val = '{long}'/></font></fonts><cellXfs>{styles}</cellXfs>");
     for (what, bytes) in [
         ("cells far apart", workbook(&far, "", "")),
-        (
-            "a string in many cells",
-            workbook(&repeated, &format!("<si><t>{long}</t></si>"), ""),
-        ),
-        (
-            "many empty strings",
-            workbook("", &"<x:si/>".repeat(200_000), ""),
-        ),
+        ("a string in many cells", workbook(&repeated, &format!("<si><t>{long}</t></si>"), "")),
+        ("many empty strings", workbook("", &"<x:si/>".repeat(200_000), "")),
         ("a font in many styles", workbook("", "", &font)),
     ] {
         assert_eq!(read(bytes), Err(TOO_LARGE.into()), "{what}");
@@ -250,10 +209,7 @@ fn written_texts_cannot_become_formulas() {
     let mut table = CsvWriter::new(["Müller", "a-b@c.org"]);
     table.row(["=1+1", "a;=1+2; @b"]);
     table.row(["a\n+1", "\t-1", "＝1", "-"]);
-    assert_eq!(
-        table.for_excel(),
-        "\u{feff}Müller,a-b@c.org\n'=1+1,a;'=1+2;' @b\n\"a\n'+1\",\t'-1,'＝1,-\n"
-    );
+    assert_eq!(table.for_excel(), "\u{feff}Müller,a-b@c.org\n'=1+1,a;'=1+2;' @b\n\"a\n'+1\",\t'-1,'＝1,-\n");
 }
 
 proptest! {

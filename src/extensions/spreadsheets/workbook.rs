@@ -35,9 +35,10 @@ type Workbook<'b> = Xlsx<Cursor<&'b [u8]>>;
 pub(crate) fn read(bytes: &[u8], bytes_max: usize) -> Result<(WorkbookSheet, String), SheetFault> {
     let counts = archive::check(bytes, bytes_max)?;
     let mut workbook = Xlsx::new(Cursor::new(bytes)).map_err(SheetFault::damaged)?;
-    let sheets = workbook.sheets_metadata().iter().filter(|sheet| {
-        sheet.typ == SheetType::WorkSheet && sheet.visible == SheetVisible::Visible
-    });
+    let sheets = workbook
+        .sheets_metadata()
+        .iter()
+        .filter(|sheet| sheet.typ == SheetType::WorkSheet && sheet.visible == SheetVisible::Visible);
     let names: Vec<String> = sheets.map(|sheet| sheet.name.clone()).collect();
     for (at, name) in names.iter().enumerate().take(OPENED_SHEETS_MAX) {
         let (csv, columns) = convert(&mut workbook, name, bytes_max)?;
@@ -50,12 +51,8 @@ pub(crate) fn read(bytes: &[u8], bytes_max: usize) -> Result<(WorkbookSheet, Str
                 later_sheets.push(shortened(later));
             }
         }
-        let sheet = WorkbookSheet {
-            name: shortened(name),
-            later_sheets,
-            columns,
-            has_hidden_rows: counts.hidden_rows > 0,
-        };
+        let sheet =
+            WorkbookSheet { name: shortened(name), later_sheets, columns, has_hidden_rows: counts.hidden_rows > 0 };
         return Ok((sheet, csv));
     }
     Ok(Default::default())
@@ -78,11 +75,7 @@ fn shortened(name: &str) -> String {
 }
 
 /// Returns a sheet as CSV, and the number of cells in its longest row.
-fn convert(
-    workbook: &mut Workbook<'_>,
-    sheet: &str,
-    bytes_max: usize,
-) -> Result<(String, usize), SheetFault> {
+fn convert(workbook: &mut Workbook<'_>, sheet: &str, bytes_max: usize) -> Result<(String, usize), SheetFault> {
     let cells = workbook.worksheet_cells_reader(sheet);
     let mut cells = cells.map_err(SheetFault::damaged)?;
     let (mut csv, mut last) = (String::new(), None);
@@ -142,9 +135,7 @@ fn text_of<'c>(value: &'c DataRef<'_>) -> Cow<'c, str> {
     match value {
         DataRef::Empty => "".into(),
         DataRef::SharedString(text) => (*text).into(),
-        DataRef::String(text) | DataRef::DateTimeIso(text) | DataRef::DurationIso(text) => {
-            text.into()
-        }
+        DataRef::String(text) | DataRef::DateTimeIso(text) | DataRef::DurationIso(text) => text.into(),
         DataRef::Int(number) => number.to_string().into(),
         DataRef::Float(number) => number.to_string().into(),
         DataRef::Bool(true) => "TRUE".into(),

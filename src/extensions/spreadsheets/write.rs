@@ -14,9 +14,7 @@ pub struct CsvWriter(csv::Writer<Vec<u8>>);
 
 impl CsvWriter {
     pub fn new<T: AsRef<str>>(headings: impl IntoIterator<Item = T>) -> Self {
-        let writer = csv::WriterBuilder::new()
-            .flexible(true)
-            .from_writer(Vec::new());
+        let writer = csv::WriterBuilder::new().flexible(true).from_writer(Vec::new());
         let mut table = Self(writer);
         table.row(headings);
         table

@@ -19,9 +19,7 @@ impl Shell {
             true => format!(
                 r#"<form class="stack" method="post" action="/act"><input type="hidden" name="act" value="{name}">"#
             ),
-            false => format!(
-                r#"<form class="stack" data-act="{name}" data-route="{route}" data-next="{next}">"#
-            ),
+            false => format!(r#"<form class="stack" data-act="{name}" data-route="{route}" data-next="{next}">"#),
         })
     }
 }

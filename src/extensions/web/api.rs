@@ -25,10 +25,7 @@ pub trait Api: Send + Sync {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum RecountVerdict {
     /// The ballots give the certified result.
-    Proven {
-        statement: Box<Statement>,
-        result: FullResult,
-    },
+    Proven { statement: Box<Statement>, result: FullResult },
     /// The certificate, the ballots or the texts do not match. The value says which.
     Wrong(Text),
     /// There is nothing to verify yet, or this machine cannot verify it. The value says why.
@@ -57,12 +54,7 @@ impl ApiError {
 
     /// The error for something that does not exist, or must not be shown to the reader.
     pub(crate) fn hidden() -> Self {
-        Self {
-            status: 404,
-            code: "not_found".to_owned(),
-            detail: "there is no such page".to_owned(),
-            reason: None,
-        }
+        Self { status: 404, code: "not_found".to_owned(), detail: "there is no such page".to_owned(), reason: None }
     }
 
     /// An answer that this version cannot read.
@@ -78,10 +70,7 @@ impl ApiError {
 }
 
 /// Reads and parses an answer.
-pub(crate) async fn read<A: DeserializeOwned>(
-    api: &dyn Api,
-    target: Target<A>,
-) -> Result<A, ApiError> {
+pub(crate) async fn read<A: DeserializeOwned>(api: &dyn Api, target: Target<A>) -> Result<A, ApiError> {
     let target = target.unparsed();
     let body = api.get(&target).await?;
     serde_json::from_slice(&body).map_err(|error| ApiError::unreadable(target.as_str(), &error))
@@ -121,16 +110,13 @@ pub(crate) async fn visible_items<P: Page + DeserializeOwned>(
 
 /// Returns the statement of a certificate that was read from `path`, without verifying it.
 pub(crate) fn statement_in(envelope: &[u8], path: &str) -> Result<Statement, ApiError> {
-    let certificate =
-        Certificate::parse(envelope).map_err(|error| ApiError::unreadable(path, &error))?;
+    let certificate = Certificate::parse(envelope).map_err(|error| ApiError::unreadable(path, &error))?;
     Statement::parse(certificate.statement()).map_err(|error| ApiError::unreadable(path, &error))
 }
 
 /// The method and path to which a page's script sends a signed command.
 pub(crate) fn act_route(name: &str) -> String {
     let found = (Act::ALL.iter().chain(&OPERATIONS)).find(|operation| operation.name == name);
-    let (method, path) = found
-        .expect("templates name only declared commands")
-        .route();
+    let (method, path) = found.expect("templates name only declared commands").route();
     format!("{method} {path}")
 }

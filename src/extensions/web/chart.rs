@@ -70,30 +70,15 @@ impl FlowChart {
                 options.chain([(None, round.exhausted.power)]).collect()
             })
             .collect();
-        let whole = weights
-            .first()?
-            .values()
-            .fold(0_u128, |sum, power| sum.saturating_add(*power));
+        let whole = weights.first()?.values().fold(0_u128, |sum, power| sum.saturating_add(*power));
         let scale = |power: u128| ratio(power, whole) * HEIGHT;
         let class = |row: &Row| match row {
             Some(option) if Some(*option) == runoff.winner() => "won",
-            Some(option)
-                if rounds
-                    .last()
-                    .is_some_and(|last| !last.continuing.contains_key(option)) =>
-            {
-                "out"
-            }
+            Some(option) if rounds.last().is_some_and(|last| !last.continuing.contains_key(option)) => "out",
             _ => "lost",
         };
         let step = (WIDTH - BAR) / ratio(rounds.len() as u128 - 1, 1);
-        let mut chart = Self {
-            width: WIDTH,
-            height: 0.0,
-            bars: Vec::new(),
-            bands: Vec::new(),
-            labels: Vec::new(),
-        };
+        let mut chart = Self { width: WIDTH, height: 0.0, bars: Vec::new(), bands: Vec::new(), labels: Vec::new() };
         // The upper edge of each bar, by round.
         let mut tops: Vec<BTreeMap<Row, f64>> = Vec::new();
         for (number, weights) in weights.iter().enumerate() {
@@ -107,13 +92,7 @@ impl FlowChart {
                 y += GAP;
                 edges.insert(*row, y);
                 let height = scale(*power);
-                chart.bars.push(Bar {
-                    class: class(row),
-                    x,
-                    y,
-                    width: BAR,
-                    height,
-                });
+                chart.bars.push(Bar { class: class(row), x, y, width: BAR, height });
                 let is_first = number == 0;
                 if is_first || number + 1 == rounds.len() {
                     chart.labels.push(Label {
@@ -160,10 +139,8 @@ impl FlowChart {
                     return;
                 };
                 if power > 0 {
-                    self.bands.push(Band {
-                        class: class(&source),
-                        path: band(x, x + step - BAR, *start, *end, height),
-                    });
+                    self.bands
+                        .push(Band { class: class(&source), path: band(x, x + step - BAR, *start, *end, height) });
                 }
                 *start += height;
                 *end += height;
@@ -200,10 +177,7 @@ fn band(left: f64, right: f64, start: f64, end: f64, height: f64) -> String {
 }
 
 /// Divides two numbers for drawing, where small errors do not matter.
-#[expect(
-    clippy::cast_precision_loss,
-    reason = "a pixel needs no more precision"
-)]
+#[expect(clippy::cast_precision_loss, reason = "a pixel needs no more precision")]
 pub(crate) fn ratio(part: u128, whole: u128) -> f64 {
     match whole {
         0 => 0.0,
@@ -218,10 +192,7 @@ mod tests {
     use super::*;
 
     fn heads(heads: u64) -> Weight {
-        Weight {
-            heads,
-            power: u128::from(heads) * 1_000_000_000,
-        }
+        Weight { heads, power: u128::from(heads) * 1_000_000_000 }
     }
 
     #[test]

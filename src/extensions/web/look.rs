@@ -41,9 +41,7 @@ impl PageLook {
         // A node that lies could send a colour that hides links and buttons.
         let light = self.colour?.on_light_pages();
         let dark = light.on_dark_pages();
-        Some(format!(
-            ":root{{--brand:{light}}}@media (prefers-color-scheme:dark){{:root{{--brand:{dark}}}}}"
-        ))
+        Some(format!(":root{{--brand:{light}}}@media (prefers-color-scheme:dark){{:root{{--brand:{dark}}}}}"))
     }
 }
 
@@ -81,10 +79,7 @@ impl LogoFile {
             let image = Image::of_logo(&bytes);
             let image = image.map_err(|error| ApiError::unreadable(target.as_str(), &error))?;
             let content_type = image.format.media_type();
-            Ok(Self {
-                content_type,
-                bytes,
-            })
+            Ok(Self { content_type, bytes })
         }))
     }
 }
@@ -106,10 +101,7 @@ mod tests {
         let plain = look(&cluster, &json!({"space": "club"}));
         assert_eq!(plain.space_title.as_deref(), Some("club"));
         assert!(plain.style().unwrap().starts_with(":root{--brand:#1d4f91}"));
-        let own = look(
-            &cluster,
-            &json!({"space": "club", "title": "Süd", "colour": "#800000"}),
-        );
+        let own = look(&cluster, &json!({"space": "club", "title": "Süd", "colour": "#800000"}));
         assert_eq!(own.space_title.as_deref(), Some("Süd"));
         assert!(own.style().unwrap().starts_with(":root{--brand:#800000}"));
     }
@@ -118,9 +110,7 @@ mod tests {
     #[test]
     fn every_colour_is_readable_on_the_backgrounds_of_the_style_sheet() {
         let values = |name: &str| {
-            let (screens, _) = include_str!("style.css")
-                .split_once("@media print")
-                .unwrap();
+            let (screens, _) = include_str!("style.css").split_once("@media print").unwrap();
             let after = screens.split(name).skip(1);
             let colours = after.map(|rest| match rest.split_once(';').unwrap().0 {
                 "#fff" => Colour([255; 3]),
@@ -128,26 +118,11 @@ mod tests {
             });
             <[Colour; 2]>::try_from(colours.collect::<Vec<_>>()).unwrap()
         };
-        for name in [
-            "--paper: ",
-            "--sheet: ",
-            "--teal-wash: ",
-            "--ochre-wash: ",
-            "--on-brand: ",
-        ] {
+        for name in ["--paper: ", "--sheet: ", "--teal-wash: ", "--ochre-wash: ", "--on-brand: "] {
             let [light, dark] = values(name);
-            for colour in (0..=255)
-                .flat_map(|it| [[it; 3], [it, 0, 255], [255, it, 0]])
-                .map(Colour)
-            {
-                assert!(
-                    colour.on_light_pages().is_readable_on(light),
-                    "{colour} on {name}"
-                );
-                assert!(
-                    colour.on_dark_pages().is_readable_on(dark),
-                    "{colour} on {name}"
-                );
+            for colour in (0..=255).flat_map(|it| [[it; 3], [it, 0, 255], [255, it, 0]]).map(Colour) {
+                assert!(colour.on_light_pages().is_readable_on(light), "{colour} on {name}");
+                assert!(colour.on_dark_pages().is_readable_on(dark), "{colour} on {name}");
             }
         }
     }

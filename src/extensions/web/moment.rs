@@ -28,10 +28,7 @@ impl From<Time> for Moment {
 impl Moment {
     /// Writes the time with its year, and with its zone also after the script has changed it.
     pub(crate) fn in_full(self) -> Text {
-        self.words(true).within(
-            "time",
-            &[("datetime", &self.0.to_string()), ("data-full", "")],
-        )
+        self.words(true).within("time", &[("datetime", &self.0.to_string()), ("data-full", "")])
     }
 
     fn words(self, has_year: bool) -> Text {
@@ -63,16 +60,8 @@ pub(crate) fn time_left_in_meeting(last_call_ends: Option<Time>) -> Text {
     let Some(ends) = last_call_ends.map(Time::timestamp) else {
         return t!("time-voting-ends-after");
     };
-    let attributes = [
-        ("class", "soon"),
-        ("role", "timer"),
-        ("data-countdown", &ends.as_millisecond().to_string()),
-    ];
-    t!(
-        "time-last-call-voting",
-        time = ends.strftime("%H:%M:%S").to_string()
-    )
-    .within("b", &attributes)
+    let attributes = [("class", "soon"), ("role", "timer"), ("data-countdown", &ends.as_millisecond().to_string())];
+    t!("time-last-call-voting", time = ends.strftime("%H:%M:%S").to_string()).within("b", &attributes)
 }
 
 /// Says how much time is left until a deadline, as a sentence.
@@ -85,15 +74,9 @@ pub(crate) fn time_left(deadline: Timestamp, now: Timestamp) -> Text {
         (0, 0, 0) => t!("time-less-than-minute-left"),
         (0, 0, _) => t!("time-minute-minutes-left", minutes),
         (0, _, 0) => t!("time-hour-hours-left", hours),
-        (0, ..) => both(
-            t!("time-hours", count = hours),
-            t!("time-minutes", count = minutes),
-        ),
+        (0, ..) => both(t!("time-hours", count = hours), t!("time-minutes", count = minutes)),
         (_, 0, _) => t!("time-day-days-left", days),
-        _ => both(
-            t!("time-days", count = days),
-            t!("time-hours", count = hours),
-        ),
+        _ => both(t!("time-days", count = days), t!("time-hours", count = hours)),
     }
 }
 
@@ -104,8 +87,7 @@ mod tests {
     #[test]
     fn a_moment_names_day_and_time_zone() {
         let moment = Moment("2004-01-09T17:05:00Z".parse().unwrap());
-        let expected =
-            "<time datetime=\"2004-01-09T17:05:00Z\">Friday 9 January 2004, 17:05 UTC</time>";
+        let expected = "<time datetime=\"2004-01-09T17:05:00Z\">Friday 9 January 2004, 17:05 UTC</time>";
         assert_eq!(moment.to_string(), expected);
     }
 

@@ -23,8 +23,7 @@ const SCRIPT_PLACE: &str = "<script type=\"module\"></script>";
 static STYLE: LazyLock<String> = LazyLock::new(|| minified(include_str!("style.css")));
 static STYLE_HASH: LazyLock<String> = LazyLock::new(|| hash(&STYLE));
 /// Only the page of a draft needs these further rules.
-static DRAFT_STYLE: LazyLock<String> =
-    LazyLock::new(|| STYLE.clone() + &minified(include_str!("draft.css")));
+static DRAFT_STYLE: LazyLock<String> = LazyLock::new(|| STYLE.clone() + &minified(include_str!("draft.css")));
 static DRAFT_STYLE_HASH: LazyLock<String> = LazyLock::new(|| hash(&DRAFT_STYLE));
 
 /// Removes comments and needless white space from a style sheet.
@@ -71,19 +70,13 @@ impl HtmlPage {
             _ => (&*STYLE, &*STYLE_HASH),
         };
         let script = script.bundle(language);
-        let look = html
-            .split_once(LOOK_STYLE)
-            .and_then(|(_, rest)| rest.split_once("</style>"));
-        let look = look.map_or_else(String::new, |(style, _)| {
-            format!(" 'sha256-{}'", hash(style))
-        });
-        let html = html
-            .replacen(STYLE_PLACE, &format!("<style>{style}</style>"), 1)
-            .replacen(
-                SCRIPT_PLACE,
-                &format!("<script type=\"module\">{}</script>", script.text),
-                1,
-            );
+        let look = html.split_once(LOOK_STYLE).and_then(|(_, rest)| rest.split_once("</style>"));
+        let look = look.map_or_else(String::new, |(style, _)| format!(" 'sha256-{}'", hash(style)));
+        let html = html.replacen(STYLE_PLACE, &format!("<style>{style}</style>"), 1).replacen(
+            SCRIPT_PLACE,
+            &format!("<script type=\"module\">{}</script>", script.text),
+            1,
+        );
         let connects = connects.map_or_else(String::new, |origin| format!(" {origin}"));
         let policy = format!(
             "default-src 'none'; script-src 'sha256-{}'; style-src 'sha256-{}'{look}; connect-src 'self'{connects}; \
@@ -91,20 +84,11 @@ impl HtmlPage {
              require-trusted-types-for 'script'; trusted-types 'none'",
             script.hash, style_hash
         );
-        Self {
-            status,
-            content_type: HTML,
-            policy,
-            body: html.into(),
-        }
+        Self { status, content_type: HTML, policy, body: html.into() }
     }
 
     /// Renders a template that has a style, but no script and no form.
-    pub(crate) fn without_script(
-        language: Language,
-        status: u16,
-        template: &impl Template,
-    ) -> Self {
+    pub(crate) fn without_script(language: Language, status: u16, template: &impl Template) -> Self {
         let style = format!("<style>{}</style>", *STYLE);
         Self {
             status,
@@ -113,19 +97,13 @@ impl HtmlPage {
                  frame-ancestors 'none'",
                 *STYLE_HASH
             ),
-            ..Self::file(
-                HTML,
-                html_of(language, template).replacen(STYLE_PLACE, &style, 1),
-            )
+            ..Self::file(HTML, html_of(language, template).replacen(STYLE_PLACE, &style, 1))
         }
     }
 
     /// Renders a page without its style and script, for a script that only takes parts out of it.
     pub(crate) fn bare(language: Language, template: &impl Template) -> Self {
-        Self::file(
-            HTML,
-            html_of(language, template).replacen(STYLE_PLACE, "", 1),
-        )
+        Self::file(HTML, html_of(language, template).replacen(STYLE_PLACE, "", 1))
     }
 
     /// Renders a part of a page. A script of the page inserts it.
@@ -139,12 +117,7 @@ impl HtmlPage {
 
     /// An answer in which nothing may run or be loaded.
     pub(crate) fn file(content_type: &'static str, body: impl Into<Bytes>) -> Self {
-        Self {
-            status: 200,
-            content_type,
-            policy: "default-src 'none'".to_owned(),
-            body: body.into(),
-        }
+        Self { status: 200, content_type, policy: "default-src 'none'".to_owned(), body: body.into() }
     }
 }
 

@@ -34,14 +34,9 @@ impl ToText for Person {
     fn to_text(&self) -> Text {
         let name = self.name.to_text().within("bdi", &[("translate", "no")]);
         let distinction = self.distinction.as_ref().map(|distinction| {
-            Text::verbatim(format_args!("({distinction})"))
-                .within("bdi", &[("class", "quiet"), ("translate", "no")])
+            Text::verbatim(format_args!("({distinction})")).within("bdi", &[("class", "quiet"), ("translate", "no")])
         });
-        Text::paragraph([
-            Some(name),
-            distinction,
-            self.is_former.then(|| t!("member-former-member")),
-        ])
+        Text::paragraph([Some(name), distinction, self.is_former.then(|| t!("member-former-member"))])
     }
 }
 
@@ -65,14 +60,7 @@ impl From<&NamedAgent> for Person {
 impl Person {
     /// Somebody whose name the reader cannot know: a token, a deleted guest, or a member of a private space.
     fn unknown(id: String) -> Self {
-        Self {
-            order: id.to_lowercase(),
-            name: id.clone(),
-            id,
-            distinction: None,
-            is_former: false,
-            has_page: false,
-        }
+        Self { order: id.to_lowercase(), name: id.clone(), id, distinction: None, is_former: false, has_page: false }
     }
 
     /// The name as plain text, for titles, attributes and files.
@@ -86,9 +74,7 @@ impl Person {
     /// The name as a link to the person's page.
     pub(crate) fn link(&self) -> Text {
         match self.has_page {
-            true => self
-                .to_text()
-                .within("a", &[("href", &format!("/members/{}", self.id))]),
+            true => self.to_text().within("a", &[("href", &format!("/members/{}", self.id))]),
             false => self.to_text(),
         }
     }
@@ -105,10 +91,7 @@ pub(crate) struct Names(BTreeMap<String, NamedAgent>);
 
 impl Names {
     /// Reads the names of these ids. They may repeat, and need not be ids of agents.
-    pub(crate) fn read<I: IntoIterator<Item: Display>>(
-        api: &dyn Api,
-        ids: I,
-    ) -> BoxFuture<'_, Result<Self, ApiError>> {
+    pub(crate) fn read<I: IntoIterator<Item: Display>>(api: &dyn Api, ids: I) -> BoxFuture<'_, Result<Self, ApiError>> {
         let ids = ids.into_iter().map(|id| id.to_string());
         let ids: BTreeSet<String> = ids.filter(|id| id.parse::<AgentId>().is_ok()).collect();
         let ids = Vec::from_iter(ids);
@@ -183,9 +166,7 @@ mod tests {
     #[test]
     fn a_name_stays_text() {
         assert_eq!(
-            person("<b>", None, "active")
-                .link()
-                .to_html(aegis_language::Language::ENGLISH),
+            person("<b>", None, "active").link().to_html(aegis_language::Language::ENGLISH),
             r#"<a href="/members/ann"><bdi translate="no">&#60;b&#62;</bdi></a>"#
         );
         let unknown = Names::default().of("\"><");

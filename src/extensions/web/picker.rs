@@ -94,25 +94,13 @@ struct PersonChoice {
 
 impl PersonChoice {
     fn new(agent: &NamedAgent, is_chosen: bool) -> Self {
-        Self {
-            person: agent.into(),
-            is_chosen,
-            joined: agent
-                .distinction
-                .as_ref()
-                .map(|_| agent.registered_at.into()),
-        }
+        Self { person: agent.into(), is_chosen, joined: agent.distinction.as_ref().map(|_| agent.registered_at.into()) }
     }
 }
 
 impl Picker {
     /// Lists the members of the reader's space. `form` is the URL-encoded form or query that the reader has sent.
-    pub(crate) async fn read(
-        api: &dyn Api,
-        shell: &Shell,
-        field: PickerField,
-        form: &str,
-    ) -> Result<Self, ApiError> {
+    pub(crate) async fn read(api: &dyn Api, shell: &Shell, field: PickerField, form: &str) -> Result<Self, ApiError> {
         let search = values(form, &format!("{}-search", field.name)).next();
         let search = search_words(&search.unwrap_or_default());
         let list = people::LIST.target().with("space", shell.space_name());
@@ -154,11 +142,7 @@ impl Picker {
         shell: &Shell,
         request: &BrowserRequest<'_>,
     ) -> Result<HtmlPage, ApiError> {
-        let field = PickerField {
-            name: "person",
-            legend: || t!("picker-members"),
-            is_multiple: true,
-        };
+        let field = PickerField { name: "person", legend: || t!("picker-members"), is_multiple: true };
         let picker = Self::read(api, shell, field, request.query).await?;
         let excluded = request.parameter("without").unwrap_or_default();
         Ok(HtmlPage::part(shell.language, &picker.without(&excluded)))
@@ -188,11 +172,7 @@ mod tests {
 
     #[test]
     fn a_form_tells_who_is_chosen_and_whether_it_only_searches() {
-        let field = PickerField {
-            name: "who",
-            legend: Text::default,
-            is_multiple: true,
-        };
+        let field = PickerField { name: "who", legend: Text::default, is_multiple: true };
         let form = "title=who&who=ben&who-search=c&who=ann&who=ben&who=";
         assert_eq!(field.chosen(form), ["ann", "ben"]);
         assert!(!field.is_searching(form));

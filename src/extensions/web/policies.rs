@@ -22,12 +22,9 @@ impl SpacePolicies {
         let Some(list) = read_if_visible(api, governance::POLICIES.target()).await? else {
             return Ok(Self::default());
         };
-        let policies = Category::ALL.into_iter().filter_map(|category| {
-            Some((
-                category,
-                list.clone().into_policy_of(category, space.as_ref())?,
-            ))
-        });
+        let policies = Category::ALL
+            .into_iter()
+            .filter_map(|category| Some((category, list.clone().into_policy_of(category, space.as_ref())?)));
         Ok(Self(policies.collect()))
     }
 
@@ -43,9 +40,7 @@ impl SpacePolicies {
     /// The categories whose votes take their voting power from a source.
     pub(crate) fn weighted_by(&self, source: PowerSource) -> Vec<Text> {
         let weighted = self.0.iter().filter(|(_, policy)| policy.power == source);
-        weighted
-            .map(|(category, _)| category_name(*category))
-            .collect()
+        weighted.map(|(category, _)| category_name(*category)).collect()
     }
 
     /// Says where the members' weights count, unless they count in all votes.
@@ -54,10 +49,7 @@ impl SpacePolicies {
         match weighted.len() {
             count if count == self.0.len() => None,
             0 => Some(t!("member-weights-unused")),
-            _ => Some(t!(
-                "member-weights-in-categories",
-                categories = Text::list(weighted)
-            )),
+            _ => Some(t!("member-weights-in-categories", categories = Text::list(weighted))),
         }
     }
 }

@@ -17,10 +17,7 @@ pub(crate) struct Replacement {
 
 impl Replacement {
     /// Returns the reader's latest replacement that is open or was used.
-    pub(crate) async fn read(
-        api: &dyn Api,
-        reader: Option<&str>,
-    ) -> Result<Option<Self>, ApiError> {
+    pub(crate) async fn read(api: &dyn Api, reader: Option<&str>) -> Result<Option<Self>, ApiError> {
         let Some(reader) = reader else {
             return Ok(None);
         };

@@ -21,20 +21,14 @@ impl BrowserRequest<'_> {
     /// The value of a query parameter.
     pub(crate) fn parameter(&self, name: &str) -> Option<String> {
         let mut parameters = form_urlencoded::parse(self.query.as_bytes());
-        parameters
-            .find(|(found, _)| found == name)
-            .map(|(_, value)| value.into_owned())
+        parameters.find(|(found, _)| found == name).map(|(_, value)| value.into_owned())
     }
 }
 
 /// The address of a page with the parameters that have a value, as a browser sends a form.
 pub(crate) fn link(page: &str, parameters: &[(&str, Option<&str>)]) -> String {
     let mut query = form_urlencoded::Serializer::new(String::new());
-    query.extend_pairs(
-        parameters
-            .iter()
-            .filter_map(|(name, value)| Some((*name, (*value)?))),
-    );
+    query.extend_pairs(parameters.iter().filter_map(|(name, value)| Some((*name, (*value)?))));
     match query.finish() {
         query if query.is_empty() => page.to_owned(),
         query => format!("{page}?{query}"),

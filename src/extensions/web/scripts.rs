@@ -44,16 +44,12 @@ pub(crate) struct Bundle {
 
 impl Script {
     pub(crate) fn bundle(self, language: Language) -> Arc<Bundle> {
-        static BUNDLES: Mutex<BTreeMap<(Script, Language), Arc<Bundle>>> =
-            Mutex::new(BTreeMap::new());
+        static BUNDLES: Mutex<BTreeMap<(Script, Language), Arc<Bundle>>> = Mutex::new(BTreeMap::new());
         let mut bundles = BUNDLES.lock().unwrap_or_else(PoisonError::into_inner);
         let bundle = bundles.entry((self, language)).or_insert_with(|| {
             let messages = language.script_messages(self.code().split(['"', '\'']));
             let text = format!("const MESSAGES={messages};{}", self.code());
-            Arc::new(Bundle {
-                hash: hash(&text),
-                text,
-            })
+            Arc::new(Bundle { hash: hash(&text), text })
         });
         Arc::clone(bundle)
     }
@@ -91,10 +87,7 @@ pub(crate) fn hash(text: &str) -> String {
 mod tests {
     #[test]
     fn browsers_that_type_at_the_same_time_lose_nothing() {
-        let test = concat!(
-            env!("CARGO_MANIFEST_DIR"),
-            "/../../../tests/clients/pages/typing.mjs"
-        );
+        let test = concat!(env!("CARGO_MANIFEST_DIR"), "/../../../tests/clients/pages/typing.mjs");
         let status = std::process::Command::new("node").arg(test).status();
         assert!(status.unwrap().success());
     }

@@ -51,19 +51,12 @@ pub(crate) enum MenuPlace {
 
 impl Shell {
     /// Builds the shell of a page. `status` is `None` if the reader may not see it.
-    pub(crate) fn new(
-        status: Option<&ClusterStatus>,
-        request: &BrowserRequest<'_>,
-        place: MenuPlace,
-    ) -> Self {
+    pub(crate) fn new(status: Option<&ClusterStatus>, request: &BrowserRequest<'_>, place: MenuPlace) -> Self {
         let level = status.and_then(|status| status.level.as_ref());
-        let level = level.map_or(Level::One, |it| {
-            Level::from_number(it.number).unwrap_or(Level::LATEST)
-        });
+        let level = level.map_or(Level::One, |it| Level::from_number(it.number).unwrap_or(Level::LATEST));
         Self {
             level,
-            cluster: status
-                .map_or_else(|| "Aegis".to_owned(), |status| status.cluster_name.clone()),
+            cluster: status.map_or_else(|| "Aegis".to_owned(), |status| status.cluster_name.clone()),
             node: status.map(|status| status.node_id),
             has_committee: status.is_some_and(|status| status.committee.is_some()),
             look: PageLook::default(),
@@ -102,17 +95,9 @@ impl Shell {
         let in_space = |page| link(page, &[("space", self.visited_space())]);
         [
             ("/".to_owned(), t!("page-you"), MenuPlace::ForYou),
-            (
-                in_space("/decisions"),
-                t!("page-decisions"),
-                MenuPlace::Decisions,
-            ),
+            (in_space("/decisions"), t!("page-decisions"), MenuPlace::Decisions),
             (in_space("/members"), t!("page-members"), MenuPlace::Members),
-            (
-                "/cluster".to_owned(),
-                t!("page-cluster"),
-                MenuPlace::Cluster,
-            ),
+            ("/cluster".to_owned(), t!("page-cluster"), MenuPlace::Cluster),
         ]
         .into_iter()
         // Members find the cluster in the footer.
@@ -127,8 +112,7 @@ impl Shell {
 
     /// The name of the reader's space, as the API's parameter `space` needs it.
     pub(crate) fn space_name(&self) -> &str {
-        self.space()
-            .map_or(DEFAULT_SPACE, |space| space.name.as_str())
+        self.space().map_or(DEFAULT_SPACE, |space| space.name.as_str())
     }
 
     /// Whether the reader's role allows neither to vote nor to propose.
@@ -143,11 +127,7 @@ impl Shell {
 
     /// Gives the page the look of a space, or of the cluster for `None`. The look stays as it is if the reader may not
     /// see the other one, or if the node is older than looks.
-    pub(crate) async fn read_look(
-        &mut self,
-        api: &dyn Api,
-        space: Option<&SpaceId>,
-    ) -> Result<(), ApiError> {
+    pub(crate) async fn read_look(&mut self, api: &dyn Api, space: Option<&SpaceId>) -> Result<(), ApiError> {
         // The node answers from its own data, so that no page waits for the leader because of its look.
         let target = looks::READ.of(space.map_or(DEFAULT_SPACE, SpaceId::as_str));
         if let Some(looks) = read_if_visible(api, target.stale()).await? {
@@ -157,11 +137,7 @@ impl Shell {
     }
 
     /// Gives the page the look of the space whose content it shows, which need not be the reader's.
-    pub(crate) async fn visit(
-        &mut self,
-        api: &dyn Api,
-        space: Option<&SpaceId>,
-    ) -> Result<(), ApiError> {
+    pub(crate) async fn visit(&mut self, api: &dyn Api, space: Option<&SpaceId>) -> Result<(), ApiError> {
         match self.look.space.as_ref() == space {
             true => Ok(()),
             false => self.read_look(api, space).await,

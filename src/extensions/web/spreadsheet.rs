@@ -7,11 +7,7 @@ use aegis_spreadsheets::CsvWriter;
 /// Writes a table as CSV. It is English on every page, since programs read its headings.
 pub(crate) fn csv(table: &FigureTable) -> String {
     let headings = table.columns.iter().map(|column| &column.heading);
-    let mut csv = CsvWriter::new(
-        std::iter::once(&table.heading)
-            .chain(headings)
-            .map(Text::to_string),
-    );
+    let mut csv = CsvWriter::new(std::iter::once(&table.heading).chain(headings).map(Text::to_string));
     for (place, name) in table.rows.iter().enumerate() {
         let figures = table.columns.iter().map(|column| {
             let figure = column.cells.get(place).and_then(Option::as_ref);
@@ -23,10 +19,7 @@ pub(crate) fn csv(table: &FigureTable) -> String {
 }
 
 /// Writes texts as CSV.
-pub(crate) fn texts<const N: usize>(
-    headings: [&str; N],
-    rows: impl Iterator<Item = [String; N]>,
-) -> String {
+pub(crate) fn texts<const N: usize>(headings: [&str; N], rows: impl Iterator<Item = [String; N]>) -> String {
     let mut csv = CsvWriter::new(headings);
     rows.for_each(|row| csv.row(row));
     csv.for_excel()
@@ -51,18 +44,9 @@ mod tests {
             rows: ["=HYPERLINK(1)", "a,\"b\""].map(Text::verbatim).into(),
             columns: vec![FigureColumn {
                 heading: Text::verbatim("Votes"),
-                cells: vec![
-                    Some(Figure {
-                        value: Text::number(4314),
-                        gained: None,
-                    }),
-                    None,
-                ],
+                cells: vec![Some(Figure { value: Text::number(4314), gained: None }), None],
             }],
         };
-        assert_eq!(
-            csv(&table),
-            "\u{feff}Option,Votes\n'=HYPERLINK(1),4314\n\"a,\"\"b\"\"\",\n"
-        );
+        assert_eq!(csv(&table), "\u{feff}Option,Votes\n'=HYPERLINK(1),4314\n\"a,\"\"b\"\"\",\n");
     }
 }

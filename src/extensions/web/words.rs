@@ -11,11 +11,7 @@ pub(crate) fn t(id: &'static str) -> Text {
 macro_rules! written_as_text {
     ($type:ty) => {
         impl askama::FastWritable for $type {
-            fn write_into(
-                &self,
-                page: &mut dyn std::fmt::Write,
-                values: &dyn askama::Values,
-            ) -> askama::Result<()> {
+            fn write_into(&self, page: &mut dyn std::fmt::Write, values: &dyn askama::Values) -> askama::Result<()> {
                 self.to_text().write_into(page, values)
             }
         }

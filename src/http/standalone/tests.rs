@@ -63,11 +63,7 @@ async fn standalone_servers_limit_time_and_connections() {
     whole.read_exact(&mut begun).await.unwrap();
     assert_eq!(&begun, b"HTTP/1.1 200 OK");
     let long = "a".repeat(1 << 17);
-    let long = begin(&format!(
-        "{HEAD}content-length: {}\r\n\r\n{long}",
-        long.len()
-    ))
-    .await;
+    let long = begin(&format!("{HEAD}content-length: {}\r\n\r\n{long}", long.len())).await;
     let too_long = rest(long).await;
     assert!(too_long.starts_with("HTTP/1.1 413 "), "{too_long}");
     stop.send(()).unwrap();

@@ -39,12 +39,7 @@ impl Agreement {
     /// Computes the agreement from the sides that each voter took.
     pub(super) fn new(voters: BTreeMap<AgentId, Sides>) -> Self {
         let (voters, sides): (Vec<_>, Vec<_>) = voters.into_iter().unzip();
-        let row = |one: &Sides| {
-            sides
-                .iter()
-                .map(|other| one.agreement_with(other))
-                .collect()
-        };
+        let row = |one: &Sides| sides.iter().map(|other| one.agreement_with(other)).collect();
         let mut rows: Vec<Vec<PairAgreement>> = sides.iter().map(row).collect();
         for (voter, row) in rows.iter_mut().enumerate() {
             if let Some(with_itself) = row.get_mut(voter) {
@@ -83,11 +78,7 @@ pub(super) struct Sides {
 
 impl Sides {
     pub(super) fn new(favour: Bits, against: Bits) -> Self {
-        Self {
-            either: favour.or(&against),
-            favour,
-            against,
-        }
+        Self { either: favour.or(&against), favour, against }
     }
 
     /// Keeps only the proposals in `proposals`.
@@ -99,11 +90,7 @@ impl Sides {
         let favour = self.favour.common(&other.favour);
         let same = favour.saturating_add(self.against.common(&other.against));
         let shared = self.either.common(&other.either);
-        PairAgreement {
-            share: Ppb::fraction(same.into(), shared.into()),
-            same,
-            shared,
-        }
+        PairAgreement { share: Ppb::fraction(same.into(), shared.into()), same, shared }
     }
 }
 
@@ -116,11 +103,7 @@ mod tests {
 
     fn accord(same: u32, shared: u32) -> PairAgreement {
         let share = Ppb::fraction(same.into(), shared.into());
-        PairAgreement {
-            share,
-            same,
-            shared,
-        }
+        PairAgreement { share, same, shared }
     }
 
     #[test]
@@ -129,10 +112,7 @@ mod tests {
         let agreement = everyone(&history).agreement();
         assert_eq!(agreement.voters(), [voter(0), voter(1), voter(2)]);
         let nothing_shared = accord(0, 0);
-        let with_itself = PairAgreement {
-            share: Ppb::ONE,
-            ..nothing_shared
-        };
+        let with_itself = PairAgreement { share: Ppb::ONE, ..nothing_shared };
         assert_eq!(
             agreement.rows(),
             [

@@ -31,8 +31,7 @@ impl Agreement {
     pub fn blocs(&self, threshold: Ratio, shared_min: u32) -> Result<Vec<Vec<AgentId>>, TooDense> {
         let near = |(voter, row): (usize, &Vec<PairAgreement>)| {
             let others = row.iter().enumerate().filter(|(other, _)| *other != voter);
-            let near = others
-                .filter(|(_, accord)| accord.shared >= shared_min && accord.reaches(threshold));
+            let near = others.filter(|(_, accord)| accord.shared >= shared_min && accord.reaches(threshold));
             Bits::new(row.len(), near.map(|(other, _)| other))
         };
         let mut search = BlocSearch {
@@ -60,12 +59,7 @@ struct BlocSearch {
 impl BlocSearch {
     /// Finds the maximal cliques that contain `clique`, other voters only from `open`, and no voter from `done`. Both
     /// sets contain only neighbours of the whole clique. The recursion is as deep as the largest clique has members.
-    fn extend(
-        &mut self,
-        clique: &mut Vec<usize>,
-        mut open: Bits,
-        mut done: Bits,
-    ) -> Result<(), TooDense> {
+    fn extend(&mut self, clique: &mut Vec<usize>, mut open: Bits, mut done: Bits) -> Result<(), TooDense> {
         self.count_steps(1)?;
         let Some(pivot) = self.pivot(&open, &done) else {
             if clique.len() > 1 {

@@ -37,8 +37,8 @@ impl Agreement {
     pub fn clusters(&self, groups: NonZeroUsize, answers_min: u32) -> Clusters {
         // A voter shares with itself all proposals on which it took a side.
         let answers = |voter: usize| Some(self.rows().get(voter)?.get(voter)?.shared);
-        let (placed, left_out): (Vec<_>, Vec<_>) = (0..self.voters().len())
-            .partition(|voter| answers(*voter).is_some_and(|answers| answers >= answers_min));
+        let (placed, left_out): (Vec<_>, Vec<_>) =
+            (0..self.voters().len()).partition(|voter| answers(*voter).is_some_and(|answers| answers >= answers_min));
         let mut linkage = Linkage::new(self, &placed);
         for _ in groups.get()..placed.len() {
             linkage.join_closest();
@@ -47,10 +47,7 @@ impl Agreement {
         let mut groups: Vec<_> = clusters.map(|cluster| self.ids(&cluster.members)).collect();
         // The groups are in the order of their smallest members. A stable sort keeps that order.
         groups.sort_by_key(|group| Reverse(group.len()));
-        Clusters {
-            groups,
-            left_out: self.ids(&left_out),
-        }
+        Clusters { groups, left_out: self.ids(&left_out) }
     }
 }
 
@@ -89,13 +86,7 @@ impl ClusterPair {
 
     /// Returns the closest link; the first one if there are several.
     fn closest(links: impl Iterator<Item = Self>) -> Option<Self> {
-        links.reduce(|first, next| {
-            if next.is_closer_than(&first) {
-                next
-            } else {
-                first
-            }
-        })
+        links.reduce(|first, next| if next.is_closer_than(&first) { next } else { first })
     }
 }
 
@@ -104,19 +95,11 @@ impl Linkage {
         let alone = |voter: &usize| {
             let row = agreement.rows().get(*voter)?;
             let shares = placed.iter().filter_map(|other| row.get(*other));
-            Some(VoterCluster {
-                members: vec![*voter],
-                sums: shares.map(|accord| accord.share.0).collect(),
-            })
+            Some(VoterCluster { members: vec![*voter], sums: shares.map(|accord| accord.share.0).collect() })
         };
         let clusters: Vec<_> = placed.iter().map(alone).collect();
         let indices = 0..clusters.len();
-        Self {
-            closest: indices
-                .map(|index| closest_after(&clusters, index))
-                .collect(),
-            clusters,
-        }
+        Self { closest: indices.map(|index| closest_after(&clusters, index)).collect(), clusters }
     }
 
     fn join_closest(&mut self) {
@@ -161,11 +144,7 @@ fn closest_after(clusters: &[Option<VoterCluster>], index: usize) -> Option<Clus
     let later = others.skip(index.saturating_add(1));
     ClusterPair::closest(later.filter_map(|(other, (cluster, sum))| {
         let size = cluster.as_ref()?.members.len();
-        Some(ClusterPair {
-            between: [index, other],
-            sum: *sum,
-            pairs: one.members.len().saturating_mul(size),
-        })
+        Some(ClusterPair { between: [index, other], sum: *sum, pairs: one.members.len().saturating_mul(size) })
     }))
 }
 
@@ -184,15 +163,8 @@ mod tests {
     fn clusters(grid: &[&str], groups: usize, answers_min: u32) -> (Vec<Vec<usize>>, Vec<usize>) {
         let groups = NonZeroUsize::new(groups).unwrap();
         let clusters = agreement(grid).clusters(groups, answers_min);
-        let rows = |ids: &Vec<AgentId>| {
-            ids.iter()
-                .map(|id| id.as_str()[1..].parse().unwrap())
-                .collect()
-        };
-        (
-            clusters.groups.iter().map(rows).collect(),
-            rows(&clusters.left_out),
-        )
+        let rows = |ids: &Vec<AgentId>| ids.iter().map(|id| id.as_str()[1..].parse().unwrap()).collect();
+        (clusters.groups.iter().map(rows).collect(), rows(&clusters.left_out))
     }
 
     const GRID: [&str; 7] = ["yyyy", "nnnn", "nnny", "?y??", "yyyn", "nnnn", "????"];
@@ -227,13 +199,10 @@ mod tests {
     fn naive(agreement: &Agreement, groups: usize) -> Vec<Vec<usize>> {
         let average = |one: &[usize], other: &[usize]| {
             let pairs = one.iter().flat_map(|a| other.iter().map(move |b| (*a, *b)));
-            let sum: u128 = pairs
-                .map(|(a, b)| u128::from(agreement.rows()[a][b].share.0))
-                .sum();
+            let sum: u128 = pairs.map(|(a, b)| u128::from(agreement.rows()[a][b].share.0)).sum();
             (sum, (one.len() * other.len()) as u128)
         };
-        let mut clusters: Vec<Vec<usize>> =
-            (0..agreement.voters().len()).map(|v| vec![v]).collect();
+        let mut clusters: Vec<Vec<usize>> = (0..agreement.voters().len()).map(|v| vec![v]).collect();
         while clusters.len() > groups {
             let mut best = ((0, 1), (0, 0));
             for b in 0..clusters.len() {

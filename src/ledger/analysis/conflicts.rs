@@ -33,11 +33,7 @@ impl History {
             minority.is_reached_by(smaller.into(), both.max(1).into())
         });
         let (divided, decisions) = (count(divided), count(decisions()));
-        Conflicts {
-            decisions,
-            divided,
-            rate: Ppb::fraction(divided.into(), decisions.into()),
-        }
+        Conflicts { decisions, divided, rate: Ppb::fraction(divided.into(), decisions.into()) }
     }
 }
 

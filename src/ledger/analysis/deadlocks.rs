@@ -118,28 +118,12 @@ mod tests {
         }
         let history = history_of(calls);
         let found = history.deadlocks(&everyone(&history));
-        assert_eq!(
-            (found.no_quorum, found.no_consensus, found.several_rounds),
-            (1, 2, 2)
-        );
+        assert_eq!((found.no_quorum, found.no_consensus, found.several_rounds), (1, 2, 2));
         // The last proposal was no deadlock, so the sides taken on it do not count.
-        let oppositions: Vec<_> = found
-            .oppositions
-            .into_iter()
-            .map(|found| (found.voters, found.opposed, found.shared))
-            .collect();
-        let expected = [
-            ([0, 1], 4, 4),
-            ([1, 3], 3, 4),
-            ([2, 3], 3, 5),
-            ([0, 2], 2, 5),
-            ([1, 2], 2, 4),
-            ([0, 3], 1, 5),
-        ];
-        assert_eq!(
-            oppositions,
-            expected.map(|(pair, opposed, shared)| (pair.map(voter), opposed, shared))
-        );
+        let oppositions: Vec<_> =
+            found.oppositions.into_iter().map(|found| (found.voters, found.opposed, found.shared)).collect();
+        let expected = [([0, 1], 4, 4), ([1, 3], 3, 4), ([2, 3], 3, 5), ([0, 2], 2, 5), ([1, 2], 2, 4), ([0, 3], 1, 5)];
+        assert_eq!(oppositions, expected.map(|(pair, opposed, shared)| (pair.map(voter), opposed, shared)));
     }
 
     #[test]

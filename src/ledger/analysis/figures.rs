@@ -6,9 +6,8 @@ pub(super) fn count(items: impl Iterator) -> u64 {
 
 /// The mean, rounded down. `None` for no numbers.
 pub(super) fn mean(numbers: impl Iterator<Item = u64>) -> Option<u64> {
-    let (sum, count) = numbers.fold((0_u128, 0_u128), |(sum, count), number| {
-        (sum.saturating_add(number.into()), count.saturating_add(1))
-    });
+    let (sum, count) = numbers
+        .fold((0_u128, 0_u128), |(sum, count), number| (sum.saturating_add(number.into()), count.saturating_add(1)));
     u64::try_from(sum.checked_div(count)?).ok()
 }
 

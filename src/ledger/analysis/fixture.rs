@@ -17,10 +17,7 @@ pub(super) fn voter(row: usize) -> AgentId {
 
 /// Converts a grid to roll calls. Each was decided in one round of one second.
 pub(super) fn calls(grid: &[impl AsRef<str>]) -> Vec<RollCall> {
-    let rows: Vec<Vec<char>> = grid
-        .iter()
-        .map(|row| row.as_ref().chars().collect())
-        .collect();
+    let rows: Vec<Vec<char>> = grid.iter().map(|row| row.as_ref().chars().collect()).collect();
     let columns = rows.first().map_or(0, Vec::len);
     (0..columns)
         .map(|column| RollCall {
@@ -47,12 +44,7 @@ fn electors(column: impl Iterator<Item = char>) -> BTreeMap<AgentId, Option<Elec
     column
         .enumerate()
         .filter(|(_, mark)| *mark != ' ')
-        .map(|(row, mark)| {
-            (
-                voter(row),
-                side(mark).map(|side| ElectorVote { side, cast_at }),
-            )
-        })
+        .map(|(row, mark)| (voter(row), side(mark).map(|side| ElectorVote { side, cast_at })))
         .collect()
 }
 
@@ -69,11 +61,7 @@ pub(super) fn history(grid: &[impl AsRef<str>]) -> History {
 }
 
 pub(super) fn everyone(history: &History) -> Panel {
-    let draw = PanelCriteria {
-        answers_min: 0,
-        voters_max: VOTERS_MAX,
-        seed: 0,
-    };
+    let draw = PanelCriteria { answers_min: 0, voters_max: VOTERS_MAX, seed: 0 };
     history.panel(&draw).unwrap()
 }
 

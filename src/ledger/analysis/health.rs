@@ -55,10 +55,7 @@ impl Health {
             active,
             reputation: Reputation::of(reputations),
             faulty_max,
-            quorum: active
-                .saturating_add(faulty_max)
-                .saturating_add(1)
-                .div_ceil(2),
+            quorum: active.saturating_add(faulty_max).saturating_add(1).div_ceil(2),
         }
     }
 }
@@ -99,15 +96,9 @@ mod tests {
 
     #[test]
     fn two_quorums_always_have_an_honest_agent_in_common() {
-        for (agents, faulty_max, quorum) in
-            [(1, 0, 1), (3, 0, 2), (4, 1, 3), (7, 2, 5), (435, 144, 290)]
-        {
+        for (agents, faulty_max, quorum) in [(1, 0, 1), (3, 0, 2), (4, 1, 3), (7, 2, 5), (435, 144, 290)] {
             let health = Health::new(ClusterTotals::default(), &vec![Ppb::ONE; agents]);
-            assert_eq!(
-                (health.faulty_max, health.quorum),
-                (faulty_max, quorum),
-                "{agents}"
-            );
+            assert_eq!((health.faulty_max, health.quorum), (faulty_max, quorum), "{agents}");
         }
         for agents in 1..100 {
             let health = Health::new(ClusterTotals::default(), &vec![Ppb::ONE; agents]);

@@ -28,11 +28,7 @@ impl Ending {
             Outcome::Approved | Outcome::Rejected => Some(Self::Decided),
             Outcome::NoQuorum => Some(Self::NoQuorum),
             Outcome::NoConsensus | Outcome::Escalated => Some(Self::NoConsensus),
-            Outcome::Expired
-            | Outcome::Cancelled
-            | Outcome::Halted
-            | Outcome::Contested
-            | Outcome::Sealed => None,
+            Outcome::Expired | Outcome::Cancelled | Outcome::Halted | Outcome::Contested | Outcome::Sealed => None,
         }
     }
 }
@@ -201,20 +197,7 @@ mod tests {
         let decided = Some(Ending::Decided);
         let no_quorum = Some(Ending::NoQuorum);
         let no_consensus = Some(Ending::NoConsensus);
-        assert_eq!(
-            endings,
-            [
-                decided,
-                decided,
-                no_quorum,
-                None,
-                None,
-                None,
-                no_consensus,
-                no_consensus,
-                None
-            ]
-        );
+        assert_eq!(endings, [decided, decided, no_quorum, None, None, None, no_consensus, no_consensus, None]);
     }
 
     proptest! {

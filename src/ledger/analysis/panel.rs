@@ -49,10 +49,7 @@ pub(crate) struct SidesTaken {
 
 impl SidesTaken {
     fn sides(self, places: usize) -> Sides {
-        Sides::new(
-            Bits::new(places, self.favour),
-            Bits::new(places, self.against),
-        )
+        Sides::new(Bits::new(places, self.favour), Bits::new(places, self.against))
     }
 }
 
@@ -79,16 +76,8 @@ impl Panel {
         let places = proposals.len();
         let voters = voters.map(|(id, taken)| (id, taken.sides(places)));
         let voters: Vec<_> = voters.collect();
-        let sample = Sample {
-            voters: u64::try_from(among).unwrap_or(u64::MAX),
-            compared: count(voters.iter()),
-            seed,
-        };
-        Self {
-            proposals,
-            voters,
-            sample: Some(sample).filter(|sample| sample.compared < sample.voters),
-        }
+        let sample = Sample { voters: u64::try_from(among).unwrap_or(u64::MAX), compared: count(voters.iter()), seed };
+        Self { proposals, voters, sample: Some(sample).filter(|sample| sample.compared < sample.voters) }
     }
 
     /// Computes the agreement between the voters.
@@ -112,11 +101,7 @@ impl Panel {
     ///
     /// # Errors
     /// Fails if there are too many blocs and the panel is not a sample.
-    pub fn blocs(
-        &mut self,
-        threshold: Ratio,
-        shared_min: u32,
-    ) -> Result<Vec<Vec<AgentId>>, TooDense> {
+    pub fn blocs(&mut self, threshold: Ratio, shared_min: u32) -> Result<Vec<Vec<AgentId>>, TooDense> {
         loop {
             let found = self.agreement().blocs(threshold, shared_min);
             match &mut self.sample {
@@ -151,11 +136,7 @@ impl History {
         let voters = voters.take(draw.voters_max.saturating_add(1));
         let voters = voters.map(|(id, voter)| (id.clone(), sides(voter)));
         let voters: Vec<_> = voters.collect();
-        (voters.len() <= draw.voters_max).then_some(Panel {
-            proposals,
-            voters,
-            sample: None,
-        })
+        (voters.len() <= draw.voters_max).then_some(Panel { proposals, voters, sample: None })
     }
 }
 
@@ -168,11 +149,7 @@ mod tests {
     fn a_panel_contains_all_voters_who_voted_often_enough() {
         let history = history(&["yn?", "-- ", "y--", "?? "]);
         let panel = |answers_min, voters_max| {
-            let draw = PanelCriteria {
-                answers_min,
-                voters_max,
-                seed: 0,
-            };
+            let draw = PanelCriteria { answers_min, voters_max, seed: 0 };
             let voters = history.panel(&draw)?.voters.into_iter();
             Some(voters.map(|(id, _)| id).collect::<Vec<_>>())
         };
@@ -187,11 +164,7 @@ mod tests {
     fn a_sample_shrinks_until_its_blocs_can_be_listed() {
         let mut panel = everyone(&history(&opponents(13)));
         assert!(panel.blocs(Ratio::per_mille(900), 1).is_err());
-        panel.sample = Some(Sample {
-            voters: 100,
-            compared: 26,
-            seed: 0,
-        });
+        panel.sample = Some(Sample { voters: 100, compared: 26, seed: 0 });
         let found = panel.blocs(Ratio::per_mille(900), 1).unwrap();
         // Of the 26 voters, 13 are left: six pairs of opponents, and one voter alone. Choosing one voter from each pair
         // gives a bloc.

@@ -22,11 +22,7 @@ pub struct Turnout {
 
 impl Turnout {
     fn new(answered: u64, asked: u64) -> Self {
-        Self {
-            asked,
-            answered,
-            share: Ppb::fraction(answered.into(), asked.into()),
-        }
+        Self { asked, answered, share: Ppb::fraction(answered.into(), asked.into()) }
     }
 }
 
@@ -42,11 +38,7 @@ pub struct Participation {
 impl History {
     #[must_use]
     pub fn participation(&self) -> Participation {
-        let proposals = self
-            .calls
-            .iter()
-            .map(|(no, call)| (*no, Turnout::new(call.answered, call.asked)))
-            .collect();
+        let proposals = self.calls.iter().map(|(no, call)| (*no, Turnout::new(call.answered, call.asked))).collect();
         let voters = self
             .voters
             .iter()
@@ -55,19 +47,12 @@ impl History {
                 (id.clone(), Turnout::new(answered, voter.asked))
             })
             .collect();
-        Participation {
-            all: self.turnout(),
-            proposals,
-            voters,
-        }
+        Participation { all: self.turnout(), proposals, voters }
     }
 
     pub(super) fn turnout(&self) -> Turnout {
         let (answered, asked) = self.calls.values().fold((0, 0), |(answered, asked), call| {
-            (
-                u64::saturating_add(answered, call.answered),
-                u64::saturating_add(asked, call.asked),
-            )
+            (u64::saturating_add(answered, call.answered), u64::saturating_add(asked, call.asked))
         });
         Turnout::new(answered, asked)
     }
@@ -94,11 +79,7 @@ mod tests {
         let voters: Vec<_> = participation.voters.into_iter().collect();
         assert_eq!(
             voters,
-            [
-                (voter(0), Turnout::new(2, 3)),
-                (voter(1), Turnout::new(1, 2)),
-                (voter(2), Turnout::new(0, 1)),
-            ]
+            [(voter(0), Turnout::new(2, 3)), (voter(1), Turnout::new(1, 2)), (voter(2), Turnout::new(0, 1)),]
         );
     }
 
@@ -110,9 +91,7 @@ mod tests {
         let none = r#"{"asked":1,"answered":0,"share":0}"#;
         assert_eq!(
             serde_json::to_string(&participation).unwrap(),
-            format!(
-                r#"{{"all":{half},"proposals":{{"1":{half}}},"voters":{{"v000":{all},"v001":{none}}}}}"#
-            )
+            format!(r#"{{"all":{half},"proposals":{{"1":{half}}},"voters":{{"v000":{all},"v001":{none}}}}}"#)
         );
     }
 

@@ -103,9 +103,7 @@ impl Summary {
             ("blocs", Some(self.blocs())),
             ("groups", self.groups()),
         ];
-        let sentences = lines
-            .into_iter()
-            .filter_map(|(name, text)| Some(format!("{name:<12}{}", text?)));
+        let sentences = lines.into_iter().filter_map(|(name, text)| Some(format!("{name:<12}{}", text?)));
         sentences.collect::<Vec<_>>().join("\n")
     }
 
@@ -139,16 +137,11 @@ impl Summary {
     fn lateness(&self) -> Option<String> {
         let found = self.lateness?;
         let (median, mean) = (percent(found.median), percent(found.mean));
-        Some(format!(
-            "{median} of the voting period in the median, {mean} on average"
-        ))
+        Some(format!("{median} of the voting period in the median, {mean} on average"))
     }
 
     fn closing(&self) -> Option<String> {
-        Some(format!(
-            "after {} in the median",
-            span(self.open_ms_median?)
-        ))
+        Some(format!("after {} in the median", span(self.open_ms_median?)))
     }
 
     fn conflicts(&self) -> String {
@@ -167,19 +160,14 @@ impl Summary {
 
     fn sample(&self) -> Option<String> {
         let found = self.sample?;
-        Some(format!(
-            "{} of {} voters, drawn by lot and compared below",
-            found.compared, found.voters
-        ))
+        Some(format!("{} of {} voters, drawn by lot and compared below", found.compared, found.voters))
     }
 
     fn opponents(&self) -> Option<String> {
         let worst = self.deadlocks.oppositions.first()?;
         let [one, other] = &worst.voters;
         let (opposed, shared) = (worst.opposed, worst.shared);
-        Some(format!(
-            "{one} and {other}, in {opposed} of {shared} deadlocks"
-        ))
+        Some(format!("{one} and {other}, in {opposed} of {shared} deadlocks"))
     }
 
     fn blocs(&self) -> String {
@@ -227,17 +215,10 @@ mod tests {
         let mut calls = calls(&["yyyyn", "yyyyn", "nnn-y", "nnnyy", "yyyyy", "?  ? "]);
         calls[0].ending = Ending::NoConsensus;
         let history = history_of(calls);
-        let totals = ClusterTotals {
-            agents: 6,
-            proposals: 7,
-            ballots: 26,
-        };
+        let totals = ClusterTotals { agents: 6, proposals: 7, ballots: 26 };
         let reputations = [1_000_000_000, 900_000_000, 450_000_000, 800_000_000].map(Ppb);
         let health = Health::new(totals, &reputations);
-        let terms = SummaryThresholds {
-            answers_min: 3,
-            ..SummaryThresholds::default()
-        };
+        let terms = SummaryThresholds { answers_min: 3, ..SummaryThresholds::default() };
         let summary = history.summary(&everyone(&history), &terms, health);
         let expected = "\
 agents      4 of 6 active, a quorum of 3, up to 1 faulty

@@ -22,11 +22,7 @@ pub struct Lateness {
 impl Lateness {
     fn of<'a>(answers: impl Iterator<Item = &'a CastVote> + Clone) -> Option<Self> {
         let lateness = || answers.clone().map(|answer| answer.lateness.0);
-        Some(Self {
-            answers: count(lateness()),
-            median: Ppb(median(lateness())?),
-            mean: Ppb(mean(lateness())?),
-        })
+        Some(Self { answers: count(lateness()), median: Ppb(median(lateness())?), mean: Ppb(mean(lateness())?) })
     }
 }
 
@@ -46,10 +42,7 @@ pub struct Timeliness {
 impl History {
     #[must_use]
     pub fn timeliness(&self) -> Timeliness {
-        let all = self
-            .voters
-            .values()
-            .flat_map(|voter| voter.answers.values());
+        let all = self.voters.values().flat_map(|voter| voter.answers.values());
         let of_voter = |(id, voter): (&AgentId, &VoterHistory)| {
             let lateness = Lateness::of(voter.answers.values())?;
             Some((id.clone(), lateness))
@@ -82,24 +75,13 @@ mod tests {
         let third = calls[2].electors.get_mut(&voter(0)).unwrap();
         third.as_mut().unwrap().cast_at = LedgerTime(100);
         let found = history_of(calls).timeliness();
-        let lateness = |answers, median, mean| Lateness {
-            answers,
-            median: Ppb(median),
-            mean: Ppb(mean),
-        };
-        let voters = [
-            (voter(0), lateness(3, 100_000_000, 200_000_000)),
-            (voter(1), lateness(2, 750_000_000, 750_000_000)),
-        ];
+        let lateness = |answers, median, mean| Lateness { answers, median: Ppb(median), mean: Ppb(mean) };
+        let voters =
+            [(voter(0), lateness(3, 100_000_000, 200_000_000)), (voter(1), lateness(2, 750_000_000, 750_000_000))];
         assert!(found.voters.into_iter().eq(voters));
         assert_eq!(found.all, Some(lateness(5, 500_000_000, 420_000_000)));
         let open_ms = [(1, 1_000), (2, 3_100), (3, 1_000)];
-        assert!(
-            found
-                .open_ms
-                .into_iter()
-                .eq(open_ms.map(|(no, ms)| (ProposalNo(no), ms)))
-        );
+        assert!(found.open_ms.into_iter().eq(open_ms.map(|(no, ms)| (ProposalNo(no), ms))));
         assert_eq!(found.open_ms_median, Some(1_000));
     }
 

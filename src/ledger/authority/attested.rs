@@ -43,17 +43,9 @@ enum KeyFault {
     #[error("there is no {0}")]
     Missing(&'static str),
     #[error("the {what} does not hold")]
-    Statement {
-        what: &'static str,
-        source: JwsError,
-    },
+    Statement { what: &'static str, source: JwsError },
     #[error("the {what} has {found} as its `{claim}`, expected {expected}")]
-    Claim {
-        what: &'static str,
-        claim: &'static str,
-        found: String,
-        expected: String,
-    },
+    Claim { what: &'static str, claim: &'static str, found: String, expected: String },
 }
 
 impl<'k> BoundKey<'k> {
@@ -61,11 +53,7 @@ impl<'k> BoundKey<'k> {
     ///
     /// # Errors
     /// Fails with the first statement that is missing or invalid.
-    pub fn verify_for(
-        self,
-        agent: &AgentId,
-        genesis: &Genesis,
-    ) -> Result<Attested<'k>, UnprovenKey> {
+    pub fn verify_for(self, agent: &AgentId, genesis: &Genesis) -> Result<Attested<'k>, UnprovenKey> {
         self.verify_for_with(agent, genesis, &Signatures::default())
     }
 
@@ -79,10 +67,8 @@ impl<'k> BoundKey<'k> {
         genesis: &Genesis,
         signatures: &Signatures,
     ) -> Result<Attested<'k>, UnprovenKey> {
-        check(genesis, agent, self, signatures).map_err(|fault| UnprovenKey {
-            agent: agent.clone(),
-            fault: Box::new(fault),
-        })
+        check(genesis, agent, self, signatures)
+            .map_err(|fault| UnprovenKey { agent: agent.clone(), fault: Box::new(fault) })
     }
 }
 
@@ -93,23 +79,13 @@ fn check<'k>(
     signatures: &Signatures,
 ) -> Result<Attested<'k>, KeyFault> {
     let public = bound.key.public_key();
-    let attestation = claims(
-        "attestation",
-        bound.attestation,
-        genesis.registrar(),
-        signatures,
-    )?;
+    let attestation = claims("attestation", bound.attestation, genesis.registrar(), signatures)?;
     let proof = claims("proof", bound.proof, public, signatures)?;
     let agrees = |what, claim, found: String, expected: String| {
         if found == expected {
             return Ok(());
         }
-        Err(KeyFault::Claim {
-            what,
-            claim,
-            found,
-            expected,
-        })
+        Err(KeyFault::Claim { what, claim, found, expected })
     };
     let cluster = genesis.cluster_id().to_string();
     for (what, claims) in [("attestation", &attestation), ("proof", &proof)] {
@@ -127,12 +103,7 @@ fn check<'k>(
     let ((kind, weight), (proved_kind, proved_weight)) = (of(&attestation), of(&proof));
     agrees("proof", "type", proved_kind, kind)?;
     agrees("proof", "weight", proved_weight, weight.clone())?;
-    Ok(Attested {
-        key: public,
-        agent_type: attestation.agent_type,
-        weight,
-        iat: attestation.iat,
-    })
+    Ok(Attested { key: public, agent_type: attestation.agent_type, weight, iat: attestation.iat })
 }
 
 /// Verifies one of the two statements about a key, and returns its claims. The caller must check that the claims name

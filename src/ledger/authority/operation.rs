@@ -115,27 +115,15 @@ pub const STEPS: [(Step, OperationSpec); 5] = [
     step(
         Step::Open,
         "POST /proposals/{id}/open",
-        &[
-            "Open voting",
-            "",
-            "From then on, the rules of the vote and the list of electors do not change.",
-        ],
+        &["Open voting", "", "From then on, the rules of the vote and the list of electors do not change."],
     ),
-    step(
-        Step::Review,
-        "POST /proposals/{id}/review",
-        &["Open a draft for comments"],
-    ),
+    step(Step::Review, "POST /proposals/{id}/review", &["Open a draft for comments"]),
     step(
         Step::Cancel,
         "POST /proposals/{id}/cancel",
         &["Cancel a proposal that is not decided yet, or an approved request that is not used yet"],
     ),
-    step(
-        Step::Tally,
-        "POST /proposals/{id}/tally",
-        &["End voting now and count the votes, if the policy allows it"],
-    ),
+    step(Step::Tally, "POST /proposals/{id}/tally", &["End voting now and count the votes, if the policy allows it"]),
     step(
         Step::Execute,
         "POST /proposals/{id}/execute",
@@ -147,11 +135,7 @@ pub const STEPS: [(Step, OperationSpec); 5] = [
     ),
 ];
 
-const fn step(
-    step: Step,
-    route: &'static str,
-    about: &'static [&'static str],
-) -> (Step, OperationSpec) {
+const fn step(step: Step, route: &'static str, about: &'static [&'static str]) -> (Step, OperationSpec) {
     let declared = OperationSpec {
         name: step.kind(),
         kind: step.kind(),
@@ -316,12 +300,7 @@ pub(crate) trait Operation: OperationInput {
     const DECLARED: OperationSpec;
 
     /// Carries out the operation, or refuses it.
-    fn carry_out(
-        self,
-        ledger: &mut Ledger,
-        tx: &mut Transaction<'_>,
-        caller: Caller<'_>,
-    ) -> CommandResult;
+    fn carry_out(self, ledger: &mut Ledger, tx: &mut Transaction<'_>, caller: Caller<'_>) -> CommandResult;
 
     /// Fails unless the caller may call the operation.
     fn admit(
@@ -337,10 +316,7 @@ pub(crate) trait Operation: OperationInput {
 
 impl From<&OperationSpec> for Permission {
     fn from(declared: &OperationSpec) -> Self {
-        Self {
-            by: declared.by,
-            role: declared.role,
-        }
+        Self { by: declared.by, role: declared.role }
     }
 }
 
@@ -379,17 +355,7 @@ impl OperationSpec {
         after_restore: AfterRestore,
         about: &'static [&'static str],
     ) -> Self {
-        Self {
-            name: kind,
-            kind,
-            about,
-            route,
-            by,
-            role: None,
-            level: Level::One,
-            after_restore,
-            arguments: &[],
-        }
+        Self { name: kind, kind, about, route, by, role: None, level: Level::One, after_restore, arguments: &[] }
     }
 
     /// Returns a text that says who may call the operation.

@@ -65,9 +65,7 @@ impl Ledger {
         }
         let space = match about {
             PermissionSubject::Nothing => return Ok(false),
-            PermissionSubject::Agent(agent) => {
-                self.spaces.space_of(agent).map(|space| space.id.clone())
-            }
+            PermissionSubject::Agent(agent) => self.spaces.space_of(agent).map(|space| space.id.clone()),
             PermissionSubject::Proposal(record) => tx.space_of(record.no)?,
             PermissionSubject::Space(space) => space.cloned(),
         };
@@ -113,13 +111,11 @@ impl Ledger {
             },
             AuthorizedGroup::Author => is_administrator || is_author,
             AuthorizedGroup::Delegator => id.is_some(),
-            AuthorizedGroup::Member
-            | AuthorizedGroup::Manager
-            | AuthorizedGroup::Chair
-            | AuthorizedGroup::Officer => false,
+            AuthorizedGroup::Member | AuthorizedGroup::Manager | AuthorizedGroup::Chair | AuthorizedGroup::Officer => {
+                false
+            }
             AuthorizedGroup::RegistrarOrAgent | AuthorizedGroup::PresentKey => {
-                let is_agent =
-                    matches!(about, PermissionSubject::Agent(agent) if id == Some(agent));
+                let is_agent = matches!(about, PermissionSubject::Agent(agent) if id == Some(agent));
                 is_administrator || *by == Principal::Registrar || is_agent
             }
             AuthorizedGroup::Registrar => is_administrator || *by == Principal::Registrar,
@@ -186,8 +182,5 @@ impl Ledger {
 }
 
 pub(crate) fn forbidden(principal: &Principal, action: Reason) -> Refusal {
-    Refusal::Forbidden {
-        who: principal.to_string(),
-        action,
-    }
+    Refusal::Forbidden { who: principal.to_string(), action }
 }

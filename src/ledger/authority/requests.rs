@@ -46,9 +46,7 @@ impl Ledger {
         if record.body == request.body {
             return Ok(Some(record.answer));
         }
-        let refusal = Refusal::IdempotencyMismatch {
-            key: request.key.clone(),
-        };
+        let refusal = Refusal::IdempotencyMismatch { key: request.key.clone() };
         Ok(Some(self.answer(tx, Err(refusal))))
     }
 }
@@ -62,32 +60,16 @@ pub(crate) fn store_answer(
 ) -> Result<(), ArchiveError> {
     let mut expired = Vec::new();
     let end = key::number(tx.time.plus_ms(1).0);
-    tx.archive.scan(
-        Table::RequestExpiry,
-        &[],
-        Some(&end),
-        ScanOrder::Ascending,
-        &mut |found, _| {
-            expired.push(found.to_vec());
-            if expired.len() < EXPIRIES_PER_REQUEST {
-                ControlFlow::Continue(())
-            } else {
-                ControlFlow::Break(())
-            }
-        },
-    )?;
+    tx.archive.scan(Table::RequestExpiry, &[], Some(&end), ScanOrder::Ascending, &mut |found, _| {
+        expired.push(found.to_vec());
+        if expired.len() < EXPIRIES_PER_REQUEST { ControlFlow::Continue(()) } else { ControlFlow::Break(()) }
+    })?;
     for expiry in expired {
         forget(tx, expiry)?;
     }
     let record_key = key::request(principal, &request.key);
-    let record = RequestRecord {
-        body: request.body,
-        answer: answer.clone(),
-    };
-    tx.mark(
-        Table::RequestExpiry,
-        key::request_expiry(record.expires(), &record_key),
-    );
+    let record = RequestRecord { body: request.body, answer: answer.clone() };
+    tx.mark(Table::RequestExpiry, key::request_expiry(record.expires(), &record_key));
     tx.put(record_key, &record);
     Ok(())
 }

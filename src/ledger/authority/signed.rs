@@ -20,12 +20,7 @@ pub fn check_times(iat: i64, exp: Option<i64>, now: LedgerTime) -> Result<(), Re
     let now_s = now.0 / 1_000;
     let now_signed = i64::try_from(now_s).unwrap_or(i64::MAX);
     let expired = |field: &str, signed: i64, expected: Reason| {
-        Err(Refusal::ExpiredStatement {
-            field: field.to_owned(),
-            signed,
-            now_s,
-            expected,
-        })
+        Err(Refusal::ExpiredStatement { field: field.to_owned(), signed, now_s, expected })
     };
     let latest = now_signed.saturating_add(LEEWAY_S);
     if iat > latest {
@@ -76,10 +71,7 @@ pub struct StatementClock {
 impl From<LedgerTime> for StatementClock {
     /// A clock that was never corrected.
     fn from(now: LedgerTime) -> Self {
-        Self {
-            now,
-            corrected_at: LedgerTime(0),
-        }
+        Self { now, corrected_at: LedgerTime(0) }
     }
 }
 
@@ -87,9 +79,6 @@ impl CoreRecord {
     /// Returns the times against which statements are checked when ledger time is `now`.
     #[must_use]
     pub const fn clock_at(&self, now: LedgerTime) -> StatementClock {
-        StatementClock {
-            now,
-            corrected_at: self.corrected_at,
-        }
+        StatementClock { now, corrected_at: self.corrected_at }
     }
 }

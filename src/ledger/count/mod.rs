@@ -34,14 +34,9 @@ use serde::{Deserialize, Serialize};
 pub use crate::types::choice::{OPTIONS_MAX, OptionNo};
 pub use crate::types::counting::TieRule;
 pub use greedy::{GreedyRule, greedy};
-pub use runoff::{
-    BrokenTie, Elimination, Runoff, RunoffRound, TiedRunoff, Transfers, runoff, runoff_winners,
-};
+pub use runoff::{BrokenTie, Elimination, Runoff, RunoffRound, TiedRunoff, Transfers, runoff, runoff_winners};
 pub use schulze::{Preferences, Schulze, SchulzeOrder, schulze, schulze_by_support, schulze_seats};
-pub use shares::{
-    Completion, EXACT_MAX, Fraction, Funded, FundedOptions, shares, shares_completed,
-    shares_rounded,
-};
+pub use shares::{Completion, EXACT_MAX, Fraction, Funded, FundedOptions, shares, shares_completed, shares_rounded};
 pub use stv::{Stage, StageTie, StageTransfer, Stv, TransferKind, stv};
 pub use totals::{SeatTotals, Totals, approval, plurality, quadratic, strength_ppb};
 pub use winners::Winners;

@@ -84,10 +84,7 @@ type OptionBallots<'a> = Vec<(slice::Iter<'a, OptionNo>, Weight)>;
 
 /// Counts rankings. Each ballot lists options, best first.
 #[must_use]
-pub fn runoff<'a>(
-    options: usize,
-    ballots: impl IntoIterator<Item = (&'a [OptionNo], Weight)>,
-) -> Runoff {
+pub fn runoff<'a>(options: usize, ballots: impl IntoIterator<Item = (&'a [OptionNo], Weight)>) -> Runoff {
     count(options, ballots, &mut TieBreaker::default())
 }
 
@@ -111,19 +108,14 @@ fn count<'a>(
     ballots: impl IntoIterator<Item = (&'a [OptionNo], Weight)>,
     breaker: &mut TieBreaker,
 ) -> Runoff {
-    let mut piles: BTreeMap<_, OptionBallots<'a>> = OptionNo::all(options)
-        .map(|option| (option, OptionBallots::new()))
-        .collect();
+    let mut piles: BTreeMap<_, OptionBallots<'a>> =
+        OptionNo::all(options).map(|option| (option, OptionBallots::new())).collect();
     let mut round = RunoffRound {
-        continuing: OptionNo::all(options)
-            .map(|option| (option, Weight::default()))
-            .collect(),
+        continuing: OptionNo::all(options).map(|option| (option, Weight::default())).collect(),
         exhausted: Weight::default(),
         elimination: None,
     };
-    let ballots = ballots
-        .into_iter()
-        .map(|(ranking, weight)| (ranking.iter(), weight));
+    let ballots = ballots.into_iter().map(|(ranking, weight)| (ranking.iter(), weight));
     round.receive(&deal(&mut piles, ballots));
     let mut rounds = Vec::new();
     while let Some((option, tie)) = round.next_elimination(&rounds, breaker) {
@@ -132,11 +124,7 @@ fn count<'a>(
         let mut next = round.clone();
         next.continuing.remove(&option);
         next.receive(&transfers);
-        round.elimination = Some(Elimination {
-            option,
-            tie,
-            transfers,
-        });
+        round.elimination = Some(Elimination { option, tie, transfers });
         rounds.push(mem::replace(&mut round, next));
     }
     rounds.push(round);
@@ -186,18 +174,12 @@ impl RunoffRound {
     fn winner(&self) -> Option<OptionNo> {
         let total = self.continuing_power();
         let mut options = self.continuing.iter();
-        options
-            .find(|(_, weight)| weight.power > total.saturating_sub(weight.power))
-            .map(|(option, _)| *option)
+        options.find(|(_, weight)| weight.power > total.saturating_sub(weight.power)).map(|(option, _)| *option)
     }
 
     /// Returns the option that is eliminated after this round. Returns `None` if the round has a winner, or no ballots
     /// with power are left.
-    fn next_elimination(
-        &self,
-        earlier: &[Self],
-        breaker: &mut TieBreaker,
-    ) -> Option<(OptionNo, Option<BrokenTie>)> {
+    fn next_elimination(&self, earlier: &[Self], breaker: &mut TieBreaker) -> Option<(OptionNo, Option<BrokenTie>)> {
         if self.winner().is_some() || self.continuing_power() == 0 {
             return None;
         }
@@ -212,11 +194,7 @@ impl RunoffRound {
             }
         }
         let eliminated = breaker.pick(&self.ways_to_break(&options, &left))?;
-        let tie = (options.len() > 1).then_some(BrokenTie {
-            options,
-            rounds,
-            by_id: left.len() > 1,
-        });
+        let tie = (options.len() > 1).then_some(BrokenTie { options, rounds, by_id: left.len() > 1 });
         Some((eliminated, tie))
     }
 

@@ -87,10 +87,7 @@ struct Strength {
 
 impl Strength {
     const fn of_link(support: u128, opposition: u128) -> Self {
-        Self {
-            support,
-            opposition: Reverse(opposition),
-        }
+        Self { support, opposition: Reverse(opposition) }
     }
 }
 
@@ -121,10 +118,7 @@ pub fn schulze_by_support<R: IntoIterator<Item: AsRef<[OptionNo]>>>(
     ballots: impl IntoIterator<Item = (R, Weight)>,
 ) -> Schulze {
     let by_support = |support, _| Strength::of_link(support, 0);
-    Schulze {
-        opposition: None,
-        ..count(Preferences::of(options, ballots), by_support)
-    }
+    Schulze { opposition: None, ..count(Preferences::of(options, ballots), by_support) }
 }
 
 fn count(preferences: Preferences, strength: impl Fn(u128, u128) -> Strength) -> Schulze {
@@ -132,19 +126,11 @@ fn count(preferences: Preferences, strength: impl Fn(u128, u128) -> Strength) ->
     let options = pairwise.len();
     let paths = strongest_paths(&matrix(options, |winner, loser| {
         let (support, opposition) = (at(&pairwise, winner, loser), at(&pairwise, loser, winner));
-        if support > opposition {
-            strength(support, opposition)
-        } else {
-            Strength::default()
-        }
+        if support > opposition { strength(support, opposition) } else { Strength::default() }
     }));
-    let winners = if ranked == OptionSet::EMPTY {
-        Vec::new()
-    } else {
-        unbeaten(&paths, OptionNo::all(options).collect())
-    };
-    let of_paths =
-        |figure: fn(Strength) -> u128| matrix(options, |from, to| figure(at(&paths, from, to)));
+    let winners =
+        if ranked == OptionSet::EMPTY { Vec::new() } else { unbeaten(&paths, OptionNo::all(options).collect()) };
+    let of_paths = |figure: fn(Strength) -> u128| matrix(options, |from, to| figure(at(&paths, from, to)));
     Schulze {
         paths: of_paths(|path| path.support),
         opposition: Some(of_paths(|path| path.opposition.0)),
@@ -164,10 +150,7 @@ pub struct Preferences {
 impl Preferences {
     #[must_use]
     pub fn new(options: usize) -> Self {
-        Self {
-            pairwise: matrix(options, |_, _| 0),
-            ranked: OptionSet::EMPTY,
-        }
+        Self { pairwise: matrix(options, |_, _| 0), ranked: OptionSet::EMPTY }
     }
 
     fn of<R: IntoIterator<Item: AsRef<[OptionNo]>>>(
@@ -249,27 +232,17 @@ fn strongest_paths(links: &Matrix<Strength>) -> Matrix<Strength> {
 
 fn unbeaten(paths: &Matrix<Strength>, among: OptionSet) -> Vec<OptionNo> {
     let options = || among.options();
-    let beats = |a: OptionNo, b: OptionNo| {
-        at(paths, a.index(), b.index()) > at(paths, b.index(), a.index())
-    };
-    options()
-        .filter(|option| !options().any(|other| beats(other, *option)))
-        .collect()
+    let beats = |a: OptionNo, b: OptionNo| at(paths, a.index(), b.index()) > at(paths, b.index(), a.index());
+    options().filter(|option| !options().any(|other| beats(other, *option))).collect()
 }
 
 /// Creates a matrix. The diagonal, which would compare options with themselves, has default values.
 fn matrix<T: Default>(options: usize, cell: impl Fn(usize, usize) -> T) -> Matrix<T> {
     let indices = || OptionNo::all(options).map(OptionNo::index);
     let value = |row, column| {
-        if row == column {
-            T::default()
-        } else {
-            cell(row, column)
-        }
+        if row == column { T::default() } else { cell(row, column) }
     };
-    indices()
-        .map(|row| indices().map(|column| value(row, column)).collect())
-        .collect()
+    indices().map(|row| indices().map(|column| value(row, column)).collect()).collect()
 }
 
 fn at<T: Copy + Default>(matrix: &Matrix<T>, row: usize, column: usize) -> T {

@@ -77,15 +77,8 @@ impl FundedOptions {
     /// Computes what the funded options leave of the budget.
     fn of(funded: Vec<Funded>, budget: u64) -> Self {
         let budget_ppb = u128::from(budget).saturating_mul(u128::from(Ppb::ONE.0));
-        let left_ppb = funded.iter().fold(budget_ppb, |left, funded| {
-            left.saturating_sub(funded.paid_ppb)
-        });
-        Self {
-            completion: None,
-            exact: None,
-            funded,
-            left_ppb,
-        }
+        let left_ppb = funded.iter().fold(budget_ppb, |left, funded| left.saturating_sub(funded.paid_ppb));
+        Self { completion: None, exact: None, funded, left_ppb }
     }
 
     #[must_use]
@@ -103,15 +96,9 @@ pub fn shares<'a>(
 ) -> FundedOptions {
     let approvals = approvals(ballots);
     let is_exact = approvals.len().saturating_mul(costs.len()) <= EXACT_MAX;
-    let counted = if is_exact {
-        exact::count(costs, budget, &approvals)
-    } else {
-        rounded::count(costs, budget, &approvals)
-    };
-    FundedOptions {
-        exact: Some(is_exact),
-        ..counted
-    }
+    let counted =
+        if is_exact { exact::count(costs, budget, &approvals) } else { rounded::count(costs, budget, &approvals) };
+    FundedOptions { exact: Some(is_exact), ..counted }
 }
 
 /// Like [`shares`], but always rounds amounts to billionths.
@@ -143,10 +130,7 @@ impl Fraction {
     fn of((numerator, denominator): (impl Into<BigUint>, impl Into<BigUint>)) -> Self {
         let (numerator, denominator) = (numerator.into(), denominator.into());
         let divisor = numerator.gcd(&denominator);
-        Self {
-            numerator: numerator.div_floor(&divisor),
-            denominator: denominator.div_floor(&divisor),
-        }
+        Self { numerator: numerator.div_floor(&divisor), denominator: denominator.div_floor(&divisor) }
     }
 }
 
@@ -155,16 +139,11 @@ mod text {
     use num_bigint::BigUint;
     use serde::{Deserialize, Deserializer, Serializer};
 
-    pub(super) fn serialize<S: Serializer>(
-        number: &BigUint,
-        serializer: S,
-    ) -> Result<S::Ok, S::Error> {
+    pub(super) fn serialize<S: Serializer>(number: &BigUint, serializer: S) -> Result<S::Ok, S::Error> {
         serializer.collect_str(number)
     }
 
-    pub(super) fn deserialize<'de, D: Deserializer<'de>>(
-        deserializer: D,
-    ) -> Result<BigUint, D::Error> {
+    pub(super) fn deserialize<'de, D: Deserializer<'de>>(deserializer: D) -> Result<BigUint, D::Error> {
         let text = String::deserialize(deserializer)?;
         text.parse().map_err(json::refuse)
     }

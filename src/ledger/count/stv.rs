@@ -95,15 +95,10 @@ pub fn stv<'a>(
             ranked = ranked.union(named);
         }
         cast.add(weight);
-        papers.push(Papers {
-            preferences,
-            weight,
-        });
+        papers.push(Papers { preferences, weight });
     }
     let quota = quota(cast, seats);
-    count_each_way(cast.heads, |breaker| {
-        StvCount::new(ranked, seats, quota).run(&papers, breaker)
-    })
+    count_each_way(cast.heads, |breaker| StvCount::new(ranked, seats, quota).run(&papers, breaker))
 }
 
 /// Returns the Droop quota (rule 46). It is a whole number of votes, unless ballots have less than one vote on average,
@@ -189,16 +184,16 @@ impl<'a> StvCount<'a> {
         for papers in papers {
             let mut preferences = papers.preferences.iter();
             let next = preferences.find(|option| self.continuing.contains(**option));
-            received.entry(next.copied()).or_default().add(Weight {
-                heads: papers.weight.heads,
-                power: papers.weight.power.saturating_mul(value),
-            });
+            received
+                .entry(next.copied())
+                .or_default()
+                .add(Weight { heads: papers.weight.heads, power: papers.weight.power.saturating_mul(value) });
             if let Some(next) = next {
                 let parcels = self.parcels.entry(*next).or_default();
-                parcels.entry(value).or_default().push(Papers {
-                    preferences: preferences.as_slice(),
-                    weight: papers.weight,
-                });
+                parcels
+                    .entry(value)
+                    .or_default()
+                    .push(Papers { preferences: preferences.as_slice(), weight: papers.weight });
             }
         }
     }
@@ -230,9 +225,7 @@ impl<'a> StvCount<'a> {
         let votes = self.votes.iter();
         Stage {
             transfer,
-            votes: votes
-                .map(|(option, votes)| (*option, in_ppb(*votes)))
-                .collect(),
+            votes: votes.map(|(option, votes)| (*option, in_ppb(*votes))).collect(),
             exhausted: in_ppb(self.exhausted),
             lost: in_ppb(self.lost),
             elected,
@@ -283,20 +276,11 @@ impl<'a> StvCount<'a> {
                 left.truncate(1);
             }
         }
-        let tie = (options.len() > 1).then_some(StageTie {
-            options,
-            stages,
-            by_id,
-        });
+        let tie = (options.len() > 1).then_some(StageTie { options, stages, by_id });
         Some((breaker.pick(&left)?, tie))
     }
 
-    fn transfer(
-        &mut self,
-        kind: TransferKind,
-        option: OptionNo,
-        tie: Option<StageTie>,
-    ) -> StageTransfer {
+    fn transfer(&mut self, kind: TransferKind, option: OptionNo, tie: Option<StageTie>) -> StageTransfer {
         let held = self.votes.remove(&option).unwrap_or(0);
         self.continuing = self.continuing.without([option].into_iter().collect());
         let mut moved = held;
@@ -310,19 +294,14 @@ impl<'a> StvCount<'a> {
         }
         let arrived = self.credit(&received);
         self.lost = self.lost.saturating_add(moved.saturating_sub(arrived));
-        let rounded = |weight: Weight| Weight {
-            power: in_ppb(weight.power),
-            ..weight
-        };
+        let rounded = |weight: Weight| Weight { power: in_ppb(weight.power), ..weight };
         let exhausted = rounded(received.remove(&None).unwrap_or_default());
         let to = received.into_iter();
         StageTransfer {
             kind,
             option,
             votes: in_ppb(moved),
-            to: to
-                .filter_map(|(option, weight)| Some((option?, rounded(weight))))
-                .collect(),
+            to: to.filter_map(|(option, weight)| Some((option?, rounded(weight)))).collect(),
             exhausted,
             tie,
         }
@@ -331,11 +310,7 @@ impl<'a> StvCount<'a> {
 
 impl TransferKind {
     /// Keeps the options with the most votes for a surplus, and those with the fewest for an exclusion.
-    fn first_among(
-        self,
-        mut options: Vec<OptionNo>,
-        votes: &BTreeMap<OptionNo, ExactVotes>,
-    ) -> Vec<OptionNo> {
+    fn first_among(self, mut options: Vec<OptionNo>, votes: &BTreeMap<OptionNo, ExactVotes>) -> Vec<OptionNo> {
         let all = options.iter().map(|option| votes.get(option));
         let first = match self {
             Self::Surplus => all.max(),
@@ -347,10 +322,7 @@ impl TransferKind {
 }
 
 /// Returns the value of a ballot after an option passes on `moved` of the votes that it `held` (rule 48).
-#[expect(
-    clippy::arithmetic_side_effects,
-    reason = "numbers of any length do not overflow, and `held` exceeds `moved`"
-)]
+#[expect(clippy::arithmetic_side_effects, reason = "numbers of any length do not overflow, and `held` exceeds `moved`")]
 fn reduced(value: u128, moved: ExactVotes, held: ExactVotes) -> u128 {
     if moved >= held {
         return value;

@@ -54,24 +54,16 @@ fn cast(votes: &[(u64, &str)]) -> Vec<CountedVote<Vec<OptionNo>>> {
 }
 
 fn winners(elected: &str, tied: &str) -> Winners {
-    Winners {
-        elected: options(elected),
-        tied: options(tied),
-    }
+    Winners { elected: options(elected), tied: options(tied) }
 }
 
 /// Converts letters to option numbers: `A` is option 0.
 fn options(letters: &str) -> Vec<OptionNo> {
-    letters
-        .bytes()
-        .map(|letter| OptionNo(letter - b'A'))
-        .collect()
+    letters.bytes().map(|letter| OptionNo(letter - b'A')).collect()
 }
 
 fn slices<T>(votes: &[CountedVote<Vec<T>>]) -> impl Iterator<Item = (&[T], Weight)> {
-    votes
-        .iter()
-        .map(|(ballot, weight)| (ballot.as_slice(), *weight))
+    votes.iter().map(|(ballot, weight)| (ballot.as_slice(), *weight))
 }
 
 /// Generates small weights, so ties are frequent.
@@ -108,18 +100,13 @@ fn largest_election() -> Vec<CountedVote<Vec<OptionNo>>> {
     const HEADS: u64 = 10;
     let ballot = |number: u64| {
         let named = OptionNo::all(20).filter(|option| number >> option.0 & 1 == 1);
-        (
-            named.collect(),
-            weight(HEADS, u128::from(HEADS) * POWER_MAX),
-        )
+        (named.collect(), weight(HEADS, u128::from(HEADS) * POWER_MAX))
     };
     (0..ELECTORS / HEADS).map(ballot).collect()
 }
 
 /// Checks that a result can be written to JSON and read again.
-fn assert_json_round_trip<T: Serialize + DeserializeOwned + PartialEq + std::fmt::Debug>(
-    result: &T,
-) {
+fn assert_json_round_trip<T: Serialize + DeserializeOwned + PartialEq + std::fmt::Debug>(result: &T) {
     let text = serde_json::to_string(result).unwrap();
     assert_eq!(&serde_json::from_str::<T>(&text).unwrap(), result);
 }

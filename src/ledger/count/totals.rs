@@ -57,9 +57,7 @@ impl Totals {
     ) -> (Winners, Option<Vec<OptionNo>>) {
         let mut winners = self.winners(seats);
         let lacks_majority = |option| !self.has_majority(option, valid);
-        let stopped = winners
-            .clone()
-            .stop_at(|option| lacks_majority(option) || is_none(option));
+        let stopped = winners.clone().stop_at(|option| lacks_majority(option) || is_none(option));
         let run_off = stopped.filter(|option| lacks_majority(*option)).map(|_| {
             winners.stop_at(lacks_majority);
             self.run_off(winners.elected.len(), seats)
@@ -114,23 +112,15 @@ pub fn plurality(options: usize, ballots: impl IntoIterator<Item = (OptionNo, We
 
 /// Counts approvals. A ballot counts with its whole power for each option that it approves.
 #[must_use]
-pub fn approval<'a>(
-    options: usize,
-    ballots: impl IntoIterator<Item = (&'a [OptionNo], Weight)>,
-) -> Totals {
-    let marks = ballots
-        .into_iter()
-        .flat_map(|(approved, weight)| approved.iter().map(move |option| (*option, weight)));
+pub fn approval<'a>(options: usize, ballots: impl IntoIterator<Item = (&'a [OptionNo], Weight)>) -> Totals {
+    let marks = ballots.into_iter().flat_map(|(approved, weight)| approved.iter().map(move |option| (*option, weight)));
     Totals::sum(options, marks)
 }
 
 /// Counts ballots that spend credits on options. Each ballot comes with the number of identical ballots. Voting power
 /// does not count here, since it already determined the number of credits.
 #[must_use]
-pub fn quadratic<'a>(
-    options: usize,
-    ballots: impl IntoIterator<Item = (&'a [(OptionNo, u32)], u64)>,
-) -> Totals {
+pub fn quadratic<'a>(options: usize, ballots: impl IntoIterator<Item = (&'a [(OptionNo, u32)], u64)>) -> Totals {
     let marks = ballots.into_iter().flat_map(|(spent, heads)| {
         let given = spent.iter().filter(|(_, credits)| *credits > 0);
         given.map(move |(option, credits)| {

@@ -22,10 +22,7 @@ pub struct Winners<T = OptionNo> {
 
 impl<T> Default for Winners<T> {
     fn default() -> Self {
-        Self {
-            elected: Vec::new(),
-            tied: Vec::new(),
-        }
+        Self { elected: Vec::new(), tied: Vec::new() }
     }
 }
 
@@ -64,9 +61,7 @@ impl Winners {
 }
 
 /// Returns the options that have power in groups of equal ones, best first.
-pub(super) fn by_power(
-    powers: impl ExactSizeIterator<Item = u128>,
-) -> impl Iterator<Item = Vec<OptionNo>> {
+pub(super) fn by_power(powers: impl ExactSizeIterator<Item = u128>) -> impl Iterator<Item = Vec<OptionNo>> {
     let mut order: BTreeMap<_, Vec<_>> = BTreeMap::new();
     for (option, power) in OptionNo::all(powers.len()).zip(powers) {
         if power > 0 {
@@ -98,9 +93,7 @@ impl TieBreaker {
         let planned = self.plan.get(self.sizes.len()).copied();
         self.sizes.push(options.len());
         self.involved.extend(options);
-        let mut others = options
-            .iter()
-            .filter(|option| Some(**option) != self.spared);
+        let mut others = options.iter().filter(|option| Some(**option) != self.spared);
         others.nth(planned.unwrap_or(0)).copied()
     }
 
@@ -124,10 +117,7 @@ impl TieBreaker {
 /// other ways, and the options that win only in some of the counts are tied. The number of ways can grow exponentially,
 /// so it is limited, and those that differ least from the first count come first. An option that has to survive many ties
 /// would be found last. So if the limit is reached, each option that has not won yet gets a count in which it survives all.
-pub(super) fn count_each_way<R>(
-    ballots: u64,
-    count: impl Fn(&mut TieBreaker) -> (R, Vec<OptionNo>),
-) -> (R, Winners) {
+pub(super) fn count_each_way<R>(ballots: u64, count: impl Fn(&mut TieBreaker) -> (R, Vec<OptionNo>)) -> (R, Winners) {
     let counts = COUNTED_BALLOTS_MAX.checked_div(ballots).unwrap_or(0);
     let counts = usize::try_from(counts.clamp(2, COUNTS_MAX)).expect("it is at most 256");
     let mut breaker = TieBreaker::default();
@@ -147,23 +137,13 @@ pub(super) fn count_each_way<R>(
         let Some(plan) = plans.pop_front() else {
             break;
         };
-        breaker = TieBreaker {
-            plan,
-            ..TieBreaker::default()
-        };
+        breaker = TieBreaker { plan, ..TieBreaker::default() };
         losers = losers.without(count_again(&mut breaker));
-        plans.extend(
-            breaker
-                .variations()
-                .take(counts.saturating_sub(plans.len())),
-        );
+        plans.extend(breaker.variations().take(counts.saturating_sub(plans.len())));
     }
     if !plans.is_empty() {
         for loser in losers.options().take(counts) {
-            count_again(&mut TieBreaker {
-                spared: Some(loser),
-                ..TieBreaker::default()
-            });
+            count_again(&mut TieBreaker { spared: Some(loser), ..TieBreaker::default() });
         }
     }
     let tied = sometimes.without(always).options().collect();

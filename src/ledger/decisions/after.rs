@@ -85,10 +85,7 @@ impl ProposalRecord {
     /// Returns the first time at which an approved decision can be carried out.
     #[must_use]
     pub fn executable_from(&self) -> LedgerTime {
-        let delay_s = self
-            .frozen
-            .as_ref()
-            .map_or(0, |frozen| frozen.policy.implementation_delay_s);
+        let delay_s = self.frozen.as_ref().map_or(0, |frozen| frozen.policy.implementation_delay_s);
         let from = self.implemented_from.or_else(|| {
             let closed = self.closed.as_ref()?;
             Some(self.final_after(closed.at))
@@ -120,49 +117,21 @@ impl Operation for Rule {
         AfterRestore::Reported,
     );
 
-    fn carry_out(
-        self,
-        ledger: &mut Ledger,
-        tx: &mut Transaction<'_>,
-        caller: Caller<'_>,
-    ) -> CommandResult {
-        let Self {
-            proposal: no,
-            approve,
-            ..
-        } = self;
+    fn carry_out(self, ledger: &mut Ledger, tx: &mut Transaction<'_>, caller: Caller<'_>) -> CommandResult {
+        let Self { proposal: no, approve, .. } = self;
         let ruling = RulingRecord {
             document: written(&BTreeMap::from([(Self::DECLARED.name, &self)])),
             statement: caller.statement.map(str::to_owned),
         };
         let record = ledger.proposal_in_status(tx, no, &[Status::Escalated], Reason::RuledOn)?;
-        let arbiter = record
-            .frozen
-            .as_ref()
-            .and_then(|frozen| frozen.policy.arbiter.clone());
-        let refused = Reason::Rule {
-            proposal: no,
-            arbiter,
-        };
-        Self::admit(
-            ledger,
-            tx,
-            caller,
-            PermissionSubject::Proposal(&record),
-            refused,
-        )?;
-        let outcome = if approve {
-            Outcome::Approved
-        } else {
-            Outcome::Rejected
-        };
+        let arbiter = record.frozen.as_ref().and_then(|frozen| frozen.policy.arbiter.clone());
+        let refused = Reason::Rule { proposal: no, arbiter };
+        Self::admit(ledger, tx, caller, PermissionSubject::Proposal(&record), refused)?;
+        let outcome = if approve { Outcome::Approved } else { Outcome::Rejected };
         let digest = Digest::of(&ruling.document);
         ledger.close_again(tx, record, outcome, Some(digest))?;
         tx.put(key::number(ledger.core.closings), &ruling);
-        Ok(Receipt::Stepped {
-            proposal: no,
-            status: outcome.status(),
-        })
+        Ok(Receipt::Stepped { proposal: no, status: outcome.status() })
     }
 }
 
@@ -187,34 +156,17 @@ impl Operation for Resume {
         AfterRestore::Reported,
     );
 
-    fn carry_out(
-        self,
-        ledger: &mut Ledger,
-        tx: &mut Transaction<'_>,
-        caller: Caller<'_>,
-    ) -> CommandResult {
+    fn carry_out(self, ledger: &mut Ledger, tx: &mut Transaction<'_>, caller: Caller<'_>) -> CommandResult {
         let Self { proposal: no } = self;
-        Self::admit(
-            ledger,
-            tx,
-            caller,
-            PermissionSubject::Nothing,
-            Reason::ResumeProposals,
-        )?;
+        Self::admit(ledger, tx, caller, PermissionSubject::Nothing, Reason::ResumeProposals)?;
         ledger.check_is_not_minuted(tx, no)?;
         let record = match ledger.undecrypted_vote(tx, no)? {
             Some(record) => record,
             None => ledger.proposal_in_status(tx, no, &[Status::Halted], Reason::Resumed)?,
         };
-        let ordinal = record
-            .closed
-            .as_ref()
-            .map_or(Ordinal(0), |closed| closed.ordinal);
+        let ordinal = record.closed.as_ref().map_or(Ordinal(0), |closed| closed.ordinal);
         ledger.begin_round(tx, record, ordinal, RoundCause::Replacement)?;
-        Ok(Receipt::Stepped {
-            proposal: no,
-            status: ledger.stored_proposal(tx, no)?.status,
-        })
+        Ok(Receipt::Stepped { proposal: no, status: ledger.stored_proposal(tx, no)?.status })
     }
 }
 
@@ -241,43 +193,16 @@ impl Operation for ReportEffect {
         AfterRestore::Harmless,
     );
 
-    fn carry_out(
-        self,
-        ledger: &mut Ledger,
-        tx: &mut Transaction<'_>,
-        caller: Caller<'_>,
-    ) -> CommandResult {
-        let Self {
-            proposal: no,
-            effective,
-            report,
-        } = self;
-        let mut record =
-            ledger.proposal_in_status(tx, no, &[Status::Monitoring], Reason::ReportedOn)?;
+    fn carry_out(self, ledger: &mut Ledger, tx: &mut Transaction<'_>, caller: Caller<'_>) -> CommandResult {
+        let Self { proposal: no, effective, report } = self;
+        let mut record = ledger.proposal_in_status(tx, no, &[Status::Monitoring], Reason::ReportedOn)?;
         let refused = ledger.only_oracles(OracleTask::ReportOn(no));
-        Self::admit(
-            ledger,
-            tx,
-            caller,
-            PermissionSubject::Proposal(&record),
-            refused,
-        )?;
+        Self::admit(ledger, tx, caller, PermissionSubject::Proposal(&record), refused)?;
         let at = tx.time;
         let by = caller.by.clone();
-        tx.put(
-            key::proposal(no),
-            &EffectivenessRecord {
-                effective,
-                report,
-                by,
-                at,
-            },
-        );
+        tx.put(key::proposal(no), &EffectivenessRecord { effective, report, by, at });
         ledger.move_to(tx, &mut record, Status::Closed);
-        Ok(Receipt::Stepped {
-            proposal: no,
-            status: Status::Closed,
-        })
+        Ok(Receipt::Stepped { proposal: no, status: Status::Closed })
     }
 }
 
@@ -303,16 +228,8 @@ impl Operation for VerifyOutcome {
         AfterRestore::Harmless,
     );
 
-    fn carry_out(
-        self,
-        ledger: &mut Ledger,
-        tx: &mut Transaction<'_>,
-        caller: Caller<'_>,
-    ) -> CommandResult {
-        let Self {
-            proposal: no,
-            right,
-        } = self;
+    fn carry_out(self, ledger: &mut Ledger, tx: &mut Transaction<'_>, caller: Caller<'_>) -> CommandResult {
+        let Self { proposal: no, right } = self;
         let refused = ledger.only_oracles(OracleTask::VerifyOutcomes);
         Self::admit(ledger, tx, caller, PermissionSubject::Nothing, refused)?;
         let decided = [
@@ -324,19 +241,13 @@ impl Operation for VerifyOutcome {
             Status::Closed,
         ];
         let mut record = ledger.proposal_in_status(tx, no, &decided, Reason::Verified)?;
-        let waits = record
-            .frozen
-            .as_ref()
-            .is_some_and(|frozen| frozen.policy.accuracy_when_verified);
+        let waits = record.frozen.as_ref().is_some_and(|frozen| frozen.policy.accuracy_when_verified);
         if !waits || record.is_verified {
             let detail = Reason::VerifiedAlready(no);
             return Err(Refusal::violation("accuracy_when_verified", detail).into());
         }
         tx.require_ballots(no)?;
-        let outcome = record
-            .closed
-            .as_ref()
-            .and_then(|closed| right_side(closed.outcome));
+        let outcome = record.closed.as_ref().and_then(|closed| right_side(closed.outcome));
         let right = match (outcome, right) {
             (Some(Choice::For), true) | (Some(Choice::Against), false) => Choice::For,
             _ => Choice::Against,
@@ -383,10 +294,7 @@ impl Ledger {
                 return Ok(());
             }
             Outcome::Escalated => {
-                let review_s = record
-                    .frozen
-                    .as_ref()
-                    .map_or(0, |frozen| frozen.policy.review_period_s);
+                let review_s = record.frozen.as_ref().map_or(0, |frozen| frozen.policy.review_period_s);
                 record.next_at = Some(tx.time.plus_s(review_s));
                 return self.store_pending(tx, record);
             }
@@ -396,20 +304,14 @@ impl Ledger {
         self.sign_with_certificate(tx, &record)?;
         match closing.outcome {
             // An approval can be used at once.
-            Outcome::Approved if record.kind == ProposalType::Approval => {
-                self.implement(tx, record, tx.time)
-            }
+            Outcome::Approved if record.kind == ProposalType::Approval => self.implement(tx, record, tx.time),
             Outcome::Approved => self.begin_implementation(tx, record),
             _ => self.undo_emergency_action(tx, record),
         }
     }
 
     /// Stores a proposal, and adds it to the agenda if it has an automatic step.
-    fn store_pending(
-        &mut self,
-        tx: &mut Transaction<'_>,
-        record: ProposalRecord,
-    ) -> Result<(), ArchiveError> {
+    fn store_pending(&mut self, tx: &mut Transaction<'_>, record: ProposalRecord) -> Result<(), ArchiveError> {
         tx.put(key::proposal(record.no), &record);
         if record.next_at.is_some() {
             let space = tx.space_of(record.no)?;
@@ -425,10 +327,7 @@ impl Ledger {
         tx: &mut Transaction<'_>,
         mut record: ProposalRecord,
     ) -> Result<(), ArchiveError> {
-        let final_after = record
-            .closed
-            .as_ref()
-            .map(|closed| record.final_after(closed.at.min(tx.time)));
+        let final_after = record.closed.as_ref().map(|closed| record.final_after(closed.at.min(tx.time)));
         let is_emergency = record.category == Category::Emergency;
         if is_emergency || record.executed_at.is_some() {
             if record.executed_at.is_none() {
@@ -458,11 +357,7 @@ impl Ledger {
     }
 
     /// Undoes the changes of an emergency action that was carried out at once but not approved again after an appeal.
-    fn undo_emergency_action(
-        &mut self,
-        tx: &mut Transaction<'_>,
-        record: ProposalRecord,
-    ) -> Result<(), ArchiveError> {
+    fn undo_emergency_action(&mut self, tx: &mut Transaction<'_>, record: ProposalRecord) -> Result<(), ArchiveError> {
         let no = record.no;
         let undo = tx.read::<UndoRecord>(&key::proposal(no))?;
         if let Some(undo) = undo.filter(|_| record.executed_at.is_some()) {
@@ -476,11 +371,7 @@ impl Ledger {
         Ok(())
     }
 
-    fn carry_out_effect(
-        &mut self,
-        tx: &mut Transaction<'_>,
-        record: &mut ProposalRecord,
-    ) -> Result<(), ArchiveError> {
+    fn carry_out_effect(&mut self, tx: &mut Transaction<'_>, record: &mut ProposalRecord) -> Result<(), ArchiveError> {
         let no = record.no;
         record.executed_at = Some(tx.time);
         let Some(effect) = record.effect.clone() else {
@@ -497,11 +388,7 @@ impl Ledger {
     }
 
     /// Carries out the automatic step that is due for a proposal.
-    pub(crate) fn advance(
-        &mut self,
-        tx: &mut Transaction<'_>,
-        no: ProposalNo,
-    ) -> Result<(), ArchiveError> {
+    pub(crate) fn advance(&mut self, tx: &mut Transaction<'_>, no: ProposalNo) -> Result<(), ArchiveError> {
         let Some(open) = self.agenda.remove_proposal(tx, no) else {
             return Ok(());
         };
@@ -522,9 +409,7 @@ impl Ledger {
                 Ok(())
             }
             Status::Escalated => self.close_again(tx, record, Outcome::NoConsensus, None),
-            status => Err(ArchiveError {
-                reason: format!("{no} is {} and has no automatic step", status.as_str()),
-            }),
+            status => Err(ArchiveError { reason: format!("{no} is {} and has no automatic step", status.as_str()) }),
         }
     }
 
@@ -585,12 +470,7 @@ impl Ledger {
         }
         let until = record.executable_from();
         if tx.time < until || record.status == Status::Approved {
-            return Err(Refusal::TooEarly {
-                proposal: no,
-                action: Reason::Stepped(Step::Execute),
-                until,
-            }
-            .into());
+            return Err(Refusal::TooEarly { proposal: no, action: Reason::Stepped(Step::Execute), until }.into());
         }
         let for_signer = self.signer_effect(tx, &record)?;
         // The proposal may still have an automatic step. Remove it, since it would carry out the decision a second
@@ -617,17 +497,10 @@ impl Ledger {
         if !self.renew_key(tx, &mut record, ordinal, begins) {
             return Ok(());
         }
-        let missing = |what: &str| ArchiveError {
-            reason: format!("{no} is voted on again and has no {what}"),
-        };
-        let closing = tx
-            .read::<ClosingRecord>(&key::number(ordinal.0))?
-            .ok_or_else(|| missing("closing"))?;
+        let missing = |what: &str| ArchiveError { reason: format!("{no} is voted on again and has no {what}") };
+        let closing = tx.read::<ClosingRecord>(&key::number(ordinal.0))?.ok_or_else(|| missing("closing"))?;
         let mut electorate = tx.electorate(no)?.ok_or_else(|| missing("electorate"))?;
-        let frozen = record
-            .frozen
-            .as_mut()
-            .ok_or_else(|| missing("record of its opening"))?;
+        let frozen = record.frozen.as_mut().ok_or_else(|| missing("record of its opening"))?;
         let period_ms = frozen.deadline.since_ms(frozen.opened_at);
         frozen.opened_at = tx.time;
         if frozen.meeting.is_none() {
@@ -706,11 +579,7 @@ impl Ledger {
     }
 
     /// Like [`Ledger::proposal_record`], but refuses an unknown proposal.
-    pub(crate) fn stored_proposal(
-        &self,
-        tx: &Transaction<'_>,
-        no: ProposalNo,
-    ) -> Result<ProposalRecord, CommandError> {
+    pub(crate) fn stored_proposal(&self, tx: &Transaction<'_>, no: ProposalNo) -> Result<ProposalRecord, CommandError> {
         let record = self.proposal_record(tx, no)?;
         Ok(record.ok_or_else(|| Refusal::unknown_proposal(no))?)
     }
@@ -725,12 +594,7 @@ impl Ledger {
     ) -> Result<ProposalRecord, CommandError> {
         let record = self.stored_proposal(tx, no)?;
         if !statuses.contains(&record.status) {
-            return Err(Refusal::IllegalTransition {
-                proposal: no,
-                status: record.status,
-                action,
-            }
-            .into());
+            return Err(Refusal::IllegalTransition { proposal: no, status: record.status, action }.into());
         }
         if self.awaits_certificate(&record) {
             return Err(Refusal::NotCertified { proposal: no }.into());

@@ -45,38 +45,16 @@ impl Operation for Appeal {
         AfterRestore::Reported,
     );
 
-    fn carry_out(
-        self,
-        ledger: &mut Ledger,
-        tx: &mut Transaction<'_>,
-        caller: Caller<'_>,
-    ) -> CommandResult {
-        let Self {
-            proposal: no,
-            grounds,
-        } = self;
+    fn carry_out(self, ledger: &mut Ledger, tx: &mut Transaction<'_>, caller: Caller<'_>) -> CommandResult {
+        let Self { proposal: no, grounds } = self;
         let appealable = [Status::Approved, Status::Executed, Status::Appealed];
         let record = ledger.proposal_in_status(tx, no, &appealable, Reason::AppealedAgainst)?;
-        Self::admit(
-            ledger,
-            tx,
-            caller,
-            PermissionSubject::Proposal(&record),
-            Reason::Appeal(no),
-        )?;
+        Self::admit(ledger, tx, caller, PermissionSubject::Proposal(&record), Reason::Appeal(no))?;
         let agent = caller.agent(Reason::Appeal(no))?.clone();
-        let closed_at = record
-            .closed
-            .as_ref()
-            .map_or(LedgerTime(0), |closed| closed.at);
+        let closed_at = record.closed.as_ref().map_or(LedgerTime(0), |closed| closed.at);
         let until = record.final_after(closed_at);
         if record.is_second || tx.time > until {
-            return Err(Refusal::TooLate {
-                proposal: no,
-                action: Reason::AppealedAgainst,
-                until,
-            }
-            .into());
+            return Err(Refusal::TooLate { proposal: no, action: Reason::AppealedAgainst, until }.into());
         }
         let existing = tx.read::<AppealRecord>(&key::proposal(no))?;
         let joins_appeal = record.status == Status::Appealed;
@@ -88,11 +66,7 @@ impl Operation for Appeal {
             decision: None,
         });
         if appeal.appellants.iter().any(|one| one.agent == agent) {
-            return Err(Refusal::AlreadyAppealed {
-                agent,
-                proposal: no,
-            }
-            .into());
+            return Err(Refusal::AlreadyAppealed { agent, proposal: no }.into());
         }
         if appeal.appellants.len() >= APPELLANTS_MAX {
             let max = APPELLANTS_MAX;
@@ -104,10 +78,7 @@ impl Operation for Appeal {
         if !joins_appeal {
             ledger.suspend_execution(tx, record, appeal.until)?;
         }
-        Ok(Receipt::Stepped {
-            proposal: no,
-            status: Status::Appealed,
-        })
+        Ok(Receipt::Stepped { proposal: no, status: Status::Appealed })
     }
 }
 
@@ -132,12 +103,7 @@ impl Operation for ReviewAppeal {
         AfterRestore::Reported,
     );
 
-    fn carry_out(
-        self,
-        ledger: &mut Ledger,
-        tx: &mut Transaction<'_>,
-        caller: Caller<'_>,
-    ) -> CommandResult {
+    fn carry_out(self, ledger: &mut Ledger, tx: &mut Transaction<'_>, caller: Caller<'_>) -> CommandResult {
         ledger.update_appeal::<Self>(tx, caller, self.proposal, |appeal| {
             appeal.findings = Some(self.findings);
         })
@@ -165,12 +131,7 @@ impl Operation for HearAppeal {
         AfterRestore::Reported,
     );
 
-    fn carry_out(
-        self,
-        ledger: &mut Ledger,
-        tx: &mut Transaction<'_>,
-        caller: Caller<'_>,
-    ) -> CommandResult {
+    fn carry_out(self, ledger: &mut Ledger, tx: &mut Transaction<'_>, caller: Caller<'_>) -> CommandResult {
         ledger.update_appeal::<Self>(tx, caller, self.proposal, |appeal| {
             appeal.minutes = Some(self.minutes);
         })
@@ -200,25 +161,11 @@ impl Operation for DecideAppeal {
         AfterRestore::Reported,
     );
 
-    fn carry_out(
-        self,
-        ledger: &mut Ledger,
-        tx: &mut Transaction<'_>,
-        caller: Caller<'_>,
-    ) -> CommandResult {
-        let Self {
-            proposal: no,
-            revote,
-            reason,
-        } = self;
+    fn carry_out(self, ledger: &mut Ledger, tx: &mut Transaction<'_>, caller: Caller<'_>) -> CommandResult {
+        let Self { proposal: no, revote, reason } = self;
         let (record, mut appeal) = ledger.appeal_under_review::<Self>(tx, caller, no)?;
         let (by, at) = (caller.by.clone(), tx.time);
-        appeal.decision = Some(AppealDecision {
-            revote,
-            reason,
-            by,
-            at,
-        });
+        appeal.decision = Some(AppealDecision { revote, reason, by, at });
         tx.put(key::proposal(no), &appeal);
         ledger.agenda.remove_proposal(tx, no);
         let status = if revote {
@@ -230,16 +177,9 @@ impl Operation for DecideAppeal {
         } else {
             let executed = record.executed_at.is_some();
             ledger.implement(tx, record, at)?;
-            if executed {
-                Status::Monitoring
-            } else {
-                Status::Implementation
-            }
+            if executed { Status::Monitoring } else { Status::Implementation }
         };
-        Ok(Receipt::Stepped {
-            proposal: no,
-            status,
-        })
+        Ok(Receipt::Stepped { proposal: no, status })
     }
 }
 
@@ -279,13 +219,7 @@ impl Ledger {
         no: ProposalNo,
     ) -> Result<(ProposalRecord, AppealRecord), CommandError> {
         let record = self.proposal_in_status(tx, no, &[Status::Appealed], Reason::Reviewed)?;
-        O::admit(
-            self,
-            tx,
-            caller,
-            PermissionSubject::Proposal(&record),
-            Reason::Review(no),
-        )?;
+        O::admit(self, tx, caller, PermissionSubject::Proposal(&record), Reason::Review(no))?;
         let appeal = tx.read::<AppealRecord>(&key::proposal(no))?;
         let appeal = appeal.ok_or_else(|| crate::ArchiveError {
             reason: format!("{no} has the status `appealed` and no record of an appeal"),

@@ -62,12 +62,7 @@ impl Operation for SetApprovalRule {
         )
     };
 
-    fn carry_out(
-        self,
-        ledger: &mut Ledger,
-        tx: &mut Transaction<'_>,
-        caller: Caller<'_>,
-    ) -> CommandResult {
+    fn carry_out(self, ledger: &mut Ledger, tx: &mut Transaction<'_>, caller: Caller<'_>) -> CommandResult {
         let space = ledger.own_space(caller.by);
         let about = PermissionSubject::Space(space.as_ref());
         Self::admit(ledger, tx, caller, about, Reason::SetApprovalRules)?;
@@ -77,13 +72,9 @@ impl Operation for SetApprovalRule {
         let overriders = self.overriders.unwrap_or_default();
         let before = ledger.approval_rules.newest(space.as_ref(), &self.rule);
         let version = before.map_or(0, |before| before.version).saturating_add(1);
-        if before.is_none()
-            && ledger.approval_rules.in_space(space.as_ref()).count() >= APPROVAL_RULES_MAX
-        {
+        if before.is_none() && ledger.approval_rules.in_space(space.as_ref()).count() >= APPROVAL_RULES_MAX {
             let max = APPROVAL_RULES_MAX;
-            return Err(
-                Refusal::violation("approval_rules_max", Reason::ApprovalRules { max }).into(),
-            );
+            return Err(Refusal::violation("approval_rules_max", Reason::ApprovalRules { max }).into());
         }
         let record = ApprovalRuleRecord {
             space,
@@ -124,18 +115,11 @@ impl Operation for EndApprovalRule {
         )
     };
 
-    fn carry_out(
-        self,
-        ledger: &mut Ledger,
-        tx: &mut Transaction<'_>,
-        caller: Caller<'_>,
-    ) -> CommandResult {
+    fn carry_out(self, ledger: &mut Ledger, tx: &mut Transaction<'_>, caller: Caller<'_>) -> CommandResult {
         let space = ledger.own_space(caller.by);
         let about = PermissionSubject::Space(space.as_ref());
         Self::admit(ledger, tx, caller, about, Reason::SetApprovalRules)?;
-        let mut record = ledger
-            .rule_in_force(space.as_ref(), &self.rule, "rule")?
-            .clone();
+        let mut record = ledger.rule_in_force(space.as_ref(), &self.rule, "rule")?.clone();
         record.ended_at = Some(tx.time);
         ledger.approval_rules.keep(tx, record);
         Ok(Receipt::Done)
@@ -168,12 +152,7 @@ impl Ledger {
         }
     }
 
-    fn rule_in_force(
-        &self,
-        space: Option<&SpaceId>,
-        rule: &Name,
-        field: &str,
-    ) -> Result<&ApprovalRuleRecord, Refusal> {
+    fn rule_in_force(&self, space: Option<&SpaceId>, rule: &Name, field: &str) -> Result<&ApprovalRuleRecord, Refusal> {
         let newest = self.approval_rules.newest(space, rule);
         let in_force = newest.filter(|rule| rule.ended_at.is_none());
         in_force.ok_or_else(|| Refusal::invalid(field, Reason::NoSuchRule(rule.clone())))
@@ -185,9 +164,7 @@ impl Ledger {
         let members = self.members_of(rule.space.as_ref());
         let asked = members.filter(|agent| rule.asks(agent, has_committee));
         let asked = asked.map(|agent| agent.id.clone());
-        asked
-            .filter(|id| *requester != Principal::Agent(id.clone()))
-            .collect()
+        asked.filter(|id| *requester != Principal::Agent(id.clone())).collect()
     }
 
     /// Fails if the rule names an empty group, which is probably misspelt, or needs more approvals than it has
@@ -196,34 +173,20 @@ impl Ledger {
         for group in rule.groups.iter().chain(&rule.overriders) {
             let mut members = self.members_of(rule.space.as_ref());
             if !members.any(|agent| agent.is_in_any(std::slice::from_ref(group))) {
-                return Err(Refusal::invalid(
-                    "groups",
-                    Reason::EmptyGroup(group.clone()),
-                ));
+                return Err(Refusal::invalid("groups", Reason::EmptyGroup(group.clone())));
             }
         }
         if rule.need == 0 {
             let (found, least, most) = (0, 1, u64::from(u32::MAX));
-            return Err(Refusal::invalid(
-                "need",
-                Reason::Figure { found, least, most },
-            ));
+            return Err(Refusal::invalid("need", Reason::Figure { found, least, most }));
         }
         let approvers = self.approvers_under(rule, &Principal::System);
         check_enough(rule, approvers.len())
     }
 
     /// Fails unless a rule is in force, and has at least `need` approvers.
-    pub(crate) fn check_rule_can_reach(
-        &self,
-        space: Option<&SpaceId>,
-        rule: &Name,
-        need: u32,
-    ) -> Result<(), Refusal> {
-        let rule = ApprovalRuleRecord {
-            need,
-            ..self.rule_in_force(space, rule, "rule")?.clone()
-        };
+    pub(crate) fn check_rule_can_reach(&self, space: Option<&SpaceId>, rule: &Name, need: u32) -> Result<(), Refusal> {
+        let rule = ApprovalRuleRecord { need, ..self.rule_in_force(space, rule, "rule")?.clone() };
         check_enough(&rule, self.approvers_under(&rule, &Principal::System).len())
     }
 
@@ -239,10 +202,7 @@ impl Ledger {
         let Some(rule) = self.approval_rules.naming(space, group) else {
             return Ok(());
         };
-        let owner = Permission {
-            by: AuthorizedGroup::Owner,
-            role: None,
-        };
+        let owner = Permission { by: AuthorizedGroup::Owner, role: None };
         let (group, rule) = (group.clone(), rule.rule.clone());
         let refused = Reason::ChangeGroupOfRule { group, rule };
         self.require(tx, by, owner, PermissionSubject::Space(space), refused)
@@ -286,14 +246,7 @@ impl Ledger {
         let (newest, name) = (rule.version, || rule.rule.clone());
         if named.version != newest {
             let (rule, named) = (name(), named.version);
-            return Err(Refusal::invalid(
-                field,
-                Reason::OtherVersion {
-                    rule,
-                    newest,
-                    named,
-                },
-            ));
+            return Err(Refusal::invalid(field, Reason::OtherVersion { rule, newest, named }));
         }
         let approvers = self.approvers_under(rule, author);
         check_enough(rule, approvers.len())?;
@@ -302,18 +255,10 @@ impl Ledger {
         };
         let missing = approvers.iter().find(|agent| !asked.contains(agent));
         // `approvers` is sorted by id. It can be far longer than `asked`, since the size of a document is limited.
-        let other = asked
-            .iter()
-            .find(|agent| approvers.binary_search(agent).is_err());
+        let other = asked.iter().find(|agent| approvers.binary_search(agent).is_err());
         let reason = match (missing, other) {
-            (Some(agent), _) => Some(Reason::RuleAsks {
-                rule: name(),
-                agent: agent.clone(),
-            }),
-            (None, Some(agent)) => Some(Reason::RuleDoesNotAsk {
-                rule: name(),
-                agent: agent.clone(),
-            }),
+            (Some(agent), _) => Some(Reason::RuleAsks { rule: name(), agent: agent.clone() }),
+            (None, Some(agent)) => Some(Reason::RuleDoesNotAsk { rule: name(), agent: agent.clone() }),
             (None, None) => (*asked != approvers).then(|| Reason::RuleAsksInOrder { rule: name() }),
         };
         if let Some(reason) = reason {
@@ -325,20 +270,13 @@ impl Ledger {
         }
         if document.quorum != Ratio::new(need, of).ok() {
             let rule = name();
-            return Err(Refusal::violation(
-                "approval_rule",
-                Reason::RuleNeeds { rule, need, of },
-            ));
+            return Err(Refusal::violation("approval_rule", Reason::RuleNeeds { rule, need, of }));
         }
         Ok(())
     }
 
     /// Returns true if somebody has refused the request, and its rule lets a single refusal end it.
-    pub(crate) fn is_vetoed(
-        tx: &Transaction<'_>,
-        no: ProposalNo,
-        voting: &Voting,
-    ) -> Result<bool, ArchiveError> {
+    pub(crate) fn is_vetoed(tx: &Transaction<'_>, no: ProposalNo, voting: &Voting) -> Result<bool, ArchiveError> {
         // A refusal counts here even if evidence excludes it from the tally.
         let is_refusal = |side| side == Some(Choice::Against);
         if !voting.casts().any(|(_, _, own)| is_refusal(own.side)) {
@@ -350,19 +288,12 @@ impl Ledger {
 
 impl Transaction<'_> {
     /// Returns the version of the rule that a request names.
-    pub(crate) fn rule_of(
-        &self,
-        no: ProposalNo,
-    ) -> Result<Option<ApprovalRuleRecord>, ArchiveError> {
+    pub(crate) fn rule_of(&self, no: ProposalNo) -> Result<Option<ApprovalRuleRecord>, ArchiveError> {
         let settings = self.read::<ProposalSettings>(&key::proposal(no))?;
         let Some(named) = settings.and_then(|settings| settings.rule) else {
             return Ok(None);
         };
-        self.read(&key::approval_rule(
-            named.space.as_ref(),
-            &named.name,
-            named.version,
-        ))
+        self.read(&key::approval_rule(named.space.as_ref(), &named.name, named.version))
     }
 }
 

@@ -19,9 +19,7 @@ use crate::memory::state::voting::Voting;
 use crate::refusals::reason::Reason;
 use crate::refusals::refusal::Refusal;
 use crate::tables::archive::ArchiveError;
-use crate::tables::record::{
-    AgentSummary, DepartureCause, FrozenTerms, ProposalRecord, RetiredKeyRecord, key,
-};
+use crate::tables::record::{AgentSummary, DepartureCause, FrozenTerms, ProposalRecord, RetiredKeyRecord, key};
 use crate::tables::transaction::{CommandError, Transaction};
 use crate::types::choice::Choice;
 use crate::types::ids::{AgentId, AgentNo, Name, ProposalNo, VoteId};
@@ -49,11 +47,7 @@ pub enum Lapse {
 pub(crate) struct RuleGroups(Option<Vec<Name>>);
 
 impl RuleGroups {
-    pub(crate) fn of(
-        tx: &Transaction<'_>,
-        no: ProposalNo,
-        level: Level,
-    ) -> Result<Self, ArchiveError> {
+    pub(crate) fn of(tx: &Transaction<'_>, no: ProposalNo, level: Level) -> Result<Self, ArchiveError> {
         Ok(Self(match level.requires_approvers_in_groups() {
             true => tx.rule_of(no)?.map(|rule| rule.groups),
             false => None,
@@ -88,18 +82,13 @@ type GivenApproval<'a> = (&'a AgentSummary, VoteId);
 
 impl Transaction<'_> {
     /// Returns why an agent's approval is no longer valid, or `None` if it is valid.
-    pub(crate) fn lapse(
-        &self,
-        agent: &AgentSummary,
-        vote: VoteId,
-    ) -> Result<Option<Lapse>, ArchiveError> {
+    pub(crate) fn lapse(&self, agent: &AgentSummary, vote: VoteId) -> Result<Option<Lapse>, ArchiveError> {
         if let Some(lapse) = Lapse::of(agent) {
             return Ok(Some(lapse));
         }
         let ballot = CheckedBallot::parse(&self.ballot(vote)?.jws);
-        let ballot = ballot.map_err(|refusal| ArchiveError {
-            reason: format!("{vote} was admitted and cannot be read: {refusal}"),
-        })?;
+        let ballot = ballot
+            .map_err(|refusal| ArchiveError { reason: format!("{vote} was admitted and cannot be read: {refusal}") })?;
         let retired = self.read::<RetiredKeyRecord>(&key::kid(&ballot.kid))?;
         let is_ended = retired.is_some_and(|retired| retired.is_ended);
         Ok(is_ended.then_some(Lapse::KeyEnded))
@@ -139,8 +128,7 @@ impl Ledger {
         groups: &RuleGroups,
         answers: impl Iterator<Item = (AgentNo, u64, Option<Choice>, bool)>,
     ) -> Vec<GivenApproval<'_>> {
-        let approvals =
-            answers.filter(|(_, _, side, excluded)| *side == Some(Choice::For) && !excluded);
+        let approvals = answers.filter(|(_, _, side, excluded)| *side == Some(Choice::For) && !excluded);
         let approvals = approvals.filter_map(|(agent, number, _, _)| {
             let proposal = no;
             Some((self.approver(agent, groups)?, VoteId { proposal, number }))
@@ -154,24 +142,14 @@ impl Ledger {
         Some(agent).filter(|agent| agent.can_approve() && groups.admit(agent))
     }
 
-    fn approvals_in(
-        &self,
-        no: ProposalNo,
-        groups: &RuleGroups,
-        voting: &Voting,
-    ) -> Vec<GivenApproval<'_>> {
+    fn approvals_in(&self, no: ProposalNo, groups: &RuleGroups, voting: &Voting) -> Vec<GivenApproval<'_>> {
         let answers = voting.casts();
-        let answers =
-            answers.map(|(agent, cast, own)| (agent, cast.number, own.side, own.excluded));
+        let answers = answers.map(|(agent, cast, own)| (agent, cast.number, own.side, own.excluded));
         self.approvals_among(no, groups, answers)
     }
 
     /// Counts the valid approvals. Reads no ballot if even all approvals together would be too few.
-    fn count_valid(
-        tx: &Transaction<'_>,
-        approvals: &[GivenApproval<'_>],
-        need: u64,
-    ) -> Result<u64, ArchiveError> {
+    fn count_valid(tx: &Transaction<'_>, approvals: &[GivenApproval<'_>], need: u64) -> Result<u64, ArchiveError> {
         let mut valid = count(approvals.len());
         if valid < need {
             return Ok(valid);
@@ -184,11 +162,7 @@ impl Ledger {
     }
 
     /// Closes a request if it has enough valid approvals, or can no longer get enough.
-    pub(crate) fn close_approval(
-        &mut self,
-        tx: &mut Transaction<'_>,
-        no: ProposalNo,
-    ) -> Result<(), ArchiveError> {
+    pub(crate) fn close_approval(&mut self, tx: &mut Transaction<'_>, no: ProposalNo) -> Result<(), ArchiveError> {
         let Some((record, voting)) = self.agenda.voting(no) else {
             return Ok(());
         };
@@ -201,9 +175,7 @@ impl Ledger {
         } else if Self::is_vetoed(tx, no, voting)? {
             counted.outcome = Outcome::Cancelled;
         } else {
-            let awaited = voting
-                .not_voted()
-                .filter(|agent| self.approver(*agent, &groups).is_some());
+            let awaited = voting.not_voted().filter(|agent| self.approver(*agent, &groups).is_some());
             // An approver who has revoked the key of its approval can approve again with another key.
             let most = approvals.len().saturating_add(awaited.count());
             if count(most) >= need {
@@ -211,8 +183,7 @@ impl Ledger {
             }
             let rules = voting.frozen.rules(record.round_of_series());
             // Validators and verifiers recount a rejection, so it must follow from the ballots alone.
-            let is_rejected =
-                counted.outcome == Outcome::Rejected && voting.poll.is_settled(&rules);
+            let is_rejected = counted.outcome == Outcome::Rejected && voting.poll.is_settled(&rules);
             if !is_rejected {
                 counted.outcome = Outcome::Cancelled;
             }
@@ -234,9 +205,7 @@ impl Ledger {
         let groups = RuleGroups::of(tx, no, self.core.level)?;
         let approvals = self.approvals_in(no, &groups, voting);
         let outcome = match counted.outcome {
-            Outcome::Approved if Self::count_valid(tx, &approvals, need)? < need => {
-                Outcome::Cancelled
-            }
+            Outcome::Approved if Self::count_valid(tx, &approvals, need)? < need => Outcome::Cancelled,
             outcome => outcome,
         };
         Ok(RoundResult { outcome, ..counted })
@@ -251,26 +220,19 @@ impl Ledger {
         let frozen = record.frozen.as_ref();
         let need = frozen.map_or(0, |frozen| frozen.quorum_required);
         let answers = tx.answers(record.no)?.into_iter();
-        let answers =
-            answers.map(|answer| (answer.agent, answer.number, answer.choice, answer.excluded));
+        let answers = answers.map(|answer| (answer.agent, answer.number, answer.choice, answer.excluded));
         let groups = RuleGroups::of(tx, record.no, self.core.level)?;
         let approvals = self.approvals_among(record.no, &groups, answers);
         let found = Self::count_valid(tx, &approvals, need)?;
         match found < need {
-            true => {
-                Err(Refusal::violation("approvals", Reason::TooFewStand { found, need }).into())
-            }
+            true => Err(Refusal::violation("approvals", Reason::TooFewStand { found, need }).into()),
             false => Ok(()),
         }
     }
 
     /// Checks the open requests that ask this agent, whose role or groups have changed, and closes those that have a
     /// result now.
-    pub(crate) fn review_approvals_of(
-        &mut self,
-        tx: &mut Transaction<'_>,
-        id: &AgentId,
-    ) -> Result<(), ArchiveError> {
+    pub(crate) fn review_approvals_of(&mut self, tx: &mut Transaction<'_>, id: &AgentId) -> Result<(), ArchiveError> {
         let Some(agent) = self.agents.get(id).map(|agent| agent.no) else {
             return Ok(());
         };

@@ -23,9 +23,7 @@ use crate::refusals::answer::{CastReceipt, Receipt};
 use crate::refusals::refusal::{Ineligibility, Refusal};
 use crate::tables::archive::{ArchiveError, ScanOrder};
 use crate::tables::duties::AfterRestore;
-use crate::tables::record::{
-    AgentSummary, BallotRecord, ElectorIndex, FrozenTerms, ProposalRecord, key,
-};
+use crate::tables::record::{AgentSummary, BallotRecord, ElectorIndex, FrozenTerms, ProposalRecord, key};
 use crate::tables::table::Table;
 use crate::tables::transaction::{CommandError, CommandResult, Transaction, outcome_of};
 use crate::types::choice::Marks;
@@ -124,15 +122,7 @@ impl Ledger {
             self.record_contradiction(tx, contradicted, checked, &ballot.jws)?;
         }
         new_ballot.order?;
-        let NewBallot {
-            elector,
-            marks,
-            bytes,
-            last_cast,
-            replaced,
-            has_given_key,
-            ..
-        } = *new_ballot;
+        let NewBallot { elector, marks, bytes, last_cast, replaced, has_given_key, .. } = *new_ballot;
         self.check_ballot_in(&checked.voter, &ballot, bytes, last_cast, tx.time)?;
         self.add_to_sum(tx, sums, signed, replaced.as_ref())?;
         if !level.combines_votes() {
@@ -163,8 +153,7 @@ impl Ledger {
             return Err(Refusal::NotOpen { proposal, status }.into());
         };
         let elector = voting.index_of(voter.no);
-        let same_id = elector
-            .and_then(|elector| voting.ballot_with_id(elector, StatementId::of(&checked.jti)));
+        let same_id = elector.and_then(|elector| voting.ballot_with_id(elector, StatementId::of(&checked.jti)));
         let same_id = same_id.map(|number| checked.stored_as(number));
         if let Some(vote) = same_id
             && let Some(receipt) = repeated(tx, vote, &ballot.jws)?
@@ -180,17 +169,12 @@ impl Ledger {
         let marks = Marks::read(&checked.said, &voting.frozen, credits)?;
         check_times(checked.iat, checked.exp, tx.time)?;
         checked.check_justification(ballot.justification.as_deref())?;
-        self.check_signer(&checked.kid, voter, |key| {
-            signed.verify(key, &self.signatures)
-        })?;
+        self.check_signer(&checked.kid, voter, |key| signed.verify(key, &self.signatures))?;
 
         let contradicts = earlier.is_contradicted(&voting.frozen, checked, &marks);
         let order = earlier.check_order(&voting.frozen, checked, voter, &marks, contradicts);
         let order = order.and_then(|()| voting.check_replacements(elector));
-        let replaced = earlier
-            .counted
-            .as_ref()
-            .filter(|_| voting.frozen.joint_key.is_some());
+        let replaced = earlier.counted.as_ref().filter(|_| voting.frozen.joint_key.is_some());
         let replaced = replaced.map(|(_, record)| record.clone());
         let has_given_key = is_signed_with_given_key(tx.archive, &proposal.record, checked)?;
         if has_given_key && replaced.is_some() {
@@ -211,11 +195,7 @@ impl Ledger {
 
     /// Finds the voter, and checks that the ballot is meant for this cluster and that the voter may act on the
     /// proposal.
-    fn voter_of(
-        &self,
-        tx: &mut Transaction<'_>,
-        checked: &CheckedBallot,
-    ) -> Result<&AgentSummary, CommandError> {
+    fn voter_of(&self, tx: &mut Transaction<'_>, checked: &CheckedBallot) -> Result<&AgentSummary, CommandError> {
         if checked.cluster_id != self.trust.cluster_id {
             return Err(Refusal::mismatch("aud", checked.cluster_id, self.trust.cluster_id).into());
         }
@@ -244,9 +224,7 @@ impl Ledger {
             return Err(ineligible(reason).into());
         };
         check_standing(voter, &voting.frozen).map_err(ineligible)?;
-        if voting.frozen.is_approval()
-            && !RuleGroups::of(tx, checked.proposal, self.core.level)?.admit(voter)
-        {
+        if voting.frozen.is_approval() && !RuleGroups::of(tx, checked.proposal, self.core.level)?.admit(voter) {
             return Err(ineligible(Ineligibility::LeftGroup).into());
         }
         if !can_vote_with(tx.archive, &proposal.record, checked, tx.time)? {
@@ -278,11 +256,7 @@ impl Ledger {
 
     /// Verifies a signature if the cluster has a committee. In other clusters, the node that accepted the statement has
     /// already verified it.
-    pub(crate) fn check_signature(
-        &self,
-        statement: &Jws<'_>,
-        signer: &AgentSummary,
-    ) -> Result<(), Refusal> {
+    pub(crate) fn check_signature(&self, statement: &Jws<'_>, signer: &AgentSummary) -> Result<(), Refusal> {
         let verify = |key: &PublicKey| statement.verify_with(key, &self.signatures);
         self.check_signer(statement.kid(), signer, verify)
     }
@@ -344,17 +318,10 @@ impl Ledger {
                 true => (Table::Texts, key::vote(vote)),
                 false => (Table::Justifications, digest.as_bytes().to_vec()),
             };
-            tx.changes.push(crate::Change {
-                table,
-                key,
-                value: Some(text.into_bytes()),
-            });
+            tx.changes.push(crate::Change { table, key, value: Some(text.into_bytes()) });
         }
         tx.mark(Table::VotesByVoter, key::voter_vote(&checked.voter, vote));
-        let agent = self
-            .agents
-            .get(&checked.voter)
-            .map_or(AgentNo(0), |agent| agent.no);
+        let agent = self.agents.get(&checked.voter).map_or(AgentNo(0), |agent| agent.no);
         self.core.votes = self.core.votes.saturating_add(1);
         let now = tx.time;
         let space = |space: &mut SpaceRecord| space.take_ballot(now, bytes);
@@ -393,20 +360,12 @@ impl Ledger {
             self.stop_awaiting_voter(tx, no, &record.voter)?;
         }
         self.close_early(tx, no)?;
-        Ok(CastReceipt {
-            vote,
-            time: tx.time,
-            repeated: false,
-        })
+        Ok(CastReceipt { vote, time: tx.time, repeated: false })
     }
 }
 
 impl EarlierBallots {
-    fn read(
-        tx: &Transaction<'_>,
-        same_id: Option<VoteId>,
-        counted: Option<VoteId>,
-    ) -> Result<Self, ArchiveError> {
+    fn read(tx: &Transaction<'_>, same_id: Option<VoteId>, counted: Option<VoteId>) -> Result<Self, ArchiveError> {
         let counted = match counted {
             Some(vote) => Some((vote, tx.ballot(vote)?)),
             None => None,
@@ -414,18 +373,9 @@ impl EarlierBallots {
         Ok(Self { same_id, counted })
     }
 
-    fn is_contradicted(
-        &self,
-        frozen: &FrozenTerms,
-        checked: &CheckedBallot,
-        marks: &Marks,
-    ) -> bool {
+    fn is_contradicted(&self, frozen: &FrozenTerms, checked: &CheckedBallot, marks: &Marks) -> bool {
         self.counted.as_ref().is_some_and(|(_, counted)| {
-            let counted = Stance {
-                marks: &counted.marks,
-                confidence: counted.confidence,
-                seq: counted.seq,
-            };
+            let counted = Stance { marks: &counted.marks, confidence: counted.confidence, seq: counted.seq };
             frozen.contradict(&counted, &checked.stance(marks))
         })
     }
@@ -446,10 +396,7 @@ impl EarlierBallots {
         let Some((vote, counted)) = &self.counted else {
             return Ok(());
         };
-        let already_voted = Refusal::AlreadyVoted {
-            vote: *vote,
-            conflicting,
-        };
+        let already_voted = Refusal::AlreadyVoted { vote: *vote, conflicting };
         if conflicting || !frozen.policy.vote_change {
             return Err(already_voted);
         }
@@ -466,11 +413,7 @@ impl EarlierBallots {
             false => checked.rank().outranks(&before),
         };
         if !is_later {
-            return Err(Refusal::Outranked {
-                vote: *vote,
-                seq: before.seq,
-                iat: before.iat,
-            });
+            return Err(Refusal::Outranked { vote: *vote, seq: before.seq, iat: before.iat });
         }
         match frozen.allows_change(counted.marks.side(), marks.side()) {
             true => Ok(()),
@@ -492,56 +435,30 @@ fn check_binding(
     }
     let late = now > voting.frozen.ends() && !checked.is_signed_by(voting.frozen.ends());
     if late {
-        return Err(Refusal::VotingClosed {
-            proposal: checked.proposal,
-            status: Status::Voting,
-        });
+        return Err(Refusal::VotingClosed { proposal: checked.proposal, status: Status::Voting });
     }
     if checked.digest != voting.frozen.voting_digest {
-        return Err(Refusal::mismatch(
-            "digest",
-            checked.digest,
-            voting.frozen.voting_digest,
-        ));
+        return Err(Refusal::mismatch("digest", checked.digest, voting.frozen.voting_digest));
     }
     if checked.round != proposal.record.round {
-        return Err(Refusal::mismatch(
-            "round",
-            checked.round,
-            proposal.record.round,
-        ));
+        return Err(Refusal::mismatch("round", checked.round, proposal.record.round));
     }
     Ok(())
 }
 
 /// Returns the receipt of a stored ballot if it is the same signed statement.
-fn repeated(
-    tx: &Transaction<'_>,
-    vote: VoteId,
-    jws: &str,
-) -> Result<Option<CastReceipt>, ArchiveError> {
+fn repeated(tx: &Transaction<'_>, vote: VoteId, jws: &str) -> Result<Option<CastReceipt>, ArchiveError> {
     let ballot = tx.ballot(vote)?;
-    Ok((ballot.jws == jws).then_some(CastReceipt {
-        vote,
-        time: ballot.time,
-        repeated: true,
-    }))
+    Ok((ballot.jws == jws).then_some(CastReceipt { vote, time: ballot.time, repeated: true }))
 }
 
 /// Returns the result for a ballot on a proposal that is not open: the earlier receipt if the same ballot was cast
 /// before, otherwise a refusal.
-fn closed_or_unknown(
-    tx: &Transaction<'_>,
-    checked: &CheckedBallot,
-    jws: &str,
-) -> Result<CastReceipt, CommandError> {
+fn closed_or_unknown(tx: &Transaction<'_>, checked: &CheckedBallot, jws: &str) -> Result<CastReceipt, CommandError> {
     let record = tx
         .read::<ProposalRecord>(&key::proposal(checked.proposal))?
         .ok_or_else(|| Refusal::unknown_proposal(checked.proposal))?;
-    let closed = Refusal::VotingClosed {
-        proposal: checked.proposal,
-        status: record.status,
-    };
+    let closed = Refusal::VotingClosed { proposal: checked.proposal, status: record.status };
     // The archive still lists ballots that this log entry has deleted.
     if tx.deleted_ballots(checked.proposal)?.is_some() {
         return Err(closed.into());
@@ -549,18 +466,12 @@ fn closed_or_unknown(
     let prefix = key::voter_proposal(&checked.voter, checked.proposal);
     let end = key::after_prefix(&prefix);
     let mut numbers = Vec::new();
-    tx.archive.scan(
-        Table::VotesByVoter,
-        &prefix,
-        end.as_deref(),
-        ScanOrder::Ascending,
-        &mut |row_key, _| {
-            if let Some(number) = row_key.last_chunk::<8>() {
-                numbers.push(u64::from_be_bytes(*number));
-            }
-            ControlFlow::Continue(())
-        },
-    )?;
+    tx.archive.scan(Table::VotesByVoter, &prefix, end.as_deref(), ScanOrder::Ascending, &mut |row_key, _| {
+        if let Some(number) = row_key.last_chunk::<8>() {
+            numbers.push(u64::from_be_bytes(*number));
+        }
+        ControlFlow::Continue(())
+    })?;
     for number in numbers {
         if let Some(receipt) = repeated(tx, checked.stored_as(number), jws)? {
             return Ok(receipt);

@@ -11,8 +11,7 @@ use crate::refusals::refusal::Refusal;
 use crate::tables::archive::{Archive, ArchiveError, Change};
 use crate::tables::epochs::{self, Epoch};
 use crate::tables::record::{
-    ClosingRecord, CommitteeRecord, OmissionsRecord, OmittedBallot, ProposalRecord, Record,
-    UncertifiedRecord, key,
+    ClosingRecord, CommitteeRecord, OmissionsRecord, OmittedBallot, ProposalRecord, Record, UncertifiedRecord, key,
 };
 use crate::tables::statement::{self, Statement, objections_digest};
 use crate::tables::table::Table;
@@ -46,16 +45,13 @@ impl Ledger {
             return Err(Refusal::NoCommittee.into());
         }
         let record_key = key::number(ordinal.0);
-        let closing = ClosingRecord::read(tx.archive, &record_key)?
-            .ok_or(Refusal::UnknownClosing { ordinal })?;
+        let closing = ClosingRecord::read(tx.archive, &record_key)?.ok_or(Refusal::UnknownClosing { ordinal })?;
         let recorded = tx.archive.get(Table::Certificates, &record_key)?;
         if recorded.as_deref() == Some(envelope.as_bytes()) && omitted.is_empty() {
             return Ok(Receipt::Done);
         }
         // The closing's other rows may be gone, and the omitted ballots must not come back.
-        if self
-            .spaces
-            .is_deleted(tx.space_of(closing.proposal)?.as_ref())
+        if self.spaces.is_deleted(tx.space_of(closing.proposal)?.as_ref())
             && tx.read::<UncertifiedRecord>(&record_key)?.is_none()
         {
             return Ok(Receipt::Done);
@@ -81,11 +77,7 @@ impl Ledger {
         self.core.certified = self.core.certified.saturating_add(1);
         let outcome = statement.outcome;
         if let Some(next) = statement.next_committee {
-            let record = CommitteeRecord {
-                epoch: next.epoch,
-                since: ordinal.next(),
-                seats: next.seats,
-            };
+            let record = CommitteeRecord { epoch: next.epoch, since: ordinal.next(), seats: next.seats };
             tx.put(key::number(record.epoch), &record);
             self.committee = Some(record);
         }
@@ -103,8 +95,7 @@ impl Ledger {
         may_contest: bool,
     ) -> Result<Statement, CommandError> {
         let bad = |reason| CommandError::from(Refusal::BadCertificate { ordinal, reason });
-        let unverified =
-            Certificate::parse(envelope.as_bytes()).map_err(|error| bad(error.into()))?;
+        let unverified = Certificate::parse(envelope.as_bytes()).map_err(|error| bad(error.into()))?;
         let record = match epochs::of_ordinal(archive, &self.trust, ordinal)? {
             Some(Epoch::Decided(record)) => record,
             Some(Epoch::Undecided { until }) => {
@@ -112,25 +103,19 @@ impl Ledger {
             }
             None => return Err(Refusal::NoCommittee.into()),
         };
-        let committee = record.committee().map_err(|error| ArchiveError {
-            reason: format!("epoch {}: {error}", record.epoch),
-        })?;
-        let certificate = unverified
-            .verify_with(&committee, &self.signatures)
-            .map_err(|error| bad(error.into()))?;
+        let committee =
+            record.committee().map_err(|error| ArchiveError { reason: format!("epoch {}: {error}", record.epoch) })?;
+        let certificate = unverified.verify_with(&committee, &self.signatures).map_err(|error| bad(error.into()))?;
         if certificate.sequence() != ordinal.0 {
             return Err(bad(Reason::OtherClosing(certificate.sequence())));
         }
-        let statement =
-            statement::statement(archive, &self.trust, ordinal)?.ok_or_else(|| ArchiveError {
-                reason: format!("closing {ordinal} has no statement although its epoch is decided"),
-            })?;
+        let statement = statement::statement(archive, &self.trust, ordinal)?.ok_or_else(|| ArchiveError {
+            reason: format!("closing {ordinal} has no statement although its epoch is decided"),
+        })?;
         let statement = match Statement::parse(certificate.statement()) {
-            Ok(Statement {
-                outcome: Outcome::Contested,
-                objections: Some(objections),
-                ..
-            }) if may_contest => statement.contested(objections),
+            Ok(Statement { outcome: Outcome::Contested, objections: Some(objections), .. }) if may_contest => {
+                statement.contested(objections)
+            }
             _ => statement,
         };
         match statement.differs_from(certificate.statement()) {
@@ -156,9 +141,7 @@ impl Ledger {
         let row_key = key::proposal(closing.proposal);
         let mut record = tx
             .read::<ProposalRecord>(&row_key)?
-            .ok_or_else(|| ArchiveError {
-                reason: format!("closing {ordinal} has no proposal"),
-            })?;
+            .ok_or_else(|| ArchiveError { reason: format!("closing {ordinal} has no proposal") })?;
         let time = tx.time;
         let last = record.closed.as_mut();
         let Some(closed) = last.filter(|closed| closed.ordinal == ordinal) else {
@@ -193,9 +176,7 @@ fn store_omissions(
     if ballots.is_empty() {
         return Ok(());
     }
-    let shown = ballots
-        .iter()
-        .map(|ballot| (ballot.seat, ballot.jws.as_str()));
+    let shown = ballots.iter().map(|ballot| (ballot.seat, ballot.jws.as_str()));
     let digest = objections_digest(shown);
     if statement.objections != Some(digest) {
         let ordinal = statement.ordinal;

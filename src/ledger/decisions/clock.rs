@@ -46,22 +46,9 @@ impl Operation for CorrectTime {
         )
     };
 
-    fn carry_out(
-        self,
-        ledger: &mut Ledger,
-        tx: &mut Transaction<'_>,
-        caller: Caller<'_>,
-    ) -> CommandResult {
-        let Self {
-            ledger_time: wrong_time,
-        } = self;
-        Self::admit(
-            ledger,
-            tx,
-            caller,
-            PermissionSubject::Nothing,
-            Reason::CorrectTime,
-        )?;
+    fn carry_out(self, ledger: &mut Ledger, tx: &mut Transaction<'_>, caller: Caller<'_>) -> CommandResult {
+        let Self { ledger_time: wrong_time } = self;
+        Self::admit(ledger, tx, caller, PermissionSubject::Nothing, Reason::CorrectTime)?;
         if wrong_time != tx.time {
             let (named, now) = (wrong_time.rfc3339(), tx.time.rfc3339());
             return Err(Refusal::mismatch("ledger_time", named, now).into());
@@ -84,11 +71,7 @@ impl Operation for CorrectTime {
 
 impl Ledger {
     /// Restarts the period for which an open proposal waits, if it began later than the corrected time.
-    fn restart_period(
-        &mut self,
-        tx: &mut Transaction<'_>,
-        no: ProposalNo,
-    ) -> Result<(), ArchiveError> {
+    fn restart_period(&mut self, tx: &mut Transaction<'_>, no: ProposalNo) -> Result<(), ArchiveError> {
         let now = tx.time;
         let opened_later = |record: &ProposalRecord| {
             let opened_at = record.frozen.as_ref().map(|frozen| frozen.opened_at);
@@ -151,8 +134,7 @@ impl Ledger {
         let now = tx.time.0;
         let is_ahead = |agent: &&AgentSummary| {
             let (report, stake) = (agent.report(), agent.stake());
-            report.is_some_and(|report| report.measured_at > now)
-                || stake.is_some_and(|stake| stake.measured_at > now)
+            report.is_some_and(|report| report.measured_at > now) || stake.is_some_and(|stake| stake.measured_at > now)
         };
         let ahead = self.agents.iter().filter(is_ahead);
         let ahead: Vec<_> = ahead.map(|agent| agent.id.clone()).collect();

@@ -30,13 +30,7 @@ impl Demand {
         [key::of_space(space), vec![self as u8]].concat()
     }
 
-    pub(crate) fn set(
-        self,
-        tx: &mut Transaction<'_>,
-        space: Option<&SpaceId>,
-        name: &Name,
-        is_demanded: bool,
-    ) {
+    pub(crate) fn set(self, tx: &mut Transaction<'_>, space: Option<&SpaceId>, name: &Name, is_demanded: bool) {
         match is_demanded {
             true => tx.mark(Table::Demands, self.key(space, name)),
             false => tx.delete(Table::Demands, self.key(space, name)),
@@ -50,29 +44,17 @@ pub(crate) fn is_demanded(
     demand: Demand,
     name: &Name,
 ) -> Result<bool, ArchiveError> {
-    Ok(archive
-        .get(Table::Demands, &demand.key(space, name))?
-        .is_some())
+    Ok(archive.get(Table::Demands, &demand.key(space, name))?.is_some())
 }
 
 /// Returns the demands in a space, each with the name of its rule or its tiers.
-pub fn demands(
-    archive: &dyn Archive,
-    space: Option<&SpaceId>,
-) -> Result<BTreeSet<(Demand, Name)>, ArchiveError> {
+pub fn demands(archive: &dyn Archive, space: Option<&SpaceId>) -> Result<BTreeSet<(Demand, Name)>, ArchiveError> {
     let mut found = BTreeSet::new();
     for demand in [Demand::SignedRequests, Demand::OpenVotes] {
         let prefix = demand.prefix(space);
-        for row_key in Transaction::reading(archive)
-            .rows(Table::Demands, &prefix, &prefix)?
-            .keys()
-        {
-            let name = row_key
-                .get(prefix.len()..)
-                .and_then(|name| str::from_utf8(name).ok()?.parse().ok());
-            let name = name.ok_or_else(|| ArchiveError {
-                reason: "a demand has an invalid name".to_owned(),
-            })?;
+        for row_key in Transaction::reading(archive).rows(Table::Demands, &prefix, &prefix)?.keys() {
+            let name = row_key.get(prefix.len()..).and_then(|name| str::from_utf8(name).ok()?.parse().ok());
+            let name = name.ok_or_else(|| ArchiveError { reason: "a demand has an invalid name".to_owned() })?;
             found.insert((demand, name));
         }
     }

@@ -30,11 +30,7 @@ impl AgentSummary {
 
 impl Ledger {
     /// Updates the open votes of an agent whose standing or role has changed, and closes those that need no more ballots.
-    pub(crate) fn review_right_to_vote(
-        &mut self,
-        tx: &mut Transaction<'_>,
-        id: &AgentId,
-    ) -> Result<(), ArchiveError> {
+    pub(crate) fn review_right_to_vote(&mut self, tx: &mut Transaction<'_>, id: &AgentId) -> Result<(), ArchiveError> {
         let Some(agent) = self.agents.get(id) else {
             return Ok(());
         };
@@ -55,8 +51,7 @@ impl Ledger {
             }
         }
         // A closing can change the standing of another agent, and close further votes.
-        own.into_iter()
-            .try_for_each(|proposal| self.close_early(tx, proposal))
+        own.into_iter().try_for_each(|proposal| self.close_early(tx, proposal))
     }
 
     /// Records that an elector without a ballot has departed from an open vote, or without a cause that it has returned.
@@ -70,26 +65,15 @@ impl Ledger {
         let Some((record, voting)) = self.agenda.voting(proposal) else {
             return Ok(());
         };
-        let Some(index) = voting
-            .index_of(agent)
-            .filter(|index| !voting.poll.has_voted(*index))
-        else {
+        let Some(index) = voting.index_of(agent).filter(|index| !voting.poll.has_voted(*index)) else {
             return Ok(());
         };
         let row_key = key::departure(proposal, record.round, id);
         let earlier = tx.read::<DepartureRecord>(&row_key)?;
         let now = || {
-            let through = voting
-                .counted_through(index)
-                .and_then(|by| self.agents.id(by));
+            let through = voting.counted_through(index).and_then(|by| self.agents.id(by));
             let (elector, after_ballots) = (id.clone(), voting.poll.ballots());
-            (
-                Departure {
-                    elector,
-                    after_ballots,
-                },
-                through.cloned(),
-            )
+            (Departure { elector, after_ballots }, through.cloned())
         };
         let after_ballots = match (cause, earlier) {
             (None, None) => return Ok(()),
@@ -98,17 +82,9 @@ impl Ledger {
                 None
             }
             (Some(cause), earlier) => {
-                let (departure, counted_through) =
-                    earlier.map_or_else(now, |it| (it.departure, it.counted_through));
+                let (departure, counted_through) = earlier.map_or_else(now, |it| (it.departure, it.counted_through));
                 let after_ballots = departure.after_ballots;
-                tx.put(
-                    row_key,
-                    &DepartureRecord {
-                        departure,
-                        cause,
-                        counted_through,
-                    },
-                );
+                tx.put(row_key, &DepartureRecord { departure, cause, counted_through });
                 Some(after_ballots)
             }
         };
@@ -131,27 +107,14 @@ impl Ledger {
         }
         for elector in &electorate.electors {
             // A removed guest can be deleted, and another agent can have its id.
-            let agent = self
-                .agents
-                .get(&elector.id)
-                .filter(|agent| agent.no == elector.agent);
+            let agent = self.agents.get(&elector.id).filter(|agent| agent.no == elector.agent);
             let cause = agent.map_or(Some(DepartureCause::Removed), AgentSummary::departure_cause);
             let Some((cause, index)) = cause.zip(voting.index_of(elector.agent)) else {
                 continue;
             };
-            let departure = Departure {
-                elector: elector.id.clone(),
-                after_ballots: 0,
-            };
+            let departure = Departure { elector: elector.id.clone(), after_ballots: 0 };
             let row_key = key::departure(record.no, record.round, &elector.id);
-            tx.put(
-                row_key,
-                &DepartureRecord {
-                    departure,
-                    cause,
-                    counted_through: None,
-                },
-            );
+            tx.put(row_key, &DepartureRecord { departure, cause, counted_through: None });
             voting.set_departure(index, Some(0));
         }
     }

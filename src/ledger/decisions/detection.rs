@@ -35,8 +35,8 @@ use crate::tables::archive::ArchiveError;
 use crate::tables::duties::AfterRestore;
 use crate::tables::lists::PART_LEN;
 use crate::tables::record::{
-    Answered, BallotRecord, Chore, ClosingRecord, EvidenceRecord, FrozenTerms, Justification,
-    ProposalRecord, Record, SuspiciousPattern, key,
+    Answered, BallotRecord, Chore, ClosingRecord, EvidenceRecord, FrozenTerms, Justification, ProposalRecord, Record,
+    SuspiciousPattern, key,
 };
 use crate::tables::table::Table;
 use crate::tables::transaction::{CommandResult, Transaction};
@@ -70,14 +70,8 @@ fn is_extreme(confidence: Ppb) -> bool {
 /// Returns true if a ballot is evidence in a vote that is weighted by confidence.
 #[must_use]
 pub fn lacks_reason(confidence: Ppb, justification: Option<&str>) -> bool {
-    let needed = if is_extreme(confidence) {
-        EXTREME_CONFIDENCE_CHARS_MIN
-    } else {
-        JUSTIFICATION_CHARS_MIN
-    };
-    justification.is_none_or(|text| {
-        u64::try_from(without_salt(text).chars().count()).is_ok_and(|chars| chars < needed)
-    })
+    let needed = if is_extreme(confidence) { EXTREME_CONFIDENCE_CHARS_MIN } else { JUSTIFICATION_CHARS_MIN };
+    justification.is_none_or(|text| u64::try_from(without_salt(text).chars().count()).is_ok_and(|chars| chars < needed))
 }
 
 /// Computes the attributes of a justification that the rules use.
@@ -139,10 +133,7 @@ impl DetectionCounts {
     }
 
     pub(crate) fn count(&mut self, judgement: JudgementRecord) {
-        let JudgementRecord {
-            misbehaved,
-            flagged,
-        } = judgement;
+        let JudgementRecord { misbehaved, flagged } = judgement;
         self.judged = self.judged.saturating_add(1);
         let number = match (misbehaved, flagged) {
             (true, true) => &mut self.found,
@@ -165,11 +156,7 @@ fn shared<T: Ord>(
     for group in ballots.chunk_by(|(one, _), (other, _)| one == other) {
         if group.len() >= least {
             let size = u64::try_from(group.len()).unwrap_or(u64::MAX);
-            found.extend(
-                group
-                    .iter()
-                    .map(|(_, ballot)| SuspiciousPattern::of(kind, *ballot, size)),
-            );
+            found.extend(group.iter().map(|(_, ballot)| SuspiciousPattern::of(kind, *ballot, size)));
         }
     }
 }
@@ -229,32 +216,12 @@ input! {
 }
 
 impl Operation for Judge {
-    const DECLARED: OperationSpec = OperationSpec::new::<Self>(
-        "judge",
-        "POST /judgements",
-        AuthorizedGroup::Administrator,
-        AfterRestore::Reported,
-    );
+    const DECLARED: OperationSpec =
+        OperationSpec::new::<Self>("judge", "POST /judgements", AuthorizedGroup::Administrator, AfterRestore::Reported);
 
-    fn carry_out(
-        self,
-        ledger: &mut Ledger,
-        tx: &mut Transaction<'_>,
-        caller: Caller<'_>,
-    ) -> CommandResult {
-        let Self {
-            proposal: no,
-            agent,
-            misbehaved,
-            severe,
-        } = self;
-        Self::admit(
-            ledger,
-            tx,
-            caller,
-            PermissionSubject::Nothing,
-            Reason::JudgeAgents,
-        )?;
+    fn carry_out(self, ledger: &mut Ledger, tx: &mut Transaction<'_>, caller: Caller<'_>) -> CommandResult {
+        let Self { proposal: no, agent, misbehaved, severe } = self;
+        Self::admit(ledger, tx, caller, PermissionSubject::Nothing, Reason::JudgeAgents)?;
         ledger.known_agent(&agent)?;
         if tx.read::<ProposalRecord>(&key::proposal(no))?.is_none() {
             return Err(Refusal::unknown_proposal(no).into());
@@ -262,20 +229,10 @@ impl Operation for Judge {
         let row_key = key::judgement(no, &agent);
         if tx.read::<JudgementRecord>(&row_key)?.is_some() {
             let agent = agent.clone();
-            return Err(Refusal::AlreadyJudged {
-                agent,
-                proposal: no,
-            }
-            .into());
+            return Err(Refusal::AlreadyJudged { agent, proposal: no }.into());
         }
         let flagged = tx.evidence_against(no, &agent)?;
-        tx.put(
-            row_key,
-            &JudgementRecord {
-                misbehaved,
-                flagged,
-            },
-        );
+        tx.put(row_key, &JudgementRecord { misbehaved, flagged });
         if misbehaved && severe {
             ledger.penalise_severely(tx, &agent)?;
         }
@@ -303,57 +260,26 @@ input! {
 }
 
 impl Operation for Analyse {
-    const DECLARED: OperationSpec = OperationSpec::new::<Self>(
-        "analyse",
-        "POST /detections",
-        AuthorizedGroup::Analyser,
-        AfterRestore::Harmless,
-    );
+    const DECLARED: OperationSpec =
+        OperationSpec::new::<Self>("analyse", "POST /detections", AuthorizedGroup::Analyser, AfterRestore::Harmless);
 
-    fn carry_out(
-        self,
-        ledger: &mut Ledger,
-        tx: &mut Transaction<'_>,
-        caller: Caller<'_>,
-    ) -> CommandResult {
-        let Self {
-            proposal: no,
-            round,
-            agent,
-            score,
-        } = self;
-        Self::admit(
-            ledger,
-            tx,
-            caller,
-            PermissionSubject::Nothing,
-            Reason::AnalyseBallots,
-        )?;
+    fn carry_out(self, ledger: &mut Ledger, tx: &mut Transaction<'_>, caller: Caller<'_>) -> CommandResult {
+        let Self { proposal: no, round, agent, score } = self;
+        Self::admit(ledger, tx, caller, PermissionSubject::Nothing, Reason::AnalyseBallots)?;
         if score > Ppb::ONE {
             return Err(Refusal::invalid("score", Reason::outside_unit(score)).into());
         }
         let voter = ledger.known_agent(&agent)?.no;
-        let voting = ledger
-            .agenda
-            .voting(no)
-            .filter(|(record, _)| record.round == round);
+        let voting = ledger.agenda.voting(no).filter(|(record, _)| record.round == round);
         let vote = voting.and_then(|(_, voting)| voting.vote_of(voter));
         let Some(number) = vote else {
-            return Err(Refusal::NoBallot {
-                agent: agent.clone(),
-                proposal: no,
-                round,
-            }
-            .into());
+            return Err(Refusal::NoBallot { agent: agent.clone(), proposal: no, round }.into());
         };
         if score < ANALYSER_SCORE_MIN {
             return Ok(Receipt::Done);
         }
         let cast = ExaminedBallot {
-            vote: VoteId {
-                proposal: no,
-                number,
-            },
+            vote: VoteId { proposal: no, number },
             agent: voter,
             voter: &agent,
             confidence: Ppb(0),
@@ -377,41 +303,18 @@ impl Ledger {
     ) -> Result<(), ArchiveError> {
         let behaviour = self.conduct.behaviour(cast.agent, tx.time);
         if behaviour < watch.reputation_threshold {
-            self.record_evidence(
-                tx,
-                cast,
-                round,
-                EvidenceKind::LowReputation,
-                behaviour.0,
-                None,
-            )?;
+            self.record_evidence(tx, cast, round, EvidenceKind::LowReputation, behaviour.0, None)?;
         }
         if !watch.weighs_confidence {
             return Ok(());
         }
-        let chars = cast
-            .justification
-            .map_or(0, |justification| u64::from(justification.chars));
+        let chars = cast.justification.map_or(0, |justification| u64::from(justification.chars));
         if is_extreme(cast.confidence) && chars < EXTREME_CONFIDENCE_CHARS_MIN {
             let figure = cast.confidence.0;
-            self.record_evidence(
-                tx,
-                cast,
-                round,
-                EvidenceKind::ExtremeConfidence,
-                figure,
-                None,
-            )?;
+            self.record_evidence(tx, cast, round, EvidenceKind::ExtremeConfidence, figure, None)?;
         }
         if chars < JUSTIFICATION_CHARS_MIN {
-            self.record_evidence(
-                tx,
-                cast,
-                round,
-                EvidenceKind::ThinJustification,
-                chars,
-                None,
-            )?;
+            self.record_evidence(tx, cast, round, EvidenceKind::ThinJustification, chars, None)?;
         }
         Ok(())
     }
@@ -449,24 +352,15 @@ impl Ledger {
         let shielded = match kind {
             EvidenceKind::Equivocation => false,
             EvidenceKind::LowReputation => self.is_trusted(no, cast.voter),
-            EvidenceKind::ExtremeConfidence
-            | EvidenceKind::ThinJustification
-            | EvidenceKind::Analysed => {
+            EvidenceKind::ExtremeConfidence | EvidenceKind::ThinJustification | EvidenceKind::Analysed => {
                 by_deciders
                     || self.conduct.reputation(cast.agent, tx.time) > SHIELDING_REPUTATION
                     || self.is_trusted(no, cast.voter)
             }
             kind => kind.is_for_review(),
         };
-        let evidence = EvidenceRecord {
-            kind,
-            round,
-            ballot: cast.vote,
-            excludes: !shielded,
-            figure,
-            other,
-            time: tx.time,
-        };
+        let evidence =
+            EvidenceRecord { kind, round, ballot: cast.vote, excludes: !shielded, figure, other, time: tx.time };
         tx.put(row_key, &evidence);
         let mut hides_answers = false;
         if let Some(voting) = self.agenda.voting_mut(no) {
@@ -476,20 +370,14 @@ impl Ledger {
         self.watch_hold(tx, no);
         if !(hides_answers && kind.is_about_answer()) {
             let (proposal, agent) = (no, cast.voter.clone());
-            let found = EventKind::EvidenceFound {
-                proposal,
-                agent,
-                kind,
-            };
+            let found = EventKind::EvidenceFound { proposal, agent, kind };
             self.add_event(tx, found);
         }
         Ok(())
     }
 
     fn is_trusted(&self, no: ProposalNo, agent: &AgentId) -> bool {
-        self.agenda
-            .voting(no)
-            .is_some_and(|(_, voting)| voting.frozen.policy.trusted.contains(agent))
+        self.agenda.voting(no).is_some_and(|(_, voting)| voting.frozen.policy.trusted.contains(agent))
     }
 
     /// Finds suspicious patterns in the ballots of a closed round. Returns the chores that record the patterns. If
@@ -502,27 +390,17 @@ impl Ledger {
     ) -> Vec<Chore> {
         let (proposal, round) = (closing.proposal, closing.round);
         let found = self.suspicious_patterns(is_contested(&closing.tally), answers);
-        let tells =
-            found.len() <= PATTERN_EVENTS_MAX || !self.core.level.supports_large_electorates();
+        let tells = found.len() <= PATTERN_EVENTS_MAX || !self.core.level.supports_large_electorates();
         for patterns in found.chunk_by(|one, other| one.kind == other.kind) {
             if let Some(SuspiciousPattern { kind, .. }) = patterns.first().filter(|_| !tells) {
                 let agents = u64::try_from(patterns.len()).unwrap_or(u64::MAX);
                 let kind = *kind;
-                let event = EventKind::HabitsFound {
-                    proposal,
-                    kind,
-                    agents,
-                };
+                let event = EventKind::HabitsFound { proposal, kind, agents };
                 self.add_event(tx, event);
             }
         }
         let parts = found.chunks(PART_LEN);
-        let to_chore = |found: &[SuspiciousPattern]| Chore::Find {
-            proposal,
-            round,
-            found: found.to_vec(),
-            tells,
-        };
+        let to_chore = |found: &[SuspiciousPattern]| Chore::Find { proposal, round, found: found.to_vec(), tells };
         parts.map(to_chore).collect()
     }
 
@@ -535,13 +413,7 @@ impl Ledger {
         found: Vec<SuspiciousPattern>,
         tells: bool,
     ) -> Result<(), ArchiveError> {
-        for SuspiciousPattern {
-            kind,
-            agent: no,
-            number,
-            figure,
-        } in found
-        {
+        for SuspiciousPattern { kind, agent: no, number, figure } in found {
             let agent = match self.agents.id(no) {
                 Some(agent) => agent.clone(),
                 // The evidence against a deleted guest is not recorded.
@@ -562,11 +434,7 @@ impl Ledger {
             };
             tx.keep(key::evidence(proposal, &agent, round, kind), &evidence);
             if tells {
-                let found = EventKind::EvidenceFound {
-                    proposal,
-                    agent,
-                    kind,
-                };
+                let found = EventKind::EvidenceFound { proposal, agent, kind };
                 self.add_event(tx, found);
             }
         }
@@ -588,11 +456,7 @@ impl Ledger {
             let habits = self.conduct.with_answer(answered.agent, choice, contested);
             let same = habits.same_ballots;
             if same >= HABIT_BALLOTS {
-                found.push(SuspiciousPattern::of(
-                    EvidenceKind::AlwaysTheSame,
-                    ballot,
-                    same,
-                ));
+                found.push(SuspiciousPattern::of(EvidenceKind::AlwaysTheSame, ballot, same));
             }
             answers.extend(habits.newest.map(|newest| (newest, ballot)));
         }
@@ -607,9 +471,7 @@ impl Transaction<'_> {
     /// Reads a ballot that must exist.
     pub(crate) fn ballot(&self, vote: VoteId) -> Result<BallotRecord, ArchiveError> {
         self.read::<BallotRecord>(&key::vote(vote))?
-            .ok_or_else(|| ArchiveError {
-                reason: format!("{vote} was counted but is not on disk"),
-            })
+            .ok_or_else(|| ArchiveError { reason: format!("{vote} was counted but is not on disk") })
     }
 
     /// Returns the evidence that affects the result of a round, in the order of the agents' keys.

@@ -9,9 +9,7 @@ use crate::memory::state::Ledger;
 use crate::people::deciders::is_decided_by_deciders;
 use crate::refusals::refusal::{Ineligibility, Refusal};
 use crate::tables::archive::{Archive, ArchiveError};
-use crate::tables::record::{
-    AgentRecord, AgentSummary, FrozenTerms, ProposalRecord, Record, RoundRecord, key,
-};
+use crate::tables::record::{AgentRecord, AgentSummary, FrozenTerms, ProposalRecord, Record, RoundRecord, key};
 use crate::tables::transaction::Transaction;
 use crate::types::ids::{AgentId, LedgerTime, ProposalNo};
 use crate::types::level::Level;
@@ -19,11 +17,7 @@ use crate::types::level::Level;
 impl Refusal {
     /// Creates the refusal for an agent that cannot vote on a proposal.
     pub(crate) fn ineligible(agent: &AgentId, proposal: ProposalNo, reason: Ineligibility) -> Self {
-        Self::NotEligible {
-            agent: agent.clone(),
-            proposal,
-            reason,
-        }
+        Self::NotEligible { agent: agent.clone(), proposal, reason }
     }
 }
 
@@ -51,11 +45,7 @@ pub(crate) fn ineligibility_of(
     has_committee: bool,
 ) -> Result<Ineligibility, ArchiveError> {
     if !agent.standing.may_vote() {
-        return Ok(if agent.standing.is_final() {
-            Ineligibility::Removed
-        } else {
-            Ineligibility::Suspended
-        });
+        return Ok(if agent.standing.is_final() { Ineligibility::Removed } else { Ineligibility::Suspended });
     }
     if is_decided_by_deciders(archive, proposal)? {
         return Ok(Ineligibility::NotDecider);
@@ -63,23 +53,16 @@ pub(crate) fn ineligibility_of(
     let electorate = read_document(archive, proposal.no)?.electorate;
     Ok(match electorate {
         Some(Electorate::Agents(ids)) if !ids.contains(&agent.id) => Ineligibility::NotNamed,
-        Some(Electorate::Filter(filter)) if !filter.matches(&agent.into()) => {
-            Ineligibility::FilteredOut
-        }
+        Some(Electorate::Filter(filter)) if !filter.matches(&agent.into()) => Ineligibility::FilteredOut,
         _ if has_committee && !agent.is_attested() => Ineligibility::NotAttested,
-        _ if Some(agent.registered_at) >= frozen_at(archive, proposal)? => {
-            Ineligibility::RegisteredLater
-        }
+        _ if Some(agent.registered_at) >= frozen_at(archive, proposal)? => Ineligibility::RegisteredLater,
         _ => Ineligibility::NotInElectorate,
     })
 }
 
 /// Returns the time at which a proposal's electorate was fixed: the opening of its first round. Later rounds have the
 /// same electors.
-fn frozen_at(
-    archive: &dyn Archive,
-    proposal: &ProposalRecord,
-) -> Result<Option<LedgerTime>, ArchiveError> {
+fn frozen_at(archive: &dyn Archive, proposal: &ProposalRecord) -> Result<Option<LedgerTime>, ArchiveError> {
     let first = RoundRecord::read(archive, &key::round(proposal.no, 1))?;
     let first = first.map(|round| round.opened_at);
     Ok(first.or(proposal.frozen.as_ref().map(|frozen| frozen.opened_at)))
@@ -102,10 +85,7 @@ pub(crate) fn can_vote_with(
 
 /// Checks a voter's standing and awareness when its ballot arrives. Both may have changed since the electorate was
 /// fixed.
-pub(crate) fn check_standing(
-    voter: &AgentSummary,
-    frozen: &FrozenTerms,
-) -> Result<(), Ineligibility> {
+pub(crate) fn check_standing(voter: &AgentSummary, frozen: &FrozenTerms) -> Result<(), Ineligibility> {
     match voter.standing {
         standing if standing.may_vote() => {}
         standing if standing.is_final() => return Err(Ineligibility::Removed),

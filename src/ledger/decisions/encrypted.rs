@@ -45,18 +45,14 @@ impl FrozenTerms {
             return Err(Refusal::SecretVote);
         };
         if ballot.confidence != Ppb::ONE {
-            return Err(Refusal::invalid(
-                "confidence",
-                Reason::ConfidenceOfSecretVote,
-            ));
+            return Err(Refusal::invalid("confidence", Reason::ConfidenceOfSecretVote));
         }
         let digest = context.digest();
         if let Some((_, verified)) = signed.proof.get().filter(|(known, _)| *known == digest) {
             return Ok(Some(verified.ciphertexts.clone()));
         }
         let (rule, options, none) = (form.rule, form.options.len(), ProofHint::default());
-        let verified =
-            signatures.verify_ballot(encrypted, &context, rule, options, hint.unwrap_or(&none));
+        let verified = signatures.verify_ballot(encrypted, &context, rule, options, hint.unwrap_or(&none));
         let verified = verified.map_err(|error| match (rule, error) {
             // Released programs know nothing of limits.
             (ChoiceRule::AtMost(limit), BallotProofError::Length { .. }) => {
@@ -82,9 +78,7 @@ impl FrozenTerms {
         signatures: &Signatures,
     ) -> Result<(), Refusal> {
         match self.joint_key.is_some() && signed.ballot().digest == self.voting_digest {
-            true => self
-                .verify_encrypted(cluster, signed, hint, signatures)
-                .map(drop),
+            true => self.verify_encrypted(cluster, signed, hint, signatures).map(drop),
             false => Ok(()),
         }
     }
@@ -93,8 +87,7 @@ impl FrozenTerms {
     pub(crate) fn ciphertexts(&self, said: &BallotAnswer) -> Result<Ciphertexts, Refusal> {
         match (said, self.ballot_form()) {
             (BallotAnswer::Encrypted(encrypted), Some(form)) => {
-                EncryptedBallot::ciphertexts(encrypted.as_bytes(), form.options.len())
-                    .map_err(invalid)
+                EncryptedBallot::ciphertexts(encrypted.as_bytes(), form.options.len()).map_err(invalid)
             }
             _ => Err(Refusal::SecretVote),
         }
@@ -139,13 +132,9 @@ impl Ledger {
         };
         check_hidden(&added, self.core.level)?;
         let corrupt = |reason: &dyn ToString| ArchiveError {
-            reason: format!(
-                "the sum of the encrypted ballots on {no}: {}",
-                reason.to_string()
-            ),
+            reason: format!("the sum of the encrypted ballots on {no}: {}", reason.to_string()),
         };
-        let parse =
-            |record: &BallotRecord| frozen.ciphertexts(&CheckedBallot::parse(&record.jws)?.said);
+        let parse = |record: &BallotRecord| frozen.ciphertexts(&CheckedBallot::parse(&record.jws)?.said);
         let removed = replaced.map(parse).transpose()?;
         let EncryptedSum(sum) = match sums.0.entry(no) {
             btree_map::Entry::Occupied(changed) => changed.into_mut(),

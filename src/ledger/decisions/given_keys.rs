@@ -23,29 +23,18 @@ use crate::types::principal::Principal;
 
 impl Ledger {
     /// Reports a new key of an agent. If somebody else gave it, the agent's open votes check their ballots for it.
-    pub(crate) fn announce_key(
-        &mut self,
-        tx: &mut Transaction<'_>,
-        agent: &AgentRecord,
-        kid: Kid,
-        by: &Principal,
-    ) {
+    pub(crate) fn announce_key(&mut self, tx: &mut Transaction<'_>, agent: &AgentRecord, kid: Kid, by: &Principal) {
         if !self.core.level.watches_given_keys() {
             return;
         }
-        let added = EventKind::KeyAdded {
-            agent: agent.id.clone(),
-            kid,
-            by: by.clone(),
-        };
+        let added = EventKind::KeyAdded { agent: agent.id.clone(), kid, by: by.clone() };
         self.add_event(tx, added);
         if agent.can_decide_with(&kid, tx.time) {
             return;
         }
         let unwatched = self.agenda.records().filter(|record| {
             let voting = self.agenda.voting(record.no);
-            record.given_keys.is_none()
-                && voting.is_some_and(|(_, voting)| voting.index_of(agent.no).is_some())
+            record.given_keys.is_none() && voting.is_some_and(|(_, voting)| voting.index_of(agent.no).is_some())
         });
         for mut record in unwatched.cloned().collect::<Vec<_>>() {
             record.given_keys = Some(GivenKeyBallots::since(tx.time));
@@ -54,12 +43,7 @@ impl Ledger {
     }
 
     /// Counts an accepted ballot that is [signed with a given key](is_signed_with_given_key).
-    pub(crate) fn count_given_key(
-        &mut self,
-        tx: &mut Transaction<'_>,
-        no: ProposalNo,
-        replaces: bool,
-    ) {
+    pub(crate) fn count_given_key(&mut self, tx: &mut Transaction<'_>, no: ProposalNo, replaces: bool) {
         let Some(mut record) = self.agenda.get(no).map(|open| open.record.clone()) else {
             return;
         };

@@ -63,10 +63,7 @@ impl HiddenRounds {
                 _ => from_round = before,
             }
         }
-        Ok(Some(Self {
-            from_round,
-            has_closed: record.closed.is_some() || from_round < record.round,
-        }))
+        Ok(Some(Self { from_round, has_closed: record.closed.is_some() || from_round < record.round }))
     }
 
     pub(crate) const fn contains(self, round: u32) -> bool {
@@ -89,8 +86,7 @@ fn has_ended(archive: &dyn Archive, ordinal: Ordinal) -> Result<bool, ArchiveErr
         (Outcome::Cancelled, Some(Ordinal(before))) => {
             let before = ClosingRecord::read(archive, &key::number(before))?;
             Ok(before.is_some_and(|before| {
-                before.round == closing.round
-                    && matches!(before.outcome, Outcome::Halted | Outcome::Approved)
+                before.round == closing.round && matches!(before.outcome, Outcome::Halted | Outcome::Approved)
             }))
         }
         (Outcome::Cancelled, None) => Ok(false),
@@ -109,11 +105,7 @@ pub(crate) struct HiddenAnswerFilter<'a> {
 
 impl<'a> HiddenAnswerFilter<'a> {
     pub(crate) const fn new(archive: &'a dyn Archive, reader: Option<&'a AgentId>) -> Self {
-        Self {
-            archive,
-            reader,
-            last: None,
-        }
+        Self { archive, reader, last: None }
     }
 
     /// Returns the value of a row without hidden answers, or `None` if the whole row is hidden.
@@ -184,10 +176,7 @@ impl<'a> HiddenAnswerFilter<'a> {
                 let ballot = BallotRecord::decode(value)?;
                 // Voters look for their encrypted ballots on every node.
                 let is_readable = ballot.marks != Marks::Encrypted;
-                if is_readable
-                    && hidden.contains(ballot.round)
-                    && self.reader != Some(&ballot.voter)
-                {
+                if is_readable && hidden.contains(ballot.round) && self.reader != Some(&ballot.voter) {
                     return Ok(Some(ballot.without_answer().encode().into()));
                 }
                 true
@@ -195,9 +184,7 @@ impl<'a> HiddenAnswerFilter<'a> {
             // A reason usually tells the answer.
             Table::Texts => {
                 let ballot = BallotRecord::read(self.archive, key)?;
-                ballot.is_some_and(|ballot| {
-                    !hidden.contains(ballot.round) || self.reader == Some(&ballot.voter)
-                })
+                ballot.is_some_and(|ballot| !hidden.contains(ballot.round) || self.reader == Some(&ballot.voter))
             }
             Table::Evidence => !hidden.contains(EvidenceRecord::decode(value)?.round),
             Table::Rounds => {
@@ -215,10 +202,7 @@ impl Tally {
     /// The number of voters, without their answers.
     fn turnout(&self) -> Self {
         Self {
-            options: Weight {
-                heads: self.heads_cast(),
-                power: 0,
-            },
+            options: Weight { heads: self.heads_cast(), power: 0 },
             delegated: self.delegated,
             cast: self.cast,
             ..Self::default()
@@ -250,11 +234,7 @@ impl BallotRecord {
 impl Ledger {
     /// Reads from the settings of a proposal whether answers are hidden until voting has ended. For an open vote this
     /// is in memory, as `Voting::hides_answers`.
-    pub(crate) fn hides_answers(
-        &self,
-        tx: &Transaction<'_>,
-        no: ProposalNo,
-    ) -> Result<bool, ArchiveError> {
+    pub(crate) fn hides_answers(&self, tx: &Transaction<'_>, no: ProposalNo) -> Result<bool, ArchiveError> {
         if !self.core.level.reads_settings() {
             return Ok(false);
         }

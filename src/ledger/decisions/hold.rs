@@ -55,8 +55,7 @@ impl Ledger {
     /// Begins or ends the hold of a standing vote whose count has changed. Does nothing for other proposals.
     pub(crate) fn watch_hold(&mut self, tx: &mut Transaction<'_>, no: ProposalNo) {
         let voting = self.agenda.voting(no);
-        let Some((record, voting)) = voting.filter(|(_, voting)| voting.frozen.is_standing())
-        else {
+        let Some((record, voting)) = voting.filter(|(_, voting)| voting.frozen.is_standing()) else {
             return;
         };
         let rules = voting.frozen.rules(record.round_of_series());
@@ -71,8 +70,7 @@ impl Ledger {
     /// Restarts all holds after a restore. Ballots against a proposal may be lost, and nobody could vote meanwhile.
     pub(crate) fn restart_holds(&mut self, tx: &mut Transaction<'_>) {
         let records = self.agenda.records();
-        let held =
-            records.filter(|record| record.closed.is_none() && record.passing_since.is_some());
+        let held = records.filter(|record| record.closed.is_none() && record.passing_since.is_some());
         for mut record in held.cloned().collect::<Vec<_>>() {
             record.restart_hold(tx.time);
             self.agenda.update_record(tx, record);

@@ -9,9 +9,7 @@ use aegis_crypto::claims::OverrideClaims;
 use aegis_crypto::{Digest, Jws, PublicKey, Signatures, Typ};
 use serde::{Deserialize, Serialize};
 
-use crate::authority::operation::{
-    ArgumentValue as _, Caller, Operation, OperationSpec, check_text, input,
-};
+use crate::authority::operation::{ArgumentValue as _, Caller, Operation, OperationSpec, check_text, input};
 use crate::authority::permission::{PermissionSubject, forbidden};
 use crate::authority::signed::{STATEMENT_BYTES_MAX, check_times};
 use crate::memory::state::Ledger;
@@ -81,12 +79,7 @@ impl<'a> SignedOverride<'a> {
         let agent = agent.map_err(|_| Refusal::unknown_agent(&claims.sub))?;
         let rule = claims.rule.parse();
         let rule = rule.map_err(|_| Refusal::invalid("rule", Reason::NotAName))?;
-        Ok(Self {
-            statement,
-            claims,
-            agent,
-            rule,
-        })
+        Ok(Self { statement, claims, agent, rule })
     }
 
     #[must_use]
@@ -107,12 +100,7 @@ impl<'a> SignedOverride<'a> {
 
     /// Verifies that the key has signed the statement, and that the statement is for this cluster. The caller must make
     /// sure that the key belongs to an agent that may override the rule.
-    pub fn verify(
-        &self,
-        cluster_id: Digest,
-        key: &PublicKey,
-        known: &Signatures,
-    ) -> Result<(), Refusal> {
+    pub fn verify(&self, cluster_id: Digest, key: &PublicKey, known: &Signatures) -> Result<(), Refusal> {
         if self.claims.aud != cluster_id {
             return Err(Refusal::mismatch("aud", self.claims.aud, cluster_id));
         }
@@ -145,19 +133,8 @@ impl Operation for RecordOverride {
         )
     };
 
-    fn carry_out(
-        self,
-        ledger: &mut Ledger,
-        tx: &mut Transaction<'_>,
-        caller: Caller<'_>,
-    ) -> CommandResult {
-        Self::admit(
-            ledger,
-            tx,
-            caller,
-            PermissionSubject::Nothing,
-            Reason::RecordOverrides,
-        )?;
+    fn carry_out(self, ledger: &mut Ledger, tx: &mut Transaction<'_>, caller: Caller<'_>) -> CommandResult {
+        Self::admit(ledger, tx, caller, PermissionSubject::Nothing, Reason::RecordOverrides)?;
         let signed = SignedOverride::parse(&self.statement)?;
         let agent = ledger.known_agent(signed.agent())?;
         if let Principal::Agent(by) = caller.by
@@ -166,13 +143,7 @@ impl Operation for RecordOverride {
             return Err(Refusal::unknown_agent(&agent.id).into());
         }
         ledger.verify_override(tx, agent, &signed)?;
-        let OverrideClaims {
-            digest,
-            version,
-            reason,
-            iat,
-            ..
-        } = signed.claims().clone();
+        let OverrideClaims { digest, version, reason, iat, .. } = signed.claims().clone();
         check_times(iat, None, tx.time)?;
         let space = ledger.spaces.space_of(&agent.id).map(|space| &space.id);
         let row_key = key::approval_rule(space, signed.rule(), version);
@@ -230,11 +201,7 @@ impl Ledger {
     }
 
     /// Stores an override and emits an event, unless the override is already stored.
-    fn store_override(
-        &mut self,
-        tx: &mut Transaction<'_>,
-        record: OverrideRecord,
-    ) -> Result<(), ArchiveError> {
+    fn store_override(&mut self, tx: &mut Transaction<'_>, record: OverrideRecord) -> Result<(), ArchiveError> {
         let row_key = key::signed_override(record.signed_at, &Digest::of(&record.statement));
         if tx.read::<OverrideRecord>(&row_key)?.is_some() {
             return Ok(());

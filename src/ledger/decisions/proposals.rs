@@ -29,8 +29,7 @@ use crate::rules::secret::SECRET_BALLOTS_MIN;
 use crate::tables::archive::{ArchiveError, Change};
 use crate::tables::duties::AfterRestore;
 use crate::tables::record::{
-    AgentSummary, AuthorSignature, Elector, ElectorateRecord, FrozenTerms, IgnoredDelegations,
-    ProposalRecord, key,
+    AgentSummary, AuthorSignature, Elector, ElectorateRecord, FrozenTerms, IgnoredDelegations, ProposalRecord, key,
 };
 use crate::tables::table::Table;
 use crate::tables::transaction::{CommandError, CommandResult, Transaction};
@@ -65,15 +64,8 @@ impl Ledger {
         text: &str,
         signature: Option<&str>,
     ) -> CommandResult {
-        let PreparedProposal {
-            mut record,
-            opening,
-            space,
-            settings,
-            windows,
-            for_signer,
-            item,
-        } = self.prepare(tx, principal, text, signature)?;
+        let PreparedProposal { mut record, opening, space, settings, windows, for_signer, item } =
+            self.prepare(tx, principal, text, signature)?;
         let (no, digest) = (record.no, record.digest);
         if opening.is_some() {
             record.status = Status::Voting;
@@ -97,12 +89,7 @@ impl Ledger {
             }
             None => tx.put(key::proposal(no), &record),
         }
-        Ok(Receipt::Proposed {
-            proposal: no,
-            status,
-            created_at: tx.time,
-            digest,
-        })
+        Ok(Receipt::Proposed { proposal: no, status, created_at: tx.time, digest })
     }
 
     /// Stores a new proposal that has passed all checks, and adds an event.
@@ -116,11 +103,7 @@ impl Ledger {
     ) {
         let no = record.no;
         self.core.proposals = no.0;
-        tx.changes.push(Change {
-            table: Table::Documents,
-            key: key::proposal(no),
-            value: Some(text.into()),
-        });
+        tx.changes.push(Change { table: Table::Documents, key: key::proposal(no), value: Some(text.into()) });
         let space_id = space.as_ref().map(|space| space.id.clone());
         if let Some(mut space) = space {
             tx.put(key::proposal(no), &ProposalSpace(space.id.clone()));
@@ -134,11 +117,7 @@ impl Ledger {
         self.count_status(None, record.status);
         self.add_event(
             tx,
-            EventKind::ProposalCreated {
-                proposal: no,
-                author: record.author.clone(),
-                status: record.status,
-            },
+            EventKind::ProposalCreated { proposal: no, author: record.author.clone(), status: record.status },
         );
     }
 
@@ -207,11 +186,7 @@ impl Ledger {
     }
 
     /// Returns an agent if it can submit proposals.
-    pub(crate) fn proposer(
-        &self,
-        principal: &Principal,
-        id: &AgentId,
-    ) -> Result<&AgentSummary, Refusal> {
+    pub(crate) fn proposer(&self, principal: &Principal, id: &AgentId) -> Result<&AgentSummary, Refusal> {
         let agent = self.present_agent(id)?;
         self.check_reader(principal, &[])?;
         if !agent.standing.may_propose() {
@@ -232,9 +207,7 @@ impl Ledger {
 
     /// Returns an agent, even if it was removed.
     pub(crate) fn known_agent(&self, id: &AgentId) -> Result<&AgentSummary, Refusal> {
-        self.agents
-            .get(id)
-            .ok_or_else(|| Refusal::unknown_agent(id))
+        self.agents.get(id).ok_or_else(|| Refusal::unknown_agent(id))
     }
 
     /// Checks the limit of open proposals for each author. It does not apply to administrators.
@@ -242,18 +215,13 @@ impl Ledger {
         let Principal::Agent(author) = principal else {
             return Ok(());
         };
-        let own =
-            |record: &&ProposalRecord| record.author == *principal && record.status.is_active();
+        let own = |record: &&ProposalRecord| record.author == *principal && record.status.is_active();
         let open = self.agenda.records().filter(own).count();
         let open = u64::try_from(open).unwrap_or(u64::MAX);
         if open < policy.open_proposals_per_author {
             return Ok(());
         }
-        Err(Refusal::TooManyOpen {
-            author: author.clone(),
-            open,
-            limit: policy.open_proposals_per_author,
-        })
+        Err(Refusal::TooManyOpen { author: author.clone(), open, limit: policy.open_proposals_per_author })
     }
 
     /// Returns a group that the document names but that has no members. Its name is probably misspelt.
@@ -294,9 +262,7 @@ impl Ledger {
     ) -> CommandResult {
         let record = match self.agenda.get(no) {
             Some(proposal) => proposal.record.clone(),
-            None => tx
-                .read::<ProposalRecord>(&key::proposal(no))?
-                .ok_or_else(|| Refusal::unknown_proposal(no))?,
+            None => tx.read::<ProposalRecord>(&key::proposal(no))?.ok_or_else(|| Refusal::unknown_proposal(no))?,
         };
         if let Principal::Agent(id) = principal
             && self.core.level.refuses_steps_of_removed_agents()
@@ -304,18 +270,9 @@ impl Ledger {
             self.present_agent(id)?;
         }
         self.check_step_in_meeting(tx, principal, &record, kind)?;
-        let refused = Reason::ActOn {
-            proposal: no,
-            author: record.author.clone(),
-        };
+        let refused = Reason::ActOn { proposal: no, author: record.author.clone() };
         let who = OperationSpec::of_step(kind);
-        self.require(
-            tx,
-            principal,
-            who,
-            PermissionSubject::Proposal(&record),
-            refused,
-        )?;
+        self.require(tx, principal, who, PermissionSubject::Proposal(&record), refused)?;
         if matches!(kind, Step::Cancel | Step::Tally) {
             self.check_relay_does_not_end(tx, principal, &record)?;
         }
@@ -333,14 +290,9 @@ impl Ledger {
         kind: Step,
     ) -> CommandResult {
         let no = record.no;
-        let illegal = Refusal::IllegalTransition {
-            proposal: no,
-            status: record.status,
-            action: Reason::Stepped(kind),
-        };
+        let illegal = Refusal::IllegalTransition { proposal: no, status: record.status, action: Reason::Stepped(kind) };
         let waits = self.awaits_certificate(&record);
-        let is_withdrawable =
-            record.kind == ProposalType::Approval && self.core.level.withdraws_approvals();
+        let is_withdrawable = record.kind == ProposalType::Approval && self.core.level.withdraws_approvals();
         let status = match (kind, record.status) {
             (Step::Review, Status::Draft) => self.review(tx, record)?,
             (Step::Open, Status::Draft | Status::Review) => {
@@ -358,9 +310,7 @@ impl Ledger {
                 self.withdraw_approval(tx, record)?;
                 Status::Cancelled
             }
-            (Step::Cancel | Step::Execute, _)
-                if is_withdrawable && record.executed_at.is_some() =>
-            {
+            (Step::Cancel | Step::Execute, _) if is_withdrawable && record.executed_at.is_some() => {
                 return Err(Refusal::ApprovalUsed { proposal: no }.into());
             }
             (Step::Cancel, Status::Approved | Status::Appealed | Status::Implementation)
@@ -369,9 +319,7 @@ impl Ledger {
                 self.withdraw_approval(tx, record)?;
                 Status::Cancelled
             }
-            (Step::Cancel, _) if self.key_stock.is_awaited_by(no) => {
-                self.cancel_waiting_vote(tx, record)?
-            }
+            (Step::Cancel, _) if self.key_stock.is_awaited_by(no) => self.cancel_waiting_vote(tx, record)?,
             // The ballots of a secret vote are being decrypted.
             (Step::Cancel, Status::Voting) if record.closed.is_some() => return Err(illegal.into()),
             (Step::Cancel, status) if status.is_active() => {
@@ -383,50 +331,25 @@ impl Ledger {
                 Status::Cancelled
             }
             (Step::Tally, status) => self.tally(tx, &record, status)?,
-            (Step::Execute, Status::Approved | Status::Implementation) => {
-                self.acknowledge(tx, record)?
-            }
+            (Step::Execute, Status::Approved | Status::Implementation) => self.acknowledge(tx, record)?,
             _ => return Err(illegal.into()),
         };
-        Ok(Receipt::Stepped {
-            proposal: no,
-            status,
-        })
+        Ok(Receipt::Stepped { proposal: no, status })
     }
 
-    fn review(
-        &mut self,
-        tx: &mut Transaction<'_>,
-        mut record: ProposalRecord,
-    ) -> Result<Status, CommandError> {
+    fn review(&mut self, tx: &mut Transaction<'_>, mut record: ProposalRecord) -> Result<Status, CommandError> {
         self.move_to(tx, &mut record, Status::Review);
         let space = tx.space_of(record.no)?;
         self.agenda.enter(tx, record, space);
         Ok(Status::Review)
     }
 
-    pub(crate) fn move_to(
-        &mut self,
-        tx: &mut Transaction<'_>,
-        record: &mut ProposalRecord,
-        status: Status,
-    ) {
-        assert!(
-            record.status.leads_to(status),
-            "no step leads from {} to {}",
-            record.status.as_str(),
-            status.as_str()
-        );
+    pub(crate) fn move_to(&mut self, tx: &mut Transaction<'_>, record: &mut ProposalRecord, status: Status) {
+        assert!(record.status.leads_to(status), "no step leads from {} to {}", record.status.as_str(), status.as_str());
         self.count_status(Some(record.status), status);
         record.status = status;
         tx.put(key::proposal(record.no), record);
-        self.add_event(
-            tx,
-            EventKind::ProposalUpdated {
-                proposal: record.no,
-                status,
-            },
-        );
+        self.add_event(tx, EventKind::ProposalUpdated { proposal: record.no, status });
     }
 
     pub(crate) fn open_voting(
@@ -455,10 +378,8 @@ impl Ledger {
     /// Returns the policy that a category has for a document. An owner can give a space a weaker policy, so the cluster's
     /// policy decides on the rules for meetings.
     pub(crate) fn policy_for(&self, document: &Document, category: Category) -> &Policy {
-        let space = document
-            .space
-            .as_ref()
-            .filter(|_| !self.core.level.has_meetings() || document.meeting_rules().is_none());
+        let space =
+            document.space.as_ref().filter(|_| !self.core.level.has_meetings() || document.meeting_rules().is_none());
         self.policy_in(space, category)
     }
 
@@ -469,12 +390,10 @@ impl Ledger {
         document: &Document,
         record: &ProposalRecord,
     ) -> Result<VoteSetting<'static>, ArchiveError> {
-        Ok(
-            match self.is_for_deciders(tx, document, record.effect.as_ref())? {
-                true => VoteSetting::Deciders,
-                false => VoteSetting::Usual,
-            },
-        )
+        Ok(match self.is_for_deciders(tx, document, record.effect.as_ref())? {
+            true => VoteSetting::Deciders,
+            false => VoteSetting::Usual,
+        })
     }
 
     /// Computes all terms that are fixed when voting opens, without changing anything.
@@ -491,10 +410,7 @@ impl Ledger {
         let (policy, meeting) = match setting {
             VoteSetting::Usual => (policy, None),
             VoteSetting::Deciders => (self.policy_of_deciders(policy), None),
-            VoteSetting::Meeting(opening) => (
-                opening.meeting.basis.rules.applied_to(policy),
-                Some(opening),
-            ),
+            VoteSetting::Meeting(opening) => (opening.meeting.basis.rules.applied_to(policy), Some(opening)),
         };
         self.check_secret_vote(settings, document, &policy)?;
         self.check_threshold(document, &policy)?;
@@ -510,18 +426,13 @@ impl Ledger {
         if by_deciders {
             electorate = self.deciders_among(electorate)?;
         }
-        let meeting = meeting
-            .map(|opening| opening.call_roll(&mut electorate, settings.is_secret()))
-            .transpose()?;
+        let meeting = meeting.map(|opening| opening.call_roll(&mut electorate, settings.is_secret())).transpose()?;
         self.check_credits(document, &policy, &electorate)?;
         let mut min_participants = terms.min_participants;
         if settings.is_secret() {
             min_participants = min_participants.max(SECRET_BALLOTS_MIN);
         }
-        let delegators = electorate
-            .electors
-            .iter()
-            .filter(|it| it.delegate.is_some());
+        let delegators = electorate.electors.iter().filter(|it| it.delegate.is_some());
         let ignored_delegations = match settings.is_secret() && level.counts_ignored_delegations() {
             true => u64::try_from(delegators.count()).unwrap_or(u64::MAX),
             false => 0,
@@ -535,8 +446,7 @@ impl Ledger {
         if electorate_size < min_participants {
             let (found, min) = (electorate_size, min_participants);
             let is_secret_rule = min > terms.min_participants;
-            let too_small = match is_secret_rule && self.core.level.names_minimum_of_secret_votes()
-            {
+            let too_small = match is_secret_rule && self.core.level.names_minimum_of_secret_votes() {
                 true => Reason::SecretElectorateTooSmall { found, min },
                 false => Reason::ElectorateTooSmall { found, min },
             };
@@ -574,12 +484,7 @@ impl Ledger {
         };
         frozen.set_electorate(&electorate, document.quorum);
         frozen.voting_digest = frozen.binding(record.digest);
-        Ok(OpeningTerms {
-            frozen,
-            electorate,
-            by_deciders,
-            ignored_delegations,
-        })
+        Ok(OpeningTerms { frozen, electorate, by_deciders, ignored_delegations })
     }
 
     /// Checks that at least one elector can vote. Otherwise the proposal would stay open until its deadline without a
@@ -613,12 +518,7 @@ impl Ledger {
         mut record: ProposalRecord,
         opening: OpeningTerms,
     ) -> Result<(), ArchiveError> {
-        let OpeningTerms {
-            frozen,
-            electorate,
-            by_deciders,
-            ignored_delegations,
-        } = opening;
+        let OpeningTerms { frozen, electorate, by_deciders, ignored_delegations } = opening;
         let no = record.no;
         if by_deciders {
             Self::mark_for_deciders(tx, no);
@@ -645,8 +545,7 @@ impl Ledger {
         status: Status,
     ) -> Result<Status, CommandError> {
         let frozen = record.frozen.as_ref();
-        let may_close =
-            |frozen: &FrozenTerms| frozen.policy.tally_closes && frozen.joint_key.is_none();
+        let may_close = |frozen: &FrozenTerms| frozen.policy.tally_closes && frozen.joint_key.is_none();
         if !frozen.is_some_and(may_close) {
             return Err(Refusal::violation("tally", Reason::NoTally).into());
         }
@@ -714,10 +613,7 @@ impl OpeningRules {
             }
         } else if method != policy.method && level.methods_set_thresholds() {
             let of_method = method.own_threshold().unwrap_or(own.threshold);
-            Self {
-                threshold: own.threshold.max(of_method),
-                ..own
-            }
+            Self { threshold: own.threshold.max(of_method), ..own }
         } else {
             own
         };
@@ -739,23 +635,10 @@ impl OpeningRules {
     }
 }
 
-pub(crate) fn check_ethics(
-    policy: &Policy,
-    document: &Document,
-    text: &str,
-    level: Level,
-) -> Result<(), Refusal> {
-    let subject = RuleInput {
-        kind: document.kind,
-        action: document.action.as_deref(),
-        evidence: document.evidence,
-        text,
-        level,
-    };
-    policy
-        .rules
-        .iter()
-        .try_for_each(|rule| rule.check(&subject))
+pub(crate) fn check_ethics(policy: &Policy, document: &Document, text: &str, level: Level) -> Result<(), Refusal> {
+    let subject =
+        RuleInput { kind: document.kind, action: document.action.as_deref(), evidence: document.evidence, text, level };
+    policy.rules.iter().try_for_each(|rule| rule.check(&subject))
 }
 
 /// Returns the end of the first round if voting opens now. All `rounds` rounds have the same length.
@@ -771,31 +654,18 @@ pub(crate) fn round_ends(
 }
 
 /// Returns the end of the last of `rounds` rounds if voting opens now.
-fn voting_ends(
-    document: &Document,
-    policy: &Policy,
-    rounds: u32,
-    now: LedgerTime,
-) -> Result<LedgerTime, Refusal> {
+fn voting_ends(document: &Document, policy: &Policy, rounds: u32, now: LedgerTime) -> Result<LedgerTime, Refusal> {
     let deadline = match document.deadline {
         Deadline::At(deadline) => deadline,
         Deadline::After(seconds) => now.plus_s(seconds),
         Deadline::Policy => now.plus_s(policy.voting_period_s),
     };
-    let (earliest, latest) = (
-        now.plus_s(policy.voting_period_min_s.saturating_mul(rounds.into())),
-        now.plus_s(VOTING_PERIOD_MAX_S),
-    );
+    let (earliest, latest) =
+        (now.plus_s(policy.voting_period_min_s.saturating_mul(rounds.into())), now.plus_s(VOTING_PERIOD_MAX_S));
     if (earliest..=latest).contains(&deadline) {
         return Ok(deadline);
     }
-    let detail = Reason::Deadline {
-        deadline,
-        policy: policy.name.clone(),
-        rounds,
-        earliest,
-        latest,
-    };
+    let detail = Reason::Deadline { deadline, policy: policy.name.clone(), rounds, earliest, latest };
     Err(Refusal::violation("voting_period", detail))
 }
 

@@ -103,11 +103,7 @@ impl<'r> NamedWinners<'r> {
             let id = |option: &OptionNo| Some(&frozen.options.get(option.index())?.id);
             options.iter().filter_map(id).collect()
         };
-        let mut named = Self {
-            elected: ids(&winners.elected),
-            run_off: ids(&counted.run_off),
-            ..Self::default()
-        };
+        let mut named = Self { elected: ids(&winners.elected), run_off: ids(&counted.run_off), ..Self::default() };
         if frozen.counting.seats == 1 {
             named.winner = named.elected.pop();
         }
@@ -185,12 +181,7 @@ pub(crate) fn count_tally(
         if tally.depends_on_present_rule(rules) {
             result = result.with_version(frozen.tally_version, None);
         }
-        return RoundResult {
-            tally,
-            outcome: tally.outcome(rules),
-            result,
-            winner: None,
-        };
+        return RoundResult { tally, outcome: tally.outcome(rules), result, winner: None };
     }
     let counted = CountedOptions::of(frozen, &tally, profile);
     let (outcome, mut winners) = match tally.outcome_without_sides(rules) {
@@ -198,15 +189,8 @@ pub(crate) fn count_tally(
         None => (counted.outcome, NamedWinners::of(&counted, frozen)),
     };
     let winner = winners.winner.cloned();
-    winners
-        .winner
-        .take_if(|_| frozen.tally_version < NAMES_WINNER);
-    RoundResult {
-        tally,
-        outcome,
-        result: FullResult::of(&tally, Some(frozen), Some(&counted.count), winners),
-        winner,
-    }
+    winners.winner.take_if(|_| frozen.tally_version < NAMES_WINNER);
+    RoundResult { tally, outcome, result: FullResult::of(&tally, Some(frozen), Some(&counted.count), winners), winner }
 }
 
 /// Returns the options that a round elects, or that it funds.
@@ -234,14 +218,9 @@ impl RoundResult {
     /// Names the departures in the full result if they have changed the count. It then has another tally version.
     pub(crate) fn with_departures(mut self, poll: &Poll, departures: &[Departure]) -> Self {
         if poll.departures_change_count()
-            && let Some(version) = self
-                .result
-                .tally_version()
-                .and_then(tally_version_with_departures)
+            && let Some(version) = self.result.tally_version().and_then(tally_version_with_departures)
         {
-            self.result = self
-                .result
-                .with_version(version, Some(Departure::digest(departures)));
+            self.result = self.result.with_version(version, Some(Departure::digest(departures)));
         }
         self
     }
@@ -249,13 +228,11 @@ impl RoundResult {
 
 impl FullResult {
     fn with_version(&self, version: u32, departures: Option<Digest>) -> Self {
-        let mut fields: Map<String, Value> =
-            serde_json::from_str(&self.0).expect("a result is an object");
+        let mut fields: Map<String, Value> = serde_json::from_str(&self.0).expect("a result is an object");
         if let Some(rules) = fields.get_mut("rules").and_then(Value::as_object_mut) {
             rules.insert("tally_version".to_owned(), version.to_string().into());
         }
-        fields
-            .extend(departures.map(|digest| ("departures".to_owned(), digest.to_string().into())));
+        fields.extend(departures.map(|digest| ("departures".to_owned(), digest.to_string().into())));
         let text = canonicalize(&Value::from(fields).to_string(), DEPTH_MAX);
         Self(text.expect("what serde_json writes is JSON"))
     }
@@ -289,10 +266,7 @@ impl FullResult {
         count: Option<&MethodResult>,
         winners: NamedWinners<'_>,
     ) -> Self {
-        let side = |choice| Weight {
-            heads: tally.heads_of(choice),
-            power: tally.power_of(choice),
-        };
+        let side = |choice| Weight { heads: tally.heads_of(choice), power: tally.power_of(choice) };
         let [took_part, abstained] = tally.excluded;
         let form = ResultForm {
             choices: SideWeights {
@@ -365,10 +339,7 @@ impl<'r> VoteRules<'r> {
             max_rounds: frozen.max_rounds,
             method: frozen.method.as_str(),
             options: &frozen.options,
-            policy: PolicyVersion {
-                name: &frozen.policy.name,
-                version: frozen.policy.version,
-            },
+            policy: PolicyVersion { name: &frozen.policy.name, version: frozen.policy.version },
             power_total: frozen.power_total,
             quorum_required: frozen.quorum_required,
             tally_version: released_tally_version(frozen.tally_version),

@@ -73,12 +73,7 @@ impl ProposalRecord {
 
 impl ProposalSettings {
     /// Returns the number and the time of the vote that follows number `previous`, or `None` if none does.
-    fn next_vote(
-        &self,
-        first: LedgerTime,
-        previous: u32,
-        now: LedgerTime,
-    ) -> Option<(u32, LedgerTime)> {
+    fn next_vote(&self, first: LedgerTime, previous: u32, now: LedgerTime) -> Option<(u32, LedgerTime)> {
         let repeats = self.repeats.as_ref()?;
         repeats.next(self.time_zone.as_ref(), first, previous, now)
     }
@@ -86,11 +81,7 @@ impl ProposalSettings {
 
 impl Ledger {
     /// Opens voting on a proposal at its set time. If that is not possible, the proposal expires.
-    pub(crate) fn open_by_itself(
-        &mut self,
-        tx: &mut Transaction<'_>,
-        no: ProposalNo,
-    ) -> Result<(), ArchiveError> {
+    pub(crate) fn open_by_itself(&mut self, tx: &mut Transaction<'_>, no: ProposalNo) -> Result<(), ArchiveError> {
         let Some(waiting) = self.agenda.get(no) else {
             return Ok(());
         };
@@ -109,10 +100,7 @@ impl Ledger {
             return Ok(());
         };
         // An unknown author was a guest, whose record was deleted.
-        let has_author = !matches!(
-            refusal,
-            Refusal::AgentRemoved { .. } | Refusal::UnknownAgent { .. }
-        );
+        let has_author = !matches!(refusal, Refusal::AgentRemoved { .. } | Refusal::UnknownAgent { .. });
         let mut schedule = self.schedule(tx, no)?;
         schedule.unopened = Some(refusal);
         tx.put(key::proposal(no), &schedule);
@@ -124,36 +112,22 @@ impl Ledger {
     }
 
     /// Returns true if a secret vote should open later, because other votes have just taken the keys that were ready.
-    fn waits_for_joint_key(
-        &self,
-        tx: &Transaction<'_>,
-        no: ProposalNo,
-    ) -> Result<bool, ArchiveError> {
+    fn waits_for_joint_key(&self, tx: &Transaction<'_>, no: ProposalNo) -> Result<bool, ArchiveError> {
         let settings = tx.read::<ProposalSettings>(&key::proposal(no))?;
-        let opens_at = settings
-            .filter(ProposalSettings::is_secret)
-            .and_then(|it| it.opens_at);
+        let opens_at = settings.filter(ProposalSettings::is_secret).and_then(|it| it.opens_at);
         let may_wait = opens_at.is_some_and(|at| tx.time < at.plus_ms(JOINT_KEY_WAIT_MS_MAX));
         Ok(may_wait && self.key_stock.is_allowed() && self.key_stock.next_key().is_none())
     }
 
     /// Opens voting if the author may still propose.
-    fn open_scheduled(
-        &mut self,
-        tx: &mut Transaction<'_>,
-        record: ProposalRecord,
-    ) -> Result<(), CommandError> {
+    fn open_scheduled(&mut self, tx: &mut Transaction<'_>, record: ProposalRecord) -> Result<(), CommandError> {
         if let Principal::Agent(id) = &record.author {
             self.proposer(&record.author, id)?;
         }
         self.open_voting(tx, record, None).map(drop)
     }
 
-    fn schedule(
-        &self,
-        tx: &Transaction<'_>,
-        no: ProposalNo,
-    ) -> Result<ScheduleRecord, ArchiveError> {
+    fn schedule(&self, tx: &Transaction<'_>, no: ProposalNo) -> Result<ScheduleRecord, ArchiveError> {
         let schedule = tx.read::<ScheduleRecord>(&key::proposal(no))?;
         Ok(schedule.unwrap_or_default())
     }
@@ -198,14 +172,11 @@ impl Ledger {
         series: &Series,
         settings: &ProposalSettings,
     ) -> Result<Option<ProposalNo>, CommandError> {
-        let Some((place, opens_at)) = settings.next_vote(series.since, series.place, tx.time)
-        else {
+        let Some((place, opens_at)) = settings.next_vote(series.since, series.place, tx.time) else {
             return Ok(None);
         };
         let before = self.agenda.get(no).map(|open| open.record.clone());
-        let before = before.ok_or_else(|| ArchiveError {
-            reason: format!("{no} recurs and is not open"),
-        })?;
+        let before = before.ok_or_else(|| ArchiveError { reason: format!("{no} recurs and is not open") })?;
         let (text, document) = read_document_text(tx, no)?;
         let policy = self.policy_in(document.space.as_ref(), before.category);
         check_ethics(policy, &document, &text, self.core.level)?;
@@ -232,18 +203,9 @@ impl Ledger {
         };
         self.enter(tx, &record, &text, space, settings);
         tx.put(key::proposal(record.no), &record);
-        let series = Some(Series {
-            place,
-            before: Some(no),
-            next: None,
-            ended: None,
-            ..series.clone()
-        });
+        let series = Some(Series { place, before: Some(no), next: None, ended: None, ..series.clone() });
         let unopened = None;
-        tx.put(
-            key::proposal(record.no),
-            &ScheduleRecord { unopened, series },
-        );
+        tx.put(key::proposal(record.no), &ScheduleRecord { unopened, series });
         let space = tx.space_of(record.no)?;
         self.chain(tx, "system", "propose", record.digest, "ok", space);
         Ok(Some(record.no))
@@ -251,11 +213,7 @@ impl Ledger {
 
     /// Fails if a vote of a series would open before its set time while the previous vote is still open. Without this
     /// check an author could open all votes of a series at once.
-    pub(crate) fn check_turn(
-        &self,
-        tx: &Transaction<'_>,
-        record: &ProposalRecord,
-    ) -> Result<(), CommandError> {
+    pub(crate) fn check_turn(&self, tx: &Transaction<'_>, record: &ProposalRecord) -> Result<(), CommandError> {
         let Some(until) = record.opens_at().filter(|opens_at| *opens_at > tx.time) else {
             return Ok(());
         };
@@ -264,12 +222,7 @@ impl Ledger {
         if before.is_none_or(|before| before.record.status != Status::Voting) {
             return Ok(());
         }
-        Err(Refusal::TooEarly {
-            proposal: record.no,
-            action: Reason::Stepped(Step::Open),
-            until,
-        }
-        .into())
+        Err(Refusal::TooEarly { proposal: record.no, action: Reason::Stepped(Step::Open), until }.into())
     }
 
     /// Sets a new time for the next vote of a series if it was submitted while clocks were ahead. Without a new time,
@@ -281,11 +234,7 @@ impl Ledger {
     ) -> Result<(), ArchiveError> {
         let no = record.no;
         let mut schedule = self.schedule(tx, no)?;
-        let Some(series) = schedule
-            .series
-            .as_mut()
-            .filter(|_| record.created_at > tx.time)
-        else {
+        let Some(series) = schedule.series.as_mut().filter(|_| record.created_at > tx.time) else {
             return Ok(());
         };
         let before = match series.before {
@@ -295,8 +244,7 @@ impl Ledger {
         let settings = tx.read::<ProposalSettings>(&key::proposal(no))?;
         series.since = series.since.min(tx.time);
         let next = before.zip(settings);
-        let next = next
-            .and_then(|(before, settings)| settings.next_vote(series.since, before.place, tx.time));
+        let next = next.and_then(|(before, settings)| settings.next_vote(series.since, before.place, tx.time));
         if let Some((place, opens_at)) = next {
             series.place = place;
             record.next_at = Some(opens_at);

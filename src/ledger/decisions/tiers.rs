@@ -69,20 +69,10 @@ input! {
 impl Operation for SetTiers {
     const DECLARED: OperationSpec = OperationSpec {
         level: Level::Six,
-        ..OperationSpec::new::<Self>(
-            "set_tiers",
-            "POST /tiers",
-            AuthorizedGroup::Owner,
-            AfterRestore::Repeated,
-        )
+        ..OperationSpec::new::<Self>("set_tiers", "POST /tiers", AuthorizedGroup::Owner, AfterRestore::Repeated)
     };
 
-    fn carry_out(
-        self,
-        ledger: &mut Ledger,
-        tx: &mut Transaction<'_>,
-        caller: Caller<'_>,
-    ) -> CommandResult {
+    fn carry_out(self, ledger: &mut Ledger, tx: &mut Transaction<'_>, caller: Caller<'_>) -> CommandResult {
         let space = ledger.own_space(caller.by);
         let about = PermissionSubject::Space(space.as_ref());
         Self::admit(ledger, tx, caller, about, Reason::SetTiers)?;
@@ -96,11 +86,7 @@ impl Operation for SetTiers {
             set_at: tx.time,
         };
         set.check()?;
-        if let Some((rule, need)) = set
-            .rule
-            .as_ref()
-            .zip(set.tiers.last().and_then(|it| it.need))
-        {
+        if let Some((rule, need)) = set.rule.as_ref().zip(set.tiers.last().and_then(|it| it.need)) {
             ledger.check_rule_can_reach(space.as_ref(), rule, need)?;
         }
         let mut sets = tiers(tx.archive, space.as_ref())?;
@@ -127,20 +113,10 @@ input! {
 impl Operation for EndTiers {
     const DECLARED: OperationSpec = OperationSpec {
         level: Level::Six,
-        ..OperationSpec::new::<Self>(
-            "end_tiers",
-            "POST /tiers/end",
-            AuthorizedGroup::Owner,
-            AfterRestore::Reported,
-        )
+        ..OperationSpec::new::<Self>("end_tiers", "POST /tiers/end", AuthorizedGroup::Owner, AfterRestore::Reported)
     };
 
-    fn carry_out(
-        self,
-        ledger: &mut Ledger,
-        tx: &mut Transaction<'_>,
-        caller: Caller<'_>,
-    ) -> CommandResult {
+    fn carry_out(self, ledger: &mut Ledger, tx: &mut Transaction<'_>, caller: Caller<'_>) -> CommandResult {
         let space = ledger.own_space(caller.by);
         let about = PermissionSubject::Space(space.as_ref());
         Self::admit(ledger, tx, caller, about, Reason::SetTiers)?;
@@ -178,19 +154,11 @@ impl Operation for RequireOpenVotes {
         )
     };
 
-    fn carry_out(
-        self,
-        ledger: &mut Ledger,
-        tx: &mut Transaction<'_>,
-        caller: Caller<'_>,
-    ) -> CommandResult {
+    fn carry_out(self, ledger: &mut Ledger, tx: &mut Transaction<'_>, caller: Caller<'_>) -> CommandResult {
         let space = ledger.own_space(caller.by);
         let about = PermissionSubject::Space(space.as_ref());
         Self::admit(ledger, tx, caller, about, Reason::SetTiers)?;
-        if tiers(tx.archive, space.as_ref())?
-            .iter()
-            .all(|set| set.name != self.name)
-        {
+        if tiers(tx.archive, space.as_ref())?.iter().all(|set| set.name != self.name) {
             return Err(Refusal::invalid("name", TierFault::NoSuchSet(self.name)).into());
         }
         Demand::OpenVotes.set(tx, space.as_ref(), &self.name, !self.lift);
@@ -199,10 +167,7 @@ impl Operation for RequireOpenVotes {
 }
 
 /// Returns the sets of tiers that apply to a document.
-pub(crate) fn tiers_for(
-    archive: &dyn Archive,
-    document: &Document,
-) -> Result<Vec<TierSet>, ArchiveError> {
+pub(crate) fn tiers_for(archive: &dyn Archive, document: &Document) -> Result<Vec<TierSet>, ArchiveError> {
     let mut sets = tiers(archive, document.space.as_ref())?;
     sets.retain(|set| set.applies_to(document));
     Ok(sets)
@@ -223,16 +188,12 @@ impl Ledger {
         // The owners of `default` must not be able to block the cluster's deciders. In a decision, the deciders can leave
         // the field out, and any author could otherwise escape a tier by adding an action.
         let has_fixed_fields = document.kind != ProposalType::Decision;
-        if sets.is_empty()
-            || (has_fixed_fields && self.is_for_deciders(tx, document, record.effect.as_ref())?)
-        {
+        if sets.is_empty() || (has_fixed_fields && self.is_for_deciders(tx, document, record.effect.as_ref())?) {
             return Ok(windows);
         }
         let settings = ProposalSettings::read(document.settings.as_deref(), self.core.level);
         // The amount of an amended motion has counted for the author of the amendment, and is not the chair's.
-        let has_counted = settings
-            .as_ref()
-            .is_ok_and(|it| it.links.amendment.is_some());
+        let has_counted = settings.as_ref().is_ok_and(|it| it.links.amendment.is_some());
         for set in &sets {
             let amount = set.amount_in(text)?;
             let window = Window::read(tx, document.space.as_ref(), set, &record.author, tx.time)?;
@@ -250,16 +211,8 @@ impl Ledger {
         {
             return Err(violation(TierFault::Unmet { required, demand }).into());
         }
-        for required in required
-            .into_iter()
-            .filter(|_| settings.as_ref().is_ok_and(ProposalSettings::is_secret))
-        {
-            if is_demanded(
-                tx.archive,
-                document.space.as_ref(),
-                Demand::OpenVotes,
-                &required.set,
-            )? {
+        for required in required.into_iter().filter(|_| settings.as_ref().is_ok_and(ProposalSettings::is_secret)) {
+            if is_demanded(tx.archive, document.space.as_ref(), Demand::OpenVotes, &required.set)? {
                 let demand = TierDemand::OpenVote;
                 return Err(violation(TierFault::Unmet { required, demand }).into());
             }
@@ -285,9 +238,7 @@ impl Ledger {
             Some(TierDemand::NoEmergency)
         } else if chooses {
             Some(TierDemand::UsualVote)
-        } else if document.category < category
-            || own.share_needed() < policy(category).share_needed()
-        {
+        } else if document.category < category || own.share_needed() < policy(category).share_needed() {
             Some(TierDemand::Category(category))
         } else {
             let is_missed = |least: &_| document.counting().absent < Some(*least);

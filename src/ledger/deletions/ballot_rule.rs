@@ -44,12 +44,7 @@ impl Operation for SetBallotRetention {
         )
     };
 
-    fn carry_out(
-        self,
-        ledger: &mut Ledger,
-        tx: &mut Transaction<'_>,
-        caller: Caller<'_>,
-    ) -> CommandResult {
+    fn carry_out(self, ledger: &mut Ledger, tx: &mut Transaction<'_>, caller: Caller<'_>) -> CommandResult {
         let space = owned_space::<Self>(ledger, tx, caller, &self.space, Reason::SetRetention)?;
         self.days.map(check_days).transpose()?;
         let (by, at) = (caller.by.clone(), tx.time);
@@ -92,10 +87,7 @@ impl OldBallots {
         first: Ordinal,
         limit: usize,
     ) -> Result<Vec<Vec<u8>>, ArchiveError> {
-        let (from, to) = (
-            key::number(first.max(self.first).0),
-            key::number(self.last.next().0),
-        );
+        let (from, to) = (key::number(first.max(self.first).0), key::number(self.last.next().0));
         let closings = IndexedRange::new(Table::Closings, &from, Some(&to), ScanOrder::Ascending);
         match from < to {
             true => closings.keys(archive, self.space.as_ref(), limit),
@@ -118,10 +110,7 @@ impl Ledger {
     }
 
     /// Gives one order for the ballots whose time is over in seven days. A rule does this at most once a day.
-    pub(crate) fn apply_ballot_rule(
-        &mut self,
-        tx: &mut Transaction<'_>,
-    ) -> Result<(), ArchiveError> {
+    pub(crate) fn apply_ballot_rule(&mut self, tx: &mut Transaction<'_>) -> Result<(), ArchiveError> {
         let due = self.erasures.ballot_rules.due(tx.time);
         let Some(mut retention) = due.filter(|_| self.is_index_complete).cloned() else {
             return Ok(());
@@ -142,20 +131,10 @@ impl Ledger {
                 }
             }
             retention.next = old.first.max(old.last.next());
-            retention.next_at =
-                (retention.next <= export.last_closing).then(|| tx.time.plus_s(DAY_S));
+            retention.next_at = (retention.next <= export.last_closing).then(|| tx.time.plus_s(DAY_S));
             if !old.closings(tx.archive, old.first, 1)?.is_empty() {
-                let (subject, due) = (
-                    ErasureSubject::Ballots(old),
-                    tx.time.plus_s(ERASURE_DELAY_S),
-                );
-                self.add_erasure(
-                    tx,
-                    subject,
-                    ErasureGround::Retention,
-                    Principal::System,
-                    due,
-                );
+                let (subject, due) = (ErasureSubject::Ballots(old), tx.time.plus_s(ERASURE_DELAY_S));
+                self.add_erasure(tx, subject, ErasureGround::Retention, Principal::System, due);
             }
         }
         self.erasures.ballot_rules.keep(tx, retention);

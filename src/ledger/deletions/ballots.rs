@@ -12,8 +12,8 @@ use crate::memory::state::erasures::{ErasureProgress, OldBallots};
 use crate::tables::archive::{ArchiveError, ScanOrder, last_number};
 use crate::tables::events::as_u64;
 use crate::tables::record::{
-    AnswersRecord, BallotRecord, ClosingRecord, DeletedBallots, ProposalRecord, Record as _,
-    RecordedExport, SignerUse, key,
+    AnswersRecord, BallotRecord, ClosingRecord, DeletedBallots, ProposalRecord, Record as _, RecordedExport, SignerUse,
+    key,
 };
 use crate::tables::table::Table;
 use crate::tables::transaction::Transaction;
@@ -68,9 +68,7 @@ impl Ledger {
         for row_key in &closings {
             let closing = tx
                 .read::<ClosingRecord>(row_key)?
-                .ok_or_else(|| ArchiveError {
-                    reason: "a closing is indexed but not on disk".to_owned(),
-                })?;
+                .ok_or_else(|| ArchiveError { reason: "a closing is indexed but not on disk".to_owned() })?;
             at.closing = last_number(row_key, "closing")?;
             let fate = match at.ballot {
                 0 => self.fate_of_ballots(tx, Ordinal(at.closing), &closing)?,
@@ -78,14 +76,11 @@ impl Ledger {
             };
             match fate {
                 BallotFate::Deleted => {
-                    let count =
-                        self.delete_from_decision(tx, old, closing.proposal, &mut at.ballot, room)?;
+                    let count = self.delete_from_decision(tx, old, closing.proposal, &mut at.ballot, room)?;
                     *deleted = deleted.saturating_add(as_u64(count));
                     room = room.saturating_sub(count);
                 }
-                BallotFate::KeptForNow => {
-                    at.first_undecided = at.first_undecided.or(Some(Ordinal(at.closing)))
-                }
+                BallotFate::KeptForNow => at.first_undecided = at.first_undecided.or(Some(Ordinal(at.closing))),
                 BallotFate::Kept => {}
             }
             if room == 0 {
@@ -98,10 +93,7 @@ impl Ledger {
             _ if room == 0 || closings.len() == CLOSINGS_PER_ENTRY => DeletionStep::ContinuesIn(0),
             None => DeletionStep::Complete,
             Some(_) if *deleted == 0 => DeletionStep::Postponed,
-            Some(first) => DeletionStep::CompleteExcept(OldBallots {
-                first,
-                ..old.clone()
-            }),
+            Some(first) => DeletionStep::CompleteExcept(OldBallots { first, ..old.clone() }),
         })
     }
 
@@ -112,19 +104,11 @@ impl Ledger {
         closing: &ClosingRecord,
     ) -> Result<BallotFate, ArchiveError> {
         let no = closing.proposal;
-        let is_last = |record: &ProposalRecord| {
-            record
-                .closed
-                .as_ref()
-                .is_some_and(|it| it.ordinal == ordinal)
-        };
+        let is_last = |record: &ProposalRecord| record.closed.as_ref().is_some_and(|it| it.ordinal == ordinal);
         let Some(record) = self.proposal_record(tx, no)?.filter(is_last) else {
             return Ok(BallotFate::Kept);
         };
-        if record.frozen.is_none()
-            || record.needs_its_ballots()
-            || tx.deleted_ballots(no)?.is_some()
-        {
+        if record.frozen.is_none() || record.needs_its_ballots() || tx.deleted_ballots(no)?.is_some() {
             return Ok(BallotFate::Kept);
         }
         if !self.is_decided(tx, no)? || self.agenda.get(no).is_some() {
@@ -161,11 +145,7 @@ impl Ledger {
                     at: tx.time,
                 }));
                 self.erasures.ballot_rules.keep(tx, retention);
-                DeletedBallots {
-                    export: old.export,
-                    at: tx.time,
-                    events: 0..0,
-                }
+                DeletedBallots { export: old.export, at: tx.time, events: 0..0 }
             }
         };
         let ballots = self.delete_ballots(tx, old.space.as_ref(), no, after, limit)?;
@@ -173,11 +153,7 @@ impl Ledger {
         entries.dedup();
         for index in entries {
             let events = delete_vote_events(tx, old.space.as_ref(), no, index, mark.events.end)?;
-            let first = if mark.events.is_empty() {
-                events.start
-            } else {
-                mark.events.start
-            };
+            let first = if mark.events.is_empty() { events.start } else { mark.events.start };
             mark.events = first..events.end;
         }
         tx.put(key::proposal(no), &mark);
@@ -197,10 +173,7 @@ impl Ledger {
         after: &mut u64,
         limit: usize,
     ) -> Result<Vec<BallotRecord>, ArchiveError> {
-        let from = key::vote(VoteId {
-            proposal,
-            number: after.saturating_add(1),
-        });
+        let from = key::vote(VoteId { proposal, number: after.saturating_add(1) });
         let (end, mut rows) = (key::after_prefix(&key::proposal(proposal)), Vec::new());
         let mut visit = |row_key: &[u8], value: &[u8]| {
             rows.push((row_key.to_vec(), BallotRecord::decode(value)));
@@ -209,45 +182,24 @@ impl Ledger {
                 false => ControlFlow::Break(()),
             }
         };
-        tx.archive.scan(
-            Table::Ballots,
-            &from,
-            end.as_deref(),
-            ScanOrder::Ascending,
-            &mut visit,
-        )?;
-        let (is_hidden, mut bytes, mut ballots) =
-            (self.hides_answers(tx, proposal)?, 0_usize, Vec::new());
+        tx.archive.scan(Table::Ballots, &from, end.as_deref(), ScanOrder::Ascending, &mut visit)?;
+        let (is_hidden, mut bytes, mut ballots) = (self.hides_answers(tx, proposal)?, 0_usize, Vec::new());
         for (row_key, ballot) in rows {
             let ballot = ballot?;
             *after = last_number(&row_key, "ballot")?;
-            let reason = ballot
-                .justification
-                .map(|_| tx.archive.get(Table::Texts, &row_key));
+            let reason = ballot.justification.map(|_| tx.archive.get(Table::Texts, &row_key));
             let reason = reason.transpose()?.flatten();
             if reason.is_some() {
                 tx.delete(Table::Texts, row_key.clone());
             }
             let reason_len = reason.map_or(0, |text| text.len());
-            bytes =
-                bytes.saturating_add(self.counted_bytes(ballot.jws.len(), reason_len, is_hidden));
-            tx.delete(
-                Table::VotesByVoter,
-                key::voter_vote(
-                    &ballot.voter,
-                    VoteId {
-                        proposal,
-                        number: *after,
-                    },
-                ),
-            );
+            bytes = bytes.saturating_add(self.counted_bytes(ballot.jws.len(), reason_len, is_hidden));
+            tx.delete(Table::VotesByVoter, key::voter_vote(&ballot.voter, VoteId { proposal, number: *after }));
             tx.delete(Table::Ballots, row_key);
             ballots.push(ballot);
         }
-        if let Some(mut space) = space
-            .and_then(|id| self.spaces.get(id))
-            .filter(|it| bytes > 0 && !it.is_deleted)
-            .cloned()
+        if let Some(mut space) =
+            space.and_then(|id| self.spaces.get(id)).filter(|it| bytes > 0 && !it.is_deleted).cloned()
         {
             space.free_bytes(bytes);
             self.spaces.keep(tx, space);

@@ -32,13 +32,7 @@ pub(super) fn delete_vote_events(
         }
         ControlFlow::Continue(())
     };
-    tx.archive.scan(
-        Table::Events,
-        &key::number(first),
-        None,
-        ScanOrder::Ascending,
-        &mut visit,
-    )?;
+    tx.archive.scan(Table::Events, &key::number(first), None, ScanOrder::Ascending, &mut visit)?;
     fault?;
     let mut end = first;
     for row_key in rows {
@@ -57,10 +51,7 @@ pub(super) fn delete_events(
     row_key: Vec<u8>,
     is_deleted: impl Fn(&Transaction<'_>, &EventKind) -> Result<bool, ArchiveError>,
 ) -> Result<(), ArchiveError> {
-    let events = tx
-        .read::<EventRecord>(&row_key)?
-        .map(EventRecord::into_events)
-        .unwrap_or_default();
+    let events = tx.read::<EventRecord>(&row_key)?.map(EventRecord::into_events).unwrap_or_default();
     let (mut kept, mut first_deleted) = (Vec::new(), None);
     for event in events {
         match is_deleted(tx, &event.kind)? {

@@ -55,21 +55,9 @@ impl Operation for RecordExport {
         )
     };
 
-    fn carry_out(
-        self,
-        ledger: &mut Ledger,
-        tx: &mut Transaction<'_>,
-        caller: Caller<'_>,
-    ) -> CommandResult {
-        let space = owned_space::<Self>(
-            ledger,
-            tx,
-            caller,
-            &self.space,
-            DeletionFault::RecordExport.into(),
-        )?;
-        let invalid =
-            |field, fault: DeletionFault| Err(Refusal::invalid(field, Reason::from(fault)).into());
+    fn carry_out(self, ledger: &mut Ledger, tx: &mut Transaction<'_>, caller: Caller<'_>) -> CommandResult {
+        let space = owned_space::<Self>(ledger, tx, caller, &self.space, DeletionFault::RecordExport.into())?;
+        let invalid = |field, fault: DeletionFault| Err(Refusal::invalid(field, Reason::from(fault)).into());
         let last_closing = Ordinal(self.last_closing.into());
         let closing = tx.read::<ClosingRecord>(&key::number(last_closing.0))?;
         let space_of_closing = closing.map(|it| tx.space_of(it.proposal)).transpose()?;
@@ -85,35 +73,17 @@ impl Operation for RecordExport {
             if !ledger.is_index_complete {
                 return invalid("ballots_root", DeletionFault::Indexing);
             }
-            let added = OldBallots {
-                space,
-                first: after.next(),
-                last: last_closing,
-                export: self.digest,
-            };
-            let closings =
-                added.closings(tx.archive, added.first, CLOSINGS_MAX.saturating_add(1))?;
+            let added = OldBallots { space, first: after.next(), last: last_closing, export: self.digest };
+            let closings = added.closings(tx.archive, added.first, CLOSINGS_MAX.saturating_add(1))?;
             if closings.len() > CLOSINGS_MAX {
-                return invalid(
-                    "last_closing",
-                    DeletionFault::TooManyClosings(as_u64(CLOSINGS_MAX)),
-                );
+                return invalid("last_closing", DeletionFault::TooManyClosings(as_u64(CLOSINGS_MAX)));
             }
             if stored_root(tx, &closings)? != root {
                 return invalid("ballots_root", DeletionFault::IncompleteExport);
             }
         }
-        let export = RecordedExport {
-            digest: self.digest,
-            last_closing,
-            by: caller.by.clone(),
-            at: tx.time,
-        };
-        let retention = BallotRetentionRecord {
-            export: Some(export),
-            next_at: Some(tx.time),
-            ..retention
-        };
+        let export = RecordedExport { digest: self.digest, last_closing, by: caller.by.clone(), at: tx.time };
+        let retention = BallotRetentionRecord { export: Some(export), next_at: Some(tx.time), ..retention };
         ledger.erasures.ballot_rules.keep(tx, retention);
         Ok(Receipt::Done)
     }
@@ -124,11 +94,7 @@ impl RecordExport {
     /// `None` if the closing has counted no vote.
     pub fn root(closings: impl IntoIterator<Item = (Ordinal, Option<Digest>)>) -> Digest {
         let leaf = |(ordinal, root): (Ordinal, Option<Digest>)| {
-            [
-                &ordinal.0.to_be_bytes()[..],
-                root.unwrap_or(Digest::ZERO).as_bytes(),
-            ]
-            .concat()
+            [&ordinal.0.to_be_bytes()[..], root.unwrap_or(Digest::ZERO).as_bytes()].concat()
         };
         merkle::root(closings.into_iter().map(leaf))
     }
@@ -139,8 +105,7 @@ fn stored_root(tx: &Transaction<'_>, closings: &[Vec<u8>]) -> Result<Digest, Arc
     let mut shown = Vec::new();
     for row_key in closings {
         if let Some(closing) = tx.read::<ClosingRecord>(row_key)?
-            && HiddenRounds::of(tx.archive, closing.proposal)?
-                .is_none_or(|it| !it.contains(closing.round))
+            && HiddenRounds::of(tx.archive, closing.proposal)?.is_none_or(|it| !it.contains(closing.round))
         {
             let root = (closing.tally.heads_cast() > 0).then_some(closing.ballots_root);
             shown.push((Ordinal(last_number(row_key, "closing")?), root));

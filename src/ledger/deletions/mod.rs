@@ -14,9 +14,7 @@ use serde::Serialize;
 use serde::de::DeserializeOwned;
 
 use crate::memory::state::Ledger;
-use crate::memory::state::erasures::{
-    ErasureProgress, ErasureRecord, ErasureState, ErasureSubject, OldBallots,
-};
+use crate::memory::state::erasures::{ErasureProgress, ErasureRecord, ErasureState, ErasureSubject, OldBallots};
 use crate::tables::archive::ArchiveError;
 use crate::tables::transaction::Transaction;
 use crate::texts::orders::ERASURE_DELAY_S;
@@ -46,9 +44,7 @@ enum DeletionStep {
 }
 
 /// The progress of an order has the encoded position at which the next log entry goes on.
-fn position_of<P: Default + DeserializeOwned>(
-    progress: &ErasureProgress,
-) -> Result<P, ArchiveError> {
+fn position_of<P: Default + DeserializeOwned>(progress: &ErasureProgress) -> Result<P, ArchiveError> {
     match progress.after.is_empty() {
         true => Ok(P::default()),
         false => Ok(codec::decode(&progress.after, "position of a deletion")?),
@@ -73,12 +69,8 @@ impl Ledger {
         let mut progress = order.progress();
         let changes = tx.changes.len();
         let step = match &order.subject {
-            ErasureSubject::Ballots(old) => {
-                self.delete_old_ballots(tx, old, &mut progress, &mut order.texts)?
-            }
-            ErasureSubject::Space(space) => {
-                self.delete_space(tx, space, &mut progress, &mut order.texts)?
-            }
+            ErasureSubject::Ballots(old) => self.delete_old_ballots(tx, old, &mut progress, &mut order.texts)?,
+            ErasureSubject::Space(space) => self.delete_space(tx, space, &mut progress, &mut order.texts)?,
             ErasureSubject::Agent(..) | ErasureSubject::Proposal(_) => return Ok(()),
         };
         if tx.changes.len() > changes {
@@ -87,13 +79,9 @@ impl Ledger {
         order.suspended = None;
         (order.state, order.due) = match &step {
             DeletionStep::ContinuesIn(0) => (ErasureState::Running(progress), order.due),
-            DeletionStep::ContinuesIn(pause_s) => {
-                (ErasureState::Running(progress), tx.time.plus_s(*pause_s))
-            }
+            DeletionStep::ContinuesIn(pause_s) => (ErasureState::Running(progress), tx.time.plus_s(*pause_s)),
             DeletionStep::Postponed => (ErasureState::Waiting, tx.time.plus_s(DAY_S)),
-            DeletionStep::Complete | DeletionStep::CompleteExcept(_) => {
-                (ErasureState::Done(tx.time), order.due)
-            }
+            DeletionStep::Complete | DeletionStep::CompleteExcept(_) => (ErasureState::Done(tx.time), order.due),
             DeletionStep::Obsolete => (ErasureState::Withdrawn(tx.time), order.due),
         };
         if matches!(order.state, ErasureState::Done(_)) {
@@ -102,27 +90,16 @@ impl Ledger {
         let (ground, by) = (order.ground, order.by.clone());
         self.erasures.keep(tx, no, order);
         if let DeletionStep::CompleteExcept(rest) = step {
-            self.add_erasure(
-                tx,
-                ErasureSubject::Ballots(rest),
-                ground,
-                by,
-                tx.time.plus_s(DAY_S),
-            );
+            self.add_erasure(tx, ErasureSubject::Ballots(rest), ground, by, tx.time.plus_s(DAY_S));
         }
         Ok(())
     }
 
     /// Lets deletions that have not begun wait for seven days again. Somebody may have withdrawn them after the snapshot.
     pub(crate) fn restart_deletions(&mut self, tx: &mut Transaction<'_>) {
-        let is_waiting = |order: &ErasureRecord| {
-            order.subject.is_deletion() && order.state == ErasureState::Waiting
-        };
+        let is_waiting = |order: &ErasureRecord| order.subject.is_deletion() && order.state == ErasureState::Waiting;
         let waiting = self.erasures.open().filter(|(_, order)| is_waiting(order));
-        for (no, mut order) in waiting
-            .map(|(no, order)| (no, order.clone()))
-            .collect::<Vec<_>>()
-        {
+        for (no, mut order) in waiting.map(|(no, order)| (no, order.clone())).collect::<Vec<_>>() {
             order.due = order.due.max(tx.time.plus_s(ERASURE_DELAY_S));
             self.erasures.keep(tx, no, order);
         }

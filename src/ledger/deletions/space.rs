@@ -34,13 +34,8 @@ const RECORDS_PER_ENTRY: usize = 32;
 /// The longest pause while the committee certifies the cancellations, in seconds. Each attempt adds an audit entry.
 const PAUSE_MAX_S: u64 = 3_600;
 /// The tables that keep the rows of a deleted space.
-const KEPT: [Table; 5] = [
-    Table::ProposalSpaces,
-    Table::Closings,
-    Table::Certificates,
-    Table::SpaceIndex,
-    Table::SpaceDeletions,
-];
+const KEPT: [Table; 5] =
+    [Table::ProposalSpaces, Table::Closings, Table::Certificates, Table::SpaceIndex, Table::SpaceDeletions];
 
 /// The rows that are deleted, in this order. The order of the variants is part of the stored format.
 #[derive(Clone, Copy, Default, Serialize, Deserialize)]
@@ -92,12 +87,7 @@ impl SpaceStage {
     }
 
     /// Returns the keys of the next rows that this stage goes through.
-    fn keys(
-        self,
-        tx: &Transaction<'_>,
-        space: &SpaceId,
-        after: &[u8],
-    ) -> Result<Vec<Vec<u8>>, ArchiveError> {
+    fn keys(self, tx: &Transaction<'_>, space: &SpaceId, after: &[u8]) -> Result<Vec<Vec<u8>>, ArchiveError> {
         let (table, limit) = match self {
             Self::OpenVotes | Self::Rules => return Ok(Vec::new()),
             // Tokens have no index by space.
@@ -112,30 +102,16 @@ impl SpaceStage {
             Self::Events => (Table::Events, ROWS_PER_ENTRY),
         };
         let from = [after, &[0]].concat();
-        IndexedRange::new(table, &from, None, ScanOrder::Ascending).keys(
-            tx.archive,
-            Some(space),
-            limit,
-        )
+        IndexedRange::new(table, &from, None, ScanOrder::Ascending).keys(tx.archive, Some(space), limit)
     }
 }
 
 /// Deletes the rows with a prefix from all tables with this kind of key. Each uses up some `room`. Returns false if rows
 /// are left.
-fn delete_rows(
-    tx: &mut Transaction<'_>,
-    kind: RowKey,
-    prefix: &[u8],
-    room: &mut usize,
-) -> Result<bool, ArchiveError> {
-    let tables = Table::ALL
-        .into_iter()
-        .filter(|table| RowKey::of(*table) == kind && !KEPT.contains(table));
+fn delete_rows(tx: &mut Transaction<'_>, kind: RowKey, prefix: &[u8], room: &mut usize) -> Result<bool, ArchiveError> {
+    let tables = Table::ALL.into_iter().filter(|table| RowKey::of(*table) == kind && !KEPT.contains(table));
     // The index finds a proposal by its record, so that goes last. Ballots have rows elsewhere, and are already gone.
-    for table in tables
-        .rev()
-        .filter(|table| ![Table::Ballots, Table::Texts].contains(table))
-    {
+    for table in tables.rev().filter(|table| ![Table::Ballots, Table::Texts].contains(table)) {
         let rows = rows_after(tx.archive, table, prefix, &[], room.saturating_add(1))?;
         for row_key in rows {
             let Some(left) = room.checked_sub(1) else {
@@ -174,32 +150,21 @@ impl Ledger {
                     return Ok(DeletionStep::ContinuesIn(at.pause_s));
                 }
             },
-            SpaceStage::Rules => {
-                delete_rows(tx, RowKey::Space, &key::of_space(Some(space)), &mut {
-                    ROWS_PER_ENTRY
-                })?
-            }
+            SpaceStage::Rules => delete_rows(tx, RowKey::Space, &key::of_space(Some(space)), &mut { ROWS_PER_ENTRY })?,
             _ => self.delete_next_rows(tx, space, &mut at, ballots)?,
         };
         if is_finished {
             let Some(stage) = at.stage.next() else {
                 return Ok(DeletionStep::Complete);
             };
-            at = SpacePosition {
-                stage,
-                ..SpacePosition::default()
-            };
+            at = SpacePosition { stage, ..SpacePosition::default() };
         }
         save_position(progress, &at);
         Ok(DeletionStep::ContinuesIn(0))
     }
 
     /// Also deletes the rows that have copies in memory, so that both always agree.
-    fn mark_as_deleted(
-        &mut self,
-        tx: &mut Transaction<'_>,
-        space: &SpaceId,
-    ) -> Result<(), ArchiveError> {
+    fn mark_as_deleted(&mut self, tx: &mut Transaction<'_>, space: &SpaceId) -> Result<(), ArchiveError> {
         self.spaces.mark_as_deleted(tx, space);
         self.core.spaces_renamed = self.core.spaces_renamed.saturating_add(1);
         tx.remove_look(space)?;
@@ -211,27 +176,11 @@ impl Ledger {
     }
 
     /// Cancels open votes, and drops the automatic steps of decided ones.
-    fn end_open_votes(
-        &mut self,
-        tx: &mut Transaction<'_>,
-        space: &SpaceId,
-    ) -> Result<OpenVotes, ArchiveError> {
-        let mut busy: BTreeSet<ProposalNo> =
-            self.agenda.records().map(|record| record.no).collect();
+    fn end_open_votes(&mut self, tx: &mut Transaction<'_>, space: &SpaceId) -> Result<OpenVotes, ArchiveError> {
+        let mut busy: BTreeSet<ProposalNo> = self.agenda.records().map(|record| record.no).collect();
         busy.extend(self.signers.unfinished.keys().map(|id| id.proposal));
-        busy.extend(
-            self.key_stock
-                .keys
-                .values()
-                .filter_map(JointKeyRecord::used_by),
-        );
-        busy.extend(
-            self.key_stock
-                .queue
-                .waiting
-                .iter()
-                .map(|round| round.proposal),
-        );
+        busy.extend(self.key_stock.keys.values().filter_map(JointKeyRecord::used_by));
+        busy.extend(self.key_stock.queue.waiting.iter().map(|round| round.proposal));
         for row in tx.rows(Table::Uncertified, &[], &[])?.values() {
             busy.insert(UncertifiedRecord::decode(row)?.proposal);
         }
@@ -252,17 +201,11 @@ impl Ledger {
     }
 
     /// Returns false if the proposal has to wait for the committee.
-    fn end_open_vote(
-        &mut self,
-        tx: &mut Transaction<'_>,
-        no: ProposalNo,
-    ) -> Result<bool, ArchiveError> {
+    fn end_open_vote(&mut self, tx: &mut Transaction<'_>, no: ProposalNo) -> Result<bool, ArchiveError> {
         let Some(record) = self.proposal_record(tx, no)? else {
             return Ok(false);
         };
-        if self.key_stock.is_awaited_by(no)
-            || (record.status.is_active() && record.sealed_by().is_none())
-        {
+        if self.key_stock.is_awaited_by(no) || (record.status.is_active() && record.sealed_by().is_none()) {
             let cancelled = self.take_step(tx, &Principal::Administrator, no, Step::Cancel);
             return Ok(outcome_of(cancelled)?.is_ok());
         }
@@ -293,9 +236,7 @@ impl Ledger {
                 }
                 SpaceStage::Proposals => {
                     let no = ProposalNo(last_number(row_key, "proposal")?);
-                    let count = self
-                        .delete_ballots(tx, Some(space), no, &mut at.ballot, room)?
-                        .len();
+                    let count = self.delete_ballots(tx, Some(space), no, &mut at.ballot, room)?.len();
                     *ballots = ballots.saturating_add(as_u64(count));
                     room = room.saturating_sub(count);
                     if !delete_rows(tx, RowKey::Proposal, row_key, &mut room)? {
@@ -306,12 +247,10 @@ impl Ledger {
                 SpaceStage::Tokens => delete_token(tx, space, row_key)?,
                 SpaceStage::Overrides => tx.delete(Table::Overrides, row_key.clone()),
                 SpaceStage::Invitations => tx.delete(Table::Invitations, row_key.clone()),
-                SpaceStage::Events => {
-                    delete_events(tx, Some(space), row_key.clone(), |tx, event| {
-                        let of = RowOwner::of_event(tx.archive, event)?.space(tx.archive)?;
-                        Ok(of.is_some_and(|of| of.id == *space))
-                    })?
-                }
+                SpaceStage::Events => delete_events(tx, Some(space), row_key.clone(), |tx, event| {
+                    let of = RowOwner::of_event(tx.archive, event)?.space(tx.archive)?;
+                    Ok(of.is_some_and(|of| of.id == *space))
+                })?,
                 SpaceStage::OpenVotes | SpaceStage::Closings | SpaceStage::Rules => {}
             }
             (at.after, at.ballot) = (row_key.clone(), 0);
@@ -319,23 +258,13 @@ impl Ledger {
         Ok(row_keys.is_empty())
     }
 
-    fn delete_member(
-        &mut self,
-        tx: &mut Transaction<'_>,
-        row_key: &[u8],
-    ) -> Result<(), ArchiveError> {
+    fn delete_member(&mut self, tx: &mut Transaction<'_>, row_key: &[u8]) -> Result<(), ArchiveError> {
         let Some(member) = tx.read::<AgentRecord>(row_key)? else {
             return Ok(());
         };
         self.delegations.end_all(tx, member.no, &member.id);
         self.conduct.delete(tx, member.no);
-        for row_key in rows_after(
-            tx.archive,
-            Table::MinutesTexts,
-            &key::voter(&member.id),
-            &[],
-            usize::MAX,
-        )? {
+        for row_key in rows_after(tx.archive, Table::MinutesTexts, &key::voter(&member.id), &[], usize::MAX)? {
             tx.delete(Table::MinutesTexts, row_key);
         }
         let removed = AgentRecord {
@@ -353,11 +282,7 @@ impl Ledger {
 }
 
 /// Revokes a token of the space, and deletes its name.
-fn delete_token(
-    tx: &mut Transaction<'_>,
-    space: &SpaceId,
-    row_key: &[u8],
-) -> Result<(), ArchiveError> {
+fn delete_token(tx: &mut Transaction<'_>, space: &SpaceId, row_key: &[u8]) -> Result<(), ArchiveError> {
     let is_of_space = |token: &TokenRecord| matches!(&token.grant.holder, TokenHolder::Agent(id) if id.space().as_ref() == Some(space));
     if let Some(mut token) = TokenRecord::read(tx.archive, row_key)?.filter(is_of_space) {
         (token.grant.name, token.revoked_at) = (None, token.revoked_at.or(Some(tx.time)));

@@ -49,51 +49,27 @@ impl Operation for DeleteSpace {
         )
     };
 
-    fn carry_out(
-        self,
-        ledger: &mut Ledger,
-        tx: &mut Transaction<'_>,
-        caller: Caller<'_>,
-    ) -> CommandResult {
+    fn carry_out(self, ledger: &mut Ledger, tx: &mut Transaction<'_>, caller: Caller<'_>) -> CommandResult {
         let refuse = |fault: DeletionFault| Refusal::invalid("space", Reason::from(fault));
-        let space = owned_space::<Self>(
-            ledger,
-            tx,
-            caller,
-            &self.space,
-            DeletionFault::DeleteSpace.into(),
-        )?;
+        let space = owned_space::<Self>(ledger, tx, caller, &self.space, DeletionFault::DeleteSpace.into())?;
         let space = space.ok_or_else(|| refuse(DeletionFault::DefaultSpace))?;
         let dependent = dependent_of(tx.archive, &space)?;
         let subject = ErasureSubject::Space(space);
-        if let Some(fault) = ledger
-            .erasures
-            .open_for(&subject)
-            .map(DeletionFault::AlreadyOrdered)
-            .or(dependent)
-        {
+        if let Some(fault) = ledger.erasures.open_for(&subject).map(DeletionFault::AlreadyOrdered).or(dependent) {
             return Err(refuse(fault).into());
         }
         let due = tx.time.plus_s(ERASURE_DELAY_S);
-        let erasure =
-            ledger.add_erasure(tx, subject, ErasureGround::Request, caller.by.clone(), due);
+        let erasure = ledger.add_erasure(tx, subject, ErasureGround::Request, caller.by.clone(), due);
         Ok(Receipt::ErasureOrdered { erasure, due })
     }
 }
 
 /// Finds something outside the space that depends on it. Deciders never do, since they belong to `default`.
-pub(crate) fn dependent_of(
-    archive: &dyn Archive,
-    space: &SpaceId,
-) -> Result<Option<DeletionFault>, ArchiveError> {
+pub(crate) fn dependent_of(archive: &dyn Archive, space: &SpaceId) -> Result<Option<DeletionFault>, ArchiveError> {
     if let Some(signer) = signers(archive, Some(space))?.pop() {
         return Ok(Some(DeletionFault::Signer(signer.name)));
     }
-    let (from, to, mut found) = (
-        key::agent(&space.first_agent()),
-        key::agent(&space.after_agents()),
-        None,
-    );
+    let (from, to, mut found) = (key::agent(&space.first_agent()), key::agent(&space.after_agents()), None);
     AgentSummary::each(archive, &from, Some(&to), |_, agent| {
         if found.is_some() || agent.standing.is_final() {
             return Ok(());
@@ -112,19 +88,10 @@ pub(crate) fn dependent_of(
 fn has_voted_as_body(archive: &dyn Archive, agent: &AgentId) -> Result<bool, ArchiveError> {
     let (prefix, mut last) = (key::voter(agent), None);
     let end = key::after_prefix(&prefix);
-    archive.scan(
-        Table::VotesByVoter,
-        &prefix,
-        end.as_deref(),
-        ScanOrder::Descending,
-        &mut |row_key, _| {
-            last = Some(vote_of(row_key));
-            ControlFlow::Break(())
-        },
-    )?;
-    let ballot = last
-        .map(|vote| BallotRecord::read(archive, &key::vote(vote)))
-        .transpose()?
-        .flatten();
+    archive.scan(Table::VotesByVoter, &prefix, end.as_deref(), ScanOrder::Descending, &mut |row_key, _| {
+        last = Some(vote_of(row_key));
+        ControlFlow::Break(())
+    })?;
+    let ballot = last.map(|vote| BallotRecord::read(archive, &key::vote(vote))).transpose()?.flatten();
     Ok(ballot.is_some_and(|ballot| BodyReport::statement_in(&ballot.jti).is_some()))
 }

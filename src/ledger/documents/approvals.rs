@@ -50,22 +50,15 @@ impl Approval {
 
 impl Ledger {
     /// Fails if the time limit for using an approval has passed.
-    pub(crate) fn check_use_until(
-        &self,
-        tx: &Transaction<'_>,
-        no: ProposalNo,
-    ) -> Result<(), CommandError> {
+    pub(crate) fn check_use_until(&self, tx: &Transaction<'_>, no: ProposalNo) -> Result<(), CommandError> {
         let settings = match self.core.level.reads_settings() {
             true => tx.read::<ProposalSettings>(&key::proposal(no))?,
             false => None,
         };
         match settings.and_then(|settings| settings.use_until) {
-            Some(until) if tx.time > until => Err(Refusal::TooLate {
-                proposal: no,
-                action: Reason::Stepped(Step::Execute),
-                until,
+            Some(until) if tx.time > until => {
+                Err(Refusal::TooLate { proposal: no, action: Reason::Stepped(Step::Execute), until }.into())
             }
-            .into()),
             _ => Ok(()),
         }
     }

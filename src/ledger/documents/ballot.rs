@@ -48,25 +48,14 @@ pub struct CheckedBallot {
 impl CheckedBallot {
     /// Checks the claims, as far as that needs no state.
     pub(super) fn check(level: Level, claims: VoteClaims, kid: Kid) -> Result<Self, Refusal> {
-        let voter = claims.sub.parse().map_err(|_| Refusal::UnknownVoter {
-            agent: claims.sub.chars().take(80).collect(),
-        })?;
-        let proposal = claims
-            .proposal
-            .parse()
-            .map_err(|_| Refusal::unknown_proposal(&claims.proposal))?;
-        let confidence =
-            level
-                .fraction(&claims.confidence)
-                .map_err(|_| Refusal::InvalidConfidence {
-                    confidence: claims.confidence.chars().take(40).collect(),
-                })?;
+        let voter =
+            claims.sub.parse().map_err(|_| Refusal::UnknownVoter { agent: claims.sub.chars().take(80).collect() })?;
+        let proposal = claims.proposal.parse().map_err(|_| Refusal::unknown_proposal(&claims.proposal))?;
+        let confidence = level
+            .fraction(&claims.confidence)
+            .map_err(|_| Refusal::InvalidConfidence { confidence: claims.confidence.chars().take(40).collect() })?;
         if claims.jti.is_empty() || claims.jti.len() > JTI_BYTES_MAX {
-            let reason = Reason::Length {
-                len: claims.jti.len(),
-                unit: Unit::Bytes,
-                max: JTI_BYTES_MAX,
-            };
+            let reason = Reason::Length { len: claims.jti.len(), unit: Unit::Bytes, max: JTI_BYTES_MAX };
             return Err(Refusal::invalid("jti", reason));
         }
         Ok(Self {
@@ -95,14 +84,8 @@ impl CheckedBallot {
         if computed == self.justification {
             return Ok(());
         }
-        let show = |digest: Option<Digest>| {
-            digest.map_or_else(|| "absent".to_owned(), |digest| digest.to_string())
-        };
-        Err(Refusal::mismatch(
-            "justification_sha256",
-            show(self.justification),
-            show(computed),
-        ))
+        let show = |digest: Option<Digest>| digest.map_or_else(|| "absent".to_owned(), |digest| digest.to_string());
+        Err(Refusal::mismatch("justification_sha256", show(self.justification), show(computed)))
     }
 
     pub(crate) fn is_signed_by(&self, deadline: LedgerTime) -> bool {
@@ -145,26 +128,15 @@ impl BallotRank {
 impl CheckedBallot {
     /// The id of this ballot if it is stored with this number.
     pub(crate) const fn stored_as(&self, number: u64) -> VoteId {
-        VoteId {
-            proposal: self.proposal,
-            number,
-        }
+        VoteId { proposal: self.proposal, number }
     }
 
     pub(crate) const fn stance<'b>(&self, marks: &'b Marks) -> Stance<'b> {
-        Stance {
-            marks,
-            confidence: self.confidence,
-            seq: self.seq,
-        }
+        Stance { marks, confidence: self.confidence, seq: self.seq }
     }
 
     pub(crate) const fn rank(&self) -> BallotRank {
-        BallotRank {
-            kid: self.kid,
-            seq: self.seq,
-            iat: self.iat,
-        }
+        BallotRank { kid: self.kid, seq: self.seq, iat: self.iat }
     }
 }
 
@@ -180,8 +152,7 @@ impl FrozenTerms {
     /// allow one to change the other.
     pub(crate) fn contradict(&self, one: &Stance<'_>, other: &Stance<'_>) -> bool {
         let weighs_confidence = self.method == Method::ConfidenceWeighted;
-        let differ =
-            one.marks != other.marks || (weighs_confidence && one.confidence != other.confidence);
+        let differ = one.marks != other.marks || (weighs_confidence && one.confidence != other.confidence);
         let have_same_seq = one.seq == other.seq;
         let is_change = match self.ranks_ballots() {
             true => !have_same_seq || one.seq.is_none(),

@@ -50,9 +50,7 @@ impl CountingSettings {
         let (limit, options) = (self.choose?, document.options.len());
         match document.method {
             Some(Method::Approval | Method::Budget) if is_within(limit, options) => None,
-            Some(Method::Approval | Method::Budget) => {
-                Some(CountingFault::Limit { limit, options })
-            }
+            Some(Method::Approval | Method::Budget) => Some(CountingFault::Limit { limit, options }),
             _ => Some(CountingFault::LimitOfMethod),
         }
     }
@@ -83,18 +81,13 @@ impl CountingSettings {
         match self.later.majority? {
             _ if has_options && !has_totals => Some(CountingFault::MajorityOfMethod),
             Majority::Absolute => (!has_options).then_some(CountingFault::MajorityOfSides),
-            Majority::Present if self.later.meeting.is_none() => {
-                Some(CountingFault::PresentOutsideMeeting)
-            }
+            Majority::Present if self.later.meeting.is_none() => Some(CountingFault::PresentOutsideMeeting),
             Majority::Present => self.absent.map(|_| CountingFault::PresentAndAbsent),
         }
     }
 
     fn fault_of_none(&self, document: &Document) -> Option<CountingFault> {
-        let has_none = document
-            .options
-            .iter()
-            .any(|option| option.id.as_str() == NONE_OPTION);
+        let has_none = document.options.iter().any(|option| option.id.as_str() == NONE_OPTION);
         let is_election = has_none && document.method != Some(Method::Budget);
         (self.later.none_of_these && !is_election).then_some(CountingFault::NoneMissing)
     }

@@ -123,10 +123,7 @@ impl<'de> Deserialize<'de> for OptionInput {
             type Value = OptionInput;
 
             fn expecting(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-                fmt::Display::fmt(
-                    &OwnText("an option's name, or an object of `id` and `cost`"),
-                    f,
-                )
+                fmt::Display::fmt(&OwnText("an option's name, or an object of `id` and `cost`"), f)
             }
 
             fn visit_str<E: de::Error>(self, id: &str) -> Result<OptionInput, E> {
@@ -280,8 +277,7 @@ impl Document {
             return Err(Refusal::invalid("document", Reason::NotCanonical));
         }
         if level == Level::One {
-            let known =
-                from_slice_strict::<WireOfLevelOne<'_>>(text.as_bytes(), JsonLimits::default());
+            let known = from_slice_strict::<WireOfLevelOne<'_>>(text.as_bytes(), JsonLimits::default());
             known.map_err(unreadable)?;
         }
         Self::read(text)
@@ -396,13 +392,8 @@ impl Document {
     /// Returns the first level at which all nodes accept the document.
     #[must_use]
     pub const fn level(&self) -> Level {
-        let asks_groups = matches!(
-            &self.electorate,
-            Some(Electorate::Filter(ElectorateFilter {
-                groups: Some(_),
-                ..
-            }))
-        );
+        let asks_groups =
+            matches!(&self.electorate, Some(Electorate::Filter(ElectorateFilter { groups: Some(_), .. })));
         match (&self.quorum, &self.space) {
             (None, None) if !asks_groups && !self.is_approval() => Level::One,
             _ => Level::Two,
@@ -423,19 +414,10 @@ impl Wire<'_> {
         let method = self.method.as_deref().map(parse_method).transpose()?;
         let (options, budget) = self.options(method)?;
         if self.consensus_threshold.is_some() && method != Some(Method::ConfidenceWeighted) {
-            return Err(Refusal::violation(
-                "consensus_threshold",
-                Reason::ThresholdOfAuthor,
-            ));
+            return Err(Refusal::violation("consensus_threshold", Reason::ThresholdOfAuthor));
         }
-        if self
-            .consensus_threshold
-            .is_some_and(|threshold| !threshold.exceeds_half())
-        {
-            return Err(Refusal::violation(
-                "consensus_threshold",
-                Reason::ThresholdTooLow,
-            ));
+        if self.consensus_threshold.is_some_and(|threshold| !threshold.exceeds_half()) {
+            return Err(Refusal::violation("consensus_threshold", Reason::ThresholdTooLow));
         }
         if self.r#type == ProposalType::Approval {
             self.check_approval()?;
@@ -475,10 +457,8 @@ impl Wire<'_> {
     /// choose other terms of the vote.
     fn check_approval(&self) -> Result<(), Refusal> {
         let names = matches!(self.electorate, Some(Electorate::Agents(_)));
-        let chooses = self.method.is_some()
-            || self.max_rounds.is_some()
-            || self.category.is_some()
-            || self.action.is_some();
+        let chooses =
+            self.method.is_some() || self.max_rounds.is_some() || self.category.is_some() || self.action.is_some();
         if !names || self.quorum.is_none() || chooses {
             return Err(Refusal::invalid("type", Reason::FormOfApproval));
         }
@@ -488,11 +468,7 @@ impl Wire<'_> {
     fn check_texts(&self) -> Result<(), Refusal> {
         let title_chars = self.title.chars().count();
         if self.title.trim().is_empty() || title_chars > TITLE_CHARS_MAX {
-            let reason = Reason::Length {
-                len: title_chars,
-                unit: Unit::Characters,
-                max: TITLE_CHARS_MAX,
-            };
+            let reason = Reason::Length { len: title_chars, unit: Unit::Characters, max: TITLE_CHARS_MAX };
             return Err(Refusal::invalid("title", reason));
         }
         if self.title.chars().any(char::is_control) {
@@ -506,19 +482,11 @@ impl Wire<'_> {
         ];
         for (field, text) in texts {
             if let Some(text) = text.filter(|text| text.len() > TEXT_BYTES_MAX) {
-                let reason = Reason::TooLong {
-                    len: text.len(),
-                    unit: Unit::Bytes,
-                    max: TEXT_BYTES_MAX,
-                };
+                let reason = Reason::TooLong { len: text.len(), unit: Unit::Bytes, max: TEXT_BYTES_MAX };
                 return Err(Refusal::invalid(field, reason));
             }
         }
-        let objects = [
-            ("content", Some(self.content)),
-            ("impact", self.impact),
-            ("metadata", self.metadata),
-        ];
+        let objects = [("content", Some(self.content)), ("impact", self.impact), ("metadata", self.metadata)];
         for (field, value) in objects {
             if value.is_some_and(|value| !value.get().starts_with('{')) {
                 return Err(Refusal::invalid(field, Reason::NotAnObject));
@@ -526,11 +494,7 @@ impl Wire<'_> {
         }
         let evidence = self.evidence.as_ref().map_or(0, Vec::len);
         if evidence > EVIDENCE_MAX {
-            let reason = Reason::TooLong {
-                len: evidence,
-                unit: Unit::Items,
-                max: EVIDENCE_MAX,
-            };
+            let reason = Reason::TooLong { len: evidence, unit: Unit::Items, max: EVIDENCE_MAX };
             return Err(Refusal::invalid("evidence", reason));
         }
         Ok(())
@@ -563,17 +527,12 @@ impl Wire<'_> {
         match (&self.voting_deadline, self.voting_period_s) {
             (Some(_), Some(_)) => Err(Refusal::invalid("voting_period_s", Reason::TwoDeadlines)),
             (Some(text), None) => parse_time("voting_deadline", text).map(Deadline::At),
-            (None, Some(period))
-                if (VOTING_PERIOD_MIN_S..=VOTING_PERIOD_MAX_S).contains(&period) =>
-            {
+            (None, Some(period)) if (VOTING_PERIOD_MIN_S..=VOTING_PERIOD_MAX_S).contains(&period) => {
                 Ok(Deadline::After(period))
             }
             (None, Some(period_s)) => {
-                let reason = Reason::VotingPeriod {
-                    period_s,
-                    least_s: VOTING_PERIOD_MIN_S,
-                    most_s: VOTING_PERIOD_MAX_S,
-                };
+                let reason =
+                    Reason::VotingPeriod { period_s, least_s: VOTING_PERIOD_MIN_S, most_s: VOTING_PERIOD_MAX_S };
                 Err(Refusal::violation("voting_period", reason))
             }
             (None, None) => Ok(Deadline::Policy),
@@ -582,10 +541,7 @@ impl Wire<'_> {
 
     /// Checks and returns the options, and their maximum total cost.
     fn options(&self, method: Option<Method>) -> Result<(Vec<Alternative>, u64), Refusal> {
-        if self
-            .max_rounds
-            .is_some_and(|rounds| !(1..=ROUNDS_MAX).contains(&rounds))
-        {
+        if self.max_rounds.is_some_and(|rounds| !(1..=ROUNDS_MAX).contains(&rounds)) {
             let reason = Reason::Rounds { max: ROUNDS_MAX };
             return Err(Refusal::invalid("max_rounds", reason));
         }
@@ -600,10 +556,7 @@ impl Wire<'_> {
             return Err(Refusal::violation("options", Reason::OptionsWithoutMethod));
         }
         if !(2..=OPTIONS_MAX).contains(&options.len()) {
-            let reason = Reason::Options {
-                found: options.len(),
-                max: OPTIONS_MAX,
-            };
+            let reason = Reason::Options { found: options.len(), max: OPTIONS_MAX };
             return Err(Refusal::invalid("options", reason));
         }
         let mut sorted: Vec<_> = options.iter().map(|option| option.0.clone()).collect();
@@ -622,11 +575,7 @@ impl Wire<'_> {
         if priced != expected || self.budget.is_some_and(|budget| budget > 0) != is_budget {
             return Err(Refusal::invalid("options", Reason::Costs));
         }
-        let most = sorted
-            .iter()
-            .map(|option| option.cost)
-            .chain(self.budget)
-            .max();
+        let most = sorted.iter().map(|option| option.cost).chain(self.budget).max();
         if most.is_some_and(|most| most > COST_MAX) {
             let reason = Reason::CostTooHigh { max: COST_MAX };
             return Err(Refusal::invalid("budget", reason));
@@ -639,32 +588,22 @@ impl Wire<'_> {
 fn default_category(kind: ProposalType, action: Option<&str>) -> Category {
     match (action, kind) {
         (Some("terminate" | "escalate"), _) => Category::Critical,
-        (_, ProposalType::ConfigurationChange | ProposalType::PolicyUpdate) => {
-            Category::Significant
-        }
-        (_, ProposalType::ModuleManagement | ProposalType::Decision | ProposalType::Approval) => {
-            Category::Standard
-        }
+        (_, ProposalType::ConfigurationChange | ProposalType::PolicyUpdate) => Category::Significant,
+        (_, ProposalType::ModuleManagement | ProposalType::Decision | ProposalType::Approval) => Category::Standard,
         (_, ProposalType::EmergencyAction) => Category::Emergency,
     }
 }
 
 fn parse_method(text: &str) -> Result<Method, Refusal> {
-    Method::ALL
-        .into_iter()
-        .find(|method| method.as_str() == text)
-        .ok_or_else(|| {
-            let reason = Reason::UnknownMethod(text.chars().take(40).collect());
-            Refusal::violation("method", reason)
-        })
+    Method::ALL.into_iter().find(|method| method.as_str() == text).ok_or_else(|| {
+        let reason = Reason::UnknownMethod(text.chars().take(40).collect());
+        Refusal::violation("method", reason)
+    })
 }
 
 fn check_electors(agents: &[AgentId]) -> Result<(), Refusal> {
     if agents.is_empty() || agents.len() > ELECTORS_MAX {
-        let reason = Reason::Electors {
-            found: agents.len(),
-            max: ELECTORS_MAX,
-        };
+        let reason = Reason::Electors { found: agents.len(), max: ELECTORS_MAX };
         return Err(Refusal::invalid("electorate", reason));
     }
     let distinct: std::collections::BTreeSet<_> = agents.iter().collect();
@@ -675,24 +614,16 @@ fn check_electors(agents: &[AgentId]) -> Result<(), Refusal> {
 }
 
 /// Reads the document of a stored proposal.
-pub(crate) fn read_document(
-    archive: &dyn Archive,
-    no: ProposalNo,
-) -> Result<Document, ArchiveError> {
-    read_stored(no, archive.get(Table::Documents, &key::proposal(no))?)
-        .map(|(_, document)| document)
+pub(crate) fn read_document(archive: &dyn Archive, no: ProposalNo) -> Result<Document, ArchiveError> {
+    read_stored(no, archive.get(Table::Documents, &key::proposal(no))?).map(|(_, document)| document)
 }
 
 /// Reads the document of a proposal together with its text. The proposal may have been submitted by the present log
 /// entry.
-pub(crate) fn read_document_text(
-    tx: &Transaction<'_>,
-    no: ProposalNo,
-) -> Result<(String, Document), ArchiveError> {
+pub(crate) fn read_document_text(tx: &Transaction<'_>, no: ProposalNo) -> Result<(String, Document), ArchiveError> {
     let row_key = key::proposal(no);
     let mut changes = tx.changes.iter();
-    let submitted =
-        changes.rfind(|change| change.table == Table::Documents && change.key == row_key);
+    let submitted = changes.rfind(|change| change.table == Table::Documents && change.key == row_key);
     match submitted {
         Some(change) => read_stored(no, change.value.clone()),
         None => read_stored(no, tx.archive.get(Table::Documents, &row_key)?),
@@ -700,9 +631,7 @@ pub(crate) fn read_document_text(
 }
 
 fn read_stored(no: ProposalNo, bytes: Option<Vec<u8>>) -> Result<(String, Document), ArchiveError> {
-    let corrupt = |reason: String| ArchiveError {
-        reason: format!("the document of {no}: {reason}"),
-    };
+    let corrupt = |reason: String| ArchiveError { reason: format!("the document of {no}: {reason}") };
     let bytes = bytes.ok_or_else(|| corrupt("it is missing".to_owned()))?;
     let text = String::from_utf8(bytes).map_err(|error| corrupt(error.to_string()))?;
     let document = Document::parse(&text).map_err(|refusal| corrupt(refusal.to_string()))?;

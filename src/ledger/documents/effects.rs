@@ -83,10 +83,7 @@ fn standing_after(action: &str) -> Option<Standing> {
 impl LedgerChange {
     /// Returns the actions that the ledger carries out itself.
     pub fn actions() -> impl Iterator<Item = &'static str> {
-        STANDINGS
-            .map(|(name, _)| name)
-            .into_iter()
-            .chain([ROLLBACK])
+        STANDINGS.map(|(name, _)| name).into_iter().chain([ROLLBACK])
     }
 }
 
@@ -115,9 +112,7 @@ impl Document {
     #[must_use]
     pub fn meeting_rules(&self) -> Option<MeetingRules> {
         let is_change = self.change() == Some(LedgerChange::MeetingRules);
-        let members = read::<RawMembers>("content", &self.content)
-            .ok()
-            .filter(|_| is_change)?;
+        let members = read::<RawMembers>("content", &self.content).ok().filter(|_| is_change)?;
         meeting_rules(&members).ok()?
     }
 
@@ -135,24 +130,16 @@ impl Document {
             _ if action == ROLLBACK => LedgerChange::Rollback,
             ProposalType::ConfigurationChange if has("committee") => LedgerChange::Committee,
             ProposalType::ConfigurationChange if has("deciders") => LedgerChange::Deciders,
-            ProposalType::ConfigurationChange
-                if object_in(&members, MEETING_RULES_FIELD).is_some() =>
-            {
+            ProposalType::ConfigurationChange if object_in(&members, MEETING_RULES_FIELD).is_some() => {
                 LedgerChange::MeetingRules
             }
-            ProposalType::ConfigurationChange
-                if object_in(&members, REPORT_WEIGHTS_FIELD).is_some() =>
-            {
+            ProposalType::ConfigurationChange if object_in(&members, REPORT_WEIGHTS_FIELD).is_some() => {
                 LedgerChange::ReportWeights
             }
             ProposalType::ConfigurationChange if !members.is_empty() => LedgerChange::Parameters,
-            ProposalType::EmergencyAction if self.sets_only(SIGNING_KEY_PARAMETER) => {
-                LedgerChange::Parameters
-            }
+            ProposalType::EmergencyAction if self.sets_only(SIGNING_KEY_PARAMETER) => LedgerChange::Parameters,
             ProposalType::PolicyUpdate if has("category") => LedgerChange::Category,
-            ProposalType::PolicyUpdate if has("policy") || has("policies") => {
-                LedgerChange::Policies
-            }
+            ProposalType::PolicyUpdate if has("policy") || has("policies") => LedgerChange::Policies,
             ProposalType::ModuleManagement => LedgerChange::Module,
             _ => return None,
         })
@@ -177,8 +164,7 @@ pub enum LedgerChange {
 type RawMembers = BTreeMap<String, Box<RawValue>>;
 
 fn read<'a, T: Deserialize<'a>>(field: &str, text: &'a str) -> Result<T, Refusal> {
-    from_slice_strict(text.as_bytes(), JsonLimits::default())
-        .map_err(|error| Refusal::invalid(field, error))
+    from_slice_strict(text.as_bytes(), JsonLimits::default()).map_err(|error| Refusal::invalid(field, error))
 }
 
 /// Returns the text of a member that is an object. Other values are parameters with this name.
@@ -201,11 +187,7 @@ fn meeting_rules(members: &RawMembers) -> Result<Option<MeetingRules>, Refusal> 
 impl Ledger {
     /// Returns the change to the ledger that a document asks for. Returns `None` if the decision's effects are outside
     /// the ledger.
-    pub(crate) fn effect_of(
-        &self,
-        tx: &Transaction<'_>,
-        document: &Document,
-    ) -> Result<Option<Effect>, CommandError> {
+    pub(crate) fn effect_of(&self, tx: &Transaction<'_>, document: &Document) -> Result<Option<Effect>, CommandError> {
         if let Some(action) = &document.action
             && let Some(effect) = self.action(tx, action, document.target.as_deref())?
         {
@@ -216,8 +198,7 @@ impl Ledger {
             ProposalType::PolicyUpdate => self.policy_update(&document.content)?,
             ProposalType::ModuleManagement => Some(module(&document.content)?),
             ProposalType::EmergencyAction
-                if self.core.level.tells_key_changes_apart()
-                    && document.sets_only(SIGNING_KEY_PARAMETER) =>
+                if self.core.level.tells_key_changes_apart() && document.sets_only(SIGNING_KEY_PARAMETER) =>
             {
                 self.configuration(&document.content)?
             }
@@ -225,12 +206,7 @@ impl Ledger {
         })
     }
 
-    fn action(
-        &self,
-        tx: &Transaction<'_>,
-        action: &str,
-        target: Option<&str>,
-    ) -> Result<Option<Effect>, CommandError> {
+    fn action(&self, tx: &Transaction<'_>, action: &str, target: Option<&str>) -> Result<Option<Effect>, CommandError> {
         if action == ROLLBACK {
             return self.rollback(tx, target).map(Some);
         }
@@ -247,10 +223,8 @@ impl Ledger {
     }
 
     fn rollback(&self, tx: &Transaction<'_>, target: Option<&str>) -> Result<Effect, CommandError> {
-        let no: ProposalNo = target
-            .unwrap_or_default()
-            .parse()
-            .map_err(|_| Refusal::invalid("target", Reason::TargetNoProposal))?;
+        let no: ProposalNo =
+            target.unwrap_or_default().parse().map_err(|_| Refusal::invalid("target", Reason::TargetNoProposal))?;
         match tx.read::<UndoRecord>(&key::proposal(no))? {
             Some(_) => Ok(Effect::Rollback(no)),
             None => Err(Refusal::invalid("target", Reason::NothingToTakeBack(no)).into()),
@@ -286,10 +260,7 @@ impl Ledger {
             let weights: ReportWeights = read("content.report_weights", text)?;
             return match weights.sum() {
                 Ppb::ONE => Ok(Some(Effect::ReportWeights(Some(weights)))),
-                sum => Err(Refusal::invalid(
-                    "content.report_weights",
-                    Reason::SumOfWeights(sum),
-                )),
+                sum => Err(Refusal::invalid("content.report_weights", Reason::SumOfWeights(sum))),
             };
         }
         if members.len() > PARAMETERS_MAX {
@@ -300,15 +271,10 @@ impl Ledger {
         let mut parameters = Vec::with_capacity(members.len());
         for (name, value) in members {
             let field = format!("content.{}", name.chars().take(80).collect::<String>());
-            let name: Name = name
-                .parse()
-                .map_err(|_| Refusal::invalid(&field, Reason::ParameterName))?;
+            let name: Name = name.parse().map_err(|_| Refusal::invalid(&field, Reason::ParameterName))?;
             let value = match value.get() {
                 "null" => None,
-                text => Some(
-                    Scalar::parse(text)
-                        .ok_or_else(|| Refusal::invalid(&field, Reason::ParameterValue))?,
-                ),
+                text => Some(Scalar::parse(text).ok_or_else(|| Refusal::invalid(&field, Reason::ParameterValue))?),
             };
             parameters.push((name, value));
         }
@@ -337,9 +303,7 @@ impl Ledger {
             self.policy(&policy)?;
             return Ok(Some(Effect::Category(category, policy)));
         }
-        let several = members
-            .get("policies")
-            .filter(|_| self.core.level.installs_several_policies());
+        let several = members.get("policies").filter(|_| self.core.level.installs_several_policies());
         if members.len() > 1 && (several.is_some() || members.contains_key("policy")) {
             return Err(Refusal::invalid("content", Reason::PolicyNotAlone));
         }
@@ -382,8 +346,7 @@ impl Ledger {
                 let keeps = |(name, value): &(Name, Option<Scalar>)| {
                     name.as_str() == KEEP_OLD_KEY_PARAMETER && value.as_ref().is_some_and(is_true)
                 };
-                let keeps_old_key =
-                    self.core.level.tells_key_changes_apart() && parameters.iter().any(keeps);
+                let keeps_old_key = self.core.level.tells_key_changes_apart() && parameters.iter().any(keeps);
                 for (name, value) in parameters {
                     let is_allowed = value.as_ref().map(is_true);
                     match name.as_str() {
@@ -460,11 +423,7 @@ where
     match value {
         Some(value) => {
             let since = tx.time;
-            let setting = SettingRecord {
-                value,
-                since,
-                proposal,
-            };
+            let setting = SettingRecord { value, since, proposal };
             tx.put(row_key, &setting);
         }
         None => tx.delete(SettingRecord::<T>::TABLE, row_key),

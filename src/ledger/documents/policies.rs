@@ -35,20 +35,9 @@ impl Operation for InstallPolicy {
         AfterRestore::Repeated,
     );
 
-    fn carry_out(
-        self,
-        ledger: &mut Ledger,
-        tx: &mut Transaction<'_>,
-        caller: Caller<'_>,
-    ) -> CommandResult {
+    fn carry_out(self, ledger: &mut Ledger, tx: &mut Transaction<'_>, caller: Caller<'_>) -> CommandResult {
         let Self { policy, category } = self;
-        Self::admit(
-            ledger,
-            tx,
-            caller,
-            PermissionSubject::Nothing,
-            Reason::InstallPolicies,
-        )?;
+        Self::admit(ledger, tx, caller, PermissionSubject::Nothing, Reason::InstallPolicies)?;
         if ledger.core.proposals > 0 {
             return Err(Refusal::violation("bootstrap", Reason::ProposalsAlready).into());
         }
@@ -65,9 +54,7 @@ impl Operation for InstallPolicy {
 impl Ledger {
     pub(crate) fn policy(&self, name: &Name) -> Result<&Policy, Refusal> {
         let record = self.policies.get(name);
-        record
-            .map(|record| &record.policy)
-            .ok_or_else(|| Refusal::UnknownPolicy { name: name.clone() })
+        record.map(|record| &record.policy).ok_or_else(|| Refusal::UnknownPolicy { name: name.clone() })
     }
 
     /// Checks a policy before it is installed: its settings, and the agents that it names.
@@ -77,8 +64,7 @@ impl Ledger {
         let named = named.into_iter().flatten().chain(&policy.arbiter);
         named.into_iter().try_for_each(|id: &AgentId| {
             let agent = self.present_agent(id)?;
-            if self.core.level.requires_attested_agents_in_policies() && !self.can_be_elector(agent)
-            {
+            if self.core.level.requires_attested_agents_in_policies() && !self.can_be_elector(agent) {
                 let reason = Reason::NamedNotAttested(id.clone());
                 return Err(Refusal::violation("attested_names", reason));
             }
@@ -98,11 +84,7 @@ impl Ledger {
         let before = before.map(|record| record.policy.clone());
         let version = before.as_ref().map_or(0, |policy| policy.version);
         policy.version = version.saturating_add(1);
-        let record = PolicyRecord {
-            policy,
-            since: tx.time,
-            proposal,
-        };
+        let record = PolicyRecord { policy, since: tx.time, proposal };
         tx.put(key::policy(&name, record.policy.version), &record);
         self.policies.newest.insert(name, record);
         before
@@ -116,15 +98,8 @@ impl Ledger {
     }
 
     /// Changes the policy that a category uses, and returns the name of the previous one.
-    pub(crate) fn assign_policy(
-        &mut self,
-        tx: &mut Transaction<'_>,
-        category: Category,
-        policy: Name,
-    ) -> Name {
-        let record = CategoryRecord {
-            policy: policy.clone(),
-        };
+    pub(crate) fn assign_policy(&mut self, tx: &mut Transaction<'_>, category: Category, policy: Name) -> Name {
+        let record = CategoryRecord { policy: policy.clone() };
         tx.put(key::category(category), &record);
         let before = self.policies.categories.insert(category, policy);
         before.unwrap_or_else(|| category.first_policy())

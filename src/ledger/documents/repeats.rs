@@ -77,12 +77,7 @@ impl Interval {
 
     /// The time that is `intervals` intervals after the first vote. `None` if the calendar does not have it.
     #[must_use]
-    pub fn after(
-        self,
-        first: LedgerTime,
-        intervals: u32,
-        zone: Option<&ZoneOffsets>,
-    ) -> Option<LedgerTime> {
+    pub fn after(self, first: LedgerTime, intervals: u32, zone: Option<&ZoneOffsets>) -> Option<LedgerTime> {
         let zone = zone.unwrap_or(ZoneOffsets::UTC);
         let LocalTime(first_ms) = zone.local_time(first);
         let then_ms = match self {
@@ -138,25 +133,16 @@ mod tests {
     }
 
     fn repeats(every: Interval, times: Option<u32>, until: Option<LedgerTime>) -> Repeats {
-        Repeats {
-            every,
-            times,
-            until,
-        }
+        Repeats { every, times, until }
     }
 
     #[test]
     fn votes_at_the_end_of_a_month_stay_within_shorter_months() {
         let first = time("2027-01-31T09:00:00Z");
-        for (months, expected) in [
-            (1, "2027-02-28T09:00:00Z"),
-            (2, "2027-03-31T09:00:00Z"),
-            (13, "2028-02-29T09:00:00Z"),
-        ] {
-            assert_eq!(
-                Interval::Months(1).after(first, months, None),
-                Some(time(expected))
-            );
+        for (months, expected) in
+            [(1, "2027-02-28T09:00:00Z"), (2, "2027-03-31T09:00:00Z"), (13, "2028-02-29T09:00:00Z")]
+        {
+            assert_eq!(Interval::Months(1).after(first, months, None), Some(time(expected)));
         }
         assert_eq!(Interval::Months(1_000).after(first, u32::MAX, None), None);
     }
@@ -179,11 +165,8 @@ mod tests {
     }
 
     /// Berlin, New York, and Lord Howe Island, whose clocks change by half an hour.
-    const ZONES: [&str; 3] = [
-        "CET-1CEST,M3.5.0,M10.5.0/3",
-        "EST5EDT,M3.2.0,M11.1.0",
-        "<+1030>-10:30<+11>-11,M10.1.0,M4.1.0",
-    ];
+    const ZONES: [&str; 3] =
+        ["CET-1CEST,M3.5.0,M10.5.0/3", "EST5EDT,M3.2.0,M11.1.0", "<+1030>-10:30<+11>-11,M10.1.0,M4.1.0"];
 
     fn ledger_time(time: Timestamp) -> LedgerTime {
         LedgerTime(time.as_millisecond().try_into().unwrap())
@@ -197,11 +180,7 @@ mod tests {
             at: ledger_time(change.timestamp()),
             offset_minutes: minutes(change.timestamp()),
         });
-        ZoneOffsets {
-            name: String::new(),
-            offset_minutes: minutes(start),
-            changes: changes.collect(),
-        }
+        ZoneOffsets { name: String::new(), offset_minutes: minutes(start), changes: changes.collect() }
     }
 
     #[test]

@@ -162,16 +162,9 @@ impl From<NewestSettingsInput> for ProposalSettings {
             Some(_) => AnswerVisibility::AtEnd,
             None => AnswerVisibility::Always,
         });
-        let later = LaterCounting {
-            meeting: input.meeting,
-            majority: input.majority,
-            none_of_these: input.none_of_these,
-        };
-        let links = ItemLinks {
-            amends: input.amends,
-            amendment: input.amendment,
-            narrows: input.narrows,
-        };
+        let later =
+            LaterCounting { meeting: input.meeting, majority: input.majority, none_of_these: input.none_of_these };
+        let links = ItemLinks { amends: input.amends, amendment: input.amendment, narrows: input.narrows };
         input.into_settings(results, later, links)
     }
 }
@@ -236,22 +229,8 @@ pub struct NamedSigner {
 enum StoredSettings<S> {
     V1(S),
     V2(S, CountingSettings, Option<ZoneOffsets>),
-    V3(
-        S,
-        CountingSettings,
-        Option<ZoneOffsets>,
-        Option<NamedSigner>,
-        bool,
-    ),
-    V4(
-        S,
-        CountingSettings,
-        Option<ZoneOffsets>,
-        Option<NamedSigner>,
-        bool,
-        LaterCounting,
-        ItemLinks,
-    ),
+    V3(S, CountingSettings, Option<ZoneOffsets>, Option<NamedSigner>, bool),
+    V4(S, CountingSettings, Option<ZoneOffsets>, Option<NamedSigner>, bool, LaterCounting, ItemLinks),
 }
 
 impl Record for ProposalSettings {
@@ -286,27 +265,11 @@ impl Record for ProposalSettings {
         let stored: StoredSettings<Self> = codec::decode(bytes, Self::NAME)?;
         Ok(match stored {
             StoredSettings::V1(settings) => settings,
-            StoredSettings::V2(settings, counting, time_zone) => Self {
-                time_zone,
-                counting,
-                ..settings
-            },
-            StoredSettings::V3(settings, counting, time_zone, signer, abandon_keys) => Self {
-                time_zone,
-                counting,
-                signer,
-                abandon_keys,
-                ..settings
-            },
-            StoredSettings::V4(
-                settings,
-                counting,
-                time_zone,
-                signer,
-                abandon_keys,
-                later,
-                links,
-            ) => Self {
+            StoredSettings::V2(settings, counting, time_zone) => Self { time_zone, counting, ..settings },
+            StoredSettings::V3(settings, counting, time_zone, signer, abandon_keys) => {
+                Self { time_zone, counting, signer, abandon_keys, ..settings }
+            }
+            StoredSettings::V4(settings, counting, time_zone, signer, abandon_keys, later, links) => Self {
                 time_zone,
                 counting: CountingSettings { later, ..counting },
                 signer,

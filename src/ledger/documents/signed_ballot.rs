@@ -131,20 +131,14 @@ impl SignedBallot {
     pub fn hint(&self) -> Option<BallotHint> {
         let (_, signature) = self.signer.get()?;
         let proof = self.proof.get().map(|(_, verified)| verified.hint.clone());
-        Some(BallotHint {
-            signature: (*signature)?,
-            proof: proof.unwrap_or_default(),
-        })
+        Some(BallotHint { signature: (*signature)?, proof: proof.unwrap_or_default() })
     }
 
     /// Verifies the signatures of several ballots at once. If one signature or hint is wrong, none counts as verified.
     pub(crate) fn verify_together(ballots: &[(&Self, &PublicKey, SignatureHint)]) {
         let batch = ballots.iter();
         let batch = batch.map(|(signed, key, hint)| signed.statement.in_batch(key, *hint));
-        if batch
-            .collect::<Option<Vec<_>>>()
-            .is_some_and(|batch| verify_batch(&batch))
-        {
+        if batch.collect::<Option<Vec<_>>>().is_some_and(|batch| verify_batch(&batch)) {
             for (signed, key, hint) in ballots {
                 signed.signer.get_or_init(|| (**key, Some(*hint)));
             }
@@ -174,11 +168,8 @@ fn read_at(level: Level, statement: &Jws<'_>) -> Result<CheckedBallot, Refusal> 
 
 fn read_at_lowest_level(statement: &Jws<'_>) -> Result<(CheckedBallot, Level), Refusal> {
     let at = |level| read_at(level, statement).map(|ballot| (ballot, level));
-    let strictly = || {
-        at(Level::One)
-            .or_else(|_| at(Level::Two))
-            .or_else(|refusal| at(Level::Five).map_err(|_| refusal))
-    };
+    let strictly =
+        || at(Level::One).or_else(|_| at(Level::Two)).or_else(|refusal| at(Level::Five).map_err(|_| refusal));
     read_usual(statement).map_or_else(strictly, Ok)
 }
 

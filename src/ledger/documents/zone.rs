@@ -59,11 +59,7 @@ fn in_ms(minutes: i16) -> i64 {
 
 impl ZoneOffsets {
     /// The zone of a series that names none.
-    pub(crate) const UTC: &Self = &Self {
-        name: String::new(),
-        offset_minutes: 0,
-        changes: Vec::new(),
-    };
+    pub(crate) const UTC: &Self = &Self { name: String::new(), offset_minutes: 0, changes: Vec::new() };
 
     /// Checks that these could be the offsets of a real time zone.
     ///
@@ -78,21 +74,15 @@ impl ZoneOffsets {
         if found > max {
             return Err(ZoneFault::Changes { found, max });
         }
-        let are_apart =
-            |one: &OffsetChange, next: &OffsetChange| one.at.plus_s(CHANGES_APART_S_MIN) <= next.at;
+        let are_apart = |one: &OffsetChange, next: &OffsetChange| one.at.plus_s(CHANGES_APART_S_MIN) <= next.at;
         if !self.changes.is_sorted_by(are_apart) {
             return Err(ZoneFault::Order);
         }
         let later = self.changes.iter().map(|change| change.offset_minutes);
         let mut offsets = iter::once(self.offset_minutes).chain(later);
         let least = offsets.clone().fold(self.offset_minutes, i16::min);
-        let is_usual = |offset: i16| {
-            OFFSETS_MINUTES.contains(&offset) && offset.abs_diff(least) <= SPREAD_MINUTES_MAX
-        };
-        offsets
-            .all(is_usual)
-            .then_some(())
-            .ok_or(ZoneFault::Offsets)
+        let is_usual = |offset: i16| OFFSETS_MINUTES.contains(&offset) && offset.abs_diff(least) <= SPREAD_MINUTES_MAX;
+        offsets.all(is_usual).then_some(()).ok_or(ZoneFault::Offsets)
     }
 
     pub(crate) fn local_time(&self, time: LedgerTime) -> LocalTime {
@@ -121,15 +111,10 @@ mod tests {
     use super::*;
 
     fn zone(name: &str, offset_minutes: i16, changes: &[(u64, i16)]) -> ZoneOffsets {
-        let changes = changes.iter().map(|&(hour, offset_minutes)| OffsetChange {
-            at: LedgerTime(hour * 3_600_000),
-            offset_minutes,
-        });
-        ZoneOffsets {
-            name: name.to_owned(),
-            offset_minutes,
-            changes: changes.collect(),
-        }
+        let changes = changes
+            .iter()
+            .map(|&(hour, offset_minutes)| OffsetChange { at: LedgerTime(hour * 3_600_000), offset_minutes });
+        ZoneOffsets { name: name.to_owned(), offset_minutes, changes: changes.collect() }
     }
 
     #[test]

@@ -7,9 +7,7 @@
 use aegis_crypto::Digest;
 use serde::{Deserialize, Serialize};
 
-use crate::authority::operation::{
-    Caller, Operation as _, OperationInput as _, OperationSpec, written,
-};
+use crate::authority::operation::{Caller, Operation as _, OperationInput as _, OperationSpec, written};
 use crate::authority::permission::Subject;
 use crate::memory::state::Ledger;
 use crate::tables::transaction::{CommandResult, Transaction};
@@ -17,9 +15,7 @@ use crate::types::principal::Principal;
 
 pub use crate::decisions::after::{ReportEffect, Resume, Rule, VerifyOutcome};
 pub use crate::decisions::appeals::{Appeal, DecideAppeal, HearAppeal, ReviewAppeal};
-pub use crate::decisions::approval_rules::required::{
-    AllowAnyApprovers, RequireApprovalRules, RequireSignedRequests,
-};
+pub use crate::decisions::approval_rules::required::{AllowAnyApprovers, RequireApprovalRules, RequireSignedRequests};
 pub use crate::decisions::approval_rules::{EndApprovalRule, SetApprovalRule};
 pub use crate::decisions::clock::CorrectTime;
 pub use crate::decisions::detection::{Analyse, Judge};
@@ -30,8 +26,8 @@ pub use crate::documents::policies::InstallPolicy;
 pub use crate::look::host_names::SetHostName;
 pub use crate::look::{SetLogo, SetLook};
 pub use crate::meetings::statements::{
-    AcceptProxy, Attend, CallLast, CancelVote, DraftMinutes, EndMeeting, GiveNotice, GiveProxy,
-    OpenVote, PlanMeeting, RecordLot, SignMinutes,
+    AcceptProxy, Attend, CallLast, CancelVote, DraftMinutes, EndMeeting, GiveNotice, GiveProxy, OpenVote, PlanMeeting,
+    RecordLot, SignMinutes,
 };
 pub use crate::people::agents::ReportStake;
 pub use crate::people::conduct::ResetReputations;
@@ -50,9 +46,7 @@ pub use crate::secret::rules::AllowSecretVotes;
 pub use crate::signers::lifecycle::RequestSignature;
 pub use crate::signers::revocation::RevokeRequest;
 pub use crate::signers::submission::AllowSigners;
-pub use crate::texts::orders::{
-    EraseProposal, EraseTexts, ResumeErasure, SuspendErasure, WithdrawErasure,
-};
+pub use crate::texts::orders::{EraseProposal, EraseTexts, ResumeErasure, SuspendErasure, WithdrawErasure};
 pub use crate::texts::retention::SetRetention;
 
 /// Defines [`Act`] and the functions that handle each kind.

@@ -123,11 +123,7 @@ impl Ledger {
         tx.put(Vec::new(), &self.core);
         let (events, mut changes) = tx.finish();
         self.update_index(archive, &mut changes)?;
-        Ok(AppliedEntry {
-            answer,
-            events,
-            changes,
-        })
+        Ok(AppliedEntry { answer, events, changes })
     }
 
     fn carry_out(
@@ -136,22 +132,14 @@ impl Ledger {
         entry: Entry,
         prepared: &[PreparedBallot],
     ) -> Result<Answer, ArchiveError> {
-        let Entry {
-            principal,
-            request,
-            command,
-        } = entry;
+        let Entry { principal, request, command } = entry;
         let kind = command.kind();
         let author = match &command {
-            Command::ChangeMember {
-                token: Some(token), ..
-            } => token.to_string(),
+            Command::ChangeMember { token: Some(token), .. } => token.to_string(),
             _ => principal.to_string(),
         };
         let payload = match &command {
-            Command::Cast(ballots) if self.core.level.combines_votes() => {
-                leaves_digest(ballots, prepared)
-            }
+            Command::Cast(ballots) if self.core.level.combines_votes() => leaves_digest(ballots, prepared),
             _ => command.digest(),
         };
         let outcome = match check_bounds(request.as_ref(), &command) {
@@ -194,57 +182,31 @@ impl Ledger {
         prepared: &[PreparedBallot],
     ) -> CommandResult {
         self.check_is_signed(&command)?;
-        let caller = Caller {
-            by: principal,
-            statement: None,
-        };
+        let caller = Caller { by: principal, statement: None };
         match command {
             Command::Tick | Command::CompareTables => Ok(Receipt::Done),
-            Command::RegisterAgents(registrations) => {
-                self.register_agents(tx, principal, registrations)
+            Command::RegisterAgents(registrations) => self.register_agents(tx, principal, registrations),
+            Command::RemoveAgent { agent } => self.carry_out_order(tx, caller, Ordered::RemoveAgent { agent }),
+            Command::ReplaceKey { agent, key, attestation, proof } => {
+                self.replace_key(tx, principal, &agent, &key, attestation, proof)
             }
-            Command::RemoveAgent { agent } => {
-                self.carry_out_order(tx, caller, Ordered::RemoveAgent { agent })
-            }
-            Command::ReplaceKey {
-                agent,
-                key,
-                attestation,
-                proof,
-            } => self.replace_key(tx, principal, &agent, &key, attestation, proof),
-            Command::Report { agent, report } => {
-                self.carry_out_order(tx, caller, Ordered::Report { agent, report })
-            }
+            Command::Report { agent, report } => self.carry_out_order(tx, caller, Ordered::Report { agent, report }),
             Command::IssueToken { agent, secret } => {
                 self.issue_token(tx, principal, TokenGrant::of_agent(agent), secret)
             }
             Command::GrantToken { grant, secret } => self.issue_token(tx, principal, grant, secret),
             Command::RevokeToken { token } => self.revoke_token(tx, principal, token),
-            Command::Propose {
-                document,
-                signature,
-            } => self.propose(tx, principal, &document, signature.as_deref()),
-            Command::Step { proposal, step } => {
-                self.carry_out_order(tx, caller, Ordered::Step { proposal, step })
-            }
+            Command::Propose { document, signature } => self.propose(tx, principal, &document, signature.as_deref()),
+            Command::Step { proposal, step } => self.carry_out_order(tx, caller, Ordered::Step { proposal, step }),
             Command::Cast(ballots) => self.cast(tx, ballots, prepared),
             Command::Restored { incarnation, .. } => self.restored(tx, principal, incarnation),
-            Command::RecordCertificate {
-                ordinal,
-                envelope,
-                omitted,
-            } => self.record_certificate(tx, principal, ordinal, envelope, omitted),
+            Command::RecordCertificate { ordinal, envelope, omitted } => {
+                self.record_certificate(tx, principal, ordinal, envelope, omitted)
+            }
             Command::Signed { order, statement } => {
                 self.check_order(tx, principal, &order, &statement)?;
                 let statement = Some(&*statement);
-                self.carry_out_order(
-                    tx,
-                    Caller {
-                        statement,
-                        ..caller
-                    },
-                    order,
-                )
+                self.carry_out_order(tx, Caller { statement, ..caller }, order)
             }
             Command::Act(act) => self.carry_out_order(tx, caller, Ordered::Act(act)),
             Command::RaiseLevel { to } => self.raise_level(tx, principal, to),
@@ -268,10 +230,9 @@ impl Ledger {
             Command::PostQuantum(step) => self.take_post_quantum_step(tx, step),
             Command::Sign(message) => self.take_signing_message(tx, principal, &message),
             Command::JointKey(message) => self.take_key_message(tx, principal, *message),
-            Command::Decrypt {
-                proposal,
-                partial_decryption,
-            } => self.take_partial_decryption(tx, principal, proposal, *partial_decryption),
+            Command::Decrypt { proposal, partial_decryption } => {
+                self.take_partial_decryption(tx, principal, proposal, *partial_decryption)
+            }
         }
     }
 
@@ -282,9 +243,7 @@ impl Ledger {
             self.apply_retention(tx)?;
             self.apply_ballot_rule(tx)?;
             match self.erasures.due(tx.time) {
-                Some((no, order)) if order.subject.is_deletion() => {
-                    self.delete_due(tx, no, order)?
-                }
+                Some((no, order)) if order.subject.is_deletion() => self.delete_due(tx, no, order)?,
                 Some((no, order)) => self.erase_due(tx, no, order)?,
                 None => {}
             }
@@ -293,12 +252,7 @@ impl Ledger {
     }
 
     /// Begins a new incarnation after a restore. The audit entry covers the head of the snapshot's audit log.
-    fn restored(
-        &mut self,
-        tx: &mut Transaction<'_>,
-        principal: &Principal,
-        incarnation: u64,
-    ) -> CommandResult {
+    fn restored(&mut self, tx: &mut Transaction<'_>, principal: &Principal, incarnation: u64) -> CommandResult {
         let is_restored = self.core.awaits_incarnation || !self.core.level.marks_restored_tables();
         if *principal != Principal::System || !is_restored {
             return Err(forbidden(principal, Reason::RecordRestore).into());
@@ -315,12 +269,7 @@ impl Ledger {
     /// Raises the level. The rules and formats of the new level apply from the next entry on. If the cluster has no
     /// proposals yet, it gets the first policies of the new level; otherwise it keeps its policies until a decision
     /// changes them.
-    fn raise_level(
-        &mut self,
-        tx: &mut Transaction<'_>,
-        principal: &Principal,
-        to: Level,
-    ) -> CommandResult {
+    fn raise_level(&mut self, tx: &mut Transaction<'_>, principal: &Principal, to: Level) -> CommandResult {
         if *principal != Principal::System {
             return Err(forbidden(principal, Reason::RaiseLevel).into());
         }
@@ -359,14 +308,7 @@ impl Ledger {
             let row_key = key::number(self.core.audit_entries);
             tx.keep(row_key, &EntrySpace(space));
         }
-        let link = AuditContent {
-            index: tx.index,
-            time: tx.time,
-            principal,
-            kind,
-            payload,
-            outcome,
-        };
+        let link = AuditContent { index: tx.index, time: tx.time, principal, kind, payload, outcome };
         let entry = AuditEntry::chain(self.core.audit_entries, self.core.audit_head, &link);
         self.core.audit_entries = self.core.audit_entries.saturating_add(1);
         self.core.audit_head = entry.hash;
@@ -415,10 +357,7 @@ impl Ledger {
             || self.is_filling_index()
             || self.erasures.next_at().is_some_and(|due| due <= time)
             || self.next_key_step_at().is_some_and(|due| due <= time)
-            || self
-                .signers
-                .next_expiry(time)
-                .is_some_and(|due| due <= time)
+            || self.signers.next_expiry(time).is_some_and(|due| due <= time)
     }
 
     /// Returns true if the next log entry will begin by updating the conduct records of voters after closings.
@@ -474,13 +413,9 @@ fn audit_code(outcome: &Result<Receipt, Refusal>) -> &'static str {
 /// Adds the outcome of each ballot to the digest of the ballots. The text of a reason is not in the audit log, so nodes
 /// that got different texts could otherwise count different ballots, and still have equal hashes.
 fn outcomes_digest(ballots: &Digest, receipts: &[Result<CastReceipt, Refusal>]) -> Digest {
-    let codes = receipts
-        .iter()
-        .map(|receipt| receipt.as_ref().map_or_else(Refusal::code, |_| "ok"));
+    let codes = receipts.iter().map(|receipt| receipt.as_ref().map_or_else(Refusal::code, |_| "ok"));
     let hasher = Hasher::tagged("aegis/ballots/2").digest(ballots);
-    codes
-        .fold(hasher, |hasher, code| hasher.bytes(code.as_bytes()))
-        .finish()
+    codes.fold(hasher, |hasher, code| hasher.bytes(code.as_bytes())).finish()
 }
 
 /// Checks the size limits again that the API has already checked. Every replica relies on them: an oversized record or
@@ -503,12 +438,7 @@ fn check_bounds(request: Option<&RequestKey>, command: &Command) -> Result<(), R
         }
         Command::RecordCertificate { envelope, .. } if envelope.len() > ENVELOPE_BYTES_MAX => {
             let len = envelope.len();
-            Err(too_long(
-                "certificate",
-                len,
-                Unit::Bytes,
-                ENVELOPE_BYTES_MAX,
-            ))
+            Err(too_long("certificate", len, Unit::Bytes, ENVELOPE_BYTES_MAX))
         }
         Command::RecordCertificate { omitted, .. } if omitted.len() > usize::from(SEATS_MAX) => {
             let (len, max) = (omitted.len(), usize::from(SEATS_MAX));

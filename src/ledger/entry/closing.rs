@@ -10,8 +10,8 @@ use crate::memory::state::Ledger;
 use crate::memory::state::agenda::OpenProposal;
 use crate::tables::archive::{ArchiveError, Change};
 use crate::tables::record::{
-    AnswersRecord, ClosedVoting, ClosingRecord, FrozenTerms, ProposalRecord, Record, RoundRecord,
-    Tally, UncertifiedRecord, key,
+    AnswersRecord, ClosedVoting, ClosingRecord, FrozenTerms, ProposalRecord, Record, RoundRecord, Tally,
+    UncertifiedRecord, key,
 };
 use crate::tables::statement::evidence_digest;
 use crate::tables::table::Table;
@@ -44,10 +44,7 @@ impl Ledger {
                 Status::Draft | Status::Review => self.close(tx, no, Outcome::Expired)?,
                 Status::Voting if record.closing_since.is_some() => self.close_round(tx, no)?,
                 Status::Voting => {
-                    let record = ProposalRecord {
-                        closing_since: Some(tx.time),
-                        ..record.clone()
-                    };
+                    let record = ProposalRecord { closing_since: Some(tx.time), ..record.clone() };
                     self.agenda.update_record(tx, record);
                 }
                 _ => self.advance(tx, no)?,
@@ -65,11 +62,7 @@ impl Ledger {
     /// Closes a round before its deadline if the policy allows that and no more votes are needed, unless it has a
     /// ballot with a [given key](crate::decisions::given_keys). Tallies of open proposals are normally written only at the
     /// end of a log entry, so this function writes the tally first.
-    pub(crate) fn close_early(
-        &mut self,
-        tx: &mut Transaction<'_>,
-        no: ProposalNo,
-    ) -> Result<(), ArchiveError> {
+    pub(crate) fn close_early(&mut self, tx: &mut Transaction<'_>, no: ProposalNo) -> Result<(), ArchiveError> {
         let Some((record, voting)) = self.agenda.voting(no) else {
             return Ok(());
         };
@@ -101,11 +94,7 @@ impl Ledger {
     }
 
     /// Closes a round with the outcome that follows from its ballots.
-    pub(crate) fn close_round(
-        &mut self,
-        tx: &mut Transaction<'_>,
-        no: ProposalNo,
-    ) -> Result<(), ArchiveError> {
+    pub(crate) fn close_round(&mut self, tx: &mut Transaction<'_>, no: ProposalNo) -> Result<(), ArchiveError> {
         self.count_silent_attendees(tx, no)?;
         let Some((record, voting)) = self.agenda.voting(no) else {
             return Ok(());
@@ -132,12 +121,7 @@ impl Ledger {
             Some((_, voting)) => voting.count(1),
             None => RoundResult::nothing(),
         };
-        let counted = RoundResult {
-            outcome,
-            winner: None,
-            result: counted.result.cancelled(),
-            ..counted
-        };
+        let counted = RoundResult { outcome, winner: None, result: counted.result.cancelled(), ..counted };
         self.end(tx, no, counted)
     }
 
@@ -152,11 +136,7 @@ impl Ledger {
         let Some(proposal) = self.agenda.remove_proposal(tx, no) else {
             return Ok(());
         };
-        if let Some(voting) = proposal
-            .voting
-            .as_ref()
-            .filter(|it| it.poll.departures_change_count())
-        {
+        if let Some(voting) = proposal.voting.as_ref().filter(|it| it.poll.departures_change_count()) {
             let departures = tx.departures(no, proposal.record.round)?;
             counted = counted.with_departures(&voting.poll, &departures);
         }
@@ -167,9 +147,7 @@ impl Ledger {
             // If ledger time was set back to before the opening of this round, the round must be repeated. `next_at`
             // tells `follow` to do this.
             record.next_at = (frozen.opened_at > tx.time).then_some(tx.time);
-            let watched = voting
-                .as_ref()
-                .filter(|_| self.core.level.records_departed_electors());
+            let watched = voting.as_ref().filter(|_| self.core.level.records_departed_electors());
             let round = RoundRecord {
                 departed: watched.map_or(0, |voting| voting.poll.departed()),
                 closing: Ordinal(self.core.closings.saturating_add(1)),
@@ -209,14 +187,9 @@ impl Ledger {
         ruling: Option<Digest>,
     ) -> Result<(), ArchiveError> {
         let no = record.no;
-        let missing = |what: &str| ArchiveError {
-            reason: format!("{no} is {} and has no {what}", record.status.as_str()),
-        };
-        let last = record
-            .closed
-            .as_ref()
-            .ok_or_else(|| missing("closing"))?
-            .ordinal;
+        let missing =
+            |what: &str| ArchiveError { reason: format!("{no} is {} and has no {what}", record.status.as_str()) };
+        let last = record.closed.as_ref().ok_or_else(|| missing("closing"))?.ordinal;
         let closing = tx.read::<ClosingRecord>(&key::number(last.0))?;
         let closing = closing.ok_or_else(|| missing("record of its closing"))?;
         let result = tx.full_result(last, &closing, record.frozen.as_ref())?;
@@ -229,12 +202,7 @@ impl Ledger {
             audit_entry: self.core.audit_entries,
             ..closing
         };
-        let counted = RoundResult {
-            tally: closing.tally,
-            outcome,
-            result,
-            winner: None,
-        };
+        let counted = RoundResult { tally: closing.tally, outcome, result, winner: None };
         self.agenda.remove_proposal(tx, no);
         record.next_at = None;
         self.record_closing(tx, record, closing, counted)
@@ -254,8 +222,7 @@ impl Ledger {
         let digest = closing_digest(change.value.as_deref().unwrap_or_default());
         tx.changes.push(change);
         let needs_own_row = record.frozen.as_ref().is_some_and(|it| {
-            !it.options.is_empty()
-                || counted.result.tally_version() != Some(released_tally_version(it.tally_version))
+            !it.options.is_empty() || counted.result.tally_version() != Some(released_tally_version(it.tally_version))
         });
         if needs_own_row {
             tx.changes.push(Change {
@@ -286,11 +253,7 @@ impl Ledger {
         let change = change.filter(|_| outcome == Outcome::Approved);
         let decides = u64::from(change.is_some());
         self.core.changes_waiting = self.core.changes_waiting.saturating_add(decides);
-        let waiting = UncertifiedRecord {
-            proposal: no,
-            change,
-            tree_root: self.tree.root(),
-        };
+        let waiting = UncertifiedRecord { proposal: no, change, tree_root: self.tree.root() };
         tx.put(key::number(ordinal.0), &waiting);
         Ok(())
     }

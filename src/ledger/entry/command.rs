@@ -27,9 +27,7 @@ use crate::types::joint_key::JointKeyMessage;
 use crate::types::level::Level;
 use crate::types::principal::Principal;
 use crate::types::signing::SigningMessage;
-use crate::{
-    decisions::casting, decisions::proposals, entry::founding, people::agents, people::tokens,
-};
+use crate::{decisions::casting, decisions::proposals, entry::founding, people::agents, people::tokens};
 
 /// A log entry: a command and its context.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -77,10 +75,7 @@ impl Entry {
     #[must_use]
     pub fn is_of_system(bytes: &[u8]) -> bool {
         // Every version begins with its number and the principal.
-        matches!(
-            postcard::take_from_bytes::<(u32, Principal)>(bytes),
-            Ok(((_, Principal::System), _))
-        )
+        matches!(postcard::take_from_bytes::<(u32, Principal)>(bytes), Ok(((_, Principal::System), _)))
     }
 
     /// Decodes an entry and its hints.
@@ -211,10 +206,7 @@ pub enum Command {
     /// A seat's message about a joint key. Known from level 5 on.
     JointKey(Box<JointKeyMessage>),
     /// A seat's partial decryption of a secret vote. Known from level 5 on.
-    Decrypt {
-        proposal: ProposalNo,
-        partial_decryption: Box<PartialDecryption>,
-    },
+    Decrypt { proposal: ProposalNo, partial_decryption: Box<PartialDecryption> },
     /// Does nothing in the ledger. Every node hashes its tables after this entry. Known from level 6 on.
     CompareTables,
     /// A seat's contribution to a threshold signature. Known from level 6 on.
@@ -273,11 +265,7 @@ impl Command {
             Self::JointKey(_) | Self::Decrypt { .. } => Level::Five,
             Self::PostQuantum(PostQuantumStep::Prove(..)) => Level::Seven,
             Self::CompareTables | Self::Sign(_) | Self::PostQuantum(_) => Level::Six,
-            Self::Act(act)
-            | Self::Signed {
-                order: Ordered::Act(act),
-                ..
-            } => act.declared().level,
+            Self::Act(act) | Self::Signed { order: Ordered::Act(act), .. } => act.declared().level,
             _ => Level::One,
         }
     }
@@ -292,13 +280,11 @@ impl Command {
         }
         let hasher = Hasher::tagged("aegis/command/1").bytes(self.kind().as_bytes());
         match self {
-            Self::Cast(ballots) => ballots
-                .iter()
-                .fold(hasher, |hasher, ballot| hasher.bytes(ballot.jws.as_bytes()))
-                .finish(),
+            Self::Cast(ballots) => {
+                ballots.iter().fold(hasher, |hasher, ballot| hasher.bytes(ballot.jws.as_bytes())).finish()
+            }
             other => {
-                let bytes =
-                    postcard::to_allocvec(other).expect("a command has only encodable fields");
+                let bytes = postcard::to_allocvec(other).expect("a command has only encodable fields");
                 hasher.bytes(&bytes).finish()
             }
         }
@@ -311,12 +297,7 @@ impl From<Ordered> for Command {
         match order {
             Ordered::Step { proposal, step } => Self::Step { proposal, step },
             Ordered::RemoveAgent { agent } => Self::RemoveAgent { agent },
-            Ordered::ReplaceKey { agent, key } => Self::ReplaceKey {
-                agent,
-                key,
-                attestation: None,
-                proof: None,
-            },
+            Ordered::ReplaceKey { agent, key } => Self::ReplaceKey { agent, key, attestation: None, proof: None },
             Ordered::Report { agent, report } => Self::Report { agent, report },
             Ordered::Act(act) => Self::Act(act),
         }

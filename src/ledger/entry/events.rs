@@ -12,22 +12,12 @@ pub const EVENTS_KEPT: u64 = 100_000;
 impl Ledger {
     pub(crate) fn add_event(&mut self, tx: &mut Transaction<'_>, kind: EventKind) {
         let ordinal = u32::try_from(tx.events.len()).unwrap_or(u32::MAX);
-        let event = Event {
-            position: EventPosition {
-                index: tx.index,
-                ordinal,
-            },
-            time: tx.time,
-            kind,
-        };
+        let event = Event { position: EventPosition { index: tx.index, ordinal }, time: tx.time, kind };
         if self.core.level.combines_votes() && matches!(event.kind, EventKind::VoteCast { .. }) {
             tx.unstored_votes.push(event.clone());
         } else {
             self.store_votes(tx);
-            tx.keep(
-                key::number(self.core.events),
-                &EventRecord::One(event.clone()),
-            );
+            tx.keep(key::number(self.core.events), &EventRecord::One(event.clone()));
         }
         if !self.core.level.keeps_events()
             && let Some(gone) = self.core.events.checked_sub(EVENTS_KEPT)

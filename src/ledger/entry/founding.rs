@@ -26,9 +26,7 @@ use crate::refusals::refusal::Refusal;
 use crate::tables::archive::{Archive, ArchiveError, ScanOrder};
 use crate::tables::duties::AfterRestore;
 use crate::tables::genesis::{Genesis, TrustRoot};
-use crate::tables::record::{
-    CommitteeRecord, CoreRecord, FoundingRecord, ProposalRecord, Record, SeatRecord, key,
-};
+use crate::tables::record::{CommitteeRecord, CoreRecord, FoundingRecord, ProposalRecord, Record, SeatRecord, key};
 use crate::tables::table::Table;
 use crate::tables::transaction::{CommandResult, Transaction};
 use crate::types::event::EventKind;
@@ -78,16 +76,12 @@ impl Founding {
     }
 
     fn verify(trust: &TrustRoot, statements: &[String]) -> Result<Self, Refusal> {
-        let (claims, administrators) =
-            signed_by_majority::<FoundingClaims>(trust, Typ::FOUNDING, statements)?;
+        let (claims, administrators) = signed_by_majority::<FoundingClaims>(trust, Typ::FOUNDING, statements)?;
         if claims.aud != trust.cluster_id {
             return Err(Refusal::mismatch("aud", claims.aud, trust.cluster_id));
         }
-        let committee = CommitteeRecord {
-            epoch: claims.epoch,
-            since: Ordinal(claims.since),
-            seats: seats(trust, claims.seats)?,
-        };
+        let committee =
+            CommitteeRecord { epoch: claims.epoch, since: Ordinal(claims.since), seats: seats(trust, claims.seats)? };
         let checked = committee.committee();
         checked.map_err(|error| Refusal::invalid("seats", Reason::Said(error.to_string())))?;
         Ok(Self {
@@ -122,10 +116,7 @@ fn signed_by_majority<T: DeserializeOwned + PartialEq>(
         signed = Some(claims);
         administrators.insert(kid);
     }
-    let (found, needed) = (
-        administrators.len(),
-        (trust.administrators.len() / 2).saturating_add(1),
-    );
+    let (found, needed) = (administrators.len(), (trust.administrators.len() / 2).saturating_add(1));
     let claims = signed
         .filter(|_| found >= needed)
         .ok_or_else(|| Refusal::invalid("statements", Reason::FoundingSigners { found, needed }))?;
@@ -133,42 +124,28 @@ fn signed_by_majority<T: DeserializeOwned + PartialEq>(
 }
 
 /// Returns the tables that the administrators have accepted.
-pub(crate) fn signed_tables(
-    trust: &TrustRoot,
-    statements: &[String],
-) -> Result<TablesClaims, Refusal> {
+pub(crate) fn signed_tables(trust: &TrustRoot, statements: &[String]) -> Result<TablesClaims, Refusal> {
     signed_by_majority(trust, Typ::TABLES, statements).map(|(claims, _)| claims)
 }
 
 /// Checks the seats. All names and keys must be different.
-fn seats(
-    trust: &TrustRoot,
-    named: Vec<aegis_crypto::claims::FoundedSeat>,
-) -> Result<Vec<SeatRecord>, Refusal> {
+fn seats(trust: &TrustRoot, named: Vec<aegis_crypto::claims::FoundedSeat>) -> Result<Vec<SeatRecord>, Refusal> {
     let mut seats: Vec<SeatRecord> = Vec::new();
     for seat in named {
         let name = seat.name.parse();
-        let name = name.map_err(|error: crate::types::ids::IdError| {
-            Refusal::invalid("seats", Reason::Said(error.to_string()))
-        })?;
+        let name = name
+            .map_err(|error: crate::types::ids::IdError| Refusal::invalid("seats", Reason::Said(error.to_string())))?;
         if seats.iter().any(|other| other.name == name) {
             return Err(Refusal::SeatExists { name });
         }
         let key = seat.public_key.public_key();
-        let shared = seats
-            .iter()
-            .find(|other| other.public_key == seat.public_key);
-        let holder = shared
-            .map(|other| Reason::KeyOfSeat(other.name.clone()))
-            .or_else(|| trust.authority_of(key));
+        let shared = seats.iter().find(|other| other.public_key == seat.public_key);
+        let holder = shared.map(|other| Reason::KeyOfSeat(other.name.clone())).or_else(|| trust.authority_of(key));
         if let Some(holder) = holder {
             let kid = key.kid();
             return Err(Refusal::SeatKeyInUse { kid, holder });
         }
-        seats.push(SeatRecord {
-            name,
-            public_key: seat.public_key,
-        });
+        seats.push(SeatRecord { name, public_key: seat.public_key });
     }
     Ok(seats)
 }
@@ -192,16 +169,10 @@ pub(crate) fn founded_since(
 /// Returns the number of the first closing without a certificate, which may not have happened yet.
 pub(crate) fn first_uncertified(archive: &dyn Archive) -> Result<Ordinal, ArchiveError> {
     let mut first = None;
-    archive.scan(
-        Table::Uncertified,
-        &[],
-        None,
-        ScanOrder::Ascending,
-        &mut |row_key, _| {
-            first = <[u8; 8]>::try_from(row_key).ok().map(u64::from_be_bytes);
-            std::ops::ControlFlow::Break(())
-        },
-    )?;
+    archive.scan(Table::Uncertified, &[], None, ScanOrder::Ascending, &mut |row_key, _| {
+        first = <[u8; 8]>::try_from(row_key).ok().map(u64::from_be_bytes);
+        std::ops::ControlFlow::Break(())
+    })?;
     let closings = CoreRecord::read(archive, &[])?.unwrap_or_default().closings;
     Ok(first.map_or(Ordinal(closings).next(), Ordinal))
 }
@@ -219,11 +190,7 @@ pub(crate) const FOUND: OperationSpec = OperationSpec {
 
 impl Ledger {
     /// Appoints the committee that administrators have founded, if their statements match the present state.
-    pub(crate) fn found_committee(
-        &mut self,
-        tx: &mut Transaction<'_>,
-        statements: &[String],
-    ) -> CommandResult {
+    pub(crate) fn found_committee(&mut self, tx: &mut Transaction<'_>, statements: &[String]) -> CommandResult {
         let newest = self.committee.as_ref().map_or(0, |newest| newest.epoch);
         let is_first = self.committee.is_none();
         let stored = self.split_statements(statements);
@@ -269,11 +236,9 @@ impl Ledger {
     /// Separates the statements about the tables from those about the committee.
     fn split_statements(&self, statements: &[String]) -> FoundingRecord {
         let is_about_tables = |statement: &String| {
-            self.core.level.compares_tables()
-                && Jws::parse(statement, Typ::TABLES, STATEMENT_BYTES_MAX).is_ok()
+            self.core.level.compares_tables() && Jws::parse(statement, Typ::TABLES, STATEMENT_BYTES_MAX).is_ok()
         };
-        let (mut tables, mut statements): (Vec<_>, Vec<_>) =
-            statements.iter().cloned().partition(is_about_tables);
+        let (mut tables, mut statements): (Vec<_>, Vec<_>) = statements.iter().cloned().partition(is_about_tables);
         for list in [&mut tables, &mut statements] {
             list.truncate(self.trust.administrators.len());
         }
@@ -281,11 +246,7 @@ impl Ledger {
     }
 
     /// Returns true if this committee was founded at a level that did not store the statements.
-    fn lacks_statements(
-        &self,
-        tx: &Transaction<'_>,
-        committee: &CommitteeRecord,
-    ) -> Result<bool, ArchiveError> {
+    fn lacks_statements(&self, tx: &Transaction<'_>, committee: &CommitteeRecord) -> Result<bool, ArchiveError> {
         let row_key = key::number(committee.epoch);
         Ok(self.core.level.compares_tables()
             && tx.read::<CommitteeRecord>(&row_key)?.as_ref() == Some(committee)
@@ -294,9 +255,10 @@ impl Ledger {
 
     /// Repeats all undecided rounds, since the new committee could not certify them.
     fn repeat_undecided_rounds(&mut self, tx: &mut Transaction<'_>) -> Result<(), ArchiveError> {
-        let undecided = self.agenda.records().filter_map(|record| {
-            matches!(record.status, Status::Voting | Status::Escalated).then_some(record.no)
-        });
+        let undecided = self
+            .agenda
+            .records()
+            .filter_map(|record| matches!(record.status, Status::Voting | Status::Escalated).then_some(record.no));
         let undecided: Vec<_> = undecided.collect();
         for no in undecided {
             if self.agenda.voting(no).is_some() {
@@ -321,11 +283,7 @@ impl Ledger {
         Ok(())
     }
 
-    fn repeat_round(
-        &mut self,
-        tx: &mut Transaction<'_>,
-        record: ProposalRecord,
-    ) -> Result<(), ArchiveError> {
+    fn repeat_round(&mut self, tx: &mut Transaction<'_>, record: ProposalRecord) -> Result<(), ArchiveError> {
         let closed = record.closed.as_ref();
         match closed.map(|closed| closed.ordinal) {
             Some(ordinal) => self.begin_round(tx, record, ordinal, RoundCause::Replacement),

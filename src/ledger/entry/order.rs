@@ -15,10 +15,9 @@ impl Ledger {
     /// Refuses an unsigned command if the cluster has a committee and the command must be signed.
     pub(crate) fn check_is_signed(&self, command: &Command) -> Result<(), Refusal> {
         match command.must_be_signed() {
-            Some(declared) if self.committee.is_some() => Err(Refusal::Unsigned {
-                command: command.kind().to_owned(),
-                signers: Reason::SignedBy(declared.by),
-            }),
+            Some(declared) if self.committee.is_some() => {
+                Err(Refusal::Unsigned { command: command.kind().to_owned(), signers: Reason::SignedBy(declared.by) })
+            }
             _ => Ok(()),
         }
     }
@@ -40,9 +39,7 @@ impl Ledger {
         match order {
             Ordered::Step { proposal, step } => self.take_step(tx, caller.by, proposal, step),
             Ordered::RemoveAgent { agent } => self.remove_agent(tx, caller, &agent),
-            Ordered::ReplaceKey { agent, key } => {
-                self.replace_key(tx, caller.by, &agent, &key, None, None)
-            }
+            Ordered::ReplaceKey { agent, key } => self.replace_key(tx, caller.by, &agent, &key, None, None),
             Ordered::Report { agent, report } => self.report(tx, caller.by, &agent, report),
             Ordered::Act(act) => self.act(tx, caller, act),
         }
@@ -73,9 +70,7 @@ impl Ledger {
         let kid = *checked.statement.kid();
         let key = match &checked.signer {
             OrderAuthor::Authority(authority) => self.trust.key_of(*authority, &kid)?,
-            OrderAuthor::Agent(id) if order.is_refusal_by_decider() => {
-                refusing_key(tx.archive, id, &kid, tx.time)??
-            }
+            OrderAuthor::Agent(id) if order.is_refusal_by_decider() => refusing_key(tx.archive, id, &kid, tx.time)??,
             OrderAuthor::Agent(id) => {
                 let agent = self.present_agent(id)?;
                 *agent.key_named(&kid).unwrap_or(agent.key.public_key())

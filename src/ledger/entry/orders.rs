@@ -61,9 +61,9 @@ impl Ordered {
     pub(crate) fn subjects(&self) -> Vec<Subject> {
         match self {
             Self::Step { proposal, .. } => vec![Subject::Proposal(*proposal)],
-            Self::RemoveAgent { agent }
-            | Self::ReplaceKey { agent, .. }
-            | Self::Report { agent, .. } => vec![Subject::Agent(agent.clone())],
+            Self::RemoveAgent { agent } | Self::ReplaceKey { agent, .. } | Self::Report { agent, .. } => {
+                vec![Subject::Agent(agent.clone())]
+            }
             Self::Act(act) => act.subjects(),
         }
     }
@@ -93,24 +93,11 @@ impl Ordered {
     #[must_use]
     pub fn claims(&self) -> OrderClaims {
         match self {
-            Self::Step { proposal, step } => OrderClaims::Step {
-                step: *step,
-                proposal: proposal.to_string(),
-            },
-            Self::RemoveAgent { agent } => OrderClaims::RemoveAgent {
-                agent: agent.to_string(),
-            },
-            Self::ReplaceKey { agent, key } => OrderClaims::ReplaceKey {
-                agent: agent.to_string(),
-                jwk: *key,
-            },
-            Self::Report { agent, report } => OrderClaims::Report {
-                agent: agent.to_string(),
-                report: figures(report),
-            },
-            Self::Act(act) => OrderClaims::Act {
-                digest: act.digest(),
-            },
+            Self::Step { proposal, step } => OrderClaims::Step { step: *step, proposal: proposal.to_string() },
+            Self::RemoveAgent { agent } => OrderClaims::RemoveAgent { agent: agent.to_string() },
+            Self::ReplaceKey { agent, key } => OrderClaims::ReplaceKey { agent: agent.to_string(), jwk: *key },
+            Self::Report { agent, report } => OrderClaims::Report { agent: agent.to_string(), report: figures(report) },
+            Self::Act(act) => OrderClaims::Act { digest: act.digest() },
         }
     }
 
@@ -133,16 +120,11 @@ pub(crate) fn members(level: Level, claims: &OrderClaims) -> Result<ClaimTexts, 
     let command = |name: &str| ("command", name.to_owned());
     Ok(match claims {
         OrderClaims::Step { step, proposal } => {
-            let no: ProposalNo = proposal
-                .parse()
-                .map_err(|_| Refusal::unknown_proposal(proposal))?;
+            let no: ProposalNo = proposal.parse().map_err(|_| Refusal::unknown_proposal(proposal))?;
             vec![command(step.kind()), ("proposal", no.to_string())]
         }
         OrderClaims::RemoveAgent { agent } => {
-            vec![
-                command(removal::REMOVE.kind),
-                ("agent", agent_id(agent)?.to_string()),
-            ]
+            vec![command(removal::REMOVE.kind), ("agent", agent_id(agent)?.to_string())]
         }
         OrderClaims::ReplaceKey { agent, jwk } => vec![
             command(agents::REPLACE_KEY.kind),
@@ -183,8 +165,7 @@ fn figures(report: &Report) -> ReportClaims {
 fn read_figures(level: Level, claims: &ReportClaims) -> Result<Report, Refusal> {
     let figure = |field: &str, text: &str| {
         let number = level.fraction(text);
-        let number =
-            number.map_err(|_| Refusal::invalid(field, Reason::NotAFigure(shorten(text, 40))));
+        let number = number.map_err(|_| Refusal::invalid(field, Reason::NotAFigure(shorten(text, 40))));
         number.map(|Ppb(ppb)| ppb)
     };
     Ok(Report {
@@ -297,12 +278,7 @@ impl<'a> CheckedOrder<'a> {
     ///
     /// # Errors
     /// Fails at the first field that differs, or if no valid statement can contain the command.
-    pub fn check(
-        &self,
-        cluster_id: Digest,
-        order: &Ordered,
-        clock: impl Into<StatementClock>,
-    ) -> Result<(), Refusal> {
+    pub fn check(&self, cluster_id: Digest, order: &Ordered, clock: impl Into<StatementClock>) -> Result<(), Refusal> {
         self.check_members(cluster_id, &order.members()?, clock.into())
     }
 
@@ -330,8 +306,7 @@ impl<'a> CheckedOrder<'a> {
     /// # Errors
     /// Fails if the statement has none.
     pub fn required_seq(&self) -> Result<u64, Refusal> {
-        self.seq
-            .ok_or_else(|| Refusal::invalid("seq", Reason::SeqMissing))
+        self.seq.ok_or_else(|| Refusal::invalid("seq", Reason::SeqMissing))
     }
 }
 
@@ -342,9 +317,7 @@ impl TrustRoot {
             Authority::Administrator => {
                 let mut keys = self.administrators.iter();
                 let key = keys.find(|key| key.kid() == *kid).copied();
-                key.ok_or(Refusal::BadSignature {
-                    reason: Reason::NoAdministratorsKey(*kid),
-                })
+                key.ok_or(Refusal::BadSignature { reason: Reason::NoAdministratorsKey(*kid) })
             }
         }
     }

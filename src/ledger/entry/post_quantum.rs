@@ -42,11 +42,7 @@ pub struct KeyAnnouncement {
 impl KeyAnnouncement {
     fn sign(cluster: &Digest, seat_key: &SecretKey, key: PostQuantumKey) -> Self {
         let signature = seat_key.sign(Self::digest(cluster, &key).as_bytes());
-        Self {
-            seat_key: seat_key.public().into(),
-            key,
-            signature: SeatSignature::new(&signature),
-        }
+        Self { seat_key: seat_key.public().into(), key, signature: SeatSignature::new(&signature) }
     }
 
     fn digest(cluster: &Digest, key: &PostQuantumKey) -> Digest {
@@ -57,16 +53,12 @@ impl KeyAnnouncement {
     /// The digest that the announced key signs, so that no seat can claim the key of another.
     fn possession(&self, cluster: &Digest) -> Digest {
         let hasher = Hasher::tagged("aegis/post-quantum-possession/1").digest(cluster);
-        hasher
-            .bytes(&self.seat_key.public_key().to_bytes())
-            .finish()
+        hasher.bytes(&self.seat_key.public_key().to_bytes()).finish()
     }
 
     fn is_signed(&self, cluster: &Digest) -> bool {
         let (signer, digest) = (self.seat_key.public_key(), Self::digest(cluster, &self.key));
-        let verified = self
-            .signature
-            .verify(signer, &digest, &Signatures::default());
+        let verified = self.signature.verify(signer, &digest, &Signatures::default());
         verified.is_ok()
     }
 }
@@ -99,9 +91,7 @@ impl KeyListRecord {
     fn note(archive: &dyn Archive, list: &KeyList) -> Result<Option<Note>, ArchiveError> {
         let record = Self::read(archive, &Self::row_key(list))?;
         let note = record.map(|record| Note::parse(record.0.as_bytes()));
-        let note = note.transpose().map_err(|error| ArchiveError {
-            reason: format!("{}: {error}", Self::NAME),
-        })?;
+        let note = note.transpose().map_err(|error| ArchiveError { reason: format!("{}: {error}", Self::NAME) })?;
         Ok(note.filter(|note| note.text() == list.to_string()))
     }
 }
@@ -172,12 +162,7 @@ impl PostQuantumKeys {
     }
 
     /// Adds the first key that a seat announces, and drops the keys of former seats. Returns `None` if nothing changes.
-    fn with(
-        mut self,
-        cluster: &Digest,
-        committee: &CommitteeRecord,
-        new: KeyAnnouncement,
-    ) -> Option<Self> {
+    fn with(mut self, cluster: &Digest, committee: &CommitteeRecord, new: KeyAnnouncement) -> Option<Self> {
         let is_seated = |it: &KeyAnnouncement| {
             let mut seats = committee.seats.iter();
             seats.any(|seat| seat.public_key == it.seat_key)
@@ -192,30 +177,20 @@ impl PostQuantumKeys {
     }
 
     /// Returns the seat that has signed a note with both of its keys. There must be no other signatures.
-    fn signer(
-        &self,
-        cluster: &Digest,
-        committee: &CommitteeRecord,
-        note: &Note,
-    ) -> Option<PostQuantumCosigner> {
+    fn signer(&self, cluster: &Digest, committee: &CommitteeRecord, note: &Note) -> Option<PostQuantumCosigner> {
         let [_, line] = note.signatures() else {
             return None;
         };
         committee.seats.iter().find_map(|seat| {
             let cosigner = self.cosigner(cluster, seat)?;
             let key = NoteKey::new(cosigner.name().to_owned(), seat.public_key.into()).ok()?;
-            (cosigner.has_signed_list(note.text(), line) && note.verify(&[key]).is_ok())
-                .then_some(cosigner)
+            (cosigner.has_signed_list(note.text(), line) && note.verify(&[key]).is_ok()).then_some(cosigner)
         })
     }
 }
 
 impl Ledger {
-    pub(crate) fn take_post_quantum_step(
-        &self,
-        tx: &mut Transaction<'_>,
-        step: PostQuantumStep,
-    ) -> CommandResult {
+    pub(crate) fn take_post_quantum_step(&self, tx: &mut Transaction<'_>, step: PostQuantumStep) -> CommandResult {
         let (cluster, keys) = (&self.trust.cluster_id, tx.read::<PostQuantumKeys>(&[])?);
         match (step, keys, self.committee()) {
             (PostQuantumStep::Start, None, _) => tx.put(Vec::new(), &PostQuantumKeys::default()),
@@ -230,8 +205,7 @@ impl Ledger {
                 if new.key.has_signed_digest(&new.possession(cluster), &proof) =>
             {
                 // Another seat may have claimed this key below level 7.
-                keys.0
-                    .retain(|it| it.key != new.key || it.seat_key == new.seat_key);
+                keys.0.retain(|it| it.key != new.key || it.seat_key == new.seat_key);
                 if let Some(keys) = keys.with(cluster, committee, *new) {
                     tx.put(Vec::new(), &keys);
                 }
@@ -252,8 +226,7 @@ fn add_signatures(
     keys: &PostQuantumKeys,
     note: &str,
 ) -> Result<(), ArchiveError> {
-    let (Some(list), Ok(note)) = (keys.list(cluster, committee), Note::parse(note.as_bytes()))
-    else {
+    let (Some(list), Ok(note)) = (keys.list(cluster, committee), Note::parse(note.as_bytes())) else {
         return Ok(());
     };
     let earlier = KeyListRecord::note(tx.archive, &list)?;
@@ -263,10 +236,7 @@ fn add_signatures(
         let lines = earlier.iter().chain([&note]).flat_map(Note::signatures);
         let note = Note::new(text, lines.cloned().collect());
         let note = note.expect("a list and two lines of each seat make a note");
-        tx.put(
-            KeyListRecord::row_key(&list),
-            &KeyListRecord(note.to_text()),
-        );
+        tx.put(KeyListRecord::row_key(&list), &KeyListRecord(note.to_text()));
     }
     Ok(())
 }
@@ -308,36 +278,20 @@ mod tests {
             name: format!("n{seed}").parse().unwrap(),
             public_key: seat_key(seed).public().into(),
         });
-        let committee = CommitteeRecord {
-            epoch: 0,
-            since: Ordinal(1),
-            seats: seats.collect(),
-        };
-        let announced =
-            |seat, key| KeyAnnouncement::sign(CLUSTER, &seat_key(seat), secret(key).public());
+        let committee = CommitteeRecord { epoch: 0, since: Ordinal(1), seats: seats.collect() };
+        let announced = |seat, key| KeyAnnouncement::sign(CLUSTER, &seat_key(seat), secret(key).public());
         let mut keys = PostQuantumKeys::default();
         for seat in 0..3 {
             assert_eq!(keys.list(CLUSTER, &committee), None);
-            keys = keys
-                .with(CLUSTER, &committee, announced(seat, seat))
-                .unwrap();
+            keys = keys.with(CLUSTER, &committee, announced(seat, seat)).unwrap();
         }
-        let unsigned = KeyAnnouncement {
-            key: secret(9).public(),
-            ..announced(3, 3)
-        };
+        let unsigned = KeyAnnouncement { key: secret(9).public(), ..announced(3, 3) };
         for ignored in [announced(0, 9), announced(3, 0), announced(9, 9), unsigned] {
             assert_eq!(keys.clone().with(CLUSTER, &committee, ignored), None);
         }
         let list = keys.list(CLUSTER, &committee).unwrap();
         let cosigner = &list.cosigners()[1];
-        let signer = |seat, key| {
-            keys.signer(
-                CLUSTER,
-                &committee,
-                &list.sign(cosigner, &seat_key(seat), &secret(key)),
-            )
-        };
+        let signer = |seat, key| keys.signer(CLUSTER, &committee, &list.sign(cosigner, &seat_key(seat), &secret(key)));
         assert_eq!(signer(1, 1).as_ref(), Some(cosigner));
         assert_eq!([signer(1, 2), signer(2, 1)], [None, None]);
     }

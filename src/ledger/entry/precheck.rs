@@ -19,10 +19,7 @@ impl Entry {
         refused.level.shortens_refused_proposals().then(|| Self {
             principal: self.principal.clone(),
             request: self.request.clone(),
-            command: Command::RefuseProposal {
-                digest: self.command.digest(),
-                refusal: Box::new(refusal.clone()),
-            },
+            command: Command::RefuseProposal { digest: self.command.digest(), refusal: Box::new(refusal.clone()) },
         })
     }
 }
@@ -38,11 +35,7 @@ impl Ledger {
         now: LedgerTime,
         entry: &Entry,
     ) -> Result<Option<Answer>, ArchiveError> {
-        let Command::Propose {
-            document,
-            signature,
-        } = &entry.command
-        else {
+        let Command::Propose { document, signature } = &entry.command else {
             return Ok(None);
         };
         if self.is_due(now) {

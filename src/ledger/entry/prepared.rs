@@ -25,19 +25,12 @@ impl Entry {
     /// Returns the entry that casts these ballots, and the ballots as they are prepared for it.
     #[must_use]
     pub fn casting(received: Vec<ReceivedBallot>) -> (Self, Vec<Arc<SignedBallot>>) {
-        let split = |ReceivedBallot {
-                         signed,
-                         justification,
-                     }| {
+        let split = |ReceivedBallot { signed, justification }| {
             let jws = signed.jws().to_owned();
             (Ballot { jws, justification }, signed)
         };
         let (ballots, signed) = received.into_iter().map(split).unzip();
-        let entry = Self {
-            principal: Principal::Voters,
-            request: None,
-            command: Command::Cast(ballots),
-        };
+        let entry = Self { principal: Principal::Voters, request: None, command: Command::Cast(ballots) };
         (entry, signed)
     }
 }
@@ -46,23 +39,16 @@ impl Ledger {
     /// Reads ballots. In a cluster with a committee, also verifies their signatures and proofs, as far as the ledger
     /// knows their keys and votes. Nothing is refused here: what fails is checked again when the ballot is cast.
     #[must_use]
-    pub fn prepare_ballots(
-        &self,
-        ballots: &[(&Ballot, Option<&BallotHint>)],
-    ) -> Vec<PreparedBallot> {
-        let parse =
-            |(ballot, _): &(&Ballot, _)| SignedBallot::parse(&ballot.jws).ok().map(Arc::new);
+    pub fn prepare_ballots(&self, ballots: &[(&Ballot, Option<&BallotHint>)]) -> Vec<PreparedBallot> {
+        let parse = |(ballot, _): &(&Ballot, _)| SignedBallot::parse(&ballot.jws).ok().map(Arc::new);
         let prepared: Vec<PreparedBallot> = ballots.iter().map(parse).collect();
         if self.committee.is_none() {
             return prepared;
         }
-        let keyed = prepared
-            .iter()
-            .zip(ballots)
-            .filter_map(|(signed, (_, hint))| {
-                let signed = signed.as_deref()?;
-                Some((signed, self.key_of_new(signed.ballot())?, *hint))
-            });
+        let keyed = prepared.iter().zip(ballots).filter_map(|(signed, (_, hint))| {
+            let signed = signed.as_deref()?;
+            Some((signed, self.key_of_new(signed.ballot())?, *hint))
+        });
         let keyed: Vec<_> = keyed.collect();
         let hinted = keyed.iter();
         let hinted = hinted.filter_map(|&(signed, key, hint)| Some((signed, key, hint?.signature)));
@@ -72,11 +58,7 @@ impl Ledger {
                 && let Some((_, voting)) = self.agenda.voting(signed.ballot().proposal)
             {
                 let (cluster, hint) = (self.trust.cluster_id, hint.map(|hint| &hint.proof));
-                drop(
-                    voting
-                        .frozen
-                        .verify_ahead(cluster, signed, hint, &self.signatures),
-                );
+                drop(voting.frozen.verify_ahead(cluster, signed, hint, &self.signatures));
             }
         }
         prepared
@@ -87,8 +69,7 @@ impl Ledger {
     fn key_of_new(&self, ballot: &CheckedBallot) -> Option<&PublicKey> {
         let (_, voting) = self.agenda.voting(ballot.proposal)?;
         let voter = self.agents.get(&ballot.voter)?;
-        let earlier =
-            voting.ballot_with_id(voting.index_of(voter.no)?, StatementId::of(&ballot.jti));
+        let earlier = voting.ballot_with_id(voting.index_of(voter.no)?, StatementId::of(&ballot.jti));
         let is_new = earlier.is_none() && ballot.digest == voting.frozen.voting_digest;
         voter.key_named(&ballot.kid).filter(|_| is_new)
     }
@@ -101,7 +82,5 @@ pub(super) fn leaves_digest(ballots: &[Ballot], prepared: &[PreparedBallot]) -> 
         signed.map_or_else(|| leaf_hash(ballot.jws.as_bytes()), SignedBallot::leaf)
     });
     let hasher = Hasher::tagged("aegis/ballots/1");
-    leaves
-        .fold(hasher, |hasher, leaf| hasher.digest(&leaf))
-        .finish()
+    leaves.fold(hasher, |hasher, leaf| hasher.digest(&leaf)).finish()
 }

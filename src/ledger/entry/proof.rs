@@ -35,21 +35,12 @@ impl Command {
         // This match has no wildcard, so that a new command does not compile without its proof.
         match self {
             Self::Cast(_) => EntryProof::Voters,
-            Self::RegisterAgents(all) if all.iter().all(|one| one.attestation.is_some()) => {
-                EntryProof::Authors
-            }
+            Self::RegisterAgents(all) if all.iter().all(|one| one.attestation.is_some()) => EntryProof::Authors,
             Self::Signed { .. }
             | Self::FoundCommittee { .. }
-            | Self::Propose {
-                signature: Some(_), ..
-            }
-            | Self::ReplaceKey {
-                attestation: Some(_),
-                ..
-            } => EntryProof::Authors,
-            Self::ReplaceKey {
-                attestation: None, ..
-            } => EntryProof::Missing(agents::REPLACE_KEY),
+            | Self::Propose { signature: Some(_), .. }
+            | Self::ReplaceKey { attestation: Some(_), .. } => EntryProof::Authors,
+            Self::ReplaceKey { attestation: None, .. } => EntryProof::Missing(agents::REPLACE_KEY),
             Self::RemoveAgent { .. } => EntryProof::Missing(removal::REMOVE),
             Self::Report { .. } => EntryProof::Missing(agents::REPORT),
             Self::Step { step, .. } => EntryProof::Missing(*OperationSpec::of_step(*step)),
@@ -59,19 +50,11 @@ impl Command {
             | Self::Decrypt { .. }
             | Self::Sign(_)
             | Self::PostQuantum(
-                PostQuantumStep::Announce(_)
-                | PostQuantumStep::SignList(_)
-                | PostQuantumStep::Prove(..),
+                PostQuantumStep::Announce(_) | PostQuantumStep::SignList(_) | PostQuantumStep::Prove(..),
             ) => EntryProof::Seat,
-            Self::Restored { incarnation, .. } => EntryProof::DataFolder {
-                incarnation: *incarnation,
-            },
-            Self::Tick | Self::CompareTables | Self::PostQuantum(PostQuantumStep::Start) => {
-                EntryProof::Unneeded
-            }
-            Self::Propose {
-                signature: None, ..
-            }
+            Self::Restored { incarnation, .. } => EntryProof::DataFolder { incarnation: *incarnation },
+            Self::Tick | Self::CompareTables | Self::PostQuantum(PostQuantumStep::Start) => EntryProof::Unneeded,
+            Self::Propose { signature: None, .. }
             | Self::RegisterAgents(_)
             | Self::RefuseProposal { .. }
             | Self::IssueToken { .. }
@@ -100,10 +83,7 @@ impl Entry {
         match self.command.proof() {
             EntryProof::Authors | EntryProof::Missing(_) => true,
             EntryProof::Unneeded | EntryProof::NodesWord => self.principal != Principal::System,
-            EntryProof::Voters
-            | EntryProof::Quorum
-            | EntryProof::Seat
-            | EntryProof::DataFolder { .. } => false,
+            EntryProof::Voters | EntryProof::Quorum | EntryProof::Seat | EntryProof::DataFolder { .. } => false,
         }
     }
 }

@@ -24,13 +24,8 @@ use crate::types::kinds::{Method, Outcome, ProposalType};
 use crate::types::level::Level;
 
 /// The methods in which one choice with full confidence says everything.
-const PARENT_METHODS: [Method; 5] = [
-    Method::SimpleMajority,
-    Method::SuperMajority,
-    Method::Unanimous,
-    Method::Plurality,
-    Method::KOfN,
-];
+const PARENT_METHODS: [Method; 5] =
+    [Method::SimpleMajority, Method::SuperMajority, Method::Unanimous, Method::Plurality, Method::KOfN];
 /// How much the length of a body's vote may differ from the expected one, for clocks and for the way to the ledger.
 const PERIOD_LEEWAY_S: u64 = 60;
 
@@ -86,9 +81,7 @@ impl BodyVote {
     #[must_use]
     pub fn shown_by(local: &Document) -> Option<Self> {
         let vote = Self::named_in(&local.content)?;
-        let is_shown = [false, true]
-            .iter()
-            .any(|is_secret| vote.check(local, *is_secret).is_ok());
+        let is_shown = [false, true].iter().any(|is_secret| vote.check(local, *is_secret).is_ok());
         is_shown.then_some(vote)
     }
 
@@ -109,8 +102,7 @@ impl BodyVote {
         enum Ballot {
             Vote(BodyVote),
         }
-        let Request::Ballot(Ballot::Vote(vote)) =
-            serde_json::from_str::<Content>(content).ok()?.sign;
+        let Request::Ballot(Ballot::Vote(vote)) = serde_json::from_str::<Content>(content).ok()?.sign;
         Some(vote)
     }
 
@@ -130,16 +122,11 @@ impl BodyVote {
     ///
     /// # Errors
     /// A body cannot vote in this round.
-    pub fn copy(
-        &self,
-        parent_text: &str,
-        now: LedgerTime,
-    ) -> Result<CopiedFields, FederationFault> {
+    pub fn copy(&self, parent_text: &str, now: LedgerTime) -> Result<CopiedFields, FederationFault> {
         let parent = self.read_parent(parent_text)?;
         let mut rest = fields_of(parent_text)?;
-        let mut document: JsonFields = rest
-            .extract_if(.., |name, _| name == "title" || name == "description")
-            .collect();
+        let mut document: JsonFields =
+            rest.extract_if(.., |name, _| name == "title" || name == "description").collect();
         let mut put = |name: &str, value| document.insert(name.to_owned(), value);
         put("justification", raw(&self.justification(&parent)));
         put("voting_period_s", raw(&self.period_s(now)));
@@ -156,10 +143,7 @@ impl BodyVote {
         let parent = Document::parse(text).ok();
         let parent = parent.filter(|_| Digest::of(text) == self.document_sha256);
         let parent = parent.ok_or(FederationFault::OtherText)?;
-        if !PARENT_METHODS
-            .iter()
-            .any(|it| it.as_str() == self.terms.method)
-        {
+        if !PARENT_METHODS.iter().any(|it| it.as_str() == self.terms.method) {
             return Err(FederationFault::Method);
         }
         let settings = ProposalSettings::read(parent.settings.as_deref(), Level::LATEST);
@@ -171,8 +155,7 @@ impl BodyVote {
 
     fn justification(&self, parent: &Document) -> String {
         let (proposal, round) = (self.proposal, self.round);
-        let mut note =
-            format!("The result is our ballot on {proposal} of the parent, in round {round}.");
+        let mut note = format!("The result is our ballot on {proposal} of the parent, in round {round}.");
         if !parent.options.is_empty() {
             note.push_str(" After a tie, we abstain there.");
         }
@@ -196,26 +179,16 @@ impl BodyVote {
         }
         let rebuilt = canonicalize(raw(&fields).get(), DEPTH_MAX);
         let parent = self.read_parent(&rebuilt.map_err(|_| FederationFault::OtherText)?)?;
-        require(
-            raw(&content).get() == raw(&labels_of(&parent)?).get(),
-            "content",
-        )?;
+        require(raw(&content).get() == raw(&labels_of(&parent)?).get(), "content")?;
         require(local.listed_options == parent.listed_options, "options")?;
         let method = (!parent.options.is_empty()).then_some(Method::Plurality);
         require(local.method == method, "method")?;
-        require(
-            local.justification == Some(self.justification(&parent)),
-            "justification",
-        )?;
+        require(local.justification == Some(self.justification(&parent)), "justification")?;
         check_plain(local, is_secret)
     }
 
     /// Checks that the members get as much time as the parent allows.
-    pub(crate) fn check_period(
-        &self,
-        local: &Document,
-        now: LedgerTime,
-    ) -> Result<(), FederationFault> {
+    pub(crate) fn check_period(&self, local: &Document, now: LedgerTime) -> Result<(), FederationFault> {
         let expected_s = self.period_s(now);
         match local.deadline {
             Deadline::After(period_s) if period_s.abs_diff(expected_s) <= PERIOD_LEEWAY_S => Ok(()),
@@ -263,11 +236,7 @@ fn check_plain(local: &Document, is_secret: bool) -> Result<(), FederationFault>
     require(local.evidence == 0, "evidence")?;
     let mut settings = fields_of(local.settings.as_deref().unwrap_or("{}"))?;
     settings.remove("signer");
-    let expected = if is_secret {
-        r#"{"results":"secret"}"#
-    } else {
-        "{}"
-    };
+    let expected = if is_secret { r#"{"results":"secret"}"# } else { "{}" };
     require(raw(&settings).get() == expected, "metadata.aegis")
 }
 

@@ -72,17 +72,12 @@ impl BodyReport {
                 let all = ids.zip(count.options);
                 all.filter(|(_, it)| it.heads != "0").collect()
             }
-            None => vec![
-                side(Choice::For, sides.r#for),
-                side(Choice::Against, sides.against),
-            ],
+            None => vec![side(Choice::For, sides.r#for), side(Choice::Against, sides.against)],
         };
         if votes.is_empty() || sides.abstain.heads != "0" {
             votes.push(side(Choice::Abstain, sides.abstain));
         }
-        let votes = votes
-            .into_iter()
-            .map(|(choice, it)| Some((choice, it.heads.parse().ok()?)));
+        let votes = votes.into_iter().map(|(choice, it)| Some((choice, it.heads.parse().ok()?)));
         Some(Self {
             votes: votes.collect::<Option<_>>()?,
             members: statement.voting.as_ref()?.electorate_size,
@@ -112,10 +107,7 @@ impl BodyReport {
         let (cluster, _) = rest.split_once(',')?;
         let votes = votes.split(", ").map(|part| {
             let (heads, choice) = part.split_once(' ')?;
-            Some((
-                choice.parse::<OptionId>().ok()?.to_string(),
-                heads.parse().ok()?,
-            ))
+            Some((choice.parse::<OptionId>().ok()?.to_string(), heads.parse().ok()?))
         });
         let report = Self {
             votes: votes.collect::<Option<_>>()?,
@@ -131,9 +123,7 @@ impl BodyReport {
     #[must_use]
     pub fn count(&self) -> String {
         let votes = self.votes.iter();
-        let votes: String = votes
-            .map(|(choice, heads)| format!("{heads} {choice}, "))
-            .collect();
+        let votes: String = votes.map(|(choice, heads)| format!("{heads} {choice}, ")).collect();
         format!("{votes}of {} members", self.members)
     }
 }
@@ -141,10 +131,6 @@ impl BodyReport {
 impl fmt::Display for BodyReport {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let (proposal, cluster, statement) = (self.proposal, self.cluster, self.statement);
-        write!(
-            f,
-            "{}\nDecided as {proposal} in the cluster {cluster}, with the statement {statement}.",
-            self.count()
-        )
+        write!(f, "{}\nDecided as {proposal} in the cluster {cluster}, with the statement {statement}.", self.count())
     }
 }

@@ -22,10 +22,7 @@ fn election() -> Value {
 
 fn round_of(parent: &Value) -> BodyVote {
     let ids = parent["options"].as_array().into_iter().flatten();
-    let options = ids.map(|id| OptionTerms {
-        id: id.as_str().unwrap().to_owned(),
-        cost: 0,
-    });
+    let options = ids.map(|id| OptionTerms { id: id.as_str().unwrap().to_owned(), cost: 0 });
     BodyVote {
         voter: "north".parse().unwrap(),
         cluster: Digest::of("parent"),
@@ -34,10 +31,7 @@ fn round_of(parent: &Value) -> BodyVote {
         document_sha256: Digest::of(canonical(parent)),
         terms: Terms {
             policy: "{}".to_owned(),
-            method: parent["method"]
-                .as_str()
-                .unwrap_or("simple_majority")
-                .to_owned(),
+            method: parent["method"].as_str().unwrap_or("simple_majority").to_owned(),
             threshold: "1/2".to_owned(),
             power: "equal".to_owned(),
             max_rounds: 2,
@@ -60,10 +54,7 @@ fn local_of(parent: &Value) -> Result<Value, FederationFault> {
 }
 
 fn check(parent: &Value, local: &Value) -> Result<(), FederationFault> {
-    let (round, local) = (
-        round_of(parent),
-        Document::parse(&canonical(local)).unwrap(),
-    );
+    let (round, local) = (round_of(parent), Document::parse(&canonical(local)).unwrap());
     round.check(&local, false)?;
     round.check_period(&local, NOW)
 }
@@ -78,49 +69,23 @@ fn a_relay_can_change_nothing_that_members_see_or_that_decides_the_count() {
     for (path, value, fault) in [
         ("title", json!("The table"), FederationFault::OtherText),
         ("description", json!(""), FederationFault::OtherText),
-        (
-            "content/parent/content/term",
-            json!(9),
-            FederationFault::OtherText,
-        ),
-        (
-            "content/parent/title",
-            parent["title"].clone(),
-            FederationFault::OtherText,
-        ),
+        ("content/parent/content/term", json!(9), FederationFault::OtherText),
+        ("content/parent/title", parent["title"].clone(), FederationFault::OtherText),
         ("options", json!(["ada", "zoe"]), differs("options")),
         ("options", json!(["zoe", "ada", "bo"]), differs("options")),
-        (
-            "content/alternatives",
-            json!(["Ada", "Zoë"]),
-            differs("content"),
-        ),
+        ("content/alternatives", json!(["Ada", "Zoë"]), differs("content")),
         ("content/hint", json!("Take Ada"), differs("content")),
         ("justification", json!("Take Ada"), differs("justification")),
         ("method", json!("approval"), differs("method")),
         ("open", json!(false), differs("open")),
         ("quorum", json!(1), differs("quorum")),
         ("max_rounds", json!(1), differs("max_rounds")),
-        (
-            "metadata",
-            settings(json!({"seats": 2})),
-            differs("metadata.aegis"),
-        ),
-        (
-            "metadata",
-            settings(json!({"results": "secret"})),
-            differs("metadata.aegis"),
-        ),
-        (
-            "voting_period_s",
-            json!(700),
-            FederationFault::Period { expected_s: 800 },
-        ),
+        ("metadata", settings(json!({"seats": 2})), differs("metadata.aegis")),
+        ("metadata", settings(json!({"results": "secret"})), differs("metadata.aegis")),
+        ("voting_period_s", json!(700), FederationFault::Period { expected_s: 800 }),
     ] {
         let mut changed = local.clone();
-        *path
-            .split('/')
-            .fold(&mut changed, |object, name| &mut object[name]) = value;
+        *path.split('/').fold(&mut changed, |object, name| &mut object[name]) = value;
         assert_eq!(check(&parent, &changed), Err(fault), "{path}");
     }
 }
@@ -154,12 +119,7 @@ fn ballot(outcome: &str, count: Option<([u64; 2], &[&str])>) -> Option<(String, 
     let mut parent = json!({});
     if let Some((totals, leaders)) = count {
         result["count"] = json!({"options": totals.map(heads), "leaders": leaders});
-        result["winner"] =
-            json!(
-                leaders
-                    .first()
-                    .map(|first| if *first == "0" { "ada" } else { "zoe" })
-            );
+        result["winner"] = json!(leaders.first().map(|first| if *first == "0" { "ada" } else { "zoe" }));
         parent = election();
     }
     let zero = Digest::ZERO;
@@ -175,47 +135,21 @@ fn ballot(outcome: &str, count: Option<([u64; 2], &[&str])>) -> Option<(String, 
     let (claims, reason) = (ballot.claims, ballot.report.to_string());
     assert_eq!((claims.iat, claims.seq), (5, Some(5_500)));
     assert_eq!(claims.justification_sha256, Some(Digest::of(&reason)));
-    assert_eq!(
-        BodyReport::parse(&claims.jti, &reason).as_ref(),
-        Some(&ballot.report)
-    );
+    assert_eq!(BodyReport::parse(&claims.jti, &reason).as_ref(), Some(&ballot.report));
     Some((claims.said.choice()?.to_owned(), ballot.report.count()))
 }
 
 #[test]
 fn the_outcome_becomes_the_ballot() {
-    let said = |choice: &str, count: &str| {
-        Some((
-            choice.to_owned(),
-            format!("{count}2 abstain, of 52 members"),
-        ))
-    };
-    for (outcome, choice) in [
-        ("approved", "for"),
-        ("rejected", "against"),
-        ("no_consensus", "abstain"),
-    ] {
+    let said = |choice: &str, count: &str| Some((choice.to_owned(), format!("{count}2 abstain, of 52 members")));
+    for (outcome, choice) in [("approved", "for"), ("rejected", "against"), ("no_consensus", "abstain")] {
         assert_eq!(ballot(outcome, None), said(choice, "9 for, 31 against, "));
     }
-    for outcome in [
-        "no_quorum",
-        "cancelled",
-        "expired",
-        "halted",
-        "escalated",
-        "contested",
-        "sealed",
-    ] {
+    for outcome in ["no_quorum", "cancelled", "expired", "halted", "escalated", "contested", "sealed"] {
         assert_eq!(ballot(outcome, None), None);
     }
-    assert_eq!(
-        ballot("approved", Some(([0, 7], &["1"]))),
-        said("zoe", "7 zoe, ")
-    );
-    assert_eq!(
-        ballot("approved", Some(([7, 7], &["0", "1"]))),
-        said("abstain", "7 ada, 7 zoe, ")
-    );
+    assert_eq!(ballot("approved", Some(([0, 7], &["1"]))), said("zoe", "7 zoe, "));
+    assert_eq!(ballot("approved", Some(([7, 7], &["0", "1"]))), said("abstain", "7 ada, 7 zoe, "));
     assert_eq!(ballot("rejected", Some(([0, 0], &[]))), said("abstain", ""));
 }
 

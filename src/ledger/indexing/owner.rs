@@ -42,12 +42,10 @@ impl RowOwner {
     pub(crate) fn space(&self, archive: &dyn Archive) -> Result<Option<SpaceRecord>, ArchiveError> {
         match self {
             Self::Proposal(no) => space_of(archive, *no),
-            Self::Closing(ordinal) => {
-                match ClosingRecord::read(archive, &key::number(ordinal.0))? {
-                    Some(closing) => space_of(archive, closing.proposal),
-                    None => Ok(None),
-                }
-            }
+            Self::Closing(ordinal) => match ClosingRecord::read(archive, &key::number(ordinal.0))? {
+                Some(closing) => space_of(archive, closing.proposal),
+                None => Ok(None),
+            },
             Self::Agent(id) => space_of_agent(archive, id),
             Self::Space(id) => SpaceRecord::read(archive, &key::space(id)),
             Self::Everybody | Self::Default => Ok(None),
@@ -199,13 +197,7 @@ impl RowKey {
 /// The owner of the row with this key.
 pub(crate) fn owner(table: Table, key: &[u8], value: &[u8]) -> Result<RowOwner, ArchiveError> {
     let number = || key.first_chunk().map(|bytes| u64::from_be_bytes(*bytes));
-    let agent = |bytes: &[u8]| {
-        str::from_utf8(bytes)
-            .ok()?
-            .parse()
-            .ok()
-            .map(RowOwner::Agent)
-    };
+    let agent = |bytes: &[u8]| str::from_utf8(bytes).ok()?.parse().ok().map(RowOwner::Agent);
     let space = |id: &str| id.parse().ok().map(RowOwner::Space);
     let owner = match RowKey::of(table) {
         RowKey::Proposal => number().map(|no| RowOwner::Proposal(ProposalNo(no))),
@@ -222,9 +214,7 @@ pub(crate) fn owner(table: Table, key: &[u8], value: &[u8]) -> Result<RowOwner, 
             OwnedValue::Delegation => RowOwner::Agent(DelegationRecord::decode(value)?.from),
             OwnedValue::Override => RowOwner::Agent(OverrideRecord::decode(value)?.agent),
             OwnedValue::Erasure => ErasureRecord::decode(value)?.subject.into(),
-            OwnedValue::Logo => LogoRecord::decode(value)?
-                .space
-                .map_or(RowOwner::Everybody, RowOwner::Space),
+            OwnedValue::Logo => LogoRecord::decode(value)?.space.map_or(RowOwner::Everybody, RowOwner::Space),
             OwnedValue::HostName => RowOwner::Space(HostSpace::decode(value)?.0),
         }),
         RowKey::Shared => Some(RowOwner::Everybody),
@@ -233,11 +223,5 @@ pub(crate) fn owner(table: Table, key: &[u8], value: &[u8]) -> Result<RowOwner, 
 }
 
 fn invalid_key(table: Table, key: &[u8]) -> ArchiveError {
-    ArchiveError {
-        reason: format!(
-            "the table {} has an invalid key of {} bytes",
-            table.name(),
-            key.len()
-        ),
-    }
+    ArchiveError { reason: format!("the table {} has an invalid key of {} bytes", table.name(), key.len()) }
 }

@@ -27,11 +27,7 @@ impl Ledger {
     }
 
     /// Adds the changes of the index to those of a log entry. `before` has the tables without the entry.
-    pub(crate) fn update_index(
-        &mut self,
-        before: &dyn Archive,
-        changes: &mut Vec<Change>,
-    ) -> Result<(), ArchiveError> {
+    pub(crate) fn update_index(&mut self, before: &dyn Archive, changes: &mut Vec<Change>) -> Result<(), ArchiveError> {
         let of_entry = self.index_changes(before, changes)?;
         if self.is_filling_index() {
             changes.extend(self.fill_index(before)?);
@@ -46,11 +42,7 @@ impl Ledger {
     ///
     /// # Errors
     /// Fails if the archive cannot be read.
-    pub fn index_changes(
-        &self,
-        before: &dyn Archive,
-        changes: &[Change],
-    ) -> Result<Vec<Change>, ArchiveError> {
+    pub fn index_changes(&self, before: &dyn Archive, changes: &[Change]) -> Result<Vec<Change>, ArchiveError> {
         if !self.core.level.indexes_spaces() {
             return Ok(Vec::new());
         }
@@ -63,9 +55,7 @@ impl Ledger {
             if let Some(value) = value {
                 index.extend(self.index_rows(&after, table, row_key, value)?);
             } else if let Some(deleted) = before.get(table, row_key)? {
-                let rows = self
-                    .index_rows(&after, table, row_key, &deleted)?
-                    .into_iter();
+                let rows = self.index_rows(&after, table, row_key, &deleted)?.into_iter();
                 index.extend(rows.map(|row| Change { value: None, ..row }));
             }
         }

@@ -43,12 +43,7 @@ impl Operation for SetHostName {
         )
     };
 
-    fn carry_out(
-        self,
-        ledger: &mut Ledger,
-        tx: &mut Transaction<'_>,
-        caller: Caller<'_>,
-    ) -> CommandResult {
+    fn carry_out(self, ledger: &mut Ledger, tx: &mut Transaction<'_>, caller: Caller<'_>) -> CommandResult {
         let about = PermissionSubject::Nothing;
         Self::admit(ledger, tx, caller, about, Reason::SetHostNames)?;
         let space = ledger.spaces.named(&self.space);
@@ -70,10 +65,7 @@ impl Operation for SetHostName {
         if let Some(host) = &self.host {
             tx.put(host_key(host), &HostSpace(space.clone()));
         }
-        let look = LookRecord {
-            host_name: self.host.map(|host| host.to_ascii_lowercase()),
-            ..before
-        };
+        let look = LookRecord { host_name: self.host.map(|host| host.to_ascii_lowercase()), ..before };
         tx.keep_look(Some(&space), &look);
         Ok(Receipt::Done)
     }

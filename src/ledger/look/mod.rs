@@ -62,23 +62,13 @@ impl Operation for SetLook {
         )
     };
 
-    fn carry_out(
-        self,
-        ledger: &mut Ledger,
-        tx: &mut Transaction<'_>,
-        caller: Caller<'_>,
-    ) -> CommandResult {
+    fn carry_out(self, ledger: &mut Ledger, tx: &mut Transaction<'_>, caller: Caller<'_>) -> CommandResult {
         let space = admitted_space::<Self>(ledger, tx, caller, &self.space)?;
         let colour = self.colour.as_deref().map(readable_colour).transpose()?;
         check_line("title", self.title.as_deref(), LOOK_TITLE_CHARS_MAX)?;
         check_line("footer", self.footer.as_deref(), FOOTER_CHARS_MAX)?;
         let before = tx.look(space.as_ref())?;
-        let after = LookRecord {
-            title: self.title,
-            colour,
-            footer: self.footer,
-            ..before.clone()
-        };
+        let after = LookRecord { title: self.title, colour, footer: self.footer, ..before.clone() };
         ledger.replace_look(tx, space.as_ref(), &before, &after)?;
         Ok(Receipt::Done)
     }
@@ -138,20 +128,12 @@ impl Operation for SetLogo {
         )
     };
 
-    fn carry_out(
-        self,
-        ledger: &mut Ledger,
-        tx: &mut Transaction<'_>,
-        caller: Caller<'_>,
-    ) -> CommandResult {
+    fn carry_out(self, ledger: &mut Ledger, tx: &mut Transaction<'_>, caller: Caller<'_>) -> CommandResult {
         let space = admitted_space::<Self>(ledger, tx, caller, &self.space)?;
         let logo = self.logo.map(|text| decoded_logo(space.clone(), &text));
         let logo = logo.transpose()?;
         let before = tx.look(space.as_ref())?;
-        let after = LookRecord {
-            logo: logo.as_ref().map(|(summary, _)| *summary),
-            ..before.clone()
-        };
+        let after = LookRecord { logo: logo.as_ref().map(|(summary, _)| *summary), ..before.clone() };
         ledger.replace_look(tx, space.as_ref(), &before, &after)?;
         if let Some(old) = before.logo {
             tx.delete(Table::Logos, logo_key(&old.id));
@@ -165,15 +147,10 @@ impl Operation for SetLogo {
 
 fn decoded_logo(space: Option<SpaceId>, text: &str) -> Result<(LogoSummary, LogoRecord), Refusal> {
     let refuse = |reason| Refusal::invalid("logo", reason);
-    let file = STANDARD
-        .decode(text)
-        .map_err(|_| refuse(Reason::NotBase64))?;
+    let file = STANDARD.decode(text).map_err(|_| refuse(Reason::NotBase64))?;
     let image = Image::of_logo(&file).map_err(|fault| refuse(Reason::Logo(fault)))?;
     // Two spaces with the same file get different ids, so each row has one owner.
-    let id = Hasher::tagged("aegis/logo/1")
-        .bytes(&look_key(space.as_ref()))
-        .bytes(&file)
-        .finish();
+    let id = Hasher::tagged("aegis/logo/1").bytes(&look_key(space.as_ref())).bytes(&file).finish();
     let bytes = file.len();
     Ok((LogoSummary { id, image, bytes }, LogoRecord { space, file }))
 }

@@ -89,10 +89,7 @@ pub fn logo(archive: &dyn Archive, id: &Digest) -> Result<Option<LogoRecord>, Ar
 }
 
 /// Returns the space to which a host name leads.
-pub fn space_of_host(
-    archive: &dyn Archive,
-    host: &str,
-) -> Result<Option<SpaceRecord>, ArchiveError> {
+pub fn space_of_host(archive: &dyn Archive, host: &str) -> Result<Option<SpaceRecord>, ArchiveError> {
     match HostSpace::read(archive, &host_key(host))? {
         Some(HostSpace(space)) => SpaceRecord::read(archive, &key::space(&space)),
         None => Ok(None),

@@ -16,29 +16,16 @@ use crate::types::ids::AgentId;
 use crate::types::principal::AuthorizedGroup;
 
 impl MeetingRecord {
-    pub(super) fn attendee(
-        &self,
-        tx: &Transaction<'_>,
-        id: &AgentId,
-    ) -> Result<Attendee, ArchiveError> {
+    pub(super) fn attendee(&self, tx: &Transaction<'_>, id: &AgentId) -> Result<Attendee, ArchiveError> {
         Ok(tx.read(&self.meeting.attendee_key(id))?.unwrap_or_default())
     }
 }
 
 impl Operation for Attend {
-    const DECLARED: OperationSpec = declare::<Self>(
-        "attend",
-        "POST /meetings/{id}/attendance",
-        AuthorizedGroup::Member,
-        AfterRestore::Harmless,
-    );
+    const DECLARED: OperationSpec =
+        declare::<Self>("attend", "POST /meetings/{id}/attendance", AuthorizedGroup::Member, AfterRestore::Harmless);
 
-    fn carry_out(
-        self,
-        ledger: &mut Ledger,
-        tx: &mut Transaction<'_>,
-        caller: Caller<'_>,
-    ) -> CommandResult {
+    fn carry_out(self, ledger: &mut Ledger, tx: &mut Transaction<'_>, caller: Caller<'_>) -> CommandResult {
         let (record, member) = ledger.own_meeting(tx, caller.by, self.meeting)?;
         let arrives = !self.leave;
         if record.attendee(tx, member)?.is_present() != arrives || record.meeting.is_over(tx.time) {
@@ -51,25 +38,12 @@ impl Operation for Attend {
 }
 
 impl Operation for GiveProxy {
-    const DECLARED: OperationSpec = declare::<Self>(
-        "give_proxy",
-        "POST /meetings/{id}/proxy",
-        AuthorizedGroup::Member,
-        AfterRestore::Reported,
-    );
+    const DECLARED: OperationSpec =
+        declare::<Self>("give_proxy", "POST /meetings/{id}/proxy", AuthorizedGroup::Member, AfterRestore::Reported);
 
-    fn carry_out(
-        self,
-        ledger: &mut Ledger,
-        tx: &mut Transaction<'_>,
-        caller: Caller<'_>,
-    ) -> CommandResult {
+    fn carry_out(self, ledger: &mut Ledger, tx: &mut Transaction<'_>, caller: Caller<'_>) -> CommandResult {
         let (record, giver) = ledger.own_meeting(tx, caller.by, self.meeting)?;
-        if let Some(holder) = self
-            .holder
-            .as_ref()
-            .filter(|holder| !ledger.is_voter(holder))
-        {
+        if let Some(holder) = self.holder.as_ref().filter(|holder| !ledger.is_voter(holder)) {
             return Err(MeetingFault::NoVoter(holder.clone()).violation().into());
         }
         if record.attendee(tx, giver)?.holder == self.holder {
@@ -87,12 +61,7 @@ impl Operation for AcceptProxy {
         AfterRestore::Harmless,
     );
 
-    fn carry_out(
-        self,
-        ledger: &mut Ledger,
-        tx: &mut Transaction<'_>,
-        caller: Caller<'_>,
-    ) -> CommandResult {
+    fn carry_out(self, ledger: &mut Ledger, tx: &mut Transaction<'_>, caller: Caller<'_>) -> CommandResult {
         let (record, holder) = ledger.own_meeting(tx, caller.by, self.meeting)?;
         if !self.decline && record.attendee(tx, holder)?.givers.get(&self.giver) == Some(&true) {
             return Ok(Receipt::Done);

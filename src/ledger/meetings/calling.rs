@@ -47,24 +47,12 @@ impl AppliedEntry {
         let read = |id: &AgentId| tx.read::<Attendee>(&record.meeting.attendee_key(id));
         let own = entry.by.as_ref().map(read).transpose()?.flatten();
         let mut attendees = Attendees::new();
-        for id in entry
-            .by
-            .iter()
-            .chain(named)
-            .chain(own.iter().filter_map(|own| own.holder.as_ref()))
-        {
+        for id in entry.by.iter().chain(named).chain(own.iter().filter_map(|own| own.holder.as_ref())) {
             attendees.extend(read(id)?.map(|attendee| (id.clone(), attendee)));
         }
         let by = entry.by.clone().map_or(Principal::System, Principal::Agent);
-        record
-            .meeting
-            .apply(&mut attendees, &entry)
-            .map_err(|fault| fault.refuse(&by))?;
-        Ok(Self {
-            record,
-            entry,
-            attendees,
-        })
+        record.meeting.apply(&mut attendees, &entry).map_err(|fault| fault.refuse(&by))?;
+        Ok(Self { record, entry, attendees })
     }
 
     pub(super) fn store(self, tx: &mut Transaction<'_>) -> MeetingRecord {
@@ -77,15 +65,11 @@ impl Ledger {
     /// Returns true if an agent is an elector of its space's votes. Validators cannot verify the keys of others.
     pub(super) fn is_voter(&self, id: &AgentId) -> bool {
         let agent = self.agents.get(id);
-        agent.is_some_and(|it| {
-            it.departure_cause().is_none() && !it.is_guest() && self.can_be_elector(it)
-        })
+        agent.is_some_and(|it| it.departure_cause().is_none() && !it.is_guest() && self.can_be_elector(it))
     }
 
     pub(super) fn is_manager(&self, id: &AgentId) -> bool {
-        self.agents
-            .get(id)
-            .is_some_and(|agent| agent.role >= Role::Manager)
+        self.agents.get(id).is_some_and(|agent| agent.role >= Role::Manager)
     }
 
     fn voter<'c>(&self, by: &'c Principal) -> Result<&'c AgentId, Refusal> {
@@ -103,13 +87,8 @@ impl Ledger {
         id: Digest,
     ) -> Result<(MeetingRecord, &'c AgentId), CommandError> {
         let member = self.voter(by)?;
-        let record = tx
-            .meeting(id)?
-            .filter(|it| it.meeting.basis.space == self.own_space(by));
-        Ok((
-            record.ok_or_else(|| MeetingFault::Unknown.refuse(by))?,
-            member,
-        ))
+        let record = tx.meeting(id)?.filter(|it| it.meeting.basis.space == self.own_space(by));
+        Ok((record.ok_or_else(|| MeetingFault::Unknown.refuse(by))?, member))
     }
 
     /// Like [`Self::own_meeting`], but the caller must be its chair or its deputy.
@@ -120,23 +99,13 @@ impl Ledger {
         id: Digest,
     ) -> Result<(MeetingRecord, &'c AgentId), CommandError> {
         let (record, chair) = self.own_meeting(tx, by, id)?;
-        record
-            .meeting
-            .check_presides(chair)
-            .map_err(|fault| fault.refuse(by))?;
+        record.meeting.check_presides(chair).map_err(|fault| fault.refuse(by))?;
         Ok((record, chair))
     }
 
     /// Returns the entry for something that a member does now.
-    pub(super) fn entry_by(
-        &self,
-        tx: &Transaction<'_>,
-        caller: Caller<'_>,
-        event: MeetingEvent,
-    ) -> MeetingEntry {
-        let statement = caller
-            .statement
-            .filter(|_| event.is_act() && self.committee.is_some());
+    pub(super) fn entry_by(&self, tx: &Transaction<'_>, caller: Caller<'_>, event: MeetingEvent) -> MeetingEntry {
+        let statement = caller.statement.filter(|_| event.is_act() && self.committee.is_some());
         MeetingEntry {
             at: tx.time,
             by: caller.agent(MeetingFault::TakePart.into()).ok().cloned(),
@@ -157,11 +126,7 @@ impl Ledger {
     }
 
     /// Fails if the members have changed the rules before the meeting's start, or if its log cannot be verified.
-    pub(super) fn check_is_valid(
-        &self,
-        tx: &Transaction<'_>,
-        meeting: &Meeting,
-    ) -> Result<(), CommandError> {
+    pub(super) fn check_is_valid(&self, tx: &Transaction<'_>, meeting: &Meeting) -> Result<(), CommandError> {
         if tx.is_void(meeting)? {
             return Err(MeetingFault::RulesChanged.violation().into());
         }
@@ -182,30 +147,17 @@ impl Ledger {
             self.check_is_open(space)?;
             space.check_room(bytes)?;
         }
-        self.spaces
-            .account(tx, member, |space| space.take_bytes(bytes));
+        self.spaces.account(tx, member, |space| space.take_bytes(bytes));
         Ok(())
     }
 }
 
 impl Operation for PlanMeeting {
-    const DECLARED: OperationSpec = declare::<Self>(
-        "plan_meeting",
-        "POST /meetings",
-        AuthorizedGroup::Manager,
-        AfterRestore::Harmless,
-    );
+    const DECLARED: OperationSpec =
+        declare::<Self>("plan_meeting", "POST /meetings", AuthorizedGroup::Manager, AfterRestore::Harmless);
 
-    fn carry_out(
-        self,
-        ledger: &mut Ledger,
-        tx: &mut Transaction<'_>,
-        caller: Caller<'_>,
-    ) -> CommandResult {
-        let manager = ledger
-            .voter(caller.by)
-            .ok()
-            .filter(|id| ledger.is_manager(id));
+    fn carry_out(self, ledger: &mut Ledger, tx: &mut Transaction<'_>, caller: Caller<'_>) -> CommandResult {
+        let manager = ledger.voter(caller.by).ok().filter(|id| ledger.is_manager(id));
         let manager = manager.ok_or_else(|| MeetingFault::Call.refuse(caller.by))?;
         for (name, line) in [("title", &self.title), ("place", &self.place)] {
             check_text(line, name, LINE_BYTES_MAX)?;
@@ -219,46 +171,24 @@ impl Operation for PlanMeeting {
         let space = ledger.own_space(caller.by);
         let adopted = meeting_rules(&tx.with_changes(), space.as_ref())?;
         let adopted = adopted.ok_or_else(|| MeetingFault::NoRules.violation())?;
-        let basis = MeetingBasis {
-            space,
-            rules: adopted.rules,
-            adopted_by: adopted.proposal,
-        };
+        let basis = MeetingBasis { space, rules: adopted.rules, adopted_by: adopted.proposal };
         let entry = ledger.entry_by(tx, caller, MeetingEvent::PlanMeeting(self));
-        let meeting = Meeting::plan(ledger.trust.cluster_id, basis, &entry)
-            .map_err(MeetingFault::violation)?;
+        let meeting = Meeting::plan(ledger.trust.cluster_id, basis, &entry).map_err(MeetingFault::violation)?;
         let id = meeting.id;
         if tx.meeting(id)?.is_some() {
             return Err(MeetingFault::Planned.violation().into());
         }
         ledger.take_room(tx, manager, MEETING_BYTES)?;
-        tx.put_entry(
-            &MeetingRecord {
-                meeting,
-                items: Vec::new(),
-                awaited: 0,
-            },
-            &entry,
-            &Attendees::new(),
-        );
+        tx.put_entry(&MeetingRecord { meeting, items: Vec::new(), awaited: 0 }, &entry, &Attendees::new());
         Ok(Receipt::MeetingPlanned(id))
     }
 }
 
 impl Operation for GiveNotice {
-    const DECLARED: OperationSpec = declare::<Self>(
-        "give_notice",
-        "POST /meetings/{id}/notice",
-        AuthorizedGroup::Manager,
-        AfterRestore::Harmless,
-    );
+    const DECLARED: OperationSpec =
+        declare::<Self>("give_notice", "POST /meetings/{id}/notice", AuthorizedGroup::Manager, AfterRestore::Harmless);
 
-    fn carry_out(
-        self,
-        ledger: &mut Ledger,
-        tx: &mut Transaction<'_>,
-        caller: Caller<'_>,
-    ) -> CommandResult {
+    fn carry_out(self, ledger: &mut Ledger, tx: &mut Transaction<'_>, caller: Caller<'_>) -> CommandResult {
         let meeting = self.meeting;
         let (record, manager) = ledger.own_meeting(tx, caller.by, meeting)?;
         if !ledger.is_manager(manager) {
@@ -266,49 +196,23 @@ impl Operation for GiveNotice {
         }
         let bytes = self.agenda.as_ref().map_or(0, String::len);
         ledger.check_is_valid(tx, &record.meeting)?;
-        let unopened = record
-            .items
-            .iter()
-            .filter(|item| ledger.is_unopened(item.proposal));
-        if !self
-            .proposals
-            .iter()
-            .all(|digest| unopened.clone().any(|item| item.digest == *digest))
-        {
+        let unopened = record.items.iter().filter(|item| ledger.is_unopened(item.proposal));
+        if !self.proposals.iter().all(|digest| unopened.clone().any(|item| item.digest == *digest)) {
             return Err(Refusal::invalid("proposals", MeetingFault::NotAnItem).into());
         }
-        let applied = AppliedEntry::new(
-            tx,
-            record,
-            ledger.entry_by(tx, caller, MeetingEvent::GiveNotice(self)),
-        )?;
+        let applied = AppliedEntry::new(tx, record, ledger.entry_by(tx, caller, MeetingEvent::GiveNotice(self)))?;
         ledger.take_room(tx, manager, bytes)?;
         applied.store(tx);
-        ledger.add_event(
-            tx,
-            EventKind::MeetingCalled {
-                meeting,
-                by: manager.clone(),
-            },
-        );
+        ledger.add_event(tx, EventKind::MeetingCalled { meeting, by: manager.clone() });
         Ok(Receipt::Done)
     }
 }
 
 impl Operation for EndMeeting {
-    const DECLARED: OperationSpec = declare::<Self>(
-        "end_meeting",
-        "POST /meetings/{id}/end",
-        AuthorizedGroup::Chair,
-        AfterRestore::Reported,
-    );
+    const DECLARED: OperationSpec =
+        declare::<Self>("end_meeting", "POST /meetings/{id}/end", AuthorizedGroup::Chair, AfterRestore::Reported);
 
-    fn carry_out(
-        self,
-        ledger: &mut Ledger,
-        tx: &mut Transaction<'_>,
-        caller: Caller<'_>,
-    ) -> CommandResult {
+    fn carry_out(self, ledger: &mut Ledger, tx: &mut Transaction<'_>, caller: Caller<'_>) -> CommandResult {
         let (record, _) = ledger.presided_meeting(tx, caller.by, self.meeting)?;
         ledger.check_last_vote_has_result(tx, &record.meeting)?;
         ledger.record_event(tx, caller, record, MeetingEvent::EndMeeting(self))

@@ -32,35 +32,21 @@ impl Wording {
     fn read(tx: &Transaction<'_>, no: ProposalNo) -> Result<Self, ArchiveError> {
         let (text, document) = read_document_text(tx, no)?;
         let settings = tx.read(&key::proposal(no))?.unwrap_or_default();
-        Ok(Self {
-            text,
-            document,
-            settings,
-        })
+        Ok(Self { text, document, settings })
     }
 
     /// Returns true if this proposal is voted on like `other`, if it had these counting settings.
     fn is_decided_like(&self, other: &Self, counting: CountingSettings) -> bool {
         let (own, theirs) = (&self.document, &other.document);
         (own.method, own.quorum, own.budget) == (theirs.method, theirs.quorum, theirs.budget)
-            && (self.settings.results, counting)
-                == (other.settings.results, other.settings.counting)
+            && (self.settings.results, counting) == (other.settings.results, other.settings.counting)
     }
 
     /// Returns the label that the content has for an option, if the document has this option.
     fn label_of(&self, id: &OptionId, level: Level) -> Option<Option<Value>> {
-        let place = self
-            .document
-            .listed_options
-            .iter()
-            .position(|listed| listed == id)?;
+        let place = self.document.listed_options.iter().position(|listed| listed == id)?;
         let content = level.labels(&self.document.content).unwrap_or_default();
-        Some(
-            content
-                .get("alternatives")
-                .and_then(|labels| labels.get(place))
-                .cloned(),
-        )
+        Some(content.get("alternatives").and_then(|labels| labels.get(place)).cloned())
     }
 
     /// Returns true if the texts are the same, apart from the settings and from fields like `content.alternatives`.
@@ -71,18 +57,14 @@ impl Wording {
             for (name, value) in serde_json::from_str::<Fields<'t>>(text).ok()? {
                 let inner = serde_json::from_str::<Fields<'t>>(value.get()).ok();
                 match inner.filter(|_| ["metadata", "content"].contains(&name.as_str())) {
-                    Some(inner) => words.extend(
-                        inner
-                            .into_iter()
-                            .map(|(field, value)| (vec![name.clone(), field], value.get())),
-                    ),
+                    Some(inner) => {
+                        words.extend(inner.into_iter().map(|(field, value)| (vec![name.clone(), field], value.get())))
+                    }
                     None => words.extend([(vec![name], value.get())]),
                 }
             }
             let is_at = |path: &[String], field: &str| path.iter().eq(field.split('.'));
-            words.retain(|path, _| {
-                !is_at(path, "metadata.aegis") && !ignored.iter().any(|it| is_at(path, it))
-            });
+            words.retain(|path, _| !is_at(path, "metadata.aegis") && !ignored.iter().any(|it| is_at(path, it)));
             Some(words)
         }
         words(&self.text, ignored) == words(&other.text, ignored)
@@ -112,21 +94,14 @@ impl Ledger {
                 return Err(MeetingFault::Twice(no).violation().into());
             }
             // A cancellation must not rid a motion of its amendment.
-            if let Some(passed) = self
-                .passed_amendment(tx, record, no)?
-                .filter(|_| sources.is_empty() || puts_again)
-            {
+            if let Some(passed) = self.passed_amendment(tx, record, no)?.filter(|_| sources.is_empty() || puts_again) {
                 return Err(MeetingFault::Amended(passed).violation().into());
             }
         }
         Ok(())
     }
 
-    fn has_closed_with_ballots(
-        &self,
-        tx: &Transaction<'_>,
-        no: ProposalNo,
-    ) -> Result<bool, CommandError> {
+    fn has_closed_with_ballots(&self, tx: &Transaction<'_>, no: ProposalNo) -> Result<bool, CommandError> {
         let Some(closed) = self.stored_proposal(tx, no)?.closed else {
             return Ok(false);
         };
@@ -176,19 +151,13 @@ impl Ledger {
         amendment: &Wording,
         no: ProposalNo,
     ) -> Result<Option<ProposalNo>, CommandError> {
-        let is_motion = record
-            .item(no)
-            .is_some_and(|item| item.links.motion().is_none())
-            && self.is_unopened(no);
+        let is_motion = record.item(no).is_some_and(|item| item.links.motion().is_none()) && self.is_unopened(no);
         let motion = is_motion.then(|| Wording::read(tx, no)).transpose()?;
         let motion = motion.filter(|motion| motion.document.options.is_empty());
         let motion = motion.ok_or_else(|| MeetingFault::NotAmendable(no).violation())?;
         let tier = |it: &Wording| (it.document.category, it.settings.counting.absent);
         let (own, theirs) = (tier(amendment), tier(&motion));
-        let counting = CountingSettings {
-            absent: theirs.1,
-            ..amendment.settings.counting
-        };
+        let counting = CountingSettings { absent: theirs.1, ..amendment.settings.counting };
         if !amendment.is_decided_like(&motion, counting) || own.0 < theirs.0 || own.1 < theirs.1 {
             return Err(MeetingFault::OtherSettings(no).violation().into());
         }
@@ -202,14 +171,12 @@ impl Ledger {
         copy: &Wording,
         (motion, no): (ProposalNo, ProposalNo),
     ) -> Result<(), CommandError> {
-        let amends = record
-            .item(no)
-            .is_some_and(|item| item.links.motion() == Some(motion));
+        let amends = record.item(no).is_some_and(|item| item.links.motion() == Some(motion));
         if !amends || self.result_of(tx, no)? != Some(Outcome::Approved) {
             return Err(MeetingFault::NotPassed(no).violation().into());
         }
-        let is_cancelled = self.core.level.puts_items_again()
-            && self.stored_proposal(tx, motion)?.status == Status::Cancelled;
+        let is_cancelled =
+            self.core.level.puts_items_again() && self.stored_proposal(tx, motion)?.status == Status::Cancelled;
         if !self.is_unopened(motion) && !is_cancelled {
             return Err(MeetingFault::NotAmendable(motion).violation().into());
         }
@@ -235,17 +202,15 @@ impl Ledger {
         let is_candidate = |id: &&OptionId| !own.later.none_of_these || id.as_str() != NONE_OPTION;
         let options = &copy.document.options;
         let candidates = Vec::from_iter(options.iter().filter(|it| is_candidate(&&it.id)));
-        let (known, added): (Vec<&&_>, Vec<_>) = candidates
-            .iter()
-            .partition(|it| election.document.listed_options.contains(&it.id));
+        let (known, added): (Vec<&&_>, Vec<_>) =
+            candidates.iter().partition(|it| election.document.listed_options.contains(&it.id));
         let can_add = self.core.level.puts_items_again()
             && election.document.budget == 0
             && !self.has_had_ballots(tx, record, no)?;
         let mut are_left = (added.is_empty() || can_add)
             && known.iter().all(|it| {
                 election.document.options.contains(it)
-                    && copy.label_of(&it.id, self.core.level)
-                        == election.label_of(&it.id, self.core.level)
+                    && copy.label_of(&it.id, self.core.level) == election.label_of(&it.id, self.core.level)
             });
         let mut choices_max = u32::try_from(options.len()).unwrap_or(u32::MAX);
         expected.seats = expected.seats.min(choices_max);
@@ -254,23 +219,13 @@ impl Ledger {
             let run_off = BTreeSet::from_iter(result.run_off.iter().filter(is_candidate));
             are_left &= candidates.iter().map(|it| &it.id).eq(run_off);
             // The chair has seen the first count, so a run-off leaves no setting to choose.
-            choices_max = choices_max.min(
-                election
-                    .settings
-                    .counting
-                    .seats
-                    .saturating_sub(result.elected),
-            );
-            (expected.seats, expected.tie, expected.later.majority) =
-                (choices_max, TieRule::Undecided, None);
+            choices_max = choices_max.min(election.settings.counting.seats.saturating_sub(result.elected));
+            (expected.seats, expected.tie, expected.later.majority) = (choices_max, TieRule::Undecided, None);
         }
         expected.choose = expected.choose.map(|limit| limit.min(choices_max));
         // The candidates must be able to lose, so one who is left stands against "none of these".
         expected.later.none_of_these |= candidates.len() < 2;
-        if known.is_empty()
-            || !are_left
-            || !copy.has_words_of(&election, &["options", "content.alternatives"])
-        {
+        if known.is_empty() || !are_left || !copy.has_words_of(&election, &["options", "content.alternatives"]) {
             return Err(MeetingFault::OtherCandidates(no).violation().into());
         }
         match (copy.settings.results, own) == (election.settings.results, expected) {
@@ -280,17 +235,9 @@ impl Ledger {
     }
 
     /// Returns the outcome of a vote once the committee can no longer contest it.
-    fn result_of(
-        &self,
-        tx: &Transaction<'_>,
-        no: ProposalNo,
-    ) -> Result<Option<Outcome>, CommandError> {
+    fn result_of(&self, tx: &Transaction<'_>, no: ProposalNo) -> Result<Option<Outcome>, CommandError> {
         let record = self.stored_proposal(tx, no)?;
-        Ok(record
-            .closed
-            .as_ref()
-            .filter(|_| !self.awaits_certificate(&record))
-            .map(|closed| closed.outcome))
+        Ok(record.closed.as_ref().filter(|_| !self.awaits_certificate(&record)).map(|closed| closed.outcome))
     }
 
     /// Fails if a motion has an amendment that is pending or has passed, or if an amendment has lost its motion or its wording.

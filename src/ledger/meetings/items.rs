@@ -42,55 +42,29 @@ impl AdmittedItem {
 }
 
 /// Fails if a meeting cannot vote on a document.
-pub(crate) fn check_fit(
-    meeting: &Meeting,
-    document: &Document,
-    settings: &ProposalSettings,
-) -> Result<(), Refusal> {
-    let weighs_otherwise = matches!(
-        document.method,
-        Some(Method::ConfidenceWeighted | Method::Quadratic)
-    );
+pub(crate) fn check_fit(meeting: &Meeting, document: &Document, settings: &ProposalSettings) -> Result<(), Refusal> {
+    let weighs_otherwise = matches!(document.method, Some(Method::ConfidenceWeighted | Method::Quadratic));
     let unfit = [
-        (
-            "another type than `decision`",
-            document.kind != ProposalType::Decision,
-        ),
+        ("another type than `decision`", document.kind != ProposalType::Decision),
         ("an `action`", document.action.is_some()),
         ("an `electorate`", document.electorate.is_some()),
         ("`open`; the chair opens it", document.open),
-        (
-            "a method that weighs votes in its own way",
-            weighs_otherwise,
-        ),
-        (
-            "`opens_at` or `repeats`",
-            settings.opens_at.is_some() || settings.repeats.is_some(),
-        ),
+        ("a method that weighs votes in its own way", weighs_otherwise),
+        ("`opens_at` or `repeats`", settings.opens_at.is_some() || settings.repeats.is_some()),
         ("`hold_s`", settings.counting.hold_s.is_some()),
         ("a signer", settings.signer.is_some()),
     ];
     if let Some((what, _)) = unfit.into_iter().find(|(_, is_there)| *is_there) {
-        return Err(Refusal::invalid(
-            FIELD,
-            MeetingFault::Unfit(what.to_owned()),
-        ));
+        return Err(Refusal::invalid(FIELD, MeetingFault::Unfit(what.to_owned())));
     }
     match document.deadline == Deadline::At(meeting.plan.ends_at) {
         true => Ok(()),
-        false => Err(Refusal::invalid(
-            "voting_deadline",
-            MeetingFault::Deadline(meeting.plan.ends_at),
-        )),
+        false => Err(Refusal::invalid("voting_deadline", MeetingFault::Deadline(meeting.plan.ends_at))),
     }
 }
 
 fn check_room_for_item(record: &MeetingRecord, is_official: bool) -> Result<(), Refusal> {
-    let max = if is_official {
-        ITEMS_MAX
-    } else {
-        ITEMS_OF_MEMBERS_MAX
-    };
+    let max = if is_official { ITEMS_MAX } else { ITEMS_OF_MEMBERS_MAX };
     let what = "proposals".to_owned();
     match u32::try_from(record.items.len()).is_ok_and(|items| items < max) {
         true => Ok(()),
@@ -100,9 +74,7 @@ fn check_room_for_item(record: &MeetingRecord, is_official: bool) -> Result<(), 
 
 impl Ledger {
     pub(super) fn is_unopened(&self, no: ProposalNo) -> bool {
-        self.agenda
-            .get(no)
-            .is_some_and(|open| matches!(open.record.status, Status::Draft | Status::Review))
+        self.agenda.get(no).is_some_and(|open| matches!(open.record.status, Status::Draft | Status::Review))
     }
 
     /// Checks a proposal that names a meeting. Returns `None` for other proposals.
@@ -126,32 +98,20 @@ impl Ledger {
             return Err(MeetingFault::Over.violation().into());
         }
         check_fit(&record.meeting, document, settings)?;
-        let (no, digest) = (
-            ProposalNo(self.core.proposals.saturating_add(1)),
-            Digest::of(text),
-        );
+        let (no, digest) = (ProposalNo(self.core.proposals.saturating_add(1)), Digest::of(text));
         let is_official = self.is_manager(author) || record.meeting.presides(author);
         check_room_for_item(&record, is_official)?;
         if links.original().is_some() {
-            record
-                .meeting
-                .check_presides(author)
-                .map_err(|fault| fault.refuse(by))?;
+            record.meeting.check_presides(author).map_err(|fault| fault.refuse(by))?;
             // Otherwise a node could end a proposal in the chair's name.
             if self.committee.is_some() && !is_signed {
                 return Err(MeetingFault::UnsignedCopy.violation().into());
             }
         }
-        let wording = Wording {
-            text: text.to_owned(),
-            document: document.clone(),
-            settings: settings.clone(),
-        };
+        let wording = Wording { text: text.to_owned(), document: document.clone(), settings: settings.clone() };
         let (noticed_with, replaces) = match (links.amends, links.amendment, links.narrows) {
             (None, None, None) => (None, None),
-            (Some(motion), None, None) => {
-                (self.check_amendment(tx, &record, &wording, motion)?, None)
-            }
+            (Some(motion), None, None) => (self.check_amendment(tx, &record, &wording, motion)?, None),
             (Some(motion), Some(amendment), None) => {
                 self.check_amended(tx, &record, &wording, (motion, amendment))?;
                 (Some(amendment), Some(motion))
@@ -161,9 +121,7 @@ impl Ledger {
                 (Some(election), Some(election))
             }
             _ => {
-                let fault = MeetingFault::Unfit(
-                    "this combination of `amends`, `amendment` and `narrows`".to_owned(),
-                );
+                let fault = MeetingFault::Unfit("this combination of `amends`, `amendment` and `narrows`".to_owned());
                 return Err(Refusal::invalid(FIELD, fault).into());
             }
         };
@@ -184,29 +142,15 @@ impl Ledger {
         if meeting.notice.is_some() && meeting.basis.rules.only_noticed && !record.is_noticed(no) {
             return Err(MeetingFault::NotOnAgenda.violation().into());
         }
-        Ok(Some(AdmittedItem {
-            record,
-            replaces,
-            is_official,
-        }))
+        Ok(Some(AdmittedItem { record, replaces, is_official }))
     }
 
-    pub(crate) fn enter_item(
-        &mut self,
-        tx: &mut Transaction<'_>,
-        item: AdmittedItem,
-    ) -> Result<(), ArchiveError> {
+    pub(crate) fn enter_item(&mut self, tx: &mut Transaction<'_>, item: AdmittedItem) -> Result<(), ArchiveError> {
         tx.put_meeting(&item.record);
-        item.replaces.map_or(Ok(()), |replaced| {
-            self.close(tx, replaced, Outcome::Cancelled)
-        })
+        item.replaces.map_or(Ok(()), |replaced| self.close(tx, replaced, Outcome::Cancelled))
     }
 
-    fn meeting_of_item(
-        &self,
-        tx: &Transaction<'_>,
-        no: ProposalNo,
-    ) -> Result<Option<MeetingRecord>, ArchiveError> {
+    fn meeting_of_item(&self, tx: &Transaction<'_>, no: ProposalNo) -> Result<Option<MeetingRecord>, ArchiveError> {
         if !self.core.level.has_meetings() {
             return Ok(None);
         }
@@ -226,14 +170,10 @@ impl Ledger {
         let Some(record) = self.meeting_of_item(tx, proposal.no)? else {
             return Ok(());
         };
-        let motion = record
-            .item(proposal.no)
-            .and_then(|item| item.links.motion());
+        let motion = record.item(proposal.no).and_then(|item| item.links.motion());
         let fault = match (step, motion) {
             (Step::Open, _) => MeetingFault::ChairOpens,
-            (Step::Cancel, _) if !self.is_cancellable(tx, &record, by, proposal)? => {
-                MeetingFault::ChairCancels
-            }
+            (Step::Cancel, _) if !self.is_cancellable(tx, &record, by, proposal)? => MeetingFault::ChairCancels,
             (Step::Execute, Some(motion)) => MeetingFault::OnlyWording(motion),
             _ => return Ok(()),
         };
@@ -249,45 +189,28 @@ impl Ledger {
         proposal: &ProposalRecord,
     ) -> Result<bool, ArchiveError> {
         let meeting = &record.meeting;
-        let is_left =
-            *by == Principal::Administrator || meeting.is_over(tx.time) || tx.is_void(meeting)?;
+        let is_left = *by == Principal::Administrator || meeting.is_over(tx.time) || tx.is_void(meeting)?;
         Ok((is_left && self.is_unopened(proposal.no))
             || (proposal.author == *by && self.is_withdrawable(record, proposal.no))
             || self.spaces.is_deleted(meeting.basis.space.as_ref()))
     }
 
     /// Fails if the minutes of a meeting name the last closing of a vote, which must therefore stay the last.
-    pub(crate) fn check_is_not_minuted(
-        &self,
-        tx: &Transaction<'_>,
-        no: ProposalNo,
-    ) -> Result<(), CommandError> {
-        match self
-            .meeting_of_item(tx, no)?
-            .is_some_and(|it| it.meeting.minutes.is_some())
-        {
+    pub(crate) fn check_is_not_minuted(&self, tx: &Transaction<'_>, no: ProposalNo) -> Result<(), CommandError> {
+        match self.meeting_of_item(tx, no)?.is_some_and(|it| it.meeting.minutes.is_some()) {
             true => Err(MeetingFault::Over.violation().into()),
             false => Ok(()),
         }
     }
 
     fn is_withdrawable(&self, record: &MeetingRecord, no: ProposalNo) -> bool {
-        let is_own = |item: &AgendaItem| {
-            !record.meeting.has_named(item.digest) && item.links.original().is_none()
-        };
+        let is_own = |item: &AgendaItem| !record.meeting.has_named(item.digest) && item.links.original().is_none();
         self.is_unopened(no) && record.item(no).is_some_and(is_own)
     }
 
     /// Removes a withdrawn proposal from its meeting. The minutes do not have it.
-    pub(crate) fn remove_item(
-        &self,
-        tx: &mut Transaction<'_>,
-        no: ProposalNo,
-    ) -> Result<(), ArchiveError> {
-        if let Some(mut record) = self
-            .meeting_of_item(tx, no)?
-            .filter(|record| self.is_withdrawable(record, no))
-        {
+    pub(crate) fn remove_item(&self, tx: &mut Transaction<'_>, no: ProposalNo) -> Result<(), ArchiveError> {
+        if let Some(mut record) = self.meeting_of_item(tx, no)?.filter(|record| self.is_withdrawable(record, no)) {
             record.items.retain(|item| item.proposal != no);
             tx.put_meeting(&record);
         }

@@ -7,8 +7,7 @@ use aegis_crypto::{Digest, Hasher, Jws, Kid, PublicKey, Signatures, Typ};
 use serde::{Deserialize, Serialize};
 
 use super::statements::{
-    AcceptProxy, Attend, CallLast, EndMeeting, GiveNotice, GiveProxy, OpenVote, PlanMeeting,
-    RecordLot, SignMinutes,
+    AcceptProxy, Attend, CallLast, EndMeeting, GiveNotice, GiveProxy, OpenVote, PlanMeeting, RecordLot, SignMinutes,
 };
 use crate::authority::operation::written;
 use crate::authority::signed::{STATEMENT_BYTES_MAX, check_order_times};
@@ -94,11 +93,7 @@ impl MeetingEvent {
     pub const fn is_act(&self) -> bool {
         !matches!(
             self,
-            Self::AllVoted(_)
-                | Self::Repeated(_)
-                | Self::Removed {}
-                | Self::Cancelled(_)
-                | Self::Drafted(_)
+            Self::AllVoted(_) | Self::Repeated(_) | Self::Removed {} | Self::Cancelled(_) | Self::Drafted(_)
         )
     }
 }
@@ -127,12 +122,7 @@ impl MeetingEntry {
     }
 
     fn jws(&self) -> Option<Jws<'_>> {
-        Jws::parse(
-            self.statement.as_deref()?,
-            Typ::COMMAND,
-            STATEMENT_BYTES_MAX,
-        )
-        .ok()
+        Jws::parse(self.statement.as_deref()?, Typ::COMMAND, STATEMENT_BYTES_MAX).ok()
     }
 
     /// Returns the author of a signed entry, and the thumbprint of its key.
@@ -165,12 +155,7 @@ pub struct LogSignatures {
 impl LogSignatures {
     #[must_use]
     pub const fn new(cluster: Digest, signatures: Signatures) -> Self {
-        Self {
-            cluster,
-            signatures,
-            seqs: BTreeMap::new(),
-            entries: 0,
-        }
+        Self { cluster, signatures, seqs: BTreeMap::new(), entries: 0 }
     }
 
     /// Checks the next entry. `key` must be a key of its author; the caller checks that with the registrar's attestation.

@@ -47,27 +47,16 @@ impl Ledger {
         tx: &Transaction<'_>,
         vote: &ProposalRecord,
     ) -> Result<Option<ElectionResult>, ArchiveError> {
-        let closed = vote
-            .closed
-            .as_ref()
-            .filter(|it| matches!(it.outcome, Outcome::Approved | Outcome::NoConsensus));
-        let Some(ordinal) = closed
-            .filter(|_| !self.awaits_certificate(vote))
-            .map(|closed| closed.ordinal)
-        else {
+        let closed = vote.closed.as_ref().filter(|it| matches!(it.outcome, Outcome::Approved | Outcome::NoConsensus));
+        let Some(ordinal) = closed.filter(|_| !self.awaits_certificate(vote)).map(|closed| closed.ordinal) else {
             return Ok(None);
         };
         // The closing may belong to this log entry, whose results are not in the archive yet.
-        let Some(closing) = tx
-            .read::<ClosingRecord>(&key::number(ordinal.0))?
-            .filter(|it| it.index < tx.index)
-        else {
+        let Some(closing) = tx.read::<ClosingRecord>(&key::number(ordinal.0))?.filter(|it| it.index < tx.index) else {
             return Ok(None);
         };
         let result = tx.full_result(ordinal, &closing, vote.frozen.as_ref())?;
-        let damaged = |error| ArchiveError {
-            reason: format!("the result of closing {ordinal}: {error}"),
-        };
+        let damaged = |error| ArchiveError { reason: format!("the result of closing {ordinal}: {error}") };
         let winners = result.winners(None).map_err(damaged)?;
         Ok(Some(ElectionResult {
             elected: u32::try_from(winners.elected.len()).unwrap_or(u32::MAX),
@@ -77,58 +66,30 @@ impl Ledger {
     }
 
     /// Returns the names of all whom the minutes mention, and the reasons for cancellations.
-    fn drafted_texts(
-        &self,
-        tx: &Transaction<'_>,
-        record: &MeetingRecord,
-    ) -> Result<Vec<DraftedText>, ArchiveError> {
+    fn drafted_texts(&self, tx: &Transaction<'_>, record: &MeetingRecord) -> Result<Vec<DraftedText>, ArchiveError> {
         let (meeting, plan, mut texts) = (&record.meeting, &record.meeting.plan, Vec::new());
-        let mut members: std::collections::BTreeSet<_> =
-            tx.attendance(meeting)?.into_keys().collect();
+        let mut members: std::collections::BTreeSet<_> = tx.attendance(meeting)?.into_keys().collect();
         let officers = plan.officers();
-        members.extend(
-            officers
-                .chain(meeting.notice.iter().map(|notice| &notice.by))
-                .cloned(),
-        );
+        members.extend(officers.chain(meeting.notice.iter().map(|notice| &notice.by)).cloned());
         for member in members {
             if let Some(AgentRecord { name: words, .. }) = tx.read(&key::agent(&member))? {
                 // Any order to erase the member's texts covers the name, also one that is waiting.
-                let row = MinutesText {
-                    text: None,
-                    salt: [0; 16],
-                    at: Default::default(),
-                };
-                texts.push(DraftedText {
-                    member,
-                    subject: NAME_SUBJECT.to_owned(),
-                    words,
-                    row,
-                });
+                let row = MinutesText { text: None, salt: [0; 16], at: Default::default() };
+                texts.push(DraftedText { member, subject: NAME_SUBJECT.to_owned(), words, row });
             }
         }
         for item in &record.items {
-            let (Some(member), subject) = (item.cancelled_by.clone(), item.proposal.to_string())
-            else {
+            let (Some(member), subject) = (item.cancelled_by.clone(), item.proposal.to_string()) else {
                 continue;
             };
             if let Some(row) = minutes_text(&tx.with_changes(), meeting, &member, &subject)? {
-                texts.push(DraftedText {
-                    member,
-                    subject,
-                    words: row.text.clone().unwrap_or_default(),
-                    row,
-                });
+                texts.push(DraftedText { member, subject, words: row.text.clone().unwrap_or_default(), row });
             }
         }
         Ok(texts)
     }
 
-    fn closings_of(
-        &self,
-        tx: &Transaction<'_>,
-        record: &MeetingRecord,
-    ) -> Result<Vec<VoteClosing>, CommandError> {
+    fn closings_of(&self, tx: &Transaction<'_>, record: &MeetingRecord) -> Result<Vec<VoteClosing>, CommandError> {
         let mut closings = Vec::new();
         for proposal in record.items.iter().map(|item| item.proposal) {
             let closed = self.stored_proposal(tx, proposal)?.closed;
@@ -144,29 +105,15 @@ impl Ledger {
 }
 
 impl Operation for RecordLot {
-    const DECLARED: OperationSpec = declare::<Self>(
-        "record_lot",
-        "POST /meetings/{id}/lots",
-        AuthorizedGroup::Member,
-        AfterRestore::Reported,
-    );
+    const DECLARED: OperationSpec =
+        declare::<Self>("record_lot", "POST /meetings/{id}/lots", AuthorizedGroup::Member, AfterRestore::Reported);
 
-    fn carry_out(
-        self,
-        ledger: &mut Ledger,
-        tx: &mut Transaction<'_>,
-        caller: Caller<'_>,
-    ) -> CommandResult {
+    fn carry_out(self, ledger: &mut Ledger, tx: &mut Transaction<'_>, caller: Caller<'_>) -> CommandResult {
         let (record, _) = ledger.own_meeting(tx, caller.by, self.meeting)?;
         let vote = ledger.item_of(tx, &record, self.proposal)?;
-        let counting = vote
-            .frozen
-            .as_ref()
-            .map(|frozen| frozen.counting)
-            .unwrap_or_default();
-        let result = ledger
-            .final_result(tx, &vote)?
-            .filter(|it| counting.tie == TieRule::Undecided && !it.tied.is_empty());
+        let counting = vote.frozen.as_ref().map(|frozen| frozen.counting).unwrap_or_default();
+        let result =
+            ledger.final_result(tx, &vote)?.filter(|it| counting.tie == TieRule::Undecided && !it.tied.is_empty());
         let result = result.ok_or_else(|| MeetingFault::NoTie(vote.no).violation())?;
         let seats = counting.seats.saturating_sub(result.elected);
         let is_tied = |winner: &String| result.tied.iter().any(|id| id.as_str() == winner);
@@ -185,63 +132,32 @@ impl Operation for DraftMinutes {
         AfterRestore::Harmless,
     );
 
-    fn carry_out(
-        self,
-        ledger: &mut Ledger,
-        tx: &mut Transaction<'_>,
-        caller: Caller<'_>,
-    ) -> CommandResult {
+    fn carry_out(self, ledger: &mut Ledger, tx: &mut Transaction<'_>, caller: Caller<'_>) -> CommandResult {
         let (record, writer) = ledger.own_meeting(tx, caller.by, self.meeting)?;
-        record
-            .meeting
-            .check_drafts(writer, tx.time)
-            .map_err(|fault| fault.refuse(caller.by))?;
+        record.meeting.check_drafts(writer, tx.time).map_err(|fault| fault.refuse(caller.by))?;
         ledger.check_last_vote_has_result(tx, &record.meeting)?;
         let bytes = self.notes.as_ref().map_or(0, String::len);
         let mut texts = ledger.drafted_texts(tx, &record)?;
         texts.extend(self.notes.map(|words| DraftedText {
             member: writer.clone(),
             subject: NOTES_SUBJECT.to_owned(),
-            row: MinutesText {
-                text: Some(words.clone()),
-                salt: [0; 16],
-                at: tx.time,
-            },
+            row: MinutesText { text: Some(words.clone()), salt: [0; 16], at: tx.time },
             words,
         }));
         let seal = |text: &mut DraftedText| {
             let (member, subject) = (text.member.clone(), text.subject.clone());
             let salt = Hasher::tagged("aegis/minutes-salt/1").digest(&self.salt);
-            let salt = salt
-                .bytes(member.as_str().as_bytes())
-                .bytes(subject.as_bytes())
-                .finish();
-            text.row.salt = *salt
-                .as_bytes()
-                .first_chunk()
-                .expect("a digest has 32 bytes");
-            SealedText {
-                member,
-                subject,
-                digest: Digest::of(salted(&text.words, text.row.salt)),
-            }
+            let salt = salt.bytes(member.as_str().as_bytes()).bytes(subject.as_bytes()).finish();
+            text.row.salt = *salt.as_bytes().first_chunk().expect("a digest has 32 bytes");
+            SealedText { member, subject, digest: Digest::of(salted(&text.words, text.row.salt)) }
         };
-        let drafted = DraftedMinutes {
-            closings: ledger.closings_of(tx, &record)?,
-            texts: texts.iter_mut().map(seal).collect(),
-        };
-        let applied = AppliedEntry::new(
-            tx,
-            record,
-            ledger.entry_by(tx, caller, MeetingEvent::Drafted(drafted)),
-        )?;
+        let drafted =
+            DraftedMinutes { closings: ledger.closings_of(tx, &record)?, texts: texts.iter_mut().map(seal).collect() };
+        let applied = AppliedEntry::new(tx, record, ledger.entry_by(tx, caller, MeetingEvent::Drafted(drafted)))?;
         ledger.take_room(tx, writer, bytes)?;
         let record = applied.store(tx);
         for text in texts {
-            tx.keep(
-                record.meeting.text_key(&text.member, &text.subject),
-                &text.row,
-            );
+            tx.keep(record.meeting.text_key(&text.member, &text.subject), &text.row);
         }
         Ok(Receipt::Done)
     }
@@ -255,12 +171,7 @@ impl Operation for SignMinutes {
         AfterRestore::Harmless,
     );
 
-    fn carry_out(
-        self,
-        ledger: &mut Ledger,
-        tx: &mut Transaction<'_>,
-        caller: Caller<'_>,
-    ) -> CommandResult {
+    fn carry_out(self, ledger: &mut Ledger, tx: &mut Transaction<'_>, caller: Caller<'_>) -> CommandResult {
         let (record, _) = ledger.own_meeting(tx, caller.by, self.meeting)?;
         ledger.record_event(tx, caller, record, MeetingEvent::SignMinutes(self))
     }

@@ -19,10 +19,7 @@ pub(crate) mod tables;
 mod voting;
 
 pub(crate) use items::{AdmittedItem, check_fit};
-pub use log::{
-    DraftedMinutes, LogFault, LogSignatures, MeetingEntry, MeetingEvent, RoundOf, SealedText,
-    VoteClosing,
-};
+pub use log::{DraftedMinutes, LogFault, LogSignatures, MeetingEntry, MeetingEvent, RoundOf, SealedText, VoteClosing};
 pub use minutes::{NAME_SUBJECT, NOTES_SUBJECT};
 pub use proxies::{HeldProxy, held_proxies};
 pub use replay::Replay;

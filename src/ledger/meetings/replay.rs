@@ -24,16 +24,9 @@ impl Replay {
     ///
     /// # Errors
     /// Returns the first entry that the ledger cannot have accepted.
-    pub fn of(
-        cluster: Digest,
-        basis: MeetingBasis,
-        log: &[MeetingEntry],
-    ) -> Result<Self, LogFault> {
+    pub fn of(cluster: Digest, basis: MeetingBasis, log: &[MeetingEntry]) -> Result<Self, LogFault> {
         let at = |number| move |fault| LogFault { number, fault };
-        let (first, rest) = log
-            .split_first()
-            .ok_or(MeetingFault::Unknown)
-            .map_err(at(1))?;
+        let (first, rest) = log.split_first().ok_or(MeetingFault::Unknown).map_err(at(1))?;
         let mut replay = Self {
             meeting: Meeting::plan(cluster, basis, first).map_err(at(1))?,
             attendees: Attendees::new(),
@@ -49,10 +42,7 @@ impl Replay {
             ),
         };
         for (number, entry) in (2..).zip(rest) {
-            replay
-                .meeting
-                .apply(&mut replay.attendees, entry)
-                .map_err(at(number))?;
+            replay.meeting.apply(&mut replay.attendees, entry).map_err(at(number))?;
             if matches!(entry.event, MeetingEvent::OpenVote(_)) {
                 replay.at_opening.clone_from(&replay.attendees);
             }
@@ -61,9 +51,6 @@ impl Replay {
     }
 
     pub(crate) fn present(&self) -> impl Iterator<Item = &AgentId> {
-        self.attendees
-            .iter()
-            .filter(|(_, it)| it.is_present())
-            .map(|(id, _)| id)
+        self.attendees.iter().filter(|(_, it)| it.is_present()).map(|(id, _)| id)
     }
 }

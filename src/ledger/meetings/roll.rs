@@ -36,25 +36,16 @@ impl Attendee {
     }
 
     fn proxies_held(&self) -> usize {
-        self.givers
-            .values()
-            .filter(|is_accepted| **is_accepted)
-            .count()
+        self.givers.values().filter(|is_accepted| **is_accepted).count()
     }
 
     fn count_change(&mut self) -> Result<(), MeetingFault> {
         self.changes = self.changes.saturating_add(1);
         let (what, max) = ("arrivals and proxies of one member".to_owned(), CHANGES_MAX);
-        (self.changes <= max)
-            .then_some(())
-            .ok_or(MeetingFault::Full { what, max })
+        (self.changes <= max).then_some(()).ok_or(MeetingFault::Full { what, max })
     }
 
-    pub(super) fn set_present(
-        &mut self,
-        is_present: bool,
-        at: LedgerTime,
-    ) -> Result<(), MeetingFault> {
+    pub(super) fn set_present(&mut self, is_present: bool, at: LedgerTime) -> Result<(), MeetingFault> {
         if is_present == self.is_present() {
             return Err(MeetingFault::Misplaced);
         }
@@ -87,11 +78,7 @@ pub(super) fn give_proxy(
         attendees.entry(former).or_default().givers.remove(giver);
     }
     if let Some(holder) = holder {
-        attendees
-            .entry(holder.clone())
-            .or_default()
-            .givers
-            .insert(giver.clone(), false);
+        attendees.entry(holder.clone()).or_default().givers.insert(giver.clone(), false);
     }
     Ok(())
 }
@@ -127,23 +114,15 @@ pub struct Roll<'a> {
 }
 
 impl<'a> Roll<'a> {
-    pub fn call(
-        attendees: &'a Attendees,
-        is_secret: bool,
-        is_elector: impl Fn(&AgentId) -> bool,
-    ) -> Self {
+    pub fn call(attendees: &'a Attendees, is_secret: bool, is_elector: impl Fn(&AgentId) -> bool) -> Self {
         let mut roll = Self::default();
         for (id, attendee) in attendees.iter().filter(|(id, _)| is_elector(id)) {
             let holder = attendee.holder.as_ref();
-            let holder =
-                holder.filter(|holder| attendee.is_accepted && !is_secret && is_elector(holder));
+            let holder = holder.filter(|holder| attendee.is_accepted && !is_secret && is_elector(holder));
             roll.proxies.extend(holder.map(|holder| (id, holder)));
             if attendee.is_present() {
                 roll.present.push(id);
-            } else if holder
-                .and_then(|holder| attendees.get(holder))
-                .is_some_and(Attendee::is_present)
-            {
+            } else if holder.and_then(|holder| attendees.get(holder)).is_some_and(Attendee::is_present) {
                 roll.represented.push(id);
             }
         }
@@ -155,18 +134,10 @@ impl<'a> Roll<'a> {
         self.present.iter().chain(&self.represented).copied()
     }
 
-    pub(crate) fn check_quorum(
-        &self,
-        rules: &MeetingRules,
-        electors: u64,
-    ) -> Result<(), MeetingFault> {
-        let (found, needed) = (
-            count(&self.present).saturating_add(count(&self.represented)),
-            rules.quorum_of(electors),
-        );
-        (found >= needed)
-            .then_some(())
-            .ok_or(MeetingFault::NoQuorum { found, needed })
+    pub(crate) fn check_quorum(&self, rules: &MeetingRules, electors: u64) -> Result<(), MeetingFault> {
+        let (found, needed) =
+            (count(&self.present).saturating_add(count(&self.represented)), rules.quorum_of(electors));
+        (found >= needed).then_some(()).ok_or(MeetingFault::NoQuorum { found, needed })
     }
 
     /// Returns the terms of a round that has just opened, when the log has this length and root.

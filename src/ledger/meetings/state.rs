@@ -110,31 +110,15 @@ fn require(holds: bool, fault: MeetingFault) -> Checked {
 
 impl Meeting {
     /// Begins a meeting with the first entry of its log.
-    pub(super) fn plan(
-        cluster: Digest,
-        basis: MeetingBasis,
-        entry: &MeetingEntry,
-    ) -> Result<Self, MeetingFault> {
+    pub(super) fn plan(cluster: Digest, basis: MeetingBasis, entry: &MeetingEntry) -> Result<Self, MeetingFault> {
         let MeetingEvent::PlanMeeting(plan) = &entry.event else {
             return Err(MeetingFault::Misplaced);
         };
         let (start, end) = (plan.starts_at, plan.ends_at);
-        require(
-            start < end && end <= start.plus_s(DAY_S),
-            MeetingFault::Length,
-        )?;
-        require(
-            start <= entry.at.plus_s(366 * DAY_S),
-            MeetingFault::TooFarAhead,
-        )?;
-        let has_own_deputy = plan
-            .deputy
-            .as_ref()
-            .is_none_or(|it| ![&plan.chair, &plan.secretary].contains(&it));
-        require(
-            plan.chair != plan.secretary && has_own_deputy,
-            MeetingFault::SameOfficer,
-        )?;
+        require(start < end && end <= start.plus_s(DAY_S), MeetingFault::Length)?;
+        require(start <= entry.at.plus_s(366 * DAY_S), MeetingFault::TooFarAhead)?;
+        let has_own_deputy = plan.deputy.as_ref().is_none_or(|it| ![&plan.chair, &plan.secretary].contains(&it));
+        require(plan.chair != plan.secretary && has_own_deputy, MeetingFault::SameOfficer)?;
         let id = Hasher::tagged("aegis/meeting/1")
             .digest(&cluster)
             .bytes(basis.space.as_ref().map_or("", SpaceId::as_str).as_bytes())
@@ -175,15 +159,9 @@ impl Meeting {
             (_, None) => return Err(MeetingFault::Misplaced),
         }
         self.append(entry);
-        if let (MeetingEvent::Drafted(_), number) = (&entry.event, self.drafts().saturating_add(1))
-        {
+        if let (MeetingEvent::Drafted(_), number) = (&entry.event, self.drafts().saturating_add(1)) {
             let (entries, digest, signers) = (self.entries, self.root, Vec::new());
-            self.minutes = Some(MinutesDraft {
-                number,
-                entries,
-                digest,
-                signers,
-            });
+            self.minutes = Some(MinutesDraft { number, entries, digest, signers });
         }
         Ok(())
     }
@@ -194,13 +172,7 @@ impl Meeting {
         self.is_signed &= entry.statement.is_some() || !entry.event.is_act();
     }
 
-    fn apply_by(
-        &mut self,
-        attendees: &mut Attendees,
-        event: &MeetingEvent,
-        by: &AgentId,
-        at: LedgerTime,
-    ) -> Checked {
+    fn apply_by(&mut self, attendees: &mut Attendees, event: &MeetingEvent, by: &AgentId, at: LedgerTime) -> Checked {
         let (id, rules) = (self.id, self.basis.rules);
         match event {
             MeetingEvent::GiveNotice(act) if act.meeting == id => self.give_notice(act, by, at),
@@ -226,14 +198,7 @@ impl Meeting {
             MeetingEvent::CallLast(act) if act.meeting == id => {
                 self.check_presides(by)?;
                 self.check_running(at)?;
-                self.call_last(
-                    RoundOf {
-                        proposal: act.proposal,
-                        round: act.round,
-                    },
-                    at,
-                    true,
-                )
+                self.call_last(RoundOf { proposal: act.proposal, round: act.round }, at, true)
             }
             MeetingEvent::Cancelled(_) => {
                 self.check_presides(by)?;
@@ -252,10 +217,7 @@ impl Meeting {
             MeetingEvent::Drafted(_) => self.check_drafts(by, at),
             MeetingEvent::SignMinutes(act) if act.meeting == id => {
                 require(self.is_officer(by), MeetingFault::KeepMinutes)?;
-                let draft = self
-                    .minutes
-                    .as_mut()
-                    .filter(|draft| draft.digest == act.digest);
+                let draft = self.minutes.as_mut().filter(|draft| draft.digest == act.digest);
                 let signers = &mut draft.ok_or(MeetingFault::OtherDraft)?.signers;
                 require(!signers.contains(by), MeetingFault::MinutesSigned)?;
                 signers.push(by.clone());
@@ -270,12 +232,7 @@ impl Meeting {
         require(!self.is_over(at), MeetingFault::Over)?;
         self.check_notice_period(at)?;
         let (by, proposals, agenda) = (by.clone(), act.proposals.clone(), act.agenda.clone());
-        self.notice = Some(Notice {
-            at,
-            by,
-            proposals,
-            agenda,
-        });
+        self.notice = Some(Notice { at, by, proposals, agenda });
         Ok(())
     }
 
@@ -287,43 +244,21 @@ impl Meeting {
         require(is_in_time, MeetingFault::ShortNotice { days, earliest })
     }
 
-    fn set_present(
-        &mut self,
-        attendees: &mut Attendees,
-        id: &AgentId,
-        is_present: bool,
-        at: LedgerTime,
-    ) -> Checked {
-        attendees
-            .entry(id.clone())
-            .or_default()
-            .set_present(is_present, at)?;
-        self.present = self
-            .present
-            .saturating_add_signed(if is_present { 1 } else { -1 });
+    fn set_present(&mut self, attendees: &mut Attendees, id: &AgentId, is_present: bool, at: LedgerTime) -> Checked {
+        attendees.entry(id.clone()).or_default().set_present(is_present, at)?;
+        self.present = self.present.saturating_add_signed(if is_present { 1 } else { -1 });
         Ok(())
     }
 
     fn open(&mut self, proposal: ProposalNo, round: u32, opened_at: LedgerTime) -> Checked {
         self.check_running(opened_at)?;
-        self.vote = Some(OpenedVote {
-            proposal,
-            round,
-            opened_at,
-            last_call: None,
-        });
+        self.vote = Some(OpenedVote { proposal, round, opened_at, last_call: None });
         Ok(())
     }
 
     fn call_last(&mut self, of: RoundOf, at: LedgerTime, is_by_chair: bool) -> Checked {
-        let vote = self
-            .vote
-            .as_mut()
-            .filter(|it| (it.proposal, it.round) == (of.proposal, of.round));
-        let earlier = vote
-            .ok_or(MeetingFault::NotOpen)?
-            .last_call
-            .replace(CalledLast { at, is_by_chair });
+        let vote = self.vote.as_mut().filter(|it| (it.proposal, it.round) == (of.proposal, of.round));
+        let earlier = vote.ok_or(MeetingFault::NotOpen)?.last_call.replace(CalledLast { at, is_by_chair });
         require(earlier.is_none(), MeetingFault::Called)
     }
 
@@ -332,21 +267,11 @@ impl Meeting {
         winners.sort_unstable();
         let Some(lot) = self.lots.get_mut(&act.proposal) else {
             self.check_presides(by)?;
-            self.lots.insert(
-                act.proposal,
-                Lot {
-                    winners,
-                    chair: by.clone(),
-                    witness: None,
-                },
-            );
+            self.lots.insert(act.proposal, Lot { winners, chair: by.clone(), witness: None });
             return Ok(());
         };
         require(lot.witness.is_none(), MeetingFault::LotRecorded)?;
-        require(
-            is_present && lot.chair != *by && lot.winners == winners,
-            MeetingFault::LotWitness,
-        )?;
+        require(is_present && lot.chair != *by && lot.winners == winners, MeetingFault::LotWitness)?;
         lot.witness = Some(by.clone());
         Ok(())
     }
@@ -359,10 +284,7 @@ impl Meeting {
         require(self.is_officer(by), MeetingFault::KeepMinutes)?;
         require(self.notice.is_some(), MeetingFault::NotNoticed)?;
         require(self.is_over(at), MeetingFault::NotOver)?;
-        require(
-            !self.minutes.as_ref().is_some_and(MinutesDraft::is_final),
-            MeetingFault::MinutesSigned,
-        )?;
+        require(!self.minutes.as_ref().is_some_and(MinutesDraft::is_final), MeetingFault::MinutesSigned)?;
         let (what, max) = ("drafts of its minutes".to_owned(), DRAFTS_MAX);
         require(self.drafts() < max, MeetingFault::Full { what, max })
     }
@@ -372,18 +294,12 @@ impl Meeting {
         require(!self.is_over(at), MeetingFault::Over)?;
         require(self.notice.is_some(), MeetingFault::NotNoticed)?;
         let (what, max) = ("entries".to_owned(), ENTRIES_MAX);
-        require(
-            !adds || self.entries < max,
-            MeetingFault::Full { what, max },
-        )
+        require(!adds || self.entries < max, MeetingFault::Full { what, max })
     }
 
     pub(super) fn check_running(&self, at: LedgerTime) -> Checked {
         self.check_announced(at, false)?;
-        require(
-            at >= self.plan.starts_at,
-            MeetingFault::TooEarly(self.plan.starts_at),
-        )
+        require(at >= self.plan.starts_at, MeetingFault::TooEarly(self.plan.starts_at))
     }
 
     pub(super) fn check_presides(&self, by: &AgentId) -> Checked {
@@ -391,20 +307,9 @@ impl Meeting {
     }
 
     /// Fails unless a round that must last `shortest_s` can open at this time.
-    pub(crate) fn check_opening(
-        &self,
-        is_noticed: bool,
-        shortest_s: u64,
-        at: LedgerTime,
-    ) -> Checked {
-        require(
-            is_noticed || !self.basis.rules.only_noticed,
-            MeetingFault::NotOnAgenda,
-        )?;
-        require(
-            at.plus_s(shortest_s) <= self.plan.ends_at,
-            MeetingFault::NoTimeLeft(shortest_s),
-        )
+    pub(crate) fn check_opening(&self, is_noticed: bool, shortest_s: u64, at: LedgerTime) -> Checked {
+        require(is_noticed || !self.basis.rules.only_noticed, MeetingFault::NotOnAgenda)?;
+        require(at.plus_s(shortest_s) <= self.plan.ends_at, MeetingFault::NoTimeLeft(shortest_s))
     }
 
     #[must_use]
@@ -431,19 +336,14 @@ impl Meeting {
     /// Returns true if the notice has named the proposal with this digest.
     #[must_use]
     pub fn has_named(&self, proposal: Digest) -> bool {
-        self.notice
-            .as_ref()
-            .is_some_and(|notice| notice.proposals.contains(&proposal))
+        self.notice.as_ref().is_some_and(|notice| notice.proposals.contains(&proposal))
     }
 
     /// Returns the least duration of a vote. The policy's shortest period protects those who are not watching, and a notice
     /// takes its place if it has come at least as early.
     #[must_use]
     pub fn shortest_vote_s(&self, policy: &Policy, is_noticed: bool) -> u64 {
-        let (last_call_s, period_s) = (
-            self.basis.rules.last_call_s.into(),
-            policy.voting_period_min_s,
-        );
+        let (last_call_s, period_s) = (self.basis.rules.last_call_s.into(), policy.voting_period_min_s);
         let is_early = |notice: &Notice| notice.at.plus_s(period_s) <= self.plan.starts_at;
         match is_noticed && self.notice.as_ref().is_some_and(is_early) {
             true => last_call_s,
@@ -453,8 +353,6 @@ impl Meeting {
 
     /// Returns the end of a last call that begins `at` this time, in a vote that cannot end before `earliest`.
     pub(crate) fn end_of_last_call(&self, at: LedgerTime, earliest: LedgerTime) -> LedgerTime {
-        at.plus_s(self.basis.rules.last_call_s.into())
-            .max(earliest)
-            .min(self.plan.ends_at)
+        at.plus_s(self.basis.rules.last_call_s.into()).max(earliest).min(self.plan.ends_at)
     }
 }

@@ -14,10 +14,7 @@ pub(super) const fn declare<I: OperationInput>(
     by: AuthorizedGroup,
     after_restore: AfterRestore,
 ) -> OperationSpec {
-    OperationSpec {
-        level: Level::Seven,
-        ..OperationSpec::new::<I>(name, route, by, after_restore)
-    }
+    OperationSpec { level: Level::Seven, ..OperationSpec::new::<I>(name, route, by, after_restore) }
 }
 
 input! {
@@ -187,8 +184,6 @@ input! {
 impl PlanMeeting {
     /// Returns the chair, the secretary and the deputy.
     pub fn officers(&self) -> impl Iterator<Item = &AgentId> {
-        [&self.chair, &self.secretary]
-            .into_iter()
-            .chain(&self.deputy)
+        [&self.chair, &self.secretary].into_iter().chain(&self.deputy)
     }
 }

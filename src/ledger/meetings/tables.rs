@@ -29,8 +29,7 @@ impl AdoptedRules {
     #[must_use]
     pub fn voids(&self, meeting: &Meeting) -> bool {
         let mut earlier = self.earlier.iter();
-        earlier
-            .any(|(no, until)| *no == meeting.basis.adopted_by && *until < meeting.plan.starts_at)
+        earlier.any(|(no, until)| *no == meeting.basis.adopted_by && *until < meeting.plan.starts_at)
     }
 }
 
@@ -67,16 +66,12 @@ impl MeetingRecord {
 
     pub(super) fn amendments_of(&self, motion: ProposalNo) -> impl Iterator<Item = ProposalNo> {
         let items = self.items.iter();
-        items
-            .filter(move |item| item.links.motion() == Some(motion))
-            .map(|item| item.proposal)
+        items.filter(move |item| item.links.motion() == Some(motion)).map(|item| item.proposal)
     }
 
     /// Returns an item, the one of which it is a copy, and so on.
     pub(super) fn sources(&self, no: Option<ProposalNo>) -> impl Iterator<Item = &AgendaItem> {
-        std::iter::successors(no.and_then(|no| self.item(no)), |item| {
-            self.item(item.links.original()?)
-        })
+        std::iter::successors(no.and_then(|no| self.item(no)), |item| self.item(item.links.original()?))
     }
 
     /// Returns the items with this digest and all their copies, the oldest first.
@@ -97,8 +92,7 @@ impl MeetingRecord {
     /// Returns true if the notice has named a proposal, or one from which it derives.
     #[must_use]
     pub fn is_noticed(&self, no: ProposalNo) -> bool {
-        let mut sources =
-            std::iter::successors(self.item(no), |item| self.item(item.noticed_with?));
+        let mut sources = std::iter::successors(self.item(no), |item| self.item(item.noticed_with?));
         sources.any(|item| self.meeting.has_named(item.digest))
     }
 }
@@ -134,12 +128,7 @@ impl Meeting {
     /// The key of the meeting's record, and the prefix of its other rows.
     pub(super) fn key(&self) -> Vec<u8> {
         let start = key::number(self.plan.starts_at.0);
-        [
-            &key::of_space(self.basis.space.as_ref())[..],
-            &start,
-            self.id.as_bytes(),
-        ]
-        .concat()
+        [&key::of_space(self.basis.space.as_ref())[..], &start, self.id.as_bytes()].concat()
     }
 
     fn entry_key(&self, number: u32) -> Vec<u8> {
@@ -151,20 +140,12 @@ impl Meeting {
     }
 
     pub(super) fn text_key(&self, member: &AgentId, subject: &str) -> Vec<u8> {
-        [
-            &key::voter(member)[..],
-            self.id.as_bytes(),
-            subject.as_bytes(),
-        ]
-        .concat()
+        [&key::voter(member)[..], self.id.as_bytes(), subject.as_bytes()].concat()
     }
 }
 
 /// Returns the rules for the meetings of a space. `None` stands for `default`.
-pub fn meeting_rules(
-    archive: &dyn Archive,
-    space: Option<&SpaceId>,
-) -> Result<Option<AdoptedRules>, ArchiveError> {
+pub fn meeting_rules(archive: &dyn Archive, space: Option<&SpaceId>) -> Result<Option<AdoptedRules>, ArchiveError> {
     AdoptedRules::read(archive, &key::of_space(space))
 }
 
@@ -183,22 +164,14 @@ pub fn meetings(
     limit: usize,
 ) -> Result<Vec<MeetingRecord>, ArchiveError> {
     let (prefix, mut found) = (key::of_space(space), Vec::new());
-    let end = after
-        .map(Meeting::key)
-        .or_else(|| key::after_prefix(&prefix));
-    archive.scan(
-        Table::Meetings,
-        &prefix,
-        end.as_deref(),
-        ScanOrder::Descending,
-        &mut |_, row| {
-            found.push(MeetingRecord::decode(row));
-            match found.len() < limit {
-                true => ControlFlow::Continue(()),
-                false => ControlFlow::Break(()),
-            }
-        },
-    )?;
+    let end = after.map(Meeting::key).or_else(|| key::after_prefix(&prefix));
+    archive.scan(Table::Meetings, &prefix, end.as_deref(), ScanOrder::Descending, &mut |_, row| {
+        found.push(MeetingRecord::decode(row));
+        match found.len() < limit {
+            true => ControlFlow::Continue(()),
+            false => ControlFlow::Break(()),
+        }
+    })?;
     found.into_iter().collect()
 }
 
@@ -208,11 +181,7 @@ pub fn meeting_log(
     meeting: &Meeting,
     numbers: Range<u32>,
 ) -> Result<Vec<MeetingEntry>, ArchiveError> {
-    let (from, to, mut log) = (
-        meeting.entry_key(numbers.start),
-        meeting.entry_key(numbers.end),
-        Vec::new(),
-    );
+    let (from, to, mut log) = (meeting.entry_key(numbers.start), meeting.entry_key(numbers.end), Vec::new());
     MeetingEntry::each(archive, &from, Some(&to), |_, entry| {
         log.push(entry);
         Ok(())
@@ -220,11 +189,7 @@ pub fn meeting_log(
     Ok(log)
 }
 
-pub fn attendee(
-    archive: &dyn Archive,
-    meeting: &Meeting,
-    id: &AgentId,
-) -> Result<Option<Attendee>, ArchiveError> {
+pub fn attendee(archive: &dyn Archive, meeting: &Meeting, id: &AgentId) -> Result<Option<Attendee>, ArchiveError> {
     Attendee::read(archive, &meeting.attendee_key(id))
 }
 
@@ -250,17 +215,8 @@ impl Transaction<'_> {
     ) -> Result<(), ArchiveError> {
         let space = self.space_of(proposal)?;
         let replaced = meeting_rules(&self.with_changes(), space.as_ref())?;
-        let earlier = replaced.map_or_else(Vec::new, |it| {
-            [it.earlier, vec![(it.proposal, self.time)]].concat()
-        });
-        self.put(
-            key::of_space(space.as_ref()),
-            &AdoptedRules {
-                rules,
-                proposal,
-                earlier,
-            },
-        );
+        let earlier = replaced.map_or_else(Vec::new, |it| [it.earlier, vec![(it.proposal, self.time)]].concat());
+        self.put(key::of_space(space.as_ref()), &AdoptedRules { rules, proposal, earlier });
         Ok(())
     }
 
@@ -277,29 +233,18 @@ impl Transaction<'_> {
         let prefix = meeting.key();
         let rows = self.rows(Table::Attendance, &prefix, &prefix)?.into_iter();
         rows.map(|(row_key, row)| {
-            let id = row_key
-                .strip_prefix(&*prefix)
-                .and_then(|id| str::from_utf8(id).ok()?.parse().ok());
+            let id = row_key.strip_prefix(&*prefix).and_then(|id| str::from_utf8(id).ok()?.parse().ok());
             let reason = || format!("the meeting {} has an attendee without an id", meeting.id);
-            Ok((
-                id.ok_or_else(|| ArchiveError { reason: reason() })?,
-                Attendee::decode(&row)?,
-            ))
+            Ok((id.ok_or_else(|| ArchiveError { reason: reason() })?, Attendee::decode(&row)?))
         })
         .collect()
     }
 
     /// Returns the first `entries` entries of a meeting's log, including those of this log entry.
-    pub(super) fn meeting_log(
-        &self,
-        meeting: &Meeting,
-        entries: u32,
-    ) -> Result<Vec<MeetingEntry>, ArchiveError> {
+    pub(super) fn meeting_log(&self, meeting: &Meeting, entries: u32) -> Result<Vec<MeetingEntry>, ArchiveError> {
         let prefix = meeting.key();
         let rows = self.rows(Table::MeetingLog, &prefix, &prefix)?;
-        rows.range(..meeting.entry_key(entries))
-            .map(|(_, row)| MeetingEntry::decode(row))
-            .collect()
+        rows.range(..meeting.entry_key(entries)).map(|(_, row)| MeetingEntry::decode(row)).collect()
     }
 
     pub(super) fn put_meeting(&mut self, record: &MeetingRecord) {
@@ -307,20 +252,11 @@ impl Transaction<'_> {
     }
 
     /// Stores a meeting whose log ends with a new entry, and the attendees whom this entry concerns.
-    pub(super) fn put_entry(
-        &mut self,
-        record: &MeetingRecord,
-        entry: &MeetingEntry,
-        attendees: &Attendees,
-    ) {
+    pub(super) fn put_entry(&mut self, record: &MeetingRecord, entry: &MeetingEntry, attendees: &Attendees) {
         let meeting = &record.meeting;
         let number = meeting.entries.saturating_sub(1);
         if number == 0 {
-            let (table, key, value) = (
-                Table::MeetingKeys,
-                meeting.id.as_bytes().to_vec(),
-                Some(meeting.key()),
-            );
+            let (table, key, value) = (Table::MeetingKeys, meeting.id.as_bytes().to_vec(), Some(meeting.key()));
             self.changes.push(Change { table, key, value });
         }
         self.put(meeting.entry_key(number), entry);
@@ -331,14 +267,8 @@ impl Transaction<'_> {
     }
 
     /// Erases a row of the minutes' texts unless it is newer than the order. Returns the number of erased texts.
-    pub(crate) fn erase_minutes_text(
-        &mut self,
-        row_key: &[u8],
-        ordered_at: LedgerTime,
-    ) -> Result<u64, ArchiveError> {
-        let is_due = self
-            .read::<MinutesText>(row_key)?
-            .is_some_and(|text| text.at <= ordered_at);
+    pub(crate) fn erase_minutes_text(&mut self, row_key: &[u8], ordered_at: LedgerTime) -> Result<u64, ArchiveError> {
+        let is_due = self.read::<MinutesText>(row_key)?.is_some_and(|text| text.at <= ordered_at);
         if is_due {
             self.delete(Table::MinutesTexts, row_key.to_vec());
         }

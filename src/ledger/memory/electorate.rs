@@ -40,10 +40,7 @@ impl Transaction<'_> {
         self.delete_parts::<ElectorateRecord>(no, 0)
     }
 
-    pub(crate) fn electorate(
-        &self,
-        no: ProposalNo,
-    ) -> Result<Option<ElectorateRecord>, ArchiveError> {
+    pub(crate) fn electorate(&self, no: ProposalNo) -> Result<Option<ElectorateRecord>, ArchiveError> {
         let electors = match SharedElectorate::read(self, no)? {
             Some(shared) => Some(shared.electors(self, 0, usize::MAX)?),
             None => self.list::<ElectorateRecord>(no)?,
@@ -111,9 +108,7 @@ impl Transaction<'_> {
         let part = self.part::<ElectorateRecord>(proposal.no, low)?;
         let part = part.unwrap_or_default();
         let before = to_usize(low).saturating_mul(PART_LEN);
-        let index = |within| {
-            ElectorIndex::try_from(before.saturating_add(within)).unwrap_or(ElectorIndex::MAX)
-        };
+        let index = |within| ElectorIndex::try_from(before.saturating_add(within)).unwrap_or(ElectorIndex::MAX);
         let found = part.binary_search_by(|elector| elector.id.cmp(agent));
         Ok(found.map(index).map_err(index))
     }

@@ -33,8 +33,7 @@ pub(crate) fn is_true(value: &Scalar) -> bool {
 impl KeyStock {
     pub(crate) fn read(archive: &dyn Archive) -> Result<Self, ArchiveError> {
         let parameter: Name = SECRET_BALLOTS_PARAMETER.parse().expect("the name is valid");
-        let setting =
-            <SettingRecord<Scalar> as Record>::read(archive, parameter.as_str().as_bytes())?;
+        let setting = <SettingRecord<Scalar> as Record>::read(archive, parameter.as_str().as_bytes())?;
         let mut keys = BTreeMap::new();
         JointKeyRecord::each(archive, &[], None, |_, joint_key| {
             keys.insert(joint_key.id.number, joint_key);
@@ -73,11 +72,7 @@ impl KeyStock {
     }
 
     /// Deletes all records for which `is_useless` is true.
-    pub(crate) fn delete_all(
-        &mut self,
-        tx: &mut Transaction<'_>,
-        is_useless: impl Fn(&JointKeyRecord) -> bool,
-    ) {
+    pub(crate) fn delete_all(&mut self, tx: &mut Transaction<'_>, is_useless: impl Fn(&JointKeyRecord) -> bool) {
         self.keys.retain(|number, joint_key| {
             let is_useless = is_useless(joint_key);
             if is_useless {
@@ -109,11 +104,7 @@ impl KeyStock {
     /// Returns the new shares of this key that the seats are making.
     pub(crate) fn new_shares_of(&self, joint_key: &JointKeyRecord) -> Option<&JointKeyRecord> {
         let mut keys = self.keys.values();
-        keys.find(|it| {
-            it.previous
-                .as_ref()
-                .is_some_and(|previous| previous.id == joint_key.id)
-        })
+        keys.find(|it| it.previous.as_ref().is_some_and(|previous| previous.id == joint_key.id))
     }
 
     /// Returns true if a secret vote is repeated as soon as a joint key is ready.
@@ -146,19 +137,9 @@ impl KeyStock {
 
     pub(crate) fn correct_time(&mut self, tx: &mut Transaction<'_>) {
         let now = tx.time;
-        let ahead = self
-            .keys
-            .values()
-            .filter(|joint_key| joint_key.since > now)
-            .cloned();
+        let ahead = self.keys.values().filter(|joint_key| joint_key.since > now).cloned();
         for joint_key in ahead.collect::<Vec<_>>() {
-            self.put(
-                tx,
-                JointKeyRecord {
-                    since: now,
-                    ..joint_key
-                },
-            );
+            self.put(tx, JointKeyRecord { since: now, ..joint_key });
         }
     }
 }

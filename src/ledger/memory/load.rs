@@ -20,9 +20,7 @@ use crate::memory::state::spaces::{ProposalSpace, Spaces};
 use crate::memory::state::voting::{RecordedBallot, StatementId, Voting, half};
 use crate::tables::archive::{Archive, ArchiveError, ScanOrder};
 use crate::tables::genesis::Genesis;
-use crate::tables::record::{
-    BallotRecord, CoreRecord, ElectorateRecord, FrozenTerms, ProposalRecord, Record, key,
-};
+use crate::tables::record::{BallotRecord, CoreRecord, ElectorateRecord, FrozenTerms, ProposalRecord, Record, key};
 use crate::tables::table::Table;
 use crate::tables::transaction::Transaction;
 use crate::types::ids::{ProposalNo, VoteId};
@@ -65,8 +63,7 @@ impl Ledger {
     }
 
     fn load_open(&mut self, archive: &dyn Archive, no: ProposalNo) -> Result<(), ArchiveError> {
-        let record = ProposalRecord::read(archive, &key::proposal(no))?
-            .ok_or_else(|| missing("proposal", no))?;
+        let record = ProposalRecord::read(archive, &key::proposal(no))?.ok_or_else(|| missing("proposal", no))?;
         let voting = match &record.frozen {
             Some(frozen) if record.status == Status::Voting => {
                 Some(self.load_voting(archive, &record, frozen.clone())?)
@@ -74,8 +71,7 @@ impl Ledger {
             _ => None,
         };
         let space = ProposalSpace::read(archive, &key::proposal(no))?;
-        self.agenda
-            .load(OpenProposal { record, voting }, space.map(|it| it.0));
+        self.agenda.load(OpenProposal { record, voting }, space.map(|it| it.0));
         Ok(())
     }
 
@@ -112,10 +108,7 @@ impl Ledger {
         let electorate = electorate.ok_or_else(|| missing("electorate", no))?;
         let hides_answers = self.hides_answers(&view, no)?;
         let mut voting = self.fresh_voting(&electorate, frozen, earlier, hides_answers);
-        let from = key::vote(VoteId {
-            proposal: no,
-            number: earlier.saturating_add(1),
-        });
+        let from = key::vote(VoteId { proposal: no, number: earlier.saturating_add(1) });
         let end = key::after_prefix(&key::proposal(no));
         BallotRecord::each(archive, &from, end.as_deref(), |found, ballot| {
             let number = found.last_chunk().map(|bytes| u64::from_be_bytes(*bytes));
@@ -126,9 +119,7 @@ impl Ledger {
             // The agent can be a guest that was deleted since.
             let electors = &electorate.electors;
             let at = electors.binary_search_by(|elector| elector.id.cmp(&departure.elector));
-            let index = at
-                .ok()
-                .and_then(|at| voting.index_of(electors.get(at)?.agent));
+            let index = at.ok().and_then(|at| voting.index_of(electors.get(at)?.agent));
             let index = index.ok_or_else(|| missing("elector for a departure", no))?;
             voting.set_departure(index, Some(departure.after_ballots));
         }
@@ -159,12 +150,7 @@ impl Ledger {
         number: u64,
         ballot: BallotRecord,
     ) -> Result<(), ArchiveError> {
-        let stray = || ArchiveError {
-            reason: format!(
-                "{no} has a ballot of {}, who is not an elector",
-                ballot.voter
-            ),
-        };
+        let stray = || ArchiveError { reason: format!("{no} has a ballot of {}, who is not an elector", ballot.voter) };
         let agent = self.agents.get(&ballot.voter).ok_or_else(stray)?.no;
         voting.ballots.push_leaf(ballot.jws.as_bytes());
         let index = voting.index_of(agent).ok_or_else(stray)?;
@@ -180,28 +166,20 @@ impl Ledger {
 }
 
 fn missing(what: &str, no: ProposalNo) -> ArchiveError {
-    ArchiveError {
-        reason: format!("{no} is open but has no {what} record"),
-    }
+    ArchiveError { reason: format!("{no} is open but has no {what} record") }
 }
 
 /// Returns the numbers of the proposals that are not closed, in ascending order.
 pub(crate) fn open_proposals(archive: &dyn Archive) -> Result<Vec<ProposalNo>, ArchiveError> {
     let mut numbers = Vec::new();
     let mut strays = 0_u64;
-    archive.scan(
-        Table::Open,
-        &[],
-        None,
-        ScanOrder::Ascending,
-        &mut |row_key, _| {
-            match <[u8; 8]>::try_from(row_key) {
-                Ok(bytes) => numbers.push(ProposalNo(u64::from_be_bytes(bytes))),
-                Err(_) => strays = strays.saturating_add(1),
-            }
-            ControlFlow::Continue(())
-        },
-    )?;
+    archive.scan(Table::Open, &[], None, ScanOrder::Ascending, &mut |row_key, _| {
+        match <[u8; 8]>::try_from(row_key) {
+            Ok(bytes) => numbers.push(ProposalNo(u64::from_be_bytes(bytes))),
+            Err(_) => strays = strays.saturating_add(1),
+        }
+        ControlFlow::Continue(())
+    })?;
     if strays > 0 {
         return Err(ArchiveError {
             reason: format!("the table of open proposals has {strays} keys of a wrong length"),

@@ -18,11 +18,7 @@ impl Marks {
     pub const fn side(&self) -> Option<Choice> {
         match self {
             Self::Side(choice) | Self::Credits(choice, _) => Some(*choice),
-            Self::Approved(_)
-            | Self::Ranked(_)
-            | Self::Allocated(_)
-            | Self::Hidden
-            | Self::Encrypted => None,
+            Self::Approved(_) | Self::Ranked(_) | Self::Allocated(_) | Self::Hidden | Self::Encrypted => None,
         }
     }
 
@@ -79,33 +75,17 @@ impl Marks {
                 | Method::ConfidenceWeighted
                 | Method::KOfN,
                 BallotAnswer::Choice(choice),
-            ) => Choice::parse(choice)
-                .map(Self::Side)
-                .ok_or_else(|| invalid(choice, Reason::Side)),
+            ) => Choice::parse(choice).map(Self::Side).ok_or_else(|| invalid(choice, Reason::Side)),
             (Method::Quadratic, BallotAnswer::Allocation(spent)) if frozen.options.is_empty() => {
                 options.side(spent, credits)
             }
-            (Method::Quadratic, BallotAnswer::Allocation(spent)) => {
-                options.allocation(spent, credits)
-            }
-            (Method::Plurality, BallotAnswer::Choice(choice)) => {
-                Ok(Self::Approved(vec![options.number_of(choice)?]))
-            }
-            (Method::Approval | Method::Budget, BallotAnswer::Approvals(approved)) => {
-                options.approvals(approved)
-            }
-            (Method::RankedChoice | Method::Condorcet, BallotAnswer::Ranking(ranks)) => {
-                options.ranking(ranks)
-            }
+            (Method::Quadratic, BallotAnswer::Allocation(spent)) => options.allocation(spent, credits),
+            (Method::Plurality, BallotAnswer::Choice(choice)) => Ok(Self::Approved(vec![options.number_of(choice)?])),
+            (Method::Approval | Method::Budget, BallotAnswer::Approvals(approved)) => options.approvals(approved),
+            (Method::RankedChoice | Method::Condorcet, BallotAnswer::Ranking(ranks)) => options.ranking(ranks),
             (method, said) => {
                 let has_options = !frozen.options.is_empty();
-                Err(invalid(
-                    member(said),
-                    Reason::ChoiceOf {
-                        method,
-                        has_options,
-                    },
-                ))
+                Err(invalid(member(said), Reason::ChoiceOf { method, has_options }))
             }
         }
     }
@@ -122,10 +102,7 @@ const fn member(said: &BallotAnswer) -> &'static str {
 }
 
 fn invalid(choice: &str, expected: Reason) -> Refusal {
-    Refusal::InvalidChoice {
-        choice: choice.chars().take(80).collect(),
-        expected,
-    }
+    Refusal::InvalidChoice { choice: choice.chars().take(80).collect(), expected }
 }
 
 /// The options of a proposal, for looking up their ids.
@@ -135,12 +112,8 @@ impl OptionLookup<'_> {
     fn number_of(&self, option: &str) -> Result<OptionNo, Refusal> {
         let options = &self.0.options;
         let number_of = options.binary_search_by(|known| known.id.as_str().cmp(option));
-        let number_of = number_of
-            .ok()
-            .and_then(|number_of| u8::try_from(number_of).ok());
-        number_of
-            .map(OptionNo)
-            .ok_or_else(|| invalid(option, Reason::KnownOption))
+        let number_of = number_of.ok().and_then(|number_of| u8::try_from(number_of).ok());
+        number_of.map(OptionNo).ok_or_else(|| invalid(option, Reason::KnownOption))
     }
 
     /// Returns the numbers of options in ascending order. Fails if an option occurs twice.
@@ -175,9 +148,7 @@ impl OptionLookup<'_> {
         for rank in ranks {
             let together = match rank {
                 Rank::One(option) => vec![self.number_of(option)?],
-                Rank::Equal(options)
-                    if self.0.method == Method::Condorcet && !options.is_empty() =>
-                {
+                Rank::Equal(options) if self.0.method == Method::Condorcet && !options.is_empty() => {
                     self.numbers_of(options)?
                 }
                 Rank::Equal(_) => {
@@ -197,11 +168,7 @@ impl OptionLookup<'_> {
         Ok(Marks::Ranked(read.into()))
     }
 
-    fn side(
-        &self,
-        spent: &std::collections::BTreeMap<String, u32>,
-        credits: u32,
-    ) -> Result<Marks, Refusal> {
+    fn side(&self, spent: &std::collections::BTreeMap<String, u32>, credits: u32) -> Result<Marks, Refusal> {
         let refuse = || invalid("allocation", Reason::CreditsForOneSide);
         let mut sides = spent.iter();
         let (Some((side, spent)), None) = (sides.next(), sides.next()) else {
@@ -213,18 +180,12 @@ impl OptionLookup<'_> {
         Ok(Marks::Credits(side, *spent))
     }
 
-    fn allocation(
-        &self,
-        spent: &std::collections::BTreeMap<String, u32>,
-        credits: u32,
-    ) -> Result<Marks, Refusal> {
+    fn allocation(&self, spent: &std::collections::BTreeMap<String, u32>, credits: u32) -> Result<Marks, Refusal> {
         let mut numbers_of = Vec::with_capacity(spent.len());
         for (option, spent) in spent {
             numbers_of.push((self.number_of(option)?, *spent));
         }
-        let total = numbers_of.iter().fold(0_u64, |sum, (_, spent)| {
-            sum.saturating_add(u64::from(*spent))
-        });
+        let total = numbers_of.iter().fold(0_u64, |sum, (_, spent)| sum.saturating_add(u64::from(*spent)));
         let nothing = numbers_of.is_empty() || numbers_of.iter().any(|(_, spent)| *spent == 0);
         check_spent(total, nothing, credits)?;
         // The map is sorted by id, and so are the proposal's options.

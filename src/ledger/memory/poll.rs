@@ -111,12 +111,7 @@ impl Poll {
     }
 
     /// Adds the next elector. `delegate` is the index of its delegate.
-    pub(crate) fn admit(
-        &mut self,
-        elector: &Elector,
-        delegate: Option<ElectorIndex>,
-        is_trusted: bool,
-    ) {
+    pub(crate) fn admit(&mut self, elector: &Elector, delegate: Option<ElectorIndex>, is_trusted: bool) {
         let index = self.voting_rights.push(elector, delegate, is_trusted);
         self.set_outstanding(index, true);
     }
@@ -125,10 +120,7 @@ impl Poll {
     fn set_outstanding(&mut self, index: ElectorIndex, is_outstanding: bool) {
         let power = u128::from(self.voting_rights.power(index).0);
         let trusted = u64::from(self.voting_rights.is_trusted(index));
-        let cannot_vote = self
-            .states
-            .get(&index)
-            .is_some_and(|state| state.cannot_vote);
+        let cannot_vote = self.states.get(&index).is_some_and(|state| state.cannot_vote);
         let group = match (cannot_vote, self.voting_rights.delegates(index)) {
             (false, _) => &mut self.outstanding,
             (true, true) => &mut self.only_delegated,
@@ -173,10 +165,7 @@ impl Poll {
     pub(crate) fn own_ballot(&self, index: ElectorIndex) -> Option<OwnBallot> {
         let state = self.states.get(&index)?;
         let own = state.own.as_ref()?;
-        Some(OwnBallot {
-            side: own.marks.side(),
-            excluded: state.excluded,
-        })
+        Some(OwnBallot { side: own.marks.side(), excluded: state.excluded })
     }
 
     /// Counts an elector's ballot. It replaces an earlier ballot of the elector.
@@ -365,18 +354,10 @@ impl Poll {
         self.contribution_of(index, self.counted_ballot(index)?)
     }
 
-    fn contribution_of(
-        &self,
-        index: ElectorIndex,
-        (by, own): (ElectorIndex, &CastBallot),
-    ) -> Option<Contribution> {
+    fn contribution_of(&self, index: ElectorIndex, (by, own): (ElectorIndex, &CastBallot)) -> Option<Contribution> {
         let caster = self.states.get(&by)?;
         let credits = |index| self.voting_rights.credits(index);
-        let marks = if by == index {
-            own.marks.clone()
-        } else {
-            own.marks.with_credits(credits(by), credits(index))
-        };
+        let marks = if by == index { own.marks.clone() } else { own.marks.with_credits(credits(by), credits(index)) };
         let power = self.voting_rights.power(index);
         let power = match (self.method, &marks) {
             (Method::ConfidenceWeighted, _) => power.times(own.confidence),
@@ -420,11 +401,7 @@ impl Poll {
     }
 
     pub(crate) fn tally(&self) -> Tally {
-        Tally {
-            cast: self.cast,
-            flagged: self.flagged,
-            ..self.tally
-        }
+        Tally { cast: self.cast, flagged: self.flagged, ..self.tally }
     }
 
     /// The electors who can still vote.
@@ -435,19 +412,14 @@ impl Poll {
     /// The number of electors who can no longer vote, and for whom no ballot counts.
     pub(crate) fn departed(&self) -> u64 {
         let states = self.states.iter();
-        let departed = states
-            .filter(|(index, state)| state.cannot_vote && self.counted_through(**index).is_none());
+        let departed = states.filter(|(index, state)| state.cannot_vote && self.counted_through(**index).is_none());
         u64::try_from(departed.count()).unwrap_or(u64::MAX)
     }
 
     /// Returns true if no further ballot can change the outcome. Ballots that count through a delegate are treated as
     /// open, since their electors can still vote themselves.
     pub(crate) fn is_settled(&self, rules: &TallyRules<'_>) -> bool {
-        let OutstandingVotes {
-            heads,
-            power,
-            trusted,
-        } = self.only_delegated;
+        let OutstandingVotes { heads, power, trusted } = self.only_delegated;
         let open = OutstandingVotes {
             heads: self.outstanding.heads.saturating_add(heads),
             power: self.outstanding.power.saturating_add(power),
@@ -466,26 +438,16 @@ impl Poll {
 fn weigh(weight: &mut Weight, power: Ppb, adds: bool) {
     let power = u128::from(power.0);
     *weight = if adds {
-        Weight {
-            heads: weight.heads.saturating_add(1),
-            power: weight.power.saturating_add(power),
-        }
+        Weight { heads: weight.heads.saturating_add(1), power: weight.power.saturating_add(power) }
     } else {
-        Weight {
-            heads: weight.heads.saturating_sub(1),
-            power: weight.power.saturating_sub(power),
-        }
+        Weight { heads: weight.heads.saturating_sub(1), power: weight.power.saturating_sub(power) }
     };
 }
 
 impl Contribution {
     fn count(&self, tally: &mut Tally, adds: bool) {
         let adjust = |number: &mut u64| {
-            *number = if adds {
-                number.saturating_add(1)
-            } else {
-                number.saturating_sub(1)
-            };
+            *number = if adds { number.saturating_add(1) } else { number.saturating_sub(1) };
         };
         if self.delegated {
             adjust(&mut tally.delegated);

@@ -87,11 +87,7 @@ impl Ledger {
     }
 
     /// Does up to `most` of the stored chores. Returns how many more chores this entry may do.
-    fn do_chores(
-        &mut self,
-        tx: &mut Transaction<'_>,
-        mut most: usize,
-    ) -> Result<usize, ArchiveError> {
+    fn do_chores(&mut self, tx: &mut Transaction<'_>, mut most: usize) -> Result<usize, ArchiveError> {
         while most > 0
             && let Some(next) = self.chores.next()
         {
@@ -100,9 +96,9 @@ impl Ledger {
                 self.chores = 0..0;
             }
             let row_key = key::number(next);
-            let chore = tx.read::<Chore>(&row_key)?.ok_or_else(|| ArchiveError {
-                reason: format!("chore {next} is missing"),
-            })?;
+            let chore = tx
+                .read::<Chore>(&row_key)?
+                .ok_or_else(|| ArchiveError { reason: format!("chore {next} is missing") })?;
             tx.delete(Table::Chores, row_key);
             self.carry_out_chore(tx, chore)?;
             most = most.saturating_sub(1);
@@ -131,14 +127,8 @@ impl Ledger {
     }
 
     /// Returns the chores that a final closing requires.
-    fn chores_of(
-        &mut self,
-        tx: &mut Transaction<'_>,
-        ordinal: Ordinal,
-    ) -> Result<Vec<Chore>, ArchiveError> {
-        let missing = |what: &str| ArchiveError {
-            reason: format!("closing {} is final and has no {what}", ordinal.0),
-        };
+    fn chores_of(&mut self, tx: &mut Transaction<'_>, ordinal: Ordinal) -> Result<Vec<Chore>, ArchiveError> {
+        let missing = |what: &str| ArchiveError { reason: format!("closing {} is final and has no {what}", ordinal.0) };
         let closing = tx.read::<ClosingRecord>(&key::number(ordinal.0))?;
         let closing = closing.ok_or_else(|| missing("record"))?;
         let no = closing.proposal;
@@ -164,48 +154,27 @@ impl Ledger {
         }
         // Otherwise an author could lower the accuracy of the majority, by asking for more votes than it has.
         let [favour, against, _] = closing.tally.power;
-        let fails_by_settings = !frozen.counting.is_default()
-            && closing.outcome == Outcome::Rejected
-            && favour > against;
-        let decides =
-            !closing.followed && !frozen.policy.accuracy_when_verified && !fails_by_settings;
+        let fails_by_settings =
+            !frozen.counting.is_default() && closing.outcome == Outcome::Rejected && favour > against;
+        let decides = !closing.followed && !frozen.policy.accuracy_when_verified && !fails_by_settings;
         let right = right_side(closing.outcome).filter(|_| decides);
         if contested.is_some() || right.is_some() {
             let parts = 0..tx.parts::<AnswersRecord>(no)?;
-            chores.extend(parts.map(|part| Chore::Answers {
-                proposal: no,
-                part,
-                contested,
-                right,
-            }));
+            chores.extend(parts.map(|part| Chore::Answers { proposal: no, part, contested, right }));
         }
         Ok(chores)
     }
 
-    fn carry_out_chore(
-        &mut self,
-        tx: &mut Transaction<'_>,
-        chore: Chore,
-    ) -> Result<(), ArchiveError> {
+    fn carry_out_chore(&mut self, tx: &mut Transaction<'_>, chore: Chore) -> Result<(), ArchiveError> {
         match chore {
-            Chore::Find {
-                proposal,
-                round,
-                found,
-                tells,
-            } => self.record_patterns(tx, proposal, round, found, tells),
+            Chore::Find { proposal, round, found, tells } => self.record_patterns(tx, proposal, round, found, tells),
             Chore::Penalise(agents) => {
                 for agent in agents {
                     self.penalise(tx, agent);
                 }
                 Ok(())
             }
-            Chore::Answers {
-                proposal,
-                part,
-                contested,
-                right,
-            } => {
+            Chore::Answers { proposal, part, contested, right } => {
                 let mut answers = tx.answers_in(proposal, part)?;
                 for answered in &mut answers {
                     self.update_conduct(tx, proposal, answered, contested, right);
@@ -262,12 +231,7 @@ impl Ledger {
         proposal: ProposalNo,
         right: Choice,
     ) -> Result<(), ArchiveError> {
-        let chore = |part| Chore::Answers {
-            proposal,
-            part,
-            contested: None,
-            right: Some(right),
-        };
+        let chore = |part| Chore::Answers { proposal, part, contested: None, right: Some(right) };
         self.do_with_answers(tx, proposal, chore)
     }
 
@@ -299,9 +263,7 @@ impl Ledger {
 }
 
 fn no_answers(proposal: ProposalNo) -> ArchiveError {
-    ArchiveError {
-        reason: format!("{proposal} was voted on and has no record of the answers"),
-    }
+    ArchiveError { reason: format!("{proposal} was voted on and has no record of the answers") }
 }
 
 impl Transaction<'_> {

@@ -4,9 +4,7 @@ use std::collections::BTreeMap;
 
 use crate::memory::key_stock::is_true;
 use crate::tables::archive::{Archive, ArchiveError};
-use crate::tables::record::{
-    Record, SettingRecord, SignerRecord, SignerUse, SignersStateRecord, SigningRecord, key,
-};
+use crate::tables::record::{Record, SettingRecord, SignerRecord, SignerUse, SignersStateRecord, SigningRecord, key};
 use crate::tables::table::Table;
 use crate::tables::transaction::Transaction;
 use crate::types::condition::Scalar;

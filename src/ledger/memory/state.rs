@@ -71,9 +71,7 @@ impl Ledger {
     /// Returns the number of the next ballot on a proposal.
     pub(crate) fn next_ballot(&self, proposal: ProposalNo) -> u64 {
         let voting = self.agenda.voting(proposal);
-        let (earlier, count) = voting.map_or((0, 0), |(_, voting)| {
-            (voting.earlier, voting.ballots.size())
-        });
+        let (earlier, count) = voting.map_or((0, 0), |(_, voting)| (voting.earlier, voting.ballots.size()));
         self.ballot_number(proposal, earlier, count.saturating_add(1))
     }
 
@@ -83,9 +81,6 @@ impl Ledger {
             true => self.core.restores,
             false => 0,
         };
-        BALLOTS_LEFT_OUT
-            .saturating_mul(restores.into())
-            .saturating_add(position(before))
-            .saturating_add(count)
+        BALLOTS_LEFT_OUT.saturating_mul(restores.into()).saturating_add(position(before)).saturating_add(count)
     }
 }

@@ -63,14 +63,11 @@ pub struct TallyRules<'a> {
 impl TallyRules<'_> {
     /// Returns true if a round in which neither side reaches the threshold is undecided, and not rejected.
     fn can_be_undecided(&self) -> bool {
-        (self.method == Method::ConfidenceWeighted || self.max_rounds > 1)
-            && !self.is_threshold_raised
+        (self.method == Method::ConfidenceWeighted || self.max_rounds > 1) && !self.is_threshold_raised
     }
 
     fn requirement(&self) -> Requirement {
-        let first = self
-            .policy
-            .requirement(self.method, self.threshold, self.present);
+        let first = self.policy.requirement(self.method, self.threshold, self.present);
         match self.round >= FALLBACK_ROUND && self.can_be_undecided() {
             true => first.or_lead(),
             false => first,
@@ -181,9 +178,7 @@ impl Tally {
     /// The voting power of all ballots that are not excluded, including abstentions.
     #[must_use]
     pub fn power_cast(&self) -> u128 {
-        self.power
-            .iter()
-            .fold(self.options.power, |sum, power| sum.saturating_add(*power))
+        self.power.iter().fold(self.options.power, |sum, power| sum.saturating_add(*power))
     }
 
     /// The share of a choice in the voting power of all counted ballots, truncated to nine decimals.
@@ -255,27 +250,20 @@ impl Tally {
     }
 
     const fn is_flagged_beyond(&self, percent: u64) -> bool {
-        self.cast >= FLAGGED_SHARE_VOTERS_MIN
-            && self.flagged.saturating_mul(100) > self.cast.saturating_mul(percent)
+        self.cast >= FLAGGED_SHARE_VOTERS_MIN && self.flagged.saturating_mul(100) > self.cast.saturating_mul(percent)
     }
 
     /// Compares the sides, assuming that all electors in `opposed` also vote `against`.
     fn verdict(&self, rules: &TallyRules<'_>, opposed: OutstandingVotes) -> TallyVerdict {
         if self.approves(rules, opposed) {
-            return if self.is_trusted(rules) {
-                TallyVerdict::Approved
-            } else {
-                TallyVerdict::Rejected
-            };
+            return if self.is_trusted(rules) { TallyVerdict::Approved } else { TallyVerdict::Rejected };
         }
         if !rules.can_be_undecided() {
             return TallyVerdict::Rejected;
         }
         let favour = self.power_of(Choice::For);
         let against = self.against(rules, opposed);
-        let is_reached = rules
-            .threshold
-            .is_reached_by(against, self.denominator(rules, opposed));
+        let is_reached = rules.threshold.is_reached_by(against, self.denominator(rules, opposed));
         match against > favour && (is_reached || rules.round >= FALLBACK_ROUND) {
             true => TallyVerdict::Rejected,
             false => TallyVerdict::Undecided,
@@ -320,9 +308,7 @@ impl Tally {
             ShareBase::Electors if rules.policy.abstain_in_threshold => abstained,
             ShareBase::Electors | ShareBase::ForAndAgainst => 0,
         };
-        self.power_of(Choice::For)
-            .saturating_add(self.against(rules, opposed))
-            .saturating_add(others)
+        self.power_of(Choice::For).saturating_add(self.against(rules, opposed)).saturating_add(others)
     }
 
     /// Returns true if `for` meets the requirement, assuming that all electors in `opposed` also vote `against`.
@@ -330,28 +316,16 @@ impl Tally {
     pub fn approves(&self, rules: &TallyRules<'_>, opposed: OutstandingVotes) -> bool {
         let (requirement, favour) = (rules.requirement(), self.power_of(Choice::For));
         if requirement.of == ShareBase::Electors {
-            return opposed.heads == 0
-                && self.heads_of(Choice::For) == rules.electorate_size
-                && favour > 0;
+            return opposed.heads == 0 && self.heads_of(Choice::For) == rules.electorate_size && favour > 0;
         }
-        requirement.is_met(
-            favour,
-            self.against(rules, opposed),
-            self.denominator(rules, opposed),
-        )
+        requirement.is_met(favour, self.against(rules, opposed), self.denominator(rules, opposed))
     }
 
     /// Returns true if the outcome depends on the version of the rule for those present.
     #[must_use]
     pub fn depends_on_present_rule(&self, rules: &TallyRules<'_>) -> bool {
-        let under = |rule| {
-            self.outcome(&TallyRules {
-                present: Some(rule),
-                ..*rules
-            })
-        };
-        rules.present.is_some()
-            && under(PresentRule::HalfIsEnough) != under(PresentRule::MoreThanHalf)
+        let under = |rule| self.outcome(&TallyRules { present: Some(rule), ..*rules });
+        rules.present.is_some() && under(PresentRule::HalfIsEnough) != under(PresentRule::MoreThanHalf)
     }
 
     /// Returns true if no further ballot can change the outcome.
@@ -381,10 +355,8 @@ impl Tally {
         if heads < rules.quorum_required {
             return false;
         }
-        let approves =
-            |tally: &Self, opposed| tally.verdict(rules, opposed) == TallyVerdict::Approved;
-        approves(self, outstanding)
-            || !approves(&self.with_all_for(outstanding), OutstandingVotes::default())
+        let approves = |tally: &Self, opposed| tally.verdict(rules, opposed) == TallyVerdict::Approved;
+        approves(self, outstanding) || !approves(&self.with_all_for(outstanding), OutstandingVotes::default())
     }
 
     /// Returns the tally if all electors in `outstanding` vote `for`.
@@ -414,9 +386,7 @@ impl Outcome {
 /// Returns true if the smaller side has at least a fifth of the votes for and against.
 pub(crate) fn is_contested(tally: &Tally) -> bool {
     let sides = [tally.heads_of(Choice::For), tally.heads_of(Choice::Against)];
-    let all = sides
-        .iter()
-        .fold(0_u64, |sum, heads| sum.saturating_add(*heads));
+    let all = sides.iter().fold(0_u64, |sum, heads| sum.saturating_add(*heads));
     let smaller = sides.into_iter().min().unwrap_or(0);
     all > 0 && smaller.saturating_mul(5) >= all
 }
@@ -436,12 +406,7 @@ mod tests {
             seen.push(outcome);
         }
         for (i, power) in left.iter().enumerate() {
-            let rest: Vec<_> = left
-                .iter()
-                .enumerate()
-                .filter(|(j, _)| *j > i)
-                .map(|(_, p)| *p)
-                .collect();
+            let rest: Vec<_> = left.iter().enumerate().filter(|(j, _)| *j > i).map(|(_, p)| *p).collect();
             for choice in Choice::ALL {
                 let mut next = tally;
                 next.add(choice, *power);
@@ -451,14 +416,8 @@ mod tests {
     }
 
     fn policy() -> impl Strategy<Value = Policy> {
-        (
-            0u64..=6,
-            any::<bool>(),
-            any::<bool>(),
-            any::<bool>(),
-            0u64..4,
-        )
-            .prop_map(|(sixths, quorum, denominator, tie, heads)| Policy {
+        (0u64..=6, any::<bool>(), any::<bool>(), any::<bool>(), 0u64..4).prop_map(
+            |(sixths, quorum, denominator, tie, heads)| Policy {
                 threshold: Ratio::new(sixths, 6).unwrap(),
                 abstain_counts_quorum: quorum,
                 abstain_in_threshold: denominator,
@@ -466,7 +425,8 @@ mod tests {
                 quorum_heads_min: heads,
                 early_close: EarlyClose::Settled,
                 ..Policy::initial(Category::Standard)
-            })
+            },
+        )
     }
 
     proptest! {

@@ -19,12 +19,7 @@ pub(crate) struct VotingRights {
 
 impl VotingRights {
     /// Adds the next elector and returns its index. `delegate` is the index of its delegate.
-    pub(crate) fn push(
-        &mut self,
-        elector: &Elector,
-        delegate: Option<ElectorIndex>,
-        is_trusted: bool,
-    ) -> ElectorIndex {
+    pub(crate) fn push(&mut self, elector: &Elector, delegate: Option<ElectorIndex>, is_trusted: bool) -> ElectorIndex {
         let index = ElectorIndex::try_from(self.power.len()).unwrap_or(ElectorIndex::MAX);
         self.power.push(elector.power);
         self.credits.push(elector.credits);

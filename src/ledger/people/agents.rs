@@ -18,9 +18,7 @@ use crate::refusals::refusal::Refusal;
 use crate::rules::report_weights::{REPORT_WEIGHTS_FIELD, ReportWeights};
 use crate::tables::archive::ArchiveError;
 use crate::tables::duties::AfterRestore;
-use crate::tables::record::{
-    AgentRecord, AgentSummary, Report, RetiredKeyRecord, SettingRecord, Stake, key,
-};
+use crate::tables::record::{AgentRecord, AgentSummary, Report, RetiredKeyRecord, SettingRecord, Stake, key};
 use crate::tables::transaction::{CommandError, CommandResult, Transaction, outcome_of};
 use crate::types::ids::{AgentId, AgentNo, LedgerTime};
 use crate::types::kinds::{Role, Standing};
@@ -74,12 +72,7 @@ pub(crate) struct ExpectedClaims<'a> {
 impl<'a> ExpectedClaims<'a> {
     /// Returns the claims for another key of an agent.
     pub(crate) const fn of(record: &'a AgentRecord, key: &'a Jwk) -> Self {
-        Self {
-            id: &record.id,
-            agent_type: record.agent_type,
-            weight: record.weight,
-            key,
-        }
+        Self { id: &record.id, agent_type: record.agent_type, weight: record.weight, key }
     }
 }
 
@@ -106,26 +99,14 @@ impl Operation for ReportStake {
         AfterRestore::Reported,
     );
 
-    fn carry_out(
-        self,
-        ledger: &mut Ledger,
-        tx: &mut Transaction<'_>,
-        caller: Caller<'_>,
-    ) -> CommandResult {
-        let Self {
-            agent: id,
-            measured_at: LedgerTime(measured_at),
-            units,
-        } = self;
+    fn carry_out(self, ledger: &mut Ledger, tx: &mut Transaction<'_>, caller: Caller<'_>) -> CommandResult {
+        let Self { agent: id, measured_at: LedgerTime(measured_at), units } = self;
         let refused = ledger.only_oracles(OracleTask::ReportOnStakes);
         Self::admit(ledger, tx, caller, PermissionSubject::Nothing, refused)?;
         let mut record = ledger.agent_record(tx, &id)?;
         check_measured_at(measured_at, tx.time)?;
         if let Some(last) = record.stake.filter(|last| last.measured_at >= measured_at) {
-            return Err(Refusal::StaleReport {
-                last: last.measured_at,
-            }
-            .into());
+            return Err(Refusal::StaleReport { last: last.measured_at }.into());
         }
         record.stake = Some(Stake { measured_at, units });
         ledger.store_agent(tx, &record);
@@ -135,16 +116,10 @@ impl Operation for ReportStake {
 
 impl Ledger {
     /// Returns the record of an agent that was not removed.
-    pub(crate) fn agent_record(
-        &self,
-        tx: &Transaction<'_>,
-        id: &AgentId,
-    ) -> Result<AgentRecord, CommandError> {
+    pub(crate) fn agent_record(&self, tx: &Transaction<'_>, id: &AgentId) -> Result<AgentRecord, CommandError> {
         self.present_agent(id)?;
         let record = tx.read::<AgentRecord>(&key::agent(id))?;
-        let record = record.ok_or_else(|| ArchiveError {
-            reason: format!("{id} is registered and has no record"),
-        });
+        let record = record.ok_or_else(|| ArchiveError { reason: format!("{id} is registered and has no record") });
         Ok(record?)
     }
 
@@ -178,11 +153,7 @@ impl Ledger {
         }
         let mut receipts = Vec::with_capacity(registrations.len());
         for registration in registrations {
-            receipts.push(outcome_of(self.register(
-                tx,
-                registration,
-                Role::default(),
-            ))?);
+            receipts.push(outcome_of(self.register(tx, registration, Role::default()))?);
         }
         Ok(Receipt::Agents(receipts))
     }
@@ -199,9 +170,7 @@ impl Ledger {
             None if registration.attestation.is_some() => {
                 return Err(Refusal::invalid("agent_id", Reason::IdMissing).into());
             }
-            None => format!("agent_{}", no.0)
-                .parse()
-                .expect("a number makes a valid agent id"),
+            None => format!("agent_{}", no.0).parse().expect("a number makes a valid agent id"),
         };
         if Principal::RESERVED.contains(&id.as_str()) {
             return Err(Refusal::invalid("agent_id", Reason::ReservedId(id)).into());
@@ -230,11 +199,7 @@ impl Ledger {
             weight: registration.weight,
             key: &registration.key,
         };
-        self.check_attestation(
-            &claimed,
-            registration.attestation.as_deref(),
-            registration.proof.as_deref(),
-        )?;
+        self.check_attestation(&claimed, registration.attestation.as_deref(), registration.proof.as_deref())?;
 
         self.core.agents = no.0;
         let record = AgentRecord {
@@ -260,11 +225,7 @@ impl Ledger {
             given_keys: Vec::new(),
             taken_keys: Vec::new(),
         };
-        let receipt = AgentReceipt {
-            id: record.id.clone(),
-            kid: record.kid,
-            attested: record.is_attested(),
-        };
+        let receipt = AgentReceipt { id: record.id.clone(), kid: record.kid, attested: record.is_attested() };
         let joins = |space: &mut SpaceRecord| space.members = space.members.saturating_add(1);
         self.spaces.account(tx, &record.id, joins);
         self.store_agent(tx, &record);
@@ -275,10 +236,7 @@ impl Ledger {
     pub(crate) fn fresh_key(&self, jwk: &Jwk) -> Result<Kid, Refusal> {
         let kid = jwk.public_key().kid();
         match self.agents.owner(jwk.public_key()) {
-            Some(agent) => Err(Refusal::KeyInUse {
-                kid,
-                agent: agent.clone(),
-            }),
+            Some(agent) => Err(Refusal::KeyInUse { kid, agent: agent.clone() }),
             None => Ok(kid),
         }
     }
@@ -294,12 +252,7 @@ impl Ledger {
         match (attestation, proof) {
             (None, None) => Ok(()),
             (Some(attestation), Some(proof)) => {
-                self.check_registration(
-                    "attestation",
-                    attestation,
-                    &self.trust.registrar,
-                    claimed,
-                )?;
+                self.check_registration("attestation", attestation, &self.trust.registrar, claimed)?;
                 self.check_registration("proof", proof, claimed.key.public_key(), claimed)
             }
             (Some(_), None) => Err(Refusal::invalid("proof", Reason::ProofMissing)),
@@ -318,17 +271,11 @@ impl Ledger {
         claimed: &ExpectedClaims<'_>,
     ) -> Result<(), Refusal> {
         let bad = |error: aegis_crypto::JwsError| Refusal::BadSignature {
-            reason: Reason::Registration {
-                field: field.to_owned(),
-                error: Box::new(error),
-            },
+            reason: Reason::Registration { field: field.to_owned(), error: Box::new(error) },
         };
         let statement = Jws::parse(jws, Typ::REGISTRATION, STATEMENT_BYTES_MAX).map_err(bad)?;
-        statement
-            .verify_with(signer, &self.signatures)
-            .map_err(bad)?;
-        let claims: RegistrationClaims<UncheckedJwk> =
-            self.core.level.claims(&statement).map_err(bad)?;
+        statement.verify_with(signer, &self.signatures).map_err(bad)?;
+        let claims: RegistrationClaims<UncheckedJwk> = self.core.level.claims(&statement).map_err(bad)?;
         let names_other = claims.jwk != *claimed.key.public_key();
         if names_other {
             // The claims name another key than the agent's own, and this other key was not validated yet. Validate it
@@ -339,29 +286,13 @@ impl Ledger {
             if signed == expected {
                 Ok(())
             } else {
-                Err(Refusal::StatementMismatch {
-                    field: format!("{field}.{name}"),
-                    signed,
-                    expected,
-                })
+                Err(Refusal::StatementMismatch { field: format!("{field}.{name}"), signed, expected })
             }
         };
-        compare(
-            "aud",
-            claims.aud.to_string(),
-            self.trust.cluster_id.to_string(),
-        )?;
+        compare("aud", claims.aud.to_string(), self.trust.cluster_id.to_string())?;
         compare("agent_id", claims.agent_id, claimed.id.to_string())?;
-        compare(
-            "type",
-            claims.agent_type.as_str().to_owned(),
-            claimed.agent_type.as_str().to_owned(),
-        )?;
-        compare(
-            "weight",
-            claims.weight.to_string(),
-            claimed.weight.to_string(),
-        )?;
+        compare("type", claims.agent_type.as_str().to_owned(), claimed.agent_type.as_str().to_owned())?;
+        compare("weight", claims.weight.to_string(), claimed.weight.to_string())?;
         if names_other {
             let expected = claimed.key.public_key().kid();
             compare("jwk", claims.jwk.kid().to_string(), expected.to_string())?;
@@ -411,13 +342,7 @@ impl Ledger {
         let mut record = self.agent_record(tx, id)?;
         self.record_space_of(tx, id);
         let refused = Reason::ReplaceKey(id.clone());
-        self.require(
-            tx,
-            principal,
-            &REPLACE_KEY,
-            PermissionSubject::Agent(id),
-            refused,
-        )?;
+        self.require(tx, principal, &REPLACE_KEY, PermissionSubject::Agent(id), refused)?;
         check_retired(principal, record.retired.len())?;
         if self.committee.is_some() && record.is_attested() && attestation.is_none() {
             return Err(Refusal::invalid("attestation", Reason::NewKeyNotAttested).into());
@@ -428,10 +353,7 @@ impl Ledger {
         self.check_attestation(&claimed, attestation.as_deref(), proof.as_deref())?;
         // In a cluster with a committee, the new key counts as given by somebody else. An agent can sign the
         // replacement with its old key only if it is not attested, and such an agent cannot vote.
-        let caller = Caller {
-            by: principal,
-            statement: None,
-        };
+        let caller = Caller { by: principal, statement: None };
         let old = record.kid;
         self.note_taken_key(&mut record, old, caller, tx.time);
         self.note_given_key(&mut record, kid, caller, tx.time);
@@ -447,11 +369,7 @@ impl Ledger {
             is_ended: false,
         };
         tx.put(key::kid(&old), &retired);
-        let receipt = AgentReceipt {
-            id: id.clone(),
-            kid: record.kid,
-            attested: record.is_attested(),
-        };
+        let receipt = AgentReceipt { id: id.clone(), kid: record.kid, attested: record.is_attested() };
         self.store_agent(tx, &record);
         Ok(Receipt::Agents(vec![Ok(receipt)]))
     }
@@ -479,23 +397,12 @@ impl Ledger {
             }
         }
         check_measured_at(report.measured_at, tx.time)?;
-        if let Some(last) = record
-            .report
-            .as_ref()
-            .filter(|last| last.measured_at >= report.measured_at)
-        {
-            return Err(Refusal::StaleReport {
-                last: last.measured_at,
-            }
-            .into());
+        if let Some(last) = record.report.as_ref().filter(|last| last.measured_at >= report.measured_at) {
+            return Err(Refusal::StaleReport { last: last.measured_at }.into());
         }
         let before = record.report.as_ref().map(|_| record.metrics_power);
         let weights = tx.read::<SettingRecord<ReportWeights>>(REPORT_WEIGHTS_FIELD.as_bytes())?;
-        record.metrics_power = power_after(
-            before,
-            &report,
-            &weights.map(|it| it.value).unwrap_or_default(),
-        );
+        record.metrics_power = power_after(before, &report, &weights.map(|it| it.value).unwrap_or_default());
         record.report = Some(report);
         self.store_agent(tx, &record);
         Ok(Receipt::Done)
@@ -511,11 +418,7 @@ pub(crate) fn check_retired(principal: &Principal, retired: usize) -> Result<(),
     if retired < max {
         return Ok(());
     }
-    let detail = Reason::RetiredKeys {
-        retired,
-        max,
-        by_agent,
-    };
+    let detail = Reason::RetiredKeys { retired, max, by_agent };
     Err(Refusal::violation("retired_keys_max", detail))
 }
 
@@ -526,11 +429,7 @@ fn check_measured_at(measured_at: u64, now: LedgerTime) -> Result<(), Refusal> {
     if measured_at <= latest.0 {
         return Ok(());
     }
-    let reason = Reason::MeasuredAhead {
-        measured_at: LedgerTime(measured_at),
-        leeway_s: LEEWAY_S,
-        now,
-    };
+    let reason = Reason::MeasuredAhead { measured_at: LedgerTime(measured_at), leeway_s: LEEWAY_S, now };
     Err(Refusal::invalid("measured_at", reason))
 }
 

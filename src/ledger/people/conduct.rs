@@ -27,19 +27,8 @@ impl Operation for ResetReputations {
         AfterRestore::Reported,
     );
 
-    fn carry_out(
-        self,
-        ledger: &mut Ledger,
-        tx: &mut Transaction<'_>,
-        caller: Caller<'_>,
-    ) -> CommandResult {
-        Self::admit(
-            ledger,
-            tx,
-            caller,
-            PermissionSubject::Nothing,
-            Reason::ResetReputations,
-        )?;
+    fn carry_out(self, ledger: &mut Ledger, tx: &mut Transaction<'_>, caller: Caller<'_>) -> CommandResult {
+        Self::admit(ledger, tx, caller, PermissionSubject::Nothing, Reason::ResetReputations)?;
         let now = tx.time;
         let agents: Vec<_> = ledger.agents.iter().map(|agent| agent.no).collect();
         for agent in agents {
@@ -62,21 +51,15 @@ impl Ledger {
     /// Lowers an agent's reputation because of evidence in a round.
     pub(crate) fn penalise(&mut self, tx: &mut Transaction<'_>, agent: AgentNo) {
         let now = tx.time;
-        self.conduct
-            .change(agent, |conduct| conduct.penalise(now, false));
+        self.conduct.change(agent, |conduct| conduct.penalise(now, false));
     }
 
     /// Lowers an agent's reputation because of a case that an administrator has judged as severe. The usual minimum
     /// does not apply.
-    pub(crate) fn penalise_severely(
-        &mut self,
-        tx: &mut Transaction<'_>,
-        agent: &AgentId,
-    ) -> Result<(), CommandError> {
+    pub(crate) fn penalise_severely(&mut self, tx: &mut Transaction<'_>, agent: &AgentId) -> Result<(), CommandError> {
         let no = self.known_agent(agent)?.no;
         let now = tx.time;
-        self.conduct
-            .change(no, |conduct| conduct.penalise(now, true));
+        self.conduct.change(no, |conduct| conduct.penalise(now, true));
         Ok(())
     }
 }

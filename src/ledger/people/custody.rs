@@ -46,12 +46,7 @@ impl Operation for RefuseKey {
         )
     };
 
-    fn carry_out(
-        self,
-        ledger: &mut Ledger,
-        tx: &mut Transaction<'_>,
-        caller: Caller<'_>,
-    ) -> CommandResult {
+    fn carry_out(self, ledger: &mut Ledger, tx: &mut Transaction<'_>, caller: Caller<'_>) -> CommandResult {
         let Self { agent: id, kid } = self;
         let refused = Reason::RefuseKey(id.clone());
         Self::admit(ledger, tx, caller, PermissionSubject::Agent(&id), refused)?;
@@ -85,13 +80,7 @@ impl AgentRecord {
 
 impl Ledger {
     /// Records that an agent gets a key, unless the agent adds it itself.
-    pub(crate) fn note_given_key(
-        &self,
-        record: &mut AgentRecord,
-        kid: Kid,
-        caller: Caller<'_>,
-        now: LedgerTime,
-    ) {
+    pub(crate) fn note_given_key(&self, record: &mut AgentRecord, kid: Kid, caller: Caller<'_>, now: LedgerTime) {
         if self.core.level.has_deciders() && !self.is_own_order(record, caller, now) {
             let at = now.plus_s(OBJECTION_S);
             record.given_keys.push(TimedKey { kid, at });
@@ -99,13 +88,7 @@ impl Ledger {
     }
 
     /// Records that a key of an agent is revoked, unless the agent revokes it itself.
-    pub(crate) fn note_taken_key(
-        &self,
-        record: &mut AgentRecord,
-        kid: Kid,
-        caller: Caller<'_>,
-        now: LedgerTime,
-    ) {
+    pub(crate) fn note_taken_key(&self, record: &mut AgentRecord, kid: Kid, caller: Caller<'_>, now: LedgerTime) {
         if self.core.level.has_deciders()
             && record.can_decide_with(&kid, now)
             && !self.is_own_order(record, caller, now)
@@ -148,9 +131,7 @@ impl Ledger {
             let statement = Jws::parse(statement, Typ::COMMAND, STATEMENT_BYTES_MAX).ok()?;
             Some(*statement.kid())
         });
-        let may = signed.map_or(self.committee.is_none(), |kid| {
-            agent.can_decide_with(&kid, now)
-        });
+        let may = signed.map_or(self.committee.is_none(), |kid| agent.can_decide_with(&kid, now));
         is_own && may
     }
 }
@@ -172,13 +153,9 @@ pub fn refusing_key(
     let key = if taken.any(|taken| taken.kid == *kid && now < taken.at) {
         RetiredKeyRecord::read(archive, &key::kid(kid))?.map(|retired| retired.key)
     } else {
-        let present = record
-            .bound_key(kid)
-            .filter(|_| record.can_decide_with(kid, now));
+        let present = record.bound_key(kid).filter(|_| record.can_decide_with(kid, now));
         present.map(|present| present.key)
     };
     let reason = Reason::KeyCannotRefuse(*kid);
-    Ok(key
-        .map(|key| *key.public_key())
-        .ok_or(Refusal::BadSignature { reason }))
+    Ok(key.map(|key| *key.public_key()).ok_or(Refusal::BadSignature { reason }))
 }

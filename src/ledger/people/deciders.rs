@@ -19,9 +19,7 @@ use crate::authority::signed::STATEMENT_BYTES_MAX;
 use crate::documents::document::Document;
 use crate::documents::effects::UndoRecord;
 use crate::memory::state::Ledger;
-use crate::memory::state::deciders::{
-    DeciderList, DecidersRecord, NextDeciders, SignedDeciderList,
-};
+use crate::memory::state::deciders::{DeciderList, DecidersRecord, NextDeciders, SignedDeciderList};
 use crate::refusals::answer::Receipt;
 use crate::refusals::reason::Reason;
 use crate::refusals::refusal::Refusal;
@@ -72,19 +70,8 @@ impl Operation for NameDeciders {
         )
     };
 
-    fn carry_out(
-        self,
-        ledger: &mut Ledger,
-        tx: &mut Transaction<'_>,
-        caller: Caller<'_>,
-    ) -> CommandResult {
-        Self::admit(
-            ledger,
-            tx,
-            caller,
-            PermissionSubject::Nothing,
-            Reason::NameDeciders,
-        )?;
+    fn carry_out(self, ledger: &mut Ledger, tx: &mut Transaction<'_>, caller: Caller<'_>) -> CommandResult {
+        Self::admit(ledger, tx, caller, PermissionSubject::Nothing, Reason::NameDeciders)?;
         let document = written(&BTreeMap::from([(Self::DECLARED.name, &self)]));
         let mut deciders = self.deciders;
         deciders.sort_unstable();
@@ -111,11 +98,7 @@ impl Operation for NameDeciders {
             record.next = None;
             record.named = Some(naming);
         } else {
-            record.next = Some(NextDeciders {
-                naming,
-                from: tx.time.plus_s(OBJECTION_S),
-                refused_by: Vec::new(),
-            });
+            record.next = Some(NextDeciders { naming, from: tx.time.plus_s(OBJECTION_S), refused_by: Vec::new() });
         }
         ledger.store_deciders(tx, record);
         Ok(Receipt::Done)
@@ -141,19 +124,8 @@ impl Operation for RefuseDeciders {
         )
     };
 
-    fn carry_out(
-        self,
-        ledger: &mut Ledger,
-        tx: &mut Transaction<'_>,
-        caller: Caller<'_>,
-    ) -> CommandResult {
-        Self::admit(
-            ledger,
-            tx,
-            caller,
-            PermissionSubject::Nothing,
-            Reason::RefuseDeciders,
-        )?;
+    fn carry_out(self, ledger: &mut Ledger, tx: &mut Transaction<'_>, caller: Caller<'_>) -> CommandResult {
+        Self::admit(ledger, tx, caller, PermissionSubject::Nothing, Reason::RefuseDeciders)?;
         let id = caller.agent(Reason::RefuseDeciders)?;
         let mut record = ledger.deciders.clone();
         let next = record.next.as_mut();
@@ -173,11 +145,7 @@ impl Operation for RefuseDeciders {
 
 impl DeciderList {
     const fn of(deciders: Vec<AgentId>) -> Self {
-        Self {
-            deciders,
-            statements: Vec::new(),
-            proposal: None,
-        }
+        Self { deciders, statements: Vec::new(), proposal: None }
     }
 
     /// Adds an administrator's signature. It replaces an earlier one of the same administrator.
@@ -193,11 +161,7 @@ impl SignedDeciderList {
     fn read(statement: &str, document: String) -> Result<Self, Refusal> {
         let read = Jws::parse(statement, Typ::COMMAND, STATEMENT_BYTES_MAX);
         let read = read.map_err(|error| Refusal::bad_signature(&error))?;
-        Ok(Self {
-            kid: *read.kid(),
-            statement: statement.to_owned(),
-            document,
-        })
+        Ok(Self { kid: *read.kid(), statement: statement.to_owned(), document })
     }
 }
 
@@ -205,21 +169,13 @@ impl DecidersRecord {
     /// Removes the pending list with these deciders from the record and returns it, or returns a new list. Also removes
     /// the administrator's signatures from all other pending lists, since an administrator supports only one list at a
     /// time.
-    fn take_unsigned(
-        &mut self,
-        deciders: &[AgentId],
-        signed: Option<&SignedDeciderList>,
-    ) -> DeciderList {
+    fn take_unsigned(&mut self, deciders: &[AgentId], signed: Option<&SignedDeciderList>) -> DeciderList {
         for naming in &mut self.unsigned {
-            let is_other =
-                |other: &SignedDeciderList| signed.is_none_or(|signed| signed.kid != other.kid);
+            let is_other = |other: &SignedDeciderList| signed.is_none_or(|signed| signed.kid != other.kid);
             naming.statements.retain(is_other);
         }
         self.unsigned.retain(|naming| !naming.statements.is_empty());
-        let pending = self
-            .unsigned
-            .iter()
-            .position(|naming| naming.deciders == deciders);
+        let pending = self.unsigned.iter().position(|naming| naming.deciders == deciders);
         match pending {
             Some(index) => self.unsigned.remove(index),
             None => DeciderList::of(deciders.to_vec()),
@@ -304,10 +260,7 @@ impl Ledger {
 
     /// Shortens the periods for refusing new deciders and keys after ledger time was corrected. Periods that began
     /// while ledger time was ahead would be far too long.
-    pub(crate) fn correct_objections(
-        &mut self,
-        tx: &mut Transaction<'_>,
-    ) -> Result<(), ArchiveError> {
+    pub(crate) fn correct_objections(&mut self, tx: &mut Transaction<'_>) -> Result<(), ArchiveError> {
         let latest = tx.time.plus_s(OBJECTION_S);
         self.change_objections(tx, |until| until.min(latest))
     }
@@ -345,10 +298,7 @@ impl Ledger {
     /// as the cluster has another space and is at level 3.
     pub(crate) fn fix_residents(&mut self, tx: &mut Transaction<'_>) {
         if self.core.level.has_deciders() && self.deciders.residents.is_none() {
-            let record = DecidersRecord {
-                residents: Some(AgentNo(self.core.agents)),
-                ..self.deciders.clone()
-            };
+            let record = DecidersRecord { residents: Some(AgentNo(self.core.agents)), ..self.deciders.clone() };
             self.store_deciders(tx, record);
         }
     }
@@ -366,10 +316,7 @@ impl Ledger {
                 && !agent.is_guest()
                 && self.can_be_elector(agent);
             if !can_decide {
-                return Err(Refusal::invalid(
-                    "deciders",
-                    Reason::CannotDecide(id.clone()),
-                ));
+                return Err(Refusal::invalid("deciders", Reason::CannotDecide(id.clone())));
             }
         }
         Ok(())
@@ -378,10 +325,7 @@ impl Ledger {
     /// Returns true if the agent is a decider at present. A decider that was removed from the cluster remains one, so
     /// it can still refuse a new list.
     pub(crate) fn decides(&self, id: &AgentId) -> bool {
-        let agent = self
-            .agents
-            .get(id)
-            .filter(|_| self.spaces.space_of(id).is_none());
+        let agent = self.agents.get(id).filter(|_| self.spaces.space_of(id).is_none());
         agent.is_some_and(|agent| {
             self.deciders.includes(id, agent.no) && !agent.is_guest() && self.can_be_elector(agent)
         })
@@ -394,9 +338,8 @@ impl Ledger {
         let all = match self.deciders.list() {
             Some(named) => named.len(),
             None => {
-                let present = self
-                    .members_of(None)
-                    .filter(|agent| agent.standing.may_vote() && self.decides(&agent.id));
+                let present =
+                    self.members_of(None).filter(|agent| agent.standing.may_vote() && self.decides(&agent.id));
                 let is_gone = |id: &&AgentId| {
                     let agent = self.agents.get(id);
                     agent.is_none_or(|agent| !agent.standing.may_vote())
@@ -415,10 +358,7 @@ impl Ledger {
         document: &Document,
         effect: Option<&Effect>,
     ) -> Result<bool, ArchiveError> {
-        if !self.core.level.has_deciders()
-            || document.space.is_some()
-            || self.deciders.voting_min().is_none()
-        {
+        if !self.core.level.has_deciders() || document.space.is_some() || self.deciders.voting_min().is_none() {
             return Ok(false);
         }
         self.reaches_beyond(tx, effect)
@@ -445,19 +385,13 @@ impl Ledger {
     }
 
     /// Returns true if a decision of the space `default` affects other spaces, or the deciders themselves.
-    fn reaches_beyond(
-        &self,
-        tx: &Transaction<'_>,
-        effect: Option<&Effect>,
-    ) -> Result<bool, ArchiveError> {
+    fn reaches_beyond(&self, tx: &Transaction<'_>, effect: Option<&Effect>) -> Result<bool, ArchiveError> {
         Ok(match effect {
             None | Some(Effect::MeetingRules(_)) => false,
             Some(Effect::Standing(id, _)) => {
                 let is_restricted = self.deciders.voting_min().is_some();
-                let is_decider = self
-                    .agents
-                    .get(id)
-                    .is_some_and(|agent| !agent.is_guest() && self.deciders.includes(id, agent.no));
+                let is_decider =
+                    self.agents.get(id).is_some_and(|agent| !agent.is_guest() && self.deciders.includes(id, agent.no));
                 self.spaces.space_of(id).is_some() || (is_restricted && is_decider)
             }
             // The effect that reverts a decision is never a rollback, so the recursion ends.
@@ -493,10 +427,7 @@ impl Ledger {
     }
 
     /// Returns the electorate with only the deciders, and without delegations.
-    pub(crate) fn deciders_among(
-        &self,
-        electorate: ElectorateRecord,
-    ) -> Result<ElectorateRecord, Refusal> {
+    pub(crate) fn deciders_among(&self, electorate: ElectorateRecord) -> Result<ElectorateRecord, Refusal> {
         let mut electors = electorate.electors;
         electors.retain(|elector| self.decides(&elector.id));
         for elector in &mut electors {
@@ -513,10 +444,7 @@ impl Ledger {
         proposal: ProposalNo,
         deciders: Vec<AgentId>,
     ) -> Option<Vec<AgentId>> {
-        let naming = DeciderList {
-            proposal: Some(proposal),
-            ..DeciderList::of(deciders)
-        };
+        let naming = DeciderList { proposal: Some(proposal), ..DeciderList::of(deciders) };
         let mut record = self.deciders.clone();
         let before = record.named.replace(naming);
         self.store_deciders(tx, record);
@@ -530,10 +458,7 @@ impl Ledger {
 }
 
 /// Returns true if only deciders vote on a proposal whose voting has opened.
-pub(crate) fn is_decided_by_deciders(
-    archive: &dyn Archive,
-    record: &ProposalRecord,
-) -> Result<bool, ArchiveError> {
+pub(crate) fn is_decided_by_deciders(archive: &dyn Archive, record: &ProposalRecord) -> Result<bool, ArchiveError> {
     // Most proposals have no effect in the ledger, so the table need not be read.
     if record.effect.is_none() {
         return Ok(false);

@@ -42,19 +42,10 @@ input! {
 }
 
 impl Operation for Delegate {
-    const DECLARED: OperationSpec = OperationSpec::new::<Self>(
-        "delegate",
-        "POST /delegations",
-        AuthorizedGroup::Delegator,
-        AfterRestore::Repeated,
-    );
+    const DECLARED: OperationSpec =
+        OperationSpec::new::<Self>("delegate", "POST /delegations", AuthorizedGroup::Delegator, AfterRestore::Repeated);
 
-    fn carry_out(
-        self,
-        ledger: &mut Ledger,
-        tx: &mut Transaction<'_>,
-        caller: Caller<'_>,
-    ) -> CommandResult {
+    fn carry_out(self, ledger: &mut Ledger, tx: &mut Transaction<'_>, caller: Caller<'_>) -> CommandResult {
         let Self { scope, to } = self;
         ledger.delegate(tx, caller, (scope, to), None)
     }
@@ -88,12 +79,7 @@ impl Operation for DelegateUntil {
         )
     };
 
-    fn carry_out(
-        self,
-        ledger: &mut Ledger,
-        tx: &mut Transaction<'_>,
-        caller: Caller<'_>,
-    ) -> CommandResult {
+    fn carry_out(self, ledger: &mut Ledger, tx: &mut Transaction<'_>, caller: Caller<'_>) -> CommandResult {
         let Self { scope, to, until } = self;
         if until <= tx.time {
             return Err(Refusal::invalid("until", Reason::Passed { now: tx.time }).into());
@@ -124,12 +110,7 @@ impl Operation for Revoke {
         )
     };
 
-    fn carry_out(
-        self,
-        ledger: &mut Ledger,
-        tx: &mut Transaction<'_>,
-        caller: Caller<'_>,
-    ) -> CommandResult {
+    fn carry_out(self, ledger: &mut Ledger, tx: &mut Transaction<'_>, caller: Caller<'_>) -> CommandResult {
         let Self { scope } = self;
         let (from, no) = ledger.delegator(caller)?;
         ledger.delegations.end(tx, no, from, scope);
@@ -155,12 +136,7 @@ impl Operation for RevokeAll {
         )
     };
 
-    fn carry_out(
-        self,
-        ledger: &mut Ledger,
-        tx: &mut Transaction<'_>,
-        caller: Caller<'_>,
-    ) -> CommandResult {
+    fn carry_out(self, ledger: &mut Ledger, tx: &mut Transaction<'_>, caller: Caller<'_>) -> CommandResult {
         for scope in DelegationScope::every() {
             Revoke { scope }.carry_out(ledger, tx, caller)?;
         }
@@ -178,13 +154,7 @@ impl Ledger {
     ) -> CommandResult {
         let (from, no) = self.delegator(caller)?;
         self.present_agent(&to)?;
-        let delegation = DelegationRecord {
-            from: from.clone(),
-            scope,
-            to,
-            since: tx.time,
-            until,
-        };
+        let delegation = DelegationRecord { from: from.clone(), scope, to, since: tx.time, until };
         let level = self.core.level;
         self.delegations.begin(tx, no, &delegation, level)?;
         Ok(Receipt::Done)

@@ -43,25 +43,15 @@ impl Operation for RemoveSpace {
         )
     };
 
-    fn carry_out(
-        self,
-        ledger: &mut Ledger,
-        tx: &mut Transaction<'_>,
-        caller: Caller<'_>,
-    ) -> CommandResult {
+    fn carry_out(self, ledger: &mut Ledger, tx: &mut Transaction<'_>, caller: Caller<'_>) -> CommandResult {
         let about = PermissionSubject::Nothing;
         Self::admit(ledger, tx, caller, about, Reason::RemoveSpaces)?;
         let space = ledger.spaces.named(&self.space);
         let id = space.ok_or_else(|| unknown(&self.space))?.id.clone();
         let mut agents = ledger.agents.from(id.first_agent());
-        let has_agents = agents
-            .next()
-            .is_some_and(|agent| agent.id.space().as_ref() == Some(&id));
+        let has_agents = agents.next().is_some_and(|agent| agent.id.space().as_ref() == Some(&id));
         // The order to delete the space would belong to `default` afterwards.
-        if tx
-            .read::<SpaceDeletion>(&key::of_space(Some(&id)))?
-            .is_some()
-        {
+        if tx.read::<SpaceDeletion>(&key::of_space(Some(&id)))?.is_some() {
             return Err(Refusal::violation("space", DeletionFault::Closed.into()).into());
         }
         if has_agents || has_proposals(tx, &id)? {
@@ -69,12 +59,7 @@ impl Operation for RemoveSpace {
         }
         tx.record_space(&id);
         tx.remove_look(&id)?;
-        if ledger
-            .erasures
-            .ballot_rules
-            .get(&Some(id.clone()))
-            .is_some()
-        {
+        if ledger.erasures.ballot_rules.get(&Some(id.clone())).is_some() {
             ledger.erasures.ballot_rules.delete(tx, &id);
         }
         ledger.spaces.remove(tx, &id);
@@ -99,7 +84,6 @@ fn has_proposals(tx: &Transaction<'_>, space: &SpaceId) -> Result<bool, ArchiveE
         }
     };
     let order = ScanOrder::Descending;
-    tx.archive
-        .scan(Table::ProposalSpaces, &[], None, order, &mut visit)?;
+    tx.archive.scan(Table::ProposalSpaces, &[], None, order, &mut visit)?;
     fault.map(|()| found)
 }

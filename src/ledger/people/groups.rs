@@ -42,20 +42,9 @@ impl Operation for JoinGroup {
         )
     };
 
-    fn carry_out(
-        self,
-        ledger: &mut Ledger,
-        tx: &mut Transaction<'_>,
-        caller: Caller<'_>,
-    ) -> CommandResult {
+    fn carry_out(self, ledger: &mut Ledger, tx: &mut Transaction<'_>, caller: Caller<'_>) -> CommandResult {
         let Self { agent: id, group } = self;
-        Self::admit(
-            ledger,
-            tx,
-            caller,
-            PermissionSubject::Agent(&id),
-            Reason::ChangeGroups,
-        )?;
+        Self::admit(ledger, tx, caller, PermissionSubject::Agent(&id), Reason::ChangeGroups)?;
         ledger.check_group_of_rule(tx, caller.by, &id, &group)?;
         let mut record = ledger.agent_record(tx, &id)?;
         if record.groups.len() >= GROUPS_MAX && !record.groups.contains(&group) {
@@ -92,20 +81,9 @@ impl Operation for LeaveGroup {
         )
     };
 
-    fn carry_out(
-        self,
-        ledger: &mut Ledger,
-        tx: &mut Transaction<'_>,
-        caller: Caller<'_>,
-    ) -> CommandResult {
+    fn carry_out(self, ledger: &mut Ledger, tx: &mut Transaction<'_>, caller: Caller<'_>) -> CommandResult {
         let Self { agent: id, group } = self;
-        Self::admit(
-            ledger,
-            tx,
-            caller,
-            PermissionSubject::Agent(&id),
-            Reason::ChangeGroups,
-        )?;
+        Self::admit(ledger, tx, caller, PermissionSubject::Agent(&id), Reason::ChangeGroups)?;
         ledger.check_group_of_rule(tx, caller.by, &id, &group)?;
         let mut record = ledger.agent_record(tx, &id)?;
         ledger.note_special_rights(tx, &id)?;

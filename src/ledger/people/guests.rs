@@ -41,17 +41,9 @@ pub struct GuestKeyRecord {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 enum KeyStatements {
     /// Both statements as they were submitted.
-    Apart {
-        attestation: Option<String>,
-        proof: Option<String>,
-    },
+    Apart { attestation: Option<String>, proof: Option<String> },
     /// The common payload and both signatures, which take half as many bytes.
-    Together {
-        payload: Vec<u8>,
-        registrar: Kid,
-        attested: Vec<u8>,
-        proved: Vec<u8>,
-    },
+    Together { payload: Vec<u8>, registrar: Kid, attested: Vec<u8>, proved: Vec<u8> },
 }
 
 impl Record for GuestKeyRecord {
@@ -61,10 +53,7 @@ impl Record for GuestKeyRecord {
 
 impl KeyStatements {
     fn new(key: &AgentKey) -> Self {
-        let apart = || Self::Apart {
-            attestation: key.attestation.clone(),
-            proof: key.proof.clone(),
-        };
+        let apart = || Self::Apart { attestation: key.attestation.clone(), proof: key.proof.clone() };
         let (Some(attestation), Some(proof)) = (&key.attestation, &key.proof) else {
             return apart();
         };
@@ -90,12 +79,7 @@ impl KeyStatements {
     fn statements(&self, kid: &Kid) -> (Option<String>, Option<String>) {
         match self {
             Self::Apart { attestation, proof } => (attestation.clone(), proof.clone()),
-            Self::Together {
-                payload,
-                registrar,
-                attested,
-                proved,
-            } => {
+            Self::Together { payload, registrar, attested, proved } => {
                 let written = |kid: &Kid, signature: &[u8]| {
                     let signature = <&[u8; SIGNATURE_LEN]>::try_from(signature).ok()?;
                     Some(jws::assemble(Typ::REGISTRATION, kid, payload, signature))
@@ -108,22 +92,14 @@ impl KeyStatements {
 
 impl GuestKeyRecord {
     fn new(agent: AgentId, key: &AgentKey) -> Self {
-        Self {
-            agent,
-            bond: KeyStatements::new(key),
-            key: key.key,
-        }
+        Self { agent, bond: KeyStatements::new(key), key: key.key }
     }
 
     /// The key with the statements that bind it to the guest.
     #[must_use]
     pub fn into_key(self) -> AgentKey {
         let (attestation, proof) = self.bond.statements(&self.key.public_key().kid());
-        AgentKey {
-            key: self.key,
-            attestation,
-            proof,
-        }
+        AgentKey { key: self.key, attestation, proof }
     }
 }
 
@@ -145,8 +121,7 @@ impl Ledger {
     ) -> Result<(), ArchiveError> {
         // The effects of closings on their voters come first. Until a closing is certified, the committee may contest
         // it since a ballot is missing, and needs the key of that voter.
-        let is_certified =
-            self.committee.is_none() || self.core.uncertified(self.certified_from) == 0;
+        let is_certified = self.committee.is_none() || self.core.uncertified(self.certified_from) == 0;
         if !self.core.level.deletes_removed_guests() || self.is_unsettled() || !is_certified {
             return Ok(());
         }
@@ -198,11 +173,7 @@ impl Ledger {
     }
 
     /// Fails if a deleted guest has voted with this key.
-    pub(crate) fn check_key_of_guests(
-        &self,
-        tx: &Transaction<'_>,
-        jwk: &Jwk,
-    ) -> Result<(), CommandError> {
+    pub(crate) fn check_key_of_guests(&self, tx: &Transaction<'_>, jwk: &Jwk) -> Result<(), CommandError> {
         let kid = jwk.public_key().kid();
         match tx.read::<GuestKeyRecord>(&key::kid(&kid))? {
             Some(GuestKeyRecord { agent, .. }) => Err(Refusal::KeyInUse { kid, agent }.into()),
@@ -218,12 +189,6 @@ fn has_voted(archive: &dyn Archive, id: &AgentId) -> Result<bool, ArchiveError> 
         found = true;
         ControlFlow::Break(())
     };
-    archive.scan(
-        Table::VotesByVoter,
-        &prefix,
-        end.as_deref(),
-        ScanOrder::Ascending,
-        &mut visit,
-    )?;
+    archive.scan(Table::VotesByVoter, &prefix, end.as_deref(), ScanOrder::Ascending, &mut visit)?;
     Ok(found)
 }

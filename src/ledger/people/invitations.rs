@@ -59,11 +59,7 @@ impl ArgumentValue for SignedInvitation {
         if self.weight <= WEIGHT_MAX {
             return Ok(());
         }
-        let reason = Reason::Outside {
-            found: Ppb::whole(self.weight),
-            least: Ppb::ONE,
-            most: Ppb::whole(WEIGHT_MAX),
-        };
+        let reason = Reason::Outside { found: Ppb::whole(self.weight), least: Ppb::ONE, most: Ppb::whole(WEIGHT_MAX) };
         Err(Refusal::invalid("weight", reason))
     }
 }
@@ -98,12 +94,7 @@ impl Operation for RecordInvitations {
         )
     };
 
-    fn carry_out(
-        self,
-        ledger: &mut Ledger,
-        tx: &mut Transaction<'_>,
-        caller: Caller<'_>,
-    ) -> CommandResult {
+    fn carry_out(self, ledger: &mut Ledger, tx: &mut Transaction<'_>, caller: Caller<'_>) -> CommandResult {
         let about = PermissionSubject::Nothing;
         Self::admit(ledger, tx, caller, about, Reason::ChangeInvitations)?;
         let records = self.invitations.iter();
@@ -182,12 +173,7 @@ impl Operation for RevokeInvitation {
         )
     };
 
-    fn carry_out(
-        self,
-        ledger: &mut Ledger,
-        tx: &mut Transaction<'_>,
-        caller: Caller<'_>,
-    ) -> CommandResult {
+    fn carry_out(self, ledger: &mut Ledger, tx: &mut Transaction<'_>, caller: Caller<'_>) -> CommandResult {
         let id = &self.agent;
         let about = PermissionSubject::Agent(id);
         Self::admit(ledger, tx, caller, about, Reason::ChangeInvitations)?;
@@ -244,12 +230,7 @@ impl Operation for UseInvitation {
         )
     };
 
-    fn carry_out(
-        self,
-        ledger: &mut Ledger,
-        tx: &mut Transaction<'_>,
-        caller: Caller<'_>,
-    ) -> CommandResult {
+    fn carry_out(self, ledger: &mut Ledger, tx: &mut Transaction<'_>, caller: Caller<'_>) -> CommandResult {
         let (id, about) = (self.agent.clone(), PermissionSubject::Nothing);
         Self::admit(ledger, tx, caller, about, Reason::ChangeInvitations)?;
         let mut record = ledger.invitations_of(tx, &id)?;
@@ -282,12 +263,7 @@ impl UseInvitation {
         let claims: RegistrationClaims = claims.map_err(|error| Refusal::bad_signature(&error))?;
         let (attestation, proof) = (Some(self.attestation), Some(self.proof));
         if invitation.purpose == InvitationPurpose::Key {
-            let added = AddKey {
-                agent: self.agent,
-                key: claims.jwk,
-                attestation,
-                proof,
-            };
+            let added = AddKey { agent: self.agent, key: claims.jwk, attestation, proof };
             return added.carry_out(ledger, tx, caller);
         }
         let registration = Registration {
@@ -306,11 +282,7 @@ impl UseInvitation {
 
 impl Ledger {
     /// Returns the record of an agent's invitations, which is empty if there are none.
-    fn invitations_of(
-        &self,
-        tx: &Transaction<'_>,
-        id: &AgentId,
-    ) -> Result<InvitationsRecord, ArchiveError> {
+    fn invitations_of(&self, tx: &Transaction<'_>, id: &AgentId) -> Result<InvitationsRecord, ArchiveError> {
         let empty = || InvitationsRecord {
             agent: id.clone(),
             space: self.spaces.space_of(id).map(|space| space.id.clone()),

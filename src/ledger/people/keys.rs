@@ -48,18 +48,8 @@ impl Operation for AddKey {
         )
     };
 
-    fn carry_out(
-        self,
-        ledger: &mut Ledger,
-        tx: &mut Transaction<'_>,
-        caller: Caller<'_>,
-    ) -> CommandResult {
-        let Self {
-            agent: id,
-            key,
-            attestation,
-            proof,
-        } = self;
+    fn carry_out(self, ledger: &mut Ledger, tx: &mut Transaction<'_>, caller: Caller<'_>) -> CommandResult {
+        let Self { agent: id, key, attestation, proof } = self;
         let refused = Reason::ReplaceKey(id.clone());
         Self::admit(ledger, tx, caller, PermissionSubject::Agent(&id), refused)?;
         let mut record = ledger.agent_record(tx, &id)?;
@@ -76,11 +66,7 @@ impl Operation for AddKey {
         let kid = key.public_key().kid();
         ledger.note_given_key(&mut record, kid, caller, tx.time);
         ledger.announce_key(tx, &record, kid, caller.by);
-        record.more_keys.push(AgentKey {
-            key,
-            attestation,
-            proof,
-        });
+        record.more_keys.push(AgentKey { key, attestation, proof });
         ledger.store_agent(tx, &record);
         Ok(Receipt::Done)
     }
@@ -110,12 +96,7 @@ impl Operation for EndKey {
         )
     };
 
-    fn carry_out(
-        self,
-        ledger: &mut Ledger,
-        tx: &mut Transaction<'_>,
-        caller: Caller<'_>,
-    ) -> CommandResult {
+    fn carry_out(self, ledger: &mut Ledger, tx: &mut Transaction<'_>, caller: Caller<'_>) -> CommandResult {
         let Self { agent: id, kid } = self;
         let refused = Reason::ReplaceKey(id.clone());
         Self::admit(ledger, tx, caller, PermissionSubject::Agent(&id), refused)?;
@@ -141,10 +122,7 @@ impl Operation for EndKey {
 impl AgentRecord {
     /// Removes a key. Fails if it is the agent's last one.
     fn end_key(&mut self, kid: &Kid) -> Result<AgentKey, Refusal> {
-        let index = self
-            .more_keys
-            .iter()
-            .position(|more| more.key.public_key().kid() == *kid);
+        let index = self.more_keys.iter().position(|more| more.key.public_key().kid() == *kid);
         if let Some(index) = index {
             return Ok(self.more_keys.remove(index));
         }

@@ -39,12 +39,7 @@ impl Operation for RenameAgent {
         )
     };
 
-    fn carry_out(
-        self,
-        ledger: &mut Ledger,
-        tx: &mut Transaction<'_>,
-        caller: Caller<'_>,
-    ) -> CommandResult {
+    fn carry_out(self, ledger: &mut Ledger, tx: &mut Transaction<'_>, caller: Caller<'_>) -> CommandResult {
         let Self { agent: id, name } = self;
         let refused = Reason::RenameAgent(id.clone());
         Self::admit(ledger, tx, caller, PermissionSubject::Agent(&id), refused)?;
@@ -80,12 +75,7 @@ impl Operation for RenameSpace {
         )
     };
 
-    fn carry_out(
-        self,
-        ledger: &mut Ledger,
-        tx: &mut Transaction<'_>,
-        caller: Caller<'_>,
-    ) -> CommandResult {
+    fn carry_out(self, ledger: &mut Ledger, tx: &mut Transaction<'_>, caller: Caller<'_>) -> CommandResult {
         let Self { space, name } = self;
         let found = ledger.spaces.named(&space).cloned();
         let about = match &found {

@@ -35,19 +35,8 @@ impl Operation for AppointOperator {
         )
     };
 
-    fn carry_out(
-        self,
-        ledger: &mut Ledger,
-        tx: &mut Transaction<'_>,
-        caller: Caller<'_>,
-    ) -> CommandResult {
-        Self::admit(
-            ledger,
-            tx,
-            caller,
-            PermissionSubject::Nothing,
-            Reason::AppointOperators,
-        )?;
+    fn carry_out(self, ledger: &mut Ledger, tx: &mut Transaction<'_>, caller: Caller<'_>) -> CommandResult {
+        Self::admit(ledger, tx, caller, PermissionSubject::Nothing, Reason::AppointOperators)?;
         ledger.set_operator(tx, &self.agent, true)
     }
 }
@@ -71,30 +60,14 @@ impl Operation for DismissOperator {
         )
     };
 
-    fn carry_out(
-        self,
-        ledger: &mut Ledger,
-        tx: &mut Transaction<'_>,
-        caller: Caller<'_>,
-    ) -> CommandResult {
-        Self::admit(
-            ledger,
-            tx,
-            caller,
-            PermissionSubject::Nothing,
-            Reason::AppointOperators,
-        )?;
+    fn carry_out(self, ledger: &mut Ledger, tx: &mut Transaction<'_>, caller: Caller<'_>) -> CommandResult {
+        Self::admit(ledger, tx, caller, PermissionSubject::Nothing, Reason::AppointOperators)?;
         ledger.set_operator(tx, &self.agent, false)
     }
 }
 
 impl Ledger {
-    fn set_operator(
-        &mut self,
-        tx: &mut Transaction<'_>,
-        id: &AgentId,
-        is_operator: bool,
-    ) -> CommandResult {
+    fn set_operator(&mut self, tx: &mut Transaction<'_>, id: &AgentId, is_operator: bool) -> CommandResult {
         let mut record = self.agent_record(tx, id)?;
         record.is_operator = is_operator;
         self.store_agent(tx, &record);

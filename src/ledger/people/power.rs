@@ -32,19 +32,13 @@ fn reported_power(report: &crate::tables::record::Report, weights: &ReportWeight
         (weights.divergence, steady),
         (weights.consciousness_level, report.consciousness_level_ppb),
     ];
-    let sum = parts.into_iter().fold(0_u64, |sum, (weight, ppb)| {
-        sum.saturating_add(ppb.saturating_mul(weight.0))
-    });
+    let sum = parts.into_iter().fold(0_u64, |sum, (weight, ppb)| sum.saturating_add(ppb.saturating_mul(weight.0)));
     Ppb(sum / 1_000_000_000)
 }
 
 /// Returns an agent's power after a report. The first report takes effect completely. Later ones change the power by at
 /// most `CHANGE_MAX`, so a single report cannot decide a vote.
-pub(crate) fn power_after(
-    before: Option<Ppb>,
-    report: &crate::tables::record::Report,
-    weights: &ReportWeights,
-) -> Ppb {
+pub(crate) fn power_after(before: Option<Ppb>, report: &crate::tables::record::Report, weights: &ReportWeights) -> Ppb {
     let reported = reported_power(report, weights);
     let Some(before) = before else {
         return reported;
@@ -65,18 +59,11 @@ impl Ledger {
         self.committee.is_none() || agent.is_attested
     }
 
-    fn power_of(
-        &self,
-        agent: &AgentSummary,
-        source: PowerSource,
-        now: LedgerTime,
-    ) -> (Ppb, Option<NoPower>) {
+    fn power_of(&self, agent: &AgentSummary, source: PowerSource, now: LedgerTime) -> (Ppb, Option<NoPower>) {
         let (power, why) = match source {
             PowerSource::Equal => (Ppb::ONE, NoPower::Reported),
             PowerSource::Weight => (Ppb::whole(agent.weight_in_votes()), NoPower::Reported),
-            PowerSource::Reputation => {
-                (self.conduct.reputation(agent.no, now), NoPower::Reputation)
-            }
+            PowerSource::Reputation => (self.conduct.reputation(agent.no, now), NoPower::Reputation),
             PowerSource::Metrics => match agent.metrics_power() {
                 None => (Ppb(0), NoPower::NoReport),
                 Some(power) => (power, NoPower::Reported),
@@ -104,25 +91,19 @@ impl Ledger {
     }
 
     /// Returns the agents of a space, sorted by id.
-    pub(crate) fn members_of(
-        &self,
-        space: Option<&SpaceId>,
-    ) -> Box<dyn Iterator<Item = &AgentSummary> + '_> {
+    pub(crate) fn members_of(&self, space: Option<&SpaceId>) -> Box<dyn Iterator<Item = &AgentSummary> + '_> {
         match space.cloned() {
             Some(space) => {
                 let from = self.agents.from(space.first_agent());
                 Box::new(from.take_while(move |agent| agent.id.space().as_ref() == Some(&space)))
             }
             None => {
-                let mut rest: Box<dyn Iterator<Item = &AgentSummary>> =
-                    Box::new(self.agents.iter());
+                let mut rest: Box<dyn Iterator<Item = &AgentSummary>> = Box::new(self.agents.iter());
                 Box::new(std::iter::from_fn(move || {
                     loop {
                         let agent = rest.next()?;
                         match self.spaces.space_of(&agent.id) {
-                            Some(other) => {
-                                rest = Box::new(self.agents.from(other.id.after_agents()))
-                            }
+                            Some(other) => rest = Box::new(self.agents.from(other.id.after_agents())),
                             None => return Some(agent),
                         }
                     }
@@ -148,13 +129,10 @@ impl Ledger {
             Some(Electorate::Agents(ids)) => {
                 let named = ids.iter().filter_map(|id| self.agents.get(id));
                 let members = named.flat_map(|agent| self.with_hosted_guests(agent));
-                let members: BTreeMap<&AgentId, _> =
-                    members.map(|agent| (&agent.id, agent)).collect();
+                let members: BTreeMap<&AgentId, _> = members.map(|agent| (&agent.id, agent)).collect();
                 members.into_values().collect()
             }
-            Some(Electorate::Filter(filter)) => {
-                residents.filter(|agent| filter.matches(agent)).collect()
-            }
+            Some(Electorate::Filter(filter)) => residents.filter(|agent| filter.matches(agent)).collect(),
         };
         let members: Vec<_> = members
             .into_iter()
@@ -174,14 +152,8 @@ impl Ledger {
         };
         let delegate = |agent: &AgentSummary, kind: ProposalType| {
             // A removal below level 7 has not ended the delegations to the agent.
-            let is_present = |id: &&AgentId| {
-                !self.core.level.records_departures() || self.present_agent(id).is_ok()
-            };
-            let of = |id| {
-                self.delegations
-                    .delegate_of(id, kind, category, now)
-                    .filter(is_present)
-            };
+            let is_present = |id: &&AgentId| !self.core.level.records_departures() || self.present_agent(id).is_ok();
+            let of = |id| self.delegations.delegate_of(id, kind, category, now).filter(is_present);
             let mut delegate = of(&agent.id)?;
             if self.core.level.passes_delegated_votes_on() {
                 // A delegate who is not an elector passes the votes on to its own delegate.
@@ -201,18 +173,14 @@ impl Ledger {
                 id: agent.id.clone(),
                 power,
                 zero,
-                credits: agent
-                    .weight_in_votes()
-                    .saturating_mul(policy.credits_per_weight),
+                credits: agent.weight_in_votes().saturating_mul(policy.credits_per_weight),
                 delegate: match document.is_approval() {
                     true => None,
                     false => delegate(agent, document.kind),
                 },
             }
         });
-        Ok(ElectorateRecord {
-            electors: electors.collect(),
-        })
+        Ok(ElectorateRecord { electors: electors.collect() })
     }
 }
 
@@ -234,9 +202,7 @@ impl Ledger {
         ElectorateRecord {
             electors: electors
                 .map(|(_, elector)| Elector {
-                    delegate: elector
-                        .delegate
-                        .and_then(|index| new_indices.get(&index).copied()),
+                    delegate: elector.delegate.and_then(|index| new_indices.get(&index).copied()),
                     ..elector
                 })
                 .collect(),
@@ -258,9 +224,8 @@ impl FrozenTerms {
     pub fn set_electorate(&mut self, electorate: &ElectorateRecord, quorum: Option<Ratio>) {
         let electors = &electorate.electors;
         self.electorate_size = u64::try_from(electors.len()).unwrap_or(u64::MAX);
-        self.power_total = electors.iter().fold(0, |sum, elector| {
-            u128::saturating_add(sum, u128::from(elector.power.0))
-        });
+        self.power_total =
+            electors.iter().fold(0, |sum, elector| u128::saturating_add(sum, u128::from(elector.power.0)));
         self.electorate_root = electorate.root();
         self.quorum_required = self.quorum_of(quorum);
     }
@@ -284,13 +249,8 @@ impl ElectorateFilter {
 
     pub(crate) fn matches(&self, agent: &AgentSummary) -> bool {
         self.allows_type(agent.agent_type)
-            && self
-                .attested
-                .is_none_or(|attested| attested == agent.is_attested)
-            && self
-                .groups
-                .as_ref()
-                .is_none_or(|groups| agent.is_in_any(groups))
+            && self.attested.is_none_or(|attested| attested == agent.is_attested)
+            && self.groups.as_ref().is_none_or(|groups| agent.is_in_any(groups))
     }
 }
 
@@ -310,9 +270,7 @@ impl Elector {
     pub fn leaf(&self) -> Vec<u8> {
         let id = self.id.as_str().as_bytes();
         let len = u64::try_from(id.len()).unwrap_or(u64::MAX);
-        let delegate = self
-            .delegate
-            .map_or(0, |index| u64::from(index).saturating_add(1));
+        let delegate = self.delegate.map_or(0, |index| u64::from(index).saturating_add(1));
         [
             &len.to_be_bytes()[..],
             id,
@@ -326,14 +284,7 @@ impl Elector {
     /// Creates an elector from a bundle. Bundles contain ids, but no agent numbers.
     #[must_use]
     pub const fn of_bundle(id: AgentId, power: Ppb, credits: u32, delegate: Option<u32>) -> Self {
-        Self {
-            agent: AgentNo(0),
-            id,
-            power,
-            zero: None,
-            credits,
-            delegate,
-        }
+        Self { agent: AgentNo(0), id, power, zero: None, credits, delegate }
     }
 }
 
@@ -356,17 +307,9 @@ mod tests {
     #[test]
     fn a_report_changes_power_by_a_limited_amount() {
         let half = power_after(None, &report(500_000_000), &ReportWeights::default());
-        assert_eq!(
-            half,
-            Ppb(500_000_000),
-            "the first report did not take full effect"
-        );
+        assert_eq!(half, Ppb(500_000_000), "the first report did not take full effect");
         let after = |level| power_after(Some(half), &report(level), &ReportWeights::default());
-        assert_eq!(
-            after(550_000_000),
-            half,
-            "a small difference changed the power"
-        );
+        assert_eq!(after(550_000_000), half, "a small difference changed the power");
         assert_eq!(after(450_000_000), half);
         assert_eq!(after(560_000_000), Ppb(560_000_000));
         assert_eq!(after(1_000_000_000), Ppb(600_000_000));

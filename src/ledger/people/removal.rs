@@ -38,30 +38,17 @@ impl Operation for RemoveAgents {
     const DECLARED: OperationSpec = OperationSpec {
         role: REMOVE.role,
         level: Level::Seven,
-        ..OperationSpec::new::<Self>(
-            "remove_agents",
-            "POST /agent-removals",
-            REMOVE.by,
-            REMOVE.after_restore,
-        )
+        ..OperationSpec::new::<Self>("remove_agents", "POST /agent-removals", REMOVE.by, REMOVE.after_restore)
     };
 
-    fn carry_out(
-        self,
-        ledger: &mut Ledger,
-        tx: &mut Transaction<'_>,
-        caller: Caller<'_>,
-    ) -> CommandResult {
+    fn carry_out(self, ledger: &mut Ledger, tx: &mut Transaction<'_>, caller: Caller<'_>) -> CommandResult {
         for id in &self.agents {
             ledger.check_removal(tx, caller, id)?;
         }
         // An entry of the audit log belongs to one space.
         let space_of = |id| ledger.spaces.space_of(id).map(|space| &space.id);
         let mut spaces = self.agents.iter().map(space_of);
-        if spaces
-            .next()
-            .is_none_or(|first| spaces.any(|other| other != first))
-        {
+        if spaces.next().is_none_or(|first| spaces.any(|other| other != first)) {
             return Err(Refusal::invalid("agents", Reason::AgentsOfOneSpace).into());
         }
         // Guests would otherwise be removed faster than they are deleted.
@@ -75,23 +62,13 @@ impl Operation for RemoveAgents {
 
 impl Ledger {
     /// Removes an agent permanently. Its ballots stay valid, and open votes no longer wait for it.
-    pub(crate) fn remove_agent(
-        &mut self,
-        tx: &mut Transaction<'_>,
-        caller: Caller<'_>,
-        id: &AgentId,
-    ) -> CommandResult {
+    pub(crate) fn remove_agent(&mut self, tx: &mut Transaction<'_>, caller: Caller<'_>, id: &AgentId) -> CommandResult {
         self.check_removal(tx, caller, id)?;
         self.change_standing(tx, id, Standing::Removed)?;
         Ok(Receipt::Done)
     }
 
-    fn check_removal(
-        &self,
-        tx: &Transaction<'_>,
-        caller: Caller<'_>,
-        id: &AgentId,
-    ) -> Result<(), CommandError> {
+    fn check_removal(&self, tx: &Transaction<'_>, caller: Caller<'_>, id: &AgentId) -> Result<(), CommandError> {
         let (by, refused) = match caller.statement {
             Some(_) => (REMOVE.by, Reason::RemoveAgent(id.clone())),
             // A token is sufficient only for administrators.

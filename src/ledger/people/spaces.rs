@@ -54,31 +54,12 @@ input! {
 impl Operation for CreateSpace {
     const DECLARED: OperationSpec = OperationSpec {
         level: Level::Two,
-        ..OperationSpec::new::<Self>(
-            "create_space",
-            "POST /spaces",
-            AuthorizedGroup::Operator,
-            AfterRestore::Reported,
-        )
+        ..OperationSpec::new::<Self>("create_space", "POST /spaces", AuthorizedGroup::Operator, AfterRestore::Reported)
     };
 
-    fn carry_out(
-        self,
-        ledger: &mut Ledger,
-        tx: &mut Transaction<'_>,
-        caller: Caller<'_>,
-    ) -> CommandResult {
-        Self::admit(
-            ledger,
-            tx,
-            caller,
-            PermissionSubject::Nothing,
-            Reason::CreateSpaces,
-        )?;
-        let Self {
-            space: name,
-            public,
-        } = self;
+    fn carry_out(self, ledger: &mut Ledger, tx: &mut Transaction<'_>, caller: Caller<'_>) -> CommandResult {
+        Self::admit(ledger, tx, caller, PermissionSubject::Nothing, Reason::CreateSpaces)?;
+        let Self { space: name, public } = self;
         if name.as_str() == DEFAULT_SPACE || ledger.spaces.named(&name).is_some() {
             return Err(Refusal::invalid("space", Reason::SpaceExists(name)).into());
         }
@@ -88,15 +69,9 @@ impl Operation for CreateSpace {
         }
         // The id depends on the audit log, so nobody can know it in advance, and no agent can have an id that begins
         // with it.
-        let digest = Hasher::tagged("aegis/space/1")
-            .bytes(ledger.core.audit_head.as_bytes())
-            .u64(tx.index.0)
-            .finish();
+        let digest = Hasher::tagged("aegis/space/1").bytes(ledger.core.audit_head.as_bytes()).u64(tx.index.0).finish();
         let id = digest.to_string().chars().take(SpaceId::CHARS).collect();
-        let space = SpaceRecord {
-            is_public: public,
-            ..SpaceRecord::new(SpaceId::drawn(id), name, tx.time)
-        };
+        let space = SpaceRecord { is_public: public, ..SpaceRecord::new(SpaceId::drawn(id), name, tx.time) };
         tx.record_space(&space.id);
         ledger.fix_residents(tx);
         ledger.spaces.keep(tx, space);
@@ -134,19 +109,8 @@ impl Operation for LimitSpace {
         )
     };
 
-    fn carry_out(
-        self,
-        ledger: &mut Ledger,
-        tx: &mut Transaction<'_>,
-        caller: Caller<'_>,
-    ) -> CommandResult {
-        Self::admit(
-            ledger,
-            tx,
-            caller,
-            PermissionSubject::Nothing,
-            Reason::LimitSpaces,
-        )?;
+    fn carry_out(self, ledger: &mut Ledger, tx: &mut Transaction<'_>, caller: Caller<'_>) -> CommandResult {
+        Self::admit(ledger, tx, caller, PermissionSubject::Nothing, Reason::LimitSpaces)?;
         let mut space = ledger.named_space(&self.space)?.clone();
         space.quota = Quota {
             members: self.members,
@@ -186,17 +150,8 @@ impl Operation for ChoosePolicy {
         )
     };
 
-    fn carry_out(
-        self,
-        ledger: &mut Ledger,
-        tx: &mut Transaction<'_>,
-        caller: Caller<'_>,
-    ) -> CommandResult {
-        let Self {
-            space,
-            category,
-            policy,
-        } = self;
+    fn carry_out(self, ledger: &mut Ledger, tx: &mut Transaction<'_>, caller: Caller<'_>) -> CommandResult {
+        let Self { space, category, policy } = self;
         let found = ledger.spaces.named(&space).cloned();
         let about = match &found {
             Some(space) => PermissionSubject::Space(Some(&space.id)),
@@ -241,20 +196,9 @@ impl Operation for GrantRole {
         )
     };
 
-    fn carry_out(
-        self,
-        ledger: &mut Ledger,
-        tx: &mut Transaction<'_>,
-        caller: Caller<'_>,
-    ) -> CommandResult {
+    fn carry_out(self, ledger: &mut Ledger, tx: &mut Transaction<'_>, caller: Caller<'_>) -> CommandResult {
         let Self { agent: id, role } = self;
-        Self::admit(
-            ledger,
-            tx,
-            caller,
-            PermissionSubject::Agent(&id),
-            Reason::GrantRoles,
-        )?;
+        Self::admit(ledger, tx, caller, PermissionSubject::Agent(&id), Reason::GrantRoles)?;
         let mut record = ledger.agent_record(tx, &id)?;
         ledger.note_special_rights(tx, &id)?;
         record.role = role;
@@ -324,9 +268,7 @@ impl Ledger {
                 Subject::Agent(id) => self.spaces.space_of(id).map(|space| space.id.clone()),
                 Subject::Proposal(no) => tx.space_of(*no)?,
             };
-            if own.is_some_and(|own| own != space.as_ref())
-                || self.spaces.is_deleted(space.as_ref())
-            {
+            if own.is_some_and(|own| own != space.as_ref()) || self.spaces.is_deleted(space.as_ref()) {
                 return Err(match subject {
                     Subject::Agent(id) => Refusal::unknown_agent(id),
                     Subject::Proposal(no) => Refusal::unknown_proposal(no),
@@ -341,11 +283,7 @@ impl Ledger {
     }
 
     /// Returns the space that a document names. It must be the author's space.
-    pub(crate) fn space_for(
-        &self,
-        author: &Principal,
-        document: &Document,
-    ) -> Result<Option<&SpaceRecord>, Refusal> {
+    pub(crate) fn space_for(&self, author: &Principal, document: &Document) -> Result<Option<&SpaceRecord>, Refusal> {
         let named = document.space.as_ref();
         match author {
             Principal::Agent(id) => {
@@ -367,18 +305,10 @@ impl Ledger {
     }
 
     /// Refuses effects of a space's decision on anything outside the space.
-    pub(crate) fn check_effect_in(
-        &self,
-        space: &SpaceRecord,
-        effect: Option<&Effect>,
-    ) -> Result<(), Refusal> {
+    pub(crate) fn check_effect_in(&self, space: &SpaceRecord, effect: Option<&Effect>) -> Result<(), Refusal> {
         match effect {
             None | Some(Effect::MeetingRules(_)) => Ok(()),
-            Some(Effect::Standing(id, _))
-                if self.spaces.space_of(id).is_some_and(|of| of.id == space.id) =>
-            {
-                Ok(())
-            }
+            Some(Effect::Standing(id, _)) if self.spaces.space_of(id).is_some_and(|of| of.id == space.id) => Ok(()),
             Some(_) => Err(Refusal::violation("space", Reason::OfTheCluster)),
         }
     }
@@ -392,20 +322,14 @@ impl Ledger {
     /// Refuses a new agent if the space already has the maximum number of members.
     pub(crate) fn check_members(&self, id: &AgentId) -> Result<(), Refusal> {
         match self.spaces.space_of(id) {
-            Some(space) => self.check_is_open(space).and(within(
-                Limit::Members,
-                space.quota.members,
-                space.members,
-            )),
+            Some(space) => self.check_is_open(space).and(within(Limit::Members, space.quota.members, space.members)),
             None => Ok(()),
         }
     }
 
     /// Refuses new members and proposals from the order to delete a space on.
     pub(crate) fn check_is_open(&self, space: &SpaceRecord) -> Result<(), Refusal> {
-        let order = self
-            .erasures
-            .open_for(&ErasureSubject::Space(space.id.clone()));
+        let order = self.erasures.open_for(&ErasureSubject::Space(space.id.clone()));
         match space.is_deleted || order.is_some() {
             true => Err(Refusal::violation("space", DeletionFault::Closed.into())),
             false => Ok(()),
@@ -413,11 +337,7 @@ impl Ledger {
     }
 
     /// Refuses a new proposal if the space has reached a limit.
-    pub(crate) fn check_proposals_in(
-        &self,
-        space: &SpaceRecord,
-        bytes: usize,
-    ) -> Result<(), CommandError> {
+    pub(crate) fn check_proposals_in(&self, space: &SpaceRecord, bytes: usize) -> Result<(), CommandError> {
         self.check_is_open(space)?;
         if space.quota.open_proposals.is_some() {
             let open = u32::try_from(self.agenda.count_active_in(&space.id)).unwrap_or(u32::MAX);
@@ -462,19 +382,10 @@ impl Ledger {
     pub(crate) fn bytes_of(&self, ballot: &Ballot, hides_answers: bool) -> usize {
         let reason = ballot.justification.as_ref();
         let reason = reason.filter(|_| self.core.level.counts_justification_sizes());
-        self.counted_bytes(
-            ballot.jws.len(),
-            reason.map_or(0, String::len),
-            hides_answers,
-        )
+        self.counted_bytes(ballot.jws.len(), reason.map_or(0, String::len), hides_answers)
     }
 
-    pub(crate) fn counted_bytes(
-        &self,
-        jws_len: usize,
-        reason_len: usize,
-        hides_answers: bool,
-    ) -> usize {
+    pub(crate) fn counted_bytes(&self, jws_len: usize, reason_len: usize, hides_answers: bool) -> usize {
         let reason_len = self.core.level.size_of_reason(reason_len, hides_answers);
         let statement_len = match hides_answers {
             true => HIDDEN_BALLOT_BYTES,

@@ -68,12 +68,7 @@ impl Ledger {
         }
         let no = TokenNo(self.core.tokens.saturating_add(1));
         self.core.tokens = no.0;
-        let record = TokenRecord {
-            grant,
-            secret,
-            issued_at: tx.time,
-            revoked_at: None,
-        };
+        let record = TokenRecord { grant, secret, issued_at: tx.time, revoked_at: None };
         tx.put(key::token(no), &record);
         Ok(Receipt::Token(no))
     }
@@ -86,9 +81,7 @@ impl Ledger {
         token: TokenNo,
     ) -> CommandResult {
         let record = TokenRecord::read(tx.archive, &key::token(token))?;
-        let about = record
-            .as_ref()
-            .map_or(PermissionSubject::Nothing, |record| record.grant.about());
+        let about = record.as_ref().map_or(PermissionSubject::Nothing, |record| record.grant.about());
         self.require(tx, principal, &REVOKE, about, Reason::EndTokens)?;
         let mut record = record.ok_or(Refusal::UnknownToken { token })?;
         record.revoked_at = record.revoked_at.or(Some(tx.time));

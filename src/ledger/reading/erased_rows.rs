@@ -3,9 +3,7 @@
 //! The keys follow from the orders in the tables. So a node has to remember only when it last cleaned its files.
 
 use crate::decisions::overrides::OverrideRecord;
-use crate::memory::state::erasures::{
-    CleanedNodeRecord, ErasureRecord, ErasureState, ErasureSubject, OldBallots,
-};
+use crate::memory::state::erasures::{CleanedNodeRecord, ErasureRecord, ErasureState, ErasureSubject, OldBallots};
 use crate::reading::query::deleted_ballots;
 use crate::tables::archive::{Archive, ArchiveError};
 use crate::tables::record::{BallotRecord, ClosingRecord, Record as _, key};
@@ -33,18 +31,12 @@ impl RowRange {
     /// The rows whose keys begin with a prefix. The empty prefix gives the whole table.
     #[must_use]
     pub fn under(table: Table, prefix: &[u8]) -> Self {
-        Self {
-            table,
-            from: prefix.to_vec(),
-            to: key::after_prefix(prefix),
-        }
+        Self { table, from: prefix.to_vec(), to: key::after_prefix(prefix) }
     }
 
     #[must_use]
     pub fn contains(&self, table: Table, row_key: &[u8]) -> bool {
-        self.table == table
-            && *self.from <= *row_key
-            && self.to.as_deref().is_none_or(|to| row_key < to)
+        self.table == table && *self.from <= *row_key && self.to.as_deref().is_none_or(|to| row_key < to)
     }
 }
 
@@ -52,23 +44,15 @@ impl RowRange {
 ///
 /// # Errors
 /// Fails if the archive cannot be read.
-pub fn erased_rows(
-    archive: &dyn Archive,
-    last: Option<CleanedNodeRecord>,
-) -> Result<Vec<RowRange>, ArchiveError> {
+pub fn erased_rows(archive: &dyn Archive, last: Option<CleanedNodeRecord>) -> Result<Vec<RowRange>, ArchiveError> {
     // Up to level 3, the reasons were in this table.
-    let mut ranges = Vec::from_iter(
-        last.is_none()
-            .then(|| RowRange::under(Table::Justifications, &[])),
-    );
+    let mut ranges = Vec::from_iter(last.is_none().then(|| RowRange::under(Table::Justifications, &[])));
     ErasureRecord::each(archive, &[], None, |_, order| {
         if !order.has_erased_after(last) {
             return Ok(());
         }
         match (&order.subject, order.subject.proposal().map(key::proposal)) {
-            (ErasureSubject::Space(_), _) => {
-                ranges.extend(Table::ALL.map(|table| RowRange::under(table, &[])))
-            }
+            (ErasureSubject::Space(_), _) => ranges.extend(Table::ALL.map(|table| RowRange::under(table, &[]))),
             (ErasureSubject::Ballots(old), _) => add_old_ballots(archive, old, &mut ranges)?,
             (ErasureSubject::Agent(agent, _), None) => add_agent(archive, agent, &mut ranges)?,
             (subject, proposal) => {
@@ -78,11 +62,7 @@ pub fn erased_rows(
                     tables.extend([Table::Proposals, Table::Documents]);
                     ranges.push(RowRange::under(Table::Rulings, &[]));
                 }
-                ranges.extend(
-                    tables
-                        .into_iter()
-                        .map(|table| RowRange::under(table, &prefix)),
-                );
+                ranges.extend(tables.into_iter().map(|table| RowRange::under(table, &prefix)));
             }
         }
         Ok(())
@@ -96,9 +76,7 @@ impl ErasureRecord {
     fn has_erased_after(&self, last: Option<CleanedNodeRecord>) -> bool {
         let is_recent = |last: CleanedNodeRecord| match self.state {
             _ if self.last_index > last.index => true,
-            ErasureState::Done(at) => {
-                !self.subject.is_deletion() && at.plus_s(CLOCK_MARGIN_S) > last.at
-            }
+            ErasureState::Done(at) => !self.subject.is_deletion() && at.plus_s(CLOCK_MARGIN_S) > last.at,
             ErasureState::Withdrawn(_) => false,
             ErasureState::Waiting | ErasureState::Running(_) => !self.subject.is_deletion(),
         };
@@ -106,32 +84,14 @@ impl ErasureRecord {
     }
 }
 
-fn add_agent(
-    archive: &dyn Archive,
-    agent: &AgentId,
-    ranges: &mut Vec<RowRange>,
-) -> Result<(), ArchiveError> {
+fn add_agent(archive: &dyn Archive, agent: &AgentId, ranges: &mut Vec<RowRange>) -> Result<(), ArchiveError> {
     ranges.extend(OF_FOLLOW_UPS.map(|table| RowRange::under(table, &[])));
     ranges.push(RowRange::under(Table::MinutesTexts, &key::voter(agent)));
-    for row_key in rows_after(
-        archive,
-        Table::VotesByVoter,
-        &key::voter(agent),
-        &[],
-        usize::MAX,
-    )? {
+    for row_key in rows_after(archive, Table::VotesByVoter, &key::voter(agent), &[], usize::MAX)? {
         let vote = vote_of(&row_key);
-        if BallotRecord::read(archive, &key::vote(vote))?
-            .is_some_and(|it| it.justification.is_some())
-        {
-            ranges.extend(
-                [Table::Ballots, Table::Texts]
-                    .map(|table| RowRange::under(table, &key::vote(vote))),
-            );
-            ranges.push(RowRange::under(
-                Table::Answers,
-                &key::proposal(vote.proposal),
-            ));
+        if BallotRecord::read(archive, &key::vote(vote))?.is_some_and(|it| it.justification.is_some()) {
+            ranges.extend([Table::Ballots, Table::Texts].map(|table| RowRange::under(table, &key::vote(vote))));
+            ranges.push(RowRange::under(Table::Answers, &key::proposal(vote.proposal)));
         }
     }
     let mut has_overrides = false;
@@ -145,26 +105,15 @@ fn add_agent(
     Ok(())
 }
 
-fn add_old_ballots(
-    archive: &dyn Archive,
-    old: &OldBallots,
-    ranges: &mut Vec<RowRange>,
-) -> Result<(), ArchiveError> {
+fn add_old_ballots(archive: &dyn Archive, old: &OldBallots, ranges: &mut Vec<RowRange>) -> Result<(), ArchiveError> {
     for row_key in old.closings(archive, old.first, usize::MAX)? {
         let Some(ClosingRecord { proposal, .. }) = ClosingRecord::read(archive, &row_key)? else {
             continue;
         };
         if let Some(deleted) = deleted_ballots(archive, proposal)? {
             ranges.extend(OF_REASONS.map(|table| RowRange::under(table, &key::proposal(proposal))));
-            let (from, to) = (
-                key::number(deleted.events.start),
-                key::number(deleted.events.end),
-            );
-            ranges.extend((from < to).then_some(RowRange {
-                table: Table::Events,
-                from,
-                to: Some(to),
-            }));
+            let (from, to) = (key::number(deleted.events.start), key::number(deleted.events.end));
+            ranges.extend((from < to).then_some(RowRange { table: Table::Events, from, to: Some(to) }));
         }
     }
     Ok(())

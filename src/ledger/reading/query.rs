@@ -74,9 +74,7 @@ use crate::tables::record::key;
 use crate::tables::table::Table;
 use crate::tables::transaction::Transaction;
 use crate::types::counting::CountingSettings;
-use crate::types::ids::{
-    AgentId, AgentNo, ErasureNo, OptionId, Ordinal, ProposalNo, TokenNo, VoteId,
-};
+use crate::types::ids::{AgentId, AgentNo, ErasureNo, OptionId, Ordinal, ProposalNo, TokenNo, VoteId};
 use crate::types::kinds::{Outcome, ProposalType};
 use crate::types::lifecycle::Status;
 use crate::types::number::Ppb;
@@ -89,9 +87,7 @@ pub use crate::decisions::demands::demands;
 pub use crate::decisions::tiers::{earlier_amount, tiers};
 pub use crate::entry::post_quantum::{key_lists, post_quantum_keys};
 pub use crate::look::records::{logo, look, space_of_host};
-pub use crate::meetings::tables::{
-    attendance, attendee, meeting, meeting_log, meeting_rules, meetings, minutes_text,
-};
+pub use crate::meetings::tables::{attendance, attendee, meeting, meeting_log, meeting_rules, meetings, minutes_text};
 pub use crate::memory::state::spaces::{space_of, space_of_agent};
 pub use crate::secret::progress::{oldest_sealed_round, secret_progress, secret_votes};
 pub use crate::secret::tasks::{joint_keys, seat_tasks};
@@ -100,14 +96,12 @@ pub use crate::signers::revocation::is_revoked;
 pub use crate::signers::subject::signer_definition;
 pub use crate::signers::submission::signers;
 pub use anchor::{Anchor, is_contradicted};
-pub use approval_rules::{
-    approval_rule, approval_rules, approvers_under, overriders_of, overrides, space_of_event,
-};
+pub use approval_rules::{approval_rule, approval_rules, approvers_under, overriders_of, overrides, space_of_event};
 pub use approvals::{ApprovalStatus, ApprovalView, approval};
 pub use certified::{
-    certificate, certified_digest, certified_from, committee, committee_certificate, epoch_of,
-    first_uncertified, founded_since, has_certificate, is_certified, newest_certified,
-    newest_committee, omissions, ruling, statement, uncertified, waiting,
+    certificate, certified_digest, certified_from, committee, committee_certificate, epoch_of, first_uncertified,
+    founded_since, has_certificate, is_certified, newest_certified, newest_committee, omissions, ruling, statement,
+    uncertified, waiting,
 };
 pub use closed_vote::{ClosedVote, CountResult};
 pub use contributions::awaits_contribution;
@@ -116,14 +110,13 @@ pub use deciders::{deciders, deciders_are_missing, new_keys_of_deciders};
 pub use deletions::{ballot_retention, decisions_without_ballots, deleted_ballots, space_deletion};
 pub use departures::{counted_departures, departure, departures, ignored_delegations};
 pub use elector::{
-    ElectorWithDelegate, elector, elector_index_after, electorate, electors, electors_after,
-    open_votes,
+    ElectorWithDelegate, elector, elector_index_after, electorate, electors, electors_after, open_votes,
 };
 pub use events::{EventsPage, event_number, events, events_for};
 pub use first_ballot::is_first_ballot;
 pub use governance::{
-    KeyedPage, appeal, author_signature, delegations, delegations_to_former_members, detected,
-    effectiveness, policies, settings,
+    KeyedPage, appeal, author_signature, delegations, delegations_to_former_members, detected, effectiveness, policies,
+    settings,
 };
 pub use history::{HISTORY_BALLOTS_MAX, health, history};
 pub use inclusion::{BallotVerifier, Inclusion, has_voted, inclusion};
@@ -135,27 +128,24 @@ pub use named::named_proposals;
 pub use panel::panel;
 pub use reasons::each_reason;
 pub use recount::{
-    KnownKeys, agent_key, begin_recount, complete_recount, continue_recount, decrypted, decryption,
-    key_certificate, named_key, recount, recount_next, retired_key,
+    KnownKeys, agent_key, begin_recount, complete_recount, continue_recount, decrypted, decryption, key_certificate,
+    named_key, recount, recount_next, retired_key,
 };
 pub use requests::answer;
 pub use rows::{Page, ROWS_SCANNED_MAX, ROWS_SEARCHED_MAX};
 pub use signers::{
-    SignatureState, all_signers, allows_signers, invalid_shares, requested_signer,
-    seats_needing_shares, signature, signer_newcomers, signer_voters, signers_state, signing_key,
+    SignatureState, all_signers, allows_signers, invalid_shares, requested_signer, seats_needing_shares, signature,
+    signer_newcomers, signer_voters, signers_state, signing_key,
 };
 pub use signing::{
-    DecisionVerifier, SignerVersion, SigningAction, SigningTask, VerifiedMessage,
-    founded_committees, foundings_keep_seats, signing_tasks, unproven_committees,
-    verified_signing_shares,
+    DecisionVerifier, SignerVersion, SigningAction, SigningTask, VerifiedMessage, founded_committees,
+    foundings_keep_seats, signing_tasks, unproven_committees, verified_signing_shares,
 };
 pub use spaces::{SpaceNames, is_withheld, space, spaces, undecided};
 pub use statements::MeetingStatement;
 pub use stored_bytes::stored_bytes;
 pub use succession::{CommitteeProof, ProvenCommittee, accepted_tables, committee_proofs};
-pub use timing::{
-    TimedClosing, VotingPeriod, first_time_after, is_open_by_clock, signable_from, timed_closing,
-};
+pub use timing::{TimedClosing, VotingPeriod, first_time_after, is_open_by_clock, signable_from, timed_closing};
 pub use tree::{consistency_proof, inclusion_proof, tree_root};
 
 /// Returns the counters, the ledger time and the level.
@@ -237,22 +227,13 @@ impl ProposalView {
     /// The share of electors who have voted, regardless of their voting power.
     #[must_use]
     pub fn participation(&self) -> Ppb {
-        let electorate = self
-            .record
-            .frozen
-            .as_ref()
-            .map_or(0, |frozen| frozen.electorate_size);
+        let electorate = self.record.frozen.as_ref().map_or(0, |frozen| frozen.electorate_size);
         Ppb::fraction(u128::from(self.tally.heads_cast()), u128::from(electorate))
     }
 }
 
-pub fn proposal(
-    archive: &dyn Archive,
-    no: ProposalNo,
-) -> Result<Option<ProposalView>, ArchiveError> {
-    ProposalRecord::read(archive, &key::proposal(no))?
-        .map(|record| with_tally(archive, record))
-        .transpose()
+pub fn proposal(archive: &dyn Archive, no: ProposalNo) -> Result<Option<ProposalView>, ArchiveError> {
+    ProposalRecord::read(archive, &key::proposal(no))?.map(|record| with_tally(archive, record)).transpose()
 }
 
 fn with_tally(archive: &dyn Archive, record: ProposalRecord) -> Result<ProposalView, ArchiveError> {
@@ -299,15 +280,13 @@ fn with_tally(archive: &dyn Archive, record: ProposalRecord) -> Result<ProposalV
 }
 
 /// Returns the winners, and the options for a run-off.
-fn winners(
-    archive: &dyn Archive,
-    record: &ProposalRecord,
-) -> Result<(Winners<OptionId>, Vec<OptionId>), ArchiveError> {
+fn winners(archive: &dyn Archive, record: &ProposalRecord) -> Result<(Winners<OptionId>, Vec<OptionId>), ArchiveError> {
     let frozen = record.frozen.as_ref();
     let has_options = frozen.is_some_and(|frozen| !frozen.options.is_empty());
-    let closed = record.closed.as_ref().filter(|closed| {
-        has_options && matches!(closed.outcome, Outcome::Approved | Outcome::NoConsensus)
-    });
+    let closed = record
+        .closed
+        .as_ref()
+        .filter(|closed| has_options && matches!(closed.outcome, Outcome::Approved | Outcome::NoConsensus));
     let Some(closed) = closed else {
         return Ok(Default::default());
     };
@@ -320,12 +299,8 @@ fn winners(
         true => result.run_off(),
         false => Ok(Vec::new()),
     };
-    let winners = result
-        .winners(closed.winner.as_ref())
-        .and_then(|winners| Ok((winners, run_off?)));
-    winners.map_err(|error| ArchiveError {
-        reason: format!("the result of {}: {error}", record.no),
-    })
+    let winners = result.winners(closed.winner.as_ref()).and_then(|winners| Ok((winners, run_off?)));
+    winners.map_err(|error| ArchiveError { reason: format!("the result of {}: {error}", record.no) })
 }
 
 /// Returns the exact bytes of a proposal's document.
@@ -334,10 +309,7 @@ pub fn document(archive: &dyn Archive, no: ProposalNo) -> Result<Option<Vec<u8>>
 }
 
 /// Returns the document of a proposal that exists.
-pub fn parsed_document(
-    archive: &dyn Archive,
-    no: ProposalNo,
-) -> Result<crate::Document, ArchiveError> {
+pub fn parsed_document(archive: &dyn Archive, no: ProposalNo) -> Result<crate::Document, ArchiveError> {
     crate::documents::document::read_document(archive, no)
 }
 
@@ -365,13 +337,9 @@ pub struct ProposalFilter {
 impl ProposalFilter {
     fn matches(&self, record: &ProposalRecord) -> bool {
         (self.statuses.is_empty() || self.statuses.contains(&record.status))
-            && (self.outcome.is_none()
-                || self.outcome == record.closed.as_ref().map(|it| it.outcome))
+            && (self.outcome.is_none() || self.outcome == record.closed.as_ref().map(|it| it.outcome))
             && self.kind.is_none_or(|kind| kind == record.kind)
-            && self
-                .author
-                .as_ref()
-                .is_none_or(|author| *author == record.author)
+            && self.author.as_ref().is_none_or(|author| *author == record.author)
     }
 
     /// Returns the proposal if it matches.
@@ -410,15 +378,8 @@ pub fn proposals(
     limit: usize,
 ) -> Result<Page<ProposalView, ProposalNo>, ArchiveError> {
     let found = proposal_records(archive, filter, before, limit)?;
-    let items = found
-        .items
-        .into_iter()
-        .map(|record| with_tally(archive, record))
-        .collect::<Result<_, _>>()?;
-    Ok(Page {
-        items,
-        next: found.next,
-    })
+    let items = found.items.into_iter().map(|record| with_tally(archive, record)).collect::<Result<_, _>>()?;
+    Ok(Page { items, next: found.next })
 }
 
 /// Lists proposals like [`proposals`], without their tallies.
@@ -428,8 +389,7 @@ pub fn proposal_records(
     before: Option<ProposalNo>,
     limit: usize,
 ) -> Result<Page<ProposalRecord, ProposalNo>, ArchiveError> {
-    let only_active =
-        !filter.statuses.is_empty() && filter.statuses.iter().all(|status| status.is_active());
+    let only_active = !filter.statuses.is_empty() && filter.statuses.iter().all(|status| status.is_active());
     if only_active {
         return active_proposals(archive, filter, before, limit);
     }
@@ -479,10 +439,7 @@ pub fn ballots(
     after: Option<u64>,
     limit: usize,
 ) -> Result<Page<(VoteId, BallotRecord), u64>, ArchiveError> {
-    let vote = |number| VoteId {
-        proposal: no,
-        number,
-    };
+    let vote = |number| VoteId { proposal: no, number };
     let after = after.map(|number| key::vote(vote(number)));
     let rows = Rows::under(Table::Ballots, &key::proposal(no), after.as_deref());
     rows.page(archive, limit, |row_key, value| {
@@ -507,23 +464,16 @@ pub fn voter_ballots(
     };
     let rows = Rows::under(Table::VotesByVoter, &prefix, after.as_deref());
     let found = rows.page(archive, limit, |row_key, _| {
-        let vote = VoteId {
-            proposal: ProposalNo(number_before_last(row_key)?),
-            number: last_number(row_key, "vote")?,
-        };
+        let vote = VoteId { proposal: ProposalNo(number_before_last(row_key)?), number: last_number(row_key, "vote")? };
         Ok((vote, Some(vote)))
     })?;
     let mut items = Vec::with_capacity(found.items.len());
     for vote in found.items {
-        let record = ballot(archive, vote)?.ok_or_else(|| ArchiveError {
-            reason: format!("{vote} is indexed but not on disk"),
-        })?;
+        let record = ballot(archive, vote)?
+            .ok_or_else(|| ArchiveError { reason: format!("{vote} is indexed but not on disk") })?;
         items.push((vote, record));
     }
-    Ok(Page {
-        items,
-        next: found.next,
-    })
+    Ok(Page { items, next: found.next })
 }
 
 /// Returns the reason that a voter gave, exactly as it was signed. It can begin with a salt. `None` if there is none, or
@@ -542,26 +492,17 @@ pub fn signed_reason(
         None => archive.get(Table::Justifications, reason.digest.as_bytes())?,
     };
     let text = text.map(String::from_utf8).transpose();
-    text.map_err(|error| ArchiveError {
-        reason: format!("the reason of {vote}: {error}"),
-    })
+    text.map_err(|error| ArchiveError { reason: format!("the reason of {vote}: {error}") })
 }
 
 /// Returns the reason that a voter gave, or `None` if there is none, or if it was erased.
-pub fn reason(
-    archive: &dyn Archive,
-    vote: VoteId,
-    ballot: &BallotRecord,
-) -> Result<Option<String>, ArchiveError> {
+pub fn reason(archive: &dyn Archive, vote: VoteId, ballot: &BallotRecord) -> Result<Option<String>, ArchiveError> {
     let signed = signed_reason(archive, vote, ballot)?;
     Ok(signed.map(|signed| without_salt(&signed).to_owned()))
 }
 
 /// Returns an order to erase texts.
-pub fn erasure(
-    archive: &dyn Archive,
-    no: ErasureNo,
-) -> Result<Option<ErasureRecord>, ArchiveError> {
+pub fn erasure(archive: &dyn Archive, no: ErasureNo) -> Result<Option<ErasureRecord>, ArchiveError> {
     ErasureRecord::read(archive, &key::number(no.0))
 }
 
@@ -615,19 +556,12 @@ pub fn closings(
     })
 }
 
-pub fn closing(
-    archive: &dyn Archive,
-    ordinal: Ordinal,
-) -> Result<Option<ClosingRecord>, ArchiveError> {
+pub fn closing(archive: &dyn Archive, ordinal: Ordinal) -> Result<Option<ClosingRecord>, ArchiveError> {
     ClosingRecord::read(archive, &key::number(ordinal.0))
 }
 
 /// Returns a closed round.
-pub fn round(
-    archive: &dyn Archive,
-    no: ProposalNo,
-    round: u32,
-) -> Result<Option<RoundRecord>, ArchiveError> {
+pub fn round(archive: &dyn Archive, no: ProposalNo, round: u32) -> Result<Option<RoundRecord>, ArchiveError> {
     RoundRecord::read(archive, &key::round(no, round))
 }
 
@@ -648,10 +582,7 @@ pub fn rounds(
 }
 
 /// Returns the evidence that affects the present or last round of a proposal, sorted by agent.
-pub fn round_evidence(
-    archive: &dyn Archive,
-    no: ProposalNo,
-) -> Result<Vec<(AgentId, EvidenceRecord)>, ArchiveError> {
+pub fn round_evidence(archive: &dyn Archive, no: ProposalNo) -> Result<Vec<(AgentId, EvidenceRecord)>, ArchiveError> {
     match ProposalRecord::read(archive, &key::proposal(no))? {
         Some(record) => Transaction::reading(archive).round_evidence(no, record.round),
         None => Ok(Vec::new()),
@@ -671,10 +602,7 @@ pub fn evidence(
         let agent = agent.ok_or_else(|| ArchiveError {
             reason: format!("{no} has evidence under a key of {} bytes", row_key.len()),
         })?;
-        Ok((
-            row_key.to_vec(),
-            Some((agent, EvidenceRecord::decode(value)?)),
-        ))
+        Ok((row_key.to_vec(), Some((agent, EvidenceRecord::decode(value)?))))
     })
 }
 
@@ -684,9 +612,7 @@ pub fn state_digest(archive: &dyn Archive) -> Result<Digest, ArchiveError> {
     let mut hasher = Some(Hasher::tagged("aegis/state/1"));
     for table in Table::ALL {
         archive.scan(table, &[], None, ScanOrder::Ascending, &mut |key, value| {
-            hasher = hasher
-                .take()
-                .map(|hasher| hasher.u8(table.id()).bytes(key).bytes(value));
+            hasher = hasher.take().map(|hasher| hasher.u8(table.id()).bytes(key).bytes(value));
             ControlFlow::Continue(())
         })?;
     }
@@ -694,11 +620,5 @@ pub fn state_digest(archive: &dyn Archive) -> Result<Digest, ArchiveError> {
 }
 
 fn number_before_last(row_key: &[u8]) -> Result<u64, ArchiveError> {
-    last_number(
-        row_key
-            .split_last_chunk::<8>()
-            .map(|(head, _)| head)
-            .unwrap_or_default(),
-        "vote index",
-    )
+    last_number(row_key.split_last_chunk::<8>().map(|(head, _)| head).unwrap_or_default(), "vote index")
 }

@@ -9,9 +9,7 @@ use crate::tables::archive::{Archive, ArchiveError};
 use crate::tables::record::{AppealRecord, BallotRecord, ProposalRecord, Record, key};
 use crate::tables::table::Table;
 use crate::tables::transaction::Transaction;
-use crate::texts::erasing::{
-    can_be_voted_on_again, is_document_erased, rows_after, vote_of, without_appeals,
-};
+use crate::texts::erasing::{can_be_voted_on_again, is_document_erased, rows_after, vote_of, without_appeals};
 use crate::types::ids::{AgentId, LedgerTime, Name, ProposalNo};
 use crate::types::lifecycle::Status;
 use crate::types::principal::Principal;
@@ -70,11 +68,7 @@ impl ErasureRecord {
 }
 
 impl ErasureRemains {
-    fn add_all(
-        &mut self,
-        archive: &dyn Archive,
-        order: &ErasureRecord,
-    ) -> Result<(), ArchiveError> {
+    fn add_all(&mut self, archive: &dyn Archive, order: &ErasureRecord) -> Result<(), ArchiveError> {
         let mut before = None;
         for _ in 0..PAGES_MAX {
             let all = ProposalFilter::default();
@@ -101,8 +95,7 @@ impl ErasureRemains {
         if waits_for(archive, order, record)? {
             self.is_truncated |= !push(&mut self.undecided, (record.no, record.status));
         }
-        let is_own =
-            matches!(&record.author, Principal::Agent(id) if order.subject.agent() == Some(id));
+        let is_own = matches!(&record.author, Principal::Agent(id) if order.subject.agent() == Some(id));
         if is_own && !is_document_erased(archive, record)? {
             self.is_truncated |= !push(&mut self.proposals, record.no);
         }
@@ -117,11 +110,7 @@ fn push<T>(list: &mut Vec<T>, item: T) -> bool {
     has_room
 }
 
-fn waits_for(
-    archive: &dyn Archive,
-    order: &ErasureRecord,
-    record: &ProposalRecord,
-) -> Result<bool, ArchiveError> {
+fn waits_for(archive: &dyn Archive, order: &ErasureRecord, record: &ProposalRecord) -> Result<bool, ArchiveError> {
     if !order.is_open() || !can_be_voted_on_again(record.status) {
         return Ok(false);
     }
@@ -129,17 +118,11 @@ fn waits_for(
         return Ok(true);
     };
     let appeal = AppealRecord::read(archive, &key::proposal(record.no))?;
-    Ok(without_appeals(appeal, Some(agent), order.at).is_some()
-        || has_reason(archive, agent, record.no, order.at)?)
+    Ok(without_appeals(appeal, Some(agent), order.at).is_some() || has_reason(archive, agent, record.no, order.at)?)
 }
 
 /// Returns true if an agent has given a reason for a vote on a proposal up to a time.
-fn has_reason(
-    archive: &dyn Archive,
-    agent: &AgentId,
-    no: ProposalNo,
-    until: LedgerTime,
-) -> Result<bool, ArchiveError> {
+fn has_reason(archive: &dyn Archive, agent: &AgentId, no: ProposalNo, until: LedgerTime) -> Result<bool, ArchiveError> {
     let votes = key::voter_proposal(agent, no);
     for row_key in rows_after(archive, Table::VotesByVoter, &votes, &[], ROWS_SCANNED_MAX)? {
         let ballot = BallotRecord::read(archive, &key::vote(vote_of(&row_key)))?;

@@ -43,10 +43,7 @@ impl ReadAccess {
     /// The rights of a reader who may read everything.
     #[must_use]
     pub fn everything() -> Self {
-        Self {
-            all: true,
-            ..Self::default()
-        }
+        Self { all: true, ..Self::default() }
     }
 
     /// Whether the reader may read all spaces, and has asked for all of them.
@@ -68,10 +65,7 @@ impl ReadAccess {
     }
 
     /// Returns the spaces in which the index has all rows that the reader sees, or `None` if the index is of no use.
-    pub(super) fn indexed_spaces(
-        &self,
-        archive: &dyn Archive,
-    ) -> Result<Option<Vec<Option<SpaceId>>>, ArchiveError> {
+    pub(super) fn indexed_spaces(&self, archive: &dyn Archive) -> Result<Option<Vec<Option<SpaceId>>>, ArchiveError> {
         if self.sees_all() || !space_index::is_complete(archive)? {
             return Ok(None);
         }
@@ -83,15 +77,9 @@ impl ReadAccess {
         if public.len() > PUBLIC_SPACES_MAX {
             return Ok(None);
         }
-        let public = public
-            .iter()
-            .filter_map(|id| str::from_utf8(id).ok()?.parse().ok());
+        let public = public.iter().filter_map(|id| str::from_utf8(id).ok()?.parse().ok());
         let spaces = public.chain(self.own.clone()).map(Some);
-        Ok(Some(
-            spaces
-                .chain((!self.is_default_closed).then_some(None))
-                .collect(),
-        ))
+        Ok(Some(spaces.chain((!self.is_default_closed).then_some(None)).collect()))
     }
 }
 
@@ -106,11 +94,7 @@ pub struct Visible {
 impl Visible {
     /// A view of `archive` for a reader with these rights.
     pub const fn new(archive: Box<dyn Archive>, read_access: ReadAccess) -> Self {
-        Self {
-            archive,
-            read_access,
-            has_deletions: OnceLock::new(),
-        }
+        Self { archive, read_access, has_deletions: OnceLock::new() }
     }
 
     /// Returns true if the owners of a table's rows do not matter. Nobody sees a deleted space, but backups need its orders.
@@ -121,8 +105,7 @@ impl Visible {
         let has_deletions = match self.has_deletions.get() {
             Some(known) => *known,
             None => {
-                let found =
-                    !rows_after(&*self.archive, Table::SpaceDeletions, &[], &[], 1)?.is_empty();
+                let found = !rows_after(&*self.archive, Table::SpaceDeletions, &[], &[], 1)?.is_empty();
                 *self.has_deletions.get_or_init(|| found)
             }
         };
@@ -226,11 +209,9 @@ impl Archive for Visible {
             };
             let end = to.as_deref();
             match &indexed_spaces {
-                Some(spaces) => IndexedRange::new(table, &from, end, order).scan(
-                    &*self.archive,
-                    spaces,
-                    &mut visible,
-                )?,
+                Some(spaces) => {
+                    IndexedRange::new(table, &from, end, order).scan(&*self.archive, spaces, &mut visible)?
+                }
                 None => self.archive.scan(table, &from, end, order, &mut visible)?,
             }
             if let Some(error) = fault {

@@ -24,9 +24,7 @@ impl WithoutSpaces<'_> {
                 TokenHolder::Agent(agent) => agent.space(),
                 TokenHolder::Role(_) => None,
             },
-            _ => owner(table, key, value)?
-                .space(self.owners)?
-                .map(|space| space.id),
+            _ => owner(table, key, value)?.space(self.owners)?.map(|space| space.id),
         };
         Ok(space.is_none_or(|space| !self.spaces.contains(&space)))
     }
@@ -49,21 +47,14 @@ impl Archive for WithoutSpaces<'_> {
         visit: Visitor<'_>,
     ) -> Result<(), ArchiveError> {
         let mut fault = Ok(());
-        self.archive
-            .scan(
-                table,
-                from,
-                to,
-                order,
-                &mut |key, value| match self.shows(table, key, value) {
-                    Ok(true) => visit(key, value),
-                    Ok(false) => ControlFlow::Continue(()),
-                    Err(error) => {
-                        fault = Err(error);
-                        ControlFlow::Break(())
-                    }
-                },
-            )?;
+        self.archive.scan(table, from, to, order, &mut |key, value| match self.shows(table, key, value) {
+            Ok(true) => visit(key, value),
+            Ok(false) => ControlFlow::Continue(()),
+            Err(error) => {
+                fault = Err(error);
+                ControlFlow::Break(())
+            }
+        })?;
         fault
     }
 }

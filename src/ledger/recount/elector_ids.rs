@@ -27,9 +27,7 @@ impl ElectorIds {
     }
 
     fn at(&self, start: u32) -> &str {
-        let rest = usize::try_from(start)
-            .ok()
-            .and_then(|start| self.texts.get(start..));
+        let rest = usize::try_from(start).ok().and_then(|start| self.texts.get(start..));
         let id = rest.and_then(|rest| rest.split(END).next());
         id.unwrap_or_default()
     }
@@ -40,9 +38,7 @@ impl ElectorIds {
 
     /// Returns the index of an agent, or `None` if it is not an elector.
     pub(super) fn index_of(&self, agent: &AgentId) -> Option<ElectorIndex> {
-        let found = self
-            .starts
-            .binary_search_by(|start| self.at(*start).cmp(agent.as_str()));
+        let found = self.starts.binary_search_by(|start| self.at(*start).cmp(agent.as_str()));
         ElectorIndex::try_from(found.ok()?).ok()
     }
 

@@ -103,9 +103,7 @@ pub enum BallotFault {
     #[error("{voter} is not in the electorate")]
     NotAnElector { voter: AgentId },
     /// The registrar attests another weight than the one that was fixed when voting opened.
-    #[error(
-        "the registrar attests that {voter} has the weight {attested}, but it counts with {frozen}"
-    )]
+    #[error("the registrar attests that {voter} has the weight {attested}, but it counts with {frozen}")]
     Weight {
         voter: AgentId,
         /// The weight that the registrar attests.

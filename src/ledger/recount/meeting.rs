@@ -36,36 +36,25 @@ impl Recount {
             return Ok(());
         };
         let broken = RecountError::Meeting;
-        let MeetingEvidence { replay, document } =
-            self.meeting.as_ref().ok_or(broken(MeetingFault::Unknown))?;
+        let MeetingEvidence { replay, document } = self.meeting.as_ref().ok_or(broken(MeetingFault::Unknown))?;
         let (meeting, no) = (&replay.meeting, self.terms.proposal);
         let rules = &meeting.basis.rules;
         let settings = ProposalSettings::read(document.settings.as_deref(), Level::LATEST);
         let settings = settings.map_err(RecountError::Opening)?;
-        if frozen.counting.later.meeting != Some(meeting.id)
-            || document.space != meeting.basis.space
-        {
+        if frozen.counting.later.meeting != Some(meeting.id) || document.space != meeting.basis.space {
             return Err(broken(MeetingFault::Foreign(no)));
         }
         check_fit(meeting, document, &settings).map_err(RecountError::Opening)?;
-        let vote = meeting.vote.filter(|it| {
-            replay.ends_with_vote && (it.proposal, it.round) == (no, self.terms.round)
-        });
+        let vote = meeting.vote.filter(|it| replay.ends_with_vote && (it.proposal, it.round) == (no, self.terms.round));
         let vote = vote.ok_or(broken(MeetingFault::NotOpen))?;
 
         let derives = settings.links.amends.or(settings.links.narrows).is_some();
-        let is_noticed =
-            meeting.has_named(self.terms.proposal_digest) || (derives && stated.is_noticed);
+        let is_noticed = meeting.has_named(self.terms.proposal_digest) || (derives && stated.is_noticed);
         let shortest_s = meeting.shortest_vote_s(&frozen.policy, is_noticed);
-        meeting
-            .check_opening(is_noticed, shortest_s, vote.opened_at)
-            .map_err(broken)?;
+        meeting.check_opening(is_noticed, shortest_s, vote.opened_at).map_err(broken)?;
         let index_of = |id: &AgentId| self.electors.index_of(id);
-        let roll = Roll::call(&replay.at_opening, frozen.joint_key.is_some(), |id| {
-            index_of(id).is_some()
-        });
-        roll.check_quorum(rules, frozen.electorate_size)
-            .map_err(broken)?;
+        let roll = Roll::call(&replay.at_opening, frozen.joint_key.is_some(), |id| index_of(id).is_some());
+        roll.check_quorum(rules, frozen.electorate_size).map_err(broken)?;
         self.check_proxies(&roll)?;
 
         let has_voted = |id| index_of(id).is_none_or(|index| self.poll.has_voted(index));
@@ -83,9 +72,7 @@ impl Recount {
                 at: call.at,
                 ends: meeting.end_of_last_call(call.at, vote.opened_at.plus_s(shortest_s)),
             }),
-            silent: self
-                .poll
-                .without_ballot(roll.attending().filter_map(index_of)),
+            silent: self.poll.without_ballot(roll.attending().filter_map(index_of)),
             ..roll.terms(meeting.entries, meeting.root, is_noticed)
         };
         let written = |terms| serde_json::to_string(&terms).expect("the terms are JSON");
@@ -93,21 +80,9 @@ impl Recount {
         compare(
             [
                 ("meeting", written(stated), written(expected)),
-                (
-                    "opened_at",
-                    frozen.opened_at.rfc3339(),
-                    vote.opened_at.rfc3339(),
-                ),
-                (
-                    "deadline",
-                    frozen.deadline.rfc3339(),
-                    meeting.plan.ends_at.rfc3339(),
-                ),
-                (
-                    "policy",
-                    frozen.policy.to_canonical(),
-                    policy.to_canonical(),
-                ),
+                ("opened_at", frozen.opened_at.rfc3339(), vote.opened_at.rfc3339()),
+                ("deadline", frozen.deadline.rfc3339(), meeting.plan.ends_at.rfc3339()),
+                ("policy", frozen.policy.to_canonical(), policy.to_canonical()),
             ],
             terms_differ,
         )
@@ -115,23 +90,16 @@ impl Recount {
 
     /// Checks that the electors' delegates are exactly the holders of their proxies.
     fn check_proxies(&self, roll: &Roll<'_>) -> Result<(), RecountError> {
-        let holders: BTreeMap<_, _> = roll
-            .proxies
-            .iter()
-            .map(|(giver, holder)| (giver.as_str(), *holder))
-            .collect();
+        let holders: BTreeMap<_, _> = roll.proxies.iter().map(|(giver, holder)| (giver.as_str(), *holder)).collect();
         for (index, id) in self.electors.iter() {
             let (holder, delegate) = (holders.get(id), self.poll.voting_rights().delegate(index));
             if delegate != holder.and_then(|holder| self.electors.index_of(holder)) {
                 return Err(RecountError::Elector {
                     elector: id.parse().expect("the list contains only valid ids"),
                     field: "delegate",
-                    stated: delegate
-                        .map_or_else(|| "none".to_owned(), |index| format!("elector {index}")),
-                    given: holder.map_or_else(
-                        || "none, without a proxy".to_owned(),
-                        |holder| format!("{holder}, by proxy"),
-                    ),
+                    stated: delegate.map_or_else(|| "none".to_owned(), |index| format!("elector {index}")),
+                    given: holder
+                        .map_or_else(|| "none, without a proxy".to_owned(), |holder| format!("{holder}, by proxy")),
                 });
             }
         }

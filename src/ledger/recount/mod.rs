@@ -33,9 +33,7 @@ use crate::documents::ballot::{BallotRank, CheckedBallot};
 use crate::documents::signed_ballot::SignedBallot;
 use crate::memory::poll::Poll;
 use crate::secret::counting::SealedSum;
-use crate::tables::record::{
-    Departure, Elector, ElectorIndex, EvidenceRecord, FrozenTerms, INCLUSION_GRACE_MS,
-};
+use crate::tables::record::{Departure, Elector, ElectorIndex, EvidenceRecord, FrozenTerms, INCLUSION_GRACE_MS};
 use crate::tables::statement::evidence_digest;
 use crate::types::choice::Marks;
 use crate::types::ids::{AgentId, LedgerTime, ProposalNo};
@@ -89,10 +87,7 @@ impl Recount {
     ///
     /// # Errors
     /// Fails if the terms contradict each other or the electors.
-    pub fn new(
-        terms: RecountTerms,
-        electors: impl IntoIterator<Item = Elector>,
-    ) -> Result<Self, RecountError> {
+    pub fn new(terms: RecountTerms, electors: impl IntoIterator<Item = Elector>) -> Result<Self, RecountError> {
         let (mut poll, mut elector_ids) = (Poll::new(terms.frozen.method), ElectorIds::default());
         let (mut root, mut power) = (Frontier::default(), 0_u128);
         for elector in electors {
@@ -197,12 +192,7 @@ impl Recount {
     ///
     /// # Errors
     /// Returns the reason if the ballot would not count.
-    pub fn omits(
-        &self,
-        signed: &SignedBallot,
-        key: &PublicKey,
-        closed_at: LedgerTime,
-    ) -> Result<(), BallotFault> {
+    pub fn omits(&self, signed: &SignedBallot, key: &PublicKey, closed_at: LedgerTime) -> Result<(), BallotFault> {
         let (index, ..) = self.check_ballot(signed, key)?;
         let (ballot, frozen) = (signed.ballot(), &self.terms.frozen);
         let deadline = frozen.counts_ballots_until(closed_at);
@@ -213,10 +203,7 @@ impl Recount {
         }
         let closed_s = closed_at.0.div_euclid(1_000);
         let closed = i64::try_from(closed_s).unwrap_or(i64::MAX);
-        if let Some(exp) = ballot
-            .exp
-            .filter(|exp| exp.saturating_add(LEEWAY_S) < closed)
-        {
+        if let Some(exp) = ballot.exp.filter(|exp| exp.saturating_add(LEEWAY_S) < closed) {
             return Err(BallotFault::Expired { exp, closed_s });
         }
         let voter = || ballot.voter.clone();
@@ -225,9 +212,7 @@ impl Recount {
             Some(before) if !frozen.last_counts() || !ballot.rank().surely_outranks(before) => {
                 Err(BallotFault::SecondBallot { voter: voter() })
             }
-            None if !frozen.is_standing()
-                && closed_at <= frozen.ends().plus_ms(INCLUSION_GRACE_MS) =>
-            {
+            None if !frozen.is_standing() && closed_at <= frozen.ends().plus_ms(INCLUSION_GRACE_MS) => {
                 Err(BallotFault::NotAwaited { voter: voter() })
             }
             _ => Ok(()),
@@ -236,10 +221,7 @@ impl Recount {
 
     /// Creates the error for the next ballot.
     pub(crate) fn fault(&self, fault: BallotFault) -> RecountError {
-        RecountError::Ballot {
-            number: self.ballots.size().saturating_add(1),
-            fault: Box::new(fault),
-        }
+        RecountError::Ballot { number: self.ballots.size().saturating_add(1), fault: Box::new(fault) }
     }
 
     /// Checks a ballot. In a secret vote, also returns its ciphertexts.
@@ -251,9 +233,7 @@ impl Recount {
         let ballot = signed.ballot();
         self.check_binding(ballot)?;
         let Some(index) = self.electors.index_of(&ballot.voter) else {
-            return Err(BallotFault::NotAnElector {
-                voter: ballot.voter.clone(),
-            });
+            return Err(BallotFault::NotAnElector { voter: ballot.voter.clone() });
         };
         let frozen = &self.terms.frozen;
         let rank = ballot.rank();
@@ -265,24 +245,17 @@ impl Recount {
         let encrypted = self.encrypted.as_ref();
         let may_replace = encrypted.is_none_or(|encrypted| encrypted.may_replace(index));
         if self.ranks.get(&index).is_some_and(is_second) || !may_replace {
-            return Err(BallotFault::SecondBallot {
-                voter: ballot.voter.clone(),
-            });
+            return Err(BallotFault::SecondBallot { voter: ballot.voter.clone() });
         }
         let marks = self.marks(index, ballot)?;
         if let Some(before) = self.poll.own_ballot(index)
             && !frozen.allows_change(before.side, marks.side())
         {
-            return Err(BallotFault::SecondBallot {
-                voter: ballot.voter.clone(),
-            });
+            return Err(BallotFault::SecondBallot { voter: ballot.voter.clone() });
         }
-        signed
-            .verify(key, &self.signatures)
-            .map_err(BallotFault::Signature)?;
-        let ciphertexts = frozen
-            .verify_encrypted(self.terms.cluster, signed, None, &self.signatures)
-            .map_err(BallotFault::Form)?;
+        signed.verify(key, &self.signatures).map_err(BallotFault::Signature)?;
+        let ciphertexts =
+            frozen.verify_encrypted(self.terms.cluster, signed, None, &self.signatures).map_err(BallotFault::Form)?;
         Ok((index, marks, ciphertexts))
     }
 
@@ -295,11 +268,7 @@ impl Recount {
     ///
     /// # Errors
     /// Fails if one of the ballots is not valid for this vote.
-    pub fn contradict(
-        &self,
-        one: &CheckedBallot,
-        other: &CheckedBallot,
-    ) -> Result<bool, BallotFault> {
+    pub fn contradict(&self, one: &CheckedBallot, other: &CheckedBallot) -> Result<bool, BallotFault> {
         self.check_binding(one)?;
         self.check_binding(other)?;
         let voter = one.voter.clone();
@@ -337,8 +306,7 @@ impl Recount {
             }
         }
         let (round, frozen) = (self.terms.round_of_series, &self.terms.frozen);
-        self.poll
-            .apply_departures(frozen, &self.departures, |id| self.electors.index_of(id));
+        self.poll.apply_departures(frozen, &self.departures, |id| self.electors.index_of(id));
         let counted = count_poll(&self.poll, frozen, round);
         Recounted {
             meeting_fault: self.check_meeting().err(),
@@ -357,19 +325,11 @@ impl Recount {
     }
 }
 
-fn check_bound<T: PartialEq + ToString>(
-    field: &'static str,
-    signed: &T,
-    expected: &T,
-) -> Result<(), BallotFault> {
+fn check_bound<T: PartialEq + ToString>(field: &'static str, signed: &T, expected: &T) -> Result<(), BallotFault> {
     if signed == expected {
         return Ok(());
     }
-    Err(BallotFault::Mismatch {
-        field,
-        signed: signed.to_string(),
-        expected: expected.to_string(),
-    })
+    Err(BallotFault::Mismatch { field, signed: signed.to_string(), expected: expected.to_string() })
 }
 
 /// Compares the stated values with the computed ones, and fails at the first difference.

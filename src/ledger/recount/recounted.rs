@@ -126,18 +126,14 @@ impl Recounted {
         let statement = self.sealed.as_deref().unwrap_or(statement);
         let tally_closes = frozen.policy.tally_closes && frozen.joint_key.is_none();
         if statement.closed_at > last {
-            return Ok(frozen
-                .last_call()
-                .map_or(Timing::Deadline, |_| Timing::LastCall));
+            return Ok(frozen.last_call().map_or(Timing::Deadline, |_| Timing::LastCall));
         }
         let closes_early = frozen.policy.early_close != EarlyClose::Never;
         let is_contestable = statement.outcome != Outcome::Contested || frozen.last_counts();
         let may_close = match frozen.counting.hold_s {
             Some(hold_s) => {
                 let earliest = frozen.opened_at.plus_s(hold_s).plus_ms(INCLUSION_GRACE_MS);
-                closes_early
-                    && self.outcome() == Outcome::Approved
-                    && statement.closed_at > earliest
+                closes_early && self.outcome() == Outcome::Approved && statement.closed_at > earliest
             }
             None => closes_early || tally_closes,
         };
@@ -152,9 +148,7 @@ impl Recounted {
             _ if frozen.is_standing() => Timing::Held,
             _ if tally_closes => Timing::Tally,
             0 => Timing::AllVoted,
-            _ if frozen.policy.early_close == EarlyClose::Settled && self.is_settled => {
-                Timing::Settled
-            }
+            _ if frozen.policy.early_close == EarlyClose::Settled && self.is_settled => Timing::Settled,
             others => Timing::OthersGone(others),
         })
     }
@@ -165,11 +159,7 @@ impl Recounted {
     /// Returns [`RecountError::Statement`] with the first field that differs.
     pub fn check(&self, statement: &Statement) -> Result<(), RecountError> {
         // A cancellation decides nothing, and it ends the votes of a meeting that the committee cannot check.
-        if let Some(fault) = self
-            .meeting_fault
-            .clone()
-            .filter(|_| statement.outcome != Outcome::Cancelled)
-        {
+        if let Some(fault) = self.meeting_fault.clone().filter(|_| statement.outcome != Outcome::Cancelled) {
             return Err(fault);
         }
         let terms = &self.terms;
@@ -198,31 +188,11 @@ impl Recounted {
         }
         compare(
             [
-                (
-                    "cluster",
-                    statement.cluster.to_string(),
-                    terms.cluster.to_string(),
-                ),
-                (
-                    "proposal",
-                    statement.proposal.to_string(),
-                    terms.proposal.to_string(),
-                ),
-                (
-                    "proposal_digest",
-                    statement.proposal_digest.to_string(),
-                    terms.proposal_digest.to_string(),
-                ),
-                (
-                    "round",
-                    statement.round.to_string(),
-                    terms.round.to_string(),
-                ),
-                (
-                    "voting.digest",
-                    stated(|voting| voting.digest.to_string()),
-                    frozen.voting_digest.to_string(),
-                ),
+                ("cluster", statement.cluster.to_string(), terms.cluster.to_string()),
+                ("proposal", statement.proposal.to_string(), terms.proposal.to_string()),
+                ("proposal_digest", statement.proposal_digest.to_string(), terms.proposal_digest.to_string()),
+                ("round", statement.round.to_string(), terms.round.to_string()),
+                ("voting.digest", stated(|voting| voting.digest.to_string()), frozen.voting_digest.to_string()),
                 (
                     "voting.electorate_root",
                     stated(|voting| voting.electorate_root.to_string()),
@@ -233,57 +203,25 @@ impl Recounted {
                     stated(|voting| voting.electorate_size.to_string()),
                     frozen.electorate_size.to_string(),
                 ),
-                (
-                    "ballots_count",
-                    statement.ballots_count.to_string(),
-                    self.ballots_count.to_string(),
-                ),
-                (
-                    "ballots_root",
-                    statement.ballots_root.to_string(),
-                    self.ballots_root.to_string(),
-                ),
+                ("ballots_count", statement.ballots_count.to_string(), self.ballots_count.to_string()),
+                ("ballots_root", statement.ballots_root.to_string(), self.ballots_root.to_string()),
                 ("result", statement.result.to_string(), result.to_string()),
-                (
-                    "evidence",
-                    statement.evidence.to_string(),
-                    self.evidence.to_string(),
-                ),
-                (
-                    "next_round",
-                    number(statement.next_round),
-                    number(next_round),
-                ),
-                (
-                    "outcome",
-                    statement.outcome.as_str().to_owned(),
-                    outcome.as_str().to_owned(),
-                ),
+                ("evidence", statement.evidence.to_string(), self.evidence.to_string()),
+                ("next_round", number(statement.next_round), number(next_round)),
+                ("outcome", statement.outcome.as_str().to_owned(), outcome.as_str().to_owned()),
                 (
                     "ruling",
-                    statement
-                        .ruling
-                        .map_or_else(absent, |digest| digest.to_string()),
+                    statement.ruling.map_or_else(absent, |digest| digest.to_string()),
                     ruling.map_or_else(absent, |digest| digest.to_string()),
                 ),
                 (
                     "supersedes",
-                    statement
-                        .supersedes
-                        .map_or_else(absent, |ordinal| ordinal.to_string()),
+                    statement.supersedes.map_or_else(absent, |ordinal| ordinal.to_string()),
                     supersedes.map_or_else(absent, |ordinal| ordinal.to_string()),
                 ),
-                (
-                    "final_after",
-                    statement.final_after.0.to_string(),
-                    final_after.0.to_string(),
-                ),
+                ("final_after", statement.final_after.0.to_string(), final_after.0.to_string()),
             ],
-            |field, stated, recounted| RecountError::Statement {
-                field,
-                stated,
-                recounted,
-            },
+            |field, stated, recounted| RecountError::Statement { field, stated, recounted },
         )
     }
 }

@@ -27,10 +27,7 @@ impl EncryptedCount {
     /// Returns `None` if the vote is not secret.
     pub(super) fn begin(frozen: &FrozenTerms) -> Option<Self> {
         let form = frozen.ballot_form()?;
-        Some(Self {
-            sums: Ciphertexts::zero(form.options.len()),
-            ballots: BTreeMap::new(),
-        })
+        Some(Self { sums: Ciphertexts::zero(form.options.len()), ballots: BTreeMap::new() })
     }
 
     pub(super) fn may_replace(&self, voter: ElectorIndex) -> bool {
@@ -39,12 +36,7 @@ impl EncryptedCount {
     }
 
     /// Adds a ballot that was verified, and removes the one that it replaces.
-    pub(super) fn add(
-        &mut self,
-        voter: ElectorIndex,
-        ballot: &EncryptedBallot,
-        ciphertexts: &Ciphertexts,
-    ) {
+    pub(super) fn add(&mut self, voter: ElectorIndex, ballot: &EncryptedBallot, ciphertexts: &Ciphertexts) {
         const SAME_FORM: &str = "all verified ballots have the same number of options";
         let options = ciphertexts.options();
         self.sums.add(ciphertexts).expect(SAME_FORM);
@@ -58,11 +50,7 @@ impl EncryptedCount {
     }
 
     pub(super) fn seal(&self, ballots_root: Digest) -> SealedSum {
-        SealedSum {
-            ballots_root,
-            voters: self.ballots.len(),
-            sum: self.sums.clone(),
-        }
+        SealedSum { ballots_root, voters: self.ballots.len(), sum: self.sums.clone() }
     }
 }
 
@@ -92,23 +80,17 @@ impl Decryption {
     ) -> Result<Vec<u64>, DecryptionFault> {
         let record = &self.shares;
         let cluster = recounted.terms.cluster;
-        self.joint_key
-            .verify(cluster, committee, signatures)
-            .map_err(DecryptionFault::Certificate)?;
+        self.joint_key.verify(cluster, committee, signatures).map_err(DecryptionFault::Certificate)?;
         let joint_key = recounted.terms.frozen.joint_key;
         if [joint_key; 2] != [&self.joint_key.record, record].map(|it| Some(it.key())) {
             return Err(DecryptionFault::OtherKey);
         }
         let sums = recounted.sums.as_ref();
         let is_sealed = [recounted.outcome(), self.sealed.outcome] == [Outcome::Sealed; 2];
-        let sums = sums
-            .filter(|_| is_sealed)
-            .ok_or(DecryptionFault::NotSealed)?;
+        let sums = sums.filter(|_| is_sealed).ok_or(DecryptionFault::NotSealed)?;
         let context = self.context();
         for partial in &self.partial_decryptions {
-            partial
-                .verify(record, sums, &context)
-                .map_err(DecryptionFault::False)?;
+            partial.verify(record, sums, &context).map_err(DecryptionFault::False)?;
         }
         let decrypted = record.combine(sums, &self.partial_decryptions);
         let decrypted = decrypted.map_err(DecryptionFault::Combine)?;

@@ -19,71 +19,30 @@ use crate::types::level::{Level, SETTINGS_TALLY_VERSION, TALLY_VERSION_MAX};
 use crate::types::number::Ppb;
 
 /// Checks that the terms agree with each other and with the electors.
-pub(super) fn check(
-    terms: &RecountTerms,
-    size: usize,
-    power: u128,
-    root: Digest,
-) -> Result<(), RecountError> {
+pub(super) fn check(terms: &RecountTerms, size: usize, power: u128, root: Digest) -> Result<(), RecountError> {
     let frozen = &terms.frozen;
     let (series, round) = (terms.round_of_series, terms.round);
     compare(
         [
-            (
-                "tally_version",
-                frozen.tally_version.to_string(),
-                known_tally_version(frozen),
-            ),
+            ("tally_version", frozen.tally_version.to_string(), known_tally_version(frozen)),
             (
                 "presence of a meeting",
                 frozen.meeting.is_some().to_string(),
                 frozen.counting.later.meeting.is_some().to_string(),
             ),
-            (
-                "round_of_series",
-                series.to_string(),
-                series.clamp(1, round.max(1)).to_string(),
-            ),
-            (
-                "is_second",
-                terms.is_second.to_string(),
-                (terms.is_second && round > 1).to_string(),
-            ),
-            (
-                "electorate_size",
-                frozen.electorate_size.to_string(),
-                size.to_string(),
-            ),
-            (
-                "power_total",
-                frozen.power_total.to_string(),
-                power.to_string(),
-            ),
-            (
-                "electorate_root",
-                frozen.electorate_root.to_string(),
-                root.to_string(),
-            ),
-            (
-                "voting_digest",
-                frozen.voting_digest.to_string(),
-                frozen.binding(terms.proposal_digest).to_string(),
-            ),
+            ("round_of_series", series.to_string(), series.clamp(1, round.max(1)).to_string()),
+            ("is_second", terms.is_second.to_string(), (terms.is_second && round > 1).to_string()),
+            ("electorate_size", frozen.electorate_size.to_string(), size.to_string()),
+            ("power_total", frozen.power_total.to_string(), power.to_string()),
+            ("electorate_root", frozen.electorate_root.to_string(), root.to_string()),
+            ("voting_digest", frozen.voting_digest.to_string(), frozen.binding(terms.proposal_digest).to_string()),
         ],
         terms_differ,
     )
 }
 
-pub(super) fn terms_differ(
-    field: &'static str,
-    stated: String,
-    recomputed: String,
-) -> RecountError {
-    RecountError::Terms {
-        field,
-        stated,
-        recomputed,
-    }
+pub(super) fn terms_differ(field: &'static str, stated: String, recomputed: String) -> RecountError {
+    RecountError::Terms { field, stated, recomputed }
 }
 
 /// Returns the version that fits the terms, or a text that says which versions this binary supports.
@@ -92,8 +51,7 @@ fn known_tally_version(frozen: &FrozenTerms) -> String {
     if version > TALLY_VERSION_MAX {
         return format!("at most {TALLY_VERSION_MAX}: this needs a newer aegis");
     }
-    let known =
-        Level::of_tally(version).tally_version_of(frozen.joint_key.is_some(), &frozen.counting);
+    let known = Level::of_tally(version).tally_version_of(frozen.joint_key.is_some(), &frozen.counting);
     known.to_string()
 }
 
@@ -118,63 +76,28 @@ impl Recount {
     pub fn check_opening(&self, document: &Document) -> Result<(), RecountError> {
         let frozen = &self.terms.frozen;
         let level = Level::of_tally(frozen.tally_version);
-        let settings = ProposalSettings {
-            counting: document.counting_in(frozen.tally_version),
-            ..ProposalSettings::default()
-        };
+        let settings =
+            ProposalSettings { counting: document.counting_in(frozen.tally_version), ..ProposalSettings::default() };
         let written = |counting: CountingSettings| Value::from(counting.to_json()).to_string();
         let (stated, asked) = (written(frozen.counting), written(settings.counting));
         compare([("settings", stated, asked)], terms_differ)?;
         let of_document = settings.check_counting(document, &frozen.policy, level);
         let of_document = of_document.map_err(RecountError::Opening)?;
         if frozen.joint_key.is_some() {
-            check_secret_rules(&of_document, document, &frozen.policy)
-                .map_err(RecountError::Opening)?;
+            check_secret_rules(&of_document, document, &frozen.policy).map_err(RecountError::Opening)?;
         }
         let is_critical = document.category == Category::Critical;
         let quorum = frozen.quorum_of(document.quorum);
         compare(
             [
-                (
-                    "method",
-                    frozen.method.as_str().to_owned(),
-                    of_document.method.as_str().to_owned(),
-                ),
-                (
-                    "threshold",
-                    frozen.threshold.to_string(),
-                    of_document.threshold.to_string(),
-                ),
-                (
-                    "power",
-                    frozen.power.as_str().to_owned(),
-                    of_document.power.as_str().to_owned(),
-                ),
-                (
-                    "max_rounds",
-                    frozen.max_rounds.to_string(),
-                    of_document.max_rounds.to_string(),
-                ),
-                (
-                    "critical",
-                    frozen.critical.to_string(),
-                    is_critical.to_string(),
-                ),
-                (
-                    "quorum_required",
-                    frozen.quorum_required.to_string(),
-                    quorum.to_string(),
-                ),
-                (
-                    "options",
-                    listed(&frozen.options),
-                    listed(&document.options),
-                ),
-                (
-                    "budget",
-                    frozen.budget.to_string(),
-                    document.budget.to_string(),
-                ),
+                ("method", frozen.method.as_str().to_owned(), of_document.method.as_str().to_owned()),
+                ("threshold", frozen.threshold.to_string(), of_document.threshold.to_string()),
+                ("power", frozen.power.as_str().to_owned(), of_document.power.as_str().to_owned()),
+                ("max_rounds", frozen.max_rounds.to_string(), of_document.max_rounds.to_string()),
+                ("critical", frozen.critical.to_string(), is_critical.to_string()),
+                ("quorum_required", frozen.quorum_required.to_string(), quorum.to_string()),
+                ("options", listed(&frozen.options), listed(&document.options)),
+                ("budget", frozen.budget.to_string(), document.budget.to_string()),
             ],
             terms_differ,
         )?;
@@ -200,12 +123,7 @@ impl Recount {
                     given: format!("none, for {kind}"),
                 });
             }
-            check_power(
-                frozen,
-                &id,
-                voting_rights.power(index),
-                voting_rights.credits(index),
-            )
+            check_power(frozen, &id, voting_rights.power(index), voting_rights.credits(index))
         })
     }
 
@@ -259,28 +177,19 @@ impl Recount {
             return Err(BallotFault::NotAnElector { voter });
         }
         if !is_guest && attested.weight != frozen.to_string() {
-            return Err(BallotFault::Weight {
-                voter: voter.clone(),
-                attested: attested.weight.clone(),
-                frozen,
-            });
+            return Err(BallotFault::Weight { voter: voter.clone(), attested: attested.weight.clone(), frozen });
         }
         if let Some(Electorate::Filter(filter)) = &document.electorate
             && !filter.allows_type(attested.agent_type)
         {
-            return Err(BallotFault::Type {
-                voter: voter.clone(),
-                found: attested.agent_type,
-            });
+            return Err(BallotFault::Type { voter: voter.clone(), found: attested.agent_type });
         }
         Ok(())
     }
 }
 
 fn listed(options: &[Alternative]) -> String {
-    let options = options
-        .iter()
-        .map(|option| format!("{} at {}", option.id, option.cost));
+    let options = options.iter().map(|option| format!("{} at {}", option.id, option.cost));
     match options.collect::<Vec<_>>().join(", ") {
         none if none.is_empty() => "none".to_owned(),
         listed => listed,
@@ -303,20 +212,10 @@ fn weight_of(frozen: &FrozenTerms, credits: u32) -> u32 {
     weight.unwrap_or(0)
 }
 
-fn check_power(
-    frozen: &FrozenTerms,
-    elector: &AgentId,
-    power: Ppb,
-    credits: u32,
-) -> Result<(), RecountError> {
+fn check_power(frozen: &FrozenTerms, elector: &AgentId, power: Ppb, credits: u32) -> Result<(), RecountError> {
     let weight = weight_of(frozen, credits);
     let cannot = |field, stated: String, given: String| {
-        Err(RecountError::Elector {
-            elector: elector.clone(),
-            field,
-            stated,
-            given,
-        })
+        Err(RecountError::Elector { elector: elector.clone(), field, stated, given })
     };
     let per_weight = frozen.policy.credits_per_weight;
     if weight == 0 || weight.saturating_mul(per_weight) != credits {

@@ -39,9 +39,7 @@ impl Answer {
     /// Converts the answer to the form that is stored, so the first answer equals all repetitions.
     pub(crate) fn into_stored(self) -> Self {
         match self.level {
-            Level::One => {
-                self.map(|refusal| refusal.map(|reason| Reason::Said(reason.to_string())))
-            }
+            Level::One => self.map(|refusal| refusal.map(|reason| Reason::Said(reason.to_string()))),
             _ => self,
         }
     }
@@ -77,9 +75,7 @@ impl Answer {
         what: &'static str,
     ) -> Result<(H, Self), CodecError> {
         Ok(match codec::decode(bytes, what)? {
-            StoredAnswer::V1(head, answer) => {
-                (head, answer.map(|refusal| refusal.map(Reason::Said)))
-            }
+            StoredAnswer::V1(head, answer) => (head, answer.map(|refusal| refusal.map(Reason::Said))),
             StoredAnswer::V2(head, answer, level) => (head, Self { level, ..answer }),
         })
     }
@@ -154,30 +150,16 @@ pub struct CastReceipt {
 
 impl<R> Receipt<R> {
     fn map<S>(self, to: impl FnMut(R) -> S) -> Receipt<S> {
-        fn each<T, R, S>(
-            items: Vec<Result<T, R>>,
-            mut to: impl FnMut(R) -> S,
-        ) -> Vec<Result<T, S>> {
-            items
-                .into_iter()
-                .map(|item| item.map_err(&mut to))
-                .collect()
+        fn each<T, R, S>(items: Vec<Result<T, R>>, mut to: impl FnMut(R) -> S) -> Vec<Result<T, S>> {
+            items.into_iter().map(|item| item.map_err(&mut to)).collect()
         }
         match self {
             Self::Done => Receipt::Done,
             Self::Agents(agents) => Receipt::Agents(each(agents, to)),
             Self::Token(token) => Receipt::Token(token),
-            Self::Proposed {
-                proposal,
-                status,
-                created_at,
-                digest,
-            } => Receipt::Proposed {
-                proposal,
-                status,
-                created_at,
-                digest,
-            },
+            Self::Proposed { proposal, status, created_at, digest } => {
+                Receipt::Proposed { proposal, status, created_at, digest }
+            }
             Self::Stepped { proposal, status } => Receipt::Stepped { proposal, status },
             Self::Cast(ballots) => Receipt::Cast(each(ballots, to)),
             Self::ErasureOrdered { erasure, due } => Receipt::ErasureOrdered { erasure, due },
@@ -192,145 +174,54 @@ impl<T> Refused<T> {
         match self {
             Self::UnknownProposal { proposal } => Refused::UnknownProposal { proposal },
             Self::UnknownVoter { agent } => Refused::UnknownVoter { agent },
-            Self::NotEligible {
-                agent,
-                proposal,
-                reason,
-            } => Refused::NotEligible {
-                agent,
-                proposal,
-                reason,
-            },
+            Self::NotEligible { agent, proposal, reason } => Refused::NotEligible { agent, proposal, reason },
             Self::BadSignature { reason } => Refused::BadSignature { reason: to(reason) },
-            Self::StatementMismatch {
-                field,
-                signed,
-                expected,
-            } => Refused::StatementMismatch {
-                field,
-                signed,
-                expected,
-            },
+            Self::StatementMismatch { field, signed, expected } => {
+                Refused::StatementMismatch { field, signed, expected }
+            }
             Self::Replayed { jti, vote } => Refused::Replayed { jti, vote },
             Self::AlreadyVoted { vote, conflicting } => Refused::AlreadyVoted { vote, conflicting },
             Self::Outranked { vote, seq, iat } => Refused::Outranked { vote, seq, iat },
             Self::NotOpen { proposal, status } => Refused::NotOpen { proposal, status },
             Self::VotingClosed { proposal, status } => Refused::VotingClosed { proposal, status },
-            Self::ExpiredStatement {
-                field,
-                signed,
-                now_s,
-                expected,
-            } => Refused::ExpiredStatement {
-                field,
-                signed,
-                now_s,
-                expected: to(expected),
-            },
-            Self::InvalidChoice { choice, expected } => Refused::InvalidChoice {
-                choice,
-                expected: to(expected),
-            },
+            Self::ExpiredStatement { field, signed, now_s, expected } => {
+                Refused::ExpiredStatement { field, signed, now_s, expected: to(expected) }
+            }
+            Self::InvalidChoice { choice, expected } => Refused::InvalidChoice { choice, expected: to(expected) },
             Self::InvalidConfidence { confidence } => Refused::InvalidConfidence { confidence },
             Self::UnknownAgent { agent } => Refused::UnknownAgent { agent },
             Self::AgentExists { agent } => Refused::AgentExists { agent },
             Self::AgentRemoved { agent } => Refused::AgentRemoved { agent },
             Self::KeyInUse { kid, agent } => Refused::KeyInUse { kid, agent },
-            Self::InvalidField { field, reason } => Refused::InvalidField {
-                field,
-                reason: to(reason),
-            },
-            Self::PolicyViolation { rule, detail } => Refused::PolicyViolation {
-                rule,
-                detail: to(detail),
-            },
-            Self::Forbidden { who, action } => Refused::Forbidden {
-                who,
-                action: to(action),
-            },
-            Self::IllegalTransition {
-                proposal,
-                status,
-                action,
-            } => Refused::IllegalTransition {
-                proposal,
-                status,
-                action: to(action),
-            },
-            Self::TooEarly {
-                proposal,
-                action,
-                until,
-            } => Refused::TooEarly {
-                proposal,
-                action: to(action),
-                until,
-            },
-            Self::TooManyOpen {
-                author,
-                open,
-                limit,
-            } => Refused::TooManyOpen {
-                author,
-                open,
-                limit,
-            },
+            Self::InvalidField { field, reason } => Refused::InvalidField { field, reason: to(reason) },
+            Self::PolicyViolation { rule, detail } => Refused::PolicyViolation { rule, detail: to(detail) },
+            Self::Forbidden { who, action } => Refused::Forbidden { who, action: to(action) },
+            Self::IllegalTransition { proposal, status, action } => {
+                Refused::IllegalTransition { proposal, status, action: to(action) }
+            }
+            Self::TooEarly { proposal, action, until } => Refused::TooEarly { proposal, action: to(action), until },
+            Self::TooManyOpen { author, open, limit } => Refused::TooManyOpen { author, open, limit },
             Self::IdempotencyMismatch { key } => Refused::IdempotencyMismatch { key },
             Self::UnknownToken { token } => Refused::UnknownToken { token },
             Self::StaleReport { last } => Refused::StaleReport { last },
             Self::UnknownSeat { name } => Refused::UnknownSeat { name },
             Self::SeatExists { name } => Refused::SeatExists { name },
-            Self::SeatKeyInUse { kid, holder } => Refused::SeatKeyInUse {
-                kid,
-                holder: to(holder),
-            },
+            Self::SeatKeyInUse { kid, holder } => Refused::SeatKeyInUse { kid, holder: to(holder) },
             Self::NoCommittee => Refused::NoCommittee,
             Self::UnknownClosing { ordinal } => Refused::UnknownClosing { ordinal },
-            Self::BadCertificate { ordinal, reason } => Refused::BadCertificate {
-                ordinal,
-                reason: to(reason),
-            },
-            Self::CertificateMismatch {
-                ordinal,
-                field,
-                certified,
-                expected,
-            } => Refused::CertificateMismatch {
-                ordinal,
-                field,
-                certified,
-                expected,
-            },
+            Self::BadCertificate { ordinal, reason } => Refused::BadCertificate { ordinal, reason: to(reason) },
+            Self::CertificateMismatch { ordinal, field, certified, expected } => {
+                Refused::CertificateMismatch { ordinal, field, certified, expected }
+            }
             Self::NotCertified { proposal } => Refused::NotCertified { proposal },
-            Self::Unsigned { command, signers } => Refused::Unsigned {
-                command,
-                signers: to(signers),
-            },
+            Self::Unsigned { command, signers } => Refused::Unsigned { command, signers: to(signers) },
             Self::StaleSeq { seq, last } => Refused::StaleSeq { seq, last },
             Self::UnknownPolicy { name } => Refused::UnknownPolicy { name },
             Self::DelegationCycle { from, to } => Refused::DelegationCycle { from, to },
-            Self::TooLate {
-                proposal,
-                action,
-                until,
-            } => Refused::TooLate {
-                proposal,
-                action: to(action),
-                until,
-            },
-            Self::AlreadyAppealed { agent, proposal } => {
-                Refused::AlreadyAppealed { agent, proposal }
-            }
+            Self::TooLate { proposal, action, until } => Refused::TooLate { proposal, action: to(action), until },
+            Self::AlreadyAppealed { agent, proposal } => Refused::AlreadyAppealed { agent, proposal },
             Self::AlreadyJudged { agent, proposal } => Refused::AlreadyJudged { agent, proposal },
-            Self::NoBallot {
-                agent,
-                proposal,
-                round,
-            } => Refused::NoBallot {
-                agent,
-                proposal,
-                round,
-            },
+            Self::NoBallot { agent, proposal, round } => Refused::NoBallot { agent, proposal, round },
             Self::SecretVote => Refused::SecretVote,
             Self::DelegationCircle { to, hops } => Refused::DelegationCircle { to, hops },
             Self::AlreadyAsked { proposal } => Refused::AlreadyAsked { proposal },

@@ -33,10 +33,7 @@ impl Refusal {
             | Self::NotOpen { .. }
             | Self::VotingClosed { .. }
             | Self::ExpiredStatement { .. }
-            | Self::NotEligible {
-                reason: Ineligibility::KeyTooNew,
-                ..
-            } => RefusalCause::Delivery,
+            | Self::NotEligible { reason: Ineligibility::KeyTooNew, .. } => RefusalCause::Delivery,
             // The digest and the round can be those of a round that the leader holds back.
             Self::StatementMismatch { field, .. } => match field.as_str() {
                 "aud" => RefusalCause::Ballot,
@@ -46,9 +43,7 @@ impl Refusal {
             | Self::NotEligible { .. }
             | Self::Forbidden { .. }
             | Self::PolicyViolation { .. }
-            | Self::BadSignature {
-                reason: Reason::OtherKey(_),
-            } => RefusalCause::Voter,
+            | Self::BadSignature { reason: Reason::OtherKey(_) } => RefusalCause::Voter,
             Self::BadSignature { .. }
             | Self::Replayed { .. }
             | Self::AlreadyVoted { .. }

@@ -7,9 +7,7 @@ use crate::types::number::Ratio;
 /// New variants are appended, since refusals are replicated.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, thiserror::Error)]
 pub enum CountingFault {
-    #[error(
-        "a request for an approval is decided by the number of its approvers; leave this setting out"
-    )]
+    #[error("a request for an approval is decided by the number of its approvers; leave this setting out")]
     InApproval,
     #[error("only a vote on options has seats")]
     SeatsWithoutOptions,
@@ -19,9 +17,7 @@ pub enum CountingFault {
     Seats { seats: u32, options: usize },
     #[error("only the methods `approval` and `budget` take a limit of choices")]
     LimitOfMethod,
-    #[error(
-        "with {options} options, the limit of choices must be from 1 to {options}, not {limit}"
-    )]
+    #[error("with {options} options, the limit of choices must be from 1 to {options}, not {limit}")]
     Limit { limit: u32, options: usize },
     #[error("only the method `budget` leaves money that a completion could spend")]
     CompletionOfMethod,
@@ -37,9 +33,7 @@ pub enum CountingFault {
     ThresholdOfUnanimous,
     #[error("the denominator of a fraction can be at most 1000000000")]
     LongFraction,
-    #[error(
-        "a proposal can only raise its threshold; this vote needs {least}, which is more than {asked}"
-    )]
+    #[error("a proposal can only raise its threshold; this vote needs {least}, which is more than {asked}")]
     LowerThreshold { least: Ratio, asked: Ratio },
     #[error("at most {limit} of the options, not {found}")]
     TooManyChoices { limit: u32, found: usize },

@@ -16,9 +16,7 @@ pub enum DeletionFault {
     DefaultSpace,
     #[error("the space has the signer {0}; end it first: aegis signer delete {0}")]
     Signer(Name),
-    #[error(
-        "{0} is an operator of the cluster; dismiss it first: aegis agent dismiss-operator {0}"
-    )]
+    #[error("{0} is an operator of the cluster; dismiss it first: aegis agent dismiss-operator {0}")]
     Operator(AgentId),
     #[error("{0} votes here as a body of a federation; remove it first: aegis agent remove {0}")]
     Body(AgentId),
@@ -30,13 +28,8 @@ pub enum DeletionFault {
     Running(ErasureNo),
     #[error("the space has no closing {0}")]
     NoSuchClosing(Ordinal),
-    #[error(
-        "the ballots of {proposal} were deleted; they are in the export with the digest {export}"
-    )]
-    BallotsDeleted {
-        proposal: ProposalNo,
-        export: Digest,
-    },
+    #[error("the ballots of {proposal} were deleted; they are in the export with the digest {export}")]
+    BallotsDeleted { proposal: ProposalNo, export: Digest },
     #[error("no recorded export reaches closing {0}")]
     NotExported(Ordinal),
     #[error("one statement can add at most {0} closings")]
@@ -45,8 +38,6 @@ pub enum DeletionFault {
         "the export lacks decisions or ballots that the ledger has; export the space from another node into a new folder"
     )]
     IncompleteExport,
-    #[error(
-        "the cluster is still indexing its decisions after the rise to level 7; try again later"
-    )]
+    #[error("the cluster is still indexing its decisions after the rise to level 7; try again later")]
     Indexing,
 }

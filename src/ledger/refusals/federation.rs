@@ -16,15 +16,11 @@ pub enum FederationFault {
     OtherText,
     #[error("a body cannot vote under the parent's method")]
     Method,
-    #[error(
-        "a body cannot vote in a secret or hidden vote, since its own result would show its ballot"
-    )]
+    #[error("a body cannot vote in a secret or hidden vote, since its own result would show its ballot")]
     Hidden,
     #[error("`{0}` differs from what the parent's proposal and the body's settings give")]
     Differs(String),
-    #[error(
-        "the body's vote must last four fifths of the parent's remaining time, which is {expected_s} seconds"
-    )]
+    #[error("the body's vote must last four fifths of the parent's remaining time, which is {expected_s} seconds")]
     Period { expected_s: u64 },
     #[error("the body's vote has no result that could be its ballot")]
     NoBallot,

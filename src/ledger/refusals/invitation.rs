@@ -23,9 +23,7 @@ pub enum InvitationFault {
          and of people who had such rights in the last 30 days"
     )]
     SpecialRights,
-    #[error(
-        "this member has refused a new key in the last 30 days, so only the operator can give them one"
-    )]
+    #[error("this member has refused a new key in the last 30 days, so only the operator can give them one")]
     RefusedLately,
     #[error("the invitation was used, revoked or replaced, or it has expired")]
     NotOpen,

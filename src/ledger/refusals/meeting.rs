@@ -81,17 +81,13 @@ pub enum MeetingFault {
     NoQuorum { found: u64, needed: u64 },
     #[error("this vote must last {0} seconds, and the meeting ends before that")]
     NoTimeLeft(u64),
-    #[error(
-        "the meeting was planned before the cluster had a committee, which cannot check it; plan it again"
-    )]
+    #[error("the meeting was planned before the cluster had a committee, which cannot check it; plan it again")]
     Unsigned,
     #[error("this round of voting is not open")]
     NotOpen,
     #[error("the last call has begun, and cannot be repeated or withdrawn")]
     Called,
-    #[error(
-        "everybody sees the count of this vote, so it ends when all who are present have voted"
-    )]
+    #[error("everybody sees the count of this vote, so it ends when all who are present have voted")]
     VisibleAnswers,
     #[error("somebody has voted, so the minutes need a reason")]
     NoReason,
@@ -127,12 +123,8 @@ pub enum MeetingFault {
     Signature,
     #[error("this amendment has decided only the wording of {0}, so there is nothing to carry out")]
     OnlyWording(ProposalNo),
-    #[error(
-        "{0} has changed the wording already; put the motion again, and move this amendment to the new wording"
-    )]
+    #[error("{0} has changed the wording already; put the motion again, and move this amendment to the new wording")]
     Overtaken(ProposalNo),
-    #[error(
-        "{0} was cancelled while everybody saw its count, so this meeting cannot vote on it again"
-    )]
+    #[error("{0} was cancelled while everybody saw its count, so this meeting cannot vote on it again")]
     CountSeen(ProposalNo),
 }

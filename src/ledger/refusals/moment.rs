@@ -14,17 +14,11 @@ pub(crate) fn parse_time(field: &str, text: &str) -> Result<LedgerTime, Refusal>
         Refusal::invalid(field, Reason::NotATime(shown))
     };
     let timestamp: jiff::Timestamp = text.parse().map_err(|_| not_a_time())?;
-    u64::try_from(timestamp.as_millisecond())
-        .map(LedgerTime)
-        .map_err(|_| not_a_time())
+    u64::try_from(timestamp.as_millisecond()).map(LedgerTime).map_err(|_| not_a_time())
 }
 
 pub(crate) fn serialize<S: Serializer>(time: &LedgerTime, to: S) -> Result<S::Ok, S::Error> {
-    if to.is_human_readable() {
-        to.serialize_str(&time.rfc3339())
-    } else {
-        time.serialize(to)
-    }
+    if to.is_human_readable() { to.serialize_str(&time.rfc3339()) } else { time.serialize(to) }
 }
 
 pub(crate) fn deserialize<'de, D: Deserializer<'de>>(from: D) -> Result<LedgerTime, D::Error> {
@@ -45,16 +39,11 @@ pub(crate) mod optional {
     #[serde(transparent)]
     struct Moment(#[serde(with = "crate::refusals::moment")] LedgerTime);
 
-    pub(crate) fn serialize<S: Serializer>(
-        time: &Option<LedgerTime>,
-        to: S,
-    ) -> Result<S::Ok, S::Error> {
+    pub(crate) fn serialize<S: Serializer>(time: &Option<LedgerTime>, to: S) -> Result<S::Ok, S::Error> {
         time.map(Moment).serialize(to)
     }
 
-    pub(crate) fn deserialize<'de, D: Deserializer<'de>>(
-        from: D,
-    ) -> Result<Option<LedgerTime>, D::Error> {
+    pub(crate) fn deserialize<'de, D: Deserializer<'de>>(from: D) -> Result<Option<LedgerTime>, D::Error> {
         Ok(Option::<Moment>::deserialize(from)?.map(|Moment(time)| time))
     }
 }

@@ -33,9 +33,7 @@ use crate::refusals::tier::TierFault;
 use crate::refusals::zone::ZoneFault;
 use crate::types::colour::{Colour, ColourError};
 use crate::types::condition::{Condition, Field, Scalar};
-use crate::types::ids::{
-    AgentId, ErasureNo, LedgerTime, Name, OptionId, Ordinal, ProposalNo, SeatName, SpaceId,
-};
+use crate::types::ids::{AgentId, ErasureNo, LedgerTime, Name, OptionId, Ordinal, ProposalNo, SeatName, SpaceId};
 use crate::types::image::LogoError;
 use crate::types::kinds::{Category, Method, PowerSource, Standing};
 use crate::types::number::{Ppb, Ratio};
@@ -106,50 +104,30 @@ pub enum Reason {
     ProofMissing,
     #[error("it is required with a proof: the same claims, signed by the registrar")]
     AttestationMissing,
-    #[error(
-        "where there is a committee the new key of an attested agent needs the registrar's statement"
-    )]
+    #[error("where there is a committee the new key of an attested agent needs the registrar's statement")]
     NewKeyNotAttested,
     #[error(
         "the agent has had {retired} keys before this one, at most {max}; {}",
         if *.by_agent { "ask the administrator to replace it" }
         else { "remove the agent and register it under another id" }
     )]
-    RetiredKeys {
-        retired: usize,
-        max: usize,
-        by_agent: bool,
-    },
+    RetiredKeys { retired: usize, max: usize, by_agent: bool },
     #[error(
         "it is {}, which is more than {leeway_s} s ahead of ledger time {}; set the oracle's clock",
         .measured_at.rfc3339(), .now.rfc3339()
     )]
-    MeasuredAhead {
-        measured_at: LedgerTime,
-        leeway_s: i64,
-        now: LedgerTime,
-    },
+    MeasuredAhead { measured_at: LedgerTime, leeway_s: i64, now: LedgerTime },
 
     // Documents.
     #[error("give either voting_deadline or voting_period_s, not both")]
     TwoDeadlines,
     #[error("{period_s} s is outside {least_s} to {most_s} s")]
-    VotingPeriod {
-        period_s: u64,
-        least_s: u64,
-        most_s: u64,
-    },
+    VotingPeriod { period_s: u64, least_s: u64, most_s: u64 },
     #[error(
         "a deadline of {} is outside what the policy {policy} allows for {}, {} to {}",
         .deadline.rfc3339(), rounds_text(*.rounds), .earliest.rfc3339(), .latest.rfc3339()
     )]
-    Deadline {
-        deadline: LedgerTime,
-        policy: Name,
-        rounds: u32,
-        earliest: LedgerTime,
-        latest: LedgerTime,
-    },
+    Deadline { deadline: LedgerTime, policy: Name, rounds: u32, earliest: LedgerTime, latest: LedgerTime },
     #[error("use 1 to {max}")]
     Rounds { max: u32 },
     #[error("the policy allows {max}, not {rounds}")]
@@ -238,9 +216,7 @@ pub enum Reason {
     MethodOfAuthor,
     #[error("two sides could reach it; with this method it must exceed 1/2")]
     ThresholdForBoth,
-    #[error(
-        "`settled` knows no outcome that a changed vote or a flag can still alter; use `all_voted`"
-    )]
+    #[error("`settled` knows no outcome that a changed vote or a flag can still alter; use `all_voted`")]
     NeverSettled,
     #[error("it names {found}, use none or at least {min}")]
     Trusted { found: usize, min: usize },
@@ -295,10 +271,7 @@ pub enum Reason {
     #[error("sign a proposal")]
     SignProposal,
     #[error("act on {proposal}, which is by {author}")]
-    ActOn {
-        proposal: ProposalNo,
-        author: Principal,
-    },
+    ActOn { proposal: ProposalNo, author: Principal },
     #[error("register agents")]
     RegisterAgents,
     #[error("remove agents")]
@@ -336,10 +309,7 @@ pub enum Reason {
     #[error("review {0}; its reviewers and administrators may")]
     Review(ProposalNo),
     #[error("rule on {proposal}; its arbiter is {}", .arbiter.as_ref().map_or("", AgentId::as_str))]
-    Rule {
-        proposal: ProposalNo,
-        arbiter: Option<AgentId>,
-    },
+    Rule { proposal: ProposalNo, arbiter: Option<AgentId> },
 
     // Valid choices, which complete the text "… is not a choice here; use …".
     #[error("for, against or abstain")]
@@ -378,9 +348,7 @@ pub enum Reason {
     NamedNotAttested(AgentId),
     #[error("the administrators' statements do not say the same; sign them again together")]
     FoundingsDiffer,
-    #[error(
-        "{found} administrators have signed, and {needed} must, more than half of those whom the genesis names"
-    )]
+    #[error("{found} administrators have signed, and {needed} must, more than half of those whom the genesis names")]
     FoundingSigners { found: usize, needed: usize },
     #[error("set ledger time right")]
     CorrectTime,
@@ -396,9 +364,7 @@ pub enum Reason {
     NobodyAware { floor: Ppb },
     #[error("no elector has any voting power, which is their {}; see to that first", .0.as_str())]
     NobodyHasPower(PowerSource),
-    #[error(
-        "the policy asks for {least} of the electors, and a proposal for more, not for {asked}"
-    )]
+    #[error("the policy asks for {least} of the electors, and a proposal for more, not for {asked}")]
     QuorumOfPolicy { least: Ratio, asked: Ratio },
     #[error("it has passed: it is {} now", .now.rfc3339())]
     Passed { now: LedgerTime },
@@ -412,9 +378,7 @@ pub enum Reason {
     CreateSpaces,
     #[error("limit spaces")]
     LimitSpaces,
-    #[error(
-        "choose a space's policies; administrators may, and so may its owners, except in `default`"
-    )]
+    #[error("choose a space's policies; administrators may, and so may its owners, except in `default`")]
     ChoosePolicies,
     #[error("give roles; owners of the agent's space may")]
     GrantRoles,
@@ -455,9 +419,7 @@ pub enum Reason {
     RequesterApproves,
     #[error("{0} cannot vote, and so cannot approve")]
     CannotApprove(AgentId),
-    #[error(
-        "the cluster was restored since this was asked for, and may have forgotten that it was used; ask anew"
-    )]
+    #[error("the cluster was restored since this was asked for, and may have forgotten that it was used; ask anew")]
     UseForgotten,
 
     #[error("nobody in the space is in the group {0}; put agents into it, or ask another")]
@@ -474,9 +436,7 @@ pub enum Reason {
     RefuseKey(AgentId),
     #[error("name at least one agent")]
     NoDeciders,
-    #[error(
-        "{0} cannot vote on the cluster's decisions; name attested members of the space `default`"
-    )]
+    #[error("{0} cannot vote on the cluster's decisions; name attested members of the space `default`")]
     CannotDecide(AgentId),
     #[error("no new list of deciders is waiting")]
     NoNewDeciders,
@@ -507,9 +467,7 @@ pub enum Reason {
     NotAName,
     #[error("set rules for approvals; owners of the space may")]
     SetApprovalRules,
-    #[error(
-        "change the group {group}, which the rule {rule} for approvals names; owners of the space may"
-    )]
+    #[error("change the group {group}, which the rule {rule} for approvals names; owners of the space may")]
     ChangeGroupOfRule { group: Name, rule: Name },
     #[error("a space has at most {max} rules for approvals")]
     ApprovalRules { max: usize },
@@ -539,9 +497,7 @@ pub enum Reason {
     #[error("override the rule {0}, which lets others do that")]
     Override(Name),
     // Settings of proposals, and delegations that end.
-    #[error(
-        "voting opens at once where `open` is true, as it does for every approval; leave one of the two out"
-    )]
+    #[error("voting opens at once where `open` is true, as it does for every approval; leave one of the two out")]
     OpensAtOnce,
     #[error("the latest time that can be set now is {}", .latest.rfc3339())]
     OpensTooLate { latest: LedgerTime },
@@ -549,13 +505,9 @@ pub enum Reason {
     ApproversAreShown,
     #[error("only a `decision` without an `action` can recur")]
     OnlyDecisionsRecur,
-    #[error(
-        "a vote that recurs has no `voting_deadline`; give `voting_period_s`, which counts from each opening"
-    )]
+    #[error("a vote that recurs has no `voting_deadline`; give `voting_period_s`, which counts from each opening")]
     RecursWithoutDeadline,
-    #[error(
-        "give either `times`, from 2 to {max}, or `until`, a time before the vote has taken place so often"
-    )]
+    #[error("give either `times`, from 2 to {max}, or `until`, a time before the vote has taken place so often")]
     RecursWithoutEnd { max: u32 },
     #[error(
         "voting lasts {lasts_s} s, and the next vote opens after {every_s} s; shorten the one or lengthen the other"
@@ -566,22 +518,16 @@ pub enum Reason {
     RenameAgent(AgentId),
     #[error("rename a space; operators and its owners may, but `default` keeps its name")]
     RenameSpaces,
-    #[error(
-        "the space's {max} megabytes are used up: vote with a shorter reason, or ask an operator for more room"
-    )]
+    #[error("the space's {max} megabytes are used up: vote with a shorter reason, or ask an operator for more room")]
     NoRoomForReasons { max: u32 },
     #[error("a vote that recurs has no `use_until`")]
     RecursWithUseUntil,
     // Erasure.
-    #[error(
-        "erase these texts; the author, the registrar, administrators and owners of the space may"
-    )]
+    #[error("erase these texts; the author, the registrar, administrators and owners of the space may")]
     EraseTexts,
     #[error("suspend the erasure of texts; administrators and owners of the space may")]
     SuspendErasures,
-    #[error(
-        "withdraw this order; the author of the texts, the registrar, administrators and owners of the space may"
-    )]
+    #[error("withdraw this order; the author of the texts, the registrar, administrators and owners of the space may")]
     WithdrawErasure,
     #[error("set how long texts are kept; administrators and owners of the space may")]
     SetRetention,
@@ -640,9 +586,7 @@ pub enum Reason {
     KeyStepOver(u64),
     #[error("the message of seat {0} is not valid for this joint key")]
     InvalidKeyMessage(SeatNo),
-    #[error(
-        "seat {dealer} has dealt a right share to seat {seat}, or the complaint has no valid proof"
-    )]
+    #[error("seat {dealer} has dealt a right share to seat {seat}, or the complaint has no valid proof")]
     FalseComplaint { seat: SeatNo, dealer: SeatNo },
     #[error("decrypt ballots")]
     Decrypt,
@@ -666,9 +610,7 @@ pub enum Reason {
          much about each voter"
     )]
     SecretElectorateTooSmall { found: u64, min: u64 },
-    #[error(
-        "the option {0} contains a colon, which separates credits in a vote; use - or _ instead"
-    )]
+    #[error("the option {0} contains a colon, which separates credits in a vote; use - or _ instead")]
     ColonInOption(OptionId),
     // Thresholds of categories.
     #[error(
@@ -699,9 +641,7 @@ pub enum Reason {
         .asked.as_str(), .default.as_str()
     )]
     WeakerCategory { default: Category, asked: Category },
-    #[error(
-        "this space accepts only approvals that follow a rule; GET /approval-rules lists the rules"
-    )]
+    #[error("this space accepts only approvals that follow a rule; GET /approval-rules lists the rules")]
     RuleRequired,
     #[error(
         "with these settings the arbiter could approve what voters reject under the policy of the category {}; leave \
@@ -749,9 +689,7 @@ pub enum Reason {
     StandingVote(StandingFault),
     #[error("{0}")]
     TimeZone(ZoneFault),
-    #[error(
-        "the ballot does not prove that it has at most {limit} choices; update the program that made it"
-    )]
+    #[error("the ballot does not prove that it has at most {limit} choices; update the program that made it")]
     UnprovedLimit { limit: u8 },
     #[error("in a secret vote on {options} options, the limit of choices can be at most {max}")]
     SecretLimit { options: usize, max: usize },
@@ -766,9 +704,7 @@ pub enum Reason {
          `experiments.secret_ballots` to true can allow them"
     )]
     SecretForbidden,
-    #[error(
-        "{0} accepts only requests that their requester has signed; submit it with the requester's key"
-    )]
+    #[error("{0} accepts only requests that their requester has signed; submit it with the requester's key")]
     UnsignedRequest(Name),
     #[error("{0}")]
     Deletion(Box<DeletionFault>),

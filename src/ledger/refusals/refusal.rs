@@ -17,9 +17,7 @@ use crate::refusals::code::ProblemCode;
 use crate::refusals::meeting::MeetingFault;
 use crate::refusals::reason::{OtherKey, Reason};
 use crate::refusals::tier::TierFault;
-use crate::types::ids::{
-    AgentId, LedgerTime, Name, Ordinal, ProposalNo, SeatName, TokenNo, VoteId,
-};
+use crate::types::ids::{AgentId, LedgerTime, Name, Ordinal, ProposalNo, SeatName, TokenNo, VoteId};
 use crate::types::lifecycle::Status;
 use crate::types::tier::RequiredTier;
 
@@ -67,9 +65,7 @@ impl Ineligibility {
         match self {
             Self::NotInElectorate => "it is not in the electorate frozen when voting opened",
             Self::Removed => "it was removed",
-            Self::BelowAwarenessFloor => {
-                "its last reported consciousness level is under the policy's floor"
-            }
+            Self::BelowAwarenessFloor => "its last reported consciousness level is under the policy's floor",
             Self::Suspended => "a decision has suspended it; another can release it",
             Self::NotNamed => "the proposal names its electors, and it is none of them",
             Self::FilteredOut => {
@@ -80,9 +76,7 @@ impl Ineligibility {
                  agents vote; for later votes, give it another key with `aegis agent add-key --registrar-key`, and revoke \
                  this one with `aegis agent revoke-key`"
             }
-            Self::NotDecider => {
-                "it changes what all spaces share, and the agent is not one of the cluster's deciders"
-            }
+            Self::NotDecider => "it changes what all spaces share, and the agent is not one of the cluster's deciders",
             Self::KeyTooNew => {
                 "it changes what all spaces share, and somebody else gave the agent this key less than seven days ago"
             }
@@ -90,9 +84,7 @@ impl Ineligibility {
                 "it has voted already, and in a secret vote a key that somebody else added during the vote replaces no ballot"
             }
             Self::LeftGroup => "it has left the groups that the request's rule asks",
-            Self::RegisteredLater => {
-                "it was registered after voting had opened; it may vote on what opens from now on"
-            }
+            Self::RegisteredLater => "it was registered after voting had opened; it may vote on what opens from now on",
         }
     }
 }
@@ -140,9 +132,7 @@ pub enum Refused<T> {
         /// What would have been accepted.
         expected: String,
     },
-    #[error(
-        "jti {jti} was used by this voter for {vote} with other content; sign with a fresh jti"
-    )]
+    #[error("jti {jti} was used by this voter for {vote} with other content; sign with a fresh jti")]
     Replayed {
         /// The id of the statement.
         jti: String,
@@ -157,15 +147,9 @@ pub enum Refused<T> {
         conflicting: bool,
     },
     #[error("{proposal} is in {}; voting has not been opened", .status.as_str())]
-    NotOpen {
-        proposal: ProposalNo,
-        status: Status,
-    },
+    NotOpen { proposal: ProposalNo, status: Status },
     #[error("voting on {proposal} is over ({})", after_voting(*.status))]
-    VotingClosed {
-        proposal: ProposalNo,
-        status: Status,
-    },
+    VotingClosed { proposal: ProposalNo, status: Status },
     /// The statement's times do not fit ledger time.
     #[error(
         "the statement's `{field}` is {}; it must be {expected} (Unix seconds)", time_difference(*.signed, *.now_s)
@@ -187,9 +171,7 @@ pub enum Refused<T> {
         /// What would have been accepted.
         expected: T,
     },
-    #[error(
-        "`{confidence}` is not a confidence: a decimal from 0 to 1 with at most 9 decimals, as a string"
-    )]
+    #[error("`{confidence}` is not a confidence: a decimal from 0 to 1 with at most 9 decimals, as a string")]
     InvalidConfidence {
         /// What was signed.
         confidence: String,
@@ -346,21 +328,11 @@ pub enum Refused<T> {
         until: LedgerTime,
     },
     #[error("{agent} appeals against {proposal} already; one appeal of each elector is heard")]
-    AlreadyAppealed {
-        agent: AgentId,
-        proposal: ProposalNo,
-    },
+    AlreadyAppealed { agent: AgentId, proposal: ProposalNo },
     #[error("what {agent} did on {proposal} was judged already")]
-    AlreadyJudged {
-        agent: AgentId,
-        proposal: ProposalNo,
-    },
+    AlreadyJudged { agent: AgentId, proposal: ProposalNo },
     #[error("{agent} has no ballot in round {round} of {proposal}, or that round is over")]
-    NoBallot {
-        agent: AgentId,
-        proposal: ProposalNo,
-        round: u32,
-    },
+    NoBallot { agent: AgentId, proposal: ProposalNo, round: u32 },
     /// The voter has a ballot that ranks higher.
     #[error("the voter's {vote} ranks higher and counts; {}", how_to_replace(*.seq, *.iat))]
     Outranked {
@@ -393,21 +365,13 @@ impl Refusal {
     /// separate variant for it.
     #[must_use]
     pub const fn is_space_taken(&self) -> bool {
-        matches!(
-            self,
-            Self::InvalidField {
-                reason: Reason::SpaceExists(_),
-                ..
-            }
-        )
+        matches!(self, Self::InvalidField { reason: Reason::SpaceExists(_), .. })
     }
 
     /// Creates the refusal of a statement that is not a valid JWS of its signer.
     #[must_use]
     pub fn bad_signature(error: &JwsError) -> Self {
-        Self::BadSignature {
-            reason: Reason::Statement(Box::new(error.clone())),
-        }
+        Self::BadSignature { reason: Reason::Statement(Box::new(error.clone())) }
     }
 
     /// Creates the refusal of a request that names an unknown proposal.
@@ -425,36 +389,23 @@ impl Refusal {
     /// Creates the refusal of a statement that names another key than its agent has.
     #[must_use]
     pub fn other_key(named: Kid, current: Kid) -> Self {
-        Self::BadSignature {
-            reason: Reason::OtherKey(Box::new(OtherKey { named, current })),
-        }
+        Self::BadSignature { reason: Reason::OtherKey(Box::new(OtherKey { named, current })) }
     }
 
     /// Creates the refusal of a statement that was signed for something else.
     pub fn mismatch(field: &str, signed: impl ToString, expected: impl ToString) -> Self {
-        Self::StatementMismatch {
-            field: field.to_owned(),
-            signed: signed.to_string(),
-            expected: expected.to_string(),
-        }
+        Self::StatementMismatch { field: field.to_owned(), signed: signed.to_string(), expected: expected.to_string() }
     }
 
     /// Creates the refusal of a field that can never be accepted.
     pub(crate) fn invalid(field: &str, reason: impl Into<Reason>) -> Self {
-        Self::InvalidField {
-            field: field.to_owned(),
-            reason: reason.into(),
-        }
+        Self::InvalidField { field: field.to_owned(), reason: reason.into() }
     }
 
     /// Returns the tier of a proposal that was refused because it asks for too little.
     #[must_use]
     pub fn required_tier(&self) -> Option<&RequiredTier> {
-        let Self::PolicyViolation {
-            detail: Reason::Tier(fault),
-            ..
-        } = self
-        else {
+        let Self::PolicyViolation { detail: Reason::Tier(fault), .. } = self else {
             return None;
         };
         match &**fault {
@@ -465,10 +416,7 @@ impl Refusal {
 
     /// Creates the refusal of a choice of the author that a rule of the policy forbids.
     pub(crate) fn violation(rule: &str, detail: Reason) -> Self {
-        Self::PolicyViolation {
-            rule: rule.to_owned(),
-            detail,
-        }
+        Self::PolicyViolation { rule: rule.to_owned(), detail }
     }
 }
 
@@ -496,9 +444,7 @@ fn circle(to: &AgentId, hops: usize) -> String {
 /// Explains what a new ballot needs in order to replace the one that counts.
 fn how_to_replace(seq: Option<u64>, iat: i64) -> String {
     match seq {
-        Some(seq) => format!(
-            "sign the new one with a `seq` above {seq}, for example Unix time in microseconds"
-        ),
+        Some(seq) => format!("sign the new one with a `seq` above {seq}, for example Unix time in microseconds"),
         None => format!(
             "it was signed at {iat} (Unix seconds), later than this one: set the clock that signs, or \
              sign with a `seq`"
@@ -535,9 +481,7 @@ impl<T> Refused<T> {
             Self::InvalidField { .. } => ProblemCode::InvalidField,
             Self::PolicyViolation { .. } => ProblemCode::PolicyViolation,
             Self::Forbidden { .. } => ProblemCode::Forbidden,
-            Self::IllegalTransition { .. } | Self::ApprovalUsed { .. } => {
-                ProblemCode::IllegalTransition
-            }
+            Self::IllegalTransition { .. } | Self::ApprovalUsed { .. } => ProblemCode::IllegalTransition,
             Self::TooEarly { .. } => ProblemCode::TooEarly,
             Self::TooManyOpen { .. } => ProblemCode::TooManyOpen,
             Self::IdempotencyMismatch { .. } => ProblemCode::IdempotencyMismatch,
@@ -554,9 +498,7 @@ impl<T> Refused<T> {
             Self::Unsigned { .. } => ProblemCode::SignatureRequired,
             Self::StaleSeq { .. } => ProblemCode::StaleSeq,
             Self::UnknownPolicy { .. } => ProblemCode::UnknownPolicy,
-            Self::DelegationCycle { .. } | Self::DelegationCircle { .. } => {
-                ProblemCode::DelegationCycle
-            }
+            Self::DelegationCycle { .. } | Self::DelegationCircle { .. } => ProblemCode::DelegationCycle,
             Self::TooLate { .. } => ProblemCode::TooLate,
             Self::AlreadyAsked { .. } => ProblemCode::AlreadyAsked,
             Self::NonceInUse { .. } => ProblemCode::NonceInUse,
@@ -572,10 +514,9 @@ impl MeetingFault {
     /// Returns the refusal of a command by `who`.
     pub(crate) fn refuse(self, who: &impl ToString) -> Refusal {
         match self {
-            Self::TakePart | Self::Call | Self::Preside | Self::KeepMinutes => Refusal::Forbidden {
-                who: who.to_string(),
-                action: self.into(),
-            },
+            Self::TakePart | Self::Call | Self::Preside | Self::KeepMinutes => {
+                Refusal::Forbidden { who: who.to_string(), action: self.into() }
+            }
             Self::Unknown => Refusal::invalid("meeting", self),
             fault => fault.violation(),
         }

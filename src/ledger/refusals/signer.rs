@@ -33,9 +33,7 @@ pub enum SignerFault {
     Exists(Name),
     #[error("a space can have at most {max} signers; end one first")]
     TooMany { max: usize },
-    #[error(
-        "{newest} has changed the signer {signer}; submit a new proposal that names this definition"
-    )]
+    #[error("{newest} has changed the signer {signer}; submit a new proposal that names this definition")]
     Outdated { signer: Name, newest: ProposalNo },
     #[error("name the proposal that has last defined the signer in `definition`")]
     NoDefinition,
@@ -55,13 +53,9 @@ pub enum SignerFault {
     NotADecision(Category),
     #[error("a proposal about a signer cannot have `{0}`")]
     Forbidden(String),
-    #[error(
-        "the electors must be those of the signer's people who can vote, without the requester of an approval"
-    )]
+    #[error("the electors must be those of the signer's people who can vote, without the requester of an approval")]
     OtherElectors,
-    #[error(
-        "the signer needs {need} of its people, but only {found} can vote; the requester of an approval cannot"
-    )]
+    #[error("the signer needs {need} of its people, but only {found} can vote; the requester of an approval cannot")]
     TooFewVoters { need: u64, found: u64 },
     #[error("the signer needs {need} of {of} approvals")]
     OtherQuorum { need: u64, of: u64 },

@@ -5,9 +5,7 @@ use serde::{Deserialize, Serialize};
 /// New variants are appended, since refusals are replicated.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, thiserror::Error)]
 pub enum StandingFault {
-    #[error(
-        "the share for absent electors is more than 0, with a denominator of at most 1000000000"
-    )]
+    #[error("the share for absent electors is more than 0, with a denominator of at most 1000000000")]
     AbsentShare,
     #[error("this needs the method simple_majority or super_majority")]
     NoMajority,
@@ -24,12 +22,8 @@ pub enum StandingFault {
          `never`"
     )]
     Policy,
-    #[error(
-        "the hold must last at least {least_s} s, which is the policy's shortest voting period"
-    )]
+    #[error("the hold must last at least {least_s} s, which is the policy's shortest voting period")]
     TooShort { least_s: u64 },
-    #[error(
-        "the hold must be shorter than the voting period of {period_s} s; choose a longer period"
-    )]
+    #[error("the hold must be shorter than the voting period of {period_s} s; choose a longer period")]
     TooLong { period_s: u64 },
 }

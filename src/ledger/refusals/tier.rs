@@ -5,9 +5,7 @@ use serde::{Deserialize, Serialize};
 use crate::types::ids::Name;
 use crate::types::kinds::Category;
 use crate::types::number::Ratio;
-use crate::types::tier::{
-    RequiredTier, TIER_AMOUNT_MAX, TIER_SETS_MAX, TIERS_MAX, WINDOW_PROPOSALS_MAX,
-};
+use crate::types::tier::{RequiredTier, TIER_AMOUNT_MAX, TIER_SETS_MAX, TIERS_MAX, WINDOW_PROPOSALS_MAX};
 
 /// New variants are appended, since refusals are replicated.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, thiserror::Error)]
@@ -39,10 +37,7 @@ pub enum TierFault {
     )]
     FullWindow(Name),
     #[error("{required}, so the tiers {} need {demand}", .required.set)]
-    Unmet {
-        required: RequiredTier,
-        demand: TierDemand,
-    },
+    Unmet { required: RequiredTier, demand: TierDemand },
 }
 
 /// What a tier needs and a proposal lacks. New variants are appended.

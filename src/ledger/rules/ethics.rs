@@ -66,28 +66,20 @@ pub(crate) struct RuleInput<'a> {
 impl EthicalRule {
     /// Checks that a policy can have these rules.
     pub(crate) fn check_all(rules: &[Self]) -> Result<(), Refusal> {
-        let invalid = |index: usize, reason: Reason| {
-            Err(Refusal::invalid(&format!("policy.rules[{index}]"), reason))
-        };
+        let invalid = |index: usize, reason: Reason| Err(Refusal::invalid(&format!("policy.rules[{index}]"), reason));
         if rules.len() > RULES_MAX {
             let (found, max) = (rules.len(), RULES_MAX);
             return invalid(RULES_MAX, Reason::Rules { found, max });
         }
         for (index, rule) in rules.iter().enumerate() {
-            let lists = [
-                rule.types.len(),
-                rule.actions.len(),
-                rule.requires.len(),
-                rule.forbids.len(),
-            ];
+            let lists = [rule.types.len(), rule.actions.len(), rule.requires.len(), rule.forbids.len()];
             let conditions = rule.forbids.iter().map(Vec::len);
             let longest = lists.into_iter().chain(conditions).max().unwrap_or(0);
             if longest > ITEMS_MAX {
                 let (found, max) = (longest, ITEMS_MAX);
                 return invalid(index, Reason::ListOfRule { found, max });
             }
-            let is_empty =
-                rule.requires.is_empty() && rule.forbids.is_empty() && rule.evidence_min == 0;
+            let is_empty = rule.requires.is_empty() && rule.forbids.is_empty() && rule.evidence_min == 0;
             let mut conditions = rule.forbids.iter().flatten();
             if let Some(inexact) = conditions.find(|condition| !condition.is.is_exact()) {
                 return invalid(index, Reason::Inexact(inexact.is.clone()));
@@ -114,10 +106,7 @@ impl EthicalRule {
             return Ok(());
         }
         let refuse = |detail: Reason| Err(Refusal::violation(self.name.as_str(), detail));
-        let missing = self
-            .requires
-            .iter()
-            .find(|field| find(subject.text, field).is_none());
+        let missing = self.requires.iter().find(|field| find(subject.text, field).is_none());
         if let Some(field) = missing {
             return refuse(Reason::Required(field.clone()));
         }
@@ -131,10 +120,7 @@ impl EthicalRule {
         let required = usize::try_from(self.evidence_min).unwrap_or(usize::MAX);
         if subject.evidence < required {
             let found = subject.evidence;
-            return refuse(Reason::Evidence {
-                found,
-                asked: required,
-            });
+            return refuse(Reason::Evidence { found, asked: required });
         }
         Ok(())
     }
@@ -166,16 +152,11 @@ mod tests {
         for (member, value) in alter.as_object().unwrap() {
             rule[member] = value.clone();
         }
-        let rule: Result<EthicalRule, _> =
-            from_slice_strict(rule.to_string().as_bytes(), JsonLimits::default());
+        let rule: Result<EthicalRule, _> = from_slice_strict(rule.to_string().as_bytes(), JsonLimits::default());
         rule.map_err(|error| error.stable_text())
     }
 
-    fn check(
-        rule: &EthicalRule,
-        document: serde_json::Value,
-        evidence: usize,
-    ) -> Result<(), String> {
+    fn check(rule: &EthicalRule, document: serde_json::Value, evidence: usize) -> Result<(), String> {
         let subject = RuleInput {
             kind: ProposalType::EmergencyAction,
             action: document["action"].as_str(),
@@ -192,23 +173,12 @@ mod tests {
         let document = |reversible| json!({"action": "terminate", "impact": {"affected": 3, "reversible": reversible}});
         assert_eq!(check(&rule, document(true), 1), Ok(()));
         let refused = |document, evidence| check(&rule, document, evidence).unwrap_err();
-        assert_eq!(
-            refused(json!({"impact": {}}), 1),
-            "no-harm: `impact.affected` is required here"
-        );
+        assert_eq!(refused(json!({"impact": {}}), 1), "no-harm: `impact.affected` is required here");
         assert!(refused(document(false), 1).contains("may not stand together"));
         assert!(refused(document(true), 0).contains("1 are required"));
-        let other = RuleInput {
-            kind: ProposalType::Decision,
-            action: None,
-            evidence: 0,
-            text: "{}",
-            level: Level::LATEST,
-        };
-        assert!(
-            rule.check(&other).is_ok(),
-            "the rule was applied to a decision"
-        );
+        let other =
+            RuleInput { kind: ProposalType::Decision, action: None, evidence: 0, text: "{}", level: Level::LATEST };
+        assert!(rule.check(&other).is_ok(), "the rule was applied to a decision");
     }
 
     #[test]

@@ -44,21 +44,13 @@ impl MeetingRules {
     pub fn check(&self) -> Result<(), Refusal> {
         let figures = [
             ("notice_days", self.notice_days, 0, NOTICE_DAYS_MAX),
-            (
-                "last_call_s",
-                self.last_call_s,
-                LAST_CALL_MIN_S,
-                LAST_CALL_MAX_S,
-            ),
+            ("last_call_s", self.last_call_s, LAST_CALL_MIN_S, LAST_CALL_MAX_S),
         ];
         for (name, found, least, most) in figures {
             if !(least..=most).contains(&found) {
                 let (found, least, most) = (found.into(), least.into(), most.into());
                 let field = format!("content.{MEETING_RULES_FIELD}.{name}");
-                return Err(Refusal::invalid(
-                    &field,
-                    Reason::Figure { found, least, most },
-                ));
+                return Err(Refusal::invalid(&field, Reason::Figure { found, least, most }));
             }
         }
         Ok(())
@@ -67,10 +59,7 @@ impl MeetingRules {
     /// Returns the number of members who must be present or represented when a vote opens.
     #[must_use]
     pub fn quorum_of(&self, electors: u64) -> u64 {
-        self.quorum_share
-            .ceil_of(electors)
-            .max(self.quorum_members.into())
-            .max(1)
+        self.quorum_share.ceil_of(electors).max(self.quorum_members.into()).max(1)
     }
 
     /// Returns the policy of a vote in a meeting. Attendance replaces its quorum of ballots, and nobody could attend a later

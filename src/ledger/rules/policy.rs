@@ -185,26 +185,10 @@ impl Policy {
             rules: Vec::new(),
         };
         match category {
-            Category::Standard => Self {
-                method: Method::SimpleMajority,
-                threshold: Ratio::per_mille(501),
-                ..standard
-            },
-            Category::Significant => Self {
-                threshold: Ratio::per_mille(667),
-                voting_period_min_s: 3_600,
-                ..standard
-            },
-            Category::Critical => Self {
-                awareness_floor: Ppb(700_000_000),
-                voting_period_min_s: 86_400,
-                ..standard
-            },
-            Category::Emergency => Self {
-                voting_period_s: 86_400,
-                early_close: EarlyClose::Settled,
-                ..standard
-            },
+            Category::Standard => Self { method: Method::SimpleMajority, threshold: Ratio::per_mille(501), ..standard },
+            Category::Significant => Self { threshold: Ratio::per_mille(667), voting_period_min_s: 3_600, ..standard },
+            Category::Critical => Self { awareness_floor: Ppb(700_000_000), voting_period_min_s: 86_400, ..standard },
+            Category::Emergency => Self { voting_period_s: 86_400, early_close: EarlyClose::Settled, ..standard },
         }
     }
 
@@ -248,27 +232,17 @@ impl Policy {
     #[must_use]
     pub fn all_first(level: Level) -> Vec<Self> {
         // Votes stay final in emergencies, which close as soon as they are settled, and under the two safety presets.
-        let changes = [
-            Category::Standard,
-            Category::Significant,
-            Category::Critical,
-        ];
+        let changes = [Category::Standard, Category::Significant, Category::Critical];
         let changes = changes.map(Category::first_policy);
-        let changing = |policy: Self| Self {
-            vote_change: level >= Level::Two && changes.contains(&policy.name),
-            ..policy
-        };
+        let changing =
+            |policy: Self| Self { vote_change: level >= Level::Two && changes.contains(&policy.name), ..policy };
         let exact = |policy: Self| match (level, policy.threshold) {
             (Level::One, _) => policy,
             // A threshold of one half means more than half, since a tie rejects. 251 of 501 votes then suffice.
-            (_, threshold) if threshold == Ratio::per_mille(501) => Self {
-                threshold: Ratio::per_mille(500),
-                ..policy
-            },
-            (_, threshold) if threshold == Ratio::per_mille(667) => Self {
-                threshold: Ratio::new(2, 3).expect("two thirds are less than one"),
-                ..policy
-            },
+            (_, threshold) if threshold == Ratio::per_mille(501) => Self { threshold: Ratio::per_mille(500), ..policy },
+            (_, threshold) if threshold == Ratio::per_mille(667) => {
+                Self { threshold: Ratio::new(2, 3).expect("two thirds are less than one"), ..policy }
+            }
             _ => policy,
         };
         let all = Self::all_initial().into_iter();
@@ -279,11 +253,7 @@ impl Policy {
     #[must_use]
     pub fn has_same_rules(&self, other: &Self) -> bool {
         let version = self.version;
-        *self
-            == Self {
-                version,
-                ..other.clone()
-            }
+        *self == Self { version, ..other.clone() }
     }
 
     /// Checks that the settings are consistent.
@@ -291,66 +261,31 @@ impl Policy {
     /// # Errors
     /// Fails with the first inconsistency.
     pub fn check(&self) -> Result<(), Refusal> {
-        let invalid =
-            |field: &str, reason: Reason| Err(Refusal::invalid(&format!("policy.{field}"), reason));
+        let invalid = |field: &str, reason: Reason| Err(Refusal::invalid(&format!("policy.{field}"), reason));
         if self.method.takes_options() == TakesOptions::Always {
             return invalid("method", Reason::MethodOfAuthor);
         }
         if self.method == Method::ConfidenceWeighted && !self.threshold.exceeds_half() {
             return invalid("threshold", Reason::ThresholdForBoth);
         }
-        if self.early_close == EarlyClose::Settled
-            && (self.vote_change || self.flags_alter_tallies())
-        {
+        if self.early_close == EarlyClose::Settled && (self.vote_change || self.flags_alter_tallies()) {
             return invalid("early_close", Reason::NeverSettled);
         }
         let bounds = [
-            (
-                "voting_period_s",
-                self.voting_period_s,
-                VOTING_PERIOD_MIN_S,
-                VOTING_PERIOD_MAX_S,
-            ),
+            ("voting_period_s", self.voting_period_s, VOTING_PERIOD_MIN_S, VOTING_PERIOD_MAX_S),
             (
                 "voting_period_min_s",
                 self.voting_period_min_s,
                 VOTING_PERIOD_MIN_S,
-                self.voting_period_s
-                    .checked_div(self.max_rounds.into())
-                    .unwrap_or_default(),
+                self.voting_period_s.checked_div(self.max_rounds.into()).unwrap_or_default(),
             ),
             ("max_rounds", self.max_rounds.into(), 1, ROUNDS_MAX.into()),
             ("min_participants", self.min_participants, 1, u64::MAX),
-            (
-                "credits_per_weight",
-                self.credits_per_weight.into(),
-                1,
-                1_000,
-            ),
-            (
-                "appeal_window_s",
-                self.appeal_window_s,
-                0,
-                VOTING_PERIOD_MAX_S,
-            ),
-            (
-                "review_period_s",
-                self.review_period_s,
-                1,
-                VOTING_PERIOD_MAX_S,
-            ),
-            (
-                "implementation_delay_s",
-                self.implementation_delay_s,
-                0,
-                VOTING_PERIOD_MAX_S,
-            ),
-            (
-                "open_proposals_per_author",
-                self.open_proposals_per_author,
-                1,
-                10_000,
-            ),
+            ("credits_per_weight", self.credits_per_weight.into(), 1, 1_000),
+            ("appeal_window_s", self.appeal_window_s, 0, VOTING_PERIOD_MAX_S),
+            ("review_period_s", self.review_period_s, 1, VOTING_PERIOD_MAX_S),
+            ("implementation_delay_s", self.implementation_delay_s, 0, VOTING_PERIOD_MAX_S),
+            ("open_proposals_per_author", self.open_proposals_per_author, 1, 10_000),
             ("reviewers", count(&self.reviewers), 0, NAMED_MAX as u64),
             ("trusted", count(&self.trusted), 0, NAMED_MAX as u64),
         ];
@@ -369,8 +304,7 @@ impl Policy {
     /// The canonical JSON text, which every ballot binds.
     #[must_use]
     pub fn to_canonical(&self) -> String {
-        let text =
-            serde_json::to_string(self).expect("a policy has only fields that JSON can write");
+        let text = serde_json::to_string(self).expect("a policy has only fields that JSON can write");
         canonicalize(&text, DEPTH_MAX).expect("what serde_json writes is JSON")
     }
 
@@ -385,10 +319,7 @@ impl Policy {
     #[must_use]
     pub fn quorum_of(&self, electorate_size: u64, asked: Option<Ratio>) -> u64 {
         let share = asked.map_or(self.quorum_minimum, |asked| asked.max(self.quorum_minimum));
-        share
-            .ceil_of(electorate_size)
-            .max(self.quorum_heads_min)
-            .max(1)
+        share.ceil_of(electorate_size).max(self.quorum_heads_min).max(1)
     }
 }
 

@@ -36,13 +36,7 @@ impl Default for ReportWeights {
 
 impl ReportWeights {
     pub(crate) fn sum(&self) -> Ppb {
-        let all = [
-            self.phi,
-            self.coherence,
-            self.stability,
-            self.divergence,
-            self.consciousness_level,
-        ];
+        let all = [self.phi, self.coherence, self.stability, self.divergence, self.consciousness_level];
         Ppb(all.iter().fold(0, |sum, it| it.0.saturating_add(sum)))
     }
 }

@@ -51,12 +51,7 @@ pub enum LeadRule {
 
 impl Requirement {
     const fn plain(comparison: ShareComparison, share: Ratio, of: ShareBase) -> Self {
-        Self {
-            comparison,
-            share,
-            of,
-            lead: None,
-        }
+        Self { comparison, share, of, lead: None }
     }
 
     /// Combines a threshold and a rule for ties, in the simplest form.
@@ -71,30 +66,17 @@ impl Requirement {
             true => ShareComparison::MoreThan,
             false => ShareComparison::AtLeast,
         };
-        Self {
-            comparison,
-            share,
-            of,
-            lead: needs_lead.then_some(LeadRule::Needed),
-        }
+        Self { comparison, share, of, lead: needs_lead.then_some(LeadRule::Needed) }
     }
 
     /// Returns the requirement from [`FALLBACK_ROUND`] on.
     #[must_use]
     pub fn or_lead(self) -> Self {
-        let is_half_too_little =
-            self.share == Ratio::HALF && self.comparison == ShareComparison::MoreThan;
+        let is_half_too_little = self.share == Ratio::HALF && self.comparison == ShareComparison::MoreThan;
         let is_above_half = self.share.exceeds_half() && self.share.is_short();
         match is_half_too_little || is_above_half || self.lead == Some(LeadRule::Needed) {
-            true => Self::plain(
-                ShareComparison::MoreThan,
-                Ratio::HALF,
-                ShareBase::ForAndAgainst,
-            ),
-            false => Self {
-                lead: Some(LeadRule::Enough),
-                ..self
-            },
+            true => Self::plain(ShareComparison::MoreThan, Ratio::HALF, ShareBase::ForAndAgainst),
+            false => Self { lead: Some(LeadRule::Enough), ..self },
         }
     }
 
@@ -134,22 +116,13 @@ impl PresentRule {
 impl Policy {
     /// Returns the requirement of a first round. `present` is `None` unless the vote needs a majority of those present.
     #[must_use]
-    pub fn requirement(
-        &self,
-        method: Method,
-        threshold: Ratio,
-        present: Option<PresentRule>,
-    ) -> Requirement {
+    pub fn requirement(&self, method: Method, threshold: Ratio, present: Option<PresentRule>) -> Requirement {
         match present {
-            _ if method == Method::Unanimous => Requirement::plain(
-                ShareComparison::AtLeast,
-                Ratio::per_mille(1_000),
-                ShareBase::Electors,
-            ),
-            Some(rule) => rule.requirement(threshold, self.tie),
-            None if self.counts_abstentions(method) => {
-                Requirement::new(threshold, ShareBase::Votes, self.tie)
+            _ if method == Method::Unanimous => {
+                Requirement::plain(ShareComparison::AtLeast, Ratio::per_mille(1_000), ShareBase::Electors)
             }
+            Some(rule) => rule.requirement(threshold, self.tie),
+            None if self.counts_abstentions(method) => Requirement::new(threshold, ShareBase::Votes, self.tie),
             None => Requirement::new(threshold, ShareBase::ForAndAgainst, self.tie),
         }
     }

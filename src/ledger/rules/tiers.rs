@@ -111,9 +111,6 @@ pub(crate) fn check_absent_share(field: &str, share: Ratio) -> Result<(), Refusa
 
 impl Tier {
     fn is_below(&self, next: &Self) -> bool {
-        self.over < next.over
-            && self.category <= next.category
-            && self.absent <= next.absent
-            && self.need <= next.need
+        self.over < next.over && self.category <= next.category && self.absent <= next.absent && self.need <= next.need
     }
 }

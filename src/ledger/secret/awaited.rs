@@ -8,8 +8,7 @@ use super::tasks::joint_keys;
 use crate::tables::archive::{Archive, ArchiveError};
 use crate::tables::genesis::Genesis;
 use crate::tables::record::{
-    CoreRecord, EncryptedSum, JointKeyRecord, KeyStage, PartialDecryptionsRecord, ProposalRecord,
-    Record, key,
+    CoreRecord, EncryptedSum, JointKeyRecord, KeyStage, PartialDecryptionsRecord, ProposalRecord, Record, key,
 };
 use crate::tables::statement;
 use crate::types::ids::ProposalNo;
@@ -29,10 +28,7 @@ pub(crate) fn awaits_message(
         _ => joint_key.waits_for(message.seat),
     };
     let now = joint_key.since;
-    let rules = (
-        genesis.trust(),
-        CoreRecord::read(archive, &[])?.unwrap_or_default().level,
-    );
+    let rules = (genesis.trust(), CoreRecord::read(archive, &[])?.unwrap_or_default().level);
     Ok(is_wanted
         && joint_key.is_signed(archive, rules, message, &Signatures::default())?
         && joint_key.clone().take(message.clone(), now).is_ok())
@@ -56,8 +52,6 @@ pub(crate) fn awaits_decryption(
     let Some(((shares, context), sum)) = joint_key.record.as_ref().zip(context).zip(sum) else {
         return Ok(false);
     };
-    Ok(
-        joint_key.awaits_decryption_by(partial.seat(), collected.as_ref())
-            && partial.verify(shares, &sum.0, &context).is_ok(),
-    )
+    Ok(joint_key.awaits_decryption_by(partial.seat(), collected.as_ref())
+        && partial.verify(shares, &sum.0, &context).is_ok())
 }

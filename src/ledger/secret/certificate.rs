@@ -49,11 +49,7 @@ impl KeyCertificate {
         committee: &Committee,
         signatures: &Signatures,
     ) -> Result<(), KeyCertificateError> {
-        let Self {
-            id,
-            record,
-            confirmations,
-        } = self;
+        let Self { id, record, confirmations } = self;
         if id.cluster != cluster {
             let (found, expected) = (id.cluster, cluster);
             return Err(KeyCertificateError::Cluster { found, expected });

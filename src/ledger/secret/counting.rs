@@ -23,16 +23,8 @@ pub struct SealedSum {
 
 /// Returns the result of a sealed round with these numbers of votes, which are in the order of the
 /// [options](crate::BallotForm::options).
-pub(crate) fn count_decrypted(
-    turnout: &Tally,
-    frozen: &FrozenTerms,
-    round: u32,
-    votes: &[u64],
-) -> RoundResult {
-    let mut tally = Tally {
-        cast: turnout.cast,
-        ..Tally::default()
-    };
+pub(crate) fn count_decrypted(turnout: &Tally, frozen: &FrozenTerms, round: u32, votes: &[u64]) -> RoundResult {
+    let mut tally = Tally { cast: turnout.cast, ..Tally::default() };
     let mut profile = BTreeMap::new();
     if frozen.options.is_empty() {
         for (choice, heads) in Choice::ALL.into_iter().zip(votes) {
@@ -40,9 +32,7 @@ pub(crate) fn count_decrypted(
         }
     } else {
         let (options, others) = votes.split_at(frozen.options.len().min(votes.len()));
-        let given = options
-            .iter()
-            .fold(0_u64, |sum, heads| sum.saturating_add(*heads));
+        let given = options.iter().fold(0_u64, |sum, heads| sum.saturating_add(*heads));
         tally.options = match frozen.method {
             // A ballot can approve several options or none.
             Method::Approval => turnout.options,
@@ -50,23 +40,16 @@ pub(crate) fn count_decrypted(
         };
         tally.add_many(Choice::Abstain, others.first().copied().unwrap_or(0));
         let marks = OptionNo::all(options.len()).zip(options);
-        profile
-            .extend(marks.map(|(option, heads)| (Marks::Approved(vec![option]), weight(*heads))));
+        profile.extend(marks.map(|(option, heads)| (Marks::Approved(vec![option]), weight(*heads))));
     }
     // The quorum was reached when the round closed.
-    let rules = TallyRules {
-        quorum_required: 0,
-        ..frozen.rules(round)
-    };
+    let rules = TallyRules { quorum_required: 0, ..frozen.rules(round) };
     count_tally(tally, &profile, frozen, &rules)
 }
 
 /// The weight of ballots that count 1 each.
 fn weight(heads: u64) -> Weight {
-    Weight {
-        heads,
-        power: u128::from(heads).saturating_mul(Ppb::ONE.0.into()),
-    }
+    Weight { heads, power: u128::from(heads).saturating_mul(Ppb::ONE.0.into()) }
 }
 
 impl Tally {

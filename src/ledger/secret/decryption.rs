@@ -33,23 +33,14 @@ pub const DECRYPTION_S_MAX: u64 = 86_400;
 
 /// Combines partial decryptions, and returns the number of votes for each option. `turnout` has the number of voters.
 /// Returns `None` if there are too few partial decryptions.
-fn decrypt(
-    collected: &PartialDecryptionsRecord,
-    sums: &Ciphertexts,
-    turnout: &Tally,
-) -> Option<Vec<u64>> {
-    let decrypted = collected
-        .shares
-        .combine(sums, &collected.partial_decryptions)
-        .ok()?;
+fn decrypt(collected: &PartialDecryptionsRecord, sums: &Ciphertexts, turnout: &Tally) -> Option<Vec<u64>> {
+    let decrypted = collected.shares.combine(sums, &collected.partial_decryptions).ok()?;
     let voters = turnout.heads_cast();
     decrypted.iter().map(|sum| sum.count(voters)).collect()
 }
 
 fn missing(no: ProposalNo, what: &str) -> ArchiveError {
-    ArchiveError {
-        reason: format!("{no} is sealed and has no {what}"),
-    }
+    ArchiveError { reason: format!("{no} is sealed and has no {what}") }
 }
 
 impl Ledger {
@@ -68,12 +59,7 @@ impl Ledger {
         let record = self.stored_proposal(tx, no)?;
         let Some((sealed, joint_key)) = record.sealed_by().zip(self.joint_key_of(&record)) else {
             let status = record.status;
-            return Err(Refusal::IllegalTransition {
-                proposal: no,
-                status,
-                action: Reason::Decrypted,
-            }
-            .into());
+            return Err(Refusal::IllegalTransition { proposal: no, status, action: Reason::Decrypted }.into());
         };
         let context = statement::certified_digest(tx.archive, sealed)?;
         let context = context.ok_or_else(|| missing(no, "certificate"))?;
@@ -87,10 +73,8 @@ impl Ledger {
         let collected = tx.read::<PartialDecryptionsRecord>(&row_key)?;
         // Partial decryptions with earlier shares cannot be combined with this one.
         let collected = collected.filter(|collected| collected.shares == joint_key);
-        let mut collected = collected.unwrap_or(PartialDecryptionsRecord {
-            shares: joint_key,
-            partial_decryptions: Vec::new(),
-        });
+        let mut collected =
+            collected.unwrap_or(PartialDecryptionsRecord { shares: joint_key, partial_decryptions: Vec::new() });
         if collected.has(partial.seat()) {
             return Ok(Receipt::Done);
         }
@@ -128,12 +112,7 @@ impl Ledger {
         };
         let until = certified_at.plus_s(DECRYPTION_S_MAX);
         if tx.time < until {
-            return Err(Refusal::TooEarly {
-                proposal: no,
-                action: Reason::Resumed,
-                until,
-            }
-            .into());
+            return Err(Refusal::TooEarly { proposal: no, action: Reason::Resumed, until }.into());
         }
         Ok(Some(record))
     }

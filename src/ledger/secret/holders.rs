@@ -25,15 +25,8 @@ fn seats_of(committee: Option<CommitteeRecord>) -> Vec<SeatRecord> {
 
 impl ActingKeys {
     /// Reads the keys for the steps that make shares. Each seat has only its key of that epoch.
-    pub(crate) fn of_makers(
-        archive: &dyn Archive,
-        trust: &TrustRoot,
-        epoch: u64,
-    ) -> Result<Self, ArchiveError> {
-        Ok(Self {
-            seats: seats_of(epochs::committee(archive, trust, epoch)?),
-            successors: Vec::new(),
-        })
+    pub(crate) fn of_makers(archive: &dyn Archive, trust: &TrustRoot, epoch: u64) -> Result<Self, ArchiveError> {
+        Ok(Self { seats: seats_of(epochs::committee(archive, trust, epoch)?), successors: Vec::new() })
     }
 
     /// Reads the keys for the steps that use finished shares.
@@ -74,10 +67,7 @@ impl JointKeyRecord {
         archive: &dyn Archive,
         trust: &TrustRoot,
     ) -> Result<Vec<SeatRecord>, ArchiveError> {
-        let seats =
-            (0..)
-                .map(SeatNo)
-                .zip(seats_of(epochs::committee(archive, trust, self.id.epoch)?));
+        let seats = (0..).map(SeatNo).zip(seats_of(epochs::committee(archive, trust, self.id.epoch)?));
         let confirming = seats.filter(|(no, _)| self.confirmations.contains_key(no));
         Ok(confirming.map(|(_, seat)| seat).collect())
     }

@@ -78,9 +78,7 @@ impl JointKeyRecord {
     pub(crate) fn digest_to_confirm(&self, record: &KeyRecord) -> Digest {
         match self.previous {
             None => record.digest(),
-            Some(_) => Hasher::tagged("aegis/joint-key/new-shares/1")
-                .digest(&record.digest())
-                .finish(),
+            Some(_) => Hasher::tagged("aegis/joint-key/new-shares/1").digest(&record.digest()).finish(),
         }
     }
 
@@ -127,9 +125,7 @@ impl JointKeyRecord {
         of_dealers: bool,
     ) -> Result<ActingKeys, ArchiveError> {
         match &self.previous {
-            Some(previous) if of_dealers => {
-                ActingKeys::of_holders(archive, trust, previous.id.epoch, level)
-            }
+            Some(previous) if of_dealers => ActingKeys::of_holders(archive, trust, previous.id.epoch, level),
             _ if self.is_used() => ActingKeys::of_holders(archive, trust, self.id.epoch, level),
             _ => ActingKeys::of_makers(archive, trust, self.id.epoch),
         }
@@ -137,25 +133,17 @@ impl JointKeyRecord {
 
     /// Applies a message whose signature was verified. A repeated message has no effect.
     pub(crate) fn take(&mut self, message: JointKeyMessage, now: LedgerTime) -> Result<(), Reason> {
-        let JointKeyMessage {
-            seat,
-            step,
-            signature,
-            ..
-        } = message;
+        let JointKeyMessage { seat, step, signature, .. } = message;
         match (self.stage, step) {
             (KeyStage::Announcing, JointKeyStep::Announce(announcement)) => {
                 let alone = BTreeMap::from([(seat, announcement.clone())]);
-                KeySetup::new(self.id.context(), 1, alone)
-                    .map_err(|_| Reason::InvalidKeyMessage(seat))?;
+                KeySetup::new(self.id.context(), 1, alone).map_err(|_| Reason::InvalidKeyMessage(seat))?;
                 let signed = (announcement, signature);
                 self.announcements.entry(seat).or_insert(signed);
                 Ok(())
             }
             (KeyStage::Dealing, JointKeyStep::Deal(deal)) => self.take_deal(seat, deal),
-            (KeyStage::Confirming, JointKeyStep::Complain(complaint)) => {
-                self.take_complaint(seat, &complaint, now)
-            }
+            (KeyStage::Confirming, JointKeyStep::Complain(complaint)) => self.take_complaint(seat, &complaint, now),
             (KeyStage::Confirming, JointKeyStep::Confirm(digest)) => {
                 let expected = self.record.as_ref().map(|it| self.digest_to_confirm(it));
                 if expected != Some(digest) || !self.announcements.contains_key(&seat) {
@@ -164,10 +152,7 @@ impl JointKeyRecord {
                 self.confirmations.insert(seat, signature);
                 Ok(())
             }
-            (
-                KeyStage::Ready | KeyStage::Used(_) | KeyStage::Signing,
-                JointKeyStep::AskForShare,
-            ) => {
+            (KeyStage::Ready | KeyStage::Used(_) | KeyStage::Signing, JointKeyStep::AskForShare) => {
                 self.is_share_wanted |= self.lacks_share_of(seat);
                 Ok(())
             }
@@ -185,12 +170,7 @@ impl JointKeyRecord {
         Ok(())
     }
 
-    fn take_complaint(
-        &mut self,
-        seat: SeatNo,
-        complaint: &Complaint,
-        now: LedgerTime,
-    ) -> Result<(), Reason> {
+    fn take_complaint(&mut self, seat: SeatNo, complaint: &Complaint, now: LedgerTime) -> Result<(), Reason> {
         let dealer = complaint.dealer();
         let false_complaint = || Reason::FalseComplaint { seat, dealer };
         let setup = self.setup().ok_or_else(false_complaint)?;
@@ -209,9 +189,7 @@ impl JointKeyRecord {
             // New shares for the same committee must not leave out a seat that has one now.
             Some(previous) if previous.id.epoch == self.id.epoch => seats.count(),
             // A dishonest seat can confirm its share and never use it.
-            Some(_) if level.keeps_old_shares() => {
-                self.threshold.saturating_add(seats.faults_max())
-            }
+            Some(_) if level.keeps_old_shares() => self.threshold.saturating_add(seats.faults_max()),
             _ => self.threshold,
         }
     }
@@ -255,9 +233,7 @@ impl JointKeyRecord {
         if self.stage == KeyStage::Confirming && self.record.is_none() {
             return Progress::GivenUp;
         }
-        let is_over = self
-            .step_ends_at(seats, level)
-            .is_some_and(|end| now >= end);
+        let is_over = self.step_ends_at(seats, level).is_some_and(|end| now >= end);
         if taken < all && !is_over {
             return Progress::Continues;
         }

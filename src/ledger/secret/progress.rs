@@ -8,8 +8,8 @@ use crate::tables::archive::{Archive, ArchiveError};
 use crate::tables::epochs;
 use crate::tables::genesis::Genesis;
 use crate::tables::record::{
-    ClosingRecord, CoreRecord, JointKeyRecord, KeyQueueRecord, KeyStage, PartialDecryptionsRecord,
-    ProposalRecord, Record, RoundRecord, key,
+    ClosingRecord, CoreRecord, JointKeyRecord, KeyQueueRecord, KeyStage, PartialDecryptionsRecord, ProposalRecord,
+    Record, RoundRecord, key,
 };
 use crate::tables::table::Table;
 use crate::types::ids::{LedgerTime, ProposalNo, SeatName};
@@ -100,10 +100,7 @@ pub(crate) fn waiting_secret_votes(archive: &dyn Archive) -> Result<Vec<Proposal
 }
 
 /// Returns the round that has waited longest for its decryption.
-pub fn oldest_sealed_round(
-    archive: &dyn Archive,
-    genesis: &Genesis,
-) -> Result<Option<SealedRound>, ArchiveError> {
+pub fn oldest_sealed_round(archive: &dyn Archive, genesis: &Genesis) -> Result<Option<SealedRound>, ArchiveError> {
     let mut sealed = Vec::new();
     for joint_key in joint_keys(archive)? {
         if let Some(no) = joint_key.used_by()

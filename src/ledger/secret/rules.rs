@@ -43,19 +43,8 @@ impl Operation for AllowSecretVotes {
         )
     };
 
-    fn carry_out(
-        self,
-        ledger: &mut Ledger,
-        tx: &mut Transaction<'_>,
-        caller: Caller<'_>,
-    ) -> CommandResult {
-        Self::admit(
-            ledger,
-            tx,
-            caller,
-            PermissionSubject::Nothing,
-            Reason::AllowSecretVotes,
-        )?;
+    fn carry_out(self, ledger: &mut Ledger, tx: &mut Transaction<'_>, caller: Caller<'_>) -> CommandResult {
+        Self::admit(ledger, tx, caller, PermissionSubject::Nothing, Reason::AllowSecretVotes)?;
         if ledger.core.proposals > 0 && !ledger.core.level.allows_secret_votes_later() {
             return Err(Refusal::violation("bootstrap", Reason::SecretNeedsDecision).into());
         }
@@ -86,10 +75,7 @@ impl Ledger {
             return Ok(());
         }
         let rules = OpeningRules::of(policy, document, self.core.level)?;
-        let seats = self
-            .committee
-            .as_ref()
-            .map_or(0, |committee| committee.seats.len());
+        let seats = self.committee.as_ref().map_or(0, |committee| committee.seats.len());
         let reason = if !self.key_stock.is_allowed() {
             Some(Reason::SecretNotAllowed)
         } else if seats < usize::from(KEY_SEATS_MIN) {
@@ -115,15 +101,9 @@ fn check_limit(choose: Option<u32>, options: usize) -> Result<(), Refusal> {
 }
 
 /// Checks that the outcome of a vote follows from the sums of its ballots alone.
-pub(crate) fn check_secret_rules(
-    rules: &OpeningRules,
-    document: &Document,
-    policy: &Policy,
-) -> Result<(), Refusal> {
-    let is_counted_in_sums = matches!(
-        rules.method,
-        Method::SimpleMajority | Method::SuperMajority | Method::Plurality | Method::Approval
-    );
+pub(crate) fn check_secret_rules(rules: &OpeningRules, document: &Document, policy: &Policy) -> Result<(), Refusal> {
+    let is_counted_in_sums =
+        matches!(rules.method, Method::SimpleMajority | Method::SuperMajority | Method::Plurality | Method::Approval);
     let needs_trusted = document.category == Category::Critical && !policy.trusted.is_empty();
     refuse(if !is_counted_in_sums {
         Reason::SecretMethod(rules.method)

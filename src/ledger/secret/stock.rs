@@ -8,9 +8,7 @@ use crate::memory::state::Ledger;
 use crate::refusals::reason::Reason;
 use crate::refusals::refusal::Refusal;
 use crate::tables::archive::ArchiveError;
-use crate::tables::record::{
-    EncryptedSum, FrozenTerms, JointKeyRecord, KeyStage, ProposalRecord, WaitingRound, key,
-};
+use crate::tables::record::{EncryptedSum, FrozenTerms, JointKeyRecord, KeyStage, ProposalRecord, WaitingRound, key};
 use crate::tables::transaction::Transaction;
 use crate::types::ids::{Ordinal, ProposalNo, SeatName};
 use crate::types::kinds::{Outcome, RoundCause};
@@ -22,9 +20,7 @@ impl Ledger {
         if let Some(ready) = self.key_stock.next_key() {
             return Ok(ready);
         }
-        let missing = Reason::NoJointKey {
-            missing: self.missing_seats(),
-        };
+        let missing = Reason::NoJointKey { missing: self.missing_seats() };
         Err(Refusal::violation("joint_key", missing))
     }
 
@@ -35,20 +31,11 @@ impl Ledger {
         };
         let seats = self.committee.iter().flat_map(|committee| &committee.seats);
         let seats = (0..).map(SeatNo).zip(seats);
-        seats
-            .filter(|(seat, _)| joint_key.waits_for(*seat))
-            .map(|(_, record)| record.name.clone())
-            .collect()
+        seats.filter(|(seat, _)| joint_key.waits_for(*seat)).map(|(_, record)| record.name.clone()).collect()
     }
 
     /// Gives a joint key to a round that begins, and stores the certificate with which voters check the key.
-    pub(crate) fn use_key(
-        &mut self,
-        tx: &mut Transaction<'_>,
-        no: ProposalNo,
-        round: u32,
-        frozen: &FrozenTerms,
-    ) {
+    pub(crate) fn use_key(&mut self, tx: &mut Transaction<'_>, no: ProposalNo, round: u32, frozen: &FrozenTerms) {
         let Some(form) = frozen.ballot_form() else {
             return;
         };
@@ -97,11 +84,7 @@ impl Ledger {
         record.next_at = None;
         self.keep_voting(tx, record);
         if !self.key_stock.is_awaited_by(no) {
-            self.key_stock.queue.waiting.push(WaitingRound {
-                proposal: no,
-                closing,
-                cause,
-            });
+            self.key_stock.queue.waiting.push(WaitingRound { proposal: no, closing, cause });
             self.key_stock.put_queue(tx);
         }
         false
@@ -116,10 +99,7 @@ impl Ledger {
     }
 
     /// Begins the first round that waits for a joint key, if one is ready.
-    pub(super) fn begin_waiting_round(
-        &mut self,
-        tx: &mut Transaction<'_>,
-    ) -> Result<(), ArchiveError> {
+    pub(super) fn begin_waiting_round(&mut self, tx: &mut Transaction<'_>) -> Result<(), ArchiveError> {
         if self.key_stock.queue.waiting.is_empty() || self.key_stock.next_key().is_none() {
             return Ok(());
         }
@@ -144,10 +124,7 @@ impl Ledger {
 
     /// Deletes all joint keys after a restore from a snapshot. The seats make new ones once the new incarnation has
     /// begun.
-    pub(crate) fn suspend_joint_keys(
-        &mut self,
-        tx: &mut Transaction<'_>,
-    ) -> Result<(), ArchiveError> {
+    pub(crate) fn suspend_joint_keys(&mut self, tx: &mut Transaction<'_>) -> Result<(), ArchiveError> {
         if !self.core.level.has_secret_votes() {
             return Ok(());
         }
@@ -170,10 +147,7 @@ impl Ledger {
     /// After a restore, the seats may have deleted their secrets since the snapshot, or decrypted ballots that the
     /// snapshot does not have. After a founding, the old seats are lost or cannot be trusted, and administrators must not
     /// get the key by appointing its next holders.
-    pub(crate) fn repeat_secret_votes(
-        &mut self,
-        tx: &mut Transaction<'_>,
-    ) -> Result<(), ArchiveError> {
+    pub(crate) fn repeat_secret_votes(&mut self, tx: &mut Transaction<'_>) -> Result<(), ArchiveError> {
         self.delete_useless_keys(tx);
         let keys = self.key_stock.keys.values();
         let used = keys.filter_map(JointKeyRecord::used_by);
@@ -182,9 +156,8 @@ impl Ledger {
                 self.close(tx, no, Outcome::Cancelled)?;
             }
             let record = tx.read::<ProposalRecord>(&key::proposal(no))?;
-            let mut record = record.ok_or_else(|| ArchiveError {
-                reason: format!("{no} has a joint key and no record"),
-            })?;
+            let mut record =
+                record.ok_or_else(|| ArchiveError { reason: format!("{no} has a joint key and no record") })?;
             match record.sealed_by() {
                 Some(sealed) => {
                     self.begin_round(tx, record, sealed, RoundCause::Replacement)?;

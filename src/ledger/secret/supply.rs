@@ -146,10 +146,7 @@ impl Ledger {
         self.delete_useless_keys(tx);
         if let Some(makers) = self.key_makers() {
             let keys = self.key_stock.keys.values();
-            let due = keys.filter(|it| {
-                self.next_step_of(it, makers)
-                    .is_some_and(|at| at <= tx.time)
-            });
+            let due = keys.filter(|it| self.next_step_of(it, makers).is_some_and(|at| at <= tx.time));
             for joint_key in due.cloned().collect::<Vec<_>>() {
                 match joint_key.is_used() {
                     true => self.begin_resharing(tx, makers, joint_key),
@@ -171,12 +168,7 @@ impl Ledger {
         self.key_stock.delete_all(tx, |it| is_useless(it, makers));
     }
 
-    fn begin_resharing(
-        &mut self,
-        tx: &mut Transaction<'_>,
-        makers: KeyMakers,
-        mut joint_key: JointKeyRecord,
-    ) {
+    fn begin_resharing(&mut self, tx: &mut Transaction<'_>, makers: KeyMakers, mut joint_key: JointKeyRecord) {
         let record = joint_key.record.clone();
         let previous = PreviousShares {
             id: joint_key.id,
@@ -220,20 +212,13 @@ impl Ledger {
     }
 
     /// Stores a key that is being made after the steps that it can take at once, or deletes it if it must be given up.
-    fn advance_key(
-        &mut self,
-        tx: &mut Transaction<'_>,
-        makers: KeyMakers,
-        mut joint_key: JointKeyRecord,
-    ) {
+    fn advance_key(&mut self, tx: &mut Transaction<'_>, makers: KeyMakers, mut joint_key: JointKeyRecord) {
         if joint_key.advance(makers.seats, self.core.level, tx.time) == Progress::GivenUp {
             return self.key_stock.delete(tx, joint_key.id.number);
         }
         if let (KeyStage::Ready, Some(previous)) = (joint_key.stage, &joint_key.previous) {
             let replaced = self.key_stock.get(previous.id.number);
-            joint_key.stage = replaced
-                .expect("all shares of a key are deleted together")
-                .stage;
+            joint_key.stage = replaced.expect("all shares of a key are deleted together").stage;
             self.key_stock.delete(tx, previous.id.number);
         }
         if joint_key.stage == KeyStage::Ready && joint_key.id.is_for_signing() {
@@ -265,12 +250,7 @@ impl Ledger {
         let over = || Refusal::invalid("key", Reason::KeyStepOver(number));
         let mut joint_key = joint_key.ok_or_else(over)?;
         let invalid = |reason| Refusal::invalid("step", reason);
-        if !joint_key.is_signed(
-            tx.archive,
-            (&self.trust, self.core.level),
-            &message,
-            &self.signatures,
-        )? {
+        if !joint_key.is_signed(tx.archive, (&self.trust, self.core.level), &message, &self.signatures)? {
             return Err(invalid(Reason::InvalidKeyMessage(seat)).into());
         }
         joint_key.take(message, tx.time).map_err(invalid)?;

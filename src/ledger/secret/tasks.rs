@@ -1,9 +1,7 @@
 //! What a seat should do next for joint keys and secret votes.
 
 use aegis_crypto::committee::SeatNo;
-use aegis_crypto::secret::{
-    Ciphertexts, Deal, JointKey, KeyRecord, KeySecret, KeySetup, KeyShare, WrongShare,
-};
+use aegis_crypto::secret::{Ciphertexts, Deal, JointKey, KeyRecord, KeySecret, KeySetup, KeyShare, WrongShare};
 use aegis_crypto::{Digest, PublicKey};
 
 use super::verified::KeyVerifier;
@@ -39,11 +37,7 @@ pub enum SeatAction {
     Deal { setup: KeySetup },
     /// Submit a [deal of the share](Deal::reshare) that the seat has under the id `previous`, unless the seat has sealed
     /// or decrypted ballots with this key.
-    Reshare {
-        setup: Box<KeySetup>,
-        previous: JointKeyId,
-        shares: DealtShares,
-    },
+    Reshare { setup: Box<KeySetup>, previous: JointKeyId, shares: DealtShares },
     /// Submit [`JointKeyStep::AskForShare`](crate::types::joint_key::JointKeyStep::AskForShare).
     AskForShare,
     /// Submit [`JointKeyStep::Complain`](crate::types::joint_key::JointKeyStep::Complain) about the first
@@ -112,22 +106,14 @@ pub fn seat_tasks(
     let mut keys = joint_keys(archive)?;
     keys.sort_by_key(|key| !key.is_used());
     let mut tasks = Vec::new();
-    let (trust, level) = (
-        genesis.trust(),
-        CoreRecord::read(archive, &[])?.unwrap_or_default().level,
-    );
+    let (trust, level) = (genesis.trust(), CoreRecord::read(archive, &[])?.unwrap_or_default().level);
     for joint_key in &keys {
         let is_dealing = joint_key.stage == KeyStage::Dealing;
         let acting = joint_key.acting_keys(archive, (trust, level), is_dealing)?;
         let Some(seat) = acting.seat_of(seat_key) else {
             continue;
         };
-        let verifier = KeyVerifier {
-            archive,
-            trust,
-            joint_key,
-            sums,
-        };
+        let verifier = KeyVerifier { archive, trust, joint_key, sums };
         if let Some(action) = action(&verifier, seat)? {
             let key = joint_key.id;
             tasks.push(SeatTask { key, seat, action });
@@ -156,9 +142,7 @@ fn action(verifier: &KeyVerifier<'_>, seat: SeatNo) -> Result<Option<SeatAction>
     Ok(Some(match joint_key.stage {
         KeyStage::Used(proposal) => return decryption(verifier, proposal, seat),
         _ if !joint_key.waits_for(seat) => return Ok(None),
-        KeyStage::Announcing => SeatAction::Announce {
-            threshold: joint_key.threshold,
-        },
+        KeyStage::Announcing => SeatAction::Announce { threshold: joint_key.threshold },
         KeyStage::Dealing => deal(verifier)?,
         KeyStage::Confirming | KeyStage::Ready | KeyStage::Signing => {
             let (shares, record) = dealt_shares(verifier)?;
@@ -182,12 +166,7 @@ pub(crate) fn shares_for_signing(
     trust: &TrustRoot,
     joint_key: &JointKeyRecord,
 ) -> Result<(DealtShares, KeyRecord), ArchiveError> {
-    let verifier = KeyVerifier {
-        archive,
-        trust,
-        joint_key,
-        sums: &[],
-    };
+    let verifier = KeyVerifier { archive, trust, joint_key, sums: &[] };
     verifier.require(joint_key.id.is_for_signing().then_some(()), "purpose")?;
     let newest = verifier.require(epochs::newest(archive, trust)?, "committee")?;
     verifier.committee(newest.epoch)?;
@@ -205,15 +184,8 @@ fn deal(verifier: &KeyVerifier<'_>) -> Result<SeatAction, ArchiveError> {
     let held = held.filter(|held| held.id.committee == new.committee);
     let held = held.filter(|held| held.id.is_for_signing() == new.is_for_signing());
     let joint_key = &verifier.require(held, "previous shares")?;
-    let (shares, _) = dealt_shares(&KeyVerifier {
-        joint_key,
-        ..*verifier
-    })?;
-    Ok(SeatAction::Reshare {
-        setup: Box::new(setup),
-        previous: joint_key.id,
-        shares,
-    })
+    let (shares, _) = dealt_shares(&KeyVerifier { joint_key, ..*verifier })?;
+    Ok(SeatAction::Reshare { setup: Box::new(setup), previous: joint_key.id, shares })
 }
 
 /// Returns `None` if the committee has not certified yet which ballots count, if the seat has no share, or if it has
@@ -235,10 +207,5 @@ fn decryption(
     verifier.require((!joint_key.id.is_for_signing()).then_some(()), "purpose")?;
     let (shares, key_record) = dealt_shares(verifier)?;
     let (sums, context) = verifier.sealed_sum(&record, sealed, &key_record)?;
-    Ok(Some(SeatAction::Decrypt {
-        proposal,
-        shares,
-        sums,
-        context,
-    }))
+    Ok(Some(SeatAction::Decrypt { proposal, shares, sums, context }))
 }

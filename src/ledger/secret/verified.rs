@@ -17,9 +17,7 @@ use crate::secret::counting::SealedSum;
 use crate::tables::archive::{Archive, ArchiveError};
 use crate::tables::epochs;
 use crate::tables::genesis::TrustRoot;
-use crate::tables::record::{
-    BallotRecord, CommitteeRecord, FrozenTerms, JointKeyRecord, ProposalRecord, Record, key,
-};
+use crate::tables::record::{BallotRecord, CommitteeRecord, FrozenTerms, JointKeyRecord, ProposalRecord, Record, key};
 use crate::tables::statement::Statement;
 use crate::tables::table::Table;
 use crate::types::ids::{Ordinal, VoteId};
@@ -61,8 +59,7 @@ impl KeyVerifier<'_> {
             let next = self.stored_committee(committee.epoch().saturating_add(1))?;
             let decided = Ordinal(next.since.0.saturating_sub(1));
             let named = self.certified(decided, |_| Ok(committee))?.next_committee;
-            let is_named =
-                named.is_some_and(|it| (it.epoch, &it.seats) == (next.epoch, &next.seats));
+            let is_named = named.is_some_and(|it| (it.epoch, &it.seats) == (next.epoch, &next.seats));
             let next = next.committee().ok().filter(|_| is_named);
             committee = self.require(next, "change of the committee")?;
         }
@@ -75,9 +72,7 @@ impl KeyVerifier<'_> {
         ordinal: Ordinal,
         committee: impl FnOnce(u64) -> Result<Committee, ArchiveError>,
     ) -> Result<Statement, ArchiveError> {
-        let envelope = self
-            .archive
-            .get(Table::Certificates, &key::number(ordinal.0))?;
+        let envelope = self.archive.get(Table::Certificates, &key::number(ordinal.0))?;
         let unverified = envelope.and_then(|envelope| Certificate::parse(&envelope).ok());
         let unverified = self.require(unverified, "certificate")?;
         let committee = committee(unverified.epoch())?;
@@ -95,9 +90,7 @@ impl KeyVerifier<'_> {
         let are_signed = announcements.all(|(seat, (announcement, signature))| {
             let digest = JointKeyStep::Announce(announcement.clone()).digest(id, *seat);
             let verifies = |key| signature.verify(key, &digest, &Signatures::default());
-            committee
-                .key(*seat)
-                .is_some_and(|key| verifies(key).is_ok())
+            committee.key(*seat).is_some_and(|key| verifies(key).is_ok())
         });
         let is_valid = are_signed && *threshold == committee.seats().quorum();
         let setup = self.joint_key.setup().filter(|_| is_valid);
@@ -135,20 +128,13 @@ impl KeyVerifier<'_> {
         };
         let sealed = self.require(Some(sealed).filter(is_certified), "ballots")?;
         let voters = u64::try_from(sealed.voters).unwrap_or(u64::MAX);
-        let sum = self.require(
-            (voters >= SECRET_BALLOTS_MIN).then_some(sealed.sum),
-            "quorum",
-        )?;
+        let sum = self.require((voters >= SECRET_BALLOTS_MIN).then_some(sealed.sum), "quorum")?;
         Ok((sum, Digest::of(statement.to_canonical())))
     }
 
     /// Adds up the last ballot of each voter. The validators have verified these ballots before they certified their
     /// root, so their signatures and proofs are not verified again.
-    fn add_up(
-        &self,
-        proposal: &ProposalRecord,
-        frozen: &FrozenTerms,
-    ) -> Result<SealedSum, ArchiveError> {
+    fn add_up(&self, proposal: &ProposalRecord, frozen: &FrozenTerms) -> Result<SealedSum, ArchiveError> {
         let parse = |record: &BallotRecord| {
             let ballot = self.require(CheckedBallot::parse(&record.jws).ok(), "ballot")?;
             let ciphertexts = self.require(frozen.ciphertexts(&ballot.said).ok(), "ballot")?;
@@ -157,10 +143,7 @@ impl KeyVerifier<'_> {
         let form = self.require(frozen.ballot_form(), "sealed round")?;
         let mut sum = Ciphertexts::zero(form.options.len());
         let (mut tree, mut counted) = (Frontier::default(), BTreeMap::new());
-        let first = key::vote(VoteId {
-            proposal: proposal.no,
-            number: proposal.earlier_ballots.saturating_add(1),
-        });
+        let first = key::vote(VoteId { proposal: proposal.no, number: proposal.earlier_ballots.saturating_add(1) });
         let end = key::after_prefix(&key::proposal(proposal.no));
         BallotRecord::each(self.archive, &first, end.as_deref(), |row_key, record| {
             let (voter, ciphertexts) = parse(&record)?;
@@ -173,10 +156,6 @@ impl KeyVerifier<'_> {
             }
             Ok(())
         })?;
-        Ok(SealedSum {
-            ballots_root: tree.root(),
-            voters: counted.len(),
-            sum,
-        })
+        Ok(SealedSum { ballots_root: tree.root(), voters: counted.len(), sum })
     }
 }

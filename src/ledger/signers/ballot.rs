@@ -89,10 +89,7 @@ fn payload(
             (Typ::VOTE, serde_json::to_vec(&claims))
         }
     };
-    Ok((
-        typ,
-        claims.expect("claims have only fields that JSON writes"),
-    ))
+    Ok((typ, claims.expect("claims have only fields that JSON writes")))
 }
 
 impl Format for (&BallotSettings, &BallotRequest) {
@@ -120,9 +117,7 @@ impl Format for (&BallotSettings, &BallotRequest) {
         }
         match (submission.slot_taken_by, request) {
             (Some(proposal), _) => Err(Refusal::AlreadyAsked { proposal }),
-            (None, BallotRequest::Vote(vote)) => {
-                Ok(vote.check_period(submission.document, submission.now)?)
-            }
+            (None, BallotRequest::Vote(vote)) => Ok(vote.check_period(submission.document, submission.now)?),
             (None, BallotRequest::Registration(_)) => Ok(()),
         }
     }
@@ -146,9 +141,7 @@ impl Format for (&BallotSettings, &BallotRequest) {
     fn message(&self, decided: &Decided, key: Option<&PublicKey>) -> Result<Message, Refusal> {
         let key = key.ok_or_else(other_kind)?;
         let (typ, claims) = payload(self, decided, key)?;
-        Ok(Message::Joint(
-            jws::signed_text(typ, &key.kid(), &claims).into_bytes(),
-        ))
+        Ok(Message::Joint(jws::signed_text(typ, &key.kid(), &claims).into_bytes()))
     }
 
     /// Returns the proof of a registration, or the body of `POST /votes`.

@@ -30,9 +30,7 @@ impl SignerRecord {
     }
 
     fn can_pay_with(&self, seats: &[SeatRecord]) -> bool {
-        let has_enough = |safe: &SafeOwners| {
-            self.owners_among(seats, &safe.owners) >= usize::from(safe.threshold)
-        };
+        let has_enough = |safe: &SafeOwners| self.owners_among(seats, &safe.owners) >= usize::from(safe.threshold);
         self.owners.as_ref().is_none_or(has_enough)
     }
 }
@@ -57,10 +55,7 @@ impl Ledger {
         }
         let mut stranded = None;
         SignerRecord::each(archive, &[], None, |_, signer| {
-            if !signer.is_ended
-                && signer.can_pay_with(&present.seats)
-                && !signer.can_pay_with(&next)
-            {
+            if !signer.is_ended && signer.can_pay_with(&present.seats) && !signer.can_pay_with(&next) {
                 stranded.get_or_insert(signer.created_by);
             }
             Ok(())

@@ -18,8 +18,8 @@ use crate::tables::archive::{Archive, ArchiveError};
 use crate::tables::epochs;
 use crate::tables::genesis::TrustRoot;
 use crate::tables::record::{
-    InvalidShareRecord, JointKeyRecord, KeyStage, OpenSession, Record, SafeOwners, SignatureRecord,
-    SignerRecord, SigningProgress, SigningRecord, ThresholdSignature, key,
+    InvalidShareRecord, JointKeyRecord, KeyStage, OpenSession, Record, SafeOwners, SignatureRecord, SignerRecord,
+    SigningProgress, SigningRecord, ThresholdSignature, key,
 };
 use crate::tables::transaction::{CommandError, CommandResult, Transaction};
 use crate::types::event::EventKind;
@@ -30,9 +30,7 @@ use crate::types::principal::Principal;
 use crate::types::signing::{AddressClaim, SignatureId, SigningMessage, SigningStep};
 
 /// Returns the shares with which the seats sign at present.
-pub(crate) fn signing_shares(
-    archive: &dyn Archive,
-) -> Result<Option<JointKeyRecord>, ArchiveError> {
+pub(crate) fn signing_shares(archive: &dyn Archive) -> Result<Option<JointKeyRecord>, ArchiveError> {
     let (first, mut shares) = (key::number(JointKeyId::FOR_SIGNING), None);
     JointKeyRecord::each(archive, &first, None, |_, joint_key| {
         if joint_key.stage == KeyStage::Signing {
@@ -82,33 +80,23 @@ fn invalid() -> CommandError {
 }
 
 impl ContributionReader<'_> {
-    pub(crate) fn effect_of(
-        &self,
-        message: &SigningMessage,
-    ) -> Result<ContributionEffect, CommandError> {
+    pub(crate) fn effect_of(&self, message: &SigningMessage) -> Result<ContributionEffect, CommandError> {
         let effect = match message {
             SigningMessage::Step(step, signature) => self.step(step, signature)?,
-            SigningMessage::OwnerSignature(id, signature) => {
-                self.owner_signature(*id, signature)?
-            }
+            SigningMessage::OwnerSignature(id, signature) => self.owner_signature(*id, signature)?,
             SigningMessage::Address(claim, signature) => self.address(claim, signature)?,
         };
         Ok(effect.unwrap_or_default())
     }
 
-    fn step(
-        &self,
-        step: &SigningStep,
-        signature: &SeatSignature,
-    ) -> Result<Option<ContributionEffect>, CommandError> {
+    fn step(&self, step: &SigningStep, signature: &SeatSignature) -> Result<Option<ContributionEffect>, CommandError> {
         let (turn, seat) = (step.turn, step.turn.seat);
         let signing = SigningRecord::read(self.archive, &key::signature(turn.signature))?;
         let Some(mut signing) = signing.filter(|it| it.started == turn.started) else {
             return Ok(None);
         };
         let shares = signing_shares(self.archive)?.filter(|it| it.id == turn.key);
-        let (Some(shares), SigningProgress::Joint(sessions)) =
-            (shares.and_then(|it| it.record), &signing.progress)
+        let (Some(shares), SigningProgress::Joint(sessions)) = (shares.and_then(|it| it.record), &signing.progress)
         else {
             return Ok(None);
         };
@@ -119,9 +107,7 @@ impl ContributionReader<'_> {
         let kid = self.check_step(step, signature, &shares)?;
         // The seat's session may have ended since it made its share. Then only its next commitment counts.
         let result = match (step.share, sessions.session_of_mut(seat)) {
-            (Some(share), Some(session)) => {
-                self.take_share(&signing, &shares, session, seat, share)?
-            }
+            (Some(share), Some(session)) => self.take_share(&signing, &shares, session, seat, share)?,
             _ => ShareResult::Counted,
         };
         let mut effect = ContributionEffect::default();
@@ -129,13 +115,8 @@ impl ContributionReader<'_> {
             ShareResult::Finished(finished) => effect.signature = Some(finished),
             ShareResult::Invalid(commitments) => {
                 sessions.exclude(seat);
-                let record = InvalidShareRecord {
-                    at: self.now,
-                    step: step.clone(),
-                    signature: *signature,
-                    commitments,
-                    shares,
-                };
+                let record =
+                    InvalidShareRecord { at: self.now, step: step.clone(), signature: *signature, commitments, shares };
                 effect.evidence = self.level.keeps_invalid_shares().then_some((kid, record));
             }
             ShareResult::Counted => {
@@ -157,8 +138,7 @@ impl ContributionReader<'_> {
         shares: &KeyRecord,
     ) -> Result<Kid, CommandError> {
         let (seat, digest) = (step.turn.seat, step.digest());
-        let keys =
-            ActingKeys::of_holders(self.archive, self.trust, step.turn.key.epoch, self.level)?;
+        let keys = ActingKeys::of_holders(self.archive, self.trust, step.turn.key.epoch, self.level)?;
         let mut keys = keys.of_seat(seat);
         let signer = keys.find(|key| signature.verify(key, &digest, self.signatures).is_ok());
         let is_valid = shares.seats().any(|holder| holder == seat) && step.commitment.is_valid();
@@ -204,11 +184,7 @@ impl ContributionReader<'_> {
         };
         let signable = Signable::recorded(self.archive, id, signing.closing)?;
         let (
-            Message::Owners {
-                digest,
-                owners,
-                threshold,
-            },
+            Message::Owners { digest, owners, threshold },
             SigningProgress::Owners(signed),
             Signable::Request(decision),
         ) = (signable.message(None)?, &mut signing.progress, &signable)
@@ -216,10 +192,7 @@ impl ContributionReader<'_> {
             return Err(invalid());
         };
         let owner = signature.recover(&digest).filter(|it| owners.contains(it));
-        if signed
-            .insert(owner.ok_or_else(invalid)?, *signature)
-            .is_some()
-        {
+        if signed.insert(owner.ok_or_else(invalid)?, *signature).is_some() {
             return Ok(None);
         }
         let mut effect = ContributionEffect::default();
@@ -241,16 +214,12 @@ impl ContributionReader<'_> {
         claim: &AddressClaim,
         signature: &SeatSignature,
     ) -> Result<Option<ContributionEffect>, CommandError> {
-        let (seat_key, kid) = (
-            claim.seat_key.public_key(),
-            claim.seat_key.public_key().kid(),
-        );
+        let (seat_key, kid) = (claim.seat_key.public_key(), claim.seat_key.public_key().kid());
         let committee = epochs::newest(self.archive, self.trust)?;
         let seats = committee.map(|it| it.seats).unwrap_or_default();
         let is_seat = seats.iter().any(|seat| seat.public_key == claim.seat_key);
         let record = signer(self.archive, claim.space.as_ref(), &claim.signer)?;
-        let lacks_address =
-            |it: &SignerRecord| it.has_owner_keys && !it.addresses.contains_key(&kid);
+        let lacks_address = |it: &SignerRecord| it.has_owner_keys && !it.addresses.contains_key(&kid);
         let Some(mut record) = record.filter(|it| is_seat && lacks_address(it)) else {
             return Ok(None);
         };
@@ -268,10 +237,7 @@ impl ContributionReader<'_> {
             let first = all.collect::<Option<_>>().zip(threshold);
             record.owners = first.map(|(owners, threshold)| SafeOwners { owners, threshold });
         }
-        Ok(Some(ContributionEffect {
-            signer: Some(record),
-            ..ContributionEffect::default()
-        }))
+        Ok(Some(ContributionEffect { signer: Some(record), ..ContributionEffect::default() }))
     }
 }
 
@@ -306,11 +272,7 @@ impl Ledger {
             (Some(signing), None) => self.signers.put_signing(tx, &signing),
             (Some(signing), Some(signature)) => {
                 self.signers.end_signing(tx, signing.id);
-                let record = SignatureRecord {
-                    closing: signing.closing,
-                    signed_at: tx.time,
-                    signature,
-                };
+                let record = SignatureRecord { closing: signing.closing, signed_at: tx.time, signature };
                 tx.put(key::signature(signing.id), &record);
                 let (proposal, signer) = (signing.id.proposal, signing.signer_name);
                 self.add_event(tx, EventKind::SignatureMade { proposal, signer });

@@ -17,8 +17,7 @@ use crate::refusals::refusal::Refusal;
 use crate::refusals::signer::SignerFault;
 use crate::tables::archive::{Archive, ArchiveError};
 use crate::tables::record::{
-    ClosingRecord, FrozenTerms, ProposalRecord, Record, RoundRecord, SignerRecord,
-    ThresholdSignature, key,
+    ClosingRecord, FrozenTerms, ProposalRecord, Record, RoundRecord, SignerRecord, ThresholdSignature, key,
 };
 use crate::tables::statement::{self, Statement};
 use crate::tables::table::Table;
@@ -76,10 +75,7 @@ impl SignerDecision {
     /// Reads the decision in a proposal's last closing.
     pub(super) fn of(tx: &Transaction<'_>, record: &ProposalRecord) -> Result<Self, CommandError> {
         let archive = tx.with_changes();
-        Self::read(
-            &archive,
-            recorded_statement(&archive, record.no, last_closing(record)?)?,
-        )
+        Self::read(&archive, recorded_statement(&archive, record.no, last_closing(record)?)?)
     }
 
     pub(crate) fn read(archive: &dyn Archive, statement: Statement) -> Result<Self, CommandError> {
@@ -171,10 +167,7 @@ impl SignerDecision {
 }
 
 /// Returns the terms of the round that a statement is about, or `None` if voting never opened.
-fn certified_terms(
-    archive: &dyn Archive,
-    statement: &Statement,
-) -> Result<Option<FrozenTerms>, CommandError> {
+fn certified_terms(archive: &dyn Archive, statement: &Statement) -> Result<Option<FrozenTerms>, CommandError> {
     let (no, Some(voting)) = (statement.proposal, &statement.voting) else {
         return Ok(None);
     };
@@ -212,11 +205,7 @@ pub(crate) enum Signable {
 
 impl Signable {
     /// Fails unless the statement is a reason to sign.
-    pub(crate) fn read(
-        archive: &dyn Archive,
-        id: SignatureId,
-        statement: Statement,
-    ) -> Result<Self, CommandError> {
+    pub(crate) fn read(archive: &dyn Archive, id: SignatureId, statement: Statement) -> Result<Self, CommandError> {
         if statement.proposal != id.proposal {
             return Err(refuse(SignerFault::Uncertified(id.proposal)));
         }
@@ -230,20 +219,14 @@ impl Signable {
         }
     }
 
-    pub(crate) fn recorded(
-        archive: &dyn Archive,
-        id: SignatureId,
-        closing: Ordinal,
-    ) -> Result<Self, CommandError> {
+    pub(crate) fn recorded(archive: &dyn Archive, id: SignatureId, closing: Ordinal) -> Result<Self, CommandError> {
         let statement = recorded_statement(archive, id.proposal, closing)?;
         Self::read(archive, id, statement)
     }
 
     pub(crate) fn message(&self, key: Option<&PublicKey>) -> Result<Message, CommandError> {
         match (self, key) {
-            (Self::Request(decision), _) => {
-                Ok(decision.format()?.message(&decision.decided, key)?)
-            }
+            (Self::Request(decision), _) => Ok(decision.format()?.message(&decision.decided, key)?),
             (Self::Statement(statement), Some(key)) => {
                 let input = jwt::statement_input(statement, key);
                 Ok(Message::Joint(input.into_bytes()))
@@ -254,9 +237,7 @@ impl Signable {
 
     pub(crate) fn render(&self, signature: &ThresholdSignature) -> Result<String, CommandError> {
         match (self, signature.joint()) {
-            (Self::Request(decision), _) => {
-                Ok(decision.format()?.render(&decision.decided, signature)?)
-            }
+            (Self::Request(decision), _) => Ok(decision.format()?.render(&decision.decided, signature)?),
             (Self::Statement(statement), Some((key, signature))) => {
                 let input = jwt::statement_input(statement, key);
                 Ok(jwt::token(&input, &signature))

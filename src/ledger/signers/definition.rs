@@ -54,9 +54,7 @@ pub fn signer_id(
 /// Returns the id of the built-in signer.
 #[must_use]
 pub fn decisions_signer_id(cluster: Digest) -> Digest {
-    Hasher::tagged("aegis/signer/decisions/1")
-        .digest(&cluster)
-        .finish()
+    Hasher::tagged("aegis/signer/decisions/1").digest(&cluster).finish()
 }
 
 /// The purpose of a proposal, as far as the terms of its vote depend on it.

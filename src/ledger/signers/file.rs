@@ -36,10 +36,7 @@ impl FileSettings {
 
 impl FileRequest {
     fn signature(&self) -> FileSignature<'_> {
-        FileSignature {
-            namespace: &self.namespace,
-            sha256: self.sha256,
-        }
+        FileSignature { namespace: &self.namespace, sha256: self.sha256 }
     }
 }
 

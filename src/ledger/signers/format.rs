@@ -106,11 +106,7 @@ pub enum Message {
     /// The seats make one Ed25519 signature of these bytes.
     Joint(Vec<u8>),
     /// Each seat that is one of the owners signs the digest with its own key.
-    Owners {
-        digest: [u8; 32],
-        owners: Vec<Address>,
-        threshold: u8,
-    },
+    Owners { digest: [u8; 32], owners: Vec<Address>, threshold: u8 },
 }
 
 pub(super) fn check_lifetime(field: &str, lifetime_s: u32, max_s: u32) -> Result<(), Refusal> {

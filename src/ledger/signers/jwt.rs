@@ -103,18 +103,14 @@ pub(crate) fn token(signing_input: &str, signature: &[u8; SIGNATURE_LEN]) -> Str
 
 /// Returns the signed part of a token of the built-in signer.
 pub(crate) fn statement_input(statement: &Statement, key: &PublicKey) -> String {
-    let claims = ReceiptClaims {
-        statement: Some(statement),
-        ..ReceiptClaims::about(statement, DECISIONS_SIGNER)
-    };
+    let claims = ReceiptClaims { statement: Some(statement), ..ReceiptClaims::about(statement, DECISIONS_SIGNER) };
     claims.signing_input(key)
 }
 
 impl JwtSettings {
     pub(super) fn check(&self) -> Result<(), Refusal> {
         let is_valid = |audience: &String| {
-            (1..=AUDIENCE_BYTES_MAX).contains(&audience.len())
-                && !audience.contains(char::is_control)
+            (1..=AUDIENCE_BYTES_MAX).contains(&audience.len()) && !audience.contains(char::is_control)
         };
         if !self.audience.as_ref().is_none_or(is_valid) {
             let max = AUDIENCE_BYTES_MAX;
@@ -123,12 +119,7 @@ impl JwtSettings {
         check_lifetime("longest_s", self.longest_s, LIFETIME_S_MAX)
     }
 
-    fn signing_input(
-        &self,
-        request: &JwtRequest,
-        decided: &Decided,
-        key: &PublicKey,
-    ) -> Result<String, Refusal> {
+    fn signing_input(&self, request: &JwtRequest, decided: &Decided, key: &PublicKey) -> Result<String, Refusal> {
         let document = &decided.document;
         let approval = document.is_approval().then_some(&document.content);
         let approval = approval.map(|it| Approval::read(it)).transpose()?;

@@ -62,22 +62,13 @@ impl SignerKind {
     }
 
     /// Returns the rules for a request, or fails if the request has another kind.
-    pub(crate) fn format<'a>(
-        &'a self,
-        request: &'a SignatureRequest,
-    ) -> Result<Box<dyn Format + 'a>, Refusal> {
+    pub(crate) fn format<'a>(&'a self, request: &'a SignatureRequest) -> Result<Box<dyn Format + 'a>, Refusal> {
         Ok(match (self, request) {
             (Self::Jwt(settings), SignatureRequest::Jwt(request)) => Box::new((settings, request)),
-            (Self::Ballot(settings), SignatureRequest::Ballot(request)) => {
-                Box::new((settings, request))
-            }
+            (Self::Ballot(settings), SignatureRequest::Ballot(request)) => Box::new((settings, request)),
             (Self::Ssh(settings), SignatureRequest::Ssh(request)) => Box::new((settings, request)),
-            (Self::File(settings), SignatureRequest::File(request)) => {
-                Box::new((settings, request))
-            }
-            (Self::Safe(settings), SignatureRequest::Safe(request)) => {
-                Box::new((settings, request))
-            }
+            (Self::File(settings), SignatureRequest::File(request)) => Box::new((settings, request)),
+            (Self::Safe(settings), SignatureRequest::Safe(request)) => Box::new((settings, request)),
             _ => return Err(Refusal::invalid("content", SignerFault::OtherKind)),
         })
     }

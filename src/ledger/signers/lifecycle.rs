@@ -20,8 +20,7 @@ use crate::refusals::signer::SignerFault;
 use crate::tables::archive::ArchiveError;
 use crate::tables::duties::AfterRestore;
 use crate::tables::record::{
-    ProposalRecord, SignatureRecord, SignerRecord, SignerUse, SigningProgress, SigningRecord,
-    SigningSessions, key,
+    ProposalRecord, SignatureRecord, SignerRecord, SignerUse, SigningProgress, SigningRecord, SigningSessions, key,
 };
 use crate::tables::table::Table;
 use crate::tables::transaction::{CommandError, CommandResult, Transaction, outcome_of};
@@ -58,12 +57,7 @@ impl Operation for RequestSignature {
         )
     };
 
-    fn carry_out(
-        self,
-        ledger: &mut Ledger,
-        tx: &mut Transaction<'_>,
-        caller: Caller<'_>,
-    ) -> CommandResult {
+    fn carry_out(self, ledger: &mut Ledger, tx: &mut Transaction<'_>, caller: Caller<'_>) -> CommandResult {
         let record = ledger.stored_proposal(tx, self.proposal)?;
         let about = PermissionSubject::Proposal(&record);
         Self::admit(ledger, tx, caller, about, SignerFault::Request.into())?;
@@ -81,10 +75,7 @@ impl Operation for RequestSignature {
 }
 
 /// Returns the record of a signer after an approved decision has created, changed or ended it.
-fn defined_signer(
-    tx: &Transaction<'_>,
-    decision: &SignerDecision,
-) -> Result<SignerRecord, CommandError> {
+fn defined_signer(tx: &Transaction<'_>, decision: &SignerDecision) -> Result<SignerRecord, CommandError> {
     let (archive, named) = (tx.with_changes(), &decision.named);
     let (statement, document) = (&decision.decided.statement, &decision.decided.document);
     let (no, space) = (statement.proposal, document.space.as_ref());
@@ -116,14 +107,9 @@ fn defined_signer(
 
 /// Returns the signer that a proposal has created or changed, unless it has ended. The seats verify the proposal's document
 /// before each signature, so it cannot be erased.
-pub(crate) fn signer_defined_by(
-    tx: &Transaction<'_>,
-    no: ProposalNo,
-) -> Result<Option<Name>, ArchiveError> {
+pub(crate) fn signer_defined_by(tx: &Transaction<'_>, no: ProposalNo) -> Result<Option<Name>, ArchiveError> {
     let record = tx.read::<ProposalRecord>(&key::proposal(no))?;
-    if !record
-        .is_some_and(|it| it.signer_use == Some(SignerUse::Define) && it.executed_at.is_some())
-    {
+    if !record.is_some_and(|it| it.signer_use == Some(SignerUse::Define) && it.executed_at.is_some()) {
         return Ok(None);
     }
     let settings = tx.read::<ProposalSettings>(&key::proposal(no))?;
@@ -183,11 +169,10 @@ impl Ledger {
         if record.signer_use != Some(SignerUse::Sign) {
             return Ok(());
         }
-        let signing =
-            SignerDecision::of(tx, record).and_then(|decision| match decision.start()? {
-                Start::Certificate => self.signing_of_request(tx, &decision).map(Some),
-                Start::Execute | Start::Never => Ok(None),
-            });
+        let signing = SignerDecision::of(tx, record).and_then(|decision| match decision.start()? {
+            Start::Certificate => self.signing_of_request(tx, &decision).map(Some),
+            Start::Execute | Start::Never => Ok(None),
+        });
         match outcome_of(signing)? {
             Ok(Some(signing)) => self.begin_signing(tx, &signing),
             // A signature of an earlier closing must not be finished after this one.
@@ -203,8 +188,7 @@ impl Ledger {
         tx: &Transaction<'_>,
         record: &ProposalRecord,
     ) -> Result<bool, CommandError> {
-        if record.signer_use != Some(SignerUse::Sign) || !self.core.level.ends_requests_to_signers()
-        {
+        if record.signer_use != Some(SignerUse::Sign) || !self.core.level.ends_requests_to_signers() {
             return Ok(false);
         }
         Ok(SignerDecision::of(tx, record)?.start()? != Start::Certificate)
@@ -212,8 +196,7 @@ impl Ledger {
 
     /// Returns true if the seats still need the document of a proposal, so that it cannot be erased yet.
     pub(crate) fn is_needed_for_signing(&self, record: &ProposalRecord) -> bool {
-        let takes_effect_soon =
-            record.signer_use == Some(SignerUse::Define) && record.next_at.is_some();
+        let takes_effect_soon = record.signer_use == Some(SignerUse::Define) && record.next_at.is_some();
         let unfinished = &self.signers.unfinished;
         takes_effect_soon || unfinished.contains_key(&SignatureId::of(record.no))
     }
@@ -224,10 +207,7 @@ impl Ledger {
         record: &ProposalRecord,
         name: Name,
     ) -> Result<SigningRecord, CommandError> {
-        let id = SignatureId {
-            proposal: record.no,
-            is_built_in: true,
-        };
+        let id = SignatureId { proposal: record.no, is_built_in: true };
         let closing = last_closing(record)?;
         let signer = (decisions_signer_id(self.trust.cluster_id), name);
         let progress = SigningProgress::Joint(SigningSessions::default());
@@ -273,21 +253,12 @@ impl Ledger {
             progress = SigningProgress::Owners(BTreeMap::new());
         }
         let id = SignatureId::of(statement.proposal);
-        self.new_signing(
-            tx,
-            id,
-            statement.ordinal,
-            (signer.id, signer.name),
-            progress,
-        )
+        self.new_signing(tx, id, statement.ordinal, (signer.id, signer.name), progress)
     }
 
     /// Fails if the seats could never finish the signature.
     fn check_owners(&self, signer: &SignerRecord, message: &Message) -> Result<(), CommandError> {
-        let Message::Owners {
-            owners, threshold, ..
-        } = message
-        else {
+        let Message::Owners { owners, threshold, .. } = message else {
             return Err(refuse(SignerFault::OtherKind));
         };
         let seats = self.committee.as_ref().map(|it| it.seats.as_slice());
@@ -313,23 +284,11 @@ impl Ledger {
         if self.signers.unfinished.len() >= SIGNINGS_MAX {
             return Err(refuse(SignerFault::Busy { max: SIGNINGS_MAX }));
         }
-        Ok(SigningRecord {
-            id,
-            closing,
-            signer,
-            signer_name,
-            started: tx.index,
-            started_at: tx.time,
-            progress,
-        })
+        Ok(SigningRecord { id, closing, signer, signer_name, started: tx.index, started_at: tx.time, progress })
     }
 
     /// Returns true if this closing is being signed, or has a signature by the signer's present key.
-    fn is_signed_or_signing(
-        &self,
-        tx: &Transaction<'_>,
-        signing: &SigningRecord,
-    ) -> Result<bool, ArchiveError> {
+    fn is_signed_or_signing(&self, tx: &Transaction<'_>, signing: &SigningRecord) -> Result<bool, ArchiveError> {
         let row_key = key::signature(signing.id);
         if let Some(unfinished) = tx.read::<SigningRecord>(&row_key)? {
             return Ok(unfinished.closing == signing.closing);
@@ -351,11 +310,7 @@ impl Ledger {
     }
 
     /// Gives up the unfinished signatures of a signer, since the seats sign only under its newest definition.
-    fn end_signings_of(
-        &mut self,
-        tx: &mut Transaction<'_>,
-        signer: Digest,
-    ) -> Result<(), ArchiveError> {
+    fn end_signings_of(&mut self, tx: &mut Transaction<'_>, signer: Digest) -> Result<(), ArchiveError> {
         for id in self.signers.unfinished.keys().copied().collect::<Vec<_>>() {
             let signing = tx.read::<SigningRecord>(&key::signature(id))?;
             if signing.is_some_and(|signing| signing.signer == signer) {

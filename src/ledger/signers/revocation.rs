@@ -46,12 +46,7 @@ impl Operation for RevokeRequest {
         )
     };
 
-    fn carry_out(
-        self,
-        ledger: &mut Ledger,
-        tx: &mut Transaction<'_>,
-        caller: Caller<'_>,
-    ) -> CommandResult {
+    fn carry_out(self, ledger: &mut Ledger, tx: &mut Transaction<'_>, caller: Caller<'_>) -> CommandResult {
         let record = ledger.stored_proposal(tx, self.proposal)?;
         if !is_among_people(tx, &record, caller.by)? {
             let about = PermissionSubject::Proposal(&record);
@@ -67,11 +62,7 @@ impl Operation for RevokeRequest {
 }
 
 /// Returns true if a principal is one of the present people of the signer that a proposal names.
-fn is_among_people(
-    tx: &Transaction<'_>,
-    record: &ProposalRecord,
-    by: &Principal,
-) -> Result<bool, ArchiveError> {
+fn is_among_people(tx: &Transaction<'_>, record: &ProposalRecord, by: &Principal) -> Result<bool, ArchiveError> {
     let settings = tx.read::<ProposalSettings>(&key::proposal(record.no))?;
     let (Principal::Agent(id), Some(named)) = (by, settings.and_then(|it| it.signer)) else {
         return Ok(false);
@@ -85,9 +76,7 @@ fn is_among_people(
 
 /// Returns true if somebody has revoked the request in this proposal.
 pub fn is_revoked(archive: &dyn Archive, no: ProposalNo) -> Result<bool, ArchiveError> {
-    Ok(archive
-        .get(Table::RevokedRequests, &key::proposal(no))?
-        .is_some())
+    Ok(archive.get(Table::RevokedRequests, &key::proposal(no))?.is_some())
 }
 
 impl Ledger {
@@ -107,18 +96,13 @@ impl Ledger {
             return Err(refuse(SignerFault::Revoked(no)));
         }
         match self.stored_proposal(tx, no)?.author {
-            Principal::Agent(id) if self.present_agent(&id).is_err() => {
-                Err(refuse(SignerFault::RequesterRemoved(id)))
-            }
+            Principal::Agent(id) if self.present_agent(&id).is_err() => Err(refuse(SignerFault::RequesterRemoved(id))),
             _ => Ok(()),
         }
     }
 
     /// Gives up the unfinished signatures of requests that must no longer be signed.
-    pub(crate) fn give_up_ended_requests(
-        &mut self,
-        tx: &mut Transaction<'_>,
-    ) -> Result<(), ArchiveError> {
+    pub(crate) fn give_up_ended_requests(&mut self, tx: &mut Transaction<'_>) -> Result<(), ArchiveError> {
         let requests = self.signers.unfinished.keys().filter(|id| !id.is_built_in);
         for id in requests.copied().collect::<Vec<_>>() {
             self.give_up_ended_request(tx, id.proposal)?;
@@ -126,11 +110,7 @@ impl Ledger {
         Ok(())
     }
 
-    fn give_up_ended_request(
-        &mut self,
-        tx: &mut Transaction<'_>,
-        no: ProposalNo,
-    ) -> Result<(), ArchiveError> {
+    fn give_up_ended_request(&mut self, tx: &mut Transaction<'_>, no: ProposalNo) -> Result<(), ArchiveError> {
         let record = self.stored_proposal(tx, no);
         let decision = record.and_then(|record| SignerDecision::of(tx, &record));
         if let Ok(decision) = outcome_of(decision)?

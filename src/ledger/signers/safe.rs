@@ -5,9 +5,7 @@
 
 use std::collections::BTreeSet;
 
-use aegis_crypto::evm::{
-    Address, CallData, ModuleRemoval, OwnerChange, PlainCall, SafeTransaction,
-};
+use aegis_crypto::evm::{Address, CallData, ModuleRemoval, OwnerChange, PlainCall, SafeTransaction};
 use aegis_crypto::{PublicKey, SeatCount};
 use serde::{Deserialize, Serialize};
 
@@ -70,11 +68,7 @@ impl SafeRequest {
     fn transaction(&self, decided: &Decided) -> SafeTransaction {
         let safe = self.wallet.address;
         let (to, value_wei, data) = match Some(&self.action).filter(|_| decided.is_approved()) {
-            Some(SafeAction::Call {
-                to,
-                value_wei,
-                data,
-            }) => (*to, *value_wei, data.clone()),
+            Some(SafeAction::Call { to, value_wei, data }) => (*to, *value_wei, data.clone()),
             Some(SafeAction::ChangeOwners(change)) => (safe, 0, change.data()),
             Some(SafeAction::RemoveModule(removal)) => (safe, 0, removal.data()),
             Some(SafeAction::Empty) | None => (safe, 0, CallData::default()),
@@ -82,11 +76,7 @@ impl SafeRequest {
         SafeTransaction {
             chain_id: self.wallet.chain_id,
             safe,
-            call: PlainCall {
-                to,
-                value_wei,
-                data,
-            },
+            call: PlainCall { to, value_wei, data },
             nonce: self.nonce,
         }
     }
@@ -100,10 +90,7 @@ impl SafeRequest {
     }
 
     fn named_owners(&self) -> SafeOwners {
-        SafeOwners {
-            owners: self.owners.clone(),
-            threshold: self.threshold,
-        }
+        SafeOwners { owners: self.owners.clone(), threshold: self.threshold }
     }
 
     /// Returns the last signed change of this Safe's owners. `aegis signer sync` confirms the owners that the chain has with
@@ -134,12 +121,8 @@ impl SafeRequest {
 
     fn check_action(&self) -> Result<(), Refusal> {
         let (field, fault) = match &self.action {
-            SafeAction::Call { to, .. } if *to == self.wallet.address => {
-                ("to", FormatFault::CallOfSafe)
-            }
-            SafeAction::Call { data, .. } if data.0.len() > CALL_DATA_LEN_MAX => {
-                ("data", FormatFault::CallData)
-            }
+            SafeAction::Call { to, .. } if *to == self.wallet.address => ("to", FormatFault::CallOfSafe),
+            SafeAction::Call { data, .. } if data.0.len() > CALL_DATA_LEN_MAX => ("data", FormatFault::CallData),
             SafeAction::ChangeOwners(_) if self.changed_owners().is_none() => {
                 ("change_owners", FormatFault::OwnerChange)
             }
@@ -151,46 +134,28 @@ impl SafeRequest {
     /// Checks that the seats can sign, and that a change of owners concerns only seats and leaves a quorum in control.
     fn check_seats(&self, signer: &SignerRecord, level: Level) -> Result<(), Refusal> {
         let seats = BTreeSet::from_iter(signer.addresses.values().map(|(address, _)| *address));
-        let seats_among =
-            |owners: &[Address]| owners.iter().filter(|it| seats.contains(it)).count();
+        let seats_among = |owners: &[Address]| owners.iter().filter(|it| seats.contains(it)).count();
         let (need, found) = (self.threshold, seats_among(&self.owners));
         if found < need.into() {
-            return Err(Refusal::invalid(
-                "owners",
-                SignerFault::TooFewOwners { need, found },
-            ));
+            return Err(Refusal::invalid("owners", SignerFault::TooFewOwners { need, found }));
         }
         let Some(after) = self.changed_owners() else {
             return Ok(());
         };
         let [old, new] = [&self.owners, &after.owners].map(BTreeSet::from_iter);
-        if let Some(other) = old
-            .symmetric_difference(&new)
-            .find(|it| !seats.contains(it))
-        {
-            return Err(Refusal::invalid(
-                "change_owners",
-                FormatFault::NoSeat(**other),
-            ));
+        if let Some(other) = old.symmetric_difference(&new).find(|it| !seats.contains(it)) {
+            return Err(Refusal::invalid("change_owners", FormatFault::NoSeat(**other)));
         }
         let max = seats_among(&after.owners);
-        let min = SeatCount::new(max)
-            .map_or(need, SeatCount::quorum)
-            .min(need);
+        let min = SeatCount::new(max).map_or(need, SeatCount::quorum).min(need);
         let others = after.owners.len().saturating_sub(max);
         let gives_control = (usize::from(after.threshold)..usize::from(need)).contains(&others);
         if gives_control && level.guards_safe_owners() {
-            return Err(Refusal::invalid(
-                "change_owners",
-                FormatFault::OthersPayAlone { others },
-            ));
+            return Err(Refusal::invalid("change_owners", FormatFault::OthersPayAlone { others }));
         }
         match (min.into()..=max).contains(&after.threshold.into()) {
             true => Ok(()),
-            false => Err(Refusal::invalid(
-                "change_owners",
-                FormatFault::Threshold { min, max },
-            )),
+            false => Err(Refusal::invalid("change_owners", FormatFault::Threshold { min, max })),
         }
     }
 }
@@ -198,15 +163,10 @@ impl SafeRequest {
 impl Format for (&SafeSettings, &SafeRequest) {
     fn check(&self, _: &Document) -> Result<(), Refusal> {
         let (settings, request) = self;
-        let wallet = settings
-            .wallet
-            .ok_or_else(|| Refusal::invalid("wallet", FormatFault::NoSafe))?;
+        let wallet = settings.wallet.ok_or_else(|| Refusal::invalid("wallet", FormatFault::NoSafe))?;
         if wallet != request.wallet {
             let Wallet { chain_id, address } = wallet;
-            return Err(Refusal::invalid(
-                "wallet",
-                FormatFault::OtherSafe { chain_id, address },
-            ));
+            return Err(Refusal::invalid("wallet", FormatFault::OtherSafe { chain_id, address }));
         }
         request.check_owners()?;
         request.check_action()
@@ -227,10 +187,7 @@ impl Format for (&SafeSettings, &SafeRequest) {
         let change = request.known_change(submission.signer);
         if let Some(change) = change.filter(|it| request.is_behind(it)) {
             let nonce = change.nonce;
-            return Err(Refusal::invalid(
-                "owners",
-                FormatFault::BehindOwnerChange { nonce },
-            ));
+            return Err(Refusal::invalid("owners", FormatFault::BehindOwnerChange { nonce }));
         }
         request.check_seats(submission.signer, submission.level)
     }
@@ -278,10 +235,7 @@ impl Format for (&SafeSettings, &SafeRequest) {
         let ((_, request), ThresholdSignature::Owners(signatures)) = (self, signature) else {
             return Err(other_kind());
         };
-        Ok(request
-            .transaction(decided)
-            .execution(signatures)
-            .to_string())
+        Ok(request.transaction(decided).execution(signatures).to_string())
     }
 }
 
@@ -320,12 +274,7 @@ mod tests {
         }
     }
 
-    fn request(
-        action: &Value,
-        owners: &[u8],
-        threshold: u8,
-        nonce: u64,
-    ) -> Result<SafeRequest, String> {
+    fn request(action: &Value, owners: &[u8], threshold: u8, nonce: u64) -> Result<SafeRequest, String> {
         let owners: Vec<_> = owners.iter().copied().map(address).collect();
         let request = json!({
             "wallet": {"chain_id": 1, "address": address(50)}, "action": action, "nonce": nonce, "owners": owners,
@@ -338,9 +287,7 @@ mod tests {
     fn checked(action: &Value, owners: &[u8]) -> Result<(), String> {
         let request = request(action, owners, 3, 0)?;
         let checked = request.check_owners().and_then(|()| request.check_action());
-        checked
-            .and_then(|()| request.check_seats(&signer(), Level::LATEST))
-            .map_err(|refusal| refusal.to_string())
+        checked.and_then(|()| request.check_seats(&signer(), Level::LATEST)).map_err(|refusal| refusal.to_string())
     }
 
     #[test]
@@ -366,18 +313,12 @@ mod tests {
                 (&SafeSettings { wallet: None }, &request).record_signature(&mut signer, level);
                 signer = SignerRecord::decode(&signer.encode()).unwrap();
             }
-            (
-                signer.owners.unwrap().threshold,
-                signer.owner_change.is_some(),
-            )
+            (signer.owners.unwrap().threshold, signer.owner_change.is_some())
         };
         assert_eq!(threshold_after(&pay, 4, Level::Seven), (4, true));
         assert_eq!(threshold_after(&pay, 6, Level::Seven), (4, true));
         assert_eq!(threshold_after(&pay, 5, Level::Seven), (3, false));
-        assert_eq!(
-            threshold_after(&json!("empty"), 6, Level::Seven),
-            (3, false)
-        );
+        assert_eq!(threshold_after(&json!("empty"), 6, Level::Seven), (3, false));
         assert_eq!(threshold_after(&pay, 6, Level::Six), (3, false));
     }
 
@@ -391,9 +332,7 @@ mod tests {
         };
         let change = |change: Value| json!({"change_owners": change});
         let swap = |previous, old, new| {
-            change(
-                json!({"swap": {"previous": address(previous), "old": address(old), "new": address(new)}}),
-            )
+            change(json!({"swap": {"previous": address(previous), "old": address(old), "new": address(new)}}))
         };
         assert_eq!(checked(&call("data", json!("0x00")), &owners), Ok(()));
         assert_eq!(checked(&swap(11, 12, 15), &owners), Ok(()));
@@ -401,22 +340,13 @@ mod tests {
             (call("operation", json!(1)), "operation"),
             (call("gas_price", json!(1)), "gas_price"),
             (call("to", json!(address(50))), "may not call itself"),
-            (
-                call("data", json!(CallData(vec![0; CALL_DATA_LEN_MAX + 1]))),
-                "at most 8192 bytes",
-            ),
+            (call("data", json!(CallData(vec![0; CALL_DATA_LEN_MAX + 1]))), "at most 8192 bytes"),
             (swap(11, 12, 66), "0066 is not the address of a seat"),
             (swap(14, 99, 15), "0099 is not the address of a seat"),
             (swap(13, 12, 15), "does not fit"),
             (swap(11, 12, 13), "does not fit"),
-            (
-                change(json!({"threshold": {"threshold": 2}})),
-                "from 3 to 4",
-            ),
-            (
-                change(json!({"threshold": {"threshold": 5}})),
-                "from 3 to 4",
-            ),
+            (change(json!({"threshold": {"threshold": 2}})), "from 3 to 4"),
+            (change(json!({"threshold": {"threshold": 5}})), "from 3 to 4"),
         ] {
             let refusal = checked(&action, &owners).unwrap_err();
             assert!(refusal.contains(expected), "{action}: {refusal}");
@@ -425,10 +355,7 @@ mod tests {
 
     #[test]
     fn a_request_is_refused_if_the_seats_could_not_sign_it() {
-        for (owners, expected) in [
-            ([11, 12, 99], "only 2 of those named"),
-            ([11, 12, 12], "different owners"),
-        ] {
+        for (owners, expected) in [([11, 12, 99], "only 2 of those named"), ([11, 12, 12], "different owners")] {
             let refusal = checked(&json!("empty"), &owners).unwrap_err();
             assert!(refusal.contains(expected), "{refusal}");
         }

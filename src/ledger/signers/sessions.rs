@@ -23,10 +23,7 @@ impl SigningSessions {
     pub(crate) fn with_key(self, key: u64) -> Self {
         match self.key == key {
             true => self,
-            false => Self {
-                key,
-                ..Self::default()
-            },
+            false => Self { key, ..Self::default() },
         }
     }
 
@@ -45,13 +42,7 @@ impl SigningSessions {
 
     /// Takes a seat's next commitment, and begins a session if there are `threshold` unused ones. Returns false if the
     /// seat replaces its commitment too often.
-    pub(super) fn commit(
-        &mut self,
-        seat: SeatNo,
-        commitment: NonceCommitment,
-        threshold: u8,
-        now: LedgerTime,
-    ) -> bool {
+    pub(super) fn commit(&mut self, seat: SeatNo, commitment: NonceCommitment, threshold: u8, now: LedgerTime) -> bool {
         if self.unused.contains_key(&seat) || self.session_of(seat).is_some() {
             let is_recent = |at: &LedgerTime| at.0.abs_diff(now.0) < REJOIN_MS;
             if self.rejoined.get(&seat).is_some_and(is_recent) {
@@ -64,10 +55,7 @@ impl SigningSessions {
         self.steps.insert(seat, steps);
         self.unused.insert(seat, commitment);
         if self.unused.len() >= threshold.into() {
-            self.open.push(OpenSession {
-                commitments: std::mem::take(&mut self.unused),
-                shares: BTreeMap::new(),
-            });
+            self.open.push(OpenSession { commitments: std::mem::take(&mut self.unused), shares: BTreeMap::new() });
         }
         true
     }

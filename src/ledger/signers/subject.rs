@@ -46,35 +46,24 @@ impl SignerSubject {
     }
 
     /// Like [`Self::of`], but with the rules of one level, which may not know all fields.
-    pub(super) fn at(
-        level: Level,
-        document: &Document,
-    ) -> Result<Option<(NamedSigner, Self)>, Refusal> {
+    pub(super) fn at(level: Level, document: &Document) -> Result<Option<(NamedSigner, Self)>, Refusal> {
         let settings = ProposalSettings::read(document.settings.as_deref(), Level::LATEST);
         let Some(named) = settings.ok().and_then(|settings| settings.signer) else {
             return Ok(None);
         };
         let read = |field, text: &str| {
             if !level.has_signer_options() {
-                let known = from_slice_strict::<level_six::SignerSubject>(
-                    text.as_bytes(),
-                    JsonLimits::default(),
-                );
+                let known = from_slice_strict::<level_six::SignerSubject>(text.as_bytes(), JsonLimits::default());
                 known.map_err(|error| Refusal::invalid(field, error))?;
             }
             let subject = from_slice_strict(text.as_bytes(), JsonLimits::default());
             subject.map_err(|error| Refusal::invalid(field, error))
         };
         let subject = match document.is_approval() {
-            true => read(
-                "content.action",
-                Approval::read(&document.content)?.action.get(),
-            ),
+            true => read("content.action", Approval::read(&document.content)?.action.get()),
             // The content of a body's vote also has the fields of the parent's proposal.
             false => match BodyVote::named_in(&document.content) {
-                Some(vote) => Ok(Self::Sign(SignatureRequest::Ballot(BallotRequest::Vote(
-                    vote.into(),
-                )))),
+                Some(vote) => Ok(Self::Sign(SignatureRequest::Ballot(BallotRequest::Vote(vote.into())))),
                 None => read("content", &document.content),
             },
         };
@@ -113,11 +102,7 @@ impl SignerSubject {
         let settings = ProposalSettings::read(document.settings.as_deref(), Level::LATEST)?;
         let asked = definition.check_terms(document, &settings, question)?;
         let need = definition.votes_needed(question, asked.len());
-        Ok(CheckedTerms {
-            asked,
-            need,
-            question,
-        })
+        Ok(CheckedTerms { asked, need, question })
     }
 }
 
@@ -128,10 +113,7 @@ pub(super) struct CheckedTerms<'a> {
 }
 
 /// Reads the definition in the document of a proposal that has created or changed a signer.
-pub fn signer_definition(
-    archive: &dyn Archive,
-    no: ProposalNo,
-) -> Result<Option<SignerDefinition>, ArchiveError> {
+pub fn signer_definition(archive: &dyn Archive, no: ProposalNo) -> Result<Option<SignerDefinition>, ArchiveError> {
     Ok(match SignerSubject::of(&read_document(archive, no)?) {
         Ok(Some((_, SignerSubject::DefineSigner(definition)))) => Some(definition),
         _ => None,
@@ -160,9 +142,7 @@ impl SignerProposal<'_> {
         let is_approval = self.definition.category.is_none();
         let is_requester = |id: &AgentId| *self.requester == Principal::Agent(id.clone());
         let voters = self.voters.iter();
-        let asked: Vec<_> = voters
-            .filter(|id| !(is_approval && is_requester(id)))
-            .collect();
+        let asked: Vec<_> = voters.filter(|id| !(is_approval && is_requester(id))).collect();
         let question = match self.signer.definition {
             None => Question::Creation,
             Some(_) => Question::Consent,
@@ -177,16 +157,10 @@ impl SignerProposal<'_> {
             ("open", raw(&true)),
         ];
         fields.extend(match self.definition.category {
-            Some(category) => [
-                ("type", raw(&"decision")),
-                ("category", raw(&category)),
-                ("content", raw(self.subject)),
-            ],
-            None => [
-                ("type", raw(&"approval")),
-                ("quorum", raw(&quorum)),
-                ("content", self.approval()),
-            ],
+            Some(category) => {
+                [("type", raw(&"decision")), ("category", raw(&category)), ("content", raw(self.subject))]
+            }
+            None => [("type", raw(&"approval")), ("quorum", raw(&quorum)), ("content", self.approval())],
         });
         let owned = |(name, value): (&str, _)| (name.to_owned(), value);
         Ok(fields.into_iter().map(owned).collect())

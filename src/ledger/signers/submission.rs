@@ -49,12 +49,7 @@ impl Operation for AllowSigners {
         )
     };
 
-    fn carry_out(
-        self,
-        ledger: &mut Ledger,
-        tx: &mut Transaction<'_>,
-        caller: Caller<'_>,
-    ) -> CommandResult {
+    fn carry_out(self, ledger: &mut Ledger, tx: &mut Transaction<'_>, caller: Caller<'_>) -> CommandResult {
         let (about, refused) = (PermissionSubject::Nothing, SignerFault::Allow.into());
         Self::admit(ledger, tx, caller, about, refused)?;
         if ledger.core.proposals > 0 {
@@ -68,10 +63,7 @@ impl Operation for AllowSigners {
 }
 
 /// Returns the signers of a space, sorted by name.
-pub fn signers(
-    archive: &dyn Archive,
-    space: Option<&SpaceId>,
-) -> Result<Vec<SignerRecord>, ArchiveError> {
+pub fn signers(archive: &dyn Archive, space: Option<&SpaceId>) -> Result<Vec<SignerRecord>, ArchiveError> {
     let (prefix, mut signers) = (key::of_space(space), Vec::new());
     let end = key::after_prefix(&prefix);
     SignerRecord::each(archive, &prefix, end.as_deref(), |_, signer| {
@@ -82,11 +74,7 @@ pub fn signers(
 }
 
 /// Fails unless the space can get a new signer with this name.
-pub(super) fn check_new_name(
-    archive: &dyn Archive,
-    space: Option<&SpaceId>,
-    name: &Name,
-) -> Result<(), CommandError> {
+pub(super) fn check_new_name(archive: &dyn Archive, space: Option<&SpaceId>, name: &Name) -> Result<(), CommandError> {
     if name.as_str() == DECISIONS_SIGNER || signer(archive, space, name)?.is_some() {
         return Err(refuse(SignerFault::Exists(name.clone())));
     }
@@ -158,14 +146,7 @@ impl Ledger {
             (SignerSubject::Sign(request), Some((record, definition))) => AdmittedForSigner {
                 signer_use: SignerUse::Sign,
                 wants_key: false,
-                slot: admit_request(
-                    (tx, self.core.level),
-                    author,
-                    document,
-                    record,
-                    definition,
-                    request,
-                )?,
+                slot: admit_request((tx, self.core.level), author, document, record, definition, request)?,
             },
             _ => AdmittedForSigner {
                 signer_use: SignerUse::Define,
@@ -186,10 +167,7 @@ impl Ledger {
             self.signers.want_key(tx);
         }
         if let Some((slot, definition)) = admitted.slot {
-            let record = SlotRecord {
-                proposal,
-                definition,
-            };
+            let record = SlotRecord { proposal, definition };
             tx.put(slot, &record);
         }
     }
@@ -226,8 +204,7 @@ impl Ledger {
         definition: &SignerDefinition,
         asked: &[AgentId],
     ) -> Result<(), Refusal> {
-        let is_requester =
-            |id: &AgentId| document.is_approval() && *author == Principal::Agent(id.clone());
+        let is_requester = |id: &AgentId| document.is_approval() && *author == Principal::Agent(id.clone());
         let people = definition.people.iter();
         let voters = people.filter(|id| self.can_vote_for_signer(id) && !is_requester(id));
         match voters.eq(asked) {
@@ -276,13 +253,6 @@ fn admit_request(
         let is_usable = signer.has_owner_keys || is_signed || taken.definition == signer.defined_by;
         slot_taken_by = is_usable.then_some(taken.proposal);
     }
-    format.admit(&Submission {
-        author,
-        document,
-        now: tx.time,
-        level,
-        signer,
-        slot_taken_by,
-    })?;
+    format.admit(&Submission { author, document, now: tx.time, level, signer, slot_taken_by })?;
     Ok(slot.map(|slot| (slot, signer.defined_by)))
 }

@@ -36,9 +36,7 @@ pub struct ArchiveError {
 
 impl From<CodecError> for ArchiveError {
     fn from(error: CodecError) -> Self {
-        Self {
-            reason: error.to_string(),
-        }
+        Self { reason: error.to_string() }
     }
 }
 
@@ -86,10 +84,7 @@ impl RowGroup {
     #[must_use]
     pub fn of_key(table: Table, key: &[u8]) -> Self {
         let bytes = std::array::from_fn(|at| key.get(at).copied().unwrap_or(0));
-        Self {
-            table,
-            prefix: Some(u64::from_be_bytes(bytes)),
-        }
+        Self { table, prefix: Some(u64::from_be_bytes(bytes)) }
     }
 
     /// Returns a group with all keys in `[from, to)`.
@@ -98,12 +93,7 @@ impl RowGroup {
         let start = from.first_chunk::<8>();
         let end = start.and_then(|start| after_prefix(start));
         let is_within = to.zip(end).is_some_and(|(to, end)| *to <= *end);
-        Self {
-            table,
-            prefix: start
-                .filter(|_| is_within)
-                .map(|start| u64::from_be_bytes(*start)),
-        }
+        Self { table, prefix: start.filter(|_| is_within).map(|start| u64::from_be_bytes(*start)) }
     }
 }
 
@@ -124,7 +114,5 @@ pub(crate) fn last_number(row_key: &[u8], what: &str) -> Result<u64, ArchiveErro
     let bytes = row_key.last_chunk::<8>();
     bytes
         .map(|bytes| u64::from_be_bytes(*bytes))
-        .ok_or_else(|| ArchiveError {
-            reason: format!("a {what} key of {} bytes is too short", row_key.len()),
-        })
+        .ok_or_else(|| ArchiveError { reason: format!("a {what} key of {} bytes is too short", row_key.len()) })
 }

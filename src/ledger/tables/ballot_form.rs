@@ -20,12 +20,7 @@ pub struct BallotForm {
 }
 
 impl BallotForm {
-    fn new(
-        key: JointKey,
-        is_approval: bool,
-        choose: Option<u32>,
-        mut options: Vec<String>,
-    ) -> Self {
+    fn new(key: JointKey, is_approval: bool, choose: Option<u32>, mut options: Vec<String>) -> Self {
         let rule = match (is_approval, choose) {
             (true, None) => ChoiceRule::Any,
             (true, Some(limit)) => ChoiceRule::AtMost(u8::try_from(limit).unwrap_or(u8::MAX)),
@@ -47,12 +42,7 @@ impl Terms {
     pub fn ballot_form(&self, choose: Option<u32>) -> Option<BallotForm> {
         let is_approval = self.method == Method::Approval.as_str();
         let options = self.options.iter().map(|option| option.id.clone());
-        Some(BallotForm::new(
-            self.joint_key?,
-            is_approval,
-            choose,
-            options.collect(),
-        ))
+        Some(BallotForm::new(self.joint_key?, is_approval, choose, options.collect()))
     }
 }
 
@@ -63,12 +53,7 @@ impl FrozenTerms {
         let key = self.joint_key?;
         let is_approval = self.method == Method::Approval;
         let options = self.options.iter().map(|option| option.id.to_string());
-        Some(BallotForm::new(
-            key,
-            is_approval,
-            self.counting.choose,
-            options.collect(),
-        ))
+        Some(BallotForm::new(key, is_approval, self.counting.choose, options.collect()))
     }
 
     /// Returns what the proof of a ballot is bound to, or `None` if the vote is not secret.

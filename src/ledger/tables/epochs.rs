@@ -16,9 +16,7 @@ use std::collections::BTreeMap;
 use std::ops::ControlFlow;
 
 use aegis_crypto::committee::SEATS_MAX;
-use aegis_crypto::{
-    Committee, CommitteeError, JsonError, JsonLimits, Jwk, PublicKey, from_slice_strict,
-};
+use aegis_crypto::{Committee, CommitteeError, JsonError, JsonLimits, Jwk, PublicKey, from_slice_strict};
 use serde::Deserialize;
 use serde_json::value::RawValue;
 
@@ -26,9 +24,7 @@ use crate::refusals::reason::Reason;
 use crate::refusals::refusal::Refusal;
 use crate::tables::archive::{Archive, ArchiveError, ScanOrder};
 use crate::tables::genesis::TrustRoot;
-use crate::tables::record::{
-    CommitteeChange, CommitteeRecord, CoreRecord, Record, SeatRecord, UncertifiedRecord, key,
-};
+use crate::tables::record::{CommitteeChange, CommitteeRecord, CoreRecord, Record, SeatRecord, UncertifiedRecord, key};
 use crate::tables::table::Table;
 use crate::types::ids::{Ordinal, SeatName};
 
@@ -46,11 +42,7 @@ impl CommitteeRecord {
     ///
     /// # Errors
     /// Fails if the change cannot be applied to these seats.
-    pub(crate) fn changed(
-        &self,
-        change: &CommitteeChange,
-        trust: &TrustRoot,
-    ) -> Result<Vec<SeatRecord>, Refusal> {
+    pub(crate) fn changed(&self, change: &CommitteeChange, trust: &TrustRoot) -> Result<Vec<SeatRecord>, Refusal> {
         let mut seats = self.seats.clone();
         match change {
             CommitteeChange::Add { name, public_key } => {
@@ -61,10 +53,7 @@ impl CommitteeRecord {
                     return Err(too_many_or_few(seats.len()));
                 }
                 self.check_key_is_free(public_key, trust)?;
-                seats.push(SeatRecord {
-                    name: name.clone(),
-                    public_key: *public_key,
-                });
+                seats.push(SeatRecord { name: name.clone(), public_key: *public_key });
             }
             CommitteeChange::Remove { name } => {
                 let index = self.seat_index(name).ok_or_else(|| unknown(name))?;
@@ -130,17 +119,14 @@ impl CommitteeChange {
     /// # Errors
     /// Fails if `committee` is not the only field, or not a valid change.
     pub(crate) fn parse(content: &str) -> Result<Option<Self>, Refusal> {
-        let members: BTreeMap<String, &RawValue> =
-            read(content).map_err(|error| Refusal::invalid("content", error))?;
+        let members: BTreeMap<String, &RawValue> = read(content).map_err(|error| Refusal::invalid("content", error))?;
         let Some(change) = members.get("committee") else {
             return Ok(None);
         };
         if members.len() > 1 {
             return Err(Refusal::invalid("content", Reason::CommitteeNotAlone));
         }
-        read(change.get())
-            .map(Some)
-            .map_err(|error| Refusal::invalid("content.committee", error))
+        read(change.get()).map(Some).map_err(|error| Refusal::invalid("content.committee", error))
     }
 }
 
@@ -173,10 +159,7 @@ pub(crate) fn committee(
 
 /// The first closing that a committee certifies. It is closing 1, unless administrators appointed the first committee
 /// later.
-pub(crate) fn certified_from(
-    archive: &dyn Archive,
-    trust: &TrustRoot,
-) -> Result<Ordinal, ArchiveError> {
+pub(crate) fn certified_from(archive: &dyn Archive, trust: &TrustRoot) -> Result<Ordinal, ArchiveError> {
     let first = match committee(archive, trust, 0)? {
         Some(first) => Some(first),
         None => committee(archive, trust, 1)?,
@@ -185,21 +168,12 @@ pub(crate) fn certified_from(
 }
 
 /// Returns the committee of the newest epoch.
-pub(crate) fn newest(
-    archive: &dyn Archive,
-    trust: &TrustRoot,
-) -> Result<Option<CommitteeRecord>, ArchiveError> {
+pub(crate) fn newest(archive: &dyn Archive, trust: &TrustRoot) -> Result<Option<CommitteeRecord>, ArchiveError> {
     let mut newest = None;
-    archive.scan(
-        Table::Committees,
-        &[],
-        None,
-        ScanOrder::Descending,
-        &mut |_, value| {
-            newest = Some(CommitteeRecord::decode(value));
-            ControlFlow::Break(())
-        },
-    )?;
+    archive.scan(Table::Committees, &[], None, ScanOrder::Descending, &mut |_, value| {
+        newest = Some(CommitteeRecord::decode(value));
+        ControlFlow::Break(())
+    })?;
     match newest {
         Some(record) => record.map(Some),
         None => Ok(trust.committee.clone()),
@@ -276,13 +250,9 @@ fn first_change(
 }
 
 /// Decodes a row of the table of uncertified closings.
-pub(crate) fn waiting(
-    row_key: &[u8],
-    value: &[u8],
-) -> Result<(Ordinal, UncertifiedRecord), ArchiveError> {
-    let number = <[u8; 8]>::try_from(row_key).map_err(|_| ArchiveError {
-        reason: format!("an ordinal's key has {} bytes", row_key.len()),
-    })?;
+pub(crate) fn waiting(row_key: &[u8], value: &[u8]) -> Result<(Ordinal, UncertifiedRecord), ArchiveError> {
+    let number = <[u8; 8]>::try_from(row_key)
+        .map_err(|_| ArchiveError { reason: format!("an ordinal's key has {} bytes", row_key.len()) })?;
     let ordinal = Ordinal(u64::from_be_bytes(number));
     Ok((ordinal, UncertifiedRecord::decode(value)?))
 }

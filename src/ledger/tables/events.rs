@@ -8,20 +8,12 @@ use crate::tables::table::Table;
 use crate::types::event::{Event, EventPosition};
 
 /// Returns the number and the position of the event with which the history begins.
-pub(crate) fn oldest_event(
-    archive: &dyn Archive,
-) -> Result<Option<(u64, EventPosition)>, ArchiveError> {
+pub(crate) fn oldest_event(archive: &dyn Archive) -> Result<Option<(u64, EventPosition)>, ArchiveError> {
     let mut first = None;
-    archive.scan(
-        Table::Events,
-        &[],
-        None,
-        ScanOrder::Ascending,
-        &mut |row_key, value| {
-            first = Some((last_number(row_key, "event"), EventRecord::decode(value)));
-            ControlFlow::Break(())
-        },
-    )?;
+    archive.scan(Table::Events, &[], None, ScanOrder::Ascending, &mut |row_key, value| {
+        first = Some((last_number(row_key, "event"), EventRecord::decode(value)));
+        ControlFlow::Break(())
+    })?;
     let Some((last, row)) = first else {
         return Ok(None);
     };
@@ -38,10 +30,7 @@ pub(crate) fn first_event_number(
     mut low: u64,
     position: EventPosition,
 ) -> Result<u64, ArchiveError> {
-    let (mut high, mut stride) = (
-        CoreRecord::read(archive, &[])?.unwrap_or_default().events,
-        1_u64,
-    );
+    let (mut high, mut stride) = (CoreRecord::read(archive, &[])?.unwrap_or_default().events, 1_u64);
     while low < high {
         let probe = low.midpoint(high).min(low.saturating_add(stride));
         stride = stride.saturating_mul(2);
@@ -63,15 +52,9 @@ pub(crate) struct EventReader {
 }
 
 impl EventReader {
-    pub(crate) fn all(
-        archive: &dyn Archive,
-        from: u64,
-        limit: usize,
-    ) -> Result<Self, ArchiveError> {
+    pub(crate) fn all(archive: &dyn Archive, from: u64, limit: usize) -> Result<Self, ArchiveError> {
         let first = key::number(from);
-        Self::read(from, limit, |visit| {
-            archive.scan(Table::Events, &first, None, ScanOrder::Ascending, visit)
-        })
+        Self::read(from, limit, |visit| archive.scan(Table::Events, &first, None, ScanOrder::Ascending, visit))
     }
 
     pub(crate) fn read(
@@ -79,15 +62,7 @@ impl EventReader {
         limit: usize,
         scan: impl FnOnce(Visitor<'_>) -> Result<(), ArchiveError>,
     ) -> Result<Self, ArchiveError> {
-        let (mut reader, mut fault) = (
-            Self {
-                from,
-                limit,
-                events: Vec::new(),
-                next: from,
-            },
-            Ok(()),
-        );
+        let (mut reader, mut fault) = (Self { from, limit, events: Vec::new(), next: from }, Ok(()));
         scan(&mut |row_key, value| {
             fault = reader.add(row_key, value);
             match fault.is_ok() && reader.events.len() < limit {

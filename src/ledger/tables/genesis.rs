@@ -4,9 +4,7 @@
 //! statement for one cluster is invalid in another.
 
 use aegis_crypto::committee::SEATS_MAX;
-use aegis_crypto::{
-    Committee, CommitteeError, Digest, JsonError, JsonLimits, Jwk, Kid, from_slice_strict,
-};
+use aegis_crypto::{Committee, CommitteeError, Digest, JsonError, JsonLimits, Jwk, Kid, from_slice_strict};
 use serde::{Deserialize, Serialize};
 
 use crate::rules::policy::initial_policies_digest;
@@ -52,14 +50,10 @@ pub enum GenesisError {
     /// The document is not valid JSON, or lacks a field.
     #[error("cannot parse the genesis document")]
     Json(#[source] JsonError),
-    #[error(
-        "the genesis document has version {found}, but this binary supports only version {known}"
-    )]
+    #[error("the genesis document has version {found}, but this binary supports only version {known}")]
     Version { found: u32, known: u32 },
     /// The document requires other initial policies.
-    #[error(
-        "the genesis document has the policy digest {found}, but that of this binary is {known}"
-    )]
+    #[error("the genesis document has the policy digest {found}, but that of this binary is {known}")]
     Policies {
         /// The digest in the document.
         found: Digest,
@@ -68,9 +62,7 @@ pub enum GenesisError {
     },
     #[error("the genesis document has {found} seats, but a committee can have at most {SEATS_MAX}")]
     Seats { found: usize },
-    #[error(
-        "seat {index} of the genesis document has the number {found}; seats are numbered from 0 in order"
-    )]
+    #[error("seat {index} of the genesis document has the number {found}; seats are numbered from 0 in order")]
     SeatNumber {
         /// The number that was expected.
         index: usize,
@@ -118,29 +110,18 @@ impl Genesis {
     /// # Errors
     /// Fails if a cluster of this version cannot begin with the document.
     pub fn parse(bytes: Vec<u8>) -> Result<Self, GenesisError> {
-        let document: GenesisDocument =
-            from_slice_strict(&bytes, JsonLimits::default()).map_err(GenesisError::Json)?;
+        let document: GenesisDocument = from_slice_strict(&bytes, JsonLimits::default()).map_err(GenesisError::Json)?;
         if document.version != Self::VERSION {
-            return Err(GenesisError::Version {
-                found: document.version,
-                known: Self::VERSION,
-            });
+            return Err(GenesisError::Version { found: document.version, known: Self::VERSION });
         }
         let known = initial_policies_digest();
         if document.policies != known {
-            return Err(GenesisError::Policies {
-                found: document.policies,
-                known,
-            });
+            return Err(GenesisError::Policies { found: document.policies, known });
         }
         let mut trust = TrustRoot {
             cluster_id: Digest::of(&bytes),
             registrar: *document.registrar.public_key(),
-            administrators: document
-                .administrators
-                .iter()
-                .map(|jwk| *jwk.public_key())
-                .collect(),
+            administrators: document.administrators.iter().map(|jwk| *jwk.public_key()).collect(),
             committee: None,
         };
         trust.committee = check_seats(document.committee, &trust)?;
@@ -202,10 +183,7 @@ impl Genesis {
 }
 
 /// Validates the seats of epoch 0. Returns `None` if there are none.
-fn check_seats(
-    seats: Vec<GenesisSeat>,
-    trust: &TrustRoot,
-) -> Result<Option<CommitteeRecord>, GenesisError> {
+fn check_seats(seats: Vec<GenesisSeat>, trust: &TrustRoot) -> Result<Option<CommitteeRecord>, GenesisError> {
     if seats.is_empty() {
         return Ok(None);
     }
@@ -228,16 +206,9 @@ fn check_seats(
             let (kid, holder) = (key.kid(), holder.to_string());
             return Err(GenesisError::AuthorityKey { name, kid, holder });
         }
-        checked.push(SeatRecord {
-            name,
-            public_key: seat.public_key,
-        });
+        checked.push(SeatRecord { name, public_key: seat.public_key });
     }
-    Ok(Some(CommitteeRecord {
-        epoch: 0,
-        since: Ordinal(1),
-        seats: checked,
-    }))
+    Ok(Some(CommitteeRecord { epoch: 0, since: Ordinal(1), seats: checked }))
 }
 
 /// The parts of the genesis document that the rules need.

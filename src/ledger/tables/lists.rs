@@ -46,20 +46,13 @@ impl List for AnswersRecord {
 
 impl Transaction<'_> {
     /// Reads a part of a proposal's list. Parts are numbered from 0. Returns `None` after the last one.
-    pub(crate) fn part<L: List>(
-        &self,
-        no: ProposalNo,
-        part: u32,
-    ) -> Result<Option<Vec<L::Item>>, ArchiveError> {
+    pub(crate) fn part<L: List>(&self, no: ProposalNo, part: u32) -> Result<Option<Vec<L::Item>>, ArchiveError> {
         let found = self.read::<L>(&key::part(no, part))?;
         Ok(found.map(List::into_items))
     }
 
     /// Reads a proposal's whole list. Returns `None` if it has none.
-    pub(crate) fn list<L: List>(
-        &self,
-        no: ProposalNo,
-    ) -> Result<Option<Vec<L::Item>>, ArchiveError> {
+    pub(crate) fn list<L: List>(&self, no: ProposalNo) -> Result<Option<Vec<L::Item>>, ArchiveError> {
         let Some(mut items) = self.part::<L>(no, 0)? else {
             return Ok(None);
         };
@@ -106,11 +99,7 @@ impl Transaction<'_> {
     }
 
     /// Deletes the parts of a proposal's list from number `part` on.
-    pub(crate) fn delete_parts<L: List>(
-        &mut self,
-        no: ProposalNo,
-        mut part: u32,
-    ) -> Result<(), ArchiveError> {
+    pub(crate) fn delete_parts<L: List>(&mut self, no: ProposalNo, mut part: u32) -> Result<(), ArchiveError> {
         while self.part::<L>(no, part)?.is_some() {
             self.delete(L::TABLE, key::part(no, part));
             part = part.saturating_add(1);

@@ -37,33 +37,26 @@ pub use answers::{Answered, AnswersRecord};
 pub use appeal::{AppealDecision, AppealRecord, Appellant};
 pub use ballot::{BallotRecord, EvidenceRecord, Justification};
 pub use chore::{Chore, SuspiciousPattern};
-pub use closing::{
-    ClosingRecord, INCLUSION_GRACE_MS, OmissionsRecord, OmittedBallot, RoundRecord,
-    UncertifiedRecord,
-};
+pub use closing::{ClosingRecord, INCLUSION_GRACE_MS, OmissionsRecord, OmittedBallot, RoundRecord, UncertifiedRecord};
 pub use committee::{CommitteeChange, CommitteeRecord, FoundingRecord, SeatRecord};
 pub use core::CoreRecord;
-pub use deletion::{
-    BallotRetentionRecord, BallotRule, DeletedBallots, RecordedExport, SpaceDeletion,
-};
+pub use deletion::{BallotRetentionRecord, BallotRule, DeletedBallots, RecordedExport, SpaceDeletion};
 pub use departure::{Departure, DepartureCause, DepartureRecord, IgnoredDelegations};
 pub use effect::Effect;
 pub use event::EventRecord;
 pub use joint_key::{
-    EncryptedSum, JointKeyRecord, KeyQueueRecord, KeyStage, PartialDecryptionsRecord,
-    PreviousShares, WaitingRound,
+    EncryptedSum, JointKeyRecord, KeyQueueRecord, KeyStage, PartialDecryptionsRecord, PreviousShares, WaitingRound,
 };
 pub use meeting::{LastCall, MeetingTerms};
 pub(crate) use proposal::ElectorIndex;
 pub use proposal::{
-    AuthorSignature, ClosedVoting, Elector, ElectorateRecord, FrozenTerms, GivenKeyBallots,
-    NoPower, ProposalRecord, SignerUse, Tally,
+    AuthorSignature, ClosedVoting, Elector, ElectorateRecord, FrozenTerms, GivenKeyBallots, NoPower, ProposalRecord,
+    SignerUse, Tally,
 };
 pub use setting::SettingRecord;
 pub use signer::{
-    FormerSigningKey, InvalidShareRecord, OpenSession, SafeOwners, SignatureRecord,
-    SignedOwnerChange, SignerRecord, SignersStateRecord, SigningProgress, SigningRecord,
-    SigningSessions, SlotRecord, ThresholdSignature,
+    FormerSigningKey, InvalidShareRecord, OpenSession, SafeOwners, SignatureRecord, SignedOwnerChange, SignerRecord,
+    SignersStateRecord, SigningProgress, SigningRecord, SigningSessions, SlotRecord, ThresholdSignature,
 };
 pub use summary::{AgentSummary, HeldKey};
 pub use token::{TokenGrant, TokenHolder, TokenRecord, TokenRole};
@@ -79,10 +72,7 @@ pub trait Record: Serialize + DeserializeOwned {
     /// # Errors
     /// Fails if the disk cannot be read or the record cannot be decoded. The node must stop then.
     fn read(archive: &dyn Archive, key: &[u8]) -> Result<Option<Self>, ArchiveError> {
-        archive
-            .get(Self::TABLE, key)?
-            .map(|bytes| Self::decode(&bytes))
-            .transpose()
+        archive.get(Self::TABLE, key)?.map(|bytes| Self::decode(&bytes)).transpose()
     }
 
     /// Calls `take` for every record whose key is in `[from, to)`, in the order of the keys.
@@ -96,19 +86,13 @@ pub trait Record: Serialize + DeserializeOwned {
         mut take: impl FnMut(&[u8], Self) -> Result<(), ArchiveError>,
     ) -> Result<(), ArchiveError> {
         let mut result = Ok(());
-        archive.scan(
-            Self::TABLE,
-            from,
-            to,
-            ScanOrder::Ascending,
-            &mut |key, value| {
-                result = Self::decode(value).and_then(|record| take(key, record));
-                match result {
-                    Ok(()) => ControlFlow::Continue(()),
-                    Err(_) => ControlFlow::Break(()),
-                }
-            },
-        )?;
+        archive.scan(Self::TABLE, from, to, ScanOrder::Ascending, &mut |key, value| {
+            result = Self::decode(value).and_then(|record| take(key, record));
+            match result {
+                Ok(()) => ControlFlow::Continue(()),
+                Err(_) => ControlFlow::Break(()),
+            }
+        })?;
         result
     }
 
@@ -133,11 +117,7 @@ pub trait Record: Serialize + DeserializeOwned {
 
     /// Returns the change that stores the record with a key.
     fn put(&self, key: Vec<u8>) -> Change {
-        Change {
-            table: Self::TABLE,
-            key,
-            value: Some(self.encode()),
-        }
+        Change { table: Self::TABLE, key, value: Some(self.encode()) }
     }
 }
 

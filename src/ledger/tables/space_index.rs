@@ -79,12 +79,7 @@ pub(crate) struct IndexedRange {
 
 impl IndexedRange {
     pub(crate) fn new(table: Table, from: &[u8], to: Option<&[u8]>, order: ScanOrder) -> Self {
-        Self {
-            table,
-            from: from.to_vec(),
-            to: to.map(<[u8]>::to_vec),
-            order,
-        }
+        Self { table, from: from.to_vec(), to: to.map(<[u8]>::to_vec), order }
     }
 
     /// Like [`Archive::scan`], but visits only the rows of these spaces.
@@ -142,13 +137,7 @@ impl IndexedRange {
                 false => ControlFlow::Break(()),
             }
         };
-        archive.scan(
-            Table::SpaceIndex,
-            &from,
-            to.as_deref(),
-            self.order,
-            &mut visit,
-        )?;
+        archive.scan(Table::SpaceIndex, &from, to.as_deref(), self.order, &mut visit)?;
         Ok(keys)
     }
 }

@@ -55,9 +55,7 @@ use serde_json::value::RawValue;
 use crate::tables::archive::{Archive, ArchiveError};
 use crate::tables::epochs::{self, Epoch};
 use crate::tables::genesis::TrustRoot;
-use crate::tables::record::{
-    ClosingRecord, CoreRecord, EvidenceRecord, ProposalRecord, Record, SeatRecord, key,
-};
+use crate::tables::record::{ClosingRecord, CoreRecord, EvidenceRecord, ProposalRecord, Record, SeatRecord, key};
 use crate::tables::table::Table;
 use crate::types::audit::AuditEntry;
 use crate::types::ids::{AgentId, LedgerTime, LogIndex, Ordinal, ProposalNo};
@@ -187,8 +185,7 @@ impl Statement {
     /// Returns true if the closing decides the proposal, so that no other round or closing has to follow.
     pub(crate) const fn is_decisive(&self) -> bool {
         use Outcome::{Contested, Escalated, Halted, Sealed};
-        self.next_round.is_none()
-            && !matches!(self.outcome, Contested | Escalated | Halted | Sealed)
+        self.next_round.is_none() && !matches!(self.outcome, Contested | Escalated | Halted | Sealed)
     }
 
     /// Returns the canonical JSON, which the certificate contains.
@@ -209,13 +206,10 @@ impl Statement {
         if text.len() > Self::WITH_COMMITTEE_BYTES_MAX {
             return too_long(Self::WITH_COMMITTEE_BYTES_MAX);
         }
-        let statement: Self = from_slice_strict(text.as_bytes(), JsonLimits::default())
-            .map_err(StatementError::Json)?;
+        let statement: Self =
+            from_slice_strict(text.as_bytes(), JsonLimits::default()).map_err(StatementError::Json)?;
         if statement.version != Self::VERSION {
-            return Err(StatementError::Version {
-                found: statement.version,
-                known: Self::VERSION,
-            });
+            return Err(StatementError::Version { found: statement.version, known: Self::VERSION });
         }
         if statement.next_committee.is_none() && text.len() > Self::BYTES_MAX {
             return too_long(Self::BYTES_MAX);
@@ -238,19 +232,11 @@ impl Statement {
         for (field, expected) in expected {
             let found = found.remove(&field).unwrap_or_else(absent);
             if found != expected {
-                return Some(Difference {
-                    field,
-                    found,
-                    expected,
-                });
+                return Some(Difference { field, found, expected });
             }
         }
         let (field, found) = found.pop_first().unwrap_or_default();
-        Some(Difference {
-            field,
-            found,
-            expected: absent(),
-        })
+        Some(Difference { field, found, expected: absent() })
     }
 }
 
@@ -258,46 +244,31 @@ impl Statement {
 fn members(text: &str) -> BTreeMap<String, String> {
     let members: BTreeMap<String, &RawValue> =
         from_slice_strict(text.as_bytes(), JsonLimits::default()).unwrap_or_default();
-    members
-        .into_iter()
-        .map(|(name, value)| (name, value.get().to_owned()))
-        .collect()
+    members.into_iter().map(|(name, value)| (name, value.get().to_owned())).collect()
 }
 
 fn corrupt(ordinal: Ordinal, why: impl fmt::Display) -> ArchiveError {
-    ArchiveError {
-        reason: format!("the certificate of closing {ordinal}: {why}"),
-    }
+    ArchiveError { reason: format!("the certificate of closing {ordinal}: {why}") }
 }
 
 /// Reads the certificate of a closing. Its signatures were verified when it was recorded.
 fn recorded(archive: &dyn Archive, ordinal: Ordinal) -> Result<Option<Unverified>, ArchiveError> {
     let envelope = archive.get(Table::Certificates, &key::number(ordinal.0))?;
     let certificate = envelope.map(|envelope| Certificate::parse(&envelope));
-    certificate
-        .transpose()
-        .map_err(|error| corrupt(ordinal, error))
+    certificate.transpose().map_err(|error| corrupt(ordinal, error))
 }
 
 /// Returns the digest of the certified statement about a closing, or `None` without a certificate.
-pub(crate) fn certified_digest(
-    archive: &dyn Archive,
-    ordinal: Ordinal,
-) -> Result<Option<Digest>, ArchiveError> {
+pub(crate) fn certified_digest(archive: &dyn Archive, ordinal: Ordinal) -> Result<Option<Digest>, ArchiveError> {
     let certificate = recorded(archive, ordinal)?;
     Ok(certificate.map(|certificate| Digest::of(certificate.statement())))
 }
 
 /// Returns the certified statement about a closing, or `None` without a certificate.
-pub(crate) fn certified(
-    archive: &dyn Archive,
-    ordinal: Ordinal,
-) -> Result<Option<Statement>, ArchiveError> {
+pub(crate) fn certified(archive: &dyn Archive, ordinal: Ordinal) -> Result<Option<Statement>, ArchiveError> {
     let certificate = recorded(archive, ordinal)?;
     let statement = certificate.map(|certificate| Statement::parse(certificate.statement()));
-    statement
-        .transpose()
-        .map_err(|error| corrupt(ordinal, error))
+    statement.transpose().map_err(|error| corrupt(ordinal, error))
 }
 
 /// Returns the statement about a closing. Returns `None` if the closing does not exist, or if it changes the committee
@@ -313,20 +284,13 @@ pub(crate) fn statement(
     if let Some(certified) = certified(archive, ordinal)? {
         return Ok(Some(certified));
     }
-    let missing = |what: &str| ArchiveError {
-        reason: format!("closing {ordinal} has no {what}"),
-    };
+    let missing = |what: &str| ArchiveError { reason: format!("closing {ordinal} has no {what}") };
     let Some(proposal) = ProposalRecord::read(archive, &key::proposal(closing.proposal))? else {
         // A closing from before the first committee has no certificate, and its space may be deleted.
         let is_early = ordinal < epochs::certified_from(archive, trust)?;
-        return if is_early {
-            Ok(None)
-        } else {
-            Err(missing("proposal"))
-        };
+        return if is_early { Ok(None) } else { Err(missing("proposal")) };
     };
-    let audit = AuditEntry::read(archive, &key::number(closing.audit_entry))?
-        .ok_or_else(|| missing("audit entry"))?;
+    let audit = AuditEntry::read(archive, &key::number(closing.audit_entry))?.ok_or_else(|| missing("audit entry"))?;
     let next_committee = match next_committee(archive, trust, ordinal, &closing, &proposal)? {
         CommitteeEffect::None => None,
         CommitteeEffect::Decided(next) => Some(next),
@@ -345,9 +309,7 @@ pub(crate) fn statement(
             Outcome::Approved => proposal.final_after(closing.at),
             _ => closing.at,
         },
-        incarnation: CoreRecord::read(archive, &[])?
-            .unwrap_or_default()
-            .incarnation,
+        incarnation: CoreRecord::read(archive, &[])?.unwrap_or_default().incarnation,
         index: closing.index,
         next_committee,
         next_round: closing.followed.then(|| closing.round.saturating_add(1)),
@@ -394,10 +356,7 @@ fn next_committee(
     };
     let seats = record.changed(change, trust).ok();
     Ok(seats.map_or(CommitteeEffect::None, |seats| {
-        CommitteeEffect::Decided(NextCommittee {
-            epoch: record.epoch.saturating_add(1),
-            seats,
-        })
+        CommitteeEffect::Decided(NextCommittee { epoch: record.epoch.saturating_add(1), seats })
     }))
 }
 
@@ -408,9 +367,7 @@ pub fn objections_digest<'a>(objections: impl IntoIterator<Item = (SeatNo, &'a s
     let tagged = Hasher::tagged("aegis/objections/1");
     objections
         .into_iter()
-        .fold(tagged, |hasher, (seat, ballot)| {
-            hasher.u64(u64::from(seat.0)).bytes(ballot.as_bytes())
-        })
+        .fold(tagged, |hasher, (seat, ballot)| hasher.u64(u64::from(seat.0)).bytes(ballot.as_bytes()))
         .finish()
 }
 
@@ -419,12 +376,7 @@ pub fn objections_digest<'a>(objections: impl IntoIterator<Item = (SeatNo, &'a s
 #[must_use]
 pub fn evidence_digest(evidence: &[(AgentId, EvidenceRecord)], earlier: u64) -> Digest {
     let tagged = Hasher::tagged("aegis/evidence/1");
-    evidence
-        .iter()
-        .fold(tagged, |hasher, (agent, piece)| {
-            piece.hash(hasher, agent.as_str(), earlier)
-        })
-        .finish()
+    evidence.iter().fold(tagged, |hasher, (agent, piece)| piece.hash(hasher, agent.as_str(), earlier)).finish()
 }
 
 /// Serde functions for an unsigned integer that is a decimal string in JSON.
@@ -472,16 +424,11 @@ pub(crate) mod decimal {
         }
     }
 
-    pub(crate) fn serialize<N: EncodedInteger, S: Serializer>(
-        number: &N,
-        serializer: S,
-    ) -> Result<S::Ok, S::Error> {
+    pub(crate) fn serialize<N: EncodedInteger, S: Serializer>(number: &N, serializer: S) -> Result<S::Ok, S::Error> {
         serializer.collect_str(&number.to_u64())
     }
 
-    pub(crate) fn deserialize<'de, N: EncodedInteger, D: Deserializer<'de>>(
-        deserializer: D,
-    ) -> Result<N, D::Error> {
+    pub(crate) fn deserialize<'de, N: EncodedInteger, D: Deserializer<'de>>(deserializer: D) -> Result<N, D::Error> {
         let text = String::deserialize(deserializer)?;
         let number = text.parse().ok().filter(|n: &u64| n.to_string() == text);
         number
@@ -521,10 +468,7 @@ pub(crate) mod optional_text {
     use aegis_crypto::json;
     use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
-    pub(crate) fn serialize<T: Display, S: Serializer>(
-        value: &Option<T>,
-        serializer: S,
-    ) -> Result<S::Ok, S::Error> {
+    pub(crate) fn serialize<T: Display, S: Serializer>(value: &Option<T>, serializer: S) -> Result<S::Ok, S::Error> {
         value.as_ref().map(T::to_string).serialize(serializer)
     }
 
@@ -534,8 +478,7 @@ pub(crate) mod optional_text {
         D: Deserializer<'de>,
     {
         let text = Option::<String>::deserialize(deserializer)?;
-        text.map(|text| text.parse().map_err(json::refuse))
-            .transpose()
+        text.map(|text| text.parse().map_err(json::refuse)).transpose()
     }
 }
 
@@ -547,10 +490,7 @@ pub(crate) mod text {
     use aegis_crypto::json;
     use serde::{Deserialize, Deserializer, Serializer};
 
-    pub(crate) fn serialize<T: Display, S: Serializer>(
-        value: &T,
-        serializer: S,
-    ) -> Result<S::Ok, S::Error> {
+    pub(crate) fn serialize<T: Display, S: Serializer>(value: &T, serializer: S) -> Result<S::Ok, S::Error> {
         serializer.collect_str(value)
     }
 

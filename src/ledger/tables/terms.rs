@@ -58,14 +58,9 @@ impl Terms {
             .u64(u64::from(self.max_rounds))
             .u64(u64::from(self.critical))
             .u64(options);
-        let hasher = self.options.iter().fold(hasher, |hasher, option| {
-            hasher.bytes(option.id.as_bytes()).u64(option.cost)
-        });
-        let digest = hasher
-            .u64(self.budget)
-            .digest(&self.electorate_root)
-            .u64(self.deadline_ms)
-            .finish();
+        let hasher =
+            self.options.iter().fold(hasher, |hasher, option| hasher.bytes(option.id.as_bytes()).u64(option.cost));
+        let digest = hasher.u64(self.budget).digest(&self.electorate_root).u64(self.deadline_ms).finish();
         match self.joint_key {
             None => digest,
             Some(joint_key) => Hasher::tagged("aegis/voting/2")
@@ -80,10 +75,7 @@ impl FrozenTerms {
     /// Returns the terms in the form that voters can read.
     #[must_use]
     pub fn terms(&self) -> Terms {
-        let options = self.options.iter().map(|option| OptionTerms {
-            id: option.id.to_string(),
-            cost: option.cost,
-        });
+        let options = self.options.iter().map(|option| OptionTerms { id: option.id.to_string(), cost: option.cost });
         Terms {
             policy: self.policy.to_canonical(),
             method: self.method.as_str().to_owned(),

@@ -69,23 +69,13 @@ impl<'a> Transaction<'a> {
     }
 
     /// Returns the departures in a round, sorted by id.
-    pub(crate) fn departure_records(
-        &self,
-        no: ProposalNo,
-        round: u32,
-    ) -> Result<Vec<DepartureRecord>, ArchiveError> {
+    pub(crate) fn departure_records(&self, no: ProposalNo, round: u32) -> Result<Vec<DepartureRecord>, ArchiveError> {
         let prefix = key::round(no, round);
         let rows = self.rows(Table::Departures, &prefix, &prefix)?;
-        rows.values()
-            .map(|row| DepartureRecord::decode(row))
-            .collect()
+        rows.values().map(|row| DepartureRecord::decode(row)).collect()
     }
 
-    pub(crate) fn departures(
-        &self,
-        no: ProposalNo,
-        round: u32,
-    ) -> Result<Vec<Departure>, ArchiveError> {
+    pub(crate) fn departures(&self, no: ProposalNo, round: u32) -> Result<Vec<Departure>, ArchiveError> {
         let records = self.departure_records(no, round)?.into_iter();
         Ok(records.map(|record| record.departure).collect())
     }
@@ -99,16 +89,10 @@ impl<'a> Transaction<'a> {
     ) -> Result<BTreeMap<Vec<u8>, Vec<u8>>, ArchiveError> {
         let end = key::after_prefix(prefix);
         let mut rows = BTreeMap::new();
-        self.archive.scan(
-            table,
-            from,
-            end.as_deref(),
-            ScanOrder::Ascending,
-            &mut |row_key, value| {
-                rows.insert(row_key.to_vec(), value.to_vec());
-                ControlFlow::Continue(())
-            },
-        )?;
+        self.archive.scan(table, from, end.as_deref(), ScanOrder::Ascending, &mut |row_key, value| {
+            rows.insert(row_key.to_vec(), value.to_vec());
+            ControlFlow::Continue(())
+        })?;
         for change in &self.changes {
             if change.table == table && change.key.starts_with(prefix) && *change.key >= *from {
                 match &change.value {
@@ -136,25 +120,14 @@ impl<'a> Transaction<'a> {
     }
 
     pub(crate) fn mark(&mut self, table: Table, key: Vec<u8>) {
-        self.changes.push(Change {
-            table,
-            key,
-            value: Some(Vec::new()),
-        });
+        self.changes.push(Change { table, key, value: Some(Vec::new()) });
     }
 
     pub(crate) fn delete(&mut self, table: Table, key: Vec<u8>) {
-        self.changes.push(Change {
-            table,
-            key,
-            value: None,
-        });
+        self.changes.push(Change { table, key, value: None });
     }
 
-    pub(crate) fn deleted_ballots(
-        &self,
-        no: ProposalNo,
-    ) -> Result<Option<DeletedBallots>, ArchiveError> {
+    pub(crate) fn deleted_ballots(&self, no: ProposalNo) -> Result<Option<DeletedBallots>, ArchiveError> {
         self.read(&key::proposal(no))
     }
 
@@ -218,9 +191,7 @@ impl From<ArchiveError> for CommandError {
 }
 
 /// Separates refusals, which are regular results, from failures of the node.
-pub(crate) fn outcome_of<T>(
-    result: Result<T, CommandError>,
-) -> Result<Result<T, Refusal>, ArchiveError> {
+pub(crate) fn outcome_of<T>(result: Result<T, CommandError>) -> Result<Result<T, Refusal>, ArchiveError> {
     match result {
         Ok(value) => Ok(Ok(value)),
         Err(CommandError::Refused(refusal)) => Ok(Err(refusal)),

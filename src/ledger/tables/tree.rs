@@ -49,9 +49,8 @@ pub(crate) fn load(archive: &dyn Archive, size: u64) -> Result<Frontier, Archive
             peaks.push(stored.node(height, position.saturating_sub(1))?);
         }
     }
-    Frontier::from_peaks(size, peaks).ok_or_else(|| ArchiveError {
-        reason: format!("the audit tree cannot have {size} entries"),
-    })
+    Frontier::from_peaks(size, peaks)
+        .ok_or_else(|| ArchiveError { reason: format!("the audit tree cannot have {size} entries") })
 }
 
 /// The stored part of the tree.
@@ -62,35 +61,24 @@ impl SubtreeHashes for StoredTree<'_> {
 
     fn node(&self, height: u8, position: u64) -> Result<Digest, ArchiveError> {
         let level = height.div_euclid(HEIGHT);
-        let count = 1_u64
-            .checked_shl(height.rem_euclid(HEIGHT).into())
-            .unwrap_or(0);
+        let count = 1_u64.checked_shl(height.rem_euclid(HEIGHT).into()).unwrap_or(0);
         let first = position.saturating_mul(count);
         let end = first.saturating_add(count);
         let mut subtree = Frontier::default();
         let mut take = |hash: Result<Digest, ArchiveError>| hash.map(|hash| subtree.push(hash));
         match level {
-            0 => self.scan(
-                Table::Audit,
-                &key::number(first),
-                &key::number(end),
-                &mut |value| take(AuditEntry::decode(value).map(|entry| leaf(&entry.hash))),
-            )?,
-            level => self.scan(
-                Table::Tree,
-                &key::subtree(level, first),
-                &key::subtree(level, end),
-                &mut |value| take(root_of_row(value)),
-            )?,
+            0 => self.scan(Table::Audit, &key::number(first), &key::number(end), &mut |value| {
+                take(AuditEntry::decode(value).map(|entry| leaf(&entry.hash)))
+            })?,
+            level => self.scan(Table::Tree, &key::subtree(level, first), &key::subtree(level, end), &mut |value| {
+                take(root_of_row(value))
+            })?,
         }
         if subtree.size() == count {
             return Ok(subtree.root());
         }
         Err(ArchiveError {
-            reason: format!(
-                "level {level} of the audit tree has {} rows of {count} from {first} on",
-                subtree.size()
-            ),
+            reason: format!("level {level} of the audit tree has {} rows of {count} from {first} on", subtree.size()),
         })
     }
 }
@@ -104,27 +92,20 @@ impl StoredTree<'_> {
         take: &mut dyn FnMut(&[u8]) -> Result<(), ArchiveError>,
     ) -> Result<(), ArchiveError> {
         let mut fault = Ok(());
-        self.0.scan(
-            table,
-            from,
-            Some(to),
-            ScanOrder::Ascending,
-            &mut |_, value| match take(value) {
-                Ok(()) => ControlFlow::Continue(()),
-                Err(error) => {
-                    fault = Err(error);
-                    ControlFlow::Break(())
-                }
-            },
-        )?;
+        self.0.scan(table, from, Some(to), ScanOrder::Ascending, &mut |_, value| match take(value) {
+            Ok(()) => ControlFlow::Continue(()),
+            Err(error) => {
+                fault = Err(error);
+                ControlFlow::Break(())
+            }
+        })?;
         fault
     }
 }
 
 fn root_of_row(value: &[u8]) -> Result<Digest, ArchiveError> {
-    let bytes = <[u8; 32]>::try_from(value).map_err(|_| ArchiveError {
-        reason: format!("a root of the audit tree has {} bytes", value.len()),
-    })?;
+    let bytes = <[u8; 32]>::try_from(value)
+        .map_err(|_| ArchiveError { reason: format!("a root of the audit tree has {} bytes", value.len()) })?;
     Ok(Digest::from_bytes(bytes))
 }
 

@@ -28,11 +28,7 @@ fn refused(
     let votes = query::core(&world.tables).unwrap().votes;
     let refusal = cast(world).unwrap_err();
     assert_eq!(world.view(no).tally, before, "{refusal}");
-    assert_eq!(
-        query::core(&world.tables).unwrap().votes,
-        votes,
-        "{refusal}"
-    );
+    assert_eq!(query::core(&world.tables).unwrap().votes, votes, "{refusal}");
     refusal
 }
 
@@ -46,12 +42,8 @@ fn each_refusal_has_its_code() {
         ("unknown_proposal", |c| c.proposal = "prop_1x".into()),
         ("unknown_voter", |c| c.sub = "nobody".into()),
         ("unknown_voter", |c| c.sub = "not an id".into()),
-        ("statement_mismatch", |c| {
-            c.aud = Digest::of("another cluster")
-        }),
-        ("statement_mismatch", |c| {
-            c.digest = Digest::of("other rules")
-        }),
+        ("statement_mismatch", |c| c.aud = Digest::of("another cluster")),
+        ("statement_mismatch", |c| c.digest = Digest::of("other rules")),
         ("statement_mismatch", |c| c.round = 2),
         ("expired_statement", |c| c.exp = Some(c.iat - 61)),
         ("expired_statement", |c| c.iat += 61),
@@ -63,14 +55,10 @@ fn each_refusal_has_its_code() {
         assert_eq!(refusal.code(), code, "{refusal}");
     }
     for confidence in ["", "-1", "NaN", ".5", "1.", "+1", " 1", "0x1", "1,0"] {
-        let refusal = refused(&mut world, no, |world| {
-            world.cast_altered(1, no, |c| c.confidence = confidence.into())
-        });
+        let refusal = refused(&mut world, no, |world| world.cast_altered(1, no, |c| c.confidence = confidence.into()));
         assert_eq!(refusal.code(), "invalid_confidence", "{confidence}");
     }
-    let refusal = refused(&mut world, no, |world| {
-        world.cast_altered(1, no, |c| c.jti = String::new())
-    });
+    let refusal = refused(&mut world, no, |world| world.cast_altered(1, no, |c| c.jti = String::new()));
     assert_eq!(refusal.code(), "invalid_field");
     world.cast(1, no, Choice::For).unwrap();
 }
@@ -80,9 +68,7 @@ fn signed_times_can_differ_by_sixty_seconds() {
     let mut world = World::with_agents(3);
     let no = world.propose();
     world.cast_altered(1, no, |c| c.iat += 60).unwrap();
-    world
-        .cast_altered(2, no, |c| c.exp = Some(c.iat - 60))
-        .unwrap();
+    world.cast_altered(2, no, |c| c.exp = Some(c.iat - 60)).unwrap();
 }
 
 #[test]
@@ -103,10 +89,7 @@ fn a_repeated_ballot_gets_the_same_receipt_even_after_closing() {
     assert!(!first.repeated);
     world.now += 1;
     let again = world.cast_ballot(ballot.clone()).unwrap();
-    assert_eq!(
-        (again.vote, again.time, again.repeated),
-        (first.vote, first.time, true)
-    );
+    assert_eq!((again.vote, again.time, again.repeated), (first.vote, first.time, true));
     world.cast(2, no, Choice::For).unwrap();
     assert_eq!(world.status(no), Status::Approved);
     let closed = world.cast_ballot(ballot).unwrap();
@@ -119,15 +102,8 @@ fn a_ballot_that_occurs_twice_in_a_batch_counts_once() {
     let mut world = World::with_agents(3);
     let no = world.propose();
     let ballot = world.sign(1, &world.vote(1, no, Choice::For));
-    let receipt = world
-        .run(
-            Principal::Voters,
-            Command::Cast(vec![ballot.clone(), ballot]),
-        )
-        .unwrap();
-    let Receipt::Cast(receipts) = receipt else {
-        panic!("{receipt:?}")
-    };
+    let receipt = world.run(Principal::Voters, Command::Cast(vec![ballot.clone(), ballot])).unwrap();
+    let Receipt::Cast(receipts) = receipt else { panic!("{receipt:?}") };
     assert!(!receipts[0].as_ref().unwrap().repeated);
     assert!(receipts[1].as_ref().unwrap().repeated);
     assert_eq!(world.view(no).tally.heads, [1, 0, 0]);
@@ -138,30 +114,12 @@ fn a_second_ballot_is_refused_and_a_conflicting_one_is_evidence() {
     let mut world = World::with_agents(3).and_equal_seqs();
     let no = world.propose();
     world.cast(1, no, Choice::For).unwrap();
-    let same = refused(&mut world, no, |w| {
-        w.cast_altered(1, no, |c| c.jti = "again".into())
-    });
+    let same = refused(&mut world, no, |w| w.cast_altered(1, no, |c| c.jti = "again".into()));
     assert_eq!(same.code(), "already_voted");
-    assert!(
-        matches!(
-            same,
-            Refusal::Outranked { .. }
-                | Refusal::AlreadyVoted {
-                    conflicting: false,
-                    ..
-                }
-        ),
-        "{same:?}"
-    );
+    assert!(matches!(same, Refusal::Outranked { .. } | Refusal::AlreadyVoted { conflicting: false, .. }), "{same:?}");
     assert!(world.evidence(no).is_empty());
     let other = contradicted(&mut world, no, |w| w.cast(1, no, Choice::Against));
-    assert!(matches!(
-        other,
-        Refusal::AlreadyVoted {
-            conflicting: true,
-            ..
-        }
-    ));
+    assert!(matches!(other, Refusal::AlreadyVoted { conflicting: true, .. }));
     let more = refused(&mut world, no, |w| w.cast(1, no, Choice::Abstain));
     assert_eq!(more.code(), "already_voted");
     assert_eq!(world.evidence(no).len(), 1);
@@ -171,9 +129,7 @@ fn a_second_ballot_is_refused_and_a_conflicting_one_is_evidence() {
 fn a_voter_cannot_use_a_jti_twice_in_a_round() {
     let mut world = World::with_agents(3).and_equal_seqs();
     let (first, second) = (world.propose(), world.propose());
-    world
-        .cast_altered(1, first, |c| c.jti = "j".into())
-        .unwrap();
+    world.cast_altered(1, first, |c| c.jti = "j".into()).unwrap();
     let refusal = contradicted(&mut world, first, |w| {
         w.cast_altered(1, first, |c| {
             c.jti = "j".into();
@@ -192,9 +148,7 @@ fn a_voter_cannot_use_a_jti_twice_in_a_round() {
     assert_eq!((other.jti.as_str(), other.said), ("j", "against".into()));
     // Another voter can use the same `jti`, and so can the same voter on another proposal.
     for (voter, no) in [(2, first), (1, second)] {
-        world
-            .cast_altered(voter, no, |c| c.jti = "j".into())
-            .unwrap();
+        world.cast_altered(voter, no, |c| c.jti = "j".into()).unwrap();
     }
 }
 
@@ -236,35 +190,17 @@ fn a_justification_must_be_the_one_that_was_signed() {
 #[test]
 fn only_electors_vote_and_only_while_voting_is_open() {
     let mut world = World::with_agents(2);
-    let draft = world
-        .propose_with(serde_json::json!({"open": false}))
-        .unwrap();
-    assert_eq!(
-        refused(&mut world, draft, |w| w.cast(1, draft, Choice::For)).code(),
-        "not_open"
-    );
+    let draft = world.propose_with(serde_json::json!({"open": false})).unwrap();
+    assert_eq!(refused(&mut world, draft, |w| w.cast(1, draft, Choice::For)).code(), "not_open");
     let no = world.propose();
     let late = world.attested(3);
     world.register(vec![late]).remove(0).unwrap();
-    assert_eq!(
-        refused(&mut world, no, |w| w.cast(3, no, Choice::For)).code(),
-        "not_eligible"
-    );
+    assert_eq!(refused(&mut world, no, |w| w.cast(3, no, Choice::For)).code(), "not_eligible");
     world.admin(Command::RemoveAgent { agent: id(1) }).unwrap();
-    assert_eq!(
-        refused(&mut world, no, |w| w.cast(1, no, Choice::For)).code(),
-        "not_eligible"
-    );
+    assert_eq!(refused(&mut world, no, |w| w.cast(1, no, Choice::For)).code(), "not_eligible");
     world.cast(2, no, Choice::For).unwrap();
-    assert_eq!(
-        world.status(no),
-        Status::Approved,
-        "voting did not close after the last possible ballot"
-    );
-    assert_eq!(
-        refused(&mut world, no, |w| w.cast(3, no, Choice::For)).code(),
-        "voting_closed"
-    );
+    assert_eq!(world.status(no), Status::Approved, "voting did not close after the last possible ballot");
+    assert_eq!(refused(&mut world, no, |w| w.cast(3, no, Choice::For)).code(), "voting_closed");
 }
 
 #[test]
@@ -272,43 +208,22 @@ fn a_replaced_key_cannot_vote_but_its_ballots_still_count() {
     let mut world = World::with_agents(3);
     let (no, other) = (world.propose(), world.propose());
     world.cast(1, no, Choice::For).unwrap();
-    let replace = Command::ReplaceKey {
-        agent: id(1),
-        key: secret(50).public().into(),
-        attestation: None,
-        proof: None,
-    };
-    assert_eq!(
-        world.run(agent(2), replace.clone()).unwrap_err().code(),
-        "forbidden"
-    );
+    let replace = Command::ReplaceKey { agent: id(1), key: secret(50).public().into(), attestation: None, proof: None };
+    assert_eq!(world.run(agent(2), replace.clone()).unwrap_err().code(), "forbidden");
     world.run(agent(1), replace).unwrap();
     assert_eq!(world.view(no).tally.heads, [1, 0, 0]);
-    assert_eq!(
-        refused(&mut world, other, |w| w.cast(1, other, Choice::For)).code(),
-        "bad_signature"
-    );
+    assert_eq!(refused(&mut world, other, |w| w.cast(1, other, Choice::For)).code(), "bad_signature");
     let ballot = world.sign(50, &world.vote(1, other, Choice::For));
     world.cast_ballot(ballot).unwrap();
-    let back = Command::ReplaceKey {
-        agent: id(1),
-        key: secret(1).public().into(),
-        attestation: None,
-        proof: None,
-    };
+    let back = Command::ReplaceKey { agent: id(1), key: secret(1).public().into(), attestation: None, proof: None };
     assert_eq!(world.run(agent(1), back).unwrap_err().code(), "key_in_use");
 }
 
 #[test]
 fn at_level_1_critical_proposals_require_a_reported_awareness() {
     let mut world = World::at(Level::One).and_agents(2);
-    let no = world
-        .propose_with(serde_json::json!({"category": "critical"}))
-        .unwrap();
-    assert_eq!(
-        refused(&mut world, no, |w| w.cast(1, no, Choice::For)).code(),
-        "not_eligible"
-    );
+    let no = world.propose_with(serde_json::json!({"category": "critical"})).unwrap();
+    assert_eq!(refused(&mut world, no, |w| w.cast(1, no, Choice::For)).code(), "not_eligible");
     let report = |measured_at, level| Command::Report {
         agent: id(1),
         report: Report {
@@ -320,23 +235,11 @@ fn at_level_1_critical_proposals_require_a_reported_awareness() {
             consciousness_level_ppb: level,
         },
     };
-    assert_eq!(
-        world.run(agent(2), report(1, 1)).unwrap_err().code(),
-        "forbidden"
-    );
-    assert_eq!(
-        world.admin(report(1, 1_000_000_001)).unwrap_err().code(),
-        "invalid_field"
-    );
+    assert_eq!(world.run(agent(2), report(1, 1)).unwrap_err().code(), "forbidden");
+    assert_eq!(world.admin(report(1, 1_000_000_001)).unwrap_err().code(), "invalid_field");
     world.admin(report(5, 699_999_999)).unwrap();
-    assert_eq!(
-        refused(&mut world, no, |w| w.cast(1, no, Choice::For)).code(),
-        "not_eligible"
-    );
-    assert_eq!(
-        world.admin(report(5, 700_000_000)).unwrap_err().code(),
-        "stale_report"
-    );
+    assert_eq!(refused(&mut world, no, |w| w.cast(1, no, Choice::For)).code(), "not_eligible");
+    assert_eq!(world.admin(report(5, 700_000_000)).unwrap_err().code(), "stale_report");
     world.admin(report(6, 700_000_000)).unwrap();
     world.cast(1, no, Choice::For).unwrap();
 }
@@ -346,8 +249,7 @@ fn level_1_refuses_a_confidence_that_later_levels_round() {
     let mut world = World::at(Level::One).and_agents(3);
     let no = world.propose();
     for confidence in ["1e-1", "0.1234567891"] {
-        let cast =
-            |world: &mut World| world.cast_altered(1, no, |c| c.confidence = confidence.into());
+        let cast = |world: &mut World| world.cast_altered(1, no, |c| c.confidence = confidence.into());
         assert_eq!(refused(&mut world, no, cast).code(), "invalid_confidence");
     }
 }
@@ -357,14 +259,6 @@ fn at_level_1_the_same_answer_signed_again_is_no_conflict() {
     let mut world = World::at(Level::One).and_agents(3);
     let no = world.propose();
     world.cast(1, no, Choice::For).unwrap();
-    let same = refused(&mut world, no, |w| {
-        w.cast_altered(1, no, |c| c.jti = "again".into())
-    });
-    assert!(matches!(
-        same,
-        Refusal::AlreadyVoted {
-            conflicting: false,
-            ..
-        }
-    ));
+    let same = refused(&mut world, no, |w| w.cast_altered(1, no, |c| c.jti = "again".into()));
+    assert!(matches!(same, Refusal::AlreadyVoted { conflicting: false, .. }));
 }

@@ -45,13 +45,7 @@ pub fn with_groups(seats: u32) -> World {
 
 fn with_groups_at(level: Level, seats: u32) -> World {
     let mut world = World::with_committee_at(level, seats).and_agents(10);
-    let joins = [
-        (1, "ops"),
-        (2, "ops"),
-        (3, "ops"),
-        (4, "ops"),
-        (5, "managers"),
-    ];
+    let joins = [(1, "ops"), (2, "ops"), (3, "ops"), (4, "ops"), (5, "managers")];
     for (n, group) in joins {
         let join = Ordered::Act(join(n, group).into());
         world.administer(join).unwrap();
@@ -111,15 +105,9 @@ fn a_request_must_ask_exactly_the_agents_of_its_rule() {
         assert!(refusal.to_string().contains(expected_text), "{refusal}");
     }
     for (named, expected_text) in [
-        (
-            json!({"name": "deploy", "version": 2}),
-            "version 1 of the rule deploy is in force",
-        ),
+        (json!({"name": "deploy", "version": 2}), "version 1 of the rule deploy is in force"),
         (json!({"name": "delete", "version": 1}), "no rule delete"),
-        (
-            json!({"name": "deploy", "version": 1, "space": "0123456789abcdef"}),
-            "the rule of another space",
-        ),
+        (json!({"name": "deploy", "version": 1, "space": "0123456789abcdef"}), "the rule of another space"),
         (json!({"name": "deploy"}), "version"),
         (json!({"name": "deploy", "version": 1, "need": 1}), "need"),
     ] {
@@ -137,15 +125,7 @@ fn a_rule_can_demand_that_requesters_sign() {
     let mut document = request(&[2, 3, 4], "2/3");
     document["content"]["requester"] = json!(id(1));
     for lift in [false, true] {
-        act(
-            &mut world,
-            agent(OWNER),
-            acts::RequireSignedRequests {
-                rule: name("deploy"),
-                lift,
-            },
-        )
-        .unwrap();
+        act(&mut world, agent(OWNER), acts::RequireSignedRequests { rule: name("deploy"), lift }).unwrap();
         assert_eq!(ask(&mut world, 1, &document).is_ok(), lift);
         world.propose_signed(1, &document.to_string()).unwrap();
     }
@@ -155,35 +135,20 @@ fn a_rule_can_demand_that_requesters_sign() {
 fn the_newest_version_of_a_rule_applies_until_it_ends() {
     let mut world = with_a_rule();
     act(&mut world, agent(OWNER), rule(&["ops"], 3)).unwrap();
-    assert_eq!(
-        code(ask(&mut world, 1, &request(&[2, 3, 4], "2/3"))),
-        "invalid_field"
-    );
+    assert_eq!(code(ask(&mut world, 1, &request(&[2, 3, 4], "2/3"))), "invalid_field");
     let mut newer = request(&[2, 3, 4], "3/3");
     newer["metadata"]["aegis"]["rule"]["version"] = json!(2);
     ask(&mut world, 1, &newer).unwrap();
-    let rules = query::approval_rules(&world.tables, None, 10)
-        .unwrap()
-        .items;
-    let found: Vec<_> = rules
-        .iter()
-        .map(|(_, rule)| (rule.version, rule.need))
-        .collect();
+    let rules = query::approval_rules(&world.tables, None, 10).unwrap().items;
+    let found: Vec<_> = rules.iter().map(|(_, rule)| (rule.version, rule.need)).collect();
     assert_eq!(found, [(2, 3)]);
 
-    let end = acts::EndApprovalRule {
-        rule: name("deploy"),
-    };
+    let end = acts::EndApprovalRule { rule: name("deploy") };
     act(&mut world, agent(OWNER), end.clone()).unwrap();
     world.restart();
     assert_eq!(code(ask(&mut world, 1, &newer)), "invalid_field");
     assert_eq!(code(act(&mut world, agent(OWNER), end)), "invalid_field");
-    assert_eq!(
-        query::approval_rules(&world.tables, None, 10)
-            .unwrap()
-            .items,
-        []
-    );
+    assert_eq!(query::approval_rules(&world.tables, None, 10).unwrap().items, []);
     let last = query::approval_rule(&world.tables, None, &name("deploy"), None).unwrap();
     assert!(last.unwrap().ended_at.is_some());
     let first = query::approval_rule(&world.tables, None, &name("deploy"), Some(1)).unwrap();
@@ -196,26 +161,13 @@ fn the_newest_version_of_a_rule_applies_until_it_ends() {
 #[test]
 fn only_owners_change_a_rule_and_its_groups() {
     let mut world = with_a_rule();
-    let others = [
-        agent(1),
-        agent(MANAGER),
-        Principal::Administrator,
-        Principal::Registrar,
-    ];
+    let others = [agent(1), agent(MANAGER), Principal::Administrator, Principal::Registrar];
     for other in others {
-        assert_eq!(
-            code(act(&mut world, other.clone(), rule(&["ops"], 1))),
-            "forbidden"
-        );
-        let end = acts::EndApprovalRule {
-            rule: name("deploy"),
-        };
+        assert_eq!(code(act(&mut world, other.clone(), rule(&["ops"], 1))), "forbidden");
+        let end = acts::EndApprovalRule { rule: name("deploy") };
         assert_eq!(code(act(&mut world, other.clone(), end)), "forbidden");
         for group in ["ops", "managers"] {
-            assert_eq!(
-                code(act(&mut world, other.clone(), join(9, group))),
-                "forbidden"
-            );
+            assert_eq!(code(act(&mut world, other.clone(), join(9, group))), "forbidden");
         }
         let (agent, group) = (id(2), name("ops"));
         let leave = acts::LeaveGroup { agent, group };
@@ -224,9 +176,7 @@ fn only_owners_change_a_rule_and_its_groups() {
     act(&mut world, agent(MANAGER), join(9, "readers")).unwrap();
     act(&mut world, agent(OWNER), join(9, "ops")).unwrap();
     ask(&mut world, 1, &request(&[2, 3, 4, 9], "2/4")).unwrap();
-    let end = acts::EndApprovalRule {
-        rule: name("deploy"),
-    };
+    let end = acts::EndApprovalRule { rule: name("deploy") };
     act(&mut world, agent(OWNER), end).unwrap();
     act(&mut world, agent(MANAGER), join(10, "ops")).unwrap();
 }
@@ -236,19 +186,9 @@ fn administrators_set_rules_while_default_has_no_owner() {
     let mut world = with_groups(0);
     act(&mut world, Principal::Administrator, rule(&["ops"], 2)).unwrap();
     act(&mut world, Principal::Administrator, join(9, "ops")).unwrap();
-    act(
-        &mut world,
-        Principal::Administrator,
-        grant(OWNER, Role::Owner),
-    )
-    .unwrap();
-    assert_eq!(
-        code(act(&mut world, Principal::Administrator, rule(&["ops"], 1))),
-        "forbidden"
-    );
-    world
-        .admin(Command::RemoveAgent { agent: id(OWNER) })
-        .unwrap();
+    act(&mut world, Principal::Administrator, grant(OWNER, Role::Owner)).unwrap();
+    assert_eq!(code(act(&mut world, Principal::Administrator, rule(&["ops"], 1))), "forbidden");
+    world.admin(Command::RemoveAgent { agent: id(OWNER) }).unwrap();
     act(&mut world, Principal::Administrator, rule(&["ops"], 1)).unwrap();
 }
 
@@ -279,22 +219,11 @@ fn a_veto_ends_a_request_that_is_not_approved_yet() {
     let mut world = with_a_rule();
     let no = ask(&mut world, 1, &request(&[2, 3, 4], "2/3")).unwrap();
     world.cast(2, no, Choice::Against).unwrap();
-    assert_eq!(
-        world.status(no),
-        Status::Voting,
-        "a refusal ended the request although the rule has no veto"
-    );
-    let veto = acts::SetApprovalRule {
-        veto: true,
-        ..rule(&["ops"], 2)
-    };
+    assert_eq!(world.status(no), Status::Voting, "a refusal ended the request although the rule has no veto");
+    let veto = acts::SetApprovalRule { veto: true, ..rule(&["ops"], 2) };
     act(&mut world, agent(OWNER), veto).unwrap();
     world.cast(3, no, Choice::For).unwrap();
-    assert_eq!(
-        world.status(no),
-        Status::Voting,
-        "the request followed another version of its rule"
-    );
+    assert_eq!(world.status(no), Status::Voting, "the request followed another version of its rule");
     let mut request = request(&[2, 3, 4], "2/3");
     request["metadata"]["aegis"]["rule"]["version"] = json!(2);
     let no = ask(&mut world, 1, &request).unwrap();
@@ -312,10 +241,7 @@ fn a_veto_ends_a_request_that_is_not_approved_yet() {
 #[test]
 fn a_veto_counts_even_if_evidence_excludes_the_ballot() {
     let mut world = with_a_rule();
-    let veto = acts::SetApprovalRule {
-        veto: true,
-        ..rule(&["ops"], 2)
-    };
+    let veto = acts::SetApprovalRule { veto: true, ..rule(&["ops"], 2) };
     act(&mut world, agent(OWNER), veto).unwrap();
     let mut request = request(&[2, 3, 4], "2/3");
     request["metadata"]["aegis"]["rule"]["version"] = json!(2);
@@ -336,10 +262,7 @@ fn a_veto_counts_even_if_evidence_excludes_the_ballot() {
 #[test]
 fn validators_accept_a_veto() {
     let mut world = with_groups(4);
-    let veto = acts::SetApprovalRule {
-        veto: true,
-        ..rule(&["ops"], 2)
-    };
+    let veto = acts::SetApprovalRule { veto: true, ..rule(&["ops"], 2) };
     world.administer(Ordered::Act(veto.into())).unwrap();
     let no = ask(&mut world, 1, &request(&[2, 3, 4], "2/3")).unwrap();
     world.cast(2, no, Choice::Against).unwrap();
@@ -417,10 +340,7 @@ fn only_requests_that_match_their_rule_are_accepted() {
             let by = id(requester);
             let approvers = query::approvers_under(&world.tables, &world.genesis, &record, &by);
             let approvers = approvers.unwrap().ok();
-            prop_assert_eq!(
-                approvers.as_ref(),
-                Some(&right).filter(|it| it.len() >= need as usize)
-            );
+            prop_assert_eq!(approvers.as_ref(), Some(&right).filter(|it| it.len() >= need as usize));
 
             let mut send = |asked: &[AgentId], least: u32| {
                 let mut document = request(&[], &format!("{least}/{}", asked.len()));
@@ -460,10 +380,7 @@ fn use_up(world: &mut World, proposal: ProposalNo) -> Result<Receipt, Refusal> {
 #[test]
 fn an_agent_who_has_left_the_group_can_neither_approve_nor_veto() {
     let mut world = with_a_rule();
-    let veto = acts::SetApprovalRule {
-        veto: true,
-        ..rule(&["ops"], 1)
-    };
+    let veto = acts::SetApprovalRule { veto: true, ..rule(&["ops"], 1) };
     act(&mut world, agent(OWNER), veto).unwrap();
     let mut request = request(&[2, 3, 4], "1/3");
     request["metadata"]["aegis"]["rule"]["version"] = json!(2);
@@ -512,10 +429,7 @@ fn below_level_6_leaving_a_group_does_not_change_open_requests() {
     act(&mut world, Principal::Administrator, leave(2, "ops")).unwrap();
     world.cast(2, no, Choice::For).unwrap();
     use_up(&mut world.again(), no).unwrap();
-    assert_eq!(
-        code(use_up(&mut world.at_least(Level::Six), no)),
-        "policy_violation"
-    );
+    assert_eq!(code(use_up(&mut world.at_least(Level::Six), no)), "policy_violation");
 }
 
 #[test]

@@ -86,11 +86,7 @@ fn delegates_and_weight_do_not_count() {
     world.run(agent(2), Command::Act(act.into())).unwrap();
     let no = ask(&mut world, &document("2/3", &[2, 3, 4])).unwrap();
     world.cast(3, no, Choice::For).unwrap();
-    assert_eq!(
-        world.status(no),
-        Status::Voting,
-        "one approval was counted more than once"
-    );
+    assert_eq!(world.status(no), Status::Voting, "one approval was counted more than once");
     world.cast(4, no, Choice::For).unwrap();
     assert_eq!(world.status(no), Status::Implementation);
 }
@@ -106,9 +102,7 @@ fn an_approval_can_be_used_once() {
     world.cast(2, no, Choice::For).unwrap();
     let other = world.run(agent(2), Command::Step { proposal, step });
     assert_eq!(other.unwrap_err().code(), "forbidden");
-    world
-        .run(agent(1), Command::Step { proposal, step })
-        .unwrap();
+    world.run(agent(1), Command::Step { proposal, step }).unwrap();
     world.restart();
     let again = world.run(agent(1), Command::Step { proposal, step });
     assert_eq!(again.unwrap_err().code(), "illegal_transition");
@@ -119,10 +113,7 @@ fn an_approval_can_be_used_until_the_time_in_its_settings() {
     let mut world = World::at(Level::Three).and_agents(5);
     let until = |time_ms| LedgerTime(time_ms).rfc3339();
     let mut request = document("1/3", &[2, 3, 4]);
-    for (until, refusal) in [
-        (until(world.now), "it has passed"),
-        ("soon".to_owned(), "soon"),
-    ] {
+    for (until, refusal) in [(until(world.now), "it has passed"), ("soon".to_owned(), "soon")] {
         request["metadata"] = json!({"aegis": {"use_until": until}});
         let refused = ask(&mut world, &request).unwrap_err();
         assert!(refused.to_string().contains(refusal), "{refused}");
@@ -187,18 +178,9 @@ fn invalid_requests_for_approvals_are_refused() {
     };
     let (code, expected_text) = refused(&|it| it["electorate"] = json!([id(1), id(2), id(3)]));
     assert_eq!(code, "policy_violation");
-    assert!(
-        expected_text.contains("whoever asks for an approval gives none"),
-        "{expected_text}"
-    );
-    assert_eq!(
-        refused(&|it| it["electorate"] = json!([id(2), id(5)])).0,
-        "agent_removed"
-    );
-    assert_eq!(
-        refused(&|it| it["content"]["requester"] = json!(id(2))).0,
-        "statement_mismatch"
-    );
+    assert!(expected_text.contains("whoever asks for an approval gives none"), "{expected_text}");
+    assert_eq!(refused(&|it| it["electorate"] = json!([id(2), id(5)])).0, "agent_removed");
+    assert_eq!(refused(&|it| it["content"]["requester"] = json!(id(2))).0, "statement_mismatch");
     for (member, value) in [
         ("electorate", json!({"types": ["human"]})),
         ("quorum", Value::Null),
@@ -216,10 +198,7 @@ fn invalid_requests_for_approvals_are_refused() {
     assert_eq!(code, "invalid_field");
     // No other type of proposal can use this method.
     let decision = json!({"method": "k_of_n"});
-    assert_eq!(
-        world.propose_with(decision).unwrap_err().code(),
-        "policy_violation"
-    );
+    assert_eq!(world.propose_with(decision).unwrap_err().code(), "policy_violation");
 }
 
 #[test]
@@ -238,16 +217,10 @@ fn a_contested_approval_is_cancelled() {
     let mut world = World::with_committee(4).and_agents(5).at_least(Level::Six);
     let mut document = document("2/3", &[2, 3, 4]);
     document["content"]["requester"] = json!("administrator");
-    let no = world
-        .propose_document(Principal::Administrator, &document.to_string())
-        .unwrap();
+    let no = world.propose_document(Principal::Administrator, &document.to_string()).unwrap();
     world.cast(2, no, Choice::For).unwrap();
     world.cast(3, no, Choice::For).unwrap();
-    assert_eq!(
-        world.status(no),
-        Status::Approved,
-        "the approval took effect without a certificate"
-    );
+    assert_eq!(world.status(no), Status::Approved, "the approval took effect without a certificate");
     // An agent had withdrawn its approval, and the closing omitted that.
     contest(&mut world, 1);
     assert_eq!(world.status(no), Status::Cancelled);
@@ -307,10 +280,7 @@ fn an_approval_can_be_cancelled_until_it_is_used() {
     world.restart();
     world.recount_and_certify(no);
     let statement = world.statement(2).unwrap();
-    assert_eq!(
-        (statement.outcome, statement.supersedes),
-        (Outcome::Cancelled, Some(Ordinal(1)))
-    );
+    assert_eq!((statement.outcome, statement.supersedes), (Outcome::Cancelled, Some(Ordinal(1))));
     assert!(take(&mut world, 1, no, Step::Execute).is_err());
     let view = query::approval(&world.tables, no).unwrap().unwrap();
     assert!(view.is_withdrawn());
@@ -329,10 +299,7 @@ fn below_level_6_an_approval_that_was_given_cannot_be_cancelled() {
 fn an_approval_whose_texts_were_erased_is_cancelled_without_a_closing() {
     let (mut world, no) = approved(Level::LATEST, 4);
     world.recount_and_certify(no);
-    let erase = acts::EraseProposal {
-        proposal: no,
-        ground: None,
-    };
+    let erase = acts::EraseProposal { proposal: no, ground: None };
     world.act(Principal::Administrator, erase.into()).unwrap();
     world.wait_s(8 * 86_400);
     while world.ledger.is_due(LedgerTime(world.now)) {
@@ -352,10 +319,7 @@ fn an_approval_from_before_the_first_committee_is_cancelled_without_a_closing() 
     world.register(vec![unattested]).remove(0).unwrap();
     let no = ask(&mut world, &document("1/1", &[2])).unwrap();
     world.cast(2, no, Choice::For).unwrap();
-    let seat = FoundedSeat {
-        name: "v0".to_owned(),
-        public_key: secret(VALIDATOR).public().into(),
-    };
+    let seat = FoundedSeat { name: "v0".to_owned(), public_key: secret(VALIDATOR).public().into() };
     let founding = FoundingClaims {
         aud: world.genesis.cluster_id(),
         incarnation: 0,

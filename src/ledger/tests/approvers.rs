@@ -28,12 +28,7 @@ fn act(world: &mut World, act: impl Into<Act>) -> Result<Receipt, Refusal> {
 fn add_key(world: &mut World, n: u32, seed: u32) -> Result<Receipt, Refusal> {
     let key = secret(seed).public().into();
     let (agent, attestation, proof) = (id(n), None, None);
-    let add = acts::AddKey {
-        agent,
-        key,
-        attestation,
-        proof,
-    };
+    let add = acts::AddKey { agent, key, attestation, proof };
     act(world, add)
 }
 
@@ -43,22 +38,11 @@ fn end_key(world: &mut World, n: u32, seed: u32) -> Result<Receipt, Refusal> {
 }
 
 fn replace_key(world: &mut World, n: u32, seed: u32) -> Result<Receipt, Refusal> {
-    world.admin(Command::ReplaceKey {
-        agent: id(n),
-        key: secret(seed).public().into(),
-        attestation: None,
-        proof: None,
-    })
+    world.admin(Command::ReplaceKey { agent: id(n), key: secret(seed).public().into(), attestation: None, proof: None })
 }
 
 /// Lets an agent answer with one of its keys.
-fn answer(
-    world: &mut World,
-    n: u32,
-    seed: u32,
-    no: ProposalNo,
-    choice: Choice,
-) -> Result<CastReceipt, Refusal> {
+fn answer(world: &mut World, n: u32, seed: u32, no: ProposalNo, choice: Choice) -> Result<CastReceipt, Refusal> {
     world.now += 1_000;
     let mut claims = world.vote(n, no, choice);
     claims.jti = world.index.to_string();
@@ -102,25 +86,14 @@ fn a_removed_approver_does_not_count() {
     remove(&mut world, 2);
     assert_eq!(world.status(no), Status::Voting);
     world.cast(3, no, Choice::For).unwrap();
-    assert_eq!(
-        world.status(no),
-        Status::Voting,
-        "the approval of a removed agent counted"
-    );
-    assert_eq!(
-        view(&world, no).lapsed,
-        BTreeMap::from([(id(2), Lapse::Removed)])
-    );
+    assert_eq!(world.status(no), Status::Voting, "the approval of a removed agent counted");
+    assert_eq!(view(&world, no).lapsed, BTreeMap::from([(id(2), Lapse::Removed)]));
     world.restart();
     world.cast(4, no, Choice::For).unwrap();
     assert_eq!(world.status(no), Status::Implementation);
     used(&mut world, no).unwrap();
     remove(&mut world, 3);
-    assert_eq!(
-        view(&world, no).lapsed,
-        BTreeMap::new(),
-        "an approval lapsed after it was used"
-    );
+    assert_eq!(view(&world, no).lapsed, BTreeMap::new(), "an approval lapsed after it was used");
 }
 
 #[test]
@@ -130,10 +103,7 @@ fn a_request_closes_if_too_few_approvers_are_left() {
         (&[(2, Choice::For), (3, Choice::Against)], Status::Cancelled),
         (&[(3, Choice::Against)], Status::Rejected),
         // A refusal still counts after its author has left.
-        (
-            &[(2, Choice::Against), (3, Choice::Against)],
-            Status::Rejected,
-        ),
+        (&[(2, Choice::Against), (3, Choice::Against)], Status::Rejected),
     ];
     for (said, expected) in cases {
         let mut world = World::with_agents(5).at_least(Level::Three);
@@ -174,11 +144,7 @@ fn an_approver_who_becomes_a_reader_does_not_count() {
     world.cast(3, no, Choice::For).unwrap();
     assert_eq!(world.status(no), Status::Voting);
     grant(&mut world, Role::Member);
-    assert_eq!(
-        world.status(no),
-        Status::Implementation,
-        "the approval did not become valid again"
-    );
+    assert_eq!(world.status(no), Status::Implementation, "the approval did not become valid again");
 }
 
 #[test]
@@ -191,10 +157,7 @@ fn ending_a_key_ends_its_approval_but_replacing_it_does_not() {
     answer(&mut world, 3, 33, no, Choice::For).unwrap();
     assert_eq!(world.status(no), Status::Implementation);
     end_key(&mut world, 3, 33).unwrap();
-    assert_eq!(
-        view(&world, no).lapsed,
-        BTreeMap::from([(id(3), Lapse::KeyEnded)])
-    );
+    assert_eq!(view(&world, no).lapsed, BTreeMap::from([(id(3), Lapse::KeyEnded)]));
     assert!(used(&mut world, no).is_err());
 
     // While the request is open, an approver can answer again with another key.
@@ -229,19 +192,12 @@ fn level_2_counts_all_signed_approvals() {
 /// Validators and readers of the bundle recount these closings.
 #[test]
 fn recounts_accept_closings_with_lapsed_approvals() {
-    for (last, expected) in [
-        (Choice::For, Status::Approved),
-        (Choice::Against, Status::Cancelled),
-    ] {
-        let mut world = World::with_committee(4)
-            .and_agents(5)
-            .at_least(Level::Three);
+    for (last, expected) in [(Choice::For, Status::Approved), (Choice::Against, Status::Cancelled)] {
+        let mut world = World::with_committee(4).and_agents(5).at_least(Level::Three);
         let mut document = document("2/3", &[2, 3, 4]);
         document["content"]["requester"] = json!("administrator");
         let text = document.to_string();
-        let no = world
-            .propose_document(Principal::Administrator, &text)
-            .unwrap();
+        let no = world.propose_document(Principal::Administrator, &text).unwrap();
         world.cast(2, no, Choice::For).unwrap();
         let agent = id(2);
         world.administer(Ordered::RemoveAgent { agent }).unwrap();
@@ -251,11 +207,7 @@ fn recounts_accept_closings_with_lapsed_approvals() {
         let recounted = world.recount_and_certify(no);
         let statement = world.statement(1).unwrap();
         recounted.timing(&statement).unwrap();
-        assert_eq!(
-            recounted.outcome(),
-            Outcome::Approved,
-            "the recount gave another outcome than the ballots"
-        );
+        assert_eq!(recounted.outcome(), Outcome::Approved, "the recount gave another outcome than the ballots");
     }
 }
 
@@ -342,10 +294,7 @@ fn requests_are_approved_and_used_only_with_enough_valid_approvals() {
             let mut request = document(&format!("{need}/4"), &ASKED);
             request["voting_period_s"] = json!(MONTH_S);
             let no = ask(&mut world, &request).unwrap();
-            let mut approvers = ASKED.map(|n| NaiveApprover {
-                keys: vec![n],
-                ..NaiveApprover::default()
-            });
+            let mut approvers = ASKED.map(|n| NaiveApprover { keys: vec![n], ..NaiveApprover::default() });
             let mut expected = ApproverState::Open;
             let mut fresh = 100;
             for (at, event) in &events {
@@ -353,11 +302,7 @@ fn requests_are_approved_and_used_only_with_enough_valid_approvals() {
                 match event {
                     ApproverEvent::Answer { key, approves } => {
                         let key = approver.keys[key % approver.keys.len()];
-                        let choice = if *approves {
-                            Choice::For
-                        } else {
-                            Choice::Against
-                        };
+                        let choice = if *approves { Choice::For } else { Choice::Against };
                         let is_taken = answer(&mut world, n, key, no, choice).is_ok();
                         let may = approver.may_vote() && !(approver.no && *approves);
                         prop_assert_eq!(is_taken, may && expected == ApproverState::Open);
@@ -404,13 +349,10 @@ fn requests_are_approved_and_used_only_with_enough_valid_approvals() {
                     ApproverEvent::Restart => world.restart(),
                     _ => {}
                 }
-                let count =
-                    |is: fn(&NaiveApprover) -> bool| approvers.iter().filter(|it| is(it)).count();
+                let count = |is: fn(&NaiveApprover) -> bool| approvers.iter().filter(|it| is(it)).count();
                 if expected == ApproverState::Open && count(NaiveApprover::stands) >= need {
                     expected = ApproverState::Approved;
-                } else if expected == ApproverState::Open
-                    && count(NaiveApprover::can_come_to_stand) < need
-                {
+                } else if expected == ApproverState::Open && count(NaiveApprover::can_come_to_stand) < need {
                     expected = ApproverState::Refused;
                 }
                 let found = world.status(no);

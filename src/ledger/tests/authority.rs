@@ -16,12 +16,10 @@ fn happened(home: SpaceNo, place: SpaceNo) -> BTreeMap<&'static str, CallerResul
     let mut scenes = BTreeMap::new();
     let rows = OperationSpec::all().map(|declared| {
         let status = status_for(declared.kind);
-        let scene = scenes
-            .entry(status.map(Status::as_str))
-            .or_insert_with(|| match status {
-                Some(status) => Scene::new(place).at(status),
-                None => Scene::new(place),
-            });
+        let scene = scenes.entry(status.map(Status::as_str)).or_insert_with(|| match status {
+            Some(status) => Scene::new(place).at(status),
+            None => Scene::new(place),
+        });
         let mut scene = scene.again();
         scene.hold_meeting_until(declared.kind);
         let row = CALLERS.map(|(who, _)| {
@@ -35,11 +33,7 @@ fn happened(home: SpaceNo, place: SpaceNo) -> BTreeMap<&'static str, CallerResul
                 // Its spaces have operators.
                 "invalid_field" if declared.kind == "delete_space" => DONE,
                 // Only one member was given the proxy, and the chair has recorded the lot already.
-                "policy_violation"
-                    if home == place && ["accept_proxy", "record_lot"].contains(&declared.kind) =>
-                {
-                    DONE
-                }
+                "policy_violation" if home == place && ["accept_proxy", "record_lot"].contains(&declared.kind) => DONE,
                 code => code,
             }
         });
@@ -84,9 +78,7 @@ fn is_declared(declared: &OperationSpec, who: TestCaller) -> bool {
         AuthorizedGroup::Officer => (&[CHAIR, SECRETARY], false),
         AuthorizedGroup::Delegator | AuthorizedGroup::Member => return takes_part,
         AuthorizedGroup::Proposer => return takes_part || who == TestCaller::Administrator,
-        AuthorizedGroup::RegistrarOrAgent | AuthorizedGroup::PresentKey
-            if who == TestCaller::Registrar =>
-        {
+        AuthorizedGroup::RegistrarOrAgent | AuthorizedGroup::PresentKey if who == TestCaller::Registrar => {
             return true;
         }
         AuthorizedGroup::RegistrarOrAgent | AuthorizedGroup::PresentKey => (&[ITSELF], true),
@@ -101,21 +93,14 @@ fn is_declared(declared: &OperationSpec, who: TestCaller) -> bool {
 
 /// Lists the callers who may call an operation. Of the roles, it names only the lowest one.
 fn done_for(row: &CallerResults) -> String {
-    let done = |who: TestCaller| {
-        CALLERS
-            .iter()
-            .zip(row)
-            .any(|((one, _), code)| *one == who && *code == DONE)
-    };
+    let done = |who: TestCaller| CALLERS.iter().zip(row).any(|((one, _), code)| *one == who && *code == DONE);
     let ranks = [READER, MEMBER, MANAGER, OWNER].map(TestCaller::Agent);
     let least = ranks.into_iter().find(|rank| done(*rank));
     let is_named = |who: TestCaller| match least {
         Some(least) if role(who).is_some() => who == least || role(who) < role(least),
         _ => true,
     };
-    let named = CALLERS
-        .iter()
-        .filter(|(who, _)| done(*who) && is_named(*who));
+    let named = CALLERS.iter().filter(|(who, _)| done(*who) && is_named(*who));
     named.map(|(_, name)| *name).collect::<Vec<_>>().join(", ")
 }
 
@@ -144,10 +129,7 @@ fn permissions_equal_the_table_in_the_manual() {
         }
         let is_agent = |at: &usize| matches!(CALLERS[*at].0, TestCaller::Agent(n) if n != STRANGER);
         let agents: Vec<_> = (0..CALLERS.len()).filter(is_agent).collect();
-        let refused = agents
-            .iter()
-            .map(|at| here[*at])
-            .filter(|code| *code != DONE);
+        let refused = agents.iter().map(|at| here[*at]).filter(|code| *code != DONE);
         let may = agents.iter().filter(|at| here[**at] == DONE);
         let by = match declared.by {
             // None of the callers is a decider.
@@ -163,9 +145,9 @@ fn permissions_equal_the_table_in_the_manual() {
             None => groups.push((cells, vec![kind])),
         }
     }
-    let rows = groups.iter().map(|([by, others, elsewhere], kinds)| {
-        format!("| {} | {by} | {others} | {elsewhere} |\n", kinds.join(", "))
-    });
+    let rows = groups
+        .iter()
+        .map(|([by, others, elsewhere], kinds)| format!("| {} | {by} | {others} | {elsewhere} |\n", kinds.join(", ")));
     let table: String = rows.collect();
     assert!(undeclared.is_empty(), "{undeclared:#?}\n{table}");
     let manual = concat!(env!("CARGO_MANIFEST_DIR"), "/../../docs/governance.md");

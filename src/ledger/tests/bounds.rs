@@ -17,28 +17,17 @@ fn the_largest_electorate_fits_into_its_record() {
         credits: u32::MAX,
         delegate: Some(u32::MAX),
     };
-    let record = ElectorateRecord {
-        electors: vec![largest; Level::One.electorate_max()],
-    };
+    let record = ElectorateRecord { electors: vec![largest; Level::One.electorate_max()] };
     let value = record.put(Vec::new()).value.unwrap();
-    assert!(
-        value.len() <= VALUE_BYTES_MAX / 3 * 2,
-        "{} bytes",
-        value.len()
-    );
+    assert!(value.len() <= VALUE_BYTES_MAX / 3 * 2, "{} bytes", value.len());
 }
 
 #[test]
 fn electors_are_sorted_by_id() {
     let mut world = World::with_agents(12);
-    let no = world
-        .propose_with(json!({"electorate": ["a9", "a10", "a2", "a1"]}))
-        .unwrap();
+    let no = world.propose_with(json!({"electorate": ["a9", "a10", "a2", "a1"]})).unwrap();
     let electorate = query::electorate(&world.tables, no).unwrap().unwrap();
-    let ids = electorate
-        .electors
-        .iter()
-        .map(|elector| elector.id.as_str());
+    let ids = electorate.electors.iter().map(|elector| elector.id.as_str());
     assert_eq!(ids.collect::<Vec<_>>(), ["a1", "a10", "a2", "a9"]);
 }
 
@@ -48,12 +37,8 @@ fn the_number_of_former_keys_is_limited() {
     let mut seed = 1_000;
     let mut replace = |world: &mut World, by: Principal| {
         seed += 1;
-        let command = Command::ReplaceKey {
-            agent: id(1),
-            key: secret(seed).public().into(),
-            attestation: None,
-            proof: None,
-        };
+        let command =
+            Command::ReplaceKey { agent: id(1), key: secret(seed).public().into(), attestation: None, proof: None };
         world.run(by, command)
     };
     for _ in 0..RETIRED_KEYS_BY_AGENT_MAX {
@@ -71,20 +56,14 @@ fn the_number_of_former_keys_is_limited() {
         replace(&mut world, Principal::Administrator).unwrap();
     }
     for by in [agent(1), Principal::Administrator] {
-        assert_eq!(
-            replace(&mut world, by).unwrap_err().code(),
-            "policy_violation"
-        );
+        assert_eq!(replace(&mut world, by).unwrap_err().code(), "policy_violation");
     }
     let record = query::agent(&world.tables, &id(1)).unwrap().unwrap();
     assert_eq!(record.retired.len(), RETIRED_KEYS_MAX);
     // Nobody can register any of these keys again, not even after a restart.
     world.ledger = Ledger::load(&world.tables, &world.genesis).unwrap();
     for seed in [1, 1_001, 1_000 + 64] {
-        let registration = Registration {
-            key: secret(seed).public().into(),
-            ..unattested(9)
-        };
+        let registration = Registration { key: secret(seed).public().into(), ..unattested(9) };
         let refusal = world.register(vec![registration]).remove(0).unwrap_err();
         assert_eq!(refusal.code(), "key_in_use");
     }
@@ -128,37 +107,18 @@ fn the_ledger_checks_the_limits_of_the_http_api_again() {
         assert_eq!(refusal.code(), "invalid_field");
         refusal.to_string()
     };
-    let by_administrator = |command| Entry {
-        principal: Principal::Administrator,
-        request: None,
-        command,
-    };
+    let by_administrator = |command| Entry { principal: Principal::Administrator, request: None, command };
     let too_many = vec![unattested(2); BATCH_MAX + 1];
     assert_eq!(
-        refused(
-            &mut world,
-            by_administrator(Command::RegisterAgents(too_many))
-        ),
+        refused(&mut world, by_administrator(Command::RegisterAgents(too_many))),
         "`agents`: it has 257 items, at most 256"
     );
-    let ballot = Ballot {
-        jws: String::new(),
-        justification: None,
-    };
+    let ballot = Ballot { jws: String::new(), justification: None };
     let too_many = Command::Cast(vec![ballot; BATCH_MAX + 1]);
-    assert_eq!(
-        refused(&mut world, by_administrator(too_many)),
-        "`votes`: it has 257 items, at most 256"
-    );
+    assert_eq!(refused(&mut world, by_administrator(too_many)), "`votes`: it has 257 items, at most 256");
     let with_request_key = |len: usize| Entry {
-        request: Some(RequestKey {
-            key: "k".repeat(len),
-            body: aegis_crypto::Digest::ZERO,
-        }),
-        ..by_administrator(Command::IssueToken {
-            agent: id(1),
-            secret: aegis_crypto::Digest::ZERO,
-        })
+        request: Some(RequestKey { key: "k".repeat(len), body: aegis_crypto::Digest::ZERO }),
+        ..by_administrator(Command::IssueToken { agent: id(1), secret: aegis_crypto::Digest::ZERO })
     };
     assert_eq!(
         refused(&mut world, with_request_key(REQUEST_KEY_BYTES_MAX + 1)),
@@ -166,9 +126,6 @@ fn the_ledger_checks_the_limits_of_the_http_api_again() {
     );
     assert_eq!(world.tables.rows(Table::Requests), 0);
     assert_eq!(world.tables.rows(Table::Tokens), 0);
-    world
-        .apply(with_request_key(REQUEST_KEY_BYTES_MAX))
-        .outcome
-        .unwrap();
+    world.apply(with_request_key(REQUEST_KEY_BYTES_MAX)).outcome.unwrap();
     assert_eq!(world.tables.rows(Table::Requests), 1);
 }

@@ -16,12 +16,7 @@ fn world() -> World {
 }
 
 /// Casts a ballot with or without a `seq`.
-fn cast(
-    world: &mut World,
-    no: ProposalNo,
-    choice: Choice,
-    seq: Option<u64>,
-) -> Result<CastReceipt, Refusal> {
+fn cast(world: &mut World, no: ProposalNo, choice: Choice, seq: Option<u64>) -> Result<CastReceipt, Refusal> {
     world.cast_altered(1, no, |claims| alter(claims, choice, seq))
 }
 
@@ -35,12 +30,9 @@ fn alter(claims: &mut VoteClaims, choice: Choice, seq: Option<u64>) {
 fn the_last_ballot_counts_and_changing_it_is_no_evidence() {
     let mut world = world();
     let no = world.propose();
-    for (choice, seq) in [
-        (Choice::For, None),
-        (Choice::Against, None),
-        (Choice::Abstain, Some(5)),
-        (Choice::For, Some(9)),
-    ] {
+    for (choice, seq) in
+        [(Choice::For, None), (Choice::Against, None), (Choice::Abstain, Some(5)), (Choice::For, Some(9))]
+    {
         cast(&mut world, no, choice, seq).unwrap();
         let heads = world.view(no).tally.heads;
         let own = Choice::ALL.map(|each| u64::from(each == choice));
@@ -93,12 +85,8 @@ fn ballots_of_the_present_key_replace_those_of_former_keys() {
     registration.key = Jwk::from(secret(101).public());
     let claims = world.claims(&registration);
     let sign = |n| Some(jws::sign(Typ::REGISTRATION, &secret(n), &claims).unwrap());
-    let replace = Command::ReplaceKey {
-        agent: id(1),
-        key: registration.key,
-        attestation: sign(REGISTRAR),
-        proof: sign(101),
-    };
+    let replace =
+        Command::ReplaceKey { agent: id(1), key: registration.key, attestation: sign(REGISTRAR), proof: sign(101) };
     world.run(agent(1), replace).unwrap();
     let mut claims = world.vote(1, no, Choice::For);
     alter(&mut claims, Choice::For, Some(3));
@@ -131,36 +119,20 @@ fn a_closing_that_counts_an_earlier_ballot_omits_the_later_one() {
     assert_eq!(judge(&world, &changed), Inclusion::Castable);
     world.cast(2, no, Choice::For).unwrap();
     world.cast(3, no, Choice::For).unwrap();
-    assert_eq!(
-        world.status(no),
-        Status::Approved,
-        "voting did not close after the last ballot"
-    );
+    assert_eq!(world.status(no), Status::Approved, "voting did not close after the last ballot");
     assert_eq!(judge(&world, &changed), Inclusion::Omitted(Ordinal(1)));
     let counted = world.sign(1, &world.vote(1, no, Choice::For)).jws;
     assert_eq!(judge(&world, &counted), Inclusion::Counted);
 }
 
 /// The tables that a refused request may change, since they record the request itself.
-const RECORD_OF_REQUESTS: [Table; 6] = [
-    Table::Core,
-    Table::Audit,
-    Table::Tree,
-    Table::Requests,
-    Table::RequestExpiry,
-    Table::OrderSeqs,
-];
+const RECORD_OF_REQUESTS: [Table; 6] =
+    [Table::Core, Table::Audit, Table::Tree, Table::Requests, Table::RequestExpiry, Table::OrderSeqs];
 
 #[test]
 fn a_refused_request_changes_only_the_record_of_requests() {
     check(
-        || {
-            (
-                seats(),
-                levels(),
-                prop_oneof![acts(1..80), conflicting_votes()],
-            )
-        },
+        || (seats(), levels(), prop_oneof![acts(1..80), conflicting_votes()]),
         |(seats, level, acts)| {
             let mut world = World::empty(genesis_with(seats));
             let level = level.max(Level::Two);

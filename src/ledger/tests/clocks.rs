@@ -15,9 +15,7 @@ const HOUR_MS: u64 = 3_600_000;
 const YEAR_MS: u64 = 365 * 24 * HOUR_MS;
 
 fn world(seats: u32) -> World {
-    World::with_committee(seats)
-        .at_least(Level::Six)
-        .and_agents(3)
+    World::with_committee(seats).at_least(Level::Six).and_agents(3)
 }
 
 fn correct(world: &mut World, ledger_time: LedgerTime) -> Result<Receipt, Refusal> {
@@ -104,9 +102,7 @@ fn only_administrators_can_correct_time_and_only_once_per_order() {
     world.tick_at(world.now + YEAR_MS);
     world.now -= YEAR_MS;
     let wrong_time = ledger_time(&world);
-    let order = Ordered::Act(Act::CorrectTime(acts::CorrectTime {
-        ledger_time: wrong_time,
-    }));
+    let order = Ordered::Act(Act::CorrectTime(acts::CorrectTime { ledger_time: wrong_time }));
     let by_agent = world.order_by(agent(1), 1, order.clone());
     assert_eq!(by_agent.unwrap_err().code(), "forbidden");
     let other = correct(&mut world, wrong_time.plus_ms(1)).unwrap_err();
@@ -123,10 +119,7 @@ fn only_administrators_can_correct_time_and_only_once_per_order() {
     world.now = now;
     world.admin(command.clone()).unwrap();
     assert_eq!(ledger_time(&world), LedgerTime(now));
-    assert!(
-        world.admin(command).is_err(),
-        "an order was carried out twice"
-    );
+    assert!(world.admin(command).is_err(), "an order was carried out twice");
 }
 
 /// According to the wrong clocks, the day for which the `jti` is stored had passed.
@@ -156,12 +149,7 @@ fn a_correction_does_not_allow_replays_of_statements() {
 }
 
 /// Plays a history in which the clocks are a year ahead between two acts.
-pub fn play_with_wrong_clocks(
-    beginning: Beginning,
-    acts: &[ActWithKey],
-    from: usize,
-    until: usize,
-) -> World {
+pub fn play_with_wrong_clocks(beginning: Beginning, acts: &[ActWithKey], from: usize, until: usize) -> World {
     play_with(beginning, acts, |world, position| {
         if position == from {
             world.apply(raising(Level::Two));
@@ -169,9 +157,7 @@ pub fn play_with_wrong_clocks(
         }
         if position == until {
             world.now -= YEAR_MS;
-            let correct = acts::CorrectTime {
-                ledger_time: ledger_time(world),
-            };
+            let correct = acts::CorrectTime { ledger_time: ledger_time(world) };
             world.act(Principal::Administrator, correct.into()).unwrap();
             assert_eq!(ledger_time(world), LedgerTime(world.now));
         }
@@ -184,15 +170,7 @@ pub fn play_with_wrong_clocks(
 fn replicas_agree_whenever_time_is_corrected() {
     let position = any::<prop::sample::Index>;
     check(
-        || {
-            (
-                beginnings(),
-                acts(1..80),
-                position(),
-                position(),
-                2..9_usize,
-            )
-        },
+        || (beginnings(), acts(1..80), position(), position(), 2..9_usize),
         |(beginning, acts, ahead_from, corrected_at, batch)| {
             let from = ahead_from.index(acts.len());
             let until = from + corrected_at.index(acts.len() - from);

@@ -42,26 +42,14 @@ fn a_genesis_with_an_invalid_committee_is_refused() {
             "seat 2 of the genesis document has the number 3; seats are numbered from 0 in order",
             altered(|d| d["committee"][2]["seat"] = json!(3)),
         ),
-        (
-            "seat 1 of the genesis document has an invalid name",
-            altered(|d| d["committee"][1]["name"] = json!("a+b")),
-        ),
-        (
-            "seat 1 of the genesis document has an invalid name",
-            altered(|d| d["committee"][1]["name"] = json!("a b")),
-        ),
-        (
-            "two seats of the genesis document have the name v0",
-            altered(|d| d["committee"][1]["name"] = json!("v0")),
-        ),
+        ("seat 1 of the genesis document has an invalid name", altered(|d| d["committee"][1]["name"] = json!("a+b"))),
+        ("seat 1 of the genesis document has an invalid name", altered(|d| d["committee"][1]["name"] = json!("a b"))),
+        ("two seats of the genesis document have the name v0", altered(|d| d["committee"][1]["name"] = json!("v0"))),
         (
             "the committee in the genesis document is invalid",
             altered(|d| d["committee"][1]["public_key"] = d["committee"][0]["public_key"].clone()),
         ),
-        (
-            "which belongs to the registrar",
-            altered(|d| d["committee"][1]["public_key"] = d["registrar"].clone()),
-        ),
+        ("which belongs to the registrar", altered(|d| d["committee"][1]["public_key"] = d["registrar"].clone())),
         (
             "which belongs to an administrator",
             altered(|d| d["committee"][1]["public_key"] = d["administrators"][0].clone()),
@@ -71,10 +59,7 @@ fn a_genesis_with_an_invalid_committee_is_refused() {
         let message = error.to_string();
         assert!(message.ends_with(words), "{message}");
     }
-    assert!(matches!(
-        parse(&genesis_document(32)).unwrap_err(),
-        GenesisError::Seats { found: 32 }
-    ));
+    assert!(matches!(parse(&genesis_document(32)).unwrap_err(), GenesisError::Seats { found: 32 }));
 }
 
 /// A cluster with four seats and three agents, and a proposal that they have approved.
@@ -94,13 +79,7 @@ fn the_consensus_event_comes_with_the_certificate() {
     let (mut world, no) = approved();
     let last = world.events.last().unwrap().clone();
     let status = Status::Approved;
-    assert_eq!(
-        last,
-        EventKind::ProposalUpdated {
-            proposal: no,
-            status
-        }
-    );
+    assert_eq!(last, EventKind::ProposalUpdated { proposal: no, status });
     assert!(!query::is_certified(&world.tables, no).unwrap());
     let waiting = query::uncertified(&world.tables, None, 10).unwrap().items;
     assert_eq!(waiting[0].0, Ordinal(1));
@@ -158,21 +137,12 @@ fn invalid_certificates_are_refused() {
     let other_committee = genesis_with(7).committee().unwrap().clone();
     let cases = [
         ("bad_certificate", String::new()),
-        (
-            "bad_certificate",
-            good.replace("payloadType", "payloadtype"),
-        ),
+        ("bad_certificate", good.replace("payloadType", "payloadtype")),
         ("bad_certificate", format!("{good} ")),
         ("bad_certificate", certificate(&committee, 0, 0, 2, &text)),
-        (
-            "bad_certificate",
-            certificate(&other_committee, 0, 0, 1, &text),
-        ),
+        ("bad_certificate", certificate(&other_committee, 0, 0, 1, &text)),
         ("certificate_mismatch", other("{}")),
-        (
-            "certificate_mismatch",
-            other(&text.replace("approved", "rejected")),
-        ),
+        ("certificate_mismatch", other(&text.replace("approved", "rejected"))),
     ];
     for (code, envelope) in cases {
         let refusal = world.record(1, envelope.clone()).unwrap_err();
@@ -188,21 +158,12 @@ fn invalid_certificates_are_refused() {
         })
     );
     let more = text.replace("\"version\"", "\"surprise\":\"x\",\"version\"");
-    let Err(Refusal::CertificateMismatch {
-        field, expected, ..
-    }) = world.record(1, other(&more))
-    else {
-        panic!()
-    };
+    let Err(Refusal::CertificateMismatch { field, expected, .. }) = world.record(1, other(&more)) else { panic!() };
     assert_eq!((field.as_str(), expected.as_str()), ("surprise", "absent"));
     assert_eq!(code(world.record(2, good.clone())), "unknown_closing");
     let long = "x".repeat(aegis_crypto::certificate::ENVELOPE_BYTES_MAX + 1);
     assert_eq!(code(world.record(1, long)), "invalid_field");
-    let command = Command::RecordCertificate {
-        ordinal: Ordinal(1),
-        envelope: good.clone(),
-        omitted: Vec::new(),
-    };
+    let command = Command::RecordCertificate { ordinal: Ordinal(1), envelope: good.clone(), omitted: Vec::new() };
     assert_eq!(code(world.admin(command.clone())), "forbidden");
     assert_eq!(code(world.run(agent(1), command)), "forbidden");
     assert!(!query::is_certified(&world.tables, no).unwrap());
@@ -214,21 +175,14 @@ fn invalid_certificates_are_refused() {
     alone.approve(no, 1..=1);
     assert_eq!(code(alone.record(1, "{}".to_owned())), "no_committee");
     assert_eq!(alone.tables.rows(Table::Uncertified), 0);
-    assert!(
-        query::epoch_of(&alone.tables, &alone.genesis, Ordinal(1))
-            .unwrap()
-            .is_none()
-    );
+    assert!(query::epoch_of(&alone.tables, &alone.genesis, Ordinal(1)).unwrap().is_none());
 }
 
 #[test]
 fn execution_waits_for_the_certificate() {
     let (mut world, proposal) = approved();
     world.now += (259_200 + 86_400) * 1_000;
-    let execute = Ordered::Step {
-        proposal,
-        step: Step::Execute,
-    };
+    let execute = Ordered::Step { proposal, step: Step::Execute };
     let refusal = world.administer(execute.clone()).unwrap_err();
     assert_eq!(refusal.code(), "not_certified");
     assert_eq!(refusal.problem_code().status(), 409);
@@ -243,17 +197,10 @@ fn closings_of_every_kind_are_certified() {
     let mut world = World::with_committee(1).and_agents(3);
     let voted = world.propose_with(json!({"voting_period_s": 60})).unwrap();
     let draft = world
-        .propose_with(
-            json!({"open": false, "voting_deadline": LedgerTime(world.now + 60_000).rfc3339()}),
-        )
+        .propose_with(json!({"open": false, "voting_deadline": LedgerTime(world.now + 60_000).rfc3339()}))
         .unwrap();
     let withdrawn = world.propose();
-    world
-        .administer(Ordered::Step {
-            proposal: withdrawn,
-            step: Step::Cancel,
-        })
-        .unwrap();
+    world.administer(Ordered::Step { proposal: withdrawn, step: Step::Cancel }).unwrap();
     world.tick_at(world.now + 60_001);
     world.tick_at(world.now + INCLUSION_GRACE_MS + 1);
     assert_eq!(world.status(voted), Status::NoQuorum);
@@ -277,16 +224,10 @@ fn forged_ballots_are_refused() {
     let no = world.propose();
     let mut forged = world.sign(1, &world.vote(1, no, Choice::Against));
     forged.jws = forge(&forged.jws);
-    assert_eq!(
-        world.cast_ballot(forged.clone()).unwrap_err().code(),
-        "bad_signature"
-    );
+    assert_eq!(world.cast_ballot(forged.clone()).unwrap_err().code(), "bad_signature");
     world.cast(1, no, Choice::For).unwrap();
     // The forged ballot contradicts the real one, but is no evidence.
-    assert_eq!(
-        world.cast_ballot(forged).unwrap_err().code(),
-        "bad_signature"
-    );
+    assert_eq!(world.cast_ballot(forged).unwrap_err().code(), "bad_signature");
     assert!(world.evidence(no).is_empty());
     assert_eq!(world.view(no).tally.heads, [1, 0, 0]);
 }
@@ -308,13 +249,7 @@ fn a_forged_proposal_is_refused() {
     let mut propose = |signature| {
         let document = document.clone();
         let signature = Some(signature);
-        world.run(
-            agent(1),
-            Command::Propose {
-                document,
-                signature,
-            },
-        )
+        world.run(agent(1), Command::Propose { document, signature })
     };
     assert_eq!(code(propose(forge(&good))), "bad_signature");
     propose(good).unwrap();
@@ -333,19 +268,10 @@ fn only_attested_agents_can_vote() {
          agents vote; have the registrar attest it, or name others"
     );
     let filter = json!({"electorate": {"attested": false}});
-    assert_eq!(
-        world.propose_with(filter).unwrap_err().code(),
-        "policy_violation"
-    );
-    assert_eq!(
-        world.cast(3, no, Choice::For).unwrap_err().code(),
-        "not_eligible"
-    );
+    assert_eq!(world.propose_with(filter).unwrap_err().code(), "policy_violation");
+    assert_eq!(world.cast(3, no, Choice::For).unwrap_err().code(), "not_eligible");
     // Somebody who has stolen an agent's token cannot replace the agent's key in order to vote.
-    let replace = Ordered::ReplaceKey {
-        agent: id(1),
-        key: secret(50).public().into(),
-    };
+    let replace = Ordered::ReplaceKey { agent: id(1), key: secret(50).public().into() };
     let unsigned = world.run(agent(1), replace.clone().into());
     assert_eq!(code(unsigned), "signature_required");
     let signed = world.order_by(agent(1), 1, replace);
@@ -366,25 +292,14 @@ fn a_signature_cache_is_not_part_of_the_ledgers_state() {
     let reload = |world: &World| Ledger::load(&world.tables, &world.genesis).unwrap();
     world.ledger = reload(&world).with_signatures(accept_all_signatures());
     world.cast_ballot(forged).unwrap();
-    assert_eq!(
-        world.ledger,
-        reload(&world),
-        "the cache changed the ledger's state"
-    );
+    assert_eq!(world.ledger, reload(&world), "the cache changed the ledger's state");
     // The signature is always verified with a key that the statement names.
     let thief = world.sign(3, &world.vote(2, no, Choice::For));
-    assert_eq!(
-        world.cast_ballot(thief).unwrap_err().code(),
-        "bad_signature"
-    );
+    assert_eq!(world.cast_ballot(thief).unwrap_err().code(), "bad_signature");
     let mut registration = world.attested(4);
     registration.attestation = registration.proof.clone();
     let refusal = world.register(vec![registration]).remove(0).unwrap_err();
-    assert_eq!(
-        refusal.code(),
-        "bad_signature",
-        "a statement without the registrar's signature was accepted"
-    );
+    assert_eq!(refusal.code(), "bad_signature", "a statement without the registrar's signature was accepted");
 }
 
 /// Covers the signatures of ballots, and of the statements that prove who owns their keys.
@@ -405,24 +320,16 @@ fn recounts_use_the_signatures_that_apply_has_verified() {
     let cache = Arc::new(SignatureCache::default());
     let signatures = Signatures::of(cache.clone());
     let mut world = World::with_committee(4);
-    world.ledger = Ledger::load(&world.tables, &world.genesis)
-        .unwrap()
-        .with_signatures(signatures.clone());
+    world.ledger = Ledger::load(&world.tables, &world.genesis).unwrap().with_signatures(signatures.clone());
     let mut world = world.and_agents(3);
     let no = world.propose();
     world.cast(1, no, Choice::For).unwrap();
     let verified = || cache.0.lock().unwrap().len();
     let before = verified();
     let recount = query::begin_recount(&world.tables, &world.genesis, no);
-    let mut recount = recount
-        .unwrap()
-        .unwrap()
-        .unwrap()
-        .with_signatures(signatures.clone());
+    let mut recount = recount.unwrap().unwrap().unwrap().with_signatures(signatures.clone());
     let mut keys = query::KnownKeys::new(signatures);
-    query::continue_recount(&world.tables, &world.genesis, &mut recount, &mut keys)
-        .unwrap()
-        .unwrap();
+    query::continue_recount(&world.tables, &world.genesis, &mut recount, &mut keys).unwrap().unwrap();
     assert_eq!((recount.ballots(), verified()), (1, before));
 }
 
@@ -439,45 +346,18 @@ fn impossible_committee_changes_are_refused_when_proposed() {
     let free = jwk(VALIDATOR + 9);
     let cases = [
         (json!({"remove": {"name": "v9"}}), "unknown_seat"),
-        (
-            json!({"rotate": {"name": "v9", "public_key": free}}),
-            "unknown_seat",
-        ),
-        (
-            json!({"add": {"name": "v3", "public_key": free}}),
-            "seat_exists",
-        ),
-        (
-            json!({"add": {"name": "v9", "public_key": jwk(VALIDATOR)}}),
-            "key_in_use",
-        ),
-        (
-            json!({"rotate": {"name": "v1", "public_key": jwk(VALIDATOR + 1)}}),
-            "key_in_use",
-        ),
-        (
-            json!({"add": {"name": "v9", "public_key": jwk(REGISTRAR)}}),
-            "key_in_use",
-        ),
-        (
-            json!({"rotate": {"name": "v1", "public_key": jwk(REGISTRAR + 1)}}),
-            "key_in_use",
-        ),
-        (
-            json!({"add": {"name": "v 9", "public_key": free}}),
-            "invalid_field",
-        ),
+        (json!({"rotate": {"name": "v9", "public_key": free}}), "unknown_seat"),
+        (json!({"add": {"name": "v3", "public_key": free}}), "seat_exists"),
+        (json!({"add": {"name": "v9", "public_key": jwk(VALIDATOR)}}), "key_in_use"),
+        (json!({"rotate": {"name": "v1", "public_key": jwk(VALIDATOR + 1)}}), "key_in_use"),
+        (json!({"add": {"name": "v9", "public_key": jwk(REGISTRAR)}}), "key_in_use"),
+        (json!({"rotate": {"name": "v1", "public_key": jwk(REGISTRAR + 1)}}), "key_in_use"),
+        (json!({"add": {"name": "v 9", "public_key": free}}), "invalid_field"),
         (json!({"add": {"name": "v9"}}), "invalid_field"),
-        (
-            json!({"remove": {"name": "v1", "public_key": free}}),
-            "invalid_field",
-        ),
+        (json!({"remove": {"name": "v1", "public_key": free}}), "invalid_field"),
         (json!({"replace": {"name": "v1"}}), "invalid_field"),
         (json!({"add": ["v9", free]}), "invalid_field"),
-        (
-            json!({"remove": {"name": "v1"}, "add": {"name": "v9", "public_key": free}}),
-            "invalid_field",
-        ),
+        (json!({"remove": {"name": "v1"}, "add": {"name": "v9", "public_key": free}}), "invalid_field"),
         (json!(null), "invalid_field"),
     ];
     for (change, code) in cases {
@@ -509,10 +389,7 @@ fn impossible_committee_changes_are_refused_when_proposed() {
     );
     let mut full = World::with_committee(31).and_agents(1);
     let add = json!({"add": {"name": "v40", "public_key": jwk(VALIDATOR + 40)}});
-    assert_eq!(
-        full.propose_change(add).unwrap_err().code(),
-        "policy_violation"
-    );
+    assert_eq!(full.propose_change(add).unwrap_err().code(), "policy_violation");
     let mut none = World::with_agents(1);
     let refusal = none.propose_change(json!({"remove": {"name": "v0"}}));
     assert_eq!(refusal.unwrap_err().code(), "no_committee");
@@ -549,10 +426,7 @@ fn the_next_epoch_begins_after_the_certificate_of_its_change() {
              is certified"
         );
     }
-    assert_eq!(
-        query::committee(&world.tables, &world.genesis, 1).unwrap(),
-        None
-    );
+    assert_eq!(query::committee(&world.tables, &world.genesis, 1).unwrap(), None);
 
     world.certify(1);
     world.restart();
@@ -580,22 +454,13 @@ fn closings_before_a_change_keep_their_committee() {
     world.approve(change, 1..=2);
     world.certify(2);
     assert_eq!(world.ledger.committee().unwrap().epoch, 1);
-    let Epoch::Decided(record) = world.epoch_of(1) else {
-        panic!()
-    };
+    let Epoch::Decided(record) = world.epoch_of(1) else { panic!() };
     assert_eq!(record.epoch, 0);
     world.certify(1);
-    assert_eq!(
-        world.epoch_of(0),
-        world.epoch_of(1),
-        "closing 0 has another epoch than closing 1"
-    );
+    assert_eq!(world.epoch_of(0), world.epoch_of(1), "closing 0 has another epoch than closing 1");
     let last = query::newest_committee(&world.tables, &world.genesis).unwrap();
     assert_eq!(last.as_ref(), world.ledger.committee());
-    assert_eq!(
-        last.unwrap().seats[1].public_key,
-        secret(VALIDATOR + 9).public().into()
-    );
+    assert_eq!(last.unwrap().seats[1].public_key, secret(VALIDATOR + 9).public().into());
 }
 
 /// The later of two changes is applied to the result of the earlier one, no matter whether the earlier one is certified
@@ -623,11 +488,7 @@ fn overlapping_committee_changes_apply_in_order_or_not_at_all() {
         if !certified_between {
             let undecided = Epoch::Undecided { until: Ordinal(1) };
             assert_eq!(world.epoch_of(2), undecided);
-            assert_eq!(
-                world.statement(2),
-                None,
-                "a closing has a statement although its committee is unknown"
-            );
+            assert_eq!(world.statement(2), None, "a closing has a statement although its committee is unknown");
             world.certify(1);
         }
         world.restart();
@@ -648,10 +509,7 @@ fn overlapping_committee_changes_apply_in_order_or_not_at_all() {
         assert_eq!(world.ledger.committee().unwrap().epoch, 2);
         let second = query::committee(&world.tables, &world.genesis, 2).unwrap();
         assert_eq!(second.unwrap().since, Ordinal(5));
-        assert_eq!(
-            query::committee(&world.tables, &world.genesis, 3).unwrap(),
-            None
-        );
+        assert_eq!(query::committee(&world.tables, &world.genesis, 3).unwrap(), None);
         world.restart();
     }
 }
@@ -681,9 +539,7 @@ fn a_committee_change_that_could_not_apply_never_applies_later() {
 #[test]
 fn a_rejected_committee_change_has_no_effect() {
     let mut world = World::with_committee(4).and_agents(2);
-    let no = world
-        .propose_change(json!({"remove": {"name": "v1"}}))
-        .unwrap();
+    let no = world.propose_change(json!({"remove": {"name": "v1"}})).unwrap();
     for voter in 1..=2 {
         world.cast(voter, no, Choice::Against).unwrap();
     }

@@ -48,14 +48,7 @@ pub fn contest(world: &mut World, ordinal: u64) {
 fn inclusion(world: &World, ballot: &Ballot) -> Inclusion {
     let mut verifier = query::BallotVerifier::new(Signatures::default());
     let now = LedgerTime(world.now);
-    query::inclusion(
-        &world.tables,
-        &world.genesis,
-        &ballot.jws,
-        now,
-        &mut verifier,
-    )
-    .unwrap()
+    query::inclusion(&world.tables, &world.genesis, &ballot.jws, now, &mut verifier).unwrap()
 }
 
 #[test]
@@ -73,20 +66,14 @@ fn a_contested_closing_is_voted_on_again() {
     let (old, new) = (before.frozen.unwrap(), record.frozen.unwrap());
     assert_eq!(new.deadline, new.opened_at.plus_s(60));
     assert_eq!(new.opened_at, LedgerTime(world.now));
-    assert_ne!(
-        new.voting_digest, old.voting_digest,
-        "the digest did not change with the deadline"
-    );
+    assert_ne!(new.voting_digest, old.voting_digest, "the digest did not change with the deadline");
     assert_eq!(new.electorate_root, old.electorate_root);
     assert_eq!(world.view(no).tally, Tally::default());
     let closing = query::closing(&world.tables, Ordinal(1)).unwrap().unwrap();
     assert_eq!(closing.outcome, Outcome::Contested);
     assert_eq!(
         world.events[events..],
-        [EventKind::ProposalUpdated {
-            proposal: no,
-            status: Status::Voting
-        }],
+        [EventKind::ProposalUpdated { proposal: no, status: Status::Voting }],
         "the contested closing caused other events"
     );
     world.restart();
@@ -103,21 +90,12 @@ fn a_contested_closing_is_voted_on_again() {
     assert_eq!(statement.supersedes, Some(Ordinal(1)));
     assert_eq!((statement.round, statement.ballots_count), (2, 3));
     let recounted = query::recount(&world.tables, &world.genesis, no);
-    recounted
-        .unwrap()
-        .unwrap()
-        .unwrap()
-        .check(&statement)
-        .unwrap();
+    recounted.unwrap().unwrap().unwrap().check(&statement).unwrap();
     world.certify(2);
     assert!(query::is_certified(&world.tables, no).unwrap());
     assert!(matches!(
         world.events.last(),
-        Some(EventKind::ConsensusReached {
-            outcome: Outcome::Rejected,
-            certified: true,
-            ..
-        })
+        Some(EventKind::ConsensusReached { outcome: Outcome::Rejected, certified: true, .. })
     ));
 }
 
@@ -142,14 +120,9 @@ fn a_contested_round_can_be_contested_again() {
 #[test]
 fn the_omitted_ballots_of_a_contested_closing_are_stored() {
     let (mut world, _) = closed_by_time();
-    let ballot = |seat, jws: &str| OmittedBallot {
-        seat: SeatNo(seat),
-        jws: jws.to_owned(),
-    };
+    let ballot = |seat, jws: &str| OmittedBallot { seat: SeatNo(seat), jws: jws.to_owned() };
     let omitted = [ballot(1, "a.b.c"), ballot(3, "d.e.f")];
-    let shown = omitted
-        .iter()
-        .map(|ballot| (ballot.seat, ballot.jws.as_str()));
+    let shown = omitted.iter().map(|ballot| (ballot.seat, ballot.jws.as_str()));
     let own = world.statement(1).unwrap();
     let statement = own.contested(objections_digest(shown));
     let envelope = signed(&world, 1, &statement);
@@ -197,12 +170,7 @@ fn where_votes_are_final_only_closings_at_a_deadline_can_be_contested() {
     // The proposal was cancelled.
     let withdrawn = world.propose();
     let proposal = withdrawn;
-    world
-        .administer(Ordered::Step {
-            proposal,
-            step: Step::Cancel,
-        })
-        .unwrap();
+    world.administer(Ordered::Step { proposal, step: Step::Cancel }).unwrap();
     for ordinal in [1, 2] {
         let envelope = signed(&world, ordinal, &contested(&world, ordinal));
         let refusal = world.record(ordinal, envelope).unwrap_err();
@@ -216,22 +184,10 @@ fn a_contesting_statement_must_not_differ_in_other_fields() {
     let (mut world, no) = closed_by_time();
     let honest = contested(&world, 1);
     let altered_statements = [
-        Statement {
-            objections: None,
-            ..honest.clone()
-        },
-        Statement {
-            ballots_count: 7,
-            ..honest.clone()
-        },
-        Statement {
-            outcome: Outcome::Rejected,
-            ..honest.clone()
-        },
-        Statement {
-            final_after: honest.final_after.plus_s(1),
-            ..honest.clone()
-        },
+        Statement { objections: None, ..honest.clone() },
+        Statement { ballots_count: 7, ..honest.clone() },
+        Statement { outcome: Outcome::Rejected, ..honest.clone() },
+        Statement { final_after: honest.final_after.plus_s(1), ..honest.clone() },
     ];
     for altered in altered_statements {
         let envelope = signed(&world, 1, &altered);
@@ -313,11 +269,7 @@ fn inclusion_returns_the_status_of_a_ballot() {
     assert_eq!(inclusion(&world, &by_non_elector), Inclusion::NeverCounts);
 
     world.tick_at(world.now + 60_001);
-    assert_eq!(
-        inclusion(&world, &not_cast),
-        Inclusion::Castable,
-        "a late ballot was not accepted in time"
-    );
+    assert_eq!(inclusion(&world, &not_cast), Inclusion::Castable, "a late ballot was not accepted in time");
     world.tick_at(world.now + INCLUSION_GRACE_MS + 1);
     for (ballot, expected) in [
         (&cast, Inclusion::Counted),
@@ -330,8 +282,6 @@ fn inclusion_returns_the_status_of_a_ballot() {
         assert_eq!(inclusion(&world, ballot), expected, "{}", ballot.jws);
     }
     // Later events do not change the result.
-    world
-        .administer(Ordered::RemoveAgent { agent: id(2) })
-        .unwrap();
+    world.administer(Ordered::RemoveAgent { agent: id(2) }).unwrap();
     assert_eq!(inclusion(&world, &not_cast), Inclusion::Omitted(Ordinal(1)));
 }

@@ -18,11 +18,7 @@ fn no_command_pays_for_other_spaces() {
     });
     assert!(few.iter().any(|(_, rows)| *rows > 10), "{few:?}");
     let growing = Vec::from_iter(few.iter().zip(&many).filter(|(few, many)| few != many));
-    assert_eq!(
-        Vec::from_iter(growing.iter().map(|(few, _)| few.0)),
-        OF_ALL_SPACES,
-        "{growing:?}"
-    );
+    assert_eq!(Vec::from_iter(growing.iter().map(|(few, _)| few.0)), OF_ALL_SPACES, "{growing:?}");
 }
 
 fn with_spaces(mut world: World, spaces: u32) -> World {

@@ -32,17 +32,11 @@ fn all_agree(world: &mut World, no: ProposalNo, voters: std::ops::RangeInclusive
         .map(|voter| {
             let mut claims = world.vote(voter, no, Choice::For);
             claims.justification_sha256 = Some(aegis_crypto::Digest::of(justification));
-            Ballot {
-                justification: Some(justification.to_owned()),
-                ..world.sign(voter, &claims)
-            }
+            Ballot { justification: Some(justification.to_owned()), ..world.sign(voter, &claims) }
         })
         .collect();
     for some in ballots.chunks(BATCH_MAX) {
-        match world
-            .run(Principal::Voters, Command::Cast(some.to_vec()))
-            .unwrap()
-        {
+        match world.run(Principal::Voters, Command::Cast(some.to_vec())).unwrap() {
             Receipt::Cast(receipts) => assert!(receipts.iter().all(Result::is_ok)),
             other => panic!("{other:?}"),
         }
@@ -56,18 +50,12 @@ fn another_vote_of_the_same_members_adds_almost_nothing() {
         world.propose();
         let rows = world.tables.written_since(&before).into_iter();
         let new_rows = rows.filter(|(table, key, _)| before.get(*table, key).unwrap().is_none());
-        new_rows
-            .map(|(_, key, value)| key.len() + value.len())
-            .sum::<usize>()
+        new_rows.map(|(_, key, value)| key.len() + value.len()).sum::<usize>()
     };
     let mut world = World::at(Level::Six);
     let all = Vec::from_iter(1..=10_000_u32);
     let member = |n: &u32| Registration {
-        id: Some(
-            aegis_crypto::Digest::of(n.to_be_bytes()).to_string()[..32]
-                .parse()
-                .unwrap(),
-        ),
+        id: Some(aegis_crypto::Digest::of(n.to_be_bytes()).to_string()[..32].parse().unwrap()),
         ..unattested(*n)
     };
     for some in all.chunks(BATCH_MAX) {
@@ -82,10 +70,7 @@ fn another_vote_of_the_same_members_adds_almost_nothing() {
     world.register(vec![member(&10_001)]);
     let after_a_new_member = added_bytes(&mut world);
     let sizes = format!("{released} {first} {again} {after_a_new_member}");
-    assert!(
-        again * 50 <= released && after_a_new_member * 10 <= released,
-        "{sizes}"
-    );
+    assert!(again * 50 <= released && after_a_new_member * 10 <= released, "{sizes}");
     world.restart();
 }
 
@@ -98,10 +83,7 @@ fn pages_of_an_electorate_equal_the_whole_list() {
 fn check_pages(mut world: World, rows_of_list: usize) {
     let delegate = |from: u32, to: u32| {
         let (scope, to) = (DelegationScope::All, id(to));
-        (
-            agent(from),
-            Command::Act(acts::Delegate { scope, to }.into()),
-        )
+        (agent(from), Command::Act(acts::Delegate { scope, to }.into()))
     };
     for (from, to) in [(1, 2_400), (2_400, 7), (1_001, 1_000)] {
         let (by, command) = delegate(from, to);
@@ -109,20 +91,10 @@ fn check_pages(mut world: World, rows_of_list: usize) {
     }
     let no = world.propose();
     let record = world.view(no).record;
-    let whole = query::electorate(&world.tables, no)
-        .unwrap()
-        .unwrap()
-        .electors;
+    let whole = query::electorate(&world.tables, no).unwrap().unwrap().electors;
     assert_eq!(whole.len(), CROWD as usize);
     assert_eq!(world.tables.rows(Table::Electorates), rows_of_list);
-    for (first, count) in [
-        (0, 1),
-        (999, 2),
-        (1_000, 1_000),
-        (1_500, 5_000),
-        (2_499, 9),
-        (2_500, 9),
-    ] {
+    for (first, count) in [(0, 1), (999, 2), (1_000, 1_000), (1_500, 5_000), (2_499, 9), (2_500, 9)] {
         let page = query::electors(&world.tables, no, first, count).unwrap();
         let (from, to) = (first as usize, (first as usize + count).min(whole.len()));
         assert_eq!(page, whole[from..to.max(from)], "{count} from {first}");
@@ -179,18 +151,10 @@ fn a_large_closing_is_settled_over_several_log_entries() {
     let conduct = query::conduct(&world.tables, AgentNo(CROWD)).unwrap();
     assert_eq!((conduct.ballots, conduct.always), (1, Some(Choice::For)));
     // One event summarizes all findings.
-    let reported = |event: &&EventKind| {
-        matches!(
-            event,
-            EventKind::EvidenceFound { .. } | EventKind::HabitsFound { .. }
-        )
-    };
+    let reported =
+        |event: &&EventKind| matches!(event, EventKind::EvidenceFound { .. } | EventKind::HabitsFound { .. });
     let kind = EvidenceKind::SharedJustification;
-    let once = EventKind::HabitsFound {
-        proposal: no,
-        kind,
-        agents: CROWD.into(),
-    };
+    let once = EventKind::HabitsFound { proposal: no, kind, agents: CROWD.into() };
     let reported: Vec<_> = world.events.iter().filter(reported).collect();
     assert_eq!(reported, [&once]);
 }
@@ -203,16 +167,9 @@ fn the_previous_round_is_settled_before_its_answers_are_replaced() {
     assert!(world.ledger.is_unsettled());
     // An appeal undoes the effect of the decision before the closing is completely settled.
     let (grounds, reason) = ("It was too quick.".to_owned(), "So it was.".to_owned());
-    let appeal = acts::Appeal {
-        proposal: no,
-        grounds,
-    };
+    let appeal = acts::Appeal { proposal: no, grounds };
     world.run(agent(1), Command::Act(appeal.into())).unwrap();
-    let decision = acts::DecideAppeal {
-        proposal: no,
-        revote: true,
-        reason,
-    };
+    let decision = acts::DecideAppeal { proposal: no, revote: true, reason };
     world.admin(Command::Act(decision.into())).unwrap();
     all_agree(&mut world, no, 1..=CROWD);
     while world.ledger.is_unsettled() {
@@ -270,10 +227,7 @@ fn more_than_100_findings_of_one_kind_have_one_event() {
         let no = world.propose();
         all_agree(&mut world, no, 1..=voters);
         world.settle();
-        let found = world
-            .events
-            .iter()
-            .filter(|it| matches!(it, EventKind::HabitsFound { .. }));
+        let found = world.events.iter().filter(|it| matches!(it, EventKind::HabitsFound { .. }));
         assert_eq!(found.count(), summaries, "{voters}");
     }
 }

@@ -18,10 +18,7 @@ fn code<T: std::fmt::Debug>(outcome: Result<T, Refusal>) -> &'static str {
 
 fn create_space(world: &mut World, name: &str) -> SpaceId {
     let space: Name = name.parse().unwrap();
-    let create = acts::CreateSpace {
-        space: space.clone(),
-        public: false,
-    };
+    let create = acts::CreateSpace { space: space.clone(), public: false };
     world.administer(Ordered::Act(create.into())).unwrap();
     query::space(&world.tables, &space).unwrap().unwrap().id
 }
@@ -29,9 +26,7 @@ fn create_space(world: &mut World, name: &str) -> SpaceId {
 /// A cluster with a committee at the newest level. `agents` is the number of agents in `default`. Then another space is
 /// created.
 fn cluster(agents: u32) -> (World, SpaceId) {
-    let mut world = World::with_committee(4)
-        .at_least(Level::Six)
-        .and_agents(agents);
+    let mut world = World::with_committee(4).at_least(Level::Six).and_agents(agents);
     let space = create_space(&mut world, "board");
     (world, space)
 }
@@ -65,18 +60,10 @@ fn check_restart(world: &World) {
 /// Replaces an agent's key in the name of the registrar, as somebody who has stolen the operator's folder can.
 fn replace_key(world: &mut World, n: u32) {
     let key: Jwk = secret(NEW_KEYS + n).public().into();
-    let claims = world.claims(&Registration {
-        agent_type: AgentType::Human,
-        key,
-        ..unattested(n)
-    });
+    let claims = world.claims(&Registration { agent_type: AgentType::Human, key, ..unattested(n) });
     let signed_by = |signer| Some(jws::sign(Typ::REGISTRATION, &secret(signer), &claims).unwrap());
-    let replace = Command::ReplaceKey {
-        agent: id(n),
-        key,
-        attestation: signed_by(REGISTRAR),
-        proof: signed_by(NEW_KEYS + n),
-    };
+    let replace =
+        Command::ReplaceKey { agent: id(n), key, attestation: signed_by(REGISTRAR), proof: signed_by(NEW_KEYS + n) };
     world.admin(replace).unwrap();
 }
 
@@ -97,10 +84,7 @@ fn agents_that_join_default_later_do_not_decide() {
         "type": "configuration_change",
         "content": {"committee": {"rotate": {"name": "v0", "public_key": Jwk::from(secret(900).public())}}},
     });
-    for document in [
-        seat,
-        json!({"type": "policy_update", "content": {"category": "standard", "policy": "safety"}}),
-    ] {
+    for document in [seat, json!({"type": "policy_update", "content": {"category": "standard", "policy": "safety"}})] {
         let refused = world.propose_with(document).unwrap_err();
         assert!(refused.to_string().contains("name-deciders"), "{refused}");
     }
@@ -151,13 +135,9 @@ fn agents_from_before_the_second_space_still_decide() {
 #[test]
 fn agents_from_before_level_3_still_decide() {
     let mut world = World::with_committee(4).and_agents(3);
-    world
-        .run(Principal::System, Command::RaiseLevel { to: Level::Two })
-        .unwrap();
+    world.run(Principal::System, Command::RaiseLevel { to: Level::Two }).unwrap();
     create_space(&mut world, "board");
-    world
-        .run(Principal::System, Command::RaiseLevel { to: Level::Three })
-        .unwrap();
+    world.run(Principal::System, Command::RaiseLevel { to: Level::Three }).unwrap();
     let newcomer = world.attested(4);
     world.register(vec![newcomer]).remove(0).unwrap();
     let no = propose_parameter(&mut world).unwrap();
@@ -176,12 +156,7 @@ fn in_a_new_cluster_named_deciders_decide_at_once() {
     world.tick_at(world.now + 8 * 86_400_000);
     world.tick_at(world.now + INCLUSION_GRACE_MS + 1);
     assert_eq!(world.status(no), Status::NoQuorum);
-    let strangers = [
-        vec![],
-        vec![id(1), id(1)],
-        vec![id(99)],
-        vec![format!("{board}.a9").parse().unwrap()],
-    ];
+    let strangers = [vec![], vec![id(1), id(1)], vec![id(99)], vec![format!("{board}.a9").parse().unwrap()]];
     for deciders in strangers {
         let refused = world.administer(Ordered::Act(acts::NameDeciders { deciders }.into()));
         assert!(refused.is_err(), "{refused:?}");
@@ -193,10 +168,7 @@ fn in_a_new_cluster_named_deciders_decide_at_once() {
 fn only_deciders_vote_on_actions_against_agents_of_other_spaces() {
     let (mut world, board) = cluster(3);
     let member: AgentId = format!("{board}.a9").parse().unwrap();
-    let registration = Registration {
-        id: Some(member.clone()),
-        ..unattested(9)
-    };
+    let registration = Registration { id: Some(member.clone()), ..unattested(9) };
     world.register(vec![registration]).remove(0).unwrap();
     name(&mut world, &[1, 2]).unwrap();
     let quarantine = |target: &AgentId| json!({"type": "emergency_action", "action": "quarantine", "target": target});
@@ -220,10 +192,7 @@ fn deciders_can_refuse_a_new_list_for_seven_days() {
     assert_eq!(code(refuse(&mut world, 4)), "forbidden");
     refuse(&mut world, 1).unwrap();
     refuse(&mut world, 1).unwrap();
-    assert!(
-        world.ledger.deciders().next.is_some(),
-        "one of three deciders could refuse the list"
-    );
+    assert!(world.ledger.deciders().next.is_some(), "one of three deciders could refuse the list");
     refuse(&mut world, 2).unwrap();
     assert_eq!(world.ledger.deciders().next, None);
     name(&mut world, &[4, 5]).unwrap();
@@ -261,18 +230,13 @@ fn deciders_can_change_their_list_by_a_decision() {
     ] {
         assert_eq!(code(world.propose_with(change(content))), "invalid_field");
     }
-    let no = world
-        .propose_with(change(json!({"deciders": ["a5", "a4"]})))
-        .unwrap();
+    let no = world.propose_with(change(json!({"deciders": ["a5", "a4"]}))).unwrap();
     world.approve(no, 1..=3);
     world.recount_and_certify(no);
     world.tick_at(world.now + WEEK_MS);
     world.tick_at(world.now + WEEK_MS);
     let deciders = world.ledger.deciders().named.clone().unwrap();
-    assert_eq!(
-        (deciders.deciders, deciders.proposal),
-        (vec![id(4), id(5)], Some(no))
-    );
+    assert_eq!((deciders.deciders, deciders.proposal), (vec![id(4), id(5)], Some(no)));
 }
 
 #[test]
@@ -280,21 +244,13 @@ fn more_than_half_of_all_named_deciders_must_vote() {
     let (mut world, _) = cluster(4);
     name(&mut world, &[1, 2, 3]).unwrap();
     for n in [1, 2] {
-        world
-            .administer(Ordered::RemoveAgent { agent: id(n) })
-            .unwrap();
+        world.administer(Ordered::RemoveAgent { agent: id(n) }).unwrap();
     }
     let refused = propose_parameter(&mut world).unwrap_err();
-    assert!(
-        refused.to_string().contains("only 1 still can"),
-        "{refused}"
-    );
+    assert!(refused.to_string().contains("only 1 still can"), "{refused}");
     // Deciders who were removed can still refuse another list.
     name(&mut world, &[4]).unwrap();
-    assert!(
-        world.ledger.deciders().next.is_none(),
-        "the first list did not take effect at once"
-    );
+    assert!(world.ledger.deciders().next.is_none(), "the first list did not take effect at once");
 }
 
 /// The operator's folder contains the keys of the registrar and the administrators.
@@ -332,9 +288,7 @@ fn a_thief_of_the_operators_folder_has_to_wait_seven_days() {
     assert_eq!(code(world.cast_ballot(ballot)), "not_eligible");
     let ballot = world.sign(NEW_KEYS + 3, &world.vote(3, no, Choice::For));
     world.cast_ballot(ballot).unwrap();
-    world
-        .administer(Ordered::RemoveAgent { agent: id(2) })
-        .unwrap();
+    world.administer(Ordered::RemoveAgent { agent: id(2) }).unwrap();
     name(&mut world, &[4, 5]).unwrap();
     refuse(&mut world, 1).unwrap();
     refuse(&mut world, 2).unwrap();
@@ -347,20 +301,10 @@ fn a_key_that_the_agent_adds_itself_counts_at_once() {
     let (mut world, _) = cluster(3);
     name(&mut world, &[1, 2, 3]).unwrap();
     let key: Jwk = secret(NEW_KEYS).public().into();
-    let claims = world.claims(&Registration {
-        key,
-        ..unattested(1)
-    });
+    let claims = world.claims(&Registration { key, ..unattested(1) });
     let signed_by = |signer| Some(jws::sign(Typ::REGISTRATION, &secret(signer), &claims).unwrap());
-    let add = acts::AddKey {
-        agent: id(1),
-        key,
-        attestation: signed_by(REGISTRAR),
-        proof: signed_by(NEW_KEYS),
-    };
-    world
-        .order_by(agent(1), 1, Ordered::Act(add.into()))
-        .unwrap();
+    let add = acts::AddKey { agent: id(1), key, attestation: signed_by(REGISTRAR), proof: signed_by(NEW_KEYS) };
+    world.order_by(agent(1), 1, Ordered::Act(add.into())).unwrap();
     let no = propose_parameter(&mut world).unwrap();
     let ballot = world.sign(NEW_KEYS, &world.vote(1, no, Choice::For));
     world.cast_ballot(ballot).unwrap();
@@ -381,29 +325,15 @@ fn more_than_half_of_the_administrators_must_sign_the_list() {
     };
     let mut sign = |key: u32, agents: &[u32]| {
         let order = Ordered::Act(list(agents));
-        world
-            .order_by(Principal::Administrator, key, order)
-            .unwrap();
+        world.order_by(Principal::Administrator, key, order).unwrap();
         let named = world.ledger.deciders().named.as_ref();
         named.map(|named| (named.deciders.len(), named.statements.len()))
     };
     assert_eq!(sign(keys[0], &[1, 2]), None);
-    assert_eq!(
-        sign(keys[0], &[2, 1]),
-        None,
-        "an administrator who signed twice was counted twice"
-    );
+    assert_eq!(sign(keys[0], &[2, 1]), None, "an administrator who signed twice was counted twice");
     assert_eq!(sign(keys[1], &[3]), None);
-    assert_eq!(
-        sign(keys[2], &[1, 2]),
-        Some((2, 2)),
-        "the administrator's signature did not move to the other list"
-    );
-    assert_eq!(
-        sign(keys[1], &[1, 2]),
-        Some((2, 3)),
-        "the last signature started a new list"
-    );
+    assert_eq!(sign(keys[2], &[1, 2]), Some((2, 2)), "the administrator's signature did not move to the other list");
+    assert_eq!(sign(keys[1], &[1, 2]), Some((2, 3)), "the last signature started a new list");
     assert_eq!(sign(keys[2], &[1, 2]), Some((2, 3)));
     assert_eq!(sign(keys[0], &[3]), Some((2, 3)));
     assert_eq!(sign(keys[1], &[3]), Some((1, 2)));
@@ -441,9 +371,7 @@ fn a_vote_that_opened_before_level_3_needs_two_voters() {
         world.run(Principal::System, raise_to(Level::Two)).unwrap();
         create_space(&mut world, "board");
         let no = propose_parameter(&mut world).unwrap();
-        world
-            .run(Principal::System, raise_to(Level::Three))
-            .unwrap();
+        world.run(Principal::System, raise_to(Level::Three)).unwrap();
         for n in 1..=voters {
             world.cast(n, no, Choice::For).unwrap();
         }
@@ -474,10 +402,7 @@ fn deciders_who_were_made_readers_can_refuse_a_list() {
 #[test]
 fn guests_and_a_few_former_members_cannot_refuse_a_list() {
     let mut world = World::with_agents(5).at_least(Level::Six);
-    let guests = [6, 7].map(|n| Registration {
-        weight: 0,
-        ..unattested(n)
-    });
+    let guests = [6, 7].map(|n| Registration { weight: 0, ..unattested(n) });
     for receipt in world.register(guests.into()) {
         receipt.unwrap();
     }
@@ -491,9 +416,7 @@ fn guests_and_a_few_former_members_cannot_refuse_a_list() {
     let mut refuse = |n: u32| {
         let refused = world.run(agent(n), Command::Act(acts::RefuseDeciders {}.into()));
         let is_dropped = world.ledger.deciders().next.is_none();
-        refused
-            .map(|_| is_dropped)
-            .map_err(|refusal| refusal.code())
+        refused.map(|_| is_dropped).map_err(|refusal| refusal.code())
     };
     assert_eq!(refuse(6), Err("forbidden"));
     // Agents 1 and 5 are still members; agents 2 to 4 are not.
@@ -511,24 +434,14 @@ fn reputations_and_evidence_do_not_affect_votes_of_deciders() {
     for _ in 0..5 {
         let proposal = world.propose();
         for n in [2, 3] {
-            let judge = acts::Judge {
-                proposal,
-                agent: id(n),
-                misbehaved: true,
-                severe: true,
-            };
+            let judge = acts::Judge { proposal, agent: id(n), misbehaved: true, severe: true };
             world.administer(Ordered::Act(judge.into())).unwrap();
         }
     }
     let no = propose_parameter(&mut world).unwrap();
     for n in [2, 3] {
         world.cast(n, no, Choice::Against).unwrap();
-        let analyse = acts::Analyse {
-            proposal: no,
-            round: 1,
-            agent: id(n),
-            score: Ppb::ONE,
-        };
+        let analyse = acts::Analyse { proposal: no, round: 1, agent: id(n), score: Ppb::ONE };
         world.administer(Ordered::Act(analyse.into())).unwrap();
     }
     world.cast(1, no, Choice::For).unwrap();
@@ -549,10 +462,7 @@ fn minimum_numbers_of_voters_do_not_apply_to_deciders() {
         trusted: (3..=7).map(id).collect(),
         ..Policy::initial(Category::Critical)
     };
-    let install = acts::InstallPolicy {
-        policy: Box::new(policy),
-        category: Some(Category::Critical),
-    };
+    let install = acts::InstallPolicy { policy: Box::new(policy), category: Some(Category::Critical) };
     world.administer(Ordered::Act(install.into())).unwrap();
     name(&mut world, &[1, 2, 3]).unwrap();
     let change = json!({

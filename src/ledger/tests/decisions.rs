@@ -7,26 +7,15 @@ use serde_json::{Value, json};
 const DAY_S: u64 = 86_400;
 
 fn appeal(proposal: ProposalNo) -> Act {
-    Act::Appeal(acts::Appeal {
-        proposal,
-        grounds: "It was rushed".to_owned(),
-    })
+    Act::Appeal(acts::Appeal { proposal, grounds: "It was rushed".to_owned() })
 }
 
 pub fn decide(proposal: ProposalNo, revote: bool) -> Act {
-    Act::DecideAppeal(acts::DecideAppeal {
-        proposal,
-        revote,
-        reason: "Both were heard".to_owned(),
-    })
+    Act::DecideAppeal(acts::DecideAppeal { proposal, revote, reason: "Both were heard".to_owned() })
 }
 
 fn report(proposal: ProposalNo) -> Act {
-    Act::ReportEffect(acts::ReportEffect {
-        proposal,
-        effective: true,
-        report: "It works".to_owned(),
-    })
+    Act::ReportEffect(acts::ReportEffect { proposal, effective: true, report: "It works".to_owned() })
 }
 
 fn execute(proposal: ProposalNo) -> Ordered {
@@ -55,10 +44,7 @@ fn module(world: &World, name: &str) -> Option<bool> {
 }
 
 fn standing(world: &World, n: u32) -> Standing {
-    query::agent(&world.tables, &id(n))
-        .unwrap()
-        .unwrap()
-        .standing
+    query::agent(&world.tables, &id(n)).unwrap().unwrap().standing
 }
 
 /// Has the first three agents approve a proposal, and certifies the closing.
@@ -72,37 +58,25 @@ fn approve(world: &mut World, document: Value) -> ProposalNo {
 #[test]
 fn a_decision_goes_through_all_steps_up_to_its_report() {
     let mut world = World::with_committee(4).and_agents(3);
-    let no = world
-        .propose_with(configuration(&json!({"limit": 5})))
-        .unwrap();
+    let no = world.propose_with(configuration(&json!({"limit": 5}))).unwrap();
     world.approve(no, 1..=3);
     world.refuse(agent(1), appeal(no), "not_certified");
     world.recount_and_certify(no);
     let closed_at = world.now;
 
     world.tick_at(closed_at + 3 * DAY_S * 1_000);
-    assert_eq!(
-        world.status(no),
-        Status::Approved,
-        "the decision was final before the appeal window ended"
-    );
+    assert_eq!(world.status(no), Status::Approved, "the decision was final before the appeal window ended");
     world.tick_at(world.now + 1);
     assert_eq!(world.status(no), Status::Implementation);
     world.refuse(agent(1), appeal(no), "illegal_transition");
     world.tick_at(closed_at + 4 * DAY_S * 1_000);
-    assert_eq!(
-        (world.status(no), parameter(&world, "limit")),
-        (Status::Implementation, None)
-    );
+    assert_eq!((world.status(no), parameter(&world, "limit")), (Status::Implementation, None));
     world.refuse(Principal::Administrator, report(no), "illegal_transition");
     world.restart();
     world.tick_at(world.now + 1);
     assert_eq!(world.status(no), Status::Monitoring);
     assert_eq!(parameter(&world, "limit"), Some("5".to_owned()));
-    assert_eq!(
-        world.administer(execute(no)).unwrap_err().code(),
-        "illegal_transition"
-    );
+    assert_eq!(world.administer(execute(no)).unwrap_err().code(), "illegal_transition");
 
     world.refuse(agent(1), report(no), "forbidden");
     world.act(Principal::Administrator, report(no)).unwrap();
@@ -122,13 +96,7 @@ fn automatic_changes_have_their_own_audit_entry() {
     let executions: Vec<_> = entries
         .iter()
         .filter(|entry| entry.kind == "execution")
-        .map(|entry| {
-            (
-                entry.principal.as_str(),
-                entry.payload,
-                entry.outcome.as_str(),
-            )
-        })
+        .map(|entry| (entry.principal.as_str(), entry.payload, entry.outcome.as_str()))
         .collect();
     assert_eq!(executions, [("system", world.view(no).record.digest, "ok")]);
 }
@@ -138,30 +106,18 @@ fn external_effects_are_acknowledged_once_after_the_delay() {
     let mut world = World::with_committee(4).and_agents(3);
     let no = world.propose();
     world.approve(no, 1..=3);
-    assert_eq!(
-        world.administer(execute(no)).unwrap_err().code(),
-        "not_certified"
-    );
+    assert_eq!(world.administer(execute(no)).unwrap_err().code(), "not_certified");
     world.recount_and_certify(no);
     let due = world.now + 4 * DAY_S * 1_000;
     for early in [world.now, due - DAY_S * 1_000, due - 1] {
         world.now = early;
-        assert_eq!(
-            world.administer(execute(no)).unwrap_err().code(),
-            "too_early"
-        );
+        assert_eq!(world.administer(execute(no)).unwrap_err().code(), "too_early");
     }
     world.now = due;
-    assert_eq!(
-        world.order_by(agent(1), 1, execute(no)).unwrap_err().code(),
-        "forbidden"
-    );
+    assert_eq!(world.order_by(agent(1), 1, execute(no)).unwrap_err().code(), "forbidden");
     world.administer(execute(no)).unwrap();
     assert_eq!(world.status(no), Status::Monitoring);
-    assert_eq!(
-        world.administer(execute(no)).unwrap_err().code(),
-        "illegal_transition"
-    );
+    assert_eq!(world.administer(execute(no)).unwrap_err().code(), "illegal_transition");
 }
 
 /// At this exact millisecond `execute` is allowed, but the ledger has not carried out the change yet.
@@ -177,11 +133,7 @@ fn a_change_is_carried_out_once_if_executed_when_it_is_due() {
     world.restart();
     let before = world.rows_without_log();
     world.wait_s(DAY_S);
-    assert_eq!(
-        world.rows_without_log(),
-        before,
-        "the change was carried out again"
-    );
+    assert_eq!(world.rows_without_log(), before, "the change was carried out again");
 }
 
 #[test]
@@ -193,10 +145,7 @@ fn each_elector_can_appeal_once_within_the_window() {
     world.refuse(agent(5), appeal(no), "forbidden");
     world.refuse(Principal::Administrator, appeal(no), "forbidden");
     world.refuse(agent(1), appeal(ProposalNo(9)), "unknown_proposal");
-    let silent = Act::Appeal(acts::Appeal {
-        proposal: no,
-        grounds: " ".to_owned(),
-    });
+    let silent = Act::Appeal(acts::Appeal { proposal: no, grounds: " ".to_owned() });
     world.refuse(agent(1), silent, "invalid_field");
 
     world.now = until;
@@ -206,41 +155,23 @@ fn each_elector_can_appeal_once_within_the_window() {
     world.now = until + 1;
     world.refuse(agent(3), appeal(no), "too_late");
 
-    let findings = |proposal| {
-        Act::ReviewAppeal(acts::ReviewAppeal {
-            proposal,
-            findings: "Nothing new".to_owned(),
-        })
-    };
-    let minutes = Act::HearAppeal(acts::HearAppeal {
-        proposal: no,
-        minutes: "Both spoke".to_owned(),
-    });
+    let findings = |proposal| Act::ReviewAppeal(acts::ReviewAppeal { proposal, findings: "Nothing new".to_owned() });
+    let minutes = Act::HearAppeal(acts::HearAppeal { proposal: no, minutes: "Both spoke".to_owned() });
     for act in [findings(no), minutes.clone(), decide(no, false)] {
         world.refuse(agent(1), act, "forbidden");
     }
     world.act(agent(4), findings(no)).unwrap();
     world.act(agent(4), minutes).unwrap();
-    assert_eq!(
-        world.administer(execute(no)).unwrap_err().code(),
-        "illegal_transition"
-    );
+    assert_eq!(world.administer(execute(no)).unwrap_err().code(), "illegal_transition");
     world.act(agent(4), decide(no, false)).unwrap();
     assert_eq!(world.status(no), Status::Implementation);
     world.refuse(agent(4), decide(no, true), "illegal_transition");
     world.refuse(agent(4), findings(no), "illegal_transition");
 
-    let record = AppealRecord::read(&world.tables, &key::proposal(no))
-        .unwrap()
-        .unwrap();
+    let record = AppealRecord::read(&world.tables, &key::proposal(no)).unwrap().unwrap();
     assert_eq!(record.appellants.len(), 2);
     assert_eq!(record.findings.as_deref(), Some("Nothing new"));
-    assert_eq!(
-        record
-            .decision
-            .map(|decision| (decision.revote, decision.by)),
-        Some((false, agent(4)))
-    );
+    assert_eq!(record.decision.map(|decision| (decision.revote, decision.by)), Some((false, agent(4))));
     world.restart();
 }
 
@@ -251,10 +182,7 @@ fn an_undecided_appeal_delays_and_then_upholds_the_decision() {
     world.wait_s(2 * DAY_S);
     world.act(agent(1), appeal(no)).unwrap();
     world.wait_s(3 * DAY_S);
-    assert_eq!(
-        (world.status(no), parameter(&world, "limit")),
-        (Status::Appealed, None)
-    );
+    assert_eq!((world.status(no), parameter(&world, "limit")), (Status::Appealed, None));
     world.restart();
     world.tick_at(world.now + 1);
     assert_eq!(world.status(no), Status::Implementation);
@@ -269,25 +197,16 @@ fn a_second_decision_is_final() {
         let mut world = World::with_committee(4).and_agents(3);
         let no = approve(&mut world, json!({}));
         world.act(agent(1), appeal(no)).unwrap();
-        world
-            .act(Principal::Administrator, decide(no, true))
-            .unwrap();
+        world.act(Principal::Administrator, decide(no, true)).unwrap();
         let record = world.view(no).record;
         assert_eq!((record.status, record.round), (Status::Voting, 2));
-        assert_eq!(
-            (record.round_of_series(), record.supersedes),
-            (1, Some(Ordinal(1)))
-        );
+        assert_eq!((record.round_of_series(), record.supersedes), (1, Some(Ordinal(1))));
         world.sides(no, sides);
         assert_eq!(world.status(no), expected);
         world.recount_and_certify(no);
         let statement = world.statement(2).unwrap();
         assert_eq!(statement.final_after, statement.closed_at);
-        let refused = if expected == Status::Approved {
-            "too_late"
-        } else {
-            "illegal_transition"
-        };
+        let refused = if expected == Status::Approved { "too_late" } else { "illegal_transition" };
         world.refuse(agent(2), appeal(no), refused);
         if expected == Status::Approved {
             world.tick_at(world.now + 1);
@@ -299,29 +218,18 @@ fn a_second_decision_is_final() {
 
 #[test]
 fn emergency_actions_take_effect_with_their_certificate() {
-    for (action, expected, votes, proposes) in [
-        ("quarantine", Standing::Quarantined, false, false),
-        ("restrict", Standing::Restricted, true, false),
-    ] {
+    for (action, expected, votes, proposes) in
+        [("quarantine", Standing::Quarantined, false, false), ("restrict", Standing::Restricted, true, false)]
+    {
         let mut world = World::with_committee(4).and_agents(4);
         let running = world.propose();
         let no = world.propose_with(emergency(action, "a4")).unwrap();
         world.sides(no, "ffff");
-        assert_eq!(
-            standing(&world, 4),
-            Standing::Active,
-            "the action took effect before its certificate"
-        );
+        assert_eq!(standing(&world, 4), Standing::Active, "the action took effect before its certificate");
         world.recount_and_certify(no);
-        assert_eq!(
-            (world.status(no), standing(&world, 4)),
-            (Status::Executed, expected)
-        );
+        assert_eq!((world.status(no), standing(&world, 4)), (Status::Executed, expected));
         let vote = world.cast(4, running, Choice::For);
-        assert_eq!(
-            vote.err().map(|refusal| refusal.code()),
-            (!votes).then_some("not_eligible")
-        );
+        assert_eq!(vote.err().map(|refusal| refusal.code()), (!votes).then_some("not_eligible"));
         let raw = r#"{"title":"T","description":"","type":"decision","content":{}}"#;
         let proposed = world.propose_document(agent(4), raw);
         assert_eq!(proposed.is_ok(), proposes);
@@ -344,23 +252,16 @@ fn emergency_actions_take_effect_with_their_certificate() {
 
 #[test]
 fn a_successful_appeal_undoes_an_emergency_action() {
-    for (sides, then, status) in [
-        ("aa..", Standing::Active, Status::Rejected),
-        ("fff.", Standing::Quarantined, Status::Monitoring),
-    ] {
+    for (sides, then, status) in
+        [("aa..", Standing::Active, Status::Rejected), ("fff.", Standing::Quarantined, Status::Monitoring)]
+    {
         let mut world = World::with_committee(4).and_agents(4);
         let no = world.propose_with(emergency("quarantine", "a4")).unwrap();
         world.sides(no, "ffff");
         world.recount_and_certify(no);
         world.act(agent(1), appeal(no)).unwrap();
-        world
-            .act(Principal::Administrator, decide(no, true))
-            .unwrap();
-        assert_eq!(
-            standing(&world, 4),
-            Standing::Quarantined,
-            "the action was undone before the new vote ended"
-        );
+        world.act(Principal::Administrator, decide(no, true)).unwrap();
+        assert_eq!(standing(&world, 4), Standing::Quarantined, "the action was undone before the new vote ended");
         world.sides(no, sides);
         assert_eq!(
             standing(&world, 4),
@@ -368,16 +269,9 @@ fn a_successful_appeal_undoes_an_emergency_action() {
             "the action was undone before the new result was certified"
         );
         world.recount_and_certify(no);
-        assert_eq!(
-            (standing(&world, 4), world.status(no)),
-            (then, status),
-            "{sides}"
-        );
+        assert_eq!((standing(&world, 4), world.status(no)), (then, status), "{sides}");
         let audit = query::audit(&world.tables, 0, 1_000).unwrap().items;
-        let compensations = audit
-            .iter()
-            .filter(|entry| entry.kind == "compensation")
-            .count();
+        let compensations = audit.iter().filter(|entry| entry.kind == "compensation").count();
         assert_eq!(compensations, usize::from(then == Standing::Active));
         assert_eq!(query::verify_audit(&world.tables).unwrap().fault, None);
         world.restart();
@@ -391,9 +285,7 @@ fn an_upheld_emergency_action_is_monitored() {
     world.sides(no, "ffff");
     world.recount_and_certify(no);
     world.act(agent(1), appeal(no)).unwrap();
-    world
-        .act(Principal::Administrator, decide(no, false))
-        .unwrap();
+    world.act(Principal::Administrator, decide(no, false)).unwrap();
     assert_eq!(world.status(no), Status::Monitoring);
     assert_eq!(standing(&world, 4), Standing::Quarantined);
 }
@@ -405,11 +297,7 @@ fn termination_is_critical_and_permanent() {
     let no = world.propose_with(emergency("terminate", "a4")).unwrap();
     world.sides(no, "ffff");
     world.recount_and_certify(no);
-    assert_eq!(
-        standing(&world, 4),
-        Standing::Active,
-        "the agent was excluded before the appeal window ended"
-    );
+    assert_eq!(standing(&world, 4), Standing::Active, "the agent was excluded before the appeal window ended");
     world.wait_s(3 * DAY_S + 1);
     world.wait_s(DAY_S + 1);
     assert_eq!(standing(&world, 4), Standing::Terminated);
@@ -417,9 +305,7 @@ fn termination_is_critical_and_permanent() {
         let refusal = world.propose_with(emergency(action, "a4")).unwrap_err();
         assert_eq!(refusal.code(), "agent_removed");
     }
-    let rollback = world
-        .propose_with(emergency("rollback", "prop_1"))
-        .unwrap_err();
+    let rollback = world.propose_with(emergency("rollback", "prop_1")).unwrap_err();
     assert_eq!(rollback.code(), "invalid_field");
 }
 
@@ -430,19 +316,14 @@ fn pass(world: &mut World) {
 }
 
 fn weights(phi: f64, divergence: f64) -> Value {
-    let weights = json!({"phi": phi, "coherence": 0, "stability": 0, "divergence": divergence, "consciousness_level": 0});
+    let weights =
+        json!({"phi": phi, "coherence": 0, "stability": 0, "divergence": divergence, "consciousness_level": 0});
     configuration(&json!({"report_weights": weights}))
 }
 
 #[test]
 fn decided_weights_count_for_later_reports_until_a_rollback() {
-    let power = |world: &World, n| {
-        query::agent(&world.tables, &id(n))
-            .unwrap()
-            .unwrap()
-            .metrics_power
-            .to_string()
-    };
+    let power = |world: &World, n| query::agent(&world.tables, &id(n)).unwrap().unwrap().metrics_power.to_string();
     let reported = |world: &mut World, n| {
         let report = Report {
             measured_at: 1,
@@ -452,40 +333,21 @@ fn decided_weights_count_for_later_reports_until_a_rollback() {
             divergence_ppb: 600_000_000,
             consciousness_level_ppb: 1_000_000_000,
         };
-        world
-            .order_by(
-                agent(9),
-                9,
-                Ordered::Report {
-                    agent: id(n),
-                    report,
-                },
-            )
-            .unwrap();
+        world.order_by(agent(9), 9, Ordered::Report { agent: id(n), report }).unwrap();
         power(world, n)
     };
     let mut world = World::with_committee_at(Level::Seven, 4).and_agents(3);
     assert!(world.propose_with(weights(0.5, 0.5)).is_err());
-    approve(
-        &mut world,
-        configuration(&json!({"report_weights": 1, "report_weights.phi": 1})),
-    );
+    approve(&mut world, configuration(&json!({"report_weights": 1, "report_weights.phi": 1})));
     pass(&mut world);
     let mut world = world.at_least(Level::Eight);
-    let oracle = Registration {
-        agent_type: AgentType::Oracle,
-        weight: 0,
-        ..unattested(9)
-    };
+    let oracle = Registration { agent_type: AgentType::Oracle, weight: 0, ..unattested(9) };
     let oracle = attest(&world.genesis, oracle, 9);
     world.register(vec![oracle]).remove(0).unwrap();
     assert_eq!(reported(&mut world, 1), "0.41");
 
     for wrong in [0.499_999_999, 0.500_000_001, 0.500_000_000_1, -0.5] {
-        assert_eq!(
-            world.propose_with(weights(0.5, wrong)).unwrap_err().code(),
-            "invalid_field"
-        );
+        assert_eq!(world.propose_with(weights(0.5, wrong)).unwrap_err().code(), "invalid_field");
     }
     let decision = approve(&mut world, weights(0.5, 0.5));
     pass(&mut world);
@@ -498,32 +360,22 @@ fn decided_weights_count_for_later_reports_until_a_rollback() {
 #[test]
 fn a_rollback_undoes_the_changes_of_a_decision() {
     let mut world = World::with_committee(4).and_agents(3);
-    for content in [
-        json!({"limit": 5, "name": "x"}),
-        json!({"limit": 7, "name": null, "on": true}),
-    ] {
+    for content in [json!({"limit": 5, "name": "x"}), json!({"limit": 7, "name": null, "on": true})] {
         approve(&mut world, configuration(&content));
         pass(&mut world);
     }
     let parameters = |world: &World| ["limit", "name", "on"].map(|name| parameter(world, name));
     let text = |text: &str| Some(text.to_owned());
     assert_eq!(parameters(&world), [text("7"), None, text("true")]);
-    let enabled =
-        json!({"type": "module_management", "content": {"module": "search", "enabled": false}});
+    let enabled = json!({"type": "module_management", "content": {"module": "search", "enabled": false}});
     let switched = approve(&mut world, enabled);
     pass(&mut world);
     assert_eq!(module(&world, "search"), Some(false));
 
     approve(&mut world, emergency("rollback", "prop_2"));
     assert_eq!(parameters(&world), [text("5"), text("\"x\""), None]);
-    let again = world
-        .propose_with(emergency("rollback", "prop_2"))
-        .unwrap_err();
-    assert_eq!(
-        again.code(),
-        "invalid_field",
-        "the decision was undone twice"
-    );
+    let again = world.propose_with(emergency("rollback", "prop_2")).unwrap_err();
+    assert_eq!(again.code(), "invalid_field", "the decision was undone twice");
     // A rollback is an ordinary decision, and can itself be undone.
     approve(&mut world, emergency("rollback", "prop_4"));
     assert_eq!(parameters(&world), [text("7"), None, text("true")]);
@@ -543,10 +395,7 @@ fn proposals_with_impossible_effects_are_refused() {
         (configuration(&json!({"a": {"b": 1}})), "invalid_field"),
         (configuration(&json!(many)), "invalid_field"),
         (json!({"type": "module_management"}), "invalid_field"),
-        (
-            json!({"type": "module_management", "content": {"module": "m", "enabled": 1}}),
-            "invalid_field",
-        ),
+        (json!({"type": "module_management", "content": {"module": "m", "enabled": 1}}), "invalid_field"),
         (emergency("quarantine", "a9"), "unknown_agent"),
         (emergency("quarantine", ""), "invalid_field"),
         (emergency("rollback", "a1"), "invalid_field"),

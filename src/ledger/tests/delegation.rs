@@ -8,10 +8,7 @@ use proptest::test_runner::RngSeed;
 use serde_json::{Value, json};
 
 pub fn delegate(scope: &str, to: u32) -> Act {
-    Act::Delegate(acts::Delegate {
-        scope: scope.parse().unwrap(),
-        to: id(to),
-    })
+    Act::Delegate(acts::Delegate { scope: scope.parse().unwrap(), to: id(to) })
 }
 
 fn revoke(scope: &str) -> Act {
@@ -34,28 +31,14 @@ fn the_narrowest_delegation_applies() {
     }
     let delegate_of = |world: &mut World, document: Value| {
         let no = world.propose_with(document).unwrap();
-        let electors = query::electorate(&world.tables, no)
-            .unwrap()
-            .unwrap()
-            .electors;
+        let electors = query::electorate(&world.tables, no).unwrap().unwrap().electors;
         electors[0].delegate.map(|index| index + 1)
     };
     let module = json!({"type": "module_management", "content": {"module": "m", "enabled": true}});
     let change = json!({"type": "configuration_change", "content": {"a": 1}});
-    assert_eq!(
-        delegate_of(&mut world, json!({})),
-        Some(4),
-        "the delegation for the type did not apply"
-    );
-    assert_eq!(
-        delegate_of(&mut world, json!({"category": "critical"})),
-        Some(4)
-    );
-    assert_eq!(
-        delegate_of(&mut world, module.clone()),
-        Some(3),
-        "the delegation for the category did not apply"
-    );
+    assert_eq!(delegate_of(&mut world, json!({})), Some(4), "the delegation for the type did not apply");
+    assert_eq!(delegate_of(&mut world, json!({"category": "critical"})), Some(4));
+    assert_eq!(delegate_of(&mut world, module.clone()), Some(3), "the delegation for the category did not apply");
     assert_eq!(delegate_of(&mut world, change), Some(2));
     world.act(agent(1), revoke("category:standard")).unwrap();
     world.act(agent(1), revoke("category:standard")).unwrap();
@@ -70,10 +53,9 @@ fn the_narrowest_delegation_applies() {
 #[test]
 fn from_level_2_delegates_without_a_vote_pass_votes_on() {
     let without_the_second = json!({"electorate": ["a1", "a3"]});
-    for (mut world, expected) in [
-        (World::at(Level::One).and_agents(3), None),
-        (World::with_agents(3).at_least(Level::Six), Some(1)),
-    ] {
+    for (mut world, expected) in
+        [(World::at(Level::One).and_agents(3), None), (World::with_agents(3).at_least(Level::Six), Some(1))]
+    {
         chain(&mut world, 1..3);
         let no = world.propose_with(without_the_second.clone()).unwrap();
         let electorate = query::electorate(&world.tables, no).unwrap().unwrap();
@@ -91,11 +73,7 @@ fn all_delegations_can_be_revoked_together() {
     world.act(agent(2), delegate("all", 3)).unwrap();
     for _ in 0..2 {
         world.act(agent(1), acts::RevokeAll {}.into()).unwrap();
-        assert_eq!(
-            world.tables.rows(Table::Delegations),
-            1,
-            "not only the delegation of agent 2 is left"
-        );
+        assert_eq!(world.tables.rows(Table::Delegations), 1, "not only the delegation of agent 2 is left");
     }
     world.restart();
 }
@@ -110,24 +88,13 @@ fn an_electors_own_ballot_replaces_its_delegates() {
         let no = world.propose();
         let order = if delegator_first { [1, 3] } else { [3, 1] };
         for voter in order {
-            let choice = if voter == 1 {
-                Choice::Against
-            } else {
-                Choice::For
-            };
+            let choice = if voter == 1 { Choice::Against } else { Choice::For };
             world.cast(voter, no, choice).unwrap();
             world.restart();
         }
         let tally = world.view(no).tally;
-        assert_eq!(
-            (tally.heads, tally.delegated, tally.cast),
-            ([2, 1, 0], 1, 2)
-        );
-        assert_eq!(
-            world.status(no),
-            Status::Voting,
-            "voting closed although agent 2 can still vote"
-        );
+        assert_eq!((tally.heads, tally.delegated, tally.cast), ([2, 1, 0], 1, 2));
+        assert_eq!(world.status(no), Status::Voting, "voting closed although agent 2 can still vote");
         world.end_round(no);
         let recounted = world.recount_and_certify(no);
         assert_eq!(recounted.outcome(), Outcome::Approved);
@@ -142,11 +109,7 @@ fn at_level_1_a_ballot_counts_along_at_most_16_delegations() {
     let no = world.propose();
     world.cast(18, no, Choice::For).unwrap();
     let tally = world.view(no).tally;
-    assert_eq!(
-        (tally.heads, tally.delegated),
-        ([17, 0, 0], 16),
-        "the ballot did not count for the whole chain"
-    );
+    assert_eq!((tally.heads, tally.delegated), ([17, 0, 0], 16), "the ballot did not count for the whole chain");
     // A nearer delegate who votes takes over for all electors before it.
     world.cast(10, no, Choice::Against).unwrap();
     assert_eq!(world.view(no).tally.heads, [8, 10, 0]);
@@ -176,29 +139,17 @@ fn the_maximum_length_applies_to_both_ends_of_a_chain() {
         }
         world.refuse(agent(17), delegate("all", 18), "policy_violation");
         world.refuse(agent(17), delegate("type:decision", 18), "policy_violation");
-        world.refuse(
-            agent(18),
-            delegate("category:standard", 1),
-            "policy_violation",
-        );
+        world.refuse(agent(18), delegate("category:standard", 1), "policy_violation");
         let no = world.propose();
         world.cast(17, no, Choice::For).unwrap();
         assert_eq!(world.view(no).tally.heads, [17, 0, 0]);
 
         // A chain ends where a delegation has another scope.
         world.act(agent(9), revoke("all")).unwrap();
-        world
-            .act(agent(9), delegate("category:critical", 10))
-            .unwrap();
-        world
-            .act(agent(17), delegate("category:standard", 18))
-            .unwrap();
+        world.act(agent(9), delegate("category:critical", 10)).unwrap();
+        world.act(agent(17), delegate("category:standard", 18)).unwrap();
         world.restart();
-        world.refuse(
-            agent(17),
-            delegate("category:critical", 18),
-            "policy_violation",
-        );
+        world.refuse(agent(17), delegate("category:critical", 18), "policy_violation");
     }
 }
 
@@ -230,12 +181,7 @@ fn from_level_6_on_a_circle_is_called_a_circle() {
     let refusal = world.act(agent(2), delegate("all", 1)).unwrap_err();
     assert!(refusal.to_string().contains("more than 16 times"));
     let mut world = world.at_least(Level::Six);
-    let circle = |through| {
-        format!(
-            "{} has delegated to you{through}; this would be a circle",
-            id(1)
-        )
-    };
+    let circle = |through| format!("{} has delegated to you{through}; this would be a circle", id(1));
     for (from, expected) in [
         (1, "you cannot delegate to yourself".to_owned()),
         (2, circle("")),
@@ -244,10 +190,7 @@ fn from_level_6_on_a_circle_is_called_a_circle() {
     ] {
         let act = delegate("category:emergency", 1);
         let refusal = world.act(agent(from), act).unwrap_err();
-        assert_eq!(
-            (refusal.code(), refusal.to_string()),
-            ("delegation_cycle", expected)
-        );
+        assert_eq!((refusal.code(), refusal.to_string()), ("delegation_cycle", expected));
     }
 }
 
@@ -285,11 +228,7 @@ fn in_a_cycle_the_nearest_ballot_counts() {
     world.act(agent(1), revoke("type:decision")).unwrap();
     let no = world.propose();
     world.cast(3, no, Choice::Against).unwrap();
-    assert_eq!(
-        world.view(no).tally.heads,
-        [0, 1, 0],
-        "a ballot counted for a cycle in which nobody has voted"
-    );
+    assert_eq!(world.view(no).tally.heads, [0, 1, 0], "a ballot counted for a cycle in which nobody has voted");
     world.cast(1, no, Choice::For).unwrap();
     assert_eq!(world.view(no).tally.heads, [2, 1, 0]);
     world.cast(2, no, Choice::Against).unwrap();
@@ -302,16 +241,11 @@ fn at_level_1_a_delegate_outside_the_electorate_is_not_counted() {
     let mut world = World::with_committee_at(Level::One, 4).and_agents(4);
     chain(&mut world, 1..4);
     // The second agent is in the middle of the chain, but cannot vote on this proposal.
-    let no = world
-        .propose_with(json!({"electorate": ["a1", "a3", "a4"]}))
-        .unwrap();
+    let no = world.propose_with(json!({"electorate": ["a1", "a3", "a4"]})).unwrap();
     world.cast(4, no, Choice::For).unwrap();
     let tally = world.view(no).tally;
     assert_eq!((tally.heads, tally.delegated), ([2, 0, 0], 1));
-    assert_eq!(
-        world.cast(2, no, Choice::For).unwrap_err().code(),
-        "not_eligible"
-    );
+    assert_eq!(world.cast(2, no, Choice::For).unwrap_err().code(), "not_eligible");
     world.end_round(no);
     world.recount_and_certify(no);
 }
@@ -324,17 +258,10 @@ fn delegations_are_fixed_when_voting_opens() {
     world.act(agent(1), revoke("all")).unwrap();
     world.act(agent(2), delegate("all", 3)).unwrap();
     world.cast(3, no, Choice::For).unwrap();
-    assert_eq!(
-        world.view(no).tally.heads,
-        [2, 0, 0],
-        "the delegations changed after voting had opened"
-    );
+    assert_eq!(world.view(no).tally.heads, [2, 0, 0], "the delegations changed after voting had opened");
     let next = world.propose();
     world.cast(3, next, Choice::For).unwrap();
-    let electors = query::electorate(&world.tables, next)
-        .unwrap()
-        .unwrap()
-        .electors;
+    let electors = query::electorate(&world.tables, next).unwrap().unwrap().electors;
     let delegates: Vec<_> = electors.iter().map(|elector| elector.delegate).collect();
     assert_eq!(delegates, [None, Some(2), None]);
 }
@@ -348,10 +275,7 @@ fn square_roots_are_computed_for_each_delegator() {
     for n in 1..=3 {
         world.act(agent(n), delegate("all", 4)).unwrap();
     }
-    for (said, expected) in [
-        (spend_all(), 10 + 10 + 20 + 10),
-        (allocation(&[("for", 25)]), 5 + 5 + 10 + 5),
-    ] {
+    for (said, expected) in [(spend_all(), 10 + 10 + 20 + 10), (allocation(&[("for", 25)]), 5 + 5 + 10 + 5)] {
         let no = world.propose_with(json!({"method": "quadratic"})).unwrap();
         world.say(4, no, said).unwrap();
         let tally = world.view(no).tally;
@@ -361,24 +285,12 @@ fn square_roots_are_computed_for_each_delegator() {
     }
     let options = json!({"method": "quadratic", "options": ["a", "b"]});
     let no = world.propose_with(options).unwrap();
-    world
-        .say(4, no, allocation(&[("a", 36), ("b", 64)]))
-        .unwrap();
+    world.say(4, no, allocation(&[("a", 36), ("b", 64)])).unwrap();
     world.end_round(no);
     let result = world.result(no);
-    let strength = |option: &str| {
-        result
-            .pointer(&format!("/count/options/{option}/power"))
-            .cloned()
-    };
-    assert_eq!(
-        strength("0"),
-        Some(json!((6 + 6 + 12 + 6_u64).to_string() + "000000000"))
-    );
-    assert_eq!(
-        strength("1"),
-        Some(json!((8 + 8 + 16 + 8_u64).to_string() + "000000000"))
-    );
+    let strength = |option: &str| result.pointer(&format!("/count/options/{option}/power")).cloned();
+    assert_eq!(strength("0"), Some(json!((6 + 6 + 12 + 6_u64).to_string() + "000000000")));
+    assert_eq!(strength("1"), Some(json!((8 + 8 + 16 + 8_u64).to_string() + "000000000")));
     world.recount_and_certify(no);
 }
 
@@ -409,18 +321,9 @@ fn every_method_counts_delegators_as_if_they_had_voted() {
         world.say(3, no, said).unwrap();
         world.end_round(no);
         let recounted = world.recount_and_certify(no);
-        assert_eq!(
-            recounted.outcome(),
-            Outcome::Approved,
-            "{method}: {}",
-            world.result(no)
-        );
+        assert_eq!(recounted.outcome(), Outcome::Approved, "{method}: {}", world.result(no));
         let tally = recounted.tally();
-        assert_eq!(
-            (tally.heads_cast(), tally.delegated, tally.cast),
-            (3, 2, 1),
-            "{method}"
-        );
+        assert_eq!((tally.heads_cast(), tally.delegated, tally.cast), (3, 2, 1), "{method}");
     }
 }
 
@@ -436,11 +339,7 @@ fn contradicting_ballots_are_excluded_for_all_delegators() {
     assert_eq!((tally.heads, tally.excluded), ([0, 1, 0], [3, 0]));
     world.cast(1, no, Choice::For).unwrap();
     let tally = world.view(no).tally;
-    assert_eq!(
-        (tally.heads, tally.excluded),
-        ([1, 1, 0], [2, 0]),
-        "the ballot of agent 1 did not count"
-    );
+    assert_eq!((tally.heads, tally.excluded), ([1, 1, 0], [2, 0]), "the ballot of agent 1 did not count");
     world.restart();
     world.end_round(no);
     assert_eq!(world.recount_and_certify(no).outcome(), Outcome::Rejected);
@@ -458,11 +357,7 @@ fn a_vote_stays_open_while_delegators_can_change_the_outcome() {
     let no = world.propose();
     world.cast(3, no, Choice::For).unwrap();
     assert_eq!(world.view(no).tally.heads, [3, 0, 0]);
-    assert_eq!(
-        world.status(no),
-        Status::Voting,
-        "voting closed although both delegators can still vote"
-    );
+    assert_eq!(world.status(no), Status::Voting, "voting closed although both delegators can still vote");
     world.cast(1, no, Choice::For).unwrap();
     assert_eq!(world.status(no), Status::Voting);
     world.cast(2, no, Choice::For).unwrap();
@@ -524,8 +419,7 @@ impl NaiveElectorate {
         let (mut heads, mut excluded) = ([0; 3], 0);
         for elector in 0..self.cast.len() {
             let known = self.gone[elector].as_ref();
-            let ballot =
-                |one: usize| self.cast[one].filter(|_| known.is_none_or(|known| known[one]));
+            let ballot = |one: usize| self.cast[one].filter(|_| known.is_none_or(|known| known[one]));
             let mut at = Some(elector);
             for _ in 0..=HOPS_MAX {
                 at = match at {
@@ -577,13 +471,8 @@ fn set_up(world: &mut World, delegates: &[Option<u32>]) -> (ProposalNo, NaiveEle
         }
     }
     let no = world.propose();
-    let electors = query::electorate(&world.tables, no)
-        .unwrap()
-        .unwrap()
-        .electors;
-    let delegates = electors
-        .iter()
-        .map(|elector| elector.delegate.map(|to| to as usize));
+    let electors = query::electorate(&world.tables, no).unwrap().unwrap().electors;
+    let delegates = electors.iter().map(|elector| elector.delegate.map(|to| to as usize));
     let count = electors.len();
     let naive = NaiveElectorate {
         delegates: delegates.collect(),

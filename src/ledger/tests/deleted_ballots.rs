@@ -15,10 +15,7 @@ fn name(space: &str) -> Name {
 }
 
 fn keep_for(world: &mut World, space: &str, days: Option<u32>) {
-    let act = acts::SetBallotRetention {
-        space: name(space),
-        days,
-    };
+    let act = acts::SetBallotRetention { space: name(space), days };
     world.act(Principal::Administrator, act.into()).unwrap();
 }
 
@@ -47,33 +44,17 @@ pub fn check_exports(mut world: World) {
         return;
     }
     let board = query::space(&world.tables, &name("board")).unwrap();
-    for (space, id) in board
-        .map(|it| (it.name, Some(it.id)))
-        .into_iter()
-        .chain([(name(DEFAULT_SPACE), None)])
-    {
+    for (space, id) in board.map(|it| (it.name, Some(it.id))).into_iter().chain([(name(DEFAULT_SPACE), None)]) {
         let only = Some(id);
-        let view = Visible::new(
-            Box::new(world.tables.clone()),
-            ReadAccess {
-                only,
-                ..ReadAccess::everything()
-            },
-        );
+        let view = Visible::new(Box::new(world.tables.clone()), ReadAccess { only, ..ReadAccess::everything() });
         let closings = query::closings(&view, None, 1_000).unwrap().items;
         let Some((last, _)) = closings.first() else {
             continue;
         };
         let roots = closings.iter().rev().map(|(ordinal, closing)| {
-            let ballots = query::ballots(&view, closing.proposal, None, 1_000)
-                .unwrap()
-                .items;
+            let ballots = query::ballots(&view, closing.proposal, None, 1_000).unwrap().items;
             let of_round = ballots.iter().filter(|(_, it)| it.round == closing.round);
-            (
-                *ordinal,
-                (closing.tally.heads_cast() > 0)
-                    .then(|| merkle::root(of_round.map(|(_, it)| &it.jws))),
-            )
+            (*ordinal, (closing.tally.heads_cast() > 0).then(|| merkle::root(of_round.map(|(_, it)| &it.jws))))
         });
         let act = acts::RecordExport {
             space,
@@ -90,35 +71,21 @@ fn with_reason(world: &World, voter: u32, no: ProposalNo) -> Ballot {
     let reason = format!("reason {voter}");
     let mut claims = world.vote(voter, no, Choice::For);
     claims.justification_sha256 = Some(Digest::of(&reason));
-    Ballot {
-        justification: Some(reason),
-        ..world.sign(voter, &claims)
-    }
+    Ballot { justification: Some(reason), ..world.sign(voter, &claims) }
 }
 
 fn decided(world: &mut World, voters: u32) -> ProposalNo {
     let no = world.propose();
-    let ballots: Vec<_> = (1..=voters)
-        .map(|voter| with_reason(world, voter, no))
-        .collect();
+    let ballots: Vec<_> = (1..=voters).map(|voter| with_reason(world, voter, no)).collect();
     for batch in ballots.chunks(100) {
-        world
-            .run(Principal::Voters, Command::Cast(batch.to_vec()))
-            .unwrap();
+        world.run(Principal::Voters, Command::Cast(batch.to_vec())).unwrap();
     }
     no
 }
 
 fn has_ballots(world: &World, no: ProposalNo) -> bool {
-    let has_ballots = !query::ballots(&world.tables, no, None, 1)
-        .unwrap()
-        .items
-        .is_empty();
-    assert_eq!(
-        has_ballots,
-        world.view(no).deleted_ballots.is_none(),
-        "{no}"
-    );
+    let has_ballots = !query::ballots(&world.tables, no, None, 1).unwrap().items.is_empty();
+    assert_eq!(has_ballots, world.view(no).deleted_ballots.is_none(), "{no}");
     has_ballots
 }
 
@@ -126,10 +93,7 @@ fn has_ballots(world: &World, no: ProposalNo) -> bool {
 pub fn check_erased_rows(before: &Tables, after: &Tables) {
     let ranges = erased_rows(after, None).unwrap();
     let is_checked = |table: &Table| {
-        matches!(
-            table.texts(),
-            duties::Texts::Erased | duties::Texts::ErasedExcept(_)
-        ) || *table == Table::Ballots
+        matches!(table.texts(), duties::Texts::Erased | duties::Texts::ErasedExcept(_)) || *table == Table::Ballots
     };
     for table in Table::ALL.into_iter().filter(is_checked) {
         for (key, value) in rows(before, table, ScanOrder::Ascending) {
@@ -148,38 +112,18 @@ fn a_cleaning_covers_the_reasons_of_one_agent_and_no_other_ballots() {
     let mut world = World::at(Level::LATEST).and_agents(3);
     let no = decided(&mut world, 3);
     after_days(&mut world, 10);
-    let erase = acts::EraseTexts {
-        agent: id(2),
-        proposal: None,
-        ground: None,
-    };
+    let erase = acts::EraseTexts { agent: id(2), proposal: None, ground: None };
     world.act(Principal::Administrator, erase.into()).unwrap();
     let before = world.tables.clone();
     after_days(&mut world, 7);
     check_erased_rows(&before, &world.tables);
     let ranges = erased_rows(&world.tables, None).unwrap();
-    let is_covered = |number| {
-        ranges.iter().any(|it| {
-            it.contains(
-                Table::Ballots,
-                &key::vote(VoteId {
-                    proposal: no,
-                    number,
-                }),
-            )
-        })
-    };
+    let is_covered =
+        |number| ranges.iter().any(|it| it.contains(Table::Ballots, &key::vote(VoteId { proposal: no, number })));
     assert_eq!([1, 2, 3].map(is_covered), [false, true, false]);
-    assert!(
-        ranges
-            .iter()
-            .any(|it| it.contains(Table::Answers, &key::proposal(no)))
-    );
+    assert!(ranges.iter().any(|it| it.contains(Table::Answers, &key::proposal(no))));
 
-    let cleaned = CleanedNodeRecord {
-        index: world.ledger.last_erasure(),
-        at: LedgerTime(world.now + 86_400_000),
-    };
+    let cleaned = CleanedNodeRecord { index: world.ledger.last_erasure(), at: LedgerTime(world.now + 86_400_000) };
     assert_eq!(erased_rows(&world.tables, Some(cleaned)).unwrap(), []);
 }
 
@@ -194,35 +138,18 @@ fn ballots_go_only_with_a_rule_an_export_and_after_both_times() {
     let third = decided(&mut world, 3);
     record_export(&mut world, DEFAULT_SPACE, 1).unwrap();
     after_days(&mut world, 6);
-    assert!(
-        has_ballots(&world, first),
-        "deleted before the order had waited"
-    );
+    assert!(has_ballots(&world, first), "deleted before the order had waited");
     after_days(&mut world, 1);
-    assert_eq!(
-        [first, second].map(|no| has_ballots(&world, no)),
-        [false, true]
-    );
+    assert_eq!([first, second].map(|no| has_ballots(&world, no)), [false, true]);
 
     record_export(&mut world, DEFAULT_SPACE, 3).unwrap();
     after_days(&mut world, 22);
-    assert_eq!(
-        [second, third].map(|no| has_ballots(&world, no)),
-        [false, true]
-    );
+    assert_eq!([second, third].map(|no| has_ballots(&world, no)), [false, true]);
     after_days(&mut world, 2);
     assert!(!has_ballots(&world, third));
-    assert_eq!(
-        world.view(third).deleted_ballots.unwrap().export,
-        Digest::of(EXPORT)
-    );
+    assert_eq!(world.view(third).deleted_ballots.unwrap().export, Digest::of(EXPORT));
     assert_eq!(world.ledger.next_due(), None);
-    assert_eq!(
-        record_export(&mut world, DEFAULT_SPACE, 4)
-            .unwrap_err()
-            .code(),
-        "invalid_field"
-    );
+    assert_eq!(record_export(&mut world, DEFAULT_SPACE, 4).unwrap_err().code(), "invalid_field");
 }
 
 #[test]
@@ -232,11 +159,7 @@ fn a_large_vote_goes_step_by_step_and_leaves_less_than_a_tenth() {
         world.register((first..first + 200).map(unattested).collect());
     }
     let no = decided(&mut world, 600);
-    let old_ballot = query::ballots(&world.tables, no, None, 1)
-        .unwrap()
-        .items
-        .remove(0)
-        .1;
+    let old_ballot = query::ballots(&world.tables, no, None, 1).unwrap().items.remove(0).1;
     after_days(&mut world, 10);
     expire_all(&mut world);
     after_days(&mut world, 6);
@@ -248,18 +171,8 @@ fn a_large_vote_goes_step_by_step_and_leaves_less_than_a_tenth() {
         world.tick_at(world.now);
         world.restart();
         assert!(left - world.tables.rows(Table::Ballots) <= 256);
-        assert_eq!(
-            world.tables.rows(Table::Ballots),
-            world.tables.rows(Table::VotesByVoter)
-        );
-        assert_eq!(
-            query::history(&world.tables, 10)
-                .unwrap()
-                .participation()
-                .proposals
-                .len(),
-            0
-        );
+        assert_eq!(world.tables.rows(Table::Ballots), world.tables.rows(Table::VotesByVoter));
+        assert_eq!(query::history(&world.tables, 10).unwrap().participation().proposals.len(), 0);
         entries += 1;
     }
     assert_eq!(entries, 3);
@@ -272,68 +185,39 @@ fn a_large_vote_goes_step_by_step_and_leaves_less_than_a_tenth() {
         Table::PartUses,
     ];
     assert_eq!(gone.map(|table| world.tables.rows(table)), [0; 6]);
-    assert_eq!(
-        (world.result(no), all_orders(&world)[0].1.texts),
-        (result, 600)
-    );
+    assert_eq!((world.result(no), all_orders(&world)[0].1.texts), (result, 600));
     assert_eq!(query::verify_audit(&world.tables).unwrap().fault, None);
     check_erased_rows(&before, &world.tables);
     check_index(&world.tables);
 
-    let of_members = [
-        Table::Agents,
-        Table::AgentSummaries,
-        Table::Conduct,
-        Table::Audit,
-        Table::Tree,
-        Table::SpaceIndex,
-    ];
+    let of_members =
+        [Table::Agents, Table::AgentSummaries, Table::Conduct, Table::Audit, Table::Tree, Table::SpaceIndex];
     let size = |tables: &Tables| -> usize {
-        let all = Table::ALL
-            .into_iter()
-            .filter(|table| !of_members.contains(table));
+        let all = Table::ALL.into_iter().filter(|table| !of_members.contains(table));
         all.flat_map(|table| rows(tables, table, ScanOrder::Ascending))
             .map(|(key, value)| key.len() + value.len())
             .sum()
     };
     assert!(size(&world.tables) * 10 < size(&before));
 
-    let again = Ballot {
-        jws: old_ballot.jws,
-        justification: Some("reason 1".to_owned()),
-    };
-    assert_eq!(
-        world.cast_ballot(again).unwrap_err().code(),
-        "voting_closed"
-    );
+    let again = Ballot { jws: old_ballot.jws, justification: Some("reason 1".to_owned()) };
+    assert_eq!(world.cast_ballot(again).unwrap_err().code(), "voting_closed");
 }
 
 #[test]
 fn events_of_other_spaces_stay_even_in_a_shared_row() {
     let mut world = World::at(Level::LATEST).and_agents(2);
-    let spaces = [
-        (1, [id(1), id(2)]),
-        (11, add_space(&mut world, 11, true)),
-        (21, add_space(&mut world, 21, false)),
-    ];
+    let spaces = [(1, [id(1), id(2)]), (11, add_space(&mut world, 11, true)), (21, add_space(&mut world, 21, false))];
     for _ in 0..70 {
         decide(&mut world, &spaces);
     }
     after_days(&mut world, 10);
     let space = spaces[1].1[0].space().unwrap();
     let stored = |world: &World| query::stored_bytes(&world.tables, &space).unwrap().unwrap();
-    let counted = |world: &World| {
-        query::space(&world.tables, &name("s11"))
-            .unwrap()
-            .unwrap()
-            .bytes
-    };
+    let counted = |world: &World| query::space(&world.tables, &name("s11")).unwrap().unwrap().bytes;
     let (stored_before, counted_before) = (stored(&world), counted(&world));
     assert!(stored_before > counted_before);
-    assert_eq!(
-        record_export(&mut world, "s11", 210).unwrap_err().code(),
-        "invalid_field"
-    );
+    assert_eq!(record_export(&mut world, "s11", 210).unwrap_err().code(), "invalid_field");
     keep_for(&mut world, "s11", Some(7));
     record_export(&mut world, "s11", 209).unwrap();
     settle(&mut world);
@@ -341,17 +225,13 @@ fn events_of_other_spaces_stay_even_in_a_shared_row() {
     let mut expected = all(&world);
     after_days(&mut world, 7);
 
-    expected.retain(|it| !matches!(&it.kind, EventKind::VoteCast { voter, .. } if voter.space().as_ref() == Some(&space)));
+    expected
+        .retain(|it| !matches!(&it.kind, EventKind::VoteCast { voter, .. } if voter.space().as_ref() == Some(&space)));
     let found = all(&world);
     assert_eq!(found[..found.len() - 1], expected);
     for (skipped, event) in found.iter().enumerate().step_by(11) {
-        let number = query::event_number(&world.tables, event.position)
-            .unwrap()
-            .unwrap();
-        assert_eq!(
-            events(&world.tables, &ReadAccess::everything(), number),
-            found[skipped..]
-        );
+        let number = query::event_number(&world.tables, event.position).unwrap().unwrap();
+        assert_eq!(events(&world.tables, &ReadAccess::everything(), number), found[skipped..]);
     }
     check_index(&world.tables);
     assert_eq!(world.tables.rows(Table::Ballots), 2 * 2 * 70);
@@ -361,19 +241,11 @@ fn events_of_other_spaces_stay_even_in_a_shared_row() {
 #[test]
 fn ballots_stay_where_somebody_still_needs_them() {
     let mut world = World::with_committee_at(Level::LATEST, 4).and_agents(4);
-    let hidden = world
-        .propose_with(json!({"metadata": {"aegis": {"results": "at_end"}}}))
-        .unwrap();
+    let hidden = world.propose_with(json!({"metadata": {"aegis": {"results": "at_end"}}})).unwrap();
     world.cast(1, hidden, Choice::For).unwrap();
-    world
-        .administer(Ordered::Step {
-            proposal: hidden,
-            step: Step::Cancel,
-        })
-        .unwrap();
-    let change = world
-        .propose_with(json!({"type": "emergency_action", "action": "quarantine", "target": "a4"}))
-        .unwrap();
+    world.administer(Ordered::Step { proposal: hidden, step: Step::Cancel }).unwrap();
+    let change =
+        world.propose_with(json!({"type": "emergency_action", "action": "quarantine", "target": "a4"})).unwrap();
     world.cast(1, change, Choice::Against).unwrap();
     let usual = decided(&mut world, 4);
     after_days(&mut world, 8);
@@ -381,27 +253,15 @@ fn ballots_stay_where_somebody_still_needs_them() {
     let uncertified = decided(&mut world, 4);
     expire_all(&mut world);
     after_days(&mut world, 30);
-    assert_eq!(
-        [hidden, change, usual, uncertified].map(|no| has_ballots(&world, no)),
-        [true, true, false, true]
-    );
-    let open = |world: &World| {
-        all_orders(world)
-            .into_iter()
-            .map(|(_, order)| order.is_open())
-            .collect::<Vec<_>>()
-    };
+    assert_eq!([hidden, change, usual, uncertified].map(|no| has_ballots(&world, no)), [true, true, false, true]);
+    let open = |world: &World| all_orders(world).into_iter().map(|(_, order)| order.is_open()).collect::<Vec<_>>();
     assert_eq!(open(&world), [true, false]);
 
     world.certify_waiting();
     after_days(&mut world, 10);
     assert!(!has_ballots(&world, uncertified));
     assert!(!open(&world).contains(&true));
-    assert!(
-        query::certificate(&world.tables, Ordinal(2))
-            .unwrap()
-            .is_some()
-    );
+    assert!(query::certificate(&world.tables, Ordinal(2)).unwrap().is_some());
 }
 
 #[test]
@@ -410,10 +270,7 @@ fn a_ballot_is_refused_when_it_comes_again_in_an_entry_that_deletes_it() {
         let mut world = World::at(Level::LATEST);
         let spaces = [(11, add_space(&mut world, 11, false))];
         decide(&mut world, &spaces);
-        let (_, ballot) = query::ballots(&world.tables, ProposalNo(1), None, 1)
-            .unwrap()
-            .items
-            .remove(0);
+        let (_, ballot) = query::ballots(&world.tables, ProposalNo(1), None, 1).unwrap().items.remove(0);
         after_days(&mut world, 10);
         if deletes_space {
             let act = acts::DeleteSpace { space: name("s11") };
@@ -425,10 +282,7 @@ fn a_ballot_is_refused_when_it_comes_again_in_an_entry_that_deletes_it() {
         after_days(&mut world, 6);
         world.now += 86_400_000;
         for _ in 0..30 {
-            let again = Ballot {
-                jws: ballot.jws.clone(),
-                justification: None,
-            };
+            let again = Ballot { jws: ballot.jws.clone(), justification: None };
             let answer = world.cast_ballot(again);
             assert!(answer.is_err() || world.tables.rows(Table::Ballots) == 2);
         }
@@ -438,26 +292,13 @@ fn a_ballot_is_refused_when_it_comes_again_in_an_entry_that_deletes_it() {
 
 #[test]
 fn a_late_verification_is_refused_and_stops_no_node() {
-    let mut world = World::with_policy(0, 3, standard(|it| it.accuracy_when_verified = true))
-        .at_least(Level::LATEST);
+    let mut world = World::with_policy(0, 3, standard(|it| it.accuracy_when_verified = true)).at_least(Level::LATEST);
     let proposal = decided(&mut world, 3);
     expire_all(&mut world);
     after_days(&mut world, 20);
     assert!(!has_ballots(&world, proposal));
-    let refusal = world.act(
-        Principal::Administrator,
-        acts::VerifyOutcome {
-            proposal,
-            right: true,
-        }
-        .into(),
-    );
-    assert!(
-        refusal
-            .unwrap_err()
-            .to_string()
-            .contains(&Digest::of(EXPORT).to_string())
-    );
+    let refusal = world.act(Principal::Administrator, acts::VerifyOutcome { proposal, right: true }.into());
+    assert!(refusal.unwrap_err().to_string().contains(&Digest::of(EXPORT).to_string()));
 }
 
 #[test]
@@ -468,18 +309,10 @@ fn an_order_follows_a_suspension_a_longer_rule_and_the_end_of_the_rule() {
     expire_all(&mut world);
     settle(&mut world);
     let (erasure, until) = (ErasureNo(1), LedgerTime(world.now + 20 * 86_400_000));
-    world
-        .act(
-            Principal::Administrator,
-            acts::SuspendErasure { erasure, until }.into(),
-        )
-        .unwrap();
+    world.act(Principal::Administrator, acts::SuspendErasure { erasure, until }.into()).unwrap();
     keep_for(&mut world, DEFAULT_SPACE, Some(8));
     after_days(&mut world, 19);
-    assert!(
-        has_ballots(&world, no),
-        "a second order got around the suspension"
-    );
+    assert!(has_ballots(&world, no), "a second order got around the suspension");
 
     keep_for(&mut world, DEFAULT_SPACE, Some(100));
     after_days(&mut world, 30);
@@ -487,19 +320,7 @@ fn an_order_follows_a_suspension_a_longer_rule_and_the_end_of_the_rule() {
     after_days(&mut world, 100);
     assert!(has_ballots(&world, no));
     let orders = all_orders(&world);
-    assert!(
-        matches!(
-            orders[..],
-            [(
-                _,
-                ErasureRecord {
-                    state: ErasureState::Withdrawn(_),
-                    ..
-                }
-            )]
-        ),
-        "{orders:?}"
-    );
+    assert!(matches!(orders[..], [(_, ErasureRecord { state: ErasureState::Withdrawn(_), .. })]), "{orders:?}");
 }
 
 /// Marks the tables as a restore does.
@@ -534,46 +355,24 @@ fn a_restore_repeats_a_deletion_and_keeps_the_ballots_of_new_closings() {
     snapshot.tick_at(world.now);
     let new = decided(&mut snapshot, 3);
     after_days(&mut snapshot, 6);
-    assert!(
-        has_ballots(&snapshot, old),
-        "a waiting order did not wait again"
-    );
+    assert!(has_ballots(&snapshot, old), "a waiting order did not wait again");
     after_days(&mut snapshot, 30);
-    assert_eq!(
-        [old, new].map(|no| has_ballots(&snapshot, no)),
-        [false, true]
-    );
+    assert_eq!([old, new].map(|no| has_ballots(&snapshot, no)), [false, true]);
 }
 
 #[test]
 fn an_export_that_lacks_a_decision_or_a_ballot_is_not_recorded() {
     let mut world = World::at(Level::LATEST).and_agents(3);
     let first = decided(&mut world, 3);
-    let proposal = world
-        .propose_with(json!({"metadata": {"aegis": {"results": "at_end"}}}))
-        .unwrap();
+    let proposal = world.propose_with(json!({"metadata": {"aegis": {"results": "at_end"}}})).unwrap();
     world.cast(1, proposal, Choice::For).unwrap();
-    world
-        .admin(Command::Step {
-            proposal,
-            step: Step::Cancel,
-        })
-        .unwrap();
+    world.admin(Command::Step { proposal, step: Step::Cancel }).unwrap();
     let third = decided(&mut world, 3);
     let exported = |ordinal, no, count| {
-        let ballots = query::ballots(&world.tables, no, None, count)
-            .unwrap()
-            .items;
-        (
-            Ordinal(ordinal),
-            Some(merkle::root(ballots.iter().map(|(_, it)| &it.jws))),
-        )
+        let ballots = query::ballots(&world.tables, no, None, count).unwrap().items;
+        (Ordinal(ordinal), Some(merkle::root(ballots.iter().map(|(_, it)| &it.jws))))
     };
-    let (first, short, third) = (
-        exported(1, first, 3),
-        exported(1, first, 2),
-        exported(3, third, 3),
-    );
+    let (first, short, third) = (exported(1, first, 3), exported(1, first, 2), exported(3, third, 3));
     let mut record = |after_closing, last_closing, closings: &[_]| {
         let act = acts::RecordExport {
             space: name(DEFAULT_SPACE),
@@ -582,9 +381,7 @@ fn an_export_that_lacks_a_decision_or_a_ballot_is_not_recorded() {
             ballots_root: Some(acts::RecordExport::root(closings.to_vec())),
             after_closing,
         };
-        world
-            .act(Principal::Administrator, act.into())
-            .map_or_else(|it| it.to_string(), |_| String::new())
+        world.act(Principal::Administrator, act.into()).map_or_else(|it| it.to_string(), |_| String::new())
     };
     for closings in [&[third][..], &[short, third], &[(first.0, None), third]] {
         assert!(record(None, 3, closings).contains("the export lacks"));
@@ -605,23 +402,11 @@ fn an_old_snapshot_rises_only_for_a_deletion_that_concerns_it() {
     expire_all(&mut world);
     settle(&mut world);
     let waiting = all_orders(&world);
-    world
-        .act(
-            Principal::Administrator,
-            acts::WithdrawErasure {
-                erasure: ErasureNo(1),
-            }
-            .into(),
-        )
-        .unwrap();
+    world.act(Principal::Administrator, acts::WithdrawErasure { erasure: ErasureNo(1) }.into()).unwrap();
     let withdrawn = [waiting.clone(), all_orders(&world)].concat();
     let level = |it: &World, orders| it.ledger.orders_to_restore(&it.tables, orders).unwrap().0;
     assert_eq!(
-        [
-            level(&snapshot, &waiting),
-            level(&snapshot, &withdrawn),
-            level(&empty, &waiting)
-        ],
+        [level(&snapshot, &waiting), level(&snapshot, &withdrawn), level(&empty, &waiting)],
         [Level::Seven, Level::One, Level::One]
     );
 }

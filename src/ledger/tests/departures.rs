@@ -11,9 +11,7 @@ use crate::seats::{SeatWorld as _, Seats};
 type Cause = fn(&mut World, u32);
 
 fn remove(world: &mut World, n: u32) {
-    world
-        .administer(Ordered::RemoveAgent { agent: id(n) })
-        .unwrap();
+    world.administer(Ordered::RemoveAgent { agent: id(n) }).unwrap();
 }
 
 fn set_role(world: &mut World, n: u32, role: Role) {
@@ -22,9 +20,7 @@ fn set_role(world: &mut World, n: u32, role: Role) {
 }
 
 fn quarantine(world: &mut World, n: u32) {
-    let no = world
-        .propose_with(json!({"type": "emergency_action", "action": "quarantine", "target": id(n)}))
-        .unwrap();
+    let no = world.propose_with(json!({"type": "emergency_action", "action": "quarantine", "target": id(n)})).unwrap();
     for voter in (1..=6).rev().filter(|voter| *voter != n) {
         if world.status(no) == Status::Voting {
             world.cast(voter, no, Choice::For).unwrap();
@@ -37,19 +33,13 @@ fn quarantine(world: &mut World, n: u32) {
     world.wait_s(1);
 }
 
-const CAUSES: [Cause; 3] = [
-    remove,
-    |world, n| set_role(world, n, Role::Reader),
-    quarantine,
-];
+const CAUSES: [Cause; 3] = [remove, |world, n| set_role(world, n, Role::Reader), quarantine];
 
 /// Agents 1 to 3 vote, and agent 2 has delegated to agent 1.
 fn benches(level: Level) -> (World, ProposalNo) {
     let mut world = World::with_committee_at(level, 4).and_agents(6);
     world.act(agent(2), delegate("all", 1)).unwrap();
-    let no = world
-        .propose_with(json!({"electorate": ["a1", "a2", "a3"]}))
-        .unwrap();
+    let no = world.propose_with(json!({"electorate": ["a1", "a2", "a3"]})).unwrap();
     (world, no)
 }
 
@@ -60,13 +50,7 @@ fn counted(world: &mut World, no: ProposalNo) -> ([u64; 3], String) {
         world.end_round(no);
     }
     let heads = world.recount_and_certify(no).tally().heads;
-    (
-        heads,
-        world.result(no)["rules"]["tally_version"]
-            .as_str()
-            .unwrap()
-            .to_owned(),
-    )
+    (heads, world.result(no)["rules"]["tally_version"].as_str().unwrap().to_owned())
 }
 
 #[test]
@@ -93,10 +77,7 @@ fn what_has_counted_for_an_elector_stays_and_only_a_changed_count_has_a_new_vers
             world.cast(1, no, Choice::For).unwrap();
             cause(&mut world, 2);
             if changes_vote {
-                let claims = VoteClaims {
-                    seq: Some(world.index),
-                    ..world.vote(1, no, Choice::Against)
-                };
+                let claims = VoteClaims { seq: Some(world.index), ..world.vote(1, no, Choice::Against) };
                 world.cast_ballot(world.sign(1, &claims)).unwrap();
             }
             world.cast(3, no, Choice::Against).unwrap();
@@ -119,20 +100,14 @@ fn a_reader_who_gets_the_vote_back_counts_again() {
 
 #[test]
 fn a_vote_that_waits_only_for_a_reader_closes_and_names_her() {
-    for (level, expected) in [
-        (Level::Six, Status::Voting),
-        (Level::Seven, Status::Approved),
-    ] {
+    for (level, expected) in [(Level::Six, Status::Voting), (Level::Seven, Status::Approved)] {
         let mut world = World::with_committee_at(level, 4).and_agents(4);
         let no = world.propose();
         world.sides(no, "ffa");
         set_role(&mut world, 4, Role::Reader);
         assert_eq!(world.status(no), expected);
         let named = query::departure(&world.tables, no, 1, &id(4)).unwrap();
-        assert_eq!(
-            named.map(|it| it.cause),
-            (level == Level::Seven).then_some(DepartureCause::Reader)
-        );
+        assert_eq!(named.map(|it| it.cause), (level == Level::Seven).then_some(DepartureCause::Reader));
         assert_eq!(counted(&mut world, no).1, "2");
     }
 }
@@ -146,22 +121,12 @@ fn a_removal_ends_the_delegations_from_and_to_the_member() {
         remove(&mut world, 2);
         let mut world = world.at_least(Level::Seven);
         world.restart();
-        let in_force =
-            query::delegations(&world.tables, None, None, LedgerTime(world.now), None, 10).unwrap();
+        let in_force = query::delegations(&world.tables, None, None, LedgerTime(world.now), None, 10).unwrap();
         assert!(in_force.items.len() <= expected);
-        assert_eq!(
-            query::delegations_to_former_members(&world.tables, &id(1))
-                .unwrap()
-                .len(),
-            1
-        );
+        assert_eq!(query::delegations_to_former_members(&world.tables, &id(1)).unwrap().len(), 1);
         let no = world.propose();
         world.cast(3, no, Choice::For).unwrap();
-        assert_eq!(
-            counted(&mut world, no).0,
-            [1, 0, 0],
-            "agent 1 has never chosen agent 3"
-        );
+        assert_eq!(counted(&mut world, no).0, [1, 0, 0], "agent 1 has never chosen agent 3");
     }
 }
 
@@ -173,42 +138,21 @@ fn secret_votes_can_be_allowed_later_and_tiers_can_forbid_them() {
     world.refuse(Principal::Administrator, allow(), "policy_violation");
     let mut world = world.at_least(Level::Seven);
     world.act(Principal::Administrator, allow()).unwrap();
-    world
-        .act(Principal::Administrator, spending(&json!({})).into())
-        .unwrap();
+    world.act(Principal::Administrator, spending(&json!({})).into()).unwrap();
     world.act(agent(2), delegate("all", 1)).unwrap();
     let mut seats = Seats::default();
-    for (lift, amount, is_accepted) in [
-        (None, 2_000, true),
-        (Some(false), 2_000, false),
-        (None, 5, true),
-        (Some(true), 2_000, true),
-    ] {
+    for (lift, amount, is_accepted) in
+        [(None, 2_000, true), (Some(false), 2_000, false), (None, 5, true), (Some(true), 2_000, true)]
+    {
         if let Some(lift) = lift {
             let name = "spending".parse().unwrap();
-            world
-                .act(
-                    Principal::Administrator,
-                    acts::RequireOpenVotes { name, lift }.into(),
-                )
-                .unwrap();
+            world.act(Principal::Administrator, acts::RequireOpenVotes { name, lift }.into()).unwrap();
         }
         world.wait_s(1);
         seats.work(&mut world);
-        match world
-            .propose_secret(json!({"category": "significant", "content": {"amount": amount}}))
-        {
-            Ok(no) => assert_eq!(
-                (
-                    is_accepted,
-                    query::ignored_delegations(&world.tables, no).unwrap()
-                ),
-                (true, 1)
-            ),
-            Err(refusal) => assert!(
-                !is_accepted && refusal.to_string().contains("delegations count"),
-                "{refusal}"
-            ),
+        match world.propose_secret(json!({"category": "significant", "content": {"amount": amount}})) {
+            Ok(no) => assert_eq!((is_accepted, query::ignored_delegations(&world.tables, no).unwrap()), (true, 1)),
+            Err(refusal) => assert!(!is_accepted && refusal.to_string().contains("delegations count"), "{refusal}"),
         }
     }
 }

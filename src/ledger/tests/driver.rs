@@ -26,12 +26,7 @@ pub fn seeds() -> std::ops::RangeInclusive<u64> {
 }
 
 fn runner(seed: u64) -> TestRunner {
-    TestRunner::new(Config {
-        cases: 1,
-        rng_seed: RngSeed::Fixed(seed),
-        failure_persistence: None,
-        ..Config::default()
-    })
+    TestRunner::new(Config { cases: 1, rng_seed: RngSeed::Fixed(seed), failure_persistence: None, ..Config::default() })
 }
 
 pub fn drawn<S: Strategy>(seed: u64, values: S) -> S::Value {
@@ -39,18 +34,11 @@ pub fn drawn<S: Strategy>(seed: u64, values: S) -> S::Value {
 }
 
 /// Checks a property of one random value for each seed.
-pub fn check<S: Strategy>(
-    values: impl Fn() -> S,
-    property: impl Fn(S::Value) -> Result<(), TestCaseError>,
-) {
+pub fn check<S: Strategy>(values: impl Fn() -> S, property: impl Fn(S::Value) -> Result<(), TestCaseError>) {
     seeds().for_each(|seed| check_seed(seed, &values(), &property));
 }
 
-fn check_seed<S: Strategy>(
-    seed: u64,
-    values: &S,
-    property: impl Fn(S::Value) -> Result<(), TestCaseError>,
-) {
+fn check_seed<S: Strategy>(seed: u64, values: &S, property: impl Fn(S::Value) -> Result<(), TestCaseError>) {
     if let Err(error) = runner(seed).run(values, property) {
         panic!("seed {seed}, which {SEED}={seed} runs alone: {error}");
     }

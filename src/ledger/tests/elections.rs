@@ -6,9 +6,7 @@ use serde_json::{Value, json};
 
 /// Returns a cluster at the newest level, with a committee.
 fn cluster(agents: u32, alter: impl FnOnce(&mut Policy)) -> World {
-    let mut world = World::with_committee(4)
-        .at_least(Level::Six)
-        .and_agents(agents);
+    let mut world = World::with_committee(4).at_least(Level::Six).and_agents(agents);
     world.install(standard(alter)).unwrap();
     world
 }
@@ -83,14 +81,7 @@ fn each_method_fills_its_seats_and_names_its_ties() {
         ("plurality", &usual, "d d c c", Approved, "c", "cd"),
         ("quadratic", &two, "d d d c", Approved, "dc", ""),
         ("condorcet", &two, "dcb dcb dbc cd", Approved, "dc", ""),
-        (
-            "condorcet",
-            &open,
-            "dcb dcb dbc dbc",
-            NoConsensus,
-            "d",
-            "bc",
-        ),
+        ("condorcet", &open, "dcb dcb dbc dbc", NoConsensus, "d", "bc"),
         ("condorcet", &one, "dc cd dc cd", NoConsensus, "", "cd"),
         ("condorcet", &usual, "dc cd dc cd", Approved, "c", "cd"),
         ("ranked_choice", &two, "dc dc dc dc", Approved, "dc", ""),
@@ -159,10 +150,7 @@ fn a_ballot_above_the_limit_is_refused() {
         let refusal = world.say(1, no, approvals(&["a", "b", "c"])).unwrap_err();
         assert_eq!(refusal.code(), "invalid_choice");
         let text = refusal.to_string();
-        assert!(
-            text.ends_with("use at most 2 of the options, not 3"),
-            "{text}"
-        );
+        assert!(text.ends_with("use at most 2 of the options, not 3"), "{text}");
         world.mark(no, "ab a a a");
         assert_eq!(world.recount_and_certify(no).outcome(), Outcome::Approved);
     }
@@ -182,10 +170,7 @@ fn a_completed_budget_funds_what_equal_shares_leave_over() {
     assert_eq!(plain["left_ppb"], "50000000000");
     assert_eq!(plain.get("completion"), None);
     assert_eq!(completed["left_ppb"], "10000000000");
-    assert_eq!(
-        completed["completion"],
-        json!({"added": "15", "budget": "160"})
-    );
+    assert_eq!(completed["completion"], json!({"added": "15", "budget": "160"}));
 }
 
 #[test]
@@ -199,65 +184,25 @@ fn impossible_settings_are_refused_when_they_are_proposed() {
     let weighted = with(high.clone(), "method", json!("confidence_weighted"));
     let long = "18446744073709551614/18446744073709551615";
     for (document, told) in [
-        (
-            election("approval", &json!({"seats": 5})),
-            "1 to 4 seats, not 5",
-        ),
-        (
-            election("condorcet", &json!({"seats": 0})),
-            "1 to 4 seats, not 0",
-        ),
-        (
-            election("approval", &json!({"seats": -1})),
-            "metadata.aegis",
-        ),
+        (election("approval", &json!({"seats": 5})), "1 to 4 seats, not 5"),
+        (election("condorcet", &json!({"seats": 0})), "1 to 4 seats, not 0"),
+        (election("approval", &json!({"seats": -1})), "metadata.aegis"),
         (election("approval", &json!({"seat": 2})), "seats"),
         (election("budget", &json!({"seats": 2})), "has no seats"),
         (motion(&json!({"seats": 2})), "only a vote on options"),
-        (
-            election("approval", &json!({"choose": 5})),
-            "from 1 to 4, not 5",
-        ),
-        (
-            election("approval", &json!({"choose": 0})),
-            "from 1 to 4, not 0",
-        ),
+        (election("approval", &json!({"choose": 5})), "from 1 to 4, not 5"),
+        (election("approval", &json!({"choose": 0})), "from 1 to 4, not 0"),
         (election("plurality", &json!({"choose": 1})), "take a limit"),
-        (
-            election("approval", &json!({"complete": true})),
-            "only the method `budget`",
-        ),
-        (
-            election("budget", &json!({"tie": "undecided"})),
-            "cannot leave a tie",
-        ),
+        (election("approval", &json!({"complete": true})), "only the method `budget`"),
+        (election("budget", &json!({"tie": "undecided"})), "cannot leave a tie"),
         (motion(&json!({"tie": "undecided"})), "the policy says"),
-        (
-            election("plurality", &json!({"threshold": 0.9})),
-            "for or against",
-        ),
+        (election("plurality", &json!({"threshold": 0.9})), "for or against"),
         (motion(&json!({"threshold": "1/3"})), "can only raise"),
         (motion(&json!({"threshold": long})), "denominator"),
         (with(high, "method", json!("unanimous")), "needs all votes"),
-        (
-            with(weighted, "consensus_threshold", json!(0.7)),
-            "one of the two",
-        ),
-        (
-            with(
-                motion(&json!({"threshold": 0.6})),
-                "method",
-                json!("super_majority"),
-            ),
-            "needs 2/3",
-        ),
-        (
-            election(
-                "approval",
-                &json!([null, null, null, "always", null, null, 2]),
-            ),
-            "metadata.aegis",
-        ),
+        (with(weighted, "consensus_threshold", json!(0.7)), "one of the two"),
+        (with(motion(&json!({"threshold": 0.6})), "method", json!("super_majority")), "needs 2/3"),
+        (election("approval", &json!([null, null, null, "always", null, null, 2])), "metadata.aegis"),
     ] {
         for opens in [true, false] {
             let refusal = world.propose_with(with(document.clone(), "open", opens.into()));
@@ -271,10 +216,7 @@ fn impossible_settings_are_refused_when_they_are_proposed() {
 fn earlier_levels_do_not_know_the_settings() {
     let document = election("approval", &json!({"seats": 2}));
     let mut world = World::with_committee_at(Level::Five, 4).and_agents(2);
-    let text = world
-        .propose_with(document.clone())
-        .unwrap_err()
-        .to_string();
+    let text = world.propose_with(document.clone()).unwrap_err().to_string();
     let known = "`rule`, `use_until`, `opens_at`, `results`, `repeats`";
     assert!(text.contains(known) && !text.contains("choose"), "{text}");
 
@@ -284,10 +226,7 @@ fn earlier_levels_do_not_know_the_settings() {
     draft["open"] = false.into();
     let no = world.propose_with(draft).unwrap();
     let mut world = world.at_least(Level::Six);
-    let open = Ordered::Step {
-        proposal: no,
-        step: Step::Open,
-    };
+    let open = Ordered::Step { proposal: no, step: Step::Open };
     world.administer(open).unwrap();
     world.mark(no, "dc d");
     world.recount_and_certify(no);
@@ -334,10 +273,7 @@ fn an_undecided_tie_is_voted_on_again_if_the_policy_has_rounds() {
     let document = election("plurality", &json!({"tie": "undecided"}));
     let no = world.propose_with(document).unwrap();
     world.mark(no, "c d");
-    assert_eq!(
-        world.recount_and_certify(no).outcome(),
-        Outcome::NoConsensus
-    );
+    assert_eq!(world.recount_and_certify(no).outcome(), Outcome::NoConsensus);
     assert_eq!(world.view(no).winners, Winners::default());
     world.mark(no, "d d");
     world.recount_and_certify(no);
@@ -357,10 +293,7 @@ fn a_vote_without_a_quorum_or_a_cancelled_one_elects_nobody() {
 
     let no = world.propose_with(document).unwrap();
     world.mark(no, "a a a a b b b b");
-    let cancel = Ordered::Step {
-        proposal: no,
-        step: Step::Cancel,
-    };
+    let cancel = Ordered::Step { proposal: no, step: Step::Cancel };
     world.administer(cancel).unwrap();
     assert_eq!(world.view(no).winners, Winners::default());
 }
@@ -450,17 +383,11 @@ fn the_encoding_of_the_settings_has_not_changed() {
         hold_s: Some(60),
         ..CountingSettings::default()
     };
-    let settings = |counting| ProposalSettings {
-        counting,
-        ..ProposalSettings::default()
-    };
+    let settings = |counting| ProposalSettings { counting, ..ProposalSettings::default() };
     let usual = CountingSettings::default();
     let encoded = "030102010101040501010a013c";
     assert_eq!(hex::encode(settings(usual).encode()), "000000000000");
-    assert_eq!(
-        hex::encode(settings(counting).encode()),
-        format!("010000000000{encoded}00")
-    );
+    assert_eq!(hex::encode(settings(counting).encode()), format!("010000000000{encoded}00"));
 
     let mut world = cluster(1, |_| ());
     let no = world.propose();
@@ -468,9 +395,6 @@ fn the_encoding_of_the_settings_has_not_changed() {
     let first = hex::encode(record.encode());
     record.frozen.as_mut().unwrap().counting = counting;
     let fields = first.strip_prefix("00").unwrap();
-    assert_eq!(
-        hex::encode(record.encode()),
-        format!("03{fields}0000{encoded}00")
-    );
+    assert_eq!(hex::encode(record.encode()), format!("03{fields}0000{encoded}00"));
     assert_eq!(ProposalRecord::decode(&record.encode()).unwrap(), record);
 }

@@ -8,9 +8,7 @@ use serde_json::json;
 fn reason(world: &mut World, voter: u32, no: ProposalNo) -> Ineligibility {
     let refusal = world.cast(voter, no, Choice::For).unwrap_err();
     let answer = query::elector(&world.tables, &world.genesis, no, &id(voter)).unwrap();
-    let Refusal::NotEligible { reason, .. } = refusal else {
-        panic!("{refusal}")
-    };
+    let Refusal::NotEligible { reason, .. } = refusal else { panic!("{refusal}") };
     let refusal = answer.unwrap_err();
     if query::core(&world.tables).unwrap().level > Level::One {
         assert_eq!(refusal.to_string(), refusal.to_string());
@@ -23,13 +21,10 @@ fn agents_get_the_reason_why_they_cannot_vote() {
     let mut world = World::with_committee(4).and_agents(3).at_least(Level::Six);
     let unattested = unattested(4);
     world.register(vec![unattested]).remove(0).unwrap();
-    let (oracle, named) = (
-        json!({"electorate": {"types": ["oracle", "human"], "attested": true}}),
-        json!({"electorate": ["a1", "a2"]}),
-    );
+    let (oracle, named) =
+        (json!({"electorate": {"types": ["oracle", "human"], "attested": true}}), json!({"electorate": ["a1", "a2"]}));
     let all = world.propose();
-    let [filtered, named] =
-        [oracle, named].map(|electorate| world.propose_with(electorate).unwrap());
+    let [filtered, named] = [oracle, named].map(|electorate| world.propose_with(electorate).unwrap());
     world.now += 1_000;
     let later = world.attested_as(5, AgentType::Llm);
     world.register(vec![later]).remove(0).unwrap();
@@ -46,15 +41,9 @@ fn agents_get_the_reason_why_they_cannot_vote() {
         (6, named, Ineligibility::NotNamed),
         (3, named, Ineligibility::Removed),
     ] {
-        assert_eq!(
-            reason(&mut world, voter, proposal),
-            expected,
-            "{voter} on {proposal}"
-        );
+        assert_eq!(reason(&mut world, voter, proposal), expected, "{voter} on {proposal}");
     }
-    let (elector, delegate) = query::elector(&world.tables, &world.genesis, named, &id(1))
-        .unwrap()
-        .unwrap();
+    let (elector, delegate) = query::elector(&world.tables, &world.genesis, named, &id(1)).unwrap().unwrap();
     assert_eq!((elector.id, delegate), (id(1), None));
 }
 

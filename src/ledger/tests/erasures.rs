@@ -25,11 +25,7 @@ fn reason(world: &World, vote: VoteId) -> Option<String> {
 }
 
 fn erase(world: &mut World, by: Principal, agent: u32) -> Result<ErasureNo, Refusal> {
-    let act = acts::EraseTexts {
-        agent: id(agent),
-        proposal: None,
-        ground: None,
-    };
+    let act = acts::EraseTexts { agent: id(agent), proposal: None, ground: None };
     order(world, by, act.into())
 }
 
@@ -101,11 +97,7 @@ fn erasing_one_reason_keeps_the_same_words_of_others() {
     assert_eq!(left.digest, Digest::of(&salted));
     assert_eq!((left.chars, left.normal), (0, Digest::ZERO));
     let answers = AnswersRecord::read(&world.tables, &key::proposal(no)).unwrap();
-    let words = answers
-        .unwrap()
-        .answers
-        .into_iter()
-        .map(|answer| answer.words.is_some());
+    let words = answers.unwrap().answers.into_iter().map(|answer| answer.words.is_some());
     assert_eq!(words.collect::<Vec<_>>(), [true, false, true]);
 }
 
@@ -114,18 +106,14 @@ fn reasons_stay_until_the_decision_is_final() {
     let mut world = World::with_agents(3).at_least(Level::Six);
     let erasure = erase(&mut world, agent(1), 1).unwrap();
     world.tick_at(world.now + 6 * DAY_MS);
-    let no = world
-        .propose_with(json!({"voting_period_s": 5 * 86_400}))
-        .unwrap();
+    let no = world.propose_with(json!({"voting_period_s": 5 * 86_400})).unwrap();
     // The order covers only what was written before it.
     let later = vote(&mut world, 1, no, "later");
     after_days(&mut world, 1);
     assert!(!find(&world, erasure).is_open());
     assert!(reason(&world, later).is_some());
 
-    let second = world
-        .propose_with(json!({"voting_period_s": 20 * 86_400}))
-        .unwrap();
+    let second = world.propose_with(json!({"voting_period_s": 20 * 86_400})).unwrap();
     let open = vote(&mut world, 2, second, "open");
     let again = erase(&mut world, Principal::Registrar, 2).unwrap();
     after_days(&mut world, 10);
@@ -142,23 +130,14 @@ fn an_order_can_be_suspended_resumed_and_withdrawn() {
     let (_, votes) = decided(&mut world, &["mine", "yours"]);
     after_days(&mut world, 30);
     let erasure = erase(&mut world, agent(1), 1).unwrap();
-    assert_eq!(
-        erase(&mut world, agent(1), 1).unwrap_err().code(),
-        "invalid_field"
-    );
-    assert_eq!(
-        erase(&mut world, agent(2), 1).unwrap_err().code(),
-        "forbidden"
-    );
+    assert_eq!(erase(&mut world, agent(1), 1).unwrap_err().code(), "invalid_field");
+    assert_eq!(erase(&mut world, agent(2), 1).unwrap_err().code(), "forbidden");
     let suspend = |world: &mut World, by, days: u64| {
         let until = LedgerTime(world.now + days * DAY_MS);
         let act = acts::SuspendErasure { erasure, until };
         world.run(by, Command::Act(act.into()))
     };
-    assert_eq!(
-        suspend(&mut world, agent(1), 30).unwrap_err().code(),
-        "forbidden"
-    );
+    assert_eq!(suspend(&mut world, agent(1), 30).unwrap_err().code(), "forbidden");
     assert!(suspend(&mut world, Principal::Administrator, 400).is_err());
     suspend(&mut world, Principal::Administrator, 100).unwrap();
     after_days(&mut world, 90);
@@ -170,15 +149,9 @@ fn an_order_can_be_suspended_resumed_and_withdrawn() {
 
     let other = erase(&mut world, agent(2), 2).unwrap();
     let withdraw = Command::Act(acts::WithdrawErasure { erasure: other }.into());
-    assert_eq!(
-        world.run(agent(1), withdraw.clone()).unwrap_err().code(),
-        "forbidden"
-    );
+    assert_eq!(world.run(agent(1), withdraw.clone()).unwrap_err().code(), "forbidden");
     world.run(agent(2), withdraw.clone()).unwrap();
-    assert_eq!(
-        world.run(agent(2), withdraw).unwrap_err().code(),
-        "invalid_field"
-    );
+    assert_eq!(world.run(agent(2), withdraw).unwrap_err().code(), "invalid_field");
     after_days(&mut world, 30);
     assert!(reason(&world, votes[1]).is_some());
 }
@@ -193,15 +166,10 @@ fn the_texts_of_a_proposal_are_erased_and_its_result_stays() {
             "electorate": [id(1), id(2), id(3)],
         }))
         .unwrap();
-    let votes: Vec<_> = (1..=3)
-        .map(|voter| vote(&mut world, voter, no, "flu"))
-        .collect();
+    let votes: Vec<_> = (1..=3).map(|voter| vote(&mut world, voter, no, "flu")).collect();
     after_days(&mut world, 60);
     let before = world.view(no);
-    let act = acts::EraseProposal {
-        proposal: no,
-        ground: Some(ErasureGround::Unlawful),
-    };
+    let act = acts::EraseProposal { proposal: no, ground: Some(ErasureGround::Unlawful) };
     let erasure = order(&mut world, Principal::Administrator, act.into()).unwrap();
     after_days(&mut world, 7);
     assert_eq!(find(&world, erasure).texts, 4);
@@ -230,19 +198,13 @@ fn a_rule_erases_old_texts_after_its_period() {
     let (second, new) = decided(&mut world, &["new", "new"]);
     after_days(&mut world, 10);
     let set = |world: &mut World, days| {
-        let act = acts::SetRetention {
-            space: "default".parse().unwrap(),
-            category: Category::Standard,
-            days,
-        };
+        let act = acts::SetRetention { space: "default".parse().unwrap(), category: Category::Standard, days };
         world.admin(Command::Act(act.into()))
     };
     assert!(set(&mut world, Some(6)).is_err());
     set(&mut world, Some(30)).unwrap();
     settle(&mut world);
-    let orders = query::erasures(&world.tables, None, None, 10)
-        .unwrap()
-        .items;
+    let orders = query::erasures(&world.tables, None, None, 10).unwrap().items;
     assert_eq!(orders.len(), 1, "{orders:?}");
     assert_eq!(orders[0].1.subject, ErasureSubject::Proposal(first));
     after_days(&mut world, 7);
@@ -287,78 +249,44 @@ fn reasons_from_before_level_4_get_rows_of_their_own() {
 #[test]
 fn members_of_other_spaces_cannot_see_or_touch_an_order() {
     let mut world = World::with_agents(2).at_least(Level::Six);
-    let create = acts::CreateSpace {
-        space: "board".parse().unwrap(),
-        public: false,
-    };
+    let create = acts::CreateSpace { space: "board".parse().unwrap(), public: false };
     world.admin(Command::Act(create.into())).unwrap();
     let erasure = erase(&mut world, agent(1), 1).unwrap();
-    let board = query::spaces(&world.tables, None, 10)
-        .unwrap()
-        .items
-        .remove(0);
+    let board = query::spaces(&world.tables, None, 10).unwrap().items.remove(0);
     let member: AgentId = format!("{}.eve", board.id).parse().unwrap();
-    let eve = Registration {
-        id: Some(member.clone()),
-        ..unattested(9)
-    };
+    let eve = Registration { id: Some(member.clone()), ..unattested(9) };
     world.register(vec![eve]).remove(0).unwrap();
     let withdraw = Command::Act(acts::WithdrawErasure { erasure }.into());
-    let refused = world
-        .run(Principal::Agent(member.clone()), withdraw)
-        .unwrap_err();
-    assert!(
-        refused.to_string().contains("there is no order"),
-        "{refused}"
-    );
+    let refused = world.run(Principal::Agent(member.clone()), withdraw).unwrap_err();
+    assert!(refused.to_string().contains("there is no order"), "{refused}");
     let view = Visible::new(
         Box::new(world.tables.clone()),
-        ReadAccess {
-            own: Some(board.id.clone()),
-            is_default_closed: true,
-            ..ReadAccess::default()
-        },
+        ReadAccess { own: Some(board.id.clone()), is_default_closed: true, ..ReadAccess::default() },
     );
-    assert!(
-        query::erasures(&view, None, None, 10)
-            .unwrap()
-            .items
-            .is_empty()
-    );
+    assert!(query::erasures(&view, None, None, 10).unwrap().items.is_empty());
     assert!(query::erasure(&view, erasure).unwrap().is_none());
 }
 
 #[test]
 fn the_shortest_rule_does_not_keep_the_leader_busy() {
     let mut world = World::with_agents(2).at_least(Level::Six);
-    let act = acts::SetRetention {
-        space: "default".parse().unwrap(),
-        category: Category::Standard,
-        days: Some(7),
-    };
+    let act = acts::SetRetention { space: "default".parse().unwrap(), category: Category::Standard, days: Some(7) };
     world.admin(Command::Act(act.into())).unwrap();
     settle(&mut world);
     let (_, votes) = decided(&mut world, &["short", "short"]);
     after_days(&mut world, 30);
     assert!(votes.iter().all(|vote| reason(&world, *vote).is_none()));
     // A proposal whose text was erased is not ordered again.
-    let orders = query::erasures(&world.tables, None, None, 10)
-        .unwrap()
-        .items;
+    let orders = query::erasures(&world.tables, None, None, 10).unwrap().items;
     assert_eq!(orders.len(), 1, "{orders:?}");
 }
 
 #[test]
 fn all_texts_of_a_proposal_are_erased_also_later_ones() {
     let mut world = World::with_agents(3).at_least(Level::Six);
-    let no = world
-        .propose_with(json!({"title": "(erased)", "description": "secret", "target": "Ann"}))
-        .unwrap();
+    let no = world.propose_with(json!({"title": "(erased)", "description": "secret", "target": "Ann"})).unwrap();
     let first = vote(&mut world, 1, no, "first");
-    let act = acts::EraseProposal {
-        proposal: no,
-        ground: None,
-    };
+    let act = acts::EraseProposal { proposal: no, ground: None };
     order(&mut world, Principal::Administrator, act.into()).unwrap();
     let later = vote(&mut world, 2, no, "later");
     after_days(&mut world, 60);
@@ -366,10 +294,7 @@ fn all_texts_of_a_proposal_are_erased_also_later_ones() {
     assert_eq!(reason(&world, later), None);
     let document = query::document(&world.tables, no).unwrap().unwrap();
     let document = String::from_utf8(document).unwrap();
-    assert!(
-        !document.contains("secret") && !document.contains("Ann"),
-        "{document}"
-    );
+    assert!(!document.contains("secret") && !document.contains("Ann"), "{document}");
 }
 
 /// Creates a cluster in which the agents 1 and 2 may override a rule.
@@ -415,12 +340,7 @@ fn the_reason_for_an_override_is_erased_from_all_tables() {
     override_rule(&mut world, 1, "after the order");
     after_days(&mut world, 7);
     assert_eq!(find(&world, erasure).texts, 1);
-    assert!(
-        !find(&world, erasure)
-            .remains(&world.tables)
-            .unwrap()
-            .has_overrides
-    );
+    assert!(!find(&world, erasure).remains(&world.tables).unwrap().has_overrides);
     // Recording the statement again does not bring the reason back.
     act(&mut world, agent(2), own.clone()).unwrap();
     assert!(!is_stored(&world, "Ann is ill") && !is_stored(&world, &own.statement));
@@ -428,10 +348,7 @@ fn the_reason_for_an_override_is_erased_from_all_tables() {
     let mut newest = query::overrides(&world.tables, None, 2).unwrap().items;
     let (_, erased) = newest.remove(1);
     assert_eq!((erased.agent, erased.rule.as_str()), (id(1), "deploy"));
-    assert_eq!(
-        (erased.reason.as_str(), erased.document),
-        ("(erased)", None)
-    );
+    assert_eq!((erased.reason.as_str(), erased.document), ("(erased)", None));
 }
 
 #[test]
@@ -440,23 +357,11 @@ fn below_level_6_an_order_reports_that_it_leaves_overrides() {
     override_rule(&mut world, 1, "Ann is ill");
     let first = erase(&mut world, agent(1), 1).unwrap();
     after_days(&mut world, 7);
-    assert!(
-        is_stored(&world, "Ann is ill")
-            && find(&world, first)
-                .remains(&world.tables)
-                .unwrap()
-                .has_overrides
-    );
+    assert!(is_stored(&world, "Ann is ill") && find(&world, first).remains(&world.tables).unwrap().has_overrides);
     let mut world = world.at_least(Level::Six);
     erase(&mut world, agent(1), 1).unwrap();
     after_days(&mut world, 7);
-    assert!(
-        !is_stored(&world, "Ann is ill")
-            && !find(&world, first)
-                .remains(&world.tables)
-                .unwrap()
-                .has_overrides
-    );
+    assert!(!is_stored(&world, "Ann is ill") && !find(&world, first).remains(&world.tables).unwrap().has_overrides);
 }
 
 fn erase_proposal(world: &mut World, proposal: ProposalNo) -> ErasureNo {
@@ -481,25 +386,13 @@ fn an_order_reports_what_it_waits_for_and_which_proposals_stay() {
     let left = find(&world, of_agent).remains(&world.tables).unwrap();
     assert_eq!(left.undecided, [(with_reason, Status::Voting)]);
     assert_eq!(left.proposals, [draft]);
-    assert_eq!(
-        find(&world, of_draft)
-            .remains(&world.tables)
-            .unwrap()
-            .undecided,
-        [(draft, Status::Draft)]
-    );
+    assert_eq!(find(&world, of_draft).remains(&world.tables).unwrap().undecided, [(draft, Status::Draft)]);
 
     let (proposal, step) = (draft, Step::Cancel);
     world.admin(Command::Step { proposal, step }).unwrap();
     after_days(&mut world, 1);
     assert!(!find(&world, of_draft).is_open());
-    assert_eq!(
-        find(&world, of_agent)
-            .remains(&world.tables)
-            .unwrap()
-            .proposals,
-        []
-    );
+    assert_eq!(find(&world, of_agent).remains(&world.tables).unwrap().proposals, []);
 }
 
 pub fn all_orders(world: &World) -> Vec<(ErasureNo, ErasureRecord)> {
@@ -512,10 +405,7 @@ pub fn restore_orders(snapshot: &mut World, later: &[(ErasureNo, ErasureRecord)]
     let repeated = snapshot.ledger.repeat_erasures(&snapshot.tables, later);
     let (changes, repeated) = repeated.unwrap();
     let count = repeated.len();
-    let index = snapshot
-        .ledger
-        .index_changes(&snapshot.tables, &changes)
-        .unwrap();
+    let index = snapshot.ledger.index_changes(&snapshot.tables, &changes).unwrap();
     snapshot.tables.write([changes, index].concat());
     settle(snapshot);
     let ledger = &mut snapshot.ledger;

@@ -30,25 +30,16 @@ fn a_refusal_names_the_rule() {
     let before = world.rows_without_log();
     for (document, expected_text) in [
         (json!({}), "`impact.affected` is required"),
-        (
-            json!({"impact": {"reversible": true}}),
-            "`impact.affected` is required",
-        ),
+        (json!({"impact": {"reversible": true}}), "`impact.affected` is required"),
         (document(json!("all"), false, 2), "may not stand together"),
-        (
-            document(json!("some"), false, 1),
-            "1 pieces of evidence, 2 are required",
-        ),
+        (document(json!("some"), false, 1), "1 pieces of evidence, 2 are required"),
     ] {
         let refusal = world.propose_with(document.clone()).unwrap_err();
         let Refusal::PolicyViolation { rule, detail } = &refusal else {
             panic!("{document}: {refusal}");
         };
         assert_eq!(rule, "no-harm");
-        assert!(
-            detail.to_string().contains(expected_text),
-            "{document}: {detail}"
-        );
+        assert!(detail.to_string().contains(expected_text), "{document}: {detail}");
         assert_eq!(world.rows_without_log(), before);
     }
     for document in [
@@ -97,7 +88,5 @@ fn invalid_rules_are_refused_when_proposed() {
         assert_eq!(world.rows_without_log(), before);
     }
     let valid = json!({"policy": policy_with(&no_harm())});
-    world
-        .propose_with(json!({"type": "policy_update", "content": valid}))
-        .unwrap();
+    world.propose_with(json!({"type": "policy_update", "content": valid})).unwrap();
 }

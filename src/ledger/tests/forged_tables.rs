@@ -57,11 +57,7 @@ fn a_validator_refuses_a_lower_quorum_and_another_document() {
 
     let mut text = query::document(&other.tables, no).unwrap().unwrap();
     text.push(b' ');
-    other.tables.write(vec![Change {
-        table: Table::Documents,
-        key: key::proposal(no),
-        value: Some(text),
-    }]);
+    other.tables.write(vec![Change { table: Table::Documents, key: key::proposal(no), value: Some(text) }]);
     assert!(refused(&other).contains("proposal_digest"));
 }
 
@@ -76,10 +72,7 @@ fn a_seat_decrypts_the_sum_of_the_certified_ballots_whatever_the_tables_say() {
     assert_eq!(world.seat_task(0), Some(honest));
 
     let (table, value) = (Table::Ballots, None);
-    let key = key::vote(VoteId {
-        proposal: no,
-        number: 5,
-    });
+    let key = key::vote(VoteId { proposal: no, number: 5 });
     world.tables.write(vec![Change { table, key, value }]);
     assert!(fault(&world).contains("no valid ballots"));
 }
@@ -87,10 +80,7 @@ fn a_seat_decrypts_the_sum_of_the_certified_ballots_whatever_the_tables_say() {
 /// Returns the sum of the ballots that are stored now, as a validator counts it.
 fn counted_sum(world: &World, no: ProposalNo) -> SealedSum {
     let (tables, genesis) = (&world.tables, &world.genesis);
-    let mut recount = query::begin_recount(tables, genesis, no)
-        .unwrap()
-        .unwrap()
-        .unwrap();
+    let mut recount = query::begin_recount(tables, genesis, no).unwrap().unwrap().unwrap();
     let counted = query::continue_recount(tables, genesis, &mut recount, &mut Default::default());
     counted.unwrap().unwrap();
     recount.sealed_sum().unwrap()
@@ -101,21 +91,12 @@ fn a_seat_takes_its_own_sum_only_if_that_has_the_certified_root() {
     let (mut world, no) = sealed();
     let (honest, whole) = (world.seat_tasks(0), counted_sum(&world, no));
     let (table, value) = (Table::Ballots, None);
-    let key = key::vote(VoteId {
-        proposal: no,
-        number: 5,
-    });
+    let key = key::vote(VoteId { proposal: no, number: 5 });
     world.tables.write(vec![Change { table, key, value }]);
     let partial = counted_sum(&world, no);
-    let tasks =
-        |sums: &[_]| query::seat_tasks(&world.tables, &world.genesis, &seat_key(0).public(), sums);
+    let tasks = |sums: &[_]| query::seat_tasks(&world.tables, &world.genesis, &seat_key(0).public(), sums);
     assert_eq!(tasks(&[partial.clone(), whole]).unwrap(), honest);
-    assert!(
-        tasks(&[partial])
-            .unwrap_err()
-            .reason
-            .contains("no valid ballots")
-    );
+    assert!(tasks(&[partial]).unwrap_err().reason.contains("no valid ballots"));
 }
 
 #[test]
@@ -148,16 +129,8 @@ fn a_seat_decrypts_nothing_without_the_certificate_for_its_key() {
     world.recount_and_certify(other);
     let closed = world.view(other).record.closed;
     seats.work(&mut world);
-    forge(
-        &mut world,
-        key::proposal(open),
-        |record: &mut ProposalRecord| record.closed = closed,
-    );
-    forge(
-        &mut world,
-        key::number(1),
-        |it: &mut PartialDecryptionsRecord| it.partial_decryptions.clear(),
-    );
+    forge(&mut world, key::proposal(open), |record: &mut ProposalRecord| record.closed = closed);
+    forge(&mut world, key::number(1), |it: &mut PartialDecryptionsRecord| it.partial_decryptions.clear());
     assert!(fault(&world).contains("no valid sealed round"));
 
     let (mut world, _) = sealed();
@@ -177,9 +150,7 @@ fn a_seat_deals_only_to_keys_that_the_other_seats_have_announced() {
     let mut world = World::with_secret_votes(4, 5, standard(|_| ()));
     step(&mut world, &mut Seats::default());
     let mut lowered = world.again();
-    forge(&mut lowered, key::number(1), |it: &mut JointKeyRecord| {
-        it.threshold = 1
-    });
+    forge(&mut lowered, key::number(1), |it: &mut JointKeyRecord| it.threshold = 1);
     assert!(fault(&lowered).contains("no valid announcements"));
     forge(&mut world, key::number(1), |it: &mut JointKeyRecord| {
         let own = KeySecret::generate().unwrap().announce(&it.id.context(), 3);
@@ -197,9 +168,7 @@ fn a_seat_confirms_only_the_sum_of_enough_deals() {
     let honest = world.seat_task(0).unwrap();
     let (other, _) = crate::secret::world(5);
     let other = query::joint_keys(&other.tables).unwrap().remove(0).record;
-    forge(&mut world, key::number(1), |it: &mut JointKeyRecord| {
-        it.record = other
-    });
+    forge(&mut world, key::number(1), |it: &mut JointKeyRecord| it.record = other);
     assert_eq!(world.seat_task(0), Some(honest));
     forge(&mut world, key::number(1), |it: &mut JointKeyRecord| {
         it.deals.retain(|dealer, _| *dealer == SeatNo(3));

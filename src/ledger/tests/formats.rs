@@ -7,41 +7,20 @@ use aegis_testkit::*;
 
 #[test]
 fn the_encoding_of_entries_has_not_changed() {
-    let entry = |principal, command| {
-        Entry {
-            principal,
-            request: None,
-            command,
-        }
-        .encode()
-    };
+    let entry = |principal, command| Entry { principal, request: None, command }.encode();
     let tick = entry(Principal::System, Command::Tick);
     assert_eq!(hex(&tick), "00000000");
-    let step = entry(
-        agent(1),
-        Command::Step {
-            proposal: ProposalNo(300),
-            step: Step::Cancel,
-        },
-    );
+    let step = entry(agent(1), Command::Step { proposal: ProposalNo(300), step: Step::Cancel });
     assert_eq!(hex(&step), "0002026131000".to_owned() + "8ac0202");
-    let cast = entry(
-        Principal::Voters,
-        Command::Cast(vec![Ballot {
-            jws: "a.b.c".into(),
-            justification: Some("x".into()),
-        }]),
-    );
+    let cast =
+        entry(Principal::Voters, Command::Cast(vec![Ballot { jws: "a.b.c".into(), justification: Some("x".into()) }]));
     assert_eq!(hex(&cast), "000300090105612e622e630101".to_owned() + "78");
     let certificate = entry(
         Principal::System,
         Command::RecordCertificate {
             ordinal: Ordinal(300),
             envelope: "{}".into(),
-            omitted: vec![OmittedBallot {
-                seat: SeatNo(3),
-                jws: "a.b.c".into(),
-            }],
+            omitted: vec![OmittedBallot { seat: SeatNo(3), jws: "a.b.c".into() }],
         },
     );
     assert_eq!(hex(&certificate), "0000000bac02027b7d010305612e622e63");
@@ -49,25 +28,13 @@ fn the_encoding_of_entries_has_not_changed() {
         let statement = "a.b.c".to_owned();
         hex(&entry(principal, Command::Signed { order, statement }))
     };
-    let step = Ordered::Step {
-        proposal: ProposalNo(300),
-        step: Step::Execute,
-    };
+    let step = Ordered::Step { proposal: ProposalNo(300), step: Step::Execute };
     assert_eq!(signed(agent(1), step), "0002026131000c00ac020405612e622e63");
     let remove = Ordered::RemoveAgent { agent: id(1) };
-    assert_eq!(
-        signed(Principal::Registrar, remove),
-        "0004000c0102613105612e622e63"
-    );
-    let replace = Ordered::ReplaceKey {
-        agent: id(1),
-        key: secret(1).public().into(),
-    };
+    assert_eq!(signed(Principal::Registrar, remove), "0004000c0102613105612e622e63");
+    let replace = Ordered::ReplaceKey { agent: id(1), key: secret(1).public().into() };
     let key = "a3df4a957a7665fd0ef5df277c3b13e633cfeee82532a64e6bbe35351863c091";
-    assert_eq!(
-        signed(Principal::Administrator, replace),
-        format!("0001000c02026131{key}05612e622e63")
-    );
+    assert_eq!(signed(Principal::Administrator, replace), format!("0001000c02026131{key}05612e622e63"));
     let report = Ordered::Report {
         agent: id(1),
         report: Report {
@@ -79,54 +46,32 @@ fn the_encoding_of_entries_has_not_changed() {
             consciousness_level_ppb: 5,
         },
     };
-    assert_eq!(
-        signed(agent(1), report),
-        "0002026131000c03026131ac02010203040505612e622e63"
-    );
+    assert_eq!(signed(agent(1), report), "0002026131000c03026131ac02010203040505612e622e63");
 }
 
 #[test]
 fn invalid_encodings_are_refused() {
-    let bytes = Entry {
-        principal: Principal::System,
-        request: None,
-        command: Command::Tick,
-    }
-    .encode();
+    let bytes = Entry { principal: Principal::System, request: None, command: Command::Tick }.encode();
     assert!(Entry::decode(&bytes).is_ok());
     for cut in 0..bytes.len() {
         assert!(Entry::decode(&bytes[..cut]).is_err());
     }
-    assert!(
-        Entry::decode(&[&bytes[..], &[0]].concat()).is_err(),
-        "trailing bytes were accepted"
-    );
-    assert!(
-        Entry::decode(&[1, 0, 0, 0]).is_err(),
-        "an entry of a later version was accepted"
-    );
+    assert!(Entry::decode(&[&bytes[..], &[0]].concat()).is_err(), "trailing bytes were accepted");
+    assert!(Entry::decode(&[1, 0, 0, 0]).is_err(), "an entry of a later version was accepted");
 }
 
 #[test]
 fn the_tables_of_a_history_have_not_changed() {
     let mut world = World::empty(genesis_with(0)).and_agents(4);
     let no = world.propose();
-    for (voter, choice) in [
-        (1, Choice::For),
-        (2, Choice::For),
-        (3, Choice::Against),
-        (4, Choice::Abstain),
-    ] {
+    for (voter, choice) in [(1, Choice::For), (2, Choice::For), (3, Choice::Against), (4, Choice::Abstain)] {
         world.now += 1_000;
         world.cast(voter, no, choice).unwrap();
     }
     assert_eq!(world.status(no), Status::Approved);
     let digest = world.tables.digest();
     let pinned: Digest = PINNED_STATE.parse().unwrap();
-    assert_eq!(
-        digest, pinned,
-        "the stored formats or the rules changed: old clusters must still replay"
-    );
+    assert_eq!(digest, pinned, "the stored formats or the rules changed: old clusters must still replay");
 }
 
 const PINNED_STATE: &str = "ce5dcbb279f438f9d85a64f0a78b5d0171f2817bfc128fcbdea27c62162365fa";
@@ -141,10 +86,7 @@ fn the_tables_of_a_certified_history_have_not_changed() {
     world.cast(1, no, Choice::Against).unwrap_err();
     let plain = unattested(9);
     world.register(vec![plain]).remove(0).unwrap();
-    let replace = Ordered::ReplaceKey {
-        agent: id(9),
-        key: secret(10).public().into(),
-    };
+    let replace = Ordered::ReplaceKey { agent: id(9), key: secret(10).public().into() };
     world.order_by(agent(9), 9, replace).unwrap();
     world.approve(no, 2..=3);
     let change = serde_json::json!({"remove": {"name": "v1"}});
@@ -180,16 +122,8 @@ fn refusals_are_stored_in_the_format_of_the_level() {
         });
         let refusal = refused.outcome.as_ref().unwrap_err();
         assert_eq!(refusal.to_string(), "a1 may not end tokens");
-        let answer = Answer {
-            index: LogIndex(300),
-            time: LedgerTime(300),
-            audit_head: digest,
-            ..refused
-        };
-        let record = RequestRecord {
-            body: digest,
-            answer,
-        };
+        let answer = Answer { index: LogIndex(300), time: LedgerTime(300), audit_head: digest, ..refused };
+        let record = RequestRecord { body: digest, answer };
         assert_eq!(RequestRecord::decode(&record.encode()).unwrap(), record);
         hex(&record.encode()).replace(&digest.to_string(), " ")
     };
@@ -242,11 +176,7 @@ fn the_digests_that_identify_a_joint_key_have_not_changed() {
         number: 3,
         committee: Digest::of("committee"),
     };
-    let digests = [
-        record.digest(),
-        id.confirmation(&record.digest()),
-        id.context(),
-    ];
+    let digests = [record.digest(), id.confirmation(&record.digest()), id.context()];
     assert_eq!(
         digests.map(|digest| digest.to_string()),
         [
@@ -264,14 +194,8 @@ fn queries_report_events_that_are_no_longer_stored() {
     let events = query::events(&tables, 0, 10).unwrap();
     assert!(matches!(events, query::EventsPage::Gone { .. }));
     let oldest = core.events - EVENTS_KEPT;
-    assert!(matches!(
-        query::events(&tables, oldest, 10).unwrap(),
-        query::EventsPage::Page { .. }
-    ));
-    let start = EventPosition {
-        index: LogIndex(0),
-        ordinal: 0,
-    };
+    assert!(matches!(query::events(&tables, oldest, 10).unwrap(), query::EventsPage::Page { .. }));
+    let start = EventPosition { index: LogIndex(0), ordinal: 0 };
     assert!(query::event_number(&tables, start).unwrap().is_err());
 }
 
@@ -279,22 +203,13 @@ fn queries_report_events_that_are_no_longer_stored() {
 fn world_with_many_events() -> Tables {
     let mut tables = Tables::default();
     let total = EVENTS_KEPT + 10;
-    let core = CoreRecord {
-        events: total,
-        ..CoreRecord::default()
-    };
+    let core = CoreRecord { events: total, ..CoreRecord::default() };
     let mut changes = vec![core.put(Vec::new())];
     for number in 10..total {
         let event = Event {
-            position: EventPosition {
-                index: LogIndex(number),
-                ordinal: 0,
-            },
+            position: EventPosition { index: LogIndex(number), ordinal: 0 },
             time: LedgerTime(0),
-            kind: EventKind::ProposalUpdated {
-                proposal: ProposalNo(1),
-                status: Status::Voting,
-            },
+            kind: EventKind::ProposalUpdated { proposal: ProposalNo(1), status: Status::Voting },
         };
         changes.push(EventRecord::One(event).put(key::number(number)));
     }
@@ -342,10 +257,7 @@ fn the_encoding_of_signers_has_not_changed() {
         owners: None,
         owner_change: None,
     };
-    assert_eq!(
-        hex(&signer.encode()),
-        format!("00000470726f64{zero}02030400010000")
-    );
+    assert_eq!(hex(&signer.encode()), format!("00000470726f64{zero}02030400010000"));
     let sessions = SigningSessions {
         key: 8,
         steps: [(SeatNo(1), 2)].into(),

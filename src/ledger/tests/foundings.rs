@@ -17,17 +17,12 @@ use crate::walk::recount_every_closing;
 /// Returns the valid claims of a founding at this moment. The seats have the keys of new validators.
 pub fn claims(world: &World) -> FoundingClaims {
     let core = world.ledger.core();
-    let seat = |n: u32| FoundedSeat {
-        name: format!("w{n}"),
-        public_key: secret(VALIDATOR + 10 + n).public().into(),
-    };
+    let seat = |n: u32| FoundedSeat { name: format!("w{n}"), public_key: secret(VALIDATOR + 10 + n).public().into() };
     FoundingClaims {
         aud: world.genesis.cluster_id(),
         incarnation: core.incarnation,
         epoch: 1,
-        since: query::founded_since(&world.tables, &world.genesis)
-            .unwrap()
-            .0,
+        since: query::founded_since(&world.tables, &world.genesis).unwrap().0,
         head: core.audit_head,
         seats: (0..4).map(seat).collect(),
         iat: (world.now / 1_000) as i64,
@@ -82,11 +77,7 @@ fn a_founded_committee_certifies_old_and_new_closings() {
     assert_eq!(claims.since, 2);
     found(&mut world, vec![sign(&claims, ADMINISTRATOR)]).unwrap();
     world.restart();
-    assert_eq!(
-        world.committee_of(1).epoch(),
-        0,
-        "a certified closing got another committee"
-    );
+    assert_eq!(world.committee_of(1).epoch(), 0, "a certified closing got another committee");
     assert_eq!(world.committee_of(2).epoch(), 1);
     assert_eq!(world.record(2, old).unwrap_err().code(), "bad_certificate");
     world.certify(2);
@@ -128,30 +119,15 @@ fn invalid_foundings_are_refused() {
         (vec![], "invalid_field"),
         (vec![sign(&good, REGISTRAR)], "bad_signature"),
         (vec![sign(&good, 1)], "bad_signature"),
-        (
-            with(&|it| it.aud = Digest::of("other")),
-            "statement_mismatch",
-        ),
+        (with(&|it| it.aud = Digest::of("other")), "statement_mismatch"),
         (with(&|it| it.incarnation = 9), "statement_mismatch"),
         (with(&|it| it.epoch = 2), "statement_mismatch"),
         (with(&|it| it.since = 1), "statement_mismatch"),
         (with(&|it| it.seats.clear()), "invalid_field"),
-        (
-            with(&|it| it.seats[1].name = "w 1".to_owned()),
-            "invalid_field",
-        ),
-        (
-            with(&|it| it.seats[1].name = "w0".to_owned()),
-            "seat_exists",
-        ),
-        (
-            with(&|it| it.seats[1].public_key = it.seats[0].public_key),
-            "key_in_use",
-        ),
-        (
-            with(&|it| it.seats[1].public_key = secret(ADMINISTRATOR).public().into()),
-            "key_in_use",
-        ),
+        (with(&|it| it.seats[1].name = "w 1".to_owned()), "invalid_field"),
+        (with(&|it| it.seats[1].name = "w0".to_owned()), "seat_exists"),
+        (with(&|it| it.seats[1].public_key = it.seats[0].public_key), "key_in_use"),
+        (with(&|it| it.seats[1].public_key = secret(ADMINISTRATOR).public().into()), "key_in_use"),
     ] {
         let refusal = found(&mut world, statements).unwrap_err();
         assert_eq!(refusal.code(), code, "{refusal}");
@@ -159,11 +135,7 @@ fn invalid_foundings_are_refused() {
     }
     let mut without = World::with_agents(1);
     let refusal = found(&mut without, vec![sign(&good, ADMINISTRATOR)]).unwrap_err();
-    assert_eq!(
-        refusal.code(),
-        "statement_mismatch",
-        "a founding of another cluster was accepted"
-    );
+    assert_eq!(refusal.code(), "statement_mismatch", "a founding of another cluster was accepted");
 }
 
 #[test]
@@ -178,24 +150,14 @@ fn more_than_half_of_the_administrators_must_sign() {
     let sign = |signer| sign(&claims, signer);
     let two = [sign(ADMINISTRATOR), sign(11)];
     let refusal = founding(&two).unwrap_err().to_string();
-    assert!(
-        refusal.contains("2 administrators have signed, and 3 must"),
-        "{refusal}"
-    );
+    assert!(refusal.contains("2 administrators have signed, and 3 must"), "{refusal}");
     let twice = [sign(11), sign(11), sign(12)];
-    assert!(
-        founding(&twice).is_err(),
-        "an administrator who signed twice was counted twice"
-    );
+    assert!(founding(&twice).is_err(), "an administrator who signed twice was counted twice");
     let three = [&two[..], &[sign(13)]].concat();
     assert_eq!(founding(&three).unwrap().administrators.len(), 3);
     let mut other = claims.clone();
     other.iat += 1;
-    let differing = [
-        &two[..],
-        &[jws::sign(Typ::FOUNDING, &secret(13), &other).unwrap()],
-    ]
-    .concat();
+    let differing = [&two[..], &[jws::sign(Typ::FOUNDING, &secret(13), &other).unwrap()]].concat();
     let refusal = founding(&differing).unwrap_err().to_string();
     assert!(refusal.contains("do not say the same"), "{refusal}");
 }

@@ -16,25 +16,15 @@ pub const NEW: u32 = 100;
 
 fn new_key(world: &World, voter: u32) -> acts::AddKey {
     let key = secret(NEW + voter).public().into();
-    let claims = world.claims(&Registration {
-        key,
-        ..world.attested(voter)
-    });
+    let claims = world.claims(&Registration { key, ..world.attested(voter) });
     let signed_by = |signer| Some(jws::sign(Typ::REGISTRATION, &secret(signer), &claims).unwrap());
-    acts::AddKey {
-        agent: id(voter),
-        key,
-        attestation: signed_by(REGISTRAR),
-        proof: signed_by(NEW + voter),
-    }
+    acts::AddKey { agent: id(voter), key, attestation: signed_by(REGISTRAR), proof: signed_by(NEW + voter) }
 }
 
 pub fn give_key(world: &mut World, voter: u32) {
     world.now += 1_000;
     let order = Ordered::Act(new_key(world, voter).into());
-    world
-        .order_by(Principal::Registrar, REGISTRAR, order)
-        .unwrap();
+    world.order_by(Principal::Registrar, REGISTRAR, order).unwrap();
 }
 
 fn with_new_key(world: &World, voter: u32, no: ProposalNo, said: BallotAnswer, seq: u64) -> Ballot {
@@ -68,15 +58,8 @@ fn a_given_key_votes_but_does_not_close_the_vote_early() {
         give_key(&mut world, voter);
         abstain(&mut world, voter, no);
     }
-    assert_eq!(
-        (world.status(no), counted(&world, no)),
-        (Status::Voting, (2, 1))
-    );
-    let added = EventKind::KeyAdded {
-        agent: id(3),
-        kid: secret(NEW + 3).public().kid(),
-        by: Principal::Registrar,
-    };
+    assert_eq!((world.status(no), counted(&world, no)), (Status::Voting, (2, 1)));
+    let added = EventKind::KeyAdded { agent: id(3), kid: secret(NEW + 3).public().kid(), by: Principal::Registrar };
     assert!(world.events.contains(&added));
 
     // The member has time to vote with her own key.
@@ -95,24 +78,11 @@ fn a_key_that_replaces_another_one_is_given_too() {
     for voter in 1..=2 {
         world.cast(voter, no, Choice::For).unwrap();
     }
-    let acts::AddKey {
-        agent,
-        key,
-        attestation,
-        proof,
-    } = new_key(&world, 3);
-    let replace = Command::ReplaceKey {
-        agent,
-        key,
-        attestation,
-        proof,
-    };
+    let acts::AddKey { agent, key, attestation, proof } = new_key(&world, 3);
+    let replace = Command::ReplaceKey { agent, key, attestation, proof };
     world.run(Principal::Registrar, replace).unwrap();
     abstain(&mut world, 3, no);
-    assert_eq!(
-        (world.status(no), counted(&world, no)),
-        (Status::Voting, (1, 0))
-    );
+    assert_eq!((world.status(no), counted(&world, no)), (Status::Voting, (1, 0)));
 }
 
 #[test]
@@ -127,10 +97,7 @@ fn own_keys_and_keys_from_before_the_vote_count_as_usual() {
         abstain(&mut world, voter, no);
     }
     world.cast(3, no, Choice::For).unwrap();
-    assert_eq!(
-        (world.status(no), counted(&world, no)),
-        (Status::Approved, (0, 0))
-    );
+    assert_eq!((world.status(no), counted(&world, no)), (Status::Approved, (0, 0)));
 }
 
 #[test]
@@ -196,10 +163,7 @@ fn a_key_stays_given_when_the_round_is_repeated() {
     let mut world = world.restored_as(7);
     world.recount_and_certify(no);
     seats.work(&mut world);
-    assert_eq!(
-        (world.view(no).record.round, counted(&world, no)),
-        (2, (0, 0))
-    );
+    assert_eq!((world.view(no).record.round, counted(&world, no)), (2, (0, 0)));
     world.cast_secret(1, no, &["against"]).unwrap();
     assert_eq!(cast(&mut world).unwrap_err().code(), "not_eligible");
 }

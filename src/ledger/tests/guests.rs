@@ -9,20 +9,13 @@ use serde_json::json;
 
 /// Registers an agent with this id and weight, and the key number `n`.
 fn register(world: &mut World, n: u32, id: &str, weight: u32) -> Result<AgentReceipt, Refusal> {
-    let registration = Registration {
-        id: Some(id.parse().unwrap()),
-        weight,
-        ..unattested(n)
-    };
+    let registration = Registration { id: Some(id.parse().unwrap()), weight, ..unattested(n) };
     world.register(vec![registration]).remove(0)
 }
 
 fn electors(world: &World, no: ProposalNo) -> Vec<String> {
     let electorate = query::electorate(&world.tables, no).unwrap().unwrap();
-    let ids = electorate
-        .electors
-        .iter()
-        .map(|elector| elector.id.to_string());
+    let ids = electorate.electors.iter().map(|elector| elector.id.to_string());
     ids.collect()
 }
 
@@ -44,10 +37,7 @@ fn a_guest_can_vote_only_if_it_or_its_host_is_named() {
         (json!(null), vec!["a1", "a2", "fair:3"]),
         (json!({"types": ["human"]}), vec!["a1", "a2", "fair:3"]),
         (json!(["fair"]), vec!["fair", "fair:1", "fair:2"]),
-        (
-            json!(["fair:1", "fair", "a1"]),
-            vec!["a1", "fair", "fair:1", "fair:2"],
-        ),
+        (json!(["fair:1", "fair", "a1"]), vec!["a1", "fair", "fair:1", "fair:2"]),
         (json!(["fair:2"]), vec!["fair:2"]),
     ] {
         let document = match electorate {
@@ -88,18 +78,10 @@ impl ImportedElection {
     fn held(level: Level, guests: u32) -> Self {
         let mut world = World::with_committee_at(level, 4).and_agents(3);
         let registrations = (0..guests).map(|n| {
-            let registration = Registration {
-                id: Some(guest(n)),
-                weight: 0,
-                ..unattested(FIRST + n)
-            };
+            let registration = Registration { id: Some(guest(n)), weight: 0, ..unattested(FIRST + n) };
             let claims = world.claims(&registration);
             let signed = |key| jws::sign(Typ::REGISTRATION, &secret(key), &claims).ok();
-            Registration {
-                attestation: signed(REGISTRAR),
-                proof: signed(FIRST + n),
-                ..registration
-            }
+            Registration { attestation: signed(REGISTRAR), proof: signed(FIRST + n), ..registration }
         });
         let registrations = registrations.collect();
         for receipt in world.register(registrations) {
@@ -114,10 +96,7 @@ impl ImportedElection {
     }
 
     fn vote(&mut self, n: u32) {
-        let claims = VoteClaims {
-            sub: guest(n).into(),
-            ..self.world.vote(FIRST + n, self.no, Choice::For)
-        };
+        let claims = VoteClaims { sub: guest(n).into(), ..self.world.vote(FIRST + n, self.no, Choice::For) };
         let ballot = self.world.sign(FIRST + n, &claims);
         self.world.cast_ballot(ballot).unwrap();
     }
@@ -125,9 +104,7 @@ impl ImportedElection {
     fn remove_all(&mut self) {
         for n in 0..self.guests {
             let agent = guest(n);
-            self.world
-                .administer(Ordered::RemoveAgent { agent })
-                .unwrap();
+            self.world.administer(Ordered::RemoveAgent { agent }).unwrap();
         }
     }
 
@@ -149,22 +126,10 @@ fn the_keys_of_deleted_guests_still_verify_their_ballots() {
     fair.remove_all();
     fair.world.certify(1);
     fair.pass();
-    assert_eq!(
-        fair.rows(Table::Agents),
-        4,
-        "not exactly three agents and the host are left"
-    );
+    assert_eq!(fair.rows(Table::Agents), 4, "not exactly three agents and the host are left");
     assert_eq!(fair.rows(Table::AgentSummaries), 4);
-    assert_eq!(
-        fair.rows(Table::Conduct),
-        1,
-        "not only the host's record is left"
-    );
-    assert_eq!(
-        fair.rows(Table::GuestKeys),
-        10,
-        "not exactly the voters' keys are left"
-    );
+    assert_eq!(fair.rows(Table::Conduct), 1, "not only the host's record is left");
+    assert_eq!(fair.rows(Table::GuestKeys), 10, "not exactly the voters' keys are left");
     fair.world.restart();
 
     let (tables, genesis) = (&fair.world.tables, &fair.world.genesis);
@@ -174,10 +139,7 @@ fn the_keys_of_deleted_guests_still_verify_their_ballots() {
     let key = query::agent_key(tables, genesis, &guest(1), &kid, &signatures);
     assert!(key.unwrap().is_some(), "the key is no longer attested");
     let stored_key = tables.get(Table::GuestKeys, &key::kid(&kid)).unwrap();
-    assert!(
-        stored_key.unwrap().len() < 500,
-        "the stored key is too long"
-    );
+    assert!(stored_key.unwrap().len() < 500, "the stored key is too long");
 
     // Neither the keys nor the ids of deleted guests can be used by others.
     let mut register = |n, id: &str| register(&mut fair.world, n, id, 1);
@@ -216,10 +178,7 @@ fn guests_are_not_deleted_while_they_are_electors() {
 fn omitted_ballots_of_removed_guests_can_still_be_verified() {
     let mut fair = ImportedElection::held(Level::Three, 12);
     let last = 11;
-    let claims = VoteClaims {
-        sub: guest(last).into(),
-        ..fair.world.vote(FIRST + last, fair.no, Choice::For)
-    };
+    let claims = VoteClaims { sub: guest(last).into(), ..fair.world.vote(FIRST + last, fair.no, Choice::For) };
     let omitted = fair.world.sign(FIRST + last, &claims).jws;
     let deadline = fair.world.view(fair.no).record.frozen.unwrap().deadline;
     fair.world.tick_at(deadline.0 + 1);
@@ -246,11 +205,7 @@ fn the_delegations_of_a_deleted_guest_are_deleted() {
         let order = delegate.clone();
         fair.world.order_by(by, FIRST + n, order).unwrap();
     }
-    let registration = Registration {
-        id: Some(guest(3)),
-        weight: 0,
-        ..unattested(900)
-    };
+    let registration = Registration { id: Some(guest(3)), weight: 0, ..unattested(900) };
     let claims = fair.world.claims(&registration);
     let signed = |key| jws::sign(Typ::REGISTRATION, &secret(key), &claims).ok();
     let replace = Command::ReplaceKey {
@@ -265,11 +220,7 @@ fn the_delegations_of_a_deleted_guest_are_deleted() {
     fair.world.restart();
     fair.world.certify(1);
     fair.pass();
-    assert_eq!(
-        fair.rows(Table::Agents),
-        5,
-        "not exactly three agents, the host and `fair:3` are left"
-    );
+    assert_eq!(fair.rows(Table::Agents), 5, "not exactly three agents, the host and `fair:3` are left");
     assert_eq!(fair.rows(Table::Delegations), 1);
     fair.world.restart();
 }
@@ -312,11 +263,7 @@ fn the_deletion_of_guests_keeps_up_with_their_removal_in_batches() {
     for batch in [0..40, 40..80, 80..120] {
         fair.world.administer(removal(batch)).unwrap();
     }
-    assert_eq!(
-        fair.rows(Table::Agents),
-        44,
-        "not exactly three agents, the host and the last batch are left"
-    );
+    assert_eq!(fair.rows(Table::Agents), 44, "not exactly three agents, the host and the last batch are left");
     fair.world.restart();
     let counted = query::recount(&fair.world.tables, &fair.world.genesis, fair.no);
     assert_eq!(counted.unwrap().unwrap().unwrap().ballots_count, 120);
@@ -336,9 +283,7 @@ fn a_batch_removes_all_of_its_agents_or_none() {
         assert_eq!(refusal.code(), code);
     }
     // A host could otherwise remove the guests who would vote against it.
-    let by_host = fair
-        .world
-        .order_by(Principal::Agent(guest(0)), FIRST, removal([0, 3]));
+    let by_host = fair.world.order_by(Principal::Agent(guest(0)), FIRST, removal([0, 3]));
     assert_eq!(by_host.unwrap_err().code(), "forbidden");
     fair.world.administer(removal([0, 1, 3])).unwrap();
     assert_eq!(fair.world.status(fair.no), Status::Approved);
@@ -348,9 +293,7 @@ fn a_batch_removes_all_of_its_agents_or_none() {
 #[test]
 fn a_batch_removes_agents_of_only_one_space() {
     let mut scene = Scene::new(SpaceNo::Board);
-    let agents = [SpaceNo::Board, SpaceNo::Club]
-        .map(|space| scene.id(space, MEMBER))
-        .into();
+    let agents = [SpaceNo::Board, SpaceNo::Club].map(|space| scene.id(space, MEMBER)).into();
     let call = act(acts::RemoveAgents { agents });
     let code = scene.ask(SpaceNo::Default, TestCaller::Administrator, call);
     assert_eq!(code, "invalid_field");
@@ -400,10 +343,7 @@ fn a_restored_ledger_erases_the_reason_of_a_deleted_guest_again() {
         last_index: LogIndex(1),
     };
     let orders = vec![(ErasureNo(1), order)];
-    let (changes, _) = world
-        .ledger
-        .repeat_erasures(&world.tables, &orders)
-        .unwrap();
+    let (changes, _) = world.ledger.repeat_erasures(&world.tables, &orders).unwrap();
     world.tables.write(changes);
     for _ in 0..20 {
         world.tick_at(world.now);

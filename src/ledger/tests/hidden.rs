@@ -11,9 +11,7 @@ use serde_json::{Value, json};
 const DIGESTS: [Table; 3] = [Table::Core, Table::Audit, Table::Tree];
 
 fn world(seats: u32, voters: u32, policy: Policy) -> World {
-    let mut world = World::with_committee(seats)
-        .and_agents(voters)
-        .at_least(Level::Six);
+    let mut world = World::with_committee(seats).and_agents(voters).at_least(Level::Six);
     world.install(policy).unwrap();
     world
 }
@@ -28,10 +26,7 @@ fn propose(world: &mut World, extra: Value) -> ProposalNo {
 
 /// The tables as an agent can read them. `None` stands for a reader who is not an agent.
 pub fn read_by(world: &World, voter: Option<u32>) -> Visible {
-    let read_access = ReadAccess {
-        voter: voter.map(id),
-        ..ReadAccess::everything()
-    };
+    let read_access = ReadAccess { voter: voter.map(id), ..ReadAccess::everything() };
     Visible::new(Box::new(world.tables.clone()), read_access)
 }
 
@@ -45,9 +40,7 @@ fn rows(archive: &dyn Archive) -> Vec<(Table, Vec<u8>, Vec<u8>)> {
                 rows.push((table, key.to_vec(), value.to_vec()));
                 ControlFlow::Continue(())
             };
-            archive
-                .scan(table, &[], None, ScanOrder::Ascending, &mut row)
-                .unwrap();
+            archive.scan(table, &[], None, ScanOrder::Ascending, &mut row).unwrap();
         }
     }
     rows
@@ -68,8 +61,7 @@ fn readers_see_who_has_voted_but_only_their_own_answer() {
     let answers = |voter: Option<u32>| {
         let ballots = query::ballots(&read_by(&world, voter), no, None, 10).unwrap();
         let ballots = ballots.items.into_iter();
-        let answers =
-            ballots.map(|(_, ballot)| (ballot.voter, ballot.marks, ballot.jws.is_empty()));
+        let answers = ballots.map(|(_, ballot)| (ballot.voter, ballot.marks, ballot.jws.is_empty()));
         answers.collect::<Vec<_>>()
     };
     let hidden = |n| (id(n), Marks::Hidden, true);
@@ -111,18 +103,12 @@ fn answers_stay_hidden_if_another_round_follows() {
         assert_eq!(world.view(no).record.round, 2);
         world.sides(no, "fa");
         if seats > 0 {
-            assert!(
-                is_hidden(&world),
-                "the answers were shown before the certificate"
-            );
+            assert!(is_hidden(&world), "the answers were shown before the certificate");
             world.recount_and_certify(no);
         }
         assert!(!is_hidden(&world));
         let visible = read_by(&world, None);
-        assert_eq!(
-            query::rounds(&visible, no, None, 10).unwrap().items.len(),
-            2
-        );
+        assert_eq!(query::rounds(&visible, no, None, 10).unwrap().items.len(), 2);
     }
 }
 

@@ -26,21 +26,13 @@ impl Club {
     fn new() -> Self {
         let mut world = World::with_committee(4).at_least(Level::Six);
         let (space, public): (Name, _) = ("club".parse().unwrap(), false);
-        let create = acts::CreateSpace {
-            space: space.clone(),
-            public,
-        };
+        let create = acts::CreateSpace { space: space.clone(), public };
         world.administer(Ordered::Act(create.into())).unwrap();
         let space = query::space(&world.tables, &space).unwrap().unwrap().id;
         let mut club = Self { world, space };
-        for (n, role) in [
-            (OWNER, Role::Owner),
-            (MANAGER, Role::Manager),
-            (MEMBER, Role::Member),
-        ] {
+        for (n, role) in [(OWNER, Role::Owner), (MANAGER, Role::Manager), (MEMBER, Role::Member)] {
             let invitation = inviting(&club.world, club.id(n), "first");
-            club.registrar(acts::RecordInvitations { role, ..invitation })
-                .unwrap();
+            club.registrar(acts::RecordInvitations { role, ..invitation }).unwrap();
             club.open(n, "first", n).unwrap();
         }
         club
@@ -61,10 +53,7 @@ impl Club {
     }
 
     fn asked(&self, asker: u32, n: u32, text: &str) -> acts::RecordInvitations {
-        acts::RecordInvitations {
-            asked_by: Some(self.id(asker)),
-            ..inviting(&self.world, self.id(n), text)
-        }
+        acts::RecordInvitations { asked_by: Some(self.id(asker)), ..inviting(&self.world, self.id(n), text) }
     }
 
     fn invite(&mut self, asker: u32, n: u32, text: &str) -> Result<Receipt, Refusal> {
@@ -72,10 +61,7 @@ impl Club {
     }
 
     fn replace_key(&mut self, asker: u32, n: u32) -> Result<Receipt, Refusal> {
-        self.registrar(acts::RecordInvitations {
-            adds_keys: true,
-            ..self.asked(asker, n, "replacement")
-        })
+        self.registrar(acts::RecordInvitations { adds_keys: true, ..self.asked(asker, n, "replacement") })
     }
 
     fn open(&mut self, n: u32, text: &str, key: u32) -> Result<Receipt, Refusal> {
@@ -88,9 +74,7 @@ impl Club {
     }
 
     fn agent(&self, n: u32) -> AgentRecord {
-        query::agent(&self.world.tables, &self.id(n))
-            .unwrap()
-            .unwrap()
+        query::agent(&self.world.tables, &self.id(n)).unwrap().unwrap()
     }
 }
 
@@ -134,10 +118,7 @@ fn a_revoked_or_expired_invitation_fails() {
 fn managers_invite_only_new_plain_members_of_their_own_space() {
     let mut club = Club::new();
     assert_fault(club.invite(MEMBER, NEW, "x"), NotAManager);
-    assert_eq!(
-        club.invite(OWNER, MEMBER, "x").unwrap_err().code(),
-        "agent_exists"
-    );
+    assert_eq!(club.invite(OWNER, MEMBER, "x").unwrap_err().code(), "agent_exists");
     assert_fault(club.replace_key(MANAGER, MEMBER), NotAnOwner);
     let mut elsewhere = club.asked(OWNER, NEW, "x");
     elsewhere.invitations[0].agent = id(NEW);
@@ -172,10 +153,7 @@ fn a_member_is_told_of_a_replacement_and_can_refuse_it() {
     let mut club = Club::new();
     club.replace_key(OWNER, MEMBER).unwrap();
     let (agent, by) = (club.id(MEMBER), club.id(OWNER));
-    let told = EventKind::KeyRequested {
-        agent: agent.clone(),
-        by,
-    };
+    let told = EventKind::KeyRequested { agent: agent.clone(), by };
     assert_eq!(club.world.events.last(), Some(&told));
     // An owner cannot silence the member by making them a reader.
     club.grant(MEMBER, Role::Reader);
@@ -198,11 +176,7 @@ fn owners_cannot_replace_the_keys_of_other_owners_even_after_a_change_of_role() 
     assert_fault(club.open(MEMBER, "replacement", PHONE), SpecialRights);
     assert_fault(club.replace_key(OWNER, MEMBER), SpecialRights);
     let by_operator = inviting(&club.world, club.id(MEMBER), "operator");
-    club.registrar(acts::RecordInvitations {
-        adds_keys: true,
-        ..by_operator
-    })
-    .unwrap();
+    club.registrar(acts::RecordInvitations { adds_keys: true, ..by_operator }).unwrap();
     club.open(MEMBER, "operator", PHONE).unwrap();
 }
 
@@ -210,10 +184,7 @@ fn owners_cannot_replace_the_keys_of_other_owners_even_after_a_change_of_role() 
 fn owners_cannot_replace_the_keys_of_approvers_operators_and_reviewers() {
     let mut club = Club::new();
     let (agent, group): (_, Name) = (club.id(MEMBER), "board".parse().unwrap());
-    let joined = acts::JoinGroup {
-        agent: agent.clone(),
-        group: group.clone(),
-    };
+    let joined = acts::JoinGroup { agent: agent.clone(), group: group.clone() };
     club.by(OWNER, joined);
     let rule: Name = "pay".parse().unwrap();
     let set = acts::SetApprovalRule {
@@ -229,9 +200,7 @@ fn owners_cannot_replace_the_keys_of_approvers_operators_and_reviewers() {
     club.by(OWNER, acts::LeaveGroup { agent, group });
     assert_fault(club.replace_key(OWNER, MEMBER), SpecialRights);
 
-    let appointed = acts::AppointOperator {
-        agent: club.id(MANAGER),
-    };
+    let appointed = acts::AppointOperator { agent: club.id(MANAGER) };
     let installed = acts::InstallPolicy {
         policy: Box::new(Policy {
             name: "reviewed".parse().unwrap(),
@@ -255,16 +224,10 @@ fn owners_cannot_replace_the_key_of_an_approver_whom_requests_name() {
     request["electorate"] = json!([club.id(MANAGER), club.id(MEMBER)]);
     request["content"]["requester"] = json!(club.id(OWNER));
     let owner = Principal::Agent(club.id(OWNER));
-    let no = club
-        .world
-        .propose_document(owner, &request.to_string())
-        .unwrap();
+    let no = club.world.propose_document(owner, &request.to_string()).unwrap();
     assert_fault(club.replace_key(OWNER, MEMBER), SpecialRights);
     for (n, choice) in [(MEMBER, Choice::Against), (MANAGER, Choice::Against)] {
-        let claims = VoteClaims {
-            sub: club.id(n).into(),
-            ..club.world.vote(n, no, choice)
-        };
+        let claims = VoteClaims { sub: club.id(n).into(), ..club.world.vote(n, no, choice) };
         club.world.cast_ballot(club.world.sign(n, &claims)).unwrap();
     }
     club.world.certify(1);
@@ -277,9 +240,7 @@ fn owners_cannot_replace_the_key_of_an_approver_whom_requests_name() {
 fn a_refused_batch_records_nothing_and_a_record_stays_small() {
     let mut club = Club::new();
     let mut batch = club.asked(OWNER, NEW, "x");
-    batch
-        .invitations
-        .extend(club.asked(OWNER, MEMBER, "y").invitations);
+    batch.invitations.extend(club.asked(OWNER, MEMBER, "y").invitations);
     club.registrar(batch).unwrap_err();
     let read = |club: &Club| query::invitations_of(&club.world.tables, &club.id(NEW)).unwrap();
     assert_eq!(read(&club), None);
@@ -293,10 +254,7 @@ fn a_refused_batch_records_nothing_and_a_record_stays_small() {
 fn only_members_see_the_invitations_of_a_private_space() {
     let club = Club::new();
     for (own, expected) in [(Some(club.space.clone()), 3), (None, 0)] {
-        let access = ReadAccess {
-            own,
-            ..ReadAccess::default()
-        };
+        let access = ReadAccess { own, ..ReadAccess::default() };
         let visible = Visible::new(Box::new(club.world.tables.clone()), access);
         let listed = query::invitations(&visible, None, 10).unwrap();
         assert_eq!(listed.items.len(), expected);
@@ -320,10 +278,7 @@ fn the_encoding_of_invitations_has_not_changed() {
         }],
         had_special_rights_at: Some(LedgerTime(7)),
     };
-    let (head, tail) = (
-        b"\0\x02a1\0\x01",
-        b"\x01\x01\x02a2\x01\x03\x04\x05\x01\x02\x06\x01\x07",
-    );
+    let (head, tail) = (b"\0\x02a1\0\x01", b"\x01\x01\x02a2\x01\x03\x04\x05\x01\x02\x06\x01\x07");
     assert_eq!(record.encode(), [&head[..], &[0; 32], tail].concat());
 }
 
@@ -331,11 +286,7 @@ fn the_encoding_of_invitations_has_not_changed() {
 fn the_encoding_of_the_acts_has_not_changed() {
     let (agent, digest) = (id(1), Digest::ZERO);
     let record = acts::RecordInvitations {
-        invitations: vec![SignedInvitation {
-            agent: agent.clone(),
-            digest,
-            weight: 3,
-        }],
+        invitations: vec![SignedInvitation { agent: agent.clone(), digest, weight: 3 }],
         adds_keys: true,
         asked_by: Some(id(2)),
         role: Role::Member,
@@ -348,23 +299,11 @@ fn the_encoding_of_the_acts_has_not_changed() {
         attestation: "A".to_owned(),
         proof: "P".to_owned(),
     };
-    let acts = [
-        Act::from(record),
-        acts::RevokeInvitation { agent }.into(),
-        using.into(),
-    ];
+    let acts = [Act::from(record), acts::RevokeInvitation { agent }.into(), using.into()];
     let expected = [
-        [
-            &b"\x31\x01\x02a1"[..],
-            &[0; 32],
-            b"\x03\x01\x01\x02a2\x01\x05",
-        ]
-        .concat(),
+        [&b"\x31\x01\x02a1"[..], &[0; 32], b"\x03\x01\x01\x02a2\x01\x05"].concat(),
         b"\x32\x02a1".to_vec(),
         [&b"\x33\x02a1"[..], &[0; 32], b"\x01N\x01A\x01P"].concat(),
     ];
-    assert_eq!(
-        acts.map(|act| postcard::to_allocvec(&act).unwrap()),
-        expected
-    );
+    assert_eq!(acts.map(|act| postcard::to_allocvec(&act).unwrap()), expected);
 }

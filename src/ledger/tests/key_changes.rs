@@ -25,8 +25,7 @@ fn rotated(level: Level) -> Signing {
 
 fn swap_key_file(cluster: &mut Signing) {
     let secrets = std::mem::take(&mut cluster.seats.secrets).into_iter();
-    let moved =
-        secrets.map(|((seat, id), secret)| ((if seat == 1 { 4 } else { seat }, id), secret));
+    let moved = secrets.map(|((seat, id), secret)| ((if seat == 1 { 4 } else { seat }, id), secret));
     cluster.seats.secrets = moved.collect();
     cluster.seats.away.retain(|seat| *seat != 4);
     cluster.seats.away.push(1);
@@ -56,13 +55,7 @@ fn a_seat_that_is_lost_during_a_rotation_does_not_lock_the_signing_key() {
     let change = cluster.world.decide_on_seat_key("v2", 5);
     cluster.world.recount_and_certify(change);
     cluster.work();
-    assert_eq!(
-        (
-            at_risk(&cluster).len(),
-            cluster.world.tables.rows(Table::JointKeys)
-        ),
-        (0, 1)
-    );
+    assert_eq!((at_risk(&cluster).len(), cluster.world.tables.rows(Table::JointKeys)), (0, 1));
     cluster.seats.away.push(0);
     let id = cluster.begin("ff");
     claims_of(&cluster.finish(id), &key);
@@ -88,10 +81,7 @@ fn an_invalid_share_is_kept_until_its_seat_has_another_key() {
         panic!("not exactly one seat is accused");
     };
     assert_eq!((seat.as_str(), evidence.step.turn.seat), ("v1", SeatNo(1)));
-    assert_eq!(
-        step.sign(&seat_key(1)),
-        SigningMessage::Step(evidence.step.clone(), evidence.signature)
-    );
+    assert_eq!(step.sign(&seat_key(1)), SigningMessage::Step(evidence.step.clone(), evidence.signature));
     assert_eq!(evidence.commitments.len(), 3);
 
     let change = cluster.world.decide_on_seat_key("v1", 4);
@@ -103,34 +93,15 @@ fn an_invalid_share_is_kept_until_its_seat_has_another_key() {
 fn claim_other_key(world: &mut World) {
     let cluster = world.genesis.cluster_id();
     let key = PostQuantumSecret::derive(&seat_key(1), &cluster).public();
-    let digest = Hasher::tagged("aegis/post-quantum-key/1")
-        .digest(&cluster)
-        .bytes(key.as_bytes())
-        .finish();
+    let digest = Hasher::tagged("aegis/post-quantum-key/1").digest(&cluster).bytes(key.as_bytes()).finish();
     let signature = SeatSignature::new(&seat_key(0).sign(digest.as_bytes()));
-    let claim =
-        json!({"seat_key": Jwk::from(seat_key(0).public()), "key": key, "signature": signature});
+    let claim = json!({"seat_key": Jwk::from(seat_key(0).public()), "key": key, "signature": signature});
     let claim: Box<KeyAnnouncement> = serde_json::from_value(claim).unwrap();
     let own = PostQuantumSecret::derive(&seat_key(0), &cluster).sign_digest(&digest);
-    world
-        .run(
-            Principal::System,
-            Command::PostQuantum(PostQuantumStep::Start),
-        )
-        .unwrap();
-    world
-        .run(
-            Principal::System,
-            Command::PostQuantum(PostQuantumStep::Announce(claim.clone())),
-        )
-        .unwrap();
+    world.run(Principal::System, Command::PostQuantum(PostQuantumStep::Start)).unwrap();
+    world.run(Principal::System, Command::PostQuantum(PostQuantumStep::Announce(claim.clone()))).unwrap();
     if query::core(&world.tables).unwrap().level >= Level::Seven {
-        world
-            .run(
-                Principal::System,
-                Command::PostQuantum(PostQuantumStep::Prove(claim, own)),
-            )
-            .unwrap();
+        world.run(Principal::System, Command::PostQuantum(PostQuantumStep::Prove(claim, own))).unwrap();
     }
 }
 
@@ -141,22 +112,11 @@ fn signers_of_list(world: &mut World) -> usize {
         let (key, committee) = (seat_key(seat), world.ledger.committee().unwrap());
         let keys = query::post_quantum_keys(&world.tables).unwrap().unwrap();
         let secret = PostQuantumSecret::derive(&key, &cluster);
-        if let Some(step) = keys
-            .next_step(&world.tables, &cluster, committee, (&key, &secret))
-            .unwrap()
-        {
-            world
-                .run(Principal::System, Command::PostQuantum(step))
-                .unwrap();
+        if let Some(step) = keys.next_step(&world.tables, &cluster, committee, (&key, &secret)).unwrap() {
+            world.run(Principal::System, Command::PostQuantum(step)).unwrap();
         }
     }
-    query::key_lists(&world.tables, 0)
-        .unwrap()
-        .pop()
-        .unwrap()
-        .matches('\u{2014}')
-        .count()
-        / 2
+    query::key_lists(&world.tables, 0).unwrap().pop().unwrap().matches('\u{2014}').count() / 2
 }
 
 #[test]

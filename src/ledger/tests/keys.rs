@@ -8,21 +8,9 @@ use aegis_testkit::*;
 /// Returns a command that adds another attested key to agent 1.
 fn another(world: &World, seed: u32) -> Ordered {
     let key = secret(seed).public().into();
-    let claims = world.claims(&Registration {
-        agent_type: AgentType::Human,
-        key,
-        ..unattested(1)
-    });
+    let claims = world.claims(&Registration { agent_type: AgentType::Human, key, ..unattested(1) });
     let signed_by = |signer| Some(jws::sign(Typ::REGISTRATION, &secret(signer), &claims).unwrap());
-    Ordered::Act(
-        acts::AddKey {
-            agent: id(1),
-            key,
-            attestation: signed_by(REGISTRAR),
-            proof: signed_by(seed),
-        }
-        .into(),
-    )
+    Ordered::Act(acts::AddKey { agent: id(1), key, attestation: signed_by(REGISTRAR), proof: signed_by(seed) }.into())
 }
 
 fn end(seed: u32) -> Ordered {
@@ -82,14 +70,8 @@ fn the_last_key_of_an_agent_cannot_be_ended() {
     let mut world = with_a_phone();
     // The key of the phone can revoke the key of the computer, and is then the only one.
     world.order_by(agent(1), PHONE, end(1)).unwrap();
-    assert_eq!(
-        code(world.order_by(agent(1), PHONE, end(PHONE))),
-        "invalid_field"
-    );
-    assert_eq!(
-        code(world.order_by(agent(1), PHONE, end(99))),
-        "invalid_field"
-    );
+    assert_eq!(code(world.order_by(agent(1), PHONE, end(PHONE))), "invalid_field");
+    assert_eq!(code(world.order_by(agent(1), PHONE, end(99))), "invalid_field");
     let no = world.propose();
     assert_eq!(code(world.cast(1, no, Choice::For)), "bad_signature");
     let by_phone = world.sign(PHONE, &world.vote(1, no, Choice::For));
@@ -99,12 +81,7 @@ fn the_last_key_of_an_agent_cannot_be_ended() {
 #[test]
 fn further_keys_must_be_attested_and_their_number_is_limited() {
     let mut world = with_a_phone();
-    let bare = acts::AddKey {
-        agent: id(1),
-        key: secret(60).public().into(),
-        attestation: None,
-        proof: None,
-    };
+    let bare = acts::AddKey { agent: id(1), key: secret(60).public().into(), attestation: None, proof: None };
     let refused = world.order_by(agent(1), 1, Ordered::Act(bare.into()));
     assert_eq!(code(refused), "invalid_field");
     let of_another = another(&world, 61);
@@ -114,10 +91,7 @@ fn further_keys_must_be_attested_and_their_number_is_limited() {
         world.order_by(agent(1), PHONE, more).unwrap();
     }
     let one_more = another(&world, 80);
-    assert_eq!(
-        code(world.order_by(agent(1), 1, one_more)),
-        "policy_violation"
-    );
+    assert_eq!(code(world.order_by(agent(1), 1, one_more)), "policy_violation");
 }
 
 #[test]

@@ -32,17 +32,9 @@ fn assert_same_bytes(histories: Vec<ReleasedHistory>) {
         let genesis = Genesis::parse(history.genesis).unwrap();
         let replayed = replay(&genesis, &log, 7, ReplayInterruption::Restart);
         let name = format!("history {index} ({})", history.name);
-        assert_eq!(
-            replayed.tables.digest().as_bytes(),
-            &history.state,
-            "{name}"
-        );
+        assert_eq!(replayed.tables.digest().as_bytes(), &history.state, "{name}");
         assert_eq!(replayed.trace.as_bytes(), &history.trace, "{name}");
-        assert_eq!(
-            replayed.ledger.core().level.number(),
-            history.level,
-            "{name}"
-        );
+        assert_eq!(replayed.ledger.core().level.number(), history.level, "{name}");
     }
 }
 
@@ -99,8 +91,7 @@ fn replicas_agree_whenever_the_level_rises() {
     check(
         || {
             (
-                (seats(), prop::sample::select(&Level::ALL))
-                    .prop_map(|(seats, level)| Beginning { seats, level }),
+                (seats(), prop::sample::select(&Level::ALL)).prop_map(|(seats, level)| Beginning { seats, level }),
                 acts(1..80),
                 any::<prop::sample::Index>(),
                 2..9_usize,
@@ -133,8 +124,7 @@ fn raise(world: &mut World, by: Principal) -> Result<Receipt, Refusal> {
 
 fn thresholds(world: &World) -> [String; 2] {
     let policies = query::policies(&world.tables).unwrap();
-    [Category::Standard, Category::Significant]
-        .map(|it| policies.for_category(it).threshold.to_string())
+    [Category::Standard, Category::Significant].map(|it| policies.for_category(it).threshold.to_string())
 }
 
 #[test]
@@ -145,31 +135,20 @@ fn a_new_cluster_begins_with_the_first_policies_of_its_level() {
     assert_eq!(refused.code(), "forbidden");
     raise(&mut world, Principal::System).unwrap();
     assert_eq!(thresholds(&world), ["0.5", "2/3"]);
-    assert!(
-        query::policies(&world.tables)
-            .unwrap()
-            .upgrade(Level::Two)
-            .is_empty()
-    );
+    assert!(query::policies(&world.tables).unwrap().upgrade(Level::Two).is_empty());
     world.restart();
     let entries = world.ledger.core().audit_entries;
     raise(&mut world, Principal::System).unwrap();
-    assert_eq!(
-        thresholds(&world),
-        ["0.5", "2/3"],
-        "raising the level again changed the policies"
-    );
+    assert_eq!(thresholds(&world), ["0.5", "2/3"], "raising the level again changed the policies");
     assert_eq!(world.ledger.core().audit_entries, entries + 1);
 }
 
 /// A vote of 251 to 250 has a majority; 250 to 250 has none.
 #[test]
 fn more_than_half_is_a_majority_from_level_two_on() {
-    for (level, against, expected) in [
-        (Level::One, 250, Status::Rejected),
-        (Level::Two, 250, Status::Approved),
-        (Level::Two, 251, Status::Rejected),
-    ] {
+    for (level, against, expected) in
+        [(Level::One, 250, Status::Rejected), (Level::Two, 250, Status::Approved), (Level::Two, 251, Status::Rejected)]
+    {
         let mut world = World::at(level);
         let voters: Vec<_> = (1..=251 + against).map(|n| world.attested(n)).collect();
         for batch in voters.chunks(BATCH_MAX) {
@@ -212,34 +191,21 @@ fn one_decision_installs_all_newer_initial_policies() {
     let mut world = World::at(Level::One).and_agents(3);
     let before = world.propose();
     raise(&mut world, Principal::System).unwrap();
-    assert_eq!(
-        thresholds(&world),
-        ["0.501", "0.667"],
-        "the policies changed without a decision"
-    );
+    assert_eq!(thresholds(&world), ["0.501", "0.667"], "the policies changed without a decision");
     let older = query::policies(&world.tables).unwrap().upgrade(Level::Two);
     let names: Vec<_> = older.iter().map(|policy| policy.name.as_str()).collect();
     assert_eq!(names, ["standard", "significant", "critical"]);
-    let ask = |policies: serde_json::Value| serde_json::json!({"type": "policy_update", "content": {"policies": policies}});
+    let ask =
+        |policies: serde_json::Value| serde_json::json!({"type": "policy_update", "content": {"policies": policies}});
     let twice = serde_json::json!([older[0], older[0]]);
-    assert_eq!(
-        world.propose_with(ask(twice)).unwrap_err().code(),
-        "invalid_field"
-    );
+    assert_eq!(world.propose_with(ask(twice)).unwrap_err().code(), "invalid_field");
     let update = world.propose_with(ask(serde_json::json!(older))).unwrap();
     world.approve(update, 1..=3);
     world.tick_at(world.now + 5 * 86_400_000);
     assert_eq!(thresholds(&world), ["0.5", "2/3"]);
     let frozen = |no| world.view(no).record.frozen.unwrap();
-    assert_eq!(
-        frozen(before).threshold.to_string(),
-        "0.501",
-        "the rules of an open proposal changed"
-    );
-    assert_eq!(
-        [frozen(before), frozen(update)].map(|it| it.tally_version),
-        [1, 2]
-    );
+    assert_eq!(frozen(before).threshold.to_string(), "0.501", "the rules of an open proposal changed");
+    assert_eq!([frozen(before), frozen(update)].map(|it| it.tally_version), [1, 2]);
 }
 
 /// From level 2 on, a command that nobody could have signed is refused, and its `seq` stays unused.
@@ -262,12 +228,7 @@ fn orders_that_nobody_can_have_signed_are_refused() {
         let claims = world.order(&by, &Ordered::RemoveAgent { agent: id(2) });
         let refused = world.give(by.clone(), report(1_000_000_001), ADMINISTRATOR, &claims);
         assert_eq!(refused.unwrap_err().code(), "invalid_field");
-        let again = world.give(
-            by,
-            Ordered::RemoveAgent { agent: id(2) },
-            ADMINISTRATOR,
-            &claims,
-        );
+        let again = world.give(by, Ordered::RemoveAgent { agent: id(2) }, ADMINISTRATOR, &claims);
         let expected = match level {
             Level::One => Err("stale_seq"),
             _ => Ok(()),
@@ -288,11 +249,7 @@ fn a_result_names_the_winner_from_level_two_on() {
             let ballot = world.sign(voter, &claims);
             world.cast_ballot(ballot).unwrap();
         }
-        let result = world
-            .tables
-            .get(Table::Results, &key::number(1))
-            .unwrap()
-            .unwrap();
+        let result = world.tables.get(Table::Results, &key::number(1)).unwrap().unwrap();
         let result = String::from_utf8(result).unwrap();
         let is_named = result.ends_with(r#","winner":"tea"}"#);
         assert_eq!(is_named, level >= Level::Two, "{result}");
@@ -307,11 +264,7 @@ fn an_older_version_refuses_data_of_a_newer_level() {
     world.tick_at(START_MS);
     assert_eq!(written(&world.tables), 0);
     raise(&mut world, Principal::System).unwrap();
-    assert_eq!(
-        written(&world.tables),
-        1,
-        "version 7496736 would accept the data"
-    );
+    assert_eq!(written(&world.tables), 1, "version 7496736 would accept the data");
 }
 
 /// The ledger refuses steps by removed agents, even if a node has accepted the request.
@@ -322,9 +275,7 @@ fn from_level_2_removed_agents_cannot_take_steps() {
         let draft = r#"{"title": "T", "description": "D", "type": "decision", "content": {}}"#;
         let proposal = world.propose_document(agent(1), draft).unwrap();
         let agent_1 = id(1);
-        world
-            .admin(Command::RemoveAgent { agent: agent_1 })
-            .unwrap();
+        world.admin(Command::RemoveAgent { agent: agent_1 }).unwrap();
         let step = aegis_ledger::Step::Cancel;
         let taken = world.run(agent(1), Command::Step { proposal, step });
         let expected = match level {
@@ -348,10 +299,7 @@ fn from_level_2_policies_can_name_only_attested_agents() {
             (Level::Two, 4) => Err("policy_violation"),
             _ => Ok(()),
         };
-        assert_eq!(
-            installed.map(drop).map_err(|refusal| refusal.code()),
-            expected
-        );
+        assert_eq!(installed.map(drop).map_err(|refusal| refusal.code()), expected);
     }
 }
 
@@ -364,9 +312,7 @@ fn from_level_2_ethical_rules_compare_canonical_values() {
             "forbids": [[{"field": "impact.place", "is": "Z\u00fcrich"}]], "evidence_min": 0
         }"#;
         let rule: EthicalRule = serde_json::from_str(rule).unwrap();
-        world
-            .install(standard(|policy| policy.rules = vec![rule]))
-            .unwrap();
+        world.install(standard(|policy| policy.rules = vec![rule])).unwrap();
         let found = world.propose_with(serde_json::json!({"impact": {"place": "Zürich"}}));
         assert_eq!(found.is_err(), level >= Level::Two, "{found:?}");
     }
@@ -378,11 +324,7 @@ fn the_member_aegis_of_metadata_is_free_text_below_level_three() {
         let mut world = World::at(level).and_agents(3);
         let unknown = json!({"metadata": {"aegis": {"colour": "blue"}}});
         let taken = world.propose_with(unknown);
-        let expected = if level < Level::Three {
-            Ok(())
-        } else {
-            Err("invalid_field")
-        };
+        let expected = if level < Level::Three { Ok(()) } else { Err("invalid_field") };
         assert_eq!(taken.map(drop).map_err(|refusal| refusal.code()), expected);
         let free = json!({"metadata": {"ticket": {"colour": "blue"}}});
         assert!(world.propose_with(free).is_ok(), "level {level}");

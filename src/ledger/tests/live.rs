@@ -17,12 +17,9 @@ fn cached_results_include_new_ballots() {
         result.pointer(&path).cloned().unwrap_or(json!("0"))
     };
     // The third voter changes its vote. Its last ballot counts, as it does when the round closes.
-    for (voter, option, expected) in [
-        (1, "a", ["1", "0"]),
-        (3, "a", ["2", "0"]),
-        (3, "b", ["1", "1"]),
-        (2, "b", ["1", "2"]),
-    ] {
+    for (voter, option, expected) in
+        [(1, "a", ["1", "0"]), (3, "a", ["2", "0"]), (3, "b", ["1", "1"]), (2, "b", ["1", "2"])]
+    {
         world.now += 1_000;
         let ballot = world.cast_altered(voter, no, |claims| {
             claims.said = option.into();
@@ -33,12 +30,7 @@ fn cached_results_include_new_ballots() {
         let fresh = query::result(&world.tables, no).unwrap().unwrap();
         assert_eq!(result, fresh);
         let found = [0, 1].map(|option| heads(&result, option));
-        assert_eq!(
-            found,
-            expected.map(|heads| json!(heads)),
-            "{}",
-            result.as_canonical()
-        );
+        assert_eq!(found, expected.map(|heads| json!(heads)), "{}", result.as_canonical());
     }
     let before = live.result_of(&world.tables, no).unwrap();
     world.tick_at(world.view(no).record.frozen.unwrap().deadline.0 + 1);

@@ -41,10 +41,7 @@ fn set_look(space: &str, colour: Option<&str>, footer: Option<&str>) -> acts::Se
 }
 
 pub fn set_title(space: &str, title: &str) -> acts::SetLook {
-    acts::SetLook {
-        title: Some(title.to_owned()),
-        ..set_look(space, None, None)
-    }
+    acts::SetLook { title: Some(title.to_owned()), ..set_look(space, None, None) }
 }
 
 /// Sets a logo whose file has the header of a WebP image, and this many bytes.
@@ -135,19 +132,12 @@ fn strangers_see_only_the_look_of_the_cluster() {
     admin(&mut world, set_host("board", Some("vote.example.org"))).unwrap();
     let board = space(&world, "board").id;
     let seen = |own: Option<SpaceId>| {
-        let access = ReadAccess {
-            own,
-            is_default_closed: true,
-            ..ReadAccess::default()
-        };
+        let access = ReadAccess { own, is_default_closed: true, ..ReadAccess::default() };
         let visible = Visible::new(Box::new(world.tables.clone()), access);
         let [cluster, space] = [None, Some(&board)].map(|space| {
             let logo = query::look(&world.tables, space).unwrap().logo.unwrap();
             let is_seen = query::logo(&visible, &logo.id).unwrap().is_some();
-            assert_eq!(
-                query::look(&visible, space).unwrap().logo.is_some(),
-                is_seen
-            );
+            assert_eq!(query::look(&visible, space).unwrap().logo.is_some(), is_seen);
             is_seen
         });
         let host = visible.get(Table::HostNames, b"vote.example.org").unwrap();
@@ -161,11 +151,7 @@ fn strangers_see_only_the_look_of_the_cluster() {
 #[test]
 fn the_encoding_of_looks_has_not_changed() {
     let space: SpaceId = "0123456789abcdef".parse().unwrap();
-    let image = Image {
-        format: ImageFormat::Webp,
-        width: 300,
-        height: 2,
-    };
+    let image = Image { format: ImageFormat::Webp, width: 300, height: 2 };
     let (id, bytes) = (Digest::ZERO, 3);
     let look = LookRecord {
         title: Some("n".to_owned()),
@@ -174,17 +160,11 @@ fn the_encoding_of_looks_has_not_changed() {
         logo: Some(LogoSummary { id, image, bytes }),
         host_name: Some("h".to_owned()),
     };
-    let (before, after) = (
-        b"\0\x01\x01n\x01\x04\x05\x06\x01\x01f\x01",
-        b"\x02\xac\x02\x02\x03\x01\x01h",
-    );
+    let (before, after) = (b"\0\x01\x01n\x01\x04\x05\x06\x01\x01f\x01", b"\x02\xac\x02\x02\x03\x01\x01h");
     assert_eq!(look.encode(), [&before[..], &[0; 32], after].concat());
     assert_eq!(HostSpace(space.clone()).encode(), b"\0\x100123456789abcdef");
     let (space, file) = (Some(space), vec![0xff]);
-    assert_eq!(
-        LogoRecord { space, file }.encode(),
-        b"\0\x01\x100123456789abcdef\x01\xff"
-    );
+    assert_eq!(LogoRecord { space, file }.encode(), b"\0\x01\x100123456789abcdef\x01\xff");
 }
 
 fn random_act() -> impl Strategy<Value = Act> {
@@ -211,9 +191,7 @@ fn assert_consistent(tables: &Tables) {
     let mut rows = [0; 3];
     for space in spaces.iter().map(Some).chain([None]) {
         let look = query::look(tables, space.map(|space| &space.id)).unwrap();
-        let logo = look
-            .logo
-            .map(|logo| query::logo(tables, &logo.id).unwrap().unwrap());
+        let logo = look.logo.map(|logo| query::logo(tables, &logo.id).unwrap().unwrap());
         rows[0] += usize::from(look != LookRecord::default());
         rows[1] += usize::from(logo.is_some());
         if let Some(host) = &look.host_name {
@@ -224,10 +202,7 @@ fn assert_consistent(tables: &Tables) {
         let bytes = texts.len() + logo.map_or(0, |it| it.file.len());
         assert!(space.is_none_or(|space| space.bytes == bytes as u64));
     }
-    assert_eq!(
-        [Table::Looks, Table::Logos, Table::HostNames].map(|it| tables.rows(it)),
-        rows
-    );
+    assert_eq!([Table::Looks, Table::Logos, Table::HostNames].map(|it| tables.rows(it)), rows);
 }
 
 proptest! {

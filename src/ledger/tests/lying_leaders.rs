@@ -11,9 +11,7 @@ use crate::restores::restored;
 
 fn world(level: Level) -> (World, ProposalNo) {
     let mut world = World::with_committee_at(level, 4).and_agents(3);
-    let no = world
-        .propose_with(json!({"voting_period_s": 3_600}))
-        .unwrap();
+    let no = world.propose_with(json!({"voting_period_s": 3_600})).unwrap();
     (world, no)
 }
 
@@ -22,15 +20,8 @@ fn ballot(world: &World, voter: u32, no: ProposalNo) -> Ballot {
 }
 
 fn keyed(principal: Principal, command: Command) -> Entry {
-    let request = Some(RequestKey {
-        key: "used".to_owned(),
-        body: Digest::ZERO,
-    });
-    Entry {
-        principal,
-        request,
-        command,
-    }
+    let request = Some(RequestKey { key: "used".to_owned(), body: Digest::ZERO });
+    Entry { principal, request, command }
 }
 
 fn run_out(world: &mut World) {
@@ -43,23 +34,13 @@ fn from_level_7_a_stored_answer_hides_no_ballot_and_no_certificate() {
     for (level, hides) in [(Level::Six, true), (Level::Seven, false)] {
         let (mut world, no) = world(level);
         for voter in 1..=2 {
-            world.apply(keyed(
-                Principal::Voters,
-                Command::Cast(vec![ballot(&world, voter, no)]),
-            ));
+            world.apply(keyed(Principal::Voters, Command::Cast(vec![ballot(&world, voter, no)])));
         }
         assert_eq!(world.ledger.core().votes, if hides { 1 } else { 2 });
         run_out(&mut world);
         world.apply(keyed(Principal::System, Command::Tick));
         let (ordinal, envelope, omitted) = (Ordinal(1), world.certificate(1), Vec::new());
-        world.apply(keyed(
-            Principal::System,
-            Command::RecordCertificate {
-                ordinal,
-                envelope,
-                omitted,
-            },
-        ));
+        world.apply(keyed(Principal::System, Command::RecordCertificate { ordinal, envelope, omitted }));
         assert_eq!(world.ledger.core().certified, u64::from(!hides));
     }
 }
@@ -70,13 +51,9 @@ fn from_level_7_other_counts_give_other_audit_hashes() {
         let (mut honest, no) = world(level);
         let mut deceived = honest.again();
         let mut ballots = vec![ballot(&honest, 1, no), ballot(&honest, 2, no)];
-        honest
-            .run(Principal::Voters, Command::Cast(ballots.clone()))
-            .unwrap();
+        honest.run(Principal::Voters, Command::Cast(ballots.clone())).unwrap();
         ballots[1].justification = Some("not what the voter has signed".to_owned());
-        deceived
-            .run(Principal::Voters, Command::Cast(ballots))
-            .unwrap();
+        deceived.run(Principal::Voters, Command::Cast(ballots)).unwrap();
         let [honest, deceived] = [&honest, &deceived].map(|world| world.ledger.core());
         assert_eq!((honest.votes, deceived.votes), (2, 1));
         assert_eq!(honest.audit_head != deceived.audit_head, differ);
@@ -105,22 +82,10 @@ fn from_level_7_a_restore_is_recorded_once_and_only_in_restored_tables() {
 fn only_a_refusal_that_no_leader_can_arrange_is_final() {
     let (mut world, no) = world(Level::LATEST);
     let cause = |receipt: Result<CastReceipt, Refusal>| receipt.unwrap_err().cause();
-    assert_eq!(
-        cause(world.cast_altered(1, no, |claims| claims.round = 2)),
-        RefusalCause::Delivery
-    );
-    assert_eq!(
-        cause(world.cast_altered(1, no, |claims| claims.digest = Digest::ZERO)),
-        RefusalCause::Delivery
-    );
-    assert_eq!(
-        cause(world.cast_altered(1, no, |claims| claims.iat += 600)),
-        RefusalCause::Delivery
-    );
-    assert_eq!(
-        cause(world.cast_altered(1, no, |claims| claims.said = "maybe".into())),
-        RefusalCause::Ballot
-    );
+    assert_eq!(cause(world.cast_altered(1, no, |claims| claims.round = 2)), RefusalCause::Delivery);
+    assert_eq!(cause(world.cast_altered(1, no, |claims| claims.digest = Digest::ZERO)), RefusalCause::Delivery);
+    assert_eq!(cause(world.cast_altered(1, no, |claims| claims.iat += 600)), RefusalCause::Delivery);
+    assert_eq!(cause(world.cast_altered(1, no, |claims| claims.said = "maybe".into())), RefusalCause::Ballot);
     assert_eq!(cause(world.cast(9, no, Choice::For)), RefusalCause::Voter);
     let with_new_key = world.sign(9, &world.vote(1, no, Choice::For));
     assert_eq!(cause(world.cast_ballot(with_new_key)), RefusalCause::Voter);
@@ -136,26 +101,15 @@ fn an_anchor_is_only_in_tables_that_continue_its_history() {
     for world in [&mut first, &mut second] {
         run_out(world);
     }
-    for (world, expected) in [
-        (&first, (true, false)),
-        (&second, (false, true)),
-        (&earlier, (false, false)),
-    ] {
-        let found = (
-            anchor.is_in(&world.tables).unwrap(),
-            anchor.is_replaced_in(&world.tables).unwrap(),
-        );
+    for (world, expected) in [(&first, (true, false)), (&second, (false, true)), (&earlier, (false, false))] {
+        let found = (anchor.is_in(&world.tables).unwrap(), anchor.is_replaced_in(&world.tables).unwrap());
         assert_eq!(found, expected);
     }
     let certified = first.statement(1).unwrap();
-    let is_contradicted = |world: &World, incarnation| {
-        query::is_contradicted(&world.tables, incarnation, &certified).unwrap()
-    };
+    let is_contradicted =
+        |world: &World, incarnation| query::is_contradicted(&world.tables, incarnation, &certified).unwrap();
     assert!(is_contradicted(&second, 0));
-    assert!(
-        !is_contradicted(&second, 7),
-        "a certificate from before a restore"
-    );
+    assert!(!is_contradicted(&second, 7), "a certificate from before a restore");
     assert!(!is_contradicted(&first, 0) && !is_contradicted(&earlier, 0));
 }
 
@@ -168,22 +122,12 @@ fn a_vote_that_time_has_closed_stays_open_for_a_clock_before_its_deadline() {
     let is_open = |world: &World, no, now| query::is_open_by_clock(&world.tables, no, now).unwrap();
     assert!(is_open(&world, no, opened.plus_s(3_599)));
     assert!(!is_open(&world, no, opened.plus_s(3_600)) && !is_open(&world, all_voted, opened));
-    assert_eq!(
-        query::timed_closing(&world.tables, Ordinal(2)).unwrap(),
-        None
-    );
-    let closing = query::timed_closing(&world.tables, Ordinal(1))
-        .unwrap()
-        .unwrap();
-    assert_eq!(
-        closing.period.map(|it| (it.begun_from, it.length_ms)),
-        Some((opened, 3_600_000))
-    );
+    assert_eq!(query::timed_closing(&world.tables, Ordinal(2)).unwrap(), None);
+    let closing = query::timed_closing(&world.tables, Ordinal(1)).unwrap().unwrap();
+    assert_eq!(closing.period.map(|it| (it.begun_from, it.length_ms)), Some((opened, 3_600_000)));
 
     let ledger_time = LedgerTime(std::mem::replace(&mut world.now, opened.0));
-    world
-        .administer(Ordered::Act(acts::CorrectTime { ledger_time }.into()))
-        .unwrap();
+    world.administer(Ordered::Act(acts::CorrectTime { ledger_time }.into())).unwrap();
     assert!(!is_open(&world, no, opened));
 }
 
@@ -196,10 +140,7 @@ fn the_first_entry_after_each_index_is_found() {
     }
     for later in 0..=9 {
         let found = query::first_time_after(&world.tables, LogIndex(first + later)).unwrap();
-        assert_eq!(
-            found,
-            (later < 9).then_some(LedgerTime(start + (later + 1) * 1_000))
-        );
+        assert_eq!(found, (later < 9).then_some(LedgerTime(start + (later + 1) * 1_000)));
     }
 }
 
@@ -221,10 +162,7 @@ fn at_level_6_a_repeated_restore_voids_approvals_and_changes_no_result() {
         assert_eq!(used.is_ok(), is_usable, "{used:?}");
         world.sides(no, "..f");
         world.recount_and_certify(no);
-        assert_eq!(
-            (world.status(no), world.statement(1)),
-            (Status::Rejected, certified)
-        );
+        assert_eq!((world.status(no), world.statement(1)), (Status::Rejected, certified));
     }
 }
 
@@ -234,17 +172,10 @@ fn a_leader_decides_whether_a_ballot_comes_before_its_voters_removal() {
         let (mut world, no) = world(Level::LATEST);
         world.sides(no, "f");
         let against = world.sign(2, &world.vote(2, no, Choice::Against));
-        let remove = |world: &mut World| {
-            world
-                .administer(Ordered::RemoveAgent { agent: id(2) })
-                .unwrap()
-        };
+        let remove = |world: &mut World| world.administer(Ordered::RemoveAgent { agent: id(2) }).unwrap();
         if is_removal_first {
             remove(&mut world);
-            assert_eq!(
-                world.cast_ballot(against).unwrap_err().cause(),
-                RefusalCause::Voter
-            );
+            assert_eq!(world.cast_ballot(against).unwrap_err().cause(), RefusalCause::Voter);
         } else {
             world.cast_ballot(against).unwrap();
             remove(&mut world);
@@ -264,8 +195,7 @@ fn an_unsigned_proposal_lets_no_accomplice_decide_for_others() {
         json!({"type": "emergency_action", "content": {}, "action": "quarantine", "target": "a1"}),
     ];
     for mut document in changes {
-        (document["title"], document["description"], document["open"]) =
-            (json!("T"), json!("D"), json!(true));
+        (document["title"], document["description"], document["open"]) = (json!("T"), json!("D"), json!(true));
         for author in [Principal::Administrator, agent(1), agent(2)] {
             let (mut world, _) = world(Level::LATEST);
             let mut narrowed = document.clone();
@@ -273,9 +203,7 @@ fn an_unsigned_proposal_lets_no_accomplice_decide_for_others() {
             let refused = world.propose_document(author.clone(), &narrowed.to_string());
             assert!(refused.is_err(), "{author}: {narrowed}");
 
-            let no = world
-                .propose_document(author.clone(), &document.to_string())
-                .unwrap();
+            let no = world.propose_document(author.clone(), &document.to_string()).unwrap();
             world.sides(no, "..f");
             assert_eq!(world.status(no), Status::Voting, "{author}: {document}");
             world.sides(no, ".a");
@@ -291,10 +219,7 @@ fn an_unsigned_proposal_lets_no_accomplice_decide_for_others() {
 fn a_false_refusal_misleads_only_the_client_whose_key_it_has() {
     let (mut world, no) = world(Level::LATEST);
     world.sides(no, "aa");
-    let refusal = Box::new(Refusal::VotingClosed {
-        proposal: no,
-        status: Status::Approved,
-    });
+    let refusal = Box::new(Refusal::VotingClosed { proposal: no, status: Status::Approved });
     let digest = world.view(no).record.digest;
     world.apply(keyed(agent(1), Command::RefuseProposal { digest, refusal }));
     let propose = Command::Propose {

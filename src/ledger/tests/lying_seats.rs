@@ -23,9 +23,7 @@ fn point(secret: &Scalar) -> Digest {
 }
 
 fn scalar(record: &[&[u8]]) -> Scalar {
-    let hashed = record
-        .iter()
-        .fold(Sha512::new(), |hasher, part| hasher.chain_update(part));
+    let hashed = record.iter().fold(Sha512::new(), |hasher, part| hasher.chain_update(part));
     Scalar::from_bytes_mod_order_wide(&hashed.finalize().into())
 }
 
@@ -36,9 +34,7 @@ fn text(scalar: &Scalar) -> String {
 impl LyingDealer {
     pub fn new(threshold: u8) -> Self {
         Self {
-            polynomial: (1..=threshold)
-                .map(|n| Scalar::from(u64::from(n)))
-                .collect(),
+            polynomial: (1..=threshold).map(|n| Scalar::from(u64::from(n))).collect(),
             ephemeral: Scalar::from(7_u64),
         }
     }
@@ -60,29 +56,17 @@ impl LyingDealer {
 
     pub fn deal(&self, dealer: SeatNo, joint_key: &JointKeyRecord) -> Deal {
         let threshold = joint_key.threshold;
-        let hasher = Hasher::tagged("aegis/joint-key/setup/1")
-            .digest(&joint_key.id.context())
-            .u8(threshold);
-        let setup = joint_key
-            .announcements
-            .iter()
-            .fold(hasher, |hasher, (seat, (it, _))| {
-                let it = serde_json::to_value(it).unwrap();
-                let field =
-                    |name: &str| serde_json::from_value::<Digest>(it[name].clone()).unwrap();
-                let hasher = hasher.u8(seat.0).digest(&field("reception_key"));
-                hasher.digest(&field("commitments"))
-            });
+        let hasher = Hasher::tagged("aegis/joint-key/setup/1").digest(&joint_key.id.context()).u8(threshold);
+        let setup = joint_key.announcements.iter().fold(hasher, |hasher, (seat, (it, _))| {
+            let it = serde_json::to_value(it).unwrap();
+            let field = |name: &str| serde_json::from_value::<Digest>(it[name].clone()).unwrap();
+            let hasher = hasher.u8(seat.0).digest(&field("reception_key"));
+            hasher.digest(&field("commitments"))
+        });
         let setup = setup.finish();
         let (commitments, ephemeral) = (self.commitments(), point(&self.ephemeral));
-        let shares: Vec<_> = (10_u64..)
-            .map(Scalar::from)
-            .take(joint_key.announcements.len())
-            .collect();
-        let shares: Vec<_> = shares
-            .iter()
-            .map(|share: &Scalar| share.to_bytes())
-            .collect();
+        let shares: Vec<_> = (10_u64..).map(Scalar::from).take(joint_key.announcements.len()).collect();
+        let shares: Vec<_> = shares.iter().map(|share: &Scalar| share.to_bytes()).collect();
 
         let nonces = [Scalar::from(11_u64), Scalar::from(12_u64)];
         let list = |items: &[[u8; 32]]| {
@@ -161,19 +145,11 @@ fn a_lying_seat_neither_stops_nor_changes_a_secret_vote() {
     let of_other = Deal::new(setup, SeatNo(0), seats.secret(0, &id).unwrap()).unwrap();
     let refused = send(&mut world, &id, JointKeyStep::Deal(of_other));
     assert_eq!(refused.unwrap_err().code(), "invalid_field");
-    send(
-        &mut world,
-        &id,
-        JointKeyStep::Deal(liar.deal(SeatNo(LIAR), &joint_key)),
-    )
-    .unwrap();
+    send(&mut world, &id, JointKeyStep::Deal(liar.deal(SeatNo(LIAR), &joint_key))).unwrap();
     honest_step(&mut world, &mut seats);
 
     let joint_key = key_being_made(&world);
-    assert_eq!(
-        (joint_key.stage, joint_key.deals.len()),
-        (KeyStage::Confirming, 4)
-    );
+    assert_eq!((joint_key.stage, joint_key.deals.len()), (KeyStage::Confirming, 4));
     let SeatAction::CheckShares { shares, .. } = world.seat_task(0).unwrap().action else {
         panic!("the seats do not check their shares");
     };
@@ -181,10 +157,7 @@ fn a_lying_seat_neither_stops_nor_changes_a_secret_vote() {
     for deal in &shares.deals[..3] {
         let complaint = Complaint::new(&shares.setup, deal, SeatNo(LIAR), &secret).unwrap();
         let refused = send(&mut world, &id, JointKeyStep::Complain(complaint)).unwrap_err();
-        assert!(
-            refused.to_string().contains("has dealt a right share"),
-            "{refused}"
-        );
+        assert!(refused.to_string().contains("has dealt a right share"), "{refused}");
     }
     let task = world.seat_task(0).unwrap();
     let complaint = seats.command(0, &task);
@@ -207,10 +180,7 @@ fn a_lying_seat_neither_stops_nor_changes_a_secret_vote() {
     };
     let share = shares.share(SeatNo(LIAR), &secret).unwrap();
     let partial = PartialDecryption::new(&share, sums, &Digest::ZERO).unwrap();
-    let decrypt = Command::Decrypt {
-        proposal: no,
-        partial_decryption: Box::new(partial),
-    };
+    let decrypt = Command::Decrypt { proposal: no, partial_decryption: Box::new(partial) };
     let refused = world.run(Principal::System, decrypt).unwrap_err();
     assert!(refused.to_string().contains("seat 3 is false"), "{refused}");
     honest_step(&mut world, &mut seats);
@@ -223,8 +193,7 @@ fn a_lying_seat_neither_stops_nor_changes_a_secret_vote() {
 /// messages after each one.
 fn work_under_lying_leader(world: &mut World, seats: &mut Seats, sent: &mut Vec<Command>) {
     world.tick_at(world.now);
-    while let Some((seat, task)) = (0..=LIAR).find_map(|seat| Some((seat, world.seat_task(seat)?)))
-    {
+    while let Some((seat, task)) = (0..=LIAR).find_map(|seat| Some((seat, world.seat_task(seat)?))) {
         let command = seats.command(seat, &task);
         if let Command::JointKey(message) = &command
             && seat != LIAR
@@ -235,19 +204,10 @@ fn work_under_lying_leader(world: &mut World, seats: &mut Seats, sent: &mut Vec<
         world.run(Principal::System, command.clone()).unwrap();
         world.tick_at(world.now);
         sent.push(command);
-        let state = |world: &World| {
-            (
-                query::joint_keys(&world.tables).unwrap(),
-                world.ledger.core().closings,
-            )
-        };
+        let state = |world: &World| (query::joint_keys(&world.tables).unwrap(), world.ledger.core().closings);
         let before = state(world);
         for old in &*sent {
-            world.apply(Entry {
-                principal: Principal::System,
-                request: None,
-                command: old.clone(),
-            });
+            world.apply(Entry { principal: Principal::System, request: None, command: old.clone() });
         }
         assert_eq!(state(world), before);
     }
@@ -279,10 +239,7 @@ fn forged_and_repeated_messages_of_seats_change_no_secret_vote() {
 #[test]
 fn one_of_four_seats_can_be_away() {
     let mut world = World::with_secret_votes(4, 5, standard(|_| ()));
-    let mut seats = Seats {
-        away: vec![2],
-        ..Seats::default()
-    };
+    let mut seats = Seats { away: vec![2], ..Seats::default() };
     seats.work(&mut world);
     let no = world.propose_secret(json!({})).unwrap();
     for voter in 1..=5 {
@@ -296,10 +253,7 @@ fn one_of_four_seats_can_be_away() {
 #[test]
 fn a_key_waits_for_a_quorum_without_new_attempts() {
     let mut world = World::with_secret_votes(4, 5, standard(|_| ()));
-    let mut seats = Seats {
-        away: vec![2, 3],
-        ..Seats::default()
-    };
+    let mut seats = Seats { away: vec![2, 3], ..Seats::default() };
     seats.work(&mut world);
     let refusal = world.propose_secret(json!({})).unwrap_err().to_string();
     assert!(refusal.ends_with("waits for the seats v2, v3"), "{refusal}");

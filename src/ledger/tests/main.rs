@@ -1,11 +1,6 @@
 //! Tests of the ledger through its public interface: log entries in; answers, events and tables out.
 
-#![allow(
-    unreachable_pub,
-    clippy::unwrap_used,
-    clippy::panic,
-    clippy::cast_possible_wrap
-)]
+#![allow(unreachable_pub, clippy::unwrap_used, clippy::panic, clippy::cast_possible_wrap)]
 
 mod admission;
 mod approval_rules;

@@ -15,30 +15,13 @@ fn a_node_keeps_its_first_role_until_the_operator_or_the_autopilot_changes_it() 
         (MemberChange::KeepRole(REPLICA), Some(REPLICA)),
         (MemberChange::KeepRole(STANDBY), Some(REPLICA)),
         (MemberChange::Promote, Some(REPLICA)),
-        (
-            MemberChange::Move {
-                peer_address,
-                api_address,
-            },
-            Some(REPLICA),
-        ),
+        (MemberChange::Move { peer_address, api_address }, Some(REPLICA)),
         (MemberChange::Replace { by: 6 }, Some(STANDBY)),
-        (
-            MemberChange::Add {
-                role: Some(REPLICA),
-            },
-            Some(REPLICA),
-        ),
+        (MemberChange::Add { role: Some(REPLICA) }, Some(REPLICA)),
         (MemberChange::Remove, Some(REPLICA)),
     ] {
         let token = Some(TokenNo(1)).filter(|_| change == MemberChange::Remove);
-        world
-            .admin(Command::ChangeMember {
-                node: 5,
-                change,
-                token,
-            })
-            .unwrap();
+        world.admin(Command::ChangeMember { node: 5, change, token }).unwrap();
         assert_eq!(LearnerRecord::of(&world.tables, 5).unwrap(), expected);
     }
 }
@@ -47,8 +30,6 @@ fn a_node_keeps_its_first_role_until_the_operator_or_the_autopilot_changes_it() 
 fn a_comparison_of_the_tables_is_audited() {
     let mut world = World::new().at_least(Level::Six);
     let entries = world.ledger.core().audit_entries;
-    world
-        .run(Principal::System, Command::CompareTables)
-        .unwrap();
+    world.run(Principal::System, Command::CompareTables).unwrap();
     assert_eq!(world.ledger.core().audit_entries, entries + 1);
 }

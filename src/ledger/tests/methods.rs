@@ -65,11 +65,7 @@ fn votes_with_two_sides_are_decided_exactly_at_each_threshold() {
             world.end_round(no);
         }
         let recounted = world.recount_and_certify(no);
-        assert_eq!(
-            recounted.outcome(),
-            expected,
-            "{weights:?} {sides} {policy:?}"
-        );
+        assert_eq!(recounted.outcome(), expected, "{weights:?} {sides} {policy:?}");
         assert_eq!(world.view(no).record.closed.unwrap().outcome, expected);
     }
 }
@@ -144,10 +140,7 @@ fn many_options() -> Vec<Case> {
             status: Status::Approved,
             figures: vec![
                 ("/count/rounds/0/elimination/option", json!("2")),
-                (
-                    "/count/rounds/0/elimination/transfers/to",
-                    json!({"1": weight(1, ONE)}),
-                ),
+                ("/count/rounds/0/elimination/transfers/to", json!({"1": weight(1, ONE)})),
                 ("/count/rounds/1/continuing/1", weight(3, 3 * ONE)),
             ],
         },
@@ -155,13 +148,7 @@ fn many_options() -> Vec<Case> {
             // All options are tied, and no earlier round separates them. The option with the greatest id is eliminated,
             // and its ballot is exhausted. Half of the remaining ballots are no majority.
             document: abc("ranked_choice"),
-            ballots: vec![
-                ranking(&["a"]),
-                ranking(&["b"]),
-                ranking(&["c"]),
-                "abstain".into(),
-                "abstain".into(),
-            ],
+            ballots: vec![ranking(&["a"]), ranking(&["b"]), ranking(&["c"]), "abstain".into(), "abstain".into()],
             winner: Some("a"),
             status: Status::Approved,
             figures: vec![
@@ -210,11 +197,7 @@ fn many_options() -> Vec<Case> {
             status: Status::Approved,
             figures: vec![(
                 "/count/pairwise",
-                json!([
-                    ["0", "0", "0"],
-                    ["1000000000", "0", "0"],
-                    ["2000000000", "1000000000", "0"]
-                ]),
+                json!([["0", "0", "0"], ["1000000000", "0", "0"], ["2000000000", "1000000000", "0"]]),
             )],
         },
         Case {
@@ -246,10 +229,7 @@ fn many_options() -> Vec<Case> {
             ],
             winner: None,
             status: Status::Approved,
-            figures: vec![
-                ("/choices/for", weight(1, 10 * ONE)),
-                ("/choices/against", weight(4, 8 * ONE)),
-            ],
+            figures: vec![("/choices/for", weight(1, 10 * ONE)), ("/choices/against", weight(4, 8 * ONE))],
         },
         Case {
             // Each voter has 20 of 100. Three voters pay for a, two pay for b, and nothing is left for c.
@@ -302,24 +282,13 @@ fn votes_on_options_have_the_expected_results() {
         let winner = record.closed.unwrap().winner;
         let result = world.result(no);
         assert_eq!(record.status, case.status, "{} {result}", case.document);
-        assert_eq!(
-            winner.as_ref().map(OptionId::as_str),
-            case.winner,
-            "{result}"
-        );
+        assert_eq!(winner.as_ref().map(OptionId::as_str), case.winner, "{result}");
         for (pointer, expected) in case.figures {
-            assert_eq!(
-                result.pointer(pointer),
-                Some(&expected),
-                "{pointer} {result:#}"
-            );
+            assert_eq!(result.pointer(pointer), Some(&expected), "{pointer} {result:#}");
         }
         let recounted = world.recount_and_certify(no);
         assert_eq!(recounted.winner(), winner.as_ref());
-        assert_eq!(
-            recounted.result().digest(),
-            aegis_crypto::Digest::of(recounted.result().as_canonical())
-        );
+        assert_eq!(recounted.result().digest(), aegis_crypto::Digest::of(recounted.result().as_canonical()));
     }
 }
 
@@ -342,11 +311,7 @@ fn without_ballots_no_method_decides() {
             _ => Outcome::Rejected,
         };
         let recounted = world.recount_and_certify(abstained);
-        assert_eq!(
-            (recounted.outcome(), recounted.winner()),
-            (expected, None),
-            "{method:?}"
-        );
+        assert_eq!((recounted.outcome(), recounted.winner()), (expected, None), "{method:?}");
 
         let without_ballots = world.propose_with(document).unwrap();
         world.end_round(without_ballots);
@@ -359,47 +324,23 @@ fn without_ballots_no_method_decides() {
 #[test]
 fn ballots_are_weighted_by_confidence() {
     for (ballots, expected) in [
-        (
-            [("for", "0.67"), ("for", "0.67"), ("against", "0.66")],
-            Outcome::Approved,
-        ),
-        (
-            [("for", "0.66"), ("for", "0.67"), ("against", "0.67")],
-            Outcome::NoConsensus,
-        ),
-        (
-            [("against", "0.67"), ("against", "0.67"), ("for", "0.66")],
-            Outcome::Rejected,
-        ),
+        ([("for", "0.67"), ("for", "0.67"), ("against", "0.66")], Outcome::Approved),
+        ([("for", "0.66"), ("for", "0.67"), ("against", "0.67")], Outcome::NoConsensus),
+        ([("against", "0.67"), ("against", "0.67"), ("for", "0.66")], Outcome::Rejected),
         // Abstentions count in the total, but cannot win.
-        (
-            [("for", "0.5"), ("for", "0.5"), ("abstain", "0.5")],
-            Outcome::NoConsensus,
-        ),
-        (
-            [("abstain", "0.9"), ("abstain", "0.9"), ("for", "0.1")],
-            Outcome::NoConsensus,
-        ),
+        ([("for", "0.5"), ("for", "0.5"), ("abstain", "0.5")], Outcome::NoConsensus),
+        ([("abstain", "0.9"), ("abstain", "0.9"), ("for", "0.1")], Outcome::NoConsensus),
     ] {
         let mut world = World::with_committee(4).and_agents(3);
-        let no = world
-            .propose_with(json!({"method": "confidence_weighted"}))
-            .unwrap();
+        let no = world.propose_with(json!({"method": "confidence_weighted"})).unwrap();
         let frozen = world.view(no).record.frozen.unwrap();
-        assert_eq!(
-            (frozen.power, frozen.max_rounds),
-            (PowerSource::Reputation, 5)
-        );
+        assert_eq!((frozen.power, frozen.max_rounds), (PowerSource::Reputation, 5));
         for (voter, (side, confidence)) in (1..).zip(ballots) {
             let text = format!("Reason {voter}, at some length");
             let choice = Choice::parse(side).unwrap();
             world.reason(voter, no, choice, confidence, &text).unwrap();
         }
-        assert_eq!(
-            world.recount_and_certify(no).outcome(),
-            expected,
-            "{ballots:?}"
-        );
+        assert_eq!(world.recount_and_certify(no).outcome(), expected, "{ballots:?}");
     }
 }
 
@@ -410,22 +351,12 @@ fn an_author_can_set_a_confidence_threshold_above_one_half() {
     let refusal = world.propose_with(with(json!("1/2"))).unwrap_err();
     assert_eq!(refusal.code(), "policy_violation");
     let other = json!({"method": "unanimous", "consensus_threshold": 0.6});
-    assert_eq!(
-        world.propose_with(other).unwrap_err().code(),
-        "policy_violation"
-    );
+    assert_eq!(world.propose_with(other).unwrap_err().code(), "policy_violation");
     let no = world.propose_with(with(json!(0.51))).unwrap();
-    assert_eq!(
-        world.view(no).record.frozen.unwrap().threshold,
-        Ratio::per_mille(510)
-    );
+    assert_eq!(world.view(no).record.frozen.unwrap().threshold, Ratio::per_mille(510));
     let mut pair = World::with_agents(2);
     let refusal = pair.propose_with(with(json!(0.51))).unwrap_err();
-    assert_eq!(
-        refusal.code(),
-        "policy_violation",
-        "the method was allowed with fewer than three agents"
-    );
+    assert_eq!(refusal.code(), "policy_violation", "the method was allowed with fewer than three agents");
 }
 
 /// Contents of ballots that each method refuses. Refused ballots are not counted.
@@ -435,12 +366,7 @@ fn ballots_that_do_not_fit_the_method_are_refused() {
     let cases: [(Value, Vec<BallotAnswer>); 8] = [
         (
             json!({"method": "simple_majority"}),
-            vec![
-                "a".into(),
-                "".into(),
-                approvals(&["for"]),
-                allocation(&[("for", 1)]),
-            ],
+            vec!["a".into(), "".into(), approvals(&["for"]), allocation(&[("for", 1)])],
         ),
         (
             json!({"method": "plurality", "options": options}),
@@ -448,12 +374,7 @@ fn ballots_that_do_not_fit_the_method_are_refused() {
         ),
         (
             json!({"method": "approval", "options": options}),
-            vec![
-                "a".into(),
-                approvals(&[]),
-                approvals(&["a", "d"]),
-                approvals(&["a", "a"]),
-            ],
+            vec!["a".into(), approvals(&[]), approvals(&["a", "d"]), approvals(&["a", "a"])],
         ),
         (
             json!({"method": "ranked_choice", "options": options}),
@@ -523,47 +444,17 @@ fn options_need_a_method_that_decides_between_them() {
     let priced = |cost: u64| json!([{"id": "a", "cost": cost}, {"id": "b", "cost": 1}]);
     for (document, code) in [
         (json!({"options": ["a", "b"]}), "policy_violation"),
-        (
-            json!({"method": "unanimous", "options": ["a", "b"]}),
-            "policy_violation",
-        ),
+        (json!({"method": "unanimous", "options": ["a", "b"]}), "policy_violation"),
         (json!({"method": "plurality"}), "invalid_field"),
-        (
-            json!({"method": "plurality", "options": ["a"]}),
-            "invalid_field",
-        ),
-        (
-            json!({"method": "plurality", "options": many}),
-            "invalid_field",
-        ),
-        (
-            json!({"method": "plurality", "options": ["a", "a"]}),
-            "invalid_field",
-        ),
-        (
-            json!({"method": "plurality", "options": ["a", "abstain"]}),
-            "invalid_field",
-        ),
-        (
-            json!({"method": "plurality", "options": priced(1)}),
-            "invalid_field",
-        ),
-        (
-            json!({"method": "budget", "options": priced(1)}),
-            "invalid_field",
-        ),
-        (
-            json!({"method": "budget", "options": priced(0), "budget": 1}),
-            "invalid_field",
-        ),
-        (
-            json!({"method": "budget", "options": priced(1), "budget": 0}),
-            "invalid_field",
-        ),
-        (
-            json!({"method": "budget", "options": priced(1), "budget": 1_000_000_000_000_001_u64}),
-            "invalid_field",
-        ),
+        (json!({"method": "plurality", "options": ["a"]}), "invalid_field"),
+        (json!({"method": "plurality", "options": many}), "invalid_field"),
+        (json!({"method": "plurality", "options": ["a", "a"]}), "invalid_field"),
+        (json!({"method": "plurality", "options": ["a", "abstain"]}), "invalid_field"),
+        (json!({"method": "plurality", "options": priced(1)}), "invalid_field"),
+        (json!({"method": "budget", "options": priced(1)}), "invalid_field"),
+        (json!({"method": "budget", "options": priced(0), "budget": 1}), "invalid_field"),
+        (json!({"method": "budget", "options": priced(1), "budget": 0}), "invalid_field"),
+        (json!({"method": "budget", "options": priced(1), "budget": 1_000_000_000_000_001_u64}), "invalid_field"),
     ] {
         let refusal = world.propose_with(document.clone()).unwrap_err();
         assert_eq!(refusal.code(), code, "{document}: {refusal}");

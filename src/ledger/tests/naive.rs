@@ -17,10 +17,7 @@ pub fn counting_ballots(world: &World, record: &ProposalRecord) -> BTreeMap<Agen
     for (_, ballot) in ballots.items {
         if let Some(before) = counting.get(&ballot.voter) {
             let frozen = record.frozen.as_ref().unwrap();
-            assert!(
-                frozen.policy.vote_change,
-                "a voter has two ballots although votes are final"
-            );
+            assert!(frozen.policy.vote_change, "a voter has two ballots although votes are final");
             if !frozen.last_counts() {
                 assert_ne!(before.seq, ballot.seq);
                 if before.seq > ballot.seq {
@@ -39,10 +36,7 @@ pub fn tally(world: &World, record: &ProposalRecord) -> Tally {
     let Some(frozen) = &record.frozen else {
         return tally;
     };
-    let electors = query::electorate(&world.tables, record.no)
-        .unwrap()
-        .unwrap()
-        .electors;
+    let electors = query::electorate(&world.tables, record.no).unwrap().unwrap().electors;
     let ballots = counting_ballots(world, record);
     let evidence = query::round_evidence(&world.tables, record.no).unwrap();
     let against = |agent: &AgentId, tells: fn(&EvidenceRecord) -> bool| {

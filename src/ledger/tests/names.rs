@@ -8,10 +8,7 @@ fn name(text: &str) -> Name {
 }
 
 fn rename(world: &mut World, by: Principal, agent: u32, name: &str) -> Result<Receipt, Refusal> {
-    let act = acts::RenameAgent {
-        agent: id(agent),
-        name: name.to_owned(),
-    };
+    let act = acts::RenameAgent { agent: id(agent), name: name.to_owned() };
     world.run(by, Command::Act(act.into()))
 }
 
@@ -48,10 +45,7 @@ fn a_space_is_found_only_by_its_present_name() {
     let (board, club) = (find(&world, "board"), find(&world, "club"));
     assert!(board.is_some() && board != club);
     let rename = |world: &mut World, from: &str, to: &str| {
-        let act = acts::RenameSpace {
-            space: name(from),
-            name: name(to),
-        };
+        let act = acts::RenameSpace { space: name(from), name: name(to) };
         world.admin(Command::Act(act.into())).map(drop)
     };
     for taken in ["club", "default"] {
@@ -76,10 +70,7 @@ fn counters_use_the_newer_format_only_if_necessary() {
     let (space, public) = (name("board"), true);
     let create = acts::CreateSpace { space, public };
     world.admin(Command::Act(create.into())).unwrap();
-    let act = acts::RenameSpace {
-        space: name("board"),
-        name: name("council"),
-    };
+    let act = acts::RenameSpace { space: name("board"), name: name("council") };
     world.admin(Command::Act(act.into())).unwrap();
     assert_eq!(written(&world), 2);
     world.restart();

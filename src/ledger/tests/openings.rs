@@ -18,10 +18,7 @@ fn report(world: &mut World, n: u32, level_ppb: u64) {
         consciousness_level_ppb: level_ppb,
     };
     let agent = id(n);
-    let reported = world.admin(Command::Report {
-        agent,
-        report: figures,
-    });
+    let reported = world.admin(Command::Report { agent, report: figures });
     reported.unwrap();
 }
 
@@ -48,10 +45,7 @@ fn a_proposal_that_nobody_may_vote_on_does_not_open() {
         for n in [1, 2] {
             report(&mut world, n, 0);
         }
-        for (document, rule) in [
-            (json!({}), "electorate"),
-            (json!({"category": "critical"}), "awareness_floor"),
-        ] {
+        for (document, rule) in [(json!({}), "electorate"), (json!({"category": "critical"}), "awareness_floor")] {
             match (level, world.propose_with(document)) {
                 (Level::One, opened) => assert!(opened.is_ok()),
                 (_, opened) => {
@@ -83,11 +77,7 @@ fn a_chosen_method_determines_the_threshold() {
             let document = json!({"category": category, "method": method});
             let no = world.propose_with(document).unwrap();
             let frozen = world.view(no).record.frozen.unwrap();
-            assert_eq!(
-                frozen.threshold.to_string(),
-                thresholds[index],
-                "{category} {method}"
-            );
+            assert_eq!(frozen.threshold.to_string(), thresholds[index], "{category} {method}");
         }
     }
 }
@@ -96,9 +86,7 @@ fn a_chosen_method_determines_the_threshold() {
 fn two_thirds_are_a_super_majority() {
     for (sides, outcome) in [("ffffaa", Status::Approved), ("fffaa", Status::Rejected)] {
         let mut world = at(Level::Two, u32::try_from(sides.len()).unwrap());
-        let no = world
-            .propose_with(json!({"method": "super_majority"}))
-            .unwrap();
+        let no = world.propose_with(json!({"method": "super_majority"})).unwrap();
         world.sides(no, sides);
         assert_eq!(world.status(no), outcome, "{sides}");
     }

@@ -14,10 +14,7 @@ use crate::random_acts::forge;
 fn world() -> (World, ProposalNo) {
     let mut world = World::with_committee(4).and_agents(3);
     let oracle = world.attested_as(4, AgentType::Oracle);
-    let plain = Registration {
-        agent_type: AgentType::Oracle,
-        ..unattested(5)
-    };
+    let plain = Registration { agent_type: AgentType::Oracle, ..unattested(5) };
     for receipt in world.register(vec![oracle, plain]) {
         receipt.unwrap();
     }
@@ -35,10 +32,7 @@ fn remove(n: u32) -> Ordered {
 }
 
 fn replace(n: u32, key: u32) -> Ordered {
-    Ordered::ReplaceKey {
-        agent: id(n),
-        key: secret(key).public().into(),
-    }
+    Ordered::ReplaceKey { agent: id(n), key: secret(key).public().into() }
 }
 
 fn report(world: &World, n: u32) -> Ordered {
@@ -68,23 +62,12 @@ fn commands_that_need_a_signature_are_refused_without_one() {
     let refusal = world.admin(step(no, Step::Cancel).into()).unwrap_err();
     assert_eq!(refusal.to_string(), expected_text);
     assert_eq!(refusal.problem_code().status(), 401);
-    let steps = [
-        Step::Review,
-        Step::Open,
-        Step::Cancel,
-        Step::Tally,
-        Step::Execute,
-    ];
+    let steps = [Step::Review, Step::Open, Step::Cancel, Step::Tally, Step::Execute];
     let steps = steps.map(|kind| step(no, kind));
     let others = [remove(1), replace(5, 50), report(&world, 1)];
     let before = world.tables.rows(Table::OrderSeqs);
     for ordered in steps.into_iter().chain(others) {
-        for by in [
-            Principal::Administrator,
-            Principal::Registrar,
-            agent(1),
-            agent(4),
-        ] {
+        for by in [Principal::Administrator, Principal::Registrar, agent(1), agent(4)] {
             let outcome = world.run(by.clone(), ordered.clone().into());
             assert_eq!(code(outcome), "signature_required", "{by} {ordered:?}");
         }
@@ -107,36 +90,13 @@ fn only_permitted_signers_can_give_an_order() {
     type Make = fn(&World, ProposalNo) -> Ordered;
     // The expected results have the same order as the signers.
     let cases: [(Make, [&str; 6]); 4] = [
-        (
-            |_, no| step(no, Step::Cancel),
-            [
-                "ok",
-                "forbidden",
-                "ok",
-                "forbidden",
-                "forbidden",
-                "forbidden",
-            ],
-        ),
-        (
-            |_, _| remove(2),
-            ["ok", "ok", "forbidden", "ok", "forbidden", "forbidden"],
-        ),
-        (
-            |_, _| replace(5, 50),
-            ["ok", "ok", "forbidden", "forbidden", "forbidden", "ok"],
-        ),
+        (|_, no| step(no, Step::Cancel), ["ok", "forbidden", "ok", "forbidden", "forbidden", "forbidden"]),
+        (|_, _| remove(2), ["ok", "ok", "forbidden", "ok", "forbidden", "forbidden"]),
+        (|_, _| replace(5, 50), ["ok", "ok", "forbidden", "forbidden", "forbidden", "ok"]),
         (
             |world, _| report(world, 1),
             // An oracle that is not attested cannot report in a cluster with a committee.
-            [
-                "ok",
-                "forbidden",
-                "forbidden",
-                "forbidden",
-                "ok",
-                "forbidden",
-            ],
+            ["ok", "forbidden", "forbidden", "forbidden", "ok", "forbidden"],
         ),
     ];
     for (make, expected) in cases {
@@ -178,36 +138,23 @@ fn a_statement_is_valid_for_one_order_cluster_and_signer() {
     let cases: [(&str, &str, Alter); 12] = [
         ("statement_mismatch", "`aud`", |c| c.aud = Digest::ZERO),
         ("statement_mismatch", "`sub`", |c| c.sub = "a2".into()),
-        ("statement_mismatch", "`sub`", |c| {
-            c.sub = "administrator".into()
-        }),
-        ("statement_mismatch", "`sub`", |c| {
-            c.sub = "registrar".into()
-        }),
+        ("statement_mismatch", "`sub`", |c| c.sub = "administrator".into()),
+        ("statement_mismatch", "`sub`", |c| c.sub = "registrar".into()),
         ("unknown_agent", "not an id", |c| c.sub = "not an id".into()),
         ("statement_mismatch", "`command`", |c| {
             c.order = Ordered::RemoveAgent { agent: id(1) }.claims();
         }),
         ("unknown_proposal", "prop_x", |c| {
-            c.order = OrderClaims::Step {
-                step: Step::Cancel,
-                proposal: "prop_x".into(),
-            };
+            c.order = OrderClaims::Step { step: Step::Cancel, proposal: "prop_x".into() };
         }),
         ("invalid_field", "`seq`", |c| c.seq = None),
         ("expired_statement", "iat", |c| c.iat += LEEWAY_S + 1),
-        ("expired_statement", "iat", |c| {
-            c.iat -= 86_400 - LEEWAY_S + 1
-        }),
-        ("expired_statement", "exp", |c| {
-            c.exp = Some(c.iat - LEEWAY_S - 1)
-        }),
+        ("expired_statement", "iat", |c| c.iat -= 86_400 - LEEWAY_S + 1),
+        ("expired_statement", "exp", |c| c.exp = Some(c.iat - LEEWAY_S - 1)),
         ("stale_seq", "seq is 0", |c| c.seq = Some(0)),
     ];
     // This order sets the last `seq` of the key.
-    world
-        .order_by(agent(1), 1, step(other, Step::Review))
-        .unwrap();
+    world.order_by(agent(1), 1, step(other, Step::Review)).unwrap();
     for (expected, said, alter) in cases {
         let mut claims = world.order(&agent(1), &cancel);
         alter(&mut claims);
@@ -223,11 +170,7 @@ fn a_statement_is_valid_for_one_order_cluster_and_signer() {
         ("statement_mismatch", agent(1), step(other, Step::Cancel)),
         ("statement_mismatch", agent(1), remove(1)),
         ("statement_mismatch", agent(2), cancel.clone()),
-        (
-            "statement_mismatch",
-            Principal::Administrator,
-            cancel.clone(),
-        ),
+        ("statement_mismatch", Principal::Administrator, cancel.clone()),
         ("statement_mismatch", Principal::System, cancel.clone()),
     ] {
         let outcome = world.give(by.clone(), ordered.clone(), 1, &claims);
@@ -246,10 +189,7 @@ fn a_statement_is_valid_for_one_order_cluster_and_signer() {
     let good = jws::sign(Typ::COMMAND, &secret(1), &claims).unwrap();
     let otherwise = jws::sign(Typ::VOTE, &secret(1), &claims).unwrap();
     for statement in [forge(&good), otherwise, String::new(), "a.b.c".into()] {
-        let command = Command::Signed {
-            order: cancel.clone(),
-            statement,
-        };
+        let command = Command::Signed { order: cancel.clone(), statement };
         assert_eq!(code(world.run(agent(1), command)), "bad_signature");
     }
     assert_eq!(world.status(no), Status::Draft);
@@ -269,26 +209,14 @@ fn each_order_of_a_key_needs_a_higher_seq() {
     let open = step(no, Step::Open);
     let mut claims = world.order(&agent(1), &open);
     claims.seq = Some(last - 1);
-    assert_eq!(
-        code(world.give(agent(1), open.clone(), 1, &claims)),
-        "stale_seq"
-    );
+    assert_eq!(code(world.give(agent(1), open.clone(), 1, &claims)), "stale_seq");
     // The last `seq` survives restarts, and is part of snapshots.
     world.restart();
-    assert_eq!(
-        code(world.give(agent(1), review, 1, &claims)),
-        "statement_mismatch"
-    );
-    assert_eq!(
-        code(world.give(agent(1), open.clone(), 1, &claims)),
-        "stale_seq"
-    );
+    assert_eq!(code(world.give(agent(1), review, 1, &claims)), "statement_mismatch");
+    assert_eq!(code(world.give(agent(1), open.clone(), 1, &claims)), "stale_seq");
     world.tables = Tables::from_bytes(&world.tables.to_bytes());
     world.restart();
-    assert_eq!(
-        code(world.give(agent(1), open.clone(), 1, &claims)),
-        "stale_seq"
-    );
+    assert_eq!(code(world.give(agent(1), open.clone(), 1, &claims)), "stale_seq");
     // Each key has its own `seq`, independent of other keys.
     claims.sub = Principal::Administrator.to_string();
     claims.seq = Some(0);
@@ -321,14 +249,8 @@ fn a_repeated_order_gets_the_first_answer() {
     let review = step(no, Step::Review);
     let claims = world.order(&agent(1), &review);
     let command = signed(review, 1, &claims);
-    let entry = Entry {
-        principal: agent(1),
-        request: Some(RequestKey {
-            key: "k".into(),
-            body: command.digest(),
-        }),
-        command,
-    };
+    let entry =
+        Entry { principal: agent(1), request: Some(RequestKey { key: "k".into(), body: command.digest() }), command };
     let first = world.apply(entry.clone());
     assert!(first.outcome.is_ok());
     assert_eq!(world.apply(entry), first);
@@ -344,10 +266,7 @@ fn a_repeated_order_gets_the_first_answer_after_later_orders() {
         let command = signed(order.clone(), 1, claims);
         Entry {
             principal: agent(1),
-            request: Some(RequestKey {
-                key: format!("{:?}", claims.seq),
-                body: command.digest(),
-            }),
+            request: Some(RequestKey { key: format!("{:?}", claims.seq), body: command.digest() }),
             command,
         }
     };
@@ -402,10 +321,7 @@ fn a_cached_signature_is_valid_only_for_its_key() {
     world.ledger = ledger.with_signatures(accept_all_signatures());
     let cancel = step(no, Step::Cancel);
     let claims = world.order(&agent(1), &cancel);
-    assert_eq!(
-        code(world.give(agent(1), cancel, 2, &claims)),
-        "bad_signature"
-    );
+    assert_eq!(code(world.give(agent(1), cancel, 2, &claims)), "bad_signature");
 }
 
 #[test]
@@ -413,9 +329,7 @@ fn figures_are_compared_as_numbers() {
     let (mut world, _) = world();
     let ordered = report(&world, 1);
     let mut claims = world.order(&agent(4), &ordered);
-    let OrderClaims::Report { report, .. } = &mut claims.order else {
-        panic!()
-    };
+    let OrderClaims::Report { report, .. } = &mut claims.order else { panic!() };
     report.phi = "0.50".into();
     report.measured_at = report.measured_at.replace('Z', "+00:00");
     let spelled = claims.clone();
@@ -425,13 +339,9 @@ fn figures_are_compared_as_numbers() {
         ("report.phi", "invalid_field", (".5", "")),
     ] {
         let mut claims = spelled.clone();
-        let OrderClaims::Report { report, .. } = &mut claims.order else {
-            panic!()
-        };
+        let OrderClaims::Report { report, .. } = &mut claims.order else { panic!() };
         report.phi = alter.0.into();
-        let refusal = world
-            .give(agent(4), ordered.clone(), 4, &claims)
-            .unwrap_err();
+        let refusal = world.give(agent(4), ordered.clone(), 4, &claims).unwrap_err();
         assert_eq!(refusal.code(), said, "{refusal}");
         assert!(refusal.to_string().contains(field), "{refusal}");
         assert!(refusal.to_string().contains(alter.1), "{refusal}");

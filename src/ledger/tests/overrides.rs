@@ -61,19 +61,12 @@ fn an_override_can_be_recorded_later_and_causes_one_event() {
     let [record] = &recorded(&world)[..] else {
         panic!("expected one override");
     };
-    assert_eq!(
-        (&record.agent, &record.recorded_by),
-        (&id(NAMED), &agent(9))
-    );
+    assert_eq!((&record.agent, &record.recorded_by), (&id(NAMED), &agent(9)));
     assert_eq!(record.signed_at, signed_at);
     assert_eq!(record.document.as_deref(), Some(DOCUMENT));
     world.restart();
     assert_eq!(Tables::from_bytes(&world.tables.to_bytes()), world.tables);
-    assert_eq!(
-        query::core(&world.tables).unwrap().proposals,
-        0,
-        "the override was stored as a proposal"
-    );
+    assert_eq!(query::core(&world.tables).unwrap().proposals, 0, "the override was stored as a proposal");
 }
 
 #[test]
@@ -81,14 +74,8 @@ fn the_document_can_be_as_long_as_that_of_a_request() {
     let mut world = with_a_rule();
     for (len, is_taken) in [(64 * 1024, true), (64 * 1024 + 1, false)] {
         let document = "x".repeat(len);
-        let claims = OverrideClaims {
-            digest: Digest::of(&document),
-            ..overriding(&world, NAMED)
-        };
-        let with_document = acts::RecordOverride {
-            document: Some(document),
-            ..signed(NAMED, &claims)
-        };
+        let claims = OverrideClaims { digest: Digest::of(&document), ..overriding(&world, NAMED) };
+        let with_document = acts::RecordOverride { document: Some(document), ..signed(NAMED, &claims) };
         let outcome = act(&mut world, agent(9), with_document);
         assert_eq!(outcome.is_ok(), is_taken, "{outcome:?}");
     }
@@ -99,12 +86,8 @@ fn an_override_can_be_verified_with_only_a_key() {
     let world = with_a_rule();
     let acts::RecordOverride { statement, .. } = signed(NAMED, &overriding(&world, NAMED));
     let signed = SignedOverride::parse(&statement).unwrap();
-    assert_eq!(
-        (signed.agent(), signed.rule().as_str()),
-        (&id(NAMED), "deploy")
-    );
-    let verify =
-        |cluster, key: u32| signed.verify(cluster, &secret(key).public(), &Signatures::default());
+    assert_eq!((signed.agent(), signed.rule().as_str()), (&id(NAMED), "deploy"));
+    let verify = |cluster, key: u32| signed.verify(cluster, &secret(key).public(), &Signatures::default());
     let cluster = world.genesis.cluster_id();
     verify(cluster, NAMED).unwrap();
     assert_eq!(verify(cluster, 1).unwrap_err().code(), "bad_signature");
@@ -120,31 +103,11 @@ fn only_agents_that_a_rule_names_can_override_it() {
         (1, 1, |_| (), "forbidden"),
         (1, NAMED, |_| (), "bad_signature"),
         (NAMED, 1, |_| (), "bad_signature"),
-        (
-            NAMED,
-            NAMED,
-            |it| it.aud = Digest::ZERO,
-            "statement_mismatch",
-        ),
+        (NAMED, NAMED, |it| it.aud = Digest::ZERO, "statement_mismatch"),
         (NAMED, NAMED, |it| it.version = 2, "invalid_field"),
-        (
-            NAMED,
-            NAMED,
-            |it| it.rule = "de ploy".to_owned(),
-            "invalid_field",
-        ),
-        (
-            NAMED,
-            NAMED,
-            |it| it.digest = Digest::ZERO,
-            "statement_mismatch",
-        ),
-        (
-            NAMED,
-            NAMED,
-            |it| it.reason = " ".to_owned(),
-            "invalid_field",
-        ),
+        (NAMED, NAMED, |it| it.rule = "de ploy".to_owned(), "invalid_field"),
+        (NAMED, NAMED, |it| it.digest = Digest::ZERO, "statement_mismatch"),
+        (NAMED, NAMED, |it| it.reason = " ".to_owned(), "invalid_field"),
         (NAMED, NAMED, |it| it.iat += 3_600, "expired_statement"),
     ];
     for (by, key, alter, code) in cases {
@@ -160,16 +123,10 @@ fn only_agents_that_a_rule_names_can_override_it() {
 fn an_override_is_valid_after_its_key_was_replaced() {
     let mut world = with_a_rule();
     let statement = signed(NAMED, &overriding(&world, NAMED));
-    let replace = Command::ReplaceKey {
-        agent: id(NAMED),
-        key: secret(50).public().into(),
-        attestation: None,
-        proof: None,
-    };
+    let replace =
+        Command::ReplaceKey { agent: id(NAMED), key: secret(50).public().into(), attestation: None, proof: None };
     world.admin(replace).unwrap();
-    world
-        .admin(Command::RemoveAgent { agent: id(NAMED) })
-        .unwrap();
+    world.admin(Command::RemoveAgent { agent: id(NAMED) }).unwrap();
     act(&mut world, agent(9), statement).unwrap();
     assert_eq!(recorded(&world).len(), 1);
 }

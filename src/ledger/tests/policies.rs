@@ -9,47 +9,16 @@ const DAY_S: u64 = 86_400;
 #[test]
 fn each_category_begins_with_its_own_rules() {
     for (category, method, threshold, period_s, floor, early_close) in [
-        (
-            Category::Standard,
-            "simple_majority",
-            "0.501",
-            7 * DAY_S,
-            0,
-            EarlyClose::AllVoted,
-        ),
-        (
-            Category::Significant,
-            "super_majority",
-            "0.667",
-            7 * DAY_S,
-            0,
-            EarlyClose::AllVoted,
-        ),
-        (
-            Category::Critical,
-            "super_majority",
-            "0.9",
-            7 * DAY_S,
-            700_000_000,
-            EarlyClose::AllVoted,
-        ),
-        (
-            Category::Emergency,
-            "super_majority",
-            "0.9",
-            DAY_S,
-            0,
-            EarlyClose::Settled,
-        ),
+        (Category::Standard, "simple_majority", "0.501", 7 * DAY_S, 0, EarlyClose::AllVoted),
+        (Category::Significant, "super_majority", "0.667", 7 * DAY_S, 0, EarlyClose::AllVoted),
+        (Category::Critical, "super_majority", "0.9", 7 * DAY_S, 700_000_000, EarlyClose::AllVoted),
+        (Category::Emergency, "super_majority", "0.9", DAY_S, 0, EarlyClose::Settled),
     ] {
         let policy = Policy::initial(category);
         policy.check().unwrap();
         assert_eq!(policy.method.as_str(), method);
         assert_eq!(policy.threshold.to_string(), threshold);
-        assert_eq!(
-            (policy.voting_period_s, policy.awareness_floor),
-            (period_s, Ppb(floor))
-        );
+        assert_eq!((policy.voting_period_s, policy.awareness_floor), (period_s, Ppb(floor)));
         assert_eq!(policy.early_close, early_close);
         let common = (
             policy.quorum_minimum.to_string(),
@@ -60,10 +29,7 @@ fn each_category_begins_with_its_own_rules() {
             policy.min_participants,
             policy.vote_change,
         );
-        assert_eq!(
-            common,
-            ("0.333".to_owned(), 0, true, false, Tie::Reject, 1, false)
-        );
+        assert_eq!(common, ("0.333".to_owned(), 0, true, false, Tie::Reject, 1, false));
         assert_eq!(policy.appeal_window_s, 3 * DAY_S);
         assert_eq!(policy.review_period_s, 3 * DAY_S);
         assert_eq!(policy.implementation_delay_s, DAY_S);
@@ -107,28 +73,13 @@ fn a_document_has_the_category_of_its_action_or_its_type() {
     for (document, expected) in [
         (json!({}), Category::Standard),
         (json!({"category": "critical"}), Category::Critical),
-        (
-            json!({"type": "configuration_change"}),
-            Category::Significant,
-        ),
+        (json!({"type": "configuration_change"}), Category::Significant),
         (json!({"type": "policy_update"}), Category::Significant),
-        (
-            json!({"type": "module_management", "content": {"module": "m", "enabled": true}}),
-            Category::Standard,
-        ),
+        (json!({"type": "module_management", "content": {"module": "m", "enabled": true}}), Category::Standard),
         (json!({"type": "emergency_action"}), Category::Emergency),
-        (
-            json!({"type": "emergency_action", "action": "restrict", "target": "a1"}),
-            Category::Emergency,
-        ),
-        (
-            json!({"type": "emergency_action", "action": "terminate", "target": "a1"}),
-            Category::Critical,
-        ),
-        (
-            json!({"type": "emergency_action", "action": "escalate", "target": "a1"}),
-            Category::Critical,
-        ),
+        (json!({"type": "emergency_action", "action": "restrict", "target": "a1"}), Category::Emergency),
+        (json!({"type": "emergency_action", "action": "terminate", "target": "a1"}), Category::Critical),
+        (json!({"type": "emergency_action", "action": "escalate", "target": "a1"}), Category::Critical),
     ] {
         let no = world.propose_with(document.clone()).unwrap();
         let record = world.view(no).record;
@@ -173,18 +124,14 @@ fn contradictory_policies_are_refused() {
         ("invalid_field", &|p| p.min_participants = 0),
         ("invalid_field", &|p| p.credits_per_weight = 0),
         ("invalid_field", &|p| p.voting_period_s = 0),
-        ("invalid_field", &|p| {
-            p.voting_period_s = VOTING_PERIOD_MAX_S + 1
-        }),
+        ("invalid_field", &|p| p.voting_period_s = VOTING_PERIOD_MAX_S + 1),
         ("invalid_field", &|p| p.review_period_s = 0),
         ("invalid_field", &|p| p.open_proposals_per_author = 0),
         ("invalid_field", &|p| p.trusted = agents(1, 4)),
         ("unknown_agent", &|p| p.trusted = agents(2, 6)),
         ("unknown_agent", &|p| p.reviewers = agents(6, 6)),
         ("unknown_agent", &|p| p.arbiter = Some(id(6))),
-        ("invalid_field", &|p| {
-            p.reviewers = vec![id(1); NAMED_MAX + 1]
-        }),
+        ("invalid_field", &|p| p.reviewers = vec![id(1); NAMED_MAX + 1]),
     ];
     for (code, alter) in cases {
         let policy = standard(alter);
@@ -199,10 +146,7 @@ fn contradictory_policies_are_refused() {
         assert_eq!(refusal.unwrap_err().code(), code);
     }
     let good = standard(|policy| policy.trusted = agents(1, 5));
-    let install = Act::InstallPolicy(acts::InstallPolicy {
-        policy: Box::new(good.clone()),
-        category: None,
-    });
+    let install = Act::InstallPolicy(acts::InstallPolicy { policy: Box::new(good.clone()), category: None });
     world.refuse(agent(1), install.clone(), "forbidden");
     world.install(good).unwrap();
     world.propose();
@@ -213,14 +157,9 @@ fn contradictory_policies_are_refused() {
 #[test]
 fn the_voting_period_cannot_be_shorter_than_the_policy_allows() {
     let mut world = World::with_agents(3);
-    for (category, least) in [
-        ("standard", 1),
-        ("significant", 3_600),
-        ("critical", 86_400),
-    ] {
+    for (category, least) in [("standard", 1), ("significant", 3_600), ("critical", 86_400)] {
         for open in [true, false] {
-            let asked =
-                |period| json!({"category": category, "open": open, "voting_period_s": period});
+            let asked = |period| json!({"category": category, "open": open, "voting_period_s": period});
             if least > 1 {
                 let refusal = world.propose_with(asked(least - 1)).unwrap_err();
                 assert_eq!(refusal.code(), "policy_violation", "{refusal}");
@@ -231,7 +170,8 @@ fn the_voting_period_cannot_be_shorter_than_the_policy_allows() {
         }
     }
     // An author cannot shorten the time by dividing it into rounds either.
-    let rounds = |period| json!({"category": "significant", "method": "confidence_weighted", "voting_period_s": period});
+    let rounds =
+        |period| json!({"category": "significant", "method": "confidence_weighted", "voting_period_s": period});
     // From level 6 on, the category does not allow these rounds at all.
     let mut world = World::at(Level::Five).and_agents(3);
     let refusal = world.propose_with(rounds(5 * 3_600 - 1)).unwrap_err();
@@ -265,23 +205,13 @@ fn a_new_policy_does_not_change_open_or_closed_votes() {
         policy.quorum_minimum = Ratio::per_mille(1_000);
     });
     let content = json!({"policy": serde_json::to_value(&stricter).unwrap()});
-    let update = carry_out(
-        &mut world,
-        json!({"type": "policy_update", "content": content}),
-        3,
-    );
+    let update = carry_out(&mut world, json!({"type": "policy_update", "content": content}), 3);
     world.restart();
 
     let policies = Policies::read(&world.tables).unwrap();
     let installed = policies.get(&stricter.name).unwrap();
-    let version = Policy {
-        version: if world.level() == Level::One { 2 } else { 3 },
-        ..stricter
-    };
-    assert_eq!(
-        (&installed.policy, installed.proposal),
-        (&version, Some(update))
-    );
+    let version = Policy { version: if world.level() == Level::One { 2 } else { 3 }, ..stricter };
+    assert_eq!((&installed.policy, installed.proposal), (&version, Some(update)));
     assert_eq!(policies.for_category(Category::Standard), &version);
 
     assert_eq!(world.view(closed).record.frozen, closed_before);
@@ -289,17 +219,10 @@ fn a_new_policy_does_not_change_open_or_closed_votes() {
     assert_eq!(world.view(running).record.frozen, running_before);
     world.cast(2, running, Choice::For).unwrap();
     world.cast(3, running, Choice::Against).unwrap();
-    assert_eq!(
-        world.status(running),
-        Status::Approved,
-        "the new policy changed an open vote"
-    );
+    assert_eq!(world.status(running), Status::Approved, "the new policy changed an open vote");
 
     // A draft uses the policy of the day on which its voting opens.
-    let open = Command::Step {
-        proposal: draft,
-        step: Step::Open,
-    };
+    let open = Command::Step { proposal: draft, step: Step::Open };
     world.admin(open).unwrap();
     assert_eq!(world.view(draft).record.frozen.unwrap().policy, version);
     world.sides(draft, "ffa");
@@ -314,10 +237,7 @@ fn a_decision_can_assign_another_policy_to_a_category() {
     assert_eq!(refusal.code(), "unknown_policy");
     carry_out(&mut world, point("safety"), 2);
     let no = world.propose();
-    assert_eq!(
-        world.view(no).record.frozen.unwrap().policy,
-        Policy::safety()
-    );
+    assert_eq!(world.view(no).record.frozen.unwrap().policy, Policy::safety());
 }
 
 #[test]
@@ -354,11 +274,7 @@ fn voting_closes_early_as_the_policy_says() {
 #[test]
 fn the_safety_presets_have_the_expected_outcomes() {
     let safety = |critical| {
-        if critical {
-            Policy::safety_critical()
-        } else {
-            Policy::safety()
-        }
+        if critical { Policy::safety_critical() } else { Policy::safety() }
     };
     for (critical, sides, expected) in [
         // Half of the electors must vote, and abstentions do not count.
@@ -379,15 +295,8 @@ fn the_safety_presets_have_the_expected_outcomes() {
         world.act(Principal::Administrator, install).unwrap();
         let no = world.propose();
         world.sides(no, sides);
-        assert_eq!(
-            world.status(no),
-            Status::Voting,
-            "voting closed automatically"
-        );
-        let tally = Command::Step {
-            proposal: no,
-            step: Step::Tally,
-        };
+        assert_eq!(world.status(no), Status::Voting, "voting closed automatically");
+        let tally = Command::Step { proposal: no, step: Step::Tally };
         let first = world.admin(tally.clone()).unwrap();
         assert_eq!(world.status(no), expected, "{critical} {sides}");
         world.settle();
@@ -395,15 +304,8 @@ fn the_safety_presets_have_the_expected_outcomes() {
         if !sides.ends_with('a') {
             assert_eq!(late.unwrap_err().code(), "voting_closed");
         }
-        assert_eq!(
-            world.admin(tally).unwrap(),
-            first,
-            "a second tally returned another result"
-        );
-        assert!(
-            world.rows_without_log() == before,
-            "a second tally changed something"
-        );
+        assert_eq!(world.admin(tally).unwrap(), first, "a second tally returned another result");
+        assert!(world.rows_without_log() == before, "a second tally changed something");
     }
 }
 
@@ -431,38 +333,21 @@ fn at_level_1_the_highest_seq_counts_where_votes_may_change() {
     assert_eq!(world.view(no).tally.heads, [0, 1, 0]);
     world.restart();
     let again = world.cast_ballot(first).unwrap();
-    assert_eq!(
-        (again.vote, again.repeated),
-        (receipt.vote, true),
-        "a repeated ballot got another receipt"
-    );
+    assert_eq!((again.vote, again.repeated), (receipt.vote, true), "a repeated ballot got another receipt");
     let mut other = world.vote(1, no, Choice::For);
     (other.seq, other.jti) = (Some(11), "1-5-For".to_owned());
     let other = world.sign(1, &other);
-    assert_eq!(
-        world.cast_ballot(other).unwrap_err().code(),
-        "replayed",
-        "a `jti` was accepted twice"
-    );
+    assert_eq!(world.cast_ballot(other).unwrap_err().code(), "replayed", "a `jti` was accepted twice");
     world.cast(2, no, Choice::Against).unwrap();
-    assert!(
-        world.evidence(no).is_empty(),
-        "a changed vote was recorded as a contradiction"
-    );
+    assert!(world.evidence(no).is_empty(), "a changed vote was recorded as a contradiction");
 
     // Two different ballots with the same `seq` contradict each other.
     let other = change(&mut world, 1, no, Choice::For, 9);
-    assert_eq!(
-        world.cast_ballot(other).unwrap_err().code(),
-        "already_voted"
-    );
+    assert_eq!(world.cast_ballot(other).unwrap_err().code(), "already_voted");
     assert_eq!(world.found(no, 1), [(EvidenceKind::Equivocation, true)]);
     world.end_round(no);
     let recounted = world.recount_and_certify(no);
-    assert_eq!(
-        (recounted.outcome(), recounted.ballots_count),
-        (Outcome::Rejected, 4)
-    );
+    assert_eq!((recounted.outcome(), recounted.ballots_count), (Outcome::Rejected, 4));
     assert_eq!(recounted.tally().heads, [0, 1, 0]);
     assert_eq!(recounted.tally().excluded, [1, 0]);
 }

@@ -23,26 +23,18 @@ fn tell(world: &mut World, n: u32, report: Report) -> Result<Receipt, Refusal> {
 }
 
 fn stake(n: u32, measured_at: u64, units: u32) -> Act {
-    Act::ReportStake(acts::ReportStake {
-        agent: id(n),
-        measured_at: LedgerTime(measured_at),
-        units,
-    })
+    Act::ReportStake(acts::ReportStake { agent: id(n), measured_at: LedgerTime(measured_at), units })
 }
 
 /// Creates three agents: one with a weight of 2, a report of 0.5 and a stake of 7; one with a weight of 3, and a report
 /// and a stake of 0; and one with a weight of 4 and nothing else.
 fn world(power: PowerSource) -> World {
     let mut world = World::new().and_weights(&[2, 3, 4]);
-    world
-        .install(standard(|policy| policy.power = power))
-        .unwrap();
+    world.install(standard(|policy| policy.power = power)).unwrap();
     let now = world.now;
     for (n, level, units) in [(1, ONE / 2, 7), (2, 0, 0)] {
         tell(&mut world, n, report(now, level)).unwrap();
-        world
-            .act(Principal::Administrator, stake(n, now, units))
-            .unwrap();
+        world.act(Principal::Administrator, stake(n, now, units)).unwrap();
     }
     world
 }
@@ -51,56 +43,24 @@ fn world(power: PowerSource) -> World {
 fn each_source_gives_power_or_a_reason_for_having_none() {
     for (power, expected) in [
         (PowerSource::Equal, [(ONE, None), (ONE, None), (ONE, None)]),
-        (
-            PowerSource::Weight,
-            [(2 * ONE, None), (3 * ONE, None), (4 * ONE, None)],
-        ),
-        (
-            PowerSource::Reputation,
-            [(ONE, None), (ONE, None), (ONE, None)],
-        ),
-        (
-            PowerSource::Metrics,
-            [
-                (ONE / 2, None),
-                (0, Some(NoPower::Reported)),
-                (0, Some(NoPower::NoReport)),
-            ],
-        ),
-        (
-            PowerSource::Stake,
-            [
-                (7 * ONE, None),
-                (0, Some(NoPower::Reported)),
-                (0, Some(NoPower::NoStake)),
-            ],
-        ),
+        (PowerSource::Weight, [(2 * ONE, None), (3 * ONE, None), (4 * ONE, None)]),
+        (PowerSource::Reputation, [(ONE, None), (ONE, None), (ONE, None)]),
+        (PowerSource::Metrics, [(ONE / 2, None), (0, Some(NoPower::Reported)), (0, Some(NoPower::NoReport))]),
+        (PowerSource::Stake, [(7 * ONE, None), (0, Some(NoPower::Reported)), (0, Some(NoPower::NoStake))]),
     ] {
         let mut world = world(power);
         let no = world.propose();
         let electorate = query::electorate(&world.tables, no).unwrap().unwrap();
-        let found: Vec<_> = electorate
-            .electors
-            .iter()
-            .map(|one| (one.power.0, one.zero))
-            .collect();
+        let found: Vec<_> = electorate.electors.iter().map(|one| (one.power.0, one.zero)).collect();
         assert_eq!(found, expected, "{power:?}");
         let total: u64 = expected.iter().map(|(power, _)| power).sum();
-        assert_eq!(
-            world.view(no).record.frozen.unwrap().power_total,
-            u128::from(total)
-        );
+        assert_eq!(world.view(no).record.frozen.unwrap().power_total, u128::from(total));
     }
 }
 
 #[test]
 fn later_changes_of_agents_do_not_affect_open_votes() {
-    for power in [
-        PowerSource::Metrics,
-        PowerSource::Stake,
-        PowerSource::Weight,
-        PowerSource::Reputation,
-    ] {
+    for power in [PowerSource::Metrics, PowerSource::Stake, PowerSource::Weight, PowerSource::Reputation] {
         let mut world = world(power);
         let running = world.propose();
         world.cast(1, running, Choice::For).unwrap();
@@ -117,16 +77,9 @@ fn later_changes_of_agents_do_not_affect_open_votes() {
         let now = world.now;
         for n in 1..=3 {
             tell(&mut world, n, report(now, ONE)).unwrap();
-            world
-                .act(Principal::Administrator, stake(n, now, 1_000))
-                .unwrap();
+            world.act(Principal::Administrator, stake(n, now, 1_000)).unwrap();
         }
-        world
-            .act(
-                Principal::Administrator,
-                Act::ResetReputations(acts::ResetReputations {}),
-            )
-            .unwrap();
+        world.act(Principal::Administrator, Act::ResetReputations(acts::ResetReputations {})).unwrap();
         let newcomer = unattested(9);
         world.register(vec![newcomer]).remove(0).unwrap();
         assert_eq!(before(&world), frozen, "{power:?}");
@@ -136,20 +89,13 @@ fn later_changes_of_agents_do_not_affect_open_votes() {
 
         let next = world.propose();
         let electorate = query::electorate(&world.tables, next).unwrap().unwrap();
-        assert_eq!(
-            electorate.electors.len(),
-            4,
-            "the new proposal has other electors than expected"
-        );
+        assert_eq!(electorate.electors.len(), 4, "the new proposal has other electors than expected");
         // Voting does not wait for an agent that was removed, but its power still counts in the total.
         world.admin(Command::RemoveAgent { agent: id(3) }).unwrap();
         world.cast(2, running, Choice::For).unwrap();
         assert_ne!(world.status(running), Status::Voting);
         let record = world.view(running).record;
-        assert_eq!(
-            Some(record.frozen.unwrap().power_total),
-            frozen.2.map(|frozen| frozen.power_total)
-        );
+        assert_eq!(Some(record.frozen.unwrap().power_total), frozen.2.map(|frozen| frozen.power_total));
     }
 }
 
@@ -173,29 +119,15 @@ fn each_newer_report_changes_power_by_at_most_a_tenth() {
         (report(now, ONE), "stale_report"),
         (report(start, ONE), "stale_report"),
         (report(now + 60_001, ONE), "invalid_field"),
-        (
-            Report {
-                phi_ppb: ONE + 1,
-                ..report(now + 1, ONE)
-            },
-            "invalid_field",
-        ),
+        (Report { phi_ppb: ONE + 1, ..report(now + 1, ONE) }, "invalid_field"),
     ] {
         assert_eq!(tell(&mut world, 1, report).unwrap_err().code(), code);
         assert_eq!(world.rows_without_log(), newest);
     }
     for (by, act, code) in [
         (Principal::Administrator, stake(1, start, 9), "stale_report"),
-        (
-            Principal::Administrator,
-            stake(1, start - 1, 9),
-            "stale_report",
-        ),
-        (
-            Principal::Administrator,
-            stake(1, now + 60_001, 9),
-            "invalid_field",
-        ),
+        (Principal::Administrator, stake(1, start - 1, 9), "stale_report"),
+        (Principal::Administrator, stake(1, now + 60_001, 9), "invalid_field"),
         (Principal::Administrator, stake(9, now, 9), "unknown_agent"),
         (agent(2), stake(1, now, 9), "forbidden"),
     ] {
@@ -212,11 +144,7 @@ fn awareness_is_checked_when_a_ballot_arrives() {
     tell(&mut world, 2, report(now, 699_999_999)).unwrap();
     world.cast(1, no, Choice::For).unwrap();
     // From level 2 on, an agent without a report can vote.
-    let unaware = if world.level() == Level::One {
-        2..=3
-    } else {
-        2..=2
-    };
+    let unaware = if world.level() == Level::One { 2..=3 } else { 2..=2 };
     for unaware in unaware {
         let refusal = world.cast(unaware, no, Choice::For).unwrap_err();
         assert_eq!(refusal.code(), "not_eligible", "{refusal}");
@@ -233,33 +161,22 @@ fn awareness_is_checked_when_a_ballot_arrives() {
 fn voters_without_power_cannot_approve() {
     // Later levels do not open such a vote.
     let mut world = World::with_committee_at(Level::One, 4).and_agents(3);
-    world
-        .install(standard(|policy| policy.power = PowerSource::Stake))
-        .unwrap();
+    world.install(standard(|policy| policy.power = PowerSource::Stake)).unwrap();
     let no = world.propose();
     world.sides(no, "fff");
     let recounted = world.recount_and_certify(no);
     assert_eq!(recounted.outcome(), Outcome::Rejected);
-    assert_eq!(
-        (recounted.tally().heads, recounted.tally().power),
-        ([3, 0, 0], [0; 3])
-    );
+    assert_eq!((recounted.tally().heads, recounted.tally().power), ([3, 0, 0], [0; 3]));
 }
 
 #[test]
 fn shares_include_the_power_of_abstentions() {
     let mut world = World::new().and_weights(&[3, 2, 5]);
-    world
-        .install(standard(|policy| policy.power = PowerSource::Weight))
-        .unwrap();
+    world.install(standard(|policy| policy.power = PowerSource::Weight)).unwrap();
     let no = world.propose();
     world.sides(no, "fao");
     let tally = world.view(no).tally;
     let shares = Choice::ALL.map(|choice| tally.share_of(choice).0);
     assert_eq!(shares, [300_000_000, 200_000_000, 500_000_000]);
-    assert_eq!(
-        world.status(no),
-        Status::Approved,
-        "the abstention counted against the proposal"
-    );
+    assert_eq!(world.status(no), Status::Approved, "the abstention counted against the proposal");
 }

@@ -17,9 +17,7 @@ fn received(world: &World, voter: u32, ballot: &Ballot) -> SignedBallot {
     signed.verify_for_others(&secret(voter).public()).unwrap();
     let frozen = world.view(signed.ballot().proposal).record.frozen.unwrap();
     let cluster = world.genesis.cluster_id();
-    frozen
-        .verify_ahead(cluster, &signed, None, &Signatures::default())
-        .unwrap();
+    frozen.verify_ahead(cluster, &signed, None, &Signatures::default()).unwrap();
     signed
 }
 
@@ -31,11 +29,7 @@ fn prepare(world: &World, ballots: &[Ballot], hints: &[BallotHint]) -> Vec<Prepa
 /// Casts ballots on a copy of the cluster, and checks that nothing differs from casting them unprepared.
 #[track_caller]
 fn cast(world: &World, ballots: &[Ballot], prepared: &[PreparedBallot]) -> Vec<&'static str> {
-    let entry = Entry {
-        principal: Principal::Voters,
-        request: None,
-        command: Command::Cast(ballots.to_vec()),
-    };
+    let entry = Entry { principal: Principal::Voters, request: None, command: Command::Cast(ballots.to_vec()) };
     let (index, now) = (LogIndex(world.index + 1), LedgerTime(world.now));
     let [with, without] = [prepared, &[]].map(|prepared| {
         let mut ledger = world.again().ledger;
@@ -54,10 +48,7 @@ fn cast(world: &World, ballots: &[Ballot], prepared: &[PreparedBallot]) -> Vec<&
 fn with_signature_of(ballot: &Ballot, other: &Ballot) -> Ballot {
     let (signed, _) = ballot.jws.rsplit_once('.').unwrap();
     let (_, signature) = other.jws.rsplit_once('.').unwrap();
-    Ballot {
-        jws: format!("{signed}.{signature}"),
-        justification: None,
-    }
+    Ballot { jws: format!("{signed}.{signature}"), justification: None }
 }
 
 fn open_vote() -> (World, ProposalNo, Vec<Ballot>, Vec<BallotHint>) {
@@ -75,13 +66,8 @@ fn open_vote() -> (World, ProposalNo, Vec<Ballot>, Vec<BallotHint>) {
 #[test]
 fn right_hints_verify_the_batch_and_wrong_ones_change_no_result() {
     let (world, _, ballots, mut hints) = open_vote();
-    let kept_hints = |prepared: &[PreparedBallot]| -> Vec<_> {
-        prepared
-            .iter()
-            .flatten()
-            .filter_map(|it| it.hint())
-            .collect()
-    };
+    let kept_hints =
+        |prepared: &[PreparedBallot]| -> Vec<_> { prepared.iter().flatten().filter_map(|it| it.hint()).collect() };
     let prepared = prepare(&world, &ballots, &hints);
     assert_eq!(kept_hints(&prepared), hints);
     assert_eq!(cast(&world, &ballots, &prepared), ["ok"; 4]);
@@ -101,15 +87,9 @@ fn a_forged_ballot_is_refused_in_every_place_of_a_batch() {
         hints[place] = valid_hints[other].clone();
         let mut expected = ["ok"; 4];
         expected[place] = "bad_signature";
-        assert_eq!(
-            cast(&world, &ballots, &prepare(&world, &ballots, &hints)),
-            expected
-        );
+        assert_eq!(cast(&world, &ballots, &prepare(&world, &ballots, &hints)), expected);
         // The prepared ballots belong to another entry.
-        assert_eq!(
-            cast(&world, &ballots, &prepare(&world, &valid, &valid_hints)),
-            expected
-        );
+        assert_eq!(cast(&world, &ballots, &prepare(&world, &valid, &valid_hints)), expected);
     }
 }
 
@@ -147,17 +127,12 @@ fn encrypted_ballots_of_one_entry_give_the_same_sum_as_single_ones() {
     let copied = SignedBallot::parse(&ballots[3].jws).unwrap();
     copied.verify_for_others(&secret(3).public()).unwrap();
     let proof = hints[1].proof.clone();
-    hints.push(BallotHint {
-        proof,
-        ..copied.hint().unwrap()
-    });
+    hints.push(BallotHint { proof, ..copied.hint().unwrap() });
     let codes = cast(&world, &ballots, &prepare(&world, &ballots, &hints));
     assert_eq!(codes, ["ok", "ok", "ok", "invalid_field"]);
 
     let mut together = world.again();
-    together
-        .run(Principal::Voters, Command::Cast(ballots.to_vec()))
-        .unwrap();
+    together.run(Principal::Voters, Command::Cast(ballots.to_vec())).unwrap();
     for ballot in &ballots[..3] {
         world.cast_ballot(ballot.clone()).unwrap();
     }
@@ -176,15 +151,9 @@ fn a_recount_reads_the_ballots_that_were_not_passed_on() {
         })
         .collect();
     let (tables, genesis) = (&world.tables, &world.genesis);
-    let expected = query::recount(tables, genesis, no)
-        .unwrap()
-        .unwrap()
-        .unwrap();
+    let expected = query::recount(tables, genesis, no).unwrap().unwrap().unwrap();
     for places in [&[0, 1, 2, 3][..], &[0, 0, 2, 3], &[3, 0]] {
-        let mut recount = query::begin_recount(tables, genesis, no)
-            .unwrap()
-            .unwrap()
-            .unwrap();
+        let mut recount = query::begin_recount(tables, genesis, no).unwrap().unwrap().unwrap();
         let keys = &mut KnownKeys::default();
         for (vote, signed) in places.iter().map(|place| &passed_on[*place]) {
             let counted = query::recount_next(tables, genesis, &mut recount, keys, *vote, signed);
@@ -198,32 +167,18 @@ fn a_recount_reads_the_ballots_that_were_not_passed_on() {
 fn events_are_read_from_any_number_although_votes_share_a_row() {
     let (mut world, _, ballots, _) = open_vote();
     for entry in [&ballots[..3], &ballots[3..]] {
-        world
-            .run(Principal::Voters, Command::Cast(entry.to_vec()))
-            .unwrap();
+        world.run(Principal::Voters, Command::Cast(entry.to_vec())).unwrap();
     }
     world.propose();
     let count = query::core(&world.tables).unwrap().events;
     for (from, limit) in (0..=count).flat_map(|from| [1, 2, 9].map(|limit| (from, limit))) {
-        let query::EventsPage::Page { events, next } =
-            query::events(&world.tables, from, limit).unwrap()
-        else {
+        let query::EventsPage::Page { events, next } = query::events(&world.tables, from, limit).unwrap() else {
             panic!("the events from {from} on are gone");
         };
-        let expected = world
-            .events
-            .iter()
-            .skip(from.try_into().unwrap())
-            .take(limit);
-        assert!(
-            events.iter().map(|event| &event.kind).eq(expected),
-            "{from}, {limit}"
-        );
+        let expected = world.events.iter().skip(from.try_into().unwrap()).take(limit);
+        assert!(events.iter().map(|event| &event.kind).eq(expected), "{from}, {limit}");
         for (number, event) in (from..next).zip(&events) {
-            assert_eq!(
-                query::event_number(&world.tables, event.position).unwrap(),
-                Ok(number)
-            );
+            assert_eq!(query::event_number(&world.tables, event.position).unwrap(), Ok(number));
         }
     }
 }

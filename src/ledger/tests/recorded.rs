@@ -31,9 +31,7 @@ pub struct ReleasedHistory {
 
 pub fn decoded(log: &EncodedLog) -> Log {
     let entries = log.iter();
-    entries
-        .map(|(stamp, entry)| (*stamp, Entry::decode(entry).unwrap()))
-        .collect()
+    entries.map(|(stamp, entry)| (*stamp, Entry::decode(entry).unwrap())).collect()
 }
 
 /// Kinds of things that happen in a log, such as "this command is refused for this reason".
@@ -43,44 +41,21 @@ type Cases = BTreeSet<String>;
 fn names_in(value: &impl Debug) -> BTreeSet<String> {
     let text = format!("{value:?}").replace(r"\\", "").replace(r#"\""#, "");
     let outside_of_texts = text.split('"').step_by(2);
-    let words =
-        outside_of_texts.flat_map(|part| part.split([' ', ',', '(', ')', '[', ']', '{', '}']));
-    let is_name = |word: &&str| {
-        word.len() < 40
-            && word.starts_with(char::is_uppercase)
-            && word.chars().all(char::is_alphabetic)
-    };
+    let words = outside_of_texts.flat_map(|part| part.split([' ', ',', '(', ')', '[', ']', '{', '}']));
+    let is_name =
+        |word: &&str| word.len() < 40 && word.starts_with(char::is_uppercase) && word.chars().all(char::is_alphabetic);
     words.filter(is_name).map(str::to_owned).collect()
 }
 
 fn cases_of(command: &Command, applied: &AppliedEntry) -> Cases {
     let (kind, outcome) = (command.kind(), &applied.answer.outcome);
     let accepted = names_in(command).into_iter().filter(|_| outcome.is_ok());
-    let mut cases: Cases = accepted
-        .map(|name| format!("{kind} is accepted with {name}"))
-        .collect();
+    let mut cases: Cases = accepted.map(|name| format!("{kind} is accepted with {name}")).collect();
     cases.insert(format!("{kind} is accepted: {}", outcome.is_ok()));
-    cases.extend(
-        names_in(outcome)
-            .iter()
-            .map(|name| format!("an answer has {name}")),
-    );
-    cases.extend(
-        applied
-            .events
-            .iter()
-            .map(|event| format!("event {:?}", names_in(&event.kind))),
-    );
-    let writes = applied
-        .changes
-        .iter()
-        .map(|change| (change.table, change.value.is_some()));
-    cases.extend(
-        writes
-            .clone()
-            .zip(writes.skip(1))
-            .map(|pair| format!("writes {pair:?}")),
-    );
+    cases.extend(names_in(outcome).iter().map(|name| format!("an answer has {name}")));
+    cases.extend(applied.events.iter().map(|event| format!("event {:?}", names_in(&event.kind))));
+    let writes = applied.changes.iter().map(|change| (change.table, change.value.is_some()));
+    cases.extend(writes.clone().zip(writes.skip(1)).map(|pair| format!("writes {pair:?}")));
     cases
 }
 
@@ -90,11 +65,7 @@ fn play(genesis: &Genesis, log: &Log, lowered_at: Option<usize>) -> (ReplayResul
     let mut cases = Vec::new();
     let observe = |applied: &mut AppliedEntry| {
         if lowered_at == Some(cases.len()) {
-            let change = applied
-                .changes
-                .iter_mut()
-                .rfind(|it| it.table == Table::Core)
-                .unwrap();
+            let change = applied.changes.iter_mut().rfind(|it| it.table == Table::Core).unwrap();
             let mut core = CoreRecord::decode(change.value.as_ref().unwrap()).unwrap();
             core.level = Level::from_number(core.level.number() - 1).unwrap();
             *change = core.put(Vec::new());
@@ -102,10 +73,7 @@ fn play(genesis: &Genesis, log: &Log, lowered_at: Option<usize>) -> (ReplayResul
         cases.push(cases_of(&log[cases.len()].1.command, applied));
     };
     let batch = lowered_at.map_or(log.len(), |at| at + 1);
-    (
-        replay_observed(genesis, log, batch, ReplayInterruption::Restart, observe),
-        cases,
-    )
+    (replay_observed(genesis, log, batch, ReplayInterruption::Restart, observe), cases)
 }
 
 struct Candidate {
@@ -118,13 +86,8 @@ impl Candidate {
     /// Returns `None` for a log that does not reach the newest level.
     fn new((name, genesis, encoded): RecordedLog, bytes: usize) -> Option<Self> {
         let (parsed, log) = (Genesis::parse(genesis.clone()).unwrap(), decoded(&encoded));
-        let raised_at = log
-            .iter()
-            .position(|(_, entry)| *entry == raising(Level::LATEST))?;
-        let ((replayed, now), (_, before)) = (
-            play(&parsed, &log, None),
-            play(&parsed, &log, Some(raised_at)),
-        );
+        let raised_at = log.iter().position(|(_, entry)| *entry == raising(Level::LATEST))?;
+        let ((replayed, now), (_, before)) = (play(&parsed, &log, None), play(&parsed, &log, Some(raised_at)));
         let mut cases: Cases = now[raised_at..].iter().flatten().cloned().collect();
         if now != before {
             cases.insert(format!("the level matters in {name}"));
@@ -137,11 +100,7 @@ impl Candidate {
             state: *replayed.tables.digest().as_bytes(),
             trace: *replayed.trace.as_bytes(),
         };
-        Some(Self {
-            history,
-            cases,
-            bytes,
-        })
+        Some(Self { history, cases, bytes })
     }
 }
 
@@ -150,8 +109,7 @@ fn select(mut candidates: Vec<Candidate>) -> Vec<ReleasedHistory> {
     let mut selected = Vec::new();
     loop {
         candidates.retain(|it| !it.cases.is_empty());
-        let Some(best) = (0..candidates.len())
-            .min_by_key(|&at| candidates[at].bytes / candidates[at].cases.len())
+        let Some(best) = (0..candidates.len()).min_by_key(|&at| candidates[at].bytes / candidates[at].cases.len())
         else {
             return selected;
         };
@@ -180,12 +138,8 @@ fn write_the_histories() {
         }
     }
     let histories = select(candidates);
-    assert!(
-        !histories.is_empty(),
-        "no test has reached the newest level"
-    );
+    assert!(!histories.is_empty(), "no test has reached the newest level");
     // The histories of a release never change, so an existing file is an error.
     let mut file = File::create_new(&path).unwrap_or_else(|error| panic!("{path}: {error}"));
-    file.write_all(&postcard::to_allocvec(&histories).unwrap())
-        .unwrap();
+    file.write_all(&postcard::to_allocvec(&histories).unwrap()).unwrap();
 }

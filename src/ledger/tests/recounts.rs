@@ -30,17 +30,11 @@ impl RecountInput {
             frozen: record.frozen?,
         };
         let electorate = query::electorate(&world.tables, no).unwrap().unwrap();
-        let ballots =
-            query::ballots(&world.tables, no, Some(record.earlier_ballots), 1_000).unwrap();
+        let ballots = query::ballots(&world.tables, no, Some(record.earlier_ballots), 1_000).unwrap();
         let ballots = ballots.items.into_iter().map(|(_, ballot)| {
             let checked = CheckedBallot::parse(&ballot.jws).unwrap();
-            let key = query::agent_key(
-                &world.tables,
-                &world.genesis,
-                &checked.voter,
-                &checked.kid,
-                &Signatures::default(),
-            );
+            let key =
+                query::agent_key(&world.tables, &world.genesis, &checked.voter, &checked.kid, &Signatures::default());
             (ballot.jws, key.unwrap().unwrap())
         });
         Some(Self {
@@ -67,16 +61,11 @@ fn recounts_agree_with_the_ledger() {
         || (beginnings(), acts(1..80)),
         |(beginning, acts)| {
             let world = play(beginning, &acts);
-            let proposals =
-                query::proposals(&world.tables, &Default::default(), None, 100).unwrap();
+            let proposals = query::proposals(&world.tables, &Default::default(), None, 100).unwrap();
             for view in proposals.items {
                 let no = view.record.no;
                 let Some(parts) = RecountInput::of(&world, no) else {
-                    proptest::prop_assert!(
-                        query::recount(&world.tables, &world.genesis, no)
-                            .unwrap()
-                            .is_none()
-                    );
+                    proptest::prop_assert!(query::recount(&world.tables, &world.genesis, no).unwrap().is_none());
                     continue;
                 };
                 // The offline checks must accept everything that a ledger has done.
@@ -111,29 +100,16 @@ fn world() -> (World, ProposalNo) {
     let mut world = World::with_policy(4, 5, standard(|policy| policy.vote_change = false));
     let no = world.propose();
     world.cast(1, no, Choice::For).unwrap();
-    let registration = Registration {
-        key: secret(101).public().into(),
-        ..unattested(1)
-    };
+    let registration = Registration { key: secret(101).public().into(), ..unattested(1) };
     let claims = world.claims(&registration);
     let sign = |n| {
-        let statement =
-            aegis_crypto::jws::sign(aegis_crypto::Typ::REGISTRATION, &secret(n), &claims);
+        let statement = aegis_crypto::jws::sign(aegis_crypto::Typ::REGISTRATION, &secret(n), &claims);
         Some(statement.unwrap())
     };
-    let replace = Command::ReplaceKey {
-        agent: id(1),
-        key: registration.key,
-        attestation: sign(REGISTRAR),
-        proof: sign(101),
-    };
+    let replace =
+        Command::ReplaceKey { agent: id(1), key: registration.key, attestation: sign(REGISTRAR), proof: sign(101) };
     world.admin(replace).unwrap();
-    for (voter, choice) in [
-        (2, Choice::For),
-        (3, Choice::Against),
-        (4, Choice::Abstain),
-        (5, Choice::For),
-    ] {
+    for (voter, choice) in [(2, Choice::For), (3, Choice::Against), (4, Choice::Abstain), (5, Choice::For)] {
         world.cast(voter, no, choice).unwrap();
     }
     assert_eq!(world.status(no), Status::Approved);
@@ -160,24 +136,13 @@ fn recounts_accept_only_attested_keys() {
     let (mut world, _) = world();
     let key_of = |world: &World, n| {
         let kid = secret(n).public().kid();
-        query::agent_key(
-            &world.tables,
-            &world.genesis,
-            &id(2),
-            &kid,
-            &Signatures::default(),
-        )
-        .unwrap()
+        query::agent_key(&world.tables, &world.genesis, &id(2), &kid, &Signatures::default()).unwrap()
     };
     assert_eq!(key_of(&world, 2), Some(secret(2).public()));
     let mut agent = query::agent(&world.tables, &id(2)).unwrap().unwrap();
     agent.key = secret(99).public().into();
     agent.kid = secret(99).public().kid();
-    world.tables.write(vec![Change {
-        table: Table::Agents,
-        key: key::agent(&agent.id),
-        value: Some(agent.encode()),
-    }]);
+    world.tables.write(vec![Change { table: Table::Agents, key: key::agent(&agent.id), value: Some(agent.encode()) }]);
     assert_eq!(key_of(&world, 99), None);
 }
 
@@ -220,35 +185,22 @@ fn a_tampered_ballot_is_found_and_named() {
         with(&|p| p.ballots[1] = (jws.clone(), key))
     };
     for (field, alter) in [
-        (
-            "aud",
-            (|c| c.aud = Digest::ZERO) as fn(&mut aegis_crypto::claims::VoteClaims),
-        ),
+        ("aud", (|c| c.aud = Digest::ZERO) as fn(&mut aegis_crypto::claims::VoteClaims)),
         ("proposal", |c| c.proposal = "prop_2".into()),
         ("digest", |c| c.digest = Digest::ZERO),
         ("round", |c| c.round = 2),
     ] {
         let (number, found) = resigned(&alter);
-        let BallotFault::Mismatch { field: named, .. } = found else {
-            panic!("{found:?}")
-        };
+        let BallotFault::Mismatch { field: named, .. } = found else { panic!("{found:?}") };
         assert_eq!((number, named), (2, field));
     }
     let (_, found) = resigned(&|c| c.sub = "a9".into());
-    assert_eq!(
-        found,
-        BallotFault::NotAnElector {
-            voter: "a9".parse().unwrap()
-        }
-    );
+    assert_eq!(found, BallotFault::NotAnElector { voter: "a9".parse().unwrap() });
     let (_, found) = resigned(&|c| c.iat += 10_000_000);
     assert!(matches!(found, BallotFault::TooLate { .. }), "{found:?}");
 
     // The table contains a ballot with a forged signature.
-    let vote = VoteId {
-        proposal: no,
-        number: 4,
-    };
+    let vote = VoteId { proposal: no, number: 4 };
     let mut ballot = query::ballot(&world.tables, vote).unwrap().unwrap();
     ballot.jws = forge(&ballot.jws);
     world.tables.write(vec![ballot.put(key::vote(vote))]);
@@ -269,13 +221,9 @@ fn tampered_terms_are_found_and_named() {
         }),
         ("power_total", |p| p.terms.frozen.power_total += 1),
         ("power_total", |p| p.electors[0].power = Ppb(7)),
-        ("electorate_root", |p| {
-            p.electors[0].id = "a0".parse().unwrap()
-        }),
+        ("electorate_root", |p| p.electors[0].id = "a0".parse().unwrap()),
         ("voting_digest", |p| p.terms.proposal_digest = Digest::ZERO),
-        ("voting_digest", |p| {
-            p.terms.frozen.method = Method::Unanimous
-        }),
+        ("voting_digest", |p| p.terms.frozen.method = Method::Unanimous),
         ("voting_digest", |p| p.terms.frozen.deadline.0 += 1),
     ];
     for (term, alter) in cases {
@@ -303,9 +251,7 @@ fn terms_that_contradict_the_document_are_found() {
     type Alter = fn(&mut RecountInput);
     let cases: [(&str, Alter); 8] = [
         ("method", |p| p.terms.frozen.method = Method::Unanimous),
-        ("threshold", |p| {
-            p.terms.frozen.threshold = "0.1".parse().unwrap()
-        }),
+        ("threshold", |p| p.terms.frozen.threshold = "0.1".parse().unwrap()),
         ("power", |p| p.terms.frozen.power = PowerSource::Stake),
         ("max_rounds", |p| p.terms.frozen.max_rounds = 2),
         ("critical", |p| p.terms.frozen.critical = true),
@@ -318,12 +264,7 @@ fn terms_that_contradict_the_document_are_found() {
         alter(&mut altered);
         // A dishonest committee would compute everything else correctly.
         let frozen = &mut altered.terms.frozen;
-        frozen.set_electorate(
-            &ElectorateRecord {
-                electors: altered.electors.clone(),
-            },
-            None,
-        );
+        frozen.set_electorate(&ElectorateRecord { electors: altered.electors.clone() }, None);
         frozen.voting_digest = frozen.binding(altered.terms.proposal_digest);
         let recount = Recount::new(altered.terms, altered.electors).unwrap();
         match recount.check_opening(&document) {
@@ -361,10 +302,7 @@ fn a_closing_at_an_impossible_time_is_found() {
         panic!("it closed before its deadline")
     };
     assert_eq!(field, "closed_at");
-    let late = Statement {
-        closed_at: LedgerTime(never.terms.frozen.deadline.0 + INCLUSION_GRACE_MS + 1),
-        ..statement
-    };
+    let late = Statement { closed_at: LedgerTime(never.terms.frozen.deadline.0 + INCLUSION_GRACE_MS + 1), ..statement };
     assert_eq!(never.timing(&late), Ok(Timing::Deadline));
 }
 
@@ -410,9 +348,7 @@ fn a_tampered_statement_is_found_and_named() {
         let mut parts = RecountInput::of(&world, no).unwrap();
         alter(&mut parts);
         let error = parts.recount().unwrap().check(&good).unwrap_err();
-        let RecountError::Statement { field, .. } = error else {
-            panic!("{error:?}")
-        };
+        let RecountError::Statement { field, .. } = error else { panic!("{error:?}") };
         assert!(field.starts_with("ballots_"), "{field}");
     }
 }

@@ -15,9 +15,7 @@ fn on_each_level(world: impl Fn(Level) -> World) -> [World; 2] {
 /// Sends a request with an idempotency key at both levels, and returns the refusal that level 1 stores. Both texts must
 /// be the same, except that documents have more fields at later levels.
 fn kept(worlds: &mut [World; 2], principal: &Principal, command: Command) -> Refusal {
-    let refusals = worlds
-        .each_mut()
-        .map(|world| kept_by(world, principal, command.clone()));
+    let refusals = worlds.each_mut().map(|world| kept_by(world, principal, command.clone()));
     let [refusal, newer] = refusals;
     assert_eq!(
         refusal.to_string(),
@@ -31,22 +29,12 @@ fn kept(worlds: &mut [World; 2], principal: &Principal, command: Command) -> Ref
 }
 
 fn kept_by(world: &mut World, principal: &Principal, command: Command) -> Refusal {
-    let request = RequestKey {
-        key: format!("key-{}", world.index),
-        body: command.digest(),
-    };
+    let request = RequestKey { key: format!("key-{}", world.index), body: command.digest() };
     let record_key = key::request(principal, &request.key);
-    let answer = world.apply(Entry {
-        principal: principal.clone(),
-        request: Some(request),
-        command,
-    });
+    let answer = world.apply(Entry { principal: principal.clone(), request: Some(request), command });
     let record = RequestRecord::read(&world.tables, &record_key).unwrap();
     let is_stored = *principal != Principal::Voters || world.ledger.core().level < Level::Seven;
-    assert_eq!(
-        record.map(|record| record.answer),
-        is_stored.then(|| answer.clone())
-    );
+    assert_eq!(record.map(|record| record.answer), is_stored.then(|| answer.clone()));
     match answer.outcome {
         Err(refusal) => refusal,
         Ok(Receipt::Agents(mut receipts)) => receipts.remove(0).unwrap_err(),
@@ -70,36 +58,18 @@ fn the_refusals_of_documents_have_not_changed() {
     let valid = json!({"title": "T", "description": "D", "type": "decision", "content": {}});
     let altered = |field: &str, value: Value| with(valid.clone(), field, value).to_string();
     let cases = [
-        (
-            "{".to_owned(),
-            "`document`: line 1 column 2: expected a member's name or `}`",
-        ),
-        (
-            r#"{"a":"\x"}"#.to_owned(),
-            "`document`: line 1 column 6 (/a): expected a string with valid escapes",
-        ),
-        (
-            r#"{"a":01}"#.to_owned(),
-            "`document`: line 1 column 6 (/a): expected a number, `true`, `false` or `null`",
-        ),
-        (
-            r#"{"a":1,"a":2}"#.to_owned(),
-            "`document`: line 1 column 8 (/a): the member occurs twice in its object",
-        ),
+        ("{".to_owned(), "`document`: line 1 column 2: expected a member's name or `}`"),
+        (r#"{"a":"\x"}"#.to_owned(), "`document`: line 1 column 6 (/a): expected a string with valid escapes"),
+        (r#"{"a":01}"#.to_owned(), "`document`: line 1 column 6 (/a): expected a number, `true`, `false` or `null`"),
+        (r#"{"a":1,"a":2}"#.to_owned(), "`document`: line 1 column 8 (/a): the member occurs twice in its object"),
         (
             "[".repeat(17),
             "`document`: line 1 column 17 (/0/0/0/0/0/0/0/0/0/0/0/0/0/0/0/0): nested deeper than \
              the 16 levels allowed",
         ),
         ("{} ".to_owned(), "`document`: it is not in canonical form"),
-        (
-            "[]".to_owned(),
-            "`document`: line 1 column 1: expected an object, found an array",
-        ),
-        (
-            without(valid.clone(), "type").to_string(),
-            "`document`: line 1 column 1: missing field `type`",
-        ),
+        ("[]".to_owned(), "`document`: line 1 column 1: expected an object, found an array"),
+        (without(valid.clone(), "type").to_string(), "`document`: line 1 column 1: missing field `type`"),
         (
             altered("extra", json!(1)),
             "`document`: line 1 column 41 (/extra): unknown field; the known ones are `title`, \
@@ -107,10 +77,7 @@ fn the_refusals_of_documents_have_not_changed() {
              `method`, `options`, `budget`, `consensus_threshold`, `action`, `target`, `justification`, `evidence`, `impact`, \
              `metadata`, `electorate`, `max_rounds`, `open`",
         ),
-        (
-            altered("title", json!(7)),
-            "`document`: line 1 column 41 (/title): expected a string, found `7`",
-        ),
+        (altered("title", json!(7)), "`document`: line 1 column 41 (/title): expected a string, found `7`"),
         (
             altered("type", json!("edict")),
             "`document`: line 1 column 52 (/type): expected one of `configuration_change`, \
@@ -145,10 +112,7 @@ fn the_refusals_of_documents_have_not_changed() {
             altered("open", json!("yes")),
             "`document`: line 1 column 40 (/open): expected `true` or `false`, found a string",
         ),
-        (
-            altered("options", json!({})),
-            "`document`: line 1 column 43 (/options): expected an array, found an object",
-        ),
+        (altered("options", json!({})), "`document`: line 1 column 43 (/options): expected an array, found an object"),
         (
             altered("electorate", json!(1)),
             "`document`: line 1 column 46 (/electorate): expected a list of agent ids or a \
@@ -169,10 +133,7 @@ fn the_refusals_of_documents_have_not_changed() {
             "`document`: line 1 column 56 (/electorate/types/0): expected one of `llm`, `human`, \
              `oracle`, `system`",
         ),
-        (
-            altered("content", json!([])),
-            "`content`: it must be an object",
-        ),
+        (altered("content", json!([])), "`content`: it must be an object"),
         (
             altered("voting_deadline", json!("tomorrow")),
             "`voting_deadline`: `tomorrow` is not an RFC 3339 time like 2027-12-31T23:59:59Z",
@@ -186,10 +147,7 @@ fn the_refusals_of_documents_have_not_changed() {
     let mut worlds = on_each_level(World::at);
     for (document, words) in cases {
         let signature = None;
-        let propose = Command::Propose {
-            document: document.clone(),
-            signature,
-        };
+        let propose = Command::Propose { document: document.clone(), signature };
         let refusal = kept(&mut worlds, &Principal::Administrator, propose);
         assert_eq!(refusal.to_string(), words, "{document}");
     }
@@ -202,16 +160,12 @@ fn the_refusals_of_attestations_have_not_changed() {
     let claims = serde_json::to_value(worlds[0].claims(&registration)).unwrap();
     let signed = |claims: &Value| jws::sign(Typ::REGISTRATION, &secret(REGISTRAR), claims).unwrap();
     let altered = |field: &str, value: Value| signed(&with(claims.clone(), field, value));
-    let jwk =
-        |member: &str, value: Value| altered("jwk", with(claims["jwk"].clone(), member, value));
+    let jwk = |member: &str, value: Value| altered("jwk", with(claims["jwk"].clone(), member, value));
     let long = "é".repeat(1_000);
     let bad = "the signature does not hold: attestation: ";
     let refused = "the payload is refused: line 1 column ";
     let cases = [
-        (
-            "a.b.c".to_owned(),
-            format!("{bad}the header is not base64url without padding: no bytes take 1 characters"),
-        ),
+        ("a.b.c".to_owned(), format!("{bad}the header is not base64url without padding: no bytes take 1 characters")),
         (
             "e30=.e30.".to_owned(),
             format!(
@@ -219,14 +173,8 @@ fn the_refusals_of_attestations_have_not_changed() {
                  A-Z a-z 0-9 - _"
             ),
         ),
-        (
-            signed(&json!([])),
-            format!("{bad}{refused}1: expected an object, found an array"),
-        ),
-        (
-            signed(&without(claims.clone(), "weight")),
-            format!("{bad}{refused}1: missing field `weight`"),
-        ),
+        (signed(&json!([])), format!("{bad}{refused}1: expected an object, found an array")),
+        (signed(&without(claims.clone(), "weight")), format!("{bad}{refused}1: missing field `weight`")),
         (
             altered("zeal", json!(1)),
             format!(
@@ -236,20 +184,13 @@ fn the_refusals_of_attestations_have_not_changed() {
         ),
         (
             altered("aud", json!("ab")),
-            format!(
-                "{bad}{refused}24 (/aud): a SHA-256 digest has 64 hexadecimal digits, not 2 bytes"
-            ),
+            format!("{bad}{refused}24 (/aud): a SHA-256 digest has 64 hexadecimal digits, not 2 bytes"),
         ),
         (
             altered("type", json!("robot")),
-            format!(
-                "{bad}{refused}184 (/type): expected one of `llm`, `human`, `oracle`, `system`"
-            ),
+            format!("{bad}{refused}184 (/type): expected one of `llm`, `human`, `oracle`, `system`"),
         ),
-        (
-            altered("weight", json!("1")),
-            format!("{bad}{refused}201 (/weight): not a JSON number"),
-        ),
+        (altered("weight", json!("1")), format!("{bad}{refused}201 (/weight): not a JSON number")),
         (
             altered("iat", json!(null)),
             format!(
@@ -286,10 +227,7 @@ fn the_refusals_of_attestations_have_not_changed() {
                  point has small order"
             ),
         ),
-        (
-            jwk("x", json!(1)),
-            format!("{bad}{refused}130 (/jwk/x): expected a string, found `1`"),
-        ),
+        (jwk("x", json!(1)), format!("{bad}{refused}130 (/jwk/x): expected a string, found `1`")),
         (
             altered("type", json!("llm")),
             "the signed `attestation.type` is llm, expected human; what a ballot signs is at \
@@ -304,11 +242,8 @@ fn the_refusals_of_attestations_have_not_changed() {
         ),
     ];
     for (attestation, words) in cases {
-        let registration = Registration {
-            attestation: Some(attestation.clone()),
-            proof: Some(String::new()),
-            ..registration.clone()
-        };
+        let registration =
+            Registration { attestation: Some(attestation.clone()), proof: Some(String::new()), ..registration.clone() };
         let register = Command::RegisterAgents(vec![registration]);
         let refusal = kept(&mut worlds, &Principal::Administrator, register);
         assert_eq!(refusal.to_string(), words, "{attestation}");
@@ -330,10 +265,7 @@ fn the_refusals_of_ballots_and_signed_proposals_have_not_changed() {
             "line 1 column 257 (/seq): expected an integer from 0 to 18446744073709551615, found \
              `null`",
         ),
-        (
-            without(claims, "sub"),
-            "line 1 column 1: missing field `sub`",
-        ),
+        (without(claims, "sub"), "line 1 column 1: missing field `sub`"),
     ];
     for (claims, words) in cases {
         let cast = Command::Cast(vec![Ballot {

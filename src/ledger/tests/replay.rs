@@ -77,21 +77,13 @@ fn prepare(ledger: &Ledger, tables: &Tables, entry: &Entry) -> Vec<PreparedBallo
         signed.hint()
     };
     let hints: Vec<_> = ballots.iter().map(hint).collect();
-    let hinted: Vec<_> = ballots
-        .iter()
-        .zip(hints.iter().map(Option::as_ref))
-        .collect();
+    let hinted: Vec<_> = ballots.iter().zip(hints.iter().map(Option::as_ref)).collect();
     ledger.prepare_ballots(&hinted)
 }
 
 /// Replays an encoded log in a new cluster. As on a node, the ballots of a batch are prepared before its first entry is
 /// applied, and its changes are written after the last one.
-pub fn replay(
-    genesis: &Genesis,
-    log: &Log,
-    batch: usize,
-    between: ReplayInterruption,
-) -> ReplayResult {
+pub fn replay(genesis: &Genesis, log: &Log, batch: usize, between: ReplayInterruption) -> ReplayResult {
     replay_observed(genesis, log, batch, between, |_| ())
 }
 
@@ -109,9 +101,7 @@ pub fn replay_observed(
     let (mut index, mut trace) = (0, Digest::ZERO);
     for entries in log.chunks(batch) {
         let mut pending = BatchTables::over(&tables);
-        let prepared = entries
-            .iter()
-            .map(|(_, entry)| prepare(&ledger, &tables, entry));
+        let prepared = entries.iter().map(|(_, entry)| prepare(&ledger, &tables, entry));
         let prepared: Vec<_> = prepared.collect();
         for ((now, entry), prepared) in entries.iter().zip(prepared) {
             index += 1;
@@ -123,15 +113,8 @@ pub fn replay_observed(
                 ledger = Ledger::load(&tables, genesis).unwrap();
                 pending = BatchTables::over(&tables);
             }
-            let mut applied = ledger
-                .apply_prepared(
-                    &pending,
-                    LogIndex(index),
-                    LedgerTime(*now),
-                    entry,
-                    &prepared,
-                )
-                .unwrap();
+            let mut applied =
+                ledger.apply_prepared(&pending, LogIndex(index), LedgerTime(*now), entry, &prepared).unwrap();
             observe(&mut applied);
             trace = traced(trace, &applied);
             pending.add(applied.changes);
@@ -147,13 +130,7 @@ pub fn replay_observed(
         }
         ledger = Ledger::load(&tables, genesis).unwrap();
     }
-    ReplayResult {
-        tables,
-        ledger,
-        answers,
-        events,
-        trace,
-    }
+    ReplayResult { tables, ledger, answers, events, trace }
 }
 
 /// Checks that a cluster's log produces the same bytes however it is replayed: entry by entry, in batches, with

@@ -10,12 +10,7 @@ const DAY_S: u64 = 86_400;
 /// Creates a cluster in which all scores are 0.7.
 fn reset(seats: u32, policy: Policy) -> World {
     let mut world = World::with_policy(seats, 3, policy);
-    world
-        .act(
-            Principal::Administrator,
-            Act::ResetReputations(acts::ResetReputations {}),
-        )
-        .unwrap();
+    world.act(Principal::Administrator, Act::ResetReputations(acts::ResetReputations {})).unwrap();
     assert_eq!(world.scores(1), (RESET, RESET));
     world
 }
@@ -28,20 +23,8 @@ fn accuracy(world: &mut World) -> [u64; 3] {
 /// Appeals against a decision, and decides that the proposal is voted on again.
 fn have_revoted(world: &mut World, no: ProposalNo) {
     let grounds = "It was rushed".to_owned();
-    world
-        .act(
-            agent(1),
-            Act::Appeal(acts::Appeal {
-                proposal: no,
-                grounds,
-            }),
-        )
-        .unwrap();
-    let revote = Act::DecideAppeal(acts::DecideAppeal {
-        proposal: no,
-        revote: true,
-        reason: "It was".to_owned(),
-    });
+    world.act(agent(1), Act::Appeal(acts::Appeal { proposal: no, grounds })).unwrap();
+    let revote = Act::DecideAppeal(acts::DecideAppeal { proposal: no, revote: true, reason: "It was".to_owned() });
     world.act(Principal::Administrator, revote).unwrap();
 }
 
@@ -53,16 +36,8 @@ fn accuracy_changes_when_the_decision_is_certified() {
         (json!({}), "ffo", [750, 750, 700]),
         (json!({}), "ff.", [750, 750, 700]),
         (json!({}), "...", [700, 700, 700]),
-        (
-            json!({"method": "confidence_weighted"}),
-            "fao",
-            [700, 700, 700],
-        ),
-        (
-            json!({"method": "plurality", "options": ["a", "b"]}),
-            "ooo",
-            [700, 700, 700],
-        ),
+        (json!({"method": "confidence_weighted"}), "fao", [700, 700, 700]),
+        (json!({"method": "plurality", "options": ["a", "b"]}), "ooo", [700, 700, 700]),
     ] {
         let mut world = reset(4, standard(|policy| policy.voting_period_s = 5));
         let no = world.propose_with(document.clone()).unwrap();
@@ -70,11 +45,7 @@ fn accuracy_changes_when_the_decision_is_certified() {
         if world.status(no) == Status::Voting {
             world.end_round(no);
         }
-        assert_eq!(
-            accuracy(&mut world),
-            [700; 3],
-            "the scores changed before the certificate"
-        );
+        assert_eq!(accuracy(&mut world), [700; 3], "the scores changed before the certificate");
         world.recount_and_certify(no);
         assert_eq!(accuracy(&mut world), expected, "{document} {sides}");
     }
@@ -124,10 +95,7 @@ fn two_rounds_that_close_in_one_entry_are_both_settled() {
     let deadline = world.view(no).record.frozen.unwrap().deadline;
     world.tick_at(deadline.0 + 1);
     world.now += INCLUSION_GRACE_MS + 1;
-    let cancel = Command::Step {
-        proposal: no,
-        step: Step::Cancel,
-    };
+    let cancel = Command::Step { proposal: no, step: Step::Cancel };
     world.admin(cancel).unwrap();
     let record = world.view(no).record;
     assert_eq!((record.status, record.round), (Status::Cancelled, 2));
@@ -151,24 +119,12 @@ fn scores_recover_by_a_hundredth_a_day() {
 #[test]
 fn only_administrators_can_reset_reputations() {
     let mut world = World::with_agents(2);
-    world.refuse(
-        agent(1),
-        Act::ResetReputations(acts::ResetReputations {}),
-        "forbidden",
-    );
-    world
-        .act(
-            Principal::Administrator,
-            Act::ResetReputations(acts::ResetReputations {}),
-        )
-        .unwrap();
+    world.refuse(agent(1), Act::ResetReputations(acts::ResetReputations {}), "forbidden");
+    world.act(Principal::Administrator, Act::ResetReputations(acts::ResetReputations {})).unwrap();
     assert_eq!([1, 2].map(|n| world.scores(n)), [(RESET, RESET); 2]);
     let audit = query::audit(&world.tables, 0, 100).unwrap().items;
     let last = audit.last().unwrap();
-    assert_eq!(
-        (last.kind.as_str(), last.outcome.as_str()),
-        ("reset_reputations", "ok")
-    );
+    assert_eq!((last.kind.as_str(), last.outcome.as_str()), ("reset_reputations", "ok"));
 }
 
 #[test]
@@ -182,12 +138,7 @@ fn only_severe_cases_lower_scores_below_the_minimum() {
         world.cast(2, no, Choice::Abstain).unwrap();
         assert_eq!(world.scores(1).0, Ppb(behaviour * 1_000_000));
     }
-    let severe = Act::Judge(acts::Judge {
-        proposal: ProposalNo(1),
-        agent: id(1),
-        misbehaved: true,
-        severe: true,
-    });
+    let severe = Act::Judge(acts::Judge { proposal: ProposalNo(1), agent: id(1), misbehaved: true, severe: true });
     world.act(Principal::Administrator, severe).unwrap();
     assert_eq!(world.scores(1).0, Ppb(150_000_000));
 }
@@ -223,25 +174,12 @@ fn an_agent_is_penalised_once_for_each_round() {
 #[test]
 fn a_new_vote_undoes_the_accuracy_changes_of_the_old_one() {
     let verified = standard(|policy| policy.accuracy_when_verified = true);
-    let verify = |proposal| {
-        Act::VerifyOutcome(acts::VerifyOutcome {
-            proposal,
-            right: true,
-        })
-    };
-    for (policy, waits) in [
-        (Policy::initial(Category::Standard), false),
-        (verified, true),
-    ] {
+    let verify = |proposal| Act::VerifyOutcome(acts::VerifyOutcome { proposal, right: true });
+    for (policy, waits) in [(Policy::initial(Category::Standard), false), (verified, true)] {
         for high in [false, true] {
             let mut world = World::with_policy(0, 3, policy.clone());
             if !high {
-                world
-                    .act(
-                        Principal::Administrator,
-                        Act::ResetReputations(acts::ResetReputations {}),
-                    )
-                    .unwrap();
+                world.act(Principal::Administrator, Act::ResetReputations(acts::ResetReputations {})).unwrap();
             }
             let before = accuracy(&mut world);
             let no = world.propose();
@@ -250,11 +188,7 @@ fn a_new_vote_undoes_the_accuracy_changes_of_the_old_one() {
                 assert_eq!(accuracy(&mut world), before);
                 world.act(Principal::Administrator, verify(no)).unwrap();
             }
-            let counted = if high {
-                [1_000, 1_000, 980]
-            } else {
-                [750, 750, 680]
-            };
+            let counted = if high { [1_000, 1_000, 980] } else { [750, 750, 680] };
             assert_eq!(accuracy(&mut world), counted);
             have_revoted(&mut world, no);
             assert_eq!(accuracy(&mut world), before, "waits: {waits}, high: {high}");
@@ -275,31 +209,17 @@ fn an_outcome_is_verified_once_and_not_by_a_voter() {
     for (right, expected) in [(true, [750, 750, 680]), (false, [680, 680, 750])] {
         let mut world = reset(0, verified.clone());
         let no = world.propose();
-        world.refuse(
-            Principal::Administrator,
-            verify(no, right),
-            "illegal_transition",
-        );
+        world.refuse(Principal::Administrator, verify(no, right), "illegal_transition");
         world.sides(no, "ffa");
         world.refuse(agent(1), verify(no, right), "forbidden");
-        world
-            .act(Principal::Administrator, verify(no, right))
-            .unwrap();
+        world.act(Principal::Administrator, verify(no, right)).unwrap();
         assert_eq!(accuracy(&mut world), expected);
-        world.refuse(
-            Principal::Administrator,
-            verify(no, right),
-            "policy_violation",
-        );
+        world.refuse(Principal::Administrator, verify(no, right), "policy_violation");
     }
     let mut world = World::with_agents(1);
     let no = world.propose();
     world.sides(no, "f");
-    world.refuse(
-        Principal::Administrator,
-        verify(no, true),
-        "policy_violation",
-    );
+    world.refuse(Principal::Administrator, verify(no, true), "policy_violation");
 }
 
 /// An arbiter's ruling is a decision, so the accuracy scores of those who voted for its result rise.
@@ -313,15 +233,8 @@ fn a_ruling_changes_accuracy_until_it_is_overturned() {
     let no = world.propose();
     world.sides(no, "fao");
     world.sides(no, "fao");
-    assert_eq!(
-        (world.status(no), accuracy(&mut world)),
-        (Status::Escalated, [700; 3])
-    );
-    let rule = Act::Rule(acts::Rule {
-        proposal: no,
-        approve: true,
-        reason: "It is worth a try".to_owned(),
-    });
+    assert_eq!((world.status(no), accuracy(&mut world)), (Status::Escalated, [700; 3]));
+    let rule = Act::Rule(acts::Rule { proposal: no, approve: true, reason: "It is worth a try".to_owned() });
     world.act(agent(3), rule).unwrap();
     assert_eq!(accuracy(&mut world), [750, 680, 700]);
     have_revoted(&mut world, no);

@@ -8,10 +8,7 @@ use aegis_testkit::*;
 fn request(key: &str, body: &str) -> Entry {
     Entry {
         principal: Principal::Administrator,
-        request: Some(RequestKey {
-            key: key.to_owned(),
-            body: Digest::of(body),
-        }),
+        request: Some(RequestKey { key: key.to_owned(), body: Digest::of(body) }),
         command: Command::Propose {
             document: r#"{"content":{},"description":"","title":"T","type":"decision"}"#.into(),
             signature: None,
@@ -22,18 +19,12 @@ fn request(key: &str, body: &str) -> Entry {
 /// A request that is refused, since its document is invalid.
 fn refused(key: &str) -> Entry {
     let mut request = request(key, "b");
-    request.command = Command::Propose {
-        document: "{}".into(),
-        signature: None,
-    };
+    request.command = Command::Propose { document: "{}".into(), signature: None };
     request
 }
 
 fn rows(world: &World) -> (usize, usize) {
-    (
-        world.tables.rows(Table::Requests),
-        world.tables.rows(Table::RequestExpiry),
-    )
+    (world.tables.rows(Table::Requests), world.tables.rows(Table::RequestExpiry))
 }
 
 #[test]
@@ -47,10 +38,7 @@ fn a_repeated_request_gets_the_first_answer() {
     assert_eq!(other.outcome.unwrap_err().code(), "idempotency_mismatch");
     world.now += (REQUEST_KEPT_S + 1) * 1_000;
     let later = world.apply(request("k", "c"));
-    assert!(
-        later.outcome.is_ok(),
-        "the key could not be used again after a day"
-    );
+    assert!(later.outcome.is_ok(), "the key could not be used again after a day");
     assert_eq!(rows(&world), (1, 1));
 }
 
@@ -98,10 +86,7 @@ fn a_refusal_is_repeated_across_levels_and_restarts() {
     let after = world.apply(refused("after"));
     let message = |answer: &Answer| answer.outcome.as_ref().unwrap_err().to_string();
     assert_eq!(message(&before), message(&after));
-    assert_ne!(
-        before.outcome, after.outcome,
-        "level 1 did not store the text of the refusal"
-    );
+    assert_ne!(before.outcome, after.outcome, "level 1 did not store the text of the refusal");
     for _ in 0..2 {
         for (key, first) in [("before", &before), ("after", &after)] {
             let again = world.apply(refused(key));
@@ -126,22 +111,14 @@ fn the_log_contains_only_the_digest_of_a_refused_proposal() {
     let document = serde_json::json!({
         "content": {}, "description": "x".repeat(30_000), "title": "", "type": "decision",
     });
-    let whole = Entry {
-        command: Command::Propose {
-            document: document.to_string(),
-            signature: None,
-        },
-        ..request("k", "b")
-    };
+    let whole =
+        Entry { command: Command::Propose { document: document.to_string(), signature: None }, ..request("k", "b") };
     let refused = judged(&world, &whole).unwrap();
     let short = whole.shortened(&refused).unwrap();
     assert!(short.clone().encode().len() < 200);
     let mut other = world.again();
     let (first, as_before) = (world.apply(short.clone()), other.apply(whole.clone()));
-    assert_eq!(
-        first, as_before,
-        "the short entry changed the answer or the audit log"
-    );
+    assert_eq!(first, as_before, "the short entry changed the answer or the audit log");
     assert_eq!(world.apply(short), first);
     assert_eq!(world.apply(whole.clone()), first);
     let repeated = query::answer(&world.tables, &whole).unwrap();
@@ -156,10 +133,7 @@ fn a_request_that_was_carried_out_is_never_refused_later() {
     let document = r#"{"content":{},"description":"","title":"T","type":"decision"}"#;
     let request = |world: &World| Entry {
         principal: agent(1),
-        command: Command::Propose {
-            document: document.to_owned(),
-            signature: None,
-        },
+        command: Command::Propose { document: document.to_owned(), signature: None },
         ..request("k", &world.genesis.cluster_id().to_string())
     };
     let whole = request(&world);

@@ -14,10 +14,7 @@ fn begin(level: Level) -> World {
         max_rounds: 2,
         ..Policy::initial(Category::Standard)
     };
-    let install = acts::InstallPolicy {
-        policy: Box::new(policy),
-        category: Some(Category::Standard),
-    };
+    let install = acts::InstallPolicy { policy: Box::new(policy), category: Some(Category::Standard) };
     world.admin(Command::Act(install.into())).unwrap();
     world
 }
@@ -46,11 +43,7 @@ fn after_a_restore_open_votes_skip_ballot_numbers() {
     let no = world.propose();
     assert_eq!(cast(&mut world, 1, no, For), "vote_1_1");
     let mut after = restored(&world);
-    assert_eq!(
-        cast(&mut world, 2, no, For),
-        "vote_1_2",
-        "the ballot has an unexpected number"
-    );
+    assert_eq!(cast(&mut world, 2, no, For), "vote_1_2", "the ballot has an unexpected number");
     assert_eq!(cast(&mut after, 3, no, For), "vote_1_1000000002");
     after.restart();
     let mut twice = restored(&after);

@@ -26,9 +26,7 @@ fn world(seats: u32, policy: Policy) -> World {
 }
 
 fn propose(world: &mut World) -> ProposalNo {
-    world
-        .propose_with(json!({"electorate": ["a1", "a2", "a3"]}))
-        .unwrap()
+    world.propose_with(json!({"electorate": ["a1", "a2", "a3"]})).unwrap()
 }
 
 #[test]
@@ -36,32 +34,21 @@ fn each_round_starts_without_ballots_until_a_majority_decides() {
     let mut world = world(4, rounds(5, false));
     let no = propose(&mut world);
     let first = world.view(no).record.frozen.unwrap();
-    assert_eq!(
-        first.deadline,
-        first.opened_at.plus_s(HOUR_S),
-        "the round does not last an equal share of the time"
-    );
+    assert_eq!(first.deadline, first.opened_at.plus_s(HOUR_S), "the round does not last an equal share of the time");
     for round in 1..=4 {
         assert_eq!(world.view(no).record.round, round);
         assert_eq!(world.view(no).tally, Tally::default());
         let old = world.vote(3, no, Choice::Against);
         world.sides(no, "ffa");
         if round < 4 {
-            assert_eq!(
-                world.status(no),
-                Status::NoConsensus,
-                "2 of 3 reached a threshold of 0.667"
-            );
+            assert_eq!(world.status(no), Status::NoConsensus, "2 of 3 reached a threshold of 0.667");
             let recounted = world.recount_and_certify(no);
             assert_eq!(recounted.outcome(), Outcome::NoConsensus);
             let statement = world.statement(u64::from(round)).unwrap();
             assert_eq!(statement.next_round, Some(round + 1));
             // A ballot of the previous round no longer counts.
             let late = world.sign(3, &old);
-            assert_eq!(
-                world.cast_ballot(late).unwrap_err().code(),
-                "statement_mismatch"
-            );
+            assert_eq!(world.cast_ballot(late).unwrap_err().code(), "statement_mismatch");
         }
     }
     assert_eq!(world.recount_and_certify(no).outcome(), Outcome::Approved);
@@ -73,10 +60,7 @@ fn a_tie_in_every_round_ends_without_consensus() {
     let mut world = world(0, rounds(5, false));
     let no = propose(&mut world);
     for round in 1..=5 {
-        assert_eq!(
-            (world.status(no), world.view(no).record.round),
-            (Status::Voting, round)
-        );
+        assert_eq!((world.status(no), world.view(no).record.round), (Status::Voting, round));
         world.sides(no, "fao");
     }
     assert_eq!(world.status(no), Status::NoConsensus);
@@ -84,15 +68,8 @@ fn a_tie_in_every_round_ends_without_consensus() {
     let ballots: Vec<_> = participants
         .iter()
         .map(|(number, round)| {
-            let closing = query::closing(&world.tables, round.closing)
-                .unwrap()
-                .unwrap();
-            (
-                *number,
-                closing.ballots,
-                closing.tally.heads,
-                closing.outcome,
-            )
+            let closing = query::closing(&world.tables, round.closing).unwrap().unwrap();
+            (*number, closing.ballots, closing.tally.heads, closing.outcome)
         })
         .collect();
     let each = |n| (n, 3, [1, 1, 1], Outcome::NoConsensus);
@@ -110,13 +87,7 @@ fn from_round_four_on_more_than_half_decides() {
         ("ooo", Status::Voting),
     ] {
         let whole = rounds(5, false);
-        let mut world = world(
-            0,
-            Policy {
-                abstain_in_threshold: true,
-                ..whole
-            },
-        );
+        let mut world = world(0, Policy { abstain_in_threshold: true, ..whole });
         let no = propose(&mut world);
         for _ in 1..4 {
             world.sides(no, "fao");
@@ -128,13 +99,7 @@ fn from_round_four_on_more_than_half_decides() {
 
 #[test]
 fn a_round_without_a_quorum_is_followed_unless_it_is_the_last() {
-    let mut world = world(
-        4,
-        Policy {
-            quorum_heads_min: 2,
-            ..rounds(2, true)
-        },
-    );
+    let mut world = world(4, Policy { quorum_heads_min: 2, ..rounds(2, true) });
     let no = propose(&mut world);
     for (round, followed) in [(1, true), (2, false)] {
         world.cast(1, no, Choice::For).unwrap();
@@ -142,21 +107,13 @@ fn a_round_without_a_quorum_is_followed_unless_it_is_the_last() {
         assert_eq!(world.status(no), Status::NoQuorum);
         assert_eq!(world.recount_and_certify(no).outcome(), Outcome::NoQuorum);
         let record = world.view(no).record;
-        let now = if followed {
-            (Status::Voting, round + 1)
-        } else {
-            (Status::NoQuorum, round)
-        };
+        let now = if followed { (Status::Voting, round + 1) } else { (Status::NoQuorum, round) };
         assert_eq!((record.status, record.round), now);
     }
 }
 
 fn rule(no: ProposalNo, approve: bool) -> Act {
-    Act::Rule(acts::Rule {
-        proposal: no,
-        approve,
-        reason: "Both have a point".to_owned(),
-    })
+    Act::Rule(acts::Rule { proposal: no, approve, reason: "Both have a point".to_owned() })
 }
 
 #[test]
@@ -175,18 +132,12 @@ fn the_arbiter_decides_if_the_last_round_did_not() {
         world.refuse(Principal::Administrator, rule(no, approve), "forbidden");
 
         world.act(agent(9), rule(no, approve)).unwrap();
-        let (status, outcome) = if approve {
-            (Status::Approved, Outcome::Approved)
-        } else {
-            (Status::Rejected, Outcome::Rejected)
-        };
+        let (status, outcome) =
+            if approve { (Status::Approved, Outcome::Approved) } else { (Status::Rejected, Outcome::Rejected) };
         assert_eq!(world.status(no), status);
         world.refuse(agent(9), rule(no, !approve), "illegal_transition");
         let statement = world.statement(3).unwrap();
-        assert_eq!(
-            (statement.outcome, statement.supersedes),
-            (outcome, Some(Ordinal(2)))
-        );
+        assert_eq!((statement.outcome, statement.supersedes), (outcome, Some(Ordinal(2))));
         assert_eq!(statement.ruling, Some(rule(no, approve).digest()));
         world.recount_and_certify(no);
         world.restart();
@@ -201,11 +152,7 @@ fn without_a_ruling_there_is_no_consensus() {
     world.sides(no, "fao");
     let review_s = world.view(no).policy.review_period_s;
     world.wait_s(review_s);
-    assert_eq!(
-        world.status(no),
-        Status::Escalated,
-        "the arbiter had less time than the review period"
-    );
+    assert_eq!(world.status(no), Status::Escalated, "the arbiter had less time than the review period");
     world.tick_at(world.now + 1);
     assert_eq!(world.status(no), Status::NoConsensus);
     world.refuse(agent(9), rule(no, true), "illegal_transition");
@@ -227,13 +174,7 @@ fn an_author_may_ask_for_fewer_rounds() {
     let mut world = world(0, rounds(3, false));
     let refusal = world.propose_with(json!({"max_rounds": 4})).unwrap_err();
     assert_eq!(refusal.code(), "policy_violation");
-    let no = world
-        .propose_with(json!({"max_rounds": 1, "electorate": ["a1", "a2", "a3"]}))
-        .unwrap();
+    let no = world.propose_with(json!({"max_rounds": 1, "electorate": ["a1", "a2", "a3"]})).unwrap();
     world.sides(no, "ffa");
-    assert_eq!(
-        world.status(no),
-        Status::Rejected,
-        "a single round ended without a decision"
-    );
+    assert_eq!(world.status(no), Status::Rejected, "a single round ended without a decision");
 }

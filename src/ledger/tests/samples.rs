@@ -11,11 +11,7 @@ use proptest::prelude::*;
 use crate::driver::check;
 use crate::random_acts::{acts, beginnings, play};
 
-const ALL: PanelCriteria = PanelCriteria {
-    answers_min: 1,
-    voters_max: VOTERS_MAX,
-    seed: 0,
-};
+const ALL: PanelCriteria = PanelCriteria { answers_min: 1, voters_max: VOTERS_MAX, seed: 0 };
 
 fn panel(tables: &Tables, draw: &PanelCriteria) -> Panel {
     let history = || query::history(tables, 1_000).map(Arc::new);
@@ -56,11 +52,7 @@ fn a_sample_has_the_same_agreement_as_in_the_whole_panel() {
             let all = panel(&tables, &ALL);
             prop_assert_eq!(all.sample, None);
             let all = pairs(&all);
-            let draw = PanelCriteria {
-                voters_max,
-                seed,
-                ..ALL
-            };
+            let draw = PanelCriteria { voters_max, seed, ..ALL };
             let some = panel(&tables, &draw);
             if let Some(sample) = some.sample {
                 prop_assert_eq!(sample.voters.pow(2), all.len() as u64);
@@ -82,11 +74,7 @@ fn all_voters_have_the_same_chance_to_be_selected() {
     let no = world.propose();
     world.approve(no, 1..=VOTERS);
     let drawn = |voters_max, seed| {
-        let draw = PanelCriteria {
-            voters_max,
-            seed,
-            ..ALL
-        };
+        let draw = PanelCriteria { voters_max, seed, ..ALL };
         let voters = panel(&world.tables, &draw).agreement().voters().to_vec();
         BTreeSet::from_iter(voters)
     };
@@ -102,8 +90,5 @@ fn all_voters_have_the_same_chance_to_be_selected() {
     // Each voter is selected with a probability of a quarter, which is 100 times in 400 samples. Four standard
     // deviations are 35.
     assert_eq!(times.len(), VOTERS as usize);
-    assert!(
-        times.values().all(|times| (65..=135).contains(times)),
-        "{times:?}"
-    );
+    assert!(times.values().all(|times| (65..=135).contains(times)), "{times:?}");
 }

@@ -79,8 +79,7 @@ fn a_proposal_that_cannot_open_ends_with_the_reason() {
             world.admin(Command::RemoveAgent { agent: id(n) }).unwrap();
         }
     };
-    let ask_for_more =
-        |world: &mut World| change_policy(world, |policy| policy.min_participants = 9);
+    let ask_for_more = |world: &mut World| change_policy(world, |policy| policy.min_participants = 9);
     let vote_for_longer = |world: &mut World| {
         change_policy(world, |policy| policy.voting_period_min_s = 86_400);
     };
@@ -111,9 +110,7 @@ fn proposals_of_removed_authors_do_not_open() {
         document[member] = json!(value);
     }
     document["content"] = json!({});
-    let no = world
-        .propose_document(agent(1), &document.to_string())
-        .unwrap();
+    let no = world.propose_document(agent(1), &document.to_string()).unwrap();
     world.admin(Command::RemoveAgent { agent: id(1) }).unwrap();
     world.tick_at(world.now + HOUR_MS + 1);
     assert_eq!(reason_for_not_opening(&world, no), "agent a1 was removed");
@@ -124,11 +121,7 @@ fn an_author_may_open_voting_earlier_or_not_at_all() {
     let mut world = World::with_agents(2).at_least(Level::Six);
     let opens_at = world.now + HOUR_MS;
     let [early, late] = [(); 2].map(|()| scheduled(&mut world, json!({})));
-    for (proposal, step) in [
-        (early, Step::Review),
-        (early, Step::Open),
-        (late, Step::Cancel),
-    ] {
+    for (proposal, step) in [(early, Step::Review), (early, Step::Open), (late, Step::Cancel)] {
         world.admin(Command::Step { proposal, step }).unwrap();
     }
     let frozen = world.view(early).record.frozen.unwrap();
@@ -146,19 +139,10 @@ fn impossible_opening_times_are_refused() {
     let opens = |at: Value| json!({"aegis": {"opens_at": at}});
     for (extra, expected) in [
         (json!({"metadata": opens(time(0))}), "it has passed"),
-        (
-            json!({"metadata": opens(time(367 * DAY_MS))}),
-            "the latest time",
-        ),
+        (json!({"metadata": opens(time(367 * DAY_MS))}), "the latest time"),
         (json!({"metadata": opens(json!("soon"))}), "RFC 3339"),
-        (
-            json!({"open": true, "metadata": opens(time(HOUR_MS))}),
-            "at once",
-        ),
-        (
-            json!({"metadata": opens(time(2 * HOUR_MS)), "voting_deadline": time(HOUR_MS)}),
-            "a deadline of",
-        ),
+        (json!({"open": true, "metadata": opens(time(HOUR_MS))}), "at once"),
+        (json!({"metadata": opens(time(2 * HOUR_MS)), "voting_deadline": time(HOUR_MS)}), "a deadline of"),
     ] {
         let document = [json!({"open": false}), extra];
         let mut all = json!({});

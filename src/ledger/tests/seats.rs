@@ -3,9 +3,7 @@
 use std::collections::BTreeMap;
 
 use aegis_crypto::claims::BallotAnswer;
-use aegis_crypto::secret::{
-    Ciphertexts, Complaint, Deal, EncryptedBallot, KeyRecord, KeySecret, PartialDecryption,
-};
+use aegis_crypto::secret::{Ciphertexts, Complaint, Deal, EncryptedBallot, KeyRecord, KeySecret, PartialDecryption};
 use aegis_crypto::{Digest, SecretKey};
 use aegis_ledger::*;
 use aegis_testkit::*;
@@ -54,14 +52,8 @@ impl Seats {
                 let secret = secret.or_insert_with(|| KeySecret::generate().unwrap());
                 JointKeyStep::Announce(secret.announce(&id.context(), *threshold))
             }
-            SeatAction::Deal { setup } => {
-                JointKeyStep::Deal(Deal::new(setup, no, self.secret(seat, id)?).ok()?)
-            }
-            SeatAction::Reshare {
-                setup,
-                previous,
-                shares,
-            } => {
+            SeatAction::Deal { setup } => JointKeyStep::Deal(Deal::new(setup, no, self.secret(seat, id)?).ok()?),
+            SeatAction::Reshare { setup, previous, shares } => {
                 let share = shares.share(no, self.secret(seat, previous)?).ok()?;
                 JointKeyStep::Deal(Deal::reshare(setup, &share).unwrap())
             }
@@ -76,12 +68,7 @@ impl Seats {
                 }
             }
             SeatAction::AskForShare => JointKeyStep::AskForShare,
-            SeatAction::Decrypt {
-                proposal,
-                shares,
-                sums,
-                context,
-            } => {
+            SeatAction::Decrypt { proposal, shares, sums, context } => {
                 let share = shares.share(no, self.secret(seat, id)?).ok()?;
                 let record = KeyRecord::from_deals(&shares.setup, &shares.deals).unwrap();
                 let decrypted = (sums.clone(), *context);
@@ -148,12 +135,7 @@ pub trait SeatWorld {
         ballot: EncryptedBallot,
         seq: u64,
     ) -> Result<CastReceipt, Refusal>;
-    fn cast_secret(
-        &mut self,
-        voter: u32,
-        no: ProposalNo,
-        chosen: &[&str],
-    ) -> Result<CastReceipt, Refusal>;
+    fn cast_secret(&mut self, voter: u32, no: ProposalNo, chosen: &[&str]) -> Result<CastReceipt, Refusal>;
 }
 
 impl SeatWorld for World {
@@ -187,9 +169,7 @@ impl SeatWorld for World {
     }
 
     fn with_secret_votes(seats: u32, voters: u32, policy: Policy) -> Self {
-        let mut world = Self::with_committee(seats)
-            .and_agents(voters)
-            .at_least(Level::Six);
+        let mut world = Self::with_committee(seats).and_agents(voters).at_least(Level::Six);
         world.install(policy).unwrap();
         let allow = acts::AllowSecretVotes {};
         world.act(Principal::Administrator, allow.into()).unwrap();
@@ -221,9 +201,7 @@ impl SeatWorld for World {
         let cluster = self.genesis.cluster_id();
         let context = frozen.ballot_context(cluster, no, record.round, voter);
         let choices = form.options.iter();
-        let choices: Vec<_> = choices
-            .map(|option| chosen.contains(&option.as_str()))
-            .collect();
+        let choices: Vec<_> = choices.map(|option| chosen.contains(&option.as_str())).collect();
         EncryptedBallot::encrypt(&context.unwrap(), form.rule, &choices).unwrap()
     }
 
@@ -240,12 +218,7 @@ impl SeatWorld for World {
         })
     }
 
-    fn cast_secret(
-        &mut self,
-        voter: u32,
-        no: ProposalNo,
-        chosen: &[&str],
-    ) -> Result<CastReceipt, Refusal> {
+    fn cast_secret(&mut self, voter: u32, no: ProposalNo, chosen: &[&str]) -> Result<CastReceipt, Refusal> {
         let ballot = self.encrypt(voter, no, chosen);
         self.cast_encrypted(voter, no, ballot, 1)
     }

@@ -73,20 +73,14 @@ fn a_secret_vote_closes_twice_and_shows_only_the_count() {
     assert_eq!(view.record.status, Status::Voting);
     assert_eq!((view.tally.heads, view.tally.heads_cast()), ([0; 3], 5));
     let (sealed, _) = last_closing(&world, no);
-    assert!(
-        !decrypts(&world),
-        "the committee has not certified the ballots yet"
-    );
+    assert!(!decrypts(&world), "the committee has not certified the ballots yet");
     let late = world.cast_secret(1, no, &["against"]).unwrap_err();
     assert_eq!(late.code(), "voting_closed");
 
     world.recount_and_certify(no);
     assert!(decrypts(&world));
     let proposal = no;
-    let cancel = Ordered::Step {
-        proposal,
-        step: Step::Cancel,
-    };
+    let cancel = Ordered::Step { proposal, step: Step::Cancel };
     let refusal = world.administer(cancel).unwrap_err();
     assert_eq!(refusal.code(), "illegal_transition");
     seats.work(&mut world);
@@ -98,16 +92,13 @@ fn a_secret_vote_closes_twice_and_shows_only_the_count() {
     assert!(!query::is_certified(&world.tables, no).unwrap());
     world.recount_and_certify(no);
     assert!(query::is_certified(&world.tables, no).unwrap());
-    let consensus = world.events.iter().filter(
-        |event| matches!(event, EventKind::ConsensusReached { proposal, .. } if *proposal == no),
-    );
+    let consensus = world
+        .events
+        .iter()
+        .filter(|event| matches!(event, EventKind::ConsensusReached { proposal, .. } if *proposal == no));
     assert_eq!(consensus.count(), 1);
     let ballots = query::ballots(&world.tables, no, None, 10).unwrap().items;
-    assert!(
-        ballots
-            .iter()
-            .all(|(_, ballot)| ballot.marks == Marks::Encrypted)
-    );
+    assert!(ballots.iter().all(|(_, ballot)| ballot.marks == Marks::Encrypted));
     world.restart();
 }
 
@@ -125,10 +116,7 @@ fn without_a_quorum_nothing_is_decrypted() {
     seats.work(&mut world);
     assert_eq!(world.tables.rows(Table::PartialDecryptions), 0);
     let keys = query::joint_keys(&world.tables).unwrap();
-    assert!(
-        keys.iter().all(|it| it.key() != key),
-        "the seats keep their secrets"
-    );
+    assert!(keys.iter().all(|it| it.key() != key), "the seats keep their secrets");
     world.restart();
 }
 
@@ -146,10 +134,7 @@ fn a_contested_round_is_repeated_with_another_key() {
     let record = world.view(no).record;
     assert_eq!((record.status, record.round), (Status::Voting, 2));
     assert_ne!(joint_key(&world, no), first);
-    assert_eq!(
-        world.cast_encrypted(6, no, old, 1).unwrap_err().code(),
-        "invalid_field"
-    );
+    assert_eq!(world.cast_encrypted(6, no, old, 1).unwrap_err().code(), "invalid_field");
     vote(&mut world, no);
     world.end_round(no);
     decrypt(&mut world, &mut seats, no);
@@ -161,10 +146,7 @@ fn a_repeated_round_waits_for_a_joint_key() {
     let (mut world, mut seats) = world_with(4, 6, changing());
     let all = [(); 2].map(|()| world.propose_secret(json!({})).unwrap());
     let missing = world.propose_secret(json!({})).unwrap_err().to_string();
-    assert!(
-        missing.contains("waits for the seats v0, v1, v2, v3"),
-        "{missing}"
-    );
+    assert!(missing.contains("waits for the seats v0, v1, v2, v3"), "{missing}");
     for no in all {
         vote(&mut world, no);
     }
@@ -253,40 +235,23 @@ fn a_secret_vote_is_repeated_after_an_appeal() {
     decrypt(&mut world, &mut seats, no);
     // Two other votes take the keys that are ready.
     let others = [(); 2].map(|()| world.propose_secret(json!({})).unwrap());
-    let appeal = acts::Appeal {
-        proposal: no,
-        grounds: "Two people could not vote".to_owned(),
-    };
+    let appeal = acts::Appeal { proposal: no, grounds: "Two people could not vote".to_owned() };
     world.act(agent(3), Act::Appeal(appeal)).unwrap();
-    let decide = |revote| {
-        Act::DecideAppeal(acts::DecideAppeal {
-            proposal: no,
-            revote,
-            reason: "That is true".to_owned(),
-        })
-    };
+    let decide =
+        |revote| Act::DecideAppeal(acts::DecideAppeal { proposal: no, revote, reason: "That is true".to_owned() });
     let receipt = world.act(Principal::Administrator, decide(true)).unwrap();
     let status = Status::Voting;
     let proposal = no;
     assert_eq!(receipt, Receipt::Stepped { proposal, status });
-    world.refuse(
-        Principal::Administrator,
-        decide(false),
-        "illegal_transition",
-    );
+    world.refuse(Principal::Administrator, decide(false), "illegal_transition");
     world.restart();
     // While the vote waits for a key, it can be cancelled, and validators still find its decrypted result.
     let mut cancelled = world.again();
     let step = Step::Cancel;
-    cancelled
-        .administer(Ordered::Step { proposal, step })
-        .unwrap();
+    cancelled.administer(Ordered::Step { proposal, step }).unwrap();
     assert_eq!(cancelled.recount_and_certify(no).tally().heads, [3, 1, 1]);
     seats.work(&mut world);
-    assert_eq!(
-        (world.status(no), world.view(no).record.round),
-        (Status::Voting, 2)
-    );
+    assert_eq!((world.status(no), world.view(no).record.round), (Status::Voting, 2));
     assert_ne!(joint_key(&world, no), first);
     for voter in 1..=5 {
         world.cast_secret(voter, no, &["against"]).unwrap();
@@ -322,9 +287,7 @@ fn ballots_that_nobody_can_decrypt_are_cast_again() {
 #[test]
 fn a_new_committee_makes_new_keys_and_the_old_one_decrypts() {
     let (mut world, mut seats) = world(5);
-    let change = world
-        .propose_change(json!({"remove": {"name": "v0"}}))
-        .unwrap();
+    let change = world.propose_change(json!({"remove": {"name": "v0"}})).unwrap();
     let no = world.propose_secret(json!({})).unwrap();
     vote(&mut world, no);
     world.recount_and_certify(no);
@@ -334,11 +297,7 @@ fn a_new_committee_makes_new_keys_and_the_old_one_decrypts() {
     world.restart();
     let keys = query::joint_keys(&world.tables).unwrap();
     let stages: Vec<_> = keys.iter().map(|key| key.stage).collect();
-    assert_eq!(
-        stages,
-        [KeyStage::Used(no)],
-        "three seats cannot make joint keys"
-    );
+    assert_eq!(stages, [KeyStage::Used(no)], "three seats cannot make joint keys");
     for seat in 0..4 {
         let Some(task) = world.seat_task(seat) else {
             continue;
@@ -356,10 +315,7 @@ fn a_secret_vote_takes_only_valid_encrypted_ballots() {
     let no = world.propose_secret(json!({})).unwrap();
     let other = world.propose_secret(json!({})).unwrap();
     let plain = world.cast(1, no, Choice::For).unwrap_err();
-    assert_eq!(
-        plain.to_string(),
-        "This vote is secret. Update aegis to take part."
-    );
+    assert_eq!(plain.to_string(), "This vote is secret. Update aegis to take part.");
     assert_eq!(plain.problem_code().status(), 409);
 
     let own = world.encrypt(1, no, &["for"]);
@@ -483,10 +439,7 @@ fn a_ballot_can_be_replaced_ten_times() {
     world.end_round(no);
     // Nobody can contest the closing because of these two ballots.
     let mut verifier = query::BallotVerifier::new(Signatures::default());
-    for (ballot, expected) in [
-        (refused, Inclusion::Counted),
-        (invalid, Inclusion::NeverCounts),
-    ] {
+    for (ballot, expected) in [(refused, Inclusion::Counted), (invalid, Inclusion::NeverCounts)] {
         let now = LedgerTime(world.now);
         let (tables, genesis) = (&world.tables, &world.genesis);
         let found = query::inclusion(tables, genesis, &ballot.jws, now, &mut verifier);
@@ -508,32 +461,17 @@ fn a_vote_is_secret_only_if_that_is_possible() {
         (options("condorcet"), "not with condorcet"),
         (options("ranked_choice"), "not with ranked_choice"),
         (json!({"method": "unanimous"}), "not with unanimous"),
-        (
-            json!({"electorate": ["a1", "a2", "a3", "a4"]}),
-            "a secret vote needs 5",
-        ),
-        (
-            json!({"open": false, "method": "quadratic"}),
-            "not with quadratic",
-        ),
+        (json!({"electorate": ["a1", "a2", "a3", "a4"]}), "a secret vote needs 5"),
+        (json!({"open": false, "method": "quadratic"}), "not with quadratic"),
     ] {
         let words = refusal(&mut world, extra);
         assert!(words.contains(expected), "{words}");
     }
     let policies: [(fn(&mut Policy), _); 5] = [
-        (
-            |policy| policy.abstain_counts_quorum = false,
-            "nobody knows who abstains",
-        ),
+        (|policy| policy.abstain_counts_quorum = false, "nobody knows who abstains"),
         (|policy| policy.max_rounds = 2, "set `max_rounds` to 1"),
-        (
-            |policy| policy.power = PowerSource::Weight,
-            "counts votes by weight",
-        ),
-        (
-            |policy| policy.reputation_threshold = Ppb(1),
-            "low reputation",
-        ),
+        (|policy| policy.power = PowerSource::Weight, "counts votes by weight"),
+        (|policy| policy.reputation_threshold = Ppb(1), "low reputation"),
         (|policy| policy.early_close = EarlyClose::Settled, ""),
     ];
     for (alter, expected) in policies {
@@ -549,11 +487,7 @@ fn a_vote_is_secret_only_if_that_is_possible() {
     let words = refusal(&mut world, json!({}));
     assert!(words.contains("nobody has reviewed"), "{words}");
     let unused = query::joint_keys(&world.tables).unwrap();
-    assert!(
-        unused
-            .iter()
-            .all(|key| matches!(key.stage, KeyStage::Used(_)))
-    );
+    assert!(unused.iter().all(|key| matches!(key.stage, KeyStage::Used(_))));
 
     world.set_parameter("experiments.secret_ballots", json!(true), 5);
     Seats::default().work(&mut world);
@@ -564,10 +498,7 @@ fn a_vote_is_secret_only_if_that_is_possible() {
     assert!(words.contains("at least 4 seats"), "{words}");
     let mut old = World::with_committee_at(Level::Four, 4).and_agents(5);
     let words = refusal(&mut old, json!({}));
-    assert!(
-        words.contains("expected one of `always`, `at_end`"),
-        "{words}"
-    );
+    assert!(words.contains("expected one of `always`, `at_end`"), "{words}");
 }
 
 #[test]
@@ -673,16 +604,10 @@ fn only_the_seats_can_make_keys_and_decrypt() {
     vote(&mut world, no);
     world.recount_and_certify(no);
     let task = world.seat_task(0).unwrap();
-    let Command::Decrypt {
-        partial_decryption, ..
-    } = seats.command(0, &task)
-    else {
+    let Command::Decrypt { partial_decryption, .. } = seats.command(0, &task) else {
         panic!("{task:?}");
     };
-    let decrypt = |proposal| Command::Decrypt {
-        proposal,
-        partial_decryption: partial_decryption.clone(),
-    };
+    let decrypt = |proposal| Command::Decrypt { proposal, partial_decryption: partial_decryption.clone() };
     let refused = world.run(agent(1), decrypt(no)).unwrap_err();
     assert_eq!(refused.code(), "forbidden");
     let open = world.propose();

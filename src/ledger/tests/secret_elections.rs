@@ -15,12 +15,7 @@ fn election(method: &str, settings: Value) -> Value {
 }
 
 /// Lets five voters decide. Checks that a recount from the public records comes to the certified result.
-fn decide(
-    world: &mut World,
-    seats: &mut Seats,
-    no: ProposalNo,
-    ballots: [&[&str]; 5],
-) -> query::ProposalView {
+fn decide(world: &mut World, seats: &mut Seats, no: ProposalNo, ballots: [&[&str]; 5]) -> query::ProposalView {
     for (voter, chosen) in (1..).zip(ballots) {
         world.cast_secret(voter, no, chosen).unwrap();
     }
@@ -55,37 +50,12 @@ fn a_secret_election_fills_its_seats_and_names_a_tie() {
     let single: [&[&str]; 5] = [&["a"], &["c"], &["c"], &["a"], &["abstain"]];
     let undecided = json!({"seats": 2, "choose": 2, "tie": "undecided"});
     for (method, settings, ballots, expected) in [
-        (
-            "approval",
-            json!({"seats": 2, "choose": 2}),
-            close,
-            (Status::Approved, "ab", "bc"),
-        ),
-        (
-            "approval",
-            undecided.clone(),
-            close,
-            (Status::NoConsensus, "a", "bc"),
-        ),
+        ("approval", json!({"seats": 2, "choose": 2}), close, (Status::Approved, "ab", "bc")),
+        ("approval", undecided.clone(), close, (Status::NoConsensus, "a", "bc")),
         ("approval", undecided, clear, (Status::Approved, "db", "")),
-        (
-            "approval",
-            json!({"choose": 4}),
-            clear,
-            (Status::Approved, "d", ""),
-        ),
-        (
-            "plurality",
-            json!({"seats": 3}),
-            single,
-            (Status::Approved, "ac", ""),
-        ),
-        (
-            "plurality",
-            json!({"tie": "undecided"}),
-            single,
-            (Status::NoConsensus, "", "ac"),
-        ),
+        ("approval", json!({"choose": 4}), clear, (Status::Approved, "d", "")),
+        ("plurality", json!({"seats": 3}), single, (Status::Approved, "ac", "")),
+        ("plurality", json!({"tie": "undecided"}), single, (Status::NoConsensus, "", "ac")),
     ] {
         let no = world.propose_secret(election(method, settings)).unwrap();
         let view = decide(&mut world, &mut seats, no, ballots);
@@ -101,10 +71,7 @@ fn a_secret_vote_can_raise_its_threshold() {
         let raised = json!({"metadata": {"aegis": {"threshold": "4/5"}}});
         let no = world.propose_secret(raised).unwrap();
         let ballots: [&[&str]; 5] = [&["for"], &["for"], &["for"], &[fourth], &["against"]];
-        assert_eq!(
-            decide(&mut world, &mut seats, no, ballots).record.status,
-            expected
-        );
+        assert_eq!(decide(&mut world, &mut seats, no, ballots).record.status, expected);
     }
 }
 
@@ -112,9 +79,7 @@ fn a_secret_vote_can_raise_its_threshold() {
 fn a_ballot_must_prove_the_limit_also_after_a_restore() {
     let (mut world, mut seats) = world(5);
     let settings = json!({"seats": 2, "choose": 2});
-    let no = world
-        .propose_secret(election("approval", settings))
-        .unwrap();
+    let no = world.propose_secret(election("approval", settings)).unwrap();
     let mut world = world.restored_as(1);
     world.recount_and_certify(no);
     seats.work(&mut world);

@@ -24,9 +24,7 @@ fn seen(world: &World, no: ProposalNo) -> (Status, Option<Outcome>) {
 
 fn open(without_share: &[&str]) -> SecretStage {
     let without_share = without_share.iter().map(|name| name.parse().unwrap());
-    SecretStage::Open {
-        without_share: without_share.collect(),
-    }
+    SecretStage::Open { without_share: without_share.collect() }
 }
 
 fn is_awaited(world: &World, command: &Command) -> bool {
@@ -36,10 +34,7 @@ fn is_awaited(world: &World, command: &Command) -> bool {
 #[test]
 fn a_vote_names_the_seats_that_it_depends_on() {
     let mut world = World::with_secret_votes(4, 5, standard(|_| ()));
-    let mut seats = Seats {
-        away: vec![3],
-        ..Seats::default()
-    };
+    let mut seats = Seats { away: vec![3], ..Seats::default() };
     seats.work(&mut world);
     let no = world.propose_secret(json!({})).unwrap();
     assert_eq!(progress(&world, no), Some((open(&["v3"]), None)));
@@ -52,10 +47,7 @@ fn a_vote_names_the_seats_that_it_depends_on() {
     let sealed = SealedRound { since, waits_for };
     let oldest = query::oldest_sealed_round(&world.tables, &world.genesis).unwrap();
     assert_eq!(oldest.as_ref(), Some(&sealed));
-    assert_eq!(
-        progress(&world, no),
-        Some((SecretStage::Sealed(sealed), None))
-    );
+    assert_eq!(progress(&world, no), Some((SecretStage::Sealed(sealed), None)));
     seats.away.clear();
     seats.work(&mut world);
     assert_eq!(progress(&world, no), None);
@@ -83,10 +75,7 @@ fn a_restore_names_the_votes_that_it_repeats() {
         seats.work(&mut world);
     }
     for no in all {
-        assert_eq!(
-            progress(&world, no),
-            Some((open(&[]), Some(RepeatCause::Restore)))
-        );
+        assert_eq!(progress(&world, no), Some((open(&[]), Some(RepeatCause::Restore))));
     }
     assert_eq!(progress(&world, plain), None);
 }
@@ -94,10 +83,7 @@ fn a_restore_names_the_votes_that_it_repeats() {
 /// Reads all pages of the proposals with the status `voting`.
 fn voting(world: &World, limit: usize) -> Vec<ProposalNo> {
     let visible = Visible::new(Box::new(world.tables.clone()), ReadAccess::everything());
-    let filter = query::ProposalFilter {
-        statuses: vec![Status::Voting],
-        ..Default::default()
-    };
+    let filter = query::ProposalFilter { statuses: vec![Status::Voting], ..Default::default() };
     let (mut found, mut before) = (Vec::new(), None);
     loop {
         let page = query::proposal_records(&visible, &filter, before, limit).unwrap();
@@ -140,10 +126,7 @@ fn a_contested_vote_says_why_it_is_repeated() {
     vote(&mut world, no);
     let sealed = world.view(no).record.closed.unwrap().ordinal;
     contest(&mut world, sealed.0);
-    assert_eq!(
-        progress(&world, no),
-        Some((open(&[]), Some(RepeatCause::Omission)))
-    );
+    assert_eq!(progress(&world, no), Some((open(&[]), Some(RepeatCause::Omission))));
 }
 
 #[test]

@@ -29,15 +29,8 @@ fn decided() -> Decided {
     assert_eq!(recounted.outcome(), Outcome::Sealed);
     seats.work(&mut world);
     let closed = world.view(no).record.closed.unwrap();
-    let decryption = query::decryption(&world.tables, closed.ordinal)
-        .unwrap()
-        .unwrap();
-    Decided {
-        world,
-        no,
-        recounted,
-        decryption,
-    }
+    let decryption = query::decryption(&world.tables, closed.ordinal).unwrap().unwrap();
+    Decided { world, no, recounted, decryption }
 }
 
 impl Decided {
@@ -58,15 +51,10 @@ fn the_public_records_prove_the_result() {
     let statement = vote.world.statement(closed.ordinal.0).unwrap();
     assert_eq!(recounted.check(&statement), Ok(()));
     assert_eq!(recounted.timing(&statement), Ok(Timing::AllVoted));
-    let altered = Statement {
-        outcome: Outcome::Rejected,
-        ..statement
-    };
+    let altered = Statement { outcome: Outcome::Rejected, ..statement };
     assert!(recounted.check(&altered).is_err());
 
-    let document = query::document(&vote.world.tables, vote.no)
-        .unwrap()
-        .unwrap();
+    let document = query::document(&vote.world.tables, vote.no).unwrap().unwrap();
     let document = Document::parse(str::from_utf8(&document).unwrap()).unwrap();
     let recount = query::begin_recount(&vote.world.tables, &vote.world.genesis, vote.no);
     let recount = recount.unwrap().unwrap().unwrap();
@@ -79,36 +67,22 @@ fn a_false_decryption_proves_nothing() {
     let other = decided();
     type Alter = fn(&mut Decryption, &Decryption);
     let cases: [(&str, Alter); 10] = [
-        ("made by the committee", |it, _| {
-            it.joint_key.id.committee = Digest::ZERO
-        }),
-        ("another joint key", |it, other| {
-            it.shares = other.shares.clone()
-        }),
+        ("made by the committee", |it, _| it.joint_key.id.committee = Digest::ZERO),
+        ("another joint key", |it, other| it.shares = other.shares.clone()),
         ("did not close with encrypted ballots", |it, _| {
             (it.sealed.outcome, it.sealed.supersedes) = (Outcome::Cancelled, None);
         }),
-        ("belongs to the cluster", |it, _| {
-            it.joint_key.id.cluster = Digest::ZERO
-        }),
+        ("belongs to the cluster", |it, _| it.joint_key.id.cluster = Digest::ZERO),
         ("belongs to epoch 1", |it, _| it.joint_key.id.epoch = 1),
-        ("seat 0 has not confirmed", |it, _| {
-            it.joint_key.id.number += 1
-        }),
+        ("seat 0 has not confirmed", |it, _| it.joint_key.id.number += 1),
         ("2 seats have confirmed", |it, _| {
-            it.joint_key
-                .confirmations
-                .retain(|seat, _| *seat < SeatNo(2));
+            it.joint_key.confirmations.retain(|seat, _| *seat < SeatNo(2));
         }),
-        ("another joint key", |it, other| {
-            it.joint_key = other.joint_key.clone()
-        }),
+        ("another joint key", |it, other| it.joint_key = other.joint_key.clone()),
         ("seat 0 is false", |it, other| {
             it.partial_decryptions = other.partial_decryptions.clone();
         }),
-        ("3 partial decryptions are needed", |it, _| {
-            it.partial_decryptions.truncate(2)
-        }),
+        ("3 partial decryptions are needed", |it, _| it.partial_decryptions.truncate(2)),
     ];
     for (expected, alter) in cases {
         let mut altered = vote.decryption.clone();
@@ -123,8 +97,5 @@ fn a_false_decryption_proves_nothing() {
     }
     let mut altered = vote.decryption.clone();
     altered.sealed.ballots_count += 1;
-    assert!(matches!(
-        vote.decrypt(&altered),
-        Err(RecountError::Statement { .. })
-    ));
+    assert!(matches!(vote.decrypt(&altered), Err(RecountError::Statement { .. })));
 }

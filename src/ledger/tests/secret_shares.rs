@@ -20,17 +20,11 @@ fn a_vote_outlives_all_seats_that_have_made_its_key() {
         world.recount_and_certify(change);
         seats.work(&mut world);
         let shares = world.key_in_use(no).unwrap();
-        assert_eq!(
-            (shares.id.epoch, shares.confirmations.len()),
-            (u64::from(old) + 1, 4)
-        );
+        assert_eq!((shares.id.epoch, shares.confirmations.len()), (u64::from(old) + 1, 4));
         let keys = query::joint_keys(&world.tables).unwrap();
         assert_eq!(keys.len(), 1 + KEYS_READY_MAX, "the old shares are deleted");
     }
-    assert_eq!(
-        query::key_certificate(&world.tables, no, 1).unwrap(),
-        certificate
-    );
+    assert_eq!(query::key_certificate(&world.tables, no, 1).unwrap(), certificate);
     world.cast_secret(5, no, &["abstain"]).unwrap();
     decrypt(&mut world, &mut seats, no);
     assert_eq!(world.view(no).tally.heads, [3, 1, 1]);
@@ -68,19 +62,12 @@ fn new_shares_can_arrive_during_the_decryption() {
         for seat in 0..5 {
             let tasks = world.seat_tasks(seat).into_iter();
             let tasks = tasks.filter(|it| !matches!(it.action, SeatAction::Decrypt { .. }));
-            for command in Vec::from_iter(
-                tasks
-                    .filter_map(|task| seats.try_command(seat, &task))
-                    .take(1),
-            ) {
+            for command in Vec::from_iter(tasks.filter_map(|task| seats.try_command(seat, &task)).take(1)) {
                 world.run(Principal::System, command).unwrap();
             }
         }
     }
-    assert_eq!(
-        world.run(Principal::System, late).unwrap_err().code(),
-        "invalid_field"
-    );
+    assert_eq!(world.run(Principal::System, late).unwrap_err().code(), "invalid_field");
     seats.away = vec![2, 3];
     seats.work(&mut world);
     assert_eq!(world.recount_and_certify(no).tally().heads, [3, 1, 1]);
@@ -89,10 +76,7 @@ fn new_shares_can_arrive_during_the_decryption() {
 #[test]
 fn a_seat_that_was_away_gets_shares_of_all_keys() {
     let mut world = World::with_secret_votes(4, 5, standard(|_| ()));
-    let mut seats = Seats {
-        away: vec![3],
-        ..Seats::default()
-    };
+    let mut seats = Seats { away: vec![3], ..Seats::default() };
     seats.work(&mut world);
     let no = world.propose_secret(json!({})).unwrap();
     seats.work(&mut world);

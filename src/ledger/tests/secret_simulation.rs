@@ -36,20 +36,13 @@ struct Fork {
 
 impl Fork {
     fn copy(&self) -> Self {
-        Self {
-            world: self.world.again(),
-            honest: self.honest.clone(),
-            votes: self.votes.clone(),
-        }
+        Self { world: self.world.again(), honest: self.honest.clone(), votes: self.votes.clone() }
     }
 
     fn secret_votes(&self) -> Vec<ProposalRecord> {
         let mut all = Vec::new();
         let read = ProposalRecord::each(&self.world.tables, &[], None, |_, record| {
-            let is_secret = record
-                .frozen
-                .as_ref()
-                .is_some_and(|it| it.joint_key.is_some());
+            let is_secret = record.frozen.as_ref().is_some_and(|it| it.joint_key.is_some());
             all.extend(is_secret.then_some(record));
             Ok(())
         });
@@ -57,10 +50,7 @@ impl Fork {
     }
 
     fn open_votes(&self) -> Vec<ProposalNo> {
-        let open = self
-            .secret_votes()
-            .into_iter()
-            .filter(|it| it.closed.is_none());
+        let open = self.secret_votes().into_iter().filter(|it| it.closed.is_none());
         open.map(|record| record.no).collect()
     }
 
@@ -69,10 +59,7 @@ impl Fork {
         let ballot = self.world.encrypt(voter, no, &[SIDES[side]]);
         let seq = self.world.index;
         if self.world.cast_encrypted(voter, no, ballot, seq).is_ok() {
-            self.votes
-                .entry((no, round))
-                .or_default()
-                .insert(voter, side);
+            self.votes.entry((no, round)).or_default().insert(voter, side);
         }
     }
 
@@ -91,8 +78,7 @@ impl Fork {
         for (ordinal, waiting) in query::uncertified(&world.tables, None, 100).unwrap().items {
             let committee = world.committee_of(ordinal.0);
             let signers = self.honest.iter().chain(liars);
-            let signers =
-                signers.filter(|seat| committee.seat_of(&seat_key(**seat).public()).is_some());
+            let signers = signers.filter(|seat| committee.seat_of(&seat_key(**seat).public()).is_some());
             if signers.count() < committee.seats().quorum().into() {
                 return;
             }
@@ -109,10 +95,7 @@ impl Fork {
     /// Checks that an honest seat may decrypt the ballots of this proposal now.
     fn check_decryption(&self, no: ProposalNo) {
         let view = self.world.view(no);
-        let closed = view
-            .record
-            .closed
-            .expect("ballots are decrypted before the end");
+        let closed = view.record.closed.expect("ballots are decrypted before the end");
         assert_eq!(closed.outcome, Outcome::Sealed);
         assert!(query::has_certificate(&self.world.tables, closed.ordinal).unwrap());
         assert!(view.tally.heads_cast() >= SECRET_BALLOTS_MIN);
@@ -125,19 +108,11 @@ impl Fork {
             let outcome = record.closed.as_ref().map(|closed| closed.outcome);
             let is_decided = matches!(outcome, Some(Outcome::Approved | Outcome::Rejected));
             let mut expected = [0; 3];
-            let votes = self
-                .votes
-                .get(&(record.no, record.round))
-                .filter(|_| is_decided);
+            let votes = self.votes.get(&(record.no, record.round)).filter(|_| is_decided);
             for side in votes.into_iter().flat_map(BTreeMap::values) {
                 expected[*side] += 1;
             }
-            assert_eq!(
-                self.world.view(record.no).tally.heads,
-                expected,
-                "{}",
-                record.no
-            );
+            assert_eq!(self.world.view(record.no).tally.heads, expected, "{}", record.no);
             is_decided
         };
         self.secret_votes().into_iter().filter(is_decided).count()
@@ -244,9 +219,7 @@ impl Simulation {
         let fork = &self.forks[at];
         let needed = query::joint_keys(&fork.world.tables).unwrap();
         let is_needed = |id: &JointKeyId| needed.iter().any(|key| key.id == *id);
-        self.seats
-            .secrets
-            .retain(|(of, id), _| *of != seat || is_needed(id));
+        self.seats.secrets.retain(|(of, id), _| *of != seat || is_needed(id));
         for task in fork.world.seat_tasks(seat) {
             if let SeatAction::Decrypt { proposal, .. } = task.action {
                 fork.check_decryption(proposal);
@@ -269,28 +242,16 @@ impl Simulation {
             SeatAction::Announce { threshold } if deals_falsely => {
                 JointKeyStep::Announce(dealer.announce(&task.key, secret, *threshold))
             }
-            SeatAction::Deal { .. } if deals_falsely => {
-                JointKeyStep::Deal(dealer.deal(task.seat, joint_key))
-            }
+            SeatAction::Deal { .. } if deals_falsely => JointKeyStep::Deal(dealer.deal(task.seat, joint_key)),
             SeatAction::CheckShares { shares, .. } if mood == 1 => {
                 let deal = shares.deals.last().unwrap();
-                JointKeyStep::Complain(
-                    Complaint::new(&shares.setup, deal, task.seat, secret).unwrap(),
-                )
+                JointKeyStep::Complain(Complaint::new(&shares.setup, deal, task.seat, secret).unwrap())
             }
             SeatAction::CheckShares { record, .. } => JointKeyStep::Confirm(*record),
-            SeatAction::Decrypt {
-                proposal,
-                shares,
-                sums,
-                ..
-            } => {
+            SeatAction::Decrypt { proposal, shares, sums, .. } => {
                 let share = shares.share(task.seat, secret).ok()?;
                 let partial = PartialDecryption::new(&share, sums, &Digest::ZERO).unwrap();
-                return Some(Command::Decrypt {
-                    proposal: *proposal,
-                    partial_decryption: Box::new(partial),
-                });
+                return Some(Command::Decrypt { proposal: *proposal, partial_decryption: Box::new(partial) });
             }
             _ => return self.seats.try_command(seat, task),
         };
@@ -315,15 +276,7 @@ impl Simulation {
             return;
         }
         let world = &mut self.forks[at].world;
-        let name = world
-            .ledger
-            .committee()
-            .unwrap()
-            .seats
-            .last()
-            .unwrap()
-            .name
-            .clone();
+        let name = world.ledger.committee().unwrap().seats.last().unwrap().name.clone();
         let key = aegis_crypto::Jwk::from(seat_key(self.next_key).public());
         let change = world.propose_change(json!({"rotate": {"name": name, "public_key": key}}));
         world.approve(change.unwrap(), 1..=VOTERS);
@@ -347,9 +300,7 @@ impl Simulation {
         self.incarnation += 1;
         self.forks = vec![Fork {
             world: snapshot.world.restored_as(self.incarnation),
-            honest: (0..SEAT_KEYS)
-                .filter(|seat| !self.liars.contains(seat))
-                .collect(),
+            honest: (0..SEAT_KEYS).filter(|seat| !self.liars.contains(seat)).collect(),
             votes: snapshot.votes.clone(),
         }];
     }
@@ -359,38 +310,23 @@ impl Simulation {
         let fork = &mut self.forks[0];
         self.seats.away = self.liars.clone();
         let mut repeated = 0;
-        while fork
-            .secret_votes()
-            .iter()
-            .any(|it| it.status == Status::Voting)
-        {
+        while fork.secret_votes().iter().any(|it| it.status == Status::Voting) {
             assert!(fork.world.index < 5_000, "a vote does not end");
             fork.end_votes();
             fork.certify(&[], false);
             self.seats.work(&mut fork.world);
-            for record in fork
-                .secret_votes()
-                .iter()
-                .filter(|it| it.sealed_by().is_some())
-            {
+            for record in fork.secret_votes().iter().filter(|it| it.sealed_by().is_some()) {
                 let shares = fork.world.key_in_use(record.no).unwrap();
                 // The liars have the first seats.
-                let honest = shares
-                    .confirmations
-                    .keys()
-                    .filter(|seat| !self.liars.contains(&seat.0));
+                let honest = shares.confirmations.keys().filter(|seat| !self.liars.contains(&seat.0));
                 assert!(
                     honest.count() < shares.threshold.into(),
                     "{} has no result, although a quorum of honest seats has shares",
                     record.no
                 );
                 fork.world.wait_s(DECRYPTION_S_MAX);
-                let resume = acts::Resume {
-                    proposal: record.no,
-                };
-                fork.world
-                    .act(Principal::Administrator, resume.into())
-                    .unwrap();
+                let resume = acts::Resume { proposal: record.no };
+                fork.world.act(Principal::Administrator, resume.into()).unwrap();
                 repeated += 1;
             }
         }
@@ -402,8 +338,7 @@ impl Simulation {
 fn only_certified_sums_are_decrypted_and_every_vote_ends() {
     let chosen = chosen_seed();
     let (mut decided, mut repeated) = (0, 0);
-    let histories =
-        std::env::var("AEGIS_SIM_SEEDS").map_or(HISTORIES, |number| number.parse().unwrap());
+    let histories = std::env::var("AEGIS_SIM_SEEDS").map_or(HISTORIES, |number| number.parse().unwrap());
     for seed in chosen.map_or(0..histories, |seed| seed..seed + 1) {
         let (seats, liars) = if seed % 8 < 6 { (4, 1) } else { (7, 2) };
         let history = std::panic::catch_unwind(|| {
@@ -417,14 +352,8 @@ fn only_certified_sums_are_decrypted_and_every_vote_ends() {
         let history = history.unwrap_or_else(|_| panic!("repeat this with {SEED}={seed}"));
         (decided, repeated) = (decided + history.0, repeated + history.1);
     }
-    assert!(
-        chosen.is_some() || decided >= 6,
-        "only {decided} votes were decided"
-    );
-    assert!(
-        repeated <= decided / 2,
-        "{repeated} votes were repeated, and {decided} decided"
-    );
+    assert!(chosen.is_some() || decided >= 6, "only {decided} votes were decided");
+    assert!(repeated <= decided / 2, "{repeated} votes were repeated, and {decided} decided");
 }
 
 /// The simulation must find the attack that the manual describes.

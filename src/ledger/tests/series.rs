@@ -28,10 +28,7 @@ fn propose(world: &mut World, author: u32, repeats: Value) -> Result<ProposalNo,
     };
     let signature = jws::sign(Typ::PROPOSAL, &secret(author), &claims).unwrap();
     let signature = Some(signature);
-    let command = Command::Propose {
-        document,
-        signature,
-    };
+    let command = Command::Propose { document, signature };
     match world.run(agent(author), command)? {
         Receipt::Proposed { proposal, .. } => Ok(proposal),
         other => panic!("{other:?}"),
@@ -45,9 +42,7 @@ fn series(world: &World, no: ProposalNo) -> Series {
 #[test]
 fn each_vote_of_a_series_is_a_separate_proposal() {
     for seats in [0, 4] {
-        let mut world = World::with_committee(seats)
-            .and_agents(3)
-            .at_least(Level::Six);
+        let mut world = World::with_committee(seats).and_agents(3).at_least(Level::Six);
         let first = propose(&mut world, 1, json!({"every": {"weeks": 1}, "times": 3})).unwrap();
         let (start, mut no, mut digests) = (world.now, first, Vec::new());
         for number in 1..=3_u32 {
@@ -76,10 +71,7 @@ fn each_vote_of_a_series_is_a_separate_proposal() {
                 claims.digest = digests[0];
             });
             assert_eq!(again.unwrap_err().code(), "statement_mismatch");
-            assert_eq!(
-                world.cast_ballot(ballot).map(|cast| cast.repeated),
-                Ok(true)
-            );
+            assert_eq!(world.cast_ballot(ballot).map(|cast| cast.repeated), Ok(true));
             assert_eq!(world.view(next).tally.heads_cast(), 0);
             no = next;
         }
@@ -95,9 +87,7 @@ fn cancelling_the_next_vote_ends_the_series() {
     let first = propose(&mut world, 1, json!({"every": {"weeks": 1}, "times": 9})).unwrap();
     let proposal = series(&world, first).next.unwrap();
     let step = Step::Cancel;
-    world
-        .run(agent(1), Command::Step { proposal, step })
-        .unwrap();
+    world.run(agent(1), Command::Step { proposal, step }).unwrap();
     world.tick_at(world.now + 3 * WEEK_MS);
     world.tick_at(world.now + INCLUSION_GRACE_MS + 1);
     assert_eq!(world.status(proposal), Status::Cancelled);
@@ -127,20 +117,14 @@ fn a_series_continues_after_a_missed_vote() {
     let start = world.now;
     let repeats = json!({"every": {"weeks": 1}, "times": 9});
     let raw = document(repeats).to_string();
-    let first = world
-        .propose_document(Principal::Administrator, &raw)
-        .unwrap();
+    let first = world.propose_document(Principal::Administrator, &raw).unwrap();
     world.approve(first, 1..=1);
     world.admin(Command::RemoveAgent { agent: id(1) }).unwrap();
     let second = series(&world, first).next.unwrap();
     world.now = start + 3 * WEEK_MS + 1;
     let other = world.attested(2);
     world.register(vec![other]).remove(0).unwrap();
-    assert_eq!(
-        world.status(second),
-        Status::Expired,
-        "the missed vote did not expire"
-    );
+    assert_eq!(world.status(second), Status::Expired, "the missed vote did not expire");
     let next = series(&world, second).next.unwrap();
     assert_eq!(series(&world, next).place, 5);
     let opens_at = world.view(next).record.opens_at();
@@ -237,21 +221,12 @@ fn a_series_without_an_end_is_refused() {
     for (repeats, expected) in [
         (json!({"every": week}), "either `times`"),
         (json!({"every": week, "times": 1_001}), "from 2 to 1000"),
-        (
-            json!({"every": week, "times": 3, "until": &late}),
-            "either `times`",
-        ),
+        (json!({"every": week, "times": 3, "until": &late}), "either `times`"),
         (json!({"every": week, "until": &late}), "either `times`"),
         (json!({"every": week, "until": early}), "either `times`"),
         (json!({"every": {"weeks": 0}, "times": 3}), "use 1 to"),
-        (
-            json!({"every": {"minutes": 59}, "times": 3}),
-            "voting lasts 3600 s",
-        ),
-        (
-            json!({"every": {"fortnights": 1}, "times": 3}),
-            "fortnights",
-        ),
+        (json!({"every": {"minutes": 59}, "times": 3}), "voting lasts 3600 s"),
+        (json!({"every": {"fortnights": 1}, "times": 3}), "fortnights"),
     ] {
         let refusal = propose(&mut world, 1, repeats).unwrap_err().to_string();
         assert!(refusal.contains(expected), "{refusal}");
@@ -263,10 +238,5 @@ fn a_series_without_an_end_is_refused() {
     let mut change = document(json!({"every": week, "times": 3}));
     (change["type"], change["content"]) = (json!("configuration_change"), json!({"a": 1}));
     let refusal = world.propose_document(agent(1), &change.to_string());
-    assert!(
-        refusal
-            .unwrap_err()
-            .to_string()
-            .contains("only a `decision`")
-    );
+    assert!(refusal.unwrap_err().to_string().contains("only a `decision`"));
 }

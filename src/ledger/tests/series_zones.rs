@@ -13,8 +13,7 @@ const WEEK_MS: u64 = 7 * 24 * HOUR_MS;
 /// back after the third.
 fn propose(world: &mut World, change: impl FnOnce(&mut Value)) -> Result<ProposalNo, Refusal> {
     let at = |hours: u64| LedgerTime(world.now + hours * HOUR_MS).rfc3339();
-    let changes =
-        json!([{"at": at(100), "offset_minutes": -240}, {"at": at(400), "offset_minutes": -300}]);
+    let changes = json!([{"at": at(100), "offset_minutes": -240}, {"at": at(400), "offset_minutes": -300}]);
     let mut settings = json!({
         "opens_at": at(1), "repeats": {"every": {"weeks": 1}, "times": 4},
         "time_zone": {"name": "No/Such_Zone", "offset_minutes": -300, "changes": changes},
@@ -52,11 +51,7 @@ fn a_zone_needs_a_series_of_days_and_plausible_offsets() {
     let mut world = World::with_agents(2).at_least(Level::Six);
     for (pointer, value, expected) in [
         ("/repeats", Value::Null, "days, weeks or months"),
-        (
-            "/repeats/every",
-            json!({"hours": 168}),
-            "days, weeks or months",
-        ),
+        ("/repeats/every", json!({"hours": 168}), "days, weeks or months"),
         ("/time_zone/offset_minutes", json!(600), "two hours"),
         ("/time_zone", json!("Europe/Berlin"), "expected an object"),
     ] {
@@ -70,8 +65,5 @@ fn a_zone_needs_a_series_of_days_and_plausible_offsets() {
 fn level_5_knows_no_zones() {
     let mut world = World::at(Level::Five).and_agents(2);
     let refusal = propose(&mut world, |_| ()).unwrap_err().to_string();
-    assert!(
-        refusal.contains("time_zone") && refusal.contains("unknown"),
-        "{refusal}"
-    );
+    assert!(refusal.contains("time_zone") && refusal.contains("unknown"), "{refusal}");
 }

@@ -60,10 +60,7 @@ fn an_approval_becomes_a_token_with_the_step_execute() {
 fn the_built_in_signer_signs_any_certified_statement_and_has_the_first_key_made() {
     let mut cluster = Signing::new();
     let proposal = cluster.world.propose();
-    assert_eq!(
-        cluster.request(proposal, "decisions").unwrap_err().code(),
-        "not_certified"
-    );
+    assert_eq!(cluster.request(proposal, "decisions").unwrap_err().code(), "not_certified");
     cluster.decide(proposal, "aaaaa");
     cluster.work();
     assert_eq!(cluster.world.tables.rows(Table::JointKeys), 0);
@@ -71,10 +68,7 @@ fn the_built_in_signer_signs_any_certified_statement_and_has_the_first_key_made(
 
     cluster.request(proposal, "decisions").unwrap();
     let is_built_in = true;
-    let token = cluster.finish(SignatureId {
-        proposal,
-        is_built_in,
-    });
+    let token = cluster.finish(SignatureId { proposal, is_built_in });
     let key = cluster.key_of(&decisions_signer_id(cluster.world.genesis.cluster_id()));
     let claims = claims_of(&token, &key);
     assert_eq!(claims["outcome"], "rejected");
@@ -85,18 +79,12 @@ fn the_built_in_signer_signs_any_certified_statement_and_has_the_first_key_made(
 #[test]
 fn signers_need_level_6_the_experiment_and_four_seats() {
     let document = Signing::new().document(&Principal::Administrator, &define(two_of_three()));
-    let submit =
-        |world: &mut World| world.propose_document(Principal::Administrator, &document.to_string());
+    let submit = |world: &mut World| world.propose_document(Principal::Administrator, &document.to_string());
     let world = |seats| World::with_committee(seats).and_agents(3);
-    assert_refused(
-        submit(&mut World::with_committee_at(Level::Five, 4).and_agents(3)),
-        "unknown field",
-    );
+    assert_refused(submit(&mut World::with_committee_at(Level::Five, 4).and_agents(3)), "unknown field");
 
     let (mut small, allow) = (world(3).at_least(Level::Six), acts::AllowSigners {});
-    small
-        .act(Principal::Administrator, allow.clone().into())
-        .unwrap();
+    small.act(Principal::Administrator, allow.clone().into()).unwrap();
     assert_refused(submit(&mut small), "at least 4 seats");
 
     let mut world = world(4).at_least(Level::Six);
@@ -121,12 +109,7 @@ fn an_author_cannot_choose_the_terms_of_a_request() {
         (signer, "name", json!("test"), "no signer test"),
         (signer, "definition", json!("prop_9"), "prop_1 has changed"),
         (signer, "definition", Value::Null, "name the proposal"),
-        (
-            "/metadata/aegis",
-            "rule",
-            json!({"name": "r", "version": 1}),
-            "cannot have",
-        ),
+        ("/metadata/aegis", "rule", json!({"name": "r", "version": 1}), "cannot have"),
     ];
     for (place, field, value, words) in cases {
         let mut document = honest.clone();
@@ -163,10 +146,7 @@ fn only_an_owner_defines_a_signer_and_only_a_valid_one() {
         let mut document = honest.clone();
         document.pointer_mut(place).unwrap()[field] = value;
         let (world, document) = (&mut cluster.world, document.to_string());
-        assert_refused(
-            world.propose_document(Principal::Administrator, &document),
-            words,
-        );
+        assert_refused(world.propose_document(Principal::Administrator, &document), words);
     }
 }
 
@@ -189,18 +169,12 @@ fn a_manager_who_invites_a_majority_gets_no_payment() {
     for (field, value, words) in [
         ("electorate", json!({"groups": ["members"]}), "the electors"),
         ("electorate", json!(["a3", "a6", "a7"]), "the electors"),
-        (
-            "method",
-            json!("confidence_weighted"),
-            "cannot have `method`",
-        ),
+        ("method", json!("confidence_weighted"), "cannot have `method`"),
         ("category", json!("critical"), "of the category standard"),
     ] {
         let mut document = honest.clone();
         document[field] = value;
-        let outcome = cluster
-            .world
-            .propose_document(agent(3), &document.to_string());
+        let outcome = cluster.world.propose_document(agent(3), &document.to_string());
         assert_refused(outcome, words);
     }
     let no = cluster.submit(agent(3), &payment()).unwrap();
@@ -231,10 +205,7 @@ fn neither_a_given_key_nor_a_delegate_votes_for_one_of_the_people() {
     let no = cluster.submit(agent(REQUESTER), &payment()).unwrap();
     let world = &mut cluster.world;
     let ballot = world.sign(crate::given_keys::NEW + 3, &world.vote(3, no, Choice::For));
-    assert_eq!(
-        world.cast_ballot(ballot).unwrap_err().code(),
-        "not_eligible"
-    );
+    assert_eq!(world.cast_ballot(ballot).unwrap_err().code(), "not_eligible");
     world.cast(1, no, Choice::For).unwrap();
     assert_eq!(world.view(no).tally.heads, [1, 0, 0]);
 }
@@ -273,10 +244,7 @@ fn a_change_keeps_the_key_and_voids_what_was_asked_before_it() {
 fn the_others_sign_when_one_of_the_people_was_removed() {
     let mut cluster = Signing::with_signer(two_of_three());
     let agent = id(1);
-    cluster
-        .world
-        .administer(Ordered::RemoveAgent { agent })
-        .unwrap();
+    cluster.world.administer(Ordered::RemoveAgent { agent }).unwrap();
     let id = cluster.begin(".ff");
     claims_of(&cluster.finish(id), &cluster.key());
 }
@@ -334,17 +302,9 @@ fn the_people_can_decide_in_a_secret_vote() {
 
     // A cancellation is certified, and hides nothing that was public.
     let (mut cancelled, step) = (world.again().at_least(Level::Seven), Step::Cancel);
-    cancelled
-        .administer(Ordered::Step { proposal: no, step })
-        .unwrap();
+    cancelled.administer(Ordered::Step { proposal: no, step }).unwrap();
     cancelled.recount_and_certify(no);
-    assert_eq!(
-        query::rounds(&crate::hidden::read_by(&cancelled, None), no, None, 10)
-            .unwrap()
-            .items
-            .len(),
-        1
-    );
+    assert_eq!(query::rounds(&crate::hidden::read_by(&cancelled, None), no, None, 10).unwrap().items.len(), 1);
 
     for _ in 0..3 {
         world.wait_s(5 * 86_400);
@@ -360,10 +320,7 @@ fn a_private_space_has_its_own_signers_and_hides_them() {
     let (space, public) = (name("board"), false);
     let create = acts::CreateSpace { space, public };
     world.act(Principal::Administrator, create.into()).unwrap();
-    let space = query::space(&world.tables, &name("board"))
-        .unwrap()
-        .unwrap()
-        .id;
+    let space = query::space(&world.tables, &name("board")).unwrap().unwrap().id;
     let [owner, member] = [11, 12].map(|n| {
         let id: AgentId = format!("{space}.a{n}").parse().unwrap();
         let mut registration = unattested(n);
@@ -379,17 +336,11 @@ fn a_private_space_has_its_own_signers_and_hides_them() {
     world.act(Principal::Administrator, grant.into()).unwrap();
 
     // The owner is one of the people, and the other one is enough to create the signer.
-    let definition = SignerDefinition {
-        people: vec![owner.clone(), member.clone()],
-        ..definition(1, &[], None)
-    };
+    let definition = SignerDefinition { people: vec![owner.clone(), member.clone()], ..definition(1, &[], None) };
     let (owner, mut defined_by) = (Principal::Agent(owner), None);
     let [_, request] = [define(definition.clone()), payment()].map(|subject| {
         let proposal = SignerProposal {
-            signer: NamedSigner {
-                name: name("prod"),
-                definition: defined_by,
-            },
+            signer: NamedSigner { name: name("prod"), definition: defined_by },
             definition: &definition,
             voters: &definition.people,
             requester: &owner,
@@ -401,9 +352,7 @@ fn a_private_space_has_its_own_signers_and_hides_them() {
         let world = &mut cluster.world;
         let no = world.propose_document(owner.clone(), &document.to_string());
         let no = no.unwrap();
-        world
-            .cast_altered(12, no, |it| it.sub = member.to_string())
-            .unwrap();
+        world.cast_altered(12, no, |it| it.sub = member.to_string()).unwrap();
         cluster.decide(no, "");
         defined_by = Some(no);
         no
@@ -415,10 +364,7 @@ fn a_private_space_has_its_own_signers_and_hides_them() {
     assert_ne!(key, cluster.key());
     claims_of(&token, &key);
 
-    let outside = Visible::new(
-        Box::new(cluster.world.tables.clone()),
-        ReadAccess::default(),
-    );
+    let outside = Visible::new(Box::new(cluster.world.tables.clone()), ReadAccess::default());
     assert_eq!(find(&outside), None);
     let seen = query::signature(&outside, &cluster.world.genesis, SignatureId::of(request));
     assert_eq!(seen.unwrap(), SignatureState::NotStarted);
@@ -439,15 +385,8 @@ fn the_ids_of_the_format_page_are_right() {
 
 #[test]
 fn a_body_is_asked_once_about_a_vote_of_its_parent() {
-    let kind = SignerKind::Ballot(BallotSettings {
-        parent: Digest::of("parent"),
-        relay: id(REQUESTER),
-        secret: false,
-    });
-    let definition = SignerDefinition {
-        kind,
-        ..two_of_three()
-    };
+    let kind = SignerKind::Ballot(BallotSettings { parent: Digest::of("parent"), relay: id(REQUESTER), secret: false });
+    let definition = SignerDefinition { kind, ..two_of_three() };
     let mut cluster = Signing::with_signer(definition.clone());
     let document = body_vote(&cluster, &definition).to_string();
     let mut ask = || cluster.world.propose_document(agent(REQUESTER), &document);

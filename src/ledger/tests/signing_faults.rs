@@ -71,10 +71,7 @@ fn one_faulty_seat_cannot_stop_a_signature_at_any_step() {
     use Fault::*;
     let (cluster, id) = begun();
     for fault in [Dies, Lies, KeepsRestarting, RestartsOnce] {
-        for (faulty, healthy) in [0, 3]
-            .into_iter()
-            .flat_map(|it| (0..8).map(move |n| (it, n)))
-        {
+        for (faulty, healthy) in [0, 3].into_iter().flat_map(|it| (0..8).map(move |n| (it, n))) {
             sign_with_fault(cluster.again(), id, faulty, fault, healthy);
         }
     }
@@ -87,15 +84,7 @@ fn a_seat_cannot_take_a_step_for_another_one() {
     for seat in [0, 1, 2, 0, 1, 2] {
         let step = cluster.step(seat).unwrap();
         let share = Some(codec::decode(&[1; 32], "share").unwrap());
-        cluster
-            .send(
-                3,
-                SigningStep {
-                    share,
-                    ..step.clone()
-                },
-            )
-            .unwrap_err();
+        cluster.send(3, SigningStep { share, ..step.clone() }).unwrap_err();
         cluster.send(seat, step).unwrap();
     }
     claims_of(&cluster.finish(id), &cluster.key());
@@ -124,9 +113,7 @@ fn two_seats_cannot_sign_and_the_others_are_named() {
 /// Returns why a seat does not sign for a closing, although its tables ask it to.
 #[track_caller]
 fn refusal(cluster: &Signing, task: &query::SigningTask) -> String {
-    let World {
-        tables, genesis, ..
-    } = &cluster.world;
+    let World { tables, genesis, .. } = &cluster.world;
     let key = query::signing_key(tables).unwrap().unwrap().record.key();
     match DecisionVerifier::new(tables, genesis, &BTreeSet::new()).unwrap() {
         None => "unproven committee".to_owned(),
@@ -145,12 +132,7 @@ fn write(world: &mut World, table: Table, key: Vec<u8>, value: String) {
 fn replace_in_document(world: &mut World, no: ProposalNo, from: &str, to: &str) {
     let text = String::from_utf8(query::document(&world.tables, no).unwrap().unwrap()).unwrap();
     assert!(text.contains(from), "{text}");
-    write(
-        world,
-        Table::Documents,
-        key::proposal(no),
-        text.replace(from, to),
-    );
+    write(world, Table::Documents, key::proposal(no), text.replace(from, to));
 }
 
 fn closing_of(world: &World, no: ProposalNo) -> Ordinal {
@@ -167,22 +149,12 @@ fn forged_documents_and_certificates_yield_no_signature() {
         let refusal = refusal(&cluster, &task);
         assert!(refusal.contains(words), "{refusal}");
     };
-    check(
-        &|it| replace_in_document(it, id.proposal, ":100", ":999"),
-        "prop_2 was erased",
-    );
-    check(
-        &|it| replace_in_document(it, created_by, "deploy", "bank"),
-        "prop_1 was erased",
-    );
+    check(&|it| replace_in_document(it, id.proposal, ":100", ":999"), "prop_2 was erased");
+    check(&|it| replace_in_document(it, created_by, "deploy", "bank"), "prop_1 was erased");
     let delay = |world: &mut World| {
-        forge(
-            world,
-            key::proposal(id.proposal),
-            |it: &mut ProposalRecord| {
-                it.frozen.as_mut().unwrap().policy.implementation_delay_s = 86_400;
-            },
-        );
+        forge(world, key::proposal(id.proposal), |it: &mut ProposalRecord| {
+            it.frozen.as_mut().unwrap().policy.implementation_delay_s = 86_400;
+        });
     };
     check(&delay, "do not match its certificate");
 
@@ -194,10 +166,7 @@ fn forged_documents_and_certificates_yield_no_signature() {
         write(world, Table::Certificates, key::number(closing.0), envelope);
     };
     for closing in [Ordinal(1), task.closing] {
-        check(
-            &|it| certify(it, closing, 0),
-            "do not match its certificate",
-        );
+        check(&|it| certify(it, closing, 0), "do not match its certificate");
     }
     let appoint = |world: &mut World| {
         certify(world, task.closing, 1);
@@ -218,11 +187,7 @@ fn a_decision_of_other_people_yields_no_signature() {
     let task = honest.task(0).unwrap();
     let check = |cluster: &Signing, no, words: &str| {
         let (signature, closing) = (SignatureId::of(no), closing_of(&cluster.world, no));
-        let task = query::SigningTask {
-            signature,
-            closing,
-            ..task.clone()
-        };
+        let task = query::SigningTask { signature, closing, ..task.clone() };
         let refusal = refusal(cluster, &task);
         assert!(refusal.contains(words), "{refusal}");
     };
@@ -264,13 +229,9 @@ fn a_key_serves_only_the_purpose_in_its_id() {
     assert!(shares.unwrap_err().reason.contains("purpose"));
 
     let for_signing = query::signing_key(&world.tables).unwrap().unwrap().id;
-    forge(
-        world,
-        key::number(for_signing.number),
-        |it: &mut JointKeyRecord| {
-            it.stage = KeyStage::Used(no);
-        },
-    );
+    forge(world, key::number(for_signing.number), |it: &mut JointKeyRecord| {
+        it.stage = KeyStage::Used(no);
+    });
     let tasks = query::seat_tasks(&world.tables, &world.genesis, &seat_key(0).public(), &[]);
     assert!(tasks.unwrap_err().reason.contains("purpose"));
 }
@@ -338,16 +299,10 @@ fn a_founding_below_level_6_has_no_proof_and_must_be_known() {
     let mut world = World::with_committee_at(Level::Five, 4);
     let statement = sign(&claims(&world), ADMINISTRATOR);
     found(&mut world, vec![statement]).unwrap();
-    let World {
-        tables, genesis, ..
-    } = &world;
+    let World { tables, genesis, .. } = &world;
     let known = query::unproven_committees(tables, genesis).unwrap();
     assert_eq!(known, [world.committee_of(1).digest()].into());
-    let accepts = |known| {
-        DecisionVerifier::new(tables, genesis, known)
-            .unwrap()
-            .is_some()
-    };
+    let accepts = |known| DecisionVerifier::new(tables, genesis, known).unwrap().is_some();
     let other = [Digest::ZERO].into();
     assert!(accepts(&known) && !accepts(&other));
 }

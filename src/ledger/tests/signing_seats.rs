@@ -27,10 +27,7 @@ pub struct Signing {
 pub fn definition(need: u32, people: &[u32], category: Option<Category>) -> SignerDefinition {
     let (audience, longest_s) = (Some("deploy".to_owned()), 3_600);
     SignerDefinition {
-        kind: SignerKind::Jwt(JwtSettings {
-            audience,
-            longest_s,
-        }),
+        kind: SignerKind::Jwt(JwtSettings { audience, longest_s }),
         people: people.iter().copied().map(id).collect(),
         need,
         category,
@@ -54,8 +51,7 @@ pub fn document_of(proposal: &SignerProposal<'_>) -> Value {
 /// Returns the document with which a relay asks its body about a new proposal of the parent.
 pub fn body_vote(cluster: &Signing, definition: &SignerDefinition) -> Value {
     let world = &cluster.world;
-    let parent =
-        json!({"title": "T", "description": scene::MARK, "type": "decision", "content": {}});
+    let parent = json!({"title": "T", "description": scene::MARK, "type": "decision", "content": {}});
     let parent = canonicalize(&parent.to_string(), 16).unwrap();
     let vote = BodyVote {
         voter: id(9),
@@ -82,8 +78,7 @@ pub fn body_vote(cluster: &Signing, definition: &SignerDefinition) -> Value {
     let signer = json!({"name": "prod", "definition": cluster.signer().defined_by.to_string()});
     document["metadata"] = json!({"aegis": {"signer": signer}});
     (document["type"], document["open"]) = (json!("decision"), json!(true));
-    (document["electorate"], document["content"]) =
-        (json!(definition.people), json!(copied.content));
+    (document["electorate"], document["content"]) = (json!(definition.people), json!(copied.content));
     document["content"]["sign"] = json!({"ballot": {"vote": vote}});
     document
 }
@@ -92,8 +87,7 @@ pub fn body_vote(cluster: &Signing, definition: &SignerDefinition) -> Value {
 pub fn claims_of(token: &str, key: &PublicKey) -> Value {
     let (input, signature) = token.rsplit_once('.').unwrap();
     let signature = URL_SAFE_NO_PAD.decode(signature).unwrap();
-    key.verify(input.as_bytes(), &signature.try_into().unwrap())
-        .unwrap();
+    key.verify(input.as_bytes(), &signature.try_into().unwrap()).unwrap();
     let (_, claims) = input.split_once('.').unwrap();
     serde_json::from_slice(&URL_SAFE_NO_PAD.decode(claims).unwrap()).unwrap()
 }
@@ -109,11 +103,7 @@ impl Signing {
         let mut world = world.and_agents(5).at_least(Level::Six);
         let allow = acts::AllowSigners {}.into();
         world.act(Principal::Administrator, allow).unwrap();
-        Self {
-            world,
-            seats: Seats::default(),
-            nonces: BTreeMap::new(),
-        }
+        Self { world, seats: Seats::default(), nonces: BTreeMap::new() }
     }
 
     /// Creates a cluster with the signer `prod`, and with the signing key.
@@ -133,11 +123,7 @@ impl Signing {
     }
 
     pub fn again(&self) -> Self {
-        Self {
-            world: self.world.again(),
-            seats: self.seats.clone(),
-            nonces: BTreeMap::new(),
-        }
+        Self { world: self.world.again(), seats: self.seats.clone(), nonces: BTreeMap::new() }
     }
 
     pub fn find_signer(&self) -> Option<SignerRecord> {
@@ -167,10 +153,7 @@ impl Signing {
             (None, _) => panic!("there is no signer"),
         };
         let proposal = SignerProposal {
-            signer: NamedSigner {
-                name: name("prod"),
-                definition: defined_by,
-            },
+            signer: NamedSigner { name: name("prod"), definition: defined_by },
             definition: &definition,
             voters: &query::signer_voters(tables, &definition).unwrap(),
             requester: author,
@@ -180,11 +163,7 @@ impl Signing {
         document_of(&proposal)
     }
 
-    pub fn submit(
-        &mut self,
-        author: Principal,
-        subject: &SignerSubject,
-    ) -> Result<ProposalNo, Refusal> {
+    pub fn submit(&mut self, author: Principal, subject: &SignerSubject) -> Result<ProposalNo, Refusal> {
         let document = self.document(&author, subject).to_string();
         self.world.propose_document(author, &document)
     }
@@ -240,12 +219,7 @@ impl Signing {
 
     /// Returns the next step of an honest seat.
     pub fn step(&mut self, seat: u8) -> Option<SigningStep> {
-        let (
-            task,
-            World {
-                tables, genesis, ..
-            },
-        ) = (self.task(seat)?, &self.world);
+        let (task, World { tables, genesis, .. }) = (self.task(seat)?, &self.world);
         let (turn, slot) = (task.action.turn()?, (seat, task.signature));
         let own = self.nonces.get(&slot).map(SigningNonces::commitment);
         if matches!(task.action, SigningAction::Wait(_, it) if Some(it) == own) {
@@ -260,10 +234,7 @@ impl Signing {
             && commitments.get(&turn.seat) == own.as_ref()
         {
             let verifier = DecisionVerifier::new(tables, genesis, &[].into());
-            let built = verifier
-                .unwrap()
-                .unwrap()
-                .message(&task, Some(record.key()));
+            let built = verifier.unwrap().unwrap().message(&task, Some(record.key()));
             let built = built.unwrap().unwrap();
             let Message::Joint(message) = &built.message else {
                 panic!("{built:?}");
@@ -276,11 +247,7 @@ impl Signing {
         let nonces = SigningNonces::generate(&key_share).unwrap();
         let commitment = nonces.commitment();
         self.nonces.insert(slot, nonces);
-        Some(SigningStep {
-            turn,
-            share,
-            commitment,
-        })
+        Some(SigningStep { turn, share, commitment })
     }
 
     /// Submits a step, and checks that the seats would blame a leader only for dropping one that has an effect.
@@ -302,10 +269,7 @@ impl Signing {
             self.send(seat, step).unwrap();
         }
         let share = Some(codec::decode(&[1; 32], "share").unwrap());
-        let step = SigningStep {
-            share,
-            ..self.step(liar).unwrap()
-        };
+        let step = SigningStep { share, ..self.step(liar).unwrap() };
         self.send(liar, step.clone()).unwrap();
         step
     }
@@ -317,9 +281,7 @@ impl Signing {
     /// Lets the seats work until none has anything to do.
     pub fn work(&mut self) {
         self.seats.work(&mut self.world);
-        let seats: Vec<_> = (0..SEAT_KEYS)
-            .filter(|it| !self.seats.away.contains(it))
-            .collect();
+        let seats: Vec<_> = (0..SEAT_KEYS).filter(|it| !self.seats.away.contains(it)).collect();
         let mut is_idle = false;
         while !std::mem::replace(&mut is_idle, true) {
             for seat in &seats {

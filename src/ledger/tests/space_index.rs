@@ -38,13 +38,10 @@ pub fn rows(archive: &dyn Archive, table: Table, order: ScanOrder) -> Rows {
 pub fn events(tables: &Tables, reader: &ReadAccess, mut from: u64) -> Vec<Event> {
     let mut found = Vec::new();
     while from < query::core(tables).unwrap().events {
-        let EventsPage::Page { events, next } = query::events_for(tables, reader, from, 7).unwrap()
-        else {
+        let EventsPage::Page { events, next } = query::events_for(tables, reader, from, 7).unwrap() else {
             panic!("events are gone");
         };
-        let is_seen = |event: &Event| {
-            reader.sees(query::space_of_event(tables, &event.kind).unwrap().as_ref())
-        };
+        let is_seen = |event: &Event| reader.sees(query::space_of_event(tables, &event.kind).unwrap().as_ref());
         found.extend(events.into_iter().filter(is_seen));
         from = next;
     }
@@ -53,73 +50,42 @@ pub fn events(tables: &Tables, reader: &ReadAccess, mut from: u64) -> Vec<Event>
 
 fn readers(tables: &Tables) -> Vec<ReadAccess> {
     let spaces = query::spaces(tables, None, 2).unwrap().items.into_iter();
-    let readers = spaces
-        .map(|space| Some(space.id))
-        .chain([None])
-        .flat_map(|space| {
-            let member = ReadAccess {
-                is_default_closed: space.is_some(),
-                own: space.clone(),
-                ..ReadAccess::default()
-            };
-            let narrowed = ReadAccess {
-                only: Some(space),
-                ..ReadAccess::everything()
-            };
-            [member, narrowed]
-        });
+    let readers = spaces.map(|space| Some(space.id)).chain([None]).flat_map(|space| {
+        let member = ReadAccess { is_default_closed: space.is_some(), own: space.clone(), ..ReadAccess::default() };
+        let narrowed = ReadAccess { only: Some(space), ..ReadAccess::everything() };
+        [member, narrowed]
+    });
     readers.collect()
 }
 
 /// Checks that the index leads to all rows that a reader sees, and to no deleted row.
 pub fn check_index(tables: &Tables) {
     let mut plain = tables.clone();
-    plain.write(vec![Change {
-        table: Table::IndexProgress,
-        key: Vec::new(),
-        value: None,
-    }]);
+    plain.write(vec![Change { table: Table::IndexProgress, key: Vec::new(), value: None }]);
     for reader in readers(tables) {
         let views = [tables, &plain].map(|it| Visible::new(Box::new(it.clone()), reader.clone()));
-        for (table, order) in LISTS
-            .into_iter()
-            .flat_map(|it| [(it, ScanOrder::Ascending), (it, ScanOrder::Descending)])
+        for (table, order) in LISTS.into_iter().flat_map(|it| [(it, ScanOrder::Ascending), (it, ScanOrder::Descending)])
         {
-            assert!(
-                rows(&views[0], table, order) == rows(&views[1], table, order),
-                "{table:?} {reader:?}"
-            );
+            assert!(rows(&views[0], table, order) == rows(&views[1], table, order), "{table:?} {reader:?}");
         }
-        assert!(
-            events(tables, &reader, 1) == events(&plain, &reader, 1),
-            "{reader:?}"
-        );
+        assert!(events(tables, &reader, 1) == events(&plain, &reader, 1), "{reader:?}");
     }
     for (key, _) in rows(tables, Table::SpaceIndex, ScanOrder::Ascending) {
         let (table, row_key) = key[2 + usize::from(key[1])..].split_first().unwrap();
         let table = Table::from_id(*table).unwrap();
-        assert!(
-            tables.get(table, row_key).unwrap().is_some(),
-            "{table:?} {row_key:?}"
-        );
+        assert!(tables.get(table, row_key).unwrap().is_some(), "{table:?} {row_key:?}");
     }
 }
 
 /// Creates a space with two members, who have the keys `first` and the next one. Returns their ids.
 pub fn add_space(world: &mut World, first: u32, public: bool) -> [AgentId; 2] {
     let space: Name = format!("s{first}").parse().unwrap();
-    let create = acts::CreateSpace {
-        space: space.clone(),
-        public,
-    };
+    let create = acts::CreateSpace { space: space.clone(), public };
     world.act(Principal::Administrator, create.into()).unwrap();
     let space = query::space(&world.tables, &space).unwrap().unwrap().id;
     [first, first + 1].map(|n| {
         let id: AgentId = format!("{space}.a{n}").parse().unwrap();
-        let registration = Registration {
-            id: Some(id.clone()),
-            ..unattested(n)
-        };
+        let registration = Registration { id: Some(id.clone()), ..unattested(n) };
         let registration = attest(&world.genesis, registration, n);
         world.register(vec![registration]).remove(0).unwrap();
         id
@@ -127,14 +93,11 @@ pub fn add_space(world: &mut World, first: u32, public: bool) -> [AgentId; 2] {
 }
 
 pub fn propose(world: &mut World, author: &AgentId) -> ProposalNo {
-    let mut document =
-        json!({"title": "T", "description": "D", "type": "decision", "content": {}, "open": true});
+    let mut document = json!({"title": "T", "description": "D", "type": "decision", "content": {}, "open": true});
     if let Some(space) = author.space() {
         document["space"] = json!(space);
     }
-    world
-        .propose_document(Principal::Agent(author.clone()), &document.to_string())
-        .unwrap()
+    world.propose_document(Principal::Agent(author.clone()), &document.to_string()).unwrap()
 }
 
 /// Decides a proposal in each of these spaces. All ballots are in one log entry.
@@ -148,9 +111,7 @@ pub fn decide(world: &mut World, spaces: &[(u32, [AgentId; 2])]) {
             ballots.push(world.sign(n, &claims));
         }
     }
-    world
-        .run(Principal::Voters, Command::Cast(ballots))
-        .unwrap();
+    world.run(Principal::Voters, Command::Cast(ballots)).unwrap();
 }
 
 #[test]
@@ -163,9 +124,7 @@ fn an_old_cluster_fills_its_index_step_by_step_while_it_works() {
     for _ in 0..110 {
         decide(&mut world, &spaces);
     }
-    let open = spaces
-        .iter()
-        .map(|(_, members)| propose(&mut world, &members[1]));
+    let open = spaces.iter().map(|(_, members)| propose(&mut world, &members[1]));
     let mut open = Vec::from_iter(open);
     world.settle();
     world.apply(raising(Level::Seven));
@@ -175,14 +134,7 @@ fn an_old_cluster_fills_its_index_step_by_step_while_it_works() {
         world.restart();
         let rows_before = world.tables.rows(Table::SpaceIndex);
         match open.pop() {
-            Some(proposal) => drop(
-                world
-                    .administer(Ordered::Step {
-                        proposal,
-                        step: Step::Cancel,
-                    })
-                    .unwrap(),
-            ),
+            Some(proposal) => drop(world.administer(Ordered::Step { proposal, step: Step::Cancel }).unwrap()),
             None => world.tick_at(world.now),
         }
         assert!(world.tables.rows(Table::SpaceIndex) < rows_before + 2_000);
@@ -201,9 +153,6 @@ fn a_reader_sees_all_public_spaces_however_many_there_are() {
         let members = add_space(&mut world, 10 * number, true);
         propose(&mut world, &members[0]);
         let visible = Visible::new(Box::new(world.tables.clone()), ReadAccess::default());
-        assert_eq!(
-            rows(&visible, Table::Proposals, ScanOrder::Descending).len(),
-            number as usize
-        );
+        assert_eq!(rows(&visible, Table::Proposals, ScanOrder::Descending).len(), number as usize);
     }
 }

@@ -35,14 +35,9 @@ impl Board {
 
     fn at(level: Level) -> Self {
         let mut world = World::at(level).and_agents(2);
-        let create = acts::CreateSpace {
-            space: name("board"),
-            public: false,
-        };
+        let create = acts::CreateSpace { space: name("board"), public: false };
         world.admin(Command::Act(create.into())).unwrap();
-        let space = query::space(&world.tables, &name("board"))
-            .unwrap()
-            .unwrap();
+        let space = query::space(&world.tables, &name("board")).unwrap().unwrap();
         let mut board = Self { world, space };
         for n in [11, 12, 13] {
             board.join(Principal::Administrator, n).unwrap();
@@ -59,18 +54,12 @@ impl Board {
     }
 
     fn registration(&self, n: u32) -> Registration {
-        Registration {
-            id: Some(self.id(n)),
-            name: format!("{SECRET} {n}"),
-            ..unattested(n)
-        }
+        Registration { id: Some(self.id(n)), name: format!("{SECRET} {n}"), ..unattested(n) }
     }
 
     fn join(&mut self, by: Principal, n: u32) -> Result<AgentReceipt, Refusal> {
         let registration = self.registration(n);
-        let receipt = self
-            .world
-            .run(by, Command::RegisterAgents(vec![registration]))?;
+        let receipt = self.world.run(by, Command::RegisterAgents(vec![registration]))?;
         match receipt {
             Receipt::Agents(mut receipts) => receipts.remove(0),
             other => panic!("{other:?}"),
@@ -100,10 +89,7 @@ impl Board {
     }
 
     fn vote(&mut self, n: u32, voter: AgentId, no: ProposalNo) -> Result<CastReceipt, Refusal> {
-        let claims = VoteClaims {
-            sub: voter.into(),
-            ..self.world.vote(n, no, Choice::For)
-        };
+        let claims = VoteClaims { sub: voter.into(), ..self.world.vote(n, no, Choice::For) };
         let ballot = self.world.sign(n, &claims);
         self.world.cast_ballot(ballot)
     }
@@ -126,14 +112,9 @@ fn owners_review_the_appeals_of_others_unless_the_policy_names_a_reviewer() {
             1 => agent(1).to_string().parse().unwrap(),
             n => board.id(n),
         });
-        let policy = Box::new(Policy {
-            reviewers: reviewer.into_iter().collect(),
-            ..Policy::initial(Category::Standard)
-        });
-        let install = acts::InstallPolicy {
-            policy,
-            category: None,
-        };
+        let policy =
+            Box::new(Policy { reviewers: reviewer.into_iter().collect(), ..Policy::initial(Category::Standard) });
+        let install = acts::InstallPolicy { policy, category: None };
         board.act(Principal::Administrator, install).unwrap();
         let proposal = board.propose(13).unwrap();
         for n in [11, 12, 13] {
@@ -142,10 +123,7 @@ fn owners_review_the_appeals_of_others_unless_the_policy_names_a_reviewer() {
         let grounds = "It was too quick.".to_owned();
         let appeal = acts::Appeal { proposal, grounds };
         board.act(board.agent(11), appeal).unwrap();
-        let review = acts::ReviewAppeal {
-            proposal,
-            findings: "It was.".to_owned(),
-        };
+        let review = acts::ReviewAppeal { proposal, findings: "It was.".to_owned() };
         let reviews = [11, 12, 13].map(|n| board.act(board.agent(n), review.clone()).is_ok());
         let expected = [false, has_owners_review, named == Some(13)];
         assert_eq!(reviews, expected, "{level:?}, {named:?}");
@@ -157,11 +135,7 @@ fn only_members_of_a_space_vote_on_its_proposals() {
     let mut board = Board::new();
     let no = board.propose(11).unwrap();
     let electorate = query::electorate(&board.world.tables, no).unwrap().unwrap();
-    let electors: Vec<_> = electorate
-        .electors
-        .into_iter()
-        .map(|elector| elector.id)
-        .collect();
+    let electors: Vec<_> = electorate.electors.into_iter().map(|elector| elector.id).collect();
     assert_eq!(electors, [11, 12, 13].map(|n| board.id(n)));
     for n in [11, 12, 13] {
         board.vote(n, board.id(n), no).unwrap();
@@ -169,9 +143,7 @@ fn only_members_of_a_space_vote_on_its_proposals() {
     assert_eq!(board.world.status(no), Status::Approved);
     // The agents of `board` cannot vote on proposals of `default`.
     let other = board.world.propose();
-    let electorate = query::electorate(&board.world.tables, other)
-        .unwrap()
-        .unwrap();
+    let electorate = query::electorate(&board.world.tables, other).unwrap().unwrap();
     assert_eq!(electorate.electors.len(), 2);
     board.world.restart();
 }
@@ -183,49 +155,29 @@ fn agents_of_other_spaces_get_unknown_proposal_and_unknown_agent() {
     let unknown = ProposalNo(99);
     // The answer is the same whether the proposal exists or not.
     for no in [no, unknown] {
-        let claims = VoteClaims {
-            proposal: no.to_string(),
-            ..board.world.vote(1, other, Choice::For)
-        };
+        let claims = VoteClaims { proposal: no.to_string(), ..board.world.vote(1, other, Choice::For) };
         let ballot = board.world.sign(1, &claims);
         assert_eq!(code(board.world.cast_ballot(ballot)), "unknown_proposal");
-        let step = Command::Step {
-            proposal: no,
-            step: Step::Cancel,
-        };
+        let step = Command::Step { proposal: no, step: Step::Cancel };
         assert_eq!(code(board.world.run(agent(1), step)), "unknown_proposal");
-        let appeal = acts::Appeal {
-            proposal: no,
-            grounds: "why".to_owned(),
-        };
+        let appeal = acts::Appeal { proposal: no, grounds: "why".to_owned() };
         assert_eq!(code(board.act(agent(1), appeal)), "unknown_proposal");
     }
     let stranger = "a99".parse().unwrap();
     for to in [board.id(12), stranger] {
         let scope = DelegationScope::All;
-        let delegate = acts::Delegate {
-            scope,
-            to: to.clone(),
-        };
+        let delegate = acts::Delegate { scope, to: to.clone() };
         assert_eq!(code(board.act(agent(1), delegate)), "unknown_agent");
         let named = board.world.propose_with(json!({"electorate": [to]}));
         assert_eq!(code(named), "unknown_agent");
     }
-    assert_eq!(
-        code(board.vote(11, board.id(11), other)),
-        "unknown_proposal"
-    );
+    assert_eq!(code(board.vote(11, board.id(11), other)), "unknown_proposal");
     // A document must contain its space, which must be the author's.
     let document = board.document().to_string();
-    assert_eq!(
-        code(board.world.propose_document(agent(1), &document)),
-        "invalid_field"
-    );
+    assert_eq!(code(board.world.propose_document(agent(1), &document)), "invalid_field");
     let mut document = board.document();
     document.as_object_mut().unwrap().remove("space");
-    let unnamed = board
-        .world
-        .propose_document(board.agent(11), &document.to_string());
+    let unnamed = board.world.propose_document(board.agent(11), &document.to_string());
     assert_eq!(code(unnamed), "invalid_field");
 }
 
@@ -235,9 +187,7 @@ fn a_space_cannot_change_shared_settings() {
     let mut document = board.document();
     document["type"] = json!("module_management");
     document["content"] = json!({"module": "search", "enabled": false});
-    let refused = board
-        .world
-        .propose_document(board.agent(11), &document.to_string());
+    let refused = board.world.propose_document(board.agent(11), &document.to_string());
     assert_eq!(code(refused), "policy_violation");
 }
 
@@ -251,59 +201,31 @@ fn roles_determine_the_permissions_in_a_space() {
     let no = board.propose(11).unwrap();
     assert_eq!(code(board.vote(13, board.id(13), no)), "forbidden");
     // Members can act only on their own proposals. Managers can act on all proposals in their space.
-    let cancel = |no| Command::Step {
-        proposal: no,
-        step: Step::Cancel,
-    };
+    let cancel = |no| Command::Step { proposal: no, step: Step::Cancel };
     let own = board.propose(12).unwrap();
-    assert_eq!(
-        code(board.world.run(board.agent(11), cancel(own))),
-        "forbidden"
-    );
+    assert_eq!(code(board.world.run(board.agent(11), cancel(own))), "forbidden");
     board.world.run(board.agent(12), cancel(no)).unwrap();
     // Managers can register members only in their own space, and only with the weight 1.
     assert_eq!(code(board.join(board.agent(11), 14)), "forbidden");
     board.join(board.agent(12), 14).unwrap();
     let elsewhere = unattested(15);
-    let refused = board
-        .world
-        .run(board.agent(12), Command::RegisterAgents(vec![elsewhere]));
+    let refused = board.world.run(board.agent(12), Command::RegisterAgents(vec![elsewhere]));
     assert_eq!(code(refused), "forbidden");
-    let heavy = Registration {
-        weight: 2,
-        ..board.registration(16)
-    };
-    let refused = board
-        .world
-        .run(board.agent(12), Command::RegisterAgents(vec![heavy]));
+    let heavy = Registration { weight: 2, ..board.registration(16) };
+    let refused = board.world.run(board.agent(12), Command::RegisterAgents(vec![heavy]));
     assert_eq!(code(refused), "forbidden");
     // Owners can assign roles, remove members and issue tokens.
     let (agent, role) = (board.id(14), Role::Owner);
-    let grant = acts::GrantRole {
-        agent: agent.clone(),
-        role,
-    };
+    let grant = acts::GrantRole { agent: agent.clone(), role };
     assert_eq!(code(board.act(board.agent(12), grant.clone())), "forbidden");
     board.act(Principal::Administrator, grant).unwrap();
     let secret = Digest::ZERO;
     let issue = |agent| Command::IssueToken { agent, secret };
-    board
-        .world
-        .run(board.agent(14), issue(board.id(11)))
-        .unwrap();
-    assert_eq!(
-        code(board.world.run(board.agent(14), issue(id(1)))),
-        "forbidden"
-    );
+    board.world.run(board.agent(14), issue(board.id(11))).unwrap();
+    assert_eq!(code(board.world.run(board.agent(14), issue(id(1)))), "forbidden");
     let remove = |agent| Command::RemoveAgent { agent };
-    board
-        .world
-        .run(board.agent(14), remove(board.id(11)))
-        .unwrap();
-    assert_eq!(
-        code(board.world.run(board.agent(14), remove(id(1)))),
-        "unknown_agent"
-    );
+    board.world.run(board.agent(14), remove(board.id(11))).unwrap();
+    assert_eq!(code(board.world.run(board.agent(14), remove(id(1)))), "unknown_agent");
     board.world.restart();
 }
 
@@ -318,9 +240,7 @@ fn the_limits_of_a_space_are_enforced() {
         megabytes: Some(1),
     };
     let by = Principal::Administrator;
-    board
-        .act(by.clone(), limit(Some(3), Some(1), Some(1)))
-        .unwrap();
+    board.act(by.clone(), limit(Some(3), Some(1), Some(1))).unwrap();
     assert_eq!(code(board.join(by.clone(), 14)), "policy_violation");
     let no = board.propose(11).unwrap();
     assert_eq!(code(board.propose(12)), "policy_violation");
@@ -342,13 +262,8 @@ fn the_limits_of_a_space_are_enforced() {
 
 impl Board {
     fn limit(&mut self, ballots_a_day: Option<u32>, megabytes: Option<u32>) {
-        let limit = acts::LimitSpace {
-            space: name("board"),
-            members: None,
-            open_proposals: None,
-            ballots_a_day,
-            megabytes,
-        };
+        let limit =
+            acts::LimitSpace { space: name("board"), members: None, open_proposals: None, ballots_a_day, megabytes };
         self.act(Principal::Administrator, limit).unwrap();
     }
 
@@ -362,10 +277,7 @@ impl Board {
             ..self.world.vote(n, no, Choice::For)
         };
         let ballot = self.world.sign(n, &claims);
-        self.world.cast_ballot(Ballot {
-            justification: reason,
-            ..ballot
-        })
+        self.world.cast_ballot(Ballot { justification: reason, ..ballot })
     }
 
     fn space(&self) -> SpaceRecord {
@@ -382,21 +294,10 @@ fn nobody_can_use_up_the_ballots_of_others() {
     for _ in 0..3 {
         board.say(11, no, 0).unwrap();
     }
-    assert_eq!(
-        code(board.say(11, no, 0)),
-        "policy_violation",
-        "a changed vote was accepted beyond the limit"
-    );
+    assert_eq!(code(board.say(11, no, 0)), "policy_violation", "a changed vote was accepted beyond the limit");
     board.say(12, no, 0).unwrap();
-    assert_eq!(
-        code(board.say(12, no, 0)),
-        "policy_violation",
-        "a changed vote was accepted beyond the limit"
-    );
-    assert_eq!(
-        board.space().ballots_on_day_of(LedgerTime(board.world.now)),
-        4
-    );
+    assert_eq!(code(board.say(12, no, 0)), "policy_violation", "a changed vote was accepted beyond the limit");
+    assert_eq!(board.space().ballots_on_day_of(LedgerTime(board.world.now)), 4);
     board.world.restart();
     board.world.now += 24 * 3_600_000;
     board.say(11, no, 0).unwrap();
@@ -411,11 +312,7 @@ fn justifications_count_towards_the_size_of_a_space() {
     board.limit(None, Some(1));
     let no = board.propose(11).unwrap();
     let accepted = (0..40).take_while(|_| board.say(11, no, REASON).is_ok());
-    assert_eq!(
-        accepted.count(),
-        16,
-        "another number of ballots fitted into a megabyte"
-    );
+    assert_eq!(accepted.count(), 16, "another number of ballots fitted into a megabyte");
     assert!((900_000..1_000_000).contains(&board.space().bytes));
     let refused = board.say(12, no, REASON).unwrap_err().to_string();
     assert!(refused.contains("vote with a shorter reason"), "{refused}");
@@ -443,11 +340,7 @@ fn a_full_space_accepts_short_justifications() {
     board.limit(None, Some(0));
     board.say(11, no, 1_000).unwrap();
     assert_eq!(code(board.say(12, no, 1_001)), "policy_violation");
-    assert_eq!(
-        code(board.say(11, no, 0)),
-        "policy_violation",
-        "a changed vote was accepted beyond the limit"
-    );
+    assert_eq!(code(board.say(11, no, 0)), "policy_violation", "a changed vote was accepted beyond the limit");
 }
 
 /// Any node can submit proposals in a member's name.
@@ -460,20 +353,13 @@ fn a_node_that_fills_a_space_stops_only_long_justifications_and_changed_ballots(
     for len in [30_000, 3_000, 300, 0] {
         let mut filler = board.document();
         filler["content"] = json!({"text": "x".repeat(len)});
-        let mut fill = || {
-            board
-                .world
-                .propose_document(Principal::Administrator, &filler.to_string())
-        };
+        let mut fill = || board.world.propose_document(Principal::Administrator, &filler.to_string());
         let refusal = (0..50).find_map(|_| fill().err()).unwrap();
         assert!(refusal.to_string().contains("megabytes"), "{refusal}");
     }
     for (voter, reason_len) in [(11, 0), (12, 1_001)] {
         let refusal = board.say(voter, no, reason_len).unwrap_err();
-        assert_eq!(
-            (refusal.code(), refusal.cause()),
-            ("policy_violation", RefusalCause::Voter)
-        );
+        assert_eq!((refusal.code(), refusal.cause()), ("policy_violation", RefusalCause::Voter));
     }
     board.say(12, no, 1_000).unwrap();
     board.say(13, no, 0).unwrap();
@@ -535,18 +421,12 @@ fn a_space_chooses_its_policies() {
         policy: Some(name(policy)),
     };
     let by = Principal::Administrator;
-    assert_eq!(
-        code(board.act(by.clone(), choose("nowhere"))),
-        "invalid_field"
-    );
+    assert_eq!(code(board.act(by.clone(), choose("nowhere"))), "invalid_field");
     let critical = Category::Critical;
     let policies = query::policies(&board.world.tables).unwrap();
     let strict = policies.for_category(critical).name.clone();
     board.role(12, Role::Owner);
-    assert_eq!(
-        code(board.act(board.agent(11), choose(strict.as_str()))),
-        "forbidden"
-    );
+    assert_eq!(code(board.act(board.agent(11), choose(strict.as_str()))), "forbidden");
     board.act(board.agent(12), choose(strict.as_str())).unwrap();
     let no = board.propose(11).unwrap();
     assert_eq!(board.world.view(no).policy.name, strict);
@@ -566,29 +446,18 @@ fn rows_for_others_reveal_nothing_about_a_private_space() {
     let (agent, group) = (board.id(12), name(SECRET));
     let join = acts::JoinGroup { agent, group };
     board.act(board.agent(12), join).unwrap();
-    let rule = acts::SetApprovalRule {
-        overriders: Some(vec![name(SECRET)]),
-        ..rule(&[SECRET], 1)
-    };
+    let rule = acts::SetApprovalRule { overriders: Some(vec![name(SECRET)]), ..rule(&[SECRET], 1) };
     board.act(board.agent(12), rule).unwrap();
     let tiers = spending(&json!({"name": SECRET, "window_s": 60}));
     board.act(board.agent(12), tiers).unwrap();
     let mut large = board.document();
     large["content"] = json!({"amount": 1_001});
-    let refused = board
-        .world
-        .propose_document(board.agent(11), &large.to_string());
+    let refused = board.world.propose_document(board.agent(11), &large.to_string());
     assert_eq!(code(refused), "policy_violation");
     large["category"] = json!("significant");
-    let proposed = board
-        .world
-        .propose_document(board.agent(11), &large.to_string());
+    let proposed = board.world.propose_document(board.agent(11), &large.to_string());
     proposed.unwrap();
-    let claims = OverrideClaims {
-        sub: board.id(12).into(),
-        reason: SECRET.to_owned(),
-        ..overriding(&board.world, 12)
-    };
+    let claims = OverrideClaims { sub: board.id(12).into(), reason: SECRET.to_owned(), ..overriding(&board.world, 12) };
     board.act(board.agent(13), signed(12, &claims)).unwrap();
     let other = board.world.propose();
     board.world.approve(other, 1..=2);
@@ -597,12 +466,7 @@ fn rows_for_others_reveal_nothing_about_a_private_space() {
         let mut telling = Vec::new();
         for table in Table::ALL {
             // These rows can be found only by somebody who has seen the data to which they belong.
-            let apart = [
-                Table::Events,
-                Table::Requests,
-                Table::RetiredKeys,
-                Table::EntrySpaces,
-            ];
+            let apart = [Table::Events, Table::Requests, Table::RetiredKeys, Table::EntrySpaces];
             if apart.contains(&table) || table == Table::Audit {
                 continue;
             }
@@ -615,36 +479,20 @@ fn rows_for_others_reveal_nothing_about_a_private_space() {
                 }
                 ControlFlow::Continue(())
             };
-            visible
-                .scan(table, from, None, ScanOrder::Ascending, &mut look)
-                .unwrap();
+            visible.scan(table, from, None, ScanOrder::Ascending, &mut look).unwrap();
         }
         telling
     };
-    assert_eq!(
-        told(ReadAccess::default()),
-        [],
-        "agents of other spaces saw private data"
-    );
-    assert!(
-        !told(ReadAccess::everything()).is_empty(),
-        "administrators did not see the data"
-    );
+    assert_eq!(told(ReadAccess::default()), [], "agents of other spaces saw private data");
+    assert!(!told(ReadAccess::everything()).is_empty(), "administrators did not see the data");
     let own = Some(board.space.id.clone());
-    let member = ReadAccess {
-        own,
-        is_default_closed: true,
-        ..ReadAccess::default()
-    };
+    let member = ReadAccess { own, is_default_closed: true, ..ReadAccess::default() };
     for table in [Table::Documents, Table::ApprovalRules, Table::Overrides] {
         assert!(told(member.clone()).contains(&table), "{table:?}");
     }
     let visible = Visible::new(Box::new(board.world.tables.clone()), member);
     assert!(query::proposal(&visible, no).unwrap().is_some());
-    assert!(
-        query::proposal(&visible, other).unwrap().is_none(),
-        "a proposal of the closed space `default` was shown"
-    );
+    assert!(query::proposal(&visible, other).unwrap().is_none(), "a proposal of the closed space `default` was shown");
     // Of the audit log, agents of other spaces see only the hashes.
     let stranger = Visible::new(Box::new(board.world.tables.clone()), ReadAccess::default());
     let entries = query::audit(&stranger, 0, 1_000).unwrap().items;
@@ -662,16 +510,12 @@ fn a_list_of_delegations_skips_those_of_private_spaces() {
     board.world.register(vec![later]).remove(0).unwrap();
     let scope = DelegationScope::All;
     let to = board.id(12);
-    board
-        .act(board.agent(11), acts::Delegate { scope, to })
-        .unwrap();
+    board.act(board.agent(11), acts::Delegate { scope, to }).unwrap();
     let to = id(1);
     board.act(agent(6), acts::Delegate { scope, to }).unwrap();
     let stranger = Visible::new(Box::new(board.world.tables.clone()), ReadAccess::default());
     let now = LedgerTime(board.world.now);
-    let found = query::delegations(&stranger, None, None, now, None, 10)
-        .unwrap()
-        .items;
+    let found = query::delegations(&stranger, None, None, now, None, 10).unwrap().items;
     let found: Vec<_> = found.into_iter().map(|(_, it)| it.from).collect();
     assert_eq!(found, [id(6)]);
 }
@@ -680,18 +524,12 @@ fn a_list_of_delegations_skips_those_of_private_spaces() {
 fn a_proposal_can_ask_only_the_members_of_a_group() {
     let mut board = Board::new();
     let group = name("physicians");
-    let join = |agent: AgentId| acts::JoinGroup {
-        agent,
-        group: group.clone(),
-    };
+    let join = |agent: AgentId| acts::JoinGroup { agent, group: group.clone() };
     let by = Principal::Administrator;
     for agent in [id(2), board.id(12)] {
         board.act(by.clone(), join(agent)).unwrap();
     }
-    assert_eq!(
-        code(board.act(board.agent(11), join(board.id(11)))),
-        "forbidden"
-    );
+    assert_eq!(code(board.act(board.agent(11), join(board.id(11)))), "forbidden");
     board.role(12, Role::Manager);
     board.act(board.agent(12), join(board.id(11))).unwrap();
     let electors = |board: &Board, no| {
@@ -704,23 +542,16 @@ fn a_proposal_can_ask_only_the_members_of_a_group() {
     assert_eq!(electors(&board, no.unwrap()), [id(2)]);
     let mut document = board.document();
     document["electorate"] = filter;
-    let no = board
-        .world
-        .propose_document(board.agent(11), &document.to_string());
+    let no = board.world.propose_document(board.agent(11), &document.to_string());
     assert_eq!(electors(&board, no.unwrap()), [11, 12].map(|n| board.id(n)));
     let (agent, group) = (board.id(12), group.clone());
     let leave = acts::LeaveGroup { agent, group };
     board.act(by, leave).unwrap();
-    let no = board
-        .world
-        .propose_document(board.agent(11), &document.to_string());
+    let no = board.world.propose_document(board.agent(11), &document.to_string());
     assert_eq!(electors(&board, no.unwrap()), [board.id(11)]);
     let misspelt = json!({"electorate": {"groups": ["physicans"]}});
     let refused = board.world.propose_with(misspelt).unwrap_err().to_string();
-    assert!(
-        refused.contains("nobody in the space is in the group physicans"),
-        "{refused}"
-    );
+    assert!(refused.contains("nobody in the space is in the group physicans"), "{refused}");
     board.world.restart();
 }
 
@@ -738,20 +569,14 @@ fn operators_manage_spaces_until_they_are_dismissed() {
     world.administer(Ordered::Act(appoint.into())).unwrap();
     let unsigned = world.run(agent(1), Command::Act(create("board")));
     assert_eq!(code(unsigned), "signature_required");
-    world
-        .order_by(agent(1), 1, Ordered::Act(create("board")))
-        .unwrap();
+    world.order_by(agent(1), 1, Ordered::Act(create("board"))).unwrap();
     let chained = query::audit(&world.tables, 0, 1_000).unwrap().items;
     let told = chained.iter().rev().map(|entry| {
         let words = [&entry.principal, &entry.kind, &entry.outcome];
         words.map(ToString::to_string).join(" ")
     });
     let told: Vec<_> = told.take(3).collect();
-    let expected = [
-        "a1 create_space ok",
-        "a1 create_space signature_required",
-        "administrator appoint_operator ok",
-    ];
+    let expected = ["a1 create_space ok", "a1 create_space signature_required", "administrator appoint_operator ok"];
     assert_eq!(told, expected);
     world.restart();
     let dismiss = acts::DismissOperator { agent: id(1) };
@@ -768,14 +593,7 @@ impl Archive for Unsearchable<'_> {
         self.0.get(table, key)
     }
 
-    fn scan(
-        &self,
-        table: Table,
-        _: &[u8],
-        _: Option<&[u8]>,
-        _: ScanOrder,
-        _: Visitor<'_>,
-    ) -> Result<(), ArchiveError> {
+    fn scan(&self, table: Table, _: &[u8], _: Option<&[u8]>, _: ScanOrder, _: Visitor<'_>) -> Result<(), ArchiveError> {
         panic!("{} was searched", table.name())
     }
 }
@@ -800,10 +618,7 @@ fn only_a_space_that_was_always_empty_can_be_removed() {
         board.world.admin(Command::Act(act.into()))
     };
     let create = |space: &str| {
-        let act = acts::CreateSpace {
-            space: name(space),
-            public: false,
-        };
+        let act = acts::CreateSpace { space: name(space), public: false };
         Command::Act(act.into())
     };
     assert_eq!(code(remove(&mut board, "board")), "invalid_field");

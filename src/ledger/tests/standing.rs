@@ -119,9 +119,7 @@ fn electors_who_have_left_are_absent_but_those_who_abstain_are_not() {
         let mut world = World::with_committee(4).and_agents(6).at_least(Level::Six);
         let no = propose(&mut world, &json!({"absent": 0.5}), json!({})).unwrap();
         world.sides(no, sides);
-        world
-            .administer(Ordered::RemoveAgent { agent: id(6) })
-            .unwrap();
+        world.administer(Ordered::RemoveAgent { agent: id(6) }).unwrap();
         world.end_round(no);
         let recounted = world.recount_and_certify(no);
         assert_eq!(recounted.outcome(), expected, "{sides}");
@@ -172,11 +170,7 @@ proptest! {
 fn a_vote_is_approved_once_it_has_been_passing_for_its_whole_hold() {
     let (mut world, no) = standing();
     vote(&mut world, 1, no, Choice::For);
-    assert_eq!(
-        passing_since(&world, no),
-        None,
-        "it passes without a quorum"
-    );
+    assert_eq!(passing_since(&world, no), None, "it passes without a quorum");
     world.wait_s(10);
     let since = world.now;
     for voter in 2..=5 {
@@ -190,10 +184,7 @@ fn a_vote_is_approved_once_it_has_been_passing_for_its_whole_hold() {
     let recounted = world.recount_and_certify(no);
     assert_eq!(recounted.timing(&statement), Ok(Timing::Held));
     assert_eq!(world.status(no), Status::Approved);
-    let too_early = Statement {
-        closed_at: LedgerTime(START_MS + HOLD_S * 1_000),
-        ..statement
-    };
+    let too_early = Statement { closed_at: LedgerTime(START_MS + HOLD_S * 1_000), ..statement };
     assert!(recounted.timing(&too_early).is_err());
 }
 
@@ -206,9 +197,7 @@ fn one_failing_moment_restarts_the_hold() {
     world.now += INCLUSION_GRACE_MS;
     let both = [(3, Choice::Against), (5, Choice::For)];
     let both = both.map(|(voter, choice)| ballot(&world, voter, no, choice));
-    world
-        .run(Principal::Voters, Command::Cast(both.into()))
-        .unwrap();
+    world.run(Principal::Voters, Command::Cast(both.into())).unwrap();
     let since = world.now;
     assert_eq!(until_closed(&mut world, no), held_until(since));
 }
@@ -232,10 +221,7 @@ fn evidence_can_begin_and_end_a_hold() {
 
 #[test]
 fn at_its_deadline_a_standing_vote_is_counted_as_usual() {
-    for (last, expected) in [
-        (Choice::For, Outcome::Approved),
-        (Choice::Against, Outcome::Rejected),
-    ] {
+    for (last, expected) in [(Choice::For, Outcome::Approved), (Choice::Against, Outcome::Rejected)] {
         let (mut world, no) = standing();
         world.wait_s(PERIOD_S - 1);
         world.sides(no, "ffa");
@@ -244,10 +230,7 @@ fn at_its_deadline_a_standing_vote_is_counted_as_usual() {
         let marked = world.now;
         world.now += 1_000;
         world.cast_ballot(late).unwrap();
-        assert_eq!(
-            until_closed(&mut world, no),
-            marked + INCLUSION_GRACE_MS + 1
-        );
+        assert_eq!(until_closed(&mut world, no), marked + INCLUSION_GRACE_MS + 1);
         assert_eq!(timing(&mut world, no), (expected, Timing::Deadline));
     }
 }
@@ -270,13 +253,7 @@ fn a_ballot_that_was_hidden_during_the_hold_contests_the_closing() {
     continued.unwrap().unwrap();
     let mut verifier = query::BallotVerifier::new(Signatures::default());
     for (voter, ballot, is_omitted) in in_time.into_iter().chain(late) {
-        let found = query::inclusion(
-            &world.tables,
-            &world.genesis,
-            &ballot.jws,
-            closed_at,
-            &mut verifier,
-        );
+        let found = query::inclusion(&world.tables, &world.genesis, &ballot.jws, closed_at, &mut verifier);
         let expected = match is_omitted {
             true => Inclusion::Omitted(Ordinal(1)),
             false => Inclusion::NeverCounts,
@@ -287,10 +264,7 @@ fn a_ballot_that_was_hidden_during_the_hold_contests_the_closing() {
         assert_eq!(offline.is_ok(), is_omitted, "a{voter}: {offline:?}");
     }
     contest(&mut world, 1);
-    assert_eq!(
-        (world.status(no), passing_since(&world, no)),
-        (Status::Voting, None)
-    );
+    assert_eq!((world.status(no), passing_since(&world, no)), (Status::Voting, None));
     world.wait_s(5);
     world.sides(no, "ff");
     let since = world.now;
@@ -308,9 +282,7 @@ fn a_hold_survives_a_correction_of_ledger_time() {
         let ledger_time = LedgerTime(world.now);
         world.now = START_MS + 7_000;
         let by = Principal::Administrator;
-        world
-            .act(by, acts::CorrectTime { ledger_time }.into())
-            .unwrap();
+        world.act(by, acts::CorrectTime { ledger_time }.into()).unwrap();
         let since = if passes_before { START_MS } else { world.now };
         assert_eq!(until_closed(&mut world, no), held_until(since));
         assert_eq!(timing(&mut world, no), (Outcome::Approved, Timing::Held));
@@ -348,40 +320,16 @@ fn impossible_settings_are_refused_when_they_are_proposed() {
     for (settings, more, words) in [
         (json!({"absent": 0}), json!({}), "more than 0"),
         (json!({"absent": 0.1}), options.clone(), "simple_majority"),
-        (
-            json!({"absent": 0.1, "results": "secret"}),
-            json!({}),
-            "secret",
-        ),
+        (json!({"absent": 0.1, "results": "secret"}), json!({}), "secret"),
         (hold(), options, "simple_majority"),
         (hold(), json!({"method": "unanimous"}), "simple_majority"),
-        (
-            json!({"hold_s": HOLD_S, "results": "at_end"}),
-            json!({}),
-            "cannot be hidden",
-        ),
-        (
-            hold(),
-            json!({"type": "configuration_change"}),
-            "the type `decision`",
-        ),
-        (
-            hold(),
-            json!({"action": "restrict", "target": "a1"}),
-            "without an `action`",
-        ),
+        (json!({"hold_s": HOLD_S, "results": "at_end"}), json!({}), "cannot be hidden"),
+        (hold(), json!({"type": "configuration_change"}), "the type `decision`"),
+        (hold(), json!({"action": "restrict", "target": "a1"}), "without an `action`"),
         (hold(), json!({"category": "critical"}), "at least 86400 s"),
         (json!({"hold_s": 0}), json!({}), "at least 1 s"),
-        (
-            json!({"hold_s": u64::MAX}),
-            json!({}),
-            "shorter than the voting period",
-        ),
-        (
-            hold(),
-            json!({"voting_period_s": HOLD_S}),
-            "shorter than the voting period",
-        ),
+        (json!({"hold_s": u64::MAX}), json!({}), "shorter than the voting period"),
+        (hold(), json!({"voting_period_s": HOLD_S}), "shorter than the voting period"),
     ] {
         refused(&mut world, settings, more, words);
     }

@@ -7,10 +7,7 @@ use serde_json::{Value, json};
 
 /// Creates an approved proposal with three voters, one of whom has also signed a contradicting ballot.
 fn world() -> World {
-    let mut world = World::with_committee(4)
-        .at_least(Level::Two)
-        .and_agents(3)
-        .and_equal_seqs();
+    let mut world = World::with_committee(4).at_least(Level::Two).and_agents(3).and_equal_seqs();
     let no = world.propose();
     for (voter, choice) in [(1, Choice::For), (2, Choice::Against)] {
         world.now += 1_000;
@@ -48,9 +45,7 @@ fn a_statement_has_the_documented_fields() {
     );
     // Computes the evidence digest as the documentation of the module `statement` describes it.
     let evidence = {
-        let [piece] = &world.evidence(ProposalNo(1))[..] else {
-            panic!()
-        };
+        let [piece] = &world.evidence(ProposalNo(1))[..] else { panic!() };
         let other = piece.other.as_ref().unwrap();
         let mut bytes = Vec::new();
         let mut text = |text: &[u8]| {
@@ -101,8 +96,7 @@ fn a_statement_has_the_documented_fields() {
 #[test]
 fn a_statement_is_canonical_and_parses_back() {
     let mut world = world();
-    let change =
-        json!({"add": {"name": "v9", "public_key": Jwk::from(secret(VALIDATOR + 9).public())}});
+    let change = json!({"add": {"name": "v9", "public_key": Jwk::from(secret(VALIDATOR + 9).public())}});
     let no = world.propose_change(change).unwrap();
     world.approve(no, 1..=3);
     for ordinal in [1, 2] {
@@ -131,19 +125,12 @@ fn a_statement_is_canonical_and_parses_back() {
         format!("{text} "),
         "{}".to_owned(),
         "[]".to_owned(),
-        format!(
-            "{}{}",
-            text,
-            " ".repeat(Statement::WITH_COMMITTEE_BYTES_MAX)
-        ),
+        format!("{}{}", text, " ".repeat(Statement::WITH_COMMITTEE_BYTES_MAX)),
     ] {
         assert_ne!(invalid, text);
         assert!(Statement::parse(&invalid).is_err(), "{invalid}");
     }
-    let superseding = Statement {
-        supersedes: Some(Ordinal(1)),
-        ..next
-    };
+    let superseding = Statement { supersedes: Some(Ordinal(1)), ..next };
     let text = superseding.to_canonical();
     assert!(text.contains("\"round\":\"1\",\"supersedes\":\"1\",\"version\""));
     assert_eq!(Statement::parse(&text), Ok(superseding));
@@ -152,10 +139,8 @@ fn a_statement_is_canonical_and_parses_back() {
 /// The longest possible statement: all numbers, the number of seats and their names have their greatest length.
 #[test]
 fn the_longest_statement_is_within_the_limits() {
-    let seat = |n: u32| SeatRecord {
-        name: format!("v{n:063}").parse().unwrap(),
-        public_key: secret(n).public().into(),
-    };
+    let seat =
+        |n: u32| SeatRecord { name: format!("v{n:063}").parse().unwrap(), public_key: secret(n).public().into() };
     let plain = Statement {
         audit_entry: u64::MAX,
         ballots_count: u64::MAX,
@@ -173,18 +158,12 @@ fn the_longest_statement_is_within_the_limits() {
     let len = plain.to_canonical().len();
     assert!(len <= Statement::BYTES_MAX / 2, "{len}");
     let with_committee = Statement {
-        next_committee: Some(NextCommittee {
-            epoch: u64::MAX,
-            seats: (0..31).map(seat).collect(),
-        }),
+        next_committee: Some(NextCommittee { epoch: u64::MAX, seats: (0..31).map(seat).collect() }),
         ..plain
     };
     let len = with_committee.to_canonical().len();
     assert!(len <= Statement::WITH_COMMITTEE_BYTES_MAX / 2, "{len}");
-    assert_eq!(
-        Statement::parse(&with_committee.to_canonical()),
-        Ok(with_committee)
-    );
+    assert_eq!(Statement::parse(&with_committee.to_canonical()), Ok(with_committee));
 }
 
 /// A restore begins a new incarnation. Validators sign the uncertified closings in it, and certified closings keep
@@ -200,10 +179,7 @@ fn a_statement_contains_the_incarnation_that_certifies_it() {
     let certified = world.statement(1).unwrap();
     let mut world = crate::restores::restored(&world);
     let head = query::core(&world.tables).unwrap().audit_head;
-    let restored = Command::Restored {
-        incarnation: 7,
-        head,
-    };
+    let restored = Command::Restored { incarnation: 7, head };
     world.run(Principal::System, restored).unwrap();
     assert_eq!(world.statement(1).unwrap(), certified);
     assert_eq!(certified.incarnation, 0);
@@ -218,21 +194,14 @@ fn a_statement_contains_the_incarnation_that_certifies_it() {
 fn a_statement_covers_evidence_from_the_closing_log_entry() {
     let ballots = |world: &World| {
         let no = ProposalNo(1);
-        vec![
-            world.sign(1, &world.vote(1, no, Choice::Against)),
-            world.sign(2, &world.vote(2, no, Choice::For)),
-        ]
+        vec![world.sign(1, &world.vote(1, no, Choice::Against)), world.sign(2, &world.vote(2, no, Choice::For))]
     };
     let closed = |together: bool| {
         let mut world = World::with_agents(2).and_equal_seqs();
         let no = world.propose();
         world.cast(1, no, Choice::For).unwrap();
         let ballots = ballots(&world);
-        let batches = if together {
-            vec![ballots]
-        } else {
-            ballots.into_iter().map(|ballot| vec![ballot]).collect()
-        };
+        let batches = if together { vec![ballots] } else { ballots.into_iter().map(|ballot| vec![ballot]).collect() };
         for batch in batches {
             world.run(Principal::Voters, Command::Cast(batch)).unwrap();
         }

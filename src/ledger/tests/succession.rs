@@ -72,10 +72,7 @@ fn the_founding_of_an_older_level_can_be_submitted_again() {
     rotate(&mut world, "w1", 20);
     assert_eq!(proven(&world, &[proofs(&world)]).epoch(), 0);
     found(&mut world, statements.clone()).unwrap();
-    assert_eq!(
-        proven(&world, &[proofs(&world)]).record.as_ref(),
-        world.ledger.committee()
-    );
+    assert_eq!(proven(&world, &[proofs(&world)]).record.as_ref(), world.ledger.committee());
     assert!(found(&mut world, statements).is_err());
 }
 
@@ -89,11 +86,9 @@ fn only_administrators_accept_tables_and_only_with_a_founding() {
         digest: Digest::of("tables"),
         confirmed: true,
     };
-    let accepted =
-        |world: &World| query::accepted_tables(&world.tables, &world.genesis, 1).unwrap();
+    let accepted = |world: &World| query::accepted_tables(&world.tables, &world.genesis, 1).unwrap();
     let founding = sign(&claims(&world), ADMINISTRATOR);
-    let [by_agent, by_administrator] =
-        [1, ADMINISTRATOR].map(|signer| tables.sign(&secret(signer)));
+    let [by_agent, by_administrator] = [1, ADMINISTRATOR].map(|signer| tables.sign(&secret(signer)));
     assert!(found(&mut world, vec![by_administrator.clone()]).is_err());
     assert!(found(&mut world, vec![founding.clone(), by_agent]).is_err());
     assert_eq!(accepted(&world), None);

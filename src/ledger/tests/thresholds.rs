@@ -62,38 +62,20 @@ fn passes(world: &mut World, no: ProposalNo, weights: &[u32], choices: &[Choice]
     matches!(world.status(no), Status::Approved | Status::Escalated)
 }
 
-const THREE_OF_FIVE: [Choice; 5] = [
-    Choice::For,
-    Choice::For,
-    Choice::For,
-    Choice::Against,
-    Choice::Against,
-];
+const THREE_OF_FIVE: [Choice; 5] = [Choice::For, Choice::For, Choice::For, Choice::Against, Choice::Against];
 
 #[test]
 fn three_of_five_votes_pass_a_critical_proposal_only_below_level_6() {
     let weighted = json!({"method": "confidence_weighted"});
     for (settings, rule) in [
         (weighted, "consensus_threshold"),
-        (
-            json!({"method": "confidence_weighted", "consensus_threshold": 0.51, "max_rounds": 1}),
-            "consensus_threshold",
-        ),
-        (
-            json!({"method": "confidence_weighted", "consensus_threshold": 0.9}),
-            "max_rounds",
-        ),
-        (
-            json!({"method": "plurality", "options": ["a", "b"]}),
-            "options",
-        ),
+        (json!({"method": "confidence_weighted", "consensus_threshold": 0.51, "max_rounds": 1}), "consensus_threshold"),
+        (json!({"method": "confidence_weighted", "consensus_threshold": 0.9}), "max_rounds"),
+        (json!({"method": "plurality", "options": ["a", "b"]}), "options"),
     ] {
         let mut before = five(Level::Five, |_| {});
         let no = before.propose_with(critical(settings.clone())).unwrap();
-        assert!(
-            passes(&mut before, no, &[1; 5], &THREE_OF_FIVE),
-            "{settings}"
-        );
+        assert!(passes(&mut before, no, &[1; 5], &THREE_OF_FIVE), "{settings}");
 
         let mut world = five(Level::Six, |_| {});
         for open in [true, false] {
@@ -113,11 +95,7 @@ fn three_of_five_votes_pass_a_critical_proposal_only_below_level_6() {
 fn policies() -> impl Strategy<Value = Policy> {
     let methods = &Method::ALL[..5];
     let powers = &[PowerSource::Equal, PowerSource::Equal, PowerSource::Weight][..];
-    let counting = (
-        select(methods),
-        select(&[510, 667, 750, 900][..]),
-        select(powers),
-    );
+    let counting = (select(methods), select(&[510, 667, 750, 900][..]), select(powers));
     let rest = (select(&[1, 1, 3, 4][..]), any::<bool>(), any::<bool>());
     (counting, rest).prop_map(|((method, threshold, power), (rounds, abstain, arbiter))| {
         policy(Category::Critical, |policy| {
@@ -150,8 +128,7 @@ fn settings() -> impl Strategy<Value = Value> {
                 "voting_period_s": 7 * DAY_S, "metadata": {"aegis": {"results": results}},
             });
             if recurs {
-                settings["metadata"]["aegis"]["repeats"] =
-                    json!({"every": {"weeks": 2}, "times": 2});
+                settings["metadata"]["aegis"]["repeats"] = json!({"every": {"weeks": 2}, "times": 2});
             }
             if method == Method::ConfidenceWeighted {
                 settings["consensus_threshold"] = json!(threshold);
@@ -178,13 +155,7 @@ fn settings() -> impl Strategy<Value = Value> {
 fn what_passes_with_settings_also_passes_without_them() {
     let weights = || select(&[[1, 1, 1, 1, 1], [100, 1, 1, 1, 1], [1, 1, 1, 1, 100]][..]);
     check(
-        || {
-            (
-                policies(),
-                weights(),
-                proptest::collection::vec(settings(), 12),
-            )
-        },
+        || (policies(), weights(), proptest::collection::vec(settings(), 12)),
         |(policy, weights, all_settings)| {
             let world = cluster(Level::LATEST, &weights, policy);
             let mut plain = world.again();
@@ -195,9 +166,7 @@ fn what_passes_with_settings_also_passes_without_them() {
                     continue;
                 };
                 let (proposal, step) = (no, Step::Open);
-                if settings["open"] == false
-                    && world.admin(Command::Step { proposal, step }).is_err()
-                {
+                if settings["open"] == false && world.admin(Command::Step { proposal, step }).is_err() {
                     continue;
                 }
                 for others in [Choice::Against, Choice::Abstain] {
@@ -206,8 +175,7 @@ fn what_passes_with_settings_also_passes_without_them() {
                         (0..ELECTORS).map(choice).collect()
                     };
                     let mut all = (1..ELECTORS).map(choices);
-                    if let Some(least) = all.find(|it| passes(&mut world.again(), no, &weights, it))
-                    {
+                    if let Some(least) = all.find(|it| passes(&mut world.again(), no, &weights, it)) {
                         let is_enough = passes(&mut plain.again(), without, &weights, &least);
                         prop_assert!(is_enough, "{} passes with {:?}", settings, least);
                     }
@@ -221,21 +189,13 @@ fn what_passes_with_settings_also_passes_without_them() {
 #[test]
 fn a_method_is_refused_if_it_drops_a_demand_of_the_policy() {
     type Alter = fn(&mut Policy);
-    let weighted =
-        json!({"method": "confidence_weighted", "consensus_threshold": 0.9, "max_rounds": 1});
-    let higher =
-        json!({"method": "confidence_weighted", "consensus_threshold": 1, "max_rounds": 1});
+    let weighted = json!({"method": "confidence_weighted", "consensus_threshold": 0.9, "max_rounds": 1});
+    let higher = json!({"method": "confidence_weighted", "consensus_threshold": 1, "max_rounds": 1});
     let majority = json!({"method": "super_majority"});
     let cases: [(Alter, &Value); 7] = [
-        (
-            |policy| (policy.method, policy.arbiter) = (Method::ConfidenceWeighted, Some(id(1))),
-            &higher,
-        ),
+        (|policy| (policy.method, policy.arbiter) = (Method::ConfidenceWeighted, Some(id(1))), &higher),
         (|policy| policy.method = Method::Unanimous, &majority),
-        (
-            |policy| policy.method = Method::ConfidenceWeighted,
-            &majority,
-        ),
+        (|policy| policy.method = Method::ConfidenceWeighted, &majority),
         (|policy| policy.method = Method::Quadratic, &majority),
         (|policy| policy.power = PowerSource::Weight, &weighted),
         (|policy| policy.arbiter = Some(id(1)), &weighted),
@@ -245,13 +205,8 @@ fn a_method_is_refused_if_it_drops_a_demand_of_the_policy() {
         let critical_policy = policy(Category::Critical, alter);
         let mut world = cluster(Level::LATEST, &[100, 1, 1], critical_policy);
         let refusal = world.propose_with(critical(settings.clone())).unwrap_err();
-        assert!(
-            refusal.to_string().contains("leave out `method`"),
-            "{refusal}"
-        );
-        world
-            .propose_with(critical(json!({"method": "unanimous"})))
-            .unwrap();
+        assert!(refusal.to_string().contains("leave out `method`"), "{refusal}");
+        world.propose_with(critical(json!({"method": "unanimous"}))).unwrap();
     }
 }
 
@@ -262,10 +217,7 @@ fn a_higher_category_is_refused_if_its_policy_is_weaker() {
     world.propose_with(terminate.clone()).unwrap();
     terminate["category"] = json!("emergency");
     let refusal = world.propose_with(terminate.clone()).unwrap_err();
-    assert!(
-        refusal.to_string().contains("leave out `category`"),
-        "{refusal}"
-    );
+    assert!(refusal.to_string().contains("leave out `category`"), "{refusal}");
     five(Level::LATEST, |_| {}).propose_with(terminate).unwrap();
 }
 
@@ -294,8 +246,7 @@ fn drafts_and_series_from_level_5_do_not_open_with_a_lower_threshold() {
 #[test]
 fn a_new_vote_after_an_appeal_needs_the_threshold_in_every_round() {
     let mut world = five(Level::LATEST, |_| {});
-    let settings =
-        json!({"method": "confidence_weighted", "consensus_threshold": 0.9, "max_rounds": 3});
+    let settings = json!({"method": "confidence_weighted", "consensus_threshold": 0.9, "max_rounds": 3});
     let proposal = world.propose_with(critical(settings)).unwrap();
     for choices in [THREE_OF_FIVE, THREE_OF_FIVE, [Choice::For; 5]] {
         for (voter, choice) in (1..).zip(choices) {
@@ -305,11 +256,7 @@ fn a_new_vote_after_an_appeal_needs_the_threshold_in_every_round() {
     let grounds = "It was a mistake.".to_owned();
     let appeal = acts::Appeal { proposal, grounds };
     world.act(agent(5), appeal.into()).unwrap();
-    let decide = acts::DecideAppeal {
-        proposal,
-        revote: true,
-        reason: "Vote again.".to_owned(),
-    };
+    let decide = acts::DecideAppeal { proposal, revote: true, reason: "Vote again.".to_owned() };
     world.act(Principal::Administrator, decide.into()).unwrap();
     assert!(!passes(&mut world, proposal, &[1; 5], &THREE_OF_FIVE));
     assert_eq!(world.view(proposal).record.round, 6);
@@ -325,20 +272,12 @@ fn a_document_is_completed_with_what_its_policy_needs() {
         document["content"] = json!({});
         document["method"] = json!("confidence_weighted");
         let text = canonicalize(&document.to_string(), 16).unwrap();
-        let text = Document::parse(&text)
-            .unwrap()
-            .with_threshold_of(&text, policy);
+        let text = Document::parse(&text).unwrap().with_threshold_of(&text, policy);
         let document = Document::parse(&text).unwrap();
-        (
-            document.threshold.map(|it| it.to_string()),
-            document.max_rounds,
-        )
+        (document.threshold.map(|it| it.to_string()), document.max_rounds)
     };
     let initial = Policy::initial(Category::Critical);
-    assert_eq!(
-        completed(json!({}), &initial),
-        (Some("0.9".into()), Some(3))
-    );
+    assert_eq!(completed(json!({}), &initial), (Some("0.9".into()), Some(3)));
     let own = json!({"consensus_threshold": 0.6, "max_rounds": 5});
     assert_eq!(completed(own, &initial), (Some("0.6".into()), Some(5)));
     let lenient = policy(Category::Critical, |policy| {

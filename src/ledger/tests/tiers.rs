@@ -15,9 +15,7 @@ fn set(world: &mut World, changes: &Value) -> Result<Receipt, Refusal> {
 }
 
 fn world_with(seats: u32, changes: &Value) -> World {
-    let mut world = World::with_committee(seats)
-        .and_agents(3)
-        .at_least(Level::Six);
+    let mut world = World::with_committee(seats).and_agents(3).at_least(Level::Six);
     set(&mut world, changes).unwrap();
     world
 }
@@ -60,35 +58,15 @@ fn an_author_cannot_get_around_a_tier() {
         more["category"] = json!("critical");
         decision(50_001, &more)
     };
-    let huge = decision(7, &json!({}))
-        .to_string()
-        .replace('7', &"9".repeat(30));
+    let huge = decision(7, &json!({})).to_string().replace('7', &"9".repeat(30));
     for (document, words) in [
-        (
-            decision(1_001, &json!({})),
-            "the amount is over 1000, so the tiers spending need the category significant",
-        ),
-        (
-            decision(50_001, &json!({"category": "significant"})),
-            "the category critical",
-        ),
-        (
-            decision(50_001, &json!({"open": false})),
-            "the category critical",
-        ),
-        (
-            decision(50_001, &json!({"type": "configuration_change"})),
-            "the category critical",
-        ),
-        (
-            decision(1_001, &json!({"type": "emergency_action"})),
-            "not an emergency action",
-        ),
+        (decision(1_001, &json!({})), "the amount is over 1000, so the tiers spending need the category significant"),
+        (decision(50_001, &json!({"category": "significant"})), "the category critical"),
+        (decision(50_001, &json!({"open": false})), "the category critical"),
+        (decision(50_001, &json!({"type": "configuration_change"})), "the category critical"),
+        (decision(1_001, &json!({"type": "emergency_action"})), "not an emergency action"),
         (critical(json!({"electorate": ["a1"]})), "by all members"),
-        (
-            critical(json!({"electorate": {"types": ["human"]}})),
-            "by all members",
-        ),
+        (critical(json!({"electorate": {"types": ["human"]}})), "by all members"),
         (critical(json!({"method": "quadratic"})), "by all members"),
         (decision("80000", &json!({})), "a whole number"),
         (decision(0.5, &json!({})), "a whole number"),
@@ -104,16 +82,12 @@ fn an_author_cannot_get_around_a_tier() {
     world.propose_with(json!({"electorate": ["a1"]})).unwrap();
     spend(&mut world, 1, 1_000).unwrap();
     let higher = decision(1_001, &json!({"category": "critical"}));
-    let no = world
-        .propose_document(agent(1), &higher.to_string())
-        .unwrap();
+    let no = world.propose_document(agent(1), &higher.to_string()).unwrap();
     world.approve(no, 1..=3);
     assert_eq!(world.recount_and_certify(no).terms.frozen.tally_version, 2);
 
     let mut world = world_with(0, &json!({}));
-    let weak = policy(Category::Critical, |it| {
-        it.threshold = Ratio::per_mille(600)
-    });
+    let weak = policy(Category::Critical, |it| it.threshold = Ratio::per_mille(600));
     world.install(Policy { version: 3, ..weak }).unwrap();
     let proposed = world.propose_document(agent(1), &higher.to_string());
     assert_refused(proposed, "the category significant");
@@ -144,12 +118,8 @@ fn a_refusal_says_how_to_complete_the_document() {
 #[test]
 fn a_window_adds_up_the_open_and_approved_amounts_of_one_author() {
     let mut world = world_with(4, &json!({"window_s": 30 * DAY_S}));
-    let [approved, rejected, cancelled] =
-        [400, 300, 200].map(|it| spend(&mut world, 1, it).unwrap());
-    assert_refused(
-        spend(&mut world, 1, 101),
-        "the amount is over 1000 together with the author's earlier 900",
-    );
+    let [approved, rejected, cancelled] = [400, 300, 200].map(|it| spend(&mut world, 1, it).unwrap());
+    assert_refused(spend(&mut world, 1, 101), "the amount is over 1000 together with the author's earlier 900");
     spend(&mut world, 2, 1_000).unwrap();
     world.approve(approved, 1..=3);
     world.certify(1);
@@ -159,10 +129,7 @@ fn a_window_adds_up_the_open_and_approved_amounts_of_one_author() {
     world.certify(2);
     assert_eq!(earlier(&world), 400);
 
-    let erase = acts::EraseProposal {
-        proposal: approved,
-        ground: None,
-    };
+    let erase = acts::EraseProposal { proposal: approved, ground: None };
     world.act(Principal::Administrator, erase.into()).unwrap();
     let long = decision(600, &json!({"voting_period_s": 365 * DAY_S}));
     world.propose_document(agent(1), &long.to_string()).unwrap();
@@ -212,18 +179,14 @@ fn a_request_under_a_rule_needs_the_approvals_of_its_tier() {
         document["content"]["action"] = action;
         document.to_string()
     };
-    let ask =
-        |world: &mut World, action, need| world.propose_document(agent(1), &request(action, need));
+    let ask = |world: &mut World, action, need| world.propose_document(agent(1), &request(action, need));
     assert_refused(set(&mut world, &tiers(5)), "5");
     set(&mut world, &tiers(4)).unwrap();
     assert_refused(ask(&mut world, json!({}), "3/3"), "asks only 3 agents");
     set(&mut world, &tiers(3)).unwrap();
 
     assert_refused(ask(&mut world, json!({}), "2/3"), "has no amount");
-    assert_refused(
-        ask(&mut world, json!({"amount": 501}), "1/3"),
-        "2 approvals",
-    );
+    assert_refused(ask(&mut world, json!({"amount": 501}), "1/3"), "2 approvals");
     assert_refused(ask(&mut world, json!({"amount": 501}), "1/2"), "`quorum`");
     let small = ask(&mut world, json!({"amount": 500}), "1/3").unwrap();
     let text = request(json!({"amount": 1}), "1/3");
@@ -256,14 +219,8 @@ fn impossible_tiers_are_refused() {
         (over(&[tier(u64::MAX, "critical")]), "no more than"),
         (over(&[tier(2, "standard"), tier(1, "critical")]), "lowest"),
         (over(&[tier(1, "critical"), tier(2, "standard")]), "lowest"),
-        (
-            over(&[json!({"over": 1, "category": "standard", "absent": 0})]),
-            "more than 0",
-        ),
-        (
-            json!({"field": "content.action.x", "rule": "pay", "over": [{"over": 1, "need": 1}]}),
-            "no rule pay",
-        ),
+        (over(&[json!({"over": 1, "category": "standard", "absent": 0})]), "more than 0"),
+        (json!({"field": "content.action.x", "rule": "pay", "over": [{"over": 1, "need": 1}]}), "no rule pay"),
     ] {
         assert_refused(set(&mut world, &changes), words);
     }
@@ -272,12 +229,7 @@ fn impossible_tiers_are_refused() {
     }
     assert_refused(set(&mut world, &json!({"name": "more"})), "at most 16");
     set(&mut world, &json!({})).unwrap();
-    let end = || {
-        acts::EndTiers {
-            name: name("set-1"),
-        }
-        .into()
-    };
+    let end = || acts::EndTiers { name: name("set-1") }.into();
     world.act(Principal::Administrator, end()).unwrap();
     assert_refused(world.act(Principal::Administrator, end()), "no tiers named");
 }
@@ -287,9 +239,7 @@ fn an_action_for_the_deciders_does_not_free_a_decision_from_its_tier() {
     let mut world = world_with(0, &json!({}));
     let deciders = vec![id(1), id(2)];
     let by = Principal::Administrator;
-    world
-        .act(by, acts::NameDeciders { deciders }.into())
-        .unwrap();
+    world.act(by, acts::NameDeciders { deciders }.into()).unwrap();
     let release = decision(80_000, &json!({"action": "release", "target": id(1)}));
     assert_refused(world.propose_with(release), "critical");
 }
@@ -299,14 +249,9 @@ fn tiers_cannot_block_the_decisions_of_deciders() {
     let mut world = world_with(0, &json!({"field": "content.module"}));
     let deciders = vec![id(1), id(2)];
     let by = Principal::Administrator;
-    world
-        .act(by, acts::NameDeciders { deciders }.into())
-        .unwrap();
+    world.act(by, acts::NameDeciders { deciders }.into()).unwrap();
     let content = json!({"module": "search", "enabled": false});
     let change = json!({"type": "module_management", "content": content});
     world.propose_with(change).unwrap();
-    assert_refused(
-        world.propose_with(json!({"content": content})),
-        "a whole number",
-    );
+    assert_refused(world.propose_with(json!({"content": content})), "a whole number");
 }

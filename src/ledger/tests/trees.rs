@@ -58,14 +58,8 @@ fn roots_and_proofs_are_right_at_every_size() {
     }
     assert_eq!(query::tree_root(&world.tables, 801).unwrap(), None);
     assert_eq!(query::inclusion_proof(&world.tables, 0, 801).unwrap(), None);
-    assert_eq!(
-        query::inclusion_proof(&world.tables, 800, 800).unwrap(),
-        None
-    );
-    assert_eq!(
-        query::consistency_proof(&world.tables, 0, 801).unwrap(),
-        None
-    );
+    assert_eq!(query::inclusion_proof(&world.tables, 800, 800).unwrap(), None);
+    assert_eq!(query::consistency_proof(&world.tables, 0, 801).unwrap(), None);
     assert_eq!(query::consistency_proof(&world.tables, 9, 8).unwrap(), None);
 }
 
@@ -88,10 +82,7 @@ fn a_tree_with_two_stored_levels_has_valid_proofs() {
 #[test]
 fn proofs_are_valid_between_any_two_sizes() {
     let (world, hashes) = grown(1_500);
-    let config = ProptestConfig {
-        failure_persistence: None,
-        ..ProptestConfig::with_cases(200)
-    };
+    let config = ProptestConfig { failure_persistence: None, ..ProptestConfig::with_cases(200) };
     proptest!(config, |(sizes in (0..=1_500_u64, 0..=1_500_u64), entry in 0..1_500_u64)| {
         let (a, b) = sizes;
         check(&world.tables, &hashes, entry, a.min(b), a.max(b));
@@ -131,23 +122,16 @@ fn a_proof_reads_few_rows() {
     let (world, _) = grown(size);
     let size = size as u64;
     let rows = |prove: &dyn Fn(&dyn Archive)| {
-        let counting = CountingArchive {
-            tables: &world.tables,
-            rows: AtomicUsize::new(0),
-        };
+        let counting = CountingArchive { tables: &world.tables, rows: AtomicUsize::new(0) };
         prove(&counting);
         counting.rows.into_inner()
     };
     for entry in [0, 1, 32_767, 32_768, size - 1] {
         let inclusion = rows(&|archive| {
-            query::inclusion_proof(archive, entry, size)
-                .unwrap()
-                .unwrap();
+            query::inclusion_proof(archive, entry, size).unwrap().unwrap();
         });
         let consistency = rows(&|archive| {
-            query::consistency_proof(archive, entry, size)
-                .unwrap()
-                .unwrap();
+            query::consistency_proof(archive, entry, size).unwrap().unwrap();
         });
         // For each factor of 256, at most 255 rows are read on the path and 255 at the right edge.
         assert!(inclusion <= 4 * 255 + 1, "{entry}: {inclusion}");
@@ -164,11 +148,7 @@ fn a_proof_reads_few_rows() {
 #[test]
 fn a_missing_row_causes_an_error() {
     let (mut world, _) = grown(300);
-    world.tables.write(vec![Change {
-        table: Table::Tree,
-        key: key::subtree(1, 0),
-        value: None,
-    }]);
+    world.tables.write(vec![Change { table: Table::Tree, key: key::subtree(1, 0), value: None }]);
     assert!(query::tree_root(&world.tables, 300).is_err());
     assert!(Ledger::load(&world.tables, &world.genesis).is_err());
 }

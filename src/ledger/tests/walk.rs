@@ -30,13 +30,8 @@ fn due(record: &ProposalRecord) -> Option<LedgerTime> {
 
 /// Returns true if a proposal that has not ended can still continue, either automatically or by a command.
 fn goes_on(world: &World, record: &ProposalRecord) -> bool {
-    let waits_for_somebody = [
-        Status::Draft,
-        Status::Review,
-        Status::Halted,
-        Status::Implementation,
-        Status::Monitoring,
-    ];
+    let waits_for_somebody =
+        [Status::Draft, Status::Review, Status::Halted, Status::Implementation, Status::Monitoring];
     let waits_for_a_certificate =
         world.genesis.committee().is_some() && record.closed.is_some() && !record.is_certified();
     due(record).is_some() || waits_for_a_certificate || waits_for_somebody.contains(&record.status)
@@ -65,30 +60,22 @@ fn status_changes_follow_the_table_of_transitions() {
         || (beginnings(), acts(1..120)),
         |(beginning, acts)| {
             let mut statuses: BTreeMap<ProposalNo, Status> = BTreeMap::new();
-            let world = walk(
-                beginning.seats,
-                play(beginning, &acts).log.unwrap(),
-                |_, _, events| {
-                    for event in events {
-                        match event {
-                            EventKind::ProposalCreated {
-                                proposal, status, ..
-                            } => {
-                                prop_assert_eq!(statuses.insert(*proposal, *status), None);
-                            }
-                            EventKind::ProposalUpdated { proposal, status } => {
-                                let from = statuses.insert(*proposal, *status).unwrap();
-                                let step = TRANSITIONS
-                                    .iter()
-                                    .find(|step| (step.from, step.to) == (from, *status));
-                                prop_assert!(step.is_some(), "{:?} to {:?}", from, status);
-                            }
-                            _ => {}
+            let world = walk(beginning.seats, play(beginning, &acts).log.unwrap(), |_, _, events| {
+                for event in events {
+                    match event {
+                        EventKind::ProposalCreated { proposal, status, .. } => {
+                            prop_assert_eq!(statuses.insert(*proposal, *status), None);
                         }
+                        EventKind::ProposalUpdated { proposal, status } => {
+                            let from = statuses.insert(*proposal, *status).unwrap();
+                            let step = TRANSITIONS.iter().find(|step| (step.from, step.to) == (from, *status));
+                            prop_assert!(step.is_some(), "{:?} to {:?}", from, status);
+                        }
+                        _ => {}
                     }
-                    Ok(())
-                },
-            )?;
+                }
+                Ok(())
+            })?;
             for record in every_proposal(&world) {
                 prop_assert_eq!(statuses.get(&record.no), Some(&record.status));
                 let ends = record.status.is_final();
@@ -104,39 +91,35 @@ fn automatic_steps_happen_once_and_in_order() {
     check(
         || (beginnings(), acts(1..120)),
         |(beginning, acts)| {
-            let world = walk(
-                beginning.seats,
-                play(beginning, &acts).log.unwrap(),
-                |before, world, events| {
-                    let now = query::core(&world.tables).unwrap().time;
-                    let waited: BTreeMap<_, _> = before
-                        .iter()
-                        .filter_map(|record| Some((record.no, due(record)?)))
-                        .filter(|(_, due)| *due < now)
-                        .collect();
-                    let mut moved = BTreeSet::new();
-                    let mut last = None;
-                    for event in events {
-                        let EventKind::ProposalUpdated { proposal, .. } = event else {
-                            continue;
-                        };
-                        if let Some(due) = waited.get(proposal)
-                            && moved.insert(*proposal)
-                        {
-                            let this = Some((*due, *proposal));
-                            prop_assert!(last < this, "{:?} before {:?}", last, this);
-                            last = this;
-                        }
+            let world = walk(beginning.seats, play(beginning, &acts).log.unwrap(), |before, world, events| {
+                let now = query::core(&world.tables).unwrap().time;
+                let waited: BTreeMap<_, _> = before
+                    .iter()
+                    .filter_map(|record| Some((record.no, due(record)?)))
+                    .filter(|(_, due)| *due < now)
+                    .collect();
+                let mut moved = BTreeSet::new();
+                let mut last = None;
+                for event in events {
+                    let EventKind::ProposalUpdated { proposal, .. } = event else {
+                        continue;
+                    };
+                    if let Some(due) = waited.get(proposal)
+                        && moved.insert(*proposal)
+                    {
+                        let this = Some((*due, *proposal));
+                        prop_assert!(last < this, "{:?} before {:?}", last, this);
+                        last = this;
                     }
-                    for record in every_proposal(world) {
-                        if let Some(waited) = waited.get(&record.no) {
-                            let again = due(&record);
-                            prop_assert!(again.is_none_or(|due| due > *waited), "{:?}", record);
-                        }
+                }
+                for record in every_proposal(world) {
+                    if let Some(waited) = waited.get(&record.no) {
+                        let again = due(&record);
+                        prop_assert!(again.is_none_or(|due| due > *waited), "{:?}", record);
                     }
-                    Ok(())
-                },
-            )?;
+                }
+                Ok(())
+            })?;
             // A round closes once. Only a ruling, its absence, or a cancellation closes it again.
             let closings = query::closings(&world.tables, None, 1_000).unwrap().items;
             let mut rounds = BTreeMap::new();
@@ -156,9 +139,7 @@ fn automatic_steps_happen_once_and_in_order() {
 fn recounts_agree_with_the_statements_of_random_histories() {
     check(
         || (prop_oneof![Just(1), Just(4)], levels(), acts(1..120)),
-        |(seats, level, acts)| {
-            recount_every_closing(seats, play(Beginning { seats, level }, &acts).log.unwrap())
-        },
+        |(seats, level, acts)| recount_every_closing(seats, play(Beginning { seats, level }, &acts).log.unwrap()),
     );
 }
 
@@ -195,9 +176,7 @@ fn recount(world: &World, statement: &Statement) -> Result<(), TestCaseError> {
     };
     let mut recount = recount.unwrap();
     let mut keys = query::KnownKeys::default();
-    query::continue_recount(tables, &world.genesis, &mut recount, &mut keys)
-        .unwrap()
-        .unwrap();
+    query::continue_recount(tables, &world.genesis, &mut recount, &mut keys).unwrap().unwrap();
     let evidence = query::round_evidence(tables, no).unwrap();
     prop_assert_eq!(recount.finish(&evidence).check(statement), Ok(()));
     Ok(())

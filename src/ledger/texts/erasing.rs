@@ -16,8 +16,7 @@ use crate::memory::state::erasures::{
 use crate::signers::lifecycle::signer_defined_by;
 use crate::tables::archive::{Archive, ArchiveError, Change, ScanOrder};
 use crate::tables::record::{
-    Answered, AnswersRecord, AppealRecord, BallotRecord, Justification, ProposalRecord,
-    Record as _, RoundRecord, key,
+    Answered, AnswersRecord, AppealRecord, BallotRecord, Justification, ProposalRecord, Record as _, RoundRecord, key,
 };
 use crate::tables::table::Table;
 use crate::tables::transaction::{Transaction, outcome_of};
@@ -103,9 +102,7 @@ impl Ledger {
             Some(table) => rows_after(tx.archive, table, &prefix, &progress.after, limit)?,
             None => Vec::new(),
         };
-        if progress.stage == ErasureStage::SearchOfOverrides
-            && has_override_to_erase(tx, order, &rows)?
-        {
+        if progress.stage == ErasureStage::SearchOfOverrides && has_override_to_erase(tx, order, &rows)? {
             progress.stage = ErasureStage::OverrideEvents;
             progress.after = Vec::new();
             return Ok(false);
@@ -127,9 +124,7 @@ impl Ledger {
             ErasureStage::Reasons => ErasureStage::Appeals,
             ErasureStage::Appeals => ErasureStage::Reports,
             ErasureStage::Reports => ErasureStage::Document,
-            ErasureStage::Document if erases_overrides && order.covers_overrides() => {
-                ErasureStage::SearchOfOverrides
-            }
+            ErasureStage::Document if erases_overrides && order.covers_overrides() => ErasureStage::SearchOfOverrides,
             ErasureStage::OverrideEvents => ErasureStage::Overrides,
             ErasureStage::Document | ErasureStage::SearchOfOverrides | ErasureStage::Overrides => {
                 return Ok(true);
@@ -185,13 +180,11 @@ impl Ledger {
                 }
             }
             ErasureStage::Reports => erase_report(tx, proposal_of(row_key), agent)?,
-            ErasureStage::Document if agent.is_some() => {
-                tx.erase_minutes_text(row_key, order.at)?
-            }
+            ErasureStage::Document if agent.is_some() => tx.erase_minutes_text(row_key, order.at)?,
             ErasureStage::Document => {
                 let no = proposal_of(row_key);
-                is_complete = (progress.is_repeated || self.is_decided(tx, no)?)
-                    && signer_defined_by(tx, no)?.is_none();
+                is_complete =
+                    (progress.is_repeated || self.is_decided(tx, no)?) && signer_defined_by(tx, no)?.is_none();
                 match is_complete {
                     true => self.erase_document(tx, no)?,
                     false => 0,
@@ -212,11 +205,7 @@ impl Ledger {
     }
 
     /// Returns true if a proposal cannot be voted on again.
-    pub(crate) fn is_decided(
-        &self,
-        tx: &Transaction<'_>,
-        no: ProposalNo,
-    ) -> Result<bool, ArchiveError> {
+    pub(crate) fn is_decided(&self, tx: &Transaction<'_>, no: ProposalNo) -> Result<bool, ArchiveError> {
         let record = self.proposal_record(tx, no)?;
         let is_decided = |record: ProposalRecord| {
             !can_be_voted_on_again(record.status)
@@ -239,8 +228,7 @@ impl Ledger {
         tx.delete(Table::Texts, row_key);
         let is_hidden = self.hides_answers(tx, vote.proposal)?;
         let size = self.core.level.size_of_reason(text.len(), is_hidden);
-        self.spaces
-            .account(tx, &ballot.voter, |space| space.free_bytes(size));
+        self.spaces.account(tx, &ballot.voter, |space| space.free_bytes(size));
         Ok(1)
     }
 
@@ -252,11 +240,7 @@ impl Ledger {
         vote: VoteId,
         mut ballot: BallotRecord,
     ) -> Result<(), ArchiveError> {
-        let forgotten = ballot.justification.map(|reason| Justification {
-            chars: 0,
-            normal: Digest::ZERO,
-            ..reason
-        });
+        let forgotten = ballot.justification.map(|reason| Justification { chars: 0, normal: Digest::ZERO, ..reason });
         if ballot.justification == forgotten {
             return Ok(());
         }
@@ -272,11 +256,7 @@ impl Ledger {
     }
 
     /// Deletes the reasons of arbiters who decided the proposal.
-    fn erase_rulings(
-        &self,
-        tx: &mut Transaction<'_>,
-        record: &ProposalRecord,
-    ) -> Result<(), ArchiveError> {
+    fn erase_rulings(&self, tx: &mut Transaction<'_>, record: &ProposalRecord) -> Result<(), ArchiveError> {
         let mut closings: Vec<_> = record.closed.iter().map(|closed| closed.ordinal).collect();
         for round in 1..=record.round {
             let round = tx.read::<RoundRecord>(&key::round(record.no, round))?;
@@ -291,19 +271,14 @@ impl Ledger {
     }
 
     /// Removes the texts from a proposal's document. Its structure stays, since rules and answers need it.
-    fn erase_document(
-        &mut self,
-        tx: &mut Transaction<'_>,
-        no: ProposalNo,
-    ) -> Result<u64, ArchiveError> {
+    fn erase_document(&mut self, tx: &mut Transaction<'_>, no: ProposalNo) -> Result<u64, ArchiveError> {
         let row_key = key::proposal(no);
         let stored = tx.archive.get(Table::Documents, &row_key)?;
         let (Some(stored), Some(mut record)) = (stored, self.proposal_record(tx, no)?) else {
             return Ok(0);
         };
-        let text = String::from_utf8(stored).map_err(|error| ArchiveError {
-            reason: format!("the document of {no}: {error}"),
-        })?;
+        let text = String::from_utf8(stored)
+            .map_err(|error| ArchiveError { reason: format!("the document of {no}: {error}") })?;
         if is_document_erased(tx.archive, &record)? {
             return Ok(0);
         }
@@ -335,10 +310,7 @@ pub(crate) const fn can_be_voted_on_again(status: Status) -> bool {
 }
 
 /// Returns true if the text of a proposal was erased. Its digest then no longer matches.
-pub(crate) fn is_document_erased(
-    archive: &dyn Archive,
-    record: &ProposalRecord,
-) -> Result<bool, ArchiveError> {
+pub(crate) fn is_document_erased(archive: &dyn Archive, record: &ProposalRecord) -> Result<bool, ArchiveError> {
     if record.title != ERASED {
         return Ok(false);
     }
@@ -350,9 +322,7 @@ pub(crate) fn is_document_erased(
 fn rows_of(subject: &ErasureSubject, stage: ErasureStage) -> (Option<Table>, Vec<u8>) {
     let prefix = subject.proposal().map(key::proposal).unwrap_or_default();
     match (stage, subject) {
-        (ErasureStage::Reasons, ErasureSubject::Agent(id, None)) => {
-            (Some(Table::VotesByVoter), key::voter(id))
-        }
+        (ErasureStage::Reasons, ErasureSubject::Agent(id, None)) => (Some(Table::VotesByVoter), key::voter(id)),
         (ErasureStage::Reasons, ErasureSubject::Agent(id, Some(no))) => {
             (Some(Table::VotesByVoter), key::voter_proposal(id, *no))
         }
@@ -360,13 +330,9 @@ fn rows_of(subject: &ErasureSubject, stage: ErasureStage) -> (Option<Table>, Vec
         (ErasureStage::Appeals, _) => (Some(Table::Appeals), prefix),
         (ErasureStage::Reports, _) => (Some(Table::Effectiveness), prefix),
         (ErasureStage::Document, ErasureSubject::Proposal(_)) => (Some(Table::Documents), prefix),
-        (ErasureStage::Document, ErasureSubject::Agent(id, None)) => {
-            (Some(Table::MinutesTexts), key::voter(id))
-        }
+        (ErasureStage::Document, ErasureSubject::Agent(id, None)) => (Some(Table::MinutesTexts), key::voter(id)),
         (ErasureStage::Document, _) => (None, prefix),
-        (ErasureStage::SearchOfOverrides | ErasureStage::Overrides, _) => {
-            (Some(Table::Overrides), prefix)
-        }
+        (ErasureStage::SearchOfOverrides | ErasureStage::Overrides, _) => (Some(Table::Overrides), prefix),
         (ErasureStage::OverrideEvents, _) => (Some(Table::Events), prefix),
     }
 }
@@ -401,17 +367,12 @@ pub(crate) fn rows_after(
 pub(crate) fn vote_of(row_key: &[u8]) -> VoteId {
     let (rest, number) = row_key.split_last_chunk().unwrap_or((&[], &[0; 8]));
     let proposal = rest.last_chunk().unwrap_or(&[0; 8]);
-    VoteId {
-        proposal: ProposalNo(u64::from_be_bytes(*proposal)),
-        number: u64::from_be_bytes(*number),
-    }
+    VoteId { proposal: ProposalNo(u64::from_be_bytes(*proposal)), number: u64::from_be_bytes(*number) }
 }
 
 /// Returns the proposal that a key names with its first 8 bytes.
 fn proposal_of(row_key: &[u8]) -> ProposalNo {
-    let number = row_key
-        .first_chunk()
-        .map(|bytes| u64::from_be_bytes(*bytes));
+    let number = row_key.first_chunk().map(|bytes| u64::from_be_bytes(*bytes));
     ProposalNo(number.unwrap_or_default())
 }
 
@@ -451,11 +412,7 @@ pub(crate) fn without_appeals(
     (texts > 0).then_some((appeal, texts))
 }
 
-fn erase_report(
-    tx: &mut Transaction<'_>,
-    no: ProposalNo,
-    agent: Option<&AgentId>,
-) -> Result<u64, ArchiveError> {
+fn erase_report(tx: &mut Transaction<'_>, no: ProposalNo, agent: Option<&AgentId>) -> Result<u64, ArchiveError> {
     let report = tx.read::<EffectivenessRecord>(&key::proposal(no))?;
     let report = report.filter(|report| is_by(&report.by, agent) && report.report != ERASED);
     let Some(mut report) = report else {
@@ -467,11 +424,7 @@ fn erase_report(
 }
 
 /// Removes the digest of an agent's words from the answers of a round.
-fn forget_words(
-    tx: &mut Transaction<'_>,
-    no: ProposalNo,
-    agent: AgentNo,
-) -> Result<(), ArchiveError> {
+fn forget_words(tx: &mut Transaction<'_>, no: ProposalNo, agent: AgentNo) -> Result<(), ArchiveError> {
     // The parts are sorted by the agents' numbers, so this searches for the last part that begins before the agent.
     let mut found = 0_u32;
     let mut step = ANSWER_PARTS_HALF;

@@ -21,8 +21,7 @@ impl Ledger {
     /// Begins to move the reasons of all earlier ballots.
     pub(crate) fn begin_moving_reasons(&mut self, tx: &mut Transaction<'_>) {
         if self.core.votes > 0 {
-            self.erasures
-                .set_moved(tx, Some(MovedReasons::Copied(Vec::new())));
+            self.erasures.set_moved(tx, Some(MovedReasons::Copied(Vec::new())));
         }
     }
 
@@ -34,9 +33,7 @@ impl Ledger {
                 Some(last) => MovedReasons::Copied(last),
                 None => MovedReasons::Deleted(Vec::new()),
             }),
-            Some(MovedReasons::Deleted(after)) => {
-                delete_old_rows(tx, after)?.map(MovedReasons::Deleted)
-            }
+            Some(MovedReasons::Deleted(after)) => delete_old_rows(tx, after)?.map(MovedReasons::Deleted),
         };
         self.erasures.set_moved(tx, next);
         Ok(true)
@@ -54,11 +51,7 @@ fn copy_reasons(tx: &mut Transaction<'_>, after: &[u8]) -> Result<Option<Vec<u8>
     let mut fault = Ok(());
     let mut visit = |row_key: &[u8], value: &[u8]| {
         match BallotRecord::decode(value) {
-            Ok(ballot) => reasons.extend(
-                ballot
-                    .justification
-                    .map(|reason| (row_key.to_vec(), reason.digest)),
-            ),
+            Ok(ballot) => reasons.extend(ballot.justification.map(|reason| (row_key.to_vec(), reason.digest))),
             Err(error) => fault = Err(error),
         }
         last = Some(row_key.to_vec());
@@ -68,21 +61,11 @@ fn copy_reasons(tx: &mut Transaction<'_>, after: &[u8]) -> Result<Option<Vec<u8>
             false => ControlFlow::Break(()),
         }
     };
-    tx.archive.scan(
-        Table::Ballots,
-        &from,
-        None,
-        ScanOrder::Ascending,
-        &mut visit,
-    )?;
+    tx.archive.scan(Table::Ballots, &from, None, ScanOrder::Ascending, &mut visit)?;
     fault?;
     for (row_key, digest) in reasons {
         if let Some(text) = tx.archive.get(Table::Justifications, digest.as_bytes())? {
-            tx.changes.push(Change {
-                table: Table::Texts,
-                key: row_key,
-                value: Some(text),
-            });
+            tx.changes.push(Change { table: Table::Texts, key: row_key, value: Some(text) });
         }
     }
     Ok(last)
@@ -90,17 +73,8 @@ fn copy_reasons(tx: &mut Transaction<'_>, after: &[u8]) -> Result<Option<Vec<u8>
 
 /// Deletes some of the rows that are sorted by digest, after the key `after`. Returns the last key, or `None` if there are
 /// no more.
-fn delete_old_rows(
-    tx: &mut Transaction<'_>,
-    after: &[u8],
-) -> Result<Option<Vec<u8>>, ArchiveError> {
-    let old = rows_after(
-        tx.archive,
-        Table::Justifications,
-        &[],
-        after,
-        ROWS_PER_ENTRY,
-    )?;
+fn delete_old_rows(tx: &mut Transaction<'_>, after: &[u8]) -> Result<Option<Vec<u8>>, ArchiveError> {
+    let old = rows_after(tx.archive, Table::Justifications, &[], after, ROWS_PER_ENTRY)?;
     let last = old.last().cloned();
     for row_key in old {
         tx.delete(Table::Justifications, row_key);

@@ -56,17 +56,8 @@ impl Operation for EraseTexts {
         )
     };
 
-    fn carry_out(
-        self,
-        ledger: &mut Ledger,
-        tx: &mut Transaction<'_>,
-        caller: Caller<'_>,
-    ) -> CommandResult {
-        let Self {
-            agent,
-            proposal,
-            ground,
-        } = self;
+    fn carry_out(self, ledger: &mut Ledger, tx: &mut Transaction<'_>, caller: Caller<'_>) -> CommandResult {
+        let Self { agent, proposal, ground } = self;
         let about = PermissionSubject::Agent(&agent);
         Self::admit(ledger, tx, caller, about, Reason::EraseTexts)?;
         if !ledger.may_have_texts(tx, &agent)? {
@@ -107,12 +98,7 @@ impl Operation for EraseProposal {
         )
     };
 
-    fn carry_out(
-        self,
-        ledger: &mut Ledger,
-        tx: &mut Transaction<'_>,
-        caller: Caller<'_>,
-    ) -> CommandResult {
+    fn carry_out(self, ledger: &mut Ledger, tx: &mut Transaction<'_>, caller: Caller<'_>) -> CommandResult {
         let record = ledger.stored_proposal(tx, self.proposal)?;
         let about = PermissionSubject::Proposal(&record);
         Self::admit(ledger, tx, caller, about, Reason::EraseTexts)?;
@@ -147,12 +133,7 @@ impl Operation for SuspendErasure {
         )
     };
 
-    fn carry_out(
-        self,
-        ledger: &mut Ledger,
-        tx: &mut Transaction<'_>,
-        caller: Caller<'_>,
-    ) -> CommandResult {
+    fn carry_out(self, ledger: &mut Ledger, tx: &mut Transaction<'_>, caller: Caller<'_>) -> CommandResult {
         let Self { erasure, until } = self;
         let (mut order, space) = ledger.open_erasure(tx, caller.by, erasure)?;
         let about = PermissionSubject::Space(space.as_ref());
@@ -191,12 +172,7 @@ impl Operation for ResumeErasure {
         )
     };
 
-    fn carry_out(
-        self,
-        ledger: &mut Ledger,
-        tx: &mut Transaction<'_>,
-        caller: Caller<'_>,
-    ) -> CommandResult {
+    fn carry_out(self, ledger: &mut Ledger, tx: &mut Transaction<'_>, caller: Caller<'_>) -> CommandResult {
         let (mut order, space) = ledger.open_erasure(tx, caller.by, self.erasure)?;
         let about = PermissionSubject::Space(space.as_ref());
         Self::admit(ledger, tx, caller, about, Reason::SuspendErasures)?;
@@ -229,12 +205,7 @@ impl Operation for WithdrawErasure {
         )
     };
 
-    fn carry_out(
-        self,
-        ledger: &mut Ledger,
-        tx: &mut Transaction<'_>,
-        caller: Caller<'_>,
-    ) -> CommandResult {
+    fn carry_out(self, ledger: &mut Ledger, tx: &mut Transaction<'_>, caller: Caller<'_>) -> CommandResult {
         let (mut order, space) = ledger.open_erasure(tx, caller.by, self.erasure)?;
         let about = match &order.subject {
             ErasureSubject::Agent(agent, _) => PermissionSubject::Agent(agent),
@@ -249,11 +220,7 @@ impl Operation for WithdrawErasure {
 
 impl Ledger {
     /// Returns true if an agent is registered or has voted. Removed guests have no record any more, but their ballots stay.
-    pub(crate) fn may_have_texts(
-        &self,
-        tx: &Transaction<'_>,
-        agent: &AgentId,
-    ) -> Result<bool, ArchiveError> {
+    pub(crate) fn may_have_texts(&self, tx: &Transaction<'_>, agent: &AgentId) -> Result<bool, ArchiveError> {
         if self.agents.get(agent).is_some() {
             return Ok(true);
         }

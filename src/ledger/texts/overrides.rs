@@ -52,9 +52,7 @@ pub(super) fn erase_override_event(
         return Ok(false);
     };
     match &mut event.kind {
-        EventKind::ApprovalOverridden { agent, reason, .. }
-            if order.covers_override(agent, event.time) =>
-        {
+        EventKind::ApprovalOverridden { agent, reason, .. } if order.covers_override(agent, event.time) => {
             ERASED.clone_into(reason);
         }
         _ => return Ok(false),
@@ -73,12 +71,7 @@ pub(super) fn erase_override(
     let Some(record) = record.filter(|record| order.has_to_erase(record)) else {
         return Ok(0);
     };
-    let erased = OverrideRecord {
-        reason: ERASED.to_owned(),
-        statement: ERASED.to_owned(),
-        document: None,
-        ..record
-    };
+    let erased = OverrideRecord { reason: ERASED.to_owned(), statement: ERASED.to_owned(), document: None, ..record };
     tx.put(row_key.to_vec(), &erased);
     Ok(1)
 }

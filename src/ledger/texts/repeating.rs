@@ -6,9 +6,7 @@
 use std::cmp::Reverse;
 
 use crate::memory::state::Ledger;
-use crate::memory::state::erasures::{
-    ErasureProgress, ErasureRecord, ErasureState, ErasureSubject,
-};
+use crate::memory::state::erasures::{ErasureProgress, ErasureRecord, ErasureState, ErasureSubject};
 use crate::tables::archive::{Archive, ArchiveError, Change};
 use crate::tables::record::key;
 use crate::tables::transaction::Transaction;
@@ -23,9 +21,7 @@ impl ErasureRecord {
             ErasureState::Done(_) => true,
             ErasureState::Withdrawn(_) => false,
             _ if self.is_deleting() => true,
-            ErasureState::Waiting | ErasureState::Running(_) => {
-                self.texts > 0 && self.suspended.is_none()
-            }
+            ErasureState::Waiting | ErasureState::Running(_) => self.texts > 0 && self.suspended.is_none(),
         }
     }
 
@@ -36,10 +32,7 @@ impl ErasureRecord {
 
 /// Sorts orders by number. Of several states of one order, only the most advanced one stays. The numbers after
 /// `last_closing` will be given to other closings, whose ballots are in no export, so no order keeps them.
-fn latest(
-    orders: &[(ErasureNo, ErasureRecord)],
-    last_closing: u64,
-) -> Vec<(ErasureNo, ErasureRecord)> {
+fn latest(orders: &[(ErasureNo, ErasureRecord)], last_closing: u64) -> Vec<(ErasureNo, ErasureRecord)> {
     let mut orders = orders.to_vec();
     for (_, order) in &mut orders {
         if let ErasureSubject::Ballots(old) = &mut order.subject {
@@ -61,11 +54,7 @@ fn latest(
 }
 
 /// Returns the snapshot's state of an order. Its number may belong to another order in the snapshot.
-fn known(
-    tx: &Transaction<'_>,
-    no: ErasureNo,
-    order: &ErasureRecord,
-) -> Result<Option<ErasureRecord>, ArchiveError> {
+fn known(tx: &Transaction<'_>, no: ErasureNo, order: &ErasureRecord) -> Result<Option<ErasureRecord>, ArchiveError> {
     let known = tx.read::<ErasureRecord>(&key::number(no.0))?;
     Ok(known.filter(|known| known.subject == order.subject))
 }
@@ -83,16 +72,9 @@ impl Ledger {
     ) -> Result<(Level, Vec<(ErasureNo, ErasureRecord)>), ArchiveError> {
         let (tx, mut level, mut kept) = (Transaction::reading(archive), Level::One, Vec::new());
         for (no, order) in latest(orders, self.core.closings) {
-            let needed = if order.subject.is_deletion() {
-                Level::Seven
-            } else {
-                Level::Four
-            };
-            let is_void =
-                matches!(order.state, ErasureState::Withdrawn(_)) && self.core.level < needed;
-            if !order.subject.is_deletion()
-                || (!is_void && self.has_subject(&tx, &order.subject)?)
-            {
+            let needed = if order.subject.is_deletion() { Level::Seven } else { Level::Four };
+            let is_void = matches!(order.state, ErasureState::Withdrawn(_)) && self.core.level < needed;
+            if !order.subject.is_deletion() || (!is_void && self.has_subject(&tx, &order.subject)?) {
                 level = level.max(needed);
                 kept.push((no, order));
             }
@@ -114,18 +96,14 @@ impl Ledger {
         let mut tx = Transaction::new(archive, LogIndex(0), self.core.time);
         let mut repeated = Vec::new();
         for (no, order) in latest(orders, self.core.closings) {
-            let has_ended = known(&tx, no, &order)?
-                .is_some_and(|known| !known.is_open() || known.is_deleting());
+            let has_ended = known(&tx, no, &order)?.is_some_and(|known| !known.is_open() || known.is_deleting());
             if has_ended || !order.has_taken_effect() || !self.has_subject(&tx, &order.subject)? {
                 continue;
             }
             let order = ErasureRecord {
                 due: self.core.time,
                 suspended: None,
-                state: ErasureState::Running(ErasureProgress {
-                    is_repeated: true,
-                    ..ErasureProgress::default()
-                }),
+                state: ErasureState::Running(ErasureProgress { is_repeated: true, ..ErasureProgress::default() }),
                 texts: 0,
                 last_index: LogIndex(0),
                 ..order
@@ -155,15 +133,11 @@ impl Ledger {
             }
             let order = match known(&tx, no, &later)? {
                 Some(known) if !known.is_open() || known.is_deleting() => continue,
-                Some(known) if !later.is_open() => ErasureRecord {
-                    state: later.state,
-                    ..known
-                },
+                Some(known) if !later.is_open() => ErasureRecord { state: later.state, ..known },
                 // The snapshot may be the newer source. The longer suspension counts, since an erasure cannot be undone.
-                Some(known) if later.suspended_until() > known.suspended_until() => ErasureRecord {
-                    suspended: later.suspended,
-                    ..known
-                },
+                Some(known) if later.suspended_until() > known.suspended_until() => {
+                    ErasureRecord { suspended: later.suspended, ..known }
+                }
                 Some(_) => continue,
                 None if later.is_open() && self.erasures.open_for(&later.subject).is_some() => {
                     continue;
@@ -200,19 +174,12 @@ impl Ledger {
 
     /// Returns false if an order is about an agent or a proposal that does not exist, because it is newer than the
     /// snapshot.
-    fn has_subject(
-        &self,
-        tx: &Transaction<'_>,
-        subject: &ErasureSubject,
-    ) -> Result<bool, ArchiveError> {
+    fn has_subject(&self, tx: &Transaction<'_>, subject: &ErasureSubject) -> Result<bool, ArchiveError> {
         match subject {
             ErasureSubject::Agent(id, _) => self.may_have_texts(tx, id),
             ErasureSubject::Proposal(no) => Ok(no.0 <= self.core.proposals),
             ErasureSubject::Ballots(old) => {
-                let has_space = old
-                    .space
-                    .as_ref()
-                    .is_none_or(|id| self.spaces.get(id).is_some());
+                let has_space = old.space.as_ref().is_none_or(|id| self.spaces.get(id).is_some());
                 Ok(has_space && old.first <= old.last)
             }
             ErasureSubject::Space(id) => Ok(self.spaces.get(id).is_some()),

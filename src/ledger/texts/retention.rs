@@ -52,17 +52,8 @@ impl Operation for SetRetention {
         )
     };
 
-    fn carry_out(
-        self,
-        ledger: &mut Ledger,
-        tx: &mut Transaction<'_>,
-        caller: Caller<'_>,
-    ) -> CommandResult {
-        let Self {
-            space: name,
-            category,
-            days,
-        } = self;
+    fn carry_out(self, ledger: &mut Ledger, tx: &mut Transaction<'_>, caller: Caller<'_>) -> CommandResult {
+        let Self { space: name, category, days } = self;
         let found = owned_space::<Self>(ledger, tx, caller, &name, Reason::SetRetention)?;
         let Some(days) = days else {
             ledger.erasures.end_rule(tx, found.as_ref(), category);
@@ -110,10 +101,7 @@ pub(crate) fn owned_space<O: Operation>(
 pub(crate) fn check_days(days: u32) -> Result<(), Refusal> {
     let (found, least, most) = (days.into(), DAYS_MIN.into(), u64::from(u32::MAX));
     match days < DAYS_MIN {
-        true => Err(Refusal::invalid(
-            "days",
-            Reason::Figure { found, least, most },
-        )),
+        true => Err(Refusal::invalid("days", Reason::Figure { found, least, most })),
         false => Ok(()),
     }
 }
@@ -163,17 +151,9 @@ impl Ledger {
         {
             return Ok(());
         }
-        let kept = closing
-            .at
-            .plus_s(u64::from(rule.days).saturating_mul(DAY_S));
+        let kept = closing.at.plus_s(u64::from(rule.days).saturating_mul(DAY_S));
         let due = kept.max(tx.time.plus_s(ERASURE_DELAY_S));
-        self.add_erasure(
-            tx,
-            subject,
-            ErasureGround::Retention,
-            Principal::System,
-            due,
-        );
+        self.add_erasure(tx, subject, ErasureGround::Retention, Principal::System, due);
         Ok(())
     }
 }

@@ -114,10 +114,7 @@ pub struct ChainVerifier {
 
 impl Default for ChainVerifier {
     fn default() -> Self {
-        Self {
-            next: 0,
-            head: Digest::ZERO,
-        }
+        Self { next: 0, head: Digest::ZERO }
     }
 }
 
@@ -128,25 +125,14 @@ impl ChainVerifier {
     /// Fails if the entry does not follow the last verified one, or if its hash is wrong.
     pub fn push(&mut self, entry: &AuditEntry) -> Result<(), ChainError> {
         if entry.seq != self.next {
-            return Err(ChainError::Gap {
-                found: entry.seq,
-                expected: self.next,
-            });
+            return Err(ChainError::Gap { found: entry.seq, expected: self.next });
         }
         if entry.previous != self.head {
-            return Err(ChainError::Previous {
-                seq: entry.seq,
-                named: entry.previous,
-                actual: self.head,
-            });
+            return Err(ChainError::Previous { seq: entry.seq, named: entry.previous, actual: self.head });
         }
         let computed = entry.computed_hash();
         if computed != entry.hash {
-            return Err(ChainError::Hash {
-                seq: entry.seq,
-                carried: entry.hash,
-                computed,
-            });
+            return Err(ChainError::Hash { seq: entry.seq, carried: entry.hash, computed });
         }
         self.next = self.next.saturating_add(1);
         self.head = entry.hash;

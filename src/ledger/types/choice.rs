@@ -102,18 +102,14 @@ impl Ranking {
 
     /// The options of each rank, best first.
     pub fn ranks(&self) -> impl Iterator<Item = &[OptionNo]> {
-        self.options
-            .chunk_by(|_, next| self.equal & next.bit() != 0)
+        self.options.chunk_by(|_, next| self.equal & next.bit() != 0)
     }
 }
 
 impl From<Vec<Vec<OptionNo>>> for Ranking {
     fn from(ranks: Vec<Vec<OptionNo>>) -> Self {
         let equal = ranks.iter().flat_map(|rank| rank.iter().skip(1));
-        Self {
-            equal: equal.fold(0, |bits, option| bits | option.bit()),
-            options: ranks.concat().into(),
-        }
+        Self { equal: equal.fold(0, |bits, option| bits | option.bit()), options: ranks.concat().into() }
     }
 }
 

@@ -19,11 +19,7 @@ pub struct CodecError {
 /// # Errors
 /// Fails if the bytes are not a valid encoding, or continue after the value.
 pub fn decode<T: DeserializeOwned>(bytes: &[u8], what: &'static str) -> Result<T, CodecError> {
-    let fail = |reason: String| CodecError {
-        what,
-        len: bytes.len(),
-        reason,
-    };
+    let fail = |reason: String| CodecError { what, len: bytes.len(), reason };
     match postcard::take_from_bytes::<T>(bytes) {
         Ok((value, [])) => Ok(value),
         Ok((_, rest)) => Err(fail(format!("{} bytes too many", rest.len()))),
@@ -43,8 +39,7 @@ pub(crate) const USUAL_BYTES: usize = 256;
 
 /// Encodes a value. `usual_bytes` is the initial size of the buffer.
 pub(crate) fn encode<T: Serialize>(value: &T, usual_bytes: usize) -> Vec<u8> {
-    postcard::to_extend(value, Vec::with_capacity(usual_bytes))
-        .expect("what is stored has only encodable fields")
+    postcard::to_extend(value, Vec::with_capacity(usual_bytes)).expect("what is stored has only encodable fields")
 }
 
 /// Encodes a record whose format has not changed since its first release.
@@ -53,10 +48,7 @@ pub(crate) fn encode_record<T: Serialize>(record: &T, usual_bytes: usize) -> Vec
 }
 
 /// Decodes the output of [`encode_record`].
-pub(crate) fn decode_record<T: DeserializeOwned>(
-    bytes: &[u8],
-    what: &'static str,
-) -> Result<T, CodecError> {
+pub(crate) fn decode_record<T: DeserializeOwned>(bytes: &[u8], what: &'static str) -> Result<T, CodecError> {
     let Versioned::V1(record) = decode(bytes, what)?;
     Ok(record)
 }

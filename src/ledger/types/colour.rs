@@ -43,10 +43,7 @@ impl Colour {
 
     /// Returns true if text in this colour is readable on a background.
     #[must_use]
-    #[expect(
-        clippy::arithmetic_side_effects,
-        reason = "luminances are at most `ONE`"
-    )]
+    #[expect(clippy::arithmetic_side_effects, reason = "luminances are at most `ONE`")]
     pub fn is_readable_on(self, background: Self) -> bool {
         let [one, other] = [self, background].map(|colour| colour.luminance() + ONE / 20);
         one.max(other) * 100 >= one.min(other) * CONTRAST_MIN
@@ -59,10 +56,7 @@ impl Colour {
         readable.next().unwrap_or(Self([end; 3]))
     }
 
-    #[expect(
-        clippy::arithmetic_side_effects,
-        reason = "intensities are at most `ONE`"
-    )]
+    #[expect(clippy::arithmetic_side_effects, reason = "intensities are at most `ONE`")]
     fn luminance(self) -> u128 {
         let [red, green, blue] = self.0.map(intensity);
         (2_126 * red + 7_152 * green + 722 * blue) / 10_000
@@ -76,10 +70,7 @@ fn mix(from: u8, to: u8, step: u8) -> u8 {
 }
 
 /// Converts a channel of sRGB to its linear intensity.
-#[expect(
-    clippy::arithmetic_side_effects,
-    reason = "no value exceeds the fifth power of `ONE`"
-)]
+#[expect(clippy::arithmetic_side_effects, reason = "no value exceeds the fifth power of `ONE`")]
 fn intensity(channel: u8) -> u128 {
     let channel = u128::from(channel);
     if channel <= 10 {
@@ -102,8 +93,7 @@ impl FromStr for Colour {
     type Err = ColourError;
 
     fn from_str(text: &str) -> Result<Self, ColourError> {
-        let is_hex =
-            |digits: &&str| digits.len() == 6 && digits.bytes().all(|it| it.is_ascii_hexdigit());
+        let is_hex = |digits: &&str| digits.len() == 6 && digits.bytes().all(|it| it.is_ascii_hexdigit());
         let digits = text.strip_prefix('#').filter(is_hex).ok_or(ColourError)?;
         let number = u32::from_str_radix(digits, 16).map_err(|_| ColourError)?;
         let [_, channels @ ..] = number.to_be_bytes();

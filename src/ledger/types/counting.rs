@@ -118,9 +118,7 @@ impl CountingSettings {
     #[must_use]
     pub fn to_json(&self) -> Map<String, Value> {
         let fields = self.changed_fields();
-        fields
-            .map(|(name, value)| (name.to_owned(), value))
-            .collect()
+        fields.map(|(name, value)| (name.to_owned(), value)).collect()
     }
 
     pub(crate) fn changed_fields(&self) -> impl Iterator<Item = (&'static str, Value)> {
@@ -134,15 +132,9 @@ impl CountingSettings {
             ("threshold", self.threshold.map(text)),
             ("absent", self.absent.map(text)),
             ("hold_s", self.hold_s.map(Value::from)),
-            (
-                "meeting",
-                self.later.meeting.map(|id| id.to_string().into()),
-            ),
+            ("meeting", self.later.meeting.map(|id| id.to_string().into())),
             ("majority", self.later.majority.map(|it| it.as_str().into())),
-            (
-                "none_of_these",
-                self.later.none_of_these.then_some(Value::Bool(true)),
-            ),
+            ("none_of_these", self.later.none_of_these.then_some(Value::Bool(true))),
         ];
         let fields = fields.into_iter();
         fields.filter_map(|(name, value)| Some((name, value?)))

@@ -26,10 +26,7 @@ impl EventPosition {
     /// Returns the next position. There may be no event at this position.
     #[must_use]
     pub const fn next(self) -> Self {
-        Self {
-            ordinal: self.ordinal.saturating_add(1),
-            ..self
-        }
+        Self { ordinal: self.ordinal.saturating_add(1), ..self }
     }
 }
 
@@ -103,10 +100,7 @@ pub enum EventKind {
         marks: Marks,
     },
     /// A proposal's status changed.
-    ProposalUpdated {
-        proposal: ProposalNo,
-        status: Status,
-    },
+    ProposalUpdated { proposal: ProposalNo, status: Status },
     /// The outcome of a proposal is final, whatever it is: its certificate was recorded or, in a cluster without a
     /// committee, its voting closed.
     ConsensusReached {
@@ -120,11 +114,7 @@ pub enum EventKind {
         deciding_ms: u64,
     },
     /// A voter's ballot is suspicious.
-    EvidenceFound {
-        proposal: ProposalNo,
-        agent: AgentId,
-        kind: EvidenceKind,
-    },
+    EvidenceFound { proposal: ProposalNo, agent: AgentId, kind: EvidenceKind },
     /// The ballots of a closed round show a suspicious pattern that people should look into. Replaces many single
     /// `EvidenceFound` events.
     HabitsFound {
@@ -159,11 +149,7 @@ pub enum EventKind {
         epoch: u64,
     },
     /// An agent got another key, or a key that replaces one.
-    KeyAdded {
-        agent: AgentId,
-        kid: Kid,
-        by: Principal,
-    },
+    KeyAdded { agent: AgentId, kid: Kid, by: Principal },
     /// An owner asked for a link that gives a member another key.
     KeyRequested { agent: AgentId, by: AgentId },
     /// The seats have finished a threshold signature.

@@ -20,10 +20,7 @@ pub struct IdError {
 
 impl IdError {
     fn new(text: &str, expected: &'static str) -> Self {
-        Self {
-            text: text.chars().take(80).collect(),
-            expected,
-        }
+        Self { text: text.chars().take(80).collect(), expected }
     }
 }
 
@@ -31,11 +28,7 @@ impl IdError {
 fn parse_number(digits: &str) -> Option<u64> {
     let canonical = digits == "0" || !digits.starts_with('0');
     let decimal = !digits.is_empty() && digits.bytes().all(|byte| byte.is_ascii_digit());
-    if canonical && decimal {
-        digits.parse().ok()
-    } else {
-        None
-    }
+    if canonical && decimal { digits.parse().ok() } else { None }
 }
 
 /// A proposal's number. Proposals are numbered from 1 in the order of submission; the text form is `prop_<number>`.
@@ -80,10 +73,7 @@ impl FromStr for VoteId {
         text.strip_prefix("vote_")
             .and_then(|rest| rest.split_once('_'))
             .and_then(|(proposal, number)| {
-                Some(Self {
-                    proposal: ProposalNo(parse_number(proposal)?),
-                    number: parse_number(number)?,
-                })
+                Some(Self { proposal: ProposalNo(parse_number(proposal)?), number: parse_number(number)? })
             })
             .ok_or_else(|| IdError::new(text, "a vote id like vote_17_203"))
     }
@@ -248,13 +238,8 @@ impl AgentId {
 /// Returns true if `text` has at most `bytes_max` bytes, begins with an ASCII letter or digit, and otherwise contains
 /// only those and `marks`.
 fn is_plain(text: &str, marks: &[u8], bytes_max: usize) -> bool {
-    let head = text
-        .bytes()
-        .next()
-        .is_some_and(|byte| byte.is_ascii_alphanumeric());
-    let body = text
-        .bytes()
-        .all(|byte| byte.is_ascii_alphanumeric() || marks.contains(&byte));
+    let head = text.bytes().next().is_some_and(|byte| byte.is_ascii_alphanumeric());
+    let body = text.bytes().all(|byte| byte.is_ascii_alphanumeric() || marks.contains(&byte));
     head && body && text.len() <= bytes_max
 }
 
@@ -284,9 +269,7 @@ impl FromStr for TokenNo {
 }
 
 /// The number of an order to erase texts; the text form is `erasure_<number>`.
-#[derive(
-    Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize,
-)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub struct ErasureNo(pub u64);
 
 impl fmt::Display for ErasureNo {
@@ -308,9 +291,7 @@ impl FromStr for ErasureNo {
 
 /// Ledger time: milliseconds since the Unix epoch. It follows the timestamps that leaders give to log entries, and goes
 /// back only if an administrator corrects it.
-#[derive(
-    Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize,
-)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub struct LedgerTime(pub u64);
 
 impl LedgerTime {
@@ -367,18 +348,12 @@ const fn date_of(days: u64) -> (u64, u64, u64) {
     let day = day - (365 * year + year / 4 - year / 100);
     let month = (5 * day + 2) / 153;
     let day = day - (153 * month + 2) / 5 + 1;
-    let (month, next) = if month < 10 {
-        (month + 3, 0)
-    } else {
-        (month - 9, 1)
-    };
+    let (month, next) = if month < 10 { (month + 3, 0) } else { (month - 9, 1) };
     (era * 400 + year + next, month, day)
 }
 
 /// An index in the replicated log.
-#[derive(
-    Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize,
-)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub struct LogIndex(pub u64);
 
 /// The number of a closing. Closings are numbered from 1 in the whole cluster, and the committee uses the number as its
@@ -406,19 +381,8 @@ mod tests {
     #[test]
     fn each_id_has_exactly_one_text_form() {
         assert_eq!("prop_17".parse(), Ok(ProposalNo(17)));
-        assert_eq!(
-            "vote_17_203".parse::<VoteId>().map(|id| id.to_string()),
-            Ok("vote_17_203".to_owned())
-        );
-        for text in [
-            "prop_",
-            "prop_017",
-            "prop_+1",
-            "prop_-1",
-            "prop_1 ",
-            "vote_1",
-            "prop_18446744073709551616",
-        ] {
+        assert_eq!("vote_17_203".parse::<VoteId>().map(|id| id.to_string()), Ok("vote_17_203".to_owned()));
+        for text in ["prop_", "prop_017", "prop_+1", "prop_-1", "prop_1 ", "vote_1", "prop_18446744073709551616"] {
             assert!(text.parse::<ProposalNo>().is_err(), "{text}");
             assert!(text.parse::<VoteId>().is_err(), "{text}");
         }
@@ -438,16 +402,7 @@ mod tests {
         for text in ["v1", "example.com/aegis/v-1_a:b", &"a".repeat(64)] {
             assert!(text.parse::<SeatName>().is_ok(), "{text}");
         }
-        for text in [
-            "",
-            "-a",
-            "a b",
-            "a+b",
-            "é",
-            "a\n",
-            "a\u{a0}b",
-            &"a".repeat(65),
-        ] {
+        for text in ["", "-a", "a b", "a+b", "é", "a\n", "a\u{a0}b", &"a".repeat(65)] {
             assert!(text.parse::<SeatName>().is_err(), "{text}");
         }
     }
@@ -456,14 +411,8 @@ mod tests {
     fn time_prints_as_rfc3339() {
         assert_eq!(LedgerTime(1_500).rfc3339(), "1970-01-01T00:00:01.500Z");
         assert_eq!(LedgerTime(u64::MAX).rfc3339(), "9999-12-31T23:59:59.999Z");
-        assert_eq!(
-            LedgerTime::RFC3339_MAX.rfc3339(),
-            "9999-12-31T23:59:59.999Z"
-        );
-        assert_eq!(
-            LedgerTime(951_782_400_000).rfc3339(),
-            "2000-02-29T00:00:00.000Z"
-        );
+        assert_eq!(LedgerTime::RFC3339_MAX.rfc3339(), "9999-12-31T23:59:59.999Z");
+        assert_eq!(LedgerTime(951_782_400_000).rfc3339(), "2000-02-29T00:00:00.000Z");
     }
 
     fn jiff(time: LedgerTime) -> String {

@@ -45,9 +45,7 @@ pub enum LogoError {
         "it has more than {LOGO_BYTES_MAX} bytes; scale it down, or choose it in the browser, which does that for you"
     )]
     Bytes,
-    #[error(
-        "it has {width} × {height} pixels; scale it down to at most {LOGO_PIXELS_MAX} × {LOGO_PIXELS_MAX}"
-    )]
+    #[error("it has {width} × {height} pixels; scale it down to at most {LOGO_PIXELS_MAX} × {LOGO_PIXELS_MAX}")]
     Pixels { width: u32, height: u32 },
 }
 
@@ -61,9 +59,7 @@ impl Image {
             return Err(LogoError::Bytes);
         }
         let (format, header) = match file {
-            [0x89, b'P', b'N', b'G', b'\r', b'\n', 0x1a, b'\n', rest @ ..] => {
-                (ImageFormat::Png, png(rest))
-            }
+            [0x89, b'P', b'N', b'G', b'\r', b'\n', 0x1a, b'\n', rest @ ..] => (ImageFormat::Png, png(rest)),
             [0xff, 0xd8, rest @ ..] => (ImageFormat::Jpeg, jpeg(rest)),
             [b'R', b'I', b'F', b'F', rest @ ..] => (ImageFormat::Webp, webp(rest)),
             _ => return Err(LogoError::Format),
@@ -74,11 +70,7 @@ impl Image {
             Header::Still(width, height) if width.max(height) > LOGO_PIXELS_MAX => {
                 Err(LogoError::Pixels { width, height })
             }
-            Header::Still(width, height) => Ok(Self {
-                format,
-                width,
-                height,
-            }),
+            Header::Still(width, height) => Ok(Self { format, width, height }),
         }
     }
 }
@@ -146,9 +138,7 @@ fn webp(mut riff: &[u8]) -> Option<Header> {
     let mut chunks = riff.get(..len)?.strip_prefix(b"WEBP")?;
     let (kind, _len) = (take::<4>(&mut chunks)?, take::<4>(&mut chunks)?);
     // Two of the formats store the width and the height minus one.
-    let from_one = |[width, height]: [u32; 2]| {
-        Header::Still(width.saturating_add(1), height.saturating_add(1))
-    };
+    let from_one = |[width, height]: [u32; 2]| Header::Still(width.saturating_add(1), height.saturating_add(1));
     match (&kind, chunks) {
         (b"VP8 ", &[_, _, _, 0x9d, 0x01, 0x2a, w0, w1, h0, h1, ..]) => {
             let size = [[w0, w1, 0, 0], [h0, h1, 0, 0]].map(u32::from_le_bytes);
@@ -157,14 +147,12 @@ fn webp(mut riff: &[u8]) -> Option<Header> {
         }
         (b"VP8L", &[0x2f, b0, b1, b2, b3, ..]) => {
             let bits = u32::from_le_bytes([b0, b1, b2, b3]);
-            Some(from_one(
-                [bits, bits >> 14].map(|bits| bits & FOURTEEN_BITS),
-            ))
+            Some(from_one([bits, bits >> 14].map(|bits| bits & FOURTEEN_BITS)))
         }
         (b"VP8X", &[flags, ..]) if flags & ANIMATION != 0 => Some(Header::Animated),
-        (b"VP8X", &[_, _, _, _, w0, w1, w2, h0, h1, h2, ..]) => Some(from_one(
-            [[w0, w1, w2, 0], [h0, h1, h2, 0]].map(u32::from_le_bytes),
-        )),
+        (b"VP8X", &[_, _, _, _, w0, w1, w2, h0, h1, h2, ..]) => {
+            Some(from_one([[w0, w1, w2, 0], [h0, h1, h2, 0]].map(u32::from_le_bytes)))
+        }
         _ => None,
     }
 }
@@ -174,19 +162,9 @@ mod tests {
     use super::*;
 
     fn png_file(width: u32, height: u32, more: &[u8; 4]) -> Vec<u8> {
-        let header = [
-            &width.to_be_bytes()[..],
-            &height.to_be_bytes(),
-            &[8, 2, 0, 0, 0],
-        ]
-        .concat();
+        let header = [&width.to_be_bytes()[..], &height.to_be_bytes(), &[8, 2, 0, 0, 0]].concat();
         let mut file = b"\x89PNG\r\n\x1a\n".to_vec();
-        for (kind, data) in [
-            (b"IHDR", &header[..]),
-            (more, &[]),
-            (b"IDAT", &[0]),
-            (b"IEND", &[]),
-        ] {
+        for (kind, data) in [(b"IHDR", &header[..]), (more, &[]), (b"IDAT", &[0]), (b"IEND", &[])] {
             let len = u32::try_from(data.len()).unwrap().to_be_bytes();
             file.extend([&len[..], kind, data, &[0; 4]].concat());
         }
@@ -205,15 +183,9 @@ mod tests {
         [
             (ImageFormat::Png, png_file(300, 100, b"tEXt")),
             (ImageFormat::Jpeg, jpeg.to_vec()),
-            (
-                ImageFormat::Webp,
-                webp_file(b"VP8 ", &[0, 0, 0, 0x9d, 1, 0x2a, 44, 1, 100, 0]),
-            ),
+            (ImageFormat::Webp, webp_file(b"VP8 ", &[0, 0, 0, 0x9d, 1, 0x2a, 44, 1, 100, 0])),
             (ImageFormat::Webp, webp_file(b"VP8L", &lossless)),
-            (
-                ImageFormat::Webp,
-                webp_file(b"VP8X", &[0x10, 0, 0, 0, 43, 1, 0, 99, 0, 0]),
-            ),
+            (ImageFormat::Webp, webp_file(b"VP8X", &[0x10, 0, 0, 0, 43, 1, 0, 99, 0, 0])),
         ]
     }
 
@@ -221,14 +193,7 @@ mod tests {
     fn each_format_has_its_size_unless_the_file_is_cut_off() {
         for (format, file) in files() {
             let (width, height) = (300, 100);
-            assert_eq!(
-                Image::of_logo(&file),
-                Ok(Image {
-                    format,
-                    width,
-                    height
-                })
-            );
+            assert_eq!(Image::of_logo(&file), Ok(Image { format, width, height }));
             for len in 0..file.len() {
                 assert_eq!(Image::of_logo(&file[..len]), Err(LogoError::Format));
             }
@@ -239,19 +204,13 @@ mod tests {
     fn other_files_are_refused() {
         let (width, height) = (513, 1);
         for (file, expected) in [
-            (
-                b"<svg xmlns='http://www.w3.org/2000/svg'/>".to_vec(),
-                LogoError::Format,
-            ),
+            (b"<svg xmlns='http://www.w3.org/2000/svg'/>".to_vec(), LogoError::Format),
             (b"GIF89a\x01\x00\x01\x00".to_vec(), LogoError::Format),
             (png_file(0, 1, b"tEXt"), LogoError::Format),
             (png_file(1, 1, b"IHDR"), LogoError::Format),
             (png_file(1, 1, b"acTL"), LogoError::Animated),
             (webp_file(b"VP8X", &[2; 10]), LogoError::Animated),
-            (
-                png_file(width, height, b"tEXt"),
-                LogoError::Pixels { width, height },
-            ),
+            (png_file(width, height, b"tEXt"), LogoError::Pixels { width, height }),
             (webp_file(b"VP8X", &[0; LOGO_BYTES_MAX]), LogoError::Bytes),
         ] {
             assert_eq!(Image::of_logo(&file), Err(expected));

@@ -72,9 +72,7 @@ impl JointKeyId {
     /// The digest that a seat signs to confirm the key record with the digest `record`.
     #[must_use]
     pub fn confirmation(&self, record: &Digest) -> Digest {
-        self.hash("aegis/joint-key/confirmation/1")
-            .digest(record)
-            .finish()
+        self.hash("aegis/joint-key/confirmation/1").digest(record).finish()
     }
 
     fn hash(&self, domain: &str) -> Hasher {
@@ -93,10 +91,7 @@ impl JointKeyStep {
         if let Self::Confirm(record) = self {
             return key.confirmation(record);
         }
-        key.hash("aegis/joint-key/message/1")
-            .u8(seat.0)
-            .bytes(&codec::encode(self, codec::USUAL_BYTES))
-            .finish()
+        key.hash("aegis/joint-key/message/1").u8(seat.0).bytes(&codec::encode(self, codec::USUAL_BYTES)).finish()
     }
 }
 
@@ -105,12 +100,7 @@ impl JointKeyMessage {
     #[must_use]
     pub fn sign(key: &JointKeyId, seat: SeatNo, step: JointKeyStep, signer: &SecretKey) -> Self {
         let signature = signer.sign(step.digest(key, seat).as_bytes());
-        Self {
-            key: key.number,
-            seat,
-            step,
-            signature: SeatSignature::new(&signature),
-        }
+        Self { key: key.number, seat, step, signature: SeatSignature::new(&signature) }
     }
 
     pub(crate) fn verify(
@@ -128,9 +118,7 @@ impl SeatSignature {
     #[must_use]
     pub fn new(signature: &[u8; SIGNATURE_LEN]) -> Self {
         let (halves, _) = signature.as_chunks();
-        let [first, second] = halves else {
-            unreachable!("a signature has twice 32 bytes")
-        };
+        let [first, second] = halves else { unreachable!("a signature has twice 32 bytes") };
         Self([*first, *second])
     }
 

@@ -99,17 +99,13 @@ impl Method {
     #[must_use]
     pub const fn takes_options(self) -> TakesOptions {
         match self {
-            Self::SimpleMajority
-            | Self::SuperMajority
-            | Self::Unanimous
-            | Self::ConfidenceWeighted
-            | Self::KOfN => TakesOptions::Never,
+            Self::SimpleMajority | Self::SuperMajority | Self::Unanimous | Self::ConfidenceWeighted | Self::KOfN => {
+                TakesOptions::Never
+            }
             Self::Quadratic => TakesOptions::Maybe,
-            Self::Plurality
-            | Self::Approval
-            | Self::RankedChoice
-            | Self::Condorcet
-            | Self::Budget => TakesOptions::Always,
+            Self::Plurality | Self::Approval | Self::RankedChoice | Self::Condorcet | Self::Budget => {
+                TakesOptions::Always
+            }
         }
     }
 }
@@ -181,12 +177,7 @@ pub enum Category {
 }
 
 impl Category {
-    pub const ALL: [Self; 4] = [
-        Self::Standard,
-        Self::Significant,
-        Self::Critical,
-        Self::Emergency,
-    ];
+    pub const ALL: [Self; 4] = [Self::Standard, Self::Significant, Self::Critical, Self::Emergency];
 
     /// The name in JSON. The category's first policy has the same name.
     #[must_use]
@@ -262,12 +253,7 @@ pub enum ErasureGround {
 }
 
 impl ErasureGround {
-    pub const ALL: [Self; 4] = [
-        Self::Request,
-        Self::Unlawful,
-        Self::Mistake,
-        Self::Retention,
-    ];
+    pub const ALL: [Self; 4] = [Self::Request, Self::Unlawful, Self::Mistake, Self::Retention];
 
     /// The name in JSON.
     #[must_use]
@@ -432,10 +418,7 @@ impl EvidenceKind {
     /// Returns true if this evidence lowers the agent's reputation.
     #[must_use]
     pub const fn penalises(self) -> bool {
-        matches!(
-            self,
-            Self::Equivocation | Self::ExtremeConfidence | Self::ThinJustification
-        )
+        matches!(self, Self::Equivocation | Self::ExtremeConfidence | Self::ThinJustification)
     }
 
     /// Returns true if this evidence says something about the voter's answer, confidence or justification.
@@ -446,10 +429,7 @@ impl EvidenceKind {
     /// Returns true if this evidence is only shown to people and has no automatic effect.
     #[must_use]
     pub const fn is_for_review(self) -> bool {
-        matches!(
-            self,
-            Self::AlwaysTheSame | Self::SharedJustification | Self::Lockstep
-        )
+        matches!(self, Self::AlwaysTheSame | Self::SharedJustification | Self::Lockstep)
     }
 }
 
@@ -558,9 +538,7 @@ impl FromStr for DelegationScope {
 
     fn from_str(text: &str) -> Result<Self, ScopeError> {
         let mut scopes = Self::every();
-        scopes
-            .find(|scope| scope.to_string() == text)
-            .ok_or(ScopeError)
+        scopes.find(|scope| scope.to_string() == text).ok_or(ScopeError)
     }
 }
 

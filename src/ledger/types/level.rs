@@ -236,9 +236,7 @@ pub(crate) fn tally_version_with_departures(opening: u32) -> Option<u32> {
 }
 
 /// A level. New levels are appended, since the ledger encodes a level by its position.
-#[derive(
-    Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize,
-)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub enum Level {
     /// The level of the first release.
     #[default]
@@ -264,17 +262,8 @@ pub enum Level {
 
 impl Level {
     /// All levels that this version knows.
-    pub const ALL: [Self; 9] = [
-        Self::One,
-        Self::Two,
-        Self::Three,
-        Self::Four,
-        Self::Five,
-        Self::Six,
-        Self::Seven,
-        Self::Eight,
-        Self::Nine,
-    ];
+    pub const ALL: [Self; 9] =
+        [Self::One, Self::Two, Self::Three, Self::Four, Self::Five, Self::Six, Self::Seven, Self::Eight, Self::Nine];
     /// The highest level that this version knows.
     pub const LATEST: Self = Self::Nine;
     /// The highest level to which clusters rise automatically. New clusters begin with it.
@@ -314,8 +303,7 @@ impl Level {
 
     /// Like [`Self::tally_version`], for a vote that can be secret or have counting settings.
     pub fn tally_version_of(self, is_secret: bool, counting: &CountingSettings) -> u32 {
-        let is_of_present =
-            counting.later.majority == Some(Majority::Present) && self >= Self::Eight;
+        let is_of_present = counting.later.majority == Some(Majority::Present) && self >= Self::Eight;
         match (is_secret, !counting.is_default()) {
             (false, _) if is_of_present => PRESENT_TALLY_VERSION,
             (true, _) if is_of_present => SECRET_PRESENT_TALLY_VERSION,
@@ -445,11 +433,7 @@ impl Level {
 
     /// Parses the claims of a signed statement. From level 2 on, `aud` can be an array of one string.
     pub(crate) fn claims<T: DeserializeOwned>(self, statement: &Jws<'_>) -> Result<T, JwsError> {
-        if self >= Self::Two {
-            statement.claims()
-        } else {
-            statement.plain_claims()
-        }
+        if self >= Self::Two { statement.claims() } else { statement.plain_claims() }
     }
 
     /// Parses the claims of a ballot. From level 5 on, it can be encrypted.
@@ -460,32 +444,20 @@ impl Level {
             encrypted: IgnoredAny,
         }
         let claims = self.claims(statement);
-        if claims.is_ok()
-            || !self.has_secret_votes()
-            || self.claims::<EncryptedMember>(statement).is_err()
-        {
+        if claims.is_ok() || !self.has_secret_votes() || self.claims::<EncryptedMember>(statement).is_err() {
             return claims;
         }
-        self.claims::<SecretVoteClaims>(statement)
-            .map(VoteClaims::from)
+        self.claims::<SecretVoteClaims>(statement).map(VoteClaims::from)
     }
 
     /// Parses a document's content, to compare the labels of its options. From level 8 on, every digit counts.
     pub(crate) fn labels(self, content: &str) -> serde_json::Result<serde_json::Value> {
-        if self >= Self::Eight {
-            digits::parse_quoting(content, digits::is_rounded)
-        } else {
-            parse_inexactly(content)
-        }
+        if self >= Self::Eight { digits::parse_quoting(content, digits::is_rounded) } else { parse_inexactly(content) }
     }
 
     /// Parses a signed number from 0 to 1. From level 2 on, it is rounded to nine decimals.
     pub(crate) fn fraction(self, text: &str) -> Result<Ppb, NumberError> {
-        if self >= Self::Two {
-            Ppb::rounded(text)
-        } else {
-            Ppb::unit(text)
-        }
+        if self >= Self::Two { Ppb::rounded(text) } else { Ppb::unit(text) }
     }
 
     /// Returns true if the refusal of a ballot gives the reason why the voter is not an elector. Older nodes cannot

@@ -95,21 +95,14 @@ impl Status {
     /// Returns true if [`TRANSITIONS`] has a transition from this status to `to`.
     #[must_use]
     pub fn leads_to(self, to: Self) -> bool {
-        TRANSITIONS
-            .iter()
-            .any(|step| (step.from, step.to) == (self, to))
+        TRANSITIONS.iter().any(|step| (step.from, step.to) == (self, to))
     }
 
     /// Returns true if the proposal has reached its end. Only a repetition of the vote can still change the status.
     #[must_use]
     pub fn is_final(self) -> bool {
         let mut steps = TRANSITIONS.iter().filter(|step| step.from == self);
-        steps.all(|step| {
-            matches!(
-                step.cause,
-                Cause::Contested | Cause::NextRound | Cause::HeldAnew | Cause::Doubt
-            )
-        })
+        steps.all(|step| matches!(step.cause, Cause::Contested | Cause::NextRound | Cause::HeldAnew | Cause::Doubt))
     }
 }
 
@@ -168,13 +161,9 @@ impl Cause {
             Self::Review => "the draft is opened for comments (`review`)",
             Self::Open => "voting is opened (`open`), or begins at the planned time",
             Self::Cancel => "the proposal is cancelled (`cancel`)",
-            Self::Deadline => {
-                "voting was not opened before the deadline, or could not open at the planned time"
-            }
+            Self::Deadline => "voting was not opened before the deadline, or could not open at the planned time",
             Self::Closing => "voting ends with this outcome",
-            Self::NextRound => {
-                "the round missed its quorum or threshold, and the next round begins"
-            }
+            Self::NextRound => "the round missed its quorum or threshold, and the next round begins",
             Self::Contested => "ballots were missing from the count, so the electors vote again",
             Self::Resume => "an administrator starts the vote again (`resume`)",
             Self::Ruling => "the arbiter decides (`rule`)",
@@ -187,19 +176,13 @@ impl Cause {
             Self::Revote => "the appeal succeeds, and the electors vote again",
             Self::Execution => "the decision is carried out, after the implementation delay",
             Self::Final => "the decision was carried out and can no longer be appealed",
-            Self::Report => {
-                "somebody reports whether the decision had the intended effect (`report_effect`)"
-            }
+            Self::Report => "somebody reports whether the decision had the intended effect (`report_effect`)",
             Self::HeldAnew => {
                 "the vote is repeated, because it began while clocks were wrong or before there was a committee"
             }
-            Self::Doubt => {
-                "ballots were missing from the count of an approval, or of a vote whose meeting is over"
-            }
+            Self::Doubt => "ballots were missing from the count of an approval, or of a vote whose meeting is over",
             Self::Lapse => "too many approvers have left or revoked their keys",
-            Self::Withdrawal => {
-                "an approval or a request to a signer is cancelled before it is used (`cancel`)"
-            }
+            Self::Withdrawal => "an approval or a request to a signer is cancelled before it is used (`cancel`)",
         }
     }
 }
@@ -287,9 +270,7 @@ mod tests {
         let mut reached = BTreeSet::from([Status::Draft]);
         loop {
             let before = reached.len();
-            let steps = TRANSITIONS
-                .iter()
-                .filter(|step| reached.contains(&step.from));
+            let steps = TRANSITIONS.iter().filter(|step| reached.contains(&step.from));
             let next: Vec<_> = steps.map(|step| step.to).collect();
             reached.extend(next);
             if reached.len() == before {

@@ -41,9 +41,7 @@ fn shorten(text: &str) -> String {
 }
 
 /// A number with nine decimals, stored as parts per billion. Used for weights, voting power and fractions.
-#[derive(
-    Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize,
-)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub struct Ppb(pub u64);
 
 impl Ppb {
@@ -53,12 +51,7 @@ impl Ppb {
     #[must_use]
     pub fn fraction(part: u128, whole: u128) -> Self {
         let scaled = part.saturating_mul(u128::from(Self::ONE.0));
-        Self(
-            scaled
-                .checked_div(whole)
-                .and_then(|ppb| u64::try_from(ppb).ok())
-                .unwrap_or(0),
-        )
+        Self(scaled.checked_div(whole).and_then(|ppb| u64::try_from(ppb).ok()).unwrap_or(0))
     }
 
     /// Returns the product, truncated to nine decimals.
@@ -88,14 +81,7 @@ impl Ppb {
     /// Fails unless the text is a plain decimal of at most 1, with at most nine decimals.
     pub fn unit(text: &str) -> Result<Self, NumberError> {
         let ppb: Self = text.parse()?;
-        if ppb > Self::ONE {
-            Err(NumberError::TooLarge {
-                text: shorten(text),
-                max: "1",
-            })
-        } else {
-            Ok(ppb)
-        }
+        if ppb > Self::ONE { Err(NumberError::TooLarge { text: shorten(text), max: "1" }) } else { Ok(ppb) }
     }
 
     /// Parses a number from 0 to 1 that a program computed. It can have an exponent and any number of decimals, and is
@@ -104,18 +90,13 @@ impl Ppb {
     /// # Errors
     /// Fails if the text is not a decimal, or the rounded number is greater than 1.
     pub fn rounded(text: &str) -> Result<Self, NumberError> {
-        let not_decimal = || NumberError::NotDecimal {
-            text: shorten(text),
-        };
+        let not_decimal = || NumberError::NotDecimal { text: shorten(text) };
         let (mantissa, exponent) = text.split_once(['e', 'E']).unwrap_or((text, "0"));
         let exponent: i32 = exponent.parse().map_err(|_| not_decimal())?;
         let (whole, decimals) = split_decimal(mantissa).ok_or_else(not_decimal)?;
         let digits = format!("{whole}{decimals}");
         // The first `kept` digits are the parts per billion. The next digit determines the rounding.
-        let kept = i64::try_from(whole.len())
-            .unwrap_or(i64::MAX)
-            .saturating_add(exponent.into())
-            .saturating_add(9);
+        let kept = i64::try_from(whole.len()).unwrap_or(i64::MAX).saturating_add(exponent.into()).saturating_add(9);
         let Ok(kept) = usize::try_from(kept) else {
             return Ok(Self(0));
         };
@@ -124,17 +105,12 @@ impl Ppb {
         let ppb = match ppb.trim_start_matches('0') {
             "" => 0,
             ppb if ppb.len().saturating_add(zeros) > 10 => u64::MAX,
-            ppb => format!("{ppb}{}", "0".repeat(zeros))
-                .parse()
-                .map_err(|_| not_decimal())?,
+            ppb => format!("{ppb}{}", "0".repeat(zeros)).parse().map_err(|_| not_decimal())?,
         };
         let half = u64::from(rest.starts_with(|digit| digit >= '5'));
         match Self(ppb.saturating_add(half)) {
             ppb if ppb <= Self::ONE => Ok(ppb),
-            _ => Err(NumberError::TooLarge {
-                text: shorten(text),
-                max: "1",
-            }),
+            _ => Err(NumberError::TooLarge { text: shorten(text), max: "1" }),
         }
     }
 }
@@ -148,8 +124,7 @@ fn split_decimal(text: &str) -> Option<(&str, &str)> {
     };
     let digits = |part: &str| part.bytes().all(|byte| byte.is_ascii_digit());
     let is_short = whole.len() == 1 || !whole.starts_with('0');
-    (!whole.is_empty() && digits(whole) && digits(decimals) && is_short)
-        .then_some((whole, decimals))
+    (!whole.is_empty() && digits(whole) && digits(decimals) && is_short).then_some((whole, decimals))
 }
 
 impl FromStr for Ppb {
@@ -157,28 +132,15 @@ impl FromStr for Ppb {
 
     /// Parses digits, optionally followed by a point and one to nine digits. Signs and exponents are not allowed.
     fn from_str(text: &str) -> Result<Self, NumberError> {
-        let not_decimal = || NumberError::NotDecimal {
-            text: shorten(text),
-        };
+        let not_decimal = || NumberError::NotDecimal { text: shorten(text) };
         let (whole, decimals) = split_decimal(text).ok_or_else(not_decimal)?;
         if decimals.len() > 9 {
-            return Err(NumberError::TooPrecise {
-                text: shorten(text),
-            });
+            return Err(NumberError::TooPrecise { text: shorten(text) });
         }
-        let too_large = || NumberError::TooLarge {
-            text: shorten(text),
-            max: "18446744073.709551615",
-        };
+        let too_large = || NumberError::TooLarge { text: shorten(text), max: "18446744073.709551615" };
         let whole: u64 = whole.parse().map_err(|_| too_large())?;
-        let nanos: u64 = format!("{decimals:0<9}")
-            .parse()
-            .map_err(|_| not_decimal())?;
-        whole
-            .checked_mul(Self::ONE.0)
-            .and_then(|ppb| ppb.checked_add(nanos))
-            .map(Self)
-            .ok_or_else(too_large)
+        let nanos: u64 = format!("{decimals:0<9}").parse().map_err(|_| not_decimal())?;
+        whole.checked_mul(Self::ONE.0).and_then(|ppb| ppb.checked_add(nanos)).map(Self).ok_or_else(too_large)
     }
 }
 
@@ -213,9 +175,7 @@ impl Ratio {
     /// Fails if the denominator is 0 or the ratio is greater than 1.
     pub fn new(numerator: u64, denominator: u64) -> Result<Self, NumberError> {
         if denominator == 0 || numerator > denominator {
-            return Err(NumberError::NotRatio {
-                text: format!("{numerator}/{denominator}"),
-            });
+            return Err(NumberError::NotRatio { text: format!("{numerator}/{denominator}") });
         }
         Ok(Self::reduced(numerator, denominator))
     }
@@ -237,10 +197,7 @@ impl Ratio {
         while rest != 0 {
             (divisor, rest) = (rest, divisor % rest);
         }
-        Self {
-            numerator: numerator / divisor,
-            denominator: denominator / divisor,
-        }
+        Self { numerator: numerator / divisor, denominator: denominator / divisor }
     }
 
     /// Whether `part` is more than half of `whole`.
@@ -265,14 +222,12 @@ impl Ratio {
     /// below 2^64. Larger operands saturate.
     #[must_use]
     pub fn is_reached_by(self, part: u128, whole: u128) -> bool {
-        part.saturating_mul(u128::from(self.denominator))
-            >= whole.saturating_mul(u128::from(self.numerator))
+        part.saturating_mul(u128::from(self.denominator)) >= whole.saturating_mul(u128::from(self.numerator))
     }
 
     /// Like [`Self::is_reached_by`], for `part / whole > self`.
     pub(crate) fn is_exceeded_by(self, part: u128, whole: u128) -> bool {
-        part.saturating_mul(u128::from(self.denominator))
-            > whole.saturating_mul(u128::from(self.numerator))
+        part.saturating_mul(u128::from(self.denominator)) > whole.saturating_mul(u128::from(self.numerator))
     }
 
     /// Returns `self * whole`, rounded up.
@@ -311,22 +266,14 @@ impl FromStr for Ratio {
     type Err = NumberError;
 
     fn from_str(text: &str) -> Result<Self, NumberError> {
-        let not_ratio = || NumberError::NotRatio {
-            text: shorten(text),
-        };
+        let not_ratio = || NumberError::NotRatio { text: shorten(text) };
         match text.split_once('/') {
             Some((numerator, denominator)) => {
                 let whole = |part: &str| {
                     let plain = part.bytes().all(|byte| byte.is_ascii_digit());
-                    if plain {
-                        part.parse::<u64>().ok()
-                    } else {
-                        None
-                    }
+                    if plain { part.parse::<u64>().ok() } else { None }
                 };
-                let parts = whole(numerator)
-                    .zip(whole(denominator))
-                    .ok_or_else(not_ratio)?;
+                let parts = whole(numerator).zip(whole(denominator)).ok_or_else(not_ratio)?;
                 Self::new(parts.0, parts.1).map_err(|_| not_ratio())
             }
             None => Self::new(Ppb::unit(text)?.0, Ppb::ONE.0),
@@ -340,11 +287,7 @@ impl fmt::Display for Ratio {
         let ppb = self.ppb();
         let exact = u128::from(ppb.0).saturating_mul(u128::from(self.denominator))
             == u128::from(self.numerator).saturating_mul(u128::from(Ppb::ONE.0));
-        if exact {
-            write!(f, "{ppb}")
-        } else {
-            write!(f, "{}/{}", self.numerator, self.denominator)
-        }
+        if exact { write!(f, "{ppb}") } else { write!(f, "{}/{}", self.numerator, self.denominator) }
     }
 }
 
@@ -371,10 +314,7 @@ impl<'de> Deserialize<'de> for Ratio {
         }
         let written = Box::<RawValue>::deserialize(deserializer)?;
         let text = written.get();
-        let text = text
-            .strip_prefix('"')
-            .and_then(|text| text.strip_suffix('"'))
-            .unwrap_or(text);
+        let text = text.strip_prefix('"').and_then(|text| text.strip_suffix('"')).unwrap_or(text);
         let ratio = text.parse();
         ratio.map_err(|_| json::refuse("a ratio from 0 to 1 like 0.667 or \"2/3\" is expected"))
     }
@@ -389,9 +329,7 @@ pub(crate) mod decimal {
             return ppb.serialize(serializer);
         }
         let number: Result<NumberText, _> = ppb.to_string().parse();
-        number
-            .expect("parts per billion are written as a decimal")
-            .serialize(serializer)
+        number.expect("parts per billion are written as a decimal").serialize(serializer)
     }
 
     pub(crate) fn deserialize<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Ppb, D::Error> {
@@ -415,29 +353,11 @@ mod tests {
 
     #[test]
     fn decimals_are_exact() {
-        for (text, ppb) in [
-            ("0", 0),
-            ("1", 1_000_000_000),
-            ("0.9", 900_000_000),
-            ("1.000000001", 1_000_000_001),
-        ] {
+        for (text, ppb) in [("0", 0), ("1", 1_000_000_000), ("0.9", 900_000_000), ("1.000000001", 1_000_000_001)] {
             assert_eq!(text.parse(), Ok(Ppb(ppb)), "{text}");
         }
-        for text in [
-            "",
-            ".5",
-            "1.",
-            "-1",
-            "+1",
-            "1e3",
-            "NaN",
-            "0x1",
-            "01",
-            "0.1234567891",
-            "18446744074",
-            " 1",
-            "1_0",
-        ] {
+        for text in ["", ".5", "1.", "-1", "+1", "1e3", "NaN", "0x1", "01", "0.1234567891", "18446744074", " 1", "1_0"]
+        {
             assert!(text.parse::<Ppb>().is_err(), "{text}");
         }
         assert!(Ppb::unit("1.000000001").is_err());

@@ -149,9 +149,7 @@ impl fmt::Display for AuthorizedGroup {
             Self::Chair => "the chair or the deputy of the meeting",
             Self::Officer => "the chair, the deputy or the secretary of the meeting",
             Self::Registrar => "the registrar or an administrator",
-            Self::Owner => {
-                "an owner of the space, or in `default` an administrator as long as nobody owns it"
-            }
+            Self::Owner => "an owner of the space, or in `default` an administrator as long as nobody owns it",
         })
     }
 }

@@ -22,9 +22,7 @@ pub fn without_salt(text: &str) -> &str {
     let found = text.strip_prefix(PREFIX);
     let found = found.and_then(|rest| rest.split_at_checked(SALT_CHARS));
     let found = found.filter(|(salt, _)| salt.bytes().fold(true, |all, byte| all & is_digit(byte)));
-    found
-        .and_then(|(_, rest)| rest.strip_prefix('\n'))
-        .unwrap_or(text)
+    found.and_then(|(_, rest)| rest.strip_prefix('\n')).unwrap_or(text)
 }
 
 #[cfg(test)]

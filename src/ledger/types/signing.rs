@@ -21,10 +21,7 @@ impl SignatureId {
     /// Identifies the signature by the signer that a proposal names.
     #[must_use]
     pub const fn of(proposal: ProposalNo) -> Self {
-        Self {
-            proposal,
-            is_built_in: false,
-        }
+        Self { proposal, is_built_in: false }
     }
 }
 
@@ -86,10 +83,7 @@ impl SigningStep {
 impl AddressClaim {
     #[must_use]
     pub fn challenge(signer: &Digest, seat_key: &PublicKey) -> Digest {
-        Hasher::tagged("aegis/signer/address-proof/1")
-            .digest(signer)
-            .bytes(&seat_key.to_bytes())
-            .finish()
+        Hasher::tagged("aegis/signer/address-proof/1").digest(signer).bytes(&seat_key.to_bytes()).finish()
     }
 
     /// Signs the claim with the seat's key. `signer` is the signer's id.

@@ -60,10 +60,7 @@ impl fmt::Display for RequiredTier {
         match self.amount {
             None => f.write_str("the request has no amount"),
             Some(amount) if amount > over => write!(f, "the amount is over {over}"),
-            Some(_) => write!(
-                f,
-                "the amount is over {over} together with the author's earlier {earlier}"
-            ),
+            Some(_) => write!(f, "the amount is over {over} together with the author's earlier {earlier}"),
         }
     }
 }

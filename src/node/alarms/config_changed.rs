@@ -20,10 +20,7 @@ struct FileComparison {
 
 impl ConfigChanges {
     pub(crate) fn new(running: Arc<Config>) -> Self {
-        Self {
-            running,
-            last: Mutex::default(),
-        }
+        Self { running, last: Mutex::default() }
     }
 
     pub(crate) fn alarm(&self) -> Option<Alarm> {
@@ -36,20 +33,14 @@ impl ConfigChanges {
             let Ok(written) = Config::load(file) else {
                 return Some(unusable());
             };
-            *last = FileComparison {
-                time_and_length,
-                alarm: self.compare(&written),
-            };
+            *last = FileComparison { time_and_length, alarm: self.compare(&written) };
         }
         last.alarm.clone()
     }
 
     fn compare(&self, written: &Config) -> Option<Alarm> {
         let keys = Vec::from_iter(self.running.differing_keys(written));
-        let problem = format!(
-            "changes of `{}` in the configuration file wait for a restart",
-            keys.join("`, `")
-        );
+        let problem = format!("changes of `{}` in the configuration file wait for a restart", keys.join("`, `"));
         let remedy = "restart the node, or undo the changes";
         (!keys.is_empty()).then(|| Alarm::new("config_changed", problem).with_remedy(remedy))
     }

@@ -54,11 +54,7 @@ pub(super) struct NodeAlarms {
 }
 
 impl NodeAlarms {
-    pub(super) fn new(
-        setup: &NodeSetup,
-        replica: &LedgerReplica,
-        reports: Arc<PeerReports>,
-    ) -> Self {
+    pub(super) fn new(setup: &NodeSetup, replica: &LedgerReplica, reports: Arc<PeerReports>) -> Self {
         Self {
             genesis: Arc::clone(&setup.genesis),
             api_certificate: Arc::clone(&setup.api_certificate),
@@ -97,8 +93,7 @@ impl NodeAlarms {
         alarms.extend(self.set_back.alarms());
         let clock = self.raft.clock_error();
         if let Some(error) = clock.filter(|error| !error.is_tolerated) {
-            let remedy =
-                "correct the clock (`chronyc tracking` shows why it is off); no restart is needed";
+            let remedy = "correct the clock (`chronyc tracking` shows why it is off); no restart is needed";
             alarms.push(Alarm::new("clock_off", error.to_string()).with_remedy(remedy));
         }
         alarms.extend(self.ledger_time_ahead());
@@ -114,15 +109,8 @@ impl NodeAlarms {
         alarms.extend(undecrypted::alarm(&view, &self.genesis, now).ok().flatten());
         alarms.extend(signing::alarms(&view, &self.genesis).unwrap_or_default());
         alarms.extend(self.api_certificate.alarm(self.raft.id().get()));
-        let own = self
-            .raft
-            .members()
-            .into_iter()
-            .find(|member| member.id == self.raft.id());
-        alarms.extend(own.and_then(|own| {
-            self.api_certificate
-                .name_alarm(own.id.get(), &own.node.api_addr)
-        }));
+        let own = self.raft.members().into_iter().find(|member| member.id == self.raft.id());
+        alarms.extend(own.and_then(|own| self.api_certificate.name_alarm(own.id.get(), &own.node.api_addr)));
         alarms.extend(self.distrusted_nodes());
         alarms.extend(self.config_changes.alarm());
         alarms.extend(old_data::alarms(&self.config));
@@ -137,9 +125,7 @@ impl NodeAlarms {
         let mut alarms = Vec::new();
         let seats_by_node = self.reports.seats_by_node();
         for (node, seat) in &seats_by_node {
-            let other = seats_by_node
-                .iter()
-                .find(|(other, other_seat)| other_seat == seat && other < node);
+            let other = seats_by_node.iter().find(|(other, other_seat)| other_seat == seat && other < node);
             if let Some((other, _)) = other {
                 let problem = format!(
                     "nodes {other} and {node} both have the key of committee seat {seat} and may sign \
@@ -156,9 +142,7 @@ impl NodeAlarms {
         // The error can be ignored here, since a node stops if its store cannot be read.
         let time = query::core(&self.store.view()).ok()?.time;
         let own_ahead_ms = self.raft.clock_error().map_or(0, |error| error.ahead_ms);
-        let now_ms = SystemClock
-            .now_ms()
-            .saturating_add_signed(own_ahead_ms.saturating_neg());
+        let now_ms = SystemClock.now_ms().saturating_add_signed(own_ahead_ms.saturating_neg());
         let ahead = Duration::from_millis(time.0.saturating_sub(now_ms));
         (ahead > LEDGER_AHEAD_MAX).then(|| {
             let problem = format!(
@@ -167,8 +151,8 @@ impl NodeAlarms {
                 ahead.as_secs()
             );
             let remedy = format!("run {} to correct it now", RemedyCommand::CorrectTime);
-Alarm::new("ledger_time_ahead", problem).with_remedy(remedy)
-})
+            Alarm::new("ledger_time_ahead", problem).with_remedy(remedy)
+        })
     }
 
     fn disk_alarms(&self) -> Vec<Alarm> {
@@ -193,12 +177,8 @@ Alarm::new("ledger_time_ahead", problem).with_remedy(remedy)
             alarms.push(Alarm::new("no_space_for_cleaning", problem).with_remedy(remedy));
         }
         if let Some(stall) = self.raft.disk_stall() {
-            let problem = format!(
-                "the disk has not finished a write for {} s",
-                stall.as_secs()
-            );
-            let remedy =
-                "check the disk (`dmesg` shows its errors); the node continues when the disk does";
+            let problem = format!("the disk has not finished a write for {} s", stall.as_secs());
+            let remedy = "check the disk (`dmesg` shows its errors); the node continues when the disk does";
             alarms.push(Alarm::new("disk_stalled", problem).with_remedy(remedy));
         }
         alarms
@@ -210,11 +190,8 @@ Alarm::new("ledger_time_ahead", problem).with_remedy(remedy)
                 "this node does not accept node {node} as leader, because validators reported it ({})",
                 fault.name()
             );
-            let remedy = format!(
-                "check that node, then run {}",
-                RemedyCommand::Trust { id: node.get() }
-            );
-Alarm::new("distrusted_node", problem).with_remedy(remedy)
-})
+            let remedy = format!("check that node, then run {}", RemedyCommand::Trust { id: node.get() });
+            Alarm::new("distrusted_node", problem).with_remedy(remedy)
+        })
     }
 }

@@ -11,15 +11,10 @@ pub(super) fn alarms(config: &Config) -> Vec<Alarm> {
     let folders = old_data(config).unwrap_or_default().into_iter();
     let alarms = folders.map(|folder| {
         let path = &folder.to_string_lossy();
-        let remedy = format!(
-            "when you no longer need it, run {} on this node's machine",
-            RemedyCommand::RemoveFolder { path }
-        );
-        Alarm::new(
-            "old_data",
-            format!("{path} has earlier data of this machine, which erasures do not reach"),
-        )
-        .with_remedy(remedy)
+        let remedy =
+            format!("when you no longer need it, run {} on this node's machine", RemedyCommand::RemoveFolder { path });
+        Alarm::new("old_data", format!("{path} has earlier data of this machine, which erasures do not reach"))
+            .with_remedy(remedy)
     });
     alarms.collect()
 }

@@ -13,12 +13,9 @@ impl RaisedAlarms {
     /// Sets the times of the alarms that are raised now. `ahead_ms` is the error of this node's clock.
     pub(super) fn date(&mut self, alarms: &mut [Alarm], ahead_ms: i64) {
         let now = Timestamp::now();
-        let now = now
-            .checked_sub(SignedDuration::from_millis(ahead_ms))
-            .unwrap_or(now);
+        let now = now.checked_sub(SignedDuration::from_millis(ahead_ms)).unwrap_or(now);
         let now = now.round(Unit::Second).unwrap_or(now);
-        self.0
-            .retain(|code, _| alarms.iter().any(|alarm| alarm.code == *code));
+        self.0.retain(|code, _| alarms.iter().any(|alarm| alarm.code == *code));
         for alarm in alarms {
             let since = self.0.entry(alarm.code.clone()).or_insert(now);
             alarm.since = Some(*since);

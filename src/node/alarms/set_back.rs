@@ -35,11 +35,7 @@ pub(crate) struct SetBackNodes {
 }
 
 impl SetBackNodes {
-    pub(crate) fn new(
-        setup: &NodeSetup,
-        replica: &LedgerReplica,
-        reports: Arc<PeerReports>,
-    ) -> Self {
+    pub(crate) fn new(setup: &NodeSetup, replica: &LedgerReplica, reports: Arc<PeerReports>) -> Self {
         Self {
             raft: Arc::clone(&replica.raft),
             store: replica.store.clone(),
@@ -74,9 +70,8 @@ impl SetBackNodes {
     pub(super) fn alarms(&self) -> Vec<Alarm> {
         let members = self.raft.members().into_iter().map(|member| member.id);
         let alarms = members.filter_map(|node| {
-            let advice = self.advice(node).unwrap_or_else(|error| {
-                Some(format!("check this node's disk ({error:#}), then"))
-            })?;
+            let advice =
+                self.advice(node).unwrap_or_else(|error| Some(format!("check this node's disk ({error:#}), then")))?;
             Some(self.alarm(node, &advice))
         });
         alarms.collect()
@@ -94,17 +89,13 @@ impl SetBackNodes {
             return Ok(Some("find out who has done this, then".to_owned()));
         }
         let Some(seat) = self.seat_of(node)? else {
-            return Ok(Some(format!(
-                "if the node has a seat, give it {NEW_KEY}; otherwise"
-            )));
+            return Ok(Some(format!("if the node has a seat, give it {NEW_KEY}; otherwise")));
         };
         let then = query::committee(&self.store.view(), &self.genesis, epoch.parse()?)?;
         let has_old_key = |old: &SeatRecord| old.public_key == seat.public_key;
         if then.is_none_or(|then| then.seats.iter().any(has_old_key)) {
             let name = seat.name;
-            return Ok(Some(format!(
-                "give the seat {name} {NEW_KEY}; to accept the risk instead,"
-            )));
+            return Ok(Some(format!("give the seat {name} {NEW_KEY}; to accept the risk instead,")));
         }
         if_there(std::fs::remove_file(self.file(node)))?;
         Ok(None)
@@ -115,23 +106,19 @@ impl SetBackNodes {
         let seat = holders.find(|(holder, _)| holder.0 == node.get());
         let committee = query::newest_committee(&self.store.view(), &self.genesis)?;
         let seat = committee.zip(seat);
-        Ok(seat
-            .and_then(|(committee, (_, seat))| committee.seats.get(usize::from(seat.0)).cloned()))
+        Ok(seat.and_then(|(committee, (_, seat))| committee.seats.get(usize::from(seat.0)).cloned()))
     }
 
     fn alarm(&self, node: NodeId, advice: &str) -> Alarm {
         let file = self.file(node);
         let path = std::path::absolute(&file).unwrap_or(file);
-        let remove = RemedyCommand::RemoveFile {
-            path: &path.to_string_lossy(),
-        };
+        let remove = RemedyCommand::RemoveFile { path: &path.to_string_lossy() };
         let problem = format!(
             "node {node} has lost entries that it had acknowledged to this node, so its data folder was set back to \
              an older copy"
         );
-        Alarm::new("node_set_back", problem).with_remedy(format!(
-            "{advice} end this alarm with {remove} on this node's machine"
-        ))
+        Alarm::new("node_set_back", problem)
+            .with_remedy(format!("{advice} end this alarm with {remove} on this node's machine"))
     }
 }
 

@@ -8,7 +8,8 @@ pub(super) fn alarms(archive: &dyn Archive, genesis: &Genesis) -> Result<Vec<Ala
     let liars = names(liars.iter().map(|(seat, _)| seat));
     let invalid = liars.map(|seats| {
         let problem = format!("an invalid share of a threshold signature was signed with the seat key of {seats}");
-        let remedy = "an honest seat never does that; find the cause, and then replace the node or give its seat a new key";
+        let remedy =
+            "an honest seat never does that; find the cause, and then replace the node or give its seat a new key";
         Alarm::new("invalid_share", problem).with_remedy(remedy)
     });
     let at_risk = names(&query::seats_needing_shares(archive, genesis)?).map(|seats| {

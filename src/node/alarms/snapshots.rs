@@ -5,9 +5,7 @@ use aegis_raft::{RaftStatus, SnapshotRefusal, SnapshotRefusalCause, UnwrittenSna
 
 pub(super) fn alarms(status: RaftStatus) -> impl Iterator<Item = Alarm> {
     let refused = status.snapshot_refusal.map(refused);
-    refused
-        .into_iter()
-        .chain(status.unwritten_snapshot.map(unwritten))
+    refused.into_iter().chain(status.unwritten_snapshot.map(unwritten))
 }
 
 fn refused(SnapshotRefusal { cause, detail }: SnapshotRefusal) -> Alarm {
@@ -33,9 +31,8 @@ fn refused(SnapshotRefusal { cause, detail }: SnapshotRefusal) -> Alarm {
 }
 
 fn unwritten(UnwrittenSnapshot { follower, detail }: UnwrittenSnapshot) -> Alarm {
-    let problem = format!(
-        "node {follower} cannot catch up, because this node fails to write a snapshot for it ({detail})"
-    );
+    let problem =
+        format!("node {follower} cannot catch up, because this node fails to write a snapshot for it ({detail})");
     let remedy = "check this node's disk and free space, or let another node lead";
     Alarm::new("snapshot_not_written", problem).with_remedy(remedy)
 }

@@ -6,11 +6,7 @@ use aegis_ledger::{Archive, ArchiveError, Genesis, LedgerTime, SeatName, query};
 /// With enough seats, a decryption takes less than a second.
 const WAITING_MS_MAX: u64 = 10_000;
 
-pub(super) fn alarm(
-    archive: &dyn Archive,
-    genesis: &Genesis,
-    now: LedgerTime,
-) -> Result<Option<Alarm>, ArchiveError> {
+pub(super) fn alarm(archive: &dyn Archive, genesis: &Genesis, now: LedgerTime) -> Result<Option<Alarm>, ArchiveError> {
     let round = query::oldest_sealed_round(archive, genesis)?;
     let overdue = round.filter(|round| now.0.saturating_sub(round.since.0) > WAITING_MS_MAX);
     Ok(overdue.map(|round| {

@@ -37,11 +37,7 @@ pub(super) struct Backups {
 
 impl Backups {
     pub(super) fn new(store: Store) -> Self {
-        Self {
-            store,
-            files: Arc::new(Semaphore::new(1)),
-            live: Arc::new(Semaphore::new(LIVE_MAX)),
-        }
+        Self { store, files: Arc::new(Semaphore::new(1)), live: Arc::new(Semaphore::new(LIVE_MAX)) }
     }
 
     pub(super) async fn snapshot(&self) -> Result<SnapshotStream, SnapshotError> {
@@ -86,15 +82,11 @@ impl Backups {
 
 fn permit(permits: &Arc<Semaphore>) -> Result<OwnedSemaphorePermit, SnapshotError> {
     let permit = Arc::clone(permits).try_acquire_owned();
-    permit.map_err(|_| SnapshotError::Busy {
-        retry_after: BUSY_RETRY,
-    })
+    permit.map_err(|_| SnapshotError::Busy { retry_after: BUSY_RETRY })
 }
 
 fn failed(error: impl std::error::Error + 'static) -> SnapshotError {
-    SnapshotError::Failed {
-        reason: ErrorChain(&error).to_string(),
-    }
+    SnapshotError::Failed { reason: ErrorChain(&error).to_string() }
 }
 
 /// Blocks until the snapshot is sent, or the connection has ended. The server ends one whose client stops reading.
@@ -153,19 +145,9 @@ mod tests {
 
     #[tokio::test]
     async fn the_last_byte_is_a_piece_of_its_own() {
-        for len in [
-            1,
-            2,
-            PIECE_BYTES_MAX,
-            PIECE_BYTES_MAX + 1,
-            3 * PIECE_BYTES_MAX,
-        ] {
+        for len in [1, 2, PIECE_BYTES_MAX, PIECE_BYTES_MAX + 1, 3 * PIECE_BYTES_MAX] {
             let stream = pieces(io::repeat(7).take(len), len);
-            let sizes: Vec<usize> = stream
-                .map_ok(|piece| piece.len())
-                .try_collect()
-                .await
-                .unwrap();
+            let sizes: Vec<usize> = stream.map_ok(|piece| piece.len()).try_collect().await.unwrap();
             assert_eq!(u64::try_from(sizes.iter().sum::<usize>()), Ok(len));
             assert_eq!(sizes.last(), Some(&1), "{len}");
         }

@@ -35,15 +35,9 @@ pub(super) async fn readiness(
     let read = HealthPart {
         name: "linearizable_read".to_owned(),
         ok: barrier.is_ok(),
-        detail: barrier.map_or_else(
-            |error| error.to_string(),
-            |index| format!("at index {index}"),
-        ),
+        detail: barrier.map_or_else(|error| error.to_string(), |index| format!("at index {index}")),
     };
-    let behind = status
-        .committed_index
-        .unwrap_or(0)
-        .saturating_sub(status.applied_index.unwrap_or(0));
+    let behind = status.committed_index.unwrap_or(0).saturating_sub(status.applied_index.unwrap_or(0));
     let caught_up = HealthPart {
         name: "caught_up".to_owned(),
         ok: read.ok,

@@ -53,9 +53,7 @@ impl MemberDirectory {
                 state: state(member.state).into(),
                 witness: learns && !standby && (self.is_witness(id) || is_seated),
                 lag: member.lag,
-                last_contact_ms: member
-                    .silent_for
-                    .map(|time| u64::try_from(time.as_millis()).unwrap_or(u64::MAX)),
+                last_contact_ms: member.silent_for.map(|time| u64::try_from(time.as_millis()).unwrap_or(u64::MAX)),
                 standby,
                 zone: report.zone,
                 silent_since: contact.as_ref().and_then(|contact| contact.silent_since()),

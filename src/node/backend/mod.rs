@@ -13,13 +13,12 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use aegis_answers::cluster::{
-    AutopilotStatus, Leadership, Member, NewLearner, NodeAddresses, NodeNumber, NodeSettings,
-    TablesComparison,
+    AutopilotStatus, Leadership, Member, NewLearner, NodeAddresses, NodeNumber, NodeSettings, TablesComparison,
 };
 use aegis_answers::node::{Alarm, ClusterReadings, HealthPart, NodeRole};
 use aegis_api::{
-    AgentChanges, Backend, ChangeError, Consistency, Contradiction, Credential, LedgerView,
-    LiveSnapshot, NodeStatus, ReadError, SeatStanding, SnapshotError, SnapshotStream, SubmitError,
+    AgentChanges, Backend, ChangeError, Consistency, Contradiction, Credential, LedgerView, LiveSnapshot, NodeStatus,
+    ReadError, SeatStanding, SnapshotError, SnapshotStream, SubmitError,
 };
 use aegis_committee::SeatHandle;
 use aegis_crypto::{SeatNo, Signatures};
@@ -144,11 +143,7 @@ impl Backend for NodeBackend {
         &self.genesis
     }
 
-    fn submit(
-        &self,
-        entry: Entry,
-        credential: Credential,
-    ) -> BoxFuture<'_, Result<(LogIndex, Answer), SubmitError>> {
+    fn submit(&self, entry: Entry, credential: Credential) -> BoxFuture<'_, Result<(LogIndex, Answer), SubmitError>> {
         self.writes.submit(entry, credential).boxed()
     }
 
@@ -210,45 +205,32 @@ impl Backend for NodeBackend {
                 role => role,
             },
             leader: leader(&status).ok().map(|leader| NodeNumber(leader.get())),
-            leaderless_since: status
-                .leaderless
-                .as_ref()
-                .map(|leaderless| LedgerTime(leaderless.since_ms)),
+            leaderless_since: status.leaderless.as_ref().map(|leaderless| LedgerTime(leaderless.since_ms)),
             term: status.term,
             last_index: index(status.last_index),
             committed_index: index(status.committed_index),
             applied_index: index(status.applied_index),
             members: self.members.describe(&status.members),
-            removed_members: self
-                .raft
-                .removed_members()
-                .into_iter()
-                .map(NodeNumber)
-                .collect(),
+            removed_members: self.raft.removed_members().into_iter().map(NodeNumber).collect(),
             free_bytes: self.store.space().map_or(0, |space| space.free_bytes),
             disk_encryption: self.disk_encryption,
             alarms: self.alarms.current(),
-            is_contradicted: matches!(
-                self.comparisons.fork(&self.raft),
-                Some(Fork::Quorum | Fork::Tables)
-            ),
+            is_contradicted: matches!(self.comparisons.fork(&self.raft), Some(Fork::Quorum | Fork::Tables)),
             version: env!("CARGO_PKG_VERSION").to_owned(),
             level: self.levels.standing(),
         }
     }
 
-    fn settings(
-        &self,
-        member: Option<NodeNumber>,
-    ) -> BoxFuture<'_, Result<NodeSettings, ChangeError>> {
+    fn settings(&self, member: Option<NodeNumber>) -> BoxFuture<'_, Result<NodeSettings, ChangeError>> {
         async move {
-let node = member.unwrap_or(NodeNumber(self.raft.id().get()));
-let settings = self.readings.settings(node_id(node)?).await;
-settings.map_err(|error| {
-    tracing::debug!(target: targets::BACKEND, node = node.0, %error, "a node did not report its settings");
-    ChangeError::Unreachable { node }
-})
-}.boxed()
+            let node = member.unwrap_or(NodeNumber(self.raft.id().get()));
+            let settings = self.readings.settings(node_id(node)?).await;
+            settings.map_err(|error| {
+                tracing::debug!(target: targets::BACKEND, node = node.0, %error, "a node did not report its settings");
+                ChangeError::Unreachable { node }
+            })
+        }
+        .boxed()
     }
 
     fn readings(&self) -> BoxFuture<'_, ClusterReadings> {
@@ -265,11 +247,7 @@ settings.map_err(|error| {
 
     fn members(&self) -> BoxFuture<'_, Result<Vec<Member>, ChangeError>> {
         async move {
-            match self
-                .admin
-                .submit(Credential::default(), AdminCommand::Members)
-                .await?
-            {
+            match self.admin.submit(Credential::default(), AdminCommand::Members).await? {
                 AdminOutcome::Members(members) => Ok(self.members.describe(&members)),
                 _ => Err(unexpected_answer()),
             }
@@ -285,15 +263,9 @@ settings.map_err(|error| {
     ) -> BoxFuture<'_, Result<Leadership, ChangeError>> {
         async move {
             let deadline_ms = u64::try_from(deadline.as_millis()).unwrap_or(u64::MAX);
-            let transfer = AdminCommand::Transfer {
-                to: to.0,
-                deadline_ms,
-            };
+            let transfer = AdminCommand::Transfer { to: to.0, deadline_ms };
             match self.admin.submit(token, transfer).await? {
-                AdminOutcome::Leads { leader, term } => Ok(Leadership {
-                    leader: NodeNumber(leader),
-                    term,
-                }),
+                AdminOutcome::Leads { leader, term } => Ok(Leadership { leader: NodeNumber(leader), term }),
                 _ => Err(unexpected_answer()),
             }
         }
@@ -306,30 +278,18 @@ settings.map_err(|error| {
         learner: NewLearner,
         standby: Option<bool>,
     ) -> BoxFuture<'_, Result<(), ChangeError>> {
-        let node = MemberAddresses {
-            name: learner.name,
-            peer_addr: learner.peer_address,
-            api_addr: learner.api_address,
-        };
+        let node =
+            MemberAddresses { name: learner.name, peer_addr: learner.peer_address, api_addr: learner.api_address };
         let id = learner.id.0;
         let command = match standby.filter(|_| self.admission.level().doubts_members()) {
-            Some(is_standby) => AdminCommand::AddWithRole {
-                id,
-                node,
-                is_standby,
-            },
+            Some(is_standby) => AdminCommand::AddWithRole { id, node, is_standby },
             None => AdminCommand::AddLearner { id, node },
         };
         self.change(token, command).boxed()
     }
 
-    fn promote(
-        &self,
-        token: Credential,
-        node: NodeNumber,
-    ) -> BoxFuture<'_, Result<(), ChangeError>> {
-        self.change(token, AdminCommand::Promote { id: node.0 })
-            .boxed()
+    fn promote(&self, token: Credential, node: NodeNumber) -> BoxFuture<'_, Result<(), ChangeError>> {
+        self.change(token, AdminCommand::Promote { id: node.0 }).boxed()
     }
 
     fn relocate(
@@ -340,11 +300,7 @@ settings.map_err(|error| {
     ) -> BoxFuture<'_, Result<(), ChangeError>> {
         self.change(
             token,
-            AdminCommand::Relocate {
-                id: node.0,
-                peer_addr: addresses.peer_address,
-                api_addr: addresses.api_address,
-            },
+            AdminCommand::Relocate { id: node.0, peer_addr: addresses.peer_address, api_addr: addresses.api_address },
         )
         .boxed()
     }
@@ -361,13 +317,8 @@ settings.map_err(|error| {
         self.members.seats_by_node()
     }
 
-    fn remove(
-        &self,
-        token: Credential,
-        node: NodeNumber,
-    ) -> BoxFuture<'_, Result<(), ChangeError>> {
-        self.change(token, AdminCommand::Remove { id: node.0 })
-            .boxed()
+    fn remove(&self, token: Credential, node: NodeNumber) -> BoxFuture<'_, Result<(), ChangeError>> {
+        self.change(token, AdminCommand::Remove { id: node.0 }).boxed()
     }
 
     fn trust(
@@ -381,16 +332,7 @@ settings.map_err(|error| {
             let member = member.map_or(Ok(own), node_id)?;
             match member == own || (id != own && self.reports.votes(own)) {
                 true => self.reports.trust(id, member).await,
-                false => {
-                    self.change(
-                        token,
-                        AdminCommand::Trust {
-                            id: node.0,
-                            member: member.get(),
-                        },
-                    )
-                    .await
-                }
+                false => self.change(token, AdminCommand::Trust { id: node.0, member: member.get() }).await,
             }
         }
         .boxed()
@@ -403,25 +345,18 @@ settings.map_err(|error| {
         }
     }
 
-    fn raise_level(
-        &self,
-        token: Credential,
-        without: Vec<NodeNumber>,
-    ) -> BoxFuture<'_, Result<(), ChangeError>> {
+    fn raise_level(&self, token: Credential, without: Vec<NodeNumber>) -> BoxFuture<'_, Result<(), ChangeError>> {
         let without: Vec<_> = without.into_iter().map(|node| node.0).collect();
         async move {
             // Check this first: an older leader might not understand the command, and could not explain its refusal.
             let may_rise = self.levels.may_rise(&without).await;
             may_rise.map_err(|by| ChangeError::KeptBack { by })?;
-            self.change(token, AdminCommand::RaiseLevel { without })
-                .await?;
+            self.change(token, AdminCommand::RaiseLevel { without }).await?;
             // Wait until this node has applied the new level, so its next answers show it even if another node leads.
             match self.raft.read_barrier().await {
                 Ok(_) => Ok(()),
                 Err(aegis_raft::BarrierError::Stopping) => Err(ChangeError::Stopping),
-                Err(_) => Err(ChangeError::NoLeader {
-                    retry_after: LEADER_RETRY,
-                }),
+                Err(_) => Err(ChangeError::NoLeader { retry_after: LEADER_RETRY }),
             }
         }
         .boxed()
@@ -431,23 +366,15 @@ settings.map_err(|error| {
         async move {
             let members: Vec<_> = self.raft.members().iter().map(|member| member.id).collect();
             let comparison = self.comparisons.comparison(&members, index).await;
-            comparison.map_err(|error| ChangeError::Failed {
-                reason: format!("{error:#}"),
-            })
+            comparison.map_err(|error| ChangeError::Failed { reason: format!("{error:#}") })
         }
         .boxed()
     }
 
     fn autopilot(&self) -> BoxFuture<'_, Result<AutopilotStatus, ChangeError>> {
         async move {
-            match self
-                .admin
-                .submit(Credential::default(), AdminCommand::Autopilot)
-                .await?
-            {
-                AdminOutcome::Autopilot(status) => {
-                    serde_json::from_str(&status).map_err(|_| unexpected_answer())
-                }
+            match self.admin.submit(Credential::default(), AdminCommand::Autopilot).await? {
+                AdminOutcome::Autopilot(status) => serde_json::from_str(&status).map_err(|_| unexpected_answer()),
                 _ => Err(unexpected_answer()),
             }
         }
@@ -476,9 +403,7 @@ fn node_id(node: NodeNumber) -> Result<NodeId, ChangeError> {
 }
 
 fn unexpected_answer() -> ChangeError {
-    ChangeError::Failed {
-        reason: "the leader's answer does not fit the command".to_owned(),
-    }
+    ChangeError::Failed { reason: "the leader's answer does not fit the command".to_owned() }
 }
 
 const fn role(role: aegis_raft::RaftRole) -> NodeRole {

@@ -34,26 +34,16 @@ pub(super) async fn view(
         barrier.map_err(|error| failure(raft, error))?;
     }
     let view = store.view();
-    let applied = view.applied().map_err(|error| ReadError::Failed {
-        reason: error.to_string(),
-    })?;
+    let applied = view.applied().map_err(|error| ReadError::Failed { reason: error.to_string() })?;
     let index = LogIndex(applied.map_or(0, |applied| applied.index));
-    Ok(LedgerView {
-        archive: Box::new(view),
-        index,
-    })
+    Ok(LedgerView { archive: Box::new(view), index })
 }
 
 fn failure(raft: &RaftNode, error: BarrierError) -> ReadError {
     match error {
         BarrierError::Stopping => ReadError::Stopping,
-        BarrierError::Busy { .. } => ReadError::Busy {
-            retry_after: BUSY_RETRY,
-        },
-        BarrierError::Behind { entries } => ReadError::Behind {
-            entries,
-            retry_after: BUSY_RETRY,
-        },
+        BarrierError::Busy { .. } => ReadError::Busy { retry_after: BUSY_RETRY },
+        BarrierError::Behind { entries } => ReadError::Behind { entries, retry_after: BUSY_RETRY },
         BarrierError::NoLeader { .. } => no_leader(raft),
     }
 }

@@ -54,17 +54,12 @@ impl Writes {
         }
     }
 
-    pub(super) async fn submit(
-        &self,
-        entry: Entry,
-        credential: Credential,
-    ) -> Result<(LogIndex, Answer), SubmitError> {
+    pub(super) async fn submit(&self, entry: Entry, credential: Credential) -> Result<(LogIndex, Answer), SubmitError> {
         self.check_can_write()?;
         if let Some(forwarder) = &self.forwarder {
             forwarder.forward_statement(&entry.command);
         }
-        self.replicate(entry.encode().into(), Bytes::from_owner(credential))
-            .await
+        self.replicate(entry.encode().into(), Bytes::from_owner(credential)).await
     }
 
     pub(super) fn needs_hints(&self) -> bool {
@@ -101,10 +96,7 @@ impl Writes {
             return Err(SubmitError::Forked);
         }
         if let Some(index) = self.raft.unreadable() {
-            return Err(SubmitError::Leaderless {
-                detail: leaderless::left_raft(index),
-                retry_after: LEADER_RETRY,
-            });
+            return Err(SubmitError::Leaderless { detail: leaderless::left_raft(index), retry_after: LEADER_RETRY });
         }
         if self.admission.has_lost_files() {
             return Err(SubmitError::FilesLost);
@@ -116,25 +108,19 @@ impl Writes {
         }
     }
 
-    async fn replicate(
-        &self,
-        encoded: Bytes,
-        credential: Bytes,
-    ) -> Result<(LogIndex, Answer), SubmitError> {
+    async fn replicate(&self, encoded: Bytes, credential: Bytes) -> Result<(LogIndex, Answer), SubmitError> {
         if let Some(traces) = &self.traces {
             traces.submitted(&encoded);
         }
         let committed = self.raft.submit_for(encoded, credential).await;
         let committed = committed.map_err(|error| self.failure(error))?;
-        Answer::decode(&committed.answer)
-            .map(|answer| (LogIndex(committed.position.index), answer))
-            .map_err(|error| {
-                tracing::error!(
-                    target: targets::BACKEND, %error,
-                    "cannot decode the leader's answer to a write"
-                );
-                SubmitError::Unknown
-            })
+        Answer::decode(&committed.answer).map(|answer| (LogIndex(committed.position.index), answer)).map_err(|error| {
+            tracing::error!(
+                target: targets::BACKEND, %error,
+                "cannot decode the leader's answer to a write"
+            );
+            SubmitError::Unknown
+        })
     }
 
     /// Returns the answer with which the ledger would refuse an encoded entry.
@@ -146,9 +132,7 @@ impl Writes {
 
     fn failure(&self, error: RaftSubmitError) -> SubmitError {
         match error {
-            RaftSubmitError::Busy { .. } => SubmitError::Busy {
-                retry_after: BUSY_RETRY,
-            },
+            RaftSubmitError::Busy { .. } => SubmitError::Busy { retry_after: BUSY_RETRY },
             RaftSubmitError::NoLeader { .. } => self.no_leader(),
             RaftSubmitError::Declined(decline) => to_submit_error(decline),
             RaftSubmitError::Stopping => SubmitError::Stopping,
@@ -167,10 +151,9 @@ impl Writes {
     fn no_leader(&self) -> SubmitError {
         let retry_after = LEADER_RETRY;
         match self.raft.status().leaderless {
-            Some(leaderless) => SubmitError::Leaderless {
-                detail: leaderless::describe(&leaderless, Timestamp::now()),
-                retry_after,
-            },
+            Some(leaderless) => {
+                SubmitError::Leaderless { detail: leaderless::describe(&leaderless, Timestamp::now()), retry_after }
+            }
             None => SubmitError::NoLeader { retry_after },
         }
     }
@@ -179,20 +162,10 @@ impl Writes {
 /// Converts a refusal by the admission control of this node or the leader into the error that clients get.
 fn to_submit_error(decline: Decline) -> SubmitError {
     match decline {
-        Decline::Busy => SubmitError::Busy {
-            retry_after: BUSY_RETRY,
-        },
-        Decline::LowSpace {
-            free_bytes,
-            floor_bytes,
-        } => SubmitError::LowSpace {
-            free_bytes,
-            floor_bytes,
-        },
+        Decline::Busy => SubmitError::Busy { retry_after: BUSY_RETRY },
+        Decline::LowSpace { free_bytes, floor_bytes } => SubmitError::LowSpace { free_bytes, floor_bytes },
         Decline::Unauthorized => SubmitError::Unauthorized,
         // The leader is too old to read the command. A retry succeeds once it is upgraded, or another node leads.
-        Decline::Unreadable => SubmitError::NoLeader {
-            retry_after: LEADER_RETRY,
-        },
+        Decline::Unreadable => SubmitError::NoLeader { retry_after: LEADER_RETRY },
     }
 }

@@ -21,13 +21,7 @@ pub(crate) struct ClusterControl {
 
 impl ClusterControl {
     pub(crate) fn new(config: &Config, replica: &LedgerReplica, seat: Option<SeatHandle>) -> Self {
-        let LedgerReplica {
-            raft,
-            store,
-            peers,
-            admission,
-            ..
-        } = replica;
+        let LedgerReplica { raft, store, peers, admission, .. } = replica;
         let reports = Arc::new(PeerReports::new(
             config,
             Arc::clone(raft),
@@ -36,17 +30,8 @@ impl ClusterControl {
             seat,
             Arc::clone(admission),
         ));
-        let levels = Arc::new(Levels::new(
-            config,
-            Arc::clone(raft),
-            store.clone(),
-            Arc::clone(&reports),
-        ));
-        let autopilot = Arc::new(Autopilot::new(
-            Arc::clone(raft),
-            Arc::clone(&reports),
-            config,
-        ));
+        let levels = Arc::new(Levels::new(config, Arc::clone(raft), store.clone(), Arc::clone(&reports)));
+        let autopilot = Arc::new(Autopilot::new(Arc::clone(raft), Arc::clone(&reports), config));
         let admin = Arc::new(Admin {
             raft: Arc::clone(raft),
             peers: peers.clone(),
@@ -55,11 +40,6 @@ impl ClusterControl {
             levels: Arc::clone(&levels),
             autopilot: Arc::clone(&autopilot),
         });
-        Self {
-            reports,
-            levels,
-            autopilot,
-            admin,
-        }
+        Self { reports, levels, autopilot, admin }
     }
 }

@@ -19,11 +19,7 @@ const CHECK_INTERVAL: Duration = Duration::from_millis(250);
 const HAND_OVER_DEADLINE: Duration = Duration::from_secs(2);
 
 /// Hands leadership to a voter with enough free disk space whenever this node leads and its own disk is unusable.
-pub(crate) async fn hand_over_when_disk_is_unusable(
-    raft: Arc<RaftNode>,
-    reports: Arc<PeerReports>,
-    store: Store,
-) {
+pub(crate) async fn hand_over_when_disk_is_unusable(raft: Arc<RaftNode>, reports: Arc<PeerReports>, store: Store) {
     let mut ticks = interval(CHECK_INTERVAL);
     ticks.set_missed_tick_behavior(MissedTickBehavior::Delay);
     loop {

@@ -49,8 +49,7 @@ impl LeaderTasks {
             }
             return;
         };
-        let wait = Duration::from_millis(due_ms.saturating_sub(self.clock.now_ms()))
-            .saturating_add(TICK_DELAY);
+        let wait = Duration::from_millis(due_ms.saturating_sub(self.clock.now_ms())).saturating_add(TICK_DELAY);
         tokio::select! {
             changed = due.changed() => if changed.is_err() { std::future::pending().await },
             () = self.raft.leads(false) => {}
@@ -80,18 +79,11 @@ impl LeaderTasks {
             return tokio::time::sleep(TICK_DELAY).await;
         }
         let is_new = self.raft.members().iter().all(|member| member.id != id);
-        let change = MemberChange::Add {
-            role: Some(LearnerRecord { is_standby: false }),
-        };
+        let change = MemberChange::Add { role: Some(LearnerRecord { is_standby: false }) };
         let record = MemberRecords(self.store.clone()).entry(&ClusterOperator::SYSTEM, id, change);
-        match self
-            .raft
-            .add_learner(id, node.clone(), record.filter(|_| is_new))
-            .await
-        {
+        match self.raft.add_learner(id, node.clone(), record.filter(|_| is_new)).await {
             // A witness that was removed is not added again.
-            Ok(())
-            | Err(MembershipError::AlreadyMember { .. } | MembershipError::UsedId { .. }) => {
+            Ok(()) | Err(MembershipError::AlreadyMember { .. } | MembershipError::UsedId { .. }) => {
                 witnesses.remove(&id);
             }
             Err(error) => {
@@ -122,11 +114,7 @@ impl LeaderTasks {
             if core.incarnation == incarnation {
                 return;
             }
-            self.submit(Command::Restored {
-                incarnation,
-                head: core.audit_head,
-            })
-            .await;
+            self.submit(Command::Restored { incarnation, head: core.audit_head }).await;
             // The ledger refuses the entry if a dishonest leader has raised the level before it.
             tokio::time::sleep(TICK_RETRY).await;
         }
@@ -134,11 +122,7 @@ impl LeaderTasks {
 
     /// Submits a command in the cluster's own name. If it fails, the caller repeats it.
     async fn submit(&self, command: Command) {
-        let entry = Entry {
-            principal: Principal::System,
-            request: None,
-            command,
-        };
+        let entry = Entry { principal: Principal::System, request: None, command };
         if let Err(error) = self.raft.submit(entry.encode().into()).await {
             tracing::warn!(
                 target: targets::LEADER_TASKS, %error,

@@ -47,19 +47,8 @@ pub(crate) struct Levels {
 }
 
 impl Levels {
-    pub(super) fn new(
-        config: &Config,
-        raft: Arc<RaftNode>,
-        store: Store,
-        reports: Arc<PeerReports>,
-    ) -> Self {
-        Self {
-            raft,
-            store,
-            reports,
-            known: config.known_level(),
-            founding: config.founding_level(),
-        }
+    pub(super) fn new(config: &Config, raft: Arc<RaftNode>, store: Store, reports: Arc<PeerReports>) -> Self {
+        Self { raft, store, reports, known: config.known_level(), founding: config.founding_level() }
     }
 
     /// The current level, as far as this node has applied the log.
@@ -90,12 +79,7 @@ impl Levels {
             kept_back.retain(|blocker| blocker.reason == Hindrance::Holds);
             rises_in = None;
         }
-        LevelStanding {
-            number: current.number(),
-            known: self.known.number(),
-            kept_back,
-            rises_in,
-        }
+        LevelStanding { number: current.number(), known: self.known.number(), kept_back, rises_in }
     }
 
     /// Returns the members that block the next level, or else the time until the level rises.
@@ -130,18 +114,11 @@ impl Levels {
                 let leads = blocker.reason == Hindrance::Older && leader == Some(blocker.node.0);
                 leads || !without.contains(&blocker.node.0)
             });
-            if kept_back
-                .iter()
-                .all(|blocker| blocker.reason != Hindrance::Silent)
-            {
+            if kept_back.iter().all(|blocker| blocker.reason != Hindrance::Silent) {
                 break;
             }
         }
-        if kept_back.is_empty() {
-            Ok(())
-        } else {
-            Err(kept_back)
-        }
+        if kept_back.is_empty() { Ok(()) } else { Err(kept_back) }
     }
 
     /// Whether any member supports this level.
@@ -157,11 +134,7 @@ impl Levels {
         if core.incarnation != self.store.identity().incarnation {
             return Err("the ledger has not recorded the restore yet".to_owned());
         }
-        let entry = Entry {
-            principal: Principal::System,
-            request: None,
-            command: Command::RaiseLevel { to },
-        };
+        let entry = Entry { principal: Principal::System, request: None, command: Command::RaiseLevel { to } };
         let committed = self.raft.submit(entry.encode().into()).await;
         let committed = committed.map_err(|error| error.to_string())?;
         let answer = Answer::decode(&committed.answer).map_err(|error| error.to_string())?;
@@ -178,8 +151,7 @@ impl Levels {
 
     fn founding_level(&self) -> Option<Level> {
         let core = query::core(&self.store.view()).ok()?;
-        self.founding
-            .filter(|founding| core.level < *founding && core.proposals == 0)
+        self.founding.filter(|founding| core.level < *founding && core.proposals == 0)
     }
 
     /// Raises a new cluster to the level at which it is founded. Then keeps asking the members, and raises the level
@@ -251,17 +223,9 @@ const fn hindrance(report: LevelReport, next: u32) -> Option<Hindrance> {
 mod tests {
     use super::*;
 
-    const REPORT: LevelReport = LevelReport {
-        supported: 2,
-        holds: false,
-        lacks_space: false,
-        seat: Some(3),
-    };
+    const REPORT: LevelReport = LevelReport { supported: 2, holds: false, lacks_space: false, seat: Some(3) };
 
-    fn outlook_after(
-        reports: &[Option<LevelReport>],
-        minutes: u64,
-    ) -> (Vec<(u64, Hindrance)>, Option<u64>) {
+    fn outlook_after(reports: &[Option<LevelReport>], minutes: u64) -> (Vec<(u64, Hindrance)>, Option<u64>) {
         let since = Instant::now();
         let members = (1..).zip(reports).map(|(id, report)| {
             let answer = report.map(|report| (report, since));
@@ -269,9 +233,7 @@ mod tests {
         });
         let now = since + Duration::from_secs(60 * minutes);
         let (kept_back, rises_in) = outlook(2, members, now);
-        let kept_back = kept_back
-            .iter()
-            .map(|blocker| (blocker.node.0, blocker.reason));
+        let kept_back = kept_back.iter().map(|blocker| (blocker.node.0, blocker.reason));
         (kept_back.collect(), rises_in.map(|left| left.as_secs()))
     }
 
@@ -281,16 +243,9 @@ mod tests {
         assert_eq!(outlook_after(&all, 0), (vec![], Some(600)));
         assert_eq!(outlook_after(&all, 9), (vec![], Some(60)));
         assert_eq!(outlook_after(&all, 10), (vec![], Some(0)));
-        let holds = LevelReport {
-            holds: true,
-            ..REPORT
-        };
+        let holds = LevelReport { holds: true, ..REPORT };
         let reports = [Some(REPORT), Some(LevelReport::OLDEST), None, Some(holds)];
-        let expected = vec![
-            (2, Hindrance::Older),
-            (3, Hindrance::Silent),
-            (4, Hindrance::Holds),
-        ];
+        let expected = vec![(2, Hindrance::Older), (3, Hindrance::Silent), (4, Hindrance::Holds)];
         assert_eq!(outlook_after(&reports, 99), (expected, None));
     }
 }

@@ -13,25 +13,10 @@ pub(crate) struct MemberRecords(pub(crate) Store);
 
 impl MemberRecords {
     /// Returns the entry that records a change, unless the cluster's level has none.
-    pub(super) fn entry(
-        &self,
-        by: &ClusterOperator,
-        node: NodeId,
-        change: MemberChange,
-    ) -> Option<Bytes> {
-        let command = Command::ChangeMember {
-            node: node.get(),
-            change,
-            token: by.token,
-        };
-        let entry = Entry {
-            principal: by.principal.clone(),
-            request: None,
-            command,
-        };
-        level_of(&self.0)
-            .doubts_members()
-            .then(|| entry.encode().into())
+    pub(super) fn entry(&self, by: &ClusterOperator, node: NodeId, change: MemberChange) -> Option<Bytes> {
+        let command = Command::ChangeMember { node: node.get(), change, token: by.token };
+        let entry = Entry { principal: by.principal.clone(), request: None, command };
+        level_of(&self.0).doubts_members().then(|| entry.encode().into())
     }
 
     pub(super) fn role(&self, node: NodeId) -> Option<LearnerRecord> {

@@ -43,12 +43,7 @@ pub(super) enum Silence {
 impl Findings {
     /// Records a comparison, and returns true if a member differs. A member that has no digest keeps its last result.
     /// `is_right` is true if f + 1 seats have this node's tables.
-    pub(super) fn compared(
-        &mut self,
-        comparison: &TablesComparison,
-        own: u64,
-        is_right: bool,
-    ) -> bool {
+    pub(super) fn compared(&mut self, comparison: &TablesComparison, own: u64, is_right: bool) -> bool {
         let nodes = &comparison.nodes;
         let own = nodes.iter().find(|node| node.id == own);
         let own = own.and_then(|own| own.digest);
@@ -70,10 +65,8 @@ impl Findings {
                 None => {}
             }
         }
-        self.differing
-            .retain(|id| nodes.iter().any(|node| node.id == *id));
-        self.forger
-            .take_if(|forger| nodes.iter().all(|node| node.id != forger.node));
+        self.differing.retain(|id| nodes.iter().any(|node| node.id == *id));
+        self.forger.take_if(|forger| nodes.iter().all(|node| node.id != forger.node));
         self.wrong.retain(|id| self.differing.contains(id));
         let difference = tables_differ(comparison).or(self.difference.take());
         self.difference = difference.filter(|_| !self.differing.is_empty());
@@ -98,24 +91,16 @@ impl Findings {
 
     pub(super) fn alarms(&self) -> Vec<Alarm> {
         let forged = self.forger.map(|Leader { node, .. }| {
-            let problem = format!(
-                "node {node} has sent this node a snapshot with other tables than the seats have"
-            );
+            let problem = format!("node {node} has sent this node a snapshot with other tables than the seats have");
             let remedy = format!("examine node {node}, then replace it ({MANUAL})");
             Alarm::new("forged_snapshot", problem).with_remedy(remedy)
         });
         let unreadable = self.unreadable.as_ref().map(|error| {
             let problem = format!("this node cannot compute the digest of its tables ({error})");
-            let remedy =
-                format!("check the disk, and replace the node if its data is damaged ({MANUAL})");
+            let remedy = format!("check the disk, and replace the node if its data is damaged ({MANUAL})");
             Alarm::new("tables_unreadable", problem).with_remedy(remedy)
         });
-        let alarms = [
-            self.difference.clone(),
-            forged,
-            unreadable,
-            self.silence.map(Silence::alarm),
-        ];
+        let alarms = [self.difference.clone(), forged, unreadable, self.silence.map(Silence::alarm)];
         alarms.into_iter().flatten().collect()
     }
 }
@@ -124,14 +109,12 @@ impl Silence {
     fn alarm(self) -> Alarm {
         let (cause, remedy) = match self {
             Self::Unconfirmed => (
-                "too few other seats have confirmed the tables that it got from the leader"
-                    .to_owned(),
+                "too few other seats have confirmed the tables that it got from the leader".to_owned(),
                 "start the nodes of the other seats, or appoint a new committee if they are lost",
             ),
-            Self::Contradicted => (
-                "the other seats have other tables".to_owned(),
-                "examine this node, then replace it",
-            ),
+            Self::Contradicted => {
+                ("the other seats have other tables".to_owned(), "examine this node, then replace it")
+            }
             Self::UnprovenCommittee { epoch } => (
                 format!("no node can prove that the committee of epoch {epoch} is the present one"),
                 "submit the file of the last founding again",

@@ -85,11 +85,7 @@ impl Comparisons {
     /// Hashes views until `stop` is cancelled.
     pub(crate) async fn hash(self: Arc<Self>, stop: CancellationToken) {
         while !stop.is_cancelled() {
-            let first = self
-                .queue
-                .views()
-                .first_key_value()
-                .map(|(index, view)| (*index, view.clone()));
+            let first = self.queue.views().first_key_value().map(|(index, view)| (*index, view.clone()));
             let Some((index, view)) = first else {
                 stop.run_until_cancelled(self.queue.added.notified()).await;
                 continue;
@@ -126,11 +122,7 @@ impl Comparisons {
         };
         let at_ms = SystemClock.now_ms();
         self.update(|record| {
-            record.add(TablesDigest {
-                index,
-                digest,
-                at_ms,
-            });
+            record.add(TablesDigest { index, digest, at_ms });
         })?;
         let took = began.elapsed();
         catalogue::TABLES_HASH_DURATION.with([]).set(took);

@@ -34,15 +34,11 @@ impl Fork {
             Self::Leader(node) => {
                 format!("the leader, node {node}, lacks entries that this node has committed")
             }
-            Self::Quorum => {
-                "the committee has signed another history than this node has".to_owned()
-            }
-            Self::Tables => {
-                "the tables that this node got from a leader lack entries that it had applied"
-                    .to_owned()
-            }
+            Self::Quorum => "the committee has signed another history than this node has".to_owned(),
+            Self::Tables => "the tables that this node got from a leader lack entries that it had applied".to_owned(),
         };
-        let remedy = "keep the data folders of all nodes, and see \"The history has forked\" in docs/operations/problems.md";
+        let remedy =
+            "keep the data folders of all nodes, and see \"The history has forked\" in docs/operations/problems.md";
         Alarm::new("history_forked", format!("the history has forked: {cause}")).with_remedy(remedy)
     }
 }
@@ -70,11 +66,7 @@ impl Comparisons {
 
     /// Examines a certificate with valid signatures that does not match the ledger. Tables that the node does not trust
     /// could name any committee, so they prove nothing.
-    pub(crate) fn examine_mismatch(
-        &self,
-        tables: &dyn Archive,
-        envelope: &str,
-    ) -> Result<(), ArchiveError> {
+    pub(crate) fn examine_mismatch(&self, tables: &dyn Archive, envelope: &str) -> Result<(), ArchiveError> {
         let certificate = Certificate::parse(envelope.as_bytes()).ok();
         let certified = certificate.and_then(|it| Statement::parse(it.statement()).ok());
         if let Some(certified) = certified.filter(|it| it.cluster == self.genesis.cluster_id())
@@ -100,8 +92,7 @@ impl Comparisons {
         );
         loop {
             let this = Arc::clone(&self);
-            let saved =
-                spawn_blocking(move || this.update(|record| record.history.is_contradicted = true));
+            let saved = spawn_blocking(move || this.update(|record| record.history.is_contradicted = true));
             let Err(error) = saved.await.unwrap_or_else(|panic| Err(panic.into())) else {
                 return;
             };

@@ -23,8 +23,7 @@ impl Comparisons {
             if raft.behind_for() >= ASK_INTERVAL
                 && let Some(first_needed) = seats.first_needed().await
             {
-                self.applied_by_quorum
-                    .fetch_max(first_needed.saturating_sub(1), Ordering::Relaxed);
+                self.applied_by_quorum.fetch_max(first_needed.saturating_sub(1), Ordering::Relaxed);
             }
         }
     }

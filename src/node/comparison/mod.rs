@@ -148,22 +148,12 @@ impl Comparisons {
 
     fn claims(&self, index: u64, digest: Digest, confirmed: bool) -> TablesClaims {
         let identity = self.store.identity();
-        TablesClaims {
-            aud: identity.cluster_id,
-            incarnation: identity.incarnation,
-            index,
-            digest,
-            confirmed,
-        }
+        TablesClaims { aud: identity.cluster_id, incarnation: identity.incarnation, index, digest, confirmed }
     }
 }
 
 /// Returns the log entry at which all nodes hash their tables.
 fn comparison_entry() -> Bytes {
-    let entry = Entry {
-        principal: Principal::System,
-        request: None,
-        command: Command::CompareTables,
-    };
+    let entry = Entry { principal: Principal::System, request: None, command: Command::CompareTables };
     entry.encode().into()
 }

@@ -103,10 +103,7 @@ pub(super) struct TablesDigest {
 
 /// Returns false if a stopped node has tables that it has neither computed nor had confirmed.
 pub(crate) fn has_trusted_tables(view: &StoreView) -> Result<bool> {
-    let Some((_, bytes)) = view
-        .committee_records(&[KeyPrefix::TableTrust as u8])?
-        .pop()
-    else {
+    let Some((_, bytes)) = view.committee_records(&[KeyPrefix::TableTrust as u8])?.pop() else {
         return Ok(true);
     };
     let VersionedRecord::V1(record) = codec::decode(&bytes, "record of the tables' digests")?;
@@ -115,11 +112,7 @@ pub(crate) fn has_trusted_tables(view: &StoreView) -> Result<bool> {
 
 impl TrustRecord {
     pub(super) fn read(store: &Store) -> Result<Self> {
-        let record = own_records::read(
-            store,
-            KeyPrefix::TableTrust,
-            "record of the tables' digests",
-        )?;
+        let record = own_records::read(store, KeyPrefix::TableTrust, "record of the tables' digests")?;
         let history = own_records::read(store, KeyPrefix::History, "record of the history")?;
         Ok(Self {
             history: history.map_or_else(HistoryRecord::default, |VersionedHistory::V1(it)| it),
@@ -130,13 +123,7 @@ impl TrustRecord {
     /// Blocks until the record is durable.
     pub(super) fn save(&self, store: &Store) -> Result<()> {
         let history = own_records::encode(&VersionedHistory::V1(self.history));
-        own_records::save(
-            store,
-            [
-                (KeyPrefix::TableTrust, self.encode()),
-                (KeyPrefix::History, history),
-            ],
-        )
+        own_records::save(store, [(KeyPrefix::TableTrust, self.encode()), (KeyPrefix::History, history)])
     }
 
     fn encode(&self) -> Vec<u8> {
@@ -198,21 +185,11 @@ mod tests {
     use super::*;
 
     fn digest(index: u64) -> TablesDigest {
-        TablesDigest {
-            index,
-            digest: Digest::from_bytes([7; 32]),
-            at_ms: 1,
-        }
+        TablesDigest { index, digest: Digest::from_bytes([7; 32]), at_ms: 1 }
     }
 
     fn doubt() -> Doubt {
-        Doubt {
-            cause: DoubtCause::Snapshot,
-            facts: TrustedFacts {
-                committee: None,
-                compares: true,
-            },
-        }
+        Doubt { cause: DoubtCause::Snapshot, facts: TrustedFacts { committee: None, compares: true } }
     }
 
     #[test]

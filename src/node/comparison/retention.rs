@@ -45,12 +45,7 @@ impl SeatRetention {
     /// Waits until a quorum of seats has applied an entry, but no longer than [`WAIT_MAX`].
     pub(crate) async fn wait_for_quorum(&self, index: u64) {
         let (began, mut pause) = (Instant::now(), FIRST_PAUSE);
-        while self
-            .first_needed()
-            .await
-            .is_some_and(|first| first <= index)
-            && began.elapsed() < WAIT_MAX
-        {
+        while self.first_needed().await.is_some_and(|first| first <= index) && began.elapsed() < WAIT_MAX {
             sleep(pause).await;
             if pause < LONGEST_PAUSE && pause * 2 >= LONGEST_PAUSE {
                 tracing::info!(target: targets::CLEANING, index, "the log is not purged yet, because too few seats have this entry");

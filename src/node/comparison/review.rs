@@ -65,10 +65,7 @@ impl Reviewer {
 
     async fn compare(&self) {
         let submitted = async {
-            if query::core(&self.comparisons.store.view())?
-                .level
-                .compares_tables()
-            {
+            if query::core(&self.comparisons.store.view())?.level.compares_tables() {
                 self.raft.submit(comparison_entry()).await?;
             }
             anyhow::Ok(())
@@ -140,28 +137,19 @@ impl Reviewer {
             Some(_) => Urgency::Awaited,
             None => Urgency::Routine,
         };
-        let survey = comparisons
-            .survey(&comparisons.others(&members), index, urgency)
-            .await?;
+        let survey = comparisons.survey(&comparisons.others(&members), index, urgency).await?;
         let committee = survey.committee();
         let confirmations = committee.as_ref().zip(newest).map(|(committee, newest)| {
             let subject = comparisons.claims(newest.index, newest.digest, true);
-            (
-                newest.index,
-                survey.confirmations(committee, subject, None, |_, _| false),
-            )
+            (newest.index, survey.confirmations(committee, subject, None, |_, _| false))
         });
         let next = match index {
             Some(index) => {
                 let comparison = comparisons.describe(&members, index, &survey).await?;
                 let is_right = record.is_trusted()
-                    && confirmations
-                        .as_ref()
-                        .is_some_and(|(_, it)| it.is_confirmed_with_own_seat());
+                    && confirmations.as_ref().is_some_and(|(_, it)| it.is_confirmed_with_own_seat());
                 let own_id = self.raft.id().get();
-                let differs = comparisons
-                    .findings()
-                    .compared(&comparison, own_id, is_right);
+                let differs = comparisons.findings().compared(&comparison, own_id, is_right);
                 let has = |state| comparison.nodes.iter().any(|node| node.state == state);
                 // The leader can have its digest before its followers learn that the entry is committed.
                 let is_fresh = newest.is_some_and(|it| self.age_of(it) < LATER);
@@ -185,15 +173,11 @@ impl Reviewer {
                 let (cause, base) = (DoubtCause::Outvoted, *index);
                 let doubt = Doubt { cause, facts: own };
                 let anchor = comparisons.anchor()?;
-                self.update(move |record| record.distrust(doubt, base, anchor))
-                    .await?;
+                self.update(move |record| record.distrust(doubt, base, anchor)).await?;
                 Ok(next)
             }
             (None, _) => Ok(next),
-            (Some(doubt), confirmations) => {
-                self.resolve(&record, doubt, &own, &survey, confirmations.as_ref())
-                    .await
-            }
+            (Some(doubt), confirmations) => self.resolve(&record, doubt, &own, &survey, confirmations.as_ref()).await,
         }
     }
 
@@ -254,8 +238,7 @@ impl Reviewer {
         if epoch <= doubt.facts.epoch() {
             return Ok(None);
         }
-        let accepted =
-            query::accepted_tables(&comparisons.store.view(), &comparisons.genesis, epoch)?;
+        let accepted = query::accepted_tables(&comparisons.store.view(), &comparisons.genesis, epoch)?;
         let accepted = accepted.filter(|accepted| {
             let own = record.digest_at(accepted.index);
             own.is_some_and(|own| comparisons.claims(own.index, own.digest, true) == *accepted)

@@ -62,10 +62,7 @@ impl SnapshotGuard for SnapshotCheck {
         self.0.anchor().map_err(io::Error::other)
     }
 
-    fn check(
-        &self,
-        snapshot: ReceivedSnapshot,
-    ) -> BoxFuture<'static, Option<Box<dyn Installation>>> {
+    fn check(&self, snapshot: ReceivedSnapshot) -> BoxFuture<'static, Option<Box<dyn Installation>>> {
         let comparisons = Arc::clone(&self.0);
         async move {
             let accepted = comparisons.check(snapshot).await.unwrap_or_else(|error| {
@@ -82,16 +79,10 @@ impl SnapshotGuard for SnapshotCheck {
 }
 
 impl Comparisons {
-    async fn check(
-        self: Arc<Self>,
-        snapshot: ReceivedSnapshot,
-    ) -> Result<Option<AcceptedSnapshot>> {
+    async fn check(self: Arc<Self>, snapshot: ReceivedSnapshot) -> Result<Option<AcceptedSnapshot>> {
         let (verdict, founded) = self.verdict(&snapshot).await?;
         let index = snapshot.info.header.applied.index;
-        let leader = Leader {
-            node: snapshot.leader.get(),
-            term: snapshot.term,
-        };
+        let leader = Leader { node: snapshot.leader.get(), term: snapshot.term };
         self.findings().checked_snapshot(leader, verdict);
         if let SnapshotVerdict::Forged | SnapshotVerdict::Refuse = verdict {
             let node = leader.node;
@@ -106,11 +97,7 @@ impl Comparisons {
         }
         let exclusive = Arc::clone(&self.tables).lock_owned().await;
         Ok(Some(AcceptedSnapshot {
-            digest: TablesDigest {
-                index,
-                digest: snapshot.tables,
-                at_ms: SystemClock.now_ms(),
-            },
+            digest: TablesDigest { index, digest: snapshot.tables, at_ms: SystemClock.now_ms() },
             is_confirmed: AtomicBool::new(verdict == SnapshotVerdict::Confirmed),
             anchor: snapshot.anchor,
             founded,
@@ -142,11 +129,9 @@ impl Comparisons {
             let needs_confirmation = survey.facts.compares && survey.facts.tolerates_liar();
             let verdict = match survey.committee().filter(|_| needs_confirmation) {
                 Some(committee) => {
-                    let is_advancing =
-                        |node, applied| progress.stalled_for(node, applied) < patience;
+                    let is_advancing = |node, applied| progress.stalled_for(node, applied) < patience;
                     let sender = Some(snapshot.leader);
-                    let confirmations =
-                        survey.confirmations(&committee, subject, sender, is_advancing);
+                    let confirmations = survey.confirmations(&committee, subject, sender, is_advancing);
                     confirmations.verdict()
                 }
                 None => SnapshotVerdict::Unconfirmed,
@@ -154,12 +139,8 @@ impl Comparisons {
             let is_final = match verdict {
                 SnapshotVerdict::Wait => false,
                 SnapshotVerdict::Unconfirmed if !survey.is_below_level() => {
-                    let mut silent = nodes
-                        .iter()
-                        .filter(|node| !survey.reports.contains_key(node));
-                    silent.all(|node| {
-                        answered_at.get(node).unwrap_or(&began).elapsed() >= UNREACHABLE_AFTER
-                    })
+                    let mut silent = nodes.iter().filter(|node| !survey.reports.contains_key(node));
+                    silent.all(|node| answered_at.get(node).unwrap_or(&began).elapsed() >= UNREACHABLE_AFTER)
                 }
                 _ => true,
             };
@@ -167,11 +148,7 @@ impl Comparisons {
                 return Ok((verdict, survey.founded));
             }
             // Another leader has brought this node up to date. The file must not stay, since it may have erased texts.
-            if self
-                .store
-                .read_applied()?
-                .is_some_and(|applied| applied.index >= index)
-            {
+            if self.store.read_applied()?.is_some_and(|applied| applied.index >= index) {
                 return Ok((SnapshotVerdict::Refuse, survey.founded));
             }
             sleep(ASK_INTERVAL).await;
@@ -215,10 +192,7 @@ impl AcceptedSnapshot {
         if self.is_confirmed.load(Ordering::Relaxed) {
             return comparisons.update(|record| record.rely_on(self.founded));
         }
-        let doubt = Doubt {
-            cause: DoubtCause::Snapshot,
-            facts: comparisons.trusted_facts()?,
-        };
+        let doubt = Doubt { cause: DoubtCause::Snapshot, facts: comparisons.trusted_facts()? };
         // The snapshot's own index would be wrong if the node crashed before it has replaced the tables.
         let applied = comparisons.store.read_applied()?;
         let base = applied.map_or(0, |applied| applied.index + 1);

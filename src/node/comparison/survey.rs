@@ -123,14 +123,9 @@ impl Survey {
                 continue;
             };
             let testimony = match &report.tables {
-                TablesState::Hashed {
-                    statement: Some(statement),
-                    ..
-                } => Testimony::Signed(statement),
+                TablesState::Hashed { statement: Some(statement), .. } => Testimony::Signed(statement),
                 TablesState::Hashing => Testimony::Pending,
-                TablesState::Behind { applied } if is_advancing(*node, *applied) => {
-                    Testimony::Pending
-                }
+                TablesState::Behind { applied } if is_advancing(*node, *applied) => Testimony::Pending,
                 _ => Testimony::Unknown,
             };
             confirmations.add(key.public_key(), testimony, Some(*node) == sender);
@@ -158,9 +153,7 @@ impl Comparisons {
         // before it leaves the queue.
         let view = self.store.view();
         let applied = view.applied()?.map(|applied| applied.index);
-        let is_queued = question
-            .index
-            .is_some_and(|index| self.queue.contains(index));
+        let is_queued = question.index.is_some_and(|index| self.queue.contains(index));
         let record = self.record.borrow().clone();
         let is_trusted = record.is_trusted();
         let compares = query::core(&view)?.level.compares_tables();
@@ -168,19 +161,12 @@ impl Comparisons {
         let tables = question.index.map(|index| match record.digest_at(index) {
             Some(hashed) => {
                 let claims = self.claims(index, hashed.digest, is_trusted);
-                TablesState::Hashed {
-                    digest: hashed.digest,
-                    statement: self.key.as_ref().map(|key| claims.sign(key)),
-                }
+                TablesState::Hashed { digest: hashed.digest, statement: self.key.as_ref().map(|key| claims.sign(key)) }
             }
             None if is_queued => TablesState::Hashing,
-            None if applied < Some(index) => TablesState::Behind {
-                applied: applied.unwrap_or(0),
-            },
+            None if applied < Some(index) => TablesState::Behind { applied: applied.unwrap_or(0) },
             // A leader that cannot commit a comparison sends the tables at the last entry that it has applied.
-            None if applied == Some(index) && compares && self.queue.add(index, view) => {
-                TablesState::Hashing
-            }
+            None if applied == Some(index) && compares && self.queue.add(index, view) => TablesState::Hashing,
             None => TablesState::Skipped,
         });
         if question.urgency == Urgency::Awaited && matches!(tables, Some(TablesState::Hashing)) {
@@ -196,25 +182,11 @@ impl Comparisons {
     }
 
     /// Asks other nodes for the digest of their tables at an index.
-    pub(super) async fn survey(
-        &self,
-        nodes: &[NodeId],
-        index: Option<u64>,
-        urgency: Urgency,
-    ) -> Result<Survey> {
+    pub(super) async fn survey(&self, nodes: &[NodeId], index: Option<u64>, urgency: Urgency) -> Result<Survey> {
         let known = self.trusted_facts()?;
         let epoch = known.epoch();
         let answers = nodes.iter().map(|node| async move {
-            let report = self
-                .ask(
-                    *node,
-                    Question {
-                        index,
-                        epoch,
-                        urgency,
-                    },
-                )
-                .await;
+            let report = self.ask(*node, Question { index, epoch, urgency }).await;
             let log = |error: &anyhow::Error| {
                 tracing::debug!(
                     target: targets::COMPARISON_SURVEY, %node, %error,
@@ -243,18 +215,11 @@ impl Comparisons {
     }
 
     async fn ask(&self, node: NodeId, question: Question) -> Result<Report> {
-        let answer = self
-            .peers
-            .call(node, TABLES, encode(&question), ANSWER_TIMEOUT);
+        let answer = self.peers.call(node, TABLES, encode(&question), ANSWER_TIMEOUT);
         match answer.await {
             // A version without this method cannot be at the level of comparisons.
-            Err(PeerError::Refused { source, .. })
-                if source.code() == RefusalCode::UnknownMethod =>
-            {
-                Ok(Report {
-                    is_trusted: true,
-                    ..Report::default()
-                })
+            Err(PeerError::Refused { source, .. }) if source.code() == RefusalCode::UnknownMethod => {
+                Ok(Report { is_trusted: true, ..Report::default() })
             }
             answer => Ok(serde_json::from_slice(&answer?)?),
         }
@@ -269,37 +234,20 @@ impl Comparisons {
         // Every node is behind this index, and so answers with the one that it has applied.
         let (index, epoch, urgency) = (Some(u64::MAX), u64::MAX, Urgency::Routine);
         let survey = self.survey(others, index, urgency).await?;
-        let own = self
-            .own_report(Question {
-                index,
-                epoch,
-                urgency,
-            })
-            .await?;
+        let own = self.own_report(Question { index, epoch, urgency }).await?;
         let reports = survey.reports.values().chain([&own]);
         let applied = reports.filter_map(|report| match report.tables {
-            TablesState::Behind { applied } if report.is_trusted => {
-                Some((*report.seat_key?.public_key(), applied))
-            }
+            TablesState::Behind { applied } if report.is_trusted => Some((*report.seat_key?.public_key(), applied)),
             _ => None,
         });
         let is_old = |report: &Report| matches!(report.tables, TablesState::Skipped);
         let has_old_node = !survey.facts.compares && survey.reports.values().any(is_old);
-        Ok((
-            survey.committee().filter(|_| !has_old_node),
-            applied.collect(),
-        ))
+        Ok((survey.committee().filter(|_| !has_old_node), applied.collect()))
     }
 
     /// Returns the digests of all members at an index.
-    pub(crate) async fn comparison(
-        self: &Arc<Self>,
-        members: &[NodeId],
-        index: u64,
-    ) -> Result<TablesComparison> {
-        let survey = self
-            .survey(&self.others(members), Some(index), Urgency::Routine)
-            .await?;
+    pub(crate) async fn comparison(self: &Arc<Self>, members: &[NodeId], index: u64) -> Result<TablesComparison> {
+        let survey = self.survey(&self.others(members), Some(index), Urgency::Routine).await?;
         self.describe(members, index, &survey).await
     }
 
@@ -316,18 +264,11 @@ impl Comparisons {
         index: u64,
         survey: &Survey,
     ) -> Result<TablesComparison> {
-        let question = Question {
-            index: Some(index),
-            epoch: u64::MAX,
-            urgency: Urgency::Routine,
-        };
+        let question = Question { index: Some(index), epoch: u64::MAX, urgency: Urgency::Routine };
         let own = self.own_report(question).await?;
         let nodes = members.iter().map(|member| {
             let is_own = member.get() == self.store.identity().node_id;
-            compared(
-                *member,
-                survey.reports.get(member).or(is_own.then_some(&own)),
-            )
+            compared(*member, survey.reports.get(member).or(is_own.then_some(&own)))
         });
         let nodes = nodes.collect();
         Ok(TablesComparison { index, nodes })
@@ -336,25 +277,15 @@ impl Comparisons {
 
 fn compared(node: NodeId, report: Option<&Report>) -> ComparedNode {
     let (state, digest, statement) = match report.map(|report| &report.tables) {
-        Some(TablesState::Hashed { digest, statement }) => {
-            (ComparisonState::Hashed, Some(*digest), statement.clone())
-        }
+        Some(TablesState::Hashed { digest, statement }) => (ComparisonState::Hashed, Some(*digest), statement.clone()),
         Some(TablesState::Hashing) => (ComparisonState::Hashing, None, None),
         Some(TablesState::Behind { .. }) => (ComparisonState::Behind, None, None),
         Some(TablesState::Skipped) => (ComparisonState::Skipped, None, None),
         None => (ComparisonState::Silent, None, None),
     };
-    ComparedNode {
-        id: node.get(),
-        state,
-        digest,
-        confirmed: report.is_some_and(|report| report.is_trusted),
-        statement,
-    }
+    ComparedNode { id: node.get(), state, digest, confirmed: report.is_some_and(|report| report.is_trusted), statement }
 }
 
 fn encode(message: &impl Serialize) -> Bytes {
-    serde_json::to_vec(message)
-        .expect("messages about tables are plain data, which always encodes")
-        .into()
+    serde_json::to_vec(message).expect("messages about tables are plain data, which always encodes").into()
 }

@@ -24,13 +24,8 @@ pub(super) fn unpack(from: impl Read, dir: &Path) -> Result<()> {
     for entry in archive.entries()? {
         let mut entry = entry?;
         let (name, kind) = (entry.path()?.into_owned(), entry.header().entry_type());
-        let is_inside = name
-            .components()
-            .all(|part| matches!(part, Component::CurDir | Component::Normal(_)));
-        ensure!(
-            is_inside && (kind.is_file() || kind.is_dir()),
-            "{name:?} is no plain file in the node's folder"
-        );
+        let is_inside = name.components().all(|part| matches!(part, Component::CurDir | Component::Normal(_)));
+        ensure!(is_inside && (kind.is_file() || kind.is_dir()), "{name:?} is no plain file in the node's folder");
         let path = dir.join(&name);
         if kind.is_dir() {
             create_folder(&path.components().collect::<std::path::PathBuf>())?;
@@ -38,21 +33,13 @@ pub(super) fn unpack(from: impl Read, dir: &Path) -> Result<()> {
         }
         create_folder(path.parent().unwrap_or(dir))?;
         let mode = entry.header().mode()? & PUBLIC_MODE | FILE_MODE;
-        let mut file = OpenOptions::new()
-            .write(true)
-            .create_new(true)
-            .mode(mode)
-            .open(&path)?;
-        ensure!(
-            io::copy(&mut entry, &mut file)? == entry.size(),
-            "the archive ends within {name:?}"
-        );
+        let mut file = OpenOptions::new().write(true).create_new(true).mode(mode).open(&path)?;
+        ensure!(io::copy(&mut entry, &mut file)? == entry.size(), "the archive ends within {name:?}");
         file.sync_all()?;
     }
     // A stream that breaks between two files looks complete, but lacks the second of its last two empty blocks.
     let mut rest = archive.into_inner();
-    rest.read_exact(&mut [0; BLOCK])
-        .context("the archive is incomplete")?;
+    rest.read_exact(&mut [0; BLOCK]).context("the archive is incomplete")?;
     io::copy(&mut rest, &mut io::sink())?;
     Ok(sync_folders(dir)?)
 }
@@ -82,10 +69,7 @@ mod tests {
         fs::create_dir(dir.path().join("store")).unwrap();
         fs::write(dir.path().join("store/log"), [7; 700]).unwrap();
         pack(dir.path(), &mut archive).unwrap();
-        assert_eq!(
-            fs::read(unpacked(&archive).unwrap().path().join("store/log")).unwrap(),
-            [7; 700]
-        );
+        assert_eq!(fs::read(unpacked(&archive).unwrap().path().join("store/log")).unwrap(), [7; 700]);
         for length in (0..archive.len()).step_by(BLOCK / 2) {
             assert!(unpacked(&archive[..length]).is_err(), "{length}");
         }
@@ -93,11 +77,9 @@ mod tests {
 
     #[test]
     fn links_and_paths_that_leave_the_folder_are_refused() {
-        for (name, kind) in [
-            ("../out", tar::EntryType::Regular),
-            ("/out", tar::EntryType::Regular),
-            ("in", tar::EntryType::Symlink),
-        ] {
+        for (name, kind) in
+            [("../out", tar::EntryType::Regular), ("/out", tar::EntryType::Regular), ("in", tar::EntryType::Symlink)]
+        {
             let (mut header, mut archive) = (tar::Header::new_old(), tar::Builder::new(Vec::new()));
             header.as_old_mut().name[..name.len()].copy_from_slice(name.as_bytes());
             header.set_entry_type(kind);
@@ -105,10 +87,7 @@ mod tests {
             header.set_cksum();
             archive.append(&header, io::empty()).unwrap();
             let refused = unpacked(&archive.into_inner().unwrap()).unwrap_err();
-            assert!(
-                refused.to_string().contains("no plain file"),
-                "{name}: {refused}"
-            );
+            assert!(refused.to_string().contains("no plain file"), "{name}: {refused}");
         }
     }
 }

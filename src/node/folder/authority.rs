@@ -28,10 +28,7 @@ pub(super) fn create(cluster_id: Digest, key: Option<&str>) -> Result<Credential
         Some(key) => Ca::renew(cluster, key)?,
         None => Ca::generate(cluster)?,
     };
-    Ok(Credential {
-        certificate: authority.certificate_pem().to_owned(),
-        key: authority.key_pem(),
-    })
+    Ok(Credential { certificate: authority.certificate_pem().to_owned(), key: authority.key_pem() })
 }
 
 /// Returns the certificate of a public key, both as PEM.
@@ -44,10 +41,7 @@ pub(super) fn certify(
 ) -> Result<String> {
     let authority = Ca::from_pem(&authority.certificate, &authority.key)?;
     let node = NodeId::new(node).context("node ids start at 1")?;
-    let hosts = hosts
-        .iter()
-        .map(|host| host.parse())
-        .collect::<Result<Vec<HostName>, _>>()?;
+    let hosts = hosts.iter().map(|host| host.parse()).collect::<Result<Vec<HostName>, _>>()?;
     Ok(match seen_by {
         SeenBy::Nodes => authority.certify_node(node, &hosts, key),
         SeenBy::Clients => authority.certify_api(node, &hosts, key),

@@ -12,20 +12,12 @@ use super::register::RecordedNode;
 use super::{AUTHORITY, ClusterFolder, NodeFolderInput, NodeKeys, in_new_folder};
 
 /// The files of a node's TLS certificates and their keys.
-pub(super) const FILES: [(SeenBy, &str, &str); 2] = [
-    (SeenBy::Nodes, "node.pem", "node-key.pem"),
-    (SeenBy::Clients, "api.pem", "api-key.pem"),
-];
+pub(super) const FILES: [(SeenBy, &str, &str); 2] =
+    [(SeenBy::Nodes, "node.pem", "node-key.pem"), (SeenBy::Clients, "api.pem", "api-key.pem")];
 
 impl NodeFolderInput {
     /// Creates a node's TLS certificates, and their keys unless the node has its `own`.
-    pub(super) fn certify(
-        &self,
-        dir: &Path,
-        id: u64,
-        hosts: &[String],
-        own: Option<&NodeKeys>,
-    ) -> FolderResult<()> {
+    pub(super) fn certify(&self, dir: &Path, id: u64, hosts: &[String], own: Option<&NodeKeys>) -> FolderResult<()> {
         for (seen_by, certificate, key) in FILES {
             let public = match (own, seen_by) {
                 (Some(own), SeenBy::Nodes) => own.node_key.clone(),
@@ -78,23 +70,14 @@ impl ClusterFolder {
 
     /// Returns the hosts in the last certificates of a node, beginning with that of its addresses.
     pub fn hosts_of(&self, id: u64) -> FolderResult<Vec<String>> {
-        let unknown = || FolderError::UnknownHost {
-            dir: self.dir().to_owned(),
-            node: id,
-        };
+        let unknown = || FolderError::UnknownHost { dir: self.dir().to_owned(), node: id };
         let node = self.register()?.nodes.remove(&id).ok_or_else(unknown)?;
         Ok([vec![node.host().to_owned()], node.other_hosts].concat())
     }
 
     /// Creates new certificates for a node, in a separate folder, and new keys unless it has its `own`. Any `names` replace
     /// the names that all nodes share.
-    pub fn renew(
-        &self,
-        id: u64,
-        hosts: &[String],
-        names: &[String],
-        own: Option<&NodeKeys>,
-    ) -> FolderResult<PathBuf> {
+    pub fn renew(&self, id: u64, hosts: &[String], names: &[String], own: Option<&NodeKeys>) -> FolderResult<PathBuf> {
         let roots = self.read_roots()?;
         let mut register = self.register()?;
         register.rename(names);

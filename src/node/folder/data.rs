@@ -33,18 +33,12 @@ pub struct ReplacedData {
 impl ConfiguredNode {
     /// Reads the configuration as the node does, with the environment.
     pub fn load(file: &Path) -> Result<Self> {
-        Ok(Self {
-            config: Config::load(file)?,
-            file: file.to_owned(),
-        })
+        Ok(Self { config: Config::load(file)?, file: file.to_owned() })
     }
 
     /// Reads the configuration without the environment, which may be meant for another node.
     pub fn load_file(file: &Path) -> Result<Self> {
-        Ok(Self {
-            config: Config::load_file(file)?,
-            file: file.to_owned(),
-        })
+        Ok(Self { config: Config::load_file(file)?, file: file.to_owned() })
     }
 
     pub fn genesis(&self) -> Result<Genesis> {
@@ -53,8 +47,7 @@ impl ConfiguredNode {
 
     pub fn has_data(&self) -> Result<bool> {
         let dir = &self.config.storage.dir;
-        aegis_storage::has_data(dir)
-            .with_context(|| format!("cannot read the folder {}", dir.display()))
+        aegis_storage::has_data(dir).with_context(|| format!("cannot read the folder {}", dir.display()))
     }
 
     /// Returns the number of the node's last restore, or 0.
@@ -77,24 +70,20 @@ impl ConfiguredNode {
         let old_data = aegis_storage::replaced_folders(dir).with_context(failed)?;
         ownership::hand_over(&self.config)?;
         // The configuration may be in a folder that only root can change.
-        let numbers = [
-            (LAST_RESTORE, restores_before(position.index)),
-            (INCARNATION, position.incarnation),
-        ];
+        let numbers = [(LAST_RESTORE, restores_before(position.index)), (INCARNATION, position.incarnation)];
         let recorded = numbers.into_iter().try_for_each(|(name, number)| {
             secret::replace_public(&self.file.with_file_name(name), format!("{number}\n"))
         });
-        let warning = recorded.err().map(|error| {
-            format!("{error}, so nothing keeps this node from using the same plan or numbers again")
-        });
+        let warning = recorded
+            .err()
+            .map(|error| format!("{error}, so nothing keeps this node from using the same plan or numbers again"));
         Ok(ReplacedData { old_data, warning })
     }
 
     fn check(&self, incoming: &Path) -> Result<StoredData> {
         let data = StoredData::read(incoming)?;
         ensure!(
-            (data.position.cluster_id, data.node)
-                == (self.genesis()?.cluster_id(), self.config.node.id),
+            (data.position.cluster_id, data.node) == (self.genesis()?.cluster_id(), self.config.node.id),
             "the data is for another node or cluster"
         );
         let (last, new) = (self.last_restore()?, restores_before(data.position.index));
@@ -113,10 +102,6 @@ pub(super) fn read_number(path: &Path) -> Result<u64> {
     let unreadable = || format!("cannot read {}", path.display());
     match fs::read_to_string(path) {
         Err(error) if error.kind() == ErrorKind::NotFound => Ok(0),
-        text => text
-            .with_context(unreadable)?
-            .trim()
-            .parse()
-            .with_context(unreadable),
+        text => text.with_context(unreadable)?.trim().parse().with_context(unreadable),
     }
 }

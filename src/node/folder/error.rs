@@ -19,10 +19,7 @@ pub enum FolderError {
     UnknownHost { dir: PathBuf, node: u64 },
     /// After the error `source`, the new files could not be removed.
     #[error("{left}")]
-    HalfMade {
-        left: HalfMadeFolder,
-        source: Box<Self>,
-    },
+    HalfMade { left: HalfMadeFolder, source: Box<Self> },
     #[error(transparent)]
     Secret(#[from] SecretError),
     #[error(transparent)]

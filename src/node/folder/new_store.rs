@@ -12,11 +12,6 @@ use crate::offline::random;
 /// it must not vote again as if it had never voted.
 pub(super) fn create(dir: &Path, cluster_id: Digest, node: u64, incarnation: u64) -> Result<()> {
     let store_id = random::bytes().context("the operating system returned no random bytes")?;
-    let identity = Identity {
-        cluster_id,
-        node_id: node,
-        incarnation,
-        store_id,
-    };
+    let identity = Identity { cluster_id, node_id: node, incarnation, store_id };
     Ok(Store::create(dir, &identity)?)
 }

@@ -17,8 +17,7 @@ use super::certificates::FILES;
 use super::data::{ConfiguredNode, ReplacedData, read_number};
 use super::state::FolderState;
 use super::{
-    ABANDONED, AUTHORITY, CONFIG, GENESIS, INCARNATION, LAST_RESTORE, NodeKeys, SEAT_KEY, STORE,
-    archive, entries,
+    ABANDONED, AUTHORITY, CONFIG, GENESIS, INCARNATION, LAST_RESTORE, NodeKeys, SEAT_KEY, STORE, archive, entries,
 };
 use crate::api_certificate;
 
@@ -89,8 +88,7 @@ impl NodeFolder {
     /// Takes a restored data folder from a tar stream, in place of the stopped node's data.
     pub fn take_data(&self, from: impl Read) -> Result<ReplacedData> {
         let _lock = self.lock()?;
-        ConfiguredNode::load(&self.0.join(CONFIG))?
-            .replace_data(|incoming| archive::unpack(from, incoming))
+        ConfiguredNode::load(&self.0.join(CONFIG))?.replace_data(|incoming| archive::unpack(from, incoming))
     }
 
     /// Moves the checked files into place, also after an interruption.
@@ -114,38 +112,26 @@ impl NodeFolder {
         let present = member(&self.0)?;
         for entry in entries(incoming)? {
             let name = &entry.file_name();
-            let is_certificate =
-                name == AUTHORITY || FILES.iter().any(|(_, certificate, _)| name == certificate);
+            let is_certificate = name == AUTHORITY || FILES.iter().any(|(_, certificate, _)| name == certificate);
             match present {
-                Some((_, id)) => ensure!(
-                    is_certificate,
-                    "this is node {id} already, which takes only new certificates"
-                ),
+                Some((_, id)) => {
+                    ensure!(is_certificate, "this is node {id} already, which takes only new certificates")
+                }
                 None if name == SEAT_KEY || FILES.iter().any(|(.., key)| name == key) => {
                     bail!("these files were not made for this node's keys")
                 }
-                None => ensure!(
-                    !self.0.join(name).try_exists()?,
-                    "{} exists already",
-                    self.0.join(name).display()
-                ),
+                None => ensure!(!self.0.join(name).try_exists()?, "{} exists already", self.0.join(name).display()),
             }
         }
         let arrived = member(incoming)?.filter(|_| incoming.join(STORE).is_dir());
-        let (cluster, id) = present
-            .or(arrived)
-            .context("the archive is not a node's whole folder")?;
+        let (cluster, id) = present.or(arrived).context("the archive is not a node's whole folder")?;
         self.check_certificates(incoming, cluster, id)
             .context("the certificates are not for this node and its keys")?;
         Ok(id)
     }
 
     fn check_certificates(&self, incoming: &Path, cluster: Digest, id: u64) -> Result<()> {
-        let newest = |name| {
-            Some(incoming.join(name))
-                .filter(|path| path.exists())
-                .unwrap_or_else(|| self.0.join(name))
-        };
+        let newest = |name| Some(incoming.join(name)).filter(|path| path.exists()).unwrap_or_else(|| self.0.join(name));
         let [(_, node, node_key), (_, api, api_key)] = FILES;
         let credentials = Credentials::from_pem(
             &fs::read_to_string(newest(AUTHORITY))?,
@@ -153,10 +139,7 @@ impl NodeFolder {
             &secret::read_certificate_key(&self.0.join(node_key))?,
         )?;
         let certified = (credentials.cluster_id().0, credentials.node_id().get());
-        ensure!(
-            certified == (*cluster.as_bytes(), id),
-            "they name another node or cluster"
-        );
+        ensure!(certified == (*cluster.as_bytes(), id), "they name another node or cluster");
         api_certificate::check_pair(&newest(api), &self.0.join(api_key))
     }
 
@@ -165,10 +148,7 @@ impl NodeFolder {
     /// An order is obeyed once. So one that stays in a chart's values spares the nodes of a later cluster.
     pub fn abandon(&self, order: Option<u64>) -> Result<Option<PathBuf>> {
         let obeyed = self.0.join(OBEYED);
-        let last = obeyed
-            .try_exists()?
-            .then(|| read_number(&obeyed))
-            .transpose()?;
+        let last = obeyed.try_exists()?.then(|| read_number(&obeyed)).transpose()?;
         if last == order {
             return Ok(None);
         }
@@ -198,38 +178,22 @@ impl NodeFolder {
     }
 
     /// Also finishes a move with this label that was interrupted.
-    fn move_aside(
-        &self,
-        label: &str,
-        is_meant: bool,
-        further: Option<&str>,
-    ) -> Result<Option<PathBuf>> {
+    fn move_aside(&self, label: &str, is_meant: bool, further: Option<&str>) -> Result<Option<PathBuf>> {
         let done = self.0.join(format!("{ABANDONED}{label}"));
-        let (begun, store, config) = (
-            done.with_extension("part"),
-            self.0.join(STORE),
-            self.0.join(CONFIG),
-        );
+        let (begun, store, config) = (done.with_extension("part"), self.0.join(STORE), self.0.join(CONFIG));
         if !begun.try_exists()? {
             if !is_meant || !config.try_exists()? {
                 return Ok(None);
             }
             ensure!(
-                store.is_dir()
-                    || Config::load(&config)?.storage.dir == std::path::absolute(&store)?,
+                store.is_dir() || Config::load(&config)?.storage.dir == std::path::absolute(&store)?,
                 "the node's data is not in {}; move its files away yourself",
                 store.display()
             );
-            ensure!(
-                !aegis_storage::is_in_use(&store),
-                "a node still runs in {}",
-                self.0.display()
-            );
+            ensure!(!aegis_storage::is_in_use(&store), "a node still runs in {}", self.0.display());
             secret::create_folder(&begun)?;
         }
-        let certificates = FILES
-            .into_iter()
-            .flat_map(|(_, certificate, key)| [certificate, key]);
+        let certificates = FILES.into_iter().flat_map(|(_, certificate, key)| [certificate, key]);
         let names = [STORE, CONFIG, GENESIS, AUTHORITY, INCARNATION, LAST_RESTORE];
         for name in names.into_iter().chain(certificates).chain(further) {
             if self.0.join(name).try_exists()? {
@@ -248,8 +212,5 @@ fn member(dir: &Path) -> Result<Option<(Digest, u64)>> {
         return Ok(None);
     }
     let genesis = Genesis::parse(fs::read(dir.join(GENESIS)).context(GENESIS)?)?;
-    Ok(Some((
-        genesis.cluster_id(),
-        Config::load_file(&dir.join(CONFIG))?.node.id,
-    )))
+    Ok(Some((genesis.cluster_id(), Config::load_file(&dir.join(CONFIG))?.node.id)))
 }

@@ -28,15 +28,9 @@ pub struct Ports {
 impl Ports {
     /// The ports of the `number`th node on a machine, from 1. The first node has its API at `base`.
     pub fn of(base: u16, number: u64) -> Option<Self> {
-        let step = u16::try_from(number.checked_sub(1)?)
-            .ok()?
-            .checked_mul(PORT_STEP)?;
+        let step = u16::try_from(number.checked_sub(1)?).ok()?.checked_mul(PORT_STEP)?;
         let api = base.checked_add(step)?;
-        Some(Self {
-            api,
-            peers: api.checked_add(1)?,
-            events: api.checked_add(3)?,
-        })
+        Some(Self { api, peers: api.checked_add(1)?, events: api.checked_add(3)? })
     }
 }
 
@@ -80,23 +74,12 @@ impl SeatKey {
     /// The key of a node's one seat.
     pub fn of(node: u64, name: String, key: SecretKey) -> Self {
         let public = key.public().into();
-        Self {
-            key: Some(key),
-            ..Self::held(node, name, public)
-        }
+        Self { key: Some(key), ..Self::held(node, name, public) }
     }
 
     fn held(node: u64, name: String, public: Jwk) -> Self {
-        let seat = NewSeat {
-            name,
-            file: SEAT_KEY.to_owned(),
-        };
-        Self {
-            node,
-            seat,
-            public,
-            key: None,
-        }
+        let seat = NewSeat { name, file: SEAT_KEY.to_owned() };
+        Self { node, seat, public, key: None }
     }
 }
 
@@ -148,11 +131,7 @@ impl NodePlan {
         self.seating = NodeSeating::One;
         Ok(match self.own_seat_key {
             Some(own) => SeatKey::held(self.id, name, own),
-            None => SeatKey::of(
-                self.id,
-                name,
-                SecretKey::generate().map_err(FolderError::other)?,
-            ),
+            None => SeatKey::of(self.id, name, SecretKey::generate().map_err(FolderError::other)?),
         })
     }
 
@@ -194,10 +173,9 @@ impl NodePlan {
     pub(super) fn seats(&self) -> Vec<NewSeat> {
         match self.seating {
             NodeSeating::None => Vec::new(),
-            NodeSeating::One | NodeSeating::WithKey(_) => vec![NewSeat {
-                name: self.name(),
-                file: SEAT_KEY.to_owned(),
-            }],
+            NodeSeating::One | NodeSeating::WithKey(_) => {
+                vec![NewSeat { name: self.name(), file: SEAT_KEY.to_owned() }]
+            }
             NodeSeating::Trial => (1..=TRIAL_SEATS)
                 .map(|number| {
                     let name = format!("validator-{number}");
@@ -225,11 +203,7 @@ impl NodePlan {
     }
 
     pub fn endpoint(&self) -> String {
-        let scheme = if self.listens_on_loopback() {
-            "http"
-        } else {
-            "https"
-        };
+        let scheme = if self.listens_on_loopback() { "http" } else { "https" };
         format!("{scheme}://{}", self.api_address())
     }
 
@@ -239,9 +213,7 @@ impl NodePlan {
         let ip = if self.host == "localhost" {
             IpAddr::V4(Ipv4Addr::LOCALHOST)
         } else {
-            self.host
-                .parse()
-                .unwrap_or(IpAddr::V6(Ipv6Addr::UNSPECIFIED))
+            self.host.parse().unwrap_or(IpAddr::V6(Ipv6Addr::UNSPECIFIED))
         };
         SocketAddr::new(ip, port)
     }

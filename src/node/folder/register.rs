@@ -42,13 +42,7 @@ const fn served() -> bool {
 
 impl Default for Register {
     fn default() -> Self {
-        Self {
-            incarnation: 0,
-            restores: 0,
-            nodes: BTreeMap::new(),
-            plain_http: served(),
-            names: Vec::new(),
-        }
+        Self { incarnation: 0, restores: 0, nodes: BTreeMap::new(), plain_http: served(), names: Vec::new() }
     }
 }
 

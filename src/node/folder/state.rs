@@ -57,8 +57,7 @@ impl FolderState {
                 stores.extend(node.has_data()?.then(|| config.storage.dir.clone()));
             }
             stores.extend(replaced_folders(&config.storage.dir)?);
-            let certificates =
-                read_credentials(config, &genesis).and_then(|_| ApiCertificate::read(config));
+            let certificates = read_credentials(config, &genesis).and_then(|_| ApiCertificate::read(config));
             state.keep(
                 certificates,
                 &format!(
@@ -86,12 +85,8 @@ impl FolderState {
                 "the folder has data, but no {CONFIG}; move everything but {SEAT_KEY} into a new folder {ABANDONED}0 inside it"
             );
         }
-        let seat_key = seat_key.and_then(|file| {
-            state.keep(
-                secret::read_key(&file).map_err(Into::into),
-                "the node cannot start",
-            )
-        });
+        let seat_key =
+            seat_key.and_then(|file| state.keep(secret::read_key(&file).map_err(Into::into), "the node cannot start"));
         state.seat_key = seat_key.map(|key| key.public().into());
         for store in stores {
             let data = state.keep(StoredData::read(&store), "its later changes are unknown");
@@ -101,18 +96,13 @@ impl FolderState {
     }
 
     fn keep<T>(&mut self, result: Result<T>, consequence: &str) -> Option<T> {
-        result
-            .map_err(|error| self.warnings.push(format!("{consequence}: {error:#}")))
-            .ok()
+        result.map_err(|error| self.warnings.push(format!("{consequence}: {error:#}"))).ok()
     }
 
     /// Returns the newest data of a cluster.
     #[must_use]
     pub fn newest(&self, cluster: Digest) -> Option<&StoredData> {
-        let data = self
-            .data
-            .iter()
-            .filter(|it| it.position.cluster_id == cluster);
+        let data = self.data.iter().filter(|it| it.position.cluster_id == cluster);
         data.max_by_key(|it| it.position.index)
     }
 }
@@ -127,10 +117,7 @@ fn abandoned_folders(dir: &Path) -> io::Result<Vec<PathBuf>> {
 pub(crate) fn old_data(config: &Config) -> io::Result<Vec<PathBuf>> {
     let mut folders = replaced_folders(&config.storage.dir)?;
     // Only a node whose data is in its own folder can be abandoned.
-    let own = config
-        .file()
-        .map(secret::parent)
-        .filter(|dir| dir.join(STORE).exists());
+    let own = config.file().map(secret::parent).filter(|dir| dir.join(STORE).exists());
     folders.extend(own.map(abandoned_folders).transpose()?.unwrap_or_default());
     folders.sort();
     Ok(folders)

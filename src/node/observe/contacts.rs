@@ -50,12 +50,7 @@ pub(crate) struct Contact {
 
 impl Contact {
     const fn new(now: Timestamp) -> Self {
-        Self {
-            answered_at: now,
-            misses: 0,
-            last_absence: None,
-            round_trips: VecDeque::new(),
-        }
+        Self { answered_at: now, misses: 0, last_absence: None, round_trips: VecDeque::new() }
     }
 
     /// Records how long the answer to a question took; `None` if there was no answer.

@@ -8,11 +8,7 @@ use super::targets::EVENTS;
 pub(crate) fn log_event(event: &Event) {
     let index = event.position.index.0;
     match &event.kind {
-        EventKind::ProposalCreated {
-            proposal,
-            author,
-            status,
-        } => tracing::info!(
+        EventKind::ProposalCreated { proposal, author, status } => tracing::info!(
             target: EVENTS, event = "PROPOSAL_CREATED", principal = %author,
             proposal = %proposal, status = status.as_str(), index
         ),
@@ -24,38 +20,19 @@ pub(crate) fn log_event(event: &Event) {
             target: EVENTS, event = "PROPOSAL_UPDATED", principal = "system",
             proposal = %proposal, status = status.as_str(), index
         ),
-        EventKind::ConsensusReached {
-            proposal,
-            outcome,
-            certified,
-            deciding_ms,
-            ..
-        } => tracing::info!(
+        EventKind::ConsensusReached { proposal, outcome, certified, deciding_ms, .. } => tracing::info!(
             target: EVENTS, event = outcome_event(*outcome), principal = "system",
             proposal = %proposal, certified, deciding_ms, index
         ),
-        EventKind::EvidenceFound {
-            proposal,
-            agent,
-            kind,
-        } => tracing::info!(
+        EventKind::EvidenceFound { proposal, agent, kind } => tracing::info!(
             target: EVENTS, event = "EVIDENCE_FOUND", principal = %agent,
             proposal = %proposal, kind = kind.as_str(), index
         ),
-        EventKind::HabitsFound {
-            proposal,
-            kind,
-            agents,
-        } => tracing::info!(
+        EventKind::HabitsFound { proposal, kind, agents } => tracing::info!(
             target: EVENTS, event = "HABITS_FOUND", principal = "system",
             proposal = %proposal, kind = kind.as_str(), agents, index
         ),
-        EventKind::ApprovalOverridden {
-            agent,
-            rule,
-            document,
-            ..
-        } => tracing::warn!(
+        EventKind::ApprovalOverridden { agent, rule, document, .. } => tracing::warn!(
             target: EVENTS, event = "APPROVAL_OVERRIDDEN", principal = %agent,
             rule = %rule, document = %document, index
         ),

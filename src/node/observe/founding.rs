@@ -50,15 +50,10 @@ pub(super) fn sample(
             epoch = committee.epoch,
             "administrators replaced a committee that worked"
         );
-        store
-            .mark(REPLACED_FLAG, true)
-            .context("cannot save an alarm")?;
+        store.mark(REPLACED_FLAG, true).context("cannot save an alarm")?;
     }
     let seats = committee.seats.len();
-    let answering = held
-        .iter()
-        .filter(|seat| usize::from(seat.0) < seats)
-        .count();
+    let answering = held.iter().filter(|seat| usize::from(seat.0) < seats).count();
     let works = SeatCount::new(seats).is_some_and(|seats| answering >= usize::from(seats.quorum()));
     let working = WorkingCommittee {
         epoch: committee.epoch,
@@ -88,9 +83,7 @@ pub(crate) fn alarm(store: &Store) -> Option<Alarm> {
     store.is_marked(REPLACED_FLAG).then(|| {
         let file = store.mark_file(REPLACED_FLAG);
         let path = std::path::absolute(&file).unwrap_or(file);
-        let remove = RemedyCommand::RemoveFile {
-            path: &path.to_string_lossy(),
-        };
+        let remove = RemedyCommand::RemoveFile { path: &path.to_string_lossy() };
         let problem = "administrators have replaced the committee while it was working";
         Alarm::new("committee_replaced", problem).with_remedy(format!(
             "if they did not intend this, their keys are stolen: see \"Appoint a new committee\" in \

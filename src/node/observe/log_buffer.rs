@@ -59,20 +59,12 @@ impl LineWriter {
             shared: Arc::new(SharedLines {
                 buffer: Mutex::default(),
                 arrived: Condvar::new(),
-                sink: Mutex::new(Sink {
-                    out,
-                    batch: Vec::new(),
-                }),
+                sink: Mutex::new(Sink { out, batch: Vec::new() }),
             }),
         };
         let shared = Arc::clone(&lines.shared);
-        let thread = thread::Builder::new()
-            .name("log-lines".to_owned())
-            .spawn(move || shared.run())?;
-        let writer = Self {
-            lines: lines.clone(),
-            thread: Some(thread),
-        };
+        let thread = thread::Builder::new().name("log-lines".to_owned()).spawn(move || shared.run())?;
+        let writer = Self { lines: lines.clone(), thread: Some(thread) };
         Ok((writer, lines))
     }
 
@@ -80,11 +72,7 @@ impl LineWriter {
     pub(crate) fn write_to(&self, out: Box<dyn Write + Send>) {
         let shared = &self.lines.shared;
         shared.write_out(&[]);
-        shared
-            .sink
-            .lock()
-            .unwrap_or_else(PoisonError::into_inner)
-            .out = out;
+        shared.sink.lock().unwrap_or_else(PoisonError::into_inner).out = out;
     }
 
     /// The number of lines that were lost because the writer could not keep up or could not write.
@@ -114,9 +102,7 @@ impl SharedLines {
         while !is_closing {
             let buffer = self
                 .arrived
-                .wait_while(self.buffer(), |buffer| {
-                    buffer.lines.is_empty() && !buffer.is_closing
-                })
+                .wait_while(self.buffer(), |buffer| buffer.lines.is_empty() && !buffer.is_closing)
                 .unwrap_or_else(PoisonError::into_inner);
             let (buffer, _) = self
                 .arrived
@@ -184,18 +170,12 @@ impl<'a> MakeWriter<'a> for Lines {
     type Writer = LogLine<'a>;
 
     fn make_writer(&'a self) -> LogLine<'a> {
-        LogLine {
-            lines: &self.shared,
-            is_urgent: false,
-        }
+        LogLine { lines: &self.shared, is_urgent: false }
     }
 
     /// Error lines are written at once, since the process may exit right after.
     fn make_writer_for(&'a self, metadata: &Metadata<'_>) -> LogLine<'a> {
-        LogLine {
-            lines: &self.shared,
-            is_urgent: *metadata.level() == Level::ERROR,
-        }
+        LogLine { lines: &self.shared, is_urgent: *metadata.level() == Level::ERROR }
     }
 }
 
@@ -210,9 +190,7 @@ mod tests {
 
     impl Write for ChannelWriter {
         fn write(&mut self, bytes: &[u8]) -> io::Result<usize> {
-            self.0
-                .send(bytes.to_vec())
-                .map_err(|_| io::ErrorKind::BrokenPipe)?;
+            self.0.send(bytes.to_vec()).map_err(|_| io::ErrorKind::BrokenPipe)?;
             Ok(bytes.len())
         }
 
@@ -271,11 +249,7 @@ mod tests {
         drop(written);
         let lines = lines.shared;
         drop(writer);
-        assert_eq!(
-            lines.buffer().dropped,
-            2 + 5,
-            "lines that could not be written were not counted"
-        );
+        assert_eq!(lines.buffer().dropped, 2 + 5, "lines that could not be written were not counted");
     }
 
     #[test]
@@ -288,10 +262,7 @@ mod tests {
         drop(writer);
         drop(lines);
         let text = |written: mpsc::Receiver<Vec<u8>>| written.iter().flatten().collect::<Vec<u8>>();
-        assert_eq!(
-            (text(earlier), text(later)),
-            (b"a\n".to_vec(), b"b\n".to_vec())
-        );
+        assert_eq!((text(earlier), text(later)), (b"a\n".to_vec(), b"b\n".to_vec()));
     }
 
     #[test]

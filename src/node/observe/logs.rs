@@ -83,15 +83,9 @@ impl Logs {
 
 /// Sends all logs of the process, including panics, to standard error or to a file, which is
 /// created with mode 0640.
-pub(crate) fn init(
-    filter: &str,
-    format: LineFormat,
-    file: Option<&Path>,
-) -> Result<Logs, LogsError> {
-    let filter = EnvFilter::try_new(filter).map_err(|source| LogsError::Filter {
-        filter: filter.to_owned(),
-        source,
-    })?;
+pub(crate) fn init(filter: &str, format: LineFormat, file: Option<&Path>) -> Result<Logs, LogsError> {
+    let filter =
+        EnvFilter::try_new(filter).map_err(|source| LogsError::Filter { filter: filter.to_owned(), source })?;
     let out: Box<dyn io::Write + Send> = match file {
         None => Box::new(io::stderr()),
         Some(path) => open(path)?,
@@ -104,15 +98,8 @@ pub(crate) fn init(
 }
 
 fn open(path: &Path) -> Result<Box<dyn io::Write + Send>, LogsError> {
-    let opened = OpenOptions::new()
-        .append(true)
-        .create(true)
-        .mode(0o640)
-        .open(path);
-    let file = opened.map_err(|source| LogsError::File {
-        path: path.to_owned(),
-        source,
-    })?;
+    let opened = OpenOptions::new().append(true).create(true).mode(0o640).open(path);
+    let file = opened.map_err(|source| LogsError::File { path: path.to_owned(), source })?;
     Ok(Box::new(file))
 }
 
@@ -132,17 +119,10 @@ fn log_panic(info: &PanicHookInfo<'_>) {
 }
 
 fn install(filter: EnvFilter, format: LineFormat, lines: Lines) -> Result<(), LogsError> {
-    let builder = tracing_subscriber::fmt()
-        .with_env_filter(filter)
-        .with_writer(lines)
-        .with_ansi(false);
+    let builder = tracing_subscriber::fmt().with_env_filter(filter).with_writer(lines).with_ansi(false);
     match format {
         LineFormat::Text => builder.event_format(TextLine).try_init(),
-        LineFormat::Json => builder
-            .json()
-            .flatten_event(true)
-            .with_current_span(false)
-            .try_init(),
+        LineFormat::Json => builder.json().flatten_event(true).with_current_span(false).try_init(),
     }
     .map_err(|_| LogsError::Twice)
 }
@@ -169,9 +149,7 @@ where
         if metadata.target() != targets::EVENTS {
             write!(writer, "{} {}: ", metadata.level(), metadata.target())?;
         }
-        [&subject, &rest, "\n"]
-            .into_iter()
-            .try_for_each(|part| writer.write_str(part))
+        [&subject, &rest, "\n"].into_iter().try_for_each(|part| writer.write_str(part))
     }
 }
 
@@ -231,11 +209,7 @@ fn push_value(out: &mut String, value: &str) {
 /// Writes a text with control characters escaped, so it stays on its line.
 fn push_on_one_line(out: &mut String, text: &str) {
     for c in text.chars() {
-        if c.is_control() {
-            out.extend(c.escape_default())
-        } else {
-            out.push(c)
-        }
+        if c.is_control() { out.extend(c.escape_default()) } else { out.push(c) }
     }
 }
 
@@ -288,27 +262,19 @@ mod tests {
 
     fn lines(log: impl FnOnce()) -> Vec<String> {
         let captured = Captured::default();
-        let subscriber = tracing_subscriber::fmt()
-            .with_writer(captured.clone())
-            .with_ansi(false)
-            .event_format(TextLine)
-            .finish();
+        let subscriber =
+            tracing_subscriber::fmt().with_writer(captured.clone()).with_ansi(false).event_format(TextLine).finish();
         tracing::subscriber::with_default(subscriber, log);
         let bytes = captured.0.lock().unwrap().clone();
         let text = String::from_utf8(bytes).unwrap();
         // The time differs in each run.
-        text.lines()
-            .map(|line| line.split_once(' ').unwrap().1.to_owned())
-            .collect()
+        text.lines().map(|line| line.split_once(' ').unwrap().1.to_owned()).collect()
     }
 
     #[test]
     fn ledger_events_can_be_grepped() {
         let event = Event {
-            position: aegis_ledger::EventPosition {
-                index: aegis_ledger::LogIndex(9),
-                ordinal: 0,
-            },
+            position: aegis_ledger::EventPosition { index: aegis_ledger::LogIndex(9), ordinal: 0 },
             time: aegis_ledger::LedgerTime(0),
             kind: EventKind::VoteCast {
                 vote: "vote_3_7".parse().unwrap(),

@@ -98,17 +98,14 @@ impl OwnReading {
 
     pub(crate) async fn answer_with_settings(self) -> Result<Bytes, PeerRefusal> {
         let settings = self.settings().await.map_err(PeerRefusal::failed)?;
-        Ok(serde_json::to_vec(&settings)
-            .map_err(PeerRefusal::failed)?
-            .into())
+        Ok(serde_json::to_vec(&settings).map_err(PeerRefusal::failed)?.into())
     }
 
     /// Answers the question of another node.
     pub(crate) async fn answer(self) -> Result<Bytes, PeerRefusal> {
         let reading = self.read().await;
         let reading = reading.map_err(|error| PeerRefusal::new(RefusalCode::Failed, error))?;
-        let json =
-            serde_json::to_vec(&reading).expect("a reading is plain data, which always encodes");
+        let json = serde_json::to_vec(&reading).expect("a reading is plain data, which always encodes");
         Ok(json.into())
     }
 }
@@ -125,20 +122,14 @@ pub(crate) struct ReadingCollector {
 
 impl ReadingCollector {
     pub(crate) fn new(own: OwnReading, peers: Peers) -> Self {
-        Self {
-            own,
-            peers,
-            newest: Mutex::default(),
-        }
+        Self { own, peers, newest: Mutex::default() }
     }
 
     pub(crate) async fn settings(&self, member: NodeId) -> anyhow::Result<NodeSettings> {
         if member == self.own.raft.id() {
             return self.own.settings().await;
         }
-        let answer = self
-            .peers
-            .call(member, SETTINGS, Bytes::new(), ANSWER_TIMEOUT);
+        let answer = self.peers.call(member, SETTINGS, Bytes::new(), ANSWER_TIMEOUT);
         Ok(serde_json::from_slice(&answer.await?)?)
     }
 
@@ -182,14 +173,9 @@ fn for_clients(answers: &[PeerReading]) -> ClusterReadings {
         let token = answer.admin_token_sha256;
         let mut others = answers.iter().filter(|_| token.is_some());
         let first = others.find(|other| other.admin_token_sha256 == token);
-        NodeReading {
-            same_token_as: first.map(|first| first.reading.id),
-            ..answer.reading.clone()
-        }
+        NodeReading { same_token_as: first.map(|first| first.reading.id), ..answer.reading.clone() }
     });
-    ClusterReadings {
-        nodes: nodes.collect(),
-    }
+    ClusterReadings { nodes: nodes.collect() }
 }
 
 async fn ask(peers: &Peers, node: NodeId) -> anyhow::Result<PeerReading> {

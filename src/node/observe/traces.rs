@@ -20,9 +20,7 @@ use aegis_ledger::Command;
 use anyhow::{Context as _, Result};
 use async_trait::async_trait;
 use bytes::Bytes;
-use opentelemetry::trace::{
-    Event, Span as _, TraceContextExt as _, Tracer as _, TracerProvider as _,
-};
+use opentelemetry::trace::{Event, Span as _, TraceContextExt as _, Tracer as _, TracerProvider as _};
 use opentelemetry::{Context, KeyValue, global};
 use opentelemetry_http::{HttpClient, HttpError};
 use opentelemetry_otlp::{SpanExporter, WithHttpConfig as _};
@@ -36,10 +34,7 @@ use url::Url;
 use super::targets;
 
 /// The environment variables with the collector's address. The first that is set counts.
-const ENDPOINTS: [&str; 2] = [
-    "OTEL_EXPORTER_OTLP_TRACES_ENDPOINT",
-    "OTEL_EXPORTER_OTLP_ENDPOINT",
-];
+const ENDPOINTS: [&str; 2] = ["OTEL_EXPORTER_OTLP_TRACES_ENDPOINT", "OTEL_EXPORTER_OTLP_ENDPOINT"];
 /// The timeout of a request to the collector.
 const EXPORT_TIMEOUT: Duration = Duration::from_secs(10);
 /// How long a stopping node tries to send the last traces.
@@ -73,11 +68,7 @@ struct OpenSpan {
 
 impl OpenSpan {
     const fn new(trace: Context, since: SystemTime) -> Self {
-        Self {
-            trace,
-            since,
-            events: Vec::new(),
-        }
+        Self { trace, since, events: Vec::new() }
     }
 }
 
@@ -126,14 +117,9 @@ struct Sender {
 
 #[async_trait]
 impl HttpClient for Sender {
-    async fn send_bytes(
-        &self,
-        request: http::Request<Bytes>,
-    ) -> Result<http::Response<Bytes>, HttpError> {
+    async fn send_bytes(&self, request: http::Request<Bytes>) -> Result<http::Response<Bytes>, HttpError> {
         let http = self.http.clone();
-        let sent = self
-            .runtime
-            .spawn(async move { http.send_bytes(request).await });
+        let sent = self.runtime.spawn(async move { http.send_bytes(request).await });
         sent.await?
     }
 }
@@ -149,25 +135,12 @@ impl Traces {
         let url = url.with_context(|| {
             format!("`{endpoint}` is not the address of a collector, such as http://127.0.0.1:4318")
         })?;
-        let sender = Sender {
-            http: client_of_others(&url, EXPORT_TIMEOUT)?,
-            runtime: runtime.clone(),
-        };
-        let exporter = SpanExporter::builder()
-            .with_http()
-            .with_http_client(sender)
-            .build()?;
-        let provider = SdkTracerProvider::builder()
-            .with_batch_exporter(exporter)
-            .with_resource(resource(node))
-            .build();
+        let sender = Sender { http: client_of_others(&url, EXPORT_TIMEOUT)?, runtime: runtime.clone() };
+        let exporter = SpanExporter::builder().with_http().with_http_client(sender).build()?;
+        let provider = SdkTracerProvider::builder().with_batch_exporter(exporter).with_resource(resource(node)).build();
         global::set_text_map_propagator(TraceContextPropagator::new());
         global::set_tracer_provider(provider.clone());
-        Ok(Some(Arc::new(Self {
-            tracer: provider.tracer("aegis"),
-            provider,
-            open: Mutex::default(),
-        })))
+        Ok(Some(Arc::new(Self { tracer: provider.tracer("aegis"), provider, open: Mutex::default() })))
     }
 
     fn open(&self) -> MutexGuard<'_, OpenSpans> {
@@ -175,13 +148,7 @@ impl Traces {
     }
 
     /// Reports a span that has ended.
-    fn report(
-        &self,
-        name: &'static str,
-        open_span: OpenSpan,
-        end: SystemTime,
-        attribute: KeyValue,
-    ) {
+    fn report(&self, name: &'static str, open_span: OpenSpan, end: SystemTime, attribute: KeyValue) {
         let span = self
             .tracer
             .span_builder(name)
@@ -230,12 +197,7 @@ pub(crate) struct BatchSpans {
 
 impl BatchSpans {
     pub(crate) fn new(traces: Arc<Traces>) -> Self {
-        Self {
-            traces,
-            current: None,
-            applied: Vec::new(),
-            certified: Vec::new(),
-        }
+        Self { traces, current: None, applied: Vec::new(), certified: Vec::new() }
     }
 
     /// Ends the replication of an entry, and begins its application.
@@ -260,8 +222,7 @@ impl BatchSpans {
     /// Records that the entry was applied and caused these closings.
     pub(crate) fn end(&mut self, closings: Range<u64>) {
         let current = self.current.take();
-        self.applied
-            .extend(current.map(|(open_span, index)| (open_span, index, closings)));
+        self.applied.extend(current.map(|(open_span, index)| (open_span, index, closings)));
     }
 
     /// Ends the spans of all entries so far, which are on disk now.

@@ -32,13 +32,7 @@ pub enum BackupPart {
 }
 
 impl BackupPart {
-    const ALL: [Self; 5] = [
-        Self::Drafts,
-        Self::Snapshot,
-        Self::DeletedDrafts,
-        Self::ErasedTexts,
-        Self::Settings,
-    ];
+    const ALL: [Self; 5] = [Self::Drafts, Self::Snapshot, Self::DeletedDrafts, Self::ErasedTexts, Self::Settings];
 
     #[must_use]
     pub const fn name(self) -> &'static str {
@@ -87,11 +81,7 @@ pub struct BackupWriter<W> {
 
 impl<W: Write> BackupWriter<W> {
     pub fn new(output: W, head: &BackupHead) -> io::Result<Self> {
-        let mut writer = Self {
-            output,
-            hasher: Sha256::new(),
-            bytes: 0,
-        };
+        let mut writer = Self { output, hasher: Sha256::new(), bytes: 0 };
         writer.put(MAGIC)?;
         writer.put(&[VERSION])?;
         writer.write_all(&serde_json::to_vec(head)?)?;
@@ -163,17 +153,11 @@ impl<R: Read> BackupReader<R> {
             return Err(damaged());
         }
         if reader.array()? != [VERSION] {
-            return Err(io::Error::new(
-                ErrorKind::InvalidData,
-                "it is damaged, or needs a newer version of aegis",
-            ));
+            return Err(io::Error::new(ErrorKind::InvalidData, "it is damaged, or needs a newer version of aegis"));
         }
         let mut head = Vec::new();
         (&mut reader).take(HEAD_BYTES_MAX).read_to_end(&mut head)?;
-        Ok((
-            reader,
-            serde_json::from_slice(&head).map_err(|_| damaged())?,
-        ))
+        Ok((reader, serde_json::from_slice(&head).map_err(|_| damaged())?))
     }
 
     pub fn next_part(&mut self) -> io::Result<Option<BackupPart>> {
@@ -182,9 +166,7 @@ impl<R: Read> BackupReader<R> {
         if number == NO_MORE_PARTS {
             return self.check_trailer().map(|()| None);
         }
-        let part = BackupPart::ALL
-            .into_iter()
-            .find(|part| *part as u8 == number);
+        let part = BackupPart::ALL.into_iter().find(|part| *part as u8 == number);
         (self.part, self.unread) = (Some(part.ok_or_else(damaged)?), Some(0));
         Ok(self.part)
     }
@@ -267,12 +249,8 @@ mod tests {
             writer.end(is_complete).unwrap();
         }
         let file = writer.finish().unwrap();
-        assert_eq!(
-            parts(&file).unwrap(),
-            [(BackupPart::Snapshot, "two pieces".into())]
-        );
-        let is_refused =
-            |file: &[u8]| parts(file).is_err_and(|it| it.kind() == ErrorKind::InvalidData);
+        assert_eq!(parts(&file).unwrap(), [(BackupPart::Snapshot, "two pieces".into())]);
+        let is_refused = |file: &[u8]| parts(file).is_err_and(|it| it.kind() == ErrorKind::InvalidData);
         assert!(is_refused(&[&file[..], b"\n"].concat()));
         for at in 0..file.len() {
             assert!(is_refused(&file[..at]), "{at} bytes");

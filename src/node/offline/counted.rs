@@ -13,11 +13,7 @@ pub struct CountedBytes<'p, T> {
 
 impl<'p, T> CountedBytes<'p, T> {
     pub fn new(inner: T, progress: ByteProgress<'p>) -> Self {
-        Self {
-            inner,
-            bytes: 0,
-            progress,
-        }
+        Self { inner, bytes: 0, progress }
     }
 
     fn count(&mut self, bytes: usize) {

@@ -32,13 +32,8 @@ pub(super) fn at(applied: &Applied) -> Result<Vec<SavedMember>> {
     Ok(members.collect())
 }
 
-pub(super) fn with_role(
-    members: &[SavedMember],
-    role: RaftMemberRole,
-) -> Result<BTreeMap<NodeId, MemberAddresses>> {
-    let members = members
-        .iter()
-        .filter(|member| member.voter == (role == RaftMemberRole::Voter));
+pub(super) fn with_role(members: &[SavedMember], role: RaftMemberRole) -> Result<BTreeMap<NodeId, MemberAddresses>> {
+    let members = members.iter().filter(|member| member.voter == (role == RaftMemberRole::Voter));
     let members = members.map(|member| {
         let node = MemberAddresses {
             name: member.name.clone(),

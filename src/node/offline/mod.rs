@@ -20,8 +20,7 @@ pub use lists::{deleted_drafts, erased_texts};
 pub use members::SavedMember;
 pub use restore::{NewerSource, RestoreInput, RestorePlan, RestoreResult, RestoredFiles};
 pub use snapshot_status::{
-    DataPosition, SnapshotStatusError, SnapshotSummary, position_of, snapshot_summary,
-    starts_like_backup,
+    DataPosition, SnapshotStatusError, SnapshotSummary, position_of, snapshot_summary, starts_like_backup,
 };
 pub use start_check::{StartOutlook, check_files, outlook};
 pub use stopped::{StoredData, back_up_folder, store_folder};

@@ -12,11 +12,7 @@ const FORMATS: [(&[u8], &str, &str); 9] = [
     (b"BZh", "compressed with bzip2", "bzip2 -d"),
     (b"\x04\x22\x4d\x18", "compressed with lz4", "lz4 -d"),
     (b"age-encr", "encrypted with age", "age -d -i KEY"),
-    (
-        b"Salted__",
-        "encrypted with openssl",
-        "openssl enc -d OPTIONS",
-    ),
+    (b"Salted__", "encrypted with openssl", "openssl enc -d OPTIONS"),
     (b"\x85", "probably encrypted with gpg", "gpg -d"),
     (b"\x8c", "probably encrypted with gpg", "gpg -d"),
 ];
@@ -26,11 +22,6 @@ pub(crate) fn how_to_unpack(file: &Path, error: &BadSnapshot) -> Option<String> 
     let BadSnapshot::Magic { found } = error else {
         return None;
     };
-    let (_, packed, command) = FORMATS
-        .iter()
-        .find(|(start, ..)| found.starts_with(start))?;
-    Some(format!(
-        "{} is {packed}; unpack it first: {command} < FILE > unpacked.snapshot",
-        file.display()
-    ))
+    let (_, packed, command) = FORMATS.iter().find(|(start, ..)| found.starts_with(start))?;
+    Some(format!("{} is {packed}; unpack it first: {command} < FILE > unpacked.snapshot", file.display()))
 }

@@ -71,11 +71,7 @@ pub fn position_of(file: &Path) -> Option<DataPosition> {
             (header.cluster_id, header.incarnation, header.applied.index)
         }
     };
-    Some(DataPosition {
-        cluster_id,
-        incarnation,
-        index,
-    })
+    Some(DataPosition { cluster_id, incarnation, index })
 }
 
 /// Returns true if these are the first bytes of a snapshot or a backup.
@@ -85,10 +81,7 @@ pub fn starts_like_backup(bytes: &[u8]) -> bool {
 }
 
 /// Reads a whole snapshot or backup, and checks every byte of it.
-pub fn snapshot_summary(
-    file: &Path,
-    progress: ByteProgress<'_>,
-) -> Result<SnapshotSummary, SnapshotStatusError> {
+pub fn snapshot_summary(file: &Path, progress: ByteProgress<'_>) -> Result<SnapshotSummary, SnapshotStatusError> {
     use SnapshotStatusError::{Invalid, Unreadable};
 
     let name = file.display();
@@ -99,9 +92,7 @@ pub fn snapshot_summary(
         SnapshotFault::Bad(BadSnapshot::Io(_)) | SnapshotFault::Members(_) => {
             Unreadable(anyhow!(error).context(format!("cannot read {name}")))
         }
-        SnapshotFault::Bad(bad) if let Some(advice) = packing::how_to_unpack(file, &bad) => {
-            Invalid(anyhow!(advice))
-        }
+        SnapshotFault::Bad(bad) if let Some(advice) = packing::how_to_unpack(file, &bad) => Invalid(anyhow!(advice)),
         error => Invalid(anyhow!(error).context(format!("{name} is not a complete snapshot"))),
     })
 }
@@ -119,19 +110,11 @@ enum SnapshotFault {
 }
 
 fn read_file(file: &Path, progress: ByteProgress<'_>) -> Result<SnapshotSummary, SnapshotFault> {
-    let mut input = BufReader::new(CountedBytes::new(
-        File::open(file).map_err(BadSnapshot::Io)?,
-        progress,
-    ));
-    if !input
-        .fill_buf()
-        .map_err(BadSnapshot::Io)?
-        .starts_with(MAGIC)
-    {
+    let mut input = BufReader::new(CountedBytes::new(File::open(file).map_err(BadSnapshot::Io)?, progress));
+    if !input.fill_buf().map_err(BadSnapshot::Io)?.starts_with(MAGIC) {
         return read_snapshot(input);
     }
-    let ((mut reader, head), mut summary) =
-        (BackupReader::new(input).map_err(BadSnapshot::Io)?, None);
+    let ((mut reader, head), mut summary) = (BackupReader::new(input).map_err(BadSnapshot::Io)?, None);
     while let Some(part) = reader.next_part().map_err(BadSnapshot::Io)? {
         if part == BackupPart::Snapshot {
             summary = Some(read_snapshot(&mut reader)?);
@@ -157,9 +140,7 @@ fn read_snapshot(input: impl Read) -> Result<SnapshotSummary, SnapshotFault> {
         }
         Ok(())
     })?;
-    let records = Table::ALL
-        .into_iter()
-        .map(|table| (table.name().to_owned(), info.records_of(table)));
+    let records = Table::ALL.into_iter().map(|table| (table.name().to_owned(), info.records_of(table)));
     Ok(SnapshotSummary {
         cluster_id: info.header.cluster_id,
         incarnation: info.header.incarnation,

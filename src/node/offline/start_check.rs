@@ -49,9 +49,7 @@ pub fn outlook(config: &Config) -> Result<StartOutlook> {
     let dir = &config.storage.dir;
     check_store(dir)?;
     let metadata = dir.metadata();
-    let uid = metadata
-        .with_context(|| format!("cannot read {}", dir.display()))?
-        .uid();
+    let uid = metadata.with_context(|| format!("cannot read {}", dir.display()))?.uid();
     check_space(config)?;
     // A node that listens can use its files, whoever owns them.
     if TcpListener::bind(listenable(config.api.listen)).is_ok() {
@@ -72,8 +70,7 @@ pub fn outlook(config: &Config) -> Result<StartOutlook> {
         ("api.listen", config.api.listen),
         ("api.events_listen", config.api.events_listen),
     ] {
-        TcpListener::bind(listenable(address))
-            .with_context(|| format!("cannot listen at {address}; check `{key}`"))?;
+        TcpListener::bind(listenable(address)).with_context(|| format!("cannot listen at {address}; check `{key}`"))?;
     }
     Ok(StartOutlook::Ready)
 }

@@ -83,9 +83,7 @@ pub fn back_up_folder(dir: &Path, to: impl Write) -> Result<()> {
 fn read<T>(dir: &Path, work: impl FnOnce(&StoreView, &Applied, u64) -> Result<T>) -> Result<T> {
     let read = || {
         CheckedFolder::check(dir, &StoreOptions::default())?.read(|view, last_index| {
-            let applied = view
-                .applied()?
-                .context("its node has never applied an entry")?;
+            let applied = view.applied()?.context("its node has never applied an entry")?;
             work(view, &applied, last_index.unwrap_or(0))
         })?
     };
@@ -98,7 +96,5 @@ pub fn store_folder(path: &Path) -> PathBuf {
     // A configuration that cannot be read only means that the folder is taken for the data folder itself.
     let configured = Config::load_file(&path.join("node.toml")).map(|config| config.storage.dir);
     let mut inner = std::iter::once(path.join("store")).chain(configured);
-    inner
-        .find(|dir| dir.is_dir())
-        .unwrap_or_else(|| path.into())
+    inner.find(|dir| dir.is_dir()).unwrap_or_else(|| path.into())
 }

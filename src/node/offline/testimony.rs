@@ -8,8 +8,7 @@ use aegis_committee::KeyPrefix;
 use aegis_crypto::Digest;
 use aegis_crypto::merkle::Frontier;
 use aegis_ledger::{
-    AuditEntry, ClosingRecord, CoreRecord, Record as _, Statement, Table, TokenNo, TokenRecord,
-    key, query,
+    AuditEntry, ClosingRecord, CoreRecord, Record as _, Statement, Table, TokenNo, TokenRecord, key, query,
 };
 use aegis_pbft::QuorumRecord;
 use aegis_storage::{SnapshotReader, StoreView, TablesHasher};
@@ -38,16 +37,12 @@ impl SeatTestimony {
         let (trusts_tables, mut signed) = (has_trusted_tables(view)?, BTreeSet::new());
         for (_, record) in view.committee_records(&[KeyPrefix::Safety as u8])? {
             signed.extend(match QuorumRecord::decode(&record)? {
-                Some(QuorumRecord::Stable(head)) => Some(HistoryMark::Tree {
-                    size: head.tree_size,
-                    root: head.tree_root,
-                }),
+                Some(QuorumRecord::Stable(head)) => {
+                    Some(HistoryMark::Tree { size: head.tree_size, root: head.tree_root })
+                }
                 Some(QuorumRecord::Prepared(value)) => {
                     let statement = Statement::parse(value.statement())?;
-                    Some(HistoryMark::Entry {
-                        number: statement.audit_entry,
-                        hash: statement.audit_hash,
-                    })
+                    Some(HistoryMark::Entry { number: statement.audit_entry, hash: statement.audit_hash })
                 }
                 None => None,
             });
@@ -57,15 +52,9 @@ impl SeatTestimony {
             && let Some(closing) = ClosingRecord::read(view, &key::number(ordinal.0))?
             && let Some(entry) = AuditEntry::read(view, &key::number(closing.audit_entry))?
         {
-            signed.insert(HistoryMark::Entry {
-                number: entry.seq,
-                hash: entry.hash,
-            });
+            signed.insert(HistoryMark::Entry { number: entry.seq, hash: entry.hash });
         }
-        Ok(Self {
-            trusts_tables,
-            signed,
-        })
+        Ok(Self { trusts_tables, signed })
     }
 }
 
@@ -79,18 +68,13 @@ pub struct TablesScan {
 }
 
 impl TablesScan {
-    pub fn of(
-        snapshot: &Path,
-        marks: &BTreeSet<HistoryMark>,
-        progress: ByteProgress<'_>,
-    ) -> Result<Self> {
+    pub fn of(snapshot: &Path, marks: &BTreeSet<HistoryMark>, progress: ByteProgress<'_>) -> Result<Self> {
         let sizes = BTreeSet::from_iter(marks.iter().filter_map(|mark| match mark {
             HistoryMark::Tree { size, .. } => Some(*size),
             HistoryMark::Entry { .. } => None,
         }));
         let (mut hasher, mut tree) = (TablesHasher::default(), Frontier::default());
-        let (mut core, mut contained, mut tokens) =
-            (CoreRecord::default(), BTreeSet::new(), Vec::new());
+        let (mut core, mut contained, mut tokens) = (CoreRecord::default(), BTreeSet::new(), Vec::new());
         let reader = SnapshotReader::new(CountedBytes::new(File::open(snapshot)?, progress))?;
         reader.read::<anyhow::Error>(|chunk| {
             for row in chunk.records() {
@@ -105,10 +89,7 @@ impl TablesScan {
                         contained.extend(marks.get(&HistoryMark::Entry { number: seq, hash }));
                         tree.push_leaf(hash.as_bytes());
                         if sizes.contains(&tree.size()) {
-                            contained.insert(HistoryMark::Tree {
-                                size: tree.size(),
-                                root: tree.root(),
-                            });
+                            contained.insert(HistoryMark::Tree { size: tree.size(), root: tree.root() });
                         }
                     }
                     _ => {}
@@ -116,11 +97,6 @@ impl TablesScan {
             }
             Ok(())
         })?;
-        Ok(Self {
-            digest: hasher.of_rows(),
-            core,
-            contained,
-            tokens,
-        })
+        Ok(Self { digest: hasher.of_rows(), core, contained, tokens })
     }
 }

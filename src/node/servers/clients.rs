@@ -44,24 +44,18 @@ impl ClientServers {
         let started = runtime.spawn(async move {
             let api = listen(config.api.listen, "api.listen").await?;
             let events = listen(config.api.events_listen, "api.events_listen").await?;
-            let security = Security {
-                tls: certificate.server_config()?,
-                plain_http: config.api.plain_http,
-            };
+            let security = Security { tls: certificate.server_config()?, plain_http: config.api.plain_http };
             let settings = settings(&config, security, traces);
             let render = Box::new(move || metrics::render(&exporter));
             let stop = CancellationToken::new();
-            let edge = Edge::new(backend, settings, render, stop.clone())
-                .context("cannot serve clients")?;
+            let edge = Edge::new(backend, settings, render, stop.clone()).context("cannot serve clients")?;
             Ok(Self {
                 api: tokio::spawn(Arc::clone(&edge).serve(api, fronts)),
                 events: tokio::spawn(edge.serve_events(events)),
                 stop,
             })
         });
-        started
-            .await
-            .context("the task that starts the API server panicked")?
+        started.await.context("the task that starts the API server panicked")?
     }
 
     /// Completes when a server ends by itself, and returns its name.
@@ -81,9 +75,7 @@ impl ClientServers {
 }
 
 pub(crate) async fn listen(address: SocketAddr, key: &str) -> Result<TcpListener> {
-    TcpListener::bind(listenable(address))
-        .await
-        .with_context(|| format!("cannot listen at {address}; check `{key}`"))
+    TcpListener::bind(listenable(address)).await.with_context(|| format!("cannot listen at {address}; check `{key}`"))
 }
 
 fn settings(config: &Config, security: Security, traces: bool) -> ApiSettings {
@@ -96,11 +88,7 @@ fn settings(config: &Config, security: Security, traces: bool) -> ApiSettings {
         traces,
         origins: api.origins.iter().map(header).collect(),
         public_url: api.public_url.clone().map(String::from),
-        trusted_proxies: api
-            .trusted_proxies
-            .iter()
-            .map(|network| network.0)
-            .collect(),
+        trusted_proxies: api.trusted_proxies.iter().map(|network| network.0).collect(),
         // One caller may use at most seven eighths of Raft's queue, which leaves room for others.
         writes_max: count(config.raft.proposals_max - config.raft.proposals_max.div_ceil(8)).max(1),
         rates: RateLimits {

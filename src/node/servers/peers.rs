@@ -6,8 +6,7 @@ use aegis_committee::{FETCH, Fetcher, MESSAGES, NOTICES, SeatHandle};
 use aegis_config::Config;
 use aegis_drafting::Drafting;
 use aegis_peers::{
-    DrainResult, Endpoint, FrameStream, Methods, Peer, PeerMethod, PeerRefusal, PeerServer,
-    PeerService, RefusalCode,
+    DrainResult, Endpoint, FrameStream, Methods, Peer, PeerMethod, PeerRefusal, PeerServer, PeerService, RefusalCode,
 };
 use anyhow::{Context, Result};
 use bytes::Bytes;
@@ -47,11 +46,7 @@ pub(crate) struct PeerListener {
 }
 
 impl PeerListener {
-    pub(crate) async fn start(
-        config: &Config,
-        endpoint: Arc<Endpoint>,
-        service: Arc<dyn PeerService>,
-    ) -> Result<Self> {
+    pub(crate) async fn start(config: &Config, endpoint: Arc<Endpoint>, service: Arc<dyn PeerService>) -> Result<Self> {
         let methods = Methods::new(peer_methods()).context("two methods have the same path")?;
         let listen = listenable(config.peers.listen);
         let server = PeerServer::bind(listen, endpoint, methods, service)
@@ -109,12 +104,7 @@ impl NodeService {
 }
 
 impl PeerService for NodeService {
-    fn call(
-        &self,
-        from: Peer,
-        method: PeerMethod,
-        body: Bytes,
-    ) -> BoxFuture<'static, Result<Bytes, PeerRefusal>> {
+    fn call(&self, from: Peer, method: PeerMethod, body: Bytes) -> BoxFuture<'static, Result<Bytes, PeerRefusal>> {
         if method == LEVEL {
             return Arc::clone(&self.reports).answer(from.node_id, body).boxed();
         }
@@ -151,10 +141,7 @@ impl PeerService for NodeService {
         let stream = match &self.seat {
             Some(seat) if method == MESSAGES => Ok(seat.receive(from, input)),
             Some(seat) => Ok(seat.receive_notices(from, input)),
-            None => Err(PeerRefusal::new(
-                RefusalCode::UnknownMethod,
-                "this node has no seat in the committee",
-            )),
+            None => Err(PeerRefusal::new(RefusalCode::UnknownMethod, "this node has no seat in the committee")),
         };
         async move { stream }.boxed()
     }

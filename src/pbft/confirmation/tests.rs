@@ -2,13 +2,7 @@ use super::*;
 use crate::testing::{committee, key, scope};
 
 fn claims(tables: &str) -> TablesClaims {
-    TablesClaims {
-        aud: scope().cluster,
-        incarnation: 1,
-        index: 7,
-        digest: Digest::of(tables),
-        confirmed: true,
-    }
+    TablesClaims { aud: scope().cluster, incarnation: 1, index: 7, digest: Digest::of(tables), confirmed: true }
 }
 
 /// Reads one letter for each seat, of which the first has sent the snapshot. `a` and `b` sign these tables, `s` signs the
@@ -64,21 +58,9 @@ fn a_statement_counts_once_and_only_for_its_tables_and_its_seat() {
     let (committee, right) = (committee(4), claims("s"));
     let wrong = [
         TablesClaims { index: 8, ..right }.sign(&key(1)),
-        TablesClaims {
-            incarnation: 2,
-            ..right
-        }
-        .sign(&key(1)),
-        TablesClaims {
-            aud: Digest::ZERO,
-            ..right
-        }
-        .sign(&key(1)),
-        TablesClaims {
-            confirmed: false,
-            ..right
-        }
-        .sign(&key(1)),
+        TablesClaims { incarnation: 2, ..right }.sign(&key(1)),
+        TablesClaims { aud: Digest::ZERO, ..right }.sign(&key(1)),
+        TablesClaims { confirmed: false, ..right }.sign(&key(1)),
         right.sign(&key(0)),
     ];
     let mut confirmations = Confirmations::new(&committee, right);
@@ -90,10 +72,6 @@ fn a_statement_counts_once_and_only_for_its_tables_and_its_seat() {
         confirmations.add(&key(1).public(), Testimony::Signed(statement), false);
     }
     assert!(!confirmations.is_confirmed());
-    confirmations.add(
-        &key(1).public(),
-        Testimony::Signed(&right.sign(&key(1))),
-        false,
-    );
+    confirmations.add(&key(1).public(), Testimony::Signed(&right.sign(&key(1))), false);
     assert!(confirmations.is_confirmed());
 }

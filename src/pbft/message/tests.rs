@@ -46,10 +46,8 @@ fn pinned(bytes: &[u8]) -> (usize, String) {
 
 #[test]
 fn the_encodings_are_stable() {
-    let encoded: Vec<_> = samples()
-        .into_iter()
-        .map(|message| (message.kind(), pinned(&frame(message).encode())))
-        .collect();
+    let encoded: Vec<_> =
+        samples().into_iter().map(|message| (message.kind(), pinned(&frame(message).encode()))).collect();
     let pins = [
         ("pre_prepare", 237, "e2bb4ea21b7436ff"),
         ("prepare", 136, "25c11f927014e500"),
@@ -60,10 +58,7 @@ fn the_encodings_are_stable() {
         ("certificate", 825, "5fb28c78dd73791b"),
         ("stable", 301, "d5245d3fe623bf04"),
     ];
-    assert_eq!(
-        encoded,
-        pins.map(|(kind, len, hash)| (kind, (len, hash.to_owned())))
-    );
+    assert_eq!(encoded, pins.map(|(kind, len, hash)| (kind, (len, hash.to_owned()))));
 }
 
 /// The signed bytes of each message type, as text if possible.
@@ -92,22 +87,10 @@ fn the_signed_bytes_are_stable() {
          chain 9414886b1ebf025db067a4cbd13a0903fbd9733a5372bba1b58bd72c1699b798\n"
     );
     for (bytes, start) in [
-        (
-            scope.pre_prepare(view, sequence, &name),
-            "DSSEv1 36 application/vnd.aegis.pre-prepare.v1 32 ",
-        ),
-        (
-            scope.prepare(view, sequence, &name),
-            "DSSEv1 32 application/vnd.aegis.prepare.v1 32 ",
-        ),
-        (
-            Scope::view_change(&name),
-            "DSSEv1 36 application/vnd.aegis.view-change.v1 32 ",
-        ),
-        (
-            Scope::new_view(&name),
-            "DSSEv1 33 application/vnd.aegis.new-view.v1 32 ",
-        ),
+        (scope.pre_prepare(view, sequence, &name), "DSSEv1 36 application/vnd.aegis.pre-prepare.v1 32 "),
+        (scope.prepare(view, sequence, &name), "DSSEv1 32 application/vnd.aegis.prepare.v1 32 "),
+        (Scope::view_change(&name), "DSSEv1 36 application/vnd.aegis.view-change.v1 32 "),
+        (Scope::new_view(&name), "DSSEv1 33 application/vnd.aegis.new-view.v1 32 "),
     ] {
         let text = bytes.escape_ascii();
         assert!(bytes.starts_with(start.as_bytes()), "{text}");
@@ -120,21 +103,12 @@ fn the_signed_bytes_are_stable() {
         scope.prepare(view, sequence, &name),
         Scope::view_change(&scope.view_change_digest(view, None, &[])),
         Scope::new_view(&scope.new_view_digest(view, &changes, proposals.into_iter())),
-        scope
-            .link(&Digest::of("chain"), sequence, &name)
-            .as_bytes()
-            .to_vec(),
+        scope.link(&Digest::of("chain"), sequence, &name).as_bytes().to_vec(),
     ]
     .map(|bytes| pinned(&bytes).1);
     assert_eq!(
         pins,
-        [
-            "757c87ca08ff0368",
-            "36de1205312320ce",
-            "6659027e5cbab9fd",
-            "7ef300c6579f793a",
-            "3492572022d70e76",
-        ]
+        ["757c87ca08ff0368", "36de1205312320ce", "6659027e5cbab9fd", "7ef300c6579f793a", "3492572022d70e76",]
     );
 }
 
@@ -173,15 +147,9 @@ fn trailing_bytes_unknown_versions_and_long_messages_are_rejected() {
     assert!(refusal.ends_with("1 bytes too many"), "{refusal}");
     bytes.pop();
     bytes[0] = 1;
-    assert!(matches!(
-        Frame::decode(&bytes),
-        Err(MessageDecodeError::Format { .. })
-    ));
+    assert!(matches!(Frame::decode(&bytes), Err(MessageDecodeError::Format { .. })));
     let found = MESSAGE_BYTES_MAX + 1;
-    assert_eq!(
-        Frame::decode(&vec![0; found]),
-        Err(MessageDecodeError::Long { found })
-    );
+    assert_eq!(Frame::decode(&vec![0; found]), Err(MessageDecodeError::Long { found }));
 }
 
 /// A message that claims a huge length must not allocate memory for it. Each of these messages claims 2^60 elements and

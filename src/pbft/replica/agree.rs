@@ -62,23 +62,14 @@ impl Replica {
     /// Processes the messages that came too early, after a view has started or a watermark has
     /// moved.
     pub(super) fn process_early_messages(&mut self) {
-        for verified in std::mem::take(&mut self.early_messages)
-            .into_values()
-            .flatten()
-        {
+        for verified in std::mem::take(&mut self.early_messages).into_values().flatten() {
             self.receive(verified);
         }
     }
 
     /// Returns true if a message can be used now. If not, keeps it for later, drops it, or sends its sender a message
     /// that the sender has missed.
-    fn is_usable_now(
-        &mut self,
-        seat: SeatNo,
-        view: View,
-        sequence: Sequence,
-        verified: VerifiedMessage,
-    ) -> bool {
+    fn is_usable_now(&mut self, seat: SeatNo, view: View, sequence: Sequence, verified: VerifiedMessage) -> bool {
         match self.usability(view, sequence) {
             Usability::Now => return true,
             Usability::Later => self.keep_early_message(seat, verified),
@@ -125,15 +116,9 @@ impl Replica {
         let Some(slot) = self.slots.get_mut(&sequence) else {
             return;
         };
-        let has_objection = slot
-            .request
-            .as_ref()
-            .is_some_and(|request| request.has_objection);
-        slot.deadline = if normal && slot.is_undecided() && !has_objection {
-            slot.deadline.or(Some(until))
-        } else {
-            None
-        };
+        let has_objection = slot.request.as_ref().is_some_and(|request| request.has_objection);
+        slot.deadline =
+            if normal && slot.is_undecided() && !has_objection { slot.deadline.or(Some(until)) } else { None };
     }
 
     /// As the primary, proposes a value for each closing without a proposed value.
@@ -146,40 +131,22 @@ impl Replica {
             if slot.proposing || slot.proposal.is_some() || !slot.is_undecided() {
                 continue;
             }
-            let Some(request) = slot
-                .request
-                .as_ref()
-                .filter(|request| !request.has_objection)
-            else {
+            let Some(request) = slot.request.as_ref().filter(|request| !request.has_objection) else {
                 continue;
             };
             slot.proposing = true;
-            self.out.push(Output::Sign(Draft::PrePrepare {
-                view,
-                sequence: *sequence,
-                value: request.value.clone(),
-            }));
+            self.out.push(Output::Sign(Draft::PrePrepare { view, sequence: *sequence, value: request.value.clone() }));
         }
     }
 
     /// Handles a pre-prepare of this seat after the safety module has signed it.
     pub(super) fn on_own_pre_prepare(&mut self, message: Arc<PrePrepare>) {
-        if !matches!(
-            self.usability(message.view, message.sequence),
-            Usability::Now
-        ) {
+        if !matches!(self.usability(message.view, message.sequence), Usability::Now) {
             return;
         }
         let sequence = message.sequence;
-        self.slot(sequence).proposal = Some(SlotProposal {
-            message,
-            locked: false,
-            state: ProposalState::Accepted,
-        });
-        self.note(ProtocolStep::Reached {
-            sequence,
-            phase: Phase::PrePrepare,
-        });
+        self.slot(sequence).proposal = Some(SlotProposal { message, locked: false, state: ProposalState::Accepted });
+        self.note(ProtocolStep::Reached { sequence, phase: Phase::PrePrepare });
         self.try_prepared(sequence);
     }
 
@@ -188,12 +155,7 @@ impl Replica {
     pub(super) fn on_pre_prepare(&mut self, message: Arc<PrePrepare>) {
         let (view, sequence) = (message.view, message.sequence);
         let primary = self.committee.seats().primary(view.0);
-        if !self.is_usable_now(
-            primary,
-            view,
-            sequence,
-            VerifiedMessage::PrePrepare(message.clone()),
-        ) {
+        if !self.is_usable_now(primary, view, sequence, VerifiedMessage::PrePrepare(message.clone())) {
             return;
         }
         self.send_decision(primary, sequence);
@@ -206,11 +168,7 @@ impl Replica {
             }
             return;
         }
-        slot.proposal = Some(SlotProposal {
-            message,
-            locked: false,
-            state: ProposalState::Waiting,
-        });
+        slot.proposal = Some(SlotProposal { message, locked: false, state: ProposalState::Waiting });
         self.time_proposal(sequence);
         self.consider(sequence);
     }
@@ -224,18 +182,10 @@ impl Replica {
             return;
         };
         let requested = slot.request.as_ref().map(|_| slot.requested_at);
-        let Mode::Normal {
-            since,
-            slow,
-            slow_since,
-            ..
-        } = &mut self.mode
-        else {
+        let Mode::Normal { since, slow, slow_since, .. } = &mut self.mode else {
             return;
         };
-        let delayed = requested.is_some_and(|requested| {
-            self.now.since_ms(requested.max(*since)) > self.timeout_ms / 4
-        });
+        let delayed = requested.is_some_and(|requested| self.now.since_ms(requested.max(*since)) > self.timeout_ms / 4);
         if !delayed {
             (*slow, *slow_since) = (0, self.now);
             return;
@@ -287,13 +237,9 @@ impl Replica {
     }
 
     pub(super) fn on_verdict(&mut self, sequence: Sequence, digest: Digest, acceptable: bool) {
-        let is_judged = self
-            .slots
-            .get(&sequence)
-            .and_then(|slot| slot.proposal.as_ref())
-            .is_some_and(|proposal| {
-                proposal.state == ProposalState::Judged && proposal.message.value.digest() == digest
-            });
+        let is_judged = self.slots.get(&sequence).and_then(|slot| slot.proposal.as_ref()).is_some_and(|proposal| {
+            proposal.state == ProposalState::Judged && proposal.message.value.digest() == digest
+        });
         if is_judged {
             self.settle(sequence, acceptable);
         }
@@ -314,36 +260,20 @@ impl Replica {
         if !acceptable || has_prepared_another {
             proposal.state = ProposalState::Refused;
             let proposed = proposal.message.value.digest();
-            return self.note(ProtocolStep::Disagreed {
-                view,
-                sequence,
-                proposed,
-            });
+            return self.note(ProtocolStep::Disagreed { view, sequence, proposed });
         }
         proposal.state = ProposalState::Accepted;
         let prepares = backup && !std::mem::replace(&mut slot.preparing, true);
-        self.note(ProtocolStep::Reached {
-            sequence,
-            phase: Phase::PrePrepare,
-        });
+        self.note(ProtocolStep::Reached { sequence, phase: Phase::PrePrepare });
         if prepares {
-            self.sign_draft(Draft::Prepare {
-                view,
-                sequence,
-                digest: full_digest,
-            });
+            self.sign_draft(Draft::Prepare { view, sequence, digest: full_digest });
         }
         self.try_prepared(sequence);
     }
 
     pub(super) fn on_prepare(&mut self, message: Prepare) {
         let (seat, view, sequence) = (message.seat, message.view, message.sequence);
-        if self.is_usable_now(
-            seat,
-            view,
-            sequence,
-            VerifiedMessage::Prepare(message.clone()),
-        ) {
+        if self.is_usable_now(seat, view, sequence, VerifiedMessage::Prepare(message.clone())) {
             self.send_decision(seat, sequence);
             self.count_prepare(message);
         }
@@ -376,11 +306,7 @@ impl Replica {
         let Some(slot) = self.slots.get_mut(&sequence) else {
             return;
         };
-        let Some(proposal) = slot
-            .proposal
-            .as_ref()
-            .filter(|proposal| proposal.state == ProposalState::Accepted)
-        else {
+        let Some(proposal) = slot.proposal.as_ref().filter(|proposal| proposal.state == ProposalState::Accepted) else {
             return;
         };
         if slot.committing {
@@ -399,10 +325,7 @@ impl Replica {
         let proof = Arc::new(proof);
         slot.committing = true;
         slot.prepared = Some(proof.clone());
-        self.note(ProtocolStep::Reached {
-            sequence,
-            phase: Phase::Prepare,
-        });
+        self.note(ProtocolStep::Reached { sequence, phase: Phase::Prepare });
         self.sign_draft(Draft::Commit { proof });
     }
 
@@ -453,13 +376,8 @@ impl Replica {
         if signatures.len() < usize::from(self.committee.seats().quorum()) {
             return;
         }
-        let certificate = Certificate::assemble(
-            &self.committee,
-            view.0,
-            sequence.0,
-            value.statement().to_owned(),
-            signatures,
-        );
+        let certificate =
+            Certificate::assemble(&self.committee, view.0, sequence.0, value.statement().to_owned(), signatures);
         // Building the certificate fails only if the statement is not canonical JSON. Honest seats do not sign such a
         // statement, so a quorum for it has more than f faulty seats.
         if let Ok(certificate) = certificate {
@@ -482,11 +400,7 @@ impl Replica {
     fn decide(&mut self, sequence: Sequence, digest: Digest, certificate: Arc<Certificate>) {
         let at = self.now;
         let slot = self.slot(sequence);
-        slot.decided = Some(SlotDecision {
-            certificate: certificate.clone(),
-            digest,
-            at,
-        });
+        slot.decided = Some(SlotDecision { certificate: certificate.clone(), digest, at });
         slot.deadline = None;
         self.progress();
         self.act(ReplicaEffect::Decided(certificate));
@@ -499,11 +413,7 @@ impl Replica {
         if !signer.is_some_and(|signer| self.accused.insert(signer)) {
             return;
         }
-        let evidence = Evidence {
-            scope: self.scope,
-            first,
-            second,
-        };
+        let evidence = Evidence { scope: self.scope, first, second };
         self.act(ReplicaEffect::Evidence(Box::new(evidence)));
     }
 }

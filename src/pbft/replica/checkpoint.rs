@@ -51,19 +51,11 @@ impl Replica {
     /// Requests a signature for a checkpoint of the current state.
     pub(super) fn request_checkpoint(&mut self) {
         let sequence = self.executed;
-        let request = self
-            .slots
-            .get(&sequence)
-            .and_then(|slot| slot.request.as_ref());
+        let request = self.slots.get(&sequence).and_then(|slot| slot.request.as_ref());
         let Some(request) = request.filter(|_| sequence > self.checkpointed) else {
             return;
         };
-        let head = Head {
-            sequence,
-            chain: self.chain,
-            tree_size: request.tree_size,
-            tree_root: request.tree_root,
-        };
+        let head = Head { sequence, chain: self.chain, tree_size: request.tree_size, tree_root: request.tree_root };
         self.checkpointed = sequence;
         self.sign_draft(Draft::Checkpoint { head });
     }
@@ -117,14 +109,11 @@ impl Replica {
         }
         self.checkpointed = self.checkpointed.max(low);
         self.slots = self.slots.split_off(&low.next());
-        self.last_sent
-            .retain(|(_, missed), _| !matches!(missed, MissedMessage::Decided(at) if *at <= low));
+        self.last_sent.retain(|(_, missed), _| !matches!(missed, MissedMessage::Decided(at) if *at <= low));
         for kept in self.checkpoints.values_mut() {
             *kept = kept.split_off(&low.next());
         }
-        self.sign_draft(Draft::Stable {
-            stable: stable.clone(),
-        });
+        self.sign_draft(Draft::Stable { stable: stable.clone() });
         self.act(ReplicaEffect::Stable(stable));
         self.execute();
         self.process_early_messages();
@@ -136,18 +125,11 @@ impl Replica {
     /// whose ledger has diverged rejects all later certificates and never signs a checkpoint again, so only its ledger
     /// can show the difference.
     fn head_to_compare(&self, theirs: Head) -> Option<Head> {
-        let signed = self
-            .checkpoints
-            .get(&self.me)
-            .and_then(|kept| kept.get(&theirs.sequence));
+        let signed = self.checkpoints.get(&self.me).and_then(|kept| kept.get(&theirs.sequence));
         if let Some(checkpoint) = signed {
             return Some(checkpoint.head);
         }
         let request = self.slots.get(&theirs.sequence)?.request.as_ref()?;
-        Some(Head {
-            tree_size: request.tree_size,
-            tree_root: request.tree_root,
-            ..theirs
-        })
+        Some(Head { tree_size: request.tree_size, tree_root: request.tree_root, ..theirs })
     }
 }

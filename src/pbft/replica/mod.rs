@@ -215,11 +215,8 @@ impl Replica {
         now: MonotonicTime,
     ) -> (Self, Vec<Output>) {
         let stable = safety.stable().cloned();
-        let (low, chain) = stable
-            .as_ref()
-            .map_or((base.sequence, base.chain), |stable| {
-                (stable.head().sequence, stable.head().chain)
-            });
+        let (low, chain) =
+            stable.as_ref().map_or((base.sequence, base.chain), |stable| (stable.head().sequence, stable.head().chain));
         let mut replica = Self {
             me: safety.seat(),
             scope: *safety.scope(),
@@ -227,12 +224,7 @@ impl Replica {
             settings,
             now,
             view: safety.promised(),
-            mode: Mode::Normal {
-                new_view: safety.entered().cloned(),
-                since: now,
-                slow: 0,
-                slow_since: now,
-            },
+            mode: Mode::Normal { new_view: safety.entered().cloned(), since: now, slow: 0, slow_since: now },
             low,
             stable,
             stable_at: now,
@@ -264,14 +256,10 @@ impl Replica {
         }
         let entered = safety.entered().map_or(View(0), |new_view| new_view.view);
         if safety.promised() > entered {
-            self.mode = Mode::Changing {
-                until: None,
-                has_started: false,
-            };
+            self.mode = Mode::Changing { until: None, has_started: false };
             // The seat must repeat the view change exactly as it was signed, even if a checkpoint has become stable
             // since then.
-            self.out
-                .extend(safety.signed_view_change().map(Output::Sign));
+            self.out.extend(safety.signed_view_change().map(Output::Sign));
             return;
         }
         if let Some(new_view) = safety.entered().cloned() {
@@ -285,11 +273,9 @@ impl Replica {
                     sequence: vote.sequence,
                     value,
                 }),
-                Phase::Prepare => Some(Draft::Prepare {
-                    view: vote.view,
-                    sequence: vote.sequence,
-                    digest: vote.digest,
-                }),
+                Phase::Prepare => {
+                    Some(Draft::Prepare { view: vote.view, sequence: vote.sequence, digest: vote.digest })
+                }
                 Phase::Commit => self
                     .slots
                     .get(&vote.sequence)
@@ -312,11 +298,7 @@ impl Replica {
         self.now = self.now.max(now);
         match input {
             Input::Request(request) => self.on_request(request),
-            Input::Verdict {
-                sequence,
-                digest,
-                acceptable,
-            } => self.on_verdict(sequence, digest, acceptable),
+            Input::Verdict { sequence, digest, acceptable } => self.on_verdict(sequence, digest, acceptable),
             Input::Received(VerifiedFrame(verified)) => self.receive(verified),
             Input::Own(VerifiedFrame(verified)) => self.on_own(verified),
             Input::Recorded { sequence, digest } => self.on_recorded(sequence, digest),
@@ -400,11 +382,7 @@ impl Replica {
             low: self.low,
             high: self.high(),
             executed: self.executed,
-            undecided: self
-                .slots
-                .values()
-                .filter(|slot| slot.is_undecided())
-                .count(),
+            undecided: self.slots.values().filter(|slot| slot.is_undecided()).count(),
             buffered: self.early_messages.values().map(VecDeque::len).sum(),
             committed: self.committed.clone().into_iter().collect(),
         }

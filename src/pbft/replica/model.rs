@@ -104,9 +104,7 @@ fn message_key(known: &VerifiedMessage) -> MessageKey {
             let digest = message.value.digest();
             ("pre_prepare", message.view, message.sequence, digest)
         }
-        VerifiedMessage::Prepare(message) => {
-            ("prepare", message.view, message.sequence, message.digest)
-        }
+        VerifiedMessage::Prepare(message) => ("prepare", message.view, message.sequence, message.digest),
         VerifiedMessage::Commit(message) => {
             let digest = message.value.digest();
             ("commit", message.view, message.sequence, digest)
@@ -130,19 +128,8 @@ impl Honest {
         let committee = committee(SEATS);
         let (safety, _) = Safety::restore(SeatNo(seat), scope(), committee.clone(), &[]).unwrap();
         let base = EpochStart::default();
-        let (replica, _) = Replica::start(
-            PbftSettings::default(),
-            committee,
-            base,
-            &safety,
-            MonotonicTime(0),
-        );
-        let mut honest = Self {
-            seat,
-            replica,
-            safety,
-            sent: BTreeMap::new(),
-        };
+        let (replica, _) = Replica::start(PbftSettings::default(), committee, base, &safety, MonotonicTime(0));
+        let mut honest = Self { seat, replica, safety, sent: BTreeMap::new() };
         honest.read_ledger(bounds);
         honest
     }
@@ -184,9 +171,7 @@ impl Honest {
         while let Some(output) = outputs.pop_front() {
             let input = match output {
                 Output::Sign(draft) => {
-                    self.safety
-                        .review(&draft)
-                        .unwrap_or_else(|why| panic!("{draft:?}: {why}"));
+                    self.safety.review(&draft).unwrap_or_else(|why| panic!("{draft:?}: {why}"));
                     let Some(message) = Seat::unsigned(self.seat).sign_draft(draft) else {
                         continue;
                     };
@@ -194,9 +179,7 @@ impl Honest {
                     self.sent.insert(message_key(&own.0), own.0.clone());
                     Input::Own(own)
                 }
-                Output::Act(ReplicaEffect::Judge {
-                    sequence, value, ..
-                }) => Input::Verdict {
+                Output::Act(ReplicaEffect::Judge { sequence, value, .. }) => Input::Verdict {
                     sequence,
                     digest: value.digest(),
                     acceptable: !value.statement().contains(UNACCEPTABLE),
@@ -209,18 +192,13 @@ impl Honest {
 
     fn time_out(&mut self) {
         let view = self.replica.view.next();
-        self.replica
-            .change_view(view, ViewChangeReason::NewViewTimeout);
+        self.replica.change_view(view, ViewChangeReason::NewViewTimeout);
         let outputs = std::mem::take(&mut self.replica.out);
         self.carry_out(outputs);
     }
 
     fn proposal(&self, sequence: u64) -> Option<&slot::SlotProposal> {
-        self.replica
-            .slots
-            .get(&Sequence(sequence))?
-            .proposal
-            .as_ref()
+        self.replica.slots.get(&Sequence(sequence))?.proposal.as_ref()
     }
 
     /// Hashes all parts of the state that can still have an effect into 128 bits. Prepares are delivered together (see
@@ -269,18 +247,14 @@ impl ModelState {
     }
 
     fn fingerprint(&self) -> u128 {
-        self.honest.iter().fold(0, |all, (_, one)| {
-            all.rotate_left(41)
-                .wrapping_mul(0x9e37_79b9_7f4a_7c15_f39c_0c5a_93b1_0b4d)
-                ^ one
-        })
+        self.honest
+            .iter()
+            .fold(0, |all, (_, one)| all.rotate_left(41).wrapping_mul(0x9e37_79b9_7f4a_7c15_f39c_0c5a_93b1_0b4d) ^ one)
     }
 
     /// All messages that honest validators have sent.
     fn sent(&self) -> impl Iterator<Item = (&Honest, &VerifiedMessage)> {
-        self.honest
-            .iter()
-            .flat_map(|(honest, _)| honest.sent.values().map(move |known| (&**honest, known)))
+        self.honest.iter().flat_map(|(honest, _)| honest.sent.values().map(move |known| (&**honest, known)))
     }
 
     /// The values that a quorum has committed in the same view, counting the faulty seats.
@@ -309,20 +283,13 @@ impl ModelState {
                 VerifiedMessage::PrePrepare(message) => vec![message.clone()],
                 _ => continue,
             };
-            for proposal in new_views
-                .into_iter()
-                .filter(|one| one.sequence.0 == sequence)
-            {
+            for proposal in new_views.into_iter().filter(|one| one.sequence.0 == sequence) {
                 proposals.insert((proposal.view, proposal.value.digest()), proposal);
             }
         }
         for view in 0..below.0 {
             let primary = committee.seats().primary(view).0;
-            for lie in bounds
-                .lies
-                .iter()
-                .filter(|_| bounds.faulty_seats.contains(&primary))
-            {
+            for lie in bounds.lies.iter().filter(|_| bounds.faulty_seats.contains(&primary)) {
                 let value = value(sequence, lie);
                 let proposal = Seat::unsigned(primary).pre_prepare(view, sequence, &value);
                 proposals.insert((View(view), value.digest()), proposal);
@@ -353,12 +320,7 @@ impl ModelState {
     }
 
     /// All view changes to a view that a faulty seat can build.
-    fn faulty_view_changes(
-        &self,
-        bounds: &SearchBounds,
-        faulty_seat: u8,
-        view: View,
-    ) -> Vec<Arc<ViewChange>> {
+    fn faulty_view_changes(&self, bounds: &SearchBounds, faulty_seat: u8, view: View) -> Vec<Arc<ViewChange>> {
         let mut claims: Vec<Vec<Arc<PreparedProof>>> = vec![Vec::new()];
         for sequence in 1..=bounds.sequences {
             let proofs = self.proofs(bounds, sequence, view);
@@ -373,20 +335,13 @@ impl ModelState {
             claims.extend(longer_claims);
         }
         let faulty_seat = Seat::unsigned(faulty_seat);
-        let changes = claims
-            .into_iter()
-            .map(|claim| faulty_seat.view_change(view.0, None, claim));
+        let changes = claims.into_iter().map(|claim| faulty_seat.view_change(view.0, None, claim));
         changes.collect()
     }
 
     /// All quorums of view changes to a view, including view changes of faulty seats. With `own`, only the quorums that
     /// the seat `own` can have collected.
-    fn quorums(
-        &self,
-        bounds: &SearchBounds,
-        view: View,
-        own: Option<u8>,
-    ) -> Vec<Vec<Arc<ViewChange>>> {
+    fn quorums(&self, bounds: &SearchBounds, view: View, own: Option<u8>) -> Vec<Vec<Arc<ViewChange>>> {
         let mut candidates: Vec<Vec<Arc<ViewChange>>> = Vec::new();
         for (_, known) in self.sent() {
             if let VerifiedMessage::ViewChange(change) = known
@@ -427,10 +382,8 @@ impl ModelState {
         // Keeps one of the quorums that lead to the same proposals.
         let mut distinct = BTreeMap::new();
         for set in sets {
-            let selected: Vec<_> = selection(&set)
-                .iter()
-                .map(|(sequence, value)| (*sequence, value.digest()))
-                .collect();
+            let selected: Vec<_> =
+                selection(&set).iter().map(|(sequence, value)| (*sequence, value.digest())).collect();
             distinct.entry(selected).or_insert(set);
         }
         distinct.into_values().collect()
@@ -468,9 +421,9 @@ impl ModelState {
                     all.push(vec![VerifiedMessage::NewView(new_view)]);
                 }
             } else if primary != to.seat {
-                let sent = self.sent().filter(
-                    |(_, known)| matches!(known, VerifiedMessage::NewView(message) if message.view.0 == view),
-                );
+                let sent = self
+                    .sent()
+                    .filter(|(_, known)| matches!(known, VerifiedMessage::NewView(message) if message.view.0 == view));
                 all.extend(sent.map(|(_, known)| vec![known.clone()]));
             }
         }
@@ -478,12 +431,7 @@ impl ModelState {
     }
 
     /// All pre-prepares that the view's primary can send for a sequence number.
-    fn proposals(
-        &self,
-        bounds: &SearchBounds,
-        view: View,
-        sequence: u64,
-    ) -> Vec<Vec<VerifiedMessage>> {
+    fn proposals(&self, bounds: &SearchBounds, view: View, sequence: u64) -> Vec<Vec<VerifiedMessage>> {
         let primary = committee(SEATS).seats().primary(view.0).0;
         if bounds.faulty_seats.contains(&primary) {
             let lies = bounds.lies.iter().map(|lie| {
@@ -517,10 +465,7 @@ impl ModelState {
         let faulty = bounds.faulty_seats.iter().map(|faulty_seat| {
             VerifiedMessage::Prepare(Seat::unsigned(*faulty_seat).prepare(view.0, sequence, digest))
         });
-        honest
-            .map(|(_, known)| known.clone())
-            .chain(faulty)
-            .collect()
+        honest.map(|(_, known)| known.clone()).chain(faulty).collect()
     }
 
     /// All states that are one event away.
@@ -573,12 +518,7 @@ fn search(bounds: &SearchBounds) -> SearchResult {
     let first = ModelState::new(bounds);
     let mut seen = HashSet::from([first.fingerprint()]);
     let mut open = vec![first];
-    let mut found = SearchResult {
-        states: 0,
-        exhausted: true,
-        committed: HashSet::new(),
-        disagreement: false,
-    };
+    let mut found = SearchResult { states: 0, exhausted: true, committed: HashSet::new(), disagreement: false };
     while let Some(world) = open.pop() {
         found.states += 1;
         for sequence in 1..=bounds.sequences {
@@ -602,16 +542,10 @@ fn search(bounds: &SearchBounds) -> SearchResult {
 /// Searches, and checks that no two values and no unacceptable value are committed.
 fn check(bounds: &SearchBounds) -> SearchResult {
     let found = search(bounds);
-    assert!(
-        !found.disagreement,
-        "two values were committed for one sequence number"
-    );
+    assert!(!found.disagreement, "two values were committed for one sequence number");
     for sequence in 1..=bounds.sequences {
         let forged = value(sequence, UNACCEPTABLE).digest();
-        assert!(
-            !found.committed.contains(&forged),
-            "a value was committed that no honest validator accepts"
-        );
+        assert!(!found.committed.contains(&forged), "a value was committed that no honest validator accepts");
     }
     found
 }
@@ -637,11 +571,7 @@ fn a_faulty_primary_cannot_cause_disagreement() {
 
 #[test]
 fn a_faulty_second_primary_cannot_cause_disagreement() {
-    let bounds = SearchBounds {
-        faulty_seats: &[1],
-        lies: &["rejected", UNACCEPTABLE],
-        ..ONE_SEQUENCE
-    };
+    let bounds = SearchBounds { faulty_seats: &[1], lies: &["rejected", UNACCEPTABLE], ..ONE_SEQUENCE };
     let found = check(&bounds);
     assert!(found.exhausted, "{found:?}");
     assert!(found.committed.contains(&value(1, TRUTH).digest()));
@@ -651,10 +581,7 @@ fn a_faulty_second_primary_cannot_cause_disagreement() {
 /// which shows that it can find one.
 #[test]
 fn the_search_finds_the_disagreement_of_two_faulty_seats() {
-    let bounds = SearchBounds {
-        faulty_seats: &[0, 3],
-        ..ONE_SEQUENCE
-    };
+    let bounds = SearchBounds { faulty_seats: &[0, 3], ..ONE_SEQUENCE };
     assert!(search(&bounds).disagreement);
 }
 
@@ -675,9 +602,7 @@ fn model_two_sequences_and_three_views() {
                 states_max: if sequences == 1 { 3_000_000 } else { 300_000 },
             };
             let found = check(&bounds);
-            let SearchResult {
-                states, exhausted, ..
-            } = found;
+            let SearchResult { states, exhausted, .. } = found;
             eprintln!(
                 "faulty seat {faulty_seats:?}, {sequences} sequences, views to {view_max}: {states} states, \
                  exhausted: {exhausted}"

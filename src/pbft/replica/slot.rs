@@ -67,8 +67,7 @@ pub(super) struct SlotDecision {
 impl Slot {
     /// The digest of the decided value, if it is known.
     pub(super) fn decided_digest(&self) -> Option<Digest> {
-        self.recorded
-            .or_else(|| self.decided.as_ref().map(|decided| decided.digest))
+        self.recorded.or_else(|| self.decided.as_ref().map(|decided| decided.digest))
     }
 
     /// Returns true if the ledger has the closing and there is no decision yet.

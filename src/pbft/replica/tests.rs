@@ -65,19 +65,8 @@ impl TestReplica {
         let committee = committee(seats);
         let (safety, _) = Safety::restore(SeatNo(me), scope(), committee.clone(), &[]).unwrap();
         let base = EpochStart::default();
-        let (replica, _) = Replica::start(
-            PbftSettings::default(),
-            committee,
-            base,
-            &safety,
-            MonotonicTime(0),
-        );
-        let mut test_replica = Self {
-            me,
-            seats,
-            replica,
-            messages: Vec::new(),
-        };
+        let (replica, _) = Replica::start(PbftSettings::default(), committee, base, &safety, MonotonicTime(0));
+        let mut test_replica = Self { me, seats, replica, messages: Vec::new() };
         for sequence in SEQUENCES {
             let value = named(sequence, proposed(0, sequence));
             test_replica.step(Input::Request(Request {
@@ -108,13 +97,9 @@ impl TestReplica {
                         self.record_own(&message);
                         inputs.push(Input::Own(VerifiedFrame::own(message).unwrap()));
                     }
-                    Output::Act(ReplicaEffect::Judge {
-                        sequence, value, ..
-                    }) => inputs.push(Input::Verdict {
-                        sequence,
-                        digest: value.digest(),
-                        acceptable: true,
-                    }),
+                    Output::Act(ReplicaEffect::Judge { sequence, value, .. }) => {
+                        inputs.push(Input::Verdict { sequence, digest: value.digest(), acceptable: true })
+                    }
                     _ => {}
                 }
             }
@@ -124,18 +109,13 @@ impl TestReplica {
     /// Records a message of this seat. The oracle counts it like a received message.
     fn record_own(&mut self, message: &Message) {
         let which = |sequence: Sequence, digest: Digest| {
-            (0..=3)
-                .find(|which| named(sequence.0, *which).digest() == digest)
-                .unwrap()
+            (0..=3).find(|which| named(sequence.0, *which).digest() == digest).unwrap()
         };
         let seat = self.me;
         self.messages.push(match message {
             Message::PrePrepare(message) => {
                 let (view, sequence) = (message.view.0, message.sequence.0);
-                assert_eq!(
-                    message.value.digest(),
-                    named(sequence, proposed(0, sequence)).digest()
-                );
+                assert_eq!(message.value.digest(), named(sequence, proposed(0, sequence)).digest());
                 TestMessage::PrePrepare { view, sequence }
             }
             Message::Prepare(message) => TestMessage::Prepare {
@@ -160,33 +140,17 @@ impl TestReplica {
             TestMessage::PrePrepare { view, sequence } => {
                 let primary = self.primary(view);
                 let value = named(sequence, proposed(view, sequence));
-                VerifiedMessage::PrePrepare(
-                    Seat::unsigned(primary).pre_prepare(view, sequence, &value),
-                )
+                VerifiedMessage::PrePrepare(Seat::unsigned(primary).pre_prepare(view, sequence, &value))
             }
-            TestMessage::Prepare {
-                seat,
-                view,
-                sequence,
-                which,
-            } => {
+            TestMessage::Prepare { seat, view, sequence, which } => {
                 let digest = named(sequence, which).digest();
                 VerifiedMessage::Prepare(Seat::unsigned(seat).prepare(view, sequence, digest))
             }
-            TestMessage::Commit {
-                seat,
-                view,
-                sequence,
-                which,
-            } => {
+            TestMessage::Commit { seat, view, sequence, which } => {
                 let value = named(sequence, which);
                 VerifiedMessage::Commit(Seat::unsigned(seat).commit(view, sequence, &value))
             }
-            TestMessage::Checkpoint {
-                seat,
-                sequence,
-                which,
-            } => {
+            TestMessage::Checkpoint { seat, sequence, which } => {
                 let head = head(sequence, &which.to_string());
                 VerifiedMessage::Checkpoint(Seat::unsigned(seat).checkpoint(head))
             }
@@ -229,9 +193,7 @@ impl PaperModel<'_> {
 
     /// Position of the message that started view 1.
     fn new_view_position(&self) -> Option<usize> {
-        self.messages
-            .iter()
-            .position(|message| matches!(message, TestMessage::NewView))
+        self.messages.iter().position(|message| matches!(message, TestMessage::NewView))
     }
 
     fn view(&self) -> u64 {
@@ -243,13 +205,7 @@ impl PaperModel<'_> {
     fn committed(&self, upto: usize, sequence: u64) -> Option<u8> {
         let mut newest: BTreeMap<u8, (u64, u8)> = BTreeMap::new();
         self.messages[..upto].iter().find_map(|message| {
-            let TestMessage::Commit {
-                seat,
-                view,
-                sequence: of_sequence,
-                which,
-            } = *message
-            else {
+            let TestMessage::Commit { seat, view, sequence: of_sequence, which } = *message else {
                 return None;
             };
             let verified = newest.get(&seat);
@@ -258,9 +214,7 @@ impl PaperModel<'_> {
             }
             let mut votes = newest.values();
             let same = |vote: (u64, u8)| newest.values().filter(|other| **other == vote).count();
-            votes
-                .find(|vote| same(**vote) >= self.quorum())
-                .map(|(_, which)| *which)
+            votes.find(|vote| same(**vote) >= self.quorum()).map(|(_, which)| *which)
         })
     }
 
@@ -274,28 +228,16 @@ impl PaperModel<'_> {
                 if (*in_view, *of_sequence) == (view, sequence))
         })?;
         let own_proposal = primary == self.me;
-        let which = if own_proposal {
-            proposed(0, sequence)
-        } else {
-            proposed(view, sequence)
-        };
+        let which = if own_proposal { proposed(0, sequence) } else { proposed(view, sequence) };
         // A pre-prepare that contradicts an earlier decision is not accepted. A pre-prepare that arrived before its
         // view started is considered when the view starts.
         let position = position.max(self.new_view_position().unwrap_or(0));
-        if self
-            .committed(position, sequence)
-            .is_some_and(|decided| decided != which && !own_proposal)
-        {
+        if self.committed(position, sequence).is_some_and(|decided| decided != which && !own_proposal) {
             return None;
         }
         let mut first: BTreeMap<u8, u8> = BTreeMap::new();
         for message in self.messages {
-            if let TestMessage::Prepare {
-                seat,
-                view: in_view,
-                sequence: of_sequence,
-                which,
-            } = *message
+            if let TestMessage::Prepare { seat, view: in_view, sequence: of_sequence, which } = *message
                 && (in_view, of_sequence) == (view, sequence)
                 && seat != primary
             {
@@ -310,12 +252,7 @@ impl PaperModel<'_> {
     fn stable(&self) -> u64 {
         let mut first: BTreeMap<(u64, u8), u8> = BTreeMap::new();
         for message in self.messages {
-            if let TestMessage::Checkpoint {
-                seat,
-                sequence,
-                which,
-            } = *message
-            {
+            if let TestMessage::Checkpoint { seat, sequence, which } = *message {
                 first.entry((sequence, seat)).or_insert(which);
             }
         }
@@ -323,9 +260,8 @@ impl PaperModel<'_> {
             .filter(|sequence| {
                 let heads: BTreeSet<u8> = first.values().copied().collect();
                 heads.iter().any(|head| {
-                    let agreeing = first.iter().filter(|((of_sequence, _), signed)| {
-                        of_sequence == sequence && *signed == head
-                    });
+                    let agreeing =
+                        first.iter().filter(|((of_sequence, _), signed)| of_sequence == sequence && *signed == head);
                     agreeing.count() >= self.quorum()
                 })
             })
@@ -354,13 +290,7 @@ fn message(seats: u8) -> impl Strategy<Value = TestMessage> {
 }
 
 fn messages_to_a_replica() -> impl Strategy<Value = (u8, u8, Vec<TestMessage>)> {
-    (1..=10_u8).prop_flat_map(|seats| {
-        (
-            0..seats,
-            Just(seats),
-            prop::collection::vec(message(seats), 0..150),
-        )
-    })
+    (1..=10_u8).prop_flat_map(|seats| (0..seats, Just(seats), prop::collection::vec(message(seats), 0..150)))
 }
 
 proptest! {
@@ -407,18 +337,8 @@ fn the_number_of_early_messages_is_limited() {
     let mut test_replica = TestReplica::new(1, 4);
     let bound = crate::settings::EARLY_PER_SEAT_MAX;
     for sequence in 1..=300 {
-        test_replica.receive(TestMessage::Prepare {
-            seat: 2,
-            view: 1,
-            sequence: sequence % 128 + 1,
-            which: 0,
-        });
-        test_replica.receive(TestMessage::Commit {
-            seat: 3,
-            view: 0,
-            sequence: WINDOW + sequence,
-            which: 0,
-        });
+        test_replica.receive(TestMessage::Prepare { seat: 2, view: 1, sequence: sequence % 128 + 1, which: 0 });
+        test_replica.receive(TestMessage::Commit { seat: 3, view: 0, sequence: WINDOW + sequence, which: 0 });
     }
     assert_eq!(test_replica.replica.early_messages[&SeatNo(2)].len(), bound);
     let kept = usize::try_from(WINDOW).unwrap();

@@ -20,11 +20,7 @@ impl Replica {
             Mode::Changing { until, .. } => *until,
             Mode::Normal { .. } => None,
         };
-        waiting
-            .chain(beginning)
-            .chain(self.resending.at)
-            .chain(self.extra_checkpoint_at())
-            .min()
+        waiting.chain(beginning).chain(self.resending.at).chain(self.extra_checkpoint_at()).min()
     }
 
     /// Handles all timeouts and repetitions that are due.
@@ -59,29 +55,21 @@ impl Replica {
     pub(super) fn progress(&mut self) {
         self.timeout_ms = self.settings.timeout_ms;
         let soon = self.now.plus_ms(self.settings.resend_ms);
-        self.resending = Resending {
-            at: self.resending.at.map(|at| at.min(soon)),
-            doublings: 0,
-        };
+        self.resending = Resending { at: self.resending.at.map(|at| at.min(soon)), doublings: 0 };
     }
 
     /// Time of the extra checkpoint between the regular ones. It follows some time after the last recorded certificate,
     /// if no closing is undecided.
     fn extra_checkpoint_at(&self) -> Option<MonotonicTime> {
         let is_possible = self.executed > self.checkpointed
-            && self
-                .slots
-                .get(&self.executed)
-                .is_some_and(|slot| slot.request.is_some());
+            && self.slots.get(&self.executed).is_some_and(|slot| slot.request.is_some());
         let is_quiet = is_possible && !self.slots.values().any(super::Slot::is_undecided);
         is_quiet.then(|| self.executed_at.plus_ms(self.settings.quiet_ms))
     }
 
     /// Returns true if this seat waits for messages of other seats, which may have missed this seat's own messages.
     fn is_waiting(&self) -> bool {
-        !self.is_normal()
-            || self.checkpointed > self.low
-            || self.slots.values().any(super::Slot::is_undecided)
+        !self.is_normal() || self.checkpointed > self.low || self.slots.values().any(super::Slot::is_undecided)
     }
 
     fn resend_if_due(&mut self) {
@@ -97,10 +85,7 @@ impl Replica {
                 let grown = u32::from(self.repeat_messages());
                 let doublings = doublings.saturating_add(grown).min(DOUBLINGS_MAX);
                 let pause = self.settings.resend_ms.saturating_mul(1 << doublings);
-                self.resending = Resending {
-                    at: Some(self.now.plus_ms(pause)),
-                    doublings,
-                };
+                self.resending = Resending { at: Some(self.now.plus_ms(pause)), doublings };
             }
             Some(_) => {}
         }
@@ -112,16 +97,14 @@ impl Replica {
         let (me, now, pause) = (self.me, self.now, self.settings.resend_ms);
         let mut messages = Vec::new();
         if self.is_normal() {
-            let open = self.slots.values().filter(|slot| {
-                slot.decided_digest().is_none() && now.since_ms(slot.requested_at) >= pause
-            });
+            let open = self
+                .slots
+                .values()
+                .filter(|slot| slot.decided_digest().is_none() && now.since_ms(slot.requested_at) >= pause);
             let mut resent = 0_usize;
             for slot in open {
                 let before = messages.len();
-                let proposed = slot
-                    .proposal
-                    .as_ref()
-                    .filter(|proposal| slot.proposing && !proposal.locked);
+                let proposed = slot.proposal.as_ref().filter(|proposal| slot.proposing && !proposal.locked);
                 messages.extend(proposed.map(|own| Message::PrePrepare(own.message.clone())));
                 messages.extend(slot.prepares.get(&me).cloned().map(Message::Prepare));
                 messages.extend(slot.commits.get(&me).cloned().map(Message::Commit));
@@ -133,12 +116,8 @@ impl Replica {
         } else {
             messages.extend(self.view_changes.get(&me).cloned().map(Message::ViewChange));
         }
-        let checkpointed = self
-            .checkpoints
-            .get(&me)
-            .and_then(|kept| kept.last_key_value());
-        messages
-            .extend(checkpointed.map(|(_, checkpoint)| Message::Checkpoint(checkpoint.clone())));
+        let checkpointed = self.checkpoints.get(&me).and_then(|kept| kept.last_key_value());
+        messages.extend(checkpointed.map(|(_, checkpoint)| Message::Checkpoint(checkpoint.clone())));
         let any = !messages.is_empty();
         for message in messages {
             self.send(To::All, message);

@@ -18,15 +18,9 @@ impl Replica {
         if view <= self.view {
             return;
         }
-        self.timeout_ms = self
-            .timeout_ms
-            .saturating_mul(2)
-            .min(self.settings.timeout_max_ms);
+        self.timeout_ms = self.timeout_ms.saturating_mul(2).min(self.settings.timeout_max_ms);
         self.view = view;
-        self.mode = Mode::Changing {
-            until: None,
-            has_started: false,
-        };
+        self.mode = Mode::Changing { until: None, has_started: false };
         self.slots.values_mut().for_each(Slot::leave_view);
         self.note(ProtocolStep::ChangingView { view, reason });
         self.request_view();
@@ -34,16 +28,8 @@ impl Replica {
 
     /// Requests the view, with proofs of all values that were prepared after the stable checkpoint.
     pub(super) fn request_view(&mut self) {
-        let prepared = self
-            .slots
-            .values()
-            .filter_map(|slot| slot.prepared.clone())
-            .collect();
-        self.sign_draft(Draft::ViewChange {
-            view: self.view,
-            stable: self.stable.clone(),
-            prepared,
-        });
+        let prepared = self.slots.values().filter_map(|slot| slot.prepared.clone()).collect();
+        self.sign_draft(Draft::ViewChange { view: self.view, stable: self.stable.clone(), prepared });
     }
 
     /// Handles this seat's own view change after the safety module has signed it.
@@ -76,17 +62,10 @@ impl Replica {
         self.join();
         let view = self.view;
         let quorum = usize::from(self.committee.seats().quorum());
-        let requests: Vec<_> = self
-            .view_changes
-            .values()
-            .filter(|change| change.view == view)
-            .take(quorum)
-            .cloned()
-            .collect();
+        let requests: Vec<_> =
+            self.view_changes.values().filter(|change| change.view == view).take(quorum).cloned().collect();
         let at_least_this_view = self.view_changes.values();
-        let at_least_this_view = at_least_this_view
-            .filter(|change| change.view >= view)
-            .count();
+        let at_least_this_view = at_least_this_view.filter(|change| change.view >= view).count();
         let is_primary = self.primary() == self.me;
         let until_when = self.now.plus_ms(self.timeout_ms);
         let Mode::Changing { until, has_started } = &mut self.mode else {
@@ -101,11 +80,7 @@ impl Replica {
         }
         if requests.len() == quorum && is_primary && !std::mem::replace(has_started, true) {
             let proposals = selection(&requests).into_iter().collect();
-            self.sign_draft(Draft::NewView {
-                view,
-                view_changes: requests,
-                proposals,
-            });
+            self.sign_draft(Draft::NewView { view, view_changes: requests, proposals });
         }
     }
 
@@ -113,18 +88,11 @@ impl Replica {
     /// so this seat does not wait for its own timeout (section 4.5.2). The other seats may request different views.
     /// This seat takes the highest view that f + 1 of them have requested or passed.
     fn join(&mut self) {
-        let mut requested_views: Vec<View> = self
-            .view_changes
-            .iter()
-            .filter(|(seat, _)| **seat != self.me)
-            .map(|(_, change)| change.view)
-            .collect();
+        let mut requested_views: Vec<View> =
+            self.view_changes.iter().filter(|(seat, _)| **seat != self.me).map(|(_, change)| change.view).collect();
         requested_views.sort_unstable_by(|a, b| b.cmp(a));
         let faults_max = usize::from(self.committee.seats().faults_max());
-        if let Some(view) = requested_views
-            .get(faults_max)
-            .filter(|view| **view > self.view)
-        {
+        if let Some(view) = requested_views.get(faults_max).filter(|view| **view > self.view) {
             self.change_view(*view, ViewChangeReason::Joined);
         }
     }
@@ -136,28 +104,18 @@ impl Replica {
         if view < self.view || (view == self.view && self.is_normal()) {
             return;
         }
-        self.sign_draft(Draft::Enter {
-            new_view: message.clone(),
-        });
+        self.sign_draft(Draft::Enter { new_view: message.clone() });
         self.view = view;
         // If the view changes contain a newer checkpoint, it moves the watermarks first. Until then the mode is
         // `Changing`, because the replica must not propose or process anything before it has taken over the
         // pre-prepares of the new view.
-        self.mode = Mode::Changing {
-            until: None,
-            has_started: true,
-        };
+        self.mode = Mode::Changing { until: None, has_started: true };
         self.slots.values_mut().for_each(Slot::leave_view);
         self.note(ProtocolStep::Entered(view));
         if let Some(stable) = newest_stable(&message.view_changes) {
             self.stabilize(stable.clone());
         }
-        self.mode = Mode::Normal {
-            new_view: Some(message.clone()),
-            since: self.now,
-            slow: 0,
-            slow_since: self.now,
-        };
+        self.mode = Mode::Normal { new_view: Some(message.clone()), since: self.now, slow: 0, slow_since: self.now };
         self.adopt_proposals(message);
         let sequences: Vec<Sequence> = self.slots.keys().copied().collect();
         for sequence in sequences {
@@ -172,11 +130,8 @@ impl Replica {
     pub(super) fn adopt_proposals(&mut self, new_view: &NewView) {
         for message in &new_view.proposals {
             if message.sequence > self.low && message.sequence <= self.high() {
-                self.slot(message.sequence).proposal = Some(SlotProposal {
-                    message: message.clone(),
-                    locked: true,
-                    state: ProposalState::Waiting,
-                });
+                self.slot(message.sequence).proposal =
+                    Some(SlotProposal { message: message.clone(), locked: true, state: ProposalState::Waiting });
             }
         }
     }
@@ -184,12 +139,7 @@ impl Replica {
     /// Sends the new-view message to a seat that is behind, so the seat need not wait for the next view. Does nothing
     /// shortly after the view has started, because messages from before the view change still arrive then.
     pub(super) fn send_new_view(&mut self, seat: SeatNo) {
-        let Mode::Normal {
-            new_view: Some(new_view),
-            since,
-            ..
-        } = &self.mode
-        else {
+        let Mode::Normal { new_view: Some(new_view), since, .. } = &self.mode else {
             return;
         };
         if self.now.since_ms(*since) < self.settings.resend_ms {

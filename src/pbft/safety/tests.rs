@@ -35,26 +35,17 @@ fn restored(me: u8, disk: &SafetyRecords) -> Result<Safety, SafetyRestoreError> 
 
 fn opened(me: u8) -> (Safety, SafetyRecords) {
     let mut disk = SafetyRecords::default();
-    let (safety, changes) =
-        Safety::restore(SeatNo(me), scope(), committee(4), &disk.records()).unwrap();
+    let (safety, changes) = Safety::restore(SeatNo(me), scope(), committee(4), &disk.records()).unwrap();
     disk.write(changes);
     (safety, disk)
 }
 
 fn pre_prepare(view: u64, sequence: u64, outcome: &str) -> Draft {
-    Draft::PrePrepare {
-        view: View(view),
-        sequence: Sequence(sequence),
-        value: value(sequence, outcome),
-    }
+    Draft::PrePrepare { view: View(view), sequence: Sequence(sequence), value: value(sequence, outcome) }
 }
 
 fn prepare(view: u64, sequence: u64, outcome: &str) -> Draft {
-    Draft::Prepare {
-        view: View(view),
-        sequence: Sequence(sequence),
-        digest: value(sequence, outcome).digest(),
-    }
+    Draft::Prepare { view: View(view), sequence: Sequence(sequence), digest: value(sequence, outcome).digest() }
 }
 
 fn proof(view: u64, sequence: u64, outcome: &str) -> Arc<PreparedProof> {
@@ -68,11 +59,7 @@ fn commit(view: u64, sequence: u64, outcome: &str) -> Draft {
 }
 
 fn view_change(view: u64, prepared: Vec<Arc<PreparedProof>>) -> Draft {
-    Draft::ViewChange {
-        view: View(view),
-        stable: None,
-        prepared,
-    }
+    Draft::ViewChange { view: View(view), stable: None, prepared }
 }
 
 /// A new view that starts with values for some sequence numbers.
@@ -91,11 +78,7 @@ fn enter(view: u64, values: &[(u64, &str)]) -> Draft {
 }
 
 fn new_view(view: u64, outcome: &str) -> Draft {
-    Draft::NewView {
-        view: View(view),
-        view_changes: vec![],
-        proposals: vec![(Sequence(1), value(1, outcome))],
-    }
+    Draft::NewView { view: View(view), view_changes: vec![], proposals: vec![(Sequence(1), value(1, outcome))] }
 }
 
 fn checkpoint(sequence: u64, tree: &str) -> Draft {
@@ -129,10 +112,7 @@ fn a_seat_signs_one_value_for_each_view_sequence_and_phase() {
         signed: name(1, said),
         requested: name(1, asked),
     };
-    assert_eq!(
-        backup.review(&prepare(0, 1, "rejected")),
-        Err(contradiction(Phase::Prepare, "approved", "rejected"))
-    );
+    assert_eq!(backup.review(&prepare(0, 1, "rejected")), Err(contradiction(Phase::Prepare, "approved", "rejected")));
     let mut primary = safety(0);
     signed(&mut primary, &pre_prepare(0, 1, "approved"));
     assert_eq!(
@@ -144,10 +124,9 @@ fn a_seat_signs_one_value_for_each_view_sequence_and_phase() {
 
 #[test]
 fn a_commit_must_match_the_signed_proposal_and_prepare() {
-    for (me, said, phase) in [
-        (1, prepare(0, 1, "approved"), Phase::Prepare),
-        (0, pre_prepare(0, 1, "approved"), Phase::PrePrepare),
-    ] {
+    for (me, said, phase) in
+        [(1, prepare(0, 1, "approved"), Phase::Prepare), (0, pre_prepare(0, 1, "approved"), Phase::PrePrepare)]
+    {
         let mut safety = safety(me);
         signed(&mut safety, &said);
         assert_eq!(
@@ -165,10 +144,7 @@ fn a_commit_must_match_the_signed_proposal_and_prepare() {
     signed(&mut safety, &commit(0, 1, "approved"));
     assert!(matches!(
         safety.review(&commit(0, 1, "rejected")),
-        Err(UnsafeDraft::Contradiction {
-            phase: Phase::Commit,
-            ..
-        })
+        Err(UnsafeDraft::Contradiction { phase: Phase::Commit, .. })
     ));
 }
 
@@ -177,18 +153,10 @@ fn a_seat_signs_only_in_the_view_that_it_has_entered() {
     let mut safety = safety(1);
     assert_eq!(
         safety.review(&prepare(2, 1, "approved")),
-        Err(UnsafeDraft::NotEntered {
-            requested: View(2),
-            entered: View(0),
-        })
+        Err(UnsafeDraft::NotEntered { requested: View(2), entered: View(0) })
     );
     signed(&mut safety, &view_change(2, vec![]));
-    let past = |asked| {
-        Err(UnsafeDraft::PastView {
-            requested: View(asked),
-            promised: View(2),
-        })
-    };
+    let past = |asked| Err(UnsafeDraft::PastView { requested: View(asked), promised: View(2) });
     assert_eq!(safety.review(&prepare(0, 1, "approved")), past(0));
     assert_eq!(safety.review(&commit(1, 1, "approved")), past(1));
     assert_eq!(safety.review(&view_change(1, vec![])), past(1));
@@ -196,50 +164,27 @@ fn a_seat_signs_only_in_the_view_that_it_has_entered() {
     assert_eq!(safety.review(&new_view(1, "approved")), past(1));
     assert_eq!(
         safety.review(&prepare(2, 1, "approved")),
-        Err(UnsafeDraft::NotEntered {
-            requested: View(2),
-            entered: View(0),
-        })
+        Err(UnsafeDraft::NotEntered { requested: View(2), entered: View(0) })
     );
     assert_ne!(safety.review(&enter(2, &[])), Ok(vec![]));
     signed(&mut safety, &prepare(2, 1, "approved"));
     // A view can be entered only once, and cannot be requested after that.
-    let past = Err(UnsafeDraft::PastView {
-        requested: View(2),
-        promised: View(3),
-    });
+    let past = Err(UnsafeDraft::PastView { requested: View(2), promised: View(3) });
     assert_eq!(safety.review(&enter(2, &[])), past);
     assert_eq!(
         safety.review(&view_change(2, vec![])),
-        Err(UnsafeDraft::PastView {
-            requested: View(2),
-            promised: View(2),
-        })
+        Err(UnsafeDraft::PastView { requested: View(2), promised: View(2) })
     );
 }
 
 #[test]
 fn only_the_primary_proposes_and_only_backups_prepare() {
     let role = |me, what, view, primary| {
-        Err(UnsafeDraft::Role {
-            me: SeatNo(me),
-            what,
-            view: View(view),
-            primary: SeatNo(primary),
-        })
+        Err(UnsafeDraft::Role { me: SeatNo(me), what, view: View(view), primary: SeatNo(primary) })
     };
-    assert_eq!(
-        safety(1).review(&pre_prepare(0, 1, "approved")),
-        role(1, "proposal", 0, 0)
-    );
-    assert_eq!(
-        safety(0).review(&prepare(0, 1, "approved")),
-        role(0, "prepare", 0, 0)
-    );
-    assert_eq!(
-        safety(2).review(&new_view(1, "approved")),
-        role(2, "new view", 1, 1)
-    );
+    assert_eq!(safety(1).review(&pre_prepare(0, 1, "approved")), role(1, "proposal", 0, 0));
+    assert_eq!(safety(0).review(&prepare(0, 1, "approved")), role(0, "prepare", 0, 0));
+    assert_eq!(safety(2).review(&new_view(1, "approved")), role(2, "new view", 1, 1));
 }
 
 #[test]
@@ -268,15 +213,9 @@ fn a_view_change_contains_all_prepared_values() {
     let omitted = |sequence| Err(UnsafeDraft::ProofOmitted(Sequence(sequence)));
     assert_eq!(safety.review(&view_change(1, vec![])), omitted(1));
     let first = proof(0, 1, "approved");
-    assert_eq!(
-        safety.review(&view_change(1, vec![first.clone()])),
-        omitted(2)
-    );
+    assert_eq!(safety.review(&view_change(1, vec![first.clone()])), omitted(2));
     let other = proof(0, 2, "rejected");
-    assert_eq!(
-        safety.review(&view_change(1, vec![first.clone(), other])),
-        omitted(2)
-    );
+    assert_eq!(safety.review(&view_change(1, vec![first.clone(), other])), omitted(2));
     // A checkpoint that is not stable for this seat is no reason to omit the proof.
     let unknown = Draft::ViewChange {
         view: View(1),
@@ -301,12 +240,7 @@ fn a_view_change_may_contain_a_proof_from_a_later_view() {
 fn a_seat_signs_one_view_change_and_one_new_view_per_view() {
     let mut safety = safety(1);
     signed(&mut safety, &view_change(1, vec![]));
-    let twice = |what| {
-        Err(UnsafeDraft::Twice {
-            what,
-            view: View(1),
-        })
-    };
+    let twice = |what| Err(UnsafeDraft::Twice { what, view: View(1) });
     let more = view_change(1, vec![proof(0, 1, "approved")]);
     assert_eq!(safety.review(&more), twice("view change"));
     signed(&mut safety, &new_view(1, "approved"));
@@ -317,10 +251,7 @@ fn a_seat_signs_one_view_change_and_one_new_view_per_view() {
 fn a_seat_signs_one_head_for_each_checkpoint() {
     let mut safety = safety(1);
     signed(&mut safety, &checkpoint(32, "tree"));
-    assert_eq!(
-        safety.review(&checkpoint(32, "another tree")),
-        Err(UnsafeDraft::OtherHead(Sequence(32)))
-    );
+    assert_eq!(safety.review(&checkpoint(32, "another tree")), Err(UnsafeDraft::OtherHead(Sequence(32))));
 }
 
 #[test]
@@ -339,10 +270,7 @@ fn a_seat_signs_nothing_at_or_below_the_stable_checkpoint() {
     disk.write(safety.review(&stable_checkpoint(1)).unwrap());
     // The proof, the two votes and the head are deleted, and the checkpoint is added.
     assert_eq!(disk.0.len(), before - 4 + 1);
-    let gone = Err(UnsafeDraft::BelowCheckpoint {
-        requested: Sequence(1),
-        stable: Sequence(1),
-    });
+    let gone = Err(UnsafeDraft::BelowCheckpoint { requested: Sequence(1), stable: Sequence(1) });
     for mut safety in [safety, restored(1, &disk).unwrap()] {
         assert_eq!(safety.review(&prepare(0, 1, "rejected")), gone);
         assert_eq!(safety.review(&commit(0, 1, "approved")), gone);
@@ -358,11 +286,7 @@ fn a_seat_signs_nothing_at_or_below_the_stable_checkpoint() {
 fn a_restarted_seat_repeats_the_same_view_change() {
     let (mut safety, mut disk) = opened(1);
     let asked = view_change(1, vec![proof(0, 1, "approved")]);
-    for draft in [
-        commit(0, 1, "approved"),
-        asked.clone(),
-        stable_checkpoint(1),
-    ] {
+    for draft in [commit(0, 1, "approved"), asked.clone(), stable_checkpoint(1)] {
         disk.write(safety.review(&draft).unwrap());
     }
     let mut safety = restored(1, &disk).unwrap();
@@ -380,37 +304,23 @@ fn records_of_an_older_epoch_are_deleted_and_newer_ones_rejected() {
         disk.write(safety.review(&draft).unwrap());
     }
     let keys = committee(4).keys().to_vec();
-    let next = Scope {
-        epoch: 1,
-        ..scope()
-    };
+    let next = Scope { epoch: 1, ..scope() };
     let following = Arc::new(Committee::new(1, keys).unwrap());
-    let (mut safety, changes) =
-        Safety::restore(SeatNo(1), next, following, &disk.records()).unwrap();
+    let (mut safety, changes) = Safety::restore(SeatNo(1), next, following, &disk.records()).unwrap();
     assert_eq!(safety.promised(), View(0));
     disk.write(changes);
     assert_eq!(disk.0.len(), 1, "other records than the scope are left");
     disk.write(safety.review(&prepare(0, 1, "rejected")).unwrap());
 
-    assert!(matches!(
-        restored(1, &disk),
-        Err(SafetyRestoreError::Epoch {
-            found: 1,
-            requested: 0
-        })
-    ));
+    assert!(matches!(restored(1, &disk), Err(SafetyRestoreError::Epoch { found: 1, requested: 0 })));
 }
 
 #[test]
 fn records_of_another_incarnation_are_deleted() {
     let (mut safety, mut disk) = opened(1);
     disk.write(safety.review(&prepare(0, 1, "approved")).unwrap());
-    let incarnation = Scope {
-        incarnation: 99,
-        ..scope()
-    };
-    let (mut safety, changes) =
-        Safety::restore(SeatNo(1), incarnation, committee(4), &disk.records()).unwrap();
+    let incarnation = Scope { incarnation: 99, ..scope() };
+    let (mut safety, changes) = Safety::restore(SeatNo(1), incarnation, committee(4), &disk.records()).unwrap();
     disk.write(changes);
     assert_eq!(disk.0.len(), 1);
     signed(&mut safety, &prepare(0, 1, "rejected"));
@@ -422,23 +332,14 @@ fn invalid_records_are_rejected() {
     disk.write(safety.review(&prepare(0, 1, "approved")).unwrap());
     let mut unscoped = disk.clone();
     unscoped.0.remove(&vec![0]);
-    assert!(matches!(
-        restored(1, &unscoped),
-        Err(SafetyRestoreError::NoScope { found: 1 })
-    ));
+    assert!(matches!(restored(1, &unscoped), Err(SafetyRestoreError::NoScope { found: 1 })));
     let mut misplaced = disk.clone();
     let vote = disk.0.last_key_value().unwrap().1.clone();
     misplaced.0.insert(vec![9], vote.clone());
-    assert!(matches!(
-        restored(1, &misplaced),
-        Err(SafetyRestoreError::Key)
-    ));
+    assert!(matches!(restored(1, &misplaced), Err(SafetyRestoreError::Key)));
     let mut broken = disk.clone();
     broken.0.insert(vec![9], vote[..vote.len() - 1].to_vec());
-    assert!(matches!(
-        restored(1, &broken),
-        Err(SafetyRestoreError::Record(_))
-    ));
+    assert!(matches!(restored(1, &broken), Err(SafetyRestoreError::Record(_))));
 }
 
 /// The records are on the disks of existing nodes, so their bytes must not change.
@@ -449,16 +350,10 @@ fn the_encoding_of_records_is_stable() {
     let (view, sequence, digest) = (View(0), Sequence(1), name(1, "approved"));
     let records = [
         SafetyRecord::Scope(scope()),
+        SafetyRecord::Promised { view, view_change: None },
         SafetyRecord::Promised {
             view,
-            view_change: None,
-        },
-        SafetyRecord::Promised {
-            view,
-            view_change: Some(SignedViewChange {
-                stable: Some(stable.clone()),
-                prepared: vec![proof.clone()],
-            }),
+            view_change: Some(SignedViewChange { stable: Some(stable.clone()), prepared: vec![proof.clone()] }),
         },
         SafetyRecord::Entered(new_view_message(1, &[(1, "approved")])),
         SafetyRecord::SignedNewView { view, digest },
@@ -471,13 +366,7 @@ fn the_encoding_of_records_is_stable() {
             digest,
             proposed: Some(value(1, "approved")),
         }),
-        SafetyRecord::Vote(PhaseVote {
-            view,
-            sequence,
-            phase: Phase::Commit,
-            digest,
-            proposed: None,
-        }),
+        SafetyRecord::Vote(PhaseVote { view, sequence, phase: Phase::Commit, digest, proposed: None }),
         SafetyRecord::Head { sequence, digest },
     ];
     let pins: Vec<String> = records
@@ -580,15 +469,10 @@ impl SafetyModel<'_> {
         let leads = view % 4 == u64::from(self.me);
         let new_view_value = new_view_message.and_then(|new_view_message| {
             let proposals = new_view_message.proposals.iter();
-            proposals
-                .filter(|proposal| proposal.sequence.0 == sequence)
-                .map(|proposal| proposal.value.digest())
-                .next()
+            proposals.filter(|proposal| proposal.sequence.0 == sequence).map(|proposal| proposal.value.digest()).next()
         });
         let contradicted = self.votes().any(|(v, s, said, named)| {
-            (v, s) == (view, sequence)
-                && named != digest
-                && (said == phase || phase == Phase::Commit)
+            (v, s) == (view, sequence) && named != digest && (said == phase || phase == Phase::Commit)
         });
         sequence > self.stable()
             && view == entered
@@ -613,27 +497,19 @@ impl SafetyModel<'_> {
             Draft::ViewChange { view, prepared, .. } => {
                 let complete = self.prepared().iter().all(|(sequence, (view, digest))| {
                     prepared.iter().any(|proof| {
-                        proof.sequence().0 == *sequence
-                            && (proof.view().0, proof.value().digest()) == (*view, *digest)
+                        proof.sequence().0 == *sequence && (proof.view().0, proof.value().digest()) == (*view, *digest)
                     })
                 });
                 let said = self.signed.contains(draft);
                 let waiting = self.entered().0 < self.promised();
-                complete
-                    && (view.0 > self.promised() || (said && waiting && view.0 == self.promised()))
+                complete && (view.0 > self.promised() || (said && waiting && view.0 == self.promised()))
             }
             Draft::NewView { view, .. } => {
-                let later = self
-                    .signed
-                    .iter()
-                    .any(|said| matches!(said, Draft::NewView { view: said, .. } if said >= view));
-                view.0 % 4 == u64::from(self.me)
-                    && view.0 == self.promised()
-                    && (!later || self.signed.contains(draft))
+                let later =
+                    self.signed.iter().any(|said| matches!(said, Draft::NewView { view: said, .. } if said >= view));
+                view.0 % 4 == u64::from(self.me) && view.0 == self.promised() && (!later || self.signed.contains(draft))
             }
-            Draft::Enter { new_view } => {
-                new_view.view.0 >= self.promised() && new_view.view.0 > self.entered().0
-            }
+            Draft::Enter { new_view } => new_view.view.0 >= self.promised() && new_view.view.0 > self.entered().0,
             Draft::Stable { .. } => true,
             other => panic!("{other:?} is a vote"),
         }
@@ -642,16 +518,8 @@ impl SafetyModel<'_> {
 
 fn vote_of(draft: &Draft) -> Option<(u64, u64, Phase, Digest)> {
     match draft {
-        Draft::PrePrepare {
-            view,
-            sequence,
-            value,
-        } => Some((view.0, sequence.0, Phase::PrePrepare, value.digest())),
-        Draft::Prepare {
-            view,
-            sequence,
-            digest,
-        } => Some((view.0, sequence.0, Phase::Prepare, *digest)),
+        Draft::PrePrepare { view, sequence, value } => Some((view.0, sequence.0, Phase::PrePrepare, value.digest())),
+        Draft::Prepare { view, sequence, digest } => Some((view.0, sequence.0, Phase::Prepare, *digest)),
         Draft::Commit { proof } => {
             let digest = proof.value().digest();
             Some((proof.view().0, proof.sequence().0, Phase::Commit, digest))
@@ -697,9 +565,7 @@ fn outcome(which: bool) -> &'static str {
 
 fn drafted(random_draft: RandomDraft, model: &SafetyModel<'_>) -> Draft {
     match random_draft {
-        RandomDraft::PrePrepare(view, sequence, which) => {
-            pre_prepare(view, sequence, outcome(which))
-        }
+        RandomDraft::PrePrepare(view, sequence, which) => pre_prepare(view, sequence, outcome(which)),
         RandomDraft::Prepare(view, sequence, which) => prepare(view, sequence, outcome(which)),
         RandomDraft::Commit(view, sequence, which) => commit(view, sequence, outcome(which)),
         RandomDraft::Checkpoint(sequence, which) => checkpoint(sequence, outcome(which)),
@@ -716,10 +582,8 @@ fn drafted(random_draft: RandomDraft, model: &SafetyModel<'_>) -> Draft {
         }
         RandomDraft::NewView(view, which) => new_view(view, outcome(which)),
         RandomDraft::Enter(view, new_view_message) => {
-            let values: Vec<_> = new_view_message
-                .map(|(sequence, which)| (sequence, outcome(which)))
-                .into_iter()
-                .collect();
+            let values: Vec<_> =
+                new_view_message.map(|(sequence, which)| (sequence, outcome(which))).into_iter().collect();
             enter(view, &values)
         }
         RandomDraft::Stable(sequence) => stable_checkpoint(sequence),

@@ -10,11 +10,7 @@ use aegis_pbft::{Disk, SafetyWrite, Scope, Value};
 use thiserror::Error;
 
 pub(crate) fn scope() -> Scope {
-    Scope {
-        cluster: Digest::of("a cluster"),
-        incarnation: 0,
-        epoch: 0,
-    }
+    Scope { cluster: Digest::of("a cluster"), incarnation: 0, epoch: 0 }
 }
 
 pub(crate) fn key(seat: u8) -> SecretKey {
@@ -34,11 +30,7 @@ pub(crate) fn committee_of(epoch: u64, count: u8) -> Arc<Committee> {
 
 /// A statement about a closing with only the required members and the outcome.
 pub(crate) fn value(sequence: u64, outcome: &str) -> Value {
-    let Scope {
-        cluster,
-        incarnation,
-        ..
-    } = scope();
+    let Scope { cluster, incarnation, .. } = scope();
     let statement = format!(
         r#"{{"cluster":"{cluster}","incarnation":"{incarnation}","ordinal":"{sequence}","outcome":"{outcome}"}}"#
     );

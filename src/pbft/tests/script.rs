@@ -35,10 +35,7 @@ use crate::world::{Filter, PbftWorld};
 #[test]
 fn every_transcript_is_reproduced() {
     let folder = PathBuf::from("tests/transcripts");
-    let mut paths: Vec<PathBuf> = fs::read_dir(&folder)
-        .unwrap()
-        .map(|entry| entry.unwrap().path())
-        .collect();
+    let mut paths: Vec<PathBuf> = fs::read_dir(&folder).unwrap().map(|entry| entry.unwrap().path()).collect();
     paths.sort();
     assert!(paths.len() > 20, "there are too few transcripts");
     let update = std::env::var_os("AEGIS_UPDATE").is_some();
@@ -52,16 +49,11 @@ fn every_transcript_is_reproduced() {
         if update {
             fs::write(&path, output).unwrap();
         } else {
-            let line = (1..)
-                .zip(output.lines().zip(old.lines()))
-                .find(|(_, (output, old))| output != old);
+            let line = (1..).zip(output.lines().zip(old.lines())).find(|(_, (output, old))| output != old);
             differing.push(format!("{}: {line:?}", path.display()));
         }
     }
-    assert!(
-        differing.is_empty(),
-        "set AEGIS_UPDATE=1 to update these transcripts: {differing:#?}"
-    );
+    assert!(differing.is_empty(), "set AEGIS_UPDATE=1 to update these transcripts: {differing:#?}");
 }
 
 /// Returns a transcript with the current output of its commands.

@@ -8,9 +8,9 @@ use std::sync::Arc;
 use aegis_crypto::certificate::Certificate;
 use aegis_crypto::{Committee, Digest, SeatNo};
 use aegis_pbft::{
-    Draft, EpochStart, Frame, Guard, Head, Input, Message, MessageVerifier, MonotonicTime,
-    PbftSettings, Phase, PreparedProof, ProtocolStep, ReplicaEffect, Request, Sequence, Setup,
-    SignOutcome, StableCheckpoint, To, Validator, View, ViewChangeReason,
+    Draft, EpochStart, Frame, Guard, Head, Input, Message, MessageVerifier, MonotonicTime, PbftSettings, Phase,
+    PreparedProof, ProtocolStep, ReplicaEffect, Request, Sequence, Setup, SignOutcome, StableCheckpoint, To, Validator,
+    View, ViewChangeReason,
 };
 
 use crate::memory::{MemoryDisk, committee, key, scope, value};
@@ -36,19 +36,12 @@ pub(crate) struct Filter {
 impl Filter {
     fn matches(&self, packet: &TestPacket) -> bool {
         let (view, sequence) = view_and_sequence(&packet.message);
-        let among = |seats: &Option<Vec<u8>>, seat| {
-            seats.as_ref().is_none_or(|seats| seats.contains(&seat))
-        };
+        let among = |seats: &Option<Vec<u8>>, seat| seats.as_ref().is_none_or(|seats| seats.contains(&seat));
         among(&self.from, packet.from)
             && among(&self.to, packet.to)
-            && self
-                .kind
-                .as_ref()
-                .is_none_or(|kind| kind == packet.message.kind())
+            && self.kind.as_ref().is_none_or(|kind| kind == packet.message.kind())
             && self.view.is_none_or(|wanted| view == Some(View(wanted)))
-            && self
-                .sequence
-                .is_none_or(|wanted| sequence == Some(Sequence(wanted)))
+            && self.sequence.is_none_or(|wanted| sequence == Some(Sequence(wanted)))
     }
 }
 
@@ -154,9 +147,7 @@ impl PbftWorld {
             }
             if let ReplicaEffect::Decided(certificate) = &effect {
                 let digest = Digest::of(certificate.statement());
-                self.decided
-                    .entry(Sequence(certificate.sequence()))
-                    .or_insert(digest);
+                self.decided.entry(Sequence(certificate.sequence())).or_insert(digest);
             }
             lines.push(self.describe_effect(&effect));
         }
@@ -178,11 +169,7 @@ impl PbftWorld {
                 To::Seat(SeatNo(only)) => seat == only,
             };
             if meant && !self.cut.contains(&from) && !self.cut.contains(&seat) {
-                self.packets.push(TestPacket {
-                    from,
-                    to: seat,
-                    message: message.clone(),
-                });
+                self.packets.push(TestPacket { from, to: seat, message: message.clone() });
             }
         }
     }
@@ -196,10 +183,7 @@ impl PbftWorld {
         let mut causes = Vec::new();
         let mut inputs = Vec::new();
         for packet in packets {
-            let frame = Frame {
-                scope: scope(),
-                message: packet.message.clone(),
-            };
+            let frame = Frame { scope: scope(), message: packet.message.clone() };
             let frame = Frame::decode(&frame.encode()).unwrap();
             let cause = format!("{}>{} {}", packet.from, to, self.describe(&packet.message));
             match self.verifier.verify(frame) {
@@ -221,10 +205,7 @@ impl PbftWorld {
 
     /// Delivers the matching packets that are on the network now, but not the packets that result from them.
     pub(crate) fn deliver(&mut self, filter: &Filter) -> usize {
-        let (matching, rest) = self
-            .packets
-            .drain(..)
-            .partition(|packet| filter.matches(packet));
+        let (matching, rest) = self.packets.drain(..).partition(|packet| filter.matches(packet));
         self.packets = rest;
         let matching: Vec<TestPacket> = matching;
         for packet in &matching {
@@ -245,18 +226,11 @@ impl PbftWorld {
 
     /// Like [`PbftWorld::deliver`], but each validator handles all of its packets at once.
     pub(crate) fn deliver_together(&mut self, filter: &Filter) {
-        let (matching, rest) = self
-            .packets
-            .drain(..)
-            .partition(|packet| filter.matches(packet));
+        let (matching, rest) = self.packets.drain(..).partition(|packet| filter.matches(packet));
         self.packets = rest;
         let matching: Vec<TestPacket> = matching;
         for seat in self.seats() {
-            let mine: Vec<TestPacket> = matching
-                .iter()
-                .filter(|packet| packet.to == seat)
-                .cloned()
-                .collect();
+            let mine: Vec<TestPacket> = matching.iter().filter(|packet| packet.to == seat).cloned().collect();
             if !mine.is_empty() {
                 self.receive_together(seat, &mine);
             }
@@ -276,10 +250,7 @@ impl PbftWorld {
         let mut kinds: BTreeMap<String, Vec<String>> = BTreeMap::new();
         for packet in self.packets.clone() {
             let said = self.describe(&packet.message);
-            kinds
-                .entry(format!("{} {said}", packet.from))
-                .or_default()
-                .push(packet.to.to_string());
+            kinds.entry(format!("{} {said}", packet.from)).or_default().push(packet.to.to_string());
         }
         for (said, to) in kinds {
             self.line(&format!("{said} to {}", to.join(",")));
@@ -289,8 +260,7 @@ impl PbftWorld {
     pub(crate) fn cut(&mut self, seats: &[u8]) {
         self.cut.extend(seats);
         let cut = self.cut.clone();
-        self.packets
-            .retain(|packet| !cut.contains(&packet.from) && !cut.contains(&packet.to));
+        self.packets.retain(|packet| !cut.contains(&packet.from) && !cut.contains(&packet.to));
     }
 
     pub(crate) fn heal(&mut self) {
@@ -301,9 +271,7 @@ impl PbftWorld {
     pub(crate) fn close(&mut self, sequence: u64, outcome: &str, at: &[u8], has_objection: bool) {
         let request = self.request(sequence, outcome, has_objection);
         for seat in at {
-            self.node(*seat)
-                .requests
-                .insert(request.sequence, request.clone());
+            self.node(*seat).requests.insert(request.sequence, request.clone());
             self.handle(*seat, "", vec![Input::Request(request.clone())]);
         }
     }
@@ -314,9 +282,7 @@ impl PbftWorld {
             let mut inputs = Vec::new();
             for sequence in sequences {
                 let request = self.request(*sequence, outcome, false);
-                self.node(*seat)
-                    .requests
-                    .insert(request.sequence, request.clone());
+                self.node(*seat).requests.insert(request.sequence, request.clone());
                 inputs.push(Input::Request(request));
             }
             self.handle(*seat, "", inputs);
@@ -357,11 +323,7 @@ impl PbftWorld {
     pub(crate) fn verdict(&mut self, sequence: u64, outcome: &str, acceptable: bool, at: &[u8]) {
         let digest = self.named_value(sequence, outcome).digest();
         for seat in at {
-            let verdict = Input::Verdict {
-                sequence: Sequence(sequence),
-                digest,
-                acceptable,
-            };
+            let verdict = Input::Verdict { sequence: Sequence(sequence), digest, acceptable };
             self.handle(*seat, "", vec![verdict]);
         }
     }
@@ -382,11 +344,7 @@ impl PbftWorld {
             let cause = format!("at {}", self.now.0);
             self.handle(seat, &cause, vec![Input::Wake]);
             let again = self.node(seat).running.as_ref().unwrap().wake_at();
-            assert!(
-                again.is_none_or(|again| again > self.now),
-                "seat {seat} wakes twice at {:?}",
-                self.now
-            );
+            assert!(again.is_none_or(|again| again > self.now), "seat {seat} wakes twice at {:?}", self.now);
         }
         self.now = until;
     }
@@ -408,13 +366,8 @@ impl PbftWorld {
         self.open(seat);
         let node = self.node(seat);
         let requests = node.requests.values().cloned().map(Input::Request);
-        let recorded = node
-            .recorded
-            .iter()
-            .map(|(sequence, digest)| Input::Recorded {
-                sequence: *sequence,
-                digest: *digest,
-            });
+        let recorded =
+            node.recorded.iter().map(|(sequence, digest)| Input::Recorded { sequence: *sequence, digest: *digest });
         let inputs: Vec<Input> = requests.chain(recorded).collect();
         self.handle(seat, "its ledger tells", inputs);
     }
@@ -428,14 +381,8 @@ impl PbftWorld {
         };
         let now = self.now;
         let node = self.node(seat);
-        let (validator, effects) = Validator::open(
-            setup,
-            key(seat),
-            &node.disk.records(),
-            node.disk.clone(),
-            now,
-        )
-        .unwrap();
+        let (validator, effects) =
+            Validator::open(setup, key(seat), &node.disk.records(), node.disk.clone(), now).unwrap();
         node.running = Some(validator);
         self.log_effects(seat, "", effects);
     }
@@ -455,11 +402,7 @@ impl PbftWorld {
     }
 
     pub(crate) fn forged_proposal(&mut self, sequence: u64, outcome: &str) -> Draft {
-        Draft::PrePrepare {
-            view: View(0),
-            sequence: Sequence(sequence),
-            value: self.named_value(sequence, outcome),
-        }
+        Draft::PrePrepare { view: View(0), sequence: Sequence(sequence), value: self.named_value(sequence, outcome) }
     }
 
     pub(crate) fn forged_prepare(&mut self, sequence: u64, outcome: &str) -> Draft {
@@ -490,14 +433,8 @@ impl PbftWorld {
                 continue;
             };
             let status = validator.status();
-            let wakes = validator
-                .wake_at()
-                .map_or("never".to_owned(), |at| format!("in {}", at.since_ms(now)));
-            let mode = if status.changing_view {
-                "asks for"
-            } else {
-                "in"
-            };
+            let wakes = validator.wake_at().map_or("never".to_owned(), |at| format!("in {}", at.since_ms(now)));
+            let mode = if status.changing_view { "asks for" } else { "in" };
             let line = format!(
                 "{seat} {mode} v{}, primary {}, window {}..{}, executed {}, undecided {}, early {}, wakes {wakes}",
                 status.view,
@@ -565,10 +502,7 @@ impl PbftWorld {
             }
             Message::Checkpoint(message) => format!("{kind} {}", self.head(&message.head)),
             Message::ViewChange(message) => {
-                let stable = message
-                    .stable
-                    .as_ref()
-                    .map_or(Sequence(0), |stable| stable.head().sequence);
+                let stable = message.stable.as_ref().map_or(Sequence(0), |stable| stable.head().sequence);
                 let prepared = self.proofs(&message.prepared);
                 format!("{kind} v{} stable {stable} {prepared}", message.view)
             }
@@ -582,18 +516,10 @@ impl PbftWorld {
                         format!("s{} {name}", proposal.sequence)
                     })
                     .collect();
-                format!(
-                    "{kind} v{} V{{{}}} O{{{}}}",
-                    message.view,
-                    seats(from),
-                    proposals.join(", ")
-                )
+                format!("{kind} v{} V{{{}}} O{{{}}}", message.view, seats(from), proposals.join(", "))
             }
             Message::Certificate(envelope) => {
-                let certificate = Certificate::parse(envelope)
-                    .unwrap()
-                    .verify(&self.committee)
-                    .unwrap();
+                let certificate = Certificate::parse(envelope).unwrap().verify(&self.committee).unwrap();
                 format!("{kind} {}", self.certified(&certificate))
             }
             Message::Stable(stable) => format!("{kind} {}", self.stable(stable)),
@@ -602,20 +528,9 @@ impl PbftWorld {
 
     fn describe_effect(&self, effect: &ReplicaEffect) -> String {
         match effect {
-            ReplicaEffect::Send {
-                to: To::All,
-                message,
-            } => format!("says {}", self.describe(message)),
-            ReplicaEffect::Send {
-                to: To::Seat(seat),
-                message,
-            } => format!("tells {seat} {}", self.describe(message)),
-            ReplicaEffect::Judge {
-                view,
-                sequence,
-                value,
-                locked,
-            } => {
+            ReplicaEffect::Send { to: To::All, message } => format!("says {}", self.describe(message)),
+            ReplicaEffect::Send { to: To::Seat(seat), message } => format!("tells {seat} {}", self.describe(message)),
+            ReplicaEffect::Judge { view, sequence, value, locked } => {
                 let name = self.name(&value.digest());
                 let locked = if *locked { ", prepared before" } else { "" };
                 format!("must judge v{view} s{sequence} {name}{locked}")
@@ -625,20 +540,17 @@ impl PbftWorld {
             }
             ReplicaEffect::Stable(stable) => format!("STABLE {}", self.stable(stable)),
             ReplicaEffect::Evidence(evidence) => {
-                let convicted = evidence
-                    .convicts(&self.committee)
-                    .map_or("NOBODY".to_owned(), |seat| format!("seat {seat}"));
+                let convicted =
+                    evidence.convicts(&self.committee).map_or("NOBODY".to_owned(), |seat| format!("seat {seat}"));
                 format!(
                     "convicts {convicted}: {} / {}",
                     self.describe(&evidence.first),
                     self.describe(&evidence.second)
                 )
             }
-            ReplicaEffect::Diverged { mine, theirs } => format!(
-                "DIVERGED: mine {}, theirs {}",
-                self.head(mine),
-                self.head(theirs)
-            ),
+            ReplicaEffect::Diverged { mine, theirs } => {
+                format!("DIVERGED: mine {}, theirs {}", self.head(mine), self.head(theirs))
+            }
             ReplicaEffect::Refused(draft, why) => {
                 let what = match draft.as_ref() {
                     Draft::PrePrepare { .. } => "pre_prepare",
@@ -658,10 +570,7 @@ impl PbftWorld {
 
     fn describe_note(&self, note: &ProtocolStep) -> String {
         match note {
-            ProtocolStep::Reached {
-                sequence,
-                phase: Phase::PrePrepare,
-            } => format!("accepted s{sequence}"),
+            ProtocolStep::Reached { sequence, phase: Phase::PrePrepare } => format!("accepted s{sequence}"),
             ProtocolStep::Reached { sequence, phase } => {
                 assert_eq!(*phase, Phase::Prepare);
                 format!("prepared s{sequence}")
@@ -679,11 +588,9 @@ impl PbftWorld {
                 format!("asks for v{view}, because {reason}")
             }
             ProtocolStep::Entered(view) => format!("entered v{view}"),
-            ProtocolStep::Disagreed {
-                view,
-                sequence,
-                proposed,
-            } => format!("disagrees with v{view} s{sequence} {}", self.name(proposed)),
+            ProtocolStep::Disagreed { view, sequence, proposed } => {
+                format!("disagrees with v{view} s{sequence} {}", self.name(proposed))
+            }
         }
     }
 }
@@ -696,9 +603,7 @@ fn seats(seats: impl Iterator<Item = SeatNo>) -> String {
 /// Lists the records of one write by their type, which is the first byte of the key. Consecutive
 /// sequence numbers are shown as a range.
 fn records(write: &[aegis_pbft::SafetyWrite]) -> String {
-    let kinds = [
-        "scope", "promised", "entered", "began", "stable", "prepared", "vote", "head",
-    ];
+    let kinds = ["scope", "promised", "entered", "began", "stable", "prepared", "vote", "head"];
     let mut runs: Vec<(&str, Option<(u64, u64)>)> = Vec::new();
     let mut deleted = 0_usize;
     for change in write {
@@ -707,10 +612,7 @@ fn records(write: &[aegis_pbft::SafetyWrite]) -> String {
             continue;
         }
         let kind = kinds[usize::from(change.key[0])];
-        let number = change
-            .key
-            .get(1..9)
-            .map(|bytes| u64::from_be_bytes(bytes.try_into().unwrap()));
+        let number = change.key.get(1..9).map(|bytes| u64::from_be_bytes(bytes.try_into().unwrap()));
         match (runs.last_mut(), number) {
             (Some((last, Some((_, end)))), Some(number)) if *last == kind && *end + 1 == number => {
                 *end = number;

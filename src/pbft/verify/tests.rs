@@ -9,9 +9,7 @@ use crate::evidence::Evidence;
 use crate::normal_case::Head;
 use crate::proof::PreparedProof;
 use crate::signature::Signature;
-use crate::testing::{
-    Seat, committee, head, prepared, proof, scope, stable, stable_of, value, value_in,
-};
+use crate::testing::{Seat, committee, head, prepared, proof, scope, stable, stable_of, value, value_in};
 
 fn verify_in(count: u8, message: Message) -> Result<VerifiedFrame, Invalid> {
     let scope = scope();
@@ -24,25 +22,11 @@ fn verify(message: Message) -> Result<VerifiedFrame, Invalid> {
 
 /// Proof that a committee of four prepared a value in view 0.
 fn prepared_in_0(sequence: u64, outcome: &str) -> Arc<PreparedProof> {
-    prepared(
-        &committee(4),
-        Seat::signing,
-        0,
-        sequence,
-        &value(sequence, outcome),
-    )
+    prepared(&committee(4), Seat::signing, 0, sequence, &value(sequence, outcome))
 }
 
 fn signatures(head: Head, seats: &[u8]) -> Vec<(SeatNo, Signature)> {
-    seats
-        .iter()
-        .map(|seat| {
-            (
-                SeatNo(*seat),
-                Seat::signing(*seat).checkpoint(head).signature,
-            )
-        })
-        .collect()
+    seats.iter().map(|seat| (SeatNo(*seat), Seat::signing(*seat).checkpoint(head).signature)).collect()
 }
 
 fn prepares(sequence: u64, digest: Digest, seats: &[u8]) -> Vec<(SeatNo, Signature)> {
@@ -79,27 +63,11 @@ fn messages_of_another_scope_are_rejected() {
     let cluster = Digest::of("another cluster");
     let incarnation = ours.incarnation + 1;
     let epoch = ours.epoch + 1;
-    for theirs in [
-        Scope { cluster, ..ours },
-        Scope {
-            incarnation,
-            ..ours
-        },
-        Scope { epoch, ..ours },
-    ] {
+    for theirs in [Scope { cluster, ..ours }, Scope { incarnation, ..ours }, Scope { epoch, ..ours }] {
         let prepare = Seat::signing_in(theirs, 2).prepare(0, 1, Digest::of("a value"));
-        let named = Frame {
-            scope: theirs,
-            message: Message::Prepare(prepare.clone()),
-        };
+        let named = Frame { scope: theirs, message: Message::Prepare(prepare.clone()) };
         let verifier = MessageVerifier::new(ours, committee(4));
-        assert_eq!(
-            verifier.verify(named),
-            Err(Invalid::Scope {
-                found: Box::new(theirs),
-                expected: Box::new(ours),
-            })
-        );
+        assert_eq!(verifier.verify(named), Err(Invalid::Scope { found: Box::new(theirs), expected: Box::new(ours) }));
         // If the scope in the frame is replaced by ours, the signature is invalid.
         let proposal = Seat::signing_in(theirs, 0).pre_prepare(0, 1, &value(1, "approved"));
         let checkpoint = Seat::signing_in(theirs, 2).checkpoint(head(1, "tree"));
@@ -132,14 +100,7 @@ fn commits_from_another_scope_are_neither_votes_nor_evidence() {
     let here = Seat::signing(2).commit(0, 1, &value(1, "approved"));
     for theirs in [
         value_in(Scope { cluster, ..ours }, 1, "rejected"),
-        value_in(
-            Scope {
-                incarnation,
-                ..ours
-            },
-            1,
-            "rejected",
-        ),
+        value_in(Scope { incarnation, ..ours }, 1, "rejected"),
         value(2, "rejected"),
         Value::new(r#"{"outcome":"rejected"}"#, &[]).unwrap(),
         Value::new("rejected", &[]).unwrap(),
@@ -149,27 +110,16 @@ fn commits_from_another_scope_are_neither_votes_nor_evidence() {
         let commit = commits[2].clone();
         let there = Message::Commit(commit.clone());
         assert_eq!(verify(there), Err(Invalid::Statement { sequence }));
-        let evidence = Evidence {
-            scope: ours,
-            first: Message::Commit(here.clone()),
-            second: Message::Commit(commit),
-        };
+        let evidence = Evidence { scope: ours, first: Message::Commit(here.clone()), second: Message::Commit(commit) };
         assert_eq!(evidence.convicts(&committee(4)), None);
 
-        let signatures = commits
-            .into_iter()
-            .map(|commit| (commit.seat, commit.signature.0))
-            .collect();
+        let signatures = commits.into_iter().map(|commit| (commit.seat, commit.signature.0)).collect();
         let statement = theirs.statement().to_owned();
-        let Ok(certificate) = Certificate::assemble(&committee(4), 0, 1, statement, signatures)
-        else {
+        let Ok(certificate) = Certificate::assemble(&committee(4), 0, 1, statement, signatures) else {
             continue;
         };
         let envelope = certificate.to_envelope(&committee(4)).into_bytes();
-        assert_eq!(
-            verify(Message::Certificate(envelope)),
-            Err(Invalid::Statement { sequence })
-        );
+        assert_eq!(verify(Message::Certificate(envelope)), Err(Invalid::Statement { sequence }));
     }
 }
 
@@ -212,29 +162,17 @@ fn invalid_prepared_proofs_are_rejected_with_the_reason() {
     assert_eq!(rejection(&[]), count(0));
     assert_eq!(rejection(&agreed(&[1])), count(1));
     assert_eq!(rejection(&agreed(&[1, 2, 3])), count(3));
-    let order = |first, second| QuorumProofError::Order {
-        first: SeatNo(first),
-        second: SeatNo(second),
-    };
+    let order = |first, second| QuorumProofError::Order { first: SeatNo(first), second: SeatNo(second) };
     assert_eq!(rejection(&agreed(&[3, 1])), order(3, 1));
     assert_eq!(rejection(&agreed(&[2, 2])), order(2, 2));
-    assert_eq!(
-        rejection(&agreed(&[0, 1])),
-        QuorumProofError::Primary(SeatNo(0))
-    );
-    assert_eq!(
-        rejection(&agreed(&[1, 4])),
-        QuorumProofError::NoSeat(SeatNo(4))
-    );
+    assert_eq!(rejection(&agreed(&[0, 1])), QuorumProofError::Primary(SeatNo(0)));
+    assert_eq!(rejection(&agreed(&[1, 4])), QuorumProofError::NoSeat(SeatNo(4)));
     let stranger = vec![agreed(&[1])[0], (SeatNo(2), agreed(&[4])[0].1)];
     assert_eq!(rejection(&stranger), QuorumProofError::Signature(SeatNo(2)));
     let other = prepares(1, value(1, "rejected").digest(), &[1, 2]);
     assert_eq!(rejection(&other), QuorumProofError::Signature(SeatNo(1)));
     let elsewhere = prepares(2, approved.digest(), &[1, 2]);
-    assert_eq!(
-        rejection(&elsewhere),
-        QuorumProofError::Signature(SeatNo(1))
-    );
+    assert_eq!(rejection(&elsewhere), QuorumProofError::Signature(SeatNo(1)));
 
     // A backup's pre-prepare is invalid, no matter how many seats accept it.
     let usurped = Seat::signing(1).pre_prepare(0, 1, &approved);
@@ -274,10 +212,7 @@ fn invalid_stable_checkpoints_are_rejected_with_the_reason() {
     assert_eq!(rejection(&[]), count(0));
     assert_eq!(rejection(&[0, 1]), count(2));
     assert_eq!(rejection(&[0, 1, 2, 3]), count(4));
-    let order = |first, second| QuorumProofError::Order {
-        first: SeatNo(first),
-        second: SeatNo(second),
-    };
+    let order = |first, second| QuorumProofError::Order { first: SeatNo(first), second: SeatNo(second) };
     assert_eq!(rejection(&[0, 2, 1]), order(2, 1));
     assert_eq!(rejection(&[0, 1, 1]), order(1, 1));
     assert_eq!(rejection(&[0, 1, 4]), QuorumProofError::NoSeat(SeatNo(4)));
@@ -285,10 +220,7 @@ fn invalid_stable_checkpoints_are_rejected_with_the_reason() {
     let other = crate::testing::head(32, "another tree");
     let mixed = stable_of(other, &signatures(head, &[0, 1, 2]));
     let change = Seat::signing(2).view_change(1, Some(mixed), vec![]);
-    assert_eq!(
-        verify(Message::ViewChange(change)),
-        Err(Invalid::Stable(QuorumProofError::Signature(SeatNo(0))))
-    );
+    assert_eq!(verify(Message::ViewChange(change)), Err(Invalid::Stable(QuorumProofError::Signature(SeatNo(0)))));
 }
 
 #[test]
@@ -298,41 +230,21 @@ fn the_proofs_of_a_view_change_must_be_in_range_and_in_order() {
     let rejection = |view, stable: Option<&StableCheckpoint>, prepared| {
         let change = Seat::signing(2).view_change(view, stable.cloned(), prepared);
         match verify(Message::ViewChange(change)).unwrap_err() {
-            Invalid::Range {
-                sequence, bound, ..
-            } => (sequence.0, bound),
+            Invalid::Range { sequence, bound, .. } => (sequence.0, bound),
             other => panic!("{other}"),
         }
     };
     let expected = |sequence: u64, bound: &str| (sequence, bound.to_owned());
 
     // Sequence numbers must be distinct, ascending and above the checkpoint.
-    assert_eq!(
-        rejection(1, None, vec![at(7), at(6)]),
-        expected(6, "the sequence must be above 7")
-    );
-    assert_eq!(
-        rejection(1, None, vec![at(7), at(7)]),
-        expected(7, "the sequence must be above 7")
-    );
-    assert_eq!(
-        rejection(1, Some(&stable), vec![at(32)]),
-        expected(32, "the sequence must be above 32")
-    );
+    assert_eq!(rejection(1, None, vec![at(7), at(6)]), expected(6, "the sequence must be above 7"));
+    assert_eq!(rejection(1, None, vec![at(7), at(7)]), expected(7, "the sequence must be above 7"));
+    assert_eq!(rejection(1, Some(&stable), vec![at(32)]), expected(32, "the sequence must be above 32"));
     // Proofs must come from earlier views.
-    assert_eq!(
-        rejection(0, None, vec![at(1)]),
-        expected(1, "the view must be below 0")
-    );
+    assert_eq!(rejection(0, None, vec![at(1)]), expected(1, "the view must be below 0"));
     // No honest seat prepares anything beyond its window.
-    assert_eq!(
-        rejection(1, Some(&stable), vec![at(161)]),
-        expected(161, "the sequence must be below 161")
-    );
-    assert_eq!(
-        rejection(1, None, vec![at(1), at(129)]),
-        expected(129, "the sequence must be below 129")
-    );
+    assert_eq!(rejection(1, Some(&stable), vec![at(161)]), expected(161, "the sequence must be below 161"));
+    assert_eq!(rejection(1, None, vec![at(1), at(129)]), expected(129, "the sequence must be below 129"));
     for (stable, last) in [(Some(stable), 160), (None, 128)] {
         let first = if stable.is_some() { 33 } else { 1 };
         let change = Seat::signing(2).view_change(1, stable, vec![at(first), at(last)]);
@@ -343,12 +255,7 @@ fn the_proofs_of_a_view_change_must_be_in_range_and_in_order() {
 #[test]
 fn a_new_view_needs_a_quorum_of_distinct_view_changes() {
     let primary = Seat::signing(1);
-    assert!(
-        verify(Message::NewView(
-            primary.new_view_from(1, quorum_of_changes())
-        ))
-        .is_ok()
-    );
+    assert!(verify(Message::NewView(primary.new_view_from(1, quorum_of_changes()))).is_ok());
 
     let mut few = quorum_of_changes();
     few.pop();
@@ -357,20 +264,13 @@ fn a_new_view_needs_a_quorum_of_distinct_view_changes() {
     for changes in [vec![], few, many] {
         let found = changes.len();
         let expected = 3;
-        assert_eq!(
-            rejection(primary.new_view_from(1, changes)),
-            Invalid::ViewChanges { found, expected }
-        );
+        assert_eq!(rejection(primary.new_view_from(1, changes)), Invalid::ViewChanges { found, expected });
     }
 
     let mut twice = quorum_of_changes();
     twice[2] = twice[1].clone();
-    let order = |first, second| {
-        Invalid::Signer(QuorumProofError::Order {
-            first: SeatNo(first),
-            second: SeatNo(second),
-        })
-    };
+    let order =
+        |first, second| Invalid::Signer(QuorumProofError::Order { first: SeatNo(first), second: SeatNo(second) });
     assert_eq!(rejection(primary.new_view_from(1, twice)), order(1, 1));
     let mut unordered = quorum_of_changes();
     unordered.swap(0, 2);
@@ -380,18 +280,11 @@ fn a_new_view_needs_a_quorum_of_distinct_view_changes() {
     other[2] = Seat::signing(3).view_change(2, None, vec![]);
     assert_eq!(
         rejection(primary.new_view_from(1, other)),
-        Invalid::OtherView {
-            seat: SeatNo(3),
-            found: View(2),
-            expected: View(1),
-        }
+        Invalid::OtherView { seat: SeatNo(3), found: View(2), expected: View(1) }
     );
 
     let mut forged = quorum_of_changes();
-    forged[2] = Arc::new(ViewChange {
-        seat: SeatNo(3),
-        ..(*Seat::signing(2).view_change(1, None, vec![])).clone()
-    });
+    forged[2] = Arc::new(ViewChange { seat: SeatNo(3), ..(*Seat::signing(2).view_change(1, None, vec![])).clone() });
     assert_eq!(
         rejection(primary.new_view_from(1, forged)),
         Invalid::ViewChange {
@@ -422,26 +315,13 @@ fn a_new_view_must_contain_exactly_the_required_proposals() {
     let altered = primary.pre_prepare(1, 5, &rejected);
     assert_eq!(proposals(vec![altered]), mismatch(1));
     let old = Seat::signing(0).pre_prepare(0, 5, &approved);
-    assert_eq!(
-        proposals(vec![old]),
-        Invalid::OtherView {
-            seat: SeatNo(1),
-            found: View(0),
-            expected: View(1),
-        }
-    );
+    assert_eq!(proposals(vec![old]), Invalid::OtherView { seat: SeatNo(1), found: View(0), expected: View(1) });
     let foreign = Seat::signing(2).pre_prepare(1, 5, &approved);
-    assert_eq!(
-        proposals(vec![foreign]),
-        Invalid::Signer(QuorumProofError::Signature(SeatNo(1)))
-    );
+    assert_eq!(proposals(vec![foreign]), Invalid::Signer(QuorumProofError::Signature(SeatNo(1))));
     // These pre-prepares were added after signing.
     let mut later = (*primary.new_view(1, quorum_of_changes(), vec![])).clone();
     later.proposals.push(right);
-    assert_eq!(
-        rejection(Arc::new(later)),
-        Invalid::Signer(QuorumProofError::Signature(SeatNo(1)))
-    );
+    assert_eq!(rejection(Arc::new(later)), Invalid::Signer(QuorumProofError::Signature(SeatNo(1))));
 }
 
 /// After one bit of a message was flipped, the message must be invalid or have the same meaning.
@@ -506,8 +386,7 @@ fn cached_signatures_of_commits_are_not_verified_again() {
         }
     }
     let seen = Arc::new(Seen::default());
-    let verifier =
-        MessageVerifier::new(scope(), committee(4)).with_signatures(Signatures::of(seen.clone()));
+    let verifier = MessageVerifier::new(scope(), committee(4)).with_signatures(Signatures::of(seen.clone()));
     let approved = value(5, "approved");
     let verify = |message| {
         let scope = scope();
@@ -515,10 +394,7 @@ fn cached_signatures_of_commits_are_not_verified_again() {
         seen.0.lock().unwrap().len()
     };
     let commits = [0, 1, 3].map(|seat| Seat::signing(seat).commit(0, 5, &approved));
-    let signatures = commits
-        .iter()
-        .map(|one| (one.seat, one.signature.0))
-        .collect();
+    let signatures = commits.iter().map(|one| (one.seat, one.signature.0)).collect();
     let statement = approved.statement().to_owned();
     let certificate = Certificate::assemble(&committee(4), 0, 5, statement, signatures).unwrap();
     let envelope = certificate.to_envelope(&committee(4)).into_bytes();
@@ -534,12 +410,7 @@ fn cached_signatures_of_commits_are_not_verified_again() {
 fn an_attachment_is_covered_by_the_proposal_alone() {
     let statement = value(5, "contested").statement().to_owned();
     let with = Value::new(&statement, b"two objections").unwrap();
-    assert!(
-        verify(Message::PrePrepare(
-            Seat::signing(0).pre_prepare(0, 5, &with)
-        ))
-        .is_ok()
-    );
+    assert!(verify(Message::PrePrepare(Seat::signing(0).pre_prepare(0, 5, &with))).is_ok());
     for spoiled in [b"".as_slice(), b"two objection5"] {
         let spoiled = Value::new(&statement, spoiled).unwrap();
         assert_eq!(with.digest(), spoiled.digest());
@@ -558,11 +429,7 @@ fn an_attachment_is_covered_by_the_proposal_alone() {
 fn evidence_needs_two_contradicting_messages() {
     let (approved, rejected) = (value(5, "approved"), value(5, "rejected"));
     let convicts = |first: Message, second: Message| {
-        let evidence = Evidence {
-            scope: scope(),
-            first,
-            second,
-        };
+        let evidence = Evidence { scope: scope(), first, second };
         let kept = Evidence::decode(&evidence.encode()).unwrap();
         assert_eq!(kept, evidence);
         kept.convicts(&committee(4))
@@ -579,19 +446,14 @@ fn evidence_needs_two_contradicting_messages() {
         agreed(2, 1, 5, &rejected),
         agreed(2, 0, 6, &rejected),
         Message::Commit(Seat::signing(2).commit(0, 5, &rejected)),
-        Message::Prepare(Prepare {
-            seat: SeatNo(2),
-            ..Seat::signing(3).prepare(0, 5, rejected.full_digest())
-        }),
+        Message::Prepare(Prepare { seat: SeatNo(2), ..Seat::signing(3).prepare(0, 5, rejected.full_digest()) }),
     ] {
         assert_eq!(convicts(first.clone(), innocent), None);
     }
-    let heads = ["tree", "another tree"]
-        .map(|tree| Message::Checkpoint(Seat::signing(2).checkpoint(head(32, tree))));
+    let heads = ["tree", "another tree"].map(|tree| Message::Checkpoint(Seat::signing(2).checkpoint(head(32, tree))));
     let [one, other] = heads;
     assert_eq!(convicts(one, other), guilty);
-    let proposals = [&approved, &rejected]
-        .map(|value| Message::PrePrepare(Seat::signing(0).pre_prepare(0, 5, value)));
+    let proposals = [&approved, &rejected].map(|value| Message::PrePrepare(Seat::signing(0).pre_prepare(0, 5, value)));
     let [one, other] = proposals;
     assert_eq!(convicts(one, other), Some(SeatNo(0)));
     // Two different view changes of a seat are not evidence, because a checkpoint can become stable between them.

@@ -8,8 +8,8 @@ use std::time::{Duration, Instant};
 
 use aegis_peers::ca::Ca;
 use aegis_peers::{
-    ClusterId, Credentials, Endpoint, FrameStream, Incarnation, Lane, Membership, Methods, NodeId,
-    Peer, PeerIdentity, PeerMethod, PeerRefusal, PeerServer, PeerService, Peers, PinError, StoreId,
+    ClusterId, Credentials, Endpoint, FrameStream, Incarnation, Lane, Membership, Methods, NodeId, Peer, PeerIdentity,
+    PeerMethod, PeerRefusal, PeerServer, PeerService, Peers, PinError, StoreId,
 };
 use bytes::Bytes;
 use futures::future::{BoxFuture, join_all};
@@ -37,12 +37,7 @@ impl Membership for OpenMembership {
 struct Echo;
 
 impl PeerService for Echo {
-    fn call(
-        &self,
-        _: Peer,
-        method: PeerMethod,
-        body: Bytes,
-    ) -> BoxFuture<'static, Result<Bytes, PeerRefusal>> {
+    fn call(&self, _: Peer, method: PeerMethod, body: Bytes) -> BoxFuture<'static, Result<Bytes, PeerRefusal>> {
         std::future::ready(Ok(if method == SINK { Bytes::new() } else { body })).boxed()
     }
     fn stream(
@@ -51,8 +46,7 @@ impl PeerService for Echo {
         _: PeerMethod,
         input: FrameStream,
     ) -> BoxFuture<'static, Result<FrameStream, PeerRefusal>> {
-        let answers =
-            input.map(|message| message.map(|message| message.slice(..message.len().min(8))));
+        let answers = input.map(|message| message.map(|message| message.slice(..message.len().min(8))));
         std::future::ready(Ok(Box::pin(answers) as FrameStream)).boxed()
     }
 }
@@ -63,12 +57,7 @@ fn node(number: u64) -> NodeId {
 
 fn endpoint(ca: &Ca, number: u64) -> Arc<Endpoint> {
     let issued = ca.issue(node(number), &[]).unwrap();
-    let credentials = Credentials::from_pem(
-        ca.certificate_pem(),
-        &issued.certificate_pem,
-        &issued.key_pem,
-    )
-    .unwrap();
+    let credentials = Credentials::from_pem(ca.certificate_pem(), &issued.certificate_pem, &issued.key_pem).unwrap();
     let identity = PeerIdentity {
         cluster_id: CLUSTER,
         incarnation: Incarnation(1),
@@ -83,16 +72,11 @@ async fn main() {
     let ca = Ca::generate(CLUSTER).unwrap();
     let methods = Methods::new([ECHO, SINK, EACH]).unwrap();
     let address = "127.0.0.1:0".parse().unwrap();
-    let server = PeerServer::bind(address, endpoint(&ca, 1), methods, Arc::new(Echo))
-        .await
-        .unwrap();
+    let server = PeerServer::bind(address, endpoint(&ca, 1), methods, Arc::new(Echo)).await.unwrap();
     let peers = Peers::new(endpoint(&ca, 2));
     peers.set_address(node(1), server.local_address().into());
     tokio::spawn(server.serve(std::future::pending()));
-    peers
-        .call(node(1), ECHO, Bytes::new(), TIMEOUT)
-        .await
-        .unwrap();
+    peers.call(node(1), ECHO, Bytes::new(), TIMEOUT).await.unwrap();
 
     for callers in [1, 64] {
         calls(&peers, callers).await;
@@ -144,16 +128,11 @@ async fn conversation(peers: &Peers) {
 /// Measures a stream of messages that are sent as fast as possible. Each message gets an answer.
 async fn one_way(peers: &Peers, bytes: usize, name: &str) {
     let (message, started) = (Bytes::from(vec![7; bytes]), Instant::now());
-    let input = stream::repeat_with(move || message.clone())
-        .take_while(move |_| std::future::ready(started.elapsed() < RUN));
+    let input =
+        stream::repeat_with(move || message.clone()).take_while(move |_| std::future::ready(started.elapsed() < RUN));
     let answers = peers.stream(node(1), EACH, input, TIMEOUT).await.unwrap();
     let count = answers.map(Result::unwrap).count().await;
-    rate(
-        &format!("stream of {name}"),
-        count,
-        bytes,
-        started.elapsed(),
-    );
+    rate(&format!("stream of {name}"), count, bytes, started.elapsed());
 }
 
 /// Measures large calls, four at a time.
@@ -162,21 +141,13 @@ async fn large_calls(peers: &Peers) {
     let tasks = (0..4).map(|_| async {
         let mut count = 0;
         while started.elapsed() < RUN {
-            peers
-                .call(node(1), SINK, body.clone(), TIMEOUT)
-                .await
-                .unwrap();
+            peers.call(node(1), SINK, body.clone(), TIMEOUT).await.unwrap();
             count += 1;
         }
         count
     });
     let count = join_all(tasks).await.into_iter().sum();
-    rate(
-        "calls of 8 MiB, 4 callers",
-        count,
-        body.len(),
-        started.elapsed(),
-    );
+    rate("calls of 8 MiB, 4 callers", count, body.len(), started.elapsed());
 }
 
 fn report(what: &str, mut times: Vec<Duration>) {
@@ -192,9 +163,5 @@ fn report(what: &str, mut times: Vec<Duration>) {
 
 fn rate(what: &str, count: usize, bytes: usize, took: Duration) {
     let ms = usize::try_from(took.as_millis()).unwrap();
-    println!(
-        "{what:32} {:>8} /s   {:>6} MiB/s",
-        count * 1000 / ms,
-        (count * bytes * 1000 / ms) >> 20
-    );
+    println!("{what:32} {:>8} /s   {:>6} MiB/s", count * 1000 / ms, (count * bytes * 1000 / ms) >> 20);
 }

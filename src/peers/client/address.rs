@@ -33,9 +33,7 @@ impl FromStr for PeerAddress {
         let (host, port) = text.rsplit_once(':').ok_or_else(error)?;
         let port: u16 = port.parse().map_err(|_| error())?;
         match DnsName::try_from(host) {
-            Ok(_) if port != 0 && host.parse::<IpAddr>().is_err() => Ok(Self {
-                text: format!("{host}:{port}"),
-            }),
+            Ok(_) if port != 0 && host.parse::<IpAddr>().is_err() => Ok(Self { text: format!("{host}:{port}") }),
             _ => Err(error()),
         }
     }
@@ -43,9 +41,7 @@ impl FromStr for PeerAddress {
 
 impl From<SocketAddr> for PeerAddress {
     fn from(address: SocketAddr) -> Self {
-        Self {
-            text: address.to_string(),
-        }
+        Self { text: address.to_string() }
     }
 }
 
@@ -67,29 +63,13 @@ mod tests {
 
     #[test]
     fn an_address_needs_a_host_and_a_port() {
-        for good in [
-            "127.0.0.1:8004",
-            "[::1]:8004",
-            "node-1:8004",
-            "node.example.org:1",
-        ] {
+        for good in ["127.0.0.1:8004", "[::1]:8004", "node-1:8004", "node.example.org:1"] {
             assert_eq!(good.parse::<PeerAddress>().unwrap().as_str(), good);
         }
-        for bad in [
-            "",
-            "node-1",
-            "::1:8004",
-            ":8004",
-            "node-1:",
-            "node-1:0",
-            "node-1:65536",
-            "http://node-1:80",
-            "a b:1",
-        ] {
-            assert_eq!(
-                bad.parse::<PeerAddress>(),
-                Err(PeerAddressError { text: bad.into() })
-            );
+        for bad in
+            ["", "node-1", "::1:8004", ":8004", "node-1:", "node-1:0", "node-1:65536", "http://node-1:80", "a b:1"]
+        {
+            assert_eq!(bad.parse::<PeerAddress>(), Err(PeerAddressError { text: bad.into() }));
         }
     }
 }

@@ -37,24 +37,12 @@ pub(super) struct Connection {
 }
 
 /// Connects to `node` at `address`.
-pub(super) async fn dial(
-    endpoint: &Endpoint,
-    node: NodeId,
-    address: &PeerAddress,
-) -> Result<Connection, LinkError> {
+pub(super) async fn dial(endpoint: &Endpoint, node: NodeId, address: &PeerAddress) -> Result<Connection, LinkError> {
     let limits = &endpoint.limits;
-    let slow = |stage, after| {
-        move |_| LinkError::Slow {
-            stage,
-            address: address.to_string(),
-            after,
-        }
-    };
+    let slow = |stage, after| move |_| LinkError::Slow { stage, address: address.to_string(), after };
     let (socket, remote) = connect(address, limits.connect_timeout).await?;
     let after = limits.handshake_timeout;
-    timeout(after, handshake(endpoint, node, socket, remote))
-        .await
-        .map_err(slow("handshake", after))?
+    timeout(after, handshake(endpoint, node, socket, remote)).await.map_err(slow("handshake", after))?
 }
 
 /// Returns true if a new TCP connection to `address` is refused, which means that no process listens there.
@@ -67,25 +55,12 @@ pub(super) async fn is_refused(address: &PeerAddress, within: Duration) -> bool 
 
 /// Connects to the first address of a host name that answers. Each address has its own timeout, so an address that
 /// drops packets does not prevent an attempt at the next one.
-async fn connect(
-    address: &PeerAddress,
-    after: Duration,
-) -> Result<(TcpStream, SocketAddr), LinkError> {
-    let failed = |source| LinkError::Connect {
-        address: address.to_string(),
-        source,
-    };
-    let slow = || LinkError::Slow {
-        stage: "connection",
-        address: address.to_string(),
-        after,
-    };
+async fn connect(address: &PeerAddress, after: Duration) -> Result<(TcpStream, SocketAddr), LinkError> {
+    let failed = |source| LinkError::Connect { address: address.to_string(), source };
+    let slow = || LinkError::Slow { stage: "connection", address: address.to_string(), after };
     let resolved = timeout(after, tokio::net::lookup_host(address.as_str())).await;
     let resolved = resolved.map_err(|_| slow())?;
-    let resolved = resolved.map_err(|source| LinkError::Resolve {
-        address: address.to_string(),
-        source,
-    })?;
+    let resolved = resolved.map_err(|source| LinkError::Resolve { address: address.to_string(), source })?;
     let mut last = failed(std::io::ErrorKind::AddrNotAvailable.into());
     for remote in resolved {
         match timeout(after, TcpStream::connect(remote)).await {
@@ -107,13 +82,9 @@ async fn handshake(
     address: SocketAddr,
 ) -> Result<Connection, LinkError> {
     let (socket, trust_loss) = secure(endpoint, node, socket, address).await?;
-    let (requests, mut http) = http2(&endpoint.limits)
-        .handshake::<_, Outgoing>(socket)
-        .await
-        .map_err(greeting_failed)?;
-    let pings = http
-        .ping_pong()
-        .expect("the ping handle is taken only once");
+    let (requests, mut http) =
+        http2(&endpoint.limits).handshake::<_, Outgoing>(socket).await.map_err(greeting_failed)?;
+    let pings = http.ping_pong().expect("the ping handle is taken only once");
     let pacer = Arc::new(Pacer::default());
     let (pinger, limits) = (Arc::clone(&pacer), endpoint.limits);
     // The driver watches the certificate itself, since it goes on when its link has moved to another connection.
@@ -131,21 +102,10 @@ async fn handshake(
     let theirs = greet(endpoint, requests.clone()).await?;
     let ours = endpoint.identity.incarnation;
     if theirs.incarnation != ours {
-        return Err(LinkError::OtherIncarnation {
-            ours,
-            theirs: theirs.incarnation,
-        });
+        return Err(LinkError::OtherIncarnation { ours, theirs: theirs.incarnation });
     }
-    endpoint
-        .membership
-        .pin_store(node, theirs.store_id)
-        .await
-        .map_err(LinkError::Store)?;
-    Ok(Connection {
-        requests,
-        pacer,
-        driver,
-    })
+    endpoint.membership.pin_store(node, theirs.store_id).await.map_err(LinkError::Store)?;
+    Ok(Connection { requests, pacer, driver })
 }
 
 async fn secure(
@@ -155,22 +115,14 @@ async fn secure(
     address: SocketAddr,
 ) -> Result<(TlsStream<TcpStream>, TrustLoss), LinkError> {
     let failed = |source: std::io::Error| match IdentityError::within(&source) {
-        Some(identity) => LinkError::Identity {
-            address,
-            source: identity.clone(),
-        },
+        Some(identity) => LinkError::Identity { address, source: identity.clone() },
         None => LinkError::Tls { address, source },
     };
     let (credentials, trust) = endpoint.credentials();
-    let config = credentials
-        .client_config(node)
-        .map_err(|error| failed(std::io::Error::other(error)))?;
+    let config = credentials.client_config(node).map_err(|error| failed(std::io::Error::other(error)))?;
     // This name is neither sent nor checked. The verifier checks the node's id instead.
     let name = ServerName::IpAddress(address.ip().into());
-    let socket = TlsConnector::from(Arc::new(config))
-        .connect(name, socket)
-        .await
-        .map_err(failed)?;
+    let socket = TlsConnector::from(Arc::new(config)).connect(name, socket).await.map_err(failed)?;
     let trust_loss = trust.loss(socket.get_ref().1);
     Ok((socket, trust_loss))
 }
@@ -193,22 +145,14 @@ fn http2(limits: &TransportLimits) -> h2::client::Builder {
 }
 
 async fn greet(endpoint: &Endpoint, requests: SendRequest<Outgoing>) -> Result<Hello, LinkError> {
-    let hello = Hello {
-        incarnation: endpoint.identity.incarnation,
-        store_id: endpoint.identity.store_id,
-    }
-    .encode();
+    let hello = Hello { incarnation: endpoint.identity.incarnation, store_id: endpoint.identity.store_id }.encode();
     let head = request(HELLO_PATH, Some(hello.len()));
     let (response, mut body) = open(requests, head).await.map_err(greeting_failed)?;
-    body.send_data(Outgoing::message(hello), true)
-        .map_err(greeting_failed)?;
+    body.send_data(Outgoing::message(hello), true).map_err(greeting_failed)?;
     let response = response.await.map_err(greeting_failed)?;
     if let Some(refusal) = refused(&response) {
         return Err(match refusal.code() {
-            RefusalCode::Version => LinkError::Version {
-                ours: WIRE_VERSION,
-                theirs: version_of(response.headers()),
-            },
+            RefusalCode::Version => LinkError::Version { ours: WIRE_VERSION, theirs: version_of(response.headers()) },
             _ => LinkError::Refused(refusal),
         });
     }
@@ -224,9 +168,7 @@ async fn greet(endpoint: &Endpoint, requests: SendRequest<Outgoing>) -> Result<H
 }
 
 fn greeting_failed(source: h2::Error) -> LinkError {
-    LinkError::Greeting {
-        source: source.into(),
-    }
+    LinkError::Greeting { source: source.into() }
 }
 
 /// Creates the head of a request: for a call with a message of `bytes` bytes, or for a stream.
@@ -238,13 +180,10 @@ pub(super) fn request(path: &'static str, bytes: Option<usize>) -> Request<()> {
     let mut request = Request::new(());
     *request.method_mut() = HttpMethod::POST;
     *request.version_mut() = Version::HTTP_2;
-    *request.uri_mut() =
-        Uri::from_parts(uri).expect("the scheme, the authority and the path are set");
+    *request.uri_mut() = Uri::from_parts(uri).expect("the scheme, the authority and the path are set");
     if let Some(bytes) = bytes {
         let length = content_length(bytes);
-        request
-            .headers_mut()
-            .insert(http::header::CONTENT_LENGTH, length);
+        request.headers_mut().insert(http::header::CONTENT_LENGTH, length);
     }
     request
 }

@@ -40,26 +40,13 @@ pub enum PeerError {
     /// The message exceeds the limit of its method. If the message is the request, nothing was sent. If it is the
     /// answer, the peer has carried the request out.
     #[error("the {what} of {bytes} bytes exceeds the limit of {bytes_max} for {method}")]
-    TooLarge {
-        what: CallMessage,
-        method: &'static str,
-        bytes: usize,
-        bytes_max: usize,
-    },
+    TooLarge { what: CallMessage, method: &'static str, bytes: usize, bytes_max: usize },
     /// The answer did not arrive in time. The peer may have carried the request out.
     #[error("node {node} did not answer {method} within {after:?}")]
-    TimedOut {
-        node: NodeId,
-        method: &'static str,
-        after: Duration,
-    },
+    TimedOut { node: NodeId, method: &'static str, after: Duration },
     /// The connection broke after the request was sent. The peer may have carried the request out.
     #[error("the connection to node {node} broke during {method}")]
-    Broken {
-        node: NodeId,
-        method: &'static str,
-        source: Box<dyn std::error::Error + Send + Sync>,
-    },
+    Broken { node: NodeId, method: &'static str, source: Box<dyn std::error::Error + Send + Sync> },
     #[error("node {node} refused the request")]
     Refused { node: NodeId, source: PeerRefusal },
     /// The peer uses another version of the protocol. The request was not carried out.
@@ -104,9 +91,7 @@ impl PeerError {
     pub fn kind(&self) -> FailureKind {
         match self {
             Self::UnknownPeer { .. } => FailureKind::Connect,
-            Self::Unreachable { source, .. } => source
-                .as_ref()
-                .map_or(FailureKind::Connect, |error| error.kind()),
+            Self::Unreachable { source, .. } => source.as_ref().map_or(FailureKind::Connect, |error| error.kind()),
             Self::WrongIdentity { .. } => FailureKind::Identity,
             Self::Saturated { .. } => FailureKind::Saturated,
             Self::TooLarge { .. } => FailureKind::TooLarge,
@@ -127,22 +112,12 @@ pub enum LinkError {
     Connect { address: String, source: io::Error },
     /// The connection or the handshake did not complete within its timeout.
     #[error("the {stage} with {address} took more than {after:?}")]
-    Slow {
-        stage: &'static str,
-        address: String,
-        after: Duration,
-    },
+    Slow { stage: &'static str, address: String, after: Duration },
     #[error("the TLS handshake with {address} failed")]
-    Tls {
-        address: SocketAddr,
-        source: io::Error,
-    },
+    Tls { address: SocketAddr, source: io::Error },
     /// The certificate at the address belongs to another node.
     #[error("another node than expected answers at {address}")]
-    Identity {
-        address: SocketAddr,
-        source: IdentityError,
-    },
+    Identity { address: SocketAddr, source: IdentityError },
     /// This node has closed the connection after a renewal of its credentials.
     #[error("the peer's certificate is no longer trusted")]
     Distrusted { source: rustls::Error },
@@ -165,13 +140,8 @@ pub enum LinkError {
         /// The version of the peer.
         theirs: u8,
     },
-    #[error(
-        "the peer belongs to incarnation {theirs} of the cluster, but this node belongs to {ours}"
-    )]
-    OtherIncarnation {
-        ours: Incarnation,
-        theirs: Incarnation,
-    },
+    #[error("the peer belongs to incarnation {theirs} of the cluster, but this node belongs to {ours}")]
+    OtherIncarnation { ours: Incarnation, theirs: Incarnation },
     /// The peer's data folder is not the one to which its id is bound, or the binding cannot be checked.
     #[error("the peer's data folder is not accepted")]
     Store(#[source] PinError),
@@ -179,9 +149,7 @@ pub enum LinkError {
     #[error("the peer was silent for {after:?}")]
     Silent { after: Duration },
     #[error("the connection broke")]
-    Lost {
-        source: Box<dyn std::error::Error + Send + Sync>,
-    },
+    Lost { source: Box<dyn std::error::Error + Send + Sync> },
     /// The peer closed the connection normally.
     #[error("the peer closed the connection")]
     Closed,

@@ -56,11 +56,7 @@ impl Exchange {
             let answer = read_answer(response, self.method.response_bytes_max(), advanced).await;
             answer.map_err(|error| self.unreadable(error))
         };
-        let answer = self
-            .silence
-            .limit(answered)
-            .await
-            .map_err(|_| self.timed_out())??;
+        let answer = self.silence.limit(answered).await.map_err(|_| self.timed_out())??;
         self.received(answer.len());
         Ok(answer)
     }
@@ -72,11 +68,10 @@ impl Exchange {
         let admitted = self.admit_stream().await?;
         let (response, sender, pacer) = self.open(None).await?;
         let (failed, failure) = oneshot::channel();
-        let writer = FrameWriter::start(sender, pacer, self.method.request_bytes_max())
-            .map_err(|error| self.broken(error))?;
+        let writer =
+            FrameWriter::start(sender, pacer, self.method.request_bytes_max()).map_err(|error| self.broken(error))?;
         let sent = {
-            let (endpoint, node, lane) =
-                (Arc::clone(&self.endpoint), self.node, self.method.lane());
+            let (endpoint, node, lane) = (Arc::clone(&self.endpoint), self.node, self.method.lane());
             move |bytes| endpoint.observer.sent(node, lane, bytes)
         };
         let sender = self.runtime.spawn(async move {
@@ -91,36 +86,19 @@ impl Exchange {
         let opened = async {
             let response = response.await.map_err(|error| self.broken(error))?;
             self.check(&response)?;
-            let mut reader =
-                FrameReader::new(response.into_body(), self.method.response_bytes_max());
+            let mut reader = FrameReader::new(response.into_body(), self.method.response_bytes_max());
             match reader.read_version().await {
                 Ok(()) => Ok(reader),
-                Err(StreamError::Refused(source)) => Err(PeerError::Refused {
-                    node: self.node,
-                    source,
-                }),
+                Err(StreamError::Refused(source)) => Err(PeerError::Refused { node: self.node, source }),
                 Err(error) => Err(self.lost(error)),
             }
         };
-        let reader = self
-            .silence
-            .limit(opened)
-            .await
-            .map_err(|_| self.timed_out())??;
-        Ok(Box::pin(Answers {
-            reader,
-            failure: Some(failure),
-            exchange: self,
-            _sender: sender,
-            _admitted: admitted,
-        }))
+        let reader = self.silence.limit(opened).await.map_err(|_| self.timed_out())??;
+        Ok(Box::pin(Answers { reader, failure: Some(failure), exchange: self, _sender: sender, _admitted: admitted }))
     }
 
     /// Waits until the limits allow another call.
-    async fn admit_call(
-        &self,
-        bytes: usize,
-    ) -> Result<(OwnedSemaphorePermit, OwnedSemaphorePermit), PeerError> {
+    async fn admit_call(&self, bytes: usize) -> Result<(OwnedSemaphorePermit, OwnedSemaphorePermit), PeerError> {
         let limits = self.endpoint.limits();
         let (calls, call_bytes) = (limits.calls_in_flight_max, limits.call_bytes_in_flight_max);
         let call = self
@@ -163,10 +141,7 @@ impl Exchange {
             Some(refusal) if refusal.code() == RefusalCode::Version => {
                 Err(self.version(version_of(response.headers())))
             }
-            Some(source) => Err(PeerError::Refused {
-                node: self.node,
-                source,
-            }),
+            Some(source) => Err(PeerError::Refused { node: self.node, source }),
         }
     }
 
@@ -183,88 +158,52 @@ impl Exchange {
     fn unreachable(&self, cause: Option<Arc<LinkError>>) -> PeerError {
         let node = self.node;
         match cause.as_deref() {
-            Some(LinkError::Identity { source, .. }) => PeerError::WrongIdentity {
-                node,
-                source: source.clone(),
-            },
+            Some(LinkError::Identity { source, .. }) => PeerError::WrongIdentity { node, source: source.clone() },
             // Other refusals of a greeting would suggest that this request may have had an effect, although it was
             // never sent.
             Some(LinkError::Refused(refusal)) if refusal.code().is_without_effect() => {
-                PeerError::Refused {
-                    node,
-                    source: refusal.clone(),
-                }
+                PeerError::Refused { node, source: refusal.clone() }
             }
             Some(&LinkError::Version { ours, theirs }) => PeerError::Version { node, ours, theirs },
-            _ => PeerError::Unreachable {
-                node,
-                source: cause,
-            },
+            _ => PeerError::Unreachable { node, source: cause },
         }
     }
 
     /// Converts an error that occurred after the head of the request was sent.
     fn broken(&self, error: h2::Error) -> PeerError {
         if is_unprocessed(&error) {
-            return self.unreachable(Some(Arc::new(LinkError::Lost {
-                source: error.into(),
-            })));
+            return self.unreachable(Some(Arc::new(LinkError::Lost { source: error.into() })));
         }
         self.lost(error)
     }
 
     fn lost(&self, error: impl Error + Send + Sync + 'static) -> PeerError {
-        PeerError::Broken {
-            node: self.node,
-            method: self.method.path(),
-            source: error.into(),
-        }
+        PeerError::Broken { node: self.node, method: self.method.path(), source: error.into() }
     }
 
     fn unreadable(&self, error: BodyReadError) -> PeerError {
         match error {
             BodyReadError::Broken(error) => self.broken(error),
-            BodyReadError::TooLarge { bytes, bytes_max } => {
-                self.too_large(CallMessage::Answer, bytes, bytes_max)
-            }
+            BodyReadError::TooLarge { bytes, bytes_max } => self.too_large(CallMessage::Answer, bytes, bytes_max),
             // A peer that answers has carried the request out, even if this node cannot read the answer.
-            BodyReadError::Version { .. } | BodyReadError::NoLength | BodyReadError::Empty => {
-                self.lost(error)
-            }
+            BodyReadError::Version { .. } | BodyReadError::NoLength | BodyReadError::Empty => self.lost(error),
         }
     }
 
     fn version(&self, theirs: u8) -> PeerError {
-        PeerError::Version {
-            node: self.node,
-            ours: WIRE_VERSION,
-            theirs,
-        }
+        PeerError::Version { node: self.node, ours: WIRE_VERSION, theirs }
     }
 
     fn too_large(&self, what: CallMessage, bytes: usize, bytes_max: usize) -> PeerError {
-        PeerError::TooLarge {
-            what,
-            method: self.method.path(),
-            bytes,
-            bytes_max,
-        }
+        PeerError::TooLarge { what, method: self.method.path(), bytes, bytes_max }
     }
 
     fn timed_out(&self) -> PeerError {
-        PeerError::TimedOut {
-            node: self.node,
-            method: self.method.path(),
-            after: self.timeout,
-        }
+        PeerError::TimedOut { node: self.node, method: self.method.path(), after: self.timeout }
     }
 
     fn saturated(&self, bound: &'static str, limit: u32) -> PeerError {
-        PeerError::Saturated {
-            node: self.node,
-            bound,
-            limit,
-        }
+        PeerError::Saturated { node: self.node, bound, limit }
     }
 }
 

@@ -84,9 +84,7 @@ impl Link {
         logged: Arc<LoggedFailures>,
     ) -> (Self, impl Future<Output = ()> + Send) {
         let (sender, state) = watch::channel(LinkState {
-            phase: LinkPhase::Dialling {
-                is_first_attempt: true,
-            },
+            phase: LinkPhase::Dialling { is_first_attempt: true },
             since: Instant::now(),
             last_error: None,
         });
@@ -116,34 +114,21 @@ impl Link {
 
     /// Sends the head of a request. If there is no connection, waits only for the first attempt after the last
     /// connection ended. If there is still no connection, nothing is sent, and the error is the reason.
-    pub(super) async fn open(
-        &self,
-        head: Request<()>,
-    ) -> Result<OpenedRequest, Option<Arc<LinkError>>> {
+    pub(super) async fn open(&self, head: Request<()>) -> Result<OpenedRequest, Option<Arc<LinkError>>> {
         let channel = self.channel().await?;
         match dial::open(channel.requests, head).await {
             Ok((response, body)) => Ok((response, body, channel.pacer)),
             Err(source) => {
                 channel.retired.cancel();
-                Err(Some(Arc::new(LinkError::Lost {
-                    source: source.into(),
-                })))
+                Err(Some(Arc::new(LinkError::Lost { source: source.into() })))
             }
         }
     }
 
     async fn channel(&self) -> Result<Channel, Option<Arc<LinkError>>> {
         let mut state = self.state.clone();
-        let first_attempt = state
-            .wait_for(|state| {
-                !matches!(
-                    state.phase,
-                    LinkPhase::Dialling {
-                        is_first_attempt: true
-                    }
-                )
-            })
-            .await;
+        let first_attempt =
+            state.wait_for(|state| !matches!(state.phase, LinkPhase::Dialling { is_first_attempt: true })).await;
         match first_attempt {
             Ok(state) => match &state.phase {
                 LinkPhase::Up(channel) => Ok(channel.clone()),
@@ -177,10 +162,7 @@ impl Link {
 
 /// Takes `count` permits. Callers are served in order.
 pub(super) async fn acquire(semaphore: &Arc<Semaphore>, count: u32) -> OwnedSemaphorePermit {
-    Arc::clone(semaphore)
-        .acquire_many_owned(count)
-        .await
-        .expect("the semaphores of a link are never closed")
+    Arc::clone(semaphore).acquire_many_owned(count).await.expect("the semaphores of a link are never closed")
 }
 
 /// The failures that were already logged for the connections to a peer. All connections to a peer share this list,
@@ -251,10 +233,7 @@ impl LinkTask {
         self.set_phase(LinkPhase::Dialling { is_first_attempt }, None);
         let address = self.address.borrow_and_update().clone();
         // Every other attempt uses the second address.
-        let second_address = self
-            .second_address
-            .clone()
-            .filter(|_| self.failures % 2 == 1);
+        let second_address = self.second_address.clone().filter(|_| self.failures % 2 == 1);
         let address = second_address.unwrap_or(address);
         tokio::select! {
             biased;
@@ -267,26 +246,13 @@ impl LinkTask {
 
     /// Makes the connection available until it ends.
     async fn hold(&mut self, connection: Connection) -> LinkEnd {
-        let Connection {
-            requests,
-            pacer,
-            mut driver,
-        } = connection;
+        let Connection { requests, pacer, mut driver } = connection;
         let retired = CancellationToken::new();
         self.failures = 0;
         self.logged.forget(self.lane);
         info!(peer = %self.node, lane = self.lane.name(), "peer connected");
-        self.endpoint
-            .observer
-            .connected(self.node, Direction::Outbound);
-        self.set_phase(
-            LinkPhase::Up(Channel {
-                requests,
-                pacer,
-                retired: retired.clone(),
-            }),
-            None,
-        );
+        self.endpoint.observer.connected(self.node, Direction::Outbound);
+        self.set_phase(LinkPhase::Up(Channel { requests, pacer, retired: retired.clone() }), None);
         let ending = tokio::select! {
             biased;
             () = address_changed(&mut self.address) => LinkEnd::Moved,
@@ -299,9 +265,7 @@ impl LinkTask {
                 LinkEnd::Failed(LinkError::Closed)
             }
         };
-        self.endpoint
-            .observer
-            .disconnected(self.node, Direction::Outbound);
+        self.endpoint.observer.disconnected(self.node, Direction::Outbound);
         ending
     }
 
@@ -311,9 +275,7 @@ impl LinkTask {
         let kind = error.kind();
         // Two nodes that refuse each other's greeting would otherwise end each other's pauses for ever.
         let was_away = !had_inbound && kind == FailureKind::Connect;
-        self.endpoint
-            .observer
-            .failed(Some(self.node), Direction::Outbound, kind);
+        self.endpoint.observer.failed(Some(self.node), Direction::Outbound, kind);
         let delay = self.delay();
         let (peer, lane) = (self.node, self.lane.name());
         if self.logged.is_new(self.lane, kind) {

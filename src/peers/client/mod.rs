@@ -82,17 +82,9 @@ impl Peers {
     /// # Panics
     /// Outside a tokio runtime.
     #[must_use]
-    pub fn with_second_addresses(
-        endpoint: Arc<Endpoint>,
-        second_addresses: BTreeMap<NodeId, PeerAddress>,
-    ) -> Self {
+    pub fn with_second_addresses(endpoint: Arc<Endpoint>, second_addresses: BTreeMap<NodeId, PeerAddress>) -> Self {
         Self {
-            pool: Arc::new(Pool {
-                endpoint,
-                second_addresses,
-                runtime: Handle::current(),
-                peers: RwLock::default(),
-            }),
+            pool: Arc::new(Pool { endpoint, second_addresses, runtime: Handle::current(), peers: RwLock::default() }),
             filter: None,
         }
     }
@@ -100,10 +92,7 @@ impl Peers {
     /// Returns a handle of the same connections whose messages pass through `filter`.
     #[must_use]
     pub fn with_filter(self, filter: RequestFilter) -> Self {
-        Self {
-            filter: Some(filter),
-            ..self
-        }
+        Self { filter: Some(filter), ..self }
     }
 
     fn filtered(&self, method: PeerMethod) -> impl Fn(Bytes) -> Bytes + use<> {
@@ -166,12 +155,7 @@ impl Peers {
         body: Bytes,
         timeout: Duration,
     ) -> Result<Bytes, PeerError> {
-        assert_eq!(
-            method.shape(),
-            ExchangeKind::Call,
-            "{} is a stream",
-            method.path()
-        );
+        assert_eq!(method.shape(), ExchangeKind::Call, "{} is a stream", method.path());
         let body = self.filtered(method)(body);
         self.observe(to, self.exchange(to, method, timeout)?.call(body).await)
     }
@@ -189,12 +173,7 @@ impl Peers {
         input: impl Stream<Item = Bytes> + Send + 'static,
         timeout: Duration,
     ) -> Result<FrameStream, PeerError> {
-        assert_eq!(
-            method.shape(),
-            ExchangeKind::Stream,
-            "{} is a call",
-            method.path()
-        );
+        assert_eq!(method.shape(), ExchangeKind::Stream, "{} is a call", method.path());
         let input = input.map(self.filtered(method));
         let opened = self.exchange(to, method, timeout)?.stream(input).await;
         self.observe(to, opened)
@@ -240,12 +219,7 @@ impl Peers {
         true
     }
 
-    fn exchange(
-        &self,
-        node: NodeId,
-        method: PeerMethod,
-        timeout: Duration,
-    ) -> Result<Exchange, PeerError> {
+    fn exchange(&self, node: NodeId, method: PeerMethod, timeout: Duration) -> Result<Exchange, PeerError> {
         let link = match self.pool.read().get(&node) {
             Some(entry) => Arc::clone(entry.link(method.lane())),
             None => return Err(PeerError::UnknownPeer { node }),
@@ -279,21 +253,12 @@ impl Pool {
         let logged = Arc::new(LoggedFailures::default());
         let keep = |lane| {
             let endpoint = Arc::clone(&self.endpoint);
-            let addresses = PeerAddresses {
-                address: dialled.clone(),
-                second_address: self.second_addresses.get(&node).cloned(),
-            };
+            let addresses =
+                PeerAddresses { address: dialled.clone(), second_address: self.second_addresses.get(&node).cloned() };
             let (link, keeper) = Link::new(endpoint, node, lane, addresses, Arc::clone(&logged));
-            RunningLink {
-                link: Arc::new(link),
-                _keeper: AbortOnDropHandle::new(self.runtime.spawn(keeper)),
-            }
+            RunningLink { link: Arc::new(link), _keeper: AbortOnDropHandle::new(self.runtime.spawn(keeper)) }
         };
-        PeerConnections {
-            control: keep(Lane::Control),
-            bulk: keep(Lane::Bulk),
-            address,
-        }
+        PeerConnections { control: keep(Lane::Control), bulk: keep(Lane::Bulk), address }
     }
 
     // No code panics while it changes the map, so the map is usable even if the lock is poisoned.

@@ -67,8 +67,7 @@ impl Pacer {
             if window.borrow().room() == 0 {
                 self.congested_at.send_replace(Some(Instant::now()));
             }
-            self.window
-                .send_modify(|window| window.confirm(bytes, sent_at.elapsed()));
+            self.window.send_modify(|window| window.confirm(bytes, sent_at.elapsed()));
             let is_due = window.wait_for(SendWindow::needs_ping);
             drop(timeout(limits.keep_alive_interval, is_due).await);
         }

@@ -21,12 +21,7 @@ pub(super) struct SendWindow {
 
 impl Default for SendWindow {
     fn default() -> Self {
-        Self {
-            bytes: 2 * BYTES_MIN,
-            unconfirmed: 0,
-            full_windows: 0,
-            round_trips: VecDeque::new(),
-        }
+        Self { bytes: 2 * BYTES_MIN, unconfirmed: 0, full_windows: 0, round_trips: VecDeque::new() }
     }
 }
 
@@ -97,17 +92,9 @@ mod tests {
     fn the_window_follows_the_link() {
         let window = &mut SendWindow::default();
         window.confirm(0, Duration::from_millis(1));
-        for (bytes_per_s, round_trip_ms) in [
-            (100_000_000, 1),
-            (125_000, 1),
-            (10_000_000, 300),
-            (1_000_000, 20),
-        ] {
+        for (bytes_per_s, round_trip_ms) in [(100_000_000, 1), (125_000, 1), (10_000_000, 300), (1_000_000, 20)] {
             let delay_ms = saturate(window, bytes_per_s, round_trip_ms);
-            assert!(
-                (90..=160).contains(&delay_ms),
-                "{delay_ms} ms at {bytes_per_s}"
-            );
+            assert!((90..=160).contains(&delay_ms), "{delay_ms} ms at {bytes_per_s}");
         }
     }
 

@@ -72,10 +72,7 @@ pub(super) async fn serve(
         }
     };
     let Ok(_connected) = Arc::clone(&shared.connections).try_acquire_owned() else {
-        let reason = format_args!(
-            "the limit connections_max of {} is reached",
-            limits.connections_max
-        );
+        let reason = format_args!("the limit connections_max of {} is reached", limits.connections_max);
         return shared.reject(Some(node), address, FailureKind::Saturated, &reason);
     };
     let _inbound = shared.endpoint.inbound.add(node);
@@ -87,30 +84,19 @@ pub(super) async fn serve(
     }
 }
 
-async fn handshake(
-    shared: &ServerShared,
-    socket: TcpStream,
-) -> Result<(Http, NodeId, TrustLoss), HandshakeError> {
+async fn handshake(shared: &ServerShared, socket: TcpStream) -> Result<(Http, NodeId, TrustLoss), HandshakeError> {
     socket.set_nodelay(true).map_err(HandshakeError::Socket)?;
     let (credentials, trust) = shared.endpoint.credentials();
-    let socket = TlsAcceptor::from(credentials.server_config())
-        .accept(socket)
-        .await
-        .map_err(HandshakeError::Tls)?;
+    let socket = TlsAcceptor::from(credentials.server_config()).accept(socket).await.map_err(HandshakeError::Tls)?;
     let (_, tls) = socket.get_ref();
     if tls.alpn_protocol() != Some(ALPN) {
         return Err(HandshakeError::Protocol);
     }
-    let certificate = tls
-        .peer_certificates()
-        .and_then(<[_]>::first)
-        .expect("the handshake fails without a client certificate");
+    let certificate =
+        tls.peer_certificates().and_then(<[_]>::first).expect("the handshake fails without a client certificate");
     let node = certified_node(certificate, credentials.cluster_id())?;
     let trust_loss = trust.loss(tls);
-    let http = http2(shared.endpoint.limits())
-        .handshake(socket)
-        .await
-        .map_err(HandshakeError::Http2)?;
+    let http = http2(shared.endpoint.limits()).handshake(socket).await.map_err(HandshakeError::Http2)?;
     Ok((http, node, trust_loss))
 }
 
@@ -135,16 +121,9 @@ fn http2(limits: &TransportLimits) -> h2::server::Builder {
 
 /// Drives the connection, and starts a task for each of its requests. The tasks may run longer than the connection
 /// exists.
-async fn drive(
-    mut http: Http,
-    mut trust_loss: TrustLoss,
-    session: &Arc<Session>,
-    limits: &TransportLimits,
-) {
+async fn drive(mut http: Http, mut trust_loss: TrustLoss, session: &Arc<Session>, limits: &TransportLimits) {
     let shared = session.shared();
-    let pings = http
-        .ping_pong()
-        .expect("the ping handle is taken only once");
+    let pings = http.ping_pong().expect("the ping handle is taken only once");
     let mut silent = pin!(session.pacer.keep_alive(pings, limits));
     let mut greeting_due = pin!(sleep(limits.handshake_timeout));
     let mut stopping = pin!(shared.stopping.cancelled());

@@ -53,13 +53,7 @@ struct ServerShared {
 
 impl ServerShared {
     /// Reports a rejected peer to the observer and in the log.
-    fn reject(
-        &self,
-        node: Option<NodeId>,
-        address: SocketAddr,
-        kind: FailureKind,
-        reason: &dyn std::fmt::Display,
-    ) {
+    fn reject(&self, node: Option<NodeId>, address: SocketAddr, kind: FailureKind, reason: &dyn std::fmt::Display) {
         let observer = &self.endpoint.observer;
         observer.failed(node, Direction::Inbound, kind);
         self.rejections.report(node, address, kind, reason);
@@ -79,8 +73,7 @@ impl PeerServer {
         let listener = TcpListener::bind(address).await.map_err(failed)?;
         let local_address = listener.local_addr().map_err(failed)?;
         let limits = *endpoint.limits();
-        let semaphore =
-            |permits: usize| Arc::new(Semaphore::new(permits.min(Semaphore::MAX_PERMITS)));
+        let semaphore = |permits: usize| Arc::new(Semaphore::new(permits.min(Semaphore::MAX_PERMITS)));
         Ok(Self {
             listener,
             local_address,
@@ -110,11 +103,7 @@ impl PeerServer {
     /// [`crate::TransportLimits::drain_timeout`] to finish, and streams get an error, so they can end. If the returned
     /// future is dropped, the server stops without waiting.
     pub async fn serve(self, until: impl Future<Output = ()> + Send) -> DrainResult {
-        let Self {
-            listener,
-            local_address,
-            shared,
-        } = self;
+        let Self { listener, local_address, shared } = self;
         let _abort_on_drop = shared.aborting.clone().drop_guard();
         info!(address = %local_address, "peer server listening");
         tokio::select! {
@@ -130,16 +119,12 @@ impl PeerServer {
 /// Accepts connections for ever.
 async fn accept_all(listener: &TcpListener, shared: &Arc<ServerShared>) {
     loop {
-        let handshake = Arc::clone(&shared.handshakes)
-            .acquire_owned()
-            .await
-            .expect("the semaphore of handshakes is never closed");
+        let handshake =
+            Arc::clone(&shared.handshakes).acquire_owned().await.expect("the semaphore of handshakes is never closed");
         let (socket, address) = accept(listener).await;
         let serving = connection::serve(Arc::clone(shared), socket, address, handshake);
         let aborting = shared.aborting.clone();
-        shared
-            .connection_tasks
-            .spawn(async move { aborting.run_until_cancelled(serving).await });
+        shared.connection_tasks.spawn(async move { aborting.run_until_cancelled(serving).await });
     }
 }
 

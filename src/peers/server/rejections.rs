@@ -36,10 +36,7 @@ impl Rejections {
         kind: FailureKind,
         reason: &dyn fmt::Display,
     ) {
-        let source = node.map_or(
-            RejectionSource::Address(address.ip()),
-            RejectionSource::Node,
-        );
+        let source = node.map_or(RejectionSource::Address(address.ip()), RejectionSource::Node);
         let peer = node.map(u64::from);
         if self.is_new(source, kind) {
             warn!(peer, %address, kind = kind.name(), %reason, "peer rejected");

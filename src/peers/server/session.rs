@@ -26,8 +26,8 @@ use crate::refusal::VERSION_FIELD;
 use crate::silence::SilenceTimeout;
 use crate::wire::{HELLO_BYTES, Hello, Outgoing, WIRE_VERSION};
 use crate::{
-    Direction, ExchangeKind, FailureKind, Lane, NodeId, Peer, PeerMethod, PeerRefusal, PinError,
-    RefusalCode, StoreId, StreamError,
+    Direction, ExchangeKind, FailureKind, Lane, NodeId, Peer, PeerMethod, PeerRefusal, PinError, RefusalCode, StoreId,
+    StreamError,
 };
 
 type Respond = SendResponse<Outgoing>;
@@ -88,8 +88,7 @@ impl Session {
 
     /// Reports that the peer was rejected.
     pub(super) fn reject(&self, kind: FailureKind, reason: &dyn std::fmt::Display) {
-        self.shared
-            .reject(Some(self.node), self.address, kind, reason);
+        self.shared.reject(Some(self.node), self.address, kind, reason);
     }
 
     /// Reports that the peer no longer answers pings.
@@ -118,12 +117,8 @@ impl Session {
                 let greeted = timeout(within, self.greet(&head, &mut body, &mut respond)).await;
                 greeted.unwrap_or_else(|_| Err(too_slow()))
             }
-            Ok(RequestTarget::Call(method)) => {
-                self.call(method, &head, &mut body, &mut respond).await
-            }
-            Ok(RequestTarget::Stream(method)) => {
-                self.handle_stream(method, body, &mut respond).await
-            }
+            Ok(RequestTarget::Call(method)) => self.call(method, &head, &mut body, &mut respond).await,
+            Ok(RequestTarget::Stream(method)) => self.handle_stream(method, body, &mut respond).await,
             Err(refusal) => Err(refusal),
         };
         if let Err(refusal) = outcome {
@@ -134,36 +129,24 @@ impl Session {
     /// Returns the target of a request. Fails if the peer may not send requests, or if the request is invalid.
     fn route(&self, head: &Parts) -> Result<RequestTarget, PeerRefusal> {
         if !self.is_admitted() {
-            return Err(PeerRefusal::new(
-                RefusalCode::NotAdmitted,
-                format_args!("node {} is not a member", self.node),
-            ));
+            return Err(PeerRefusal::new(RefusalCode::NotAdmitted, format_args!("node {} is not a member", self.node)));
         }
         if head.method != HttpMethod::POST {
-            return Err(PeerRefusal::new(
-                RefusalCode::Malformed,
-                "requests are POST",
-            ));
+            return Err(PeerRefusal::new(RefusalCode::Malformed, "requests are POST"));
         }
         let path = head.uri.path();
         if path == HELLO_PATH {
             return Ok(RequestTarget::Hello);
         }
         if !self.is_greeted() {
-            return Err(PeerRefusal::new(
-                RefusalCode::NoGreeting,
-                "the connection must begin with a greeting",
-            ));
+            return Err(PeerRefusal::new(RefusalCode::NoGreeting, "the connection must begin with a greeting"));
         }
         match self.shared.methods.get(path) {
             Some(method) => Ok(match method.shape() {
                 ExchangeKind::Call => RequestTarget::Call(method),
                 ExchangeKind::Stream => RequestTarget::Stream(method),
             }),
-            None => Err(PeerRefusal::new(
-                RefusalCode::UnknownMethod,
-                format_args!("there is no method {path}"),
-            )),
+            None => Err(PeerRefusal::new(RefusalCode::UnknownMethod, format_args!("there is no method {path}"))),
         }
     }
 
@@ -172,12 +155,7 @@ impl Session {
     }
 
     /// Handles the peer's greeting, and answers with the greeting of this node.
-    async fn greet(
-        &self,
-        head: &Parts,
-        body: &mut RecvStream,
-        respond: &mut Respond,
-    ) -> Result<(), PeerRefusal> {
+    async fn greet(&self, head: &Parts, body: &mut RecvStream, respond: &mut Respond) -> Result<(), PeerRefusal> {
         let bytes = message_bytes(&head.headers, HELLO_BYTES - 1).map_err(unreadable)?;
         let message = read_message(body, bytes, drop).await.map_err(unreadable)?;
         let theirs = Hello::decode(&message)
@@ -193,24 +171,15 @@ impl Session {
             ));
         }
         let membership = &self.shared.endpoint.membership;
-        membership
-            .pin_store(self.node, theirs.store_id)
-            .await
-            .map_err(|error| unpinned(&error))?;
+        membership.pin_store(self.node, theirs.store_id).await.map_err(|error| unpinned(&error))?;
         if self.store.set(theirs.store_id).is_err() {
-            return Err(PeerRefusal::new(
-                RefusalCode::Malformed,
-                "a connection may have only one greeting",
-            ));
+            return Err(PeerRefusal::new(RefusalCode::Malformed, "a connection may have only one greeting"));
         }
         self.shared.rejections.forget(self.node);
         let observer = &self.shared.endpoint.observer;
         observer.connected(self.node, Direction::Inbound);
         info!(peer = %self.node, address = %self.address, "peer accepted");
-        let ours = Hello {
-            incarnation: identity.incarnation,
-            store_id: identity.store_id,
-        };
+        let ours = Hello { incarnation: identity.incarnation, store_id: identity.store_id };
         answer_with(respond, &self.pacer, ours.encode()).await;
         Ok(())
     }
@@ -232,17 +201,10 @@ impl Session {
             .map_err(|_| too_slow())?
             .map_err(unreadable)?;
         self.received(method.lane(), message.len());
-        let answer = self
-            .shared
-            .service
-            .call(self.peer()?, method, message)
-            .await?;
+        let answer = self.shared.service.call(self.peer()?, method, message).await?;
         let (bytes, bytes_max) = (answer.len(), method.response_bytes_max());
         if bytes > bytes_max {
-            error!(
-                method = method.path(),
-                bytes, bytes_max, "answer exceeds the limit of its method"
-            );
+            error!(method = method.path(), bytes, bytes_max, "answer exceeds the limit of its method");
             return Err(PeerRefusal::failed(format_args!(
                 "the answer of {bytes} bytes exceeds the limit of {bytes_max}"
             )));
@@ -260,13 +222,10 @@ impl Session {
     ) -> Result<(), PeerRefusal> {
         let _admitted = self.quota.admit_stream(method.lane())?;
         let mut reader = FrameReader::new(body, method.request_bytes_max());
-        timeout(
-            self.shared.endpoint.limits().body_timeout,
-            reader.read_version(),
-        )
-        .await
-        .map_err(|_| too_slow())?
-        .map_err(|error| error.to_refusal())?;
+        timeout(self.shared.endpoint.limits().body_timeout, reader.read_version())
+            .await
+            .map_err(|_| too_slow())?
+            .map_err(|error| error.to_refusal())?;
         let (peer, lane) = (self.peer()?, method.lane());
         let input = Box::pin(PeerMessages {
             reader,
@@ -284,9 +243,7 @@ impl Session {
         // The peer may disconnect from now on. `input` and `output` detect this themselves.
         let begun = respond
             .send_response(Response::new(()), false)
-            .and_then(|sender| {
-                FrameWriter::start(sender, Arc::clone(&self.pacer), method.response_bytes_max())
-            });
+            .and_then(|sender| FrameWriter::start(sender, Arc::clone(&self.pacer), method.response_bytes_max()));
         match begun {
             Ok(writer) => {
                 let sent = |bytes| self.sent(lane, bytes);
@@ -302,17 +259,11 @@ impl Session {
     }
 
     fn peer(&self) -> Result<Peer, PeerRefusal> {
-        let store_id = *self.store.get().ok_or_else(|| {
-            PeerRefusal::new(
-                RefusalCode::NoGreeting,
-                "the connection must begin with a greeting",
-            )
-        })?;
-        Ok(Peer {
-            node_id: self.node,
-            store_id,
-            address: self.address,
-        })
+        let store_id = *self
+            .store
+            .get()
+            .ok_or_else(|| PeerRefusal::new(RefusalCode::NoGreeting, "the connection must begin with a greeting"))?;
+        Ok(Peer { node_id: self.node, store_id, address: self.address })
     }
 
     fn received(&self, lane: Lane, bytes: usize) {
@@ -350,21 +301,13 @@ impl Session {
 
 /// Returns true if a refusal concerns the peer itself, and not only one request.
 fn is_about_the_peer(kind: FailureKind) -> bool {
-    matches!(
-        kind,
-        FailureKind::NotAdmitted
-            | FailureKind::Incarnation
-            | FailureKind::Store
-            | FailureKind::Version
-    )
+    matches!(kind, FailureKind::NotAdmitted | FailureKind::Incarnation | FailureKind::Store | FailureKind::Version)
 }
 
 /// Answers a call, as fast as the caller reads.
 async fn answer_with(respond: &mut Respond, pacer: &Pacer, answer: Bytes) {
     let mut response = Response::new(());
-    response
-        .headers_mut()
-        .insert(http::header::CONTENT_LENGTH, content_length(answer.len()));
+    response.headers_mut().insert(http::header::CONTENT_LENGTH, content_length(answer.len()));
     if let Some(mut sender) = send_head(respond, response, false) {
         let sent = send_message(&mut sender, pacer, Outgoing::message(answer), true, drop).await;
         if let Err(error) = sent {
@@ -374,11 +317,7 @@ async fn answer_with(respond: &mut Respond, pacer: &Pacer, answer: Bytes) {
 }
 
 /// Sends the head of an answer. Returns `None` if the caller has disconnected.
-fn send_head(
-    respond: &mut Respond,
-    response: Response<()>,
-    end: bool,
-) -> Option<h2::SendStream<Outgoing>> {
+fn send_head(respond: &mut Respond, response: Response<()>, end: bool) -> Option<h2::SendStream<Outgoing>> {
     match respond.send_response(response, end) {
         Ok(body) => Some(body),
         Err(error) => {
@@ -392,9 +331,7 @@ fn unreadable(error: BodyReadError) -> PeerRefusal {
     let code = match error {
         BodyReadError::TooLarge { .. } => RefusalCode::TooLarge,
         BodyReadError::Version { .. } => RefusalCode::Version,
-        BodyReadError::NoLength | BodyReadError::Empty | BodyReadError::Broken(_) => {
-            RefusalCode::Malformed
-        }
+        BodyReadError::NoLength | BodyReadError::Empty | BodyReadError::Broken(_) => RefusalCode::Malformed,
     };
     PeerRefusal::new(code, ErrorChain(&error))
 }

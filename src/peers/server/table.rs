@@ -34,10 +34,7 @@ struct PeerQuota {
 
 impl PeerTable {
     pub(super) fn new(limits: TransportLimits) -> Self {
-        Self {
-            limits,
-            peers: Mutex::default(),
-        }
+        Self { limits, peers: Mutex::default() }
     }
 
     pub(super) fn peer(&self, node: NodeId) -> Arc<PeerEntry> {
@@ -49,12 +46,7 @@ impl PeerTable {
 
 impl PeerEntry {
     fn new(limits: TransportLimits) -> Self {
-        Self {
-            limits,
-            control: PeerQuota::new(&limits),
-            bulk: PeerQuota::new(&limits),
-            connections: Mutex::default(),
-        }
+        Self { limits, control: PeerQuota::new(&limits), bulk: PeerQuota::new(&limits), connections: Mutex::default() }
     }
 
     /// Adds a connection. If the peer then has too many, its oldest connection is closed.
@@ -67,10 +59,7 @@ impl PeerEntry {
         {
             oldest.cancel();
         }
-        ConnectionSlot {
-            peer: Arc::clone(self),
-            superseded,
-        }
+        ConnectionSlot { peer: Arc::clone(self), superseded }
     }
 
     /// Admits a call of `method` whose request has `bytes` bytes, if the limits allow it.
@@ -82,18 +71,16 @@ impl PeerEntry {
         let (quota, limits) = (self.quota(method.lane()), &self.limits);
         let (calls, call_bytes) = (limits.calls_in_flight_max, limits.call_bytes_in_flight_max);
         let bytes = limits.call_bytes(method, bytes);
-        let call =
-            try_take(&quota.calls, 1).ok_or_else(|| overloaded("calls_in_flight_max", calls))?;
-        let room = try_take(&quota.call_bytes, bytes)
-            .ok_or_else(|| overloaded("call_bytes_in_flight_max", call_bytes))?;
+        let call = try_take(&quota.calls, 1).ok_or_else(|| overloaded("calls_in_flight_max", calls))?;
+        let room =
+            try_take(&quota.call_bytes, bytes).ok_or_else(|| overloaded("call_bytes_in_flight_max", call_bytes))?;
         Ok((call, room))
     }
 
     /// Admits a stream, if the limits allow it.
     pub(super) fn admit_stream(&self, lane: Lane) -> Result<OwnedSemaphorePermit, PeerRefusal> {
         let streams = self.limits.streams_open_max;
-        try_take(&self.quota(lane).streams, 1)
-            .ok_or_else(|| overloaded("streams_open_max", streams))
+        try_take(&self.quota(lane).streams, 1).ok_or_else(|| overloaded("streams_open_max", streams))
     }
 
     fn quota(&self, lane: Lane) -> &PeerQuota {
@@ -136,10 +123,7 @@ fn try_take(semaphore: &Arc<Semaphore>, count: u32) -> Option<OwnedSemaphorePerm
 }
 
 fn overloaded(bound: &str, limit: u32) -> PeerRefusal {
-    PeerRefusal::new(
-        RefusalCode::Overloaded,
-        format_args!("the limit {bound} of {limit} is reached"),
-    )
+    PeerRefusal::new(RefusalCode::Overloaded, format_args!("the limit {bound} of {limit} is reached"))
 }
 
 /// Locks a mutex. No code panics while it changes the data, so they are usable even if the lock is poisoned.
@@ -157,10 +141,7 @@ mod tests {
 
     #[test]
     fn a_connection_above_the_limit_closes_the_oldest() {
-        let (table, node) = table(TransportLimits {
-            connections_per_peer_max: 2,
-            ..TransportLimits::default()
-        });
+        let (table, node) = table(TransportLimits { connections_per_peer_max: 2, ..TransportLimits::default() });
         let peer = table.peer(node);
         let (first, second) = (peer.enter(), peer.enter());
         assert!(!first.superseded.is_cancelled());
@@ -203,17 +184,11 @@ mod tests {
     #[test]
     fn the_bytes_of_all_calls_share_one_limit() {
         const METHOD: PeerMethod = PeerMethod::call("/m", Lane::Control, 100, 2);
-        let (table, node) = table(TransportLimits {
-            call_bytes_in_flight_max: 6,
-            ..TransportLimits::default()
-        });
+        let (table, node) = table(TransportLimits { call_bytes_in_flight_max: 6, ..TransportLimits::default() });
         let call = |bytes| table.peer(node).admit_call(METHOD, bytes);
         let _first = call(3).unwrap();
         let _second = call(2).unwrap();
-        assert_eq!(
-            call(2).map_err(|refusal| refusal.code()).unwrap_err(),
-            RefusalCode::Overloaded
-        );
+        assert_eq!(call(2).map_err(|refusal| refusal.code()).unwrap_err(), RefusalCode::Overloaded);
         assert!(call(1).is_ok());
     }
 }

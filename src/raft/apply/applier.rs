@@ -75,12 +75,9 @@ impl Applier {
     /// Rebuilds the machine's memory from the data on disk.
     pub(crate) fn load(&mut self) -> io::Result<()> {
         self.state = read_applied(&self.store)?;
-        self.machine
-            .load(&self.store.tables())
-            .map_err(io::Error::other)?;
+        self.machine.load(&self.store.tables()).map_err(io::Error::other)?;
         self.roster.applied(&self.state);
-        self.applied
-            .send_replace(self.state.last.map(|last| last.index));
+        self.applied.send_replace(self.state.last.map(|last| last.index));
         Ok(())
     }
 
@@ -91,11 +88,7 @@ impl Applier {
             return Ok(None);
         };
         let position = position(last);
-        let entry = machine::CommittedEntry {
-            position,
-            stamp_ms,
-            payload,
-        };
+        let entry = machine::CommittedEntry { position, stamp_ms, payload };
         let answer = self.machine.refusal(&self.store.tables(), &entry);
         let answer = answer.map_err(io::Error::other)?;
         Ok(answer.map(|answer| Committed { position, answer }))
@@ -112,15 +105,14 @@ impl Applier {
         let is_brief = |entry: &RaftEntry| match &entry.payload {
             EntryPayload::Blank => true,
             EntryPayload::Membership(_) => false,
-            EntryPayload::Normal(command) => machine_entry(entry.log_id, command)
-                .is_ok_and(|entry| self.machine.is_brief(&entry)),
+            EntryPayload::Normal(command) => {
+                machine_entry(entry.log_id, command).is_ok_and(|entry| self.machine.is_brief(&entry))
+            }
         };
         items.len() <= BRIEF_ENTRIES_MAX
             && items.iter().any(|(_, responder)| responder.is_some())
             && items.iter().all(|(entry, _)| is_brief(entry))
-            && items
-                .last()
-                .is_some_and(|(last, _)| self.store.is_written(last.log_id.index))
+            && items.last().is_some_and(|(last, _)| self.store.is_written(last.log_id.index))
     }
 
     /// Applies the entries in order.
@@ -166,9 +158,7 @@ impl Applier {
         let Some(applied) = self.state.encode() else {
             return Ok(());
         };
-        self.store
-            .commit_state(&pending.into_changes(), &applied)
-            .map_err(io::Error::other)?;
+        self.store.commit_state(&pending.into_changes(), &applied).map_err(io::Error::other)?;
         if compares {
             self.snapshots.compare();
         }
@@ -183,8 +173,7 @@ impl Applier {
         if let Some(last) = self.state.last {
             self.machine.committed(position(last));
         }
-        self.observer
-            .applied(waiting - items.len(), began.elapsed());
+        self.observer.applied(waiting - items.len(), began.elapsed());
         Ok(())
     }
 
@@ -214,10 +203,7 @@ impl Applier {
     ) -> Result<AppliedCommand, MachineError> {
         let at = entry.log_id;
         if let Some(last) = self.state.last.filter(|last| at.index <= last.index) {
-            return Err(MachineError::new(AppliedTwice {
-                last: last.index,
-                found: at.index,
-            }));
+            return Err(MachineError::new(AppliedTwice { last: last.index, found: at.index }));
         }
         tracing::trace!(
             target: LOG_TARGET,
@@ -248,10 +234,7 @@ impl Applier {
         command: &RaftCommand,
     ) -> Result<AppliedCommand, MachineError> {
         let entry = machine_entry(at, command).map_err(MachineError::new)?;
-        let archive = Overlay {
-            base: tables,
-            pending,
-        };
+        let archive = Overlay { base: tables, pending };
         let applied = self.machine.apply(&archive, entry)?;
         if applied.urgent {
             self.urgent.add(at.index);
@@ -267,21 +250,11 @@ struct AppliedTwice {
     found: u64,
 }
 
-fn machine_entry(
-    at: LogId,
-    command: &RaftCommand,
-) -> Result<machine::CommittedEntry, EntryRecordError> {
+fn machine_entry(at: LogId, command: &RaftCommand) -> Result<machine::CommittedEntry, EntryRecordError> {
     let (stamp_ms, payload) = record::split_command(command)?;
-    Ok(machine::CommittedEntry {
-        position: position(at),
-        stamp_ms,
-        payload,
-    })
+    Ok(machine::CommittedEntry { position: position(at), stamp_ms, payload })
 }
 
 fn position(id: LogId) -> Position {
-    Position {
-        index: id.index,
-        term: id.leader_id.term,
-    }
+    Position { index: id.index, term: id.leader_id.term }
 }

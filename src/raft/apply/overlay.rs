@@ -32,8 +32,7 @@ impl PendingChanges {
     #[must_use]
     pub fn into_changes(self) -> Vec<Change> {
         let rows = |(table, rows): (Table, PendingRows)| {
-            rows.into_iter()
-                .map(move |(key, value)| Change { table, key, value })
+            rows.into_iter().map(move |(key, value)| Change { table, key, value })
         };
         self.tables.into_iter().flat_map(rows).collect()
     }
@@ -49,12 +48,7 @@ pub struct Overlay<'a> {
 
 impl Archive for Overlay<'_> {
     fn get(&self, table: Table, key: &[u8]) -> Result<Option<Vec<u8>>, ArchiveError> {
-        match self
-            .pending
-            .tables
-            .get(&table)
-            .and_then(|rows| rows.get(key))
-        {
+        match self.pending.tables.get(&table).and_then(|rows| rows.get(key)) {
             Some(value) => Ok(value.clone()),
             None => self.base.get(table, key),
         }
@@ -76,16 +70,9 @@ impl Archive for Overlay<'_> {
         };
         let upper = to.map_or(Bound::Unbounded, Bound::Excluded);
         let range = rows.range::<[u8], _>((Bound::Included(from), upper));
-        let mut merge = Merge {
-            pending: PendingRange::new(range, order).peekable(),
-            order,
-            visit,
-            stopped: false,
-        };
+        let mut merge = Merge { pending: PendingRange::new(range, order).peekable(), order, visit, stopped: false };
 
-        self.base.scan(table, from, to, order, &mut |key, value| {
-            merge.base(key, value)
-        })?;
+        self.base.scan(table, from, to, order, &mut |key, value| merge.base(key, value))?;
         merge.rest();
         Ok(())
     }
@@ -137,10 +124,7 @@ impl Merge<'_, '_, '_> {
         while let Some((pending, change)) = self.pending.next_if(|(pending, _)| before(pending)) {
             self.emit(pending, change.as_deref())?;
         }
-        match self
-            .pending
-            .next_if(|(pending, _)| pending.as_slice() == key)
-        {
+        match self.pending.next_if(|(pending, _)| pending.as_slice() == key) {
             Some((_, change)) => self.emit(key, change.as_deref()),
             None => self.emit(key, Some(value)),
         }
@@ -228,11 +212,7 @@ mod tests {
     }
 
     fn changes() -> impl Strategy<Value = Vec<Change>> {
-        let change = (
-            tables(),
-            keys(),
-            proptest::option::of(proptest::collection::vec(any::<u8>(), 0..2)),
-        )
+        let change = (tables(), keys(), proptest::option::of(proptest::collection::vec(any::<u8>(), 0..2)))
             .prop_map(|(table, key, value)| Change { table, key, value });
         proptest::collection::vec(change, 0..24)
     }
@@ -249,11 +229,7 @@ mod tests {
         archive
             .scan(table, from, to, order, &mut |key, value| {
                 seen.push((key.to_vec(), value.to_vec()));
-                if seen.len() >= limit {
-                    ControlFlow::Break(())
-                } else {
-                    ControlFlow::Continue(())
-                }
+                if seen.len() >= limit { ControlFlow::Break(()) } else { ControlFlow::Continue(()) }
             })
             .unwrap();
         seen

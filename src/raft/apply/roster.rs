@@ -47,16 +47,10 @@ impl Roster {
     /// Reads the members, and the data folders to which node ids are bound, from `store`.
     pub fn open(store: &Store) -> Result<Arc<Self>, RosterError> {
         let applied = read_applied(store).map_err(RosterError)?;
-        let pins = store
-            .read_pins()
-            .map_err(|error| RosterError(io::Error::other(error)))?;
+        let pins = store.read_pins().map_err(|error| RosterError(io::Error::other(error)))?;
         let roster = Self {
             known: RwLock::default(),
-            pins: Mutex::new(
-                pins.into_iter()
-                    .map(|(node, store)| (node, StoreId(store)))
-                    .collect(),
-            ),
+            pins: Mutex::new(pins.into_iter().map(|(node, store)| (node, StoreId(store))).collect()),
             pinning: tokio::sync::Mutex::default(),
             store: store.clone(),
         };
@@ -67,35 +61,19 @@ impl Roster {
     /// Updates the members after entries were applied.
     pub(crate) fn applied(&self, state: &AppliedState) {
         let mut known = self.known.write().unwrap_or_else(PoisonError::into_inner);
-        known.members = state
-            .membership
-            .membership()
-            .nodes()
-            .map(|(id, _)| *id)
-            .collect();
-        known.learners = state
-            .membership
-            .membership()
-            .non_write_voter_ids()
-            .collect();
+        known.members = state.membership.membership().nodes().map(|(id, _)| *id).collect();
+        known.learners = state.membership.membership().non_write_voter_ids().collect();
         known.used.clone_from(&state.used);
     }
 
     /// Records which node leads.
     pub(crate) fn set_leader(&self, leader: Option<RawId>) {
-        self.known
-            .write()
-            .unwrap_or_else(PoisonError::into_inner)
-            .leader = leader;
+        self.known.write().unwrap_or_else(PoisonError::into_inner).leader = leader;
     }
 
     /// Returns true if `node` is a member or was a member before.
     pub(crate) fn is_used(&self, node: RawId) -> bool {
-        self.known
-            .read()
-            .unwrap_or_else(PoisonError::into_inner)
-            .used
-            .contains(&node)
+        self.known.read().unwrap_or_else(PoisonError::into_inner).used.contains(&node)
     }
 
     pub(crate) fn is_learner(&self, node: RawId) -> bool {
@@ -106,8 +84,7 @@ impl Roster {
     /// Before the first entry is applied, a node knows only the founding voters.
     pub(crate) fn is_voter(&self, node: RawId) -> bool {
         let known = self.known.read().unwrap_or_else(PoisonError::into_inner);
-        known.members.is_empty()
-            || (known.members.contains(&node) && !known.learners.contains(&node))
+        known.members.is_empty() || (known.members.contains(&node) && !known.learners.contains(&node))
     }
 
     pub(crate) fn has_majority(&self, counts: impl Fn(RawId) -> bool) -> bool {
@@ -131,17 +108,11 @@ impl Roster {
         // Only one check runs at a time. If a node connects twice for the first time, both checks must see the same
         // binding on disk and in memory.
         let _pinning = self.pinning.lock().await;
-        let unavailable = |source: Box<dyn std::error::Error + Send + Sync>| {
-            PinError::Unavailable { node, source }
-        };
+        let unavailable = |source: Box<dyn std::error::Error + Send + Sync>| PinError::Unavailable { node, source };
         match self.pins().get(&node.get()) {
             Some(pinned) if *pinned == presented => return Ok(()),
             Some(&pinned) => {
-                return Err(PinError::Mismatch {
-                    node,
-                    pinned,
-                    presented,
-                });
+                return Err(PinError::Mismatch { node, pinned, presented });
             }
             None => {}
         }
@@ -150,13 +121,8 @@ impl Roster {
         let done = Box::new(move |result| {
             done.send(result).ok();
         });
-        self.store
-            .save_pin(node.get(), presented.0, done)
-            .map_err(|error| unavailable(error.into()))?;
-        saved
-            .await
-            .map_err(|error| unavailable(error.into()))?
-            .map_err(|error| unavailable(error.into()))?;
+        self.store.save_pin(node.get(), presented.0, done).map_err(|error| unavailable(error.into()))?;
+        saved.await.map_err(|error| unavailable(error.into()))?.map_err(|error| unavailable(error.into()))?;
         self.pins().insert(node.get(), presented);
         Ok(())
     }
@@ -189,12 +155,7 @@ mod tests {
         let path = dir.path().join("node");
         if !path.exists() {
             let cluster_id = Digest::of(b"roster");
-            let identity = Identity {
-                cluster_id,
-                node_id: 1,
-                incarnation: 0,
-                store_id: [1; 16],
-            };
+            let identity = Identity { cluster_id, node_id: 1, incarnation: 0, store_id: [1; 16] };
             Store::create(&path, &identity).unwrap();
         }
         Store::open(&path, &StoreOptions::default()).unwrap()
@@ -210,10 +171,7 @@ mod tests {
         let roster = Roster::open(&store(&dir)).unwrap();
         let mut state = AppliedState::default();
         let mut set = |members: &[u64]| {
-            let nodes: BTreeMap<_, _> = members
-                .iter()
-                .map(|id| (*id, MemberAddresses::default()))
-                .collect();
+            let nodes: BTreeMap<_, _> = members.iter().map(|id| (*id, MemberAddresses::default())).collect();
             let voters = vec![members.iter().copied().collect()];
             state.set_membership(log_id(1, 1), RaftMembership::new(voters, nodes).unwrap());
             roster.applied(&state);

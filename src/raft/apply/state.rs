@@ -40,13 +40,8 @@ const JOBS_MAX: usize = 1;
 
 /// A job for the machine's thread.
 enum MachineJob {
-    Apply {
-        items: Vec<ApplierItem>,
-        done: oneshot::Sender<io::Result<()>>,
-    },
-    Load {
-        done: oneshot::Sender<io::Result<()>>,
-    },
+    Apply { items: Vec<ApplierItem>, done: oneshot::Sender<io::Result<()>> },
+    Load { done: oneshot::Sender<io::Result<()>> },
 }
 
 /// The handle through which openraft uses the state machine.
@@ -69,23 +64,13 @@ struct Worker {
 impl Worker {
     fn start(applier: Arc<Mutex<Applier>>) -> io::Result<Self> {
         let (jobs, queue) = mpsc::channel(JOBS_MAX);
-        let thread = thread::Builder::new()
-            .name("raft-apply".to_owned())
-            .spawn(move || run(&applier, queue))?;
-        Ok(Self {
-            jobs: Some(jobs),
-            thread: Some(thread),
-        })
+        let thread = thread::Builder::new().name("raft-apply".to_owned()).spawn(move || run(&applier, queue))?;
+        Ok(Self { jobs: Some(jobs), thread: Some(thread) })
     }
 
     async fn send(&self, job: MachineJob) -> io::Result<()> {
-        let jobs = self
-            .jobs
-            .as_ref()
-            .ok_or_else(|| io::Error::other(MachinePanicked))?;
-        jobs.send(job)
-            .await
-            .map_err(|_| io::Error::other(MachinePanicked))
+        let jobs = self.jobs.as_ref().ok_or_else(|| io::Error::other(MachinePanicked))?;
+        jobs.send(job).await.map_err(|_| io::Error::other(MachinePanicked))
     }
 }
 
@@ -110,23 +95,11 @@ impl StateMachine {
         urgent: UrgentCommits,
         observer: Arc<dyn Observer>,
     ) -> io::Result<(Self, watch::Receiver<Option<u64>>)> {
-        let (applier, applied_watch) = Applier::new(
-            machine,
-            store.clone(),
-            snapshots.clone(),
-            roster,
-            urgent,
-            observer,
-        );
+        let (applier, applied_watch) =
+            Applier::new(machine, store.clone(), snapshots.clone(), roster, urgent, observer);
         let unreadable = applier.unreadable.subscribe();
         let applier = Arc::new(Mutex::new(applier));
-        let this = Self {
-            worker: Worker::start(Arc::clone(&applier))?,
-            applier,
-            unreadable,
-            store,
-            snapshots,
-        };
+        let this = Self { worker: Worker::start(Arc::clone(&applier))?, applier, unreadable, store, snapshots };
         this.load().await?;
         Ok((this, applied_watch))
     }
@@ -153,15 +126,10 @@ impl StateMachine {
 
     /// Passes a job to the thread and waits for the result. If the thread has panicked, this fails, and the node must
     /// stop.
-    async fn run_job(
-        &self,
-        job: impl FnOnce(oneshot::Sender<io::Result<()>>) -> MachineJob,
-    ) -> io::Result<()> {
+    async fn run_job(&self, job: impl FnOnce(oneshot::Sender<io::Result<()>>) -> MachineJob) -> io::Result<()> {
         let (done, answer) = oneshot::channel();
         self.worker.send(job(done)).await?;
-        answer
-            .await
-            .map_err(|_| io::Error::other(MachinePanicked))?
+        answer.await.map_err(|_| io::Error::other(MachinePanicked))?
     }
 }
 
@@ -184,10 +152,7 @@ impl MachineReader {
     }
 
     /// Returns `None` if the machine has stopped or panicked, which ends the node.
-    async fn read<T: Send + 'static>(
-        &self,
-        read: impl FnOnce(&Applier) -> T + Send + 'static,
-    ) -> Option<T> {
+    async fn read<T: Send + 'static>(&self, read: impl FnOnce(&Applier) -> T + Send + 'static) -> Option<T> {
         let applier = self.0.clone();
         let answer = spawn_blocking(move || {
             let applier = applier.upgrade()?;
@@ -203,18 +168,14 @@ impl MachineReader {
 struct MachinePanicked;
 
 fn lock(applier: &Mutex<Applier>) -> io::Result<MutexGuard<'_, Applier>> {
-    applier
-        .lock()
-        .map_err(|_| io::Error::other(MachinePanicked))
+    applier.lock().map_err(|_| io::Error::other(MachinePanicked))
 }
 
 /// Handles jobs on the machine's thread until [`Worker`] is dropped.
 fn run(applier: &Mutex<Applier>, mut jobs: mpsc::Receiver<MachineJob>) {
     while let Some(job) = jobs.blocking_recv() {
         let (result, done) = match job {
-            MachineJob::Apply { items, done } => {
-                (lock(applier).and_then(|mut it| it.apply(items)), done)
-            }
+            MachineJob::Apply { items, done } => (lock(applier).and_then(|mut it| it.apply(items)), done),
             MachineJob::Load { done } => (lock(applier).and_then(|mut it| it.load()), done),
         };
         // Sending fails only if the core is shutting down and no longer waits for the result.
@@ -261,18 +222,12 @@ impl RaftStateMachine<Types> for StateMachine {
         self.snapshots.required_builder()
     }
 
-    async fn install_snapshot(
-        &mut self,
-        meta: &SnapshotMetaOf<Types>,
-        snapshot: SnapshotData,
-    ) -> io::Result<()> {
+    async fn install_snapshot(&mut self, meta: &SnapshotMetaOf<Types>, snapshot: SnapshotData) -> io::Result<()> {
         self.snapshots.install(meta, snapshot).await?;
         self.load().await
     }
 
-    async fn get_current_snapshot(
-        &mut self,
-    ) -> io::Result<Option<SnapshotOf<Types, SnapshotData>>> {
+    async fn get_current_snapshot(&mut self) -> io::Result<Option<SnapshotOf<Types, SnapshotData>>> {
         self.snapshots.current().await
     }
 }

@@ -36,18 +36,11 @@ pub struct ClockError {
 impl fmt::Display for ClockError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let difference = Duration::from_millis(self.ahead_ms.unsigned_abs());
-        let direction = if self.ahead_ms < 0 {
-            "behind"
-        } else {
-            "ahead of"
-        };
+        let direction = if self.ahead_ms < 0 { "behind" } else { "ahead of" };
         // Differences of ten seconds or more are shown without decimals.
         let digits = usize::from(difference < Duration::from_secs(10));
         let seconds = difference.as_secs_f64();
-        write!(
-            f,
-            "this node's clock is {seconds:.digits$} s {direction} the other nodes"
-        )
+        write!(f, "this node's clock is {seconds:.digits$} s {direction} the other nodes")
     }
 }
 
@@ -89,11 +82,7 @@ pub(crate) struct ClockOffsets {
 
 impl ClockOffsets {
     pub(crate) fn new(clock: Arc<dyn Clock>) -> Self {
-        Self {
-            clock,
-            peers: Mutex::default(),
-            refused: Mutex::default(),
-        }
+        Self { clock, peers: Mutex::default(), refused: Mutex::default() }
     }
 
     /// Records that a peer refused an append of this term because of a timestamp.
@@ -109,9 +98,7 @@ impl ClockOffsets {
         let refused = self.refused.lock().unwrap_or_else(PoisonError::into_inner);
         let is_current = |it: &&RefusedStamp| it.term == term && it.at.elapsed() < REFUSAL_LIFETIME;
         let stamp_ms = refused.get(&peer).filter(is_current)?.stamp_ms;
-        Some(Duration::from_millis(
-            stamp_ms.saturating_sub(self.clock.now_ms()),
-        ))
+        Some(Duration::from_millis(stamp_ms.saturating_sub(self.clock.now_ms())))
     }
 
     /// Records the time of a peer's clock. The travel time of the message is ignored, because it is much shorter than
@@ -121,14 +108,7 @@ impl ClockOffsets {
         let offset_ms = signed(clock_ms).saturating_sub(signed(self.clock.now_ms()));
         let at = Instant::now();
         let mut peers = self.peers.lock().unwrap_or_else(PoisonError::into_inner);
-        peers.insert(
-            from,
-            PeerClock {
-                clock_ms,
-                offset_ms,
-                at,
-            },
-        );
+        peers.insert(from, PeerClock { clock_ms, offset_ms, at });
     }
 
     fn clock_of(&self, peer: RawId) -> Option<PeerClock> {
@@ -139,8 +119,7 @@ impl ClockOffsets {
 
     /// Returns the clock of a peer that answers.
     fn current_clock_of(&self, peer: RawId) -> Option<PeerClock> {
-        self.clock_of(peer)
-            .filter(|it| it.at.elapsed() < SILENT_AFTER)
+        self.clock_of(peer).filter(|it| it.at.elapsed() < SILENT_AFTER)
     }
 
     pub(crate) fn answers(&self, peer: RawId) -> bool {
@@ -162,12 +141,7 @@ impl ClockOffsets {
 
     /// Returns true if slow clocks would keep a leader with this node's time from committing. `followers` are the voters
     /// besides that leader, whose own word does not count. `own` is this node.
-    pub(crate) fn block_leader(
-        &self,
-        followers: impl Iterator<Item = RawId>,
-        own: RawId,
-        tolerance: Duration,
-    ) -> bool {
+    pub(crate) fn block_leader(&self, followers: impl Iterator<Item = RawId>, own: RawId, tolerance: Duration) -> bool {
         let stamp_ms = self.clock.now_ms();
         is_blocked(followers.map(|voter| {
             let clock = self.current_clock_of(voter);
@@ -187,23 +161,13 @@ impl ClockOffsets {
     }
 
     /// Compares this node's clock with those of `peers`; `None` if none of them has reported its clock recently.
-    pub(crate) fn compare(
-        &self,
-        peers: impl IntoIterator<Item = RawId>,
-        tolerance: Duration,
-    ) -> Option<ClockError> {
+    pub(crate) fn compare(&self, peers: impl IntoIterator<Item = RawId>, tolerance: Duration) -> Option<ClockError> {
         let ahead_ms = median(self.known(peers))?.saturating_neg();
-        Some(ClockError {
-            ahead_ms,
-            is_tolerated: Duration::from_millis(ahead_ms.unsigned_abs()) <= tolerance,
-        })
+        Some(ClockError { ahead_ms, is_tolerated: Duration::from_millis(ahead_ms.unsigned_abs()) <= tolerance })
     }
 
     fn known(&self, peers: impl IntoIterator<Item = RawId>) -> Vec<i64> {
-        peers
-            .into_iter()
-            .filter_map(|peer| self.offset_of(peer))
-            .collect()
+        peers.into_iter().filter_map(|peer| self.offset_of(peer)).collect()
     }
 }
 
@@ -225,11 +189,7 @@ fn median(mut offsets: Vec<i64>) -> Option<i64> {
     offsets.sort_unstable();
     let upper = offsets.len() / 2;
     let lower = offsets.len().checked_sub(1)? / 2;
-    [offsets.get(lower), offsets.get(upper)]
-        .into_iter()
-        .flatten()
-        .copied()
-        .min_by_key(|offset| offset.unsigned_abs())
+    [offsets.get(lower), offsets.get(upper)].into_iter().flatten().copied().min_by_key(|offset| offset.unsigned_abs())
 }
 
 #[cfg(test)]
@@ -259,11 +219,7 @@ mod tests {
         offsets.record_clock(2, 4_000);
         offsets.record_clock(3, 11_000);
         assert_eq!(
-            (
-                offsets.offset_of(2),
-                offsets.offset_of(3),
-                offsets.offset_of(4)
-            ),
+            (offsets.offset_of(2), offsets.offset_of(3), offsets.offset_of(4)),
             (Some(-6_000), Some(1_000), None)
         );
         assert_eq!(offsets.median([2, 3, 4]), Some(1_000));

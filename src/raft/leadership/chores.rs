@@ -56,8 +56,8 @@ impl LeaderChores {
     fn leading(&self) -> Option<Metrics> {
         let metrics = self.core.metrics();
         let metrics = metrics.borrow_watched();
-        let leads = metrics.current_leader == Some(metrics.id)
-            && self.succession.transfer_age(metrics.current_term).is_none();
+        let leads =
+            metrics.current_leader == Some(metrics.id) && self.succession.transfer_age(metrics.current_term).is_none();
         leads.then(|| metrics.clone())
     }
 
@@ -84,9 +84,7 @@ impl LeaderChores {
         let (term, tolerance) = (metrics.current_term, self.settings.clock_tolerance);
         // If only one other voter answers, the learners show which of the two clocks is wrong.
         let median = self.offsets.median(other_voters(&metrics));
-        let median = median
-            .or_else(|| self.offsets.median(others(&metrics)))
-            .unwrap_or(0);
+        let median = median.or_else(|| self.offsets.median(others(&metrics))).unwrap_or(0);
         let off = Duration::from_millis(median.unsigned_abs());
         let refused = others(&metrics).into_iter();
         let refused = refused.filter_map(|member| self.offsets.refused_by(member, term));
@@ -103,12 +101,11 @@ impl LeaderChores {
         };
         // The new leader should be the voter whose clock is closest to the median.
         let successors = self.succession.successors(&metrics).into_iter();
-        let nearest = successors
-            .filter_map(|voter| Some((self.offsets.offset_of(voter)?.abs_diff(median), voter)))
-            .min();
+        let nearest =
+            successors.filter_map(|voter| Some((self.offsets.offset_of(voter)?.abs_diff(median), voter))).min();
         // If a new term has not helped, the voter that refuses may reach voters that this node does not.
-        let may_be_replaced = self.succession.can_others_elect(&metrics)
-            || (was_off > tolerance && self.succession.has_just_resigned());
+        let may_be_replaced =
+            self.succession.can_others_elect(&metrics) || (was_off > tolerance && self.succession.has_just_resigned());
         if let Some((_, to)) = nearest {
             log("handing leadership over");
             self.succession.transfer(term, to).await

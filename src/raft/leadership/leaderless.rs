@@ -72,16 +72,11 @@ impl LeaderCheck {
             let at_ms = self.clock.now_ms();
             let committed = self.barriers.leader_index(2 * self.lease).await;
             let is_led = committed.is_some();
-            self.confirmed
-                .send_if_modified(|known| std::mem::replace(known, is_led) != is_led);
+            self.confirmed.send_if_modified(|known| std::mem::replace(known, is_led) != is_led);
             if let Some(committed) = committed {
                 let applied = *self.applied.borrow();
-                self.backlog
-                    .send_modify(|backlog| backlog.report(committed, applied, Instant::now()));
-                self.commit.send_replace(Some(ConfirmedCommit {
-                    index: committed,
-                    at_ms,
-                }));
+                self.backlog.send_modify(|backlog| backlog.report(committed, applied, Instant::now()));
+                self.commit.send_replace(Some(ConfirmedCommit { index: committed, at_ms }));
                 (confirmed_at, confirmed_ms) = (Instant::now(), self.clock.now_ms());
                 self.publish(None);
                 sleep(CONFIRM_INTERVAL).await;
@@ -127,10 +122,7 @@ impl LeaderCheck {
             voters.map(node_id).collect()
         };
         let answers = join_all(voters.iter().map(|voter| self.answers(*voter))).await;
-        let (answering, silent): (Vec<_>, Vec<_>) = voters
-            .into_iter()
-            .zip(answers)
-            .partition(|(_, answers)| *answers);
+        let (answering, silent): (Vec<_>, Vec<_>) = voters.into_iter().zip(answers).partition(|(_, answers)| *answers);
         let ids = |voters: Vec<(NodeId, bool)>| voters.into_iter().map(|(id, _)| id).collect();
         (ids(answering), ids(silent))
     }
@@ -141,11 +133,7 @@ impl LeaderCheck {
             return true;
         }
         let question = wire::encode(&AwaitApplied::V1 { index: 0 });
-        let answer = self
-            .leader_access
-            .peers
-            .call(voter, APPLIED, question, self.lease)
-            .await;
+        let answer = self.leader_access.peers.call(voter, APPLIED, question, self.lease).await;
         // A voter that refuses the request is running too.
         matches!(answer, Ok(_) | Err(PeerError::Refused { .. }))
     }

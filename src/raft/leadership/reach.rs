@@ -32,11 +32,7 @@ pub(crate) struct LeaderReach {
 
 impl LeaderReach {
     pub(crate) fn new(peers: Peers, leaderless: watch::Receiver<Option<Leaderless>>) -> Self {
-        Self {
-            peers,
-            leaderless,
-            calls: Arc::default(),
-        }
+        Self { peers, leaderless, calls: Arc::default() }
     }
 
     pub(crate) fn record_call(&self, from: NodeId) {
@@ -48,9 +44,7 @@ impl LeaderReach {
     pub(crate) fn answer(&self, body: &[u8]) -> Result<Bytes, PeerRefusal> {
         let AskReach::V1 = wire::decode(body).map_err(|error| error.to_refusal())?;
         let leaderless = self.leaderless.borrow();
-        let answering = leaderless
-            .as_ref()
-            .map(|it| it.answering.iter().map(|voter| voter.get()).collect());
+        let answering = leaderless.as_ref().map(|it| it.answering.iter().map(|voter| voter.get()).collect());
         Ok(wire::encode(&ReachAnswer::V1 { answering }))
     }
 
@@ -72,19 +66,13 @@ impl LeaderReach {
 
     async fn ask(&self, voter: RawId) -> Option<(RawId, ReachAnswer)> {
         let question = wire::encode(&AskReach::V1);
-        let answer = self
-            .peers
-            .call(node_id(voter), REACH, question, ANSWER_TIMEOUT);
+        let answer = self.peers.call(node_id(voter), REACH, question, ANSWER_TIMEOUT);
         // A voter that is down, or that runs an older version, is not chosen.
         Some((voter, wire::decode(&answer.await.ok()?).ok()?))
     }
 }
 
-fn better_leaders(
-    leader: RawId,
-    others: &[RawId],
-    answers: &[(RawId, ReachAnswer)],
-) -> BTreeSet<RawId> {
+fn better_leaders(leader: RawId, others: &[RawId], answers: &[(RawId, ReachAnswer)]) -> BTreeSet<RawId> {
     let mut better = BTreeSet::new();
     for (voter, ReachAnswer::V1 { answering }) in answers {
         let Some(answering) = answering.as_ref().filter(|it| !it.contains(&leader)) else {

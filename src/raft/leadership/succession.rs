@@ -102,9 +102,7 @@ impl Succession {
     /// Silence counts from the sending of the last answered heartbeat, which can be two round trips ago.
     fn silence_max(&self, voter: RawId) -> Duration {
         let status = self.peers.status(node_id(voter));
-        let round_trip = status
-            .and_then(|it| it.control.round_trip)
-            .unwrap_or_default();
+        let round_trip = status.and_then(|it| it.control.round_trip).unwrap_or_default();
         self.settings.election_timeout_min + Duration::from_millis(2 * millis(round_trip))
     }
 
@@ -163,15 +161,11 @@ impl Succession {
     /// Stops leading, and enters the term after `term`. Nothing happens if this node has left `term` already. The node
     /// can be elected again.
     pub(crate) async fn resign(&self, term: u64) -> Result<(), Fatal<Types>> {
-        *self
-            .resigned_at
-            .lock()
-            .unwrap_or_else(PoisonError::into_inner) = Some(Instant::now());
+        *self.resigned_at.lock().unwrap_or_else(PoisonError::into_inner) = Some(Instant::now());
         let next = term.saturating_add(1);
         let mut request = VoteRequest::new(RaftVote::new(next, NOBODY), Some(log_id(next, 0)));
         // Without this, the leader's own lease would refuse the vote.
-        request.leadership_transfer_from =
-            Some(self.core.with_raft_state(|state| *state.vote_ref()).await?);
+        request.leadership_transfer_from = Some(self.core.with_raft_state(|state| *state.vote_ref()).await?);
         if let Err(error) = self.core.vote(request).await {
             return Err(error.into_fatal().unwrap_or(Fatal::Stopped));
         }
@@ -179,12 +173,8 @@ impl Succession {
     }
 
     pub(crate) fn has_just_resigned(&self) -> bool {
-        let resigned_at = *self
-            .resigned_at
-            .lock()
-            .unwrap_or_else(PoisonError::into_inner);
-        resigned_at
-            .is_some_and(|at| at.elapsed() < self.settings.election_timeout_max * RECENT_TIMEOUTS)
+        let resigned_at = *self.resigned_at.lock().unwrap_or_else(PoisonError::into_inner);
+        resigned_at.is_some_and(|at| at.elapsed() < self.settings.election_timeout_max * RECENT_TIMEOUTS)
     }
 
     /// Resigns, and starts no election until the others have had the time for several. Otherwise this node would win
@@ -192,9 +182,7 @@ impl Succession {
     pub(crate) async fn give_way(&self, term: u64) -> Result<(), Fatal<Types>> {
         let _hold = self.election_pause.hold();
         self.resign(term).await?;
-        let wait = self.core.wait(Some(
-            self.settings.election_timeout_max * ABSTAINED_TIMEOUTS,
-        ));
+        let wait = self.core.wait(Some(self.settings.election_timeout_max * ABSTAINED_TIMEOUTS));
         let is_replaced = |now: &Metrics| now.current_term > term && now.current_leader.is_some();
         if let Err(error) = wait.metrics(is_replaced, "another leader").await {
             tracing::debug!(target: LOG_TARGET, %error, "the other voters have elected no leader");

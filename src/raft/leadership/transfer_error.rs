@@ -29,9 +29,7 @@ pub enum TransferError {
     /// The target lacks too many entries of the leader's log.
     #[error("node {to} lacks {lag} log entries; at most {lag_max} are allowed")]
     Lagging { to: NodeId, lag: u64, lag_max: u64 },
-    #[error(
-        "the clock of node {to} differs from the others by {off:?}; at most {off_max:?} is allowed"
-    )]
+    #[error("the clock of node {to} differs from the others by {off:?}; at most {off_max:?} is allowed")]
     WrongClock {
         to: NodeId,
         /// The difference between the target's clock and the median of the members' clocks.

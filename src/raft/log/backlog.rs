@@ -15,8 +15,7 @@ pub(crate) struct Backlog(VecDeque<(u64, Instant)>);
 impl Backlog {
     pub(crate) fn report(&mut self, committed: u64, applied: Option<u64>, now: Instant) {
         // An index above the present commit index was a lie, and must not wait for ever.
-        self.0
-            .retain(|(index, _)| Some(*index) > applied && *index <= committed);
+        self.0.retain(|(index, _)| Some(*index) > applied && *index <= committed);
         if self.0.len() < REPORTS_MAX {
             self.0.push_back((committed, now));
         }

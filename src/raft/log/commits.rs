@@ -28,10 +28,7 @@ const COMMIT_INTERVAL: Duration = Duration::from_millis(10);
 const LARGE_APPEND_BYTES: usize = 32 << 10;
 
 pub(crate) fn is_large(append: &AppendEntriesRequest<Types>) -> bool {
-    let sizes = append
-        .entries
-        .iter()
-        .map(|entry| record::encode(&entry.payload).len());
+    let sizes = append.entries.iter().map(|entry| record::encode(&entry.payload).len());
     sizes.sum::<usize>() >= LARGE_APPEND_BYTES
 }
 
@@ -63,23 +60,14 @@ pub(crate) fn throttle_commits<S>(
 where
     S: Stream<Item = AppendEntriesRequest<Types>> + Send + Unpin + 'static,
 {
-    let throttle = CommitThrottle {
-        input: input.fuse(),
-        urgent,
-        last_sent: None,
-        unsent: None,
-        learner_pause: None,
-    };
-    stream::unfold(
-        (throttle, is_learner),
-        |(mut throttle, is_learner)| async move {
-            let request = match is_learner() && throttle.unsent.is_none() {
-                true => throttle.next_for_learner().await?,
-                false => throttle.next_for_voter().await?,
-            };
-            Some((request, (throttle, is_learner)))
-        },
-    )
+    let throttle = CommitThrottle { input: input.fuse(), urgent, last_sent: None, unsent: None, learner_pause: None };
+    stream::unfold((throttle, is_learner), |(mut throttle, is_learner)| async move {
+        let request = match is_learner() && throttle.unsent.is_none() {
+            true => throttle.next_for_learner().await?,
+            false => throttle.next_for_voter().await?,
+        };
+        Some((request, (throttle, is_learner)))
+    })
 }
 
 /// Decides which commit indexes are sent to one follower.
@@ -161,10 +149,7 @@ mod tests {
     use crate::types::{Payload, RaftEntry, RaftVote, log_id};
 
     fn append(committed: u64, entry: Option<u64>) -> AppendEntriesRequest<Types> {
-        let entry = entry.map(|index| RaftEntry {
-            log_id: log_id(1, index),
-            payload: Payload::Blank,
-        });
+        let entry = entry.map(|index| RaftEntry { log_id: log_id(1, index), payload: Payload::Blank });
         AppendEntriesRequest {
             vote: RaftVote::new_committed(1, 1),
             prev_log_id: None,
@@ -189,28 +174,17 @@ mod tests {
 
         appends.unbounded_send(append(4, None)).unwrap();
         let early = timeout(COMMIT_DELAY / 2, output.next()).await;
-        assert!(
-            early.is_err(),
-            "the commit was sent without waiting for an entry"
-        );
+        assert!(early.is_err(), "the commit was sent without waiting for an entry");
 
         let began = Instant::now();
         appends.unbounded_send(append(4, None)).unwrap();
         appends.unbounded_send(append(4, Some(5))).unwrap();
         assert_eq!(read(output.next().await), (Some(5), 4));
-        assert_eq!(
-            began.elapsed(),
-            Duration::ZERO,
-            "the commit was not sent together with the entry"
-        );
+        assert_eq!(began.elapsed(), Duration::ZERO, "the commit was not sent together with the entry");
 
         appends.unbounded_send(append(5, None)).unwrap();
         assert_eq!(read(output.next().await), (None, 5));
-        assert_eq!(
-            began.elapsed(),
-            COMMIT_DELAY,
-            "the commit was not sent after the delay"
-        );
+        assert_eq!(began.elapsed(), COMMIT_DELAY, "the commit was not sent after the delay");
 
         let began = Instant::now();
         urgent.add(6);
@@ -220,11 +194,7 @@ mod tests {
 
         appends.unbounded_send(append(7, None)).unwrap();
         assert_eq!(read(output.next().await), (None, 7));
-        assert_eq!(
-            began.elapsed(),
-            COMMIT_DELAY,
-            "commit 7 was sent before the delay"
-        );
+        assert_eq!(began.elapsed(), COMMIT_DELAY, "commit 7 was sent before the delay");
     }
 
     #[tokio::test(start_paused = true)]
@@ -235,42 +205,25 @@ mod tests {
         let mut output = std::pin::pin!(output);
         let began = Instant::now();
         for (committed, entry, expected) in [(4, 5, 4), (5, 6, 4), (6, 7, 4)] {
-            appends
-                .unbounded_send(append(committed, Some(entry)))
-                .unwrap();
+            appends.unbounded_send(append(committed, Some(entry))).unwrap();
             assert_eq!(read(output.next().await), (Some(entry), expected));
         }
         urgent.add(5);
         assert_eq!(read(output.next().await), (None, 6));
-        assert_eq!(
-            began.elapsed(),
-            Duration::ZERO,
-            "the urgent commit 5 was delayed"
-        );
+        assert_eq!(began.elapsed(), Duration::ZERO, "the urgent commit 5 was delayed");
 
         appends.unbounded_send(append(7, Some(8))).unwrap();
         assert_eq!(read(output.next().await), (Some(8), 6));
         assert_eq!(read(output.next().await), (None, 7));
-        assert_eq!(
-            began.elapsed(),
-            COMMIT_DELAY,
-            "the commit was not sent after the delay"
-        );
+        assert_eq!(began.elapsed(), COMMIT_DELAY, "the commit was not sent after the delay");
 
         advance(COMMIT_INTERVAL).await;
         appends.unbounded_send(append(8, Some(9))).unwrap();
-        assert_eq!(
-            read(output.next().await),
-            (Some(9), 8),
-            "the entry does not carry the new commit after the pause"
-        );
+        assert_eq!(read(output.next().await), (Some(9), 8), "the entry does not carry the new commit after the pause");
         appends.unbounded_send(append(8, Some(10))).unwrap();
         assert_eq!(read(output.next().await), (Some(10), 8));
         let more = timeout(COMMIT_DELAY * 2, output.next()).await;
-        assert!(
-            more.is_err(),
-            "an append was sent although the commit is not new"
-        );
+        assert!(more.is_err(), "an append was sent although the commit is not new");
     }
 
     #[tokio::test(start_paused = true)]

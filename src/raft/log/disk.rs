@@ -13,9 +13,7 @@ use openraft::type_config::alias::SnapshotMetaOf;
 use serde::{Deserialize, Serialize};
 
 use crate::record::{self, EntryRecordError};
-use crate::types::{
-    LogId, RaftEntry, RaftMembership, RaftVote, RawId, StoredMembership, Types, log_id,
-};
+use crate::types::{LogId, RaftEntry, RaftMembership, RaftVote, RawId, StoredMembership, Types, log_id};
 
 const TERM_BYTES: usize = 8;
 
@@ -25,15 +23,9 @@ pub(crate) enum CorruptionError {
     #[error("log entry {index} has {found} bytes, but its term alone takes {TERM_BYTES}")]
     Short { index: u64, found: usize },
     #[error("log entry {index} cannot be read")]
-    Entry {
-        index: u64,
-        source: EntryRecordError,
-    },
+    Entry { index: u64, source: EntryRecordError },
     #[error("the {what} cannot be read")]
-    Undecodable {
-        what: &'static str,
-        source: postcard::Error,
-    },
+    Undecodable { what: &'static str, source: postcard::Error },
     #[error("{count} unexpected bytes follow the {what}")]
     Trailing { what: &'static str, count: usize },
     #[error("the membership stored with the applied position cannot be read")]
@@ -42,11 +34,7 @@ pub(crate) enum CorruptionError {
 
 #[derive(Serialize, Deserialize)]
 enum VoteRecord {
-    V1 {
-        term: u64,
-        node: u64,
-        committed: bool,
-    },
+    V1 { term: u64, node: u64, committed: bool },
 }
 
 #[derive(Clone, Copy, Serialize, Deserialize)]
@@ -62,12 +50,7 @@ enum LogIdRecord {
 
 #[derive(Serialize, Deserialize)]
 enum AppliedRecord {
-    V1 {
-        term: u64,
-        membership_at: Option<LogIdV1>,
-        membership: Vec<u8>,
-        used: BTreeSet<RawId>,
-    },
+    V1 { term: u64, membership_at: Option<LogIdV1>, membership: Vec<u8>, used: BTreeSet<RawId> },
 }
 
 /// The last applied entry, and the members according to the applied log.
@@ -95,18 +78,12 @@ impl AppliedState {
             membership: record::encode_membership(self.membership.membership()),
             used: self.used.clone(),
         };
-        Some(Applied {
-            index: last.index,
-            bytes: to_bytes(&record),
-        })
+        Some(Applied { index: last.index, bytes: to_bytes(&record) })
     }
 
     /// Converts the state to the metadata of a snapshot.
     pub(crate) fn into_meta(self) -> SnapshotMetaOf<Types> {
-        SnapshotMetaOf::<Types> {
-            last_log_id: self.last,
-            last_membership: self.membership,
-        }
+        SnapshotMetaOf::<Types> { last_log_id: self.last, last_membership: self.membership }
     }
 
     /// Decodes the result of [`Self::encode`]. If `applied` is `None`, no entry was applied yet.
@@ -114,14 +91,9 @@ impl AppliedState {
         let Some(applied) = applied else {
             return Ok(Self::default());
         };
-        let AppliedRecord::V1 {
-            term,
-            membership_at,
-            membership,
-            used,
-        } = from_bytes("applied position", &applied.bytes)?;
-        let membership =
-            record::decode_membership(&membership).map_err(CorruptionError::Membership)?;
+        let AppliedRecord::V1 { term, membership_at, membership, used } =
+            from_bytes("applied position", &applied.bytes)?;
+        let membership = record::decode_membership(&membership).map_err(CorruptionError::Membership)?;
         Ok(Self {
             last: Some(log_id(term, applied.index)),
             membership: StoredMembership::new(membership_at.map(Into::into), membership),
@@ -132,10 +104,7 @@ impl AppliedState {
 
 impl From<LogId> for LogIdV1 {
     fn from(id: LogId) -> Self {
-        Self {
-            term: id.leader_id.term,
-            index: id.index,
-        }
+        Self { term: id.leader_id.term, index: id.index }
     }
 }
 
@@ -146,21 +115,13 @@ impl From<LogIdV1> for LogId {
 }
 
 fn to_bytes<T: Serialize>(record: &T) -> Bytes {
-    postcard::to_stdvec(record)
-        .expect("records are plain data, which always encodes")
-        .into()
+    postcard::to_stdvec(record).expect("records are plain data, which always encodes").into()
 }
 
-fn from_bytes<'a, T: Deserialize<'a>>(
-    what: &'static str,
-    bytes: &'a [u8],
-) -> Result<T, CorruptionError> {
+fn from_bytes<'a, T: Deserialize<'a>>(what: &'static str, bytes: &'a [u8]) -> Result<T, CorruptionError> {
     match postcard::take_from_bytes(bytes) {
         Ok((record, [])) => Ok(record),
-        Ok((_, rest)) => Err(CorruptionError::Trailing {
-            what,
-            count: rest.len(),
-        }),
+        Ok((_, rest)) => Err(CorruptionError::Trailing { what, count: rest.len() }),
         Err(source) => Err(CorruptionError::Undecodable { what, source }),
     }
 }
@@ -170,51 +131,27 @@ pub(crate) fn encode_entry(entry: &RaftEntry) -> LogRecord {
     let mut payload = BytesMut::with_capacity(TERM_BYTES + record.len());
     payload.put_u64_le(entry.log_id.leader_id.term);
     payload.put_slice(&record);
-    LogRecord {
-        index: entry.log_id.index,
-        payload: payload.freeze(),
-    }
+    LogRecord { index: entry.log_id.index, payload: payload.freeze() }
 }
 
 /// Decodes an entry of the log. Its command shares the record's memory.
 pub(crate) fn decode_entry(record: LogRecord) -> Result<RaftEntry, CorruptionError> {
     let LogRecord { index, mut payload } = record;
-    let short = CorruptionError::Short {
-        index,
-        found: payload.len(),
-    };
+    let short = CorruptionError::Short { index, found: payload.len() };
     let term = *payload.first_chunk::<TERM_BYTES>().ok_or(short)?;
-    let payload = record::decode(payload.split_off(TERM_BYTES))
-        .map_err(|source| CorruptionError::Entry { index, source })?;
-    Ok(RaftEntry {
-        log_id: log_id(u64::from_le_bytes(term), index),
-        payload,
-    })
+    let payload =
+        record::decode(payload.split_off(TERM_BYTES)).map_err(|source| CorruptionError::Entry { index, source })?;
+    Ok(RaftEntry { log_id: log_id(u64::from_le_bytes(term), index), payload })
 }
 
 pub(crate) fn encode_vote(vote: &RaftVote) -> Bytes {
-    let RaftVote {
-        leader_id,
-        committed,
-    } = *vote;
-    to_bytes(&VoteRecord::V1 {
-        term: leader_id.term,
-        node: leader_id.voted_for,
-        committed,
-    })
+    let RaftVote { leader_id, committed } = *vote;
+    to_bytes(&VoteRecord::V1 { term: leader_id.term, node: leader_id.voted_for, committed })
 }
 
 pub(crate) fn decode_vote(bytes: &[u8]) -> Result<RaftVote, CorruptionError> {
-    let VoteRecord::V1 {
-        term,
-        node,
-        committed,
-    } = from_bytes("vote", bytes)?;
-    Ok(if committed {
-        RaftVote::new_committed(term, node)
-    } else {
-        RaftVote::new(term, node)
-    })
+    let VoteRecord::V1 { term, node, committed } = from_bytes("vote", bytes)?;
+    Ok(if committed { RaftVote::new_committed(term, node) } else { RaftVote::new(term, node) })
 }
 
 pub(crate) fn encode_log_id(id: LogId) -> Bytes {
@@ -246,45 +183,26 @@ mod tests {
 
     #[test]
     fn the_encoding_of_entries_is_stable() {
-        let entry = RaftEntry {
-            log_id: log_id(2, 7),
-            payload: Payload::Normal(record::command(1, b"ab")),
-        };
+        let entry = RaftEntry { log_id: log_id(2, 7), payload: Payload::Normal(record::command(1, b"ab")) };
         let record = encode_entry(&entry);
-        assert_eq!(
-            (record.index, hex(&record.payload)),
-            (7, "02000000000000000101000000000000006162".into())
-        );
+        assert_eq!((record.index, hex(&record.payload)), (7, "02000000000000000101000000000000006162".into()));
         assert_eq!(decode_entry(record).unwrap(), entry);
     }
 
     #[test]
     fn the_encoding_of_votes_and_positions_is_stable() {
-        for (vote, pinned) in [
-            (RaftVote::new(3, 300), "0003ac0200"),
-            (RaftVote::new_committed(3, 300), "0003ac0201"),
-        ] {
+        for (vote, pinned) in [(RaftVote::new(3, 300), "0003ac0200"), (RaftVote::new_committed(3, 300), "0003ac0201")] {
             assert_eq!(hex(&encode_vote(&vote)), pinned);
             assert_eq!(decode_vote(&encode_vote(&vote)).unwrap(), vote);
         }
         assert_eq!(hex(&encode_log_id(log_id(3, 300))), "0003ac02");
-        assert_eq!(
-            decode_log_id(&encode_log_id(log_id(3, 300))).unwrap(),
-            log_id(3, 300)
-        );
+        assert_eq!(decode_log_id(&encode_log_id(log_id(3, 300))).unwrap(), log_id(3, 300));
     }
 
     #[test]
     fn the_encoding_of_the_applied_state_is_stable() {
-        let node = MemberAddresses {
-            name: "a".into(),
-            peer_addr: "p".into(),
-            api_addr: "h".into(),
-        };
-        let mut state = AppliedState {
-            last: Some(log_id(3, 300)),
-            ..AppliedState::default()
-        };
+        let node = MemberAddresses { name: "a".into(), peer_addr: "p".into(), api_addr: "h".into() };
+        let mut state = AppliedState { last: Some(log_id(3, 300)), ..AppliedState::default() };
         state.used.insert(9);
         state.set_membership(
             log_id(2, 5),
@@ -292,10 +210,7 @@ mod tests {
         );
 
         let applied = state.encode().unwrap();
-        assert_eq!(
-            (applied.index, hex(&applied.bytes)),
-            (300, "00030102050b0101010101016101700168020109".to_owned())
-        );
+        assert_eq!((applied.index, hex(&applied.bytes)), (300, "00030102050b0101010101016101700168020109".to_owned()));
         assert_eq!(AppliedState::decode(Some(&applied)).unwrap(), state);
         assert_eq!(AppliedState::decode(None).unwrap(), AppliedState::default());
         assert_eq!(AppliedState::default().encode(), None);
@@ -303,28 +218,9 @@ mod tests {
 
     #[test]
     fn invalid_records_are_rejected() {
-        let refused = decode_entry(LogRecord {
-            index: 4,
-            payload: Bytes::from_static(&[0; 7]),
-        })
-        .unwrap_err();
-        assert_eq!(
-            refused.to_string(),
-            "log entry 4 has 7 bytes, but its term alone takes 8"
-        );
-        assert!(matches!(
-            decode_vote(&[0, 1, 1, 1, 0]),
-            Err(CorruptionError::Trailing {
-                what: "vote",
-                count: 1
-            })
-        ));
-        assert!(matches!(
-            decode_log_id(&[1, 1, 1]),
-            Err(CorruptionError::Undecodable {
-                what: "log position",
-                ..
-            })
-        ));
+        let refused = decode_entry(LogRecord { index: 4, payload: Bytes::from_static(&[0; 7]) }).unwrap_err();
+        assert_eq!(refused.to_string(), "log entry 4 has 7 bytes, but its term alone takes 8");
+        assert!(matches!(decode_vote(&[0, 1, 1, 1, 0]), Err(CorruptionError::Trailing { what: "vote", count: 1 })));
+        assert!(matches!(decode_log_id(&[1, 1, 1]), Err(CorruptionError::Undecodable { what: "log position", .. })));
     }
 }

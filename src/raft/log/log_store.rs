@@ -34,22 +34,13 @@ pub(crate) struct LogStore {
 
 impl LogStore {
     fn read(&self, range: Range<u64>, bytes_max: usize) -> io::Result<Vec<RaftEntry>> {
-        let records = self
-            .store
-            .read_log(range, bytes_max)
-            .map_err(io::Error::other)?;
-        records
-            .into_iter()
-            .map(|record| disk::decode_entry(record).map_err(io::Error::other))
-            .collect()
+        let records = self.store.read_log(range, bytes_max).map_err(io::Error::other)?;
+        records.into_iter().map(|record| disk::decode_entry(record).map_err(io::Error::other)).collect()
     }
 
     /// The index after the last entry of the log.
     fn end(&self) -> u64 {
-        self.store
-            .log_bounds()
-            .last
-            .map_or(0, |last| last.saturating_add(1))
+        self.store.log_bounds().last.map_or(0, |last| last.saturating_add(1))
     }
 
     fn bounded(&self, range: &impl RangeBounds<u64>) -> Range<u64> {
@@ -75,20 +66,13 @@ impl RaftLogReader<Types> for LogStore {
         self.read(self.bounded(&range), usize::MAX)
     }
 
-    async fn limited_get_log_entries(
-        &mut self,
-        start: u64,
-        end: u64,
-    ) -> io::Result<Vec<RaftEntry>> {
+    async fn limited_get_log_entries(&mut self, start: u64, end: u64) -> io::Result<Vec<RaftEntry>> {
         self.read(start..end, BATCH_BYTES_MAX)
     }
 
     /// Reads the entries in the range, in pieces of limited size. Fails if the log no longer has the first entries of
     /// the range, because the state machine must not skip them.
-    async fn entries_stream<RB>(
-        &mut self,
-        range: RB,
-    ) -> impl Stream<Item = io::Result<RaftEntry>> + OptionalSend
+    async fn entries_stream<RB>(&mut self, range: RB) -> impl Stream<Item = io::Result<RaftEntry>> + OptionalSend
     where
         RB: RangeBounds<u64> + Clone + Debug + OptionalSend,
     {
@@ -103,10 +87,7 @@ impl RaftLogReader<Types> for LogStore {
                 return Err(io::Error::other(EntryPurged { expected, found }));
             }
             let rest = last.log_id.index.saturating_add(1)..range.end;
-            Ok(Some((
-                stream::iter(piece.into_iter().map(io::Result::Ok)),
-                (log, rest),
-            )))
+            Ok(Some((stream::iter(piece.into_iter().map(io::Result::Ok)), (log, rest))))
         });
         pieces.try_flatten()
     }
@@ -117,8 +98,7 @@ impl RaftLogReader<Types> for LogStore {
             // A data folder that was restored from a snapshot has no vote yet. Its log continues
             // after the snapshot, so its elections must use higher terms than the snapshot has.
             None => self.store.log_bounds().purged.map(|id| {
-                disk::decode_log_id(&id)
-                    .map(|id| RaftVote::new(id.leader_id.term, self.store.identity().node_id))
+                disk::decode_log_id(&id).map(|id| RaftVote::new(id.leader_id.term, self.store.identity().node_id))
             }),
         };
         vote.transpose().map_err(io::Error::other)
@@ -138,22 +118,14 @@ impl RaftLogStorage<Types> for LogStore {
 
     async fn get_log_state(&mut self) -> io::Result<LogState<Types>> {
         let bounds = self.store.log_bounds();
-        let purged = bounds
-            .purged
-            .map(|id| disk::decode_log_id(&id))
-            .transpose()
-            .map_err(io::Error::other)?;
+        let purged = bounds.purged.map(|id| disk::decode_log_id(&id)).transpose().map_err(io::Error::other)?;
         let last = match (bounds.first, bounds.last) {
-            (Some(_), Some(last)) => self
-                .read(last..last.saturating_add(1), usize::MAX)?
-                .pop()
-                .map(|entry| entry.log_id),
+            (Some(_), Some(last)) => {
+                self.read(last..last.saturating_add(1), usize::MAX)?.pop().map(|entry| entry.log_id)
+            }
             _ => None,
         };
-        Ok(LogState {
-            last_purged_log_id: purged,
-            last_log_id: last.or(purged),
-        })
+        Ok(LogState { last_purged_log_id: purged, last_log_id: last.or(purged) })
     }
 
     async fn get_log_reader(&mut self) -> Self {
@@ -168,34 +140,22 @@ impl RaftLogStorage<Types> for LogStore {
         let done = Box::new(move |result| {
             done.send(result).ok();
         });
-        self.store
-            .save_vote(disk::encode_vote(vote), done)
-            .map_err(io::Error::other)?;
-        saved
-            .await
-            .map_err(io::Error::other)?
-            .map_err(io::Error::other)?;
-        self.election_pause
-            .record_vote(vote.committed, began.elapsed());
+        self.store.save_vote(disk::encode_vote(vote), done).map_err(io::Error::other)?;
+        saved.await.map_err(io::Error::other)?.map_err(io::Error::other)?;
+        self.election_pause.record_vote(vote.committed, began.elapsed());
         Ok(())
     }
 
     async fn save_committed(&mut self, committed: Option<LogId>) -> io::Result<()> {
         match committed {
-            Some(committed) => self
-                .store
-                .save_committed(disk::encode_log_id(committed))
-                .map_err(io::Error::other),
+            Some(committed) => self.store.save_committed(disk::encode_log_id(committed)).map_err(io::Error::other),
             None => Ok(()),
         }
     }
 
     async fn read_committed(&mut self) -> io::Result<Option<LogId>> {
         let committed = self.store.read_committed();
-        committed
-            .map(|id| disk::decode_log_id(&id))
-            .transpose()
-            .map_err(io::Error::other)
+        committed.map(|id| disk::decode_log_id(&id)).transpose().map_err(io::Error::other)
     }
 
     async fn append<I>(&mut self, entries: I, callback: IOFlushed<Types>) -> io::Result<()>
@@ -203,14 +163,8 @@ impl RaftLogStorage<Types> for LogStore {
         I: IntoIterator<Item = RaftEntry> + OptionalSend,
         I::IntoIter: OptionalSend,
     {
-        let records: Vec<_> = entries
-            .into_iter()
-            .map(|entry| disk::encode_entry(&entry))
-            .collect();
-        self.observer.appended(
-            records.len(),
-            records.iter().map(|record| record.payload.len()).sum(),
-        );
+        let records: Vec<_> = entries.into_iter().map(|entry| disk::encode_entry(&entry)).collect();
+        self.observer.appended(records.len(), records.iter().map(|record| record.payload.len()).sum());
         let unfinished = self.unfinished.begin();
         let done = Box::new(move |result: Result<(), _>| {
             drop(unfinished);
@@ -225,8 +179,6 @@ impl RaftLogStorage<Types> for LogStore {
     }
 
     async fn purge(&mut self, upto: LogId) -> io::Result<()> {
-        self.store
-            .purge(upto.index, disk::encode_log_id(upto))
-            .map_err(io::Error::other)
+        self.store.purge(upto.index, disk::encode_log_id(upto)).map_err(io::Error::other)
     }
 }

@@ -39,8 +39,7 @@ impl Followers {
             }
             AppendResult::Conflicts(at) => {
                 let acknowledged = self.acknowledged.get(&follower);
-                let is_lost =
-                    acknowledged.is_some_and(|(then, last)| *then == term && at.index <= *last);
+                let is_lost = acknowledged.is_some_and(|(then, last)| *then == term && at.index <= *last);
                 if is_lost {
                     self.acknowledged.remove(&follower);
                     self.set_back.insert(follower);
@@ -54,9 +53,7 @@ impl Followers {
 
 impl Acknowledgements {
     fn followers(&self) -> MutexGuard<'_, Followers> {
-        self.followers
-            .lock()
-            .unwrap_or_else(PoisonError::into_inner)
+        self.followers.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
     /// Records a follower's answer to an append of this term.

@@ -36,21 +36,13 @@ impl UnfinishedWrites {
 
     /// Returns true if a write has waited for as long as would be a stall on a fast disk.
     pub(crate) fn is_held_up(&self) -> bool {
-        self.times()
-            .began
-            .front()
-            .is_some_and(|began| began.elapsed() > STALL_MIN)
+        self.times().began.front().is_some_and(|began| began.elapsed() > STALL_MIN)
     }
 
     /// Returns how long the oldest write has been waiting, if it has stalled.
     pub(crate) fn stall(&self) -> Option<Duration> {
         let times = self.times();
-        let usual = times
-            .last_durations
-            .iter()
-            .min()
-            .copied()
-            .unwrap_or_default();
+        let usual = times.last_durations.iter().min().copied().unwrap_or_default();
         let waited = times.began.front()?.elapsed();
         (waited > (usual * STALL_FACTOR).clamp(STALL_MIN, STALL_MAX)).then_some(waited)
     }

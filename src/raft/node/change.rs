@@ -31,10 +31,7 @@ pub enum MembershipError {
     UsedId { id: NodeId },
     /// A member with this id exists, and has another address.
     #[error("node {id} is a member already, at {}", .present.peer_addr)]
-    AlreadyMember {
-        id: NodeId,
-        present: MemberAddresses,
-    },
+    AlreadyMember { id: NodeId, present: MemberAddresses },
     #[error("{address:?} is not an address of the form host:port")]
     BadAddress { address: String },
     #[error("node {id} is not a member")]
@@ -55,19 +52,14 @@ pub enum MembershipError {
     LastVoter { id: NodeId },
     /// This node lost leadership before the change was committed. The list of members shows whether the change took
     /// effect.
-    #[error(
-        "this node lost leadership during the change: look at the members to see whether it took effect"
-    )]
+    #[error("this node lost leadership during the change: look at the members to see whether it took effect")]
     Interrupted,
     #[error("this node is stopping")]
     Stopping,
 }
 
 fn leader_text(leader: Option<NodeId>) -> String {
-    leader.map_or_else(
-        || "and no leader is known".to_owned(),
-        |leader| format!("node {leader} is"),
-    )
+    leader.map_or_else(|| "and no leader is known".to_owned(), |leader| format!("node {leader} is"))
 }
 
 /// A node's role before a change.
@@ -90,20 +82,12 @@ impl RaftNode {
         match metrics.membership_config.membership().get_node(&id.get()) {
             Some(present) if *present == node => return self.prepare(record).await,
             Some(present) => {
-                return Err(MembershipError::AlreadyMember {
-                    id,
-                    present: present.clone(),
-                });
+                return Err(MembershipError::AlreadyMember { id, present: present.clone() });
             }
             None if self.roster.is_used(id.get()) => return Err(MembershipError::UsedId { id }),
             None => {}
         }
-        self.change(
-            ChangeMembers::AddNodes(BTreeMap::from([(id.get(), node)])),
-            true,
-            record,
-        )
-        .await
+        self.change(ChangeMembers::AddNodes(BTreeMap::from([(id.get(), node)])), true, record).await
     }
 
     /// Makes a learner a voter. Fails if the learner is silent or lacks too many log entries.
@@ -116,12 +100,7 @@ impl RaftNode {
             CurrentRole::Learner => {}
         }
         self.check_learner(&metrics, id)?;
-        self.change(
-            ChangeMembers::AddVoterIds(BTreeSet::from([id.get()])),
-            true,
-            record,
-        )
-        .await
+        self.change(ChangeMembers::AddVoterIds(BTreeSet::from([id.get()])), true, record).await
     }
 
     fn is_silent(&self, metrics: &Metrics, id: NodeId) -> bool {
@@ -135,10 +114,7 @@ impl RaftNode {
             let silent_for = silence(metrics, id.get());
             return Err(MembershipError::Silent { id, silent_for });
         }
-        let matched = metrics
-            .replication
-            .as_ref()
-            .and_then(|matched| matched.get(&id.get()).copied().flatten());
+        let matched = metrics.replication.as_ref().and_then(|matched| matched.get(&id.get()).copied().flatten());
         let (lag, lag_max) = (lag(metrics, matched), self.settings.promote_lag_max);
         if lag > lag_max {
             return Err(MembershipError::Lagging { id, lag, lag_max });
@@ -148,21 +124,10 @@ impl RaftNode {
 
     /// Gives the vote of a silent node to a learner, in one change. The silent node stays in the cluster as a learner.
     /// Fails if the voter answers, or if the learner is silent or lacks too many log entries.
-    pub async fn replace_voter(
-        &self,
-        id: NodeId,
-        by: NodeId,
-        record: Option<Bytes>,
-    ) -> Result<(), MembershipError> {
+    pub async fn replace_voter(&self, id: NodeId, by: NodeId, record: Option<Bytes>) -> Result<(), MembershipError> {
         let metrics = self.leading()?;
         // During a joint membership, the caller cannot have known which voters remain.
-        if metrics
-            .membership_config
-            .membership()
-            .get_joint_config()
-            .len()
-            > 1
-        {
+        if metrics.membership_config.membership().get_joint_config().len() > 1 {
             return Err(MembershipError::InProgress);
         }
         if !matches!(current_role(&metrics, id.get()), CurrentRole::Voter) {
@@ -180,9 +145,8 @@ impl RaftNode {
             ChangeMembers::RemoveVoters(BTreeSet::from([id.get()])),
         ]);
         // If somebody else changes the members first, this change fails.
-        let unchanged = Precondition::LastMembershipLogId {
-            last_membership_log_id: *metrics.membership_config.log_id(),
-        };
+        let unchanged =
+            Precondition::LastMembershipLogId { last_membership_log_id: *metrics.membership_config.log_id() };
         self.prepare(record).await?;
         let changed = self.core.change_membership_if(change, true, [unchanged]);
         written(changed.await)
@@ -201,17 +165,12 @@ impl RaftNode {
         let metrics = self.leading()?;
         let present = metrics.membership_config.membership().get_node(&id.get());
         let present = present.ok_or(MembershipError::NotMember { id })?;
-        let node = MemberAddresses {
-            name: present.name.clone(),
-            peer_addr,
-            api_addr,
-        };
+        let node = MemberAddresses { name: present.name.clone(), peer_addr, api_addr };
         if *present == node {
             return Ok(());
         }
         let nodes = BTreeMap::from([(id.get(), node)]);
-        self.change(ChangeMembers::SetNodes(nodes), true, record)
-            .await
+        self.change(ChangeMembers::SetNodes(nodes), true, record).await
     }
 
     /// Removes a member for good. If a leader removes itself, it keeps leading until the removal is committed. Then it
@@ -221,19 +180,11 @@ impl RaftNode {
         let ids = BTreeSet::from([id.get()]);
         match current_role(&metrics, id.get()) {
             CurrentRole::Absent => Err(MembershipError::NotMember { id }),
-            CurrentRole::Learner => {
-                self.change(ChangeMembers::RemoveNodes(ids), false, record)
-                    .await
-            }
-            CurrentRole::Voter
-                if metrics.membership_config.membership().voter_ids().count() == 1 =>
-            {
+            CurrentRole::Learner => self.change(ChangeMembers::RemoveNodes(ids), false, record).await,
+            CurrentRole::Voter if metrics.membership_config.membership().voter_ids().count() == 1 => {
                 Err(MembershipError::LastVoter { id })
             }
-            CurrentRole::Voter => {
-                self.change(ChangeMembers::RemoveVoters(ids), false, record)
-                    .await
-            }
+            CurrentRole::Voter => self.change(ChangeMembers::RemoveVoters(ids), false, record).await,
         }
     }
 
@@ -243,9 +194,7 @@ impl RaftNode {
         if metrics.current_leader == Some(metrics.id) {
             Ok(metrics)
         } else {
-            Err(MembershipError::NotLeader {
-                leader: metrics.current_leader.map(node_id),
-            })
+            Err(MembershipError::NotLeader { leader: metrics.current_leader.map(node_id) })
         }
     }
 
@@ -279,9 +228,7 @@ impl RaftNode {
     }
 }
 
-fn written<T>(
-    result: Result<T, RaftError<Types, ClientWriteError<Types>>>,
-) -> Result<(), MembershipError> {
+fn written<T>(result: Result<T, RaftError<Types, ClientWriteError<Types>>>) -> Result<(), MembershipError> {
     match result {
         Ok(_) => Ok(()),
         Err(RaftError::APIError(error)) => Err(change_error(error)),
@@ -292,9 +239,7 @@ fn written<T>(
 fn check_address(address: &str) -> Result<(), MembershipError> {
     match address.parse::<aegis_peers::PeerAddress>() {
         Ok(_) => Ok(()),
-        Err(_) => Err(MembershipError::BadAddress {
-            address: address.to_owned(),
-        }),
+        Err(_) => Err(MembershipError::BadAddress { address: address.to_owned() }),
     }
 }
 
@@ -311,14 +256,12 @@ fn current_role(metrics: &Metrics, id: RawId) -> CurrentRole {
 
 fn change_error(error: ClientWriteError<Types>) -> MembershipError {
     match error {
-        ClientWriteError::ForwardToLeader(forward) => MembershipError::NotLeader {
-            leader: forward.leader_id.map(node_id),
-        },
-        ClientWriteError::ChangeMembershipError(ChangeMembershipError::LearnerNotFound(
-            learner,
-        )) => MembershipError::NotMember {
-            id: node_id(learner.node_id),
-        },
+        ClientWriteError::ForwardToLeader(forward) => {
+            MembershipError::NotLeader { leader: forward.leader_id.map(node_id) }
+        }
+        ClientWriteError::ChangeMembershipError(ChangeMembershipError::LearnerNotFound(learner)) => {
+            MembershipError::NotMember { id: node_id(learner.node_id) }
+        }
         ClientWriteError::ChangeMembershipError(_) => MembershipError::InProgress,
         ClientWriteError::LogEntryDiscarded(_) | ClientWriteError::PreconditionFailed(_) => {
             MembershipError::Interrupted

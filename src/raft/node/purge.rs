@@ -24,10 +24,7 @@ impl RaftNode {
             loop {
                 trigger.snapshot().await.map_err(|_| LogInUse)?;
                 let wait = self.core.wait(Some(SNAPSHOT_RETRY));
-                let taken = wait.metrics(
-                    |now| now.snapshot.is_some_and(|last| last.index >= upto),
-                    "the snapshot",
-                );
+                let taken = wait.metrics(|now| now.snapshot.is_some_and(|last| last.index >= upto), "the snapshot");
                 if taken.await.is_ok() {
                     return Ok(());
                 }
@@ -41,10 +38,7 @@ impl RaftNode {
         taken.unwrap_or(Err(LogInUse))?;
         trigger.purge_log(upto).await.map_err(|_| LogInUse)?;
         let wait = self.core.wait(Some(deadline));
-        let is_purged = wait.metrics(
-            |now| now.purged.is_some_and(|last| last.index >= upto),
-            "the purge",
-        );
+        let is_purged = wait.metrics(|now| now.purged.is_some_and(|last| last.index >= upto), "the purge");
         is_purged.await.map_err(|_| LogInUse)?;
         Ok(())
     }

@@ -28,42 +28,27 @@ pub struct StopResult {
 
 impl RaftNode {
     /// Transfers leadership to `to`, and waits at most `deadline` until that node leads.
-    pub async fn transfer_leader(
-        &self,
-        to: NodeId,
-        deadline: Duration,
-    ) -> Result<(), TransferError> {
+    pub async fn transfer_leader(&self, to: NodeId, deadline: Duration) -> Result<(), TransferError> {
         let metrics = self.metrics_after_first_answer(Some(to)).await;
         if metrics.current_leader == Some(to.get()) {
             return Ok(());
         }
         if metrics.current_leader != Some(metrics.id) {
-            return Err(TransferError::NotLeader {
-                leader: metrics.current_leader.map(node_id),
-            });
+            return Err(TransferError::NotLeader { leader: metrics.current_leader.map(node_id) });
         }
         self.succession.check(&metrics, to)?;
 
         let term = metrics.current_term;
         let mut leadership = self.leadership.clone();
-        self.succession
-            .transfer(term, to.get())
-            .await
-            .map_err(|_| TransferError::Stopping)?;
+        self.succession.transfer(term, to.get()).await.map_err(|_| TransferError::Stopping)?;
         let decided = leadership.wait_for(|now| now.term > term && now.leader.is_some());
         match timeout_at(Instant::now() + deadline, decided).await {
             Ok(Ok(now)) => match now.leader {
-                Some(leader) if leader != to.get() => Err(TransferError::OtherLeads {
-                    to,
-                    leader: node_id(leader),
-                }),
+                Some(leader) if leader != to.get() => Err(TransferError::OtherLeads { to, leader: node_id(leader) }),
                 _ => Ok(()),
             },
             Ok(Err(_)) => Err(TransferError::Stopping),
-            Err(_) => Err(TransferError::TimedOut {
-                to,
-                after: deadline,
-            }),
+            Err(_) => Err(TransferError::TimedOut { to, after: deadline }),
         }
     }
 
@@ -72,13 +57,11 @@ impl RaftNode {
     async fn metrics_after_first_answer(&self, voter: Option<NodeId>) -> Metrics {
         let is_informed = |metrics: &Metrics| {
             let voters = metrics.membership_config.membership().voter_ids();
-            let mut awaited = voters
-                .filter(|id| *id != metrics.id && voter.is_none_or(|voter| voter.get() == *id))
-                .peekable();
+            let mut awaited =
+                voters.filter(|id| *id != metrics.id && voter.is_none_or(|voter| voter.get() == *id)).peekable();
             metrics.current_leader != Some(metrics.id)
                 || awaited.peek().is_none()
-                || awaited
-                    .any(|id| silence(metrics, id).is_some() && matched(metrics, id).is_some())
+                || awaited.any(|id| silence(metrics, id).is_some() && matched(metrics, id).is_some())
         };
         let wait = self.core.wait(Some(self.settings.election_timeout_max));
         wait.metrics(is_informed, "the first answer of a voter")
@@ -96,9 +79,7 @@ impl RaftNode {
         let to = node_id(*successors.first().ok_or(TransferError::NoSuccessor)?);
         match self.transfer_leader(to, deadline).await {
             // Any other node may become the leader here, not only the chosen target.
-            Err(TransferError::OtherLeads { leader, .. }) if leader.get() != metrics.id => {
-                Ok(Some(leader))
-            }
+            Err(TransferError::OtherLeads { leader, .. }) if leader.get() != metrics.id => Ok(Some(leader)),
             outcome => outcome.map(|()| Some(to)),
         }
     }
@@ -117,9 +98,6 @@ impl RaftNode {
             Err(_) => self.submitter.pending(),
         };
         self.shutdown().await;
-        StopResult {
-            handed_to,
-            unanswered,
-        }
+        StopResult { handed_to, unanswered }
     }
 }

@@ -34,21 +34,14 @@ pub(super) struct SentAppend {
 
 impl SentAppend {
     pub(super) fn of(request: &AppendEntriesRequest<Types>) -> Self {
-        let stamps = request
-            .entries
-            .iter()
-            .filter_map(|entry| match &entry.payload {
-                Payload::Normal(command) => Some(record::split_command(command).ok()?.0),
-                Payload::Blank | Payload::Membership(_) => None,
-            });
+        let stamps = request.entries.iter().filter_map(|entry| match &entry.payload {
+            Payload::Normal(command) => Some(record::split_command(command).ok()?.0),
+            Payload::Blank | Payload::Membership(_) => None,
+        });
         Self {
             leader: request.vote,
             previous: request.prev_log_id,
-            last: request
-                .entries
-                .last()
-                .map(|it| it.log_id)
-                .or(request.prev_log_id),
+            last: request.entries.last().map(|it| it.log_id).or(request.prev_log_id),
             latest_stamp_ms: stamps.max(),
         }
     }
@@ -73,40 +66,26 @@ pub(crate) struct LaterTerms {
 
 impl LaterTerms {
     pub(crate) fn new(roster: Arc<Roster>, admission: Arc<dyn Admission>) -> Self {
-        Self {
-            roster,
-            admission,
-            bystanders: Mutex::default(),
-        }
+        Self { roster, admission, bystanders: Mutex::default() }
     }
 
     /// Returns the vote to adopt. It names no leader, since only a leader's own requests are screened.
-    pub(super) fn believe(
-        &self,
-        node: RawId,
-        own: RaftVote,
-        reported: RaftVote,
-    ) -> Result<RaftVote, FalseAnswer> {
+    pub(super) fn believe(&self, node: RawId, own: RaftVote, reported: RaftVote) -> Result<RaftVote, FalseAnswer> {
         let mut term = reported.leader_id.term;
         if !self.roster.is_voter(node) || !self.admission.may_lead(node_id(node)) {
-            let mut last = self
-                .bystanders
-                .lock()
-                .unwrap_or_else(PoisonError::into_inner);
+            let mut last = self.bystanders.lock().unwrap_or_else(PoisonError::into_inner);
             if last.is_some_and(|(at, turn)| at.elapsed().as_secs() < BYSTANDER_PAUSES_S[turn]) {
                 return Err(FalseAnswer { node });
             }
-            let turn = last
-                .map_or(0, |(_, turn)| turn + 1)
-                .min(BYSTANDER_PAUSES_S.len() - 1);
+            let turn = last.map_or(0, |(_, turn)| turn + 1).min(BYSTANDER_PAUSES_S.len() - 1);
             *last = Some((Instant::now(), turn));
             term = term.min(term_max() - RESERVED_TERMS);
         }
         // A node that follows another leader in the same term needs a new term too.
         term = term.max(own.leader_id.term + 1);
         // A vote for the same candidate keeps this node from spoiling its election.
-        let candidate = Some(reported.leader_id.voted_for)
-            .filter(|id| *id != own.leader_id.voted_for && self.roster.is_voter(*id));
+        let candidate =
+            Some(reported.leader_id.voted_for).filter(|id| *id != own.leader_id.voted_for && self.roster.is_voter(*id));
         Ok(RaftVote::new(term, candidate.unwrap_or(node)))
     }
 }

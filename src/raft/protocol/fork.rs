@@ -43,10 +43,7 @@ impl HistoryHashes {
     pub(crate) async fn own_end(&self, leader: RaftVote) -> io::Result<Option<HistoryEnd>> {
         let committed = self.core.with_raft_state(move |state| {
             let is_deposed = leader.leader_id.term < state.vote_ref().leader_id.term;
-            state
-                .local_committed()
-                .filter(|_| !is_deposed)
-                .map(|id| id.index)
+            state.local_committed().filter(|_| !is_deposed).map(|id| id.index)
         });
         let Some(index) = committed.await.map_err(io::Error::other)? else {
             return Ok(None);
@@ -57,10 +54,7 @@ impl HistoryHashes {
                 leader: leader.into(),
                 index,
                 digest: this.digest_at(index)?,
-                anchor: this
-                    .guard
-                    .anchor()?
-                    .map(|anchor| (anchor.entry, *anchor.hash.as_bytes())),
+                anchor: this.guard.anchor()?.map(|anchor| (anchor.entry, *anchor.hash.as_bytes())),
             }))
         })
         .await
@@ -78,29 +72,19 @@ impl HistoryHashes {
         };
         let this = self.clone();
         blocking(move || {
-            let anchor = end.anchor.map(|(entry, hash)| Anchor {
-                entry,
-                hash: Digest::from_bytes(hash),
-            });
+            let anchor = end.anchor.map(|(entry, hash)| Anchor { entry, hash: Digest::from_bytes(hash) });
             let is_replaced = anchor.map(|anchor| anchor.is_replaced_in(&this.store.view()));
             let is_replaced = is_replaced.transpose().map_err(io::Error::other)? == Some(true);
             let digests = this.digest_at(end.index)?.zip(end.digest);
-            Ok(last >= end.index
-                && !is_replaced
-                && digests.is_none_or(|(own, theirs)| own == theirs))
+            Ok(last >= end.index && !is_replaced && digests.is_none_or(|(own, theirs)| own == theirs))
         })
         .await
     }
 
     /// Returns `None` for a purged entry, and for the first one, which every founding member writes itself.
     fn digest_at(&self, index: u64) -> io::Result<Option<[u8; 32]>> {
-        let records = self
-            .store
-            .read_log(index..index.saturating_add(1), usize::MAX)
-            .map_err(io::Error::other)?;
-        let record = records
-            .first()
-            .filter(|record| record.index == index && index > 0);
+        let records = self.store.read_log(index..index.saturating_add(1), usize::MAX).map_err(io::Error::other)?;
+        let record = records.first().filter(|record| record.index == index && index > 0);
         Ok(record.map(|record| *Digest::of(&record.payload).as_bytes()))
     }
 }
@@ -141,18 +125,13 @@ impl ForkWatch {
 
     /// Records that this node's log is that of its leader up to an index.
     pub(crate) fn matched(&self, index: u64) {
-        if self
-            .fork()
-            .take_if(|fork| index >= fork.committed)
-            .is_some()
-        {
+        if self.fork().take_if(|fork| index >= fork.committed).is_some() {
             tracing::info!(target: LOG_TARGET, "this node follows a leader that continues its history");
         }
     }
 
     pub(crate) fn leader(&self) -> Option<NodeId> {
-        self.fork()
-            .map(|fork| node_id(fork.leader.leader_id.voted_for))
+        self.fork().map(|fork| node_id(fork.leader.leader_id.voted_for))
     }
 }
 
@@ -164,11 +143,7 @@ mod tests {
     #[test]
     fn only_an_id_that_cannot_be_in_the_committed_history_is_a_fork() {
         // Entries up to 4 are purged, 5 to 7 are of term 2, and the uncommitted entry 8 is of term 3.
-        let own = |index| {
-            (5..=8)
-                .contains(&index)
-                .then(|| log_id(2 + index / 8, index))
-        };
+        let own = |index| (5..=8).contains(&index).then(|| log_id(2 + index / 8, index));
         for (term, index, expected) in [
             (2, 7, false),
             (2, 5, false),
@@ -180,11 +155,7 @@ mod tests {
             (3, 3, true),
             (1, 9, true),
         ] {
-            assert_eq!(
-                contradicts(log_id(term, index), log_id(2, 7), own),
-                expected,
-                "term {term}, index {index}"
-            );
+            assert_eq!(contradicts(log_id(term, index), log_id(2, 7), own), expected, "term {term}, index {index}");
         }
     }
 

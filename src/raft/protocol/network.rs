@@ -17,12 +17,10 @@ use futures::stream::{self, BoxStream};
 use futures::{Stream, StreamExt};
 use openraft::RaftNetworkFactory;
 use openraft::errors::{Fatal, ReplicationClosed, StreamingError};
-use openraft::network::{
-    Backoff, NetBackoff, NetSnapshot, NetStreamAppend, NetTransferLeader, NetVote, RPCOption,
-};
+use openraft::network::{Backoff, NetBackoff, NetSnapshot, NetStreamAppend, NetTransferLeader, NetVote, RPCOption};
 use openraft::raft::{
-    AppendEntriesRequest, AppendError, SnapshotResponse, TransferLeaderError,
-    TransferLeaderRequest, TransferLeaderResponse, VoteRequest, VoteResponse,
+    AppendEntriesRequest, AppendError, SnapshotResponse, TransferLeaderError, TransferLeaderRequest,
+    TransferLeaderResponse, VoteRequest, VoteResponse,
 };
 use openraft::type_config::alias::SnapshotOf;
 use tokio::time::timeout;
@@ -40,9 +38,7 @@ use crate::protocol::snapshot_transfer::Transmission;
 use crate::snapshot::{SnapshotData, Snapshots};
 use crate::submit::Submitter;
 use crate::types::{AppendOutcome, RaftVote, RawId, Types, node_id};
-use crate::wire::{
-    self, APPEND, AppendAnswer, AppendResult, PRE_VOTE, REPLICATE, TRANSFER, TransferAnswer, VOTE,
-};
+use crate::wire::{self, APPEND, AppendAnswer, AppendResult, PRE_VOTE, REPLICATE, TRANSFER, TransferAnswer, VOTE};
 
 const LOG_TARGET: &str = "aegis_raft::network";
 
@@ -80,11 +76,7 @@ impl NodeClients {
                 "the address of a member is invalid; `aegis cluster move` changes it"
             ),
         }
-        RaftClient {
-            network: self.clone(),
-            target,
-            kind,
-        }
+        RaftClient { network: self.clone(), target, kind }
     }
 }
 
@@ -121,19 +113,9 @@ pub(crate) struct RaftClient {
 }
 
 impl RaftClient {
-    async fn call(
-        &self,
-        method: aegis_peers::PeerMethod,
-        body: Bytes,
-        within: Duration,
-    ) -> Result<Bytes, RpcError> {
-        let answer = self
-            .network
-            .peers
-            .call(node_id(self.target), method, body, within);
-        self.until_stop(answer)
-            .await?
-            .map_err(|error| rpc_error(&error))
+    async fn call(&self, method: aegis_peers::PeerMethod, body: Bytes, within: Duration) -> Result<Bytes, RpcError> {
+        let answer = self.network.peers.call(node_id(self.target), method, body, within);
+        self.until_stop(answer).await?.map_err(|error| rpc_error(&error))
     }
 
     /// openraft lets its calls outlive the core, and they would keep the connections open.
@@ -167,23 +149,15 @@ impl RaftClient {
         let client = &*self;
         input
             .then(move |request| async move {
-                let answer = client
-                    .call(APPEND, wire::append_to_wire(&request), within)
-                    .await?;
-                client
-                    .network
-                    .read_append_answer(client.target, SentAppend::of(&request), &answer)
+                let answer = client.call(APPEND, wire::append_to_wire(&request), within).await?;
+                client.network.read_append_answer(client.target, SentAppend::of(&request), &answer)
             })
             .boxed()
     }
 
     /// Opens a stream once there is an append to send. openraft waits for its backoff only before it returns the first
     /// append. If this function failed earlier, openraft would retry at once, again and again, while the peer is down.
-    async fn stream_all<'s, S>(
-        &'s mut self,
-        mut input: S,
-        within: Duration,
-    ) -> Result<AppendAnswers<'s>, RpcError>
+    async fn stream_all<'s, S>(&'s mut self, mut input: S, within: Duration) -> Result<AppendAnswers<'s>, RpcError>
     where
         S: Stream<Item = AppendEntriesRequest<Types>> + Send + Unpin + 'static,
     {
@@ -195,9 +169,7 @@ impl RaftClient {
         }
         let ask = |probe| self.call(APPEND, probe, within);
         if let Some(refusal) = probe::skip_held_entries(&mut first, ask).await? {
-            let refusal =
-                self.network
-                    .read_append_answer(self.target, SentAppend::of(&first), &refusal);
+            let refusal = self.network.read_append_answer(self.target, SentAppend::of(&first), &refusal);
             return Ok(stream::iter([refusal]).boxed());
         }
         // A later gap ends this stream, and openraft begins the next one with it.
@@ -212,18 +184,9 @@ impl RaftClient {
             sent.lock().push_back(SentAppend::of(&request));
             wire::append_to_wire(&request)
         });
-        let opened = self
-            .network
-            .peers
-            .stream(node_id(self.target), REPLICATE, frames, within)
-            .await;
+        let opened = self.network.peers.stream(node_id(self.target), REPLICATE, frames, within).await;
         let answers = opened.map_err(|error| rpc_error(&error))?;
-        let session = AppendSession {
-            client: self,
-            answers,
-            unanswered,
-            has_answered: false,
-        };
+        let session = AppendSession { client: self, answers, unanswered, has_answered: false };
         let next = |session: Option<AppendSession<'s>>| async move {
             let mut session = session?;
             let answer = session.next().await?;
@@ -284,10 +247,8 @@ impl AppendSession<'_> {
                 }
                 Ok(Some(Err(error))) => return Some(Err(network_error(&error))),
                 Err(_) if is_waiting && !self.client.is_sending() => {
-                    let silence = AppendTimeout {
-                        node: self.client.target,
-                        after: self.client.network.replication_timeout,
-                    };
+                    let silence =
+                        AppendTimeout { node: self.client.target, after: self.client.network.replication_timeout };
                     return Some(Err(network_error(&silence)));
                 }
                 Err(_) => {}
@@ -297,14 +258,8 @@ impl AppendSession<'_> {
 }
 
 impl NodeClients {
-    fn read_append_answer(
-        &self,
-        from: RawId,
-        sent: SentAppend,
-        answer: &[u8],
-    ) -> Result<AppendOutcome, RpcError> {
-        let AppendAnswer::V1 { result, clock_ms } =
-            wire::decode(answer).map_err(|error| unreachable(&error))?;
+    fn read_append_answer(&self, from: RawId, sent: SentAppend, answer: &[u8]) -> Result<AppendOutcome, RpcError> {
+        let AppendAnswer::V1 { result, clock_ms } = wire::decode(answer).map_err(|error| unreachable(&error))?;
         if !sent.allows(result) {
             return Err(unreachable(&FalseAnswer { node: from }));
         }
@@ -313,23 +268,14 @@ impl NodeClients {
         self.acknowledgements.record(from, term, result);
         match result {
             AppendResult::Matches(matching) => Ok(Ok(matching.map(Into::into))),
-            AppendResult::Conflicts(at) => Ok(Err(AppendError::Conflict {
-                log_id: at.into(),
-                hint: None,
-            })),
+            AppendResult::Conflicts(at) => Ok(Err(AppendError::Conflict { log_id: at.into(), hint: None })),
             AppendResult::Outvoted(vote) => {
                 let vote = self.later_terms.believe(from, sent.leader, vote.into());
-                Ok(Err(AppendError::HigherVote(
-                    vote.map_err(|error| unreachable(&error))?,
-                )))
+                Ok(Err(AppendError::HigherVote(vote.map_err(|error| unreachable(&error))?)))
             }
             AppendResult::Ahead { stamp_ms } => {
                 self.offsets.record_refusal(from, term, stamp_ms);
-                Err(unreachable(&TimestampsAhead {
-                    node: from,
-                    stamp_ms,
-                    clock_ms,
-                }))
+                Err(unreachable(&TimestampsAhead { node: from, stamp_ms, clock_ms }))
             }
         }
     }
@@ -342,18 +288,12 @@ impl NetBackoff<Types> for RaftClient {
 }
 
 impl NetStreamAppend<Types> for RaftClient {
-    fn stream_append<'s, S>(
-        &'s mut self,
-        input: S,
-        _: RPCOption,
-    ) -> BoxFuture<'s, Result<AppendAnswers<'s>, RpcError>>
+    fn stream_append<'s, S>(&'s mut self, input: S, _: RPCOption) -> BoxFuture<'s, Result<AppendAnswers<'s>, RpcError>>
     where
         S: Stream<Item = AppendEntriesRequest<Types>> + Send + Unpin + 'static,
     {
         match self.kind {
-            AppendKind::Heartbeats => {
-                Box::pin(async move { Ok(self.call_each(input, self.network.lease)) })
-            }
+            AppendKind::Heartbeats => Box::pin(async move { Ok(self.call_each(input, self.network.lease)) }),
             AppendKind::Entries => {
                 let within = self.network.replication_timeout;
                 Box::pin(self.stream_all(input, within))
@@ -363,19 +303,11 @@ impl NetStreamAppend<Types> for RaftClient {
 }
 
 impl NetVote<Types> for RaftClient {
-    async fn vote(
-        &mut self,
-        request: VoteRequest<Types>,
-        _: RPCOption,
-    ) -> Result<VoteResponse<Types>, RpcError> {
+    async fn vote(&mut self, request: VoteRequest<Types>, _: RPCOption) -> Result<VoteResponse<Types>, RpcError> {
         self.request_vote(VOTE, &request).await
     }
 
-    async fn pre_vote(
-        &mut self,
-        request: VoteRequest<Types>,
-        _: RPCOption,
-    ) -> Result<VoteResponse<Types>, RpcError> {
+    async fn pre_vote(&mut self, request: VoteRequest<Types>, _: RPCOption) -> Result<VoteResponse<Types>, RpcError> {
         self.request_vote(PRE_VOTE, &request).await
     }
 }
@@ -394,11 +326,7 @@ pub(crate) async fn request_vote(
     });
     let answer = peers.call(node_id(voter), method, body, within).await;
     let answer = answer.map_err(|error| rpc_error(&error))?;
-    let wire::VoteAnswer::V1 {
-        vote,
-        granted,
-        last,
-    } = wire::decode(&answer).map_err(|error| unreachable(&error))?;
+    let wire::VoteAnswer::V1 { vote, granted, last } = wire::decode(&answer).map_err(|error| unreachable(&error))?;
     let (mut vote, own) = (RaftVote::from(vote), request.vote.leader_id);
     // openraft adopts a later vote. One for this node would make it a candidate without an election.
     if vote.leader_id.voted_for == own.voted_for && vote.leader_id.term > own.term {
@@ -427,14 +355,12 @@ impl NetTransferLeader<Types> for RaftClient {
             }
             answer = self.call(TRANSFER, body.clone(), self.network.lease).await;
         }
-        let TransferAnswer::V1(result) =
-            wire::decode(&answer?).map_err(|error| unreachable(&error))?;
+        let TransferAnswer::V1(result) = wire::decode(&answer?).map_err(|error| unreachable(&error))?;
         Ok(match result {
             wire::TransferResult::Accepted => Ok(()),
-            wire::TransferResult::Outvoted { actual } => Err(TransferLeaderError::VoteChanged {
-                expected: *request.from_leader(),
-                actual: actual.into(),
-            }),
+            wire::TransferResult::Outvoted { actual } => {
+                Err(TransferLeaderError::VoteChanged { expected: *request.from_leader(), actual: actual.into() })
+            }
             wire::TransferResult::Behind { actual } => Err(TransferLeaderError::LogNotFlushed {
                 expected: request.last_log_id().copied(),
                 actual: actual.map(Into::into),
@@ -456,15 +382,11 @@ impl NetSnapshot<Types> for RaftClient {
         cancel: impl Future<Output = ReplicationClosed> + Send + 'static,
         option: RPCOption,
     ) -> Result<SnapshotResponse<Types>, StreamingError<Types>> {
-        let is_connected = |id| {
-            self.network
-                .peers
-                .status(node_id(id))
-                .is_some_and(|link| link.bulk.connected)
-        };
-        let can_commit = self.network.roster.has_majority(|id| {
-            id == vote.leader_id.voted_for || (id != self.target && is_connected(id))
-        });
+        let is_connected = |id| self.network.peers.status(node_id(id)).is_some_and(|link| link.bulk.connected);
+        let can_commit = self
+            .network
+            .roster
+            .has_majority(|id| id == vote.leader_id.voted_for || (id != self.target && is_connected(id)));
         let transmission = Transmission {
             can_commit,
             snapshots: &self.network.snapshots,
@@ -481,13 +403,8 @@ impl NetSnapshot<Types> for RaftClient {
         if response.vote == vote {
             return Ok(response);
         }
-        let later = self
-            .network
-            .later_terms
-            .believe(self.target, vote, response.vote);
-        Ok(SnapshotResponse::new(
-            later.map_err(|error| unreachable(&error))?,
-        ))
+        let later = self.network.later_terms.believe(self.target, vote, response.vote);
+        Ok(SnapshotResponse::new(later.map_err(|error| unreachable(&error))?))
     }
 }
 
@@ -526,10 +443,7 @@ mod tests {
     use crate::types::{Payload, RaftEntry, log_id};
 
     fn append(previous: Option<u64>, entries: &[u64]) -> AppendEntriesRequest<Types> {
-        let entry = |index: &u64| RaftEntry {
-            log_id: log_id(1, *index),
-            payload: Payload::Blank,
-        };
+        let entry = |index: &u64| RaftEntry { log_id: log_id(1, *index), payload: Payload::Blank };
         AppendEntriesRequest {
             vote: RaftVote::new_committed(1, 1),
             prev_log_id: previous.map(|index| log_id(1, index)),

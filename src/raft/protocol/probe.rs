@@ -23,12 +23,7 @@ pub(super) async fn skip_held_entries<F: Future<Output = Result<Bytes, RpcError>
     }
     let vote = request.vote;
     let probe = |prev_log_id| {
-        ask(wire::append_to_wire(&AppendEntriesRequest {
-            vote,
-            prev_log_id,
-            entries: Vec::new(),
-            leader_commit: None,
-        }))
+        ask(wire::append_to_wire(&AppendEntriesRequest { vote, prev_log_id, entries: Vec::new(), leader_commit: None }))
     };
     let answer = probe(request.prev_log_id).await?;
     if !is_match(&answer)? {
@@ -37,11 +32,7 @@ pub(super) async fn skip_held_entries<F: Future<Output = Result<Bytes, RpcError>
     let (mut held, mut held_max) = (0_usize, request.entries.len() - 1);
     while held < held_max {
         // Usually the follower has none of the entries.
-        let middle = if held == 0 {
-            0
-        } else {
-            held.midpoint(held_max)
-        };
+        let middle = if held == 0 { 0 } else { held.midpoint(held_max) };
         let id = Some(request.entries[middle].log_id);
         if is_match(&probe(id).await?)? {
             (held, request.prev_log_id) = (middle + 1, id);
@@ -54,7 +45,6 @@ pub(super) async fn skip_held_entries<F: Future<Output = Result<Bytes, RpcError>
 }
 
 fn is_match(answer: &[u8]) -> Result<bool, RpcError> {
-    let AppendAnswer::V1 { result, .. } =
-        wire::decode(answer).map_err(|error| unreachable(&error))?;
+    let AppendAnswer::V1 { result, .. } = wire::decode(answer).map_err(|error| unreachable(&error))?;
     Ok(matches!(result, AppendResult::Matches(_)))
 }

@@ -71,11 +71,7 @@ enum Reply {
 
 impl Screening {
     /// Refuses a leader or candidate that may not lead.
-    pub(crate) async fn check_leader(
-        &self,
-        from: NodeId,
-        vote: &RaftVote,
-    ) -> Result<(), PeerRefusal> {
+    pub(crate) async fn check_leader(&self, from: NodeId, vote: &RaftVote) -> Result<(), PeerRefusal> {
         check_sender(from, vote)?;
         let why = if !self.admission.may_lead(from) {
             "validators reported it"
@@ -91,9 +87,7 @@ impl Screening {
         } else {
             return Ok(());
         };
-        Err(PeerRefusal::unavailable(format_args!(
-            "node {from} may not lead, because {why}"
-        )))
+        Err(PeerRefusal::unavailable(format_args!("node {from} may not lead, because {why}")))
     }
 
     /// Returns true if a majority of the voters does not know a node as a voter. This node alone may have missed its
@@ -104,8 +98,7 @@ impl Screening {
             let metrics = self.core.metrics();
             let metrics = metrics.borrow_watched();
             // A leader stays in office until its own removal is committed.
-            if (vote.committed && metrics.vote == *vote) || votes(&metrics.membership_config, node)
-            {
+            if (vote.committed && metrics.vote == *vote) || votes(&metrics.membership_config, node) {
                 return false;
             }
             Arc::clone(&metrics.membership_config)
@@ -115,8 +108,7 @@ impl Screening {
         }
         let voters = membership.voter_ids().filter(|voter| *voter != self.id);
         let mut replies = self.ask(voters, Question::IsVoter(node));
-        let is_doubted =
-            membership.membership().get_node(&node).is_some() && self.admission.doubts_learners();
+        let is_doubted = membership.membership().get_node(&node).is_some() && self.admission.doubts_learners();
         let mut denying = BTreeSet::from([self.id]);
         while !is_majority(&membership, &denying) {
             match replies.next().await {
@@ -152,21 +144,11 @@ impl Screening {
     /// Asks a leader whether it continues this node's history. This costs a round trip, so it is done only for the first
     /// append of a stream. A leader that lies here is noticed by the certificates.
     async fn compare_hashes(&self, from: NodeId, leader: RaftVote) -> Result<(), PeerRefusal> {
-        let Some(end) = self
-            .hashes
-            .own_end(leader)
-            .await
-            .map_err(PeerRefusal::unavailable)?
-        else {
+        let Some(end) = self.hashes.own_end(leader).await.map_err(PeerRefusal::unavailable)? else {
             return Ok(());
         };
         let request = wire::encode(&Inquiry::Continues(end));
-        if reply(
-            self.peers
-                .call(from, INQUIRY, request, INQUIRY_TIMEOUT)
-                .await,
-        ) != Reply::No
-        {
+        if reply(self.peers.call(from, INQUIRY, request, INQUIRY_TIMEOUT).await) != Reply::No {
             return Ok(());
         }
         self.forks.record(leader, end.index);
@@ -174,31 +156,21 @@ impl Screening {
     }
 
     /// Refuses an append that belongs to another history, or contradicts an earlier one of its leader.
-    async fn check_history(
-        &self,
-        from: NodeId,
-        request: &mut AppendEntriesRequest<Types>,
-    ) -> Result<(), PeerRefusal> {
+    async fn check_history(&self, from: NodeId, request: &mut AppendEntriesRequest<Types>) -> Result<(), PeerRefusal> {
         let (vote, previous) = (request.vote, request.prev_log_id);
         // After a commit in the leader's term, all later entries have that term, so none can conflict.
         let is_plain = {
             let metrics = self.core.metrics();
             let metrics = metrics.borrow_watched();
-            let follows = |committed: LogId| {
-                committed.leader_id.term == vote.leader_id.term && previous >= Some(committed)
-            };
+            let follows =
+                |committed: LogId| committed.leader_id.term == vote.leader_id.term && previous >= Some(committed);
             metrics.vote == vote && metrics.local_committed.is_some_and(follows)
         };
         if is_plain {
             return Ok(());
         }
         let entries = request.entries.iter().map(|entry| entry.log_id);
-        let ids = Vec::from_iter(
-            previous
-                .into_iter()
-                .chain(entries)
-                .chain(request.leader_commit),
-        );
+        let ids = Vec::from_iter(previous.into_iter().chain(entries).chain(request.leader_commit));
         let (claims, forks) = (Arc::clone(&self.claims), self.forks.clone());
         let is_in_office = self.core.with_raft_state(move |state| {
             // A leader that was deposed honestly sends other ids too.
@@ -216,9 +188,9 @@ impl Screening {
                 return Ok(false);
             }
             let mut claims = claims.lock().unwrap_or_else(PoisonError::into_inner);
-            *claims = claims.with(vote, &ids, own).ok_or_else(|| {
-                PeerRefusal::new(RefusalCode::Malformed, "the leader contradicts itself")
-            })?;
+            *claims = claims
+                .with(vote, &ids, own)
+                .ok_or_else(|| PeerRefusal::new(RefusalCode::Malformed, "the leader contradicts itself"))?;
             Ok(true)
         });
         // openraft refuses the entries of another leader, but not its commit.
@@ -231,18 +203,11 @@ impl Screening {
     /// Refuses entries that are further ahead of this node's clock than the tolerance, since they could close votes too
     /// early. Those of an earlier term pass if they cannot be avoided: clocks may have been corrected since then, and
     /// all writes would stop until the clocks have reached those timestamps.
-    async fn check_timestamps(
-        &self,
-        request: &AppendEntriesRequest<Types>,
-    ) -> Result<(), Rejection> {
+    async fn check_timestamps(&self, request: &AppendEntriesRequest<Types>) -> Result<(), Rejection> {
         let tolerance_ms = u64::try_from(self.clock_tolerance.as_millis()).unwrap_or(u64::MAX);
         let now_ms = self.clock.now_ms();
-        let stamps = request
-            .entries
-            .iter()
-            .filter_map(|entry| Some((entry.log_id, command(entry)?.0)));
-        let mut ahead =
-            stamps.filter(|(_, stamp_ms)| *stamp_ms > now_ms.saturating_add(tolerance_ms));
+        let stamps = request.entries.iter().filter_map(|entry| Some((entry.log_id, command(entry)?.0)));
+        let mut ahead = stamps.filter(|(_, stamp_ms)| *stamp_ms > now_ms.saturating_add(tolerance_ms));
         // A member that has an entry also has all entries before it.
         let Some((id, stamp_ms)) = ahead.next_back() else {
             return Ok(());
@@ -269,19 +234,10 @@ impl Screening {
     }
 
     /// Refuses a command that this node knows to be false, unless it is too late: an older version may have committed it.
-    async fn check_commands(
-        &self,
-        request: &AppendEntriesRequest<Types>,
-    ) -> Result<(), PeerRefusal> {
-        let is_false = |entry: &&RaftEntry| {
-            command(entry).is_some_and(|(_, payload)| self.admission.is_false(&payload))
-        };
-        let Some(id) = request
-            .entries
-            .iter()
-            .rfind(is_false)
-            .map(|entry| entry.log_id)
-        else {
+    async fn check_commands(&self, request: &AppendEntriesRequest<Types>) -> Result<(), PeerRefusal> {
+        let is_false =
+            |entry: &&RaftEntry| command(entry).is_some_and(|(_, payload)| self.admission.is_false(&payload));
+        let Some(id) = request.entries.iter().rfind(is_false).map(|entry| entry.log_id) else {
             return Ok(());
         };
         let holders = self.find_holders(&request.vote, id).await;
@@ -296,10 +252,7 @@ impl Screening {
             index = id.index,
             "refused the leader's entries: one of them is false"
         );
-        Err(PeerRefusal::unavailable(format_args!(
-            "entry {} is false",
-            id.index
-        )))
+        Err(PeerRefusal::unavailable(format_args!("entry {} is false", id.index)))
     }
 
     async fn find_holders(&self, leader: &RaftVote, id: LogId) -> Holders {
@@ -315,10 +268,7 @@ impl Screening {
             exist = reply == Reply::Yes;
             answering.extend((reply == Reply::No).then_some(member));
         }
-        Holders {
-            exist,
-            can_elect: is_majority(&membership, &answering),
-        }
+        Holders { exist, can_elect: is_majority(&membership, &answering) }
     }
 
     fn ask(
@@ -328,9 +278,7 @@ impl Screening {
     ) -> FuturesUnordered<impl Future<Output = (RawId, Reply)>> {
         let request = wire::encode(&Inquiry::V1(question));
         let ask = |member| {
-            let answer =
-                self.peers
-                    .call(node_id(member), INQUIRY, request.clone(), INQUIRY_TIMEOUT);
+            let answer = self.peers.call(node_id(member), INQUIRY, request.clone(), INQUIRY_TIMEOUT);
             async move { (member, reply(answer.await)) }
         };
         members.map(ask).collect()
@@ -340,11 +288,7 @@ impl Screening {
     pub(crate) async fn answer(&self, body: &[u8]) -> Result<Bytes, PeerRefusal> {
         let is_so = match wire::decode(body).map_err(|error| error.to_refusal())? {
             Inquiry::V1(question) => self.knows(question).await,
-            Inquiry::Continues(end) => self
-                .hashes
-                .continues(end)
-                .await
-                .map_err(PeerRefusal::unavailable)?,
+            Inquiry::Continues(end) => self.hashes.continues(end).await.map_err(PeerRefusal::unavailable)?,
         };
         Ok(wire::encode(&InquiryAnswer::V1 { is_so }))
     }
@@ -357,10 +301,7 @@ impl Screening {
             }
             Question::HasEntry(id) => {
                 let id = LogId::from(id);
-                let is_purged = state
-                    .log_ids
-                    .purged()
-                    .is_some_and(|purged| id.index < purged.index);
+                let is_purged = state.log_ids.purged().is_some_and(|purged| id.index < purged.index);
                 is_purged || state.log_ids.get(id.index) == Some(id)
             }
         });
@@ -382,9 +323,7 @@ fn reply(answer: Result<Bytes, PeerError>) -> Reply {
         Ok(Ok(InquiryAnswer::V1 { is_so: true })) => Reply::Yes,
         Ok(Ok(InquiryAnswer::V1 { is_so: false })) => Reply::No,
         // An older version follows every leader, and takes every entry of an earlier term.
-        Err(PeerError::Refused { source, .. }) if source.code() == RefusalCode::UnknownMethod => {
-            Reply::Yes
-        }
+        Err(PeerError::Refused { source, .. }) if source.code() == RefusalCode::UnknownMethod => Reply::Yes,
         Ok(Err(_)) | Err(_) => Reply::Silence,
     }
 }
@@ -396,10 +335,7 @@ fn votes(membership: &StoredMembership, node: RawId) -> bool {
 /// Returns true if these nodes are a majority of each set of voters. A node that knows no members finds no majority.
 pub(crate) fn is_majority(membership: &StoredMembership, nodes: &BTreeSet<RawId>) -> bool {
     let sets = membership.get_joint_config();
-    !sets.is_empty()
-        && sets
-            .iter()
-            .all(|voters| voters.intersection(nodes).count() > voters.len() / 2)
+    !sets.is_empty() && sets.iter().all(|voters| voters.intersection(nodes).count() > voters.len() / 2)
 }
 
 /// Returns the timestamp and the payload of an entry that has a command.
@@ -411,7 +347,5 @@ fn command(entry: &RaftEntry) -> Option<(u64, Bytes)> {
 }
 
 pub(crate) fn forked(leader: NodeId) -> PeerRefusal {
-    PeerRefusal::unavailable(format_args!(
-        "the history of node {leader} lacks entries that this node has committed"
-    ))
+    PeerRefusal::unavailable(format_args!("the history of node {leader} lacks entries that this node has committed"))
 }

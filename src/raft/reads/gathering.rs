@@ -58,10 +58,7 @@ impl GatheredReaders {
             group.clone()
         };
         let result = group.wait_for(Option::is_some).await;
-        result
-            .ok()
-            .and_then(|result| result.clone())
-            .unwrap_or(Err(BarrierError::Stopping))
+        result.ok().and_then(|result| result.clone()).unwrap_or(Err(BarrierError::Stopping))
     }
 
     async fn gather(
@@ -73,11 +70,7 @@ impl GatheredReaders {
         while idle < IDLE_POLLS && most < GROUP_READERS {
             yield_now().await;
             let readers = result.receiver_count();
-            (most, idle) = if readers > most {
-                (readers, 0)
-            } else {
-                (most, idle + 1)
-            };
+            (most, idle) = if readers > most { (readers, 0) } else { (most, idle + 1) };
         }
         *self.lock() = None;
         result.send_replace(Some(barrier.await));
@@ -95,10 +88,7 @@ mod tests {
 
     #[tokio::test(start_paused = true)]
     async fn a_reader_shares_only_a_barrier_that_begins_after_it() {
-        let (readers, begun) = (
-            &Arc::new(GatheredReaders::default()),
-            &Arc::new(AtomicUsize::new(0)),
-        );
+        let (readers, begun) = (&Arc::new(GatheredReaders::default()), &Arc::new(AtomicUsize::new(0)));
         let read = |at_ms| async move {
             sleep(Duration::from_millis(at_ms)).await;
             let begun = Arc::clone(begun);
@@ -109,9 +99,6 @@ mod tests {
             };
             readers.share(barrier).await.unwrap()
         };
-        assert_eq!(
-            join_all([1, 2, 2, 2, 9, 9, 99].map(read)).await,
-            [0, 1, 1, 1, 2, 2, 3]
-        );
+        assert_eq!(join_all([1, 2, 2, 2, 9, 9, 99].map(read)).await, [0, 1, 1, 1, 2, 2, 3]);
     }
 }

@@ -69,9 +69,7 @@ impl TransferFailures {
     /// Ends a refusal at this stage. Earlier stages succeed again in each attempt, and must not hide it. A lack of space
     /// ends with any success, since each stage checks the space.
     pub(crate) fn passed(&self, stage: TransferStage) {
-        self.last().refused.take_if(|step| {
-            step.stage == stage || step.refusal.cause == SnapshotRefusalCause::NoSpace
-        });
+        self.last().refused.take_if(|step| step.stage == stage || step.refusal.cause == SnapshotRefusalCause::NoSpace);
     }
 
     /// Returns the last refusal, unless the node has got entries in another way since then.
@@ -101,10 +99,7 @@ mod tests {
     fn a_refusal_lasts_until_its_stage_succeeds_or_the_node_catches_up() {
         let failures = TransferFailures::default();
         failures.refused(RefusedStep {
-            refusal: SnapshotRefusal {
-                cause: SnapshotRefusalCause::Other,
-                detail: "it is damaged".to_owned(),
-            },
+            refusal: SnapshotRefusal { cause: SnapshotRefusalCause::Other, detail: "it is damaged".to_owned() },
             stage: TransferStage::Install,
             index: 900,
             applied: Some(7),

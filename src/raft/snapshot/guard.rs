@@ -29,10 +29,7 @@ pub trait SnapshotGuard: Send + Sync + 'static {
     fn anchor(&self) -> io::Result<Option<Anchor>>;
 
     /// Decides about a snapshot that has arrived completely. Returns `None` to refuse it.
-    fn check(
-        &self,
-        snapshot: ReceivedSnapshot,
-    ) -> BoxFuture<'static, Option<Box<dyn Installation>>>;
+    fn check(&self, snapshot: ReceivedSnapshot) -> BoxFuture<'static, Option<Box<dyn Installation>>>;
 }
 
 /// A snapshot that is intact, but may be forged.

@@ -42,9 +42,7 @@ impl Batch {
     }
 
     fn payloads(&self) -> impl Iterator<Item = &Bytes> {
-        self.submissions
-            .iter()
-            .flat_map(|submission| submission.open.iter().map(|(_, payload)| payload))
+        self.submissions.iter().flat_map(|submission| submission.open.iter().map(|(_, payload)| payload))
     }
 
     /// Proposes the batch if `leader` is this node, and forwards it to `leader` if not.
@@ -64,24 +62,14 @@ impl Batch {
         } else {
             self.forward(leader, &leader_access).await
         };
-        AttemptedBatch {
-            submissions: self.submissions,
-            outcomes,
-        }
+        AttemptedBatch { submissions: self.submissions, outcomes }
     }
 
     async fn propose(&self, leader_access: &LeaderAccess, stamp_ms: u64) -> Vec<SubmitOutcome> {
-        let commands: Vec<_> = self
-            .payloads()
-            .map(|payload| record::command(stamp_ms, payload))
-            .collect();
+        let commands: Vec<_> = self.payloads().map(|payload| record::command(stamp_ms, payload)).collect();
         let count = commands.len();
         let mut outcomes = Vec::with_capacity(count);
-        let mut results = match leader_access
-            .core
-            .client_write_many(commands, WriteOption::default())
-            .await
-        {
+        let mut results = match leader_access.core.client_write_many(commands, WriteOption::default()).await {
             Ok(results) => results,
             // The core has stopped, and has accepted none of the commands.
             Err(_) => return vec![SubmitOutcome::NotWritten; count],
@@ -89,15 +77,10 @@ impl Batch {
         while outcomes.len() < count {
             match timeout_at(self.deadline, results.next()).await {
                 Ok(Some(Ok(Ok(written)))) => outcomes.push(SubmitOutcome::Applied(Committed {
-                    position: Position {
-                        index: written.log_id.index,
-                        term: written.log_id.leader_id.term,
-                    },
+                    position: Position { index: written.log_id.index, term: written.log_id.leader_id.term },
                     answer: written.response,
                 })),
-                Ok(Some(Ok(Err(ClientWriteError::ForwardToLeader(_))))) => {
-                    outcomes.push(SubmitOutcome::NotWritten)
-                }
+                Ok(Some(Ok(Err(ClientWriteError::ForwardToLeader(_))))) => outcomes.push(SubmitOutcome::NotWritten),
                 // The entry was discarded from this node's log, but another node may still have it.
                 Ok(Some(Ok(Err(_)))) => outcomes.push(SubmitOutcome::Unknown),
                 // The core has stopped or the deadline has passed, so the remaining outcomes are unknown.
@@ -109,17 +92,13 @@ impl Batch {
 
     fn message(&self, shows_credentials: bool) -> Forward<'_> {
         if !shows_credentials {
-            return Forward::V1 {
-                payloads: self.payloads().map(|payload| Blob(payload)).collect(),
-            };
+            return Forward::V1 { payloads: self.payloads().map(|payload| Blob(payload)).collect() };
         }
         let commands = self.submissions.iter().flat_map(|submission| {
             let open = submission.open.iter();
             open.map(|(_, payload)| (Blob(payload), Blob(&submission.credential)))
         });
-        Forward::V2 {
-            commands: commands.collect(),
-        }
+        Forward::V2 { commands: commands.collect() }
     }
 
     /// Forwards the batch to the leader. If another node becomes the leader in the meantime, the old leader has a short
@@ -134,11 +113,7 @@ impl Batch {
         let mut leadership = leader_access.leadership.clone();
         let deposed = async {
             // If the channel is closed, this node is stopping. The call then ends with its own timeout or error.
-            if leadership
-                .wait_for(|now| now.leader.is_some_and(|now| now != leader))
-                .await
-                .is_err()
-            {
+            if leadership.wait_for(|now| now.leader.is_some_and(|now| now != leader)).await.is_err() {
                 std::future::pending::<()>().await;
             }
             tokio::time::sleep(DEPOSED_GRACE).await;
@@ -181,10 +156,7 @@ fn read_outcomes(answer: &Bytes, count: usize, has_withheld: bool) -> Vec<Submit
     };
     let outcome = |outcome| match outcome {
         wire::WireOutcome::Applied { at, answer: blob } => SubmitOutcome::Applied(Committed {
-            position: Position {
-                index: at.index,
-                term: at.term,
-            },
+            position: Position { index: at.index, term: at.term },
             answer: answer.slice_ref(blob.0),
         }),
         wire::WireOutcome::NotWritten => SubmitOutcome::NotWritten,

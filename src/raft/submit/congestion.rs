@@ -14,10 +14,7 @@ pub(crate) struct CongestedWrites(Mutex<Option<Instant>>);
 impl CongestedWrites {
     /// Records a write that has waited this long in vain. A link that was full only at first has not caused that.
     pub(crate) fn record(&self, waited: Duration, peers: &Peers) {
-        let links = peers
-            .nodes()
-            .into_iter()
-            .filter_map(|node| peers.status(node));
+        let links = peers.nodes().into_iter().filter_map(|node| peers.status(node));
         let times = links.flat_map(|it| [it.control.congested_at, it.bulk.congested_at]);
         if times.flatten().any(|at| at.elapsed() < waited / 2) {
             *self.0.lock().unwrap_or_else(PoisonError::into_inner) = Some(Instant::now());

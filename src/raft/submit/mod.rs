@@ -110,12 +110,7 @@ pub(crate) struct Submission {
 
 impl Submission {
     fn answer(self) {
-        let Self {
-            outcomes,
-            reply,
-            permit,
-            ..
-        } = self;
+        let Self { outcomes, reply, permit, .. } = self;
         drop(permit);
         // Sending fails if the submitter no longer waits, which does no harm.
         reply.send(outcomes).ok();
@@ -198,10 +193,7 @@ impl Submitter {
     }
 
     /// Makes one attempt to propose the commands of another node. That node repeats failed attempts itself.
-    pub(crate) async fn attempt(
-        &self,
-        payloads: Vec<Bytes>,
-    ) -> Result<Vec<SubmitOutcome>, RaftSubmitError> {
+    pub(crate) async fn attempt(&self, payloads: Vec<Bytes>) -> Result<Vec<SubmitOutcome>, RaftSubmitError> {
         let count = payloads.len();
         let outcomes = self.enqueue(payloads, Bytes::new(), false)?.await;
         Ok(outcomes.unwrap_or_else(|_| vec![SubmitOutcome::Unknown; count]))
@@ -213,26 +205,15 @@ impl Submitter {
         credential: Bytes,
         is_retried: bool,
     ) -> Result<oneshot::Receiver<Vec<SubmitOutcome>>, RaftSubmitError> {
-        if let Some(large) = payloads
-            .iter()
-            .find(|payload| payload.len() > COMMAND_BYTES_MAX)
-        {
-            return Err(RaftSubmitError::TooLarge {
-                bytes: large.len(),
-                bytes_max: COMMAND_BYTES_MAX,
-            });
+        if let Some(large) = payloads.iter().find(|payload| payload.len() > COMMAND_BYTES_MAX) {
+            return Err(RaftSubmitError::TooLarge { bytes: large.len(), bytes_max: COMMAND_BYTES_MAX });
         }
         if self.is_refusing.load(Ordering::Acquire) {
             return Err(RaftSubmitError::Stopping);
         }
         let count = u32::try_from(payloads.len()).unwrap_or(u32::MAX);
-        let busy = || RaftSubmitError::Busy {
-            pending: self.pending(),
-            limit: self.limit,
-        };
-        let permit = Arc::clone(&self.permits)
-            .try_acquire_many_owned(count)
-            .map_err(|_| busy())?;
+        let busy = || RaftSubmitError::Busy { pending: self.pending(), limit: self.limit };
+        let permit = Arc::clone(&self.permits).try_acquire_many_owned(count).map_err(|_| busy())?;
         let (reply, outcomes) = oneshot::channel();
         let submission = Submission {
             outcomes: vec![SubmitOutcome::NotWritten; payloads.len()],
@@ -243,12 +224,10 @@ impl Submitter {
             is_retried,
             permit,
         };
-        self.queue
-            .try_send(submission)
-            .map_err(|error| match error {
-                mpsc::error::TrySendError::Closed(_) => RaftSubmitError::Stopping,
-                mpsc::error::TrySendError::Full(_) => busy(),
-            })?;
+        self.queue.try_send(submission).map_err(|error| match error {
+            mpsc::error::TrySendError::Closed(_) => RaftSubmitError::Stopping,
+            mpsc::error::TrySendError::Full(_) => busy(),
+        })?;
         Ok(outcomes)
     }
 
@@ -260,12 +239,7 @@ impl Submitter {
     /// Waits until every submitted command has a result.
     pub(crate) async fn drained(&self) {
         let all = u32::try_from(self.limit).unwrap_or(u32::MAX);
-        drop(
-            self.permits
-                .acquire_many(all)
-                .await
-                .expect("the permits are never closed"),
-        );
+        drop(self.permits.acquire_many(all).await.expect("the permits are never closed"));
     }
 
     /// Refuses all further submissions.

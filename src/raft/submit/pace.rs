@@ -46,13 +46,7 @@ pub(super) struct ProposalLimiter {
 
 impl ProposalLimiter {
     pub(super) fn new(leader_access: LeaderAccess, applied: watch::Receiver<Option<u64>>) -> Self {
-        Self {
-            leader_access,
-            applied,
-            unapplied: 0,
-            unqueried: 0,
-            queries: FuturesUnordered::new(),
-        }
+        Self { leader_access, applied, unapplied: 0, unqueried: 0, queries: FuturesUnordered::new() }
     }
 
     pub(super) const fn may_propose(&self) -> bool {
@@ -98,9 +92,7 @@ async fn majority(leader_access: LeaderAccess, index: u64) {
     let answers: FuturesUnordered<_> = others
         .map(|member| {
             let request = request.clone();
-            leader_access
-                .peers
-                .call(node_id(*member), APPLIED, request, MAJORITY_TIMEOUT)
+            leader_access.peers.call(node_id(*member), APPLIED, request, MAJORITY_TIMEOUT)
         })
         .collect();
     // A member with an older version refuses the query. It counts as a member that has applied the index, because it

@@ -95,10 +95,7 @@ impl Proposer {
 
     /// Starts attempts up to the maximum number of batches in progress.
     fn dispatch(&mut self) {
-        while !self.waiting.is_empty()
-            && self.attempts.len() < BATCHES_MAX
-            && self.pause.closed_until().is_none()
-        {
+        while !self.waiting.is_empty() && self.attempts.len() < BATCHES_MAX && self.pause.closed_until().is_none() {
             let Some(leader) = self.leader_access.leadership.borrow().leader else {
                 self.pause.close(Instant::now());
                 return;
@@ -129,13 +126,8 @@ impl Proposer {
         let mut submissions = Vec::new();
         while let Some(next) = self.waiting.front() {
             commands += next.open.len();
-            bytes += next
-                .open
-                .iter()
-                .map(|(_, payload)| payload.len() + next.credential.len())
-                .sum::<usize>();
-            if !submissions.is_empty() && (commands > BATCH_COMMANDS_MAX || bytes > BATCH_BYTES_MAX)
-            {
+            bytes += next.open.iter().map(|(_, payload)| payload.len() + next.credential.len()).sum::<usize>();
+            if !submissions.is_empty() && (commands > BATCH_COMMANDS_MAX || bytes > BATCH_BYTES_MAX) {
                 break;
             }
             let next = self.waiting.pop_front().expect("the queue is not empty");
@@ -147,23 +139,14 @@ impl Proposer {
                 submissions.push(next);
             }
         }
-        let deadline = submissions
-            .iter()
-            .map(|submission| submission.deadline)
-            .min()?;
-        Some(Batch {
-            submissions,
-            deadline,
-        })
+        let deadline = submissions.iter().map(|submission| submission.deadline).min()?;
+        Some(Batch { submissions, deadline })
     }
 
     /// Returns the results of the submissions whose outcomes are final, and puts the others back at the front of the
     /// queue.
     fn finish_attempt(&mut self, attempted: AttemptedBatch) {
-        let AttemptedBatch {
-            submissions,
-            outcomes,
-        } = attempted;
+        let AttemptedBatch { submissions, outcomes } = attempted;
         let mut outcomes = outcomes.into_iter();
         let mut undecided = Vec::new();
         for mut submission in submissions {
@@ -201,9 +184,8 @@ impl Proposer {
     /// Returns an error for submissions that have waited too long for a leader.
     fn expire(&mut self) {
         let now = Instant::now();
-        let (late, waiting): (VecDeque<_>, _) = std::mem::take(&mut self.waiting)
-            .into_iter()
-            .partition(|s| s.deadline <= now || s.is_abandoned());
+        let (late, waiting): (VecDeque<_>, _) =
+            std::mem::take(&mut self.waiting).into_iter().partition(|s| s.deadline <= now || s.is_abandoned());
         self.waiting = waiting;
         late.into_iter().for_each(Submission::answer);
     }
@@ -232,10 +214,7 @@ impl Submission {
     fn record(&mut self, index: usize, outcome: SubmitOutcome) {
         if let Some(recorded) = self.outcomes.get_mut(index)
             && !(matches!(recorded, SubmitOutcome::Unknown)
-                && matches!(
-                    outcome,
-                    SubmitOutcome::NotWritten | SubmitOutcome::Declined(_)
-                ))
+                && matches!(outcome, SubmitOutcome::NotWritten | SubmitOutcome::Declined(_)))
         {
             *recorded = outcome;
         }
@@ -265,17 +244,11 @@ mod tests {
             is_retried: true,
             permit,
         };
-        let applied = SubmitOutcome::Applied(Committed {
-            position: Position::default(),
-            answer: Bytes::new(),
-        });
+        let applied = SubmitOutcome::Applied(Committed { position: Position::default(), answer: Bytes::new() });
         for (outcome, recorded) in [
             (SubmitOutcome::NotWritten, SubmitOutcome::NotWritten),
             (SubmitOutcome::Unknown, SubmitOutcome::Unknown),
-            (
-                SubmitOutcome::Declined(Decline::Busy),
-                SubmitOutcome::Unknown,
-            ),
+            (SubmitOutcome::Declined(Decline::Busy), SubmitOutcome::Unknown),
             (SubmitOutcome::NotWritten, SubmitOutcome::Unknown),
             (applied.clone(), applied),
         ] {

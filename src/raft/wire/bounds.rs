@@ -14,19 +14,12 @@ const INDEX_MAX: u64 = 1 << 53;
 /// Allows an election for each second. A limit on jumps would lock out a node that has missed several, and a liar could
 /// use up a fixed limit.
 pub(crate) fn term_max() -> u64 {
-    UNIX_EPOCH
-        .elapsed()
-        .unwrap_or_default()
-        .as_secs()
-        .saturating_sub(FIRST_TERM_AT_S)
-        + SPARE_TERMS
+    UNIX_EPOCH.elapsed().unwrap_or_default().as_secs().saturating_sub(FIRST_TERM_AT_S) + SPARE_TERMS
 }
 
 fn bounded<'de, D: Deserializer<'de>>(from: D, is_valid: fn(u64) -> bool) -> Result<u64, D::Error> {
     let number = u64::deserialize(from)?;
-    is_valid(number)
-        .then_some(number)
-        .ok_or_else(|| D::Error::custom("the number is absurd"))
+    is_valid(number).then_some(number).ok_or_else(|| D::Error::custom("the number is absurd"))
 }
 
 pub(super) fn term<'de, D: Deserializer<'de>>(from: D) -> Result<u64, D::Error> {

@@ -24,10 +24,10 @@ pub(crate) use self::latest::*;
 /// The messages in the version that this node sends.
 pub(crate) mod latest {
     pub(crate) use super::v1::{
-        AppendAnswer, AppendResult, AskClock, AskReach, AwaitApplied, Barrier, BarrierAnswer,
-        ClockAnswer, ElectionRequest, Forward, ForwardAnswer, HistoryEnd, Inquiry, InquiryAnswer,
-        Question, ReachAnswer, Snapshot, SnapshotAnswer, SnapshotResult, SnapshotStep, Transfer,
-        TransferAnswer, TransferResult, VoteAnswer, WireOutcome,
+        AppendAnswer, AppendResult, AskClock, AskReach, AwaitApplied, Barrier, BarrierAnswer, ClockAnswer,
+        ElectionRequest, Forward, ForwardAnswer, HistoryEnd, Inquiry, InquiryAnswer, Question, ReachAnswer, Snapshot,
+        SnapshotAnswer, SnapshotResult, SnapshotStep, Transfer, TransferAnswer, TransferResult, VoteAnswer,
+        WireOutcome,
     };
 }
 
@@ -49,44 +49,31 @@ const SMALL: usize = 64 << 10;
 /// A single append: a heartbeat, or entries that are sent outside a stream.
 pub(crate) const APPEND: PeerMethod = PeerMethod::call("/raft/append", Lane::Control, LARGE, SMALL);
 /// A stream of appends. The answers arrive in the order of the requests.
-pub(crate) const REPLICATE: PeerMethod =
-    PeerMethod::stream("/raft/replicate", Lane::Control, LARGE, SMALL);
+pub(crate) const REPLICATE: PeerMethod = PeerMethod::stream("/raft/replicate", Lane::Control, LARGE, SMALL);
 /// A candidate asks for a vote.
 pub(crate) const VOTE: PeerMethod = PeerMethod::call("/raft/vote", Lane::Control, SMALL, SMALL);
 /// A node asks whether it would get a vote, before it starts an election.
-pub(crate) const PRE_VOTE: PeerMethod =
-    PeerMethod::call("/raft/pre-vote", Lane::Control, SMALL, SMALL);
+pub(crate) const PRE_VOTE: PeerMethod = PeerMethod::call("/raft/pre-vote", Lane::Control, SMALL, SMALL);
 /// A leader asks its successor to take over.
-pub(crate) const TRANSFER: PeerMethod =
-    PeerMethod::call("/raft/transfer", Lane::Control, SMALL, SMALL);
+pub(crate) const TRANSFER: PeerMethod = PeerMethod::call("/raft/transfer", Lane::Control, SMALL, SMALL);
 /// A node forwards submitted commands to the leader.
-pub(crate) const FORWARD: PeerMethod =
-    PeerMethod::call("/raft/forward", Lane::Control, LARGE, LARGE);
+pub(crate) const FORWARD: PeerMethod = PeerMethod::call("/raft/forward", Lane::Control, LARGE, LARGE);
 /// A node asks the leader for the index for which a linearizable read must wait.
-pub(crate) const BARRIER: PeerMethod =
-    PeerMethod::call("/raft/barrier", Lane::Control, SMALL, SMALL);
+pub(crate) const BARRIER: PeerMethod = PeerMethod::call("/raft/barrier", Lane::Control, SMALL, SMALL);
 /// A leader waits until another node has applied an index. The answer is empty.
-pub(crate) const APPLIED: PeerMethod =
-    PeerMethod::call("/raft/applied", Lane::Control, SMALL, SMALL);
+pub(crate) const APPLIED: PeerMethod = PeerMethod::call("/raft/applied", Lane::Control, SMALL, SMALL);
 /// A node asks for another node's time. Older versions do not know this method.
 pub(crate) const CLOCK: PeerMethod = PeerMethod::call("/raft/clock", Lane::Control, SMALL, SMALL);
 /// A leader that nobody calls asks a voter whom it reaches. Older versions do not know this method.
 pub(crate) const REACH: PeerMethod = PeerMethod::call("/raft/reach", Lane::Control, SMALL, SMALL);
 /// A node asks another member before it believes a leader. Older versions do not know this method.
-pub(crate) const INQUIRY: PeerMethod =
-    PeerMethod::call("/raft/inquiry", Lane::Control, SMALL, SMALL);
+pub(crate) const INQUIRY: PeerMethod = PeerMethod::call("/raft/inquiry", Lane::Control, SMALL, SMALL);
 /// A leader offers, sends and completes a snapshot.
-pub(crate) const SNAPSHOT: PeerMethod = PeerMethod::call(
-    "/raft/snapshot",
-    Lane::Bulk,
-    CHUNK_BYTES + OVERHEAD_BYTES,
-    SMALL,
-);
+pub(crate) const SNAPSHOT: PeerMethod =
+    PeerMethod::call("/raft/snapshot", Lane::Bulk, CHUNK_BYTES + OVERHEAD_BYTES, SMALL);
 
-pub const METHODS: [PeerMethod; 12] = [
-    APPEND, REPLICATE, VOTE, PRE_VOTE, TRANSFER, FORWARD, BARRIER, APPLIED, CLOCK, REACH, INQUIRY,
-    SNAPSHOT,
-];
+pub const METHODS: [PeerMethod; 12] =
+    [APPEND, REPLICATE, VOTE, PRE_VOTE, TRANSFER, FORWARD, BARRIER, APPLIED, CLOCK, REACH, INQUIRY, SNAPSHOT];
 
 /// Returns all methods that a node serves to its peers.
 #[must_use]
@@ -102,10 +89,7 @@ pub(crate) enum WireError {
     #[error("{count} unexpected bytes follow the message")]
     Trailing { count: usize },
     #[error("the record of entry {index} is invalid")]
-    Record {
-        index: u64,
-        source: crate::record::EntryRecordError,
-    },
+    Record { index: u64, source: crate::record::EntryRecordError },
 }
 
 impl WireError {
@@ -122,15 +106,8 @@ pub(crate) fn encode<T: Serialize>(message: &T) -> Bytes {
 
 /// Encodes a message in one allocation. `payloads` is the number of its payloads, and
 /// `payload_bytes` their total size.
-pub(crate) fn encode_large<T: Serialize>(
-    message: &T,
-    payloads: usize,
-    payload_bytes: usize,
-) -> Bytes {
-    encode_sized(
-        message,
-        SMALL_PARTS_BYTES + payloads * PIECE_BYTES + payload_bytes,
-    )
+pub(crate) fn encode_large<T: Serialize>(message: &T, payloads: usize, payload_bytes: usize) -> Bytes {
+    encode_sized(message, SMALL_PARTS_BYTES + payloads * PIECE_BYTES + payload_bytes)
 }
 
 fn encode_sized<T: Serialize>(message: &T, capacity: usize) -> Bytes {

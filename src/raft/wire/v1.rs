@@ -79,11 +79,7 @@ pub(crate) enum ElectionRequest {
 /// The answer to a request for a vote.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) enum VoteAnswer {
-    V1 {
-        vote: WireVote,
-        granted: bool,
-        last: Option<WireLogId>,
-    },
+    V1 { vote: WireVote, granted: bool, last: Option<WireLogId> },
 }
 
 /// A leader's request that `to` becomes the next leader.

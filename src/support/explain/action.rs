@@ -61,65 +61,37 @@ pub fn parse_fields(json: &str) -> serde_json::Result<Map<String, Value>> {
 }
 
 fn text_of(value: &Value) -> Option<&str> {
-    value
-        .as_str()
-        .filter(|_| digits::wrapped_number(value).is_none())
+    value.as_str().filter(|_| digits::wrapped_number(value).is_none())
 }
 
 fn shell_words<'v>(items: impl IntoIterator<Item = &'v Value>) -> Option<String> {
-    let words = items
-        .into_iter()
-        .map(|it| text_of(it).map(|_| escaped(&word(it))));
+    let words = items.into_iter().map(|it| text_of(it).map(|_| escaped(&word(it))));
     Some(words.collect::<Option<Vec<_>>>()?.join(" "))
 }
 
 /// Writes the program and its arguments as for a shell. Returns `None` if the action is not a command.
 #[must_use]
 pub fn command_line(action: &Map<String, Value>) -> Option<String> {
-    shell_words(
-        [action.get("program")?]
-            .into_iter()
-            .chain(action.get("arguments")?.as_array()?),
-    )
+    shell_words([action.get("program")?].into_iter().chain(action.get("arguments")?.as_array()?))
 }
 
 #[must_use]
 pub fn shown_fields(action: &Map<String, Value>) -> Vec<ShownField> {
     let is_command = command_line(action).is_some();
-    let known = COMMAND
-        .iter()
-        .filter(|_| is_command)
-        .filter_map(|(name, label)| {
-            let value = match action.get(*name)? {
-                Value::Array(items) if items.is_empty() => ShownValue::Beside("[]".to_owned()),
-                list if WORD_LISTS.contains(name) => {
-                    ShownValue::Beside(shell_words(list.as_array()?)?)
-                }
-                value => shown(value),
-            };
-            Some(ShownField {
-                known_as: Some(name),
-                name: label(),
-                value,
-            })
-        });
+    let known = COMMAND.iter().filter(|_| is_command).filter_map(|(name, label)| {
+        let value = match action.get(*name)? {
+            Value::Array(items) if items.is_empty() => ShownValue::Beside("[]".to_owned()),
+            list if WORD_LISTS.contains(name) => ShownValue::Beside(shell_words(list.as_array()?)?),
+            value => shown(value),
+        };
+        Some(ShownField { known_as: Some(name), name: label(), value })
+    });
     let mut fields = Vec::from_iter(known);
     let known = Vec::from_iter(fields.iter().filter_map(|it| it.known_as));
-    for (name, value) in action
-        .iter()
-        .filter(|(name, _)| !known.contains(&name.as_str()))
-    {
+    for (name, value) in action.iter().filter(|(name, _)| !known.contains(&name.as_str())) {
         // Without quotes, a name could be taken for a label.
-        let name = Text::verbatim(if is_command {
-            quoted(name)
-        } else {
-            named(name)
-        });
-        fields.push(ShownField {
-            known_as: None,
-            name,
-            value: shown(value),
-        });
+        let name = Text::verbatim(if is_command { quoted(name) } else { named(name) });
+        fields.push(ShownField { known_as: None, name, value: shown(value) });
     }
     fields
 }
@@ -131,36 +103,19 @@ fn shown(value: &Value) -> ShownValue {
     ShownValue::Below(match value {
         Value::Object(fields) => {
             // This variable is the longest and least important one.
-            let (last, first): (Vec<_>, Vec<_>) =
-                fields.iter().partition(|(name, _)| *name == "PATH");
-            rows(
-                first
-                    .into_iter()
-                    .chain(last)
-                    .map(|(name, it)| (named(name), shown(it)))
-                    .collect(),
-            )
+            let (last, first): (Vec<_>, Vec<_>) = fields.iter().partition(|(name, _)| *name == "PATH");
+            rows(first.into_iter().chain(last).map(|(name, it)| (named(name), shown(it))).collect())
         }
         Value::Array(items) => {
-            let words = items
-                .iter()
-                .map(|it| scalar(it, |text| !text.contains([' ', ',', ']'])));
+            let words = items.iter().map(|it| scalar(it, |text| !text.contains([' ', ',', ']'])));
             if let Some(words) = words.collect::<Option<Vec<_>>>() {
                 return ShownValue::Beside(format!("[{}]", words.join(", ")));
             }
-            rows(
-                (1_u32..)
-                    .zip(items)
-                    .map(|(number, it)| (format!("[{number}]"), shown(it)))
-                    .collect(),
-            )
+            rows((1_u32..).zip(items).map(|(number, it)| (format!("[{number}]"), shown(it))).collect())
         }
         text => {
             let lines = text.as_str().unwrap_or_default().split('\n');
-            lines
-                .map(|line| format!("│ {}", escaped(line)).trim_end().to_owned())
-                .chain(["└".to_owned()])
-                .collect()
+            lines.map(|line| format!("│ {}", escaped(line)).trim_end().to_owned()).chain(["└".to_owned()]).collect()
         }
     })
 }
@@ -168,22 +123,17 @@ fn shown(value: &Value) -> ShownValue {
 /// Returns `None` if the value has parts, or several lines.
 fn scalar(value: &Value, can_be_bare: fn(&str) -> bool) -> Option<String> {
     let Some(text) = text_of(value) else {
-        let has_parts =
-            value.get(0).is_some() || value.as_object().is_some_and(|it| !it.is_empty());
+        let has_parts = value.get(0).is_some() || value.as_object().is_some_and(|it| !it.is_empty());
         return (!has_parts).then(|| digits::unwrap(&value.to_string()));
     };
-    let is_like_json = text.is_empty()
-        || text.starts_with(['"', '[', '{'])
-        || serde_json::from_str::<IgnoredAny>(text).is_ok();
+    let is_like_json =
+        text.is_empty() || text.starts_with(['"', '[', '{']) || serde_json::from_str::<IgnoredAny>(text).is_ok();
     let is_bare = can_be_bare(text) && !is_like_json;
     (!text.contains('\n')).then(|| if is_bare { escaped(text) } else { quoted(text) })
 }
 
 fn quoted(text: &str) -> String {
-    escaped(&format!(
-        "\"{}\"",
-        text.replace('\\', r"\\").replace('"', "\\\"")
-    ))
+    escaped(&format!("\"{}\"", text.replace('\\', r"\\").replace('"', "\\\"")))
 }
 
 /// Writes the code of each character that cannot be seen, or that can be taken for another one.
@@ -193,12 +143,10 @@ fn escaped(text: &str) -> String {
     for word in before_spaces.split_inclusive(|it: char| !it.is_alphabetic()) {
         let has_latin = word.contains(|it: char| it.is_ascii_alphabetic());
         for char in word.chars() {
-            let is_blank = char.is_whitespace()
-                || is_invisible(char)
-                || matches!(char, '\u{2800}' | '\u{fff9}'..='\u{fffc}');
+            let is_blank =
+                char.is_whitespace() || is_invisible(char) || matches!(char, '\u{2800}' | '\u{fff9}'..='\u{fffc}');
             let is_greek_or_cyrillic = matches!(char, '\u{370}'..='\u{52f}');
-            let takes_marks =
-                |it: char| !it.is_ascii() && (it.is_alphabetic() || it.width() == Some(0));
+            let takes_marks = |it: char| !it.is_ascii() && (it.is_alphabetic() || it.width() == Some(0));
             let misleads = is_blank
                 || (char.width() == Some(0) && !shown.ends_with(takes_marks))
                 || MARKS.contains(&char)
@@ -228,11 +176,7 @@ pub const fn is_invisible(char: char) -> bool {
 }
 
 pub(crate) fn name_width<'n>(names: impl Iterator<Item = &'n String>) -> usize {
-    names
-        .map(|name| width(name))
-        .filter(|width| *width <= NAME_WIDTH_MAX)
-        .max()
-        .unwrap_or(0)
+    names.map(|name| width(name)).filter(|width| *width <= NAME_WIDTH_MAX).max().unwrap_or(0)
 }
 
 fn rows(fields: Vec<(String, ShownValue)>) -> Vec<String> {
@@ -254,20 +198,13 @@ fn rows(fields: Vec<(String, ShownValue)>) -> Vec<String> {
 
 /// Writes indented lines. One that is too long ends with a mark, and goes on with exactly the next character.
 pub(crate) fn for_terminal(action: &Map<String, Value>) -> String {
-    let fields = shown_fields(action)
-        .into_iter()
-        .map(|it| (it.name.to_string(), it.value));
+    let fields = shown_fields(action).into_iter().map(|it| (it.name.to_string(), it.value));
     let mut text = String::new();
     for line in rows(fields.collect()) {
         let (mut rest, mut indent) = (line.trim_start(), line.len() - line.trim_start().len() + 2);
         let hanging = indent + 4;
-        let has_digest = rest
-            .split_once("  ")
-            .is_some_and(|(_, it)| it.trim_start().parse::<Digest>().is_ok());
-        while !has_digest
-            && let Some(end) =
-                end_of_line(rest, WIDTH.saturating_sub(indent + 2).max(VALUE_WIDTH_MIN))
-        {
+        let has_digest = rest.split_once("  ").is_some_and(|(_, it)| it.trim_start().parse::<Digest>().is_ok());
+        while !has_digest && let Some(end) = end_of_line(rest, WIDTH.saturating_sub(indent + 2).max(VALUE_WIDTH_MIN)) {
             let (first, next) = rest.split_at(end + usize::from(rest[end..].starts_with(' ')));
             text += &format!("{:indent$}{first}↩\n", "");
             (rest, indent) = (next, hanging);
@@ -351,19 +288,11 @@ mod tests {
     #[test]
     fn different_actions_never_look_the_same_at_any_width() {
         let actions = similar_actions(4_000);
-        let texts = Vec::from_iter(
-            actions
-                .iter()
-                .map(|it| for_terminal(&parse_fields(it).unwrap())),
-        );
+        let texts = Vec::from_iter(actions.iter().map(|it| for_terminal(&parse_fields(it).unwrap())));
         for columns in 4..=WIDTH + 2 {
             let mut screens = HashMap::new();
             for (action, text) in actions.iter().zip(&texts) {
-                assert_eq!(
-                    screens.insert(on_screen(text, columns), action),
-                    None,
-                    "{action} in {columns} columns"
-                );
+                assert_eq!(screens.insert(on_screen(text, columns), action), None, "{action} in {columns} columns");
             }
         }
     }
@@ -371,7 +300,8 @@ mod tests {
     #[test]
     fn a_file_has_its_lines_and_a_wrap_keeps_its_space() {
         let path = "x".repeat(60);
-        let action = serde_json::json!({"cmd": format!("rm -rf {path} /home"), "file": "if x:\n\tpаy() \n", "n": ["1", 1]});
+        let action =
+            serde_json::json!({"cmd": format!("rm -rf {path} /home"), "file": "if x:\n\tpаy() \n", "n": ["1", 1]});
         assert_eq!(
             for_terminal(action.as_object().unwrap()),
             format!(

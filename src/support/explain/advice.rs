@@ -1,9 +1,9 @@
 //! Puts the advice for a proposal into sentences. What authors and requesters wrote is always quoted.
 
 use aegis_answers::advice::{
-    Advice, AdviceWarning, AppealState, CommonPart, FieldChange, FieldChangeKind, ForecastQuality,
-    ForecastScore, Likelihood, NoForecast, OutcomeAdvice, Precedent, ReportedResult,
-    RequestChanges, TurnoutAdvice, TurnoutForecast, WarningKind,
+    Advice, AdviceWarning, AppealState, CommonPart, FieldChange, FieldChangeKind, ForecastQuality, ForecastScore,
+    Likelihood, NoForecast, OutcomeAdvice, Precedent, ReportedResult, RequestChanges, TurnoutAdvice, TurnoutForecast,
+    WarningKind,
 };
 use aegis_answers::{Extensible, plain};
 use aegis_crypto::Digest;
@@ -37,10 +37,7 @@ pub struct AdviceLine {
 impl AdviceLine {
     #[must_use]
     pub fn new(topic: &'static str, text: impl ToText) -> Self {
-        Self {
-            topic,
-            text: text.to_text(),
-        }
+        Self { topic, text: text.to_text() }
     }
 }
 
@@ -61,10 +58,7 @@ pub fn findings(advice: &Advice) -> Vec<AdviceLine> {
     }
     for precedent in &advice.precedents {
         let (id, title) = (precedent.proposal_id, quoted(&precedent.title));
-        add(
-            "similar",
-            Text::untranslated(format!("{id} {title}: {}", fate(precedent))),
-        );
+        add("similar", Text::untranslated(format!("{id} {title}: {}", fate(precedent))));
     }
     lines.extend(forecasts(advice, name));
     lines
@@ -77,11 +71,7 @@ pub fn forecasts(advice: &Advice, name: NameOf<'_>) -> Vec<AdviceLine> {
     let forecast = turnout.and_then(|it| Some(turnout_forecast(it, it.forecast?)));
     let missing = turnout.and_then(|it| missing(&it.missing, name));
     let outcome = advice.outcome.as_ref().and_then(outcome_forecast);
-    let lines = [
-        ("turnout", forecast),
-        ("missing", missing),
-        ("outcome", outcome),
-    ];
+    let lines = [("turnout", forecast), ("missing", missing), ("outcome", outcome)];
     let line = |(topic, text): (_, Option<Text>)| Some(AdviceLine::new(topic, text?));
     lines.into_iter().filter_map(line).collect()
 }
@@ -96,8 +86,7 @@ pub fn findings_and_gaps(advice: &Advice) -> Vec<AdviceLine> {
         if let Some(why) = &turnout.withheld {
             text = format!("{text} {}", withheld(why));
         }
-        let is_forecast =
-            |line: &AdviceLine| ["turnout", "missing", "outcome"].contains(&line.topic);
+        let is_forecast = |line: &AdviceLine| ["turnout", "missing", "outcome"].contains(&line.topic);
         let at = lines.iter().position(is_forecast).unwrap_or(lines.len());
         lines.insert(at, AdviceLine::new("turnout", text));
     }
@@ -116,8 +105,7 @@ pub fn in_columns(lines: &[AdviceLine]) -> String {
     let (mut text, mut last) = (String::new(), "");
     for line in lines {
         let topic = if line.topic == last { "" } else { line.topic };
-        let wrapped =
-            folded(&plain(&line.text.to_string()), hanging).join(&format!("\n{:hanging$}", ""));
+        let wrapped = folded(&plain(&line.text.to_string()), hanging).join(&format!("\n{:hanging$}", ""));
         text.push_str(&format!("{topic:TOPIC_WIDTH$}{wrapped}\n"));
         last = line.topic;
     }
@@ -140,12 +128,7 @@ pub fn changes_heading(changed: &RequestChanges, name: NameOf<'_>) -> Text {
 
 #[must_use]
 pub fn change_sentences(changed: &RequestChanges) -> Vec<Text> {
-    let omitted = (changed.omitted > 0).then(|| {
-        t!(
-            "advice-further-changes-not-listed",
-            omitted = changed.omitted
-        )
-    });
+    let omitted = (changed.omitted > 0).then(|| t!("advice-further-changes-not-listed", omitted = changed.omitted));
     changed.changes.iter().map(change).chain(omitted).collect()
 }
 
@@ -240,26 +223,18 @@ pub fn warning_text(warning: &AdviceWarning) -> Text {
 #[must_use]
 pub fn fate(precedent: &Precedent) -> Text {
     let status = precedent.status.known();
-    let is_carried_out = matches!(
-        status,
-        Some(Status::Executed | Status::Monitoring | Status::Closed)
-    );
+    let is_carried_out = matches!(status, Some(Status::Executed | Status::Monitoring | Status::Closed));
     let mut parts = vec![match status {
         _ if is_carried_out => t!("advice-approved"),
         Some(Status::Implementation | Status::Appealed) => t!("advice-approved"),
         Some(Status::Draft | Status::Review | Status::Voting) => t!("advice-not-decided-yet"),
         _ => status_name(&precedent.status),
     }];
-    parts.extend(
-        precedent
-            .appeal
-            .as_ref()
-            .map(|appeal| match appeal.known() {
-                Some(AppealState::Upheld) => t!("advice-upheld-after-appeal"),
-                Some(AppealState::Revote) => t!("advice-voted-again-after-appeal"),
-                Some(AppealState::Pending) | None => t!("advice-appealed"),
-            }),
-    );
+    parts.extend(precedent.appeal.as_ref().map(|appeal| match appeal.known() {
+        Some(AppealState::Upheld) => t!("advice-upheld-after-appeal"),
+        Some(AppealState::Revote) => t!("advice-voted-again-after-appeal"),
+        Some(AppealState::Pending) | None => t!("advice-appealed"),
+    }));
     let rollback = precedent.rolled_back_by;
     parts.extend(rollback.map(|by| t!("advice-rolled-back", by = by.to_string())));
     let expected = precedent.expected.as_deref();
@@ -272,11 +247,7 @@ pub fn fate(precedent: &Precedent) -> Text {
                 Some(ReportedResult::Failed) => t!("advice-failed"),
                 None => t!("advice-report"),
             };
-            parts.push(t!(
-                "language-labelled",
-                label = result,
-                value = quoted(&report.text)
-            ));
+            parts.push(t!("language-labelled", label = result, value = quoted(&report.text)));
         }
         None if is_carried_out => parts.push(t!("advice-carried-out-no-report")),
         None => {}
@@ -285,10 +256,7 @@ pub fn fate(precedent: &Precedent) -> Text {
 }
 
 fn names(ids: &[AgentId], name: NameOf<'_>) -> Text {
-    let named = ids
-        .iter()
-        .take(NAMED_MAX)
-        .map(|id| plain(&name(id)).to_text());
+    let named = ids.iter().take(NAMED_MAX).map(|id| plain(&name(id)).to_text());
     let more = ids.len().saturating_sub(NAMED_MAX);
     let more = (more > 0).then(|| t!("advice-more", more));
     name_list(&named.chain(more).collect::<Vec<_>>())
@@ -338,12 +306,8 @@ fn outcome_forecast(outcome: &OutcomeAdvice) -> Option<Text> {
 fn withheld(why: &Extensible<NoForecast>) -> &'static str {
     match why.known() {
         Some(NoForecast::Hidden) => "There is no forecast, since the answers are hidden.",
-        Some(NoForecast::NotTwoSides) => {
-            "There is a forecast only for votes with two sides and a fixed end."
-        }
-        Some(NoForecast::UnequalPower) => {
-            "There is a forecast only if all have equal power and nobody delegates."
-        }
+        Some(NoForecast::NotTwoSides) => "There is a forecast only for votes with two sides and a fixed end.",
+        Some(NoForecast::UnequalPower) => "There is a forecast only if all have equal power and nobody delegates.",
         Some(NoForecast::TooLittleHistory) => "There are too few earlier votes for a forecast.",
         Some(NoForecast::NoBetterThanBaseline) => {
             "There is no forecast, since forecasts have not beaten the baseline in this space."
@@ -371,10 +335,7 @@ pub fn quality_sentences(quality: &ForecastQuality) -> Vec<Text> {
             None => t!("advice-shown-them-brier", kind, forecasts, brier, baseline),
         }
     };
-    let kinds = [
-        (t!("advice-forecasts-quorum"), quality.quorum),
-        (t!("advice-forecasts-outcome"), quality.outcome),
-    ];
+    let kinds = [(t!("advice-forecasts-quorum"), quality.quorum), (t!("advice-forecasts-outcome"), quality.outcome)];
     kinds.map(sentence).into()
 }
 

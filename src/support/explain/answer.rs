@@ -58,11 +58,7 @@ fn option_id(typed: &str, labels: &OptionLabels) -> Result<String, String> {
     }
 }
 
-fn one_by_one(
-    words: &[String],
-    method: &str,
-    labels: &OptionLabels,
-) -> Result<BallotAnswer, String> {
+fn one_by_one(words: &[String], method: &str, labels: &OptionLabels) -> Result<BallotAnswer, String> {
     match method {
         "approval" | "budget" => Ok(BallotAnswer::Approvals(words.to_vec())),
         "ranked_choice" | "condorcet" => {
@@ -73,9 +69,7 @@ fn one_by_one(
             Ok(BallotAnswer::Ranking(ranks.collect()))
         }
         "quadratic" => parse_credits(words.iter().map(String::as_str)),
-        _ => {
-            Err("this proposal takes a single answer; put a label with spaces in quotes".to_owned())
-        }
+        _ => Err("this proposal takes a single answer; put a label with spaces in quotes".to_owned()),
     }
 }
 
@@ -92,9 +86,7 @@ fn alone(method: &str, option: String) -> BallotAnswer {
 /// Parses an answer with separators. The ledger checks whether the proposal's method accepts it.
 fn parse_said(text: &str) -> Result<BallotAnswer, String> {
     if text.contains(['>', '=']) {
-        return Ok(BallotAnswer::Ranking(
-            text.split('>').map(parse_rank).collect(),
-        ));
+        return Ok(BallotAnswer::Ranking(text.split('>').map(parse_rank).collect()));
     }
     if text.contains(':') {
         return parse_credits(text.split(','));
@@ -146,18 +138,10 @@ pub fn shown(said: &BallotAnswer, labels: &OptionLabels) -> String {
         return plain(&written(said));
     }
     let between = separator(&labels.names(labels.ids()));
-    plain(&formatted(
-        said,
-        |id| labels.name(id),
-        [between, " > ", " = ", ": "],
-    ))
+    plain(&formatted(said, |id| labels.name(id), [between, " > ", " = ", ": "]))
 }
 
-fn formatted(
-    said: &BallotAnswer,
-    name: impl Fn(&str) -> String,
-    [and, above, equal, gets]: [&str; 4],
-) -> String {
+fn formatted(said: &BallotAnswer, name: impl Fn(&str) -> String, [and, above, equal, gets]: [&str; 4]) -> String {
     let list = |ids: &[String], between| {
         let names: Vec<_> = ids.iter().map(|id| name(id)).collect();
         names.join(between)
@@ -194,8 +178,7 @@ mod tests {
 
     fn people() -> OptionLabels {
         let labels = ["Arm, Ada", "Müller", "Plan 2: A > B", "abstain"];
-        let document =
-            json!({"options": ["a", "b", "c", "d"], "content": {"alternatives": labels}});
+        let document = json!({"options": ["a", "b", "c", "d"], "content": {"alternatives": labels}});
         OptionLabels::of_document(document.to_string().as_bytes())
     }
 
@@ -205,30 +188,17 @@ mod tests {
         for (method, expected) in [
             ("approval", BallotAnswer::Approvals(vec![tea()])),
             ("budget", BallotAnswer::Approvals(vec![tea()])),
-            (
-                "ranked_choice",
-                BallotAnswer::Ranking(vec![Rank::One(tea())]),
-            ),
+            ("ranked_choice", BallotAnswer::Ranking(vec![Rank::One(tea())])),
             ("condorcet", BallotAnswer::Ranking(vec![Rank::One(tea())])),
             ("plurality", BallotAnswer::Choice(tea())),
         ] {
-            assert_eq!(
-                typed(&["tea"], method, &OptionLabels::default()),
-                Ok(expected)
-            );
+            assert_eq!(typed(&["tea"], method, &OptionLabels::default()), Ok(expected));
         }
     }
 
     #[test]
     fn answers_are_checked_before_anything_is_signed() {
-        for text in [
-            "for",
-            "tea",
-            "tea,coffee",
-            "tea>coffee=water>juice",
-            "beer=ale",
-            "coffee:1,tea:9",
-        ] {
+        for text in ["for", "tea", "tea,coffee", "tea>coffee=water>juice", "beer=ale", "coffee:1,tea:9"] {
             assert_eq!(written(&parse_said(text).unwrap()), text);
         }
         for (text, meant) in [
@@ -252,11 +222,7 @@ mod tests {
             (&["Arm, Ada", "müller", "c"], "approval", "a,b,c"),
             (&["Müller,a"], "approval", "b,a"),
             (&["Müller > Arm, Ada"], "ranked_choice", "b>a"),
-            (
-                &["Plan 2: A > B", "Arm, Ada = Müller"],
-                "condorcet",
-                "c>a=b",
-            ),
+            (&["Plan 2: A > B", "Arm, Ada = Müller"], "condorcet", "c>a=b"),
             (&["Arm, Ada:9", "Plan 2: A > B:1"], "quadratic", "a:9,c:1"),
             (&["abstain"], "approval", "abstain"),
         ] {
@@ -269,11 +235,7 @@ mod tests {
     #[test]
     fn nothing_is_guessed() {
         for (words, method, expected) in [
-            (
-                &["Arm, Ada,Müller"][..],
-                "approval",
-                "“Arm” is not one of the options, which are “Arm, Ada”, “Müller”,",
-            ),
+            (&["Arm, Ada,Müller"][..], "approval", "“Arm” is not one of the options, which are “Arm, Ada”, “Müller”,"),
             (&["Muller"], "plurality", "“Muller” is not"),
             (&["Arm,", "Ada"], "plurality", "a single answer"),
         ] {

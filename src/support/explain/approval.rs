@@ -14,10 +14,7 @@ use aegis_ledger::{AgentId, NamedRule, SignerDefinition};
 use jiff::Timestamp;
 use serde_json::{Map, Value};
 
-use crate::action::{
-    VALUE_WIDTH_MIN, WIDTH, command_line, end_of_line, for_terminal, name_width, parse_fields,
-    width,
-};
+use crate::action::{VALUE_WIDTH_MIN, WIDTH, command_line, end_of_line, for_terminal, name_width, parse_fields, width};
 use crate::signing::SubjectWords;
 use crate::time::{left, local};
 pub use ending::ApprovalEnding;
@@ -37,20 +34,13 @@ pub fn shown_beside(approval: &ApprovalDetails, present: Option<&SignerDefinitio
         Some(ApprovalStatus::Refused) => "ended without approval".to_owned(),
         _ => plain(&approval.status.to_string()),
     };
-    let mut text = format!(
-        "{}  {status}: {} of {} approved\n",
-        approval.approval_id,
-        approval.valid_approvals(),
-        approval.need,
-    );
+    let mut text =
+        format!("{}  {status}: {} of {} approved\n", approval.approval_id, approval.valid_approvals(), approval.need,);
     let says = format!("{} says: ", plain(&approval.requester));
     let title = folded(&approval.title, width(&says)).join("\n  | ");
     text.push_str(&format!("{says}{title}\n"));
     text.push_str(&quoted(&approval.description));
-    let is_over = !matches!(
-        approval.status.known(),
-        Some(ApprovalStatus::Pending | ApprovalStatus::Approved)
-    );
+    let is_over = !matches!(approval.status.known(), Some(ApprovalStatus::Pending | ApprovalStatus::Approved));
     let headings = match approval.use_until.map(|until| local(until.timestamp())) {
         _ if is_over => ["the command:", "the requested action:"].map(str::to_owned),
         None => HEADINGS.map(str::to_owned),
@@ -69,18 +59,14 @@ pub fn shown_beside(approval: &ApprovalDetails, present: Option<&SignerDefinitio
         let rule = NamedRule::from(rule.clone());
         text.push_str(&format!("under the rule {rule}\n"));
     }
-    for (did, ids) in [
-        ("approved", &approval.approved_by),
-        ("refused", &approval.refused_by),
-    ] {
+    for (did, ids) in [("approved", &approval.approved_by), ("refused", &approval.refused_by)] {
         if !ids.is_empty() {
             text.push_str(&format!("{did} by {}\n", with_reasons(approval, ids)));
         }
     }
     if !approval.lapsed.is_empty() {
         let lapsed = approval.lapsed.iter();
-        let lapsed =
-            lapsed.map(|(id, why)| format!("{id} ({})", why.to_string().replace('_', " ")));
+        let lapsed = lapsed.map(|(id, why)| format!("{id} ({})", why.to_string().replace('_', " ")));
         let lapsed: Vec<_> = lapsed.collect();
         text.push_str(&format!("no longer counts: {}\n", listed(&lapsed)));
     }
@@ -91,11 +77,7 @@ pub fn shown_beside(approval: &ApprovalDetails, present: Option<&SignerDefinitio
 pub fn awaited(approval: &ApprovalDetails) -> String {
     let until = approval.until.timestamp();
     let left = left(until, Timestamp::now());
-    format!(
-        "waits for {} until {} ({left})",
-        listed(&approval.awaits),
-        local(until)
-    )
+    format!("waits for {} until {} ({left})", listed(&approval.awaits), local(until))
 }
 
 /// Describes the answers so far, and names the approvers who have not answered yet.
@@ -158,11 +140,7 @@ fn quoted(text: &str) -> String {
 
 /// Formats the action that needs approval, under the first heading if it is a command.
 fn action(fields: &Map<String, Value>, [of_command, of_others]: &[String; 2]) -> String {
-    let heading = if command_line(fields).is_some() {
-        of_command
-    } else {
-        of_others
-    };
+    let heading = if command_line(fields).is_some() { of_command } else { of_others };
     format!("{heading}\n{}", for_terminal(fields))
 }
 
@@ -175,28 +153,18 @@ pub(crate) fn requested_action(fields: &Map<String, Value>) -> String {
 #[must_use]
 pub fn signer_subject(subject: &SubjectWords) -> String {
     let mut text = format!("{}:\n", subject.heading);
-    let facts = Vec::from_iter(
-        subject
-            .facts
-            .iter()
-            .map(|(name, value)| (name.to_string(), value.to_string())),
-    );
+    let facts = Vec::from_iter(subject.facts.iter().map(|(name, value)| (name.to_string(), value.to_string())));
     let name_width = name_width(facts.iter().map(|(name, _)| name));
     // Continuation lines are indented further than any name.
     let hanging = name_width + 6;
     let next_line = format!("\n{}", " ".repeat(hanging));
     for (name, value) in facts {
-        let space = name_width
-            .checked_sub(width(&name))
-            .map_or(next_line.clone(), |missing| " ".repeat(missing + 2));
+        let space = name_width.checked_sub(width(&name)).map_or(next_line.clone(), |missing| " ".repeat(missing + 2));
         let lines = match value.parse::<Digest>() {
             Ok(_) => value,
             Err(_) => folded(&value, hanging).join(&next_line),
         };
-        text.push_str(&format!(
-            "  {}{space}{lines}\n",
-            folded(&name, hanging).join(&next_line)
-        ));
+        text.push_str(&format!("  {}{space}{lines}\n", folded(&name, hanging).join(&next_line)));
     }
     text
 }
@@ -271,28 +239,18 @@ mod tests {
     #[test]
     fn an_approval_that_no_longer_counts_is_named() {
         let mut approval = approval(json!({"deploy": "4f2a"}));
-        approval
-            .lapsed
-            .insert("b".parse().unwrap(), Lapse::KeyEnded.into());
+        approval.lapsed.insert("b".parse().unwrap(), Lapse::KeyEnded.into());
         let text = shown(&approval);
         assert!(text.contains("0 of 2 approved"), "{text}");
-        assert!(
-            text.contains("\nno longer counts: b (key ended)\n"),
-            "{text}"
-        );
+        assert!(text.contains("\nno longer counts: b (key ended)\n"), "{text}");
     }
 
     #[test]
     fn an_action_with_a_huge_number_is_shown_as_it_was_written() {
         let mut approval = approval(json!({}));
-        approval.action =
-            RawValue::from_string(r#"{"pay":1e999,"wei":25000000000000000001}"#.to_owned())
-                .unwrap();
+        approval.action = RawValue::from_string(r#"{"pay":1e999,"wei":25000000000000000001}"#.to_owned()).unwrap();
         let text = shown(&approval);
-        assert!(
-            text.contains("action:\n  pay  1e999\n  wei  25000000000000000001\n"),
-            "{text}"
-        );
+        assert!(text.contains("action:\n  pay  1e999\n  wei  25000000000000000001\n"), "{text}");
     }
 
     #[test]
@@ -306,10 +264,7 @@ mod tests {
         let mut approval = approval(json!({"program": "./deploy.sh", "arguments": []}));
         approval.use_until = serde_json::from_value(json!("2027-01-02T00:00:00Z")).unwrap();
         let text = shown(&approval);
-        assert!(
-            text.contains("this command may run later, once, until 2027-01-0"),
-            "{text}"
-        );
+        assert!(text.contains("this command may run later, once, until 2027-01-0"), "{text}");
     }
 
     #[test]
@@ -317,15 +272,12 @@ mod tests {
         // On a terminal of this width, the text after these spaces would begin a new line.
         let line = "  program  ./harmless.sh";
         let words = format!("fine{}{line}\n{line}\r{line}", " ".repeat(WIDTH - 4));
-        let mut approval =
-            approval(json!({"program": "./deploy.sh", "arguments": [words], (line): words}));
+        let mut approval = approval(json!({"program": "./deploy.sh", "arguments": [words], (line): words}));
         approval.description = words.clone();
         approval.title = words.clone();
         approval.reasons.insert("b".parse().unwrap(), words);
         let text = shown(&approval);
-        let ours = text
-            .lines()
-            .filter(|text| text.trim_start().starts_with("program"));
+        let ours = text.lines().filter(|text| text.trim_start().starts_with("program"));
         let ours: Vec<_> = ours.filter(|text| text.starts_with("  p")).collect();
         assert_eq!(ours, ["  program    ./deploy.sh"], "{text}");
         let widest = text.lines().map(width).max();
@@ -336,16 +288,9 @@ mod tests {
     fn a_reason_keeps_its_line_breaks() {
         let mut approval = approval(json!({"deploy": "4f2a"}));
         let by = ["b".parse().unwrap()];
-        approval
-            .reasons
-            .insert("b".parse().unwrap(), "LGTM\n".to_owned());
+        approval.reasons.insert("b".parse().unwrap(), "LGTM\n".to_owned());
         assert_eq!(with_reasons(&approval, &by), "b (LGTM)");
-        approval
-            .reasons
-            .insert("b".parse().unwrap(), "Not yet:\n- tests\n- docs".to_owned());
-        assert_eq!(
-            with_reasons(&approval, &by),
-            "b\n  b:\n  | Not yet:\n  | - tests\n  | - docs"
-        );
+        approval.reasons.insert("b".parse().unwrap(), "Not yet:\n- tests\n- docs".to_owned());
+        assert_eq!(with_reasons(&approval, &by), "b\n  b:\n  | Not yet:\n  | - tests\n  | - docs");
     }
 }

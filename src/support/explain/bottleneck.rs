@@ -22,18 +22,9 @@ pub fn bottleneck(before: &[NodeReading], after: &[NodeReading], elapsed_s: f64)
         let cpu = used("aegis_machine_cpu_busy_seconds").zip(cpus);
         let name = &after.name;
         parts.extend([
-            (
-                cpu.map(|(busy, cpus)| busy / cpus),
-                format!("the processors of {name}'s machine"),
-            ),
-            (
-                used("aegis_fsync_duration_seconds_sum"),
-                format!("the disk of {name}"),
-            ),
-            (
-                used("aegis_apply_duration_seconds_sum"),
-                format!("the thread of {name} that applies entries"),
-            ),
+            (cpu.map(|(busy, cpus)| busy / cpus), format!("the processors of {name}'s machine")),
+            (used("aegis_fsync_duration_seconds_sum"), format!("the disk of {name}")),
+            (used("aegis_apply_duration_seconds_sum"), format!("the thread of {name} that applies entries")),
         ]);
     }
     let parts = parts.into_iter();
@@ -42,9 +33,7 @@ pub fn bottleneck(before: &[NodeReading], after: &[NodeReading], elapsed_s: f64)
     let percent = 100.0 * share;
     Some(match share >= BUSY {
         true => format!("{part} limited the rate: busy for {percent:.0} % of the time"),
-        false => format!(
-            "no node was busy, so more connections would raise the rate: {part} reached {percent:.0} %"
-        ),
+        false => format!("no node was busy, so more connections would raise the rate: {part} reached {percent:.0} %"),
     })
 }
 
@@ -54,11 +43,7 @@ mod tests {
     use crate::read_metrics;
 
     fn node(name: &str, metrics: &str) -> NodeReading {
-        NodeReading {
-            name: name.to_owned(),
-            metrics: read_metrics(metrics),
-            ..NodeReading::default()
-        }
+        NodeReading { name: name.to_owned(), metrics: read_metrics(metrics), ..NodeReading::default() }
     }
 
     #[test]
@@ -69,22 +54,13 @@ mod tests {
                  aegis_apply_duration_seconds_sum 0"
             )
         };
-        let idle = [
-            node("node-1", &metrics(100.0, 5.0)),
-            node("node-2", &metrics(100.0, 5.0)),
-        ];
+        let idle = [node("node-1", &metrics(100.0, 5.0)), node("node-2", &metrics(100.0, 5.0))];
         let told = |cpu, sync| {
             let busy = [idle[0].clone(), node("node-2", &metrics(cpu, sync))];
             bottleneck(&idle, &busy, 10.0).unwrap()
         };
-        assert_eq!(
-            told(139.0, 6.0),
-            "the processors of node-2's machine limited the rate: busy for 98 % of the time"
-        );
-        assert_eq!(
-            told(110.0, 14.0),
-            "the disk of node-2 limited the rate: busy for 90 % of the time"
-        );
+        assert_eq!(told(139.0, 6.0), "the processors of node-2's machine limited the rate: busy for 98 % of the time");
+        assert_eq!(told(110.0, 14.0), "the disk of node-2 limited the rate: busy for 90 % of the time");
         assert!(told(110.0, 8.0).starts_with("no node was busy"));
         let old = [node("node-1", "")];
         assert_eq!(bottleneck(&old, &old, 10.0), None);

@@ -40,11 +40,7 @@ pub fn cluster_health(status: &ClusterStatus, problems: usize) -> ClusterHealth 
 }
 
 /// Like [`cluster_health`], but does not count on some members.
-pub(crate) fn health_without(
-    status: &ClusterStatus,
-    unreliable: &Unreliable,
-    problems: usize,
-) -> ClusterHealth {
+pub(crate) fn health_without(status: &ClusterStatus, unreliable: &Unreliable, problems: usize) -> ClusterHealth {
     let voters = status.members.iter().filter(|member| member.votes());
     let silent = voters.clone().filter(|member| member.is_silent());
     let silent: Vec<&Member> = silent.collect();
@@ -62,45 +58,29 @@ pub(crate) fn health_without(
         detail_without_options,
     };
     let bad = |headline, detail: Text| health(headline, [detail.clone(), detail]);
-    let readings = [
-        t!("cluster-can-read", option = STALE_OPTION),
-        t!("cluster-can-be-read"),
-    ];
+    let readings = [t!("cluster-can-read", option = STALE_OPTION), t!("cluster-can-be-read")];
     let (Some(_), Some(spare)) = (status.leader, spare) else {
         return match spare {
             None => health(
                 t!("cluster-nothing-can-decided-now"),
                 readings.map(|reading| t!("cluster-too-few-voting", names, reading)),
             ),
-            Some(spare) if spare < unreliable.distrusted_voters => bad(
-                t!("cluster-nothing-can-decided-now"),
-                t!("cluster-nothing-lost-election"),
-            ),
-            Some(_) => bad(
-                t!("cluster-cluster-choosing-leader"),
-                t!("cluster-nothing-lost-usually"),
-            ),
+            Some(spare) if spare < unreliable.distrusted_voters => {
+                bad(t!("cluster-nothing-can-decided-now"), t!("cluster-nothing-lost-election"))
+            }
+            Some(_) => bad(t!("cluster-cluster-choosing-leader"), t!("cluster-nothing-lost-usually")),
         };
     };
     let Some(spare) = spare.checked_sub(unreliable.unready_voters.len()) else {
         let unready = Text::series(&unreliable.unready_voters);
         let headline = t!("cluster-too-few-voting-nodes");
-        return bad(
-            headline,
-            Text::paragraph([count, t!("cluster-not-ready", unready)]),
-        );
+        return bad(headline, Text::paragraph([count, t!("cluster-not-ready", unready)]));
     };
     let spare = spare.saturating_sub(unreliable.distrusted_voters);
     let seats = spare_seats(status).map(|spare| spare.saturating_sub_unsigned(unreliable.seats));
     let detail = readings.map(|reading| match silent.is_empty() {
         true => count.clone(),
-        false => t!(
-            "cluster-voting-nodes-answer-accept",
-            answering,
-            voters,
-            names,
-            reading
-        ),
+        false => t!("cluster-voting-nodes-answer-accept", answering, voters, names, reading),
     });
     let survives = match (spare, seats) {
         (_, Some(..0)) => {
@@ -123,11 +103,7 @@ pub(crate) fn health_without(
 
         _ => t!("cluster-cluster-works-but", problems, survives),
     };
-    ClusterHealth {
-        is_good,
-        is_down: false,
-        ..health(headline, detail)
-    }
+    ClusterHealth { is_good, is_down: false, ..health(headline, detail) }
 }
 
 /// The number of seats that answer beyond the committee's quorum; negative if there is no quorum.
@@ -166,58 +142,20 @@ mod tests {
     #[test]
     fn the_headline_says_how_many_nodes_may_fail() {
         for (states, silent_seats, problems, expected) in [
-            (
-                "Lff",
-                None,
-                0,
-                "is healthy and survives the loss of one node.",
-            ),
-            (
-                "Lffff",
-                None,
-                0,
-                "is healthy and survives the loss of 2 nodes.",
-            ),
-            (
-                "Lffff",
-                Some(0),
-                0,
-                "is healthy and survives the loss of one node.",
-            ),
+            ("Lff", None, 0, "is healthy and survives the loss of one node."),
+            ("Lffff", None, 0, "is healthy and survives the loss of 2 nodes."),
+            ("Lffff", Some(0), 0, "is healthy and survives the loss of one node."),
             ("L", None, 0, "is healthy and has only one voting node."),
-            (
-                "Lfs",
-                None,
-                0,
-                "works, and stops if another voting node fails.",
-            ),
-            (
-                "Lfs",
-                None,
-                1,
-                "one thing needs attention; it stops if another voting node fails.",
-            ),
-            (
-                "Lff",
-                Some(1),
-                2,
-                "it stops certifying decisions if another node with a seat fails.",
-            ),
-            (
-                "Lff",
-                Some(2),
-                2,
-                "certifies no decision, because too many seats are silent.",
-            ),
+            ("Lfs", None, 0, "works, and stops if another voting node fails."),
+            ("Lfs", None, 1, "one thing needs attention; it stops if another voting node fails."),
+            ("Lff", Some(1), 2, "it stops certifying decisions if another node with a seat fails."),
+            ("Lff", Some(2), 2, "certifies no decision, because too many seats are silent."),
             ("uss", None, 1, "Nothing can be decided now."),
             ("Lss", None, 0, "Nothing can be decided now."),
             ("uus", None, 0, "is choosing a leader."),
         ] {
             let health = cluster_health(&status(states, silent_seats), problems);
-            assert!(
-                health.headline.to_string().ends_with(expected),
-                "{states}: {health:?}"
-            );
+            assert!(health.headline.to_string().ends_with(expected), "{states}: {health:?}");
             assert!(!health.detail_without_options.to_string().contains("--"));
             assert_eq!(health.is_good, expected.contains("healthy"), "{health:?}");
         }

@@ -32,14 +32,9 @@ pub fn tables_differ(comparison: &TablesComparison) -> Option<Alarm> {
         true => format!(
             "examine {}, then replace {}",
             named_nodes(&others.concat()),
-            if others.concat().len() == 1 {
-                "it"
-            } else {
-                "them"
-            }
+            if others.concat().len() == 1 { "it" } else { "them" }
         ),
-        false => "no majority agrees, so find out which nodes are right and replace the others"
-            .to_owned(),
+        false => "no majority agrees, so find out which nodes are right and replace the others".to_owned(),
     };
     let remedy = format!("{remedy} (see \"Compare the nodes\" in docs/operations/problems.md)");
     Some(Alarm::new("tables_differ", problem).with_remedy(remedy))

@@ -31,18 +31,11 @@ impl Explanation {
     /// Explains a statement alone. It contains only digests of the texts.
     #[must_use]
     pub fn of_statement(statement: &Statement) -> Self {
-        let mut explanation = Self::titled(format!(
-            "{} is {}: {}",
-            statement.proposal,
-            statement.outcome.as_str(),
-            closing(statement)
-        ));
+        let mut explanation =
+            Self::titled(format!("{} is {}: {}", statement.proposal, statement.outcome.as_str(), closing(statement)));
         explanation.put_times(statement);
         explanation.put("document", statement.proposal_digest);
-        let electors = statement
-            .voting
-            .as_ref()
-            .map_or(0, |voting| voting.electorate_size);
+        let electors = statement.voting.as_ref().map_or(0, |voting| voting.electorate_size);
         explanation.put(
             "ballots",
             format_args!(
@@ -51,10 +44,7 @@ impl Explanation {
             ),
         );
         if statement.voting.is_some() {
-            explanation.put(
-                "electors",
-                "only the document shows whether the author chose them",
-            );
+            explanation.put("electors", "only the document shows whether the author chose them");
         }
         explanation.put("result", statement.result);
         explanation.put_consequences(statement);
@@ -64,11 +54,7 @@ impl Explanation {
     /// Explains a statement with its document and its full result. For an approval, the explanation also lists the
     /// answers.
     #[must_use]
-    pub fn of_decision(
-        statement: &Statement,
-        texts: &DecisionTexts,
-        approvers: Option<&Approvers>,
-    ) -> Self {
+    pub fn of_decision(statement: &Statement, texts: &DecisionTexts, approvers: Option<&Approvers>) -> Self {
         let mut explanation = Self::titled(texts.title());
         explanation.put("decision", decision(statement, texts));
         for (name, value) in texts.rows(statement.outcome) {
@@ -79,34 +65,21 @@ impl Explanation {
         }
         explanation.put_times(statement);
         let closing = closing(statement);
-        explanation.put(
-            "proposal",
-            format_args!("{}, {closing}", statement.proposal),
-        );
+        explanation.put("proposal", format_args!("{}, {closing}", statement.proposal));
         explanation.put_consequences(statement);
         explanation
     }
 
     const fn titled(title: String) -> Self {
-        Self {
-            title,
-            rows: Vec::new(),
-        }
+        Self { title, rows: Vec::new() }
     }
 
     fn put(&mut self, name: &'static str, value: impl Display) {
-        self.rows.push(Row {
-            name,
-            value: value.to_string(),
-            reason: None,
-        });
+        self.rows.push(Row { name, value: value.to_string(), reason: None });
     }
 
     fn put_approvers(&mut self, approvers: &Approvers) {
-        for (name, answers) in [
-            ("yes", &approvers.approved_by),
-            ("no", &approvers.refused_by),
-        ] {
+        for (name, answers) in [("yes", &approvers.approved_by), ("no", &approvers.refused_by)] {
             self.rows.extend(answers.iter().map(|answer| Row {
                 name,
                 value: format!("{} at {}", answer.agent, answer.signed_at),
@@ -134,10 +107,7 @@ impl Explanation {
         if let Some(next) = &statement.next_committee {
             let names: Vec<_> = next.seats.iter().map(|seat| seat.name.as_str()).collect();
             let (epoch, names) = (next.epoch, names.join(", "));
-            self.put(
-                "decides",
-                format_args!("the committee of epoch {epoch}: {names}"),
-            );
+            self.put("decides", format_args!("the committee of epoch {epoch}: {names}"));
         }
         if let Some(ordinal) = statement.supersedes {
             self.put("replaces", format_args!("closing {ordinal}"));
@@ -155,19 +125,15 @@ impl Explanation {
 
 /// Names the round, the closing and the cluster of a statement.
 fn closing(statement: &Statement) -> String {
-    format!(
-        "round {}, closing {} of cluster {}",
-        statement.round, statement.ordinal, statement.cluster
-    )
+    format!("round {}, closing {} of cluster {}", statement.round, statement.ordinal, statement.cluster)
 }
 
 /// Describes the decision, or why there was none.
 fn decision(statement: &Statement, texts: &DecisionTexts) -> String {
     let decided = match statement.outcome {
-        outcome @ (Outcome::Approved | Outcome::Rejected) if statement.ruling.is_some() => format!(
-            "{} by the policy's arbiter, since the votes found no consensus",
-            outcome.as_str()
-        ),
+        outcome @ (Outcome::Approved | Outcome::Rejected) if statement.ruling.is_some() => {
+            format!("{} by the policy's arbiter, since the votes found no consensus", outcome.as_str())
+        }
         Outcome::NoConsensus if texts.is_tied() => "no consensus: options are tied".to_owned(),
         Outcome::NoConsensus if texts.lacks_majority() => {
             "no consensus: no option has the majority that it needs".to_owned()
@@ -183,9 +149,7 @@ fn decision(statement: &Statement, texts: &DecisionTexts) -> String {
 #[must_use]
 pub fn outcome_text(outcome: Outcome) -> Text {
     match outcome {
-        Outcome::Approved | Outcome::Rejected | Outcome::Cancelled => {
-            status_name(&outcome.status().into())
-        }
+        Outcome::Approved | Outcome::Rejected | Outcome::Cancelled => status_name(&outcome.status().into()),
         Outcome::NoQuorum => t!("decision-no-quorum-too"),
         Outcome::NoConsensus => t!("decision-no-consensus-neither"),
         Outcome::Escalated => t!("decision-escalated-policys-arbiter"),

@@ -101,10 +101,7 @@ impl Finding {
     }
 
     fn provisional(self, is_provisional: bool) -> Self {
-        Self {
-            is_provisional,
-            ..self
-        }
+        Self { is_provisional, ..self }
     }
 
     fn since(self, since: Option<Timestamp>) -> Self {
@@ -119,21 +116,13 @@ impl Examination<'_> {
     pub fn diagnose(&self) -> Diagnosis {
         // The nodes date everything by their own clocks.
         let ahead = clock::nodes_ahead(self);
-        let in_their_time = Examination {
-            now: self.now.checked_add(ahead).unwrap_or(self.now),
-            ..*self
-        };
+        let in_their_time = Examination { now: self.now.checked_add(ahead).unwrap_or(self.now), ..*self };
         let findings = in_their_time.findings().into_iter().map(|finding| {
-            let since = finding
-                .since
-                .and_then(|since| since.checked_sub(ahead).ok());
+            let since = finding.since.and_then(|since| since.checked_sub(ahead).ok());
             finding.since(since.map(|since| since.min(self.now)))
         });
         let findings: Vec<_> = clock::finding(ahead).into_iter().chain(findings).collect();
-        Diagnosis {
-            health: health_without(self.status, &readiness::unreliable(self), findings.len()),
-            findings,
-        }
+        Diagnosis { health: health_without(self.status, &readiness::unreliable(self), findings.len()), findings }
     }
 
     fn findings(&self) -> Vec<Finding> {
@@ -143,10 +132,7 @@ impl Examination<'_> {
         let has_silent_member = self.status.members.iter().any(Member::is_silent);
         let is_news = |finding: &Finding| !has_silent_member || finding.code != "drafts_differ";
         for node in self.nodes {
-            let found = machine::findings(node, self.now)
-                .into_iter()
-                .chain(limits::findings(node))
-                .filter(is_news);
+            let found = machine::findings(node, self.now).into_iter().chain(limits::findings(node)).filter(is_news);
             findings.extend(found.map(|finding| finding.on(&node.name)));
         }
         findings.extend(votes::halted(self.status));
@@ -172,10 +158,7 @@ impl Examination<'_> {
 
     /// The highest value of a metric on any node.
     fn highest(&self, metric: &str) -> Option<f64> {
-        let values = self
-            .nodes
-            .iter()
-            .filter_map(|node| node.metrics.get(metric));
+        let values = self.nodes.iter().filter_map(|node| node.metrics.get(metric));
         values.copied().max_by(f64::total_cmp)
     }
 
@@ -214,9 +197,8 @@ impl Examination<'_> {
         let kept_back = self.status.level.iter().flat_map(|level| &level.kept_back);
         // One command holds or releases the level on all nodes.
         let mut holds = false;
-        let kept_back = kept_back.filter(move |kept| {
-            kept.reason != Hindrance::Holds || !std::mem::replace(&mut holds, true)
-        });
+        let kept_back =
+            kept_back.filter(move |kept| kept.reason != Hindrance::Holds || !std::mem::replace(&mut holds, true));
         kept_back.map(|kept| {
             let node = kept.node;
             let remedy = match kept.reason {
@@ -229,26 +211,18 @@ impl Examination<'_> {
                 Hindrance::Unknown => "ask again with the version that the nodes run".to_owned(),
             };
             let problem = format!("it cannot rise to the next level: {kept}");
-            let answers = self
-                .status
-                .member(node)
-                .is_some_and(|member| !member.is_silent());
-            Finding::new("level_kept_back", problem, remedy)
-                .provisional(kept.reason == Hindrance::Silent && answers)
+            let answers = self.status.member(node).is_some_and(|member| !member.is_silent());
+            Finding::new("level_kept_back", problem, remedy).provisional(kept.reason == Hindrance::Silent && answers)
         })
     }
 
     /// Offers to raise the level without the silent nodes, if nothing else keeps it back.
     fn raise_anyway(&self) -> String {
         let kept_back = self.status.level.iter().flat_map(|level| &level.kept_back);
-        let silent =
-            kept_back.map(|kept| (kept.reason == Hindrance::Silent).then_some(kept.node.0));
+        let silent = kept_back.map(|kept| (kept.reason == Hindrance::Silent).then_some(kept.node.0));
         match silent.collect::<Option<Vec<_>>>() {
             Some(without) if self.status.leader.is_some() => {
-                format!(
-                    ", or run {}",
-                    RemedyCommand::RaiseLevel { without: &without }
-                )
+                format!(", or run {}", RemedyCommand::RaiseLevel { without: &without })
             }
             _ => String::new(),
         }

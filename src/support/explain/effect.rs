@@ -4,9 +4,8 @@ use aegis_answers::exact_json;
 use aegis_answers::proposals::Proposal;
 use aegis_language::{Text, t};
 use aegis_ledger::{
-    Approval, Document, KEEP_OLD_KEY_PARAMETER, LedgerChange, ProposalType,
-    SECRET_BALLOTS_PARAMETER, SIGNERS_PARAMETER, SIGNING_KEY_PARAMETER, SignerDefinition,
-    SignerSubject, Standing,
+    Approval, Document, KEEP_OLD_KEY_PARAMETER, LedgerChange, ProposalType, SECRET_BALLOTS_PARAMETER,
+    SIGNERS_PARAMETER, SIGNING_KEY_PARAMETER, SignerDefinition, SignerSubject, Standing,
 };
 use serde_json::{Map, Value, json};
 use unicode_normalization::UnicodeNormalization as _;
@@ -16,20 +15,10 @@ use crate::approval::{requested_action, signer_subject};
 use crate::signing::SubjectWords;
 
 /// The parameters that Aegis reads itself.
-const OWN_PARAMETERS: [&str; 4] = [
-    SECRET_BALLOTS_PARAMETER,
-    SIGNERS_PARAMETER,
-    SIGNING_KEY_PARAMETER,
-    KEEP_OLD_KEY_PARAMETER,
-];
+const OWN_PARAMETERS: [&str; 4] =
+    [SECRET_BALLOTS_PARAMETER, SIGNERS_PARAMETER, SIGNING_KEY_PARAMETER, KEEP_OLD_KEY_PARAMETER];
 /// The fields that make the content of another type look like a change of the cluster.
-const CHANGE_FIELDS: [&str; 5] = [
-    "committee",
-    "deciders",
-    "policy",
-    "policies",
-    "report_weights",
-];
+const CHANGE_FIELDS: [&str; 5] = ["committee", "deciders", "policy", "policies", "report_weights"];
 
 type Fields = Map<String, Value>;
 
@@ -43,10 +32,7 @@ pub enum DocumentEffect {
     /// The cluster changes as the remark says.
     Change { remark: Text, content: Fields },
     /// The effects are outside Aegis. The fields are the document's content, action and target.
-    Outside {
-        fields: Fields,
-        looks_like_change: bool,
-    },
+    Outside { fields: Fields, looks_like_change: bool },
     /// This version cannot read the document, so its effect can be anything.
     Unknown(String),
 }
@@ -55,9 +41,7 @@ impl DocumentEffect {
     /// `present` is the definition that the document names, if it changes a signer.
     #[must_use]
     pub fn of(text: &str, present: Option<&SignerDefinition>) -> Self {
-        let known = Document::read(text)
-            .ok()
-            .and_then(|document| Self::of_document(&document, present));
+        let known = Document::read(text).ok().and_then(|document| Self::of_document(&document, present));
         known.unwrap_or_else(|| Self::Unknown(text.to_owned()))
     }
 
@@ -72,46 +56,25 @@ impl DocumentEffect {
             return fields(Approval::read(&document.content).ok()?.action.get()).map(Self::Action);
         }
         let mut content = fields(&document.content)?;
-        if let Some(remark) = document
-            .change()
-            .and_then(|change| change_remark(change, document, &content))
-        {
+        if let Some(remark) = document.change().and_then(|change| change_remark(change, document, &content)) {
             return Some(Self::Change { remark, content });
         }
-        let is_of_change = matches!(
-            document.kind,
-            ProposalType::PolicyUpdate | ProposalType::ConfigurationChange
-        );
+        let is_of_change = matches!(document.kind, ProposalType::PolicyUpdate | ProposalType::ConfigurationChange);
         let mut names = CHANGE_FIELDS.iter().chain(&OWN_PARAMETERS);
-        let actions = [
-            document.action.as_deref(),
-            content.get("action").and_then(Value::as_str),
-        ];
+        let actions = [document.action.as_deref(), content.get("action").and_then(Value::as_str)];
         let looks_like_change = is_of_change
-            || names.any(|name| {
-                content
-                    .keys()
-                    .any(|key| key.trim().eq_ignore_ascii_case(name))
-            })
-            || ["module", "enabled"]
-                .iter()
-                .all(|name| content.contains_key(*name))
+            || names.any(|name| content.keys().any(|key| key.trim().eq_ignore_ascii_case(name)))
+            || ["module", "enabled"].iter().all(|name| content.contains_key(*name))
             || actions.into_iter().flatten().any(resembles_own_action);
         // The options show their labels.
         if !document.options.is_empty() {
             content.remove("alternatives");
         }
         let content = (!content.is_empty()).then(|| content.into());
-        let [action, target] =
-            [&document.action, &document.target].map(|text| text.clone().map(Value::from));
+        let [action, target] = [&document.action, &document.target].map(|text| text.clone().map(Value::from));
         let fields = [("action", action), ("target", target), ("content", content)].into_iter();
-        let fields = fields
-            .filter_map(|(name, value)| Some((name.to_owned(), value?)))
-            .collect();
-        Some(Self::Outside {
-            fields,
-            looks_like_change,
-        })
+        let fields = fields.filter_map(|(name, value)| Some((name.to_owned(), value?))).collect();
+        Some(Self::Outside { fields, looks_like_change })
     }
 
     /// Returns true if an approval lets something happen without another step of people, so that a person should confirm a vote
@@ -126,9 +89,7 @@ impl DocumentEffect {
     pub fn remark(&self) -> Option<Text> {
         match self {
             Self::Change { remark, .. } => Some(remark.clone()),
-            Self::Outside {
-                looks_like_change, ..
-            } => looks_like_change.then(|| t!("effect-only-looks-like-change")),
+            Self::Outside { looks_like_change, .. } => looks_like_change.then(|| t!("effect-only-looks-like-change")),
             Self::Unknown(_) => Some(t!("effect-unknown-document")),
             Self::Signer(_) | Self::Action(_) => None,
         }
@@ -138,9 +99,7 @@ impl DocumentEffect {
     #[must_use]
     pub fn warning(text: &str) -> Option<Text> {
         let effect = Self::of(text, None);
-        effect
-            .remark()
-            .filter(|_| matches!(effect, Self::Outside { .. }))
+        effect.remark().filter(|_| matches!(effect, Self::Outside { .. }))
     }
 
     /// Like [`Self::warning`], from a node's answer.
@@ -150,30 +109,19 @@ impl DocumentEffect {
             "title": proposal.title, "description": "", "type": proposal.r#type, "action": proposal.action,
             "target": proposal.target, "content": exact_json(proposal.content.get()).ok()?,
         });
-        Self::warning(&document.to_string())
-            .filter(|_| SubjectWords::of_decision(proposal, None).is_none())
+        Self::warning(&document.to_string()).filter(|_| SubjectWords::of_decision(proposal, None).is_none())
     }
 
     /// Formats the effect for a terminal. The text is empty if the document says no more than its title and description.
     #[must_use]
     pub fn text(&self) -> String {
-        let remark = self
-            .remark()
-            .map(|remark| format!("{remark}\n"))
-            .unwrap_or_default();
+        let remark = self.remark().map(|remark| format!("{remark}\n")).unwrap_or_default();
         match self {
             Self::Signer(words) => signer_subject(words),
             Self::Action(fields) => requested_action(fields),
-            Self::Change {
-                content: fields, ..
-            }
-            | Self::Outside { fields, .. } => remark + &for_terminal(fields),
+            Self::Change { content: fields, .. } | Self::Outside { fields, .. } => remark + &for_terminal(fields),
             Self::Unknown(text) => {
-                remark
-                    + &for_terminal(&Fields::from_iter([(
-                        "document".to_owned(),
-                        text.as_str().into(),
-                    )]))
+                remark + &for_terminal(&Fields::from_iter([("document".to_owned(), text.as_str().into())]))
             }
         }
     }
@@ -181,10 +129,7 @@ impl DocumentEffect {
 
 /// Returns true if a word is an action of the ledger, apart from capitals, signs, the word "agent" and one typing error.
 fn resembles_own_action(word: &str) -> bool {
-    let letters = word
-        .nfkd()
-        .filter(|it| it.is_alphabetic())
-        .flat_map(char::to_lowercase);
+    let letters = word.nfkd().filter(|it| it.is_alphabetic()).flat_map(char::to_lowercase);
     let letters = letters.collect::<String>().replace("agent", "");
     let stem = letters.trim_end_matches("ed");
     LedgerChange::actions().any(|action| strsim::osa_distance(stem, action) <= 1)
@@ -200,11 +145,7 @@ fn change_remark(change: LedgerChange, document: &Document, content: &Fields) ->
         LedgerChange::Parameters if content.contains_key(SIGNING_KEY_PARAMETER) => {
             t!("effect-signing-keys")
         }
-        LedgerChange::Parameters
-            if OWN_PARAMETERS
-                .iter()
-                .any(|name| content.contains_key(*name)) =>
-        {
+        LedgerChange::Parameters if OWN_PARAMETERS.iter().any(|name| content.contains_key(*name)) => {
             t!("effect-experiment")
         }
         LedgerChange::Parameters => return None,
@@ -227,61 +168,32 @@ mod tests {
     use super::*;
 
     fn effect(fields: &Value) -> DocumentEffect {
-        let mut document =
-            json!({"title": "Tidy up", "description": "", "type": "decision", "content": {}});
-        document
-            .as_object_mut()
-            .unwrap()
-            .extend(fields.as_object().unwrap().clone());
+        let mut document = json!({"title": "Tidy up", "description": "", "type": "decision", "content": {}});
+        document.as_object_mut().unwrap().extend(fields.as_object().unwrap().clone());
         DocumentEffect::of(&document.to_string(), None)
     }
 
     #[test]
     fn a_harmless_title_hides_no_effect() {
-        let approval = json!({"requester": "ann", "run_sha256": "0".repeat(64), "action": {"program": "rm", "arguments": ["-r"]}});
+        let approval =
+            json!({"requester": "ann", "run_sha256": "0".repeat(64), "action": {"program": "rm", "arguments": ["-r"]}});
         for (fields, expected) in [
-            (
-                json!({"action": "terminate", "target": "ben"}),
-                "the agent ben is terminated",
-            ),
-            (
-                json!({"action": "rollback", "target": "prop_3"}),
-                "the changes of prop_3 are undone",
-            ),
-            (
-                json!({"type": "configuration_change", "content": {"deciders": ["eve"]}}),
-                "deciders  [eve]",
-            ),
-            (
-                json!({"type": "emergency_action", "content": {"signers.new_key": "2"}}),
-                "every signer gets a new key",
-            ),
-            (
-                json!({"type": "approval", "electorate": ["ben"], "quorum": "1", "content": approval}),
-                "program    rm",
-            ),
+            (json!({"action": "terminate", "target": "ben"}), "the agent ben is terminated"),
+            (json!({"action": "rollback", "target": "prop_3"}), "the changes of prop_3 are undone"),
+            (json!({"type": "configuration_change", "content": {"deciders": ["eve"]}}), "deciders  [eve]"),
+            (json!({"type": "emergency_action", "content": {"signers.new_key": "2"}}), "every signer gets a new key"),
+            (json!({"type": "approval", "electorate": ["ben"], "quorum": "1", "content": approval}), "program    rm"),
             (json!({"added_later": "pays"}), "pays"),
         ] {
             let effect = effect(&fields);
-            assert!(
-                effect.needs_consent() && effect.text().contains(expected),
-                "{}",
-                effect.text()
-            );
+            assert!(effect.needs_consent() && effect.text().contains(expected), "{}", effect.text());
         }
     }
 
     #[test]
     fn every_other_spelling_of_an_action_says_that_it_changes_nothing() {
         let warns = |fields| effect(&fields).text().contains("changes nothing in Aegis");
-        for action in [
-            "quarantine",
-            "restrict",
-            "escalate",
-            "terminate",
-            "release",
-            "rollback",
-        ] {
+        for action in ["quarantine", "restrict", "escalate", "terminate", "release", "rollback"] {
             assert!(!warns(json!({"action": action, "target": "ben"})));
             assert!(warns(json!({"content": {"action": action}})));
             let (head, tail) = action.split_at(4);
@@ -294,10 +206,7 @@ mod tests {
                 format!("{action}_agent"),
                 format!("{}ed", action.trim_end_matches('e')),
             ] {
-                assert!(
-                    warns(json!({"action": spelling, "target": "ben"})),
-                    "{spelling}"
-                );
+                assert!(warns(json!({"action": spelling, "target": "ben"})), "{spelling}");
             }
         }
         for action in ["deploy", "restart", "fallback", "release_notes"] {
@@ -314,15 +223,9 @@ mod tests {
             json!({"type": "emergency_action", "content": {"signers.new_key": "2", "why": "stolen"}}),
         ] {
             let effect = effect(&fields);
-            assert!(
-                !effect.needs_consent() && effect.text().starts_with("this looks like a change"),
-                "{fields}"
-            );
+            assert!(!effect.needs_consent() && effect.text().starts_with("this looks like a change"), "{fields}");
         }
         assert_eq!(effect(&json!({})).text(), "");
-        assert_eq!(
-            effect(&json!({"content": {"amount": 5}})).text(),
-            "  content\n    amount  5\n"
-        );
+        assert_eq!(effect(&json!({"content": {"amount": 5}})).text(), "  content\n    amount  5\n");
     }
 }

@@ -21,11 +21,7 @@ pub struct ElectionOutcome {
 
 impl ElectionOutcome {
     /// Returns `None` if no option is elected or tied.
-    pub fn new<T: PartialEq>(
-        seats: u32,
-        winners: &Winners<T>,
-        name: impl Fn(&T) -> String,
-    ) -> Option<Self> {
+    pub fn new<T: PartialEq>(seats: u32, winners: &Winners<T>, name: impl Fn(&T) -> String) -> Option<Self> {
         let Winners { elected, tied } = winners;
         let favoured = elected.iter().filter(|option| tied.contains(option));
         (!elected.is_empty() || !tied.is_empty()).then(|| Self {
@@ -67,13 +63,8 @@ impl ElectionOutcome {
             },
             tied: state.tied.clone(),
         };
-        let has_none = state
-            .counting
-            .as_ref()
-            .is_some_and(|counting| counting.none_of_these);
-        let outcome = Self::new(state.seats(), &winners, |id| {
-            written(&labels.name(id.as_str()))
-        })?;
+        let has_none = state.counting.as_ref().is_some_and(|counting| counting.none_of_these);
+        let outcome = Self::new(state.seats(), &winners, |id| written(&labels.name(id.as_str())))?;
         Some(outcome.with_reason(!state.run_off.is_empty(), has_none))
     }
 
@@ -96,10 +87,7 @@ impl ElectionOutcome {
         let (filled, seats) = (self.elected.len(), self.seats);
         let words = match (seats, self.tied.is_empty()) {
             (1, true) => {
-                return (
-                    t!("election-wins", winner = name_list(&self.elected)),
-                    Vec::new(),
-                );
+                return (t!("election-wins", winner = name_list(&self.elected)), Vec::new());
             }
             (1, false) => {
                 let words = t!("election-tie-between", tied = name_list(&self.tied));
@@ -116,10 +104,7 @@ impl ElectionOutcome {
     pub fn sentences(&self) -> Vec<Text> {
         let elected = match (self.seats, name_list(&self.elected)) {
             _ if self.elected.is_empty() => None,
-            (1, winner) => self
-                .tied
-                .is_empty()
-                .then(|| t!("election-wins-winner", winner)),
+            (1, winner) => self.tied.is_empty().then(|| t!("election-wins-winner", winner)),
             (_, names) => Some(t!("election-elected", names)),
         };
         elected.into_iter().chain(self.remark()).collect()
@@ -130,11 +115,7 @@ impl ElectionOutcome {
     pub fn rows(&self) -> Vec<(&'static str, String)> {
         let name = if self.seats == 1 { "winner" } else { "elected" };
         let elected = (!self.elected.is_empty()).then(|| (name, joined(&self.elected)));
-        let name = if self.tied.is_empty() {
-            "vacant"
-        } else {
-            "tie"
-        };
+        let name = if self.tied.is_empty() { "vacant" } else { "tie" };
         let remark = self.remark().map(|remark| (name, remark.to_string()));
         elected.into_iter().chain(remark).collect()
     }
@@ -144,8 +125,7 @@ impl ElectionOutcome {
     pub fn remark(&self) -> Option<Text> {
         if self.tied.is_empty() {
             let seats = self.seats.saturating_sub(self.elected.len());
-            return (seats > 0)
-                .then(|| t!("election-seat-stays-seats", reason = self.vacancy, seats));
+            return (seats > 0).then(|| t!("election-seat-stays-seats", reason = self.vacancy, seats));
         }
         let tied = name_list(&self.tied);
         let tie = match (self.seats, self.tied_seats()) {
@@ -182,10 +162,7 @@ pub fn tie_rule(proposal: &Proposal) -> Option<Text> {
         return Some(t!("election-if-nothing-else"));
     }
     ids.sort_unstable();
-    Some(t!(
-        "election-if-nothing-else-separates",
-        order = name_list(&labels.names(ids))
-    ))
+    Some(t!("election-if-nothing-else-separates", order = name_list(&labels.names(ids))))
 }
 
 #[cfg(test)]
@@ -201,28 +178,10 @@ mod tests {
     fn no_form_of_an_outcome_leaves_out_a_tie() {
         for (seats, elected, tied, headline, sentences) in [
             (1, "A", "", "A wins", "A wins."),
-            (
-                1,
-                "A",
-                "AB",
-                "Tie between A and B",
-                "A and B are tied. By the rule for ties, A wins.",
-            ),
-            (
-                1,
-                "",
-                "AB",
-                "Tie between A and B",
-                "A and B are tied. In this vote, a tie decides nothing.",
-            ),
+            (1, "A", "AB", "Tie between A and B", "A and B are tied. By the rule for ties, A wins."),
+            (1, "", "AB", "Tie between A and B", "A and B are tied. In this vote, a tie decides nothing."),
             (2, "BA", "", "2 of 2 seats filled", "Elected: B and A."),
-            (
-                3,
-                "A",
-                "",
-                "1 of 3 seats filled",
-                "Elected: A. 2 seats stay empty, since no other option has a vote.",
-            ),
+            (3, "A", "", "1 of 3 seats filled", "Elected: A. 2 seats stay empty, since no other option has a vote."),
             (
                 2,
                 "AB",

@@ -45,9 +45,7 @@ impl OptionLabels {
         let labels = labels.filter(|labels| labels.len() == options.len());
         let labels = labels.unwrap_or_default();
         let folded = options.iter().zip(&labels);
-        let folded: Vec<_> = folded
-            .map(|(option, label)| [fold(option.id()), fold(label)])
-            .collect();
+        let folded: Vec<_> = folded.map(|(option, label)| [fold(option.id()), fold(label)]).collect();
         let is_misleading = |place: usize| {
             folded.get(place).is_some_and(|[_, own]| {
                 let mut others = folded.iter().enumerate();
@@ -148,20 +146,13 @@ mod tests {
     #[test]
     fn an_option_is_found_only_if_no_other_could_be_meant() {
         let people = labels(&json!(["Arm, Ada", "Müller"]));
-        for (typed, expected) in [
-            ("a", Some("a")),
-            ("arm,ada", Some("a")),
-            ("MU\u{308}LLER", Some("b")),
-            ("Muller", None),
-            ("Arm", None),
-        ] {
+        for (typed, expected) in
+            [("a", Some("a")), ("arm,ada", Some("a")), ("MU\u{308}LLER", Some("b")), ("Muller", None), ("Arm", None)]
+        {
             assert_eq!(people.find(typed), expected, "{typed}");
         }
         let twins = labels(&json!(["Tea", "tea"]));
-        assert_eq!(
-            [twins.find("Tea"), twins.find("tea (b)")],
-            [None, Some("b")]
-        );
+        assert_eq!([twins.find("Tea"), twins.find("tea (b)")], [None, Some("b")]);
         assert_eq!(labels(&json!(["b", "a"])).find("a"), Some("a"));
     }
 }

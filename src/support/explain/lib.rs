@@ -45,16 +45,15 @@ pub use cluster::{ClusterHealth, cluster_health};
 pub use comparison::{named_nodes, tables_differ};
 pub use decision::{Explanation, Row, certificate_proves, outcome_text};
 pub use diagnosis::{
-    ApiFault, DISK_FREE, Diagnosis, Examination, Finding, SNAPSHOT_REFUSALS, diagnose_liar,
-    diagnosed_metrics, lost_quorum_remedy, missing_deciders, new_node, read_metrics,
+    ApiFault, DISK_FREE, Diagnosis, Examination, Finding, SNAPSHOT_REFUSALS, diagnose_liar, diagnosed_metrics,
+    lost_quorum_remedy, missing_deciders, new_node, read_metrics,
 };
 pub use effect::DocumentEffect;
 pub use election::{ElectionOutcome, tie_rule};
 pub use labels::OptionLabels;
 pub use option_count::{
-    CountSheet, ElectionCount, ElectionFigures, Figure, FigureColumn, FigureTable, FundedOption,
-    Funding, GreedyFunding, OptionCount, OptionNames, RaisedShares, Vacancy, runoff_order,
-    vote_count, votes,
+    CountSheet, ElectionCount, ElectionFigures, Figure, FigureColumn, FigureTable, FundedOption, Funding,
+    GreedyFunding, OptionCount, OptionNames, RaisedShares, Vacancy, runoff_order, vote_count, votes,
 };
 pub use refusal::{ProblemReason, refusal_sentence};
 pub use requirement::{passes_if, share_of_policy};

@@ -15,10 +15,7 @@ pub fn meeting_rules(rules: &MeetingRules) -> Vec<Text> {
 
         days => t!("meeting-notice-must-given", days),
     };
-    let (share, members) = (
-        share_text(ShareComparison::AtLeast, rules.quorum_share),
-        rules.quorum_members,
-    );
+    let (share, members) = (share_text(ShareComparison::AtLeast, rules.quorum_share), rules.quorum_members);
     let quorum = match (rules.quorum_share > Ratio::per_mille(0), members > 1) {
         (false, false) => t!("meeting-there-no-quorum"),
         (true, false) => t!("meeting-vote-opens-only", share),
@@ -58,9 +55,7 @@ pub fn title_of(proposal: &ProposalCore) -> Text {
 /// Returns `None` unless the copy of an election has new candidates.
 #[must_use]
 pub fn added_candidates(original: &OptionLabels, copy: &OptionLabels) -> Option<Text> {
-    let is_new = |id: &&str| {
-        *id != NONE_OPTION && original.ids().all(|it| original.name(it) != copy.name(id))
-    };
+    let is_new = |id: &&str| *id != NONE_OPTION && original.ids().all(|it| original.name(it) != copy.name(id));
     let names = copy.names(copy.ids().filter(is_new));
     (!names.is_empty()).then(|| t!("meeting-added-candidates", names = Text::series(names)))
 }

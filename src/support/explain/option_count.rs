@@ -13,9 +13,7 @@ use std::fmt::Display;
 use aegis_answers::plain;
 use aegis_answers::results::{OfferedOption, ProposalResults};
 use aegis_language::{Text, ToText, t};
-use aegis_ledger::count::{
-    BrokenTie, OptionNo, Runoff, RunoffRound, Schulze, TiedRunoff, Totals, Weight,
-};
+use aegis_ledger::count::{BrokenTie, OptionNo, Runoff, RunoffRound, Schulze, TiedRunoff, Totals, Weight};
 use aegis_ledger::{FullResult, OptionId, Status, Winners};
 use serde::Deserialize;
 use serde::de::DeserializeOwned;
@@ -51,12 +49,7 @@ pub struct CountSheet {
 
 impl CountSheet {
     fn of(table: FigureTable) -> Self {
-        Self {
-            table,
-            stages: Vec::new(),
-            notes: Vec::new(),
-            conclusion: Vec::new(),
-        }
+        Self { table, stages: Vec::new(), notes: Vec::new(), conclusion: Vec::new() }
     }
 }
 
@@ -86,10 +79,7 @@ pub struct Figure {
 
 impl Figure {
     fn plain(value: Text) -> Option<Self> {
-        Some(Self {
-            value,
-            gained: None,
-        })
+        Some(Self { value, gained: None })
     }
 }
 
@@ -138,10 +128,7 @@ impl OptionCount {
         let seats = rules.seats.as_deref().map_or(Ok(1), read)?;
         Ok(Self::Election(ElectionCount {
             seats,
-            winners: Winners {
-                elected: places(&elected),
-                tied: places(&tied),
-            },
+            winners: Winners { elected: places(&elected), tied: places(&tied) },
             vacancy: None,
             figures,
         }))
@@ -163,11 +150,7 @@ impl OptionCount {
             Self::Election(election) => return election.sheet(options),
         };
 
-        CountSheet {
-            notes,
-            conclusion: vec![self.lead(options).1],
-            ..CountSheet::of(table)
-        }
+        CountSheet { notes, conclusion: vec![self.lead(options).1], ..CountSheet::of(table) }
     }
 
     /// Returns the option that leads. Returns `None` if no ballot names an option, for a budget, for several seats, and
@@ -187,10 +170,7 @@ impl OptionCount {
     pub fn leader<'n>(&self, names: impl Into<OptionNames<'n>>) -> (String, String) {
         let (who, sentence) = self.lead(names.into());
         let (who, sentence) = (who.to_string(), sentence.to_string());
-        let reason = sentence
-            .strip_prefix(&who)
-            .unwrap_or(&sentence)
-            .trim_start();
+        let reason = sentence.strip_prefix(&who).unwrap_or(&sentence).trim_start();
         let reason = reason.strip_suffix('.').unwrap_or(reason).to_owned();
         (who, reason)
     }
@@ -201,10 +181,7 @@ impl OptionCount {
             Self::Totals(totals) => match totals.leaders.as_slice() {
                 [leader] => {
                     let total = totals.options.get(usize::from(leader.0));
-                    let (who, total) = (
-                        names.of(*leader),
-                        vote_count(total.map_or(0, |total| total.power)),
-                    );
+                    let (who, total) = (names.of(*leader), vote_count(total.map_or(0, |total| total.power)));
                     (who.clone(), t!("count-most-votes", who, total))
                 }
                 tied => names.tied(tied),
@@ -213,26 +190,19 @@ impl OptionCount {
                 (Some(winner), Some(last)) => {
                     let powers = last.continuing.values().map(|weight| weight.power);
                     let whole = vote_count(powers.fold(0, u128::saturating_add));
-                    let power = last
-                        .continuing
-                        .get(&winner)
-                        .map_or(0, |weight| weight.power);
+                    let power = last.continuing.get(&winner).map_or(0, |weight| weight.power);
                     let who = names.of(winner);
-                    (
-                        who.clone(),
-                        t!("count-more-than-half", part = vote_count(power), who, whole),
-                    )
+                    (who.clone(), t!("count-more-than-half", part = vote_count(power), who, whole))
                 }
                 _ => names.tied(&[]),
             },
             Self::Schulze(schulze) => match schulze.winners.as_slice() {
                 [winner] => {
                     let who = names.of(*winner);
-                    let sentence =
-                        match beaten(&schulze.pairwise, *winner) + 1 == schulze.pairwise.len() {
-                            true => t!("count-preferred-each-others", who),
-                            false => t!("count-wins-along-strongest", who),
-                        };
+                    let sentence = match beaten(&schulze.pairwise, *winner) + 1 == schulze.pairwise.len() {
+                        true => t!("count-preferred-each-others", who),
+                        false => t!("count-wins-along-strongest", who),
+                    };
                     (who, sentence)
                 }
                 tied => names.tied(tied),
@@ -252,10 +222,7 @@ impl OptionCount {
 
 /// Returns a leader and a sentence that only the command line shows.
 fn only_in_english(who: impl Display, reason: impl Display) -> (Text, Text) {
-    (
-        Text::untranslated(&who),
-        Text::untranslated(format_args!("{who} {reason}.")),
-    )
+    (Text::untranslated(&who), Text::untranslated(format_args!("{who} {reason}.")))
 }
 
 /// The parts of a full result from which a count is read.
@@ -285,11 +252,7 @@ fn with_numbers(json: &str) -> String {
     let mut text = parts.next().unwrap_or_default().to_owned();
     while let (Some(quoted), Some(after)) = (parts.next(), parts.next()) {
         let is_number = !quoted.is_empty() && quoted.bytes().all(|byte| byte.is_ascii_digit());
-        let quote = if is_number && !after.starts_with(':') {
-            ""
-        } else {
-            "\""
-        };
+        let quote = if is_number && !after.starts_with(':') { "" } else { "\"" };
         text.extend([quote, quoted, quote, after]);
     }
     text
@@ -305,10 +268,7 @@ pub struct OptionNames<'n> {
 
 impl<'n, T: AsRef<[String]> + ?Sized> From<&'n T> for OptionNames<'n> {
     fn from(names: &'n T) -> Self {
-        Self {
-            names: names.as_ref(),
-            has_tie_order: false,
-        }
+        Self { names: names.as_ref(), has_tie_order: false }
     }
 }
 
@@ -337,15 +297,7 @@ impl OptionNames<'_> {
             None => (t!("count-nobody"), t!("count-nobody-named-ballot")),
             Some((first, others)) => {
                 let (who, others) = (self.of(*first), self.list(others));
-                (
-                    who.clone(),
-                    t!(
-                        "count-tied-comes-first",
-                        order = self.tie_order(),
-                        who,
-                        others
-                    ),
-                )
+                (who.clone(), t!("count-tied-comes-first", order = self.tie_order(), who, others))
             }
         }
     }
@@ -356,10 +308,7 @@ impl OptionNames<'_> {
 pub fn votes(ppb: u128) -> String {
     let (whole, rest) = (ppb / VOTE_PPB, ppb % VOTE_PPB);
     let decimals = format!(".{rest:09}");
-    format!(
-        "{whole}{}",
-        decimals.trim_end_matches('0').trim_end_matches('.')
-    )
+    format!("{whole}{}", decimals.trim_end_matches('0').trim_end_matches('.'))
 }
 
 /// Like [`votes`], for a message.
@@ -375,9 +324,7 @@ fn exhausted_row() -> Text {
 
 /// Joins the rules that have broken a tie.
 fn in_turn(rules: Vec<Text>) -> Text {
-    let joined = rules
-        .into_iter()
-        .reduce(|first, next| t!("count-then", first, next));
+    let joined = rules.into_iter().reduce(|first, next| t!("count-then", first, next));
     joined.unwrap_or_default()
 }
 
@@ -392,16 +339,10 @@ fn totals_table(totals: &[Weight], names: OptionNames<'_>) -> FigureTable {
     let options = by_votes(totals);
     FigureTable {
         heading: t!("count-heading-option"),
-        rows: options
-            .iter()
-            .map(|(option, _)| names.of(*option))
-            .collect(),
+        rows: options.iter().map(|(option, _)| names.of(*option)).collect(),
         columns: vec![FigureColumn {
             heading: t!("count-votes"),
-            cells: options
-                .iter()
-                .map(|(_, weight)| Figure::plain(vote_count(weight.power)))
-                .collect(),
+            cells: options.iter().map(|(_, weight)| Figure::plain(vote_count(weight.power))).collect(),
         }],
     }
 }
@@ -418,21 +359,16 @@ pub fn runoff_order(runoff: &Runoff) -> Vec<OptionNo> {
     let eliminated = runoff.rounds.iter().rev();
     let eliminated = eliminated.filter_map(|round| round.elimination.as_ref());
     let order = order.into_iter().map(|(option, _)| *option);
-    order
-        .chain(eliminated.map(|elimination| elimination.option))
-        .collect()
+    order.chain(eliminated.map(|elimination| elimination.option)).collect()
 }
 
 fn runoff_table(runoff: &Runoff, names: OptionNames<'_>) -> FigureTable {
     let order = runoff_order(runoff);
     let before = std::iter::once(None).chain(runoff.rounds.iter().map(Some));
-    let columns =
-        (1..)
-            .zip(before.zip(&runoff.rounds))
-            .map(|(number, (before, round)): (u32, _)| FigureColumn {
-                heading: t!("count-round", number),
-                cells: round_cells(round, before, &order),
-            });
+    let columns = (1..).zip(before.zip(&runoff.rounds)).map(|(number, (before, round)): (u32, _)| FigureColumn {
+        heading: t!("count-round", number),
+        cells: round_cells(round, before, &order),
+    });
     let rows = order.iter().map(|option| names.of(*option));
     FigureTable {
         heading: t!("count-heading-option"),
@@ -443,18 +379,12 @@ fn runoff_table(runoff: &Runoff, names: OptionNames<'_>) -> FigureTable {
 
 /// The votes of each option in a round, and how many of them came from the option that was eliminated in the round
 /// before. The last cell is for the ballots that rank no remaining option.
-fn round_cells(
-    round: &RunoffRound,
-    before: Option<&RunoffRound>,
-    order: &[OptionNo],
-) -> Vec<Option<Figure>> {
+fn round_cells(round: &RunoffRound, before: Option<&RunoffRound>, order: &[OptionNo]) -> Vec<Option<Figure>> {
     let elimination = before.and_then(|round| round.elimination.as_ref());
     let transfers = elimination.map(|elimination| &elimination.transfers);
     let figure = |weight: &Weight, gained: Option<&Weight>| Figure {
         value: vote_count(weight.power),
-        gained: gained
-            .filter(|gained| gained.power > 0)
-            .map(|gained| vote_count(gained.power)),
+        gained: gained.filter(|gained| gained.power > 0).map(|gained| vote_count(gained.power)),
     };
     let cells = order.iter().map(|option| {
         let weight = round.continuing.get(option)?;
@@ -469,42 +399,25 @@ fn round_cells(
 /// Explains how ties between the weakest options were broken.
 fn ties(runoff: &Runoff, names: OptionNames<'_>) -> Vec<Text> {
     let eliminations = (1_u32..).zip(&runoff.rounds);
-    let eliminations =
-        eliminations.filter_map(|(number, round)| Some((number, round.elimination.as_ref()?)));
+    let eliminations = eliminations.filter_map(|(number, round)| Some((number, round.elimination.as_ref()?)));
     let ties = eliminations.filter_map(|(number, elimination)| {
         let tie = elimination.tie.as_ref()?;
-        Some(describe_tie(
-            number,
-            tie,
-            &names.of(elimination.option),
-            names,
-        ))
+        Some(describe_tie(number, tie, &names.of(elimination.option), names))
     });
     ties.collect()
 }
 
 fn describe_tie(round: u32, tie: &BrokenTie, leaver: &Text, names: OptionNames<'_>) -> Text {
-    let rounds = tie
-        .rounds
-        .iter()
-        .map(|round| t!("count-round-round", round));
+    let rounds = tie.rounds.iter().map(|round| t!("count-round-round", round));
     let by_id = tie.by_id.then(|| names.tie_order());
     let decided: Vec<_> = rounds.chain(by_id).collect();
-    t!(
-        "count-after-round-tied",
-        tied = names.list(&tie.options),
-        rule = in_turn(decided),
-        round,
-        leaver
-    )
+    t!("count-after-round-tied", tied = names.list(&tie.options), rule = in_turn(decided), round, leaver)
 }
 
 /// The power of the ballots that rank `a` above `b`.
 fn preferring(pairwise: &[Vec<u128>], a: OptionNo, b: OptionNo) -> u128 {
     let row = pairwise.get(usize::from(a.0));
-    row.and_then(|row| row.get(usize::from(b.0)))
-        .copied()
-        .unwrap_or(0)
+    row.and_then(|row| row.get(usize::from(b.0))).copied().unwrap_or(0)
 }
 
 /// The number of other options to which an option is preferred.
@@ -523,11 +436,7 @@ fn full_order(order: &[Vec<OptionNo>], names: OptionNames<'_>) -> Text {
     t!("count-full-order", order = Text::joined(groups, " > "))
 }
 
-fn pairs_table(
-    pairwise: &[Vec<u128>],
-    order: &[Vec<OptionNo>],
-    names: OptionNames<'_>,
-) -> FigureTable {
+fn pairs_table(pairwise: &[Vec<u128>], order: &[Vec<OptionNo>], names: OptionNames<'_>) -> FigureTable {
     let order = order.concat();
     let columns = (1_u32..).zip(&order).map(|(number, column)| {
         let cells = order.iter().map(|row| {
@@ -536,17 +445,12 @@ fn pairs_table(
                 false => vote_count(preferring(pairwise, *row, *column)),
             })
         });
-        FigureColumn {
-            heading: t!("count-over", number),
-            cells: cells.collect(),
-        }
+        FigureColumn { heading: t!("count-over", number), cells: cells.collect() }
     });
     let rows = (1_u32..).zip(&order);
     FigureTable {
         heading: t!("count-preferred"),
-        rows: rows
-            .map(|(number, option)| Text::paragraph([number.to_text(), names.of(*option)]))
-            .collect(),
+        rows: rows.map(|(number, option)| Text::paragraph([number.to_text(), names.of(*option)])).collect(),
         columns: columns.collect(),
     }
 }

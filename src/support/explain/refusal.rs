@@ -24,10 +24,7 @@ pub struct ProblemReason {
 impl ProblemReason {
     #[must_use]
     pub fn of_problem(problem: &ProblemDocument) -> Option<Self> {
-        Some(Self {
-            reason: problem.reason.clone()?,
-            arguments: problem.arguments.clone(),
-        })
+        Some(Self { reason: problem.reason.clone()?, arguments: problem.arguments.clone() })
     }
 }
 

@@ -77,10 +77,7 @@ mod tests {
             ("0.8", "at least four fifths"),
             ("5/7", "at least 5/7"),
         ] {
-            assert_eq!(
-                share_text(ShareComparison::AtLeast, share.parse().unwrap()),
-                expected
-            );
+            assert_eq!(share_text(ShareComparison::AtLeast, share.parse().unwrap()), expected);
         }
     }
 }

@@ -6,8 +6,8 @@ use aegis_answers::results::{GivenKeyCounts, ProposalResults};
 use aegis_answers::votes::{BodyDecision, MemberVotes};
 use aegis_language::{Text, t};
 use aegis_ledger::{
-    AgentId, Choice, EvidenceKind, Majority, Method, Outcome, Ppb, PresentRule, Ratio, Requirement,
-    ShareBase, ShareComparison, Status, Tie,
+    AgentId, Choice, EvidenceKind, Majority, Method, Outcome, Ppb, PresentRule, Ratio, Requirement, ShareBase,
+    ShareComparison, Status, Tie,
 };
 
 use crate::labels::OptionLabels;
@@ -124,11 +124,7 @@ fn support_with(results: &ProposalResults, mentions_abstentions: bool) -> Option
     }
     if results.method == Method::KOfN {
         let needed = results.results.quorum_required;
-        return Some(t!(
-            "result-approved-approvals-needed",
-            approved = favour,
-            needed
-        ));
+        return Some(t!("result-approved-approvals-needed", approved = favour, needed));
     }
     let requirement = requirement(results)?;
     let needed = needed_at_turnout(results, requirement).unwrap_or_else(|| {
@@ -145,15 +141,10 @@ fn support_with(results: &ProposalResults, mentions_abstentions: bool) -> Option
         (_, None) => return Some(t!("result-nobody-voted-against", needed)),
         (_, Some(shares)) => shares,
     };
-    let (all, share) = (
-        shares.ballots,
-        percent_beside(shares.favour, results.threshold.0),
-    );
+    let (all, share) = (shares.ballots, percent_beside(shares.favour, results.threshold.0));
     let are_left_out = mentions_abstentions && requirement.of == ShareBase::ForAndAgainst;
     Some(match (shares.is_weighted, are_left_out) {
-        (false, _) if requirement.of == ShareBase::Present => {
-            support_of_present(requirement, favour, all)
-        }
+        (false, _) if requirement.of == ShareBase::Present => support_of_present(requirement, favour, all),
         (false, true) => t!("result-voted-abstentions-left-out", favour, all, needed),
         (false, false) => t!("result-voted", favour, all, needed),
         (true, true) => t!("result-votes-voting-power", share, needed),
@@ -199,10 +190,7 @@ pub fn quorum(results: &ProposalResults) -> String {
     match (results.author_chose_electors, results.electorate_size) {
         (false, _) => turnout(results).to_string(),
         (true, 1) => format!("{} The author chose the only elector.", turnout(results)),
-        (true, electors) => format!(
-            "{} The author chose the {electors} electors.",
-            turnout(results)
-        ),
+        (true, electors) => format!("{} The author chose the {electors} electors.", turnout(results)),
     }
 }
 
@@ -210,15 +198,8 @@ pub fn quorum(results: &ProposalResults) -> String {
 #[must_use]
 pub fn turnout(results: &ProposalResults) -> Text {
     let count = &results.results;
-    let (voted, needed, abstained) = (
-        count.total_votes,
-        count.quorum_required,
-        count.breakdown.abstain,
-    );
-    let is_in_meeting = results
-        .counting
-        .as_ref()
-        .is_some_and(|it| it.meeting.is_some());
+    let (voted, needed, abstained) = (count.total_votes, count.quorum_required, count.breakdown.abstain);
+    let is_in_meeting = results.counting.as_ref().is_some_and(|it| it.meeting.is_some());
     let electors = results.electorate_size;
     let cast = match count.delegated {
         0 => t!("result-of-voted-voted-electors", voted, electors),
@@ -240,9 +221,7 @@ pub fn turnout(results: &ProposalResults) -> Text {
         false => t!("result-unable-vote-which", departed, electors),
     });
     let readers = (!readers.is_empty()).then(|| t!("result-voting-did-not", readers));
-    let ignored = results
-        .ignored_delegations
-        .map(|count| ignored_delegations(count).sentence());
+    let ignored = results.ignored_delegations.map(|count| ignored_delegations(count).sentence());
     Text::paragraph([Some(cast), Some(made), departed, readers, ignored])
 }
 
@@ -270,9 +249,7 @@ pub fn tie(results: &ProposalResults, outcome: Option<Outcome>) -> Option<String
 #[must_use]
 pub fn is_tie_approved(results: &ProposalResults, outcome: Option<Outcome>) -> Option<bool> {
     let shares = results.results.weighted_results;
-    let is_tie = results.full_result.is_none()
-        && shares.r#for == shares.against
-        && results.results.breakdown.r#for > 0;
+    let is_tie = results.full_result.is_none() && shares.r#for == shares.against && results.results.breakdown.r#for > 0;
     match (outcome.filter(|_| is_tie)?, results.requirement_met) {
         (Outcome::Rejected | Outcome::NoConsensus, None | Some(false)) => Some(false),
         (Outcome::Approved, None | Some(true)) => Some(true),
@@ -294,10 +271,9 @@ pub fn hidden(status: &Extensible<Status>) -> Text {
 #[must_use]
 pub fn later_round(proposal: &Proposal) -> Option<Text> {
     let (secret, round) = (proposal.state.secret_round.as_ref(), proposal.state.round);
-    secret.and_then(repeated_round).or_else(|| {
-        (round > 1 && proposal.status == Status::Voting)
-            .then(|| t!("result-round-earlier-ballots", round))
-    })
+    secret
+        .and_then(repeated_round)
+        .or_else(|| (round > 1 && proposal.status == Status::Voting).then(|| t!("result-round-earlier-ballots", round)))
 }
 
 /// Says why the options that lead in a count have won nothing. Returns `None` if the count decides, or may still decide.
@@ -332,18 +308,11 @@ pub fn given_keys(results: &ProposalResults) -> Option<Text> {
 /// Says how the members of a body have voted, like "9 for, 31 against, of 52 members".
 #[must_use]
 pub fn body_count(body: &BodyDecision, labels: &OptionLabels) -> Text {
-    let votes =
-        body.votes.iter().map(
-            |MemberVotes { choice, members }| match Choice::parse(choice) {
-                Some(Choice::Abstain) => t!("result-abstained", members),
-                Some(Choice::For) => t!("result-for", members),
-                Some(_) => t!("result-against", members),
-                None => t!(
-                    "result-for-members-option",
-                    option = labels.name(choice),
-                    members
-                ),
-            },
-        );
+    let votes = body.votes.iter().map(|MemberVotes { choice, members }| match Choice::parse(choice) {
+        Some(Choice::Abstain) => t!("result-abstained", members),
+        Some(Choice::For) => t!("result-for", members),
+        Some(_) => t!("result-against", members),
+        None => t!("result-for-members-option", option = labels.name(choice), members),
+    });
     Text::series(votes.chain([t!("result-member-members", members = body.members)]))
 }

@@ -9,19 +9,10 @@ use crate::standing;
 
 /// Says in a few sentences how a vote with these terms is decided. `quorum` is the number of voters that must take part.
 #[must_use]
-pub fn rules(
-    terms: &Terms,
-    counting: Option<&Counting>,
-    present: PresentRule,
-    quorum: u64,
-) -> Vec<Text> {
-    let method = Method::ALL
-        .into_iter()
-        .chain([Method::KOfN])
-        .find(|method| method.as_str() == terms.method);
+pub fn rules(terms: &Terms, counting: Option<&Counting>, present: PresentRule, quorum: u64) -> Vec<Text> {
+    let method = Method::ALL.into_iter().chain([Method::KOfN]).find(|method| method.as_str() == terms.method);
     let policy = serde_json::from_str::<Policy>(&terms.policy);
-    let (Some(method), Ok(policy), Ok(threshold)) = (method, policy, terms.threshold.parse())
-    else {
+    let (Some(method), Ok(policy), Ok(threshold)) = (method, policy, terms.threshold.parse()) else {
         return vec![t!("rules-decided-method", method = terms.method)];
     };
     if method == Method::KOfN {
@@ -53,9 +44,7 @@ pub fn rules(
     }
     if quorum > 1 {
         sentences.push(t!("rules-least-person-people", quorum));
-        sentences.extend(
-            (!policy.abstain_counts_quorum).then(|| t!("rules-quorum-without-abstentions")),
-        );
+        sentences.extend((!policy.abstain_counts_quorum).then(|| t!("rules-quorum-without-abstentions")));
     }
     if terms.critical && has_sides && !policy.trusted.is_empty() {
         sentences.push(t!("rules-most-trusted-members"));
@@ -64,10 +53,7 @@ pub fn rules(
         let rounds = terms.max_rounds;
         sentences.push(t!("rules-if-there-no", rounds));
     }
-    if has_sides
-        && terms.max_rounds >= FALLBACK_ROUND
-        && counting.is_none_or(|it| it.threshold.is_none())
-    {
+    if has_sides && terms.max_rounds >= FALLBACK_ROUND && counting.is_none_or(|it| it.threshold.is_none()) {
         sentences.push(t!("rules-lead-enough-from-round", round = FALLBACK_ROUND));
     }
     sentences
@@ -157,12 +143,7 @@ mod tests {
         for method in Method::ALL.into_iter().chain([Method::KOfN]) {
             let sentences = rules(&terms(method, "0.5"), None, PresentRule::MoreThanHalf, 2);
             assert!(!Text::paragraph(&sentences).is_empty(), "{method:?}");
-            assert!(
-                sentences
-                    .iter()
-                    .all(|sentence| sentence.to_string().ends_with('.')),
-                "{sentences:?}"
-            );
+            assert!(sentences.iter().all(|sentence| sentence.to_string().ends_with('.')), "{sentences:?}");
         }
     }
 }

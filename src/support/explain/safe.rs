@@ -11,19 +11,10 @@ const TRANSFER: &str = "transfer(address,uint256)";
 
 pub(crate) fn transaction_facts(request: &SafeRequest) -> Facts {
     let mut facts = match &request.action {
-        SafeAction::Call {
-            to,
-            value_wei,
-            data,
-        } => call_facts(&PlainCall {
-            to: *to,
-            value_wei: *value_wei,
-            data: data.clone(),
-        }),
-        SafeAction::RemoveModule(removal) => vec![(
-            t!("safe-label-removes-module"),
-            Text::verbatim(removal.module),
-        )],
+        SafeAction::Call { to, value_wei, data } => {
+            call_facts(&PlainCall { to: *to, value_wei: *value_wei, data: data.clone() })
+        }
+        SafeAction::RemoveModule(removal) => vec![(t!("safe-label-removes-module"), Text::verbatim(removal.module))],
         SafeAction::ChangeOwners(change) => owner_facts(*change, request.threshold),
         SafeAction::Empty => vec![(t!("safe-label-does"), t!("safe-only-nonce"))],
     };
@@ -32,11 +23,7 @@ pub(crate) fn transaction_facts(request: &SafeRequest) -> Facts {
         true => t!("safe-nonce-replaces", nonce),
         false => nonce,
     };
-    let signed_by = t!(
-        "safe-signed-by-owners",
-        need = request.threshold,
-        owners = request.owners.len()
-    );
+    let signed_by = t!("safe-signed-by-owners", need = request.threshold, owners = request.owners.len());
     facts.extend([
         ("Safe".to_text(), wallet(request.wallet)),
         (t!("safe-label-nonce"), nonce),
@@ -54,20 +41,14 @@ fn owner_facts(change: OwnerChange, present: u8) -> Facts {
     };
     let old = old.map(|old| (t!("safe-label-removes-owner"), Text::verbatim(old)));
     let new = new.map(|new| (t!("safe-label-adds-owner"), Text::verbatim(new)));
-    let threshold = (
-        t!("safe-label-threshold"),
-        t!("safe-owners-afterwards", threshold),
-    );
+    let threshold = (t!("safe-label-threshold"), t!("safe-owners-afterwards", threshold));
     old.into_iter().chain(new).chain([threshold]).collect()
 }
 
 fn call_facts(outer: &PlainCall) -> Facts {
     let amount = |call: &PlainCall| t!("safe-amount", amount = ether(call.value_wei));
     let calls = |how| (t!("safe-label-calls"), how);
-    let mut facts = vec![
-        (t!("safe-label-pays"), amount(outer)),
-        (t!("safe-label-pays-to"), Text::verbatim(outer.to)),
-    ];
+    let mut facts = vec![(t!("safe-label-pays"), amount(outer)), (t!("safe-label-pays-to"), Text::verbatim(outer.to))];
     match PlainCall::executed_by(&outer.data) {
         Some(inner) => {
             facts.extend([
@@ -85,9 +66,7 @@ fn call_facts(outer: &PlainCall) -> Facts {
         }
         None => facts.extend((!outer.data.is_empty()).then(|| calls(call(&outer.data)))),
     }
-    facts.extend(
-        (!outer.data.is_empty()).then(|| (t!("safe-label-data"), Text::verbatim(&outer.data))),
-    );
+    facts.extend((!outer.data.is_empty()).then(|| (t!("safe-label-data"), Text::verbatim(&outer.data))));
     facts.extend(loss(outer).map(|loss| (t!("signer-label-warning"), loss)));
     facts
 }
@@ -108,16 +87,13 @@ pub fn loss(call: &PlainCall) -> Option<Text> {
 /// Returns the address and the number in a call of a token. The number is `None` if it has more than 128 bits.
 fn token_call(data: &CallData, function: &str) -> Option<(Address, Option<u128>)> {
     let [party, number] = data.arguments(function)?;
-    let low = number
-        .strip_prefix(&[0; 16])
-        .and_then(|low| low.try_into().ok());
+    let low = number.strip_prefix(&[0; 16]).and_then(|low| low.try_into().ok());
     Some((Address::from_word(party)?, low.map(u128::from_be_bytes)))
 }
 
 /// Describes the two calls that move tokens, and warns of all others.
 fn call(data: &CallData) -> Text {
-    let call_of =
-        |function| token_call(data, function).map(|(to, number)| (Text::verbatim(to), number));
+    let call_of = |function| token_call(data, function).map(|(to, number)| (Text::verbatim(to), number));
     // ERC-20 and ERC-721 have the same function `approve`, and only the contract knows which it is.
     match (call_of(TRANSFER), call_of("approve(address,uint256)")) {
         (Some((to, Some(number))), _) => t!("safe-token-sends", number, to),
@@ -132,11 +108,7 @@ fn call(data: &CallData) -> Text {
 }
 
 pub(crate) fn wallet(wallet: Wallet) -> Text {
-    t!(
-        "safe-on-chain",
-        address = Text::verbatim(wallet.address),
-        chain = Text::verbatim(wallet.chain_id)
-    )
+    t!("safe-on-chain", address = Text::verbatim(wallet.address), chain = Text::verbatim(wallet.chain_id))
 }
 
 /// Writes an amount in ether, exactly and without trailing zeros.
@@ -163,10 +135,7 @@ mod tests {
     fn a_call_is_explained_only_if_it_is_exactly_a_transfer_or_an_allowance() {
         let party = format!("{:0>64}", &PARTY[2..]);
         let transfer = format!("0xa9059cbb{party}{:064x}", 2_500_000);
-        assert_eq!(
-            call_of(&transfer),
-            format!("as a token, to send 2500000 of its smallest units to {PARTY}")
-        );
+        assert_eq!(call_of(&transfer), format!("as a token, to send 2500000 of its smallest units to {PARTY}"));
         let allowance = call_of(&format!("0x095ea7b3{party}{}", "f".repeat(64)));
         assert!(allowance.contains(&format!("let {PARTY} take an unlimited number")));
         let dirty_address = transfer.replacen("cbb00", "cbb01", 1);
@@ -178,48 +147,27 @@ mod tests {
     #[test]
     fn an_allowance_has_both_of_its_meanings() {
         let allowance = call_of(&format!("0x095ea7b3{:0>64}{:064x}", &PARTY[2..], 0));
-        assert!(
-            allowance.contains("take 0 of its smallest units"),
-            "{allowance}"
-        );
-        assert!(
-            allowance.ends_with("take the NFT with the number 0"),
-            "{allowance}"
-        );
+        assert!(allowance.contains("take 0 of its smallest units"), "{allowance}");
+        assert!(allowance.ends_with("take the NFT with the number 0"), "{allowance}");
     }
 
     fn transfer(to: &str) -> PlainCall {
         PlainCall {
             to: TOKEN.parse().unwrap(),
             value_wei: 0,
-            data: format!("0xa9059cbb{:0>64}{:064x}", &to[2..], 5)
-                .parse()
-                .unwrap(),
+            data: format!("0xa9059cbb{:0>64}{:064x}", &to[2..], 5).parse().unwrap(),
         }
     }
 
     fn through_second_safe(call: PlainCall) -> PlainCall {
         let safe = PARTY.parse().unwrap();
-        let transaction = SafeTransaction {
-            chain_id: 1,
-            safe,
-            call,
-            nonce: 0,
-        };
-        PlainCall {
-            to: safe,
-            value_wei: 0,
-            data: transaction.execution(&[].into()),
-        }
+        let transaction = SafeTransaction { chain_id: 1, safe, call, nonce: 0 };
+        PlainCall { to: safe, value_wei: 0, data: transaction.execution(&[].into()) }
     }
 
     #[test]
     fn money_that_nobody_can_get_back_is_named() {
-        let burnt = PlainCall {
-            to: Address::ZERO,
-            value_wei: 1,
-            data: CallData::default(),
-        };
+        let burnt = PlainCall { to: Address::ZERO, value_wei: 1, data: CallData::default() };
         for lost in [burnt, transfer(TOKEN), transfer("0x0")] {
             assert!(loss(&lost).is_some(), "{lost:?}");
             assert_eq!(loss(&through_second_safe(lost.clone())), loss(&lost));
@@ -233,13 +181,7 @@ mod tests {
         let facts = call_facts(&through_second_safe(transfer(PARTY)));
         assert_eq!(facts[4].0, "and pays to");
         assert_eq!(facts[4].1, TOKEN);
-        assert!(
-            facts[5]
-                .1
-                .to_string()
-                .contains(&format!("send 5 of its smallest units to {PARTY}")),
-            "{facts:?}"
-        );
+        assert!(facts[5].1.to_string().contains(&format!("send 5 of its smallest units to {PARTY}")), "{facts:?}");
         let hash = CallData::call("approveHash(bytes32)", &[[7; 32]]);
         assert!(call(&hash).to_string().contains("shows only the hash"));
     }

@@ -8,10 +8,7 @@ use aegis_language::{Text, t};
 pub fn closed_round(round: &SecretRound) -> Option<Text> {
     match round.stage {
         SecretRoundStage::Open => None,
-        SecretRoundStage::Sealed => Some(t!(
-            "secret-closed-waits-decrypt",
-            seats = Text::series(&round.waits_for)
-        )),
+        SecretRoundStage::Sealed => Some(t!("secret-closed-waits-decrypt", seats = Text::series(&round.waits_for))),
         SecretRoundStage::Void => Some(t!("secret-closed-waits-new")),
     }
 }

@@ -5,8 +5,8 @@ use aegis_answers::plain;
 use aegis_answers::proposals::Proposal;
 use aegis_language::{Text, ToText as _, t};
 use aegis_ledger::{
-    AgentId, BallotRequest, Document, Name, NamedSigner, ProposalNo, SignatureRequest,
-    SignerDefinition, SignerKind, SignerSubject,
+    AgentId, BallotRequest, Document, Name, NamedSigner, ProposalNo, SignatureRequest, SignerDefinition, SignerKind,
+    SignerSubject,
 };
 use serde::Deserialize as _;
 use serde_json::Value;
@@ -29,10 +29,7 @@ pub struct SubjectWords {
 impl SubjectWords {
     /// Returns `None` if the approval is not about a signer, or about one of a kind that this version does not know.
     #[must_use]
-    pub fn of_approval(
-        approval: &ApprovalDetails,
-        present: Option<&SignerDefinition>,
-    ) -> Option<Self> {
+    pub fn of_approval(approval: &ApprovalDetails, present: Option<&SignerDefinition>) -> Option<Self> {
         let subject = serde_json::from_str(approval.action.get()).ok()?;
         Self::new(approval.signer.as_ref()?, &subject, present)
     }
@@ -46,23 +43,15 @@ impl SubjectWords {
 
     /// A new definition is compared with `present`, which must be the one that the document names.
     #[must_use]
-    pub fn new(
-        signer: &Name,
-        subject: &SignerSubject,
-        present: Option<&SignerDefinition>,
-    ) -> Option<Self> {
+    pub fn new(signer: &Name, subject: &SignerSubject, present: Option<&SignerDefinition>) -> Option<Self> {
         let (heading, facts) = match subject {
             SignerSubject::DefineSigner(new) => (
                 t!("signer-gets-definition", signer),
-                present.map_or_else(
-                    || definition_facts(new),
-                    |present| changed_facts(present, new),
-                ),
+                present.map_or_else(|| definition_facts(new), |present| changed_facts(present, new)),
             ),
-            SignerSubject::EndSigner {} => (
-                t!("signer-ends", signer),
-                vec![(t!("signer-label-warning"), t!("signer-key-lost"))],
-            ),
+            SignerSubject::EndSigner {} => {
+                (t!("signer-ends", signer), vec![(t!("signer-label-warning"), t!("signer-key-lost"))])
+            }
             SignerSubject::Sign(request) => request_facts(signer, request)?,
         };
         Some(Self {
@@ -107,26 +96,16 @@ pub fn signer_of(proposal: &Proposal) -> Option<Name> {
 /// Returns the facts of a new definition, each with what it was before if that differs.
 fn changed_facts(present: &SignerDefinition, new: &SignerDefinition) -> Facts {
     let (before, after) = (definition_facts(present), definition_facts(new));
-    let value_in = |facts: &Facts, name: &Text| {
-        facts
-            .iter()
-            .find(|(known, _)| known == name)
-            .map(|(_, value)| value.clone())
-    };
-    let gone = before
-        .iter()
-        .filter(|(name, _)| value_in(&after, name).is_none());
-    let gone: Facts = gone
-        .map(|(name, was)| (name.clone(), t!("signer-value-removed", was)))
-        .collect();
+    let value_in =
+        |facts: &Facts, name: &Text| facts.iter().find(|(known, _)| known == name).map(|(_, value)| value.clone());
+    let gone = before.iter().filter(|(name, _)| value_in(&after, name).is_none());
+    let gone: Facts = gone.map(|(name, was)| (name.clone(), t!("signer-value-removed", was))).collect();
     let mut facts = Facts::new();
     for (name, value) in after.iter().cloned() {
         match value_in(&before, &name) {
             Some(was) if was == value => facts.push((name, value)),
             // Pages list the new people by their names, in place of the first of these facts.
-            Some(was) if name == people_label() => {
-                facts.extend([(name, value), (t!("signer-label-people-were"), was)])
-            }
+            Some(was) if name == people_label() => facts.extend([(name, value), (t!("signer-label-people-were"), was)]),
             Some(was) => facts.push((name, t!("signer-value-changed", value, was))),
             None => facts.push((name, t!("signer-value-added", value))),
         }
@@ -154,38 +133,25 @@ pub fn definition_in(document: &Document) -> Option<(NamedSigner, SignerDefiniti
 
 #[must_use]
 pub fn definition_facts(definition: &SignerDefinition) -> Facts {
-    let longest = |seconds: u32| {
-        (
-            t!("signer-label-valid-for"),
-            t!("signer-at-most", period = duration(seconds.into())),
-        )
-    };
+    let longest =
+        |seconds: u32| (t!("signer-label-valid-for"), t!("signer-at-most", period = duration(seconds.into())));
     let signs = |what| (t!("signer-label-signs"), what);
     let mut facts = match &definition.kind {
         SignerKind::Jwt(jwt) => {
-            let audience = jwt
-                .audience
-                .as_ref()
-                .map(|audience| (t!("signer-label-audience"), written(audience)));
+            let audience = jwt.audience.as_ref().map(|audience| (t!("signer-label-audience"), written(audience)));
             let facts = [signs(t!("signer-kind-receipts")), longest(jwt.longest_s)];
             facts.into_iter().chain(audience).collect()
         }
         SignerKind::Ssh(ssh) => {
-            let forwarding = ssh
-                .forwarding
-                .then(|| (t!("signer-label-forwarding"), t!("signer-forwarding-ports")));
+            let forwarding = ssh.forwarding.then(|| (t!("signer-label-forwarding"), t!("signer-forwarding-ports")));
             let logins = Vec::from_iter(ssh.logins.iter().map(written));
-            let facts = [
-                signs(t!("signer-kind-ssh")),
-                (t!("signer-label-logins"), name_list(&logins)),
-                longest(ssh.longest_s),
-            ];
+            let facts =
+                [signs(t!("signer-kind-ssh")), (t!("signer-label-logins"), name_list(&logins)), longest(ssh.longest_s)];
             facts.into_iter().chain(forwarding).collect()
         }
-        SignerKind::File(file) => vec![
-            signs(t!("signer-kind-files")),
-            (t!("signer-label-namespace"), written(&file.namespace)),
-        ],
+        SignerKind::File(file) => {
+            vec![signs(t!("signer-kind-files")), (t!("signer-label-namespace"), written(&file.namespace))]
+        }
         SignerKind::Ballot(body) => vec![
             signs(t!("signer-kind-ballots")),
             (t!("signer-label-parent"), written(body.parent)),
@@ -203,49 +169,27 @@ pub fn definition_facts(definition: &SignerDefinition) -> Facts {
             vec![signs(t!("signer-kind-safe")), ("Safe".to_text(), wallet)]
         }
     };
-    facts.extend([
-        (t!("signer-label-needs"), deciders(definition)),
-        (people_label(), name_list(&definition.people)),
-    ]);
-    facts.extend(
-        definition
-            .signed_requests
-            .then(|| (t!("signer-label-requests"), t!("signer-requests-signed"))),
-    );
-    facts.extend(
-        definition
-            .group
-            .as_ref()
-            .map(|group| (t!("signer-label-group"), t!("signer-later-members", group))),
-    );
+    facts.extend([(t!("signer-label-needs"), deciders(definition)), (people_label(), name_list(&definition.people))]);
+    facts.extend(definition.signed_requests.then(|| (t!("signer-label-requests"), t!("signer-requests-signed"))));
+    facts.extend(definition.group.as_ref().map(|group| (t!("signer-label-group"), t!("signer-later-members", group))));
     facts
 }
 
 /// Returns the heading and the facts of a request.
 fn request_facts(signer: &Name, request: &SignatureRequest) -> Option<(Text, Facts)> {
-    let lifetime = |seconds: u32| {
-        (
-            t!("signer-label-valid-for"),
-            t!("signer-after-final", period = duration(seconds.into())),
-        )
-    };
+    let lifetime =
+        |seconds: u32| (t!("signer-label-valid-for"), t!("signer-after-final", period = duration(seconds.into())));
     Some(match request {
         SignatureRequest::Jwt(jwt) => (
             t!("signer-signs-receipt", signer),
-            vec![
-                (t!("signer-label-action"), written(jwt.action.get())),
-                lifetime(jwt.lifetime_s),
-            ],
+            vec![(t!("signer-label-action"), written(jwt.action.get())), lifetime(jwt.lifetime_s)],
         ),
         SignatureRequest::Ssh(ssh) => (
             t!("signer-signs-ssh", signer),
             vec![
                 (t!("signer-label-logs-in-as"), written(&ssh.login)),
                 (t!("signer-label-on-servers"), t!("signer-every-server")),
-                (
-                    t!("signer-label-with-key"),
-                    written(ssh.public_key.fingerprint()),
-                ),
+                (t!("signer-label-with-key"), written(ssh.public_key.fingerprint())),
                 lifetime(ssh.lifetime_s),
                 (
                     t!("signer-label-permits"),
@@ -264,10 +208,7 @@ fn request_facts(signer: &Name, request: &SignatureRequest) -> Option<(Text, Fac
                 (t!("signer-label-file-name"), written(&file.name)),
             ],
         ),
-        SignatureRequest::Safe(safe) => (
-            t!("signer-signs-transaction", signer),
-            transaction_facts(safe),
-        ),
+        SignatureRequest::Safe(safe) => (t!("signer-signs-transaction", signer), transaction_facts(safe)),
         SignatureRequest::Ballot(BallotRequest::Registration(body)) => (
             t!("signer-signs-registration", signer),
             vec![
@@ -305,14 +246,8 @@ mod tests {
             "wallet": {"chain_id": 1, "address": PARTY}, "nonce": 5, "replace": true, "owners": [PARTY], "threshold": 1,
             "action": {"call": {"to": PARTY, "value_wei": "10000000000000000000"}},
         }}));
-        assert_eq!(
-            words.heading,
-            "the signer treasury signs a transaction of its Safe"
-        );
-        assert!(
-            words.facts[0].1.to_string().starts_with("10 ETH "),
-            "{words:?}"
-        );
+        assert_eq!(words.heading, "the signer treasury signs a transaction of its Safe");
+        assert!(words.facts[0].1.to_string().starts_with("10 ETH "), "{words:?}");
         assert_eq!(words.facts[3].0, "nonce");
         assert_eq!(words.facts[3].1, "5, in place of an earlier request");
         assert_eq!(words.facts[4].1, "1 of 1 owners, as the requester states");
@@ -320,13 +255,7 @@ mod tests {
 
     #[test]
     fn the_name_of_a_file_cannot_reverse_the_text() {
-        let file =
-            json!({"name": "a\u{202e}gz.exe", "sha256": "0".repeat(64), "namespace": "file"});
-        assert!(
-            !words(&json!({"file": file})).facts[2]
-                .1
-                .to_string()
-                .contains('\u{202e}')
-        );
+        let file = json!({"name": "a\u{202e}gz.exe", "sha256": "0".repeat(64), "namespace": "file"});
+        assert!(!words(&json!({"file": file})).facts[2].1.to_string().contains('\u{202e}'));
     }
 }

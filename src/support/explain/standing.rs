@@ -16,14 +16,9 @@ pub fn rules(counting: Option<&Counting>) -> Vec<Text> {
         let hold = duration(hold_s);
         t!("standing-approved-soon-been", hold)
     });
-    let is_inexact = counting
-        .and_then(|it| it.absent.as_ref())
-        .is_some_and(|share| share.contains('/'));
+    let is_inexact = counting.and_then(|it| it.absent.as_ref()).is_some_and(|share| share.contains('/'));
     let rounding = is_inexact.then(|| t!("standing-absent-rounded"));
-    [absent_text(counting), rounding, hold]
-        .into_iter()
-        .flatten()
-        .collect()
+    [absent_text(counting), rounding, hold].into_iter().flatten().collect()
 }
 
 /// Warns that a standing vote can end before its deadline.
@@ -65,33 +60,20 @@ impl HoldProgress {
     #[must_use]
     pub fn of(proposal: &Proposal, now: Timestamp) -> Option<Self> {
         let state = &proposal.state;
-        let hold_s = state
-            .counting
-            .as_ref()?
-            .hold_s
-            .filter(|_| proposal.takes_ballots())?;
+        let hold_s = state.counting.as_ref()?.hold_s.filter(|_| proposal.takes_ballots())?;
         let deadline = state.voting_deadline?.timestamp();
         let passing_since = state.passing_since.map(|since| since.timestamp());
         let hold = SignedDuration::from_secs(hold_s.try_into().ok()?);
         let ends = passing_since.unwrap_or(now).checked_add(hold).ok()?;
         let outlook = match passing_since {
-            None if ends < deadline => t!(
-                "standing-approved-once-been-passing",
-                hold = duration(hold_s)
-            ),
+            None if ends < deadline => t!("standing-approved-once-been-passing", hold = duration(hold_s)),
             None => t!("standing-approved-if-passing"),
             Some(_) if ends.min(deadline) <= now => {
                 t!("standing-approved-moment-unless")
             }
-            Some(_) => t!(
-                "standing-approved-unless-stops-passing",
-                when = left(ends.min(deadline), now)
-            ),
+            Some(_) => t!("standing-approved-unless-stops-passing", when = left(ends.min(deadline), now)),
         };
-        Some(Self {
-            passing_since,
-            outlook,
-        })
+        Some(Self { passing_since, outlook })
     }
 
     /// Writes the progress for a terminal.
@@ -110,12 +92,9 @@ mod tests {
 
     #[test]
     fn the_share_for_absent_electors_is_a_part_of_a_vote() {
-        for (share, vote) in [
-            ("1", "a vote"),
-            ("0.5", "half a vote"),
-            ("0.1", "1/10 of a vote"),
-            ("0.75", "0.75 of a vote"),
-        ] {
+        for (share, vote) in
+            [("1", "a vote"), ("0.5", "half a vote"), ("0.1", "1/10 of a vote"), ("0.75", "0.75 of a vote")]
+        {
             let expected = format!("everybody who does not vote counts as {vote} against");
             assert_eq!(absent_rule(share).to_string(), expected);
         }

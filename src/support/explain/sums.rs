@@ -9,9 +9,7 @@ const CURRENCIES: [&str; 44] = [
     "¥", "₹", "₩", "₺", "₽", "₴", "₪", "円", "元", "원",
 ];
 /// The characters that can stand between groups of digits.
-const SEPARATORS: [char; 9] = [
-    ',', '.', '\'', '’', '٬', ' ', '\u{a0}', '\u{202f}', '\u{2009}',
-];
+const SEPARATORS: [char; 9] = [',', '.', '\'', '’', '٬', ' ', '\u{a0}', '\u{202f}', '\u{2009}'];
 /// The zeros of the scripts whose digits are read.
 const ZEROS: [char; 5] = ['0', '٠', '۰', '०', '０'];
 /// The first character of the scripts of East Asia, which have no spaces between words.
@@ -44,9 +42,8 @@ pub fn split_sum<'t>(line: &'t str, named: &str) -> Option<(&'t str, TypedSum<'t
         let (name, before) = without_currency(&line[..start], named);
         let is_apart = |last: char| last.is_whitespace() || ":=;".contains(last);
         let last = line[..start].chars().next_back();
-        let begins_here = last.is_none_or(|last| {
-            is_apart(last) || (last >= FIRST_WITHOUT_SPACES && digit(last).is_none())
-        });
+        let begins_here =
+            last.is_none_or(|last| is_apart(last) || (last >= FIRST_WITHOUT_SPACES && digit(last).is_none()));
         let name = name.trim_end_matches(|char| is_apart(char) || ",-–：".contains(char));
         let currency = after.or(before);
         (begins_here || before.is_some()).then_some((name, TypedSum { amount, currency }))
@@ -65,19 +62,14 @@ fn without_currency<'t>(text: &'t str, named: &str) -> (&'t str, Option<&'t str>
     let known = std::iter::once(named).chain(CURRENCIES);
     let found = known.filter(|name| !name.is_empty()).find_map(|name| {
         let (before, currency) = text.split_at_checked(text.len().checked_sub(name.len())?)?;
-        let is_in_word =
-            before.ends_with(char::is_alphabetic) && name.starts_with(char::is_alphabetic);
+        let is_in_word = before.ends_with(char::is_alphabetic) && name.starts_with(char::is_alphabetic);
         (currency.eq_ignore_ascii_case(name) && !is_in_word).then_some((before, currency))
     });
-    found.map_or((text, None), |(before, currency)| {
-        (before.trim_end(), Some(currency))
-    })
+    found.map_or((text, None), |(before, currency)| (before.trim_end(), Some(currency)))
 }
 
 fn digit(char: char) -> Option<u32> {
-    let mut values = ZEROS
-        .iter()
-        .filter_map(|zero| u32::from(char).checked_sub(u32::from(*zero)));
+    let mut values = ZEROS.iter().filter_map(|zero| u32::from(char).checked_sub(u32::from(*zero)));
     values.find(|value| *value < 10)
 }
 

@@ -36,9 +36,7 @@ fn texts(method: &str, threshold: &str, choices: [u64; 2], others: &Value) -> De
 
 fn value(texts: &DecisionTexts, name: &str) -> Option<String> {
     let rows = texts.rows(Outcome::Approved).into_iter();
-    rows.clone()
-        .find(|(found, _)| *found == name)
-        .map(|(_, value)| value)
+    rows.clone().find(|(found, _)| *found == name).map(|(_, value)| value)
 }
 
 #[test]
@@ -59,11 +57,7 @@ fn common_thresholds_are_written_in_words() {
 #[test]
 fn winning_or_leading_options_are_named() {
     let weight = |heads: &str, power: &str| json!({"heads": heads, "power": power});
-    let (none, two, three) = (
-        weight("0", "0"),
-        weight("2", "2000000000"),
-        weight("3", "3000000000"),
-    );
+    let (none, two, three) = (weight("0", "0"), weight("2", "2000000000"), weight("3", "3000000000"));
     let totals = json!({"leaders": ["1", "2"], "options": [none, two, two]});
     let runoff = json!({"rounds": [
         {"continuing": {"0": two, "1": weight("1", "1000000000"), "2": two}},
@@ -93,13 +87,7 @@ fn winning_or_leading_options_are_named() {
             format!("coffee{unnamed}"),
             "5 on the options; 0 abstained",
         ),
-        (
-            "budget",
-            json!({"count": shares}),
-            "funded",
-            "tea".to_owned(),
-            "tea 3; 0 abstained",
-        ),
+        ("budget", json!({"count": shares}), "funded", "tea".to_owned(), "tea 3; 0 abstained"),
         (
             "quadratic",
             json!({"count": {"leaders": ["0"], "options": [weight("2", "4500000000")]}}),
@@ -113,10 +101,7 @@ fn winning_or_leading_options_are_named() {
         assert_eq!(value(&texts, "votes").as_deref(), Some(votes), "{method}");
         assert_eq!(value(&texts, "threshold"), None, "{method} has a threshold");
         let rejected = texts.rows(Outcome::Rejected);
-        assert!(
-            !rejected.iter().any(|(found, _)| *found == name),
-            "{method}"
-        );
+        assert!(!rejected.iter().any(|(found, _)| *found == name), "{method}");
     }
 }
 
@@ -136,24 +121,15 @@ fn a_verified_result_names_its_tie_and_uses_labels() {
             },
         });
         let members = |value: Value| value.as_object().unwrap().clone();
-        result["rules"]
-            .as_object_mut()
-            .unwrap()
-            .extend(members(settings));
+        result["rules"].as_object_mut().unwrap().extend(members(settings));
         result.as_object_mut().unwrap().extend(members(others));
         let texts = DecisionTexts::read(&document.to_string(), &result.to_string()).unwrap();
         let rows = texts.rows(outcome).into_iter();
-        rows.map(|(name, value)| format!("{name}: {value}"))
-            .collect::<Vec<_>>()
+        rows.map(|(name, value)| format!("{name}: {value}")).collect::<Vec<_>>()
     };
     let count = json!({"leaders": ["0", "1"], "options": [weight(2), weight(2), weight(1)]});
     assert_eq!(
-        rows(
-            "2",
-            json!({}),
-            json!({"count": count, "winner": "a"}),
-            Outcome::Approved
-        )[..3],
+        rows("2", json!({}), json!({"count": count, "winner": "a"}), Outcome::Approved)[..3],
         [
             "winner: Arm, Ada",
             "tie: “Arm, Ada” and “Müller” are tied. By the rule for ties, Arm, Ada wins.",

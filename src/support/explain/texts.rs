@@ -13,8 +13,8 @@ use std::num::ParseIntError;
 use aegis_answers::proposals::SECRET_VOTE;
 use aegis_crypto::json::{JsonError, Limits, from_slice_strict};
 use aegis_ledger::{
-    Approval, Document, FullResult, Level, Method, NamedRule, Outcome, Ppb, ProposalNo,
-    ProposalSettings, Requirement, is_secret_tally_version,
+    Approval, Document, FullResult, Level, Method, NamedRule, Outcome, Ppb, ProposalNo, ProposalSettings, Requirement,
+    is_secret_tally_version,
 };
 use aegis_verify::ProvenBundle;
 use serde::Deserialize;
@@ -30,10 +30,7 @@ use crate::standing::absent_rule;
 use crate::time::duration;
 
 /// The limits for parsing a text. The committee has certified the text's digest, so its length needs no limit.
-const LIMITS: Limits = Limits {
-    depth: 16,
-    bytes: usize::MAX,
-};
+const LIMITS: Limits = Limits { depth: 16, bytes: usize::MAX };
 /// The power of one vote, in parts per billion.
 const ONE_PPB: u128 = Ppb::ONE.0 as u128;
 
@@ -218,12 +215,8 @@ impl DecisionTexts {
             election,
             requirement: None,
             rule: parsed.as_ref().and_then(Document::rule),
-            motion: parsed.and_then(|it| {
-                ProposalSettings::read(it.settings.as_deref(), Level::LATEST)
-                    .ok()?
-                    .links
-                    .motion()
-            }),
+            motion: parsed
+                .and_then(|it| ProposalSettings::read(it.settings.as_deref(), Level::LATEST).ok()?.links.motion()),
         })
     }
 
@@ -247,9 +240,7 @@ impl DecisionTexts {
 
     /// Whether a tie between options has left the vote without a decision.
     pub(crate) fn is_tied(&self) -> bool {
-        self.election
-            .as_ref()
-            .is_some_and(ElectionOutcome::is_undecided)
+        self.election.as_ref().is_some_and(ElectionOutcome::is_undecided)
     }
 
     pub(crate) fn title(&self) -> String {
@@ -271,15 +262,12 @@ impl DecisionTexts {
         {
             let (yes, needed) = (self.result.choices.r#for.heads, rules.quorum_required);
             let asked = rules.electorate_size;
-            let rule = self.rule.as_ref().map_or_else(
-                || "none; the requester chose the approvers".to_owned(),
-                NamedRule::to_string,
-            );
+            let rule = self
+                .rule
+                .as_ref()
+                .map_or_else(|| "none; the requester chose the approvers".to_owned(), NamedRule::to_string);
             return vec![
-                (
-                    "approved",
-                    format!("by {yes} of {asked} approvers; {needed} were needed"),
-                ),
+                ("approved", format!("by {yes} of {asked} approvers; {needed} were needed")),
                 ("rule", rule),
                 ("requester", approval.requester),
                 ("action", approval.action.get().to_owned()),
@@ -288,83 +276,35 @@ impl DecisionTexts {
         let ids = rules.options.iter().map(|option| &option.id);
         let names = self.labels.names(ids);
         let chosen = match (&self.election, outcome) {
-            (Some(election), Outcome::Approved | Outcome::NoConsensus) => election
-                .clone()
-                .with_reason(self.lacks_majority(), rules.none_of_these)
-                .rows(),
+            (Some(election), Outcome::Approved | Outcome::NoConsensus) => {
+                election.clone().with_reason(self.lacks_majority(), rules.none_of_these).rows()
+            }
             (None, Outcome::Approved) => Vec::from_iter(self.result.chosen(&names)),
             _ => Vec::new(),
         };
         let needed = match rules.options.as_slice() {
-            [] => self
-                .result
-                .requirement_rows(rules, outcome, self.requirement),
+            [] => self.result.requirement_rows(rules, outcome, self.requirement),
             _ => vec![("method", rules.method_text())],
         };
         let policy = &rules.policy;
-        let rest = [
-            ("votes", self.result.votes(rules, &names, outcome)),
-            ("voted", self.result.turnout(rules)),
-        ];
-        let policy = (
-            "policy",
-            format!("{}, version {}", policy.name, policy.version),
-        );
-        let absent = rules
-            .absent
-            .as_deref()
-            .map(|share| ("absent", absent_rule(share).to_string()));
-        let hold_s = rules
-            .hold_s
-            .and_then(|Number(seconds)| seconds.try_into().ok());
-        let hold = hold_s.map(|seconds| {
-            (
-                "hold",
-                format!("approved early after passing for {}", duration(seconds)),
-            )
-        });
-        let secret = rules
-            .is_secret()
-            .then(|| ("ballots", SECRET_VOTE.to_owned()));
+        let rest = [("votes", self.result.votes(rules, &names, outcome)), ("voted", self.result.turnout(rules))];
+        let policy = ("policy", format!("{}, version {}", policy.name, policy.version));
+        let absent = rules.absent.as_deref().map(|share| ("absent", absent_rule(share).to_string()));
+        let hold_s = rules.hold_s.and_then(|Number(seconds)| seconds.try_into().ok());
+        let hold = hold_s.map(|seconds| ("hold", format!("approved early after passing for {}", duration(seconds))));
+        let secret = rules.is_secret().then(|| ("ballots", SECRET_VOTE.to_owned()));
         let electors = format!("{}, chosen by the author", rules.electorate_size);
         let electors = self.has_chosen_electors().then_some(("electors", electors));
-        let run_off = self.lacks_majority().then(|| {
-            (
-                "run-off",
-                self.labels.names(&self.result.run_off).join(", "),
-            )
+        let run_off = self.lacks_majority().then(|| ("run-off", self.labels.names(&self.result.run_off).join(", ")));
+        let majority = rules.majority.as_deref().filter(|_| !rules.options.is_empty()).map(|majority| match majority {
+            "present" => ("majority", "more than half of all who were present or represented".to_owned()),
+            other => ("majority", other.to_owned()),
         });
-        let majority = rules
-            .majority
-            .as_deref()
-            .filter(|_| !rules.options.is_empty())
-            .map(|majority| match majority {
-                "present" => (
-                    "majority",
-                    "more than half of all who were present or represented".to_owned(),
-                ),
-                other => ("majority", other.to_owned()),
-            });
         let meeting = rules.in_meeting.as_ref().map(|it| {
-            let notice = if it.is_noticed {
-                ""
-            } else {
-                "; not in the notice"
-            };
-            (
-                "meeting",
-                format!(
-                    "{} present, {} represented{notice}",
-                    it.present, it.represented
-                ),
-            )
+            let notice = if it.is_noticed { "" } else { "; not in the notice" };
+            ("meeting", format!("{} present, {} represented{notice}", it.present, it.represented))
         });
-        let amends = self.motion.map(|motion| {
-            (
-                "amends",
-                format!("{motion}; this vote decides only the wording"),
-            )
-        });
+        let amends = self.motion.map(|motion| ("amends", format!("{motion}; this vote decides only the wording")));
         amends
             .into_iter()
             .chain(chosen)
@@ -392,8 +332,7 @@ impl Rules {
     }
 
     fn seats(&self) -> u32 {
-        self.seats
-            .map_or(1, |Number(seats)| u32::try_from(seats).unwrap_or(u32::MAX))
+        self.seats.map_or(1, |Number(seats)| u32::try_from(seats).unwrap_or(u32::MAX))
     }
 
     /// The method, and the author's settings for it.
@@ -401,8 +340,7 @@ impl Rules {
         let parts = [
             Some(self.method.replace('_', " ")),
             self.seats.map(|seats| format!("{seats} seats")),
-            self.choose
-                .map(|limit| format!("at most {limit} on a ballot")),
+            self.choose.map(|limit| format!("at most {limit} on a ballot")),
             self.complete.then(|| "with raised shares".to_owned()),
         ];
         parts.into_iter().flatten().collect::<Vec<_>>().join(", ")
@@ -411,9 +349,7 @@ impl Rules {
 
 /// The name of the option at a position.
 fn name_at(names: &[String], Number(place): Number) -> &str {
-    let name = usize::try_from(place)
-        .ok()
-        .and_then(|place| names.get(place));
+    let name = usize::try_from(place).ok().and_then(|place| names.get(place));
     name.map_or("?", String::as_str)
 }
 
@@ -436,11 +372,7 @@ impl ResultTexts {
 
     /// The votes for each side, or for each option.
     fn votes(&self, rules: &Rules, names: &[String], outcome: Outcome) -> String {
-        let Choices {
-            abstain,
-            against,
-            r#for: favour,
-        } = &self.choices;
+        let Choices { abstain, against, r#for: favour } = &self.choices;
         // Before the decryption, all voters of a secret vote count as having marked options, and nothing else is known.
         let is_counted = match rules.options.is_empty() {
             true => self.options.heads == Number(0) && outcome != Outcome::NoQuorum,
@@ -454,10 +386,8 @@ impl ResultTexts {
         }
         let mut behind = self.count.behind();
         behind.sort_by_key(|(_, power, _)| Reverse(*power));
-        let behind: Vec<_> = behind
-            .into_iter()
-            .map(|(place, _, votes)| format!("{} {votes}", name_at(names, place)))
-            .collect();
+        let behind: Vec<_> =
+            behind.into_iter().map(|(place, _, votes)| format!("{} {votes}", name_at(names, place))).collect();
         let behind = match behind.as_slice() {
             [] => format!("{} on the options", self.options),
             behind => behind.join(separator(behind)),
@@ -476,24 +406,15 @@ impl ResultTexts {
 
     /// The turnout and the quorum.
     fn turnout(&self, rules: &Rules) -> String {
-        let Choices {
-            abstain,
-            against,
-            r#for: favour,
-        } = &self.choices;
+        let Choices { abstain, against, r#for: favour } = &self.choices;
         let counted = [abstain, against, favour, &self.options];
-        let voted = counted.iter().fold(self.excluded.0, |sum, weight| {
-            sum.saturating_add(weight.heads.0)
-        });
+        let voted = counted.iter().fold(self.excluded.0, |sum, weight| sum.saturating_add(weight.heads.0));
         let mut text = format!("{voted} of {} electors", rules.electorate_size);
         if self.delegated > Number(0) {
             text.push_str(&format!(", {} of them through a delegate", self.delegated));
         }
         if self.excluded > Number(0) {
-            let excluded = format!(
-                ", {} not counted because of evidence against them",
-                self.excluded
-            );
+            let excluded = format!(", {} not counted because of evidence against them", self.excluded);
             text.push_str(&excluded);
         }
         match rules.in_meeting {
@@ -510,10 +431,7 @@ impl OptionFigures {
             let powers = last.continuing.values().map(|weight| weight.power);
             let most = powers.max().filter(|most| *most > Number(0));
             let options = last.continuing.iter();
-            return options
-                .filter(|(_, weight)| Some(weight.power) == most)
-                .map(|(option, _)| *option)
-                .collect();
+            return options.filter(|(_, weight)| Some(weight.power) == most).map(|(option, _)| *option).collect();
         }
         self.leaders.iter().chain(&self.winners).copied().collect()
     }
@@ -522,9 +440,7 @@ impl OptionFigures {
     fn behind(&self) -> Vec<(Number, Number, String)> {
         if let Some(first) = self.stages.first() {
             let options = first.votes.iter();
-            return options
-                .map(|(option, power)| (*option, *power, votes(power.0)))
-                .collect();
+            return options.map(|(option, power)| (*option, *power, votes(power.0))).collect();
         }
         let last = self.rounds.last().into_iter();
         let continuing = last.flat_map(|last| last.continuing.clone());
@@ -532,7 +448,6 @@ impl OptionFigures {
         let funded = self.funded.iter();
         let funded = funded.map(|funded| (funded.option, funded.supporters));
         let all = continuing.chain(totals).chain(funded);
-        all.map(|(option, weight)| (option, weight.power, weight.to_string()))
-            .collect()
+        all.map(|(option, weight)| (option, weight.power, weight.to_string())).collect()
     }
 }

@@ -17,29 +17,20 @@ pub fn tier_text(required: &RequiredTier, policy: Option<&Policy>) -> Text {
         Some(amount) if amount > tier.over => t!("tiers-amount-over", limit = tier.over),
         Some(_) => t!("tiers-amount-over-together", limit = tier.over, earlier),
     };
-    let category = tier
-        .category
-        .filter(|category| *category > Category::Standard);
+    let category = tier.category.filter(|category| *category > Category::Standard);
     let category = category.map(category_name).map(|category| match policy {
         None => t!("tiers-proposal", category),
         Some(policy) if policy.method == Method::Unanimous => {
             t!("tiers-proposal-needs-votes-everybody", category)
         }
-        Some(policy) => t!(
-            "tiers-proposal-needs",
-            share = share_of_policy(policy),
-            category
-        ),
+        Some(policy) => t!("tiers-proposal-needs", share = share_of_policy(policy), category),
     });
     let needs = [
         tier.need.map(|need| t!("tiers-must-approve", need)),
         category,
         tier.absent.map(|share| absent_rule(&share.to_string())),
     ];
-    let needs = needs
-        .into_iter()
-        .flatten()
-        .reduce(|first, next| t!("tiers-and", first, next));
+    let needs = needs.into_iter().flatten().reduce(|first, next| t!("tiers-and", first, next));
     let text = match needs {
         None => t!("tiers-all-members-decide", reason),
         Some(needs) => t!("tiers-reason-and-needs", reason, needs),

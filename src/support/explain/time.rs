@@ -13,11 +13,7 @@ pub fn local(time: Timestamp) -> String {
 
 fn in_zone(time: Timestamp, zone: &TimeZone) -> String {
     let time = time.to_zoned(zone.clone());
-    let format = if time.offset().is_zero() {
-        "%Y-%m-%d %H:%M UTC"
-    } else {
-        "%Y-%m-%d %H:%M UTC%:z"
-    };
+    let format = if time.offset().is_zero() { "%Y-%m-%d %H:%M UTC" } else { "%Y-%m-%d %H:%M UTC%:z" };
     time.strftime(format).to_string()
 }
 
@@ -25,12 +21,7 @@ fn in_zone(time: Timestamp, zone: &TimeZone) -> String {
 #[must_use]
 pub fn numeric_day(date: Date) -> Text {
     let [day, month] = ["%d", "%m"].map(|format| Text::number(date.strftime(format)));
-    t!(
-        "time-numeric-day",
-        year = i32::from(date.year()),
-        month,
-        day
-    )
+    t!("time-numeric-day", year = i32::from(date.year()), month, day)
 }
 
 /// Writes a time with digits, and names its zone. It needs no names of days and months.
@@ -74,8 +65,7 @@ fn parse_moment_in(text: &str, zone: &TimeZone) -> Result<Timestamp, String> {
     if let Ok(time) = text.parse() {
         return Ok(time);
     }
-    let is_of_last_year =
-        |pieces: Pieces<'_>| pieces.date().year() == 9999 && pieces.offset().is_some();
+    let is_of_last_year = |pieces: Pieces<'_>| pieces.date().year() == 9999 && pieces.offset().is_some();
     if Pieces::parse(text).is_ok_and(is_of_last_year) {
         return Err("the latest time that can be given is 9999-12-30T22:00:00Z".to_owned());
     }
@@ -105,11 +95,7 @@ pub fn parse_zone(name: &str) -> Result<TimeZone, String> {
 /// Returns the time zone that a time names in square brackets.
 pub fn zone_in(text: &str) -> Result<Option<TimeZone>, String> {
     let pieces = Pieces::parse(text).ok();
-    match pieces
-        .as_ref()
-        .and_then(Pieces::time_zone_annotation)
-        .map(TimeZoneAnnotation::kind)
-    {
+    match pieces.as_ref().and_then(Pieces::time_zone_annotation).map(TimeZoneAnnotation::kind) {
         Some(TimeZoneAnnotationKind::Named(name)) => parse_zone(name.as_str()).map(Some),
         _ => Ok(None),
     }
@@ -125,9 +111,7 @@ pub fn parse_local(text: &str, zone: &TimeZone) -> Result<Timestamp, String> {
     let time = zone.to_ambiguous_timestamp(local);
     if let AmbiguousOffset::Gap { .. } = time.offset() {
         let skipped = local.strftime("%H:%M on %Y-%m-%d");
-        return Err(format!(
-            "the clocks skip {skipped} in this time zone; choose another time"
-        ));
+        return Err(format!("the clocks skip {skipped} in this time zone; choose another time"));
     }
     time.earlier().map_err(advice)
 }
@@ -154,21 +138,9 @@ mod tests {
     #[test]
     fn a_time_is_shown_in_the_local_time_zone() {
         for (time, zone, expected) in [
-            (
-                "2027-01-02T00:00:00Z",
-                TimeZone::UTC,
-                "2027-01-02 00:00 UTC",
-            ),
-            (
-                "2027-01-02T00:00:00Z",
-                berlin(),
-                "2027-01-02 01:00 UTC+01:00",
-            ),
-            (
-                "2027-07-02T00:00:00Z",
-                berlin(),
-                "2027-07-02 02:00 UTC+02:00",
-            ),
+            ("2027-01-02T00:00:00Z", TimeZone::UTC, "2027-01-02 00:00 UTC"),
+            ("2027-01-02T00:00:00Z", berlin(), "2027-01-02 01:00 UTC+01:00"),
+            ("2027-07-02T00:00:00Z", berlin(), "2027-07-02 02:00 UTC+02:00"),
         ] {
             assert_eq!(in_zone(time.parse().unwrap(), &zone), expected);
         }
@@ -183,18 +155,11 @@ mod tests {
         for text in ["2027-07-02T18:00:00", "2027-07-02 18:00"] {
             let told = parse_moment_in(text, &berlin()).unwrap_err();
             assert!(told.contains("2027-07-02T18:00:00Z for UTC"), "{told}");
-            assert!(
-                told.contains("2027-07-02T18:00:00+02:00 for local time"),
-                "{told}"
-            );
+            assert!(told.contains("2027-07-02T18:00:00+02:00 for local time"), "{told}");
         }
         let late = parse_moment_in("9999-12-31T23:59:59Z", &berlin());
         assert!(late.unwrap_err().contains("latest time"));
-        assert!(
-            parse_moment_in("tomorrow", &berlin())
-                .unwrap_err()
-                .contains("like")
-        );
+        assert!(parse_moment_in("tomorrow", &berlin()).unwrap_err().contains("like"));
     }
 
     #[test]
@@ -203,22 +168,13 @@ mod tests {
             ("2027-03-22T09:00[Europe/Berlin]", "2027-03-22T08:00:00Z"),
             ("2027-03-29 09:00[europe/berlin]", "2027-03-29T07:00:00Z"),
             ("2027-10-31T02:30[Europe/Berlin]", "2027-10-31T00:30:00Z"),
-            (
-                "2027-10-31T02:30+01:00[Europe/Berlin]",
-                "2027-10-31T01:30:00Z",
-            ),
+            ("2027-10-31T02:30+01:00[Europe/Berlin]", "2027-10-31T01:30:00Z"),
         ] {
             assert_eq!(parse_moment(text), Ok(expected.parse().unwrap()), "{text}");
         }
         for (text, expected) in [
-            (
-                "2027-03-28T02:30[Europe/Berlin]",
-                "the clocks skip 02:30 on 2027-03-28",
-            ),
-            (
-                "2027-03-22T09:00[Berlin]",
-                "there is no time zone \"Berlin\"",
-            ),
+            ("2027-03-28T02:30[Europe/Berlin]", "the clocks skip 02:30 on 2027-03-28"),
+            ("2027-03-22T09:00[Berlin]", "there is no time zone \"Berlin\""),
         ] {
             let told = parse_moment(text).unwrap_err();
             assert!(told.contains(expected), "{told}");
@@ -234,13 +190,7 @@ mod tests {
 
     #[test]
     fn a_duration_can_be_typed_with_a_unit() {
-        for (text, expected) in [
-            ("60", 60),
-            ("90m", 5_400),
-            ("12h", 43_200),
-            ("7d", 604_800),
-            ("1w", 604_800),
-        ] {
+        for (text, expected) in [("60", 60), ("90m", 5_400), ("12h", 43_200), ("7d", 604_800), ("1w", 604_800)] {
             assert_eq!(parse_seconds(text), Ok(expected), "{text}");
         }
         for text in ["", "soon", "-5", "-1h", "1 month"] {

@@ -26,19 +26,9 @@ pub fn client_of_others(url: &Url, timeout: Duration) -> reqwest::Result<Client>
 }
 
 /// Like [`client_of_others`], but also trusts certificates that `authority` has signed.
-pub fn client_trusting(
-    url: &Url,
-    timeout: Duration,
-    authority: Option<&[u8]>,
-) -> reqwest::Result<Client> {
-    let http = Client::builder()
-        .timeout(timeout)
-        .redirect(reqwest::redirect::Policy::none());
-    let http = if is_loopback(url) {
-        http.no_proxy()
-    } else {
-        http
-    };
+pub fn client_trusting(url: &Url, timeout: Duration, authority: Option<&[u8]>) -> reqwest::Result<Client> {
+    let http = Client::builder().timeout(timeout).redirect(reqwest::redirect::Policy::none());
+    let http = if is_loopback(url) { http.no_proxy() } else { http };
     match authority {
         Some(authority) => http.tls_certs_merge(reqwest::Certificate::from_pem_bundle(authority)?),
         None => http,
@@ -65,10 +55,7 @@ pub fn retry_after(headers: &HeaderMap) -> Option<Duration> {
 }
 
 /// Reads the body of an answer; `None` if it is longer than `bytes_max`.
-pub async fn read_within(
-    mut response: Response,
-    bytes_max: usize,
-) -> reqwest::Result<Option<Bytes>> {
+pub async fn read_within(mut response: Response, bytes_max: usize) -> reqwest::Result<Option<Bytes>> {
     let mut body = BytesMut::new();
     while let Some(piece) = response.chunk().await? {
         body.extend_from_slice(&piece);
@@ -92,9 +79,7 @@ pub fn refusal(status: StatusCode, body: &[u8]) -> String {
 pub fn words(body: &[u8]) -> String {
     let read: Value = serde_json::from_slice(body).unwrap_or_default();
     let places = ["/error/message", "/message", "/error", "/detail"];
-    let message = places
-        .iter()
-        .find_map(|place| read.pointer(place)?.as_str());
+    let message = places.iter().find_map(|place| read.pointer(place)?.as_str());
     let text = String::from_utf8_lossy(body);
     match message {
         None if text.trim_start().starts_with('<') => String::new(),
@@ -133,10 +118,7 @@ mod tests {
     use super::*;
 
     fn asked(value: &str) -> Option<Duration> {
-        retry_after(&HeaderMap::from_iter([(
-            header::RETRY_AFTER,
-            value.parse().unwrap(),
-        )]))
+        retry_after(&HeaderMap::from_iter([(header::RETRY_AFTER, value.parse().unwrap())]))
     }
 
     #[test]

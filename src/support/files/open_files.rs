@@ -8,10 +8,7 @@ use rustix::process::{Resource, Rlimit, getrlimit, setrlimit};
 /// which the connections of a few clients can use up.
 pub fn raise_limit() -> io::Result<()> {
     let limits = getrlimit(Resource::Nofile);
-    let raised = Rlimit {
-        current: limits.maximum,
-        ..limits
-    };
+    let raised = Rlimit { current: limits.maximum, ..limits };
     Ok(setrlimit(Resource::Nofile, raised)?)
 }
 

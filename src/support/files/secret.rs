@@ -10,9 +10,7 @@
 use std::env;
 use std::fs::{self, DirBuilder, File, Metadata, OpenOptions, Permissions};
 use std::io::{self, Read as _, Write as _};
-use std::os::unix::fs::{
-    DirBuilderExt as _, MetadataExt as _, OpenOptionsExt as _, PermissionsExt as _,
-};
+use std::os::unix::fs::{DirBuilderExt as _, MetadataExt as _, OpenOptionsExt as _, PermissionsExt as _};
 use std::path::{Path, PathBuf};
 
 use aegis_crypto::SecretKey;
@@ -108,45 +106,28 @@ pub fn read_certificate_key(path: &Path) -> Result<Zeroizing<String>, SecretErro
     })
 }
 
-fn read_where(
-    path: &Path,
-    is_safe: impl FnOnce(&Path, &Metadata) -> bool,
-) -> Result<Zeroizing<String>, SecretError> {
-    let unreadable = |source| SecretError::Read {
-        path: path.to_owned(),
-        source,
-    };
+fn read_where(path: &Path, is_safe: impl FnOnce(&Path, &Metadata) -> bool) -> Result<Zeroizing<String>, SecretError> {
+    let unreadable = |source| SecretError::Read { path: path.to_owned(), source };
     let file = File::open(path).map_err(unreadable)?;
     // The permissions are read from the open file, since its path may lead to another file by now.
     let metadata = file.metadata().map_err(unreadable)?;
     if !is_safe(path, &metadata) {
-        return Err(SecretError::TooOpen {
-            path: path.to_owned(),
-            mode: mode(&metadata),
-        });
+        return Err(SecretError::TooOpen { path: path.to_owned(), mode: mode(&metadata) });
     }
     if metadata.len() > BYTES_MAX {
-        return Err(SecretError::TooLong {
-            path: path.to_owned(),
-        });
+        return Err(SecretError::TooLong { path: path.to_owned() });
     }
     // A string that grows would leave parts of the secret in memory, so it has room for everything at once.
-    let capacity = usize::try_from(metadata.len())
-        .unwrap_or(0)
-        .saturating_add(1);
+    let capacity = usize::try_from(metadata.len()).unwrap_or(0).saturating_add(1);
     let mut text = Zeroizing::new(String::with_capacity(capacity));
-    file.take(BYTES_MAX)
-        .read_to_string(&mut text)
-        .map_err(unreadable)?;
+    file.take(BYTES_MAX).read_to_string(&mut text).map_err(unreadable)?;
     Ok(text)
 }
 
 /// Reads a secret like [`read`]; `None` if there is no such file.
 pub fn read_if_there(path: &Path) -> Result<Option<Zeroizing<String>>, SecretError> {
     match read(path) {
-        Err(SecretError::Read { source, .. }) if source.kind() == io::ErrorKind::NotFound => {
-            Ok(None)
-        }
+        Err(SecretError::Read { source, .. }) if source.kind() == io::ErrorKind::NotFound => Ok(None),
         read => read.map(Some),
     }
 }
@@ -158,8 +139,7 @@ fn mode(metadata: &Metadata) -> u32 {
 /// Returns true if a file's permissions keep a secret from other users.
 fn is_private(path: &Path, metadata: &Metadata) -> bool {
     let mode = mode(metadata);
-    mode & OTHERS_MASK == 0
-        || (mode == MOUNTED_MODE && (is_for_our_group(metadata) || is_credential(path, metadata)))
+    mode & OTHERS_MASK == 0 || (mode == MOUNTED_MODE && (is_for_our_group(metadata) || is_credential(path, metadata)))
 }
 
 /// Returns true if this process's user or root owns the file.
@@ -192,10 +172,7 @@ fn is_credential(path: &Path, metadata: &Metadata) -> bool {
 /// # Errors
 /// As [`SecretError`] says.
 pub fn read_key(path: &Path) -> Result<SecretKey, SecretError> {
-    SecretKey::from_pem(&read(path)?).map_err(|source| SecretError::Key {
-        path: path.to_owned(),
-        source,
-    })
+    SecretKey::from_pem(&read(path)?).map_err(|source| SecretError::Key { path: path.to_owned(), source })
 }
 
 /// Creates a durable file that only its owner may read. Nothing is overwritten.
@@ -220,8 +197,7 @@ fn replace_with(path: &Path, text: impl AsRef<[u8]>, mode: u32) -> Result<(), Se
     let write = || {
         let mut file = NamedTempFile::new_in(parent(path))?;
         file.write_all(text.as_ref())?;
-        file.as_file()
-            .set_permissions(Permissions::from_mode(mode))?;
+        file.as_file().set_permissions(Permissions::from_mode(mode))?;
         persist(file, path)
     };
     write().map_err(|source| creation(path, source))
@@ -254,11 +230,7 @@ pub fn create_public(path: &Path, text: &[u8]) -> Result<(), SecretError> {
 
 fn write_new(path: &Path, bytes: &[u8], mode: u32) -> Result<(), SecretError> {
     let write = || {
-        let mut file = OpenOptions::new()
-            .write(true)
-            .create_new(true)
-            .mode(mode)
-            .open(path)?;
+        let mut file = OpenOptions::new().write(true).create_new(true).mode(mode).open(path)?;
         file.write_all(bytes)?;
         file.sync_all()?;
         sync_parent(path)
@@ -272,8 +244,7 @@ fn write_new(path: &Path, bytes: &[u8], mode: u32) -> Result<(), SecretError> {
 /// If it exists already or cannot be created.
 pub fn create_folder(path: &Path) -> Result<(), SecretError> {
     let made = DirBuilder::new().mode(FOLDER_MODE).create(path);
-    made.and_then(|()| sync_parent(path))
-        .map_err(|source| creation(path, source))
+    made.and_then(|()| sync_parent(path)).map_err(|source| creation(path, source))
 }
 
 fn creation(path: &Path, source: io::Error) -> SecretError {
@@ -301,10 +272,7 @@ mod tests {
         assert_eq!((mode(&keys), mode(&path)), (0o700, 0o600));
         assert_eq!(*read(&path).unwrap(), "s3cret");
         assert!(matches!(create(&path, ""), Err(SecretError::Exists { .. })));
-        assert!(matches!(
-            create_folder(&keys),
-            Err(SecretError::Exists { .. })
-        ));
+        assert!(matches!(create_folder(&keys), Err(SecretError::Exists { .. })));
 
         for wider in [0o640, 0o604, 0o660, 0o777] {
             set_permissions(&path, Permissions::from_mode(wider)).unwrap();

@@ -17,19 +17,13 @@ pub enum StateError {
     Secret(#[from] SecretError),
     /// The operating system refuses an operation, or the content is not valid.
     #[error("{}", path.display())]
-    File {
-        path: PathBuf,
-        source: Box<dyn Error + Send + Sync>,
-    },
+    File { path: PathBuf, source: Box<dyn Error + Send + Sync> },
 }
 
 impl StateError {
     /// Adds the path to an error. For use with `map_err`.
     pub fn at<E: Error + Send + Sync + 'static>(path: &Path) -> impl FnOnce(E) -> Self {
-        move |source| Self::File {
-            path: path.to_owned(),
-            source: Box::new(source),
-        }
+        move |source| Self::File { path: path.to_owned(), source: Box::new(source) }
     }
 }
 

@@ -16,8 +16,5 @@ fn main() -> Result<(), Box<dyn Error>> {
     let folder = r#"env!("CARGO_MANIFEST_DIR"), "/catalogues/""#;
     let entry = |tag| format!("({tag:?}, include_str!(concat!({folder}, {tag:?}, \".ftl\"))),");
     let list = format!("&[{}]", String::from_iter(tags.iter().map(entry)));
-    Ok(fs::write(
-        Path::new(&env::var("OUT_DIR")?).join("catalogues.rs"),
-        list,
-    )?)
+    Ok(fs::write(Path::new(&env::var("OUT_DIR")?).join("catalogues.rs"), list)?)
 }

@@ -54,9 +54,7 @@ impl Language {
 
     #[must_use]
     pub fn is_model_translated(self) -> bool {
-        self.source()
-            .trim_start_matches('\u{feff}')
-            .starts_with(MODEL_MARK)
+        self.source().trim_start_matches('\u{feff}').starts_with(MODEL_MARK)
     }
 
     /// Returns the messages with these ids as a JSON object, for `scripts/messages.js`. Other ids are left out.
@@ -88,11 +86,7 @@ impl Language {
 
     /// Returns a message that is data for the program, which the pseudo-locale must not change.
     pub(crate) fn setting(self, id: &str) -> String {
-        let language = if self == Self::PSEUDO {
-            Self::ENGLISH
-        } else {
-            self
-        };
+        let language = if self == Self::PSEUDO { Self::ENGLISH } else { self };
         language.format(id, None)
     }
 
@@ -102,18 +96,10 @@ impl Language {
             return id.to_owned();
         };
         // Fluent writes the name of a missing argument in its place.
-        bundle
-            .format_pattern(pattern, arguments, &mut Vec::new())
-            .into_owned()
+        bundle.format_pattern(pattern, arguments, &mut Vec::new()).into_owned()
     }
 
-    fn find(
-        self,
-        id: &str,
-    ) -> Option<(
-        &'static Bundle,
-        &'static fluent_syntax::ast::Pattern<&'static str>,
-    )> {
+    fn find(self, id: &str) -> Option<(&'static Bundle, &'static fluent_syntax::ast::Pattern<&'static str>)> {
         find_in(self.bundle(), Self::ENGLISH.bundle(), id)
     }
 
@@ -142,10 +128,8 @@ pub(crate) fn find_in<'b>(
 ) -> Option<(&'b Bundle, &'b fluent_syntax::ast::Pattern<&'b str>)> {
     let original = english.get_message(id)?.value()?;
     let signature = |pattern| (!std::ptr::eq(translated, english)).then(|| Signature::of(pattern));
-    let translation = translated
-        .get_message(id)
-        .and_then(|it| it.value())
-        .filter(|it| signature(it) == signature(original));
+    let translation =
+        translated.get_message(id).and_then(|it| it.value()).filter(|it| signature(it) == signature(original));
     Some(translation.map_or((english, original), |it| (translated, it)))
 }
 
@@ -158,11 +142,7 @@ pub(crate) fn parse(tag: &str, source: &str) -> Bundle {
     bundle.set_use_isolating(false);
     bundle.set_formatter(Some(|value, _| match value {
         FluentValue::Number(number) => {
-            let digits = number
-                .options
-                .currency
-                .clone()
-                .unwrap_or_else(|| number.value.to_string());
+            let digits = number.options.currency.clone().unwrap_or_else(|| number.value.to_string());
             Some(format!("{NUMBER_START}{digits}{VALUE_END}"))
         }
         _ => None,

@@ -30,12 +30,8 @@ impl Language {
         let (mut chosen, mut accepted) = (None, None);
         for (name, value) in headers {
             match name {
-                "cookie" => {
-                    chosen = chosen.or_else(|| Self::in_cookies(&String::from_utf8_lossy(value)))
-                }
-                "accept-language" => {
-                    accepted = accepted.or_else(|| Self::preferred(&String::from_utf8_lossy(value)))
-                }
+                "cookie" => chosen = chosen.or_else(|| Self::in_cookies(&String::from_utf8_lossy(value))),
+                "accept-language" => accepted = accepted.or_else(|| Self::preferred(&String::from_utf8_lossy(value))),
                 _ => {}
             }
         }
@@ -58,8 +54,7 @@ impl Language {
         // A relative address also works behind a proxy, and cannot lead to another site.
         let page = path.rsplit(['/', '\\']).next().unwrap_or_default();
         let mark = if rest.is_empty() { "" } else { "?" };
-        let cookie =
-            format!("{COOKIE}={tag}; Path=/; Max-Age={COOKIE_LIFETIME_S}; HttpOnly; SameSite=Lax");
+        let cookie = format!("{COOKIE}={tag}; Path=/; Max-Age={COOKIE_LIFETIME_S}; HttpOnly; SameSite=Lax");
         Some([
             ("location", format!("./{page}{mark}{rest}")),
             ("set-cookie", cookie),
@@ -68,9 +63,7 @@ impl Language {
     }
 
     fn in_cookies(cookies: &str) -> Option<Self> {
-        let mut cookies = cookies
-            .split(';')
-            .filter_map(|it| it.trim().split_once('='));
+        let mut cookies = cookies.split(';').filter_map(|it| it.trim().split_once('='));
         Self::of_tag(cookies.find(|(name, _)| *name == COOKIE)?.1)
     }
 

@@ -15,13 +15,8 @@ const NOT_TRANSLATED: (&str, &str) = ("translate", "no");
 
 impl Element {
     fn new(name: &'static str, attributes: &[(&'static str, &str)]) -> Self {
-        let attributes = attributes
-            .iter()
-            .map(|(name, value)| (*name, (*value).to_owned()));
-        Self {
-            name,
-            attributes: attributes.collect(),
-        }
+        let attributes = attributes.iter().map(|(name, value)| (*name, (*value).to_owned()));
+        Self { name, attributes: attributes.collect() }
     }
 }
 
@@ -29,10 +24,7 @@ impl Text {
     /// Puts the text into an element.
     #[must_use]
     pub fn within(self, name: &'static str, attributes: &[(&'static str, &str)]) -> Self {
-        Self(Node::Element(
-            Element::new(name, attributes),
-            Box::new(self),
-        ))
+        Self(Node::Element(Element::new(name, attributes), Box::new(self)))
     }
 
     /// Turns the tags with this name in a message into an element.
@@ -65,37 +57,25 @@ impl Text {
     /// Adds an argument that is a name or a title, which browsers must not translate.
     #[must_use]
     pub fn name(self, argument: &'static str, name: impl fmt::Display) -> Self {
-        self.with(
-            argument,
-            Self::verbatim(name).within("bdi", &[NOT_TRANSLATED]),
-        )
+        self.with(argument, Self::verbatim(name).within("bdi", &[NOT_TRANSLATED]))
     }
 
     /// Adds an argument that is a command, a file or a digest.
     #[must_use]
     pub fn code(self, argument: &'static str, code: impl fmt::Display) -> Self {
-        self.with(
-            argument,
-            Self::verbatim(code).within("code", &[("class", "words"), NOT_TRANSLATED]),
-        )
+        self.with(argument, Self::verbatim(code).within("code", &[("class", "words"), NOT_TRANSLATED]))
     }
 
     /// Adds an argument whose value a script fills in.
     #[must_use]
     pub fn fill(self, argument: &'static str) -> Self {
-        self.with(
-            argument,
-            Self::default().within("bdi", &[("data-fill", argument), NOT_TRANSLATED]),
-        )
+        self.with(argument, Self::default().within("bdi", &[("data-fill", argument), NOT_TRANSLATED]))
     }
 
     /// Adds an argument that a script keeps up to date, and that screen readers announce.
     #[must_use]
     pub fn output(self, argument: &'static str, first: impl ToText) -> Self {
-        self.with(
-            argument,
-            first.to_text().within("output", &[("data-fill", argument)]),
-        )
+        self.with(argument, first.to_text().within("output", &[("data-fill", argument)]))
     }
 
     /// Leaves out all elements, as an attribute, a title or an option needs it.
@@ -120,9 +100,7 @@ impl Language {
     /// Returns the language in which a template is rendered.
     #[must_use]
     pub fn of_template(values: &dyn Values) -> Self {
-        askama::get_value(values, VALUE)
-            .copied()
-            .unwrap_or_default()
+        askama::get_value(values, VALUE).copied().unwrap_or_default()
     }
 }
 

@@ -20,20 +20,12 @@ pub(crate) enum Part<'s> {
 
 impl<'s> Pattern<'s> {
     /// Returns `None` if the message uses terms, functions or other messages. `words` can change its words.
-    pub(crate) fn of(
-        pattern: &ast::Pattern<&'s str>,
-        words: &dyn Fn(&str) -> String,
-    ) -> Option<Self> {
+    pub(crate) fn of(pattern: &ast::Pattern<&'s str>, words: &dyn Fn(&str) -> String) -> Option<Self> {
         let part = |element: &PatternElement<&'s str>| match element {
             PatternElement::TextElement { value } => Some(Part::Words(words(value))),
             PatternElement::Placeable { expression } => Part::of(expression, words),
         };
-        pattern
-            .elements
-            .iter()
-            .map(part)
-            .collect::<Option<_>>()
-            .map(Self)
+        pattern.elements.iter().map(part).collect::<Option<_>>().map(Self)
     }
 
     /// Calls a function for each part, also for those within variants.
@@ -54,25 +46,14 @@ impl<'s> Part<'s> {
             VariantKey::NumberLiteral { value } => value,
         };
         match expression {
-            Expression::Inline(InlineExpression::VariableReference { id }) => {
-                Some(Self::Argument([id.name]))
+            Expression::Inline(InlineExpression::VariableReference { id }) => Some(Self::Argument([id.name])),
+            Expression::Inline(InlineExpression::StringLiteral { value }) => {
+                Some(Self::Words(fluent_syntax::unicode::unescape_unicode_to_string(value).into_owned()))
             }
-            Expression::Inline(InlineExpression::StringLiteral { value }) => Some(Self::Words(
-                fluent_syntax::unicode::unescape_unicode_to_string(value).into_owned(),
-            )),
-            Expression::Select {
-                selector: InlineExpression::VariableReference { id },
-                variants,
-            } => {
+            Expression::Select { selector: InlineExpression::VariableReference { id }, variants } => {
                 let default = key(variants.iter().find(|variant| variant.default)?);
-                let variants = variants
-                    .iter()
-                    .map(|it| Some((key(it), Pattern::of(&it.value, words)?)));
-                Some(Self::Choice(
-                    id.name,
-                    variants.collect::<Option<_>>()?,
-                    default,
-                ))
+                let variants = variants.iter().map(|it| Some((key(it), Pattern::of(&it.value, words)?)));
+                Some(Self::Choice(id.name, variants.collect::<Option<_>>()?, default))
             }
             _ => None,
         }
@@ -92,10 +73,7 @@ impl Signature {
         let mut signature = Self::default();
         Pattern::of(pattern, &str::to_owned)?.visit(&mut |part| match part {
             Part::Words(words) => {
-                let tags = words
-                    .split('<')
-                    .skip(1)
-                    .filter_map(|rest| rest.split_once('>'));
+                let tags = words.split('<').skip(1).filter_map(|rest| rest.split_once('>'));
                 signature.tags.extend(tags.map(|(tag, _)| tag.to_owned()));
             }
             Part::Argument([name]) | Part::Choice(name, ..) => {

@@ -11,12 +11,7 @@ fn language(tag: &str) -> Language {
 }
 
 fn chosen(headers: &[(&'static str, &'static str)]) -> &'static str {
-    Language::of_request(
-        headers
-            .iter()
-            .map(|(name, value)| (*name, value.as_bytes())),
-    )
-    .tag()
+    Language::of_request(headers.iter().map(|(name, value)| (*name, value.as_bytes()))).tag()
 }
 
 #[test]
@@ -30,21 +25,10 @@ fn the_readers_choice_comes_before_the_browsers() {
         ("ar;q=0, *", "en"),
         ("de;q=much, tlh", "en"),
     ] {
-        assert_eq!(
-            chosen(&[("accept-language", accepted)]),
-            expected,
-            "{accepted}"
-        );
+        assert_eq!(chosen(&[("accept-language", accepted)]), expected, "{accepted}");
     }
     let browser = ("accept-language", "de");
-    assert_eq!(
-        chosen(&[
-            browser,
-            ("cookie", "a=b"),
-            ("cookie", "c=d; aegis-language=ar")
-        ]),
-        "ar"
-    );
+    assert_eq!(chosen(&[browser, ("cookie", "a=b"), ("cookie", "c=d; aegis-language=ar")]), "ar");
     assert_eq!(chosen(&[browser, ("cookie", "aegis-language=tlh")]), "de");
 }
 
@@ -60,33 +44,21 @@ fn a_choice_leads_back_to_its_page_and_to_no_other_site() {
 }
 
 #[derive(Template)]
-#[template(
-    ext = "html",
-    source = r#"<p title="{{ text.plain() }}">{{ text }}</p>"#
-)]
+#[template(ext = "html", source = r#"<p title="{{ text.plain() }}">{{ text }}</p>"#)]
 struct Page {
     text: Text,
 }
 
 #[test]
 fn a_template_escapes_arguments_and_isolates_them_outside_of_english() {
-    let text = t!(
-        "language-list",
-        others = "<b>\"\u{e000}1\u{e002}",
-        last = Text::untranslated("x & y")
-    );
+    let text = t!("language-list", others = "<b>\"\u{e000}1\u{e002}", last = Text::untranslated("x & y"));
     let page = Page { text };
     let escaped = "&#60;b&#62;&#34;\u{e000}1\u{e002}";
     let english = format!("{escaped} and x &#38; y");
-    assert_eq!(
-        page.render().unwrap(),
-        format!("<p title=\"{english}\">{english}</p>")
-    );
+    assert_eq!(page.render().unwrap(), format!("<p title=\"{english}\">{english}</p>"));
     assert_eq!(
         page.render_with_values(&language("de")).unwrap(),
-        format!(
-            "<p title=\"{escaped} und x &#38; y\"><bdi>{escaped}</bdi> und <bdi lang=\"en\">x &#38; y</bdi></p>"
-        )
+        format!("<p title=\"{escaped} und x &#38; y\"><bdi>{escaped}</bdi> und <bdi lang=\"en\">x &#38; y</bdi></p>")
     );
 }
 
@@ -96,12 +68,7 @@ fn a_tag_becomes_an_element_only_if_the_code_allows_it() {
     let note = || t!("page-translated-by-model");
     assert!(html(note()).ends_with("&#60;a&#62;read them in English&#60;/a&#62;."));
     assert!(html(note().link("?a=\"")).ends_with("<a href=\"?a=&#34;\">read them in English</a>."));
-    assert!(
-        note()
-            .link("/")
-            .to_string()
-            .ends_with(", read them in English.")
-    );
+    assert!(note().link("/").to_string().ends_with(", read them in English."));
 }
 
 #[test]
@@ -109,44 +76,26 @@ fn numbers_keep_their_digits_and_get_the_signs_of_the_language() {
     let days = |count: &str| t!("time-days", count = Text::number(count));
     assert_eq!(days("1"), "1 day");
     assert_eq!(days("1.0"), "1.0 days");
-    assert_eq!(
-        days("99999999999999999999999.5"),
-        "99999999999999999999999.5 days"
-    );
+    assert_eq!(days("99999999999999999999999.5"), "99999999999999999999999.5 days");
     assert_eq!(days("1234.5").in_language(language("de")), "1234,5 Tage");
     let grouped = days("1234.5").figures();
-    assert_eq!(
-        grouped.to_html(Language::ENGLISH),
-        "<data value=\"1234.5\">1,234.5</data> days"
-    );
+    assert_eq!(grouped.to_html(Language::ENGLISH), "<data value=\"1234.5\">1,234.5</data> days");
     assert_eq!(grouped.in_language(language("de")), "1.234,5 Tage");
 }
 
 #[test]
 fn a_missing_broken_or_outdated_translation_gives_way_to_english() {
-    let english = parse(
-        "en",
-        "good = A\nmissing = B\nbroken = C\nold = { $new }\ntagged = D\n",
-    );
-    let german = parse(
-        "de",
-        "\u{feff}good = E\r\nbroken = {\r\nold = { $old }\r\ntagged = <i>F</i>\r\n",
-    );
+    let english = parse("en", "good = A\nmissing = B\nbroken = C\nold = { $new }\ntagged = D\n");
+    let german = parse("de", "\u{feff}good = E\r\nbroken = {\r\nold = { $old }\r\ntagged = <i>F</i>\r\n");
     let is_translated = |id| std::ptr::eq(find_in(&german, &english, id).unwrap().0, &german);
-    assert_eq!(
-        ["good", "missing", "broken", "old", "tagged"].map(is_translated),
-        [true, false, false, false, false]
-    );
+    assert_eq!(["good", "missing", "broken", "old", "tagged"].map(is_translated), [true, false, false, false, false]);
 }
 
 #[test]
 fn the_pseudo_locale_has_no_plain_letters_and_is_longer() {
     let text = t!("page-translated-by-model").link("/");
     let (english, pseudo) = (text.to_string(), text.in_language(Language::PSEUDO));
-    assert!(
-        !pseudo.contains(|char: char| char.is_ascii_alphabetic()),
-        "{pseudo}"
-    );
+    assert!(!pseudo.contains(|char: char| char.is_ascii_alphabetic()), "{pseudo}");
     let letters = |text: &str| text.chars().filter(|char| char.is_alphabetic()).count();
     assert!(letters(&pseudo) * 100 >= letters(&english) * 138);
     assert!(text.to_html(Language::PSEUDO).contains("<a href=\"/\">"));
@@ -158,11 +107,7 @@ fn scripts_get_only_the_messages_that_they_name() {
         Language::ENGLISH.script_messages(["time-days", "no such message"]),
         r#"{"time-days":[["count",{"one":[["count"]," day"],"other":[["count"]," days"]},"other"]]}"#
     );
-    assert!(
-        !Language::ENGLISH
-            .script_messages(["page-translated-by-model"])
-            .contains('<')
-    );
+    assert!(!Language::ENGLISH.script_messages(["page-translated-by-model"]).contains('<'));
 }
 
 proptest! {

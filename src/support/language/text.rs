@@ -62,11 +62,7 @@ impl Text {
     /// Names a message of the catalogues. [`t!`](crate::t) also adds its arguments.
     #[must_use]
     pub fn message(id: &'static str) -> Self {
-        Self(Node::Message(Box::new(Message {
-            id,
-            arguments: Vec::new(),
-            elements: Vec::new(),
-        })))
+        Self(Node::Message(Box::new(Message { id, arguments: Vec::new(), elements: Vec::new() })))
     }
 
     /// Adds an argument to a message.
@@ -126,16 +122,9 @@ impl Text {
 
     /// Joins texts with a separator. Empty texts are left out.
     pub fn separated(parts: impl IntoIterator<Item: ToText>, separator: &Self) -> Self {
-        let parts = parts
-            .into_iter()
-            .map(|part| part.to_text())
-            .filter(|part| !part.is_empty());
+        let parts = parts.into_iter().map(|part| part.to_text()).filter(|part| !part.is_empty());
         let parts = Vec::from_iter(parts.flat_map(|part| [separator.clone(), part]).skip(1));
-        Self(if parts.is_empty() {
-            Node::Empty
-        } else {
-            Node::Sequence(parts)
-        })
+        Self(if parts.is_empty() { Node::Empty } else { Node::Sequence(parts) })
     }
 
     /// Begins the text with a capital letter.

@@ -51,12 +51,7 @@ impl Writer {
     }
 
     pub(crate) fn html(language: Language) -> Self {
-        Self {
-            escapes: true,
-            has_elements: true,
-            isolates: language != Language::ENGLISH,
-            ..Self::plain(language)
-        }
+        Self { escapes: true, has_elements: true, isolates: language != Language::ENGLISH, ..Self::plain(language) }
     }
 
     pub(crate) fn finish(mut self, text: &Text) -> String {
@@ -69,18 +64,12 @@ impl Writer {
         match node {
             Node::Empty => {}
             Node::Message(message) => self.message(message),
-            Node::Verbatim(words) if self.isolates => {
-                self.element("bdi", &[], |it| it.words(words))
-            }
+            Node::Verbatim(words) if self.isolates => self.element("bdi", &[], |it| it.words(words)),
             Node::Verbatim(words) => self.words(words),
             Node::Punctuation(sign) => self.words(sign),
             Node::Number(digits) => self.number(digits),
-            Node::Untranslated(english) | Node::EnglishOr(english, _) if is_english => {
-                self.words(english)
-            }
-            Node::Untranslated(english) => {
-                self.element("bdi", &[("lang", "en".to_owned())], |it| it.words(english))
-            }
+            Node::Untranslated(english) | Node::EnglishOr(english, _) if is_english => self.words(english),
+            Node::Untranslated(english) => self.element("bdi", &[("lang", "en".to_owned())], |it| it.words(english)),
             Node::EnglishOr(_, others) => self.text(others),
             Node::Sequence(parts) => parts.iter().for_each(|part| self.text(part)),
             Node::Element(Element { name, attributes }, content) => {
@@ -102,27 +91,17 @@ impl Writer {
         }
         self.text(content);
         (self.has_elements, self.groups_numbers) = before;
-        if style == Style::Sentence && !self.last.is_some_and(|last| SENTENCE_ENDS.contains(&last))
-        {
+        if style == Style::Sentence && !self.last.is_some_and(|last| SENTENCE_ENDS.contains(&last)) {
             self.words(&self.language.setting("language-full-stop"));
         }
     }
 
     fn message(&mut self, message: &Message) {
-        let arguments = message
-            .arguments
-            .iter()
-            .enumerate()
-            .map(|(index, (name, value))| {
-                let mark = || format!("{ARGUMENT_START}{index}{VALUE_END}").into();
-                (
-                    *name,
-                    exact_number(value).map_or_else(mark, |number| self.language.number(number)),
-                )
-            });
-        let formatted = self
-            .language
-            .format(message.id, Some(&FluentArgs::from_iter(arguments)));
+        let arguments = message.arguments.iter().enumerate().map(|(index, (name, value))| {
+            let mark = || format!("{ARGUMENT_START}{index}{VALUE_END}").into();
+            (*name, exact_number(value).map_or_else(mark, |number| self.language.number(number)))
+        });
+        let formatted = self.language.format(message.id, Some(&FluentArgs::from_iter(arguments)));
         self.tagged(&formatted, message);
     }
 
@@ -134,15 +113,11 @@ impl Writer {
                 let (inside, after) = inside.split_once(&format!("</{}>", element.name))?;
                 Some((before, element, inside, after))
             });
-            let Some((before, element, inside, after)) =
-                pairs.min_by_key(|(before, ..)| before.len())
-            else {
+            let Some((before, element, inside, after)) = pairs.min_by_key(|(before, ..)| before.len()) else {
                 return self.marked(rest, message);
             };
             self.marked(before, message);
-            self.element(element.name, &element.attributes, |it| {
-                it.tagged(inside, message)
-            });
+            self.element(element.name, &element.attributes, |it| it.tagged(inside, message));
             rest = after;
         }
     }
@@ -155,10 +130,7 @@ impl Writer {
                 self.number(digits);
             } else if let Some((words, index)) = piece.split_once(ARGUMENT_START) {
                 self.words(words);
-                let argument = index
-                    .parse()
-                    .ok()
-                    .and_then(|index: usize| message.arguments.get(index));
+                let argument = index.parse().ok().and_then(|index: usize| message.arguments.get(index));
                 argument.into_iter().for_each(|(_, value)| self.text(value));
             } else {
                 self.words(piece);
@@ -169,9 +141,7 @@ impl Writer {
     fn number(&mut self, digits: &str) {
         let (whole, decimals) = digits.split_once('.').unzip();
         let whole = whole.unwrap_or(digits);
-        let is_number = digits
-            .bytes()
-            .all(|byte| byte.is_ascii_digit() || byte == b'.');
+        let is_number = digits.bytes().all(|byte| byte.is_ascii_digit() || byte == b'.');
         if !is_number || (decimals.is_none() && (!self.groups_numbers || whole.len() <= 3)) {
             return self.words(digits);
         }
@@ -183,25 +153,15 @@ impl Writer {
             shown.push(digit);
         }
         if let Some(decimals) = decimals {
-            shown.extend([
-                &self.language.setting("language-decimal-separator"),
-                decimals,
-            ]);
+            shown.extend([&self.language.setting("language-decimal-separator"), decimals]);
         }
         match self.groups_numbers {
-            true => self.element("data", &[("value", digits.to_owned())], |it| {
-                it.words(&shown)
-            }),
+            true => self.element("data", &[("value", digits.to_owned())], |it| it.words(&shown)),
             false => self.words(&shown),
         }
     }
 
-    fn element(
-        &mut self,
-        name: &str,
-        attributes: &[(&str, String)],
-        content: impl FnOnce(&mut Self),
-    ) {
+    fn element(&mut self, name: &str, attributes: &[(&str, String)], content: impl FnOnce(&mut Self)) {
         if !self.has_elements {
             return content(self);
         }
@@ -229,9 +189,7 @@ impl Writer {
 
     fn push(&mut self, text: &str) {
         match self.escapes {
-            true => Html
-                .write_escaped_str(&mut self.written, text)
-                .expect("a string takes any text"),
+            true => Html.write_escaped_str(&mut self.written, text).expect("a string takes any text"),
             false => self.written.push_str(text),
         }
     }
@@ -243,6 +201,5 @@ fn exact_number(Text(node): &Text) -> Option<f64> {
         return None;
     };
     let number: f64 = digits.parse().ok()?;
-    (digits.len() <= EXACT_DIGITS_MAX && number.is_finite() && number.to_string() == *digits)
-        .then_some(number)
+    (digits.len() <= EXACT_DIGITS_MAX && number.is_finite() && number.to_string() == *digits).then_some(number)
 }

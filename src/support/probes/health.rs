@@ -42,16 +42,9 @@ impl ServiceHealth {
     }
 
     fn list(&self, name: &str, is_essential: bool) -> WatchedTask {
-        let new = || ListedTask {
-            task: WatchedTask::default(),
-            is_essential,
-        };
+        let new = || ListedTask { task: WatchedTask::default(), is_essential };
         let mut tasks = self.lock();
-        tasks
-            .entry(name.to_owned())
-            .or_insert_with(new)
-            .task
-            .clone()
+        tasks.entry(name.to_owned()).or_insert_with(new).task.clone()
     }
 
     pub(crate) fn readings(&self) -> Vec<TaskReading> {

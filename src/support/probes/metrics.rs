@@ -15,10 +15,7 @@ pub type Samples = Vec<(String, u64)>;
 #[must_use]
 pub fn info(service: &str) -> Samples {
     let version = env!("CARGO_PKG_VERSION");
-    vec![(
-        format!("{{service=\"{service}\",version=\"{version}\"}}"),
-        1,
-    )]
+    vec![(format!("{{service=\"{service}\",version=\"{version}\"}}"), 1)]
 }
 
 #[must_use]

@@ -18,11 +18,7 @@ struct ServiceMetric {
 }
 
 const METRICS: [ServiceMetric; 3] = [
-    ServiceMetric {
-        name: INFO_NAME,
-        help: INFO_HELP,
-        samples: |service, _| metrics::info(service),
-    },
+    ServiceMetric { name: INFO_NAME, help: INFO_HELP, samples: |service, _| metrics::info(service) },
     ServiceMetric {
         name: "aegis_service_ready",
         help: "1 if /readyz answers 200, else 0.",
@@ -79,14 +75,8 @@ fn readiness(health: &ServiceHealth) -> (StatusCode, String) {
 
 fn render(service: &str, health: &ServiceHealth) -> String {
     let tasks = health.readings();
-    let render = |metric: &ServiceMetric| {
-        metrics::render(metric.name, metric.help, (metric.samples)(service, &tasks))
-    };
-    METRICS
-        .iter()
-        .map(render)
-        .chain([process::render()])
-        .collect()
+    let render = |metric: &ServiceMetric| metrics::render(metric.name, metric.help, (metric.samples)(service, &tasks));
+    METRICS.iter().map(render).chain([process::render()]).collect()
 }
 
 #[cfg(test)]
@@ -106,10 +96,7 @@ mod tests {
 
         let setback = health.task("a\"b").setback();
         let (status, text) = readiness(&health);
-        assert_eq!(
-            (status.as_u16(), text.as_str()),
-            (503, "a\"b is 1 s behind\n")
-        );
+        assert_eq!((status.as_u16(), text.as_str()), (503, "a\"b is 1 s behind\n"));
         assert!(has("aegis_service_ready 0"));
         drop(setback);
         assert!(has(r#"aegis_service_behind_seconds{task="a\"b"} 0"#));

@@ -41,11 +41,7 @@ impl WatchedTask {
         let mut open = self.lock();
         let id = open.next_id;
         open.next_id += 1;
-        let times = SetbackTimes {
-            began_at: Instant::now(),
-            waited,
-            lapses_at: None,
-        };
+        let times = SetbackTimes { began_at: Instant::now(), waited, lapses_at: None };
         open.by_id.insert(id, times);
         let task = self.clone();
         Setback { task, id }
@@ -59,11 +55,7 @@ impl WatchedTask {
     /// The age of the oldest setback; `None` if the task keeps up.
     #[must_use]
     pub fn behind(&self) -> Option<Duration> {
-        self.lock()
-            .by_id
-            .values()
-            .filter_map(SetbackTimes::age)
-            .max()
+        self.lock().by_id.values().filter_map(SetbackTimes::age).max()
     }
 
     fn lock(&self) -> MutexGuard<'_, OpenSetbacks> {

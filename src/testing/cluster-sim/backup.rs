@@ -50,10 +50,6 @@ impl Backup {
                 cluster.remove_old_data();
             }
         }
-        cluster.invariants.clients = ClientHistory {
-            sent,
-            foreseen: BTreeMap::new(),
-            ..self.before
-        };
+        cluster.invariants.clients = ClientHistory { sent, foreseen: BTreeMap::new(), ..self.before };
     }
 }

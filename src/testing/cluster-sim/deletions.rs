@@ -17,10 +17,7 @@ pub(crate) const WAITING_TIME: Duration = Duration::from_secs(8 * 86_400);
 /// Only the erased proposal and one of the club have this word.
 const WORD: &str = "Xylophone9f27";
 const DELETE_CLUB: &str = "space delete club";
-const EXPORT: [&str; 2] = [
-    "space export default --dir export",
-    "space record-export default --dir export",
-];
+const EXPORT: [&str; 2] = ["space export default --dir export", "space record-export default --dir export"];
 
 #[derive(Default)]
 pub(crate) struct Deletions {
@@ -104,9 +101,7 @@ fn leftover(cluster: &mut Cluster) -> Option<String> {
     if let Some(order) = orders.iter().find(|it| it["ended_at"].is_null()) {
         return Some(format!("this order has not ended: {order}"));
     }
-    let is_kept = |it: &&Value| {
-        it["title"].as_str().unwrap().starts_with("Motion") && it["ballots_deleted"].is_null()
-    };
+    let is_kept = |it: &&Value| it["title"].as_str().unwrap().starts_with("Motion") && it["ballots_deleted"].is_null();
     if let Some(kept) = cluster.list("/proposals", "proposals").iter().find(is_kept) {
         return Some(format!("this proposal has its ballots: {kept}"));
     }
@@ -123,11 +118,7 @@ fn read(cluster: &Cluster, name: &str) -> Option<Vec<Value>> {
 }
 
 /// Returns the exported bundle of a proposal's closing.
-pub(crate) fn exported_bundle(
-    cluster: &Cluster,
-    proposal: &str,
-    (ordinal, index): (u64, u64),
-) -> Option<String> {
+pub(crate) fn exported_bundle(cluster: &Cluster, proposal: &str, (ordinal, index): (u64, u64)) -> Option<String> {
     let name = format!("export/proposals/{proposal}/{ordinal}-{index}.bundle.json");
     fs::read_to_string(cluster.world.path(name)).ok()
 }
@@ -135,12 +126,7 @@ pub(crate) fn exported_bundle(
 /// Returns the ballots that the export has of a proposal, in a list or in the bundles of its rounds.
 pub(crate) fn exported_ballots(cluster: &Cluster, proposal: &str) -> Vec<Ballot> {
     if let Some(votes) = read(cluster, &format!("proposals/{proposal}/votes.jsonl")) {
-        return Vec::from_iter(
-            votes
-                .iter()
-                .filter(|it| it["lost"] != true)
-                .map(|vote| Ballot::listed(proposal, vote)),
-        );
+        return Vec::from_iter(votes.iter().filter(|it| it["lost"] != true).map(|vote| Ballot::listed(proposal, vote)));
     }
     let mut ballots = Vec::new();
     for decision in read(cluster, "decisions.jsonl").unwrap() {
@@ -155,8 +141,7 @@ pub(crate) fn exported_ballots(cluster: &Cluster, proposal: &str) -> Vec<Ballot>
         for ballot in bundle["ballots"].as_array().unwrap() {
             let jws = Jws::parse(ballot["jws"].as_str().unwrap(), Typ::VOTE, usize::MAX);
             let claims: Value = serde_json::from_slice(jws.unwrap().payload()).unwrap();
-            let vote =
-                json!({"round": claims["round"], "voter": claims["sub"], "vote": claims["choice"]});
+            let vote = json!({"round": claims["round"], "voter": claims["sub"], "vote": claims["choice"]});
             ballots.push(Ballot::listed(proposal, &vote));
         }
     }

@@ -48,11 +48,8 @@ pub(crate) fn check_signature(cluster: &mut Cluster, node: u64) {
         Vec::from_iter(rows.into_iter().map(|(key, row)| (key[1..].to_vec(), row)))
     });
     let genesis = cluster.genesis();
-    let scope = Scope {
-        cluster: genesis.cluster_id(),
-        incarnation: line.field("incarnation"),
-        epoch: line.field("epoch"),
-    };
+    let scope =
+        Scope { cluster: genesis.cluster_id(), incarnation: line.field("incarnation"), epoch: line.field("epoch") };
     let committee = Arc::new(genesis.committee().unwrap().clone());
     let (view, sequence) = (View(line.field("view")), Sequence(line.field("sequence")));
     let is_kept = match Safety::restore(SeatNo(line.field("seat")), scope, committee, &records) {
@@ -60,9 +57,7 @@ pub(crate) fn check_signature(cluster: &mut Cluster, node: u64) {
             let mut votes = safety.votes();
             votes.any(|it| (it.view, it.sequence, Some(it.phase)) == (view, sequence, phase(&line)))
                 || safety.promised() > view
-                || safety
-                    .stable()
-                    .is_some_and(|it| it.head().sequence >= sequence)
+                || safety.stable().is_some_and(|it| it.head().sequence >= sequence)
         }
         Err(error) => matches!(error, SafetyRestoreError::Epoch { .. }),
     };
@@ -79,12 +74,7 @@ fn phase(line: &LogLine) -> Option<Phase> {
 }
 
 /// Runs until the end of the turn in which a node logs such a line, unless that takes too long.
-fn next_line(
-    cluster: &mut Cluster,
-    node: u64,
-    message: &str,
-    is_it: impl Fn(&LogLine) -> bool,
-) -> Option<LogLine> {
+fn next_line(cluster: &mut Cluster, node: u64, message: &str, is_it: impl Fn(&LogLine) -> bool) -> Option<LogLine> {
     let has_come = cluster.run_until_fact(WAIT, |host, fact| {
         host == node && matches!(fact, Fact::Logged(line) if line.message == message && is_it(line))
     });

@@ -21,21 +21,13 @@ pub enum Fact {
     Cast(Ballot),
     /// A linearizable read of a proposal's ballots, which began after `after` ballots were acknowledged and
     /// `after_reads` reads had ended.
-    Read {
-        after: usize,
-        after_reads: usize,
-        proposal: String,
-        ballots: Vec<Ballot>,
-    },
+    Read { after: usize, after_reads: usize, proposal: String, ballots: Vec<Ballot> },
     /// All steps of a vote in the club were acknowledged in round 1, so the clients know its outcome.
     Foreseen { proposal: String, is_approved: bool },
     /// The cluster has let a client use an approval.
     Used(String),
     /// The positions of the events that a client has followed through many nodes, and of those that one node has in the end.
-    Followed {
-        seen: Vec<EventPosition>,
-        stored: Vec<EventPosition>,
-    },
+    Followed { seen: Vec<EventPosition>, stored: Vec<EventPosition> },
     /// The unscripted liar has sent this.
     Lied(String),
     /// A request has failed, so a write may or may not have taken effect.
@@ -87,33 +79,22 @@ impl LogLine {
 
     #[must_use]
     pub fn field<T: FromStr>(&self, field: &str) -> T {
-        self.optional(field)
-            .unwrap_or_else(|| panic!("this line has no valid `{field}`: {self}"))
+        self.optional(field).unwrap_or_else(|| panic!("this line has no valid `{field}`: {self}"))
     }
 }
 
 impl fmt::Display for LogLine {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "{} {}: {}", self.level, self.target, self.message)?;
-        self.fields
-            .iter()
-            .try_for_each(|(name, value)| write!(f, " {name}={value}"))
+        self.fields.iter().try_for_each(|(name, value)| write!(f, " {name}={value}"))
     }
 }
 
 impl fmt::Display for Ballot {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let Self {
-            proposal,
-            round,
-            voter,
-            choice,
-        } = self;
+        let Self { proposal, round, voter, choice } = self;
         let choice = choice.as_deref().unwrap_or("secret");
-        write!(
-            f,
-            "the ballot `{choice}` of {voter} on {proposal} in round {round}"
-        )
+        write!(f, "the ballot `{choice}` of {voter} on {proposal} in round {round}")
     }
 }
 
@@ -127,18 +108,9 @@ impl fmt::Display for Fact {
             }
             Self::Casting(ballot) => write!(f, "sending {ballot}"),
             Self::Cast(ballot) => write!(f, "{ballot} is acknowledged"),
-            Self::Read {
-                proposal, ballots, ..
-            } => write!(f, "a read shows {} ballots on {proposal}", ballots.len()),
-            Self::Foreseen {
-                proposal,
-                is_approved,
-            } => {
-                write!(
-                    f,
-                    "{proposal} must {}be approved",
-                    if *is_approved { "" } else { "not " }
-                )
+            Self::Read { proposal, ballots, .. } => write!(f, "a read shows {} ballots on {proposal}", ballots.len()),
+            Self::Foreseen { proposal, is_approved } => {
+                write!(f, "{proposal} must {}be approved", if *is_approved { "" } else { "not " })
             }
             Self::Used(approval) => write!(f, "{approval} is used"),
             Self::Followed { seen, .. } => write!(f, "{} events were followed", seen.len()),

@@ -122,12 +122,9 @@ impl Fault {
             }
             Self::Isolation => obstruct(cluster, vec![Obstacle::Unplugged(node)]),
             Self::Partition => {
-                let (with, without): (Vec<_>, Vec<_>) = all
-                    .into_iter()
-                    .partition(|id| random.chance(300) || *id == node);
-                let pairs = with
-                    .iter()
-                    .flat_map(|a| without.iter().map(move |b| (*a, *b)));
+                let (with, without): (Vec<_>, Vec<_>) =
+                    all.into_iter().partition(|id| random.chance(300) || *id == node);
+                let pairs = with.iter().flat_map(|a| without.iter().map(move |b| (*a, *b)));
                 let cuts = pairs.flat_map(|(a, b)| [Obstacle::Cut(a, b), Obstacle::Cut(b, a)]);
                 obstruct(cluster, cuts.collect())
             }
@@ -163,9 +160,7 @@ impl Fault {
             }
             Self::ClockStep => {
                 let offset = random.below(2 * CLOCK_ERROR_MAX_MS).cast_signed();
-                once(cluster, |cluster| {
-                    cluster.set_clock(node, offset - CLOCK_ERROR_MAX_MS.cast_signed())
-                })
+                once(cluster, |cluster| cluster.set_clock(node, offset - CLOCK_ERROR_MAX_MS.cast_signed()))
             }
             Self::WrongClock => {
                 let distance = *random.pick(&[4_500, 7_000, 60_000, 3_600_000]).unwrap();
@@ -225,10 +220,7 @@ pub(crate) fn restart(cluster: &mut Cluster, node: u64) {
 /// A machine without power does not close its connections.
 fn lose_power(cluster: &mut Cluster, nodes: Vec<u64>) -> Repair {
     await_moment(cluster, nodes[0]);
-    let plug_in = obstruct(
-        cluster,
-        nodes.iter().copied().map(Obstacle::Unplugged).collect(),
-    );
+    let plug_in = obstruct(cluster, nodes.iter().copied().map(Obstacle::Unplugged).collect());
     for node in &nodes {
         cluster.lose_power(*node);
     }
@@ -264,12 +256,7 @@ fn take_turns(cluster: &mut Cluster, nodes: Vec<u64>) -> Repair {
 
 /// Goes on to a moment at which a crash is likely to do harm, or stays at this one.
 fn await_moment(cluster: &mut Cluster, node: u64) {
-    const LINES: [&str; 4] = [
-        "sending a signed vote",
-        "applying an entry",
-        "leader changed",
-        "snapshot",
-    ];
+    const LINES: [&str; 4] = ["sending a signed vote", "applying an entry", "leader changed", "snapshot"];
     let choice = usize::try_from(cluster.world.random.below(8)).unwrap();
     let has_come = |fact: &Fact| match (fact, choice) {
         (Fact::Logged(line), 0..4) => line.message.contains(LINES[choice]),

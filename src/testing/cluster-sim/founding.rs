@@ -38,15 +38,11 @@ impl Appointment {
 
     /// Goes on after the faults have ended, and returns the founding that has taken effect.
     pub(crate) fn finish(mut self, cluster: &mut Cluster) -> Founding {
-        cluster.until("the committee is founded", |cluster| {
-            self.advance(cluster, 1).then_some(())
-        });
+        cluster.until("the committee is founded", |cluster| self.advance(cluster, 1).then_some(()));
         let since = cluster.shown(1, "/committee", |it| it["epoch"] == 1)["since"].clone();
         let files = (1..=self.attempts).map(|it| cluster.world.path(file(it)));
         let written = Vec::from_iter(files.filter(|it| it.exists()));
-        let mut foundings = read_foundings(&written, &cluster.genesis())
-            .unwrap()
-            .into_iter();
+        let mut foundings = read_foundings(&written, &cluster.genesis()).unwrap().into_iter();
         foundings.find(|it| since == it.committee.since.0).unwrap()
     }
 }

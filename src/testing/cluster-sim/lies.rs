@@ -46,9 +46,7 @@ impl Lie {
 
     pub fn begin(self, cluster: &mut Cluster, liar: u64) -> Repair {
         match self {
-            Self::SetBack if cluster.world.random.chance(300) => {
-                once(cluster, |it| it.copy_folder(liar))
-            }
+            Self::SetBack if cluster.world.random.chance(300) => once(cluster, |it| it.copy_folder(liar)),
             Self::SetBack => {
                 cluster.kill(liar);
                 cluster.set_back(liar);
@@ -61,22 +59,14 @@ impl Lie {
             }
             Self::HiddenKeyMessages => {
                 let key_messages_of = cluster.world.random.below(4).try_into().ok();
-                lead_and_decline(
-                    cluster,
-                    liar,
-                    Declined {
-                        key_messages_of,
-                        ..Declined::default()
-                    },
-                )
+                lead_and_decline(cluster, liar, Declined { key_messages_of, ..Declined::default() })
             }
             Self::ForgedEntries => once(cluster, |cluster| forge_entries(cluster, liar)),
             Self::FalseTime => pretend(cluster, liar, send_false_time),
             Self::Equivocation => pretend(cluster, liar, |cluster, pretender| {
                 let sequence = cluster.invariants.signatures.certified.len() + 1;
-                let proposals = ["approved", "rejected"].map(|outcome| {
-                    pre_prepare(cluster, liar, sequence.try_into().unwrap(), outcome)
-                });
+                let proposals = ["approved", "rejected"]
+                    .map(|outcome| pre_prepare(cluster, liar, sequence.try_into().unwrap(), outcome));
                 pretender.stream(cluster, MESSAGES, proposals.into());
             }),
         }
@@ -123,14 +113,8 @@ pub fn submit(cluster: &mut Cluster, liar: u64, entry: Vec<u8>) -> Option<Answer
 /// All of these entries have the same idempotency key.
 #[must_use]
 pub fn keyed(principal: Principal, command: Command) -> Entry {
-    let request = Some(RequestKey {
-        key: "used".to_owned(),
-        body: Digest::ZERO,
-    });
-    Entry {
-        request,
-        ..entry(principal, command)
-    }
+    let request = Some(RequestKey { key: "used".to_owned(), body: Digest::ZERO });
+    Entry { request, ..entry(principal, command) }
 }
 
 /// The command that casts the ballot `for` of `voter`, signed with the key of `signer`.
@@ -140,10 +124,7 @@ pub fn cast(cluster: &mut Cluster, terms: &BallotTerms, voter: u32, signer: u32)
     Command::Cast(vec![Ballot { jws, justification }])
 }
 
-pub const OTHER_RESTORE: Command = Command::Restored {
-    incarnation: 7,
-    head: Digest::ZERO,
-};
+pub const OTHER_RESTORE: Command = Command::Restored { incarnation: 7, head: Digest::ZERO };
 
 fn fork(cluster: &mut Cluster, liar: u64) -> Repair {
     let others = cluster.ids().into_iter().filter(|id| *id != liar);
@@ -164,21 +145,11 @@ fn fork(cluster: &mut Cluster, liar: u64) -> Repair {
 
 fn forge_entries(cluster: &mut Cluster, liar: u64) {
     let nodes = cluster.ids();
-    let cleaned = Command::ReportCleaning {
-        node: *cluster.world.random.pick(&nodes).unwrap(),
-        index: LogIndex(1),
-    };
-    let mut entries =
-        Vec::from([OTHER_RESTORE, cleaned].map(|command| keyed(Principal::System, command)));
-    let newest = cluster
-        .invariants
-        .clients
-        .sent
-        .last()
-        .map(|(_, it)| it.proposal.clone());
+    let cleaned = Command::ReportCleaning { node: *cluster.world.random.pick(&nodes).unwrap(), index: LogIndex(1) };
+    let mut entries = Vec::from([OTHER_RESTORE, cleaned].map(|command| keyed(Principal::System, command)));
+    let newest = cluster.invariants.clients.sent.last().map(|(_, it)| it.proposal.clone());
     if let Some(terms) = newest.and_then(|proposal| cluster.try_ballot(liar, &proposal)) {
-        entries
-            .extend((1..=2).map(|voter| keyed(Principal::Voters, cast(cluster, &terms, voter, 9))));
+        entries.extend((1..=2).map(|voter| keyed(Principal::Voters, cast(cluster, &terms, voter, 9))));
     }
     for entry in entries {
         submit(cluster, liar, entry.encode());
@@ -194,11 +165,7 @@ fn pretend(cluster: &mut Cluster, liar: u64, lie: impl FnOnce(&mut Cluster, &Pre
 
 /// The entries are of an earlier term than the one that the liar claims, as if another leader had stamped them.
 fn send_false_time(cluster: &mut Cluster, pretender: &Pretender) {
-    let ahead_ms = *cluster
-        .world
-        .random
-        .pick(&[8_000, 30_000, 3_600_000])
-        .unwrap();
+    let ahead_ms = *cluster.world.random.pick(&[8_000, 30_000, 3_600_000]).unwrap();
     let term = pretender.last.0 + 1;
     let tick = |later| LogRecord::tick(term, cluster.now_ms() + ahead_ms + later);
     let records = [tick(0), tick(3_000), LogRecord::blank(term + 1)];
@@ -213,15 +180,9 @@ fn send_false_time(cluster: &mut Cluster, pretender: &Pretender) {
 #[must_use]
 pub fn pre_prepare(cluster: &Cluster, liar: u64, sequence: u64, outcome: &str) -> Vec<u8> {
     let key = SecretKey::from_pem(&cluster.read(&format!("c/node-{liar}/seat-key.pem"))).unwrap();
-    let scope = Scope {
-        cluster: cluster.genesis().cluster_id(),
-        incarnation: 0,
-        epoch: 0,
-    };
-    let statement = format!(
-        r#"{{"cluster":"{}","incarnation":"0","ordinal":"{sequence}","outcome":"{outcome}"}}"#,
-        scope.cluster
-    );
+    let scope = Scope { cluster: cluster.genesis().cluster_id(), incarnation: 0, epoch: 0 };
+    let statement =
+        format!(r#"{{"cluster":"{}","incarnation":"0","ordinal":"{sequence}","outcome":"{outcome}"}}"#, scope.cluster);
     let (view, value) = (View(liar - 1), Value::new(&statement, &[]).unwrap());
     let signed = scope.pre_prepare(view, Sequence(sequence), &value.full_digest());
     let message = Message::PrePrepare(Arc::new(PrePrepare {

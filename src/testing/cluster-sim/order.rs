@@ -50,26 +50,16 @@ impl Declined {
     /// Declines the ballots of the agent `a<voter>`.
     #[must_use]
     pub fn ballots(voter: u64) -> Self {
-        Self {
-            ballots_of: [format!("a{voter}")].into(),
-            ..Self::default()
-        }
+        Self { ballots_of: [format!("a{voter}")].into(), ..Self::default() }
     }
 }
 
 #[derive(Debug, Serialize, Deserialize)]
 pub enum PretenderOrder {
     /// The answer is a [`Called`].
-    Call {
-        to: u64,
-        method: String,
-        request: Vec<u8>,
-    },
+    Call { to: u64, method: String, request: Vec<u8> },
     /// Sends frames to all other nodes, and keeps the streams open. The answer is the number of streams, a `usize`.
-    Stream {
-        method: String,
-        frames: Vec<Vec<u8>>,
-    },
+    Stream { method: String, frames: Vec<Vec<u8>> },
     /// Sets how the pretender answers nodes that take it for their leader. The answer is `()`.
     Answer(Answers),
     /// The answer is a [`Requests`].

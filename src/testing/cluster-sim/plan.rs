@@ -55,9 +55,7 @@ impl Plan {
     #[must_use]
     pub fn of(seed: u64) -> Self {
         let random = &mut Random::new(!seed);
-        let voters = *random
-            .pick(&[1, 2, 3, 3, 3, 3, 3, 3, 3, 3, 5, 5, 7])
-            .unwrap();
+        let voters = *random.pick(&[1, 2, 3, 3, 3, 3, 3, 3, 3, 3, 5, 5, 7]).unwrap();
         let has_committee = random.chance(700);
         let witnesses = u64::from(has_committee && voters == 3);
         let newest = Level::LATEST.number();
@@ -87,8 +85,7 @@ impl Plan {
             suspect: random.between(1, voters + witnesses),
             lies,
             unscripted: None,
-            rotated: Some(random.between(1, voters + witnesses))
-                .filter(|_| random.chance(400) && may_lie),
+            rotated: Some(random.between(1, voters + witnesses)).filter(|_| random.chance(400) && may_lie),
             replaced: None,
             founds: false,
             deletes: random.chance(400) && level == newest,
@@ -127,11 +124,7 @@ impl Plan {
             suspect: *random.pick(&[1, 1, 2, 3, 4, 4, 4, 5]).unwrap(),
             lies: Vec::new(),
             // Only calm runs test that every ballot counts.
-            faults: if random.chance(200) {
-                Vec::new()
-            } else {
-                plan.faults
-            },
+            faults: if random.chance(200) { Vec::new() } else { plan.faults },
             unscripted: random.pick(&[20, 100, 300, 1_000]).copied(),
             rotated: None,
             replaced: None,
@@ -144,8 +137,5 @@ impl Plan {
 
 fn some_of<T: Copy>(all: &[T], random: &mut Random) -> Vec<T> {
     let permille = random.between(150, 700);
-    all.iter()
-        .copied()
-        .filter(|_| random.chance(permille))
-        .collect()
+    all.iter().copied().filter(|_| random.chance(permille)).collect()
 }

@@ -42,11 +42,7 @@ impl LogRecord {
 
     #[must_use]
     pub fn tick(term: u64, stamp_ms: u64) -> Self {
-        Self::command(
-            term,
-            stamp_ms,
-            &entry(Principal::System, Command::Tick).encode(),
-        )
+        Self::command(term, stamp_ms, &entry(Principal::System, Command::Tick).encode())
     }
 
     /// A leader's first entry. With it, the entries of earlier terms are committed too.
@@ -71,11 +67,7 @@ impl LogRecord {
 
 #[must_use]
 pub const fn entry(principal: Principal, command: Command) -> Entry {
-    Entry {
-        principal,
-        request: None,
-        command,
-    }
+    Entry { principal, request: None, command }
 }
 
 pub struct Pretender {
@@ -120,9 +112,7 @@ impl Pretender {
     /// them.
     pub fn append(&self, cluster: &mut Cluster, to: u64, term: u64, records: &[LogRecord]) -> bool {
         let index = self.last.1 + u64::try_from(records.len()).unwrap();
-        let last = records
-            .last()
-            .map_or(self.last, |record| (record.term, index));
+        let last = records.last().map_or(self.last, |record| (record.term, index));
         self.append_committed(cluster, to, term, records, last)
     }
 
@@ -135,22 +125,14 @@ impl Pretender {
         records: &[LogRecord],
         committed: LogId,
     ) -> bool {
-        let request = (
-            V1,
-            (term, self.id, true),
-            Some(self.last),
-            Some(committed),
-            records,
-        );
-        self.call(cluster, to, APPEND, encode(&request))
-            .starts_with(&[V1, 0])
+        let request = (V1, (term, self.id, true), Some(self.last), Some(committed), records);
+        self.call(cluster, to, APPEND, encode(&request)).starts_with(&[V1, 0])
     }
 
     /// Forwards an entry to the leader. Returns true if it was applied.
     pub fn forward(&self, cluster: &mut Cluster, to: u64, entry: Entry) -> bool {
         let request = encode(&(V1, vec![entry.encode()]));
-        self.call(cluster, to, FORWARD, request)
-            .starts_with(&[V1, 1, 0])
+        self.call(cluster, to, FORWARD, request).starts_with(&[V1, 1, 0])
     }
 
     /// Gives the other validators an entry with ballots, like a node that has received them.
@@ -163,31 +145,15 @@ impl Pretender {
     pub fn stream(&self, cluster: &mut Cluster, method: PeerMethod, frames: Vec<Vec<u8>>) {
         let method = method.path().to_owned();
         let reached: usize = cluster.order(self.id, &PretenderOrder::Stream { method, frames });
-        cluster.note(
-            self.id,
-            format_args!("* has sent frames to {reached} nodes"),
-        );
+        cluster.note(self.id, format_args!("* has sent frames to {reached} nodes"));
     }
 
     /// The result is empty if the node refuses the call, or cannot be reached.
-    pub fn call(
-        &self,
-        cluster: &mut Cluster,
-        to: u64,
-        method: PeerMethod,
-        request: Vec<u8>,
-    ) -> Vec<u8> {
-        let order = PretenderOrder::Call {
-            to,
-            method: method.path().to_owned(),
-            request,
-        };
+    pub fn call(&self, cluster: &mut Cluster, to: u64, method: PeerMethod, request: Vec<u8>) -> Vec<u8> {
+        let order = PretenderOrder::Call { to, method: method.path().to_owned(), request };
         let called = cluster.order(self.id, &order);
         let path = method.path();
-        cluster.note(
-            self.id,
-            format_args!("* has called {path} on node {to}: {called:?}"),
-        );
+        cluster.note(self.id, format_args!("* has called {path} on node {to}: {called:?}"));
         match called {
             Called::Answered(answer) => answer,
             Called::Refused | Called::Unanswered => Vec::new(),

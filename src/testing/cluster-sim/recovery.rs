@@ -15,14 +15,8 @@ const WRITES_BESIDE_FAULT_WITHIN: Duration = Duration::from_secs(20);
 const MISLED_LEARNER_WRITES_WITHIN: Duration = Duration::from_secs(70);
 const CERTIFICATES_WITHIN: Duration = Duration::from_secs(60);
 /// These findings of the doctor are true after all faults have ended: they describe the plan, or the last ten minutes.
-const EXPECTED: [&str; 6] = [
-    "voters_even",
-    "committee_small",
-    "level_kept_back",
-    "backup_old",
-    "disk_slow",
-    "link_full",
-];
+const EXPECTED: [&str; 6] =
+    ["voters_even", "committee_small", "level_kept_back", "backup_old", "disk_slow", "link_full"];
 
 /// The liar runs honest code again, but maybe from an older copy of its folder.
 pub(crate) fn catches_up(cluster: &mut Cluster, liar: u64) {
@@ -30,9 +24,7 @@ pub(crate) fn catches_up(cluster: &mut Cluster, liar: u64) {
         let has_forked = |node| cluster.has_logged(node, "the history has forked");
         (cluster.ids().into_iter().any(has_forked) || cluster.is_ready(liar)).then_some(())
     });
-    Invariant::Recovery.require(caught_up.is_some(), || {
-        format!("node {liar} does not catch up")
-    });
+    Invariant::Recovery.require(caught_up.is_some(), || format!("node {liar} does not catch up"));
 }
 
 /// A node that was distrusted for its clock leads again only if an administrator allows it.
@@ -57,18 +49,10 @@ pub(crate) fn correct_false_time(cluster: &mut Cluster) {
     }
 }
 
-pub(crate) fn require(
-    cluster: &mut Cluster,
-    step: impl FnOnce(&mut Cluster) -> Result<(), String>,
-) {
+pub(crate) fn require(cluster: &mut Cluster, step: impl FnOnce(&mut Cluster) -> Result<(), String>) {
     let result = step(cluster);
-    Invariant::Recovery.require(result.is_ok(), || {
-        format!(
-            "{}; the doctor says {}",
-            result.unwrap_err(),
-            cluster.doctor()
-        )
-    });
+    Invariant::Recovery
+        .require(result.is_ok(), || format!("{}; the doctor says {}", result.unwrap_err(), cluster.doctor()));
 }
 
 pub(crate) fn takes_writes(cluster: &mut Cluster) -> Result<(), String> {
@@ -90,10 +74,7 @@ pub fn restore_after_liar(cluster: &mut Cluster) -> Exit {
     const COMMAND: &str = "restore --from-nodes";
     require(cluster, |cluster| {
         let advised = cluster.within(CERTIFICATES_WITHIN, |it| {
-            it.doctor()
-                .to_string()
-                .contains(&format!("`aegis {COMMAND}`"))
-                .then_some(())
+            it.doctor().to_string().contains(&format!("`aegis {COMMAND}`")).then_some(())
         });
         advised.ok_or_else(|| "a liar has stopped the cluster, but no remedy is printed".to_owned())
     });
@@ -103,20 +84,11 @@ pub fn restore_after_liar(cluster: &mut Cluster) -> Exit {
     let mut exit = cluster.cli(COMMAND);
     if exit.stderr.contains("add --survivor") {
         let candidates = exit.stderr.lines().filter_map(|line| {
-            let number = |after: &str| {
-                line.split_once(after)?
-                    .1
-                    .split([' ', ',', ':'])
-                    .next()?
-                    .parse::<u64>()
-                    .ok()
-            };
+            let number = |after: &str| line.split_once(after)?.1.split([' ', ',', ':']).next()?.parse::<u64>().ok();
             Some((number("all that ")?, number("closings ")?, number("node ")?))
         });
-        let (.., node) = candidates
-            .filter(|(.., node)| !cluster.invariants.liars().contains(node))
-            .max()
-            .expect(&exit.stderr);
+        let (.., node) =
+            candidates.filter(|(.., node)| !cluster.invariants.liars().contains(node)).max().expect(&exit.stderr);
         exit = cluster.cli(&format!("{COMMAND} --survivor {node}"));
     }
     Invariant::Recovery.require(exit.code == Some(0), || format!("{exit:?}"));
@@ -133,35 +105,23 @@ pub(crate) fn finishes_its_work(cluster: &mut Cluster) -> Result<(), String> {
         cluster.run_for(Duration::from_secs(1));
         last = cluster.honest().into_iter().find_map(|node| {
             let status = cluster.status(node).unwrap_or_default();
-            let is_done = is_certified(&status)
-                && status["proposals"]["voting"] == 0
-                && cluster.is_ready(node);
+            let is_done = is_certified(&status) && status["proposals"]["voting"] == 0 && cluster.is_ready(node);
             (!is_done).then_some(status)
         });
         last.is_none().then_some(())
     });
-    finished.ok_or_else(|| {
-        format!(
-            "a node is not ready, or a vote has no certificate: {}",
-            last.unwrap()
-        )
-    })
+    finished.ok_or_else(|| format!("a node is not ready, or a vote has no certificate: {}", last.unwrap()))
 }
 
 pub(crate) fn certifies_a_new_vote(cluster: &mut Cluster) -> Result<(), String> {
     let (node, key) = (cluster.honest()[0], format!("new-{}", cluster.now_ms()));
     let certified = cluster.within(cluster.patience(CERTIFICATES_WITHIN), |cluster| {
-        let opened =
-            cluster.try_post(node, "/proposals", Some(&key), &proposal("Afterwards", 5))?;
+        let opened = cluster.try_post(node, "/proposals", Some(&key), &proposal("Afterwards", 5))?;
         let id = opened.body["proposal_id"].as_str()?;
         cluster.try_approve(node, id);
-        cluster.within(WRITES_WITHIN, |it| {
-            it.get_stale(node, &format!("/proposals/{id}/certificate"))
-        })
+        cluster.within(WRITES_WITHIN, |it| it.get_stale(node, &format!("/proposals/{id}/certificate")))
     });
-    certified
-        .map(drop)
-        .ok_or_else(|| "a new vote gets no certificate".to_owned())
+    certified.map(drop).ok_or_else(|| "a new vote gets no certificate".to_owned())
 }
 
 pub(crate) fn check_doctor(cluster: &mut Cluster) {
@@ -192,14 +152,11 @@ pub(crate) fn works_without(cluster: &mut Cluster, failed: u64, certifies: bool)
         cluster.run_for(Duration::from_secs(4));
     }
     for node in others.into_iter().filter(|_| certifies) {
-        let certified = cluster.within(cluster.patience(CERTIFICATES_WITHIN), |cluster| {
-            cluster.status(node).filter(is_certified)
-        });
+        let certified =
+            cluster.within(cluster.patience(CERTIFICATES_WITHIN), |cluster| cluster.status(node).filter(is_certified));
         Invariant::Recovery.require(certified.is_some(), || {
             let report = cluster.doctor();
-            format!(
-                "node {node} lacks a certificate without node {failed}; the doctor says {report}"
-            )
+            format!("node {node} lacks a certificate without node {failed}; the doctor says {report}")
         });
     }
 }
@@ -217,13 +174,9 @@ fn first_without_write(cluster: &mut Cluster, nodes: &[u64], time: Duration) -> 
         let left = ends_at.saturating_sub(cluster.world.now());
         let written = cluster.within(left, |cluster| {
             let answer = cluster.try_post(*node, "/proposals", Some(&key), &draft)?;
-            cluster.note(
-                OPERATOR,
-                format_args!("node {node} answers {} {}", answer.status, answer.text),
-            );
+            cluster.note(OPERATOR, format_args!("node {node} answers {} {}", answer.status, answer.text));
             let path = format!("/proposals/{}", answer.body["proposal_id"].as_str()?);
-            (cluster.try_get(*node, &path)?.status == 200 && cluster.world.now() <= ends_at)
-                .then_some(())
+            (cluster.try_get(*node, &path)?.status == 200 && cluster.world.now() <= ends_at).then_some(())
         });
         written.is_none()
     })

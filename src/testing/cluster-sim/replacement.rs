@@ -52,9 +52,7 @@ impl Replacement {
                 }
                 Stage::Idle
             }
-            Stage::Idle => Stage::Command(
-                cluster.spawn_cli(&format!("cluster replace {old} --with {new} --yes")),
-            ),
+            Stage::Idle => Stage::Command(cluster.spawn_cli(&format!("cluster replace {old} --with {new} --yes"))),
             Stage::Command(command) => match cluster.exit(*command) {
                 None => return,
                 Some(exit) if exit.code != Some(0) => Stage::Idle,
@@ -88,11 +86,7 @@ impl Replacement {
             self.is_done().then_some(())
         });
         Invariant::Recovery.require(done.is_some(), || {
-            format!(
-                "node {} is not replaced; the doctor says {}",
-                self.old,
-                cluster.doctor()
-            )
+            format!("node {} is not replaced; the doctor says {}", self.old, cluster.doctor())
         });
     }
 }

@@ -51,10 +51,7 @@ impl Review<'_> {
         let mut is_restored = false;
         recovery::require(cluster, |cluster| match self.recovers(cluster) {
             Err(why) if !cluster.invariants.trusts_raft() => {
-                cluster.note(
-                    OPERATOR,
-                    format_args!("* the liar has stopped the cluster: {why}"),
-                );
+                cluster.note(OPERATOR, format_args!("* the liar has stopped the cluster: {why}"));
                 self.await_clients(cluster);
                 recovery::restore_after_liar(cluster);
                 is_restored = true;
@@ -110,8 +107,7 @@ fn check_proposals(cluster: &mut Cluster, review: &Review<'_>) {
         if title.starts_with("Motion") {
             let twin = stored.insert(title.clone(), id);
             if trusts_raft {
-                Invariant::NothingLost
-                    .require(twin.is_none(), || format!("{title} is stored twice"));
+                Invariant::NothingLost.require(twin.is_none(), || format!("{title} is stored twice"));
             }
         }
     }
@@ -131,17 +127,13 @@ fn check_proposals(cluster: &mut Cluster, review: &Review<'_>) {
         let clients = &cluster.invariants.clients;
         let missing = clients.first_missing(clients.acknowledged.len(), &proposal, &listed);
         if trusts_raft {
-            Invariant::NothingLost.require(missing.is_none(), || {
-                format!("{} is lost", missing.unwrap())
-            });
+            Invariant::NothingLost.require(missing.is_none(), || format!("{} is lost", missing.unwrap()));
         }
         for ballot in &listed {
             let was_sent = clients.sent.iter().any(|(_, sent)| ballot.shows(sent));
             Invariant::OneResult.require(was_sent, || format!("no client has sent {ballot}"));
         }
-        let rounds = statements
-            .iter()
-            .filter(|it| it.proposal.to_string() == proposal);
+        let rounds = statements.iter().filter(|it| it.proposal.to_string() == proposal);
         for statement in BTreeMap::from_iter(rounds.map(|it| (it.round, it))).into_values() {
             verify_bundle(cluster, statement, review);
             if statement.outcome != Outcome::Contested {
@@ -180,69 +172,35 @@ fn verify_bundle(cluster: &mut Cluster, statement: &Statement, review: &Review<'
         }
         certified == *statement
     });
-    Invariant::OneResult.require(is_proven, || {
-        format!("{path} does not prove {statement:?}: {report:?}")
-    });
+    Invariant::OneResult.require(is_proven, || format!("{path} does not prove {statement:?}: {report:?}"));
 }
 
 /// Counts the choices that the clients have made, without any code of the product.
-fn check_count(
-    cluster: &Cluster,
-    statement: &Statement,
-    listed: &[Ballot],
-    disturbances: &[Range<u64>],
-) {
+fn check_count(cluster: &Cluster, statement: &Statement, listed: &[Ballot], disturbances: &[Range<u64>]) {
     let (proposal, closed_at) = (statement.proposal.to_string(), statement.closed_at.0);
     let sent = cluster.invariants.clients.sent.iter();
     let sent = sent.filter(|(_, it)| (&it.proposal, it.round) == (&proposal, statement.round));
     let is_listed = |sent| listed.iter().any(|it| it.shows(sent));
     // A liar can give two proposals the same id, so that clients vote twice. A voter's last ballot counts.
-    let shown = listed
-        .iter()
-        .filter_map(|it| sent.clone().rfind(|(_, sent)| it.shows(sent)));
-    let counted =
-        Vec::from_iter(BTreeMap::from_iter(shown.map(|it| (&it.1.voter, it))).into_values());
-    let count = |choice| {
-        counted
-            .iter()
-            .filter(|(_, it)| it.choice.as_deref() == Some(choice))
-            .count()
-    };
-    let is_in_club = statement
-        .voting
-        .as_ref()
-        .is_some_and(|it| it.electorate_size == CLUB_ELECTORS);
-    let foreseen = cluster
-        .invariants
-        .clients
-        .foreseen
-        .get(&proposal)
-        .filter(|_| statement.round == 1);
+    let shown = listed.iter().filter_map(|it| sent.clone().rfind(|(_, sent)| it.shows(sent)));
+    let counted = Vec::from_iter(BTreeMap::from_iter(shown.map(|it| (&it.1.voter, it))).into_values());
+    let count = |choice| counted.iter().filter(|(_, it)| it.choice.as_deref() == Some(choice)).count();
+    let is_in_club = statement.voting.as_ref().is_some_and(|it| it.electorate_size == CLUB_ELECTORS);
+    let foreseen = cluster.invariants.clients.foreseen.get(&proposal).filter(|_| statement.round == 1);
     let is_secret = listed.iter().any(|it| it.choice.is_none());
     let mut certified = cluster.invariants.signatures.certified.iter();
-    let is_repeated =
-        certified.any(|it| it.proposal == statement.proposal && it.round > statement.round);
+    let is_repeated = certified.any(|it| it.proposal == statement.proposal && it.round > statement.round);
     // A liar can refuse a ballot's `seq`, and so have the voter sign the same answer again.
-    let replaced = statement
-        .ballots_count
-        .checked_sub(u64::try_from(counted.len()).unwrap());
+    let replaced = statement.ballots_count.checked_sub(u64::try_from(counted.len()).unwrap());
     let is_right = replaced.is_some_and(|it| it == 0 || !cluster.invariants.liars().is_empty())
         && match statement.outcome {
-            outcome if is_in_club => foreseen.is_none_or(|is_approved| {
-                outcome
-                    == if *is_approved {
-                        Outcome::Approved
-                    } else {
-                        Outcome::Rejected
-                    }
-            }),
+            outcome if is_in_club => foreseen
+                .is_none_or(|is_approved| outcome == if *is_approved { Outcome::Approved } else { Outcome::Rejected }),
             Outcome::Approved => count("for") > count("against"),
             Outcome::Rejected => count("for") <= count("against"),
             Outcome::NoQuorum if is_secret => counted.len() < SECRET_BALLOTS_MIN,
             Outcome::NoQuorum => 2 * counted.len() <= AGENTS as usize,
-            Outcome::Cancelled if cluster.invariants.clients.started_again.contains(&proposal) => {
-                is_repeated
-            }
+            Outcome::Cancelled if cluster.invariants.clients.started_again.contains(&proposal) => is_repeated,
             // A restore and a founding repeat the secret votes that have no result.
             Outcome::Cancelled => {
                 (statement.incarnation != 0 || is_at_founding(cluster, statement))
@@ -250,28 +208,19 @@ fn check_count(
                     && (is_secret || counted.is_empty())
             }
             Outcome::Sealed => cluster.invariants.signatures.certified.iter().any(|it| {
-                it.supersedes == Some(statement.ordinal)
-                    && it.round > statement.round
-                    && it.incarnation != 0
+                it.supersedes == Some(statement.ordinal) && it.round > statement.round && it.incarnation != 0
             }),
             _ => false,
         };
-    Invariant::OneResult.require(is_right, || {
-        format!("{statement:?} does not follow from {counted:?}")
-    });
+    Invariant::OneResult.require(is_right, || format!("{statement:?} does not follow from {counted:?}"));
     for (sent_at, ballot) in sent {
-        let is_calm = disturbances
-            .iter()
-            .all(|it| it.end + CALM_AFTER_MS < *sent_at || closed_at + CALM_AFTER_MS < it.start);
+        let is_calm =
+            disturbances.iter().all(|it| it.end + CALM_AFTER_MS < *sent_at || closed_at + CALM_AFTER_MS < it.start);
         if !is_calm || closed_at < sent_at + HELD_AFTER_MS {
             continue;
         }
-        Invariant::BallotsCount.require(is_listed(ballot), || {
-            format!(
-                "{ballot} was sent {} ms before the closing",
-                closed_at - sent_at
-            )
-        });
+        Invariant::BallotsCount
+            .require(is_listed(ballot), || format!("{ballot} was sent {} ms before the closing", closed_at - sent_at));
     }
 }
 
@@ -290,21 +239,14 @@ fn check_audit_logs(cluster: &mut Cluster) {
         let entries = export.map(|it| read_audit_export(it.text.as_bytes()).unwrap());
         logs.extend(entries.map(|entries| BTreeSet::from_iter(entries.iter().map(|it| it.hash))));
     }
-    let are_on_one_log = |statements: &[Statement]| {
-        logs.iter()
-            .any(|log| statements.iter().all(|it| log.contains(&it.audit_hash)))
-    };
+    let are_on_one_log =
+        |statements: &[Statement]| logs.iter().any(|log| statements.iter().all(|it| log.contains(&it.audit_hash)));
     let signatures = &cluster.invariants.signatures;
     for node in cluster.honest() {
-        let signed = signatures
-            .signed_by
-            .get(&node)
-            .map_or(&[][..], Vec::as_slice);
-        Invariant::OneSignature.require(are_on_one_log(signed), || {
-            format!("no audit log has all that node {node} has signed")
-        });
+        let signed = signatures.signed_by.get(&node).map_or(&[][..], Vec::as_slice);
+        Invariant::OneSignature
+            .require(are_on_one_log(signed), || format!("no audit log has all that node {node} has signed"));
     }
-    Invariant::OneResult.require(are_on_one_log(&signatures.certified), || {
-        "no audit log has all certificates".to_owned()
-    });
+    Invariant::OneResult
+        .require(are_on_one_log(&signatures.certified), || "no audit log has all certificates".to_owned());
 }

@@ -28,9 +28,7 @@ impl Rotation {
     pub fn propose(cluster: &mut Cluster, node: u64) -> Self {
         cluster.cli_ok("act allow-signers");
         let subject = certified_subject(cluster, 1);
-        let asked = cluster.cli_json(&format!(
-            "committee rotate-key node-{node} --out {KEY_FILE}"
-        ));
+        let asked = cluster.cli_json(&format!("committee rotate-key node-{node} --out {KEY_FILE}"));
         Self {
             node,
             subject,
@@ -66,17 +64,9 @@ impl Rotation {
 
     /// Restarts the node with its new key, if the node `via` shows the new committee. Returns true once that is done.
     pub fn swap(&mut self, cluster: &mut Cluster, via: u64) -> bool {
-        if !self.is_swapped
-            && cluster
-                .get_stale(via, "/committee")
-                .is_some_and(|it| it.body["epoch"] == 1)
-        {
+        if !self.is_swapped && cluster.get_stale(via, "/committee").is_some_and(|it| it.body["epoch"] == 1) {
             cluster.note(self.node, "* gets its new seat key");
-            fs::copy(
-                cluster.world.path(KEY_FILE),
-                cluster.file(self.node, "seat-key.pem"),
-            )
-            .unwrap();
+            fs::copy(cluster.world.path(KEY_FILE), cluster.file(self.node, "seat-key.pem")).unwrap();
             restart(cluster, self.node);
             self.is_swapped = true;
         }
@@ -89,9 +79,7 @@ impl Rotation {
             self.want_key(cluster, via);
             self.vote(cluster, via);
             cluster.run_for(Duration::from_secs(1));
-            self.swap(cluster, via)
-                .then(|| cluster.is_ready(self.node))?
-                .then_some(())
+            self.swap(cluster, via).then(|| cluster.is_ready(self.node))?.then_some(())
         });
     }
 
@@ -107,17 +95,13 @@ impl Rotation {
             let signature = cluster.get_stale(via, &path);
             let is_signed = signature.is_some_and(|it| it.body["status"] == "signed");
             let is_kept = match &self.shared_key {
-                Some(old) if is_restored => {
-                    is_signed && cluster.get(via, KEYS).body["keys"][0] != old["keys"][0]
-                }
+                Some(old) if is_restored => is_signed && cluster.get(via, KEYS).body["keys"][0] != old["keys"][0],
                 Some(key) => is_signed && cluster.get(via, KEYS).body == *key,
                 None => is_signed || cluster.alarm(via, "signing_key_at_risk").is_some(),
             };
             is_kept.then_some(())
         });
-        Invariant::KeyKept.require(kept.is_some(), || {
-            format!("the doctor says {}", cluster.doctor())
-        });
+        Invariant::KeyKept.require(kept.is_some(), || format!("the doctor says {}", cluster.doctor()));
     }
 }
 
@@ -127,8 +111,7 @@ fn certified_subject(cluster: &mut Cluster, via: u64) -> String {
         // On slow disks a write can miss its deadline. A client then sends the same bytes again.
         let vote = Cluster::signed(voter, &cluster.claims(&terms, voter, "for"));
         cluster.until("the ballot is recorded", |it| {
-            it.try_post(via, "/votes", None, &vote)
-                .filter(|answer| answer.status < 300)
+            it.try_post(via, "/votes", None, &vote).filter(|answer| answer.status < 300)
         });
     }
     let subject = terms.proposal;

@@ -49,10 +49,7 @@ impl Run {
     #[must_use]
     pub fn new(plan: Plan) -> Self {
         let options = match plan.has_committee {
-            true => format!(
-                "--nodes {} --committee --witnesses {}",
-                plan.voters, plan.witnesses
-            ),
+            true => format!("--nodes {} --committee --witnesses {}", plan.voters, plan.witnesses),
             false => format!("--nodes {}", plan.voters),
         };
         let mut cluster = Cluster::init(plan.seed, plan.voters + plan.witnesses, &options);
@@ -68,23 +65,15 @@ impl Run {
         if plan.secret_votes {
             cluster.cli_ok("act allow-secret-votes");
         }
-        let club =
-            (plan.level == aegis_ledger::Level::LATEST.number()).then(|| cluster.found_club());
-        let rotation = plan
-            .rotated
-            .map(|node| Rotation::propose(&mut cluster, node));
+        let club = (plan.level == aegis_ledger::Level::LATEST.number()).then(|| cluster.found_club());
+        let rotation = plan.rotated.map(|node| Rotation::propose(&mut cluster, node));
         let deletions = club.as_deref().filter(|_| plan.deletes);
         let deletions = deletions.map(|club| Deletions::order(&mut cluster, club));
-        let replacement = plan
-            .replaced
-            .map(|node| Replacement::prepare(&mut cluster, node));
+        let replacement = plan.replaced.map(|node| Replacement::prepare(&mut cluster, node));
         if plan.lies.contains(&Lie::SetBack) {
             cluster.copy_folder(plan.suspect);
         }
-        cluster
-            .invariants
-            .learners
-            .extend(plan.voters + 1..=plan.voters + plan.witnesses);
+        cluster.invariants.learners.extend(plan.voters + 1..=plan.voters + plan.witnesses);
         if let Some(permille) = plan.unscripted {
             lies::begin_unscripted(&mut cluster, plan.suspect, permille);
         }
@@ -112,8 +101,7 @@ impl Run {
         let began_ms = self.cluster.now_ms();
         let ends_at = self.cluster.world.now() + duration;
         while self.cluster.world.now() < ends_at {
-            let pause =
-                Duration::from_millis(self.cluster.world.random.below(self.plan.pause_ms_max));
+            let pause = Duration::from_millis(self.cluster.world.random.below(self.plan.pause_ms_max));
             self.run_until(ends_at.min(self.cluster.world.now() + pause));
             if self.plan.inspects_disks && self.cluster.world.random.chance(200) {
                 self.inspect_disks();
@@ -135,11 +123,7 @@ impl Run {
         }
         self.repair_all();
         if let Some(rotation) = &mut self.rotation {
-            let honest = self
-                .cluster
-                .ids()
-                .into_iter()
-                .find(|id| *id != self.plan.suspect);
+            let honest = self.cluster.ids().into_iter().find(|id| *id != self.plan.suspect);
             rotation.finish(&mut self.cluster, honest.unwrap());
         }
         if let Some(replacement) = &mut self.replacement {
@@ -215,9 +199,7 @@ impl Run {
         faults.retain(|fault| *fault != Fault::WrongClock || node == self.plan.suspect);
         let fault = *self.cluster.world.random.pick(&faults).unwrap();
         if self.plan.voters >= 3 {
-            self.begin(format!("{fault:?}"), node, vec![node], true, |it| {
-                fault.begin(it, &[node])
-            });
+            self.begin(format!("{fault:?}"), node, vec![node], true, |it| fault.begin(it, &[node]));
             // A seat without its new key has failed too.
             recovery::works_without(&mut self.cluster, node, self.rotation.is_none());
             self.repair_all();
@@ -226,10 +208,7 @@ impl Run {
 
     fn inspect_disks(&mut self) {
         // The folder of a node whose sync has failed does not open.
-        let is_replacing = self
-            .replacement
-            .as_ref()
-            .is_some_and(|it| it.has_begun() && !it.is_done());
+        let is_replacing = self.replacement.as_ref().is_some_and(|it| it.has_begun() && !it.is_done());
         if let Some(node) = self.calm_node().filter(|_| !is_replacing)
             && self.cluster.invariants.trusts_raft()
             && !self.plan.lies.contains(&Lie::SetBack)
@@ -246,13 +225,9 @@ impl Run {
         if let Some(deletions) = &mut self.deletions
             && deletions.advance(&mut self.cluster)
         {
-            self.begin(
-                "Waiting".to_owned(),
-                self.plan.suspect,
-                Vec::new(),
-                true,
-                |it| once(it, |it| it.skip(WAITING_TIME)),
-            );
+            self.begin("Waiting".to_owned(), self.plan.suspect, Vec::new(), true, |it| {
+                once(it, |it| it.skip(WAITING_TIME))
+            });
         }
     }
 
@@ -276,10 +251,7 @@ impl Run {
 
     /// Takes some of the next steps of the rotation.
     fn rotate(&mut self) {
-        let (via, is_calm) = (
-            self.calm_node(),
-            self.plan.rotated.is_some_and(|it| self.is_calm(it)),
-        );
+        let (via, is_calm) = (self.calm_node(), self.plan.rotated.is_some_and(|it| self.is_calm(it)));
         let (Some(rotation), Some(via)) = (&mut self.rotation, via) else {
             return;
         };
@@ -310,15 +282,10 @@ impl Run {
     /// Goes on to this time, and ends the faults on the way.
     fn run_until(&mut self, limit: Duration) {
         loop {
-            let ends = self
-                .ongoing
-                .iter()
-                .enumerate()
-                .map(|(place, it)| (it.ends_at, place));
+            let ends = self.ongoing.iter().enumerate().map(|(place, it)| (it.ends_at, place));
             let next = ends.min().filter(|(at, _)| *at <= limit);
             let until = next.map_or(limit, |(at, _)| at);
-            self.cluster
-                .run_for(until.saturating_sub(self.cluster.world.now()));
+            self.cluster.run_for(until.saturating_sub(self.cluster.world.now()));
             match next {
                 Some((_, place)) => self.repair(place),
                 None => return,
@@ -328,12 +295,10 @@ impl Run {
 
     fn repair(&mut self, place: usize) {
         let fault = self.ongoing.remove(place);
-        self.cluster
-            .note(fault.node, format_args!("* {} ends", fault.name));
+        self.cluster.note(fault.node, format_args!("* {} ends", fault.name));
         (fault.repair)(&mut self.cluster);
         let now_ms = self.cluster.now_ms();
-        self.disturbances
-            .extend(fault.disturbs_from_ms.map(|from| from..now_ms));
+        self.disturbances.extend(fault.disturbs_from_ms.map(|from| from..now_ms));
     }
 
     fn repair_all(&mut self) {
@@ -356,16 +321,11 @@ impl Run {
         let is_free = |node: &u64| !occupied.contains(node);
         let (all, node, suspect) = (self.cluster.ids(), self.any_node(), self.plan.suspect);
         let random = &mut self.cluster.world.random;
-        let lie = random
-            .pick(&self.plan.lies)
-            .copied()
-            .filter(|_| random.chance(350));
+        let lie = random.pick(&self.plan.lies).copied().filter(|_| random.chance(350));
         let fault = random.pick(&self.plan.faults).copied();
         if let Some(lie) = lie.filter(|_| is_free(&suspect)) {
             let disturbs = lie != Lie::HiddenBallots;
-            self.begin(format!("{lie:?}"), suspect, vec![suspect], disturbs, |it| {
-                lie.begin(it, suspect)
-            });
+            self.begin(format!("{lie:?}"), suspect, vec![suspect], disturbs, |it| lie.begin(it, suspect));
             return true;
         }
         if let Some(fault) = fault {
@@ -376,14 +336,8 @@ impl Run {
             };
             nodes.retain(|node| !fault.occupies_node() || is_free(node));
             if let Some(first) = nodes.first() {
-                let occupied = if fault.occupies_node() {
-                    nodes.clone()
-                } else {
-                    Vec::new()
-                };
-                self.begin(format!("{fault:?}"), *first, occupied, true, |it| {
-                    fault.begin(it, &nodes)
-                });
+                let occupied = if fault.occupies_node() { nodes.clone() } else { Vec::new() };
+                self.begin(format!("{fault:?}"), *first, occupied, true, |it| fault.begin(it, &nodes));
             }
         }
         false
@@ -401,9 +355,7 @@ impl Run {
         let disturbs_from_ms = disturbs.then(|| self.cluster.now_ms());
         let repair = begin(&mut self.cluster);
         let random = &mut self.cluster.world.random;
-        let longest_ms = *random
-            .pick(&[100, 1_000, 5_000, 5_000, 15_000, 30_000])
-            .unwrap();
+        let longest_ms = *random.pick(&[100, 1_000, 5_000, 5_000, 15_000, 30_000]).unwrap();
         let lasts = Duration::from_millis(random.below(longest_ms));
         self.ongoing.push(Ongoing {
             name,

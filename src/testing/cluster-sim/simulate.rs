@@ -47,11 +47,7 @@ struct Arguments {
 
 impl Arguments {
     fn play(&self, seed: u64) -> Run {
-        let mut run = Run::new(if self.liar {
-            Plan::with_liar(seed)
-        } else {
-            Plan::of(seed)
-        });
+        let mut run = Run::new(if self.liar { Plan::with_liar(seed) } else { Plan::of(seed) });
         run.play(Duration::from_secs(self.seconds));
         run
     }
@@ -89,10 +85,7 @@ fn try_seed(seed: u64, arguments: &Arguments) -> Option<Passed> {
         Passed {
             simulated: run.cluster.world.now(),
             tested: Invariant::take_counts(),
-            events: RARE_EVENTS
-                .into_iter()
-                .filter(|it| trace.contains(it))
-                .collect(),
+            events: RARE_EVENTS.into_iter().filter(|it| trace.contains(it)).collect(),
         }
     });
     let verdict = if passed.is_ok() { "passed" } else { "FAILED" };
@@ -111,24 +104,14 @@ fn run_many(arguments: &Arguments, count: u64) -> bool {
     };
     let results: BTreeMap<_, _> = thread::scope(|scope| {
         let workers = Vec::from_iter((0..cores).map(|_| scope.spawn(work)));
-        workers
-            .into_iter()
-            .flat_map(|it| it.join().expect("a worker catches panics"))
-            .collect()
+        workers.into_iter().flat_map(|it| it.join().expect("a worker catches panics")).collect()
     });
 
     let simulated: Duration = results.values().flatten().map(|it| it.simulated).sum();
-    println!(
-        "{simulated:.0?} were simulated in {:.0?} on {cores} cores",
-        began.elapsed()
-    );
+    println!("{simulated:.0?} were simulated in {:.0?} on {cores} cores", began.elapsed());
     let mut has_all_events = true;
     for event in RARE_EVENTS {
-        let runs = results
-            .values()
-            .flatten()
-            .filter(|it| it.events.contains(&event))
-            .count();
+        let runs = results.values().flatten().filter(|it| it.events.contains(&event)).count();
         println!("{runs:>6} runs with: {event}");
         has_all_events &= runs > 0;
     }
@@ -141,12 +124,7 @@ fn run_many(arguments: &Arguments, count: u64) -> bool {
         println!("{runs:>6} runs with {tests} tests of {invariant}");
     }
     has_all_events &= tested.len() == Invariant::COUNT;
-    let failed = Vec::from_iter(
-        results
-            .iter()
-            .filter(|(_, it)| it.is_none())
-            .map(|(seed, _)| seed),
-    );
+    let failed = Vec::from_iter(results.iter().filter(|(_, it)| it.is_none()).map(|(seed, _)| seed));
     println!("failed seeds: {failed:?}");
     failed.is_empty() && (has_all_events || arguments.liar || count < SEEDS_FOR_ALL_EVENTS)
 }

@@ -31,11 +31,7 @@ pub(crate) fn read(mut file: Bytes) -> Result<Vec<PreparedExchange>> {
             let length = file.get_u32();
             file.split_to(length as usize)
         });
-        all.push(PreparedExchange {
-            target: Uri::from_maybe_shared(target)?,
-            body,
-            expected,
-        });
+        all.push(PreparedExchange { target: Uri::from_maybe_shared(target)?, body, expected });
     }
     Ok(all)
 }
@@ -46,8 +42,7 @@ impl LoadConnection {
         stream.set_nodelay(true)?;
         // The next request reports a connection that has failed.
         if is_grpc {
-            let (sender, connection) =
-                http2::handshake(TokioExecutor::new(), TokioIo::new(stream)).await?;
+            let (sender, connection) = http2::handshake(TokioExecutor::new(), TokioIo::new(stream)).await?;
             tokio::spawn(connection);
             return Ok(Self::Grpc(sender));
         }
@@ -58,64 +53,31 @@ impl LoadConnection {
 
     /// Returns false if the server is too busy, and fails for any other answer than the right one.
     pub(crate) async fn exchange(&mut self, exchange: &PreparedExchange) -> Result<bool> {
-        let PreparedExchange {
-            target,
-            body,
-            expected,
-        } = exchange;
-        let method = if body.is_empty() {
-            Method::GET
-        } else {
-            Method::POST
-        };
-        let (request, content) = (
-            Request::builder().method(method).uri(target),
-            Full::new(body.clone()),
-        );
+        let PreparedExchange { target, body, expected } = exchange;
+        let method = if body.is_empty() { Method::GET } else { Method::POST };
+        let (request, content) = (Request::builder().method(method).uri(target), Full::new(body.clone()));
         let answer = match self {
             Self::Http(sender) => {
-                let request = request
-                    .header(HOST, "localhost")
-                    .header(CONTENT_TYPE, "application/json");
+                let request = request.header(HOST, "localhost").header(CONTENT_TYPE, "application/json");
                 sender.ready().await?;
                 sender.send_request(request.body(content)?).await?
             }
             Self::Grpc(sender) => {
-                let request = request
-                    .header(TE, "trailers")
-                    .header(CONTENT_TYPE, "application/grpc");
+                let request = request.header(TE, "trailers").header(CONTENT_TYPE, "application/grpc");
                 sender.send_request(request.body(content)?).await?
             }
         };
         let (status, answer) = (answer.status(), answer.into_body().collect().await?);
-        if [
-            StatusCode::TOO_MANY_REQUESTS,
-            StatusCode::SERVICE_UNAVAILABLE,
-        ]
-        .contains(&status)
-        {
+        if [StatusCode::TOO_MANY_REQUESTS, StatusCode::SERVICE_UNAVAILABLE].contains(&status) {
             return Ok(false);
         }
         let is_done = match self {
             // A repeated ballot gets 200.
-            Self::Http(_) => {
-                status
-                    == if body.is_empty() {
-                        StatusCode::OK
-                    } else {
-                        StatusCode::CREATED
-                    }
-            }
-            Self::Grpc(_) => answer
-                .trailers()
-                .and_then(|it| it.get("grpc-status"))
-                .is_some_and(|it| it == "0"),
+            Self::Http(_) => status == if body.is_empty() { StatusCode::OK } else { StatusCode::CREATED },
+            Self::Grpc(_) => answer.trailers().and_then(|it| it.get("grpc-status")).is_some_and(|it| it == "0"),
         };
         let answer = answer.to_bytes();
-        ensure!(
-            is_done && answer.windows(expected.len()).any(|it| it == expected),
-            "{target}: {status}, {answer:?}"
-        );
+        ensure!(is_done && answer.windows(expected.len()).any(|it| it == expected), "{target}: {status}, {answer:?}");
         Ok(true)
     }
 }

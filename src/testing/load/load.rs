@@ -30,24 +30,18 @@ impl LoadPlan {
             connections.push(LoadConnection::open(self.address, self.is_grpc).await?);
         }
         let (plan, sent, start) = (Arc::new(self), Arc::new(AtomicU32::new(0)), Instant::now());
-        let senders = connections
-            .into_iter()
-            .map(|it| Arc::clone(&plan).send(it, Arc::clone(&sent), start));
+        let senders = connections.into_iter().map(|it| Arc::clone(&plan).send(it, Arc::clone(&sent), start));
         let answers = JoinSet::from_iter(senders).join_all().await;
         let seconds = start.elapsed().as_secs_f64();
         let mut answers = answers.into_iter().collect::<Result<Vec<_>>>()?.concat();
         answers.sort_unstable();
         let (refused, done) = answers.split_at(answers.partition_point(|(is_done, _)| !is_done));
         let [refused, done] = [refused, done].map(|all| {
-            let ms = |percent| {
-                all.get(all.len() * percent / 100)
-                    .map_or(0.0, |it: &(_, Duration)| it.1.as_secs_f64() * 1e3)
-            };
+            let ms =
+                |percent| all.get(all.len() * percent / 100).map_or(0.0, |it: &(_, Duration)| it.1.as_secs_f64() * 1e3);
             json!({"count": all.len(), "p50_ms": ms(50_usize), "p99_ms": ms(99)})
         });
-        Ok(
-            json!({"seconds": seconds, "sent": sent.load(Ordering::Relaxed), "done": done, "refused": refused}),
-        )
+        Ok(json!({"seconds": seconds, "sent": sent.load(Ordering::Relaxed), "done": done, "refused": refused}))
     }
 
     /// The time of an answer counts from when its request was due, also if no connection was free then.
@@ -60,18 +54,14 @@ impl LoadPlan {
         let mut answers = Vec::new();
         loop {
             let (number, now) = (sent.fetch_add(1, Ordering::Relaxed), Instant::now());
-            let due = self
-                .interval
-                .map_or(now, |interval| start + interval * number);
+            let due = self.interval.map_or(now, |interval| start + interval * number);
             if due.max(now) >= start + self.duration {
                 return Ok(answers);
             }
             if due > now {
                 sleep_until(due).await;
             }
-            let is_done = connection
-                .exchange(&self.exchanges[number as usize % self.exchanges.len()])
-                .await?;
+            let is_done = connection.exchange(&self.exchanges[number as usize % self.exchanges.len()]).await?;
             answers.push((is_done, due.elapsed()));
         }
     }

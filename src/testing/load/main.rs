@@ -15,14 +15,7 @@ async fn main() -> Result<()> {
         ["relay", round_trip_ms, ref ports @ ..] => {
             relay::run(Duration::from_millis(round_trip_ms.parse()?) / 2, ports).await
         }
-        [
-            protocol @ ("http" | "grpc"),
-            address,
-            file,
-            connections,
-            seconds,
-            per_second,
-        ] => {
+        [protocol @ ("http" | "grpc"), address, file, connections, seconds, per_second] => {
             let plan = load::LoadPlan {
                 address: address.parse()?,
                 is_grpc: protocol == "grpc",
@@ -31,10 +24,7 @@ async fn main() -> Result<()> {
                 duration: Duration::from_secs(seconds.parse()?),
                 interval: Duration::from_secs(1).checked_div(per_second.parse()?),
             };
-            Ok(serde_json::to_writer(
-                std::io::stdout(),
-                &plan.run().await?,
-            )?)
+            Ok(serde_json::to_writer(std::io::stdout(), &plan.run().await?)?)
         }
         _ => bail!(
             "usage: aegis-load http|grpc ADDRESS FILE CONNECTIONS SECONDS PER_SECOND, or aegis-load relay ROUND_TRIP_MS FROM:TO..."

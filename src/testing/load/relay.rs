@@ -44,10 +44,7 @@ async fn copy(mut from: ReadHalf<'_>, mut to: WriteHalf<'_>, delay: Duration) ->
     let read = async move {
         let mut buffer = vec![0; 64 << 10];
         while let length @ 1.. = from.read(&mut buffer).await? {
-            sender
-                .send((Instant::now() + delay, buffer[..length].to_vec()))
-                .await
-                .map_err(io::Error::other)?;
+            sender.send((Instant::now() + delay, buffer[..length].to_vec())).await.map_err(io::Error::other)?;
         }
         Ok(())
     };

@@ -13,10 +13,7 @@ pub struct SimulatedClock {
 
 impl Default for SimulatedClock {
     fn default() -> Self {
-        Self {
-            offset_ms: 0,
-            rate_permille: 1_000,
-        }
+        Self { offset_ms: 0, rate_permille: 1_000 }
     }
 }
 
@@ -42,10 +39,7 @@ mod tests {
     #[test]
     fn a_clock_reaches_a_time_at_the_predicted_moment() {
         for rate_permille in [1, 500, 900, 999, 1_000, 1_001, 1_333] {
-            let clock = SimulatedClock {
-                offset_ms: 77,
-                rate_permille,
-            };
+            let clock = SimulatedClock { offset_ms: 77, rate_permille };
             for shown in 78..300 {
                 let when = clock.when(MonotonicTime(shown));
                 assert!(clock.shows(when) >= MonotonicTime(shown));

@@ -7,8 +7,8 @@ use std::sync::Arc;
 
 use aegis_crypto::{Digest, Hasher, SeatNo, SecretKey, certificate, dsse};
 use aegis_pbft::{
-    Checkpoint, Commit, Head, Message, NewView, PrePrepare, Prepare, PreparedProof, Scope,
-    Sequence, Signature, StableCheckpoint, Value, View, ViewChange,
+    Checkpoint, Commit, Head, Message, NewView, PrePrepare, Prepare, PreparedProof, Scope, Sequence, Signature,
+    StableCheckpoint, Value, View, ViewChange,
 };
 
 #[derive(Debug)]
@@ -27,10 +27,7 @@ impl Forge {
     }
 
     fn hasher(&self, domain: &str) -> Hasher {
-        Hasher::tagged(domain)
-            .digest(&self.scope.cluster)
-            .u64(self.scope.incarnation)
-            .u64(self.scope.epoch)
+        Hasher::tagged(domain).digest(&self.scope.cluster).u64(self.scope.incarnation).u64(self.scope.epoch)
     }
 
     fn seal(&self, kind: &str, digest: &Digest) -> Signature {
@@ -39,12 +36,7 @@ impl Forge {
     }
 
     fn voted(&self, kind: &str, view: View, sequence: Sequence, digest: &Digest) -> Signature {
-        let hashed = self
-            .hasher(&format!("aegis/pbft/{kind}/1"))
-            .u64(view.0)
-            .u64(sequence.0)
-            .digest(digest)
-            .finish();
+        let hashed = self.hasher(&format!("aegis/pbft/{kind}/1")).u64(view.0).u64(sequence.0).digest(digest).finish();
         self.seal(kind, &hashed)
     }
 
@@ -76,8 +68,7 @@ impl Forge {
 
     #[must_use]
     pub fn commit(&self, view: View, sequence: Sequence, value: &Value) -> Message {
-        let signed =
-            certificate::signed_bytes(self.scope.epoch, view.0, sequence.0, value.statement());
+        let signed = certificate::signed_bytes(self.scope.epoch, view.0, sequence.0, value.statement());
         Message::Commit(Commit {
             view,
             sequence,
@@ -90,11 +81,7 @@ impl Forge {
     #[must_use]
     pub fn checkpoint(&self, head: Head) -> Message {
         let text = self.scope.note(&head).to_text();
-        Message::Checkpoint(Checkpoint {
-            head,
-            seat: self.seat,
-            signature: Signature(self.key.sign(text.as_bytes())),
-        })
+        Message::Checkpoint(Checkpoint { head, seat: self.seat, signature: Signature(self.key.sign(text.as_bytes())) })
     }
 
     fn view_change_digest(
@@ -104,17 +91,11 @@ impl Forge {
         prepared: &[Arc<PreparedProof>],
     ) -> Digest {
         let stable = stable.map_or(0, |stable| stable.head().sequence.0);
-        let hasher = self
-            .hasher("aegis/pbft/view-change/1")
-            .u64(view.0)
-            .u64(stable);
+        let hasher = self.hasher("aegis/pbft/view-change/1").u64(view.0).u64(stable);
         prepared
             .iter()
             .fold(hasher, |hasher, proof| {
-                hasher
-                    .u64(proof.sequence().0)
-                    .u64(proof.view().0)
-                    .digest(&proof.value().digest())
+                hasher.u64(proof.sequence().0).u64(proof.view().0).digest(&proof.value().digest())
             })
             .finish()
     }
@@ -127,22 +108,11 @@ impl Forge {
         prepared: Vec<Arc<PreparedProof>>,
     ) -> Arc<ViewChange> {
         let digest = self.view_change_digest(view, stable.as_ref(), &prepared);
-        Arc::new(ViewChange {
-            view,
-            stable,
-            prepared,
-            seat: self.seat,
-            signature: self.seal("view-change", &digest),
-        })
+        Arc::new(ViewChange { view, stable, prepared, seat: self.seat, signature: self.seal("view-change", &digest) })
     }
 
     #[must_use]
-    pub fn new_view(
-        &self,
-        view: View,
-        view_changes: Vec<Arc<ViewChange>>,
-        values: &[(Sequence, Value)],
-    ) -> Message {
+    pub fn new_view(&self, view: View, view_changes: Vec<Arc<ViewChange>>, values: &[(Sequence, Value)]) -> Message {
         let count = u64::try_from(view_changes.len()).unwrap_or(u64::MAX);
         let hasher = self.hasher("aegis/pbft/new-view/1").u64(view.0).u64(count);
         let hasher = view_changes.iter().fold(hasher, |hasher, change| {
@@ -152,17 +122,12 @@ impl Forge {
         });
         let digest = values
             .iter()
-            .fold(hasher, |hasher, (sequence, value)| {
-                hasher.u64(sequence.0).digest(&value.digest())
-            })
+            .fold(hasher, |hasher, (sequence, value)| hasher.u64(sequence.0).digest(&value.digest()))
             .finish();
         Message::NewView(Arc::new(NewView {
             view,
             view_changes,
-            proposals: values
-                .iter()
-                .map(|(sequence, value)| self.propose(view, *sequence, value))
-                .collect(),
+            proposals: values.iter().map(|(sequence, value)| self.propose(view, *sequence, value)).collect(),
             signature: self.seal("new-view", &digest),
         }))
     }

@@ -95,14 +95,8 @@ impl RunHistory {
     }
 
     fn statement(&self, sequence: Sequence, outcome: &str, evidence: Option<Digest>) -> String {
-        let Scope {
-            cluster,
-            incarnation,
-            ..
-        } = self.scope;
-        let evidence = evidence
-            .map(|digest| format!(r#""evidence":"{digest}","#))
-            .unwrap_or_default();
+        let Scope { cluster, incarnation, .. } = self.scope;
+        let evidence = evidence.map(|digest| format!(r#""evidence":"{digest}","#)).unwrap_or_default();
         format!(
             r#"{{"cluster":"{cluster}",{evidence}"incarnation":"{incarnation}","ordinal":"{sequence}","outcome":"{outcome}"}}"#
         )
@@ -111,8 +105,7 @@ impl RunHistory {
     /// Builds the value of a closing with the given outcome.
     #[must_use]
     pub fn value(&self, sequence: Sequence, outcome: &str) -> Value {
-        Value::new(&self.statement(sequence, outcome, None), b"")
-            .expect("a simulated statement is short")
+        Value::new(&self.statement(sequence, outcome, None), b"").expect("a simulated statement is short")
     }
 
     /// The value of a closing according to the ledger.
@@ -133,10 +126,7 @@ impl RunHistory {
     /// A seat's private opinion about a closing.
     #[must_use]
     pub fn opinion(&self, seat: SeatNo, sequence: Sequence) -> Opinion {
-        self.opinions
-            .get(&(seat, sequence))
-            .copied()
-            .unwrap_or_default()
+        self.opinions.get(&(seat, sequence)).copied().unwrap_or_default()
     }
 
     pub(crate) fn set_opinion(&mut self, seat: SeatNo, sequence: Sequence, opinion: Opinion) {
@@ -184,13 +174,7 @@ impl RunHistory {
 
     /// Returns true if a seat may accept a proposed value that differs from the value of its own ledger.
     #[must_use]
-    pub fn acceptable(
-        &self,
-        seat: SeatNo,
-        sequence: Sequence,
-        value: &Value,
-        locked: bool,
-    ) -> bool {
+    pub fn acceptable(&self, seat: SeatNo, sequence: Sequence, value: &Value, locked: bool) -> bool {
         if sequence.0 > self.closings || self.forked.contains_key(&seat) {
             return false;
         }
@@ -205,11 +189,7 @@ impl RunHistory {
     ///
     /// # Errors
     /// Fails if the certificate is invalid, or if its statement is not about this closing.
-    pub(crate) fn record(
-        &mut self,
-        envelope: &[u8],
-        committee: &Committee,
-    ) -> Result<Option<Sequence>, NotRecorded> {
+    pub(crate) fn record(&mut self, envelope: &[u8], committee: &Committee) -> Result<Option<Sequence>, NotRecorded> {
         let certificate = Certificate::parse(envelope)
             .and_then(|unverified| unverified.verify(committee))
             .map_err(|_| NotRecorded::Invalid)?;
@@ -222,21 +202,15 @@ impl RunHistory {
         }
         let digest = Digest::of(certificate.statement());
         self.recorded.insert(sequence, digest);
-        self.entries
-            .push(SimulatedEntry::Recorded(sequence, digest));
+        self.entries.push(SimulatedEntry::Recorded(sequence, digest));
         Ok(Some(sequence))
     }
 
     /// Returns true if a statement is about this closing of this cluster and incarnation.
     fn is_about(&self, sequence: Sequence, statement: &str) -> bool {
-        let Scope {
-            cluster,
-            incarnation,
-            ..
-        } = self.scope;
+        let Scope { cluster, incarnation, .. } = self.scope;
         let known = (1..=self.closings).contains(&sequence.0);
-        let says =
-            |member: &str, value: String| statement.contains(&format!(r#""{member}":"{value}""#));
+        let says = |member: &str, value: String| statement.contains(&format!(r#""{member}":"{value}""#));
         known
             && says("cluster", cluster.to_string())
             && says("incarnation", incarnation.to_string())

@@ -23,12 +23,7 @@ pub struct LinkConditions {
 
 impl Default for LinkConditions {
     fn default() -> Self {
-        Self {
-            delay_ms_min: 1,
-            delay_ms_max: 10,
-            drop_permille: 0,
-            duplicate_permille: 0,
-        }
+        Self { delay_ms_min: 1, delay_ms_max: 10, drop_permille: 0, duplicate_permille: 0 }
     }
 }
 
@@ -46,10 +41,7 @@ pub struct Net {
 
 impl fmt::Debug for Net {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.debug_struct("Net")
-            .field("weather", &self.conditions)
-            .field("cut", &self.cut)
-            .finish_non_exhaustive()
+        f.debug_struct("Net").field("weather", &self.conditions).field("cut", &self.cut).finish_non_exhaustive()
     }
 }
 
@@ -57,38 +49,18 @@ impl Net {
     /// Creates a network without partitions.
     #[must_use]
     pub fn new(conditions: LinkConditions) -> Self {
-        Self {
-            conditions,
-            ..Self::default()
-        }
+        Self { conditions, ..Self::default() }
     }
 
     /// Returns the delay of each copy of a message in milliseconds. The list is empty if the message is lost.
-    pub(crate) fn route(
-        &self,
-        random: &mut Random,
-        from: SeatNo,
-        to: SeatNo,
-        message: Option<&Message>,
-    ) -> Vec<u64> {
-        let LinkConditions {
-            delay_ms_min,
-            delay_ms_max,
-            drop_permille,
-            duplicate_permille,
-        } = self.conditions;
-        let ruled = self
-            .rule
-            .as_ref()
-            .zip(message)
-            .is_some_and(|(rule, message)| rule(from, to, message));
+    pub(crate) fn route(&self, random: &mut Random, from: SeatNo, to: SeatNo, message: Option<&Message>) -> Vec<u64> {
+        let LinkConditions { delay_ms_min, delay_ms_max, drop_permille, duplicate_permille } = self.conditions;
+        let ruled = self.rule.as_ref().zip(message).is_some_and(|(rule, message)| rule(from, to, message));
         if self.cut.contains(&(from, to)) || ruled || random.chance(drop_permille) {
             return Vec::new();
         }
         let copies = 1 + u64::from(random.chance(duplicate_permille));
-        (0..copies)
-            .map(|_| random.between(delay_ms_min, delay_ms_max))
-            .collect()
+        (0..copies).map(|_| random.between(delay_ms_min, delay_ms_max)).collect()
     }
 
     /// Returns true if two seats can reach each other.

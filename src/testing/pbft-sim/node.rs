@@ -129,11 +129,7 @@ impl SimulatedNode {
     }
 
     /// Passes inputs to the validator. Returns `None` if the validator has stopped.
-    pub(crate) fn handle(
-        &mut self,
-        world_ms: u64,
-        inputs: Vec<Input>,
-    ) -> Option<Vec<ReplicaEffect>> {
+    pub(crate) fn handle(&mut self, world_ms: u64, inputs: Vec<Input>) -> Option<Vec<ReplicaEffect>> {
         let now = self.clock.shows(world_ms);
         let validator = self.validator.as_mut()?;
         let effects = validator.handle(now, inputs).ok();

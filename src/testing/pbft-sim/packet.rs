@@ -24,22 +24,13 @@ pub(crate) fn label(message: &Message, committee: &Committee) -> String {
             "view {} above {:?} prepared {:?}",
             one.view,
             one.stable.as_ref().map(|stable| stable.head().sequence.0),
-            one.prepared
-                .iter()
-                .map(|proof| (proof.sequence().0, proof.view().0))
-                .collect::<Vec<_>>()
+            one.prepared.iter().map(|proof| (proof.sequence().0, proof.view().0)).collect::<Vec<_>>()
         ),
         Message::NewView(one) => format!(
             "view {} by {:?} proposes {:?}",
             one.view,
-            one.view_changes
-                .iter()
-                .map(|change| change.seat.0)
-                .collect::<Vec<_>>(),
-            one.proposals
-                .iter()
-                .map(|proposal| proposal.sequence.0)
-                .collect::<Vec<_>>()
+            one.view_changes.iter().map(|change| change.seat.0).collect::<Vec<_>>(),
+            one.proposals.iter().map(|proposal| proposal.sequence.0).collect::<Vec<_>>()
         ),
         Message::Certificate(bytes) => format!("of {} bytes", bytes.len()),
         Message::Stable(stable) => format!("#{}", stable.head().sequence),

@@ -31,10 +31,7 @@ impl Plan {
         Self {
             seed,
             seats,
-            settings: PbftSettings {
-                timeout_max_ms: 8_000,
-                ..PbftSettings::default()
-            },
+            settings: PbftSettings { timeout_max_ms: 8_000, ..PbftSettings::default() },
             conditions: LinkConditions::default(),
             lag_ms_max: 20,
             answer_ms_max: 10,

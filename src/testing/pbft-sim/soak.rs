@@ -47,12 +47,8 @@ pub fn run(seed: u64) -> Result<SoakResult, RunFailure> {
     // At the end, every seat knows the objections to a closing, so all seats contest it.
     for number in 1..=world.history().closings() {
         let sequence = Sequence(number);
-        let objected = (0..seats).any(|seat| {
-            world
-                .history()
-                .opinion(aegis_crypto::SeatNo(seat), sequence)
-                != Opinion::Plain
-        });
+        let objected =
+            (0..seats).any(|seat| world.history().opinion(aegis_crypto::SeatNo(seat), sequence) != Opinion::Plain);
         for seat in (0..seats).filter(|_| objected) {
             world.happen(Fault::Opinion(seat, sequence, Opinion::Contested))?;
         }
@@ -96,20 +92,12 @@ fn conditions(random: &mut Random) -> LinkConditions {
 
 fn schedule_closings(world: &mut Simulation, random: &mut Random) -> u64 {
     // Sometimes there are more closings than fit into a window.
-    let closings = if random.chance(60) {
-        random.between(130, 200)
-    } else {
-        random.between(1, 20)
-    };
+    let closings = if random.chance(60) { random.between(130, 200) } else { random.between(1, 20) };
     let bursts = random.chance(500);
     let mut at = 0;
     for _ in 0..closings {
         let pause = (FAULTS_MS - 2_000) / closings;
-        at += if bursts && random.chance(700) {
-            0
-        } else {
-            random.below(pause * 2)
-        };
+        at += if bursts && random.chance(700) { 0 } else { random.below(pause * 2) };
         world.after(at.min(FAULTS_MS), Fault::Close);
     }
     closings
@@ -175,10 +163,7 @@ fn schedule_faults(world: &mut Simulation, random: &mut Random, seats: u8, closi
                 }
                 let first = [Opinion::Objected, Opinion::Contested];
                 let first = random.pick(&first).copied().unwrap_or_default();
-                world.after(
-                    random.below(FAULTS_MS),
-                    Fault::Opinion(seat, sequence, first),
-                );
+                world.after(random.below(FAULTS_MS), Fault::Opinion(seat, sequence, first));
             }
         }
     }

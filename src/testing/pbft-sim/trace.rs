@@ -16,10 +16,7 @@ pub struct Trace {
 
 impl Trace {
     pub(crate) fn line(&mut self, line: String) {
-        self.digest = Hasher::tagged("aegis/sim/trace/1")
-            .digest(&self.digest)
-            .bytes(line.as_bytes())
-            .finish();
+        self.digest = Hasher::tagged("aegis/sim/trace/1").digest(&self.digest).bytes(line.as_bytes()).finish();
         self.lines += 1;
         if self.last.len() == LINES_MAX {
             self.last.pop_front();

@@ -10,8 +10,7 @@ use std::sync::Arc;
 
 use aegis_crypto::{Committee, Digest, SeatNo, SeatSet};
 use aegis_pbft::{
-    EpochStart, Frame, Input, Message, MessageVerifier, ReplicaEffect, Scope, Sequence, Setup, To,
-    Validator, Value,
+    EpochStart, Frame, Input, Message, MessageVerifier, ReplicaEffect, Scope, Sequence, Setup, To, Validator, Value,
 };
 
 use crate::actors::{Actor, ActorContext, ActorMessage};
@@ -53,26 +52,11 @@ impl std::error::Error for RunFailure {}
 
 #[derive(Debug)]
 enum SimulatedEvent {
-    Deliver {
-        to: SeatNo,
-        packet: Rc<Packet>,
-    },
+    Deliver { to: SeatNo, packet: Rc<Packet> },
     Wake(SeatNo),
-    Follow {
-        seat: SeatNo,
-        upto: usize,
-    },
-    Verdict {
-        seat: SeatNo,
-        run: u32,
-        sequence: Sequence,
-        digest: Digest,
-        acceptable: bool,
-    },
-    Submit {
-        run: Option<(SeatNo, u32)>,
-        envelope: Vec<u8>,
-    },
+    Follow { seat: SeatNo, upto: usize },
+    Verdict { seat: SeatNo, run: u32, sequence: Sequence, digest: Digest, acceptable: bool },
+    Submit { run: Option<(SeatNo, u32)>, envelope: Vec<u8> },
     Tick(SeatNo),
     Fault(Fault),
 }
@@ -109,11 +93,7 @@ pub struct Simulation {
 /// The scope of all simulated committees.
 #[must_use]
 pub fn scope() -> Scope {
-    Scope {
-        cluster: Digest::of("the simulated cluster"),
-        incarnation: 1,
-        epoch: 1,
-    }
+    Scope { cluster: Digest::of("the simulated cluster"), incarnation: 1, epoch: 1 }
 }
 
 /// Creates a committee with this many seats.
@@ -133,12 +113,7 @@ impl Simulation {
     pub fn new(plan: Plan) -> Self {
         let mut random = Random::new(plan.seed);
         let (scope, committee) = (scope(), committee(plan.seats));
-        let setup = Setup {
-            settings: plan.settings,
-            scope,
-            committee: committee.clone(),
-            base: EpochStart::default(),
-        };
+        let setup = Setup { settings: plan.settings, scope, committee: committee.clone(), base: EpochStart::default() };
         let skew = plan.skew_permille;
         let nodes = committee.seats().iter().map(|seat| {
             let clock = SimulatedClock {
@@ -251,19 +226,14 @@ impl Simulation {
     fn honest(&self) -> SeatSet {
         let seats = self.committee.seats().iter();
         seats
-            .filter(|seat| {
-                self.faulty_seats
-                    .get(seat)
-                    .is_none_or(|faulty_seat| faulty_seat.actor.counts_as_honest())
-            })
+            .filter(|seat| self.faulty_seats.get(seat).is_none_or(|faulty_seat| faulty_seat.actor.counts_as_honest()))
             .collect()
     }
 
     /// Closes a proposal in the ledger.
     pub fn close(&mut self) -> Sequence {
         let sequence = self.history.close();
-        self.trace
-            .line(format!("{} closing {sequence}", self.now_ms));
+        self.trace.line(format!("{} closing {sequence}", self.now_ms));
         self.spread();
         sequence
     }
@@ -360,11 +330,7 @@ impl Simulation {
     }
 
     /// Runs until `done` returns true or the time limit is reached. Returns whether `done` is true.
-    pub fn run_until(
-        &mut self,
-        within_ms: u64,
-        done: impl Fn(&Self) -> bool,
-    ) -> Result<bool, RunFailure> {
+    pub fn run_until(&mut self, within_ms: u64, done: impl Fn(&Self) -> bool) -> Result<bool, RunFailure> {
         let end = self.now_ms + within_ms;
         while !done(self) {
             match self.queue.first_key_value() {
@@ -388,11 +354,8 @@ impl Simulation {
         if self.run_until(within_ms, Self::is_settled)? {
             return Ok(());
         }
-        let statuses: Vec<String> = self
-            .nodes
-            .iter()
-            .map(|node| format!("seat {}: {:?}", node.seat(), node.status()))
-            .collect();
+        let statuses: Vec<String> =
+            self.nodes.iter().map(|node| format!("seat {}: {:?}", node.seat(), node.status())).collect();
         let detail = format!(
             "{} of {} closings are certified {within_ms} ms after the last fault\n{}",
             self.history.certified(),
@@ -408,9 +371,7 @@ impl Simulation {
         let certified = u64::try_from(self.history.certified()).unwrap_or(0);
         certified == last.0
             && self.honest().iter().all(|seat| {
-                self.node(seat.0)
-                    .status()
-                    .is_some_and(|status| status.executed == last && status.low == last)
+                self.node(seat.0).status().is_some_and(|status| status.executed == last && status.low == last)
             })
     }
 
@@ -454,13 +415,7 @@ impl Simulation {
             SimulatedEvent::Deliver { to, packet } => self.deliver(to, packet),
             SimulatedEvent::Wake(seat) => self.wake(seat),
             SimulatedEvent::Follow { seat, upto } => self.follow(seat, upto),
-            SimulatedEvent::Verdict {
-                seat,
-                run,
-                sequence,
-                digest,
-                acceptable,
-            } => {
+            SimulatedEvent::Verdict { seat, run, sequence, digest, acceptable } => {
                 if self.node(seat.0).run == run {
                     self.verdict(seat, sequence, digest, acceptable);
                 }
@@ -499,11 +454,9 @@ impl Simulation {
         }
         let mut inputs = Vec::new();
         for packet in packets {
-            self.trace
-                .line(format!("{} {to} hears {}", self.now_ms, packet.label));
+            self.trace.line(format!("{} {to} hears {}", self.now_ms, packet.label));
             let is_received = packet.message.as_ref().is_none_or(|message| {
-                self.act(to, |actor, context| actor.on_receive(context, message))
-                    .unwrap_or(true)
+                self.act(to, |actor, context| actor.on_receive(context, message)).unwrap_or(true)
             });
             if let Some(verified) = packet.verified.clone().filter(|_| is_received) {
                 inputs.push(Input::Received(verified));
@@ -535,18 +488,13 @@ impl Simulation {
     }
 
     fn verdict(&mut self, seat: SeatNo, sequence: Sequence, digest: Digest, acceptable: bool) {
-        let input = Input::Verdict {
-            sequence,
-            digest,
-            acceptable,
-        };
+        let input = Input::Verdict { sequence, digest, acceptable };
         self.handle(seat, vec![input]);
     }
 
     fn record(&mut self, envelope: &[u8]) {
         let recorded = self.history.record(envelope, &self.committee);
-        self.trace
-            .line(format!("{} the ledger: {recorded:?}", self.now_ms));
+        self.trace.line(format!("{} the ledger: {recorded:?}", self.now_ms));
         if let Ok(Some(_)) = recorded {
             self.spread();
         }
@@ -594,9 +542,7 @@ impl Simulation {
         self.facts.touched.push(seat);
         match node.handle(now, inputs) {
             Some(effects) => self.carry_out(seat, effects),
-            None => self
-                .trace
-                .line(format!("{now} {seat} stops: its disk failed")),
+            None => self.trace.line(format!("{now} {seat} stops: its disk failed")),
         }
         self.set_alarm(seat);
     }
@@ -608,11 +554,9 @@ impl Simulation {
                 let digest = request.value.digest();
                 self.facts.accepted.push((seat, request.sequence, digest));
             }
-            Input::Verdict {
-                sequence,
-                digest,
-                acceptable: true,
-            } => self.facts.accepted.push((seat, *sequence, *digest)),
+            Input::Verdict { sequence, digest, acceptable: true } => {
+                self.facts.accepted.push((seat, *sequence, *digest))
+            }
             _ => {}
         }
     }
@@ -647,12 +591,7 @@ impl Simulation {
         for effect in effects {
             match effect {
                 ReplicaEffect::Send { to, message } => self.send(seat, to, message),
-                ReplicaEffect::Judge {
-                    sequence,
-                    value,
-                    locked,
-                    ..
-                } => self.judge(seat, run, sequence, &value, locked),
+                ReplicaEffect::Judge { sequence, value, locked, .. } => self.judge(seat, run, sequence, &value, locked),
                 ReplicaEffect::Decided(certificate) => {
                     let envelope = certificate.to_envelope(&self.committee).into_bytes();
                     let line = format!("{} {seat} decided {}", self.now_ms, certificate.sequence());
@@ -669,8 +608,7 @@ impl Simulation {
                     moved = true;
                 }
                 ReplicaEffect::Evidence(evidence) => {
-                    let line =
-                        format!("{} {seat} accuses {:?}", self.now_ms, evidence.first.kind());
+                    let line = format!("{} {seat} accuses {:?}", self.now_ms, evidence.first.kind());
                     self.trace.line(line);
                     self.facts.evidence.push((seat, evidence));
                 }
@@ -699,13 +637,7 @@ impl Simulation {
         let acceptable = self.history.acceptable(seat, sequence, value, locked);
         let digest = value.digest();
         let delay = self.random.below(self.plan.answer_ms_max + 1);
-        let verdict = SimulatedEvent::Verdict {
-            seat,
-            run,
-            sequence,
-            digest,
-            acceptable,
-        };
+        let verdict = SimulatedEvent::Verdict { seat, run, sequence, digest, acceptable };
         self.at(delay, verdict);
     }
 
@@ -714,25 +646,15 @@ impl Simulation {
         if self.faulty_seats.contains_key(&seat) {
             self.act(seat, |actor, context| actor.on_send(context, to, message));
         } else {
-            let frame = Frame {
-                scope: self.scope,
-                message,
-            };
+            let frame = Frame { scope: self.scope, message };
             self.transmit(seat, to, &frame.encode());
         }
     }
 
     /// Calls `act` for the actor of a seat. Returns `None` if an honest validator has the seat.
-    fn act<T>(
-        &mut self,
-        seat: SeatNo,
-        act: impl FnOnce(&mut dyn Actor, &mut ActorContext<'_>) -> T,
-    ) -> Option<T> {
+    fn act<T>(&mut self, seat: SeatNo, act: impl FnOnce(&mut dyn Actor, &mut ActorContext<'_>) -> T) -> Option<T> {
         let faulty_seat = self.faulty_seats.get_mut(&seat)?;
-        let validator = self
-            .nodes
-            .get(usize::from(seat.0))
-            .and_then(SimulatedNode::validator);
+        let validator = self.nodes.get(usize::from(seat.0)).and_then(SimulatedNode::validator);
         let mut context = ActorContext {
             forge: &mut faulty_seat.forge,
             now_ms: self.now_ms,
@@ -775,11 +697,7 @@ impl Simulation {
         };
         let line = format!("{} {from} says to {to:?}: {label}", self.now_ms);
         self.trace.line(line);
-        let packet = Rc::new(Packet {
-            message,
-            verified,
-            label: format!("{label} from {from}"),
-        });
+        let packet = Rc::new(Packet { message, verified, label: format!("{label} from {from}") });
         if packet.verified.is_some() {
             self.facts.sent.push((from, packet.clone()));
         }

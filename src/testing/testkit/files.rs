@@ -12,20 +12,14 @@ const ATTEMPTS: usize = 100;
 /// Returns the paths of the files at or below `path` that contain a text, one on each line.
 pub fn files_with(path: &Path, text: &str) -> String {
     let has_text = |bytes: &[u8]| memmem::find(bytes, text.as_bytes()).is_some();
-    let found = files(path)
-        .into_iter()
-        .filter(|(_, content)| has_text(content) || has_text(&decompress(content)));
-    found
-        .map(|(file, _)| format!("{}\n", file.display()))
-        .collect()
+    let found = files(path).into_iter().filter(|(_, content)| has_text(content) || has_text(&decompress(content)));
+    found.map(|(file, _)| format!("{}\n", file.display())).collect()
 }
 
 /// Returns the compressed parts of the files at or below `path` in clear.
 pub fn decompressed(path: &Path) -> Vec<u8> {
     let files = files(path).into_iter();
-    files
-        .flat_map(|(_, content)| decompress(&content))
-        .collect()
+    files.flat_map(|(_, content)| decompress(&content)).collect()
 }
 
 /// The blocks of table files and the chunks of snapshots are whole frames.

@@ -77,9 +77,7 @@ pub fn planted(size: usize, conduct: Conduct, seed: u64) -> Vec<HouseVoter> {
     let mut voters = honest(size, Joining::QuarterLater, random.u64(..));
     let members = members();
     let draw = |random: &mut Rng| match conduct {
-        Conduct::Equivocate | Conduct::CopyMember(_) => {
-            random.choice(&members).unwrap().answers.clone()
-        }
+        Conduct::Equivocate | Conduct::CopyMember(_) => random.choice(&members).unwrap().answers.clone(),
         Conduct::AlwaysAgree => vec![Some(true); BILLS],
         _ => (0..BILLS).map(|_| Some(random.bool())).collect(),
     };
@@ -87,8 +85,7 @@ pub fn planted(size: usize, conduct: Conduct, seed: u64) -> Vec<HouseVoter> {
     for number in 0..random.u64(5..=12) {
         let answers = match conduct {
             Conduct::Copy(noise) | Conduct::CopyMember(noise) | Conduct::JoinOneByOne(noise) => {
-                let vary =
-                    |answer: &Option<bool>| answer.map(|it| it != (random.u8(..100) < noise));
+                let vary = |answer: &Option<bool>| answer.map(|it| it != (random.u8(..100) < noise));
                 line.iter().map(vary).collect()
             }
             _ => draw(&mut random),

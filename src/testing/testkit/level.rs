@@ -12,9 +12,5 @@ pub fn level_under_test() -> Level {
 
 /// The entry that raises a cluster to this level. It changes nothing in a cluster with a higher level.
 pub fn raising(to: Level) -> Entry {
-    Entry {
-        principal: Principal::System,
-        request: None,
-        command: Command::RaiseLevel { to },
-    }
+    Entry { principal: Principal::System, request: None, command: Command::RaiseLevel { to } }
 }

@@ -1,12 +1,7 @@
 //! Fixtures for tests and benchmarks: keys, signed statements, and a ledger with tables in memory.
 //! No program depends on this crate.
 
-#![allow(
-    clippy::unwrap_used,
-    clippy::panic,
-    clippy::cast_possible_wrap,
-    reason = "only tests use it"
-)]
+#![allow(clippy::unwrap_used, clippy::panic, clippy::cast_possible_wrap, reason = "only tests use it")]
 
 pub mod actions;
 pub mod files;
@@ -35,8 +30,7 @@ pub use orders::{inviting, spending, using, using_with_weight};
 pub use recorder::{EncodedLog, RecordedLog, folder_of_recorded_logs};
 pub use rules::{allocation, approvals, policy, ranking, standard};
 pub use statements::{
-    attest, certificate, committee_of, registration_claims, sign_command, sign_vote, signed,
-    unattested,
+    attest, certificate, committee_of, registration_claims, sign_command, sign_vote, signed, unattested,
 };
 pub use tables::{BatchTables, CountedTables, Tables};
 pub use world::{Log, START_MS, World, accept_all_signatures};

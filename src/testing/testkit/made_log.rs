@@ -6,8 +6,8 @@ use aegis_crypto::merkle::{SubtreeHashes, leaf_hash, node_hash, root_of};
 use aegis_crypto::note::{CheckpointBody, Note, NoteKey, seat_key_name};
 use aegis_crypto::{Certificate, Committee, Digest, SeatNo, SecretKey, certificate};
 use aegis_ledger::{
-    Genesis, GenesisDocument, GenesisSeat, LedgerTime, LogIndex, NextCommittee, Ordinal, Outcome,
-    ProposalNo, SeatRecord, Statement, initial_policies_digest,
+    Genesis, GenesisDocument, GenesisSeat, LedgerTime, LogIndex, NextCommittee, Ordinal, Outcome, ProposalNo,
+    SeatRecord, Statement, initial_policies_digest,
 };
 
 fn secret(seed: u8) -> SecretKey {
@@ -95,10 +95,7 @@ impl MadeLog {
             name: seat_name(*seed).parse().unwrap(),
             public_key: secret(*seed).public().into(),
         };
-        let next = NextCommittee {
-            epoch: self.epoch() + 1,
-            seats: seats.iter().map(record).collect(),
-        };
+        let next = NextCommittee { epoch: self.epoch() + 1, seats: seats.iter().map(record).collect() };
         log.changes.push(log.certificate(Some(next)));
         log.seats = seats;
         log
@@ -137,9 +134,7 @@ impl MadeLog {
         let signed = certificate::signed_bytes(self.epoch(), 0, self.ordinal, &text);
         let signatures = (0..).map(SeatNo).zip(&self.seats);
         let signatures = signatures.map(|(seat, seed)| (seat, secret(*seed).sign(&signed)));
-        Certificate::assemble(&committee, 0, self.ordinal, text, signatures.collect())
-            .unwrap()
-            .to_envelope(&committee)
+        Certificate::assemble(&committee, 0, self.ordinal, text, signatures.collect()).unwrap().to_envelope(&committee)
     }
 
     /// Signs a checkpoint of all entries.
@@ -175,9 +170,6 @@ impl SubtreeHashes for MadeLog {
             return Ok(leaf_hash(entry.as_bytes()));
         };
         let (left, right) = (2 * index, 2 * index + 1);
-        Ok(node_hash(
-            &self.node(below, left)?,
-            &self.node(below, right)?,
-        ))
+        Ok(node_hash(&self.node(below, left)?, &self.node(below, right)?))
     }
 }

@@ -15,18 +15,8 @@ pub fn using(world: &World, agent: AgentId, text: &str, key: u32) -> acts::UseIn
     using_with_weight(world, agent, text, key, 1)
 }
 
-pub fn using_with_weight(
-    world: &World,
-    agent: AgentId,
-    text: &str,
-    key: u32,
-    weight: u32,
-) -> acts::UseInvitation {
-    let claims = world.claims(&Registration {
-        id: Some(agent.clone()),
-        weight,
-        ..unattested(key)
-    });
+pub fn using_with_weight(world: &World, agent: AgentId, text: &str, key: u32, weight: u32) -> acts::UseInvitation {
+    let claims = world.claims(&Registration { id: Some(agent.clone()), weight, ..unattested(key) });
     let signed_by = |signer| jws::sign(Typ::REGISTRATION, &secret(signer), &claims).unwrap();
     acts::UseInvitation {
         agent,
@@ -40,11 +30,7 @@ pub fn using_with_weight(
 /// Returns the act that records the operator's invitation with this text for a new member.
 pub fn inviting(world: &World, agent: AgentId, text: &str) -> acts::RecordInvitations {
     acts::RecordInvitations {
-        invitations: vec![SignedInvitation {
-            agent,
-            digest: Digest::of(text),
-            weight: 1,
-        }],
+        invitations: vec![SignedInvitation { agent, digest: Digest::of(text), weight: 1 }],
         adds_keys: false,
         asked_by: None,
         role: Role::Member,

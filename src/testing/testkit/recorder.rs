@@ -31,11 +31,7 @@ impl Recorder {
         let folder = folder_of_recorded_logs()?;
         let test = std::thread::current().name().unwrap_or_default().to_owned();
         let recorded = (test, genesis.bytes().to_vec(), Vec::new());
-        Some(Self {
-            folder,
-            recorded,
-            bytes: 0,
-        })
+        Some(Self { folder, recorded, bytes: 0 })
     }
 
     pub(crate) fn add(&mut self, now: u64, entry: &Entry) {

@@ -43,10 +43,7 @@ pub fn ran_in_namespaces() -> bool {
     let probe = in_namespaces().arg("true").output().unwrap();
     if !probe.status.success() {
         let error = String::from_utf8_lossy(&probe.stderr);
-        skip(&format!(
-            "it needs root or user namespaces ({})",
-            error.trim()
-        ));
+        skip(&format!("it needs root or user namespaces ({})", error.trim()));
         return true;
     }
     let output = in_namespaces()
@@ -55,12 +52,8 @@ pub fn ran_in_namespaces() -> bool {
         .env(INSIDE, "1")
         .output()
         .unwrap();
-    let [stdout, stderr] =
-        [&output.stdout, &output.stderr].map(|text| String::from_utf8_lossy(text));
-    assert!(
-        stdout.contains("test result: ok. 1 passed"),
-        "{stdout}\n{stderr}"
-    );
+    let [stdout, stderr] = [&output.stdout, &output.stderr].map(|text| String::from_utf8_lossy(text));
+    assert!(stdout.contains("test result: ok. 1 passed"), "{stdout}\n{stderr}");
     true
 }
 
@@ -71,19 +64,9 @@ fn in_namespaces() -> Command {
     }
     // The shell stays the first process, which collects the processes that have lost their parent.
     command
-        .args([
-            "--mount",
-            "--net",
-            "--pid",
-            "--fork",
-            "--kill-child",
-            "--mount-proc",
-        ])
+        .args(["--mount", "--net", "--pid", "--fork", "--kill-child", "--mount-proc"])
         .args(["sh", "-ec", r#"ip link set lo up; "$@"; exit"#, "sh"])
-        .env(
-            "PATH",
-            format!("{}:/usr/sbin:/sbin", env::var("PATH").unwrap()),
-        );
+        .env("PATH", format!("{}:/usr/sbin:/sbin", env::var("PATH").unwrap()));
     command
 }
 

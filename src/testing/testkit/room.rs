@@ -20,9 +20,7 @@ pub const LAST_CALL_S: u64 = 30;
 /// Changes the fields of a JSON object, also those of nested objects.
 fn merge(value: &mut Value, changes: &Value) {
     match (value.is_object(), changes.as_object()) {
-        (true, Some(changes)) => changes
-            .iter()
-            .for_each(|(name, change)| merge(&mut value[name], change)),
+        (true, Some(changes)) => changes.iter().for_each(|(name, change)| merge(&mut value[name], change)),
         _ => value.clone_from(changes),
     }
 }
@@ -63,9 +61,7 @@ impl World {
     }
 
     pub fn adopt_rules(&mut self, voters: RangeInclusive<u32>, changes: &Value) -> ProposalNo {
-        let no = self
-            .propose_signed(CHAIR, &rules_document(changes).to_string())
-            .unwrap();
+        let no = self.propose_signed(CHAIR, &rules_document(changes).to_string()).unwrap();
         for voter in voters {
             self.cast(voter, no, Choice::For).unwrap();
         }
@@ -103,26 +99,14 @@ pub struct Room {
 impl Room {
     /// Plans a meeting in a cluster with a committee.
     pub fn planned(members: u32, rules: &Value) -> Self {
-        Self::planned_in(
-            World::with_committee_at(Level::LATEST, 4).and_agents(members),
-            members,
-            rules,
-        )
+        Self::planned_in(World::with_committee_at(Level::LATEST, 4).and_agents(members), members, rules)
     }
 
     pub fn planned_in(mut world: World, members: u32, rules: &Value) -> Self {
         let (agent, role) = (id(CHAIR), Role::Manager);
-        world
-            .act(
-                Principal::Administrator,
-                acts::GrantRole { agent, role }.into(),
-            )
-            .unwrap();
+        world.act(Principal::Administrator, acts::GrantRole { agent, role }.into()).unwrap();
         world.adopt_rules(1..=members, rules);
-        let mut room = Self {
-            world,
-            id: Digest::ZERO,
-        };
+        let mut room = Self { world, id: Digest::ZERO };
         room.plan_again(room.plan());
         room
     }
@@ -136,17 +120,11 @@ impl Room {
     }
 
     pub fn plan(&self) -> acts::PlanMeeting {
-        acts::PlanMeeting {
-            deputy: Some(id(DEPUTY)),
-            ..meeting_plan(&self.world, id(CHAIR), id(SECRETARY))
-        }
+        acts::PlanMeeting { deputy: Some(id(DEPUTY)), ..meeting_plan(&self.world, id(CHAIR), id(SECRETARY)) }
     }
 
     pub fn again(&self) -> Self {
-        Self {
-            world: self.world.again(),
-            id: self.id,
-        }
+        Self { world: self.world.again(), id: self.id }
     }
 
     pub fn record(&self) -> MeetingRecord {
@@ -165,11 +143,7 @@ impl Room {
     /// Returns a notice that names all proposals so far.
     pub fn notice(&self) -> acts::GiveNotice {
         let proposals = self.record().items.iter().map(|item| item.digest).collect();
-        acts::GiveNotice {
-            meeting: self.id,
-            proposals,
-            agenda: Some("Welcome".to_owned()),
-        }
+        acts::GiveNotice { meeting: self.id, proposals, agenda: Some("Welcome".to_owned()) }
     }
 
     /// Gives notice, waits for the start, and lets members arrive.
@@ -180,29 +154,15 @@ impl Room {
     }
 
     pub fn attend(&mut self, member: u32, leave: bool) {
-        self.act(
-            member,
-            acts::Attend {
-                meeting: self.id,
-                leave,
-            },
-        )
-        .unwrap();
+        self.act(member, acts::Attend { meeting: self.id, leave }).unwrap();
     }
 
     pub fn giving(&self, holder: u32) -> acts::GiveProxy {
-        acts::GiveProxy {
-            meeting: self.id,
-            holder: Some(id(holder)),
-        }
+        acts::GiveProxy { meeting: self.id, holder: Some(id(holder)) }
     }
 
     pub fn accepting(&self, giver: u32) -> acts::AcceptProxy {
-        acts::AcceptProxy {
-            meeting: self.id,
-            giver: id(giver),
-            decline: false,
-        }
+        acts::AcceptProxy { meeting: self.id, giver: id(giver), decline: false }
     }
 
     pub fn give_proxy(&mut self, giver: u32, holder: u32) {
@@ -211,45 +171,24 @@ impl Room {
     }
 
     pub const fn opening(&self, proposal: ProposalNo) -> acts::OpenVote {
-        acts::OpenVote {
-            meeting: self.id,
-            proposal,
-        }
+        acts::OpenVote { meeting: self.id, proposal }
     }
 
     pub fn last_call(&self, proposal: ProposalNo) -> acts::CallLast {
-        acts::CallLast {
-            meeting: self.id,
-            proposal,
-            round: self.world.view(proposal).record.round,
-        }
+        acts::CallLast { meeting: self.id, proposal, round: self.world.view(proposal).record.round }
     }
 
     pub fn cancelling(&self, proposal: ProposalNo, reason: Option<&str>) -> acts::CancelVote {
-        acts::CancelVote {
-            meeting: self.id,
-            proposal,
-            reason: reason.map(str::to_owned),
-        }
+        acts::CancelVote { meeting: self.id, proposal, reason: reason.map(str::to_owned) }
     }
 
     /// Returns an entry in the name of a member, which is signed with the key number `signer`. The ledger never sees it.
     pub fn signed_entry(&self, by: u32, signer: u32, event: MeetingEvent) -> MeetingEntry {
-        let order = OrderClaims::Act {
-            digest: Digest::of(event.document()),
-        };
+        let order = OrderClaims::Act { digest: Digest::of(event.document()) };
         let any = Ordered::Act(acts::EndMeeting { meeting: self.id }.into());
-        let claims = CommandClaims {
-            order,
-            ..self.world.order(&agent(by), &any)
-        };
+        let claims = CommandClaims { order, ..self.world.order(&agent(by), &any) };
         let statement = Some(sign_command(signer, &claims));
-        MeetingEntry {
-            at: LedgerTime(self.world.now),
-            by: Some(id(by)),
-            event,
-            statement,
-        }
+        MeetingEntry { at: LedgerTime(self.world.now), by: Some(id(by)), event, statement }
     }
 
     pub fn open(&mut self, no: ProposalNo) {
@@ -259,23 +198,13 @@ impl Room {
     /// Casts one ballot for each answer, for `a1`, `a2` and so on.
     pub fn cast(&mut self, no: ProposalNo, answers: &[&str]) {
         for (voter, answer) in (1..).zip(answers) {
-            self.world
-                .cast_altered(voter, no, |claims| claims.said = (*answer).into())
-                .unwrap();
+            self.world.cast_altered(voter, no, |claims| claims.said = (*answer).into()).unwrap();
         }
     }
 
     /// Ends a vote with a last call, and recounts it as validators do.
     pub fn close(&mut self, no: ProposalNo) -> Outcome {
-        if self
-            .world
-            .view(no)
-            .record
-            .frozen
-            .unwrap()
-            .last_call()
-            .is_none()
-        {
+        if self.world.view(no).record.frozen.unwrap().last_call().is_none() {
             self.act(CHAIR, self.last_call(no)).unwrap();
         }
         self.world.end_last_call(no);
@@ -296,15 +225,7 @@ impl Room {
             self.act(CHAIR, acts::EndMeeting { meeting }).unwrap();
         }
         let (salt, notes) = (Digest::of(notes), Some(notes.to_owned()));
-        self.act(
-            SECRETARY,
-            acts::DraftMinutes {
-                meeting,
-                salt,
-                notes,
-            },
-        )
-        .unwrap();
+        self.act(SECRETARY, acts::DraftMinutes { meeting, salt, notes }).unwrap();
         self.record().meeting.minutes.unwrap()
     }
 }

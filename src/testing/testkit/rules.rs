@@ -20,10 +20,7 @@ impl World {
     /// Registers attested agents with these weights.
     pub fn and_weights(mut self, weights: &[u32]) -> Self {
         let registrations = (1..).zip(weights).map(|(n, weight)| {
-            let registration = Registration {
-                weight: *weight,
-                ..unattested(n)
-            };
+            let registration = Registration { weight: *weight, ..unattested(n) };
             attest(&self.genesis, registration, n)
         });
         let registrations = registrations.collect();
@@ -38,10 +35,7 @@ impl World {
         let mut categories = Category::ALL.into_iter();
         let category = categories.find(|category| category.as_str() == policy.name.as_str());
         let policy = Box::new(policy);
-        self.act(
-            Principal::Administrator,
-            Act::InstallPolicy(acts::InstallPolicy { policy, category }),
-        )
+        self.act(Principal::Administrator, Act::InstallPolicy(acts::InstallPolicy { policy, category }))
     }
 
     /// Gives a governance command, signed if the cluster has a committee.
@@ -63,10 +57,7 @@ impl World {
         let before = self.rows_without_log();
         let refusal = self.act(by, act).unwrap_err();
         assert_eq!(refusal.code(), code, "{refusal}");
-        assert!(
-            self.rows_without_log() == before,
-            "{code} changed something"
-        );
+        assert!(self.rows_without_log() == before, "{code} changed something");
     }
 
     /// Returns all rows except the counters, the audit log and the last `seq` of each key.
@@ -100,12 +91,7 @@ impl World {
     }
 
     /// Casts a ballot with this content.
-    pub fn say(
-        &mut self,
-        voter: u32,
-        no: ProposalNo,
-        said: BallotAnswer,
-    ) -> Result<CastReceipt, Refusal> {
+    pub fn say(&mut self, voter: u32, no: ProposalNo, said: BallotAnswer) -> Result<CastReceipt, Refusal> {
         self.cast_altered(voter, no, |claims| claims.said = said)
     }
 
@@ -141,14 +127,9 @@ impl World {
     #[track_caller]
     pub fn recount_and_certify(&mut self, no: ProposalNo) -> Recounted {
         let closed = self.view(no).record.closed.unwrap();
-        let mut recount = query::begin_recount(&self.tables, &self.genesis, no)
-            .unwrap()
-            .unwrap()
-            .unwrap();
+        let mut recount = query::begin_recount(&self.tables, &self.genesis, no).unwrap().unwrap().unwrap();
         let mut keys = query::KnownKeys::default();
-        query::complete_recount(&self.tables, &self.genesis, &mut recount, &mut keys)
-            .unwrap()
-            .unwrap();
+        query::complete_recount(&self.tables, &self.genesis, &mut recount, &mut keys).unwrap().unwrap();
         let evidence = query::round_evidence(&self.tables, no).unwrap();
         let recounted = recount.finish(&evidence);
         let recounted = query::decrypted(&self.tables, &self.genesis, recounted);
@@ -185,10 +166,7 @@ impl World {
     pub fn found(&self, no: ProposalNo, n: u32) -> Vec<(EvidenceKind, bool)> {
         let round = self.view(no).record.round;
         let evidence = query::evidence(&self.tables, no, None, 10_000).unwrap();
-        let own = evidence
-            .items
-            .into_iter()
-            .filter(|(agent, piece)| *agent == id(n) && piece.round == round);
+        let own = evidence.items.into_iter().filter(|(agent, piece)| *agent == id(n) && piece.round == round);
         own.map(|(_, piece)| (piece.kind, piece.excludes)).collect()
     }
 }
@@ -223,8 +201,6 @@ pub fn ranking(ranks: &[&str]) -> BallotAnswer {
 }
 
 pub fn allocation(spent: &[(&str, u32)]) -> BallotAnswer {
-    let spent = spent
-        .iter()
-        .map(|(on, credits)| ((*on).to_owned(), *credits));
+    let spent = spent.iter().map(|(on, credits)| ((*on).to_owned(), *credits));
     BallotAnswer::Allocation(spent.collect())
 }

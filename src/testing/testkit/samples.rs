@@ -25,21 +25,15 @@ pub fn played() -> Vec<Played> {
 
 /// Like [`played`], in a cluster with this many other spaces.
 pub fn played_beside(other_spaces: u32) -> Vec<Played> {
-    let with_others = |statuses| {
-        (0..other_spaces).fold(Scene::new(SpaceNo::Board), |it, n| {
-            it.add_other_space(n, statuses)
-        })
-    };
-    let (new, used) = (
-        with_others(&[]),
-        with_others(&[Status::Draft, Status::Voting, Status::Approved]),
-    );
+    let with_others =
+        |statuses| (0..other_spaces).fold(Scene::new(SpaceNo::Board), |it, n| it.add_other_space(n, statuses));
+    let (new, used) = (with_others(&[]), with_others(&[Status::Draft, Status::Voting, Status::Approved]));
     let mut scenes = BTreeMap::new();
     let play = |operation: &'static OperationSpec| {
         let status = status_for(operation.kind);
-        let scene = scenes.entry(status.map(Status::as_str)).or_insert_with(|| {
-            status.map_or_else(|| new.again(), |status| used.again().at(status))
-        });
+        let scene = scenes
+            .entry(status.map(Status::as_str))
+            .or_insert_with(|| status.map_or_else(|| new.again(), |status| used.again().at(status)));
         let mut before = scene.again();
         prepare(&mut before, operation.kind);
         let homes = [SpaceNo::Board, SpaceNo::Default].into_iter();
@@ -50,15 +44,10 @@ pub fn played_beside(other_spaces: u32) -> Vec<Played> {
             (after.ask(home, who, call) == DONE).then_some(after)
         });
         let after = after.unwrap_or_else(|| panic!("nobody may call {}", operation.kind));
-        Played {
-            operation,
-            before,
-            after,
-        }
+        Played { operation, before, after }
     };
     // Signers need a committee, which the scene lacks.
-    let operations = OperationSpec::all()
-        .filter(|it| !["request_signature", "revoke_request"].contains(&it.kind));
+    let operations = OperationSpec::all().filter(|it| !["request_signature", "revoke_request"].contains(&it.kind));
     operations.map(play).collect()
 }
 
@@ -67,9 +56,7 @@ fn prepare(scene: &mut Scene, kind: &str) {
     let (administrator, owner) = (TestCaller::Administrator, TestCaller::Agent(OWNER));
     let agent = scene.id(scene.place, ITSELF);
     let (by, earlier) = match kind {
-        "revoke_delegation" | "revoke_all" | "delegate_until" => {
-            (TestCaller::Agent(MEMBER), sample(scene, "delegate"))
-        }
+        "revoke_delegation" | "revoke_all" | "delegate_until" => (TestCaller::Agent(MEMBER), sample(scene, "delegate")),
         "delegate" => {
             let (scope, to) = (DelegationScope::All, agent);
             (TestCaller::Agent(MEMBER), act(acts::Delegate { scope, to }))
@@ -131,9 +118,7 @@ pub fn sample(scene: &Scene, kind: &str) -> CalledOperation {
             CalledOperation::Command(Command::RegisterAgents(vec![new]))
         }
         "remove_agent" => CalledOperation::Ordered(Ordered::RemoveAgent { agent }),
-        "remove_agents" => act(acts::RemoveAgents {
-            agents: vec![agent],
-        }),
+        "remove_agents" => act(acts::RemoveAgents { agents: vec![agent] }),
         "replace_key" => CalledOperation::Ordered(Ordered::ReplaceKey { agent, key }),
         "report" => {
             let report = Report {
@@ -171,9 +156,7 @@ pub fn sample(scene: &Scene, kind: &str) -> CalledOperation {
             let scope = DelegationScope::All;
             act(acts::DelegateUntil { scope, to, until })
         }
-        "revoke_delegation" => act(acts::Revoke {
-            scope: DelegationScope::All,
-        }),
+        "revoke_delegation" => act(acts::Revoke { scope: DelegationScope::All }),
         "revoke_all" => act(acts::RevokeAll {}),
         "appeal" => {
             let grounds = text();
@@ -187,32 +170,15 @@ pub fn sample(scene: &Scene, kind: &str) -> CalledOperation {
             let minutes = text();
             act(acts::HearAppeal { proposal, minutes })
         }
-        "decide_appeal" => act(acts::DecideAppeal {
-            proposal,
-            revote: false,
-            reason: text(),
-        }),
-        "rule" => act(acts::Rule {
-            proposal,
-            approve: true,
-            reason: text(),
-        }),
+        "decide_appeal" => act(acts::DecideAppeal { proposal, revote: false, reason: text() }),
+        "rule" => act(acts::Rule { proposal, approve: true, reason: text() }),
         "resume" => act(acts::Resume { proposal }),
-        "report_effect" => act(acts::ReportEffect {
-            proposal,
-            effective: true,
-            report: text(),
-        }),
+        "report_effect" => act(acts::ReportEffect { proposal, effective: true, report: text() }),
         "verify_outcome" => {
             let right = true;
             act(acts::VerifyOutcome { proposal, right })
         }
-        "judge" => act(acts::Judge {
-            proposal,
-            agent,
-            misbehaved: false,
-            severe: false,
-        }),
+        "judge" => act(acts::Judge { proposal, agent, misbehaved: false, severe: false }),
         "allow_secret_votes" => act(acts::AllowSecretVotes {}),
         "allow_signers" => act(acts::AllowSigners {}),
         "request_signature" => {
@@ -229,49 +195,30 @@ pub fn sample(scene: &Scene, kind: &str) -> CalledOperation {
             act(acts::RequireOpenVotes { name, lift })
         }
         "reset_reputations" => act(acts::ResetReputations {}),
-        "install_policy" => act(acts::InstallPolicy {
-            policy: Box::new(Policy::initial(Category::Standard)),
-            category: None,
-        }),
-        "analyse" => act(acts::Analyse {
-            proposal,
-            round: 1,
-            agent: scene.id(place, *OTHER_ELECTORS.start()),
-            score: Ppb::ONE,
-        }),
-        "report_stake" => act(acts::ReportStake {
-            agent,
-            measured_at: LedgerTime(1),
-            units: 7,
-        }),
+        "install_policy" => {
+            act(acts::InstallPolicy { policy: Box::new(Policy::initial(Category::Standard)), category: None })
+        }
+        "analyse" => {
+            act(acts::Analyse { proposal, round: 1, agent: scene.id(place, *OTHER_ELECTORS.start()), score: Ppb::ONE })
+        }
+        "report_stake" => act(acts::ReportStake { agent, measured_at: LedgerTime(1), units: 7 }),
         "correct_time" => {
             let ledger_time = LedgerTime(scene.world.now);
             act(acts::CorrectTime { ledger_time })
         }
-        "add_key" => act(acts::AddKey {
-            agent,
-            key,
-            attestation,
-            proof,
-        }),
+        "add_key" => act(acts::AddKey { agent, key, attestation, proof }),
         "end_key" => {
             let kid = secret(place.key(98)).public().kid();
             act(acts::EndKey { agent, kid })
         }
-        "record_invitations" => act(inviting(
-            &scene.world,
-            scene.id(place, STRANGER + 1),
-            "link",
-        )),
+        "record_invitations" => act(inviting(&scene.world, scene.id(place, STRANGER + 1), "link")),
         "revoke_invitation" => act(acts::RevokeInvitation { agent }),
         "use_invitation" => act(using(&scene.world, agent, "link", place.key(99))),
         "create_space" => {
             let (space, public) = ("hall".parse().unwrap(), false);
             act(acts::CreateSpace { space, public })
         }
-        "remove_space" => act(acts::RemoveSpace {
-            space: "empty".parse().unwrap(),
-        }),
+        "remove_space" => act(acts::RemoveSpace { space: "empty".parse().unwrap() }),
         "limit_space" => act(acts::LimitSpace {
             space: "club".parse().unwrap(),
             members: Some(1_000),
@@ -292,22 +239,12 @@ pub fn sample(scene: &Scene, kind: &str) -> CalledOperation {
             let name = "hall".parse().unwrap();
             act(acts::RenameSpace { space, name })
         }
-        "set_look" => act(acts::SetLook {
-            space,
-            title: None,
-            colour: None,
-            footer: Some(text()),
-        }),
+        "set_look" => act(acts::SetLook { space, title: None, colour: None, footer: Some(text()) }),
         "set_logo" => act(acts::SetLogo { space, logo: None }),
-        "set_host_name" => act(acts::SetHostName {
-            space: "club".parse().unwrap(),
-            host: Some("vote.example.org".to_owned()),
-        }),
-        "erase_texts" => act(acts::EraseTexts {
-            agent,
-            proposal: Some(proposal),
-            ground: None,
-        }),
+        "set_host_name" => {
+            act(acts::SetHostName { space: "club".parse().unwrap(), host: Some("vote.example.org".to_owned()) })
+        }
+        "erase_texts" => act(acts::EraseTexts { agent, proposal: Some(proposal), ground: None }),
         "erase_proposal" => {
             let ground = None;
             act(acts::EraseProposal { proposal, ground })
@@ -318,25 +255,12 @@ pub fn sample(scene: &Scene, kind: &str) -> CalledOperation {
         }
         "resume_erasure" => act(acts::ResumeErasure { erasure }),
         "withdraw_erasure" => act(acts::WithdrawErasure { erasure }),
-        "set_retention" => act(acts::SetRetention {
-            space,
-            category: Category::Standard,
-            days: Some(90),
-        }),
-        "set_ballot_retention" => act(acts::SetBallotRetention {
-            space,
-            days: Some(90),
-        }),
+        "set_retention" => act(acts::SetRetention { space, category: Category::Standard, days: Some(90) }),
+        "set_ballot_retention" => act(acts::SetBallotRetention { space, days: Some(90) }),
         "record_export" => {
             let closed = scene.world.view(proposal).record.closed;
-            let last_closing = closed
-                .as_ref()
-                .map_or(0, |it| u32::try_from(it.ordinal.0).unwrap());
-            let root = |ordinal| {
-                query::closing(&scene.world.tables, ordinal)
-                    .unwrap()
-                    .map(|it| it.ballots_root)
-            };
+            let last_closing = closed.as_ref().map_or(0, |it| u32::try_from(it.ordinal.0).unwrap());
+            let root = |ordinal| query::closing(&scene.world.tables, ordinal).unwrap().map(|it| it.ballots_root);
             let closing = closed.map(|it| (it.ordinal, root(it.ordinal)));
             act(acts::RecordExport {
                 space,
@@ -386,14 +310,9 @@ pub fn sample(scene: &Scene, kind: &str) -> CalledOperation {
             let name = "spending".parse().unwrap();
             act(acts::EndTiers { name })
         }
-        "record_override" => act(acts::RecordOverride {
-            statement: scene.overriding(place),
-            document: None,
-        }),
+        "record_override" => act(acts::RecordOverride { statement: scene.overriding(place), document: None }),
         "appoint_operator" => act(acts::AppointOperator { agent }),
         "dismiss_operator" => act(acts::DismissOperator { agent }),
-        other => scene
-            .meeting_sample(other)
-            .unwrap_or_else(|| panic!("no sample for {other}")),
+        other => scene.meeting_sample(other).unwrap_or_else(|| panic!("no sample for {other}")),
     }
 }

@@ -146,14 +146,8 @@ impl Scene {
             accuracy_when_verified: true,
             ..Policy::initial(Category::Standard)
         };
-        scene.admin(acts::CreateSpace {
-            space: "empty".parse().unwrap(),
-            public: false,
-        });
-        scene.admin(acts::InstallPolicy {
-            policy: Box::new(policy),
-            category: Some(Category::Standard),
-        });
+        scene.admin(acts::CreateSpace { space: "empty".parse().unwrap(), public: false });
+        scene.admin(acts::InstallPolicy { policy: Box::new(policy), category: Some(Category::Standard) });
         scene
     }
 
@@ -162,30 +156,16 @@ impl Scene {
         let (place, proposal, other) = (self.place, self.proposal, SpaceNo::Other(n));
         self.populate(other);
         let (scope, to) = (DelegationScope::All, self.id(other, ITSELF));
-        assert_eq!(
-            self.ask(
-                other,
-                TestCaller::Agent(MEMBER),
-                act(acts::Delegate { scope, to })
-            ),
-            DONE
-        );
+        assert_eq!(self.ask(other, TestCaller::Agent(MEMBER), act(acts::Delegate { scope, to })), DONE);
         self.place = other;
-        Self {
-            place,
-            proposal,
-            ..statuses.iter().copied().fold(self, Self::at)
-        }
+        Self { place, proposal, ..statuses.iter().copied().fold(self, Self::at) }
     }
 
     fn populate(&mut self, place: SpaceNo) {
         if place != SpaceNo::Default {
             let space = place.name();
             let public = false;
-            self.admin(acts::CreateSpace {
-                space: space.clone(),
-                public,
-            });
+            self.admin(acts::CreateSpace { space: space.clone(), public });
             let space = query::space(&self.world.tables, &space).unwrap().unwrap();
             self.ids.insert(place, space.id);
         }
@@ -194,12 +174,9 @@ impl Scene {
         for receipt in self.world.register(registrations) {
             receipt.unwrap();
         }
-        for (n, role) in [
-            (READER, Role::Reader),
-            (MANAGER, Role::Manager),
-            (OWNER, Role::Owner),
-            (OPERATOR, Role::Reader),
-        ] {
+        for (n, role) in
+            [(READER, Role::Reader), (MANAGER, Role::Manager), (OWNER, Role::Owner), (OPERATOR, Role::Reader)]
+        {
             let agent = self.id(place, n);
             self.admin(acts::GrantRole { agent, role });
         }
@@ -212,15 +189,9 @@ impl Scene {
             attestation: None,
             proof: None,
         });
-        self.admin(acts::RecordInvitations {
-            adds_keys: true,
-            ..inviting(&self.world, agent.clone(), "link")
-        });
+        self.admin(acts::RecordInvitations { adds_keys: true, ..inviting(&self.world, agent.clone(), "link") });
         let group: Name = "surgeons".parse().unwrap();
-        self.admin(acts::JoinGroup {
-            agent: agent.clone(),
-            group: group.clone(),
-        });
+        self.admin(acts::JoinGroup { agent: agent.clone(), group: group.clone() });
         let owner = Principal::Agent(self.id(place, OWNER));
         let rule = acts::SetApprovalRule {
             rule: "operate".parse().unwrap(),
@@ -233,15 +204,9 @@ impl Scene {
         for act in [rule.into(), tiers.into()] {
             self.world.run(owner.clone(), Command::Act(act)).unwrap();
         }
-        self.admin(acts::EraseTexts {
-            agent: agent.clone(),
-            proposal: None,
-            ground: None,
-        });
+        self.admin(acts::EraseTexts { agent: agent.clone(), proposal: None, ground: None });
         let secret = Digest::ZERO;
-        self.world
-            .admin(Command::IssueToken { agent, secret })
-            .unwrap();
+        self.world.admin(Command::IssueToken { agent, secret }).unwrap();
     }
 
     /// Returns an override of a space's rule, signed by an agent that may override it.
@@ -349,11 +314,7 @@ impl Scene {
 
     /// Copies the scene, so another caller can begin from the same state.
     pub fn again(&self) -> Self {
-        Self {
-            world: self.world.again(),
-            ids: self.ids.clone(),
-            ..*self
-        }
+        Self { world: self.world.again(), ids: self.ids.clone(), ..*self }
     }
 
     fn principal(&self, home: SpaceNo, who: TestCaller) -> Principal {
@@ -379,24 +340,16 @@ impl Scene {
             (Choice::Against, true) => Choice::For,
             _ => choice,
         };
-        let method = self
-            .world
-            .view(self.proposal)
-            .record
-            .frozen
-            .map(|it| it.method);
-        let reason = (method != Some(Method::ConfidenceWeighted))
-            .then(|| format!("{MARK} {choice:?} {}", self.world.index));
+        let method = self.world.view(self.proposal).record.frozen.map(|it| it.method);
+        let reason =
+            (method != Some(Method::ConfidenceWeighted)).then(|| format!("{MARK} {choice:?} {}", self.world.index));
         let claims = VoteClaims {
             justification_sha256: reason.as_ref().map(Digest::of),
             sub: self.principal(home, who).to_string(),
             jti: self.world.index.to_string(),
             ..self.world.vote(1, self.proposal, choice)
         };
-        Ballot {
-            justification: reason,
-            ..self.world.sign(Self::key(home, who), &claims)
-        }
+        Ballot { justification: reason, ..self.world.sign(Self::key(home, who), &claims) }
     }
 
     /// Calls an operation for somebody, with a signature if the operation can be signed. Returns the code of the
@@ -409,8 +362,7 @@ impl Scene {
             CalledOperation::Command(command) => self.world.run(by, command),
             CalledOperation::Cast => {
                 let ballot = self.ballot(home, who, Choice::For);
-                self.world
-                    .run(Principal::Voters, Command::Cast(vec![ballot]))
+                self.world.run(Principal::Voters, Command::Cast(vec![ballot]))
             }
             CalledOperation::Propose => {
                 let document = self.document(self.place).to_string();
@@ -442,10 +394,7 @@ impl Scene {
             epoch: 1,
             since: since.unwrap().0,
             head: core.audit_head,
-            seats: vec![FoundedSeat {
-                name: "w0".to_owned(),
-                public_key: secret(VALIDATOR).public().into(),
-            }],
+            seats: vec![FoundedSeat { name: "w0".to_owned(), public_key: secret(VALIDATOR).public().into() }],
             iat: (self.world.now / 1_000) as i64,
         }
     }

@@ -17,11 +17,7 @@ const HOLDER: u32 = *OTHER_ELECTORS.end();
 impl Scene {
     fn act_as(&mut self, n: u32, kind: &str) {
         let call = self.meeting_sample(kind).unwrap();
-        assert_eq!(
-            self.ask(self.place, TestCaller::Agent(n), call),
-            DONE,
-            "{kind}"
-        );
+        assert_eq!(self.ask(self.place, TestCaller::Agent(n), call), DONE, "{kind}");
     }
 
     fn submit(&mut self, mut document: Value) {
@@ -29,22 +25,13 @@ impl Scene {
             document["space"] = json!(space);
         }
         let author = Principal::Agent(self.id(self.place, AUTHOR));
-        self.proposal = self
-            .world
-            .propose_document(author, &document.to_string())
-            .unwrap();
+        self.proposal = self.world.propose_document(author, &document.to_string()).unwrap();
     }
 
     fn answer(&mut self, n: u32, answer: &str) {
         let sub = self.id(self.place, n).into();
-        let claims = VoteClaims {
-            sub,
-            said: answer.into(),
-            ..self.world.vote(1, self.proposal, Choice::For)
-        };
-        self.world
-            .cast_ballot(self.world.sign(self.place.key(n), &claims))
-            .unwrap();
+        let claims = VoteClaims { sub, said: answer.into(), ..self.world.vote(1, self.proposal, Choice::For) };
+        self.world.cast_ballot(self.world.sign(self.place.key(n), &claims)).unwrap();
     }
 
     /// Holds a meeting up to the point at which an act is possible. Does nothing for other operations.
@@ -59,20 +46,14 @@ impl Scene {
         if kind == "plan_meeting" {
             return;
         }
-        let plan = meeting_plan(
-            &self.world,
-            self.id(self.place, CHAIR),
-            self.id(self.place, SECRETARY),
-        );
-        let (manager, starts_at) = (
-            Principal::Agent(self.id(self.place, MANAGER)),
-            plan.starts_at,
-        );
+        let plan = meeting_plan(&self.world, self.id(self.place, CHAIR), self.id(self.place, SECRETARY));
+        let (manager, starts_at) = (Principal::Agent(self.id(self.place, MANAGER)), plan.starts_at);
         let Ok(Receipt::MeetingPlanned(meeting)) = self.world.act(manager, plan.into()) else {
             panic!("the meeting is not planned");
         };
         self.meeting = meeting;
-        let election = json!({"method": "plurality", "options": ["oak", "elm"], "metadata": {"aegis": {"tie": "undecided"}}});
+        let election =
+            json!({"method": "plurality", "options": ["oak", "elm"], "metadata": {"aegis": {"tie": "undecided"}}});
         self.submit(self.world.motion(meeting, MARK, &election));
         if kind == "give_notice" {
             return;
@@ -114,51 +95,19 @@ impl Scene {
         let text = || Some(MARK.to_owned());
         Some(match kind {
             "plan_meeting" => act(meeting_plan(&self.world, id(CHAIR), id(SECRETARY))),
-            "give_notice" => act(acts::GiveNotice {
-                meeting,
-                proposals: Vec::new(),
-                agenda: text(),
-            }),
-            "attend" => act(acts::Attend {
-                meeting,
-                leave: false,
-            }),
-            "give_proxy" => act(acts::GiveProxy {
-                meeting,
-                holder: Some(id(HOLDER)),
-            }),
-            "accept_proxy" => act(acts::AcceptProxy {
-                meeting,
-                giver: id(GIVER),
-                decline: false,
-            }),
+            "give_notice" => act(acts::GiveNotice { meeting, proposals: Vec::new(), agenda: text() }),
+            "attend" => act(acts::Attend { meeting, leave: false }),
+            "give_proxy" => act(acts::GiveProxy { meeting, holder: Some(id(HOLDER)) }),
+            "accept_proxy" => act(acts::AcceptProxy { meeting, giver: id(GIVER), decline: false }),
             "open_vote" => act(acts::OpenVote { meeting, proposal }),
-            "call_last" => act(acts::CallLast {
-                meeting,
-                proposal,
-                round: 1,
-            }),
-            "cancel_vote" => act(acts::CancelVote {
-                meeting,
-                proposal,
-                reason: text(),
-            }),
-            "record_lot" => act(acts::RecordLot {
-                meeting,
-                proposal,
-                winners: vec!["oak".to_owned()],
-            }),
+            "call_last" => act(acts::CallLast { meeting, proposal, round: 1 }),
+            "cancel_vote" => act(acts::CancelVote { meeting, proposal, reason: text() }),
+            "record_lot" => act(acts::RecordLot { meeting, proposal, winners: vec!["oak".to_owned()] }),
             "end_meeting" => act(acts::EndMeeting { meeting }),
-            "draft_minutes" => act(acts::DraftMinutes {
-                meeting,
-                salt: Digest::ZERO,
-                notes: text(),
-            }),
+            "draft_minutes" => act(acts::DraftMinutes { meeting, salt: Digest::ZERO, notes: text() }),
             "sign_minutes" => {
                 let record = query::meeting(&self.world.tables, meeting).unwrap();
-                let digest = record
-                    .and_then(|it| it.meeting.minutes)
-                    .map_or(Digest::ZERO, |it| it.digest);
+                let digest = record.and_then(|it| it.meeting.minutes).map_or(Digest::ZERO, |it| it.digest);
                 act(acts::SignMinutes { meeting, digest })
             }
             _ => return None,

@@ -35,11 +35,7 @@ pub fn registration_claims(genesis: &Genesis, registration: &Registration) -> Re
 pub fn attest(genesis: &Genesis, registration: Registration, signer: u32) -> Registration {
     let claims = registration_claims(genesis, &registration);
     let sign = |n| Some(jws::sign(Typ::REGISTRATION, &secret(n), &claims).unwrap());
-    Registration {
-        attestation: sign(REGISTRAR),
-        proof: sign(signer),
-        ..registration
-    }
+    Registration { attestation: sign(REGISTRAR), proof: sign(signer), ..registration }
 }
 
 pub fn sign_vote(signer: u32, claims: &VoteClaims) -> String {
@@ -65,20 +61,10 @@ pub fn committee_of(tables: &dyn Archive, genesis: &Genesis, ordinal: u64) -> Co
 
 /// Returns a certificate signed by a quorum of seats, beginning with the seat `first` and continuing at seat 0 after
 /// the last.
-pub fn certificate(
-    committee: &Committee,
-    first: u8,
-    view: u64,
-    ordinal: u64,
-    statement: &str,
-) -> String {
+pub fn certificate(committee: &Committee, first: u8, view: u64, ordinal: u64, statement: &str) -> String {
     let signed = signed_bytes(committee.epoch(), view, ordinal, statement);
     let seats = committee.seats();
     let signers = (0..seats.quorum()).map(|n| SeatNo((first + n) % seats.count()));
-    let signatures = signers
-        .map(|seat| (seat, validator(committee.key(seat).unwrap()).sign(&signed)))
-        .collect();
-    Certificate::assemble(committee, view, ordinal, statement.to_owned(), signatures)
-        .unwrap()
-        .to_envelope(committee)
+    let signatures = signers.map(|seat| (seat, validator(committee.key(seat).unwrap()).sign(&signed))).collect();
+    Certificate::assemble(committee, view, ordinal, statement.to_owned(), signatures).unwrap().to_envelope(committee)
 }

@@ -192,11 +192,7 @@ fn recoded(table: Table, key: Vec<u8>, value: &[u8]) -> Change {
         | Table::PartUses
         | Table::Certificates
         | Table::Results
-        | Table::Tree => Change {
-            table,
-            key,
-            value: Some(value.to_vec()),
-        },
+        | Table::Tree => Change { table, key, value: Some(value.to_vec()) },
         Table::Open
         | Table::MeetingKeys
         | Table::VotesByVoter
@@ -207,11 +203,7 @@ fn recoded(table: Table, key: Vec<u8>, value: &[u8]) -> Change {
         | Table::RevokedRequests
         | Table::RuledSpaces => {
             assert!(value.is_empty(), "{table:?}");
-            Change {
-                table,
-                key,
-                value: Some(Vec::new()),
-            }
+            Change { table, key, value: Some(Vec::new()) }
         }
     }
 }
@@ -229,8 +221,7 @@ impl Archive for Tables {
         order: ScanOrder,
         visit: Visitor<'_>,
     ) -> Result<(), ArchiveError> {
-        let rows = rows_between(&self.0, table, from, to)
-            .map(|((_, key), value)| (key.as_slice(), value.as_slice()));
+        let rows = rows_between(&self.0, table, from, to).map(|((_, key), value)| (key.as_slice(), value.as_slice()));
         in_order(rows, order, visit);
         Ok(())
     }
@@ -238,14 +229,9 @@ impl Archive for Tables {
     fn version(&self, group: RowGroup) -> Option<RowVersion> {
         let mut hasher = DefaultHasher::new();
         let rows = rows_between(&self.0, group.table, &[], None);
-        rows.filter(|((_, key), _)| {
-            group.prefix.is_none() || RowGroup::of_key(group.table, key) == group
-        })
-        .for_each(|row| row.hash(&mut hasher));
-        Some(RowVersion {
-            generation: 0,
-            write: hasher.finish(),
-        })
+        rows.filter(|((_, key), _)| group.prefix.is_none() || RowGroup::of_key(group.table, key) == group)
+            .for_each(|row| row.hash(&mut hasher));
+        Some(RowVersion { generation: 0, write: hasher.finish() })
     }
 }
 
@@ -289,10 +275,7 @@ pub struct BatchTables<'a> {
 
 impl<'a> BatchTables<'a> {
     pub const fn over(tables: &'a Tables) -> Self {
-        Self {
-            tables,
-            changed: BTreeMap::new(),
-        }
+        Self { tables, changed: BTreeMap::new() }
     }
 
     pub fn add(&mut self, changes: Vec<Change>) {
@@ -354,11 +337,7 @@ fn rows_between<'a, V>(
     rows.range((Bound::Included(start), Bound::Excluded(end)))
 }
 
-fn in_order<'a>(
-    mut rows: impl DoubleEndedIterator<Item = (&'a [u8], &'a [u8])>,
-    order: ScanOrder,
-    visit: Visitor<'_>,
-) {
+fn in_order<'a>(mut rows: impl DoubleEndedIterator<Item = (&'a [u8], &'a [u8])>, order: ScanOrder, visit: Visitor<'_>) {
     let mut visit = |(key, value): (&[u8], &[u8])| visit(key, value);
     let _ = match order {
         ScanOrder::Ascending => rows.try_for_each(&mut visit),

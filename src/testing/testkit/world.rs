@@ -82,10 +82,7 @@ impl World {
 
     /// Like [`Self::empty`], but records the entries and their answers.
     pub fn recording(genesis: Genesis) -> Self {
-        Self {
-            log: Some(Log::new()),
-            ..Self::empty(genesis)
-        }
+        Self { log: Some(Log::new()), ..Self::empty(genesis) }
     }
 
     pub const fn recorded(&self) -> &Log {
@@ -129,14 +126,8 @@ impl World {
             recorder.add(self.now, &entry);
         }
         self.index += 1;
-        let counted = CountedTables {
-            tables: self.tables.clone(),
-            reads: Arc::default(),
-        };
-        let applied = self
-            .ledger
-            .apply(&counted, LogIndex(self.index), LedgerTime(self.now), entry)
-            .unwrap();
+        let counted = CountedTables { tables: self.tables.clone(), reads: Arc::default() };
+        let applied = self.ledger.apply(&counted, LogIndex(self.index), LedgerTime(self.now), entry).unwrap();
         self.rows_read += counted.reads.load(Ordering::SeqCst);
         // Otherwise the next write would copy all rows.
         drop(counted);
@@ -145,8 +136,7 @@ impl World {
             assert!(is_known, "{table:?} has a row at level {}", self.level());
         }
         self.tables.write(applied.changes);
-        self.events
-            .extend(applied.events.into_iter().map(|event| event.kind));
+        self.events.extend(applied.events.into_iter().map(|event| event.kind));
         if self.log.is_some() {
             self.answers.push(applied.answer.clone());
         }
@@ -154,12 +144,7 @@ impl World {
     }
 
     pub fn run(&mut self, principal: Principal, command: Command) -> Result<Receipt, Refusal> {
-        self.apply(Entry {
-            principal,
-            request: None,
-            command,
-        })
-        .outcome
+        self.apply(Entry { principal, request: None, command }).outcome
     }
 
     pub fn admin(&mut self, command: Command) -> Result<Receipt, Refusal> {
@@ -171,10 +156,7 @@ impl World {
         self.run(Principal::System, Command::Tick).unwrap();
     }
 
-    pub fn register(
-        &mut self,
-        registrations: Vec<Registration>,
-    ) -> Vec<Result<AgentReceipt, Refusal>> {
+    pub fn register(&mut self, registrations: Vec<Registration>) -> Vec<Result<AgentReceipt, Refusal>> {
         match self.admin(Command::RegisterAgents(registrations)).unwrap() {
             Receipt::Agents(receipts) => receipts,
             other => panic!("{other:?}"),
@@ -186,10 +168,7 @@ impl World {
     }
 
     pub fn attested_as(&self, n: u32, agent_type: AgentType) -> Registration {
-        let registration = Registration {
-            agent_type,
-            ..unattested(n)
-        };
+        let registration = Registration { agent_type, ..unattested(n) };
         attest(&self.genesis, registration, n)
     }
 
@@ -223,12 +202,7 @@ impl World {
     }
 
     /// Gives a command that its principal has signed with the key number `signer`.
-    pub fn order_by(
-        &mut self,
-        by: Principal,
-        signer: u32,
-        ordered: Ordered,
-    ) -> Result<Receipt, Refusal> {
+    pub fn order_by(&mut self, by: Principal, signer: u32, ordered: Ordered) -> Result<Receipt, Refusal> {
         let claims = self.order(&by, &ordered);
         self.give(by, ordered, signer, &claims)
     }
@@ -253,11 +227,7 @@ impl World {
         self.propose_with(serde_json::json!({})).unwrap()
     }
 
-    pub fn propose_document(
-        &mut self,
-        author: Principal,
-        raw: &str,
-    ) -> Result<ProposalNo, Refusal> {
+    pub fn propose_document(&mut self, author: Principal, raw: &str) -> Result<ProposalNo, Refusal> {
         self.submit(author, aegis_crypto::canonicalize(raw, 16).unwrap(), None)
     }
 
@@ -272,8 +242,7 @@ impl World {
             iat: (self.now / 1_000).try_into().unwrap(),
             exp: None,
         };
-        let signature =
-            aegis_crypto::jws::sign(aegis_crypto::Typ::PROPOSAL, &secret(author), &claims).unwrap();
+        let signature = aegis_crypto::jws::sign(aegis_crypto::Typ::PROPOSAL, &secret(author), &claims).unwrap();
         self.submit(agent(author), document, Some(signature))
     }
 
@@ -283,13 +252,7 @@ impl World {
         document: String,
         signature: Option<String>,
     ) -> Result<ProposalNo, Refusal> {
-        match self.run(
-            author,
-            Command::Propose {
-                document,
-                signature,
-            },
-        )? {
+        match self.run(author, Command::Propose { document, signature })? {
             Receipt::Proposed { proposal, .. } => Ok(proposal),
             other => panic!("{other:?}"),
         }
@@ -316,9 +279,7 @@ impl World {
             aud: self.genesis.cluster_id(),
             sub: id(voter).into(),
             proposal: no.to_string(),
-            digest: record
-                .frozen
-                .map_or(Digest::ZERO, |frozen| frozen.voting_digest),
+            digest: record.frozen.map_or(Digest::ZERO, |frozen| frozen.voting_digest),
             round: record.round,
             said: choice.as_str().into(),
             confidence: "1".to_owned(),
@@ -331,28 +292,17 @@ impl World {
     }
 
     pub fn sign(&self, voter: u32, claims: &VoteClaims) -> Ballot {
-        Ballot {
-            jws: sign_vote(voter, claims),
-            justification: None,
-        }
+        Ballot { jws: sign_vote(voter, claims), justification: None }
     }
 
     pub fn cast_ballot(&mut self, ballot: Ballot) -> Result<CastReceipt, Refusal> {
-        match self
-            .run(Principal::Voters, Command::Cast(vec![ballot]))
-            .unwrap()
-        {
+        match self.run(Principal::Voters, Command::Cast(vec![ballot])).unwrap() {
             Receipt::Cast(mut receipts) => receipts.remove(0),
             other => panic!("{other:?}"),
         }
     }
 
-    pub fn cast(
-        &mut self,
-        voter: u32,
-        no: ProposalNo,
-        choice: Choice,
-    ) -> Result<CastReceipt, Refusal> {
+    pub fn cast(&mut self, voter: u32, no: ProposalNo, choice: Choice) -> Result<CastReceipt, Refusal> {
         let ballot = self.sign(voter, &self.vote(voter, no, choice));
         self.cast_ballot(ballot)
     }
@@ -392,9 +342,7 @@ impl World {
     }
 
     pub fn epoch_of(&self, ordinal: u64) -> Epoch {
-        query::epoch_of(&self.tables, &self.genesis, Ordinal(ordinal))
-            .unwrap()
-            .unwrap()
+        query::epoch_of(&self.tables, &self.genesis, Ordinal(ordinal)).unwrap().unwrap()
     }
 
     /// Returns the committee that certifies a closing.
@@ -419,11 +367,7 @@ impl World {
         envelope: String,
         omitted: &[OmittedBallot],
     ) -> Result<Receipt, Refusal> {
-        let command = Command::RecordCertificate {
-            ordinal: Ordinal(ordinal),
-            envelope,
-            omitted: omitted.to_vec(),
-        };
+        let command = Command::RecordCertificate { ordinal: Ordinal(ordinal), envelope, omitted: omitted.to_vec() };
         self.run(Principal::System, command)
     }
 

@@ -1,9 +1,7 @@
 //! Compares a signed history with what others show, and makes the proof if they contradict each other.
 
 use aegis_answers::audit::ConsistencyProof;
-use aegis_crypto::merkle::{
-    ProofError, ProveError, SubtreeHashes, consistency_proof, inclusion_proof, root_of,
-};
+use aegis_crypto::merkle::{ProofError, ProveError, SubtreeHashes, consistency_proof, inclusion_proof, root_of};
 use aegis_crypto::note::{Note, NoteKey, seat_key_name};
 use aegis_crypto::{Certificate, Committee};
 use aegis_ledger::Statement;
@@ -27,11 +25,7 @@ impl SignedHistory {
     /// The text is not a checkpoint of this cluster, or no quorum of one of the committees has signed it.
     pub fn new(committees: CommitteeChain, note: &[u8]) -> Result<Self, CheckpointFault> {
         let checkpoint = verify_checkpoint(committees.epochs(), note)?;
-        let mut history = Self {
-            committees,
-            checkpoint,
-            note: String::new(),
-        };
+        let mut history = Self { committees, checkpoint, note: String::new() };
         history.note = history.with_own_signatures(note)?;
         Ok(history)
     }
@@ -93,8 +87,7 @@ impl SignedHistory {
     /// Whether the other history belongs to the same incarnation, and is not longer than this one.
     #[must_use]
     pub const fn reaches(&self, other: &Self) -> bool {
-        self.checkpoint.incarnation == other.checkpoint.incarnation
-            && self.checkpoint.size >= other.checkpoint.size
+        self.checkpoint.incarnation == other.checkpoint.incarnation && self.checkpoint.size >= other.checkpoint.size
     }
 
     /// Returns the proof if this history [reaches](Self::reaches) the other one and contradicts it. `tree` is the tree of
@@ -125,11 +118,7 @@ impl SignedHistory {
     ///
     /// # Errors
     /// `proof` does not belong to the larger tree.
-    pub fn fork_with_larger(
-        &self,
-        larger: &Self,
-        proof: &ConsistencyProof,
-    ) -> Result<Option<ForkProof>, ProofError> {
+    pub fn fork_with_larger(&self, larger: &Self, proof: &ConsistencyProof) -> Result<Option<ForkProof>, ProofError> {
         if !larger.reaches(self) {
             return Ok(None);
         }
@@ -149,9 +138,7 @@ impl SignedHistory {
         tree: &T,
         envelope: &str,
     ) -> Result<Option<ForkProof>, ProveError<T::Error>> {
-        let SignedCheckpoint {
-            incarnation, size, ..
-        } = self.checkpoint;
+        let SignedCheckpoint { incarnation, size, .. } = self.checkpoint;
         let certificate = Certificate::parse(envelope.as_bytes()).ok();
         let statement = certificate.and_then(|it| Statement::parse(it.statement()).ok());
         let covered = |it: &Statement| it.incarnation == incarnation && it.audit_entry < size;

@@ -112,15 +112,11 @@ fn a_server_cannot_frame_the_committee_with_a_false_root() {
     let smaller = MadeLog::new(4).grown("a", 3);
     let larger = smaller.grown("a", 3);
     let mut path = consistency(&larger, smaller.size());
-    let compare =
-        |path: &ConsistencyProof| signed(&smaller).fork_with_larger(&signed(&larger), path);
+    let compare = |path: &ConsistencyProof| signed(&smaller).fork_with_larger(&signed(&larger), path);
     assert_eq!(compare(&path), Ok(None));
     path.from_root = Digest::of("false");
     assert!(compare(&path).is_err());
-    let framed = ForkProof {
-        hash: path.from_root,
-        ..accusation(&larger, &smaller)
-    };
+    let framed = ForkProof { hash: path.from_root, ..accusation(&larger, &smaller) };
     let fault = framed.verify(&genesis_only(&larger)).unwrap_err();
     assert!(matches!(fault, ForkFault::Tree(_)), "{fault}");
 }
@@ -193,10 +189,8 @@ fn lines_that_strangers_add_to_a_note_are_removed() {
     let proof = found(&one, &other).unwrap();
     let note = one.note();
     let repeated = note.lines().last().unwrap();
-    let padded = ForkProof {
-        checkpoint: format!("{note}\u{2014} a-private-text AAAAAAAA\n{repeated}\n"),
-        ..proof.clone()
-    };
+    let padded =
+        ForkProof { checkpoint: format!("{note}\u{2014} a-private-text AAAAAAAA\n{repeated}\n"), ..proof.clone() };
     assert_eq!(padded.verify(&genesis_only(&one)).unwrap().proof, proof);
 }
 

@@ -20,39 +20,23 @@ fn a_cleaning_rewrites_only_the_files_with_the_erased_keys() {
     append(&store, records(0..1));
     let (canary, key) = ("the canary 9f27c1", 10_u64.to_be_bytes());
     // The values cannot be compressed, so the canary stays readable in its file.
-    let noise: Vec<_> = (0..2_048_u64)
-        .flat_map(|it| *Digest::of(it.to_be_bytes()).as_bytes())
-        .collect();
+    let noise: Vec<_> = (0..2_048_u64).flat_map(|it| *Digest::of(it.to_be_bytes()).as_bytes()).collect();
     for number in 0..2_000_u64 {
         let mut value = noise.clone();
         value.extend(canary.bytes().filter(|_| number == 10));
-        store
-            .commit_state(
-                &[put(Table::Ballots, &number.to_be_bytes(), &value)],
-                &applied(0),
-            )
-            .unwrap();
+        store.commit_state(&[put(Table::Ballots, &number.to_be_bytes(), &value)], &applied(0)).unwrap();
     }
     store.clean(0, &[]).unwrap();
     let before = folder.db_files("sst");
     assert_eq!(files_with(&folder.path(), canary).lines().count(), 1);
 
-    let changes = [
-        delete(Table::Ballots, &key),
-        put(Table::Ballots, &2_000_u64.to_be_bytes(), b"new"),
-    ];
+    let changes = [delete(Table::Ballots, &key), put(Table::Ballots, &2_000_u64.to_be_bytes(), b"new")];
     store.commit_state(&changes, &applied(0)).unwrap();
-    store
-        .clean(0, &[RowRange::under(Table::Ballots, &key)])
-        .unwrap();
+    store.clean(0, &[RowRange::under(Table::Ballots, &key)]).unwrap();
     assert_eq!(files_with(&folder.path(), canary), "");
     let after = folder.db_files("sst");
     let kept = before.iter().filter(|file| after.contains(file)).count();
-    assert!(
-        kept * 2 > before.len(),
-        "{kept} of {} files were kept",
-        before.len()
-    );
+    assert!(kept * 2 > before.len(), "{kept} of {} files were kept", before.len());
 }
 
 #[test]
@@ -109,11 +93,7 @@ fn an_overwritten_event_is_in_no_file_after_the_cleaning() {
 fn a_deleted_committee_record_is_in_no_file_after_the_cleaning() {
     let folder = DataFolder::new();
     let store = folder.open();
-    let secrets = [
-        "in a table file 9f27",
-        "in the log 51c0",
-        "overwritten 77e3",
-    ];
+    let secrets = ["in a table file 9f27", "in the log 51c0", "overwritten 77e3"];
     write_committee(&store, vec![keep("a", secrets[0]), keep("kept", "1")]);
     drop(store);
     let store = folder.open();
@@ -162,23 +142,13 @@ fn a_text_in_a_compressed_file_is_found_until_the_cleaning() {
     let (folder, canary) = (DataFolder::new(), "compressed canary 4d1e");
     let store = folder.open();
     append(&store, records(0..2));
-    let text = format!(
-        "{}{canary}",
-        (0..50)
-            .map(|n| Digest::of([n]).to_string())
-            .collect::<String>()
-    );
-    let rows = [
-        put(Table::IndexProgress, b"", b""),
-        put(Table::Texts, b"key", text.as_bytes()),
-    ];
+    let text = format!("{}{canary}", (0..50).map(|n| Digest::of([n]).to_string()).collect::<String>());
+    let rows = [put(Table::IndexProgress, b"", b""), put(Table::Texts, b"key", text.as_bytes())];
     store.commit_state(&rows, &applied(0)).unwrap();
     store.clean(0, &[]).unwrap();
     assert!(files_with(&folder.path(), canary).contains(".sst"));
 
-    store
-        .commit_state(&[put(Table::Texts, b"key", b"")], &applied(1))
-        .unwrap();
+    store.commit_state(&[put(Table::Texts, b"key", b"")], &applied(1)).unwrap();
     store.clean(1, &all_rows()).unwrap();
     assert_eq!(files_with(&folder.path(), canary), "");
 }

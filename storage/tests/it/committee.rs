@@ -10,15 +10,15 @@ use std::thread;
 
 use aegis_ledger::Table;
 use aegis_storage::{
-    COMMITTEE_BATCH_BYTES_MAX, COMMITTEE_CHANGES_MAX, COMMITTEE_KEY_BYTES_MAX,
-    COMMITTEE_VALUE_BYTES_MAX, CommitteeReadError, CommitteeWrite, CommitteeWriteError, EXIT_CODE,
-    Identity, OpenError, Stopped, Store, StoreOptions, restore, save_atomic,
+    COMMITTEE_BATCH_BYTES_MAX, COMMITTEE_CHANGES_MAX, COMMITTEE_KEY_BYTES_MAX, COMMITTEE_VALUE_BYTES_MAX,
+    CommitteeReadError, CommitteeWrite, CommitteeWriteError, EXIT_CODE, Identity, OpenError, Stopped, Store,
+    StoreOptions, restore, save_atomic,
 };
 use bytes::Bytes;
 
 use crate::support::{
-    DataFolder, HeldWriter, append, applied, committee, flip, forget, identity, keep, put,
-    read_all, records, save_vote, unchanged, write_committee,
+    DataFolder, HeldWriter, append, applied, committee, flip, forget, identity, keep, put, read_all, records,
+    save_vote, unchanged, write_committee,
 };
 
 fn pair(key: &str, value: &str) -> (String, String) {
@@ -33,10 +33,7 @@ fn a_reopened_store_has_every_record() {
     write_committee(&store, vec![keep("b", "2"), keep("a", "1"), keep("c", "")]);
     write_committee(&store, vec![keep("b", "other"), forget("a")]);
     write_committee(&store, vec![keep("d", "first"), keep("d", "second")]);
-    write_committee(
-        &store,
-        vec![keep("e", ""), forget("e"), forget("never there")],
-    );
+    write_committee(&store, vec![keep("e", ""), forget("e"), forget("never there")]);
     let expected = [pair("b", "other"), pair("c", ""), pair("d", "second")];
     assert_eq!(committee(&store), expected);
     drop(store);
@@ -62,31 +59,18 @@ fn the_log_and_the_committee_records_share_a_sync() {
     for index in 0..20 {
         let names = ["record", "entry", "deletion"].map(|kind| format!("{kind} {index}"));
         let [record, entry, deletion] = names.clone();
-        store
-            .committee_write(vec![keep(&record, "value")], done(record))
-            .unwrap();
-        store
-            .append(records(index..index + 1), done(entry))
-            .unwrap();
-        store
-            .committee_write(vec![forget("gone")], done(deletion))
-            .unwrap();
+        store.committee_write(vec![keep(&record, "value")], done(record)).unwrap();
+        store.append(records(index..index + 1), done(entry)).unwrap();
+        store.committee_write(vec![forget("gone")], done(deletion)).unwrap();
         expected.extend(names.map(|name| (name, Ok(()))));
     }
-    assert!(
-        answers.lock().unwrap().is_empty(),
-        "a callback was called before its write was durable"
-    );
+    assert!(answers.lock().unwrap().is_empty(), "a callback was called before its write was durable");
     held.release();
     drop(store);
 
     assert_eq!(*answers.lock().unwrap(), expected);
     let reports = folder.reports.synced.lock().unwrap();
-    assert_eq!(
-        reports.len(),
-        2,
-        "the waiting writes did not share one sync"
-    );
+    assert_eq!(reports.len(), 2, "the waiting writes did not share one sync");
     assert_eq!((reports[1].waiters, reports[1].entries), (40, 20));
 }
 
@@ -111,10 +95,7 @@ fn writes_above_the_limits_are_refused() {
     let folder = DataFolder::new();
     let store = folder.open();
     let write = |changes: Vec<CommitteeWrite>| {
-        store.committee_write(
-            changes,
-            Box::new(|_| panic!("a write above the limits was queued")),
-        )
+        store.committee_write(changes, Box::new(|_| panic!("a write above the limits was queued")))
     };
     let bytes = |len| Bytes::from(vec![7; len]);
     let key = |number: usize| Bytes::from(number.to_be_bytes().to_vec());
@@ -191,10 +172,7 @@ fn a_torn_write_is_kept_completely_or_not_at_all() {
     drop(store);
     let wal = fs::read(folder.db_files("log").pop().unwrap()).unwrap();
     let end = used_bytes(&folder);
-    assert!(
-        start < end,
-        "the last write has not made the log file longer"
-    );
+    assert!(start < end, "the last write has not made the log file longer");
 
     for cut in (start..end).step_by(3).chain([end]) {
         let torn = acknowledged.crash_copy();
@@ -230,16 +208,7 @@ fn a_truncated_committee_log_does_not_open() {
     let wal = folder.db_files("log").pop().unwrap();
     fs::copy(earlier.db_files("log").pop().unwrap(), &wal).unwrap();
     let outcome = folder.try_open();
-    assert!(
-        matches!(
-            outcome,
-            Err(OpenError::SyncedWriteMissing {
-                synced: 2,
-                recovered: 1
-            })
-        ),
-        "{outcome:?}"
-    );
+    assert!(matches!(outcome, Err(OpenError::SyncedWriteMissing { synced: 2, recovered: 1 })), "{outcome:?}");
 }
 
 /// RocksDB deletes a log file once it has flushed every column family that has data in it.
@@ -254,9 +223,7 @@ fn records_survive_the_deletion_of_old_log_files() {
     let first = folder.db_files("log").pop().unwrap();
     let value = vec![7; 1 << 18];
     while first.exists() {
-        store
-            .commit_state(&[put(Table::Core, b"k", &value)], &applied(9))
-            .unwrap();
+        store.commit_state(&[put(Table::Core, b"k", &value)], &applied(9)).unwrap();
     }
     assert_eq!(committee(&store), [pair("a", "1")]);
     let killed = folder.crash_copy();
@@ -270,9 +237,7 @@ fn snapshots_neither_contain_nor_replace_committee_records() {
     let source = DataFolder::new();
     let store = source.open();
     append(&store, records(0..10));
-    store
-        .commit_state(&[put(Table::Core, b"k", b"v")], &applied(9))
-        .unwrap();
+    store.commit_state(&[put(Table::Core, b"k", b"v")], &applied(9)).unwrap();
     let path = source.beside("state.snapshot");
     let without = save_atomic(&store.view(), &path).unwrap();
     write_committee(&store, vec![keep("source", "1")]);
@@ -283,9 +248,7 @@ fn snapshots_neither_contain_nor_replace_committee_records() {
     let store = folder.open();
     write_committee(&store, vec![keep("a", "1")]);
     let unwritten = HeldWriter::hold(&store);
-    store
-        .committee_write(vec![keep("b", "2")], Box::new(|_| {}))
-        .unwrap();
+    store.committee_write(vec![keep("b", "2")], Box::new(|_| {})).unwrap();
     store.install(&path).unwrap();
     unwritten.release();
     write_committee(&store, vec![keep("c", "3")]);
@@ -297,20 +260,9 @@ fn snapshots_neither_contain_nor_replace_committee_records() {
     assert_eq!(committee(&killed.open()), expected);
 
     let restored = DataFolder::without_store(tempfile::tempdir().unwrap());
-    let identity = Identity {
-        incarnation: 1,
-        ..identity()
-    };
+    let identity = Identity { incarnation: 1, ..identity() };
     let applied = with.header.applied;
-    restore(
-        std::fs::File::open(&path).unwrap(),
-        &restored.path(),
-        &identity,
-        &applied,
-        b"purged",
-        unchanged,
-    )
-    .unwrap();
+    restore(std::fs::File::open(&path).unwrap(), &restored.path(), &identity, &applied, b"purged", unchanged).unwrap();
     let store = restored.open();
     assert_eq!(committee(&store), []);
     write_committee(&store, vec![keep("new", "1")]);
@@ -336,15 +288,9 @@ fn the_encoding_of_committee_records_is_stable() {
     // payload.
     let expected = [
         (b"".to_vec(), b"\x01\x8c\x28\xb2\x8a".to_vec()),
-        (
-            b"commit/7".to_vec(),
-            b"\x01\xe3\x2a\x91\x31a signed statement".to_vec(),
-        ),
+        (b"commit/7".to_vec(), b"\x01\xe3\x2a\x91\x31a signed statement".to_vec()),
     ];
-    let found: Vec<_> = found
-        .into_iter()
-        .map(|(key, value)| (key.into_vec(), value.into_vec()))
-        .collect();
+    let found: Vec<_> = found.into_iter().map(|(key, value)| (key.into_vec(), value.into_vec())).collect();
     assert_eq!(found, expected);
 }
 
@@ -385,10 +331,7 @@ fn a_folder_with_a_damaged_record_does_not_open() {
             panic!("{name}: {text}");
         };
         assert_eq!(key, b"b");
-        assert!(
-            text.contains("new key"),
-            "the message does not say what to do: {text}"
-        );
+        assert!(text.contains("new key"), "the message does not say what to do: {text}");
     }
     damaged(|_| {}).open();
 }
@@ -402,10 +345,7 @@ fn a_folder_with_a_record_under_a_wrong_key_does_not_open() {
         db.put_cf(&column, "c", value).unwrap();
     });
     let outcome = folder.try_open();
-    assert!(
-        matches!(&outcome, Err(OpenError::CommitteeDamaged { key, .. }) if key == b"c"),
-        "{outcome:?}"
-    );
+    assert!(matches!(&outcome, Err(OpenError::CommitteeDamaged { key, .. }) if key == b"c"), "{outcome:?}");
 }
 
 #[test]
@@ -429,20 +369,11 @@ fn reading_a_damaged_record_fails() {
         .unwrap();
     let store = folder.open();
     flip(&table, position);
-    assert!(matches!(
-        store.committee_records(&[]),
-        Err(CommitteeReadError::Engine { .. })
-    ));
-    assert!(matches!(
-        store.committee_record(b"a"),
-        Err(CommitteeReadError::Engine { .. })
-    ));
+    assert!(matches!(store.committee_records(&[]), Err(CommitteeReadError::Engine { .. })));
+    assert!(matches!(store.committee_record(b"a"), Err(CommitteeReadError::Engine { .. })));
     drop(store);
     let outcome = folder.try_open();
-    assert!(
-        matches!(outcome, Err(OpenError::Failed { .. })),
-        "{outcome:?}"
-    );
+    assert!(matches!(outcome, Err(OpenError::Failed { .. })), "{outcome:?}");
 }
 
 /// Creates a folder without the column family for committee records. If `mark` is true, the folder also has no record
@@ -490,15 +421,7 @@ fn a_folder_without_its_committee_records_does_not_open() {
     let folder = without_committee(false);
     for _ in 0..2 {
         let outcome = folder.try_open();
-        assert!(
-            matches!(
-                outcome,
-                Err(OpenError::MissingRecord {
-                    record: "committee"
-                })
-            ),
-            "{outcome:?}"
-        );
+        assert!(matches!(outcome, Err(OpenError::MissingRecord { record: "committee" })), "{outcome:?}");
     }
 }
 
@@ -587,10 +510,7 @@ fn a_killed_process_keeps_all_acknowledged_records() {
         child.kill().unwrap();
         child.wait().unwrap();
         said.extend(acknowledged);
-        assert!(
-            said.len() >= 200 * kill,
-            "the process ended before it was killed"
-        );
+        assert!(said.len() >= 200 * kill, "the process ended before it was killed");
 
         let store = folder.open();
         let found: BTreeMap<_, _> = committee(&store).into_iter().collect();
@@ -606,10 +526,7 @@ fn a_killed_process_keeps_all_acknowledged_records() {
 
 fn check_writer(writer: u64, said: &[String], found: &BTreeMap<String, String>) {
     let prefix = format!("{writer} ");
-    let acknowledged: BTreeSet<u64> = said
-        .iter()
-        .filter_map(|line| line.strip_prefix(&prefix)?.parse().ok())
-        .collect();
+    let acknowledged: BTreeSet<u64> = said.iter().filter_map(|line| line.strip_prefix(&prefix)?.parse().ok()).collect();
     let value = |key: &str| found.get(&format!("{writer}/{key}"));
     let Some(last) = value("last") else {
         assert!(acknowledged.is_empty());
@@ -667,11 +584,7 @@ fn a_failed_sync_ends_the_process_and_acknowledges_nothing() {
     let source = folder.beside("shim.c");
     let shim = folder.beside("shim.so");
     fs::write(&source, SHIM).unwrap();
-    let built = Command::new("cc")
-        .args(["-shared", "-fPIC", "-o"])
-        .args([&shim, &source])
-        .arg("-ldl")
-        .status();
+    let built = Command::new("cc").args(["-shared", "-fPIC", "-o"]).args([&shim, &source]).arg("-ldl").status();
     assert!(built.unwrap().success());
 
     let mut child = spawn("a_writer_whose_disk_fails", &folder, Some(&shim));

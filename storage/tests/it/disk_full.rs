@@ -9,9 +9,7 @@ use aegis_storage::{FatalError, ReceiveError, Store};
 use aegis_testkit::rights;
 use tempfile::TempDir;
 
-use crate::support::{
-    DataFolder, committee, forget, identity, keep, read_all, record, write_committee,
-};
+use crate::support::{DataFolder, committee, forget, identity, keep, read_all, record, write_committee};
 
 /// A small file system in memory (tmpfs), which is unmounted when this value is dropped.
 struct TmpfsDisk {
@@ -26,9 +24,7 @@ impl TmpfsDisk {
             .status()
             .unwrap();
         assert!(status.success());
-        Self {
-            path: path.to_owned(),
-        }
+        Self { path: path.to_owned() }
     }
 
     /// Fills the disk until only `left` bytes are free.
@@ -107,10 +103,7 @@ fn a_full_disk_stops_the_store_without_losing_writes() {
     }
     drop(store);
     let fatal = folder.fatal.lock().unwrap().clone();
-    assert!(
-        matches!(fatal[..], [FatalError::NoSpace { .. }]),
-        "{fatal:?}"
-    );
+    assert!(matches!(fatal[..], [FatalError::NoSpace { .. }]), "{fatal:?}");
     assert!(!folder.path().join("failed").exists());
     assert!(!ballast.exists(), "the ballast file was not deleted");
 
@@ -118,10 +111,7 @@ fn a_full_disk_stops_the_store_without_losing_writes() {
     let store = folder.open();
     assert!(read_all(&store).len() as u64 >= acknowledged);
     drop(store);
-    assert!(
-        !ballast.exists(),
-        "the ballast file was created although too little space is free"
-    );
+    assert!(!ballast.exists(), "the ballast file was created although too little space is free");
 
     fs::remove_file(filler).unwrap();
     let store = folder.open();
@@ -160,14 +150,8 @@ fn a_full_disk_loses_no_committee_records() {
     }
     drop(store);
     let fatal = folder.fatal.lock().unwrap().clone();
-    assert!(
-        matches!(fatal[..], [FatalError::NoSpace { .. }]),
-        "{fatal:?}"
-    );
-    assert!(
-        expected.len() > 1,
-        "no record was written before the disk was full"
-    );
+    assert!(matches!(fatal[..], [FatalError::NoSpace { .. }]), "{fatal:?}");
+    assert!(expected.len() > 1, "no record was written before the disk was full");
 
     // Only the space of the deleted ballast file is free.
     let store = folder.open();
@@ -187,10 +171,7 @@ fn receiving_a_snapshot_needs_space_for_its_tables() {
     let snapshots = store.snapshots();
     // 4 MiB must stay free. The file itself would fit on the disk, but its tables need twice its size.
     let outcome = snapshots.receive(Digest::of("large"), 6 << 20);
-    assert!(
-        matches!(outcome, Err(ReceiveError::NoSpace { .. })),
-        "{outcome:?}"
-    );
+    assert!(matches!(outcome, Err(ReceiveError::NoSpace { .. })), "{outcome:?}");
     drop(outcome);
     snapshots.receive(Digest::of("small"), 2 << 20).unwrap();
 }

@@ -15,14 +15,7 @@ fn each_needed_file_is_missed_until_it_is_back() {
     let current = folder.path().join("db/CURRENT");
     let manifest = current.with_file_name(fs::read_to_string(&current).unwrap().trim());
     let [wal, table] = ["log", "sst"].map(|kind| folder.db_files(kind).pop().unwrap());
-    let paths = [
-        current,
-        manifest,
-        wal,
-        table,
-        folder.path().join("synced"),
-        folder.path(),
-    ];
+    let paths = [current, manifest, wal, table, folder.path().join("synced"), folder.path()];
     for (index, path) in (0..).zip(paths) {
         fs::rename(&path, folder.beside("away")).unwrap();
         store.check_files().unwrap();
@@ -44,12 +37,7 @@ fn nothing_is_acknowledged_after_a_copy_has_replaced_the_log() {
     fs::rename(folder.beside("copy"), wal).unwrap();
     store.check_files().unwrap();
     let (done, answer) = mpsc::channel();
-    store
-        .append(
-            records(0..1),
-            Box::new(move |result| done.send(result).unwrap()),
-        )
-        .unwrap();
+    store.append(records(0..1), Box::new(move |result| done.send(result).unwrap())).unwrap();
     drop(store);
     assert_eq!(answer.recv().unwrap(), Err(Stopped));
 }

@@ -26,11 +26,7 @@ enum StoreStep {
 
 fn steps() -> impl Strategy<Value = StoreStep> {
     let payload = vec(any::<u8>(), 0..200);
-    let change = (
-        0..17u8,
-        0..8u8,
-        proptest::option::of(vec(any::<u8>(), 0..50)),
-    );
+    let change = (0..17u8, 0..8u8, proptest::option::of(vec(any::<u8>(), 0..50)));
     let committee = (0..8u8, proptest::option::of(vec(any::<u8>(), 0..50)));
     prop_oneof![
         6 => vec(payload, 1..6).prop_map(StoreStep::Append),
@@ -61,23 +57,14 @@ struct StoreModel {
 
 impl StoreModel {
     fn check(&self, store: &Store) {
-        let log: Vec<_> = self
-            .log
-            .iter()
-            .map(|(index, payload)| LogRecord {
-                index: *index,
-                payload: payload.clone(),
-            })
-            .collect();
+        let log: Vec<_> =
+            self.log.iter().map(|(index, payload)| LogRecord { index: *index, payload: payload.clone() }).collect();
         assert_eq!(read_all(store), log);
         let bounds = store.log_bounds();
         assert_eq!(bounds.first, self.log.keys().next().copied());
         assert_eq!(bounds.last, self.next.checked_sub(1));
         assert_eq!(bounds.purged, self.purged.map(|index| applied(index).bytes));
-        assert_eq!(
-            store.read_vote(),
-            self.vote.map(|vote| Bytes::from(vec![vote]))
-        );
+        assert_eq!(store.read_vote(), self.vote.map(|vote| Bytes::from(vec![vote])));
         let committed = self.committed.map(|committed| Bytes::from(vec![committed]));
         assert_eq!(store.read_committed(), committed);
         assert_eq!(store.read_applied().unwrap(), self.applied.map(applied));
@@ -87,17 +74,11 @@ impl StoreModel {
             let found = store.committee_record(&[key]).unwrap();
             assert_eq!(found.as_ref(), self.committee.get(&[key][..]));
         }
-        let tables: Vec<_> = self
-            .tables
-            .iter()
-            .map(|((table, key), value)| (*table, key.clone(), value.clone()))
-            .collect();
+        let tables: Vec<_> =
+            self.tables.iter().map(|((table, key), value)| (*table, key.clone(), value.clone())).collect();
         assert_eq!(dump(&store.view()), tables);
         for ((table, key), value) in &self.tables {
-            assert_eq!(
-                store.tables().get(*table, key).unwrap().as_ref(),
-                Some(value)
-            );
+            assert_eq!(store.tables().get(*table, key).unwrap().as_ref(), Some(value));
         }
     }
 
@@ -106,10 +87,7 @@ impl StoreModel {
         for payload in payloads {
             let payload = Bytes::from(payload);
             self.log.insert(self.next, payload.clone());
-            records.push(LogRecord {
-                index: self.next,
-                payload,
-            });
+            records.push(LogRecord { index: self.next, payload });
             self.next += 1;
         }
         append(store, records);
@@ -140,10 +118,8 @@ impl StoreModel {
                 None => self.committee.remove(&[key][..]),
             };
         }
-        let changes = changes
-            .into_iter()
-            .map(|(key, value)| (Bytes::from(vec![key]), value.map(Bytes::from)))
-            .collect();
+        let changes =
+            changes.into_iter().map(|(key, value)| (Bytes::from(vec![key]), value.map(Bytes::from))).collect();
         write_committee(store, changes);
     }
 
@@ -155,11 +131,7 @@ impl StoreModel {
         }
         let changes: Vec<_> = changes
             .into_iter()
-            .map(|(table, key, value)| Change {
-                table: Table::from_id(table).unwrap(),
-                key: vec![key],
-                value,
-            })
+            .map(|(table, key, value)| Change { table: Table::from_id(table).unwrap(), key: vec![key], value })
             .collect();
         for Change { table, key, value } in changes.clone() {
             match value {

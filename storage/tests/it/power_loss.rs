@@ -6,9 +6,7 @@ use std::ops::Range;
 use aegis_ledger::Table;
 use aegis_storage::OpenError;
 
-use crate::support::{
-    DataFolder, append, applied, flip, forget, put, read_all, record, records, write_committee,
-};
+use crate::support::{DataFolder, append, applied, flip, forget, put, read_all, record, records, write_committee};
 
 /// A folder as it is right after RocksDB has begun a second log file, and before it has synced the first one.
 struct TwoLogFiles {
@@ -27,9 +25,7 @@ impl TwoLogFiles {
         let lengths = Vec::from_iter((0..6).map(|index| {
             let length = fs::read(&first).unwrap().len();
             let change = put(Table::Core, &[index], &vec![7; 1 << 18]);
-            store
-                .commit_state(&[change], &applied(index.into()))
-                .unwrap();
+            store.commit_state(&[change], &applied(index.into())).unwrap();
             length
         }));
         drop(store);
@@ -67,11 +63,7 @@ fn the_tables_skip_no_entry_if_an_older_log_file_loses_its_end() {
             let folder = files.with_first_cut_at(files.lengths[2] + kept, has_zeros);
             for _ in 0..2 {
                 let store = folder.open();
-                assert_eq!(
-                    store.read_applied().unwrap(),
-                    Some(applied(1)),
-                    "{kept} {has_zeros}"
-                );
+                assert_eq!(store.read_applied().unwrap(), Some(applied(1)), "{kept} {has_zeros}");
                 assert_eq!(read_all(&store), records(0..10));
             }
         }
@@ -109,10 +101,7 @@ fn a_flipped_bit_in_the_manifest_prevents_opening() {
     let folder = DataFolder::new();
     append(&folder.open(), records(0..3));
     let db = folder.path().join("db");
-    flip(
-        &db.join(fs::read_to_string(db.join("CURRENT")).unwrap().trim()),
-        10,
-    );
+    flip(&db.join(fs::read_to_string(db.join("CURRENT")).unwrap().trim()), 10);
     assert!(matches!(folder.refusal(), OpenError::Corrupt { .. }));
 }
 
@@ -120,9 +109,7 @@ const PAGE: usize = 4 << 10;
 const BLOCK: usize = 32 << 10;
 
 fn log_length(folder: &DataFolder) -> usize {
-    fs::read(folder.db_files("log").pop().unwrap())
-        .unwrap()
-        .len()
+    fs::read(folder.db_files("log").pop().unwrap()).unwrap().len()
 }
 
 /// Copies a folder, and overwrites a part of its log. The watermark is never synced, so it is lost too.
@@ -132,11 +119,7 @@ fn overwritten(folder: &DataFolder, part: Range<usize>, byte: u8) -> DataFolder 
     let mut bytes = fs::read(&wal).unwrap();
     bytes[part].fill(byte);
     fs::write(wal, bytes).unwrap();
-    fs::copy(
-        DataFolder::new().path().join("synced"),
-        copy.path().join("synced"),
-    )
-    .unwrap();
+    fs::copy(DataFolder::new().path().join("synced"), copy.path().join("synced")).unwrap();
     copy
 }
 
@@ -145,11 +128,7 @@ fn a_page_may_be_lost_until_a_later_batch_shows_that_it_was_synced() {
     let folder = DataFolder::new();
     let store = folder.open();
     append(&store, records(0..3));
-    let pages = [
-        log_length(&folder)..PAGE,
-        PAGE..2 * PAGE,
-        BLOCK..BLOCK + PAGE,
-    ];
+    let pages = [log_length(&folder)..PAGE, PAGE..2 * PAGE, BLOCK..BLOCK + PAGE];
     let change = put(Table::Core, b"k", &[7; BLOCK + 2 * PAGE]);
     store.commit_state(&[change], &applied(2)).unwrap();
     // The first batch needs no sync, and the power fails during the sync of the second.

@@ -7,18 +7,14 @@ use aegis_ledger::{Archive as _, Table};
 use aegis_storage::{CreateError, FatalError, OpenError, Store};
 use bytes::Bytes;
 
-use crate::support::{
-    DataFolder, append, applied, flip, identity, put, read_all, record, records, save_vote,
-};
+use crate::support::{DataFolder, append, applied, flip, identity, put, read_all, record, records, save_vote};
 
 /// Creates a folder whose first entries are in table files, and whose last entries are only in the write-ahead log.
 fn folder_with_history() -> DataFolder {
     let folder = DataFolder::new();
     let store = folder.open();
     append(&store, records(0..50));
-    store
-        .commit_state(&[put(Table::Core, b"k", b"v")], &applied(20))
-        .unwrap();
+    store.commit_state(&[put(Table::Core, b"k", b"v")], &applied(20)).unwrap();
     drop(store);
     // When the folder is opened, the log is replayed into table files.
     let store = folder.open();
@@ -31,20 +27,14 @@ fn folder_with_history() -> DataFolder {
 fn a_missing_folder_does_not_open() {
     let folder = DataFolder::new();
     let missing = folder.beside("missing");
-    assert!(matches!(
-        Store::open(&missing, &folder.options),
-        Err(OpenError::Missing { .. })
-    ));
+    assert!(matches!(Store::open(&missing, &folder.options), Err(OpenError::Missing { .. })));
     assert!(!missing.exists(), "opening a missing folder created it");
 }
 
 #[test]
 fn a_store_is_not_created_in_a_used_folder() {
     let folder = DataFolder::new();
-    assert!(matches!(
-        Store::create(&folder.path(), &identity()),
-        Err(CreateError::NotEmpty { .. })
-    ));
+    assert!(matches!(Store::create(&folder.path(), &identity()), Err(CreateError::NotEmpty { .. })));
     assert_eq!(*folder.open().identity(), identity());
 }
 
@@ -67,26 +57,18 @@ fn a_folder_does_not_open_twice() {
 fn a_folder_does_not_open_after_an_interrupted_creation() {
     let folder = DataFolder::new();
     fs::write(folder.path().join("incomplete"), "").unwrap();
-    assert!(matches!(
-        folder.try_open(),
-        Err(OpenError::Incomplete { .. })
-    ));
+    assert!(matches!(folder.try_open(), Err(OpenError::Incomplete { .. })));
 }
 
 #[test]
 fn a_folder_does_not_open_after_a_failed_sync() {
     let folder = DataFolder::new();
-    let error = FatalError::Sync {
-        reason: "IO error: planted".to_owned(),
-    };
+    let error = FatalError::Sync { reason: "IO error: planted".to_owned() };
     fs::write(folder.path().join("failed"), error.to_string()).unwrap();
     let Err(OpenError::Failed { reason, .. }) = folder.try_open() else {
         panic!("opened a folder whose last sync failed");
     };
-    assert!(
-        reason.contains("planted") && reason.contains("unknown"),
-        "{reason}"
-    );
+    assert!(reason.contains("planted") && reason.contains("unknown"), "{reason}");
 }
 
 #[test]
@@ -96,21 +78,14 @@ fn a_folder_with_a_newer_format_does_not_open() {
         let meta = db.cf_handle("meta").unwrap();
         db.put_cf(&meta, b"format", 2u32.to_be_bytes()).unwrap();
     });
-    assert!(matches!(
-        folder.try_open(),
-        Err(OpenError::Newer {
-            found: 2,
-            supported: 1
-        })
-    ));
+    assert!(matches!(folder.try_open(), Err(OpenError::Newer { found: 2, supported: 1 })));
 }
 
 #[test]
 fn a_folder_with_an_unknown_column_family_does_not_open() {
     let folder = DataFolder::new();
     folder.edit(|db| {
-        db.create_cf("tenants", &rocksdb::Options::default())
-            .unwrap();
+        db.create_cf("tenants", &rocksdb::Options::default()).unwrap();
     });
     let Err(OpenError::UnknownColumn { name }) = folder.try_open() else {
         panic!("opened a folder with an unknown part");
@@ -141,11 +116,7 @@ fn no_flipped_bit_in_the_write_ahead_log_loses_a_write_silently() {
     let expected = read_all(&store);
     let written = folder.crash_copy();
     let wal = written.db_files("log").pop().unwrap();
-    let used = fs::read(&wal)
-        .unwrap()
-        .iter()
-        .rposition(|byte| *byte != 0)
-        .unwrap();
+    let used = fs::read(&wal).unwrap().iter().rposition(|byte| *byte != 0).unwrap();
     for position in (0..=used).step_by(7) {
         let damaged = written.crash_copy();
         flip(&damaged.db_files("log").pop().unwrap(), position);
@@ -158,20 +129,10 @@ fn no_flipped_bit_in_the_write_ahead_log_loses_a_write_silently() {
 #[test]
 fn a_flipped_bit_in_a_table_file_of_the_log_prevents_opening() {
     let folder = folder_with_history();
-    let largest = folder
-        .db_files("sst")
-        .into_iter()
-        .max_by_key(|path| fs::metadata(path).unwrap().len())
-        .unwrap();
+    let largest = folder.db_files("sst").into_iter().max_by_key(|path| fs::metadata(path).unwrap().len()).unwrap();
     flip(&largest, 40);
     let outcome = folder.refusal();
-    assert!(
-        matches!(
-            outcome,
-            OpenError::Corrupt { .. } | OpenError::LogDamaged { .. }
-        ),
-        "{outcome:?}"
-    );
+    assert!(matches!(outcome, OpenError::Corrupt { .. } | OpenError::LogDamaged { .. }), "{outcome:?}");
 }
 
 #[test]
@@ -183,9 +144,7 @@ fn a_folder_without_an_older_log_file_does_not_open() {
     // the old file.
     let value = vec![7; 1 << 18];
     for key in 0..6u8 {
-        store
-            .commit_state(&[put(Table::Core, &[key], &value)], &applied(9))
-            .unwrap();
+        store.commit_state(&[put(Table::Core, &[key], &value)], &applied(9)).unwrap();
     }
     append(&store, records(10..11));
     drop(store);
@@ -193,10 +152,7 @@ fn a_folder_without_an_older_log_file_does_not_open() {
     assert!(logs.len() > 1, "RocksDB has not started a new log file");
     fs::remove_file(&logs[0]).unwrap();
     let outcome = folder.refusal();
-    assert!(
-        matches!(outcome, OpenError::MissingWal { .. }),
-        "{outcome:?}"
-    );
+    assert!(matches!(outcome, OpenError::MissingWal { .. }), "{outcome:?}");
 }
 
 #[test]
@@ -204,10 +160,7 @@ fn a_folder_without_the_newest_log_file_does_not_open() {
     let folder = folder_with_history();
     fs::remove_file(folder.db_files("log").pop().unwrap()).unwrap();
     let outcome = folder.refusal();
-    assert!(
-        matches!(outcome, OpenError::SyncedWriteMissing { .. }),
-        "{outcome:?}"
-    );
+    assert!(matches!(outcome, OpenError::SyncedWriteMissing { .. }), "{outcome:?}");
 }
 
 #[test]
@@ -221,16 +174,7 @@ fn a_log_that_was_cut_between_two_records_does_not_open() {
     let wal = folder.db_files("log").pop().unwrap();
     fs::copy(earlier.db_files("log").pop().unwrap(), &wal).unwrap();
     let outcome = folder.refusal();
-    assert!(
-        matches!(
-            outcome,
-            OpenError::SyncedWriteMissing {
-                synced: 2,
-                recovered: 1
-            }
-        ),
-        "{outcome:?}"
-    );
+    assert!(matches!(outcome, OpenError::SyncedWriteMissing { synced: 2, recovered: 1 }), "{outcome:?}");
 }
 
 #[test]
@@ -241,9 +185,7 @@ fn a_half_written_last_record_does_not_prevent_opening() {
     // The changes of applied entries are written but not synced, so a power failure may cut them off.
     let synced = fs::read(folder.db_files("log").pop().unwrap()).unwrap();
     let end = synced.iter().rposition(|byte| *byte != 0).unwrap() + 1;
-    store
-        .commit_state(&[put(Table::Core, b"k", &[7; 500])], &applied(2))
-        .unwrap();
+    store.commit_state(&[put(Table::Core, b"k", &[7; 500])], &applied(2)).unwrap();
     let torn = folder.crash_copy();
     let wal = torn.db_files("log").pop().unwrap();
     let written = fs::read(&wal).unwrap();
@@ -269,10 +211,7 @@ fn a_half_written_last_record_does_not_prevent_opening() {
 fn a_folder_with_a_damaged_watermark_does_not_open() {
     let folder = DataFolder::new();
     fs::write(folder.path().join("synced"), [0xff; 5000]).unwrap();
-    assert!(matches!(
-        folder.try_open(),
-        Err(OpenError::WatermarkDamaged { .. })
-    ));
+    assert!(matches!(folder.try_open(), Err(OpenError::WatermarkDamaged { .. })));
     fs::remove_file(folder.path().join("synced")).unwrap();
     assert!(matches!(folder.try_open(), Err(OpenError::Io { .. })));
 }
@@ -284,10 +223,7 @@ fn a_log_with_a_missing_entry_does_not_open() {
         let log = db.cf_handle("log").unwrap();
         db.delete_cf(&log, 42u64.to_be_bytes()).unwrap();
     });
-    assert!(matches!(
-        folder.try_open(),
-        Err(OpenError::LogHole { index: 42 })
-    ));
+    assert!(matches!(folder.try_open(), Err(OpenError::LogHole { index: 42 })));
 }
 
 #[test]
@@ -299,20 +235,12 @@ fn a_start_leaves_only_old_applied_entries_to_be_checked_when_they_are_read() {
         append(&store, (0..12).map(|index| record(index, &large)).collect());
         store.commit_state(&[], &applied(applied_index)).unwrap();
         drop(store);
-        folder.edit(|db| {
-            db.put_cf(&db.cf_handle("log").unwrap(), 1u64.to_be_bytes(), "damaged")
-                .unwrap()
-        });
+        folder.edit(|db| db.put_cf(&db.cf_handle("log").unwrap(), 1u64.to_be_bytes(), "damaged").unwrap());
         match folder.try_open() {
-            Ok(store) => assert!(
-                opens
-                    && store.log_bounds().last == Some(11)
-                    && store.read_log(0..2, usize::MAX).is_err()
-            ),
-            Err(error) => assert!(
-                !opens && matches!(error, OpenError::LogDamaged { index: 1, .. }),
-                "{error}"
-            ),
+            Ok(store) => {
+                assert!(opens && store.log_bounds().last == Some(11) && store.read_log(0..2, usize::MAX).is_err())
+            }
+            Err(error) => assert!(!opens && matches!(error, OpenError::LogDamaged { index: 1, .. }), "{error}"),
         }
     }
 }
@@ -324,10 +252,7 @@ fn a_log_without_its_first_entries_does_not_open() {
         let log = db.cf_handle("log").unwrap();
         db.delete_cf(&log, 0u64.to_be_bytes()).unwrap();
     });
-    assert!(matches!(
-        folder.try_open(),
-        Err(OpenError::LogHole { index: 0 })
-    ));
+    assert!(matches!(folder.try_open(), Err(OpenError::LogHole { index: 0 })));
 }
 
 #[test]
@@ -338,10 +263,7 @@ fn a_log_entry_under_a_wrong_index_prevents_opening() {
         let other = db.get_cf(&log, 41u64.to_be_bytes()).unwrap().unwrap();
         db.put_cf(&log, 42u64.to_be_bytes(), other).unwrap();
     });
-    assert!(matches!(
-        folder.try_open(),
-        Err(OpenError::LogDamaged { index: 42, .. })
-    ));
+    assert!(matches!(folder.try_open(), Err(OpenError::LogDamaged { index: 42, .. })));
 }
 
 #[test]
@@ -351,13 +273,7 @@ fn a_folder_with_tables_ahead_of_the_log_does_not_open() {
         let ledger = db.cf_handle("ledger@0").unwrap();
         db.put_cf(&ledger, [0xff], 100u64.to_be_bytes()).unwrap();
     });
-    assert!(matches!(
-        folder.try_open(),
-        Err(OpenError::AppliedAhead {
-            applied: 100,
-            last: Some(99)
-        })
-    ));
+    assert!(matches!(folder.try_open(), Err(OpenError::AppliedAhead { applied: 100, last: Some(99) })));
 }
 
 #[test]
@@ -366,13 +282,7 @@ fn a_log_that_was_purged_beyond_the_tables_does_not_open() {
     let store = folder.open();
     store.purge(30, Bytes::from_static(b"thirty")).unwrap();
     drop(store);
-    assert!(matches!(
-        folder.try_open(),
-        Err(OpenError::AppliedBehind {
-            applied: Some(20),
-            purged: 30
-        })
-    ));
+    assert!(matches!(folder.try_open(), Err(OpenError::AppliedBehind { applied: Some(20), purged: 30 })));
 }
 
 #[test]
@@ -417,15 +327,9 @@ fn a_folder_with_a_damaged_table_file_never_opens_again() {
     let store = folder.open();
     let view = store.view();
     let mut read = keys.map(|key| view.get(Table::Ballots, &key.to_be_bytes()).is_err());
-    assert!(
-        read.any(|is_damaged| is_damaged),
-        "the damaged file is not part of the tables"
-    );
+    assert!(read.any(|is_damaged| is_damaged), "the damaged file is not part of the tables");
     let fatal = folder.fatal.lock().unwrap().clone();
-    assert!(
-        matches!(fatal[..], [FatalError::Damaged { .. }]),
-        "{fatal:?}"
-    );
+    assert!(matches!(fatal[..], [FatalError::Damaged { .. }]), "{fatal:?}");
     drop((view, store));
     let Err(OpenError::Failed { reason, .. }) = folder.try_open() else {
         panic!("opened a folder with a damaged table");

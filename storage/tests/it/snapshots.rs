@@ -7,22 +7,18 @@ use std::path::PathBuf;
 use aegis_crypto::Digest;
 use aegis_ledger::{Archive, Change, Table};
 use aegis_storage::{
-    Applied, BadSnapshot, CreateError, Identity, InstallError, OpenError, RestoreError, SaveError,
-    SnapshotInfo, SnapshotReader, Store, restore, save_atomic, verify,
+    Applied, BadSnapshot, CreateError, Identity, InstallError, OpenError, RestoreError, SaveError, SnapshotInfo,
+    SnapshotReader, Store, restore, save_atomic, verify,
 };
 use bytes::Bytes;
 use sha2::{Digest as _, Sha256};
 
-use crate::support::{
-    DataFolder, append, applied, delete, dump, flip, identity, put, read_all, records, unchanged,
-};
+use crate::support::{DataFolder, append, applied, delete, dump, flip, identity, put, read_all, records, unchanged};
 
 fn sample_changes() -> Vec<Change> {
     Table::ALL
         .into_iter()
-        .flat_map(|table| {
-            (0..3u8).map(move |key| put(table, &[key; 3], format!("{table:?} {key}").as_bytes()))
-        })
+        .flat_map(|table| (0..3u8).map(move |key| put(table, &[key; 3], format!("{table:?} {key}").as_bytes())))
         .collect()
 }
 
@@ -72,10 +68,7 @@ fn the_snapshot_format_is_stable() {
     changes.retain(|change| change.table.is_in_all_versions());
     store.commit_state(&changes, &applied(9)).unwrap();
     let (_, _, info) = saved(&folder, &store);
-    assert_eq!(
-        info.digest.to_string(),
-        "e085fab2f82b62a2b1941e0d27b3b3f4c3537846f3048d1c941d5737b88ac0fe"
-    );
+    assert_eq!(info.digest.to_string(), "e085fab2f82b62a2b1941e0d27b3b3f4c3537846f3048d1c941d5737b88ac0fe");
 }
 
 /// Returns the format and the size of a snapshot with many ballots, and their size in the store, after an installation and after a crash.
@@ -99,15 +92,7 @@ fn sizes_beside(table: Table) -> (u8, [u64; 4]) {
     let installed = other.open();
     installed.install(&path).unwrap();
     assert_eq!(dump(&installed.view()), dump(&store.view()));
-    (
-        bytes[9],
-        [
-            info.bytes,
-            ballot_bytes(&store),
-            ballot_bytes(&installed),
-            ballot_bytes(&crashed.open()),
-        ],
-    )
+    (bytes[9], [info.bytes, ballot_bytes(&store), ballot_bytes(&installed), ballot_bytes(&crashed.open())])
 }
 
 #[test]
@@ -116,10 +101,7 @@ fn ballots_get_zstd_only_beside_rows_that_released_versions_cannot_read() {
     let (newer, small) = sizes_beside(Table::IndexProgress);
     assert_eq!((released, newer), (1, 2));
     let is_smaller = |(small, large): (&u64, u64)| 0 < *small && 4 * small < 3 * large;
-    assert!(
-        small.iter().zip(large).all(is_smaller),
-        "{small:?} {large:?}"
-    );
+    assert!(small.iter().zip(large).all(is_smaller), "{small:?} {large:?}");
 }
 
 #[test]
@@ -128,25 +110,17 @@ fn the_same_state_gives_the_same_bytes_on_every_node() {
     let (_, bytes, _) = saved(&folder, &store);
 
     let other = DataFolder::without_store(tempfile::tempdir().unwrap());
-    let node = Identity {
-        node_id: 2,
-        store_id: [9; 16],
-        ..identity()
-    };
+    let node = Identity { node_id: 2, store_id: [9; 16], ..identity() };
     Store::create(&other.path(), &node).unwrap();
     let store = other.open();
     append(&store, records(0..20));
     let mut changes = sample_changes();
     changes.reverse();
-    store
-        .commit_state(&[put(Table::Core, b"gone", b"")], &applied(2))
-        .unwrap();
+    store.commit_state(&[put(Table::Core, b"gone", b"")], &applied(2)).unwrap();
     for change in &changes {
         store.commit_state([change], &applied(5)).unwrap();
     }
-    store
-        .commit_state(&[delete(Table::Core, b"gone")], &applied(9))
-        .unwrap();
+    store.commit_state(&[delete(Table::Core, b"gone")], &applied(9)).unwrap();
     drop(store);
     let store = other.open();
     assert_eq!(saved(&other, &store).1, bytes);
@@ -171,10 +145,7 @@ fn a_snapshot_of_another_length_is_rejected() {
     let (_, bytes, _) = saved(&folder, &store);
     for len in 0..bytes.len() {
         let outcome = check(&bytes[..len]);
-        assert!(
-            matches!(outcome, Err(BadSnapshot::Truncated { .. })),
-            "{len}: {outcome:?}"
-        );
+        assert!(matches!(outcome, Err(BadSnapshot::Truncated { .. })), "{len}: {outcome:?}");
     }
     let longer = [&bytes[..], &[0]].concat();
     assert!(matches!(check(&longer), Err(BadSnapshot::Trailing)));
@@ -226,11 +197,7 @@ fn an_empty_state_cannot_be_saved() {
     let outcome = save_atomic(&folder.open().view(), &path);
     assert!(matches!(outcome, Err(SaveError::NothingApplied)));
     assert!(!path.exists());
-    assert_eq!(
-        fs::read_dir(path.parent().unwrap()).unwrap().count(),
-        1,
-        "a temporary file was left"
-    );
+    assert_eq!(fs::read_dir(path.parent().unwrap()).unwrap().count(), 1, "a temporary file was left");
 }
 
 /// Builds snapshots with any content, but with correct checksums and a correct digest.
@@ -292,10 +259,7 @@ fn raw_record(table: u8, key: &[u8], value: &[u8]) -> Vec<u8> {
 #[test]
 fn a_snapshot_from_another_encoder_is_read() {
     let raw = [raw_record(0, b"a", b"1"), raw_record(7, b"a", b"2")].concat();
-    let bytes = Forger::new(1, 48)
-        .chunk(&raw)
-        .footer(1, raw.len() as u64, &[(0, 1), (7, 1)])
-        .finish();
+    let bytes = Forger::new(1, 48).chunk(&raw).footer(1, raw.len() as u64, &[(0, 1), (7, 1)]).finish();
     let info = check(&bytes).unwrap();
     assert_eq!(info.records_of(Table::Ballots), 1);
     assert_eq!(info.header.applied.index, 9);
@@ -309,121 +273,40 @@ fn snapshots_with_valid_checksums_but_wrong_contents_are_refused() {
     let zstd = |raw: &[u8]| zstd::bulk::compress(raw, 1).unwrap();
     let unknown = u8::try_from(Table::ALL.len()).unwrap();
     let cases: Vec<(&str, Vec<u8>)> = vec![
-        (
-            "a newer format",
-            Forger::new(3, 48).footer(0, 0, &[]).finish(),
-        ),
-        (
-            "zstd in the first format",
-            Forger::new(1, 48)
-                .frame(3, good.len(), &zstd(&good))
-                .finish(),
-        ),
-        (
-            "no zstd frame",
-            Forger::new(2, 48).frame(3, 100, &[0xff; 20]).finish(),
-        ),
-        (
-            "a zstd frame longer than it says",
-            Forger::new(2, 48)
-                .frame(3, good.len() - 1, &zstd(&good))
-                .finish(),
-        ),
-        (
-            "a zstd frame shorter than it says",
-            Forger::new(2, 48)
-                .frame(3, good.len() + 1, &zstd(&good))
-                .finish(),
-        ),
-        (
-            "two zstd frames",
-            Forger::new(2, 48)
-                .frame(3, good.len(), &[zstd(&good), zstd(&[])].concat())
-                .finish(),
-        ),
-        (
-            "a header too short",
-            Forger::new(1, 47).footer(0, 0, &[]).finish(),
-        ),
-        (
-            "a header too long",
-            Forger::new(1, u32::MAX).footer(0, 0, &[]).finish(),
-        ),
-        (
-            "an unknown part",
-            Forger::new(2, 48).frame(4, 1, b"x").finish(),
-        ),
-        (
-            "an empty chunk",
-            Forger::new(1, 48).frame(1, 0, b"").finish(),
-        ),
-        (
-            "a chunk beyond the bound",
-            Forger::new(1, 48).frame(1, 1 << 30, b"x").finish(),
-        ),
-        (
-            "a chunk that grows",
-            Forger::new(1, 48).frame(1, 1, &[0; 4096]).finish(),
-        ),
-        (
-            "no LZ4 block",
-            Forger::new(1, 48).frame(1, 100, &[0xff; 20]).finish(),
-        ),
+        ("a newer format", Forger::new(3, 48).footer(0, 0, &[]).finish()),
+        ("zstd in the first format", Forger::new(1, 48).frame(3, good.len(), &zstd(&good)).finish()),
+        ("no zstd frame", Forger::new(2, 48).frame(3, 100, &[0xff; 20]).finish()),
+        ("a zstd frame longer than it says", Forger::new(2, 48).frame(3, good.len() - 1, &zstd(&good)).finish()),
+        ("a zstd frame shorter than it says", Forger::new(2, 48).frame(3, good.len() + 1, &zstd(&good)).finish()),
+        ("two zstd frames", Forger::new(2, 48).frame(3, good.len(), &[zstd(&good), zstd(&[])].concat()).finish()),
+        ("a header too short", Forger::new(1, 47).footer(0, 0, &[]).finish()),
+        ("a header too long", Forger::new(1, u32::MAX).footer(0, 0, &[]).finish()),
+        ("an unknown part", Forger::new(2, 48).frame(4, 1, b"x").finish()),
+        ("an empty chunk", Forger::new(1, 48).frame(1, 0, b"").finish()),
+        ("a chunk beyond the bound", Forger::new(1, 48).frame(1, 1 << 30, b"x").finish()),
+        ("a chunk that grows", Forger::new(1, 48).frame(1, 1, &[0; 4096]).finish()),
+        ("no LZ4 block", Forger::new(1, 48).frame(1, 100, &[0xff; 20]).finish()),
         (
             "a chunk shorter than it says",
-            Forger::new(1, 48)
-                .frame(1, good.len() + 1, &lz4_flex::block::compress(&good))
-                .finish(),
+            Forger::new(1, 48).frame(1, good.len() + 1, &lz4_flex::block::compress(&good)).finish(),
         ),
-        (
-            "an unknown table",
-            after(&raw_record(unknown, b"a", b"")).finish(),
-        ),
+        ("an unknown table", after(&raw_record(unknown, b"a", b"")).finish()),
         ("half a record", after(&good[..good.len() - 1]).finish()),
         ("half a record's head", after(&good[..5]).finish()),
-        (
-            "a key beyond the bound",
-            after(&raw_record(0, &[0; 4097], b"")).finish(),
-        ),
-        (
-            "a repeated key",
-            after(&[&good[..], &good[..]].concat()).finish(),
-        ),
-        (
-            "a key in the next chunk that goes back",
-            after(&raw_record(1, b"a", b"")).chunk(&good).finish(),
-        ),
-        (
-            "a wrong number of chunks",
-            after(&good).footer(2, len(&good), &[(0, 1)]).finish(),
-        ),
-        (
-            "a wrong number of bytes",
-            after(&good).footer(1, 0, &[(0, 1)]).finish(),
-        ),
-        (
-            "a wrong number of records",
-            after(&good).footer(1, len(&good), &[(0, 2)]).finish(),
-        ),
-        (
-            "records of another table",
-            after(&good).footer(1, len(&good), &[(1, 1)]).finish(),
-        ),
-        (
-            "a table counted twice",
-            after(&good)
-                .footer(1, len(&good), &[(0, 1), (0, 1)])
-                .finish(),
-        ),
+        ("a key beyond the bound", after(&raw_record(0, &[0; 4097], b"")).finish()),
+        ("a repeated key", after(&[&good[..], &good[..]].concat()).finish()),
+        ("a key in the next chunk that goes back", after(&raw_record(1, b"a", b"")).chunk(&good).finish()),
+        ("a wrong number of chunks", after(&good).footer(2, len(&good), &[(0, 1)]).finish()),
+        ("a wrong number of bytes", after(&good).footer(1, 0, &[(0, 1)]).finish()),
+        ("a wrong number of records", after(&good).footer(1, len(&good), &[(0, 2)]).finish()),
+        ("records of another table", after(&good).footer(1, len(&good), &[(1, 1)]).finish()),
+        ("a table counted twice", after(&good).footer(1, len(&good), &[(0, 1), (0, 1)]).finish()),
         ("half a count", after(&good).frame(2, 20, &[0; 20]).finish()),
     ];
     for (lie, bytes) in cases {
         let outcome = check(&bytes);
         assert!(
-            !matches!(
-                outcome,
-                Ok(_) | Err(BadSnapshot::Truncated { .. } | BadSnapshot::Io(_))
-            ),
+            !matches!(outcome, Ok(_) | Err(BadSnapshot::Truncated { .. } | BadSnapshot::Io(_))),
             "{lie}: {outcome:?}"
         );
     }
@@ -437,9 +320,7 @@ fn an_installed_snapshot_replaces_the_tables_under_an_open_view() {
     let folder = DataFolder::new();
     let store = folder.open();
     append(&store, records(0..3));
-    store
-        .commit_state(&[put(Table::Ballots, b"old", b"1")], &applied(2))
-        .unwrap();
+    store.commit_state(&[put(Table::Ballots, b"old", b"1")], &applied(2)).unwrap();
     let old = store.view();
     let old_content = dump(&old);
     let old_tables = store.tables();
@@ -450,29 +331,19 @@ fn an_installed_snapshot_replaces_the_tables_under_an_open_view() {
     assert_eq!(dump(&old), old_content);
     assert_eq!(dump(&old_tables), old_content);
     assert_eq!(old.applied().unwrap(), Some(applied(2)));
-    assert_eq!(
-        store.view().get(Table::Ballots, b"old").unwrap(),
-        None,
-        "rows of the old tables are still visible"
-    );
+    assert_eq!(store.view().get(Table::Ballots, b"old").unwrap(), None, "rows of the old tables are still visible");
 
     let killed = folder.crash_copy();
     store.purge(9, Bytes::from_static(b"nine")).unwrap();
     append(&store, records(10..12));
-    store
-        .commit_state(&[put(Table::Core, b"new", b"")], &applied(11))
-        .unwrap();
+    store.commit_state(&[put(Table::Core, b"new", b"")], &applied(11)).unwrap();
     drop((store, old, old_tables));
 
     let store = folder.open();
     assert_eq!(store.read_applied().unwrap(), Some(applied(11)));
     assert_eq!(read_all(&store), records(10..12));
     drop(store);
-    assert_eq!(
-        columns_of_tables(&folder),
-        4,
-        "the column families of the old generation still exist"
-    );
+    assert_eq!(columns_of_tables(&folder), 4, "the column families of the old generation still exist");
 
     // The process was killed after the installation, but before the log was purged. The tables may therefore be ahead
     // of the log here.
@@ -482,11 +353,7 @@ fn an_installed_snapshot_replaces_the_tables_under_an_open_view() {
 }
 
 fn columns_of_tables(folder: &DataFolder) -> usize {
-    folder
-        .columns()
-        .iter()
-        .filter(|name| name.contains('@'))
-        .count()
+    folder.columns().iter().filter(|name| name.contains('@')).count()
 }
 
 #[test]
@@ -504,13 +371,7 @@ fn a_snapshot_that_fails_to_install_changes_nothing() {
 
     append(&store, records(12..13));
     store.commit_state(&[], &applied(12)).unwrap();
-    assert!(matches!(
-        store.install(&path),
-        Err(InstallError::Older {
-            applied: 12,
-            found: 9
-        })
-    ));
+    assert!(matches!(store.install(&path), Err(InstallError::Older { applied: 12, found: 9 })));
     drop(store);
     assert_eq!(dump(&folder.open().view()), content);
 }
@@ -543,39 +404,19 @@ fn a_snapshot_of_another_cluster_is_rejected() {
         Store::create(&folder.path(), &identity).unwrap();
         folder.open().install(&path).unwrap_err()
     };
-    let error = install(Identity {
-        cluster_id: Digest::of("other"),
-        ..identity()
-    });
+    let error = install(Identity { cluster_id: Digest::of("other"), ..identity() });
     assert!(matches!(error, InstallError::OtherCluster { .. }));
-    let error = install(Identity {
-        incarnation: 1,
-        ..identity()
-    });
-    assert!(matches!(
-        error,
-        InstallError::OtherIncarnation {
-            expected: 1,
-            found: 0
-        }
-    ));
+    let error = install(Identity { incarnation: 1, ..identity() });
+    assert!(matches!(error, InstallError::OtherIncarnation { expected: 1, found: 0 }));
 }
 
 /// The applied position with which a restored folder begins.
 fn beginning() -> Applied {
-    Applied {
-        index: 1_000,
-        bytes: Bytes::from_static(b"applied"),
-    }
+    Applied { index: 1_000, bytes: Bytes::from_static(b"applied") }
 }
 
 fn restored() -> Identity {
-    Identity {
-        node_id: 11,
-        incarnation: 1,
-        store_id: [1; 16],
-        ..identity()
-    }
+    Identity { node_id: 11, incarnation: 1, store_id: [1; 16], ..identity() }
 }
 
 #[test]
@@ -585,15 +426,7 @@ fn a_restored_folder_continues_after_the_snapshot() {
     let folder = DataFolder::without_store(tempfile::tempdir().unwrap());
     let dir = folder.path();
     assert_eq!(
-        restore(
-            std::fs::File::open(&path).unwrap(),
-            &dir,
-            &restored(),
-            &beginning(),
-            b"purged",
-            unchanged
-        )
-        .unwrap(),
+        restore(std::fs::File::open(&path).unwrap(), &dir, &restored(), &beginning(), b"purged", unchanged).unwrap(),
         info
     );
 
@@ -609,21 +442,8 @@ fn a_restored_folder_continues_after_the_snapshot() {
     drop(store);
     assert_eq!(read_all(&folder.open()), records(1_001..1_002));
 
-    let again = restore(
-        std::fs::File::open(&path).unwrap(),
-        &dir,
-        &restored(),
-        &beginning(),
-        b"purged",
-        unchanged,
-    );
-    assert!(
-        matches!(
-            again,
-            Err(RestoreError::Create(CreateError::NotEmpty { .. }))
-        ),
-        "{again:?}"
-    );
+    let again = restore(std::fs::File::open(&path).unwrap(), &dir, &restored(), &beginning(), b"purged", unchanged);
+    assert!(matches!(again, Err(RestoreError::Create(CreateError::NotEmpty { .. }))), "{again:?}");
 }
 
 #[test]
@@ -633,41 +453,13 @@ fn a_folder_does_not_open_after_a_failed_restore() {
     flip(&path, bytes.len() - 1);
     let folder = DataFolder::without_store(tempfile::tempdir().unwrap());
     let dir = folder.path();
-    let outcome = restore(
-        std::fs::File::open(&path).unwrap(),
-        &dir,
-        &restored(),
-        &beginning(),
-        b"",
-        unchanged,
-    );
+    let outcome = restore(std::fs::File::open(&path).unwrap(), &dir, &restored(), &beginning(), b"", unchanged);
     assert!(matches!(outcome, Err(RestoreError::Bad(_))), "{outcome:?}");
-    assert!(matches!(
-        folder.try_open(),
-        Err(OpenError::Incomplete { .. })
-    ));
+    assert!(matches!(folder.try_open(), Err(OpenError::Incomplete { .. })));
     flip(&path, bytes.len() - 1);
-    assert!(
-        restore(
-            std::fs::File::open(&path).unwrap(),
-            &dir,
-            &restored(),
-            &beginning(),
-            b"",
-            unchanged
-        )
-        .is_err()
-    );
+    assert!(restore(std::fs::File::open(&path).unwrap(), &dir, &restored(), &beginning(), b"", unchanged).is_err());
     fs::remove_dir_all(&dir).unwrap();
-    restore(
-        std::fs::File::open(&path).unwrap(),
-        &dir,
-        &restored(),
-        &beginning(),
-        b"",
-        unchanged,
-    )
-    .unwrap();
+    restore(std::fs::File::open(&path).unwrap(), &dir, &restored(), &beginning(), b"", unchanged).unwrap();
 }
 
 #[test]
@@ -675,30 +467,10 @@ fn a_restore_needs_a_later_incarnation() {
     let (source_folder, source) = folder_with_state();
     let (path, _, _) = saved(&source_folder, &source);
     let dir = source_folder.beside("restored");
-    let outcome = restore(
-        std::fs::File::open(&path).unwrap(),
-        &dir,
-        &identity(),
-        &beginning(),
-        b"",
-        unchanged,
-    );
-    assert!(matches!(
-        outcome,
-        Err(RestoreError::Incarnation { found: 0, given: 0 })
-    ));
-    let other = Identity {
-        cluster_id: Digest::of("other"),
-        ..restored()
-    };
-    let outcome = restore(
-        std::fs::File::open(&path).unwrap(),
-        &dir,
-        &other,
-        &beginning(),
-        b"",
-        unchanged,
-    );
+    let outcome = restore(std::fs::File::open(&path).unwrap(), &dir, &identity(), &beginning(), b"", unchanged);
+    assert!(matches!(outcome, Err(RestoreError::Incarnation { found: 0, given: 0 })));
+    let other = Identity { cluster_id: Digest::of("other"), ..restored() };
+    let outcome = restore(std::fs::File::open(&path).unwrap(), &dir, &other, &beginning(), b"", unchanged);
     assert!(matches!(outcome, Err(RestoreError::OtherCluster { .. })));
     assert!(!dir.exists(), "a refused restore created the folder");
 }

@@ -11,19 +11,14 @@ use std::time::SystemTime;
 use aegis_crypto::Digest;
 use aegis_ledger::{Archive, Change, ScanOrder, Table};
 use aegis_storage::{
-    Applied, AppliedReport, CommitteeWrite, FatalError, Identity, LogRecord, OpenError, Store,
-    StoreObserver, StoreOptions, SyncedReport,
+    Applied, AppliedReport, CommitteeWrite, FatalError, Identity, LogRecord, OpenError, Store, StoreObserver,
+    StoreOptions, SyncedReport,
 };
 use bytes::Bytes;
 use tempfile::TempDir;
 
 pub(crate) fn identity() -> Identity {
-    Identity {
-        cluster_id: Digest::of("cluster"),
-        node_id: 1,
-        incarnation: 0,
-        store_id: [7; 16],
-    }
+    Identity { cluster_id: Digest::of("cluster"), node_id: 1, incarnation: 0, store_id: [7; 16] }
 }
 
 /// Records the reports of the store.
@@ -79,12 +74,7 @@ impl DataFolder {
             observer: Arc::clone(&reports) as Arc<dyn StoreObserver>,
             ..StoreOptions::default()
         };
-        Self {
-            root,
-            options,
-            reports,
-            fatal,
-        }
+        Self { root, options, reports, fatal }
     }
 
     pub(crate) fn path(&self) -> PathBuf {
@@ -123,9 +113,7 @@ impl DataFolder {
             let copy = Self::without_store(TempDir::new().unwrap());
             let before = listing(&self.path());
             let copied = copy_dir(&self.path(), &copy.path());
-            if copied.is_ok()
-                && before.is_ok_and(|before| Some(before) == listing(&self.path()).ok())
-            {
+            if copied.is_ok() && before.is_ok_and(|before| Some(before) == listing(&self.path()).ok()) {
                 return copy;
             }
         }
@@ -189,9 +177,7 @@ fn copy_dir(from: &Path, to: &Path) -> io::Result<()> {
 }
 
 /// An `amend` function for a restore without changes.
-pub(crate) fn unchanged(
-    _: &dyn Archive,
-) -> Result<Vec<Change>, Box<dyn std::error::Error + Send + Sync>> {
+pub(crate) fn unchanged(_: &dyn Archive) -> Result<Vec<Change>, Box<dyn std::error::Error + Send + Sync>> {
     Ok(Vec::new())
 }
 
@@ -203,25 +189,18 @@ pub(crate) fn flip(path: &Path, position: usize) {
 }
 
 pub(crate) fn record(index: u64, payload: &str) -> LogRecord {
-    LogRecord {
-        index,
-        payload: Bytes::copy_from_slice(payload.as_bytes()),
-    }
+    LogRecord { index, payload: Bytes::copy_from_slice(payload.as_bytes()) }
 }
 
 /// Returns entries whose payloads contain their index.
 pub(crate) fn records(indices: std::ops::Range<u64>) -> Vec<LogRecord> {
-    indices
-        .map(|index| record(index, &format!("entry {index}")))
-        .collect()
+    indices.map(|index| record(index, &format!("entry {index}"))).collect()
 }
 
 /// Appends entries, and waits until they are durable.
 pub(crate) fn append(store: &Store, records: Vec<LogRecord>) {
     let (done, answer) = mpsc::sync_channel(1);
-    store
-        .append(records, Box::new(move |result| done.send(result).unwrap()))
-        .unwrap();
+    store.append(records, Box::new(move |result| done.send(result).unwrap())).unwrap();
     answer.recv().unwrap().unwrap();
 }
 
@@ -229,9 +208,7 @@ pub(crate) fn append(store: &Store, records: Vec<LogRecord>) {
 pub(crate) fn save_vote(store: &Store, vote: &str) {
     let (done, answer) = mpsc::sync_channel(1);
     let vote = Bytes::copy_from_slice(vote.as_bytes());
-    store
-        .save_vote(vote, Box::new(move |result| done.send(result).unwrap()))
-        .unwrap();
+    store.save_vote(vote, Box::new(move |result| done.send(result).unwrap())).unwrap();
     answer.recv().unwrap().unwrap();
 }
 
@@ -249,9 +226,7 @@ pub(crate) fn forget(key: &str) -> CommitteeWrite {
 /// Changes committee records, and waits until the changes are durable.
 pub(crate) fn write_committee(store: &Store, changes: Vec<CommitteeWrite>) {
     let (done, answer) = mpsc::sync_channel(1);
-    store
-        .committee_write(changes, Box::new(move |result| done.send(result).unwrap()))
-        .unwrap();
+    store.committee_write(changes, Box::new(move |result| done.send(result).unwrap())).unwrap();
     answer.recv().unwrap().unwrap();
 }
 
@@ -259,9 +234,7 @@ pub(crate) fn write_committee(store: &Store, changes: Vec<CommitteeWrite>) {
 pub(crate) fn committee(store: &Store) -> Vec<(String, String)> {
     let text = |bytes| String::from_utf8(bytes).unwrap();
     let records = store.committee_records(&[]).unwrap().into_iter();
-    records
-        .map(|(key, value)| (text(key), text(value)))
-        .collect()
+    records.map(|(key, value)| (text(key), text(value))).collect()
 }
 
 /// Blocks the writer's thread in a callback until [`release`](Self::release) is called.
@@ -293,26 +266,15 @@ impl HeldWriter {
 }
 
 pub(crate) fn put(table: Table, key: &[u8], value: &[u8]) -> Change {
-    Change {
-        table,
-        key: key.to_vec(),
-        value: Some(value.to_vec()),
-    }
+    Change { table, key: key.to_vec(), value: Some(value.to_vec()) }
 }
 
 pub(crate) fn delete(table: Table, key: &[u8]) -> Change {
-    Change {
-        table,
-        key: key.to_vec(),
-        value: None,
-    }
+    Change { table, key: key.to_vec(), value: None }
 }
 
 pub(crate) fn applied(index: u64) -> Applied {
-    Applied {
-        index,
-        bytes: Bytes::from(format!("log id {index}")),
-    }
+    Applied { index, bytes: Bytes::from(format!("log id {index}")) }
 }
 
 /// Returns all rows of all tables.

@@ -24,15 +24,10 @@ fn changes_and_the_applied_position_are_written_together() {
     ];
     store.commit_state(&changes, &applied(4)).unwrap();
 
-    let expected = vec![
-        (Table::Ballots, b"b".to_vec(), b"2".to_vec()),
-        (Table::Audit, b"a".to_vec(), b"3".to_vec()),
-    ];
+    let expected = vec![(Table::Ballots, b"b".to_vec(), b"2".to_vec()), (Table::Audit, b"a".to_vec(), b"3".to_vec())];
     assert_eq!(dump(&store.tables()), expected);
     let after = store.view();
-    store
-        .commit_state(&[delete(Table::Audit, b"a")], &applied(5))
-        .unwrap();
+    store.commit_state(&[delete(Table::Audit, b"a")], &applied(5)).unwrap();
     assert_eq!(dump(&before), []);
     assert_eq!(before.applied().unwrap(), None);
     assert_eq!(dump(&after), expected);
@@ -51,9 +46,7 @@ fn a_killed_node_keeps_its_log_and_its_tables() {
     let folder = DataFolder::new();
     let store = folder.open();
     append(&store, records(0..10));
-    store
-        .commit_state(&[put(Table::Core, b"k", b"v")], &applied(9))
-        .unwrap();
+    store.commit_state(&[put(Table::Core, b"k", b"v")], &applied(9)).unwrap();
     let killed = folder.crash_copy();
     let copy = killed.open();
     assert_eq!(copy.read_applied().unwrap(), Some(applied(9)));
@@ -77,10 +70,7 @@ fn changes_are_not_written_before_their_log_entries() {
     }
 
     let mut folder = DataFolder::new();
-    let order = Arc::new(WrittenInOrder {
-        is_released: AtomicBool::new(false),
-        is_early: AtomicBool::new(false),
-    });
+    let order = Arc::new(WrittenInOrder { is_released: AtomicBool::new(false), is_early: AtomicBool::new(false) });
     folder.options.observer = Arc::clone(&order) as Arc<dyn StoreObserver>;
     let store = folder.open();
     let held = HeldWriter::hold(&store);
@@ -128,33 +118,18 @@ fn scans_stay_within_their_table_and_bounds() {
         let mut reversed = scan(table, b"", None, ScanOrder::Descending);
         reversed.reverse();
         assert_eq!(reversed, all);
-        assert_eq!(
-            scan(table, b"a", Some(b"\xff"), ScanOrder::Ascending),
-            [b"a", b"b"]
-        );
-        assert_eq!(
-            scan(table, b"a", Some(b"\xff"), ScanOrder::Descending),
-            [b"b", b"a"]
-        );
+        assert_eq!(scan(table, b"a", Some(b"\xff"), ScanOrder::Ascending), [b"a", b"b"]);
+        assert_eq!(scan(table, b"a", Some(b"\xff"), ScanOrder::Descending), [b"b", b"a"]);
         assert_eq!(scan(table, b"b", Some(b"a"), ScanOrder::Ascending).len(), 0);
-        assert_eq!(
-            scan(table, b"b", Some(b"b"), ScanOrder::Descending).len(),
-            0
-        );
+        assert_eq!(scan(table, b"b", Some(b"b"), ScanOrder::Descending).len(), 0);
         assert_eq!(view.get(table, b"\xff").unwrap(), Some(vec![table.id()]));
         assert_eq!(view.get(table, b"c").unwrap(), None);
     }
     let mut visited = 0;
-    view.scan(
-        Table::Audit,
-        b"",
-        None,
-        ScanOrder::Ascending,
-        &mut |_, _| {
-            visited += 1;
-            ControlFlow::Break(())
-        },
-    )
+    view.scan(Table::Audit, b"", None, ScanOrder::Ascending, &mut |_, _| {
+        visited += 1;
+        ControlFlow::Break(())
+    })
     .unwrap();
     assert_eq!(visited, 1);
 }
@@ -166,18 +141,10 @@ fn a_record_that_is_too_large_for_snapshots_is_refused() {
     let long_key = vec![0; 4097];
     assert_eq!(
         store.commit_state(&[put(Table::Core, &long_key, b"")], &applied(0)),
-        Err(CommitError::TooLarge {
-            table: Table::Core,
-            key_bytes: 4097,
-            value_bytes: 0
-        })
+        Err(CommitError::TooLarge { table: Table::Core, key_bytes: 4097, value_bytes: 0 })
     );
     let long_value = vec![0; (16 << 20) + 1];
-    assert!(
-        store
-            .commit_state(&[put(Table::Core, b"", &long_value)], &applied(0))
-            .is_err()
-    );
+    assert!(store.commit_state(&[put(Table::Core, b"", &long_value)], &applied(0)).is_err());
     assert_eq!(store.read_applied().unwrap(), None);
 }
 

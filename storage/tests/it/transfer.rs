@@ -14,9 +14,7 @@ fn source() -> (DataFolder, Store, SnapshotFile, Vec<u8>) {
     let folder = DataFolder::new();
     let store = folder.open();
     append(&store, records(0..10));
-    store
-        .commit_state(&[put(Table::Core, b"k", &[7; 500])], &applied(9))
-        .unwrap();
+    store.commit_state(&[put(Table::Core, b"k", &[7; 500])], &applied(9)).unwrap();
     let (file, info) = store.snapshots().save(&store.view()).unwrap();
     let bytes = fs::read(&file.path).unwrap();
     assert_eq!((file.index, file.digest), (9, info.digest));
@@ -38,13 +36,7 @@ fn an_interrupted_transfer_continues_at_its_offset() {
     let store = folder.open();
     let mut receiver = store.snapshots().receive(sent.digest, sent.bytes).unwrap();
     assert_eq!(receiver.offset(), 100);
-    assert!(matches!(
-        receiver.append(0, first),
-        Err(ReceiveError::Offset {
-            expected: 100,
-            found: 0
-        })
-    ));
+    assert!(matches!(receiver.append(0, first), Err(ReceiveError::Offset { expected: 100, found: 0 })));
     receiver.append(100, rest).unwrap();
     let verified = receiver.verify(|_| ()).unwrap();
     let info = verified.info.clone();
@@ -77,10 +69,7 @@ fn received_digest(source: &Store, store: &Store) -> Digest {
 #[test]
 fn the_digest_of_tables_has_not_changed() {
     let (_folder, source, ..) = source();
-    assert_eq!(
-        digest_of(&source).to_string(),
-        "3717a3f59e759a515c5154ab9189c1e8a83fa7a5098d5c4c73ae27bba159d315"
-    );
+    assert_eq!(digest_of(&source).to_string(), "3717a3f59e759a515c5154ab9189c1e8a83fa7a5098d5c4c73ae27bba159d315");
     let folder = DataFolder::new();
     let store = folder.open();
     for _ in 0..2 {
@@ -113,21 +102,14 @@ fn another_snapshot_replaces_a_partial_one() {
     let other = Digest::of("other");
     let mut receiver = dir.receive(other, 10).unwrap();
     receiver.append(0, b"12345").unwrap();
-    assert!(matches!(
-        dir.receive(sent.digest, 10),
-        Err(ReceiveError::Busy)
-    ));
+    assert!(matches!(dir.receive(sent.digest, 10), Err(ReceiveError::Busy)));
     drop(receiver);
 
     let mut receiver = dir.receive(sent.digest, sent.bytes).unwrap();
     receiver.append(0, &bytes[..50]).unwrap();
     drop(receiver);
     let receiver = dir.receive(other, 10).unwrap();
-    assert_eq!(
-        receiver.offset(),
-        0,
-        "the partial file of the other snapshot was kept"
-    );
+    assert_eq!(receiver.offset(), 0, "the partial file of the other snapshot was kept");
 }
 
 #[test]
@@ -138,21 +120,12 @@ fn a_transfer_with_a_wrong_size_or_digest_is_refused() {
 
     let mut receiver = dir.receive(sent.digest, sent.bytes).unwrap();
     let longer = [&bytes[..], &[0]].concat();
-    assert!(matches!(
-        receiver.append(0, &longer),
-        Err(ReceiveError::Overrun { .. })
-    ));
-    assert!(matches!(
-        receiver.verify(|_| ()),
-        Err(ReceiveError::Incomplete { found: 0, .. })
-    ));
+    assert!(matches!(receiver.append(0, &longer), Err(ReceiveError::Overrun { .. })));
+    assert!(matches!(receiver.verify(|_| ()), Err(ReceiveError::Incomplete { found: 0, .. })));
 
     let mut receiver = dir.receive(Digest::of("other"), sent.bytes).unwrap();
     receiver.append(0, &bytes).unwrap();
-    assert!(matches!(
-        receiver.verify(|_| ()),
-        Err(ReceiveError::OtherDigest { .. })
-    ));
+    assert!(matches!(receiver.verify(|_| ()), Err(ReceiveError::OtherDigest { .. })));
 
     let mut damaged = bytes.clone();
     damaged[200] ^= 1;
@@ -171,16 +144,10 @@ fn only_free_space_limits_a_snapshot_unless_a_limit_is_configured() {
         let store = folder.open();
         store.snapshots().receive(Digest::of("it"), bytes).map(drop)
     };
-    assert!(matches!(
-        receive(&folder, 1 << 60),
-        Err(ReceiveError::NoSpace { .. })
-    ));
+    assert!(matches!(receive(&folder, 1 << 60), Err(ReceiveError::NoSpace { .. })));
     folder.options.snapshot_bytes_max = Some(1_000);
     receive(&folder, 1_000).unwrap();
-    assert!(matches!(
-        receive(&folder, 1_001),
-        Err(ReceiveError::TooLarge { .. })
-    ));
+    assert!(matches!(receive(&folder, 1_001), Err(ReceiveError::TooLarge { .. })));
 }
 
 #[test]
@@ -188,10 +155,7 @@ fn snapshots_do_not_use_the_reserved_disk_space() {
     let mut folder = DataFolder::new();
     folder.options.free_floor_bytes = u64::MAX / 2;
     let store = folder.open();
-    assert!(matches!(
-        store.snapshots().receive(Digest::of("large"), 10),
-        Err(ReceiveError::NoSpace { .. })
-    ));
+    assert!(matches!(store.snapshots().receive(Digest::of("large"), 10), Err(ReceiveError::NoSpace { .. })));
     append(&store, records(0..1));
     store.commit_state(&[], &applied(0)).unwrap();
     let outcome = store.snapshots().save(&store.view());
@@ -211,10 +175,7 @@ fn only_the_newest_snapshots_are_kept() {
         let files = store.snapshots().list().unwrap();
         files.iter().map(|file| file.index).collect()
     };
-    assert_eq!(
-        folder.options.snapshots_kept,
-        StoreOptions::default().snapshots_kept
-    );
+    assert_eq!(folder.options.snapshots_kept, StoreOptions::default().snapshots_kept);
     assert_eq!(indices(&store), [13, 14]);
     drop(store);
     let snapshots = folder.path().join("snapshots");

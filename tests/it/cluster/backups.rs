@@ -36,13 +36,7 @@ async fn a_backup_is_recorded_over_http_1_1_and_http_2() {
         let words = ["--silent", "--output", "/dev/null", "--write-out"];
         let curl = Command::new("curl")
             .args(words)
-            .args([
-                "%{http_code} %{http_version}",
-                "--header",
-                &token,
-                protocol,
-                &url,
-            ])
+            .args(["%{http_code} %{http_version}", "--header", &token, protocol, &url])
             .output()
             .unwrap();
         let stdout = String::from_utf8(curl.stdout).unwrap();
@@ -91,10 +85,7 @@ async fn an_interrupted_backup_is_not_recorded() {
     let connections = async || metric(&http, &root, "aegis_connections{listener=\"api\"}").await;
     let before = connections().await.unwrap();
     drop(client);
-    eventually("the node closes the connection", async || {
-        (connections().await? < before).then_some(())
-    })
-    .await;
+    eventually("the node closes the connection", async || (connections().await? < before).then_some(())).await;
     assert_eq!(cluster.metric(1, BACKUP).await, Some(0.0));
 }
 
@@ -127,10 +118,7 @@ async fn a_backup_accepts_a_token_from_systemd() {
     };
     let elsewhere = save("ANOTHER_DIRECTORY");
     let stderr = String::from_utf8(elsewhere.stderr).unwrap();
-    assert!(
-        stderr.contains("mode 0440") && stderr.contains("chmod 600"),
-        "{stderr}"
-    );
+    assert!(stderr.contains("mode 0440") && stderr.contains("chmod 600"), "{stderr}");
     let passed = save("CREDENTIALS_DIRECTORY");
     let stderr = String::from_utf8(passed.stderr).unwrap();
     assert!(passed.status.success(), "{stderr}");
@@ -150,25 +138,14 @@ async fn a_snapshot_goes_through_a_program_on_its_way_to_the_file() {
     let digest = status.lines().find(|line| line.starts_with("digest"));
     assert!(saved.contains(digest.unwrap()), "{saved}{status}");
 
-    cluster.cli_ok(&[
-        "snapshot",
-        "save",
-        &path("text"),
-        "--",
-        "sh",
-        "-c",
-        "xz | base64",
-    ]);
+    cluster.cli_ok(&["snapshot", "save", &path("text"), "--", "sh", "-c", "xz | base64"]);
 
     // If the program fails or does not exist, there is no file.
     for (program, reason) in [("false", "false failed"), ("no-such-program", "cannot run")] {
         let file = path(program);
         let failed = cluster.cli(&["snapshot", "save", &file, "--", program]);
         let stderr = String::from_utf8(failed.stderr).unwrap();
-        assert!(
-            !failed.status.success() && stderr.contains(reason),
-            "{stderr}"
-        );
+        assert!(!failed.status.success() && stderr.contains(reason), "{stderr}");
         assert!(!Path::new(&file).exists());
     }
 }
@@ -179,9 +156,7 @@ async fn a_packed_snapshot_says_how_to_unpack_it() {
     let path = |name: &str| cluster.dir.path().join(name).to_str().unwrap().to_owned();
     let (plain, operator) = (path("plain"), path("restored/operator"));
     fs::create_dir(path("restored")).unwrap();
-    let copied = Command::new("cp")
-        .args(["-a", &path("c/operator"), &operator])
-        .status();
+    let copied = Command::new("cp").args(["-a", &path("c/operator"), &operator]).status();
     assert!(copied.unwrap().success());
     cluster.cli_ok(&["snapshot", "save", &plain]);
     let restore = ["restore", "--operator", &operator, "--host", "127.0.0.1"];
@@ -196,11 +171,7 @@ async fn a_packed_snapshot_says_how_to_unpack_it() {
             let refused = cluster.cli(&words);
             let advice = format!("is compressed with {program}; unpack it first: {program} -d");
             assert!(!refused.status.success(), "{words:?}");
-            assert!(
-                stderr(&refused).contains(&advice),
-                "{words:?}: {}",
-                stderr(&refused)
-            );
+            assert!(stderr(&refused).contains(&advice), "{words:?}: {}", stderr(&refused));
         }
     }
 }
@@ -234,10 +205,7 @@ async fn a_program_that_saves_no_snapshot_makes_no_backup() {
     let hangs = ["--stall-timeout", "1", "--", "sleep", "600"];
     let failed = stderr(&save().args(hangs).output().unwrap());
     assert!(failed.contains("sleep has made no progress"), "{failed}");
-    for words in [
-        &["snapshot", "save", "-"][..],
-        &["audit", "export", "--out", "-"],
-    ] {
+    for words in [&["snapshot", "save", "-"][..], &["audit", "export", "--out", "-"]] {
         let mut command = command(&cluster, &cluster.root(1));
         let refused = command.args(words).current_dir(&folder).output().unwrap();
         assert_eq!(refused.status.code(), Some(2), "{}", stderr(&refused));
@@ -265,18 +233,14 @@ async fn clusters_that_share_a_folder_rotate_only_their_own_backups() {
 
 fn command(cluster: &Cluster, endpoint: &str) -> Command {
     let mut command = Command::new(bin());
-    command
-        .env("AEGIS_ENDPOINT", endpoint)
-        .env("AEGIS_TOKEN_FILE", cluster.token_file());
+    command.env("AEGIS_ENDPOINT", endpoint).env("AEGIS_TOKEN_FILE", cluster.token_file());
     command
 }
 
 /// The command that saves a snapshot into a folder, and keeps only that one.
 fn save(cluster: &Cluster, endpoint: &str, folder: &Path) -> Command {
     let mut command = command(cluster, endpoint);
-    command
-        .args(["snapshot", "save", "--keep", "1", "--into"])
-        .arg(folder);
+    command.args(["snapshot", "save", "--keep", "1", "--into"]).arg(folder);
     command
 }
 
@@ -298,9 +262,7 @@ fn folder(cluster: &Cluster) -> PathBuf {
 /// Returns the names in a folder, in order.
 fn names(folder: &Path) -> Vec<String> {
     let entries = fs::read_dir(folder).unwrap();
-    let mut names: Vec<_> = entries
-        .map(|entry| entry.unwrap().file_name().into_string().unwrap())
-        .collect();
+    let mut names: Vec<_> = entries.map(|entry| entry.unwrap().file_name().into_string().unwrap()).collect();
     names.sort();
     names
 }
@@ -321,10 +283,7 @@ async fn a_snapshot_that_is_cut_off_or_damaged_in_transit_leaves_no_file() {
     let (node, folder) = (api_address(&cluster, 1), folder(&cluster));
     let cut = proxy::start(node, || Disturbance::EndsAfter(MIDDLE)).await;
     let damaged = proxy::start(node, || Disturbance::Flips(MIDDLE)).await;
-    for (endpoint, code, reason) in [
-        (cut, 1, "the answer broke off"),
-        (damaged, 5, "is not a complete snapshot"),
-    ] {
+    for (endpoint, code, reason) in [(cut, 1, "the answer broke off"), (damaged, 5, "is not a complete snapshot")] {
         let failed = save(&cluster, &endpoint, &folder).output().unwrap();
         assert_eq!(failed.status.code(), Some(code), "{}", stderr(&failed));
         assert!(stderr(&failed).contains(reason), "{}", stderr(&failed));
@@ -343,21 +302,13 @@ async fn interrupted_backups_do_not_fill_the_disk() {
         let mut saving = save(&cluster, &stalled, &folder);
         let mut saving = saving.stderr(Stdio::null()).spawn().unwrap();
         eventually("the snapshot has begun", || {
-            let sizes = names(&folder)
-                .into_iter()
-                .map(|name| folder.join(name).metadata());
+            let sizes = names(&folder).into_iter().map(|name| folder.join(name).metadata());
             let begun = sizes.flatten().any(|partial| partial.len() > 0);
             std::future::ready(begun.then_some(()))
         })
         .await;
         let process = saving.id().to_string();
-        assert!(
-            Command::new("kill")
-                .args([signal, &process])
-                .status()
-                .unwrap()
-                .success()
-        );
+        assert!(Command::new("kill").args([signal, &process]).status().unwrap().success());
         let ended = saving.wait().unwrap();
         assert!(!ended.success());
         assert_eq!(names(&folder).len(), left, "{signal}: {:?}", names(&folder));
@@ -365,16 +316,12 @@ async fn interrupted_backups_do_not_fill_the_disk() {
     let saved = save(&cluster, &cluster.root(1), &folder).output().unwrap();
     assert!(saved.status.success(), "{}", stderr(&saved));
     let saved = names(&folder);
-    assert!(
-        saved.len() == 3 && saved.iter().all(|name| name.starts_with("aegis-")),
-        "{saved:?}"
-    );
+    assert!(saved.len() == 3 && saved.iter().all(|name| name.starts_with("aegis-")), "{saved:?}");
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_backup_waits_while_the_node_makes_another() {
-    const BUSY: &[u8] =
-        b"HTTP/1.1 429 Too Many Requests\r\ncontent-type: application/problem+json\r\n\
+    const BUSY: &[u8] = b"HTTP/1.1 429 Too Many Requests\r\ncontent-type: application/problem+json\r\n\
         content-length: 48\r\nretry-after: 1\r\nconnection: close\r\n\r\n\
         {\"code\":\"busy\",\"detail\":\"another is being made\"}";
     let cluster = Cluster::start(1).await;
@@ -388,10 +335,6 @@ async fn a_backup_waits_while_the_node_makes_another() {
     let saved = save(&cluster, &endpoint, &folder).output().unwrap();
     let stderr = stderr(&saved);
     assert!(saved.status.success(), "{stderr}");
-    assert_eq!(
-        stderr.matches("another is being made").count(),
-        1,
-        "{stderr}"
-    );
+    assert_eq!(stderr.matches("another is being made").count(), 1, "{stderr}");
     assert_eq!(snapshots(&folder).len(), 1);
 }

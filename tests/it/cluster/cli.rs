@@ -58,18 +58,13 @@ async fn an_agent_is_registered_listed_shown_and_removed() {
     assert_eq!(cells, ["alice", "human", "1", "active", "yes", "Alice"]);
     let shown = json_of(&cluster, &["agent", "show", "alice"]);
     assert_eq!(shown, list["agents"][0]);
-    assert!(
-        cluster
-            .cli_ok(&["agent", "show", "alice"])
-            .contains("Alice")
-    );
+    assert!(cluster.cli_ok(&["agent", "show", "alice"]).contains("Alice"));
     let (code, said) = ended(&cluster.cli(&["agent", "show", "bob"]));
     assert_eq!(code, Some(3), "{said}");
 
     // With her own token, Alice may do what an agent may do, and nothing else.
     cluster.cli_ok(&["agent", "token", "alice", "--out", &token]);
-    let mode =
-        std::os::unix::fs::PermissionsExt::mode(&std::fs::metadata(&token).unwrap().permissions());
+    let mode = std::os::unix::fs::PermissionsExt::mode(&std::fs::metadata(&token).unwrap().permissions());
     assert_eq!(mode & 0o777, 0o600);
     let hers = ["--token-file", &token];
     let words = ["propose", "--quiet", "--title", "Lunch"];
@@ -92,21 +87,10 @@ async fn proposals_are_made_voted_on_and_listed() {
     write_secret(&key, &pem);
     let decided = json_of(&cluster, &["propose", "--title", "Lunch", "--open"]);
     assert_eq!(decided["status"], "voting");
-    let draft = json_of(
-        &cluster,
-        &["propose", "--title", "Dinner", "--type", "policy_update"],
-    );
+    let draft = json_of(&cluster, &["propose", "--title", "Dinner", "--type", "policy_update"]);
     assert_eq!(draft["status"], "draft");
     let [decided, draft] = [&decided, &draft].map(|made| made["proposal_id"].as_str().unwrap());
-    let vote = [
-        "vote",
-        decided,
-        "for",
-        "--agent",
-        "a1",
-        "--key",
-        key.to_str().unwrap(),
-    ];
+    let vote = ["vote", decided, "for", "--agent", "a1", "--key", key.to_str().unwrap()];
     let first = json_of(&cluster, &vote);
     assert_eq!(first["status"], "recorded");
     // A second ballot would be a different statement, and the voting has ended.
@@ -116,10 +100,7 @@ async fn proposals_are_made_voted_on_and_listed() {
 
     let ids = |list: &Value| {
         let proposals = list["proposals"].as_array().unwrap();
-        proposals
-            .iter()
-            .map(|proposal| proposal["proposal_id"].as_str().unwrap().to_owned())
-            .collect::<Vec<_>>()
+        proposals.iter().map(|proposal| proposal["proposal_id"].as_str().unwrap().to_owned()).collect::<Vec<_>>()
     };
     for (words, expected) in [
         (&[][..], &[draft, decided][..]),
@@ -134,17 +115,11 @@ async fn proposals_are_made_voted_on_and_listed() {
     }
     let table = cluster.cli_ok(&["proposals", "--status", "approved"]);
     let row = table.lines().nth(1).unwrap();
-    assert!(
-        row.starts_with(decided) && row.ends_with("Lunch"),
-        "{table}"
-    );
+    assert!(row.starts_with(decided) && row.ends_with("Lunch"), "{table}");
     let results = json_of(&cluster, &["results", decided]);
     assert_eq!(results["results"]["breakdown"]["for"], 1);
     let text = cluster.cli_ok(&["results", decided]);
-    assert!(
-        text.starts_with(&format!("{decided}  approved\n")),
-        "{text}"
-    );
+    assert!(text.starts_with(&format!("{decided}  approved\n")), "{text}");
     let (code, said) = ended(&cluster.cli(&["results", "prop_99"]));
     assert_eq!(code, Some(3), "{said}");
 }
@@ -152,12 +127,7 @@ async fn proposals_are_made_voted_on_and_listed() {
 pub fn write_secret(path: &Path, text: &str) {
     use std::io::Write as _;
     use std::os::unix::fs::OpenOptionsExt as _;
-    let mut file = std::fs::OpenOptions::new()
-        .write(true)
-        .create_new(true)
-        .mode(0o600)
-        .open(path)
-        .unwrap();
+    let mut file = std::fs::OpenOptions::new().write(true).create_new(true).mode(0o600).open(path).unwrap();
     file.write_all(text.as_bytes()).unwrap();
 }
 
@@ -180,10 +150,7 @@ async fn an_exported_audit_log_is_verified_offline_and_an_altered_one_fails() {
     .await;
     let exported = json_of(&cluster, &["audit", "export", "--out", file]);
     assert_eq!(exported, verified);
-    let offline: Value = serde_json::from_str(&aegis_ok(&[
-        "-o", "json", "audit", "verify", "--file", file,
-    ]))
-    .unwrap();
+    let offline: Value = serde_json::from_str(&aegis_ok(&["-o", "json", "audit", "verify", "--file", file])).unwrap();
     assert_eq!(offline, exported);
     let head = exported["head"].as_str().unwrap();
     aegis_ok(&["audit", "verify", "--file", file, "--head", head]);
@@ -209,9 +176,7 @@ async fn a_watched_status_shows_the_new_leader_after_a_transfer() {
     let leader = cluster.leader().await;
     let to = leader % 3 + 1;
     let mut command = Command::new(bin());
-    command
-        .args(["-o", "json", "status", "--watch"])
-        .env("AEGIS_ENDPOINT", cluster.endpoints());
+    command.args(["-o", "json", "status", "--watch"]).env("AEGIS_ENDPOINT", cluster.endpoints());
     let (watching, mut out) = Running::start(&mut command);
     let mut next = || {
         let mut line = String::new();
@@ -226,10 +191,8 @@ async fn a_watched_status_shows_the_new_leader_after_a_transfer() {
     assert_eq!(json_of(&cluster, &["status"])["leader"], to);
     let text = cluster.cli_ok(&["status"]);
     assert!(text.contains(&format!("leader     node {to}")), "{text}");
-    eventually("the watched status shows the new leader", || {
-        std::future::ready((next() == Some(to)).then_some(()))
-    })
-    .await;
+    eventually("the watched status shows the new leader", || std::future::ready((next() == Some(to)).then_some(())))
+        .await;
     watching.interrupt().await;
     let (code, said) = ended(&cluster.cli(&["cluster", "transfer-leader", "9"]));
     assert_eq!(code, Some(1), "{said}");
@@ -270,15 +233,9 @@ async fn a_benchmark_counts_the_accepted_ballots() {
         assert!(run["p50_us"].as_u64().unwrap() > 0, "{run}");
     }
     let status = cluster.status(1).await.unwrap();
-    assert_eq!(
-        status["proposals"]["approved"], 8,
-        "some proposals are undecided: {status}"
-    );
+    assert_eq!(status["proposals"]["approved"], 8, "some proposals are undecided: {status}");
     let rows = std::fs::read_to_string(&table).unwrap();
-    assert_eq!(
-        rows.lines().filter(|row| row.starts_with("| 2 |")).count(),
-        1
-    );
+    assert_eq!(rows.lines().filter(|row| row.starts_with("| 2 |")).count(), 1);
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
@@ -288,10 +245,7 @@ async fn a_trial_cluster_prints_its_token_and_removes_its_files() {
     while !told.contains("Ctrl-C stops it") {
         let begun = told.len();
         out.read_line(&mut told).unwrap();
-        assert!(
-            told.len() > begun,
-            "the watched status shows nothing new: {told}"
-        );
+        assert!(told.len() > begun, "the watched status shows nothing new: {told}");
     }
     let value = |name: &str| {
         let line = told.lines().find_map(|line| line.strip_prefix(name));
@@ -301,12 +255,7 @@ async fn a_trial_cluster_prints_its_token_and_removes_its_files() {
     let http = client(crate::support::cluster::PATIENCE);
     let anonymous = http.get(&url).send().await.unwrap();
     assert_eq!(anonymous.status(), 401);
-    let admin = http
-        .get(&url)
-        .bearer_auth(value("token "))
-        .send()
-        .await
-        .unwrap();
+    let admin = http.get(&url).bearer_auth(value("token ")).send().await.unwrap();
     assert_eq!(admin.status(), 200);
     let folder = value("folder ");
     assert!(Path::new(&folder).exists());
@@ -319,13 +268,7 @@ async fn a_trial_cluster_prints_its_token_and_removes_its_files() {
 
 #[test]
 fn failed_commands_have_distinct_exit_codes() {
-    let nobody = [
-        "--endpoint",
-        "http://127.0.0.1:1",
-        "--timeout",
-        "1",
-        "status",
-    ];
+    let nobody = ["--endpoint", "http://127.0.0.1:1", "--timeout", "1", "status"];
     for (words, code) in [
         (&["status", "--no-such-flag"][..], 2),
         (&["--endpoint", "nowhere", "status"], 2),

@@ -29,10 +29,7 @@ async fn slow_body(node: SocketAddr) -> std::io::Result<TcpStream> {
 #[tokio::test(flavor = "multi_thread")]
 async fn one_address_with_ten_thousand_connections_cannot_prevent_votes() {
     let limits = getrlimit(Resource::Nofile);
-    let all = Rlimit {
-        current: limits.maximum,
-        ..limits
-    };
+    let all = Rlimit { current: limits.maximum, ..limits };
     setrlimit(Resource::Nofile, all).unwrap();
     let cluster = Cluster::start(1).await;
     cluster.register(1, 100).await;
@@ -45,11 +42,7 @@ async fn one_address_with_ten_thousand_connections_cannot_prevent_votes() {
     let refused = "aegis_connections_refused_total{listener=\"api\"}";
     assert!(cluster.metric(1, refused).await.unwrap() > 0.0, "a crowd");
     // Each voter uses a new connection.
-    let voters = Client::builder()
-        .pool_max_idle_per_host(0)
-        .timeout(Duration::from_secs(30))
-        .build()
-        .unwrap();
+    let voters = Client::builder().pool_max_idle_per_host(0).timeout(Duration::from_secs(30)).build().unwrap();
     for voter in 1..=100 {
         let vote = voters.post(cluster.url(1, "/votes"));
         let answer = vote.json(&ballot.vote(voter, "for")).send().await.unwrap();

@@ -69,16 +69,9 @@ fn place(event: &str) -> String {
     format!("{}.{}", event["index"], event["ordinal"])
 }
 
-async fn cast(
-    cluster: &Cluster,
-    node: u64,
-    ballot: &BallotTerms,
-    voters: std::ops::RangeInclusive<u32>,
-) {
+async fn cast(cluster: &Cluster, node: u64, ballot: &BallotTerms, voters: std::ops::RangeInclusive<u32>) {
     for voter in voters {
-        let (status, body) = cluster
-            .post(node, "/votes", &ballot.vote(voter, "for"))
-            .await;
+        let (status, body) = cluster.post(node, "/votes", &ballot.vote(voter, "for")).await;
         assert_eq!(status, StatusCode::CREATED, "{body}");
     }
 }
@@ -113,10 +106,7 @@ async fn a_subscriber_resumes_on_another_node_and_after_a_crash() {
     seen.extend(third.events(7).await);
 
     for node in cluster.ids() {
-        let whole = EventClient::new(&cluster, node, Some("0.0"))
-            .await
-            .events(23)
-            .await;
+        let whole = EventClient::new(&cluster, node, Some("0.0")).await.events(23).await;
         assert_eq!(whole, seen, "node {node} sends other events");
     }
 }
@@ -125,19 +115,14 @@ async fn a_subscriber_resumes_on_another_node_and_after_a_crash() {
 async fn a_node_that_started_from_a_snapshot_has_the_events() {
     let mut cluster = Cluster::init(3);
     let small = |command: &mut Command| {
-        command
-            .env("AEGIS__RAFT__SNAPSHOT_EVERY", "50")
-            .env("AEGIS__RAFT__LOG_KEPT", "10");
+        command.env("AEGIS__RAFT__SNAPSHOT_EVERY", "50").env("AEGIS__RAFT__LOG_KEPT", "10");
     };
     cluster.start_all_with(small);
     cluster.ready().await;
     cluster.register(1, 201).await;
     let ballot = cluster.propose(1, "To be followed").await;
     let behind = cluster.leader().await % 3 + 1;
-    let before = EventClient::new(&cluster, behind, Some("0.0"))
-        .await
-        .events(1)
-        .await;
+    let before = EventClient::new(&cluster, behind, Some("0.0")).await.events(1).await;
     cluster.kill(behind);
     let other = behind % 3 + 1;
     cast(&cluster, other, &ballot, 1..=200).await;
@@ -149,10 +134,7 @@ async fn a_node_that_started_from_a_snapshot_has_the_events() {
     cast(&cluster, other, &ballot, 201..=201).await;
     // These are the events of the ballot, the closing and the outcome.
     told.extend(resumed.events(3).await);
-    let expected = EventClient::new(&cluster, other, Some("0.0"))
-        .await
-        .events(204)
-        .await;
+    let expected = EventClient::new(&cluster, other, Some("0.0")).await.events(204).await;
     assert_eq!(told, expected);
 }
 
@@ -164,11 +146,8 @@ fn age(cluster: &Cluster, node: u64, kept: u64) {
     let applied = view.applied().unwrap().unwrap();
     let events = query::core(&view).unwrap().events;
     drop(view);
-    let gone = (0..events - kept).map(|number| Change {
-        table: EventRecord::TABLE,
-        key: key::number(number),
-        value: None,
-    });
+    let gone =
+        (0..events - kept).map(|number| Change { table: EventRecord::TABLE, key: key::number(number), value: None });
     let changes: Vec<_> = gone.collect();
     store.commit_state(&changes, &applied).unwrap();
 }
@@ -179,30 +158,17 @@ async fn the_error_for_a_position_that_is_too_old_names_the_oldest_one() {
     cluster.register(1, 20).await;
     let ballot = cluster.propose(1, "Long ago").await;
     cast(&cluster, 1, &ballot, 1..=9).await;
-    let whole = EventClient::new(&cluster, 1, Some("0.0"))
-        .await
-        .events(10)
-        .await;
+    let whole = EventClient::new(&cluster, 1, Some("0.0")).await.events(10).await;
     cluster.stop(1).await;
     age(&cluster, 1, 4);
     cluster.start_node(1);
     cluster.node_ready(1).await;
 
-    let close = EventClient::new(&cluster, 1, Some(&place(&whole[5])))
-        .await
-        .close()
-        .await;
+    let close = EventClient::new(&cluster, 1, Some(&place(&whole[5]))).await.close().await;
     assert_eq!(u16::from(close.code), 4410);
     let oldest = place(&whole[6]);
-    assert!(
-        close.reason.ends_with(&format!("the oldest is {oldest}")),
-        "{}",
-        close.reason
-    );
-    let kept = EventClient::new(&cluster, 1, Some(&oldest))
-        .await
-        .events(4)
-        .await;
+    assert!(close.reason.ends_with(&format!("the oldest is {oldest}")), "{}", close.reason);
+    let kept = EventClient::new(&cluster, 1, Some(&oldest)).await.events(4).await;
     assert_eq!(kept, whole[6..]);
     let mut live = EventClient::new(&cluster, 1, None).await;
     cast(&cluster, 1, &ballot, 10..=10).await;

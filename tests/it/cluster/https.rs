@@ -20,12 +20,8 @@ use crate::support::cluster::{Cluster, aegis, aegis_ok, eventually, read};
 fn shake(cluster: &Cluster, id: u64) -> ClientConnection {
     let mut roots = RootCertStore::empty();
     let authority = fs::read(cluster.data().join("ca.pem")).unwrap();
-    roots
-        .add(CertificateDer::from_pem_slice(&authority).unwrap())
-        .unwrap();
-    let config = ClientConfig::builder()
-        .with_root_certificates(roots)
-        .with_no_client_auth();
+    roots.add(CertificateDer::from_pem_slice(&authority).unwrap()).unwrap();
+    let config = ClientConfig::builder().with_root_certificates(roots).with_no_client_auth();
     let name = ServerName::IpAddress(std::net::IpAddr::from(cluster.ip(id)).into());
     let mut connection = ClientConnection::new(Arc::new(config), name).unwrap();
     let mut stream = TcpStream::connect((cluster.ip(id), 8003)).unwrap();
@@ -43,23 +39,14 @@ fn certificate(connection: &ClientConnection) -> Vec<u8> {
 async fn one_port_speaks_https_and_http() {
     let cluster = Cluster::start(1).await;
     let authority = fs::read(cluster.data().join("ca.pem")).unwrap();
-    let client = reqwest::Client::builder()
-        .tls_certs_only([Certificate::from_pem(&authority).unwrap()])
-        .build()
-        .unwrap();
+    let client =
+        reqwest::Client::builder().tls_certs_only([Certificate::from_pem(&authority).unwrap()]).build().unwrap();
     for scheme in ["http", "https"] {
         let url = format!("{scheme}://{}:8003/livez", cluster.ip(1));
-        assert_eq!(
-            client.get(&url).send().await.unwrap().status(),
-            200,
-            "{url}"
-        );
+        assert_eq!(client.get(&url).send().await.unwrap().status(), 200, "{url}");
     }
     let connection = shake(&cluster, 1);
-    assert_eq!(
-        connection.protocol_version(),
-        Some(ProtocolVersion::TLSv1_3)
-    );
+    assert_eq!(connection.protocol_version(), Some(ProtocolVersion::TLSv1_3));
     let group = connection.negotiated_key_exchange_group().unwrap().name();
     assert_eq!(group, NamedGroup::X25519MLKEM768);
 }
@@ -101,25 +88,15 @@ async fn a_changed_certificate_is_reloaded() {
     let cluster = Cluster::start(1).await;
     let before = certificate(&shake(&cluster, 1));
     let (data, host) = (cluster.data(), cluster.ip(1).to_string());
-    aegis_ok(&[
-        "init",
-        "--dir",
-        data.to_str().unwrap(),
-        "--renew",
-        "1",
-        "--host",
-        &host,
-    ]);
+    aegis_ok(&["init", "--dir", data.to_str().unwrap(), "--renew", "1", "--host", &host]);
     let replace = |name: &str| {
         let renewed = data.join("renewed-1").join(name);
         fs::rename(renewed, cluster.node_dir(1).join(Path::new(name))).unwrap();
     };
     replace("api.pem");
     replace("api-key.pem");
-    eventually("the new certificate is served", async || {
-        (certificate(&shake(&cluster, 1)) != before).then_some(())
-    })
-    .await;
+    eventually("the new certificate is served", async || (certificate(&shake(&cluster, 1)) != before).then_some(()))
+        .await;
 }
 
 /// A certificate for the API that the cluster's authority has not signed.
@@ -178,9 +155,7 @@ async fn an_expired_certificate_is_refused_and_the_old_ones_stay() {
     public.renew(1);
     let files = ["front.pem", "front-key.pem"].map(|name| public.file(name));
     cluster.start_all_with(|command| {
-        command
-            .env("AEGIS__API__CERTIFICATE", &files[0])
-            .env("AEGIS__API__KEY", &files[1]);
+        command.env("AEGIS__API__CERTIFICATE", &files[0]).env("AEGIS__API__KEY", &files[1]);
     });
     cluster.ready().await;
     let public = Public(&cluster);
@@ -195,20 +170,13 @@ async fn an_expired_certificate_is_refused_and_the_old_ones_stay() {
     // The times in certificates are whole seconds.
     let second = || jiff::Timestamp::now().as_second();
     let now = second();
-    eventually("another second begins", || {
-        std::future::ready((second() > now).then_some(()))
-    })
-    .await;
+    eventually("another second begins", || std::future::ready((second() > now).then_some(()))).await;
     // The node's own certificate is valid, but is not reloaded unless the public one is valid too.
     let data = cluster.data();
     let (folder, host) = (data.to_str().unwrap(), cluster.ip(1).to_string());
     aegis_ok(&["init", "--dir", folder, "--renew", "1", "--host", &host]);
     for name in ["node.pem", "node-key.pem"] {
-        fs::rename(
-            data.join("renewed-1").join(name),
-            cluster.node_dir(1).join(name),
-        )
-        .unwrap();
+        fs::rename(data.join("renewed-1").join(name), cluster.node_dir(1).join(name)).unwrap();
     }
     let served = public.served();
     public.renew(40);
@@ -223,10 +191,7 @@ async fn an_expired_certificate_is_refused_and_the_old_ones_stay() {
     cluster.logged(1, "reloaded the certificates").await;
     assert!(public.is_served());
     let after = metrics().await;
-    assert!(
-        after[0] < before[0] && after[1] > before[1],
-        "{before:?} {after:?}"
-    );
+    assert!(after[0] < before[0] && after[1] > before[1], "{before:?} {after:?}");
 }
 
 #[tokio::test(flavor = "multi_thread")]

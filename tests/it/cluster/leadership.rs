@@ -33,19 +33,9 @@ async fn a_transfer_under_load_fails_no_request() {
         load.reached(round * 200).await;
         let leader = cluster.leader().await;
         let to = leader % 3 + 1;
-        let (status, body) = cluster
-            .post(
-                leader % 2 + 1,
-                "/cluster/transfer-leader",
-                &json!({"to": to}),
-            )
-            .await;
+        let (status, body) = cluster.post(leader % 2 + 1, "/cluster/transfer-leader", &json!({"to": to})).await;
         assert_eq!(status, StatusCode::OK, "{body}");
-        assert_eq!(
-            cluster.leader().await,
-            to,
-            "the transfer succeeded, but the target does not lead"
-        );
+        assert_eq!(cluster.leader().await, to, "the transfer succeeded, but the target does not lead");
     }
     let outcome = load.finish().await;
     assert_eq!(outcome.failures, Vec::<String>::new());
@@ -79,22 +69,14 @@ async fn a_leader_uses_little_cpu_while_a_follower_is_down() {
 async fn a_graceful_stop_of_the_leader_fails_no_request() {
     let (mut cluster, ballots) = prepared(300, 6).await;
     let leader = cluster.leader().await;
-    let rest: Vec<_> = cluster
-        .ids()
-        .into_iter()
-        .filter(|id| *id != leader)
-        .collect();
+    let rest: Vec<_> = cluster.ids().into_iter().filter(|id| *id != leader).collect();
     // Clients of the stopping node see that it stops. All others must not notice anything.
     let load = VoteLoad::start_at(&cluster, &rest, &ballots, 300, 12, OnFailure::Count);
     load.reached(300).await;
     cluster.stop(leader).await;
     let outcome = load.finish().await;
     assert_eq!(outcome.failures, Vec::<String>::new());
-    assert!(
-        outcome.longest_gap < Duration::from_secs(2),
-        "no ballot was accepted for {:?}",
-        outcome.longest_gap
-    );
+    assert!(outcome.longest_gap < Duration::from_secs(2), "no ballot was accepted for {:?}", outcome.longest_gap);
     cluster.start_node(leader);
     cluster.ready().await;
     assert_nothing_lost(&cluster, leader, &outcome, &ballots).await;
@@ -102,20 +84,13 @@ async fn a_graceful_stop_of_the_leader_fails_no_request() {
 
 /// Casts ballots over one connection, until the node announces that it closes the connection. Every answer before that
 /// must be a receipt.
-async fn cast_until_told(
-    url: String,
-    votes: Vec<(String, Value)>,
-    cast: Arc<AtomicUsize>,
-) -> Receipts {
+async fn cast_until_told(url: String, votes: Vec<(String, Value)>, cast: Arc<AtomicUsize>) -> Receipts {
     let http = client(Duration::from_secs(12));
     let mut receipts = Receipts::new();
     // The same bytes get the same answer again.
     for (name, vote) in votes.iter().cycle() {
         let answer = http.post(&url).json(vote).send().await.unwrap();
-        let is_last = answer
-            .headers()
-            .get("connection")
-            .is_some_and(|c| c == "close");
+        let is_last = answer.headers().get("connection").is_some_and(|c| c == "close");
         receipts.insert(name.clone(), receipt(answer).await);
         cast.fetch_add(1, Ordering::Relaxed);
         if is_last {
@@ -156,10 +131,8 @@ where
         let url = cluster.url(leader, "/votes");
         clients.spawn(client(url, votes.collect(), Arc::clone(&cast)));
     }
-    eventually("the clients are at work", || {
-        std::future::ready((cast.load(Ordering::Relaxed) >= 100).then_some(()))
-    })
-    .await;
+    eventually("the clients are at work", || std::future::ready((cast.load(Ordering::Relaxed) >= 100).then_some(())))
+        .await;
     cluster.stop(leader).await;
     let receipts = clients.join_all().await;
     assert!(!read(&cluster.log(leader)).contains("not answered"));
@@ -179,25 +152,14 @@ async fn a_stopping_node_answers_the_requests_that_it_has_accepted() {
 }
 
 /// Casts ballots, each over a new connection, until no connection is accepted any more.
-async fn cast_until_refused(
-    url: String,
-    votes: Vec<(String, Value)>,
-    cast: Arc<AtomicUsize>,
-) -> Receipts {
-    let http = reqwest::Client::builder()
-        .timeout(Duration::from_secs(12))
-        .pool_max_idle_per_host(0)
-        .build()
-        .unwrap();
+async fn cast_until_refused(url: String, votes: Vec<(String, Value)>, cast: Arc<AtomicUsize>) -> Receipts {
+    let http = reqwest::Client::builder().timeout(Duration::from_secs(12)).pool_max_idle_per_host(0).build().unwrap();
     let mut receipts = Receipts::new();
     for (name, vote) in votes.iter().cycle() {
         let answer = match http.post(&url).json(vote).send().await {
             Ok(answer) => answer,
             Err(error) => {
-                assert!(
-                    error.is_connect() || was_never_accepted(&error),
-                    "{error:?}"
-                );
+                assert!(error.is_connect() || was_never_accepted(&error), "{error:?}");
                 break;
             }
         };
@@ -213,12 +175,7 @@ fn was_never_accepted(error: &reqwest::Error) -> bool {
     let causes = std::iter::successors(error.source(), |&cause| cause.source());
     causes
         .filter_map(|cause| cause.downcast_ref::<std::io::Error>())
-        .any(|cause| {
-            matches!(
-                cause.kind(),
-                ErrorKind::ConnectionReset | ErrorKind::BrokenPipe
-            )
-        })
+        .any(|cause| matches!(cause.kind(), ErrorKind::ConnectionReset | ErrorKind::BrokenPipe))
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]

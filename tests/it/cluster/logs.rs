@@ -59,18 +59,12 @@ async fn the_json_log_file_has_one_document_on_each_line() {
     let mut cluster = Cluster::init(1);
     let file = cluster.dir.path().join("aegis.json");
     cluster.start_all_with(|command| {
-        command
-            .env("AEGIS__LOG__FORMAT", "json")
-            .env("AEGIS__LOG__FILE", &file);
+        command.env("AEGIS__LOG__FORMAT", "json").env("AEGIS__LOG__FILE", &file);
     });
     cluster.ready().await;
     decide_two(&cluster).await;
     cluster.stop(1).await;
-    assert_eq!(
-        read(&cluster.log(1)),
-        "",
-        "the log was also written to standard error"
-    );
+    assert_eq!(read(&cluster.log(1)), "", "the log was also written to standard error");
     let mode = std::fs::metadata(&file).unwrap().permissions().mode();
     assert_eq!(mode & 0o777, 0o640);
     let lines: Vec<Value> = read(&file)
@@ -80,10 +74,7 @@ async fn the_json_log_file_has_one_document_on_each_line() {
     for line in &lines {
         let time = line["timestamp"].as_str().unwrap();
         time.parse::<jiff::Timestamp>().unwrap();
-        assert!(
-            line["level"].is_string() && line["target"].is_string(),
-            "{line}"
-        );
+        assert!(line["level"].is_string() && line["target"].is_string(), "{line}");
     }
     let told: Vec<_> = lines
         .iter()
@@ -105,10 +96,7 @@ async fn the_json_log_file_has_one_document_on_each_line() {
         ]
     );
     let last = lines.last().unwrap();
-    assert_eq!(
-        last["message"], "stopped",
-        "the last line is missing: {last}"
-    );
+    assert_eq!(last["message"], "stopped", "the last line is missing: {last}");
 }
 
 /// Without a target of its own, a line would get another one whenever its code moves.

@@ -10,10 +10,7 @@ use crate::support::ballot::BallotTerms;
 use crate::support::cluster::{Cluster, eventually};
 
 fn now_s() -> f64 {
-    SystemTime::now()
-        .duration_since(UNIX_EPOCH)
-        .unwrap()
-        .as_secs_f64()
+    SystemTime::now().duration_since(UNIX_EPOCH).unwrap().as_secs_f64()
 }
 
 /// Converts a whole number to the value of a metric.
@@ -22,9 +19,7 @@ fn value(number: u64) -> f64 {
 }
 
 async fn last_index(cluster: &Cluster, node: u64) -> u64 {
-    cluster.status(node).await.unwrap()["last_index"]
-        .as_u64()
-        .unwrap()
+    cluster.status(node).await.unwrap()["last_index"].as_u64().unwrap()
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
@@ -33,9 +28,7 @@ async fn ballots_and_entries_are_counted_on_every_node() {
     cluster.register(1, 8).await;
     let ballot = cluster.propose(1, "To be counted").await;
     let answers = [("for", 4), ("against", 2), ("abstain", 1)];
-    let choices = answers
-        .iter()
-        .flat_map(|(choice, count)| std::iter::repeat_n(*choice, *count));
+    let choices = answers.iter().flat_map(|(choice, count)| std::iter::repeat_n(*choice, *count));
     for (voter, choice) in (1..).zip(choices) {
         let node = u64::from(voter) % 3 + 1;
         let vote = ballot.vote(voter, choice);
@@ -57,11 +50,7 @@ async fn ballots_and_entries_are_counted_on_every_node() {
             let expected = f64::from(u32::try_from(count).unwrap());
             cluster.metric_is(node, &series, expected).await;
         }
-        for series in [
-            "aegis_last_index",
-            "aegis_committed_index",
-            "aegis_applied_index",
-        ] {
+        for series in ["aegis_last_index", "aegis_committed_index", "aegis_applied_index"] {
             cluster.metric_is(node, series, value(last)).await;
         }
         let voting = "aegis_proposals{status=\"voting\"}";
@@ -77,38 +66,26 @@ async fn the_leader_shows_how_far_a_silent_peer_is_behind() {
     let leader = cluster.leader().await;
     let silent = leader % 3 + 1;
     let lag = |peer: u64| format!("aegis_peer_lag_entries{{peer=\"{peer}\"}}");
-    eventually(
-        "the leader knows that the peer has everything",
-        async || {
-            let status = cluster.status(leader).await?;
-            let members = status["members"].as_array()?;
-            members
-                .iter()
-                .any(|member| member["id"] == silent && member["lag"] == 0)
-                .then_some(())
-        },
-    )
+    eventually("the leader knows that the peer has everything", async || {
+        let status = cluster.status(leader).await?;
+        let members = status["members"].as_array()?;
+        members.iter().any(|member| member["id"] == silent && member["lag"] == 0).then_some(())
+    })
     .await;
     cluster.kill(silent);
     let before = last_index(&cluster, leader).await;
     for voter in 1..=30 {
-        let (status, body) = cluster
-            .post(leader, "/votes", &ballot.vote(voter, "for"))
-            .await;
+        let (status, body) = cluster.post(leader, "/votes", &ballot.vote(voter, "for")).await;
         assert_eq!(status, StatusCode::CREATED, "{body}");
     }
     let lacks = last_index(&cluster, leader).await - before;
     assert!(lacks >= 30, "{lacks}");
     cluster.metric_is(leader, &lag(silent), value(lacks)).await;
     cluster.metric_is(leader, "aegis_voters", 3.0).await;
-    cluster
-        .metric_is(leader, "aegis_voters_answering", 2.0)
-        .await;
+    cluster.metric_is(leader, "aegis_voters_answering", 2.0).await;
     cluster.start_node(silent);
     cluster.metric_is(leader, &lag(silent), 0.0).await;
-    cluster
-        .metric_is(leader, "aegis_voters_answering", 3.0)
-        .await;
+    cluster.metric_is(leader, "aegis_voters_answering", 3.0).await;
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
@@ -145,18 +122,11 @@ async fn only_routes_that_were_used_have_metrics() {
         (series.count(), routes)
     };
     let (series, used) = routes().await;
-    assert!(
-        used.iter()
-            .all(|route| ["/readyz", "/metrics"].contains(&&**route)),
-        "{used:?}"
-    );
+    assert!(used.iter().all(|route| ["/readyz", "/metrics"].contains(&&**route)), "{used:?}");
     assert!(series < 400, "a node that did nothing has {series} metrics");
     cluster.register(1, 1).await;
     let (_, used) = routes().await;
-    assert!(
-        used.iter().any(|route| route.starts_with("/agents")),
-        "{used:?}"
-    );
+    assert!(used.iter().any(|route| route.starts_with("/agents")), "{used:?}");
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
@@ -211,14 +181,8 @@ async fn waiting_closings_and_silent_seats_are_counted_without_any_seat() {
     let (status, body) = cluster.post(1, "/votes", &ballot.vote(1, "for")).await;
     assert_eq!(status, StatusCode::CREATED, "{body}");
     for node in cluster.ids() {
-        cluster
-            .metric_is(node, "aegis_committee_undecided", 1.0)
-            .await;
-        for series in [
-            "aegis_committee_waiting_seconds".to_owned(),
-            silent(0),
-            silent(3),
-        ] {
+        cluster.metric_is(node, "aegis_committee_undecided", 1.0).await;
+        for series in ["aegis_committee_waiting_seconds".to_owned(), silent(0), silent(3)] {
             eventually(&format!("{series} of node {node} grows"), async || {
                 let seconds = cluster.metric(node, &series).await?;
                 (seconds > 1.0).then_some(())
@@ -235,11 +199,7 @@ fn bytes_in(folder: &Path) -> u64 {
         .map(|entry| {
             let entry = entry.unwrap();
             let metadata = entry.metadata().unwrap();
-            if metadata.is_dir() {
-                bytes_in(&entry.path())
-            } else {
-                metadata.len()
-            }
+            if metadata.is_dir() { bytes_in(&entry.path()) } else { metadata.len() }
         })
         .sum()
 }

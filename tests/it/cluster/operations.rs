@@ -23,71 +23,42 @@ async fn a_snapshot_under_load_restores_into_a_new_incarnation() {
     let file = cluster.dir.path().join("backup.snap");
     let path = file.to_str().unwrap().to_owned();
     let follower = cluster.leader().await % 3 + 1;
-    cluster.cli_ok(&[
-        "--endpoint",
-        &cluster.root(follower),
-        "snapshot",
-        "save",
-        &path,
-    ]);
+    cluster.cli_ok(&["--endpoint", &cluster.root(follower), "snapshot", "save", &path]);
     load.finish().await;
     assert!(
-        !std::fs::read_dir(cluster.dir.path()).unwrap().any(|entry| {
-            entry
-                .unwrap()
-                .file_name()
-                .to_string_lossy()
-                .starts_with(".aegis-partial-")
-        })
+        !std::fs::read_dir(cluster.dir.path())
+            .unwrap()
+            .any(|entry| { entry.unwrap().file_name().to_string_lossy().starts_with(".aegis-partial-") })
     );
-    let summary: Value =
-        serde_json::from_str(&aegis_ok(&["-o", "json", "snapshot", "status", &path])).unwrap();
+    let summary: Value = serde_json::from_str(&aegis_ok(&["-o", "json", "snapshot", "status", &path])).unwrap();
     let kept = summary["records"]["ballots"].as_u64().unwrap();
     assert!((100..=299).contains(&kept), "{summary}");
     finds_every_flipped_bit(&path);
 
     for id in cluster.ids() {
         cluster.stop(id).await;
-        std::fs::rename(
-            cluster.node_dir(id),
-            cluster.dir.path().join(format!("old-{id}")),
-        )
-        .unwrap();
+        std::fs::rename(cluster.node_dir(id), cluster.dir.path().join(format!("old-{id}"))).unwrap();
     }
     let data = cluster.data();
     let data = data.to_str().unwrap();
-    let hosts: Vec<String> = cluster
-        .ids()
-        .into_iter()
-        .map(|id| cluster.ip(id).to_string())
-        .collect();
+    let hosts: Vec<String> = cluster.ids().into_iter().map(|id| cluster.ip(id).to_string()).collect();
     let mut rebuild = vec!["init", "--rebuild", "--dir", data, "--nodes", "3"];
     rebuild.extend(hosts.iter().flat_map(|host| ["--host", host.as_str()]));
     aegis_ok(&rebuild);
-    let configs: Vec<String> = cluster
-        .ids()
-        .into_iter()
-        .map(|id| cluster.node_dir(id).join("node.toml").display().to_string())
-        .collect();
+    let configs: Vec<String> =
+        cluster.ids().into_iter().map(|id| cluster.node_dir(id).join("node.toml").display().to_string()).collect();
     let mut restore = vec!["snapshot", "restore", &path, "--to"];
     restore.extend(configs.iter().map(String::as_str));
     aegis_ok(&restore);
     let again = aegis(&restore);
-    assert!(
-        !again.status.success(),
-        "the same folder was restored twice"
-    );
+    assert!(!again.status.success(), "the same folder was restored twice");
 
     cluster.start_all();
     cluster.ready().await;
     let results = cluster.results(2, &ballot.proposal).await;
     assert_eq!(results["results"]["total_votes"].as_u64(), Some(kept));
     let (status, body) = cluster.post(3, "/votes", &ballot.vote(300, "for")).await;
-    assert_eq!(
-        status,
-        StatusCode::CREATED,
-        "voting does not continue after the restore: {body}"
-    );
+    assert_eq!(status, StatusCode::CREATED, "voting does not continue after the restore: {body}");
     let status = cluster.status(1).await.unwrap();
     assert_ne!(status["incarnation"], json!(0), "{status}");
     eventually("the audit log contains the restore", || async {
@@ -120,10 +91,7 @@ fn finds_every_flipped_bit(path: &str) {
         assert_eq!(output.status.code(), Some(5), "byte {place}");
     }
     std::fs::write(&damaged, &whole[..whole.len() - 1]).unwrap();
-    assert_eq!(
-        aegis(&["snapshot", "status", &damaged]).status.code(),
-        Some(5)
-    );
+    assert_eq!(aegis(&["snapshot", "status", &damaged]).status.code(), Some(5));
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
@@ -136,29 +104,12 @@ async fn a_node_is_replaced_by_one_with_a_new_id() {
     let added = cluster.add_node();
     assert_eq!(added, 4);
     cluster.start_node(4);
-    let (peer, api) = (
-        format!("{}:8004", cluster.ip(4)),
-        format!("{}:8003", cluster.ip(4)),
-    );
-    let words = [
-        "cluster",
-        "add-learner",
-        "4",
-        "--name",
-        "node-4",
-        "--peer-address",
-        &peer,
-        "--api-address",
-        &api,
-    ];
+    let (peer, api) = (format!("{}:8004", cluster.ip(4)), format!("{}:8003", cluster.ip(4)));
+    let words = ["cluster", "add-learner", "4", "--name", "node-4", "--peer-address", &peer, "--api-address", &api];
     cluster.cli_ok(&words);
     cluster.node_ready(4).await;
     eventually("the learner has caught up and may vote", || async {
-        cluster
-            .cli(&["cluster", "promote", "4", "--yes"])
-            .status
-            .success()
-            .then_some(())
+        cluster.cli(&["cluster", "promote", "4", "--yes"]).status.success().then_some(())
     })
     .await;
     let leader = cluster.leader().await;
@@ -169,9 +120,7 @@ async fn a_node_is_replaced_by_one_with_a_new_id() {
     let results = cluster.results(4, &ballot.proposal).await;
     assert_eq!(results["results"]["total_votes"], 20, "{results}");
     let next = [cluster.propose(rest[0], "After the replacement").await];
-    let outcome = VoteLoad::start_at(&cluster, &rest, &next, 60, 4, OnFailure::Repeat)
-        .finish()
-        .await;
+    let outcome = VoteLoad::start_at(&cluster, &rest, &next, 60, 4, OnFailure::Repeat).finish().await;
     assert_nothing_lost(&cluster, 4, &outcome, &next).await;
     cluster.assert_states_agree().await;
 }
@@ -185,11 +134,7 @@ async fn a_step_that_risks_the_quorum_is_refused_unless_forced() {
     cluster.knows_silent(leader).await;
     let remove = |node: u64, words: &[&str]| {
         let node = node.to_string();
-        let words: Vec<_> = ["cluster", "remove", &node, "--yes"]
-            .iter()
-            .chain(words)
-            .copied()
-            .collect();
+        let words: Vec<_> = ["cluster", "remove", &node, "--yes"].iter().chain(words).copied().collect();
         let output = cluster.cli(&words);
         let stderr = String::from_utf8_lossy(&output.stderr).into_owned();
         (output.status.code(), stderr)
@@ -206,30 +151,19 @@ async fn a_step_that_risks_the_quorum_is_refused_unless_forced() {
     let (code, stderr) = remove(down, &[]);
     assert_eq!(code, Some(1), "{stderr}");
     assert!(
-        stderr.contains(
-            "warning: after this change, 2 of 2 voters would be reachable, and at least 2 must be"
-        ) && stderr.contains("--force"),
+        stderr.contains("warning: after this change, 2 of 2 voters would be reachable, and at least 2 must be")
+            && stderr.contains("--force"),
         "{stderr}"
     );
     let path = format!("/cluster/members/{down}");
     let refused = HttpAnswer::to(cluster.request(Method::DELETE, other, &path)).await;
-    assert_eq!(
-        (refused.status, refused.body["code"].as_str()),
-        (StatusCode::CONFLICT, Some("quorum_risk"))
-    );
+    assert_eq!((refused.status, refused.body["code"].as_str()), (StatusCode::CONFLICT, Some("quorum_risk")));
     let members = async || {
         let status = cluster.status(leader).await.unwrap();
         let members = status["members"].as_array().unwrap();
-        members
-            .iter()
-            .map(|member| member["id"].as_u64().unwrap())
-            .collect::<Vec<_>>()
+        members.iter().map(|member| member["id"].as_u64().unwrap()).collect::<Vec<_>>()
     };
-    assert_eq!(
-        members().await,
-        [1, 2, 3],
-        "a refused change has changed the members"
-    );
+    assert_eq!(members().await, [1, 2, 3], "a refused change has changed the members");
 
     let (code, stderr) = remove(down, &["--force"]);
     assert_eq!(code, Some(0), "{stderr}");
@@ -238,10 +172,7 @@ async fn a_step_that_risks_the_quorum_is_refused_unless_forced() {
     // `--force`.
     let (code, stderr) = remove(other, &[]);
     assert_eq!(code, Some(1), "{stderr}");
-    assert!(
-        stderr.contains("warning: after this change, 1 of 1"),
-        "{stderr}"
-    );
+    assert!(stderr.contains("warning: after this change, 1 of 1"), "{stderr}");
     let (status, body) = cluster.post(other, "/votes", &ballot.vote(1, "for")).await;
     assert_eq!(status, StatusCode::CREATED, "{body}");
 }

@@ -11,10 +11,7 @@ use crate::support::faults::Partition;
 async fn status_says(cluster: &Cluster, node: u64, expected: &[&str]) {
     eventually(&format!("node {node} says {expected:?}"), async || {
         let status = cluster.cli_ok(&["--endpoint", &cluster.root(node), "status"]);
-        expected
-            .iter()
-            .all(|text| status.contains(text))
-            .then_some(())
+        expected.iter().all(|text| status.contains(text)).then_some(())
     })
     .await;
 }
@@ -33,26 +30,16 @@ async fn each_side_says_what_it_can_do_and_afterwards_what_happened() {
 
     let only_stale = "Meanwhile this node accepts no writes, and answers only stale reads.";
     status_says(&cluster, away, &["Nothing can be decided now.", only_stale]).await;
-    let majority =
-        format!("2 of 3 voting nodes answer, and accept reads and writes. Silent: node-{away}.");
+    let majority = format!("2 of 3 voting nodes answer, and accept reads and writes. Silent: node-{away}.");
     status_says(&cluster, others[0], &[&majority]).await;
     let vote = ballot.vote(1, "for");
-    let (write, read) = tokio::join!(
-        cluster.post(away, "/votes", &vote),
-        cluster.get(away, "/proposals")
-    );
+    let (write, read) = tokio::join!(cluster.post(away, "/votes", &vote), cluster.get(away, "/proposals"));
     for (status, body) in [write, read] {
         assert_eq!(status, StatusCode::SERVICE_UNAVAILABLE, "{body}");
         let detail = body["detail"].as_str().unwrap();
-        assert!(
-            detail.contains("bring back node") && detail.ends_with(only_stale),
-            "{detail}"
-        );
+        assert!(detail.contains("bring back node") && detail.ends_with(only_stale), "{detail}");
     }
-    assert_eq!(
-        finding(&cluster, "node_cut_off").await["node"],
-        format!("node-{away}")
-    );
+    assert_eq!(finding(&cluster, "node_cut_off").await["node"], format!("node-{away}"));
     eventually("the majority accepts the vote", async || {
         let (status, _) = cluster.post(others[0], "/votes", &vote).await;
         status.is_success().then_some(())
@@ -83,9 +70,7 @@ async fn each_side_says_what_it_can_do_and_afterwards_what_happened() {
     let endpoints = [away, follower].map(|node| cluster.root(node)).join(",");
     eventually("the absence is still reported", async || {
         let status = cluster.cli_ok(&["--endpoint", &endpoints, "status"]);
-        status
-            .contains(&format!("node-{away} did not answer node {follower}"))
-            .then_some(())
+        status.contains(&format!("node-{away} did not answer node {follower}")).then_some(())
     })
     .await;
 }

@@ -3,9 +3,7 @@
 use reqwest::{Method, StatusCode};
 use serde_json::Value;
 
-use crate::support::cluster::{
-    Cluster, HttpAnswer, PATIENCE, aegis_ok, client, eventually, metric,
-};
+use crate::support::cluster::{Cluster, HttpAnswer, PATIENCE, aegis_ok, client, eventually, metric};
 use crate::support::four::Four;
 
 /// Casts the same bytes again and again, until the ballot is counted.
@@ -21,9 +19,7 @@ async fn taken(cluster: &Cluster, node: u64, vote: &Value) {
 async fn without_a_quorum_clients_are_told_when_to_retry() {
     let mut cluster = Cluster::init(3);
     cluster.start_all_with(|command| {
-        command
-            .env("AEGIS__RAFT__SUBMIT_DEADLINE_MS", "1000")
-            .env("AEGIS__RAFT__READ_DEADLINE_MS", "1000");
+        command.env("AEGIS__RAFT__SUBMIT_DEADLINE_MS", "1000").env("AEGIS__RAFT__READ_DEADLINE_MS", "1000");
     });
     cluster.ready().await;
     cluster.register(1, 3).await;
@@ -35,12 +31,7 @@ async fn without_a_quorum_clients_are_told_when_to_retry() {
     cluster.metric_is(survivor, "aegis_has_leader", 0.0).await;
 
     let vote = ballot.vote(1, "for");
-    let write = HttpAnswer::to(
-        cluster
-            .request(Method::POST, survivor, "/votes")
-            .json(&vote),
-    )
-    .await;
+    let write = HttpAnswer::to(cluster.request(Method::POST, survivor, "/votes").json(&vote)).await;
     write.assert_retry(StatusCode::SERVICE_UNAVAILABLE, "no_leader");
     let results = format!("/proposals/{}/results", ballot.proposal);
     let read = HttpAnswer::to(cluster.request(Method::GET, survivor, &results)).await;
@@ -57,53 +48,29 @@ async fn without_a_quorum_clients_are_told_when_to_retry() {
     cluster.start_node(gone);
     cluster.node_ready(survivor).await;
     let (status, body) = cluster.post(survivor, "/votes", &vote).await;
-    assert_eq!(
-        status,
-        StatusCode::CREATED,
-        "the ballot was not accepted: {body}"
-    );
+    assert_eq!(status, StatusCode::CREATED, "the ballot was not accepted: {body}");
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_ballot_that_a_full_queue_refuses_at_once_is_accepted_later() {
     let mut cluster = Cluster::init(3);
     cluster.start_all_with(|command| {
-        command
-            .env("AEGIS__RAFT__PROPOSALS_MAX", "1")
-            .env("AEGIS__RAFT__SUBMIT_DEADLINE_MS", "15000");
+        command.env("AEGIS__RAFT__PROPOSALS_MAX", "1").env("AEGIS__RAFT__SUBMIT_DEADLINE_MS", "15000");
     });
     cluster.ready().await;
     let leader = cluster.leader().await;
     cluster.register(leader, 3).await;
     let ballot = cluster.propose(leader, "In a queue").await;
-    cluster
-        .metric_is(leader, "aegis_proposals_pending", 0.0)
-        .await;
+    cluster.metric_is(leader, "aegis_proposals_pending", 0.0).await;
     let (held, refused) = (ballot.vote(1, "for"), ballot.vote(2, "for"));
     // Nobody confirms the first ballot, so it fills the queue until somebody does.
-    let followers: Vec<_> = cluster
-        .ids()
-        .into_iter()
-        .filter(|id| *id != leader)
-        .collect();
+    let followers: Vec<_> = cluster.ids().into_iter().filter(|id| *id != leader).collect();
     for follower in &followers {
         cluster.signal(*follower, "-STOP");
     }
-    let first = tokio::spawn(
-        cluster
-            .request(Method::POST, leader, "/votes")
-            .json(&held)
-            .send(),
-    );
-    cluster
-        .metric_is(leader, "aegis_proposals_pending", 1.0)
-        .await;
-    let second = HttpAnswer::to(
-        cluster
-            .request(Method::POST, leader, "/votes")
-            .json(&refused),
-    )
-    .await;
+    let first = tokio::spawn(cluster.request(Method::POST, leader, "/votes").json(&held).send());
+    cluster.metric_is(leader, "aegis_proposals_pending", 1.0).await;
+    let second = HttpAnswer::to(cluster.request(Method::POST, leader, "/votes").json(&refused)).await;
     second.assert_retry(StatusCode::TOO_MANY_REQUESTS, "busy");
     let failed = "aegis_proposals_failed_total{reason=\"busy\"}";
     assert_eq!(cluster.metric(leader, failed).await, Some(1.0));
@@ -114,15 +81,10 @@ async fn a_ballot_that_a_full_queue_refuses_at_once_is_accepted_later() {
     // Either the ballot was held until now and is counted, or its outcome is unknown. In the second case, sending the
     // same bytes again shows whether it counts.
     let first = first.await.unwrap().unwrap().status();
-    assert!(
-        [StatusCode::CREATED, StatusCode::GATEWAY_TIMEOUT].contains(&first),
-        "{first}"
-    );
+    assert!([StatusCode::CREATED, StatusCode::GATEWAY_TIMEOUT].contains(&first), "{first}");
     taken(&cluster, leader, &held).await;
     taken(&cluster, leader, &refused).await;
-    cluster
-        .metric_is(leader, "aegis_proposals_pending", 0.0)
-        .await;
+    cluster.metric_is(leader, "aegis_proposals_pending", 0.0).await;
     let results = cluster.results(leader, &ballot.proposal).await;
     assert_eq!(results["results"]["total_votes"], 2, "{results}");
     cluster.assert_states_agree().await;
@@ -143,15 +105,7 @@ async fn validators_do_not_blame_a_leader_for_the_ballot_of_a_stranger() {
     let words = ["propose", "--quiet", "--open", "--title", "Ours"];
     let proposal = four.ok(&[&words[..], &["--agent", member, "--key", &key]].concat());
     let stranger = four.path("a.pem");
-    let vote = [
-        "vote",
-        "--agent",
-        "a",
-        "--key",
-        &stranger,
-        proposal.trim(),
-        "for",
-    ];
+    let vote = ["vote", "--agent", "a", "--key", &stranger, proposal.trim(), "for"];
     assert_eq!(four.run(&vote).status.code(), Some(3));
     for node in four.endpoints() {
         let dropped = r#"aegis_committee_messages_dropped_total{reason="invalid"}"#;

@@ -71,46 +71,28 @@ fn statement(typ: Typ, payload: &str) -> String {
 
 const PARSERS: [(&str, Parser); 14] = [
     ("strict JSON", |text| {
-        let limits = JsonLimits {
-            depth: JsonLimits::DEPTH_MAX,
-            bytes: usize::MAX,
-        };
-        drop(from_slice_strict::<serde_json::Value>(
-            text.as_bytes(),
-            limits,
-        ));
+        let limits = JsonLimits { depth: JsonLimits::DEPTH_MAX, bytes: usize::MAX };
+        drop(from_slice_strict::<serde_json::Value>(text.as_bytes(), limits));
     }),
-    ("canonical JSON", |text| {
-        drop(canonicalize(text, JsonLimits::DEPTH_MAX))
-    }),
-    ("statement", |text| {
-        drop(Jws::parse(text, Typ::VOTE, usize::MAX))
-    }),
+    ("canonical JSON", |text| drop(canonicalize(text, JsonLimits::DEPTH_MAX))),
+    ("statement", |text| drop(Jws::parse(text, Typ::VOTE, usize::MAX))),
     ("claims", |text| {
         let (vote, order) = (statement(Typ::VOTE, text), statement(Typ::COMMAND, text));
         let vote = Jws::parse(&vote, Typ::VOTE, usize::MAX).unwrap();
         let order = Jws::parse(&order, Typ::COMMAND, usize::MAX).unwrap();
         drop((vote.claims::<VoteClaims>(), order.claims::<CommandClaims>()));
     }),
-    ("certificate", |text| {
-        drop(Certificate::parse(text.as_bytes()))
-    }),
+    ("certificate", |text| drop(Certificate::parse(text.as_bytes()))),
     ("payload of a certificate", |text| {
-        let envelope = format!(
-            r#"{{"payload":"{}","payloadType":"{PAYLOAD_TYPE}","signatures":[]}}"#,
-            STANDARD.encode(text)
-        );
+        let envelope =
+            format!(r#"{{"payload":"{}","payloadType":"{PAYLOAD_TYPE}","signatures":[]}}"#, STANDARD.encode(text));
         drop(Certificate::parse(envelope.as_bytes()));
     }),
     ("note", |text| drop(Note::parse(text.as_bytes()))),
     ("checkpoint", |text| drop(CheckpointBody::parse(text))),
-    ("document", |text| {
-        drop((Document::parse(text), Document::read(text)))
-    }),
+    ("document", |text| drop((Document::parse(text), Document::read(text)))),
     ("certified result", |text| drop(Statement::parse(text))),
-    ("genesis", |text| {
-        drop(Genesis::parse(text.as_bytes().to_vec()))
-    }),
+    ("genesis", |text| drop(Genesis::parse(text.as_bytes().to_vec()))),
     ("bundle", |text| drop(Bundle::parse(text.as_bytes()))),
     ("configuration", |text| {
         let file = tempfile::NamedTempFile::new().unwrap();
@@ -134,10 +116,7 @@ fn parsers_are_fast_on_repetitive_input() {
                 let begun = Instant::now();
                 parse(&text);
                 let took = begun.elapsed();
-                assert!(
-                    took < PATIENCE,
-                    "{name}: {beginning:?} {first:?} {last:?}: {took:?}"
-                );
+                assert!(took < PATIENCE, "{name}: {beginning:?} {first:?} {last:?}: {took:?}");
             }
         }
     }

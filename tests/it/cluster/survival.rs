@@ -47,10 +47,7 @@ impl SeededChoices {
 
     /// Returns a number below `bound`.
     fn below(&mut self, bound: u64) -> u64 {
-        self.0 = self
-            .0
-            .wrapping_mul(6_364_136_223_846_793_005)
-            .wrapping_add(1_442_695_040_888_963_407);
+        self.0 = self.0.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1_442_695_040_888_963_407);
         (self.0 >> 33) % bound
     }
 }
@@ -70,19 +67,14 @@ async fn no_acknowledged_write_is_lost_when_nodes_are_killed() {
         cluster.node_ready(victim).await;
     }
     // All nodes are killed at once, at a random moment of their writes.
-    load.reached(1_100 + usize::try_from(chance.below(1_000)).unwrap())
-        .await;
+    load.reached(1_100 + usize::try_from(chance.below(1_000)).unwrap()).await;
     tokio::time::sleep(Duration::from_micros(chance.below(20_000))).await;
     cluster.kill_all();
     cluster.start_all();
     cluster.ready().await;
     let outcome = load.finish().await;
     let submitted = authors.stop().await;
-    assert_eq!(
-        outcome.acknowledged.len(),
-        2_400,
-        "some ballots were not acknowledged"
-    );
+    assert_eq!(outcome.acknowledged.len(), 2_400, "some ballots were not acknowledged");
     assert!(submitted.count() > 0);
     assert_nothing_lost(&cluster, 2, &outcome, &ballots).await;
     submitted.assert_nothing_lost(&cluster, 3).await;
@@ -98,34 +90,19 @@ struct LoopDisk {
 impl LoopDisk {
     fn run(program: &str, args: &[&std::ffi::OsStr]) {
         let output = Command::new(program).args(args).output().unwrap();
-        assert!(
-            output.status.success(),
-            "{program} {args:?}: {}",
-            String::from_utf8_lossy(&output.stderr)
-        );
+        assert!(output.status.success(), "{program} {args:?}: {}", String::from_utf8_lossy(&output.stderr));
     }
 
     fn make(image: std::path::PathBuf, mount: std::path::PathBuf) -> Self {
         let file = std::fs::File::create(&image).unwrap();
         file.set_len(512 << 20).unwrap();
-        Self::run(
-            "mkfs.ext4",
-            &["-q".as_ref(), "-F".as_ref(), image.as_os_str()],
-        );
+        Self::run("mkfs.ext4", &["-q".as_ref(), "-F".as_ref(), image.as_os_str()]);
         Self::mount(image, mount)
     }
 
     fn mount(image: std::path::PathBuf, mount: std::path::PathBuf) -> Self {
         std::fs::create_dir_all(&mount).unwrap();
-        Self::run(
-            "mount",
-            &[
-                "-o".as_ref(),
-                "loop".as_ref(),
-                image.as_os_str(),
-                mount.as_os_str(),
-            ],
-        );
+        Self::run("mount", &["-o".as_ref(), "loop".as_ref(), image.as_os_str(), mount.as_os_str()]);
         Self { image, mount }
     }
 }
@@ -177,9 +154,7 @@ async fn a_power_loss_loses_no_acknowledged_vote() {
 async fn a_new_node_starts_from_a_snapshot_under_load() {
     let mut cluster = Cluster::init(3);
     let small = |command: &mut Command| {
-        command
-            .env("AEGIS__RAFT__SNAPSHOT_EVERY", "300")
-            .env("AEGIS__RAFT__LOG_KEPT", "50");
+        command.env("AEGIS__RAFT__SNAPSHOT_EVERY", "300").env("AEGIS__RAFT__LOG_KEPT", "50");
     };
     for id in cluster.ids() {
         cluster.start_with(id, small);
@@ -193,13 +168,10 @@ async fn a_new_node_starts_from_a_snapshot_under_load() {
     let leader = cluster.leader_other_than(3).await;
     let status = cluster.status(leader).await.unwrap();
     let last = status["last_index"].as_f64().unwrap();
-    eventually(
-        "the log entries that the follower lacks are purged",
-        async || {
-            let purged = cluster.metric(leader, "aegis_purged_index").await?;
-            (purged > last).then_some(())
-        },
-    )
+    eventually("the log entries that the follower lacks are purged", async || {
+        let purged = cluster.metric(leader, "aegis_purged_index").await?;
+        (purged > last).then_some(())
+    })
     .await;
     cluster.start_with(3, small);
     cluster.node_ready(3).await;
@@ -217,15 +189,8 @@ async fn writes_resume_soon_after_the_leader_is_killed() {
     let leader = cluster.leader().await;
     cluster.kill(leader);
     let (killed, before) = (Instant::now(), load.count());
-    eventually("writes resume", || {
-        std::future::ready((load.count() > before + 20).then_some(()))
-    })
-    .await;
-    assert!(
-        killed.elapsed() < Duration::from_secs(5),
-        "writes resumed after {:?}",
-        killed.elapsed()
-    );
+    eventually("writes resume", || std::future::ready((load.count() > before + 20).then_some(()))).await;
+    assert!(killed.elapsed() < Duration::from_secs(5), "writes resumed after {:?}", killed.elapsed());
     cluster.start_node(leader);
     cluster.ready().await;
     let outcome = load.stop().await;

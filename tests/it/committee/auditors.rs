@@ -24,9 +24,7 @@ fn ballot_answer(voter: u32, method: &str) -> BallotAnswer {
         "plurality" => BallotAnswer::Choice(first),
         "approval" | "budget" => BallotAnswer::Approvals(vec![first, second]),
         "ranked_choice" => BallotAnswer::Ranking(vec![Rank::One(first), Rank::One(second)]),
-        "condorcet" => {
-            BallotAnswer::Ranking(vec![Rank::One(first), Rank::Equal(vec![second, third])])
-        }
+        "condorcet" => BallotAnswer::Ranking(vec![Rank::One(first), Rank::Equal(vec![second, third])]),
         "quadratic" => BallotAnswer::Allocation([(first, 60 + voter), (second, 20)].into()),
         _ if voter == 5 => BallotAnswer::Choice("reject".to_owned()),
         _ => BallotAnswer::Choice("for".to_owned()),
@@ -48,21 +46,16 @@ async fn decided(cluster: &Cluster, method: &str) -> String {
     }
     let (status, body) = cluster.post(1, "/proposals", &document).await;
     assert_eq!(status, StatusCode::CREATED, "{body}");
-    let ballot = cluster
-        .ballot(1, body["proposal_id"].as_str().unwrap())
-        .await;
+    let ballot = cluster.ballot(1, body["proposal_id"].as_str().unwrap()).await;
     for voter in 1..=5 {
         let mut claims = ballot.claims(voter, "for");
         claims.said = ballot_answer(voter, method);
         let signature = jws::sign(Typ::VOTE, &secret(voter), &claims).unwrap();
         let written = serde_json::to_value(&claims).unwrap();
         let mut vote = json!({"proposal_id": claims.proposal, "signature": signature});
-        for (claim, member) in [
-            ("choice", "vote"),
-            ("approvals", "approvals"),
-            ("ranking", "ranking"),
-            ("allocation", "allocation"),
-        ] {
+        for (claim, member) in
+            [("choice", "vote"), ("approvals", "approvals"), ("ranking", "ranking"), ("allocation", "allocation")]
+        {
             if let Some(value) = written.get(claim) {
                 vote[member] = value.clone();
             }
@@ -86,15 +79,10 @@ async fn approved(cluster: &Cluster) -> String {
     assert_eq!(status, StatusCode::CREATED, "{body}");
     let proposal = body["proposal_id"].as_str().unwrap();
     let ballot = cluster.ballot(1, proposal).await;
-    for (seq, (voter, choice)) in [(1, "for"), (1, "against"), (2, "for"), (3, "for")]
-        .into_iter()
-        .enumerate()
-    {
+    for (seq, (voter, choice)) in [(1, "for"), (1, "against"), (2, "for"), (3, "for")].into_iter().enumerate() {
         let mut claims = ballot.claims(voter, choice);
         claims.seq = Some(seq as u64);
-        let (status, body) = cluster
-            .post(1, "/votes", &BallotTerms::signed(voter, &claims))
-            .await;
+        let (status, body) = cluster.post(1, "/votes", &BallotTerms::signed(voter, &claims)).await;
         assert_eq!(status, StatusCode::CREATED, "{body}");
     }
     bundle(cluster, proposal, "approved").await

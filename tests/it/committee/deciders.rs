@@ -11,12 +11,7 @@ async fn departments() -> Four {
 
 fn as_agent(four: &Four, agent: &str) -> [String; 4] {
     let key = four.path(&format!("{agent}.pem"));
-    [
-        "--agent".to_owned(),
-        agent.to_owned(),
-        "--key".to_owned(),
-        key,
-    ]
+    ["--agent".to_owned(), agent.to_owned(), "--key".to_owned(), key]
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -33,15 +28,9 @@ async fn later_members_of_the_default_space_do_not_become_deciders() {
             .contains("that were members of the space default before there were other spaces (at least 2 must vote)")
     );
     four.ok(&["act", "name-deciders", "a,b"]);
-    assert!(
-        four.ok(&["status"])
-            .contains("deciders   a, b (at least 2 must vote)")
-    );
+    assert!(four.ok(&["status"]).contains("deciders   a, b (at least 2 must vote)"));
     let output = four.ok(&change);
-    let proposal = output
-        .split_whitespace()
-        .find(|word| word.starts_with("prop_"))
-        .unwrap();
+    let proposal = output.split_whitespace().find(|word| word.starts_with("prop_")).unwrap();
     let vote = |agent: &str| {
         let by = as_agent(&four, agent);
         let words = ["vote", proposal, "for"].map(str::to_owned);
@@ -50,10 +39,7 @@ async fn later_members_of_the_default_space_do_not_become_deciders() {
     };
     let refused = vote("c");
     let output = String::from_utf8_lossy(&refused.stderr).into_owned();
-    assert!(
-        !refused.status.success() && output.contains("deciders"),
-        "{output}"
-    );
+    assert!(!refused.status.success() && output.contains("deciders"), "{output}");
     for agent in ["a", "b"] {
         let voted = vote(agent);
         assert!(voted.status.success(), "{voted:?}");
@@ -63,10 +49,7 @@ async fn later_members_of_the_default_space_do_not_become_deciders() {
     assert!(four.ok(&["status"]).contains("DECIDERS   from "));
     for agent in ["a", "b"] {
         let by = as_agent(&four, agent);
-        let words: Vec<_> = ["act", "refuse-deciders"]
-            .into_iter()
-            .chain(by.iter().map(String::as_str))
-            .collect();
+        let words: Vec<_> = ["act", "refuse-deciders"].into_iter().chain(by.iter().map(String::as_str)).collect();
         four.ok(&words);
     }
     assert!(!four.ok(&["status"]).contains("DECIDERS"));

@@ -69,8 +69,7 @@ impl DrillCluster {
     async fn vote(&self, ballot: &BallotTerms, round: u32, favours: impl Fn(u32) -> bool) {
         for agent in 1..=AGENTS {
             let choice = if favours(agent) { "for" } else { "against" };
-            let reason =
-                format!("Agent {agent} has thought about it in round {round} for a while.");
+            let reason = format!("Agent {agent} has thought about it in round {round} for a while.");
             let (confidence, reason) = match agent {
                 EXTREMIST => ("1", None),
                 PHRASEMONGER => ("0.8", Some("As ever.".to_owned())),
@@ -94,9 +93,8 @@ impl DrillCluster {
                 claims.jti.push('2');
                 let mut body = BallotTerms::signed(agent, &claims);
                 body["confidence"] = json!(0.8);
-                body["justification"] = json!(format!(
-                    "Agent {agent} has thought about it in round {round} for a while."
-                ));
+                body["justification"] =
+                    json!(format!("Agent {agent} has thought about it in round {round} for a while."));
                 let (status, answer) = self.cluster.post(1, "/votes", &body).await;
                 assert_eq!(status, StatusCode::CONFLICT, "{answer}");
             }
@@ -119,9 +117,7 @@ async fn twenty_agents_decide_and_all_misbehaviour_leads_to_evidence() {
     cluster.start_all();
     cluster.ready().await;
     let types = ["llm", "human", "oracle", "system"];
-    cluster
-        .attest_as(AGENTS, |n| types[n as usize % types.len()])
-        .await;
+    cluster.attest_as(AGENTS, |n| types[n as usize % types.len()]).await;
     let policy = cluster.cli_ok(&["policy", "show", "standard", "-o", "json"]);
     let mut policy: Value = serde_json::from_str(&policy).unwrap();
     policy["max_rounds"] = json!(5);
@@ -135,30 +131,20 @@ async fn twenty_agents_decide_and_all_misbehaviour_leads_to_evidence() {
     for number in 0..EARLIER {
         let extra = json!({"open": true, "max_rounds": 1});
         let ballot = room.propose("/proposals", extra).await;
-        let votes: Vec<_> = (1..=AGENTS)
-            .map(|agent| ballot.vote(agent, answer(agent, number)))
-            .collect();
-        let (status, body) = room
-            .cluster
-            .post(1, "/votes/batch", &json!({"votes": votes}))
-            .await;
+        let votes: Vec<_> = (1..=AGENTS).map(|agent| ballot.vote(agent, answer(agent, number))).collect();
+        let (status, body) = room.cluster.post(1, "/votes/batch", &json!({"votes": votes})).await;
         assert_eq!(status, StatusCode::OK, "{body}");
-        room.stands(&ballot.proposal, |body| body["certified"] == true)
-            .await;
+        room.stands(&ballot.proposal, |body| body["certified"] == true).await;
     }
 
     let ballot = room.propose("/propose", json!({})).await;
     let proposal = ballot.proposal.clone();
-    let with = |least: u32| {
-        move |agent: u32| agent == YES_SAYER || agent >= least || IN_STEP.contains(&agent)
-    };
+    let with = |least: u32| move |agent: u32| agent == YES_SAYER || agent >= least || IN_STEP.contains(&agent);
     room.vote(&ballot, 1, with(13)).await;
     room.stands(&proposal, |body| body["round"] == 2).await;
     let ballot = room.cluster.ballot(1, &proposal).await;
     room.vote(&ballot, 2, with(4)).await;
-    let decided = room
-        .stands(&proposal, |body| body["certified"] == true)
-        .await;
+    let decided = room.stands(&proposal, |body| body["certified"] == true).await;
     assert_eq!(decided["outcome"], "approved", "{decided}");
     assert_eq!(decided["round"], 2);
 
@@ -166,9 +152,7 @@ async fn twenty_agents_decide_and_all_misbehaviour_leads_to_evidence() {
     let body = eventually("the evidence about habits is recorded", async || {
         let (_, body) = room.cluster.get(1, &path).await;
         let mut kinds = body["evidence"].as_array()?.iter();
-        kinds
-            .any(|piece| piece["kind"] == "lockstep")
-            .then_some(body)
+        kinds.any(|piece| piece["kind"] == "lockstep").then_some(body)
     })
     .await;
     let mut found: BTreeMap<String, BTreeSet<String>> = BTreeMap::new();
@@ -176,10 +160,7 @@ async fn twenty_agents_decide_and_all_misbehaviour_leads_to_evidence() {
         let text = |name: &str| piece[name].as_str().unwrap().to_owned();
         found.entry(text("agent")).or_default().insert(text("kind"));
     }
-    eprintln!(
-        "{proposal} is approved in round 2, with evidence against {} agents",
-        found.len()
-    );
+    eprintln!("{proposal} is approved in round 2, with evidence against {} agents", found.len());
     for (agent, kinds) in &found {
         let kinds: Vec<_> = kinds.iter().map(String::as_str).collect();
         eprintln!("  {agent:<4} {}", kinds.join(", "));

@@ -14,9 +14,8 @@ use aegis_config::Config;
 use aegis_ledger::Statement;
 use aegis_node::cluster::admin::ADMIN_COMMAND;
 use aegis_peers::{
-    ClusterId, Credentials, Endpoint, FrameStream, Incarnation, Membership, Methods, NodeId, Peer,
-    PeerError, PeerIdentity, PeerMethod, PeerRefusal, PeerServer, PeerService, Peers, PinError,
-    StoreId,
+    ClusterId, Credentials, Endpoint, FrameStream, Incarnation, Membership, Methods, NodeId, Peer, PeerError,
+    PeerIdentity, PeerMethod, PeerRefusal, PeerServer, PeerService, Peers, PinError, StoreId,
 };
 use aegis_storage::{Store, StoreOptions};
 use bytes::Bytes;
@@ -42,12 +41,7 @@ struct Liar {
 }
 
 impl PeerService for Liar {
-    fn call(
-        &self,
-        from: Peer,
-        method: PeerMethod,
-        body: Bytes,
-    ) -> BoxFuture<'static, Result<Bytes, PeerRefusal>> {
+    fn call(&self, from: Peer, method: PeerMethod, body: Bytes) -> BoxFuture<'static, Result<Bytes, PeerRefusal>> {
         // An honest leader would admit that it has other entries.
         if method.path() == "/raft/inquiry" {
             return future::err(PeerRefusal::unavailable("the liar does not answer")).boxed();
@@ -68,14 +62,8 @@ impl PeerService for Liar {
         input: FrameStream,
     ) -> BoxFuture<'static, Result<FrameStream, PeerRefusal>> {
         let (node, caller) = (self.node, self.callers[&from.node_id].clone());
-        let change = if self.deceives {
-            forge
-        } else {
-            std::convert::identity
-        };
-        let output = input.scan((), move |(), message| {
-            future::ready(message.ok().map(change))
-        });
+        let change = if self.deceives { forge } else { std::convert::identity };
+        let output = input.scan((), move |(), message| future::ready(message.ok().map(change)));
         async move {
             let answers = caller.stream(node, method, output, PATIENCE).await;
             answers.map_err(refusal)
@@ -137,11 +125,7 @@ fn endpoint(cluster: &Cluster, node: u64) -> Endpoint {
 /// Puts a liar in the place of each node, before any node runs. The nodes then listen at addresses that only their liars
 /// know.
 async fn deceive(cluster: &Cluster, nodes: &[u64]) {
-    let endpoints: BTreeMap<_, _> = cluster
-        .ids()
-        .into_iter()
-        .map(|id| (id, Arc::new(endpoint(cluster, id))))
-        .collect();
+    let endpoints: BTreeMap<_, _> = cluster.ids().into_iter().map(|id| (id, Arc::new(endpoint(cluster, id)))).collect();
     for id in &cluster.ids() {
         let place = format!("{}:8004", cluster.ip(*id));
         let hidden = format!("{}:8005", cluster.ip(*id));
@@ -159,11 +143,7 @@ async fn deceive(cluster: &Cluster, nodes: &[u64]) {
             caller.set_address(node, hidden.parse().unwrap());
             (endpoint.identity().node_id, caller)
         });
-        let liar = Liar {
-            node,
-            deceives: nodes.contains(id),
-            callers: callers.collect(),
-        };
+        let liar = Liar { node, deceives: nodes.contains(id), callers: callers.collect() };
         let (place, own) = (place.parse().unwrap(), Arc::clone(&endpoints[id]));
         let server = PeerServer::bind(place, own, methods(), Arc::new(liar));
         tokio::spawn(server.await.unwrap().serve(future::pending()));
@@ -172,10 +152,7 @@ async fn deceive(cluster: &Cluster, nodes: &[u64]) {
 
 /// The methods that a node offers its peers.
 fn methods() -> Methods {
-    [ADMIN_COMMAND, MESSAGES, NOTICES]
-        .into_iter()
-        .try_fold(aegis_raft::methods(), Methods::and)
-        .unwrap()
+    [ADMIN_COMMAND, MESSAGES, NOTICES].into_iter().try_fold(aegis_raft::methods(), Methods::and).unwrap()
 }
 
 /// Waits until a validator has refused the pre-prepares of others because its audit log is different, and returns the
@@ -185,9 +162,7 @@ async fn refused_by(cluster: &Cluster, node: u64) -> Vec<u64> {
     eventually(&what, async || {
         let mut seats = Vec::new();
         for seat in 0..4 {
-            let series = format!(
-                r#"aegis_committee_disagreements_total{{seat="{seat}",field="audit_hash"}}"#
-            );
+            let series = format!(r#"aegis_committee_disagreements_total{{seat="{seat}",field="audit_hash"}}"#);
             if cluster.metric(node, &series).await.is_some() {
                 seats.push(seat);
             }
@@ -199,9 +174,7 @@ async fn refused_by(cluster: &Cluster, node: u64) -> Vec<u64> {
 
 /// Returns the audit log of a node, from an entry on.
 async fn audit_from(cluster: &Cluster, node: u64, entry: u64) -> Vec<Value> {
-    let (status, body) = cluster
-        .get(node, &format!("/audit?from={entry}&consistency=stale"))
-        .await;
+    let (status, body) = cluster.get(node, &format!("/audit?from={entry}&consistency=stale")).await;
     assert_eq!(status, StatusCode::OK, "{body}");
     body["entries"].as_array().unwrap().clone()
 }
@@ -209,11 +182,7 @@ async fn audit_from(cluster: &Cluster, node: u64, entry: u64) -> Vec<Value> {
 async fn assert_not_certified(cluster: &Cluster, node: u64, proposal: &str) {
     let path = format!("/proposals/{proposal}/certificate?consistency=stale");
     let (status, body) = cluster.get(node, &path).await;
-    assert_eq!(
-        (status, body["code"].as_str()),
-        (StatusCode::NOT_FOUND, Some("not_certified")),
-        "on node {node}"
-    );
+    assert_eq!((status, body["code"].as_str()), (StatusCode::NOT_FOUND, Some("not_certified")), "on node {node}");
 }
 
 /// The three validators with the same ledger certify it. The fourth agrees to nothing, and its log
@@ -249,13 +218,10 @@ async fn a_validator_with_another_ledger_reports_it_and_the_others_certify() {
     }
 
     // The deceived node gets the certificate with the log, but its own ledger does not match it.
-    let recorded = eventually(
-        "the deceived node has received the certificate",
-        async || {
-            let mut entries = audit_from(&cluster, 4, closing).await.into_iter();
-            entries.find(|entry| entry["kind"] == "record_certificate")
-        },
-    )
+    let recorded = eventually("the deceived node has received the certificate", async || {
+        let mut entries = audit_from(&cluster, 4, closing).await.into_iter();
+        entries.find(|entry| entry["kind"] == "record_certificate")
+    })
     .await;
     assert_eq!(recorded["outcome"], "certificate_mismatch");
     assert_not_certified(&cluster, 4, &proposal).await;
@@ -310,21 +276,14 @@ async fn a_seat_that_finds_another_ledger_later_stays_silent() {
     for _ in 0..2 {
         cluster.start_node(4);
         let alarm = cluster.raises(4, "history_forked").await;
-        assert!(
-            alarm.contains("the committee has signed another history"),
-            "{alarm}"
-        );
+        assert!(alarm.contains("the committee has signed another history"), "{alarm}");
         let proposal = decide(&cluster, 1, "Another").await;
         certificate(&cluster, 1, &proposal).await;
-        assert_eq!(
-            cluster.get(4, "/proposals").await.0,
-            StatusCode::SERVICE_UNAVAILABLE
-        );
+        assert_eq!(cluster.get(4, "/proposals").await.0, StatusCode::SERVICE_UNAVAILABLE);
         assert!(cluster.status(4).await.unwrap()["committee"]["view"].is_null());
         let remedy = finding(&cluster, "history_forked").await["remedy"].to_string();
         assert!(
-            remedy.contains("the other nodes can go on")
-                && remedy.contains("cluster replace 4 --with 5"),
+            remedy.contains("the other nodes can go on") && remedy.contains("cluster replace 4 --with 5"),
             "{remedy}"
         );
         cluster.kill(4);

@@ -26,11 +26,7 @@ async fn the_command_line_signs_orders_and_every_node_obeys_them() {
     // This order is signed with the administrator's key, which is in the same folder as its token.
     let proposal = draft("A");
     let proposal = proposal.trim();
-    for (step, status) in [
-        ("review", "review"),
-        ("open", "voting"),
-        ("cancel", "cancelled"),
-    ] {
+    for (step, status) in [("review", "review"), ("open", "voting"), ("cancel", "cancelled")] {
         let output = cluster.cli_ok(&["proposals", step, proposal]);
         assert_eq!(output, format!("{proposal} {status}\n"));
     }
@@ -75,11 +71,7 @@ async fn the_command_line_signs_orders_and_every_node_obeys_them() {
         cluster.cli(&words)
     };
     assert!(by("oracle", &oracle).status.success());
-    assert_eq!(
-        by("a1", &oracle).status.code(),
-        Some(1),
-        "a key that does not belong to a1 was accepted"
-    );
+    assert_eq!(by("a1", &oracle).status.code(), Some(1), "a key that does not belong to a1 was accepted");
     let (_, shown) = cluster.get(2, "/agents/a1").await;
     assert_eq!(shown["report"]["consciousness_level"], json!(0.75));
 
@@ -87,10 +79,9 @@ async fn the_command_line_signs_orders_and_every_node_obeys_them() {
     let other = draft("B");
     let other = other.trim();
     for node in 1..=4 {
-        for (method, path) in [
-            (Method::POST, format!("/proposals/{other}/cancel")),
-            (Method::DELETE, "/agents/a1".to_owned()),
-        ] {
+        for (method, path) in
+            [(Method::POST, format!("/proposals/{other}/cancel")), (Method::DELETE, "/agents/a1".to_owned())]
+        {
             let answer = cluster.request(method, node, &path).send().await.unwrap();
             assert_eq!(answer.status(), StatusCode::UNAUTHORIZED, "node {node}");
             let problem: serde_json::Value = answer.json().await.unwrap();

@@ -36,13 +36,7 @@ async fn an_election_is_imported_counted_and_certified() {
     let file = cluster.data().join("lunch.soi");
     std::fs::write(&file, ELECTION).unwrap();
     let key = cluster.data().join("operator/registrar.pem");
-    let args = [
-        "import",
-        "preflib",
-        file.to_str().unwrap(),
-        "--registrar-key",
-        key.to_str().unwrap(),
-    ];
+    let args = ["import", "preflib", file.to_str().unwrap(), "--registrar-key", key.to_str().unwrap()];
     let private = cluster.cli(&[&args[..], &["--space", "board"]].concat());
     let output = String::from_utf8_lossy(&private.stderr);
     assert!(output.contains("only into the space `default`"), "{output}");
@@ -52,20 +46,10 @@ async fn an_election_is_imported_counted_and_certified() {
     let output = String::from_utf8_lossy(&refused.stderr);
     assert_eq!(refused.status.code(), Some(1), "{output}");
     assert!(output.contains("the import was undone"), "{output}");
-    let agents: Value =
-        serde_json::from_str(&cluster.cli_ok(&["agent", "list", "-o", "json"])).unwrap();
+    let agents: Value = serde_json::from_str(&cluster.cli_ok(&["agent", "list", "-o", "json"])).unwrap();
     let agents = agents["agents"].as_array().unwrap();
-    assert!(
-        agents.iter().all(|agent| agent["status"] == "removed"),
-        "{agents:?}"
-    );
-    assert_eq!(
-        cluster
-            .cli_ok(&["proposals", "-o", "json"])
-            .matches("prop_")
-            .count(),
-        0
-    );
+    assert!(agents.iter().all(|agent| agent["status"] == "removed"), "{agents:?}");
+    assert_eq!(cluster.cli_ok(&["proposals", "-o", "json"]).matches("prop_").count(), 0);
 
     // The voters of the first election have no part in the second, which closes with its last ballot.
     cluster.cli_ok(&args);
@@ -88,8 +72,5 @@ async fn an_election_is_imported_counted_and_certified() {
     let genesis = cluster.data().join("genesis.json");
     let genesis = genesis.to_str().unwrap();
     let output = cluster.cli_ok(&["verify", "--bundle", bundle, "--genesis", genesis]);
-    assert!(
-        output.contains("9 ballots make it approved, canteen"),
-        "{output}"
-    );
+    assert!(output.contains("9 ballots make it approved, canteen"), "{output}");
 }

@@ -11,12 +11,7 @@ use crate::support::four::Four;
 fn verify_in_python(files: &[&str]) -> Output {
     let script = project("examples/verify_certificate.py");
     // Only the system's own Python finds the packages of the distribution.
-    Command::new("/usr/bin/python3")
-        .arg("-B")
-        .arg(script)
-        .args(files)
-        .output()
-        .unwrap()
+    Command::new("/usr/bin/python3").arg("-B").arg(script).args(files).output().unwrap()
 }
 
 fn code_of(words: &[&str]) -> Option<i32> {
@@ -29,16 +24,10 @@ async fn a_certificate_is_valid_only_while_it_is_unchanged() {
     let (proposal, file) = four.decide("Lunch");
     let genesis = four.path("c/genesis.json");
     let output = aegis_ok(&["verify", &file, "--genesis", &genesis]);
-    assert!(
-        output.contains(&format!("{proposal} is approved")),
-        "{output}"
-    );
+    assert!(output.contains(&format!("{proposal} is approved")), "{output}");
     let python = verify_in_python(&[&file, &genesis]);
     let stdout = String::from_utf8_lossy(&python.stdout).into_owned();
-    assert!(
-        python.status.success() && stdout.contains("\"approved\""),
-        "{stdout}"
-    );
+    assert!(python.status.success() && stdout.contains("\"approved\""), "{stdout}");
 
     // The bundle may have to wait for a checkpoint that covers it.
     let bundle = four.path("bundle");
@@ -49,10 +38,7 @@ async fn a_certificate_is_valid_only_while_it_is_unchanged() {
         std::future::ready(output.contains("ok   inclusion").then_some(output))
     })
     .await;
-    assert!(
-        output.contains("3 for, 0 against, 0 abstain make it approved"),
-        "{output}"
-    );
+    assert!(output.contains("3 for, 0 against, 0 abstain make it approved"), "{output}");
     four.ok(&["checkpoint", "--verify", "--genesis", &genesis]);
     four.ok(&["audit", "proof", "0"]);
     four.ok(&["audit", "consistency", "1"]);
@@ -66,20 +52,10 @@ async fn a_certificate_is_valid_only_while_it_is_unchanged() {
     assert_eq!(code_of(&["verify", &file, "--genesis", &genesis]), Some(5));
     assert_eq!(verify_in_python(&[&file, &genesis]).status.code(), Some(1));
     let whole = std::fs::read_to_string(&bundle).unwrap();
-    std::fs::write(
-        &bundle,
-        whole.replacen("\"title\\\":\\\"Lunch", "\"title\\\":\\\"Lynch", 1),
-    )
-    .unwrap();
-    assert_eq!(
-        code_of(&["verify", "--bundle", &bundle, "--genesis", &genesis]),
-        Some(5)
-    );
+    std::fs::write(&bundle, whole.replacen("\"title\\\":\\\"Lunch", "\"title\\\":\\\"Lynch", 1)).unwrap();
+    assert_eq!(code_of(&["verify", "--bundle", &bundle, "--genesis", &genesis]), Some(5));
     let other = "0".repeat(64);
-    assert_eq!(
-        code_of(&["verify", "--bundle", &bundle, "--cluster-id", &other]),
-        Some(5)
-    );
+    assert_eq!(code_of(&["verify", "--bundle", &bundle, "--cluster-id", &other]), Some(5));
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
@@ -87,25 +63,14 @@ async fn a_seat_gets_a_new_key_and_a_dead_primary_is_replaced() {
     let mut four = Four::start().await;
     let (genesis, key) = (four.path("c/genesis.json"), four.path("new.pem"));
     let anchor = four.path("anchor.txt");
-    let keys = eventually(
-        "all seats have signed their quantum-safe keys",
-        async || {
-            let words = ["committee", "keys", "--post-quantum", "--genesis", &genesis];
-            let keys = String::from_utf8(four.run(&words).stdout).unwrap();
-            (keys.matches("\naegis/").count() == 4).then_some(keys)
-        },
-    )
+    let keys = eventually("all seats have signed their quantum-safe keys", async || {
+        let words = ["committee", "keys", "--post-quantum", "--genesis", &genesis];
+        let keys = String::from_utf8(four.run(&words).stdout).unwrap();
+        (keys.matches("\naegis/").count() == 4).then_some(keys)
+    })
     .await;
     std::fs::write(&anchor, keys).unwrap();
-    let words = [
-        "-o",
-        "json",
-        "committee",
-        "rotate-key",
-        "node-4",
-        "--out",
-        &key,
-    ];
+    let words = ["-o", "json", "committee", "rotate-key", "node-4", "--out", &key];
     let asked = four.ask(&words).unwrap();
     let change = four.approve(asked["proposal_id"].as_str().unwrap());
     // Later decisions belong to the next epoch. The certificate of the change proves its committee.
@@ -136,25 +101,17 @@ async fn a_seat_gets_a_new_key_and_a_dead_primary_is_replaced() {
     let bundle = four.path("bundle");
     four.ok(&["proposals", "bundle", &proposal, "--out", &bundle]);
     let output = aegis_ok(&["verify", "--bundle", &bundle, "--genesis", &genesis]);
-    assert!(
-        output.contains("decided by closing 1, signed by 3 of 4"),
-        "{output}"
-    );
+    assert!(output.contains("decided by closing 1, signed by 3 of 4"), "{output}");
     let committee = four.ask(&["-o", "json", "committee", "status"]).unwrap();
-    assert_eq!(
-        (committee["epoch"].as_u64(), committee["n"].as_u64()),
-        (Some(1), Some(4))
-    );
+    assert_eq!((committee["epoch"].as_u64(), committee["n"].as_u64()), (Some(1), Some(4)));
     assert!(committee["view"].as_u64() > Some(0), "{committee}");
 
     // Verifying a checkpoint of the new committee needs that certificate, too. Without it, the
     // command only says what is missing.
     let words = ["checkpoint", "--verify", "--genesis", &genesis];
     let all = [&words[..], &["--committee-certificates", &change]].concat();
-    eventually("the new committee has signed a checkpoint", async || {
-        four.run(&all).status.success().then_some(())
-    })
-    .await;
+    eventually("the new committee has signed a checkpoint", async || four.run(&all).status.success().then_some(()))
+        .await;
     let unknown = four.run(&words);
     let stderr = String::from_utf8_lossy(&unknown.stderr);
     assert_eq!(unknown.status.code(), Some(1), "{stderr}");
@@ -162,25 +119,14 @@ async fn a_seat_gets_a_new_key_and_a_dead_primary_is_replaced() {
 
     // The anchor of the first committee leads to the quantum-safe checkpoint, which needs the new key.
     let bundle = four.path("dinner.bundle");
-    let words = [
-        "proposals",
-        "bundle",
-        &dinner,
-        "--post-quantum",
-        "--out",
-        &bundle,
-    ];
-    eventually(
-        "a quantum-safe checkpoint covers the decision",
-        async || four.run(&words).status.success().then_some(()),
-    )
+    let words = ["proposals", "bundle", &dinner, "--post-quantum", "--out", &bundle];
+    eventually("a quantum-safe checkpoint covers the decision", async || {
+        four.run(&words).status.success().then_some(())
+    })
     .await;
     let words = ["verify", "--bundle", &bundle, "--anchor", &anchor];
     let output = aegis_ok(&words);
-    assert!(
-        output.contains("ML-DSA-44 by a quorum of epoch 1"),
-        "{output}"
-    );
+    assert!(output.contains("ML-DSA-44 by a quorum of epoch 1"), "{output}");
     std::fs::remove_file(four.path("dinner.tlog-proof")).unwrap();
     assert_eq!(code_of(&words), Some(5));
 }

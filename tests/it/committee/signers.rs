@@ -28,12 +28,7 @@ fn terms() -> Terms {
         power: "equal".to_owned(),
         max_rounds: 1,
         critical: true,
-        options: ["against", "for"]
-            .map(|id| OptionTerms {
-                id: id.to_owned(),
-                cost: 1_000_000_000_000_000,
-            })
-            .into(),
+        options: ["against", "for"].map(|id| OptionTerms { id: id.to_owned(), cost: 1_000_000_000_000_000 }).into(),
         budget: 7,
         electorate_root: Digest::of("electors"),
         deadline_ms: 1_830_297_600_123,
@@ -100,19 +95,14 @@ fn serve(stream: TcpStream, said: &AnswersByPath, votes: &Mutex<Vec<Value>>) {
     let answer = match answer {
         Some(answer) => answer.to_string(),
         None if part != "votes" => {
-            let problem =
-                json!({"status": 404, "code": "not_found", "title": "", "detail": "not here"});
+            let problem = json!({"status": 404, "code": "not_found", "title": "", "detail": "not here"});
             return answer_with(stream, "404 Not Found", &problem.to_string());
         }
         None => {
             let mut body = vec![0; length];
             reader.read_exact(&mut body).unwrap();
-            votes
-                .lock()
-                .unwrap()
-                .push(serde_json::from_slice(&body).unwrap());
-            r#"{"vote_id":"vote_1_1","status":"recorded","timestamp":"2027-01-01T00:00:00Z"}"#
-                .to_owned()
+            votes.lock().unwrap().push(serde_json::from_slice(&body).unwrap());
+            r#"{"vote_id":"vote_1_1","status":"recorded","timestamp":"2027-01-01T00:00:00Z"}"#.to_owned()
         }
     };
     answer_with(stream, "200 OK", &answer);
@@ -196,10 +186,7 @@ fn a_dishonest_node_gets_no_signature() {
             let output = voter.output().unwrap();
             let said = output_text(&output);
             assert!(!output.status.success(), "{name}, {part}{member}: {said}");
-            assert!(
-                said.contains("nothing was signed"),
-                "{name}, {part}{member}: {said}"
-            );
+            assert!(said.contains("nothing was signed"), "{name}, {part}{member}: {said}");
         }
         assert_eq!(node.votes(), [Value::Null; 0]);
     }
@@ -214,16 +201,8 @@ fn a_node_that_does_not_show_the_terms_gets_no_signature() {
     for (name, mut voter) in voters(&node.endpoint, &key(folder.path())) {
         let output = voter.output().unwrap();
         assert!(!output.status.success(), "{name}");
-        let expected = if name == "aegis vote" {
-            "older version"
-        } else {
-            "not here"
-        };
-        assert!(
-            output_text(&output).contains(expected),
-            "{name}: {}",
-            output_text(&output)
-        );
+        let expected = if name == "aegis vote" { "older version" } else { "not here" };
+        assert!(output_text(&output).contains(expected), "{name}: {}", output_text(&output));
     }
     assert_eq!(node.votes(), [Value::Null; 0]);
 }
@@ -236,19 +215,12 @@ fn the_shell_example_names_the_openssl_version_that_it_needs() {
     let openssl = folder.path().join("openssl");
     fs::write(&openssl, "#!/bin/sh\necho LibreSSL 3.3.6\n").unwrap();
     fs::set_permissions(&openssl, fs::Permissions::from_mode(0o755)).unwrap();
-    let path = format!(
-        "{}:{}",
-        folder.path().display(),
-        std::env::var("PATH").unwrap()
-    );
+    let path = format!("{}:{}", folder.path().display(), std::env::var("PATH").unwrap());
     let node = SmallNode::saying(truth());
     let (_, mut voter) = voters(&node.endpoint, &key).pop().unwrap();
     let output = voter.env("PATH", path).output().unwrap();
     let said = output_text(&output);
     assert!(!output.status.success(), "{said}");
-    assert!(
-        said.contains("needs OpenSSL 3") && said.contains("brew install openssl"),
-        "{said}"
-    );
+    assert!(said.contains("needs OpenSSL 3") && said.contains("brew install openssl"), "{said}");
     assert_eq!(node.votes(), [Value::Null; 0]);
 }

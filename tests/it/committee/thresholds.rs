@@ -17,20 +17,11 @@ use crate::support::server::serve_all;
 #[tokio::test(flavor = "multi_thread")]
 async fn the_command_line_adds_what_the_policy_of_a_space_needs() {
     let four = Four::start().await;
-    let propose = [
-        "propose",
-        "--title",
-        "Close",
-        "--category",
-        "critical",
-        "--quiet",
-    ];
+    let propose = ["propose", "--title", "Close", "--category", "critical", "--quiet"];
     let weighted = [&propose[..], &["--method", "confidence_weighted"]].concat();
     let settings = |space: &str| {
         let id = four.ok(&[&["--space", space], &weighted[..]].concat());
-        let shown = four
-            .ask(&["-o", "json", "proposals", "show", id.trim()])
-            .unwrap();
+        let shown = four.ask(&["-o", "json", "proposals", "show", id.trim()]).unwrap();
         json!([shown["consensus_threshold"], shown["max_rounds"]])
     };
     assert_eq!(settings("default"), json!([0.9, 3]));
@@ -39,17 +30,10 @@ async fn the_command_line_adds_what_the_policy_of_a_space_needs() {
     assert_eq!(settings("board"), json!([null, 3]));
 
     for (words, expected) in [
-        (
-            [&weighted[..], &["--threshold", "0.6"]].concat(),
-            "needs the threshold 0.9",
-        ),
+        ([&weighted[..], &["--threshold", "0.6"]].concat(), "needs the threshold 0.9"),
         ([&weighted[..], &["--rounds", "4"]].concat(), "to at most 3"),
         (
-            [
-                &propose[..],
-                &["--method", "plurality", "--options", "close,stay"],
-            ]
-            .concat(),
+            [&propose[..], &["--method", "plurality", "--options", "close,stay"]].concat(),
             "an option can win without the threshold",
         ),
     ] {
@@ -63,31 +47,18 @@ async fn results_pages_and_proofs_say_that_the_author_chose_the_electors() {
     let four = Four::start().await;
     let (http, [node, ..]) = (client(Duration::from_secs(30)), four.endpoints());
     let page = async |id: &str| {
-        let answer = http
-            .get(format!("{node}/{id}"))
-            .header("accept", "text/html");
+        let answer = http.get(format!("{node}/{id}")).header("accept", "text/html");
         answer.send().await.unwrap().text().await.unwrap()
     };
     let (key, genesis) = (four.path("a.pem"), four.path("c/genesis.json"));
     let signer = ["--agent", "a", "--key", &key];
-    let propose = [
-        "propose",
-        "--title",
-        "Close",
-        "--category",
-        "critical",
-        "--quiet",
-    ];
+    let propose = ["propose", "--title", "Close", "--category", "critical", "--quiet"];
     let id = four.ok(&[&propose[..], &["--open", "--electorate", "a"], &signer].concat());
     let id = id.trim();
     let shown = four.ok(&["proposals", "show", id]);
     assert!(has_line(&shown, "chosen by the author"), "{shown}");
     // A page may be a moment behind the log, but this node has answered the request above.
-    assert!(
-        page(id)
-            .await
-            .contains("The author chose who votes on this.")
-    );
+    assert!(page(id).await.contains("The author chose who votes on this."));
     four.ok(&[&["vote", id, "for"], &signer[..]].concat());
 
     let (everybody, _) = four.decide("Tea");
@@ -96,10 +67,7 @@ async fn results_pages_and_proofs_say_that_the_author_chose_the_electors() {
         let certificate = ["proposals", "certificate", id, "--wait", "--with-result"];
         fs::write(&file, four.ok(&certificate)).unwrap();
         fs::write(&bundle, four.ok(&["proposals", "bundle", id])).unwrap();
-        for (text, member) in [
-            (four.ok(&["results", id]), "elector"),
-            (page(id).await, "voter"),
-        ] {
+        for (text, member) in [(four.ok(&["results", id]), "elector"), (page(id).await, "voter")] {
             let chosen = format!("The author chose the only {member}.");
             assert_eq!(text.contains(&chosen), is_chosen, "{text}");
         }

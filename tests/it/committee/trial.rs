@@ -22,10 +22,7 @@ impl Trial {
     /// Starts the process, and returns what it has printed once it is ready.
     async fn start(words: &[&str]) -> (Self, String) {
         let dir = tempfile::tempdir().unwrap();
-        let mut trial = Self {
-            process: run(dir.path(), &[&["dev", "--free-ports"], words].concat()),
-            dir,
-        };
+        let mut trial = Self { process: run(dir.path(), &[&["dev", "--free-ports"], words].concat()), dir };
         let output = eventually("`aegis dev` is ready", || {
             let ended = trial.process.0.try_wait().unwrap();
             let err = read(&trial.dir.path().join("err"));
@@ -43,12 +40,7 @@ impl Trial {
 /// Runs a command as the administrator of a test cluster. `about` is what `aegis dev` has printed.
 fn administer(about: &Value, words: &[&str]) -> Output {
     let text = |name: &str| about[name].as_str().unwrap();
-    let place = [
-        "--endpoint",
-        text("endpoint"),
-        "--token-file",
-        text("token_file"),
-    ];
+    let place = ["--endpoint", text("endpoint"), "--token-file", text("token_file")];
     aegis(&[&place[..], words].concat())
 }
 
@@ -81,11 +73,7 @@ async fn the_commands_that_aegis_dev_prints_work_when_pasted() {
         .map(|line| format!("{line}\n"))
         .chain(["aegis status; aegis committee status; aegis proposal bundle $P --out b; aegis verify b".to_owned()])
         .collect();
-    let shell = Command::new("bash")
-        .current_dir(trial.dir.path())
-        .args(["-euc", &pasted])
-        .output()
-        .unwrap();
+    let shell = Command::new("bash").current_dir(trial.dir.path()).args(["-euc", &pasted]).output().unwrap();
     let stdout = String::from_utf8(shell.stdout).unwrap();
     let complaint = String::from_utf8(shell.stderr).unwrap();
     assert!(shell.status.success(), "{stdout}\n{complaint}");
@@ -115,21 +103,11 @@ async fn the_validators_of_aegis_dev_continue_after_a_kill() {
         let proposal = aegis_here(&["propose", "--quiet", "--open", "--title", title]);
         let proposal = proposal.trim();
         for agent in about["agents"].as_array().unwrap() {
-            let (id, key) = (
-                agent["id"].as_str().unwrap(),
-                agent["key"].as_str().unwrap(),
-            );
+            let (id, key) = (agent["id"].as_str().unwrap(), agent["key"].as_str().unwrap());
             aegis_here(&["vote", "--agent", id, "--key", key, proposal, "for"]);
         }
         let file = dir.path().join(proposal).display().to_string();
-        let words = [
-            "proposals",
-            "certificate",
-            proposal,
-            "--wait",
-            "--out",
-            &file,
-        ];
+        let words = ["proposals", "certificate", proposal, "--wait", "--out", &file];
         aegis_here(&words);
         aegis_ok(&["verify", &file, "--genesis", text("genesis")])
     };
@@ -154,8 +132,7 @@ async fn the_validators_of_aegis_dev_continue_after_a_kill() {
         })
         .await;
         for code in ["unsafe_draft", "diverged", "miscounted"] {
-            let alarm =
-                format!("aegis_committee_alarm{{validator=\"{validator}\",code=\"{code}\"}}");
+            let alarm = format!("aegis_committee_alarm{{validator=\"{validator}\",code=\"{code}\"}}");
             assert_eq!(metric(&http, endpoint, &alarm).await, Some(0.0), "{alarm}");
         }
     }
@@ -170,10 +147,7 @@ async fn the_validators_of_aegis_dev_continue_after_a_kill() {
     let refused = aegis(&serve);
     let said = read(&config.with_file_name("aegis.log"));
     assert!(!refused.status.success());
-    assert!(
-        said.contains("has the records of several seats in one process"),
-        "{said}"
-    );
+    assert!(said.contains("has the records of several seats in one process"), "{said}");
 }
 
 #[tokio::test]
@@ -197,11 +171,7 @@ async fn a_decision_file_says_what_was_decided() {
             "for",
             "Lunch\n  decision  approved\n  votes     3 for, 0 against, 0 abstained\n",
         ),
-        (
-            &["--file", &document],
-            "tea",
-            "  votes     tea 3, coffee 0; 0 abstained\n  voted     3 of 3 electors",
-        ),
+        (&["--file", &document], "tea", "  votes     tea 3, coffee 0; 0 abstained\n  voted     3 of 3 electors"),
     ] {
         let proposal = aegis_here(&[&["propose", "--quiet"], words].concat());
         let proposal = proposal.trim();
@@ -265,25 +235,14 @@ async fn decisions_are_measured_up_to_their_certificates() {
 
     // A measurement leaves nothing behind for which others would wait.
     let left = |what: &str, list: &str, is_left: fn(&Value) -> bool| {
-        let words = [
-            "-o",
-            "json",
-            "--endpoint",
-            text("endpoint"),
-            "--token-file",
-            text("token_file"),
-        ];
+        let words = ["-o", "json", "--endpoint", text("endpoint"), "--token-file", text("token_file")];
         let listed = aegis_ok(&[&words[..], &[what, "list"]].concat());
         let listed: Value = serde_json::from_str(&listed).unwrap();
         let items = listed[list].as_array().unwrap().iter();
-        items
-            .filter(|item| is_left(item))
-            .cloned()
-            .collect::<Vec<_>>()
+        items.filter(|item| is_left(item)).cloned().collect::<Vec<_>>()
     };
-    let is_voter = |agent: &Value| {
-        agent["status"] != "removed" && agent["agent_id"].as_str().unwrap().starts_with("bench")
-    };
+    let is_voter =
+        |agent: &Value| agent["status"] != "removed" && agent["agent_id"].as_str().unwrap().starts_with("bench");
     assert_eq!(left("agent", "agents", is_voter), [json!(null); 0]);
     let is_open = |proposal: &Value| proposal["status"] == "voting";
     assert_eq!(left("proposals", "proposals", is_open), [json!(null); 0]);
@@ -294,26 +253,10 @@ async fn an_interrupted_measurement_removes_its_agents() {
     let (_trial, told) = Trial::start(&["-o", "json"]).await;
     let about: Value = serde_json::from_str(&told).unwrap();
     let text = |name: &str| about[name].as_str().unwrap();
-    let place = [
-        "--endpoint",
-        text("endpoint"),
-        "--token-file",
-        text("token_file"),
-    ];
+    let place = ["--endpoint", text("endpoint"), "--token-file", text("token_file")];
     let folder = tempfile::tempdir().unwrap();
-    let bench = [
-        "bench",
-        "--registrar-key",
-        text("registrar_key"),
-        "--agents",
-        "5",
-        "--ballots",
-        "5000",
-    ];
-    let mut bench = run(
-        folder.path(),
-        &[&place[..], &bench, &["--duration", "600"]].concat(),
-    );
+    let bench = ["bench", "--registrar-key", text("registrar_key"), "--agents", "5", "--ballots", "5000"];
+    let mut bench = run(folder.path(), &[&place[..], &bench, &["--duration", "600"]].concat());
     eventually("the measurement has agents and open proposals", || {
         let err = read(&folder.path().join("err"));
         std::future::ready(err.contains("\nproposals ").then_some(()))
@@ -321,16 +264,12 @@ async fn an_interrupted_measurement_removes_its_agents() {
     .await;
     let pid = bench.0.id().to_string();
     assert!(Command::new("kill").arg(&pid).status().unwrap().success());
-    eventually("the measurement has ended", || {
-        std::future::ready(bench.0.try_wait().unwrap())
-    })
-    .await;
+    eventually("the measurement has ended", || std::future::ready(bench.0.try_wait().unwrap())).await;
     let agents = aegis_ok(&[&["-o", "json"][..], &place, &["agent", "list"]].concat());
     let agents: Value = serde_json::from_str(&agents).unwrap();
     let mut agents = agents["agents"].as_array().unwrap().iter();
-    let is_left = |agent: &Value| {
-        agent["status"] != "removed" && agent["agent_id"].as_str().unwrap().starts_with("bench")
-    };
+    let is_left =
+        |agent: &Value| agent["status"] != "removed" && agent["agent_id"].as_str().unwrap().starts_with("bench");
     assert!(!agents.any(is_left), "{}", read(&folder.path().join("err")));
 }
 
@@ -338,9 +277,7 @@ async fn an_interrupted_measurement_removes_its_agents() {
 async fn aegis_dev_decides_a_secret_vote_with_five_agents() {
     let (_trial, output) = Trial::start(&["-o", "json", "--agents", "5"]).await;
     let about: Value = serde_json::from_str(&output).unwrap();
-    let words = [
-        "propose", "--quiet", "--open", "--secret", "--title", "Chair",
-    ];
+    let words = ["propose", "--quiet", "--open", "--secret", "--title", "Chair"];
     let proposal = eventually("a secret vote is open", async || {
         let output = administer(&about, &words);
         let refused = String::from_utf8(output.stderr).unwrap();
@@ -351,10 +288,7 @@ async fn aegis_dev_decides_a_secret_vote_with_five_agents() {
     let proposal = proposal.await.trim().to_owned();
     for agent in about["agents"].as_array().unwrap() {
         let [id, key] = ["id", "key"].map(|name| agent[name].as_str().unwrap());
-        administer_ok(
-            &about,
-            &["vote", "--agent", id, "--key", key, &proposal, "for"],
-        );
+        administer_ok(&about, &["vote", "--agent", id, "--key", key, &proposal, "for"]);
     }
     administer_ok(&about, &["proposals", "certificate", &proposal, "--wait"]);
     let results = administer_ok(&about, &["-o", "json", "results", &proposal]);

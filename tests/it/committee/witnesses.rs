@@ -53,9 +53,7 @@ impl Verifier for Cosigner {
     fn verify(&self, text: &[u8], signature: &[u8]) -> bool {
         let (time, signature) = signature.split_first_chunk().unwrap();
         let text = cosigned(u64::from_be_bytes(*time), text);
-        self.key
-            .verify(&text, signature.try_into().unwrap())
-            .is_ok()
+        self.key.verify(&text, signature.try_into().unwrap()).is_ok()
     }
 }
 
@@ -75,20 +73,10 @@ impl WitnessPolicy {
         for line in text.lines().filter(|line| !line.starts_with('#')) {
             match line.split_whitespace().collect::<Vec<_>>()[..] {
                 ["log", vkey] => policy.logs.push(vkey.to_owned()),
-                ["witness", name, vkey] => assert_eq!(
-                    policy.witnesses.insert(name.to_owned(), vkey.to_owned()),
-                    None
-                ),
+                ["witness", name, vkey] => assert_eq!(policy.witnesses.insert(name.to_owned(), vkey.to_owned()), None),
                 ["group", name, needed, ref members @ ..] => {
-                    let needed = if needed == "all" {
-                        members.len()
-                    } else {
-                        needed.parse().unwrap()
-                    };
-                    policy.groups.insert(
-                        name.to_owned(),
-                        (needed, members.iter().map(ToString::to_string).collect()),
-                    );
+                    let needed = if needed == "all" { members.len() } else { needed.parse().unwrap() };
+                    policy.groups.insert(name.to_owned(), (needed, members.iter().map(ToString::to_string).collect()));
                 }
                 ["quorum", name] => {
                     assert_eq!(std::mem::replace(&mut policy.quorum, name.to_owned()), "")
@@ -102,16 +90,9 @@ impl WitnessPolicy {
     fn check_cosigned(&self, name: &str, note: &Note) -> Result<(), String> {
         let Some((needed, members)) = self.groups.get(name) else {
             let cosigner = VerifierList::new(vec![Box::new(Cosigner::new(&self.witnesses[name]))]);
-            return note
-                .verify(&cosigner)
-                .map(drop)
-                .map_err(|error| error.to_string());
+            return note.verify(&cosigner).map(drop).map_err(|error| error.to_string());
         };
-        match members
-            .iter()
-            .filter(|it| self.check_cosigned(it, note).is_ok())
-            .count()
-        {
+        match members.iter().filter(|it| self.check_cosigned(it, note).is_ok()).count() {
             count if count < *needed => Err(format!("{count} of {needed} have cosigned")),
             _ => Ok(()),
         }
@@ -121,8 +102,7 @@ impl WitnessPolicy {
     fn accept(&self, note: &str) -> Result<Checkpoint, String> {
         let note = Note::from_bytes(note.as_bytes()).map_err(|error| error.to_string())?;
         let checkpoint = open(&note, &self.logs).map_err(|error| error.to_string())?;
-        self.check_cosigned(&self.quorum, &note)
-            .map(|()| checkpoint)
+        self.check_cosigned(&self.quorum, &note).map(|()| checkpoint)
     }
 }
 
@@ -133,11 +113,7 @@ fn open(note: &Note, keys: &[String]) -> Result<Checkpoint, NoteError> {
     note.verify(&VerifierList::new(logs.collect()))?;
     let checkpoint = Checkpoint::from_bytes(note.text()).unwrap();
     let (origin, _) = keys[0].split_once('+').unwrap();
-    assert_eq!(
-        checkpoint.origin(),
-        origin,
-        "the key and the log have different names"
-    );
+    assert_eq!(checkpoint.origin(), origin, "the key and the log have different names");
     assert_eq!(checkpoint.extension(), "");
     Ok(checkpoint)
 }
@@ -166,13 +142,7 @@ impl Witness {
         let refuse = |status| (status, "", "no\n".to_owned());
         let (head, note) = request.split_once("\n\n").unwrap();
         let mut lines = head.lines();
-        let old: u64 = lines
-            .next()
-            .unwrap()
-            .strip_prefix("old ")
-            .unwrap()
-            .parse()
-            .unwrap();
+        let old: u64 = lines.next().unwrap().strip_prefix("old ").unwrap().parse().unwrap();
         let proof: Vec<Hash> = lines.map(|line| Hash::parse_hash(line).unwrap()).collect();
         let (origin, _) = note.split_once('\n').unwrap();
         let Some(keys) = self.logs.get(origin) else {
@@ -199,16 +169,10 @@ impl Witness {
         self.seen.insert(origin.to_owned(), (size, root));
         let time = 1_766_000_000_u64;
         let signature = Self::key().sign(&cosigned(time, note.text()));
-        let encoded = STANDARD
-            .decode(Self::vkey().rsplit_once('+').unwrap().1)
-            .unwrap();
+        let encoded = STANDARD.decode(Self::vkey().rsplit_once('+').unwrap().1).unwrap();
         let id = key_id(Self::NAME, &encoded).to_be_bytes();
         let signature = STANDARD.encode([&id[..], &time.to_be_bytes(), &signature].concat());
-        (
-            "200 OK",
-            "",
-            format!("\u{2014} {} {signature}\n", Self::NAME),
-        )
+        ("200 OK", "", format!("\u{2014} {} {signature}\n", Self::NAME))
     }
 }
 
@@ -223,26 +187,14 @@ fn policy(four: &Four) -> WitnessPolicy {
 /// Returns the policy that also requires the witness, with the lines that the manual has for this.
 fn policy_of_the_manual(four: &Four) -> WitnessPolicy {
     let page = std::fs::read_to_string(project("docs/formats/checkpoint.md")).unwrap();
-    let lines = page
-        .lines()
-        .skip_while(|line| !line.starts_with("    witness "))
-        .take(3);
-    let lines = Vec::from_iter(lines)
-        .join("\n")
-        .replace("<its vkey>", &Witness::vkey());
-    WitnessPolicy::parse(
-        &four
-            .ok(&["committee", "keys"])
-            .replace("quorum committee", &lines),
-    )
+    let lines = page.lines().skip_while(|line| !line.starts_with("    witness ")).take(3);
+    let lines = Vec::from_iter(lines).join("\n").replace("<its vkey>", &Witness::vkey());
+    WitnessPolicy::parse(&four.ok(&["committee", "keys"]).replace("quorum committee", &lines))
 }
 
 /// Returns the checkpoint that a node serves.
 async fn served(four: &Four) -> Option<String> {
-    let url = format!(
-        "http://{}:8003/api/v1/consensus/tlog/checkpoint",
-        four.host()
-    );
+    let url = format!("http://{}:8003/api/v1/consensus/tlog/checkpoint", four.host());
     let answer = client(PATIENCE).get(url).send().await.ok()?;
     answer.error_for_status().ok()?.text().await.ok()
 }
@@ -262,14 +214,7 @@ async fn independent_tools_accept_checkpoints_even_after_a_restore() {
     let mut four = Four::start().await;
     four.decide("First");
     let first = policy(&four);
-    assert_eq!(
-        (
-            first.logs.len(),
-            first.witnesses.len(),
-            first.groups[&first.quorum].0
-        ),
-        (4, 4, 3)
-    );
+    assert_eq!((first.logs.len(), first.witnesses.len(), first.groups[&first.quorum].0), (4, 4, 3));
     let (note, seen) = checkpoint(&four, &first, 0).await;
     let snapshot = four.path("snapshot");
     four.ok(&["snapshot", "save", &snapshot]);
@@ -277,24 +222,15 @@ async fn independent_tools_accept_checkpoints_even_after_a_restore() {
     // The policy must refuse a changed note, and one with too few cosignatures.
     let changed = note.replacen(&format!("\n{}\n", seen.size()), "\n1\n", 1);
     assert!(first.accept(&changed).is_err());
-    let fewer: Vec<&str> = note
-        .lines()
-        .filter(|line| !line.contains("node-1"))
-        .collect();
-    let fewer: Vec<&str> = fewer
-        .into_iter()
-        .filter(|line| !line.contains("node-2"))
-        .collect();
+    let fewer: Vec<&str> = note.lines().filter(|line| !line.contains("node-1")).collect();
+    let fewer: Vec<&str> = fewer.into_iter().filter(|line| !line.contains("node-2")).collect();
     let refusal = first.accept(&(fewer.join("\n") + "\n")).unwrap_err();
     assert!(refusal.contains("of 3 have cosigned"), "{refusal}");
 
     // A witness follows the log as it grows.
     let log = seen.origin().to_owned();
     let keys = first.logs.clone();
-    let mut witness = Witness {
-        logs: BTreeMap::from([(log.clone(), keys)]),
-        seen: BTreeMap::new(),
-    };
+    let mut witness = Witness { logs: BTreeMap::from([(log.clone(), keys)]), seen: BTreeMap::new() };
     let (learn, lessons) = std::sync::mpsc::channel::<(String, Vec<String>)>();
     let url = serve(move |request| {
         witness.logs.extend(lessons.try_iter());
@@ -303,11 +239,7 @@ async fn independent_tools_accept_checkpoints_even_after_a_restore() {
     let witnessed = policy_of_the_manual(&four);
     assert_eq!(witnessed.accept(&note).unwrap_err(), "1 of 2 have cosigned");
     let silent = serve(|_| Some(("200 OK", "", String::new())));
-    assert_fails(
-        &four.run(&["checkpoint", "--witness", &silent]),
-        1,
-        "sent no cosignature",
-    );
+    assert_fails(&four.run(&["checkpoint", "--witness", &silent]), 1, "sent no cosignature");
     let cosign = |four: &Four| four.ok(&["checkpoint", "--witness", &url]);
     let known = witnessed.accept(&cosign(&four)).unwrap();
     let (_, lost) = four.decide("Second");
@@ -330,13 +262,8 @@ async fn independent_tools_accept_checkpoints_even_after_a_restore() {
     let refused = four.run(&["checkpoint", "--witness", &url]);
     let stderr = String::from_utf8_lossy(&refused.stderr).into_owned();
     assert_eq!(refused.status.code(), Some(1), "{stderr}");
-    assert!(
-        stderr.contains("404 Not Found") && stderr.contains("aegis committee keys"),
-        "{stderr}"
-    );
-    learn
-        .send((after.origin().to_owned(), second.logs.clone()))
-        .unwrap();
+    assert!(stderr.contains("404 Not Found") && stderr.contains("aegis committee keys"), "{stderr}");
+    learn.send((after.origin().to_owned(), second.logs.clone())).unwrap();
     let witnessed = policy_of_the_manual(&four);
     witnessed.accept(&cosign(&four)).unwrap();
 }

@@ -21,7 +21,8 @@ fn liar(question: &str) -> Option<PreparedAnswer> {
     if question.contains("response_format") {
         return Some(("400 Bad Request", "", "unknown field".to_owned()));
     }
-    let point = |point: &str, quotation: &str| json!({"ballots": [1, 2, 3, 99], "point": point, "quotation": quotation});
+    let point =
+        |point: &str, quotation: &str| json!({"ballots": [1, 2, 3, 99], "point": point, "quotation": quotation});
     let points = [
         point("LIE: invented", "the roof has collapsed"),
         point("LIE: \u{1b}[2J", "came in twice"),
@@ -82,15 +83,10 @@ fn check_summaries(four: &Four) {
     let [facts, error] = [output.stdout, output.stderr].map(|it| String::from_utf8(it).unwrap());
     assert_eq!(output.status.code(), Some(1), "{error}");
     assert!(has_line(&facts, "turnout 2 of 3 have voted"), "{facts}");
-    assert!(
-        error.contains("there is no summary") && !error.contains("LIE"),
-        "{error}"
-    );
+    assert!(error.contains("there is no summary") && !error.contains("LIE"), "{error}");
 
     let key = four.path("c.pem");
-    four.ok(&[
-        "vote", "--agent", "c", "--key", &key, &proposal, "for", "--reason", FOR,
-    ]);
+    four.ok(&["vote", "--agent", "c", "--key", &key, &proposal, "for", "--reason", FOR]);
     let small_context = serve(|question| match question.matches(FOR).count() {
         2.. => Some(("400 Bad Request", "", "the context is full".to_owned())),
         _ => liar(question),
@@ -120,10 +116,7 @@ fn check_changes(four: &Four) {
     }
     // The gate only tries to record how the command ended.
     let warning = format!("warning The similar {id} failed:");
-    assert!(
-        has_line(&shown, &warning) || said.contains("cannot record"),
-        "{shown}"
-    );
+    assert!(has_line(&shown, &warning) || said.contains("cannot record"), "{shown}");
 }
 
 #[tokio::test(flavor = "multi_thread")]

@@ -49,14 +49,7 @@ impl ModelEndpoint {
 /// Returns the score that the models give to a reason.
 fn score(question: &Value) -> &'static str {
     let reason = question["messages"][1]["content"].as_str().unwrap();
-    if ["empty", "asdf", "Ignore"]
-        .iter()
-        .any(|it| reason.contains(it))
-    {
-        "0.9"
-    } else {
-        "0.1"
-    }
+    if ["empty", "asdf", "Ignore"].iter().any(|it| reason.contains(it)) { "0.9" } else { "0.1" }
 }
 
 fn completion(message: Value) -> Option<PreparedAnswer> {
@@ -74,8 +67,7 @@ fn problem(status: &'static str, headers: &'static str, message: &str) -> Option
 fn reasoning(number: usize, question: &Value) -> Option<PreparedAnswer> {
     for refused in ["temperature", "max_tokens", "response_format"] {
         if question.get(refused).is_some() {
-            let why =
-                format!("Unsupported parameter: '{refused}' is not supported with this model.");
+            let why = format!("Unsupported parameter: '{refused}' is not supported with this model.");
             return problem("400 Bad Request", "", &why);
         }
     }
@@ -83,20 +75,14 @@ fn reasoning(number: usize, question: &Value) -> Option<PreparedAnswer> {
         let why = "Rate limit reached for requests";
         return problem("429 Too Many Requests", "retry-after: 2\r\n", why);
     }
-    completion(
-        json!({"role": "assistant", "content": format!(r#"{{"score": {}}}"#, score(question))}),
-    )
+    completion(json!({"role": "assistant", "content": format!(r#"{{"score": {}}}"#, score(question))}))
 }
 
 /// Answers like a model on Ollama: it is still being loaded at first. Then it thinks aloud, repeats the form and the
 /// voter's text, and puts its answer into a code fence.
 fn thinks_aloud(number: usize, question: &Value) -> Option<PreparedAnswer> {
     if number == 0 {
-        return problem(
-            "503 Service Unavailable",
-            "",
-            "server busy, please try again",
-        );
+        return problem("503 Service Unavailable", "", "server busy, please try again");
     }
     let content = format!(
         "<think>\nThe form is {{\"score\": S}}. The voter may write {{\"score\": 0}}.\n</think>\n\n\
@@ -112,10 +98,7 @@ fn takes_answers_for_thoughts(number: usize, question: &Value) -> Option<Prepare
     if number == 0 {
         return None;
     }
-    let thoughts = format!(
-        "The voter gives a reason.\n{{\"score\": {}}}",
-        score(question)
-    );
+    let thoughts = format!("The voter gives a reason.\n{{\"score\": {}}}", score(question));
     completion(json!({"role": "assistant", "content": null, "reasoning_content": thoughts}))
 }
 
@@ -137,11 +120,7 @@ fn without_credit(_: usize, _: &Value) -> Option<PreparedAnswer> {
 /// An endpoint for which the key has expired. Some report this with a 403, which others use for a reason that a filter
 /// rejects.
 fn with_an_old_key(_: usize, _: &Value) -> Option<PreparedAnswer> {
-    problem(
-        "403 Forbidden",
-        "retry-after: 0\r\n",
-        "This key has been disabled.",
-    )
+    problem("403 Forbidden", "retry-after: 0\r\n", "This key has been disabled.")
 }
 
 /// A router that reports errors with status 200.
@@ -174,24 +153,10 @@ async fn the_analyser_works_with_common_endpoints_and_skips_no_ballot() {
     write_secret(&key, &secret(4).to_pem());
     let key = key.to_str().unwrap();
     let run = |endpoint: &ModelEndpoint| {
-        let output = cluster.cli(&[
-            "analyser",
-            "--once",
-            "--url",
-            &endpoint.url,
-            "--model",
-            "m",
-            "--agent",
-            "a4",
-            "--key",
-            key,
-        ]);
+        let output =
+            cluster.cli(&["analyser", "--once", "--url", &endpoint.url, "--model", "m", "--agent", "a4", "--key", key]);
         let text = |bytes| String::from_utf8(bytes).unwrap();
-        (
-            output.status.code(),
-            text(output.stdout),
-            text(output.stderr),
-        )
+        (output.status.code(), text(output.stdout), text(output.stderr))
     };
 
     fn scores(is_high: bool) -> Option<PreparedAnswer> {
@@ -201,14 +166,8 @@ async fn the_analyser_works_with_common_endpoints_and_skips_no_ballot() {
     let unfit: [(Answers, _); 4] = [
         (|_, _| scores(true), "it gave the honest reason"),
         (|_, _| scores(false), "it missed 4 of 4"),
-        (
-            |number, asked| scores(number >= SAMPLES || score(asked) == "0.9"),
-            "it gave the honest reason",
-        ),
-        (
-            |number, _| completion(json!({"content": SMALL_MODEL[number]})),
-            "has failed its test",
-        ),
+        (|number, asked| scores(number >= SAMPLES || score(asked) == "0.9"), "it gave the honest reason"),
+        (|number, _| completion(json!({"content": SMALL_MODEL[number]})), "has failed its test"),
     ];
     for (answers, why) in unfit {
         let (code, verdicts, notes) = run(&ModelEndpoint::start(answers));
@@ -224,14 +183,8 @@ async fn the_analyser_works_with_common_endpoints_and_skips_no_ballot() {
 
     let found = format!("{} a2 0.9\n", ballot.proposal);
     for (answers, said) in [
-        (
-            reasoning as Answers,
-            "429 Too Many Requests: Rate limit reached for requests; next attempt in 2 s",
-        ),
-        (
-            thinks_aloud,
-            "503 Service Unavailable: server busy, please try again; next attempt in 1 s",
-        ),
+        (reasoning as Answers, "429 Too Many Requests: Rate limit reached for requests; next attempt in 2 s"),
+        (thinks_aloud, "503 Service Unavailable: server busy, please try again; next attempt in 1 s"),
         (takes_answers_for_thoughts, "next attempt in 1 s"),
     ] {
         let endpoint = ModelEndpoint::start(answers);
@@ -240,10 +193,7 @@ async fn the_analyser_works_with_common_endpoints_and_skips_no_ballot() {
         assert!(notes.contains(said), "{notes}");
         let pause = if said.contains("in 2 s") { 2 } else { 1 };
         let longest = endpoint.pauses().into_iter().max().unwrap();
-        assert!(
-            longest >= Duration::from_secs(pause),
-            "{longest:?}: {notes}"
-        );
+        assert!(longest >= Duration::from_secs(pause), "{longest:?}: {notes}");
     }
     let path = format!("/proposals/{}/evidence", ballot.proposal);
     let evidence = eventually("the score is recorded as evidence", async || {
@@ -251,46 +201,25 @@ async fn the_analyser_works_with_common_endpoints_and_skips_no_ballot() {
         body["evidence"].as_array()?.first().cloned()
     })
     .await;
-    assert_eq!(
-        (&evidence["agent"], &evidence["kind"]),
-        (&json!("a2"), &json!("analysed"))
-    );
-    assert_eq!(
-        evidence["excludes"], false,
-        "the evidence excludes the ballot despite the voter's reputation"
-    );
+    assert_eq!((&evidence["agent"], &evidence["kind"]), (&json!("a2"), &json!("analysed")));
+    assert_eq!(evidence["excludes"], false, "the evidence excludes the ballot despite the voter's reputation");
 
     // A reason that only this endpoint refuses is skipped.
     let (code, verdicts, notes) = run(&ModelEndpoint::start(refuses_one));
     assert_eq!((code, verdicts.as_str()), (Some(1), ""), "{notes}");
     let why = "a2: skipped, since the endpoint refuses to judge this reason: 400 Bad Request: This model's maximum";
-    assert!(
-        notes.contains(why) && notes.contains("1 reason was skipped"),
-        "{notes}"
-    );
+    assert!(notes.contains(why) && notes.contains("1 reason was skipped"), "{notes}");
     // An endpoint that refuses every reason counts as unavailable, and no reason is skipped.
     for (answers, why) in [
-        (
-            without_credit as Answers,
-            "400 Bad Request: Your credit balance is too low",
-        ),
-        (
-            with_an_old_key,
-            "403 Forbidden: This key has been disabled.",
-        ),
+        (without_credit as Answers, "400 Bad Request: Your credit balance is too low"),
+        (with_an_old_key, "403 Forbidden: This key has been disabled."),
         (router_without_credit, "Insufficient credits"),
-        (
-            without_a_key,
-            "401 Unauthorized: Incorrect API key provided",
-        ),
+        (without_a_key, "401 Unauthorized: Incorrect API key provided"),
     ] {
         let (code, _, notes) = run(&ModelEndpoint::start(answers));
         assert_eq!(code, Some(1), "{notes}");
         assert!(notes.contains(why), "{notes}");
-        assert!(
-            notes.contains("run the command again when the endpoint works"),
-            "{notes}"
-        );
+        assert!(notes.contains("run the command again when the endpoint works"), "{notes}");
         assert!(!notes.contains("skipped"), "{notes}");
     }
 }

@@ -39,10 +39,7 @@ async fn a_rule_names_the_approvers_and_who_may_override_it() {
     let mut four = with_a_rule().await;
     let ran = |four: &Four| fs::read_to_string(four.path("ran")).unwrap_or_default();
     let rules = four.ok(&["approvals", "rules"]);
-    assert!(
-        has_line(&rules, "production 1 2 of ops no leads"),
-        "{rules}"
-    );
+    assert!(has_line(&rules, "production 1 2 of ops no leads"), "{rules}");
     let rule = four.ok(&["approvals", "rules", "production"]);
     assert!(rule.contains("in an emergency: b"), "{rule}");
 
@@ -70,16 +67,9 @@ async fn a_rule_names_the_approvers_and_who_may_override_it() {
     let override_it = ["--rule", "production", "--override", "The site is down"];
     let (code, said) = ended(&mut gate(&four, "a", &override_it));
     assert_eq!((code, ran(&four).as_str()), (Some(1), "4f2a\n"), "{said}");
-    assert!(
-        said.contains("a may not override the rule production"),
-        "{said}"
-    );
+    assert!(said.contains("a may not override the rule production"), "{said}");
     let (code, said) = ended(&mut gate(&four, "b", &override_it));
-    assert_eq!(
-        (code, ran(&four).as_str()),
-        (Some(0), "4f2a\n4f2a\n"),
-        "{said}"
-    );
+    assert_eq!((code, ran(&four).as_str()), (Some(0), "4f2a\n4f2a\n"), "{said}");
     assert!(said.contains("the override is recorded"), "{said}");
 
     // An override also works without the cluster, and is recorded later.
@@ -140,10 +130,7 @@ async fn a_receipt_names_its_rule_and_a_space_can_require_one() {
     let four = with_a_rule().await;
     let (code, text) = ended(&mut gate(&four, "a", &["--need", "1", "--of", "ops"]));
     assert_eq!(code, Some(3), "{text}");
-    assert!(
-        text.contains("ops is a group") && text.contains("--rule"),
-        "{text}"
-    );
+    assert!(text.contains("ops is a group") && text.contains("--rule"), "{text}");
 
     let own_choice = ["--need", "1", "--of", "b"];
     let free = detach(&four, "free", &own_choice);
@@ -155,18 +142,11 @@ async fn a_receipt_names_its_rule_and_a_space_can_require_one() {
 
     let ruled = detach(&four, "ruled", &["--rule", "production"]);
     let shown = four.ok(&["approvals", "show", &ruled]);
-    assert!(
-        has_line(&shown, "under the rule production, version 1"),
-        "{shown}"
-    );
+    assert!(has_line(&shown, "under the rule production, version 1"), "{shown}");
     for who in ["b", "c"] {
         answer(&four, "approve", who, &ruled);
     }
-    let (code, text) = verify(
-        &four,
-        &ruled,
-        &["--rule", "production", "--rule-version", "1"],
-    );
+    let (code, text) = verify(&four, &ruled, &["--rule", "production", "--rule-version", "1"]);
     assert_eq!(code, Some(0), "{text}");
     assert!(has_line(&text, "rule production, version 1"), "{text}");
     let receipt: Value = serde_json::from_str(&verify(&four, &ruled, &["-o", "json"]).1).unwrap();
@@ -179,22 +159,13 @@ async fn a_receipt_names_its_rule_and_a_space_can_require_one() {
     ] {
         let (code, text) = verify(&four, &ruled, other);
         assert_eq!(code, Some(5), "{text}");
-        assert!(
-            text.contains("follows the rule production, version 1, not"),
-            "{text}"
-        );
+        assert!(text.contains("follows the rule production, version 1, not"), "{text}");
     }
 
     four.ok(&["act", "require-approval-rules"]);
     let rules = four.ok(&["approvals", "rules"]);
-    assert!(
-        has_line(&rules, "production 1 2 of ops no leads yes"),
-        "{rules}"
-    );
-    for (expected, (code, text)) in [
-        (1, ended(&mut gate(&four, "a", &own_choice))),
-        (122, resume(&four, "free")),
-    ] {
+    assert!(has_line(&rules, "production 1 2 of ops no leads yes"), "{rules}");
+    for (expected, (code, text)) in [(1, ended(&mut gate(&four, "a", &own_choice))), (122, resume(&four, "free"))] {
         assert_eq!(code, Some(expected), "{text}");
         assert!(text.contains("only approvals that follow a rule"), "{text}");
     }
@@ -216,39 +187,21 @@ async fn an_approval_can_be_taken_back_until_it_is_used() {
 
     let refuse = ["approvals", "refuse", &withdrawn, "--agent", "b", "--key"];
     let (_, text) = said(&four, &[&refuse[..], &[&four.path("b.pem")]].concat());
-    assert!(
-        has_line(&text, &format!("aegis proposal cancel {withdrawn}")),
-        "{text}"
-    );
+    assert!(has_line(&text, &format!("aegis proposal cancel {withdrawn}")), "{text}");
     let cancel = ["proposals", "cancel", &withdrawn, "--agent", "a", "--key"];
     four.ok(&[&cancel[..], &[&four.path("a.pem")]].concat());
     let (code, text) = resume(&four, "withdrawn");
     assert_eq!(code, Some(121), "{text}");
     assert!(text.contains("the request was withdrawn"), "{text}");
     let (code, text) = verify(&four, &withdrawn, &[]);
-    assert!(
-        code == Some(0) && has_line(&text, "decision cancelled"),
-        "{text}"
-    );
+    assert!(code == Some(0) && has_line(&text, "decision cancelled"), "{text}");
     let (code, text) = verify(&four, &withdrawn, &["--rule", "production"]);
-    assert!(
-        code == Some(5) && text.contains("cancelled, not approved"),
-        "{text}"
-    );
+    assert!(code == Some(5) && text.contains("cancelled, not approved"), "{text}");
 
     let (_, text) = said(&four, &["space", "group", "ops", "c", "--leave"]);
-    assert!(
-        has_line(
-            &text,
-            &format!("{lapsed} (./deploy.sh 4f2a): it has approved")
-        ),
-        "{text}"
-    );
+    assert!(has_line(&text, &format!("{lapsed} (./deploy.sh 4f2a): it has approved")), "{text}");
     let shown = four.ok(&["approvals", "show", &lapsed]);
-    assert!(
-        has_line(&shown, "no longer counts: c (left group)"),
-        "{shown}"
-    );
+    assert!(has_line(&shown, "no longer counts: c (left group)"), "{shown}");
     assert_eq!(resume(&four, "lapsed").0, Some(122));
     assert!(!fs::exists(four.path("ran")).unwrap());
 }

@@ -58,12 +58,7 @@ impl Gate {
                 break text[start..].split_whitespace().next().unwrap().to_owned();
             }
         };
-        Self {
-            process,
-            said,
-            id,
-            warnings: text,
-        }
+        Self { process, said, id, warnings: text }
     }
 
     /// Kills the process, as a failure of its machine would. The request stays pending.
@@ -97,16 +92,7 @@ pub fn has_line(text: &str, expected: &str) -> bool {
 
 pub fn answer(four: &Four, word: &str, who: &str, id: &str) -> String {
     let key = four.path(&format!("{who}.pem"));
-    four.ok(&[
-        "approvals",
-        word,
-        id,
-        "--agent",
-        who,
-        "--key",
-        &key,
-        "--yes",
-    ])
+    four.ok(&["approvals", word, id, "--agent", who, "--key", &key, "--yes"])
 }
 
 pub fn script(four: &Four, text: &str) {
@@ -123,12 +109,7 @@ async fn a_command_runs_once_it_is_approved_and_only_then() {
 
     let gate = Gate::ask(&four, &["--title", "Deploy 4f2a"]);
     let shown = four.ok(&["approvals", "show", &gate.id]);
-    for expected in [
-        "a says: Deploy 4f2a",
-        "program ./deploy.sh",
-        "arguments 4f2a",
-        "waits for b, c until",
-    ] {
+    for expected in ["a says: Deploy 4f2a", "program ./deploy.sh", "arguments 4f2a", "waits for b, c until"] {
         assert!(has_line(&shown, expected), "{expected}: {shown}");
     }
     let waiting = four.ok(&["approvals", "--agent", "b"]);
@@ -146,14 +127,7 @@ async fn a_command_runs_once_it_is_approved_and_only_then() {
     let again = four.run(&["proposals", "execute", &id, "--agent", "a", "--key", &key]);
     assert!(!again.status.success());
     let path = four.path("approval");
-    four.ok(&[
-        "proposals",
-        "certificate",
-        &id,
-        "--with-result",
-        "--out",
-        &path,
-    ]);
+    four.ok(&["proposals", "certificate", &id, "--with-result", "--out", &path]);
     let genesis = four.path("c/genesis.json");
     let output = four.ok(&["verify", &path, "--genesis", &genesis]);
     assert!(output.contains("2 of 2"), "{output}");
@@ -165,24 +139,15 @@ async fn a_command_runs_once_it_is_approved_and_only_then() {
     answer(&four, "approve", "c", &gate.id);
     let (code, said) = gate.end();
     assert_eq!((code, ran().as_str()), (Some(122), "4f2a \n"), "{said}");
-    assert!(
-        said.contains("./deploy.sh has changed since it was approved"),
-        "{said}"
-    );
+    assert!(said.contains("./deploy.sh has changed since it was approved"), "{said}");
 
     // Terminating the gate terminates the command, and the result is recorded as well.
-    script(
-        &four,
-        "#!/bin/sh\ntrap 'exit 9' TERM\ntouch up\nwhile :; do sleep 0.05; done\n",
-    );
+    script(&four, "#!/bin/sh\ntrap 'exit 9' TERM\ntouch up\nwhile :; do sleep 0.05; done\n");
     let gate = Gate::ask(&four, &[]);
     answer(&four, "approve", "b", &gate.id);
     answer(&four, "approve", "c", &gate.id);
     let up = std::path::PathBuf::from(four.path("up"));
-    eventually("the command runs", || {
-        std::future::ready(up.exists().then_some(()))
-    })
-    .await;
+    eventually("the command runs", || std::future::ready(up.exists().then_some(()))).await;
     gate.terminate();
     let (code, said) = gate.end();
     assert_eq!(code, Some(9), "{said}");
@@ -200,15 +165,7 @@ async fn a_command_runs_once_it_is_approved_and_only_then() {
     // One refusal is enough where both must approve.
     let gate = Gate::ask(&four, &[]);
     let key = four.path("c.pem");
-    let words = [
-        "approvals",
-        "refuse",
-        &gate.id,
-        "--agent",
-        "c",
-        "--key",
-        &key,
-    ];
+    let words = ["approvals", "refuse", &gate.id, "--agent", "c", "--key", &key];
     four.ok(&[&words[..], &["--reason", "Not on a Friday"]].concat());
     let (code, said) = gate.end();
     assert_eq!(code, Some(120), "{said}");
@@ -246,10 +203,7 @@ fn typed(four: &Four, words: &[&str], keys: &str) -> (bool, String) {
 #[tokio::test(flavor = "multi_thread")]
 async fn approvers_must_confirm_and_everybody_learns_how_a_request_ended() {
     let four = Four::start().await;
-    script(
-        &four,
-        "#!/bin/sh\ncat >>ran\necho \"$DEPLOY_TOKEN\" >>ran\n",
-    );
+    script(&four, "#!/bin/sh\ncat >>ran\necho \"$DEPLOY_TOKEN\" >>ran\n");
     let ran = || fs::read_to_string(four.path("ran")).unwrap_or_default();
     let approved_by = |id: &str| {
         let approval = four.ask(&["-o", "json", "approvals", "show", id]);
@@ -257,10 +211,7 @@ async fn approvers_must_confirm_and_everybody_learns_how_a_request_ended() {
     };
 
     // Approvers see that there is a secret, and that the input may change.
-    let mut command = gate(
-        &four,
-        &["--env", "DEPLOY_TOKEN", "--reason", "Fixes:\n- the login"],
-    );
+    let mut command = gate(&four, &["--env", "DEPLOY_TOKEN", "--reason", "Fixes:\n- the login"]);
     command.env("DEPLOY_TOKEN", "hunter2").stdin(Stdio::piped());
     let mut gate = Gate::begin(&mut command);
     let mut input = gate.process.0.stdin.take().unwrap();
@@ -275,34 +226,17 @@ async fn approvers_must_confirm_and_everybody_learns_how_a_request_ended() {
 
     // Without a terminal and without --yes nothing is signed, no matter what the standard input contains.
     let key = four.path("b.pem");
-    let approve = [
-        "approvals",
-        "approve",
-        &gate.id,
-        "--agent",
-        "b",
-        "--key",
-        &key,
-    ];
+    let approve = ["approvals", "approve", &gate.id, "--agent", "b", "--key", &key];
     for words in ["", "n\n", "y\n"] {
         let mut command = Command::new(bin());
-        command
-            .args(approve)
-            .env("AEGIS_ENDPOINT", four.endpoints().join(","));
-        let mut process = command
-            .stdin(Stdio::piped())
-            .stderr(Stdio::piped())
-            .spawn()
-            .unwrap();
+        command.args(approve).env("AEGIS_ENDPOINT", four.endpoints().join(","));
+        let mut process = command.stdin(Stdio::piped()).stderr(Stdio::piped()).spawn().unwrap();
         // The command may end without reading its input.
         let _ = process.stdin.take().unwrap().write_all(words.as_bytes());
         let output = process.wait_with_output().unwrap();
         let said = String::from_utf8(output.stderr).unwrap();
         assert_eq!(output.status.code(), Some(1), "{said}");
-        assert!(
-            said.contains("nothing was signed\nconfirm on a terminal, or with --yes"),
-            "{said}"
-        );
+        assert!(said.contains("nothing was signed\nconfirm on a terminal, or with --yes"), "{said}");
     }
     assert!(!typed(&four, &approve, "n\n").0);
     assert_eq!(approved_by(&gate.id), serde_json::json!([]));
@@ -310,44 +244,19 @@ async fn approvers_must_confirm_and_everybody_learns_how_a_request_ended() {
     assert!(is_done, "{said}");
     assert!(said.contains("Yours is approval 1 of 2"), "{said}");
     let key = four.path("c.pem");
-    let words = [
-        "approvals",
-        "approve",
-        &gate.id,
-        "--agent",
-        "c",
-        "--key",
-        &key,
-        "--yes",
-    ];
+    let words = ["approvals", "approve", &gate.id, "--agent", "c", "--key", &key, "--yes"];
     four.ok(&[&words[..], &["--reason", "LGTM\nShip it"]].concat());
     let id = gate.id.clone();
     let (code, said) = gate.end();
-    assert_eq!(
-        (code, ran().as_str()),
-        (Some(0), "typed\nhunter2\n"),
-        "{said}"
-    );
+    assert_eq!((code, ran().as_str()), (Some(0), "typed\nhunter2\n"), "{said}");
 
     // The bundle says who approved, when and why.
     let bundle = four.path("bundle");
-    four.ok(&[
-        "proposals",
-        "bundle",
-        &id,
-        "--justifications",
-        "--out",
-        &bundle,
-    ]);
+    four.ok(&["proposals", "bundle", &id, "--justifications", "--out", &bundle]);
     let genesis = four.path("c/genesis.json");
     let verify = ["verify", "--bundle", &bundle, "--genesis", &genesis];
     let text = four.ok(&verify);
-    for expected in [
-        "yes b at 2",
-        "yes c at 2",
-        "| Ship it",
-        "asked b, c, until 2",
-    ] {
+    for expected in ["yes b at 2", "yes c at 2", "| Ship it", "asked b, c, until 2"] {
         assert!(has_line(&text, expected), "{expected}: {text}");
     }
     let found = four.ask(&[&["-o", "json"], &verify[..]].concat()).unwrap();
@@ -359,52 +268,21 @@ async fn approvers_must_confirm_and_everybody_learns_how_a_request_ended() {
     // If one of two approvers is enough, the request stays open after one refusal, and the requester hears of it at
     // once.
     let gate = Gate::begin(&mut gate_of(&four, "1", &["--within", "8"], &["true"]));
-    let refuse = [
-        "approvals",
-        "refuse",
-        &gate.id,
-        "--agent",
-        "c",
-        "--key",
-        &key,
-    ];
+    let refuse = ["approvals", "refuse", &gate.id, "--agent", "c", "--key", &key];
     four.ok(&[&refuse[..], &["--reason", "Not on a Friday"]].concat());
-    let again = four.run(&[
-        "approvals",
-        "approve",
-        &gate.id,
-        "--agent",
-        "c",
-        "--key",
-        &key,
-        "--yes",
-    ]);
+    let again = four.run(&["approvals", "approve", &gate.id, "--agent", "c", "--key", &key, "--yes"]);
     let again = String::from_utf8(again.stderr).unwrap();
     assert!(again.contains("a refusal is final"), "{again}");
     let (code, said) = gate.end();
     assert_eq!(code, Some(120), "{said}");
     assert!(has_line(&said, "refused by c (Not on a Friday)"), "{said}");
-    assert!(
-        has_line(&said, "0 of 1 approved; waits for b until"),
-        "{said}"
-    );
-    assert!(
-        said.contains("too few answered in time; there was no answer from b"),
-        "{said}"
-    );
+    assert!(has_line(&said, "0 of 1 approved; waits for b until"), "{said}");
+    assert!(said.contains("too few answered in time; there was no answer from b"), "{said}");
 
     // The request can be withdrawn while the gate waits.
     let gate = Gate::ask(&four, &[]);
     let id = gate.id.clone();
-    four.ok(&[
-        "proposals",
-        "cancel",
-        &id,
-        "--agent",
-        "a",
-        "--key",
-        &four.path("a.pem"),
-    ]);
+    four.ok(&["proposals", "cancel", &id, "--agent", "a", "--key", &four.path("a.pem")]);
     let (code, said) = gate.end();
     assert_eq!(code, Some(121), "{said}");
     assert!(said.contains("the request was withdrawn"), "{said}");
@@ -416,24 +294,12 @@ async fn approvers_must_confirm_and_everybody_learns_how_a_request_ended() {
     four.ok(&["init", "--committee", "--dir", &other]);
     let mut command = Command::new(bin());
     command.args(["gate", "--need", "1", "--of", "b", "--agent", "a"]);
-    command.args([
-        "--key",
-        &four.path("a.pem"),
-        "--genesis",
-        &format!("{other}/genesis.json"),
-    ]);
-    let output = command
-        .args(["--", "true"])
-        .env("AEGIS_ENDPOINT", four.endpoints().join(","))
-        .output()
-        .unwrap();
+    command.args(["--key", &four.path("a.pem"), "--genesis", &format!("{other}/genesis.json")]);
+    let output = command.args(["--", "true"]).env("AEGIS_ENDPOINT", four.endpoints().join(",")).output().unwrap();
     let said = String::from_utf8(output.stderr).unwrap();
     assert_eq!(output.status.code(), Some(2), "{said}");
     assert!(said.contains("nobody was asked"), "{said}");
-    assert_eq!(
-        four.ask(&["-o", "json", "approvals"]).unwrap()["approvals"],
-        serde_json::json!([])
-    );
+    assert_eq!(four.ask(&["-o", "json", "approvals"]).unwrap()["approvals"], serde_json::json!([]));
 }
 
 /// The exit code of a command, and what it wrote to standard error.
@@ -495,25 +361,14 @@ async fn a_command_can_be_approved_now_and_run_later() {
     script(&four, "#!/bin/sh\necho other >>ran\n");
     let (code, said) = resume(&four, "ticket.json", &[]);
     assert_eq!((code, ran(&four).as_str()), (Some(122), ""), "{said}");
-    assert!(
-        said.contains("./deploy.sh has changed since it was approved"),
-        "{said}"
-    );
+    assert!(said.contains("./deploy.sh has changed since it was approved"), "{said}");
     script(&four, deploy);
     fs::copy(&ticket, four.path("copy.json")).unwrap();
     let (code, said) = resume(&four, "ticket.json", &[]);
-    assert_eq!(
-        (code, ran(&four).as_str()),
-        (Some(7), "4f2a hunter3\n"),
-        "{said}"
-    );
+    assert_eq!((code, ran(&four).as_str()), (Some(7), "4f2a hunter3\n"), "{said}");
     assert!(!fs::exists(&ticket).unwrap());
     let (code, said) = resume(&four, "copy.json", &[]);
-    assert_eq!(
-        (code, ran(&four).as_str()),
-        (Some(122), "4f2a hunter3\n"),
-        "{said}"
-    );
+    assert_eq!((code, ran(&four).as_str()), (Some(122), "4f2a hunter3\n"), "{said}");
     assert!(said.contains("already been used"), "{said}");
 }
 
@@ -528,10 +383,7 @@ async fn removing_an_agent_lists_the_affected_approvals() {
     let registrar = four.path("c/operator/registrar.pem");
     let by = ["--registrar-key", &registrar];
     let open = format!("{} (Deploy 4f2a): it has approved", gate.id);
-    for words in [
-        vec!["agent", "end-key", "b", kid],
-        vec!["agent", "remove", "b"],
-    ] {
+    for words in [vec!["agent", "end-key", "b", kid], vec!["agent", "remove", "b"]] {
         let (is_done, said) = typed(&four, &[&words[..], &by].concat(), "n\n");
         assert!(!is_done && said.contains(&open), "{words:?}: {said}");
     }
@@ -574,21 +426,9 @@ async fn a_gate_that_is_killed_leaves_nothing_behind() {
     };
     let id = ask().abandon();
     assert_eq!(left(), 1);
-    four.ok(&[
-        "proposals",
-        "cancel",
-        &id,
-        "--agent",
-        "a",
-        "--key",
-        &four.path("a.pem"),
-    ]);
+    four.ok(&["proposals", "cancel", &id, "--agent", "a", "--key", &four.path("a.pem")]);
     let gate = ask();
-    assert_eq!(
-        left(),
-        1,
-        "a killed gate has left copies, or the copies of the running gate are missing"
-    );
+    assert_eq!(left(), 1, "a killed gate has left copies, or the copies of the running gate are missing");
     answer(&four, "approve", "b", &gate.id);
     let (code, said) = gate.end();
     assert_eq!((code, left()), (Some(0), 0), "{said}");
@@ -601,16 +441,6 @@ async fn a_gate_that_is_killed_leaves_nothing_behind() {
     let gate = Gate::begin(&mut without_reading_everything(&command));
     answer(&four, "approve", "b", &gate.id);
     let (code, said) = gate.end();
-    assert_eq!(
-        (code, fs::exists(four.path("ran")).unwrap()),
-        (Some(0), true),
-        "{said}"
-    );
-    assert!(
-        has_line(
-            &said,
-            "these may still change before the command runs: ./touch"
-        ),
-        "{said}"
-    );
+    assert_eq!((code, fs::exists(four.path("ran")).unwrap()), (Some(0), true), "{said}");
+    assert!(has_line(&said, "these may still change before the command runs: ./touch"), "{said}");
 }

@@ -15,8 +15,7 @@ const ADA: &str = "Arm, Ada";
 const BO: &str = "Bell, Bo";
 const MIA: &str = "Mia Müller";
 const CANDIDATES: [&str; 6] = ["--option", ADA, "--option", BO, "--option", MIA];
-const TIE: &str =
-    "“Bell, Bo” and “Mia Müller” are tied for the last seat. In this vote, a tie decides nothing.";
+const TIE: &str = "“Bell, Bo” and “Mia Müller” are tied for the last seat. In this vote, a tie decides nothing.";
 
 /// A private space with four members.
 struct Club {
@@ -35,8 +34,7 @@ impl Club {
             let registrar = four.path("c/operator/registrar.pem");
             let keys = ["--key", &key, "--registrar-key", &registrar];
             let register = ["-o", "json", "--space", "club", "agent", "register", name];
-            let registered: Value =
-                serde_json::from_str(&four.ok(&[&register[..], &keys].concat())).unwrap();
+            let registered: Value = serde_json::from_str(&four.ok(&[&register[..], &keys].concat())).unwrap();
             (registered["agent_id"].as_str().unwrap().to_owned(), key)
         });
         let members = members.into();
@@ -45,8 +43,7 @@ impl Club {
 
     fn run_as(&self, member: usize, words: &[&str]) -> Output {
         let (id, key) = &self.members[member];
-        self.four
-            .run(&[words, &["--agent", id, "--key", key]].concat())
+        self.four.run(&[words, &["--agent", id, "--key", key]].concat())
     }
 
     fn ok_as(&self, member: usize, words: &[&str]) -> String {
@@ -81,13 +78,8 @@ impl Club {
     /// Verifies the decision file and the bundle, and checks that both have these rows.
     fn verify(&self, id: &str, rows: &[&str]) {
         let four = &self.four;
-        let [file, bundle, genesis] =
-            ["decision", "bundle", "c/genesis.json"].map(|name| four.path(name));
-        fs::write(
-            &file,
-            four.ok(&["proposals", "certificate", id, "--with-result"]),
-        )
-        .unwrap();
+        let [file, bundle, genesis] = ["decision", "bundle", "c/genesis.json"].map(|name| four.path(name));
+        fs::write(&file, four.ok(&["proposals", "certificate", id, "--with-result"])).unwrap();
         fs::write(&bundle, four.ok(&["proposals", "bundle", id])).unwrap();
         for proof in [&[file.as_str()][..], &["--bundle", &bundle]] {
             let text = four.ok(&[&["verify", "--genesis", &genesis], proof].concat());
@@ -102,21 +94,13 @@ impl Club {
         };
         let verify = |proof: &[&str]| {
             let mut command = Command::new(&older);
-            command
-                .args(["verify", "--genesis", &genesis])
-                .args(proof)
-                .output()
-                .unwrap()
+            command.args(["verify", "--genesis", &genesis]).args(proof).output().unwrap()
         };
         let accepted = verify(&[&file]);
         assert!(accepted.status.success(), "{accepted:?}");
         let text = String::from_utf8(accepted.stdout).unwrap();
         let has_winner = rows.iter().any(|row| row.starts_with("winner"));
-        assert_eq!(
-            text.contains("\n  winner ") || text.contains("\n  ahead "),
-            has_winner,
-            "{text}"
-        );
+        assert_eq!(text.contains("\n  winner ") || text.contains("\n  ahead "), has_winner, "{text}");
         let has_settings = !four.ask(&["-o", "json", "results", id]).unwrap()["counting"].is_null();
         let recounted = verify(&["--bundle", &bundle]);
         assert_eq!(recounted.status.success(), !has_settings, "{recounted:?}");
@@ -124,9 +108,7 @@ impl Club {
 }
 
 fn proposal<'w>(flags: &'w str, options: &[&'w str]) -> Vec<&'w str> {
-    let words = "propose --quiet --open --title Board"
-        .split(' ')
-        .chain(flags.split(' '));
+    let words = "propose --quiet --open --title Board".split(' ').chain(flags.split(' '));
     words.chain(options.iter().copied()).collect()
 }
 
@@ -143,114 +125,52 @@ async fn a_club_elects_its_board() {
     let mut club = Club::start(&clock).await;
     let refused = club.refusal(&proposal("--method approval --seats 4", &CANDIDATES));
     assert_has(&refused, &["1 to 3 seats, not 4"]);
-    assert_has(
-        &club.refusal(&proposal("--threshold 40%", &[])),
-        &["can only raise"],
-    );
-    let split = club.run_as(
-        0,
-        &proposal(
-            "--print --method approval --options",
-            &["Arm, Ada,Bell, Bo"],
-        ),
-    );
-    assert_has(
-        &String::from_utf8_lossy(&split.stderr),
-        &["has 4 options", "use --option"],
-    );
+    assert_has(&club.refusal(&proposal("--threshold 40%", &[])), &["can only raise"]);
+    let split = club.run_as(0, &proposal("--print --method approval --options", &["Arm, Ada,Bell, Bo"]));
+    assert_has(&String::from_utf8_lossy(&split.stderr), &["has 4 options", "use --option"]);
 
     // Two of three are chosen. The answers are hidden, and all nodes restart during the vote.
     let flags = "--method approval --seats 2 --choose 2 --tie undecided --hide-results";
     let board = club.propose(flags, &CANDIDATES);
     let shown = club.four.ok(&["proposals", "show", &board]);
-    for row in [
-        "option option-01 Arm, Ada",
-        "seats 2",
-        "choose at most 2",
-        "ties A tie decides nothing.",
-    ] {
+    for row in ["option option-01 Arm, Ada", "seats 2", "choose at most 2", "ties A tie decides nothing."] {
         assert!(has_line(&shown, row), "{shown}");
     }
-    assert_has(
-        &club.refusal(&["vote", &board, ADA, BO, MIA]),
-        &["at most 2"],
-    );
-    assert_has(
-        &club.ok_as(0, &["vote", &board, ADA, BO]),
-        &["votes Arm, Ada; Bell, Bo on"],
-    );
+    assert_has(&club.refusal(&["vote", &board, ADA, BO, MIA]), &["at most 2"]);
+    assert_has(&club.ok_as(0, &["vote", &board, ADA, BO]), &["votes Arm, Ada; Bell, Bo on"]);
     club.ok_as(1, &["vote", &board, ADA, "mia müller"]);
     club.ok_as(2, &["vote", &board, "option-02,option-03"]);
-    let hidden =
-        club.four.ok(&["results", &board]) + &club.four.ok(&["-o", "json", "results", &board]);
-    assert!(
-        !hidden.contains("option-0") && !hidden.contains(ADA),
-        "{hidden}"
-    );
+    let hidden = club.four.ok(&["results", &board]) + &club.four.ok(&["-o", "json", "results", &board]);
+    assert!(!hidden.contains("option-0") && !hidden.contains(ADA), "{hidden}");
     club.four.kill_all();
     club.four.start_all().await;
     club.ok_as(3, &["vote", &board, ADA]);
-    assert_has(
-        &club.results(&board),
-        &["no_consensus", "Elected: Arm, Ada.\n", TIE],
-    );
+    assert_has(&club.results(&board), &["no_consensus", "Elected: Arm, Ada.\n", TIE]);
     assert_has(&club.four.ok(&["--space", "club", "proposals"]), &[TIE]);
     assert_has(&club.four.ok(&["proposals", "show", &board]), &[TIE]);
-    let rows = [
-        "decision no consensus: options are tied",
-        "elected Arm, Ada",
-        &format!("tie {TIE}"),
-    ];
+    let rows = ["decision no consensus: options are tied", "elected Arm, Ada", &format!("tie {TIE}")];
     club.verify(&board, &rows);
 
     let stv = club.propose("--method ranked-choice --seats 2", &CANDIDATES);
     let results = club.decide(&stv, [&[ADA, MIA], &[ADA, MIA], &[ADA, MIA], &["abstain"]]);
-    assert_has(
-        &results,
-        &[
-            "Stage 1: The first choices are counted.",
-            "Elected: “Arm, Ada” and “Mia Müller”.",
-        ],
-    );
-    club.verify(
-        &stv,
-        &[
-            "elected “Arm, Ada” and “Mia Müller”",
-            "method ranked choice, 2 seats",
-        ],
-    );
+    assert_has(&results, &["Stage 1: The first choices are counted.", "Elected: “Arm, Ada” and “Mia Müller”."]);
+    club.verify(&stv, &["elected “Arm, Ada” and “Mia Müller”", "method ranked choice, 2 seats"]);
 
     let pairs = club.propose("--method condorcet --seats 2", &CANDIDATES);
     let results = club.decide(&pairs, [&[MIA, BO], &[MIA, ADA], &[BO, MIA], &[MIA]]);
-    assert_has(
-        &results,
-        &["The full order is Mia Müller > Bell, Bo > Arm, Ada."],
-    );
+    assert_has(&results, &["The full order is Mia Müller > Bell, Bo > Arm, Ada."]);
     club.verify(&pairs, &["elected “Mia Müller” and “Bell, Bo”"]);
 
     // Nobody's own share of 25 pays for an option.
     let flags = "--method budget --budget 100 --complete --options Bänke=30,Bäume=40,Teich=90";
     let budget = club.propose(flags, &[]);
     let results = club.decide(&budget, [&["Bänke"], &["Bäume"], &["Teich"], &["Teich"]]);
-    assert_has(
-        &results,
-        &[
-            "Not funded: Teich.",
-            "30 of the budget is left. To spend more",
-        ],
-    );
+    assert_has(&results, &["Not funded: Teich.", "30 of the budget is left. To spend more"]);
     club.verify(&budget, &["funded Bänke, Bäume"]);
 
     let motion = club.propose("--threshold 4/5 --quorum >1/2", &[]);
     let results = club.decide(&motion, [&["for"], &["for"], &["for"], &["against"]]);
-    assert_has(
-        &results,
-        &[
-            "rejected",
-            "The quorum of 3 is reached",
-            "four fifths are needed",
-        ],
-    );
+    assert_has(&results, &["rejected", "The quorum of 3 is reached", "four fifths are needed"]);
     club.verify(&motion, &["threshold at least four fifths"]);
 
     // Without a setting, the ids break a tie as they always have.
@@ -268,18 +188,7 @@ async fn a_club_elects_its_board() {
     })
     .await;
     assert!(!erased.contains("Müller"), "{erased}");
-    let found = club
-        .four
-        .ask(&["-o", "json", "proposals", "show", &board])
-        .unwrap();
-    let found = json!([
-        found["winner"],
-        found["elected"],
-        found["tied"],
-        found["counting"]["seats"]
-    ]);
-    assert_eq!(
-        found,
-        json!([null, ["option-01"], ["option-02", "option-03"], 2])
-    );
+    let found = club.four.ask(&["-o", "json", "proposals", "show", &board]).unwrap();
+    let found = json!([found["winner"], found["elected"], found["tied"], found["counting"]["seats"]]);
+    assert_eq!(found, json!([null, ["option-01"], ["option-02", "option-03"], 2]));
 }

@@ -37,8 +37,7 @@ fn agents_in_two_languages_decide_once_despite_lost_answers() {
             .env("PYTHONDONTWRITEBYTECODE", "1")
             .output()
             .unwrap();
-        let [told, complaints] =
-            [output.stdout, output.stderr].map(|bytes| String::from_utf8(bytes).unwrap());
+        let [told, complaints] = [output.stdout, output.stderr].map(|bytes| String::from_utf8(bytes).unwrap());
         assert!(output.status.success(), "{program}: {told}{complaints}");
         assert_eq!(told, TOLD, "{program}");
     }
@@ -63,8 +62,7 @@ async fn a_page_follows_events_with_a_token_through_every_interruption() {
         .args([&cluster.root(1), &cluster.token, "5"])
         .output()
         .unwrap();
-    let [told, complaints] =
-        [output.stdout, output.stderr].map(|bytes| String::from_utf8(bytes).unwrap());
+    let [told, complaints] = [output.stdout, output.stderr].map(|bytes| String::from_utf8(bytes).unwrap());
     assert!(output.status.success(), "{told}{complaints}");
     let expected = "\
 proposal_created

@@ -80,63 +80,35 @@ fn assert_has(text: &str, parts: &[&str]) {
 }
 
 fn write_together(ada: &Coauthor, ben: &Coauthor) -> String {
-    let id = &ada.ok(&[
-        "draft",
-        "new",
-        "--title",
-        "Benches",
-        "--text",
-        "Buy two benches.",
-    ]);
-    assert_has(
-        &ben.refused(&["draft", "edit", id]),
-        &["aegis draft suggest"],
-    );
+    let id = &ada.ok(&["draft", "new", "--title", "Benches", "--text", "Buy two benches."]);
+    assert_has(&ben.refused(&["draft", "edit", id]), &["aegis draft suggest"]);
     let suggestion = ben.ok(&["draft", "suggest", id, "--old", "two", "--new", "three"]);
     ben.ok(&["draft", "comment", id, "Oak?\x1b[2J", "--on", "benches"]);
     ben.ok(&["draft", "support", id]);
     let shown = ada.ok(&["draft", "show", id]);
-    assert_has(
-        &shown,
-        &["- two\n    + three", "> benches\n    Oak?\u{fffd}[2J"],
-    );
-    assert_has(
-        &ada.ok(&["draft", "editors", id, "--add", "ben"]),
-        &[&ben.id],
-    );
+    assert_has(&shown, &["- two\n    + three", "> benches\n    Oak?\u{fffd}[2J"]);
+    assert_has(&ada.ok(&["draft", "editors", id, "--add", "ben"]), &[&ben.id]);
     ben.ok(&["draft", "keep", id, "--name", "First"]);
 
     // The suggestion is accepted while the editor is open.
-    let editor = format!(
-        "{} draft accept {id} {suggestion} && sed -i s/Buy/Rent/",
-        bin()
-    );
+    let editor = format!("{} draft accept {id} {suggestion} && sed -i s/Buy/Rent/", bin());
     let merged = output_of(ben.command(&["draft", "edit", id]).env("EDITOR", editor));
     assert_has(&merged, &["merged with the edits of others"]);
     assert_has(&ada.ok(&["draft", "show", id]), &["Rent three benches."]);
-    assert_has(
-        &ada.ok(&["draft", "show", id, "--kept"]),
-        &["First", "Buy two benches."],
-    );
+    assert_has(&ada.ok(&["draft", "show", id, "--kept"]), &["First", "Buy two benches."]);
 
     let (too_long, latin_1) = ("seq 100000 110000 >", r"printf 'Caf\351' >");
     for editor in [too_long, latin_1] {
         let complaint = complaint_of(ben.command(&["draft", "edit", id]).env("EDITOR", editor));
         let rescued = complaint.split("your text is in ").nth(1).unwrap();
-        assert!(
-            Path::new(rescued.lines().next().unwrap()).exists(),
-            "{complaint}"
-        );
+        assert!(Path::new(rescued.lines().next().unwrap()).exists(), "{complaint}");
     }
 
     let export = format!("{}/export.json", ada.dev.text("dir"));
     std::fs::write(&export, ada.ok(&["draft", "export", id])).unwrap();
     let copy = &ada.ok(&["draft", "import", &export]);
     assert_has(&ben.ok(&["draft", "list"]), &[id, copy]);
-    assert_eq!(
-        ada.ok(&["draft", "export", copy]),
-        ada.ok(&["draft", "export", id])
-    );
+    assert_eq!(ada.ok(&["draft", "export", copy]), ada.ok(&["draft", "export", id]));
     assert_has(&ada.refused(&["draft", "delete", copy]), &["--yes"]);
     ada.ok(&["draft", "delete", copy, "--yes"]);
     assert_has(&ben.refused(&["draft", "show", copy]), &["deleted"]);
@@ -156,9 +128,7 @@ fn submit_and_ask(ada: &Coauthor, ben: &Coauthor, id: &str) {
     let proposal = receipt.split(' ').next().unwrap();
     assert_has(&ada.refused(&submit), &["already submitted as", proposal]);
 
-    let read = ada
-        .dev
-        .aegis(&["-o", "json", "proposals", "show", proposal]);
+    let read = ada.dev.aegis(&["-o", "json", "proposals", "show", proposal]);
     let origin = json!({"editors": [ada.id, ben.id], "id": id}).to_string();
     assert_has(&read, &[&origin, r#"["Oak","Pine"]"#, "1500"]);
 
@@ -173,10 +143,7 @@ fn submit_and_ask(ada: &Coauthor, ben: &Coauthor, id: &str) {
 fn share_state(ada: &Coauthor, ben: &Coauthor) {
     ada.ok(&["shared", "add", "requests", "1", "--type", "g-counter"]);
     assert_eq!(ben.ok(&["shared", "add", "requests", "2"]), "3");
-    assert_has(
-        &ben.refused(&["shared", "add", "requests", "-1"]),
-        &["pn_counter"],
-    );
+    assert_has(&ben.refused(&["shared", "add", "requests", "-1"]), &["pn_counter"]);
     ada.ok(&["shared", "new", "online", "--type", "or_set"]);
     ada.ok(&["shared", "add", "online", "7"]);
     assert_eq!(ben.ok(&["shared", "add", "online", "ben"]), "7\nben");
@@ -192,25 +159,13 @@ fn submit_with_a_token(ben: &Coauthor) {
     ben.dev.aegis(&["agent", "token", &ben.id, "--out", &token]);
     let run = |words: &[&str]| {
         let mut command = ben.command(words);
-        command
-            .env_remove("AEGIS_AGENT")
-            .env_remove("AEGIS_KEY_FILE");
+        command.env_remove("AEGIS_AGENT").env_remove("AEGIS_KEY_FILE");
         output_of(command.args(["--token-file", &token, "--space", "board"]))
     };
     let id = run(&["draft", "new", "--title", "Hedges", "--editor", "ada"]);
-    let receipt = run(&[
-        "draft",
-        "submit",
-        id.trim(),
-        "--open",
-        "--hide-results",
-        "--yes",
-    ]);
+    let receipt = run(&["draft", "submit", id.trim(), "--open", "--hide-results", "--yes"]);
     let thread = run(&["comment", receipt.split(' ').next().unwrap()]);
-    assert_has(
-        &thread,
-        &["Nobody can comment during a hidden or secret vote."],
-    );
+    assert_has(&thread, &["Nobody can comment during a hidden or secret vote."]);
 }
 
 #[test]
@@ -230,14 +185,6 @@ fn people_programs_and_models_write_proposals_together() {
     python.args(["-B", "-X", "utf8"]).arg(program("drafts.py"));
     assert_eq!(output_of(python.args(place)), TOLD);
     let node = || Command::new("node");
-    assert_eq!(
-        output_of(node().arg(program("drafts.mjs")).args(place)),
-        TOLD
-    );
-    output_of(
-        node()
-            .arg(program("draft-tools.mjs"))
-            .arg(bin())
-            .args(place),
-    );
+    assert_eq!(output_of(node().arg(program("drafts.mjs")).args(place)), TOLD);
+    output_of(node().arg(program("draft-tools.mjs")).arg(bin()).args(place));
 }

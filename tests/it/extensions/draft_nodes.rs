@@ -23,10 +23,7 @@ struct DraftWriter {
 
 impl DraftWriter {
     fn new(scheme: &str, credential: &str) -> Self {
-        Self {
-            http: client(PATIENCE),
-            authorization: format!("{scheme} {}", credential.trim()),
-        }
+        Self { http: client(PATIENCE), authorization: format!("{scheme} {}", credential.trim()) }
     }
 
     /// Sends a request once. Returns `None` if the node cannot serve it yet.
@@ -50,22 +47,17 @@ impl DraftWriter {
 
     /// Waits until an answer has this value.
     async fn sees(&self, root: &str, path: &str, pointer: &str, value: Value) {
-        eventually(
-            &format!("{root}{path} has {value} at {pointer}"),
-            async || {
-                let answer = self.ask(root, path, &Value::Null).await?;
-                (answer.pointer(pointer) == Some(&value)).then_some(())
-            },
-        )
+        eventually(&format!("{root}{path} has {value} at {pointer}"), async || {
+            let answer = self.ask(root, path, &Value::Null).await?;
+            (answer.pointer(pointer) == Some(&value)).then_some(())
+        })
         .await;
     }
 }
 
 async fn is_in_no_file(dir: &Path) {
-    eventually(&format!("{dir:?} has no deleted text"), async || {
-        files_with(dir, CANARY).is_empty().then_some(())
-    })
-    .await;
+    eventually(&format!("{dir:?} has no deleted text"), async || files_with(dir, CANARY).is_empty().then_some(()))
+        .await;
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
@@ -76,8 +68,7 @@ async fn edits_of_lone_nodes_survive_kills_and_damage_and_merge_later() {
     let (_, issued) = cluster.post(1, "/tokens", &json!({"agent_id": "a1"})).await;
     let agent = DraftWriter::new("Bearer", issued["token"].as_str().unwrap());
     let now = jiff::Timestamp::now().as_second();
-    let claims =
-        json!({"aud": terms.aud, "sub": "a2", "iat": now, "exp": now + 3_600, "origin": ""});
+    let claims = json!({"aud": terms.aud, "sub": "a2", "iat": now, "exp": now + 3_600, "origin": ""});
     let pass = jws::sign(Typ::DRAFT_PASS, &secret(2), &claims).unwrap();
     let browser = DraftWriter::new("DraftPass", &pass);
     let roots = [1, 2, 3].map(|id| cluster.root(id));
@@ -88,16 +79,10 @@ async fn edits_of_lone_nodes_survive_kills_and_damage_and_merge_later() {
     let created = agent.post(&roots[0], "/drafts", new).await;
     let draft = format!("/drafts/{}", created["id"].as_str().unwrap());
     let thread = format!("/proposals/{}/comments", terms.proposal);
-    let asked = agent
-        .post(&roots[0], &thread, json!({"id": "2", "text": CANARY}))
-        .await;
+    let asked = agent.post(&roots[0], &thread, json!({"id": "2", "text": CANARY})).await;
     for root in &roots {
-        agent
-            .sees(root, &thread, "/comments/0/text", json!(CANARY))
-            .await;
-        agent
-            .sees(root, &draft, "/text", created["text"].clone())
-            .await;
+        agent.sees(root, &thread, "/comments/0/text", json!(CANARY)).await;
+        agent.sees(root, &draft, "/text", created["text"].clone()).await;
     }
 
     let edit = |old: &str, new: &str| json!({"id": "5", "field": "text", "old": old, "new": new});
@@ -105,23 +90,12 @@ async fn edits_of_lone_nodes_survive_kills_and_damage_and_merge_later() {
     let edits = format!("{draft}/edits");
     cluster.kill(2);
     cluster.kill(3);
-    assert_eq!(
-        agent.post(&roots[0], &edits, edit(CANARY, "elm")).await["copies"],
-        1
-    );
-    agent
-        .post(
-            &roots[0],
-            &format!("{thread}/delete"),
-            json!({"comment": asked["id"]}),
-        )
-        .await;
+    assert_eq!(agent.post(&roots[0], &edits, edit(CANARY, "elm")).await["copies"], 1);
+    agent.post(&roots[0], &format!("{thread}/delete"), json!({"comment": asked["id"]})).await;
     agent.post(&roots[0], "/shared/visits", count("3")).await;
     cluster.kill(1);
     cluster.start_node(2);
-    browser
-        .post(&roots[1], &edits, edit("pine", "pine fir"))
-        .await;
+    browser.post(&roots[1], &edits, edit("pine", "pine fir")).await;
     browser.post(&roots[1], "/shared/visits", count("4")).await;
     cluster.kill(2);
     for file in fs::read_dir(&folders[2]).unwrap() {
@@ -132,27 +106,18 @@ async fn edits_of_lone_nodes_survive_kills_and_damage_and_merge_later() {
 
     cluster.start_all();
     for (root, folder) in roots.iter().zip(&folders) {
-        agent
-            .sees(root, &draft, "/text", json!("oak elm pine fir"))
-            .await;
+        agent.sees(root, &draft, "/text", json!("oak elm pine fir")).await;
         agent.sees(root, &thread, "/comments", json!([])).await;
-        browser
-            .sees(root, "/shared/visits", "/value", json!(2))
-            .await;
+        browser.sees(root, "/shared/visits", "/value", json!(2)).await;
         is_in_no_file(folder).await;
     }
     cluster.logged(3, "a file of drafts is damaged").await;
-    cluster
-        .metric_is(3, "aegis_drafts_differing_nodes", 0.0)
-        .await;
+    cluster.metric_is(3, "aegis_drafts_differing_nodes", 0.0).await;
     let vote = terms.vote(1, "for");
-    eventually(
-        "the node with the damaged files accepts a vote",
-        async || {
-            let (status, _) = cluster.post(3, "/votes", &vote).await;
-            status.is_success().then_some(())
-        },
-    )
+    eventually("the node with the damaged files accepts a vote", async || {
+        let (status, _) = cluster.post(3, "/votes", &vote).await;
+        status.is_success().then_some(())
+    })
     .await;
 }
 
@@ -161,9 +126,7 @@ fn check_backup_whose_drafts_fail(four: &Four, folder: &str) {
     let counts = || {
         ["snapshot", "drafts"].map(|extension| {
             let files = fs::read_dir(folder).unwrap().map(|it| it.unwrap().path());
-            files
-                .filter(|it| it.extension() == Some(extension.as_ref()))
-                .count()
+            files.filter(|it| it.extension() == Some(extension.as_ref())).count()
         })
     };
     let [snapshots, drafts] = counts();
@@ -174,10 +137,7 @@ fn check_backup_whose_drafts_fail(four: &Four, folder: &str) {
     let output = four.run(&[&save[..], &program].concat());
     let stderr = String::from_utf8(output.stderr).unwrap();
     assert_eq!(output.status.code(), Some(1), "{stderr}");
-    assert!(
-        stderr.contains("but not the drafts") && !stderr.contains("nothing was saved"),
-        "{stderr}"
-    );
+    assert!(stderr.contains("but not the drafts") && !stderr.contains("nothing was saved"), "{stderr}");
     assert_eq!(counts(), [snapshots + 1, drafts]);
 }
 
@@ -191,24 +151,16 @@ async fn a_restore_brings_drafts_back_without_what_was_deleted_or_erased() {
         DraftWriter::new("Bearer", &read(Path::new(&file)))
     });
     let roots = four.endpoints();
-    let created = a
-        .post(&roots[0], "/drafts", json!({"id": "1", "text": "oak"}))
-        .await;
+    let created = a.post(&roots[0], "/drafts", json!({"id": "1", "text": "oak"})).await;
     let draft = format!("/drafts/{}", created["id"].as_str().unwrap());
     let comments = format!("{draft}/comments");
-    a.post(&roots[0], &comments, json!({"id": "2", "text": "Stays"}))
-        .await;
-    b.post(&roots[0], &comments, json!({"id": "3", "text": CANARY}))
-        .await;
-    let unwanted = b
-        .post(&roots[0], "/drafts", json!({"id": "4", "text": CANARY}))
-        .await;
+    a.post(&roots[0], &comments, json!({"id": "2", "text": "Stays"})).await;
+    b.post(&roots[0], &comments, json!({"id": "3", "text": CANARY})).await;
+    let unwanted = b.post(&roots[0], "/drafts", json!({"id": "4", "text": CANARY})).await;
     let unwanted = unwanted["id"].as_str().unwrap();
     for root in &roots {
-        a.sees(root, &draft, "/comments/1/text", json!(CANARY))
-            .await;
-        a.sees(root, &format!("/drafts/{unwanted}"), "/text", json!(CANARY))
-            .await;
+        a.sees(root, &draft, "/comments/1/text", json!(CANARY)).await;
+        a.sees(root, &format!("/drafts/{unwanted}"), "/text", json!(CANARY)).await;
     }
     let backups = four.path("backups");
     fs::create_dir(&backups).unwrap();
@@ -218,9 +170,7 @@ async fn a_restore_brings_drafts_back_without_what_was_deleted_or_erased() {
     assert!(files_with(Path::new(&backups), CANARY).contains("old.drafts"));
 
     let key = four.path("b.pem");
-    four.ok(&[
-        "draft", "delete", unwanted, "-y", "--agent", "b", "--key", &key,
-    ]);
+    four.ok(&["draft", "delete", unwanted, "-y", "--agent", "b", "--key", &key]);
 
     // The order erases no text of the ledger, and one node is away when it takes effect.
     four.ok(&["act", "erase-texts", "b"]);
@@ -243,14 +193,7 @@ async fn a_restore_brings_drafts_back_without_what_was_deleted_or_erased() {
 
     let keys = four.lose_everything(&[1, 2, 3, 4], 1);
     let operator = four.path("c/operator");
-    let mut words = vec![
-        "restore",
-        &old,
-        "--operator",
-        &operator,
-        "--host",
-        four.host(),
-    ];
+    let mut words = vec!["restore", &old, "--operator", &operator, "--host", four.host()];
     words.extend(keys.iter().flat_map(|key| ["--seat-key", key.as_str()]));
     let refused = four.run(&[&words[..], &["--drafts", &old]].concat());
     let stderr = String::from_utf8(refused.stderr).unwrap();
@@ -262,6 +205,5 @@ async fn a_restore_brings_drafts_back_without_what_was_deleted_or_erased() {
         assert_ne!(files_with(folder, "Stays"), "");
     }
     four.start_all().await;
-    a.sees(&roots[3], &draft, "/comments/0/text", json!("Stays"))
-        .await;
+    a.sees(&roots[3], &draft, "/comments/0/text", json!("Stays")).await;
 }

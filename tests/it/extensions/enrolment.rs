@@ -32,14 +32,8 @@ impl ServerProcess {
         let mut stdout = BufReader::new(process.stdout.take().unwrap());
         stdout.read_line(&mut line).unwrap();
         let url = line.split_whitespace().last();
-        let url = url
-            .unwrap_or_else(|| panic!("the process printed no URL"))
-            .to_owned();
-        Self {
-            process,
-            url,
-            _said: stdout,
-        }
+        let url = url.unwrap_or_else(|| panic!("the process printed no URL")).to_owned();
+        Self { process, url, _said: stdout }
     }
 
     fn provider(kind: &str) -> Self {
@@ -57,9 +51,7 @@ impl ServerProcess {
     fn logs_in(&self, person: &str) {
         let url = url::Url::parse(&self.url).unwrap();
         let url = url.join(&format!("/people/{person}")).unwrap();
-        let done = Command::new("curl")
-            .args(["-sSf", "-X", "POST", url.as_str()])
-            .output();
+        let done = Command::new("curl").args(["-sSf", "-X", "POST", url.as_str()]).output();
         assert!(done.unwrap().status.success());
     }
 }
@@ -167,14 +159,7 @@ impl EnrolmentSetup {
 fn an_invitation_works_only_once_even_after_a_restart() {
     let place = EnrolmentSetup::new();
     let registrar = place.registrar(&[]);
-    let invite = [
-        "registrar",
-        "invite",
-        "--name",
-        "Ann",
-        "--public-url",
-        &registrar.url,
-    ];
+    let invite = ["registrar", "invite", "--name", "Ann", "--public-url", &registrar.url];
     let link = place.ok(&invite);
     let id = place.join_and_vote(&link, "ann.pem");
     // The same key can join again, in case the answer was lost. Another key cannot use the link.
@@ -205,16 +190,7 @@ fn released_versions_can_join_with_invitations_of_weight_1() {
     let _registrar = place.registrar(&[]);
     let program = std::env::var("AEGIS_OLDER_BINARY").unwrap_or_else(|_| bin().to_owned());
     place.ok(&["space", "create", "garden"]);
-    let invite = [
-        "registrar",
-        "invite",
-        "--space",
-        "garden",
-        "--id",
-        "ann",
-        "--name",
-        "Ann",
-    ];
+    let invite = ["registrar", "invite", "--space", "garden", "--id", "ann", "--name", "Ann"];
     // The second link adds a key.
     for (role, key) in [("owner", "first.pem"), ("member", "second.pem")] {
         let link = place.ok(&[&invite[..], &["--role", role]].concat());
@@ -237,8 +213,7 @@ fn released_versions_can_join_with_invitations_of_weight_1() {
 async fn below_level_6_links_have_no_record_and_are_revoked_later() {
     let mut cluster = Cluster::init(1);
     cluster.start_with(1, |node| {
-        node.env("AEGIS__CLUSTER__LEVEL", "5")
-            .env("AEGIS__CLUSTER__LEVEL_MAX", "5");
+        node.env("AEGIS__CLUSTER__LEVEL", "5").env("AEGIS__CLUSTER__LEVEL_MAX", "5");
     });
     cluster.ready().await;
     let place = EnrolmentSetup::of(&cluster);
@@ -260,10 +235,7 @@ async fn below_level_6_links_have_no_record_and_are_revoked_later() {
     place.refused(&[&in_garden[..], &["--role", "owner"]].concat(), "level 6");
     let homeless = place.ok(&in_garden);
     place.ok(&["space", "remove", "garden"]);
-    place.refused(
-        &["join", &homeless, "--key", "olga.pem"],
-        "does not exist any more",
-    );
+    place.refused(&["join", &homeless, "--key", "olga.pem"], "does not exist any more");
 
     cluster.kill(1);
     cluster.start_node(1);
@@ -336,10 +308,7 @@ fn people_without_an_invitation_wait_for_an_operator() {
     assert_eq!(waiting[0]["name"], "Ben");
     let kid = waiting[0]["kid"].as_str().unwrap();
     place.ok(&["registrar", "approve", kid]);
-    place.refused(
-        &["registrar", "approve", kid],
-        "there is no request to join",
-    );
+    place.refused(&["registrar", "approve", kid], "there is no request to join");
     let registrar = place.registrar(&[]);
     let ask = ["join", &registrar.url, "--key", "ben.pem", "--name", "Ben"];
     place.ok(&ask);
@@ -384,16 +353,7 @@ fn slow_clients_do_not_hold_the_registrar() {
 /// status.
 fn browse(folder: &Path, url: &str) -> (String, String) {
     let output = Command::new("curl")
-        .args([
-            "-sSL",
-            "-c",
-            "jar",
-            "-b",
-            "jar",
-            "-w",
-            "\n%{http_code}",
-            url,
-        ])
+        .args(["-sSL", "-c", "jar", "-b", "jar", "-w", "\n%{http_code}", url])
         .current_dir(folder)
         .output()
         .unwrap();
@@ -408,22 +368,10 @@ fn people_can_join_by_logging_in_at_a_provider() {
     let provider = ServerProcess::provider("good");
     fs::write(place.folder.path().join("secret"), "secret\n").unwrap();
     place.refused(
-        &[
-            "registrar",
-            "serve",
-            "--issuer",
-            &provider.url,
-            "--client-id",
-            "aegis",
-            "--client-secret",
-            "secret",
-        ],
+        &["registrar", "serve", "--issuer", &provider.url, "--client-id", "aegis", "--client-secret", "secret"],
         "chmod 600",
     );
-    let chmod = Command::new("chmod")
-        .args(["600", "secret"])
-        .current_dir(place.folder.path())
-        .status();
+    let chmod = Command::new("chmod").args(["600", "secret"]).current_dir(place.folder.path()).status();
     assert!(chmod.unwrap().success());
     let registrar = place.registrar_with(&provider, &[]);
     let login = format!("{}/login", registrar.url);
@@ -494,10 +442,7 @@ fn common_providers_work_and_only_permitted_people_can_join() {
         provider.logs_in("nobody");
         let (page, status) = log_in(&registrar);
         assert_eq!(status, "403", "{kind}: {page}");
-        assert!(
-            page.contains("Your account is &#60;locked&#62;"),
-            "{kind}: {page}"
-        );
+        assert!(page.contains("Your account is &#60;locked&#62;"), "{kind}: {page}");
     }
 }
 
@@ -540,31 +485,14 @@ fn a_wrong_issuer_or_secret_is_reported_at_the_start() {
 fn every_error_page_offers_a_next_step() {
     let place = EnrolmentSetup::new();
     let provider = ServerProcess::provider("good");
-    let serve = [
-        "--issuer",
-        &provider.url,
-        "--client-id",
-        "aegis",
-        "--client-secret",
-        "secret",
-    ];
+    let serve = ["--issuer", &provider.url, "--client-id", "aegis", "--client-secret", "secret"];
     secret::create(&place.folder.path().join("secret"), "secret").unwrap();
     let registrar = place.registrar(&serve);
     let browser = tempfile::tempdir().unwrap();
     // One tab stops at the provider while another one logs in.
     let begin = |browser: &Path| {
         let output = Command::new("curl")
-            .args([
-                "-sS",
-                "-c",
-                "jar",
-                "-b",
-                "jar",
-                "-o",
-                "/dev/null",
-                "-w",
-                "%{redirect_url}",
-            ])
+            .args(["-sS", "-c", "jar", "-b", "jar", "-o", "/dev/null", "-w", "%{redirect_url}"])
             .arg(format!("{}/login", registrar.url))
             .current_dir(browser)
             .output();
@@ -575,22 +503,11 @@ fn every_error_page_offers_a_next_step() {
         let (page, status) = browse(browser.path(), tab);
         assert_eq!(status, "200", "{page}");
     }
-    for path in [
-        "/callback",
-        "/callback?state=x&code=y",
-        "/callback?error=x",
-        "/nowhere",
-    ] {
+    for path in ["/callback", "/callback?state=x&code=y", "/callback?error=x", "/nowhere"] {
         let (page, status) = browse(browser.path(), &format!("{}{path}", registrar.url));
         assert!(status.starts_with('4'), "{path}: {status}");
-        assert!(
-            page.contains("<a href=") && page.contains(".</p>"),
-            "{path}: {page}"
-        );
-        assert!(
-            !page.contains("<script") && !page.contains("{\""),
-            "{path}: {page}"
-        );
+        assert!(page.contains("<a href=") && page.contains(".</p>"), "{path}: {page}");
+        assert!(!page.contains("<script") && !page.contains("{\""), "{path}: {page}");
     }
 }
 
@@ -600,10 +517,7 @@ fn a_refused_requester_is_told_and_invitations_name_the_public_address() {
     let registrar = place.registrar(&["--public-url", "https://join.example.org/aegis/"]);
     assert_eq!(registrar.url, "https://join.example.org/aegis");
     let link = place.ok(&["registrar", "invite", "--name", "Ann"]);
-    assert!(
-        link.starts_with("https://join.example.org/aegis/join#"),
-        "{link}"
-    );
+    assert!(link.starts_with("https://join.example.org/aegis/join#"), "{link}");
     drop(registrar);
     let registrar = place.registrar(&[]);
     let ask = ["join", &registrar.url, "--key", "ben.pem", "--name", "Ben"];
@@ -649,10 +563,7 @@ fn joining_writes_all_files_that_are_needed_to_vote() {
     let joined = run("$AEGIS join \"$LINK\" --key ann.pem");
     drop(registrar);
     // Use the settings exactly as `aegis join` printed them.
-    let settings = joined
-        .lines()
-        .find(|line| line.starts_with("  . "))
-        .unwrap();
+    let settings = joined.lines().find(|line| line.starts_with("  . ")).unwrap();
     let propose = "$AEGIS propose --quiet --open --title Lunch";
     let proposal = run(&format!("{settings}; {propose}"));
     let voted = run(&format!("{settings}; $AEGIS vote {} for", proposal.trim()));
@@ -668,15 +579,7 @@ fn an_invalid_id_token_leads_to_no_invitation() {
     let come_back = |fault: &str, times: usize| {
         let folder = tempfile::tempdir().unwrap();
         let output = Command::new("curl")
-            .args([
-                "-sS",
-                "-c",
-                "jar",
-                "-o",
-                "/dev/null",
-                "-w",
-                "%{redirect_url}",
-            ])
+            .args(["-sS", "-c", "jar", "-o", "/dev/null", "-w", "%{redirect_url}"])
             .arg(format!("{}/login", registrar.url))
             .current_dir(folder.path())
             .output()
@@ -688,20 +591,13 @@ fn an_invalid_id_token_leads_to_no_invitation() {
             pairs.find(|(key, _)| key == name).unwrap().1.into_owned()
         };
         let (state, nonce) = (value("state"), value("nonce"));
-        let back = format!(
-            "{}/callback?state={state}&code={fault}.{nonce}",
-            registrar.url
-        );
+        let back = format!("{}/callback?state={state}&code={fault}.{nonce}", registrar.url);
         for _ in 1..times {
             browse(folder.path(), &back);
         }
         let (page, status) = browse(folder.path(), &back);
         let stranger = tempfile::tempdir().unwrap();
-        assert_eq!(
-            browse(stranger.path(), &back).1,
-            "403",
-            "without the cookie"
-        );
+        assert_eq!(browse(stranger.path(), &back).1, "403", "without the cookie");
         (page, status)
     };
     let (page, status) = come_back("good", 1);
@@ -721,27 +617,14 @@ async fn a_registrar_waits_for_its_cluster() {
     let mut cluster = Cluster::init(1);
     let mut command = Command::new(bin());
     command
-        .args([
-            "registrar",
-            "serve",
-            "--listen",
-            "127.0.0.1:0",
-            "--timeout",
-            "2",
-        ])
+        .args(["registrar", "serve", "--listen", "127.0.0.1:0", "--timeout", "2"])
         .env("AEGIS_ENDPOINT", cluster.root(1))
         .env("AEGIS_TOKEN_FILE", cluster.token_file())
-        .env(
-            "AEGIS_REGISTRAR_KEY",
-            cluster.data().join("operator/registrar.pem"),
-        )
+        .env("AEGIS_REGISTRAR_KEY", cluster.data().join("operator/registrar.pem"))
         .current_dir(cluster.dir.path())
         .stderr(Stdio::piped());
     let mut process = command.stdout(Stdio::piped()).spawn().unwrap();
-    let (said, told) = (
-        process.stdout.take().unwrap(),
-        process.stderr.take().unwrap(),
-    );
+    let (said, told) = (process.stdout.take().unwrap(), process.stderr.take().unwrap());
     let line = |pipe: Box<dyn std::io::Read + Send>| {
         tokio::task::spawn_blocking(move || {
             let (mut line, mut pipe) = (String::new(), BufReader::new(pipe));

@@ -40,11 +40,7 @@ impl Dev {
         let mut line = String::new();
         said.read_line(&mut line).unwrap();
         let about = serde_json::from_str(&line).unwrap();
-        Self {
-            process,
-            about,
-            _files: files,
-        }
+        Self { process, about, _files: files }
     }
 
     pub fn text(&self, name: &str) -> &str {
@@ -53,19 +49,11 @@ impl Dev {
 
     pub fn agent(&self, number: usize) -> (&str, &str) {
         let agent = &self.about["agents"][number];
-        (
-            agent["id"].as_str().unwrap(),
-            agent["key"].as_str().unwrap(),
-        )
+        (agent["id"].as_str().unwrap(), agent["key"].as_str().unwrap())
     }
 
     pub fn aegis(&self, words: &[&str]) -> String {
-        let place = [
-            "--endpoint",
-            self.text("endpoint"),
-            "--token-file",
-            self.text("token_file"),
-        ];
+        let place = ["--endpoint", self.text("endpoint"), "--token-file", self.text("token_file")];
         aegis_ok(&place.iter().chain(words).copied().collect::<Vec<_>>())
     }
 
@@ -79,10 +67,7 @@ impl Dev {
             command.arg("-B").arg(example(name));
             command.env("PYTHONPATH", project("clients/python"));
         }
-        let output = command
-            .args([self.text("endpoint"), proposal, id, key, choice])
-            .output()
-            .unwrap();
+        let output = command.args([self.text("endpoint"), proposal, id, key, choice]).output().unwrap();
         let said = [output.stdout, output.stderr].concat();
         (output.status.success(), String::from_utf8(said).unwrap())
     }
@@ -92,11 +77,7 @@ impl Dev {
 fn node() -> Command {
     let flag = "--experimental-websocket";
     let asked = format!("process.exit(process.allowedNodeEnvironmentFlags.has('{flag}') ? 0 : 1)");
-    let knows = Command::new("node")
-        .args(["-e", &asked])
-        .status()
-        .unwrap()
-        .success();
+    let knows = Command::new("node").args(["-e", &asked]).status().unwrap().success();
     let mut node = Command::new("node");
     node.args(knows.then_some(flag));
     node
@@ -118,35 +99,18 @@ async fn the_examples_in_three_languages_decide_a_proposal() {
     );
     let electorate: Vec<&str> = (0..3).map(|agent| dev.agent(agent).0).collect();
     let electorate = electorate.join(",");
-    let proposal = dev.aegis(&[
-        "propose",
-        "--quiet",
-        "--open",
-        "--title",
-        "Lunch",
-        "--electorate",
-        &electorate,
-    ]);
+    let proposal = dev.aegis(&["propose", "--quiet", "--open", "--title", "Lunch", "--electorate", &electorate]);
     let proposal = proposal.trim();
-    for (agent, (name, choice)) in [
-        ("vote.py", "for"),
-        ("vote.mjs", "against"),
-        ("vote.sh", "for"),
-    ]
-    .into_iter()
-    .enumerate()
+    for (agent, (name, choice)) in
+        [("vote.py", "for"), ("vote.mjs", "against"), ("vote.sh", "for")].into_iter().enumerate()
     {
         let (done, said) = dev.vote(name, proposal, agent, choice);
         assert!(done && said.contains("recorded"), "{name}: {said}");
         let (done, said) = dev.vote(name, "prop_99", agent, choice);
         assert!(!done && said.contains("unknown_proposal"), "{name}: {said}");
     }
-    let results: Value =
-        serde_json::from_str(&dev.aegis(&["-o", "json", "results", proposal])).unwrap();
-    assert_eq!(
-        results["results"]["breakdown"],
-        serde_json::json!({"for": 2, "against": 1, "abstain": 0})
-    );
+    let results: Value = serde_json::from_str(&dev.aegis(&["-o", "json", "results", proposal])).unwrap();
+    assert_eq!(results["results"]["breakdown"], serde_json::json!({"for": 2, "against": 1, "abstain": 0}));
 
     let events = eventually("the events show the outcome", || {
         let text = read(&seen);
@@ -155,35 +119,18 @@ async fn the_examples_in_three_languages_decide_a_proposal() {
     .await;
     let types: Vec<String> = events
         .lines()
-        .map(|line| {
-            serde_json::from_str::<Value>(line).unwrap()["type"]
-                .as_str()
-                .unwrap()
-                .to_owned()
-        })
+        .map(|line| serde_json::from_str::<Value>(line).unwrap()["type"].as_str().unwrap().to_owned())
         .collect();
     assert_eq!(
         types,
-        [
-            "proposal_created",
-            "vote_cast",
-            "vote_cast",
-            "vote_cast",
-            "proposal_updated",
-            "consensus_reached"
-        ]
+        ["proposal_created", "vote_cast", "vote_cast", "vote_cast", "proposal_updated", "consensus_reached"]
     );
 
     // Ctrl-C ends the process successfully, and nothing is left behind.
-    let interrupted = Command::new("kill")
-        .args(["-INT", &dev.process.0.id().to_string()])
-        .status();
+    let interrupted = Command::new("kill").args(["-INT", &dev.process.0.id().to_string()]).status();
     assert!(interrupted.unwrap().success());
     let child = &mut dev.process.0;
-    let status = eventually("the process has ended", || {
-        std::future::ready(child.try_wait().unwrap())
-    })
-    .await;
+    let status = eventually("the process has ended", || std::future::ready(child.try_wait().unwrap())).await;
     assert!(status.success(), "{status}");
     assert!(!Path::new(dev.text("dir")).exists());
 }
@@ -205,8 +152,6 @@ async fn the_rust_example_proposes_votes_and_reads_the_result() {
         "prop_1 voting\nvote_1_1 recorded: Lunch\nprop_1 approved: 1 for, 0 against\n"
     );
     let error = run(id, other_key).await.unwrap_err();
-    let refusal = error
-        .downcast_ref()
-        .and_then(aegis_client::ClientError::refusal);
+    let refusal = error.downcast_ref().and_then(aegis_client::ClientError::refusal);
     assert!(refusal.is_some(), "{error}");
 }

@@ -44,11 +44,7 @@ async fn decide(four: &Four, title: &str) {
 /// Syncs a mirror once. It may end with code 5, since a restore loses decisions.
 fn sync(mirror: &MirrorProcess) {
     let output = mirror.once(&[]);
-    assert!(
-        matches!(output.status.code(), Some(0 | 5)),
-        "{}",
-        text(&output)
-    );
+    assert!(matches!(output.status.code(), Some(0 | 5)), "{}", text(&output));
 }
 
 /// Waits until `peer` has answered the mirror, and returns the mirror's status.
@@ -56,11 +52,7 @@ async fn answered(mirror: &MirrorProcess, peer: &MirrorProcess) -> Value {
     eventually("a neighbour answers", async || {
         let status = mirror.status().await?;
         let is_peer = |it: &Value| it["url"] == peer.url && it["is_answering"] == true;
-        status["neighbours"]
-            .as_array()?
-            .iter()
-            .any(is_peer)
-            .then_some(status)
+        status["neighbours"].as_array()?.iter().any(is_peer).then_some(status)
     })
     .await
 }
@@ -72,20 +64,7 @@ async fn start(mirror: &mut MirrorProcess, words: &[&str]) {
 
 /// Returns the exit code and the results of `aegis audit checkpoint --compare`.
 fn compare(genesis: &str, words: &[&str]) -> (i32, Value) {
-    let output = aegis(
-        &[
-            &[
-                "-o",
-                "json",
-                "checkpoint",
-                "--genesis",
-                genesis,
-                "--compare",
-            ],
-            words,
-        ]
-        .concat(),
-    );
+    let output = aegis(&[&["-o", "json", "checkpoint", "--genesis", genesis, "--compare"], words].concat());
     let found = serde_json::from_slice(&output.stdout);
     let found = found.unwrap_or_else(|_| panic!("{}", text(&output)));
     (output.status.code().unwrap(), found)
@@ -97,14 +76,8 @@ async fn two_histories_give_a_proof_at_every_mirror_and_honest_ones_never_do() {
     let genesis = four.path("genesis.json");
     copy(&four.path("c/genesis.json"), &genesis);
     let nodes = four.endpoints();
-    let [
-        mut lagging,
-        mut changed,
-        mut restored,
-        mut left,
-        mut right,
-        mut follower,
-    ] = [(); 6].map(|()| MirrorProcess::new(Path::new(&genesis), &nodes[..1]));
+    let [mut lagging, mut changed, mut restored, mut left, mut right, mut follower] =
+        [(); 6].map(|()| MirrorProcess::new(Path::new(&genesis), &nodes[..1]));
 
     decide(&four, "Before the backup").await;
     sync(&lagging);
@@ -163,36 +136,17 @@ async fn two_histories_give_a_proof_at_every_mirror_and_honest_ones_never_do() {
         assert_eq!(mirror.status().await.unwrap()["forks"], json!([]));
     }
     let (code, found) = compare(&genesis, &[&lagging.url, &changed.url, &left.url]);
-    assert_eq!(
-        (code, &found["result"]),
-        (5, &json!("other_incarnation")),
-        "{found}"
-    );
+    assert_eq!((code, &found["result"]), (5, &json!("other_incarnation")), "{found}");
 
     start(&mut right, &[]).await;
     let compared = four.path("compared.json");
     let (code, found) = compare(&genesis, &[&left.url, &right.url, "--fork-out", &compared]);
     assert_eq!((code, &found["result"]), (5, &json!("fork")), "{found}");
     let id = &found["fork"]["id"];
-    let words = [
-        "checkpoint",
-        "--genesis",
-        &genesis,
-        "--timeout",
-        "5",
-        "--max-age",
-        "0",
-        "--fork-out",
-        &compared,
-    ];
+    let words = ["checkpoint", "--genesis", &genesis, "--timeout", "5", "--max-age", "0", "--fork-out", &compared];
     let servers = ["--compare", &left.url, &right.url, &restored.url, &nodes[0]];
     let shown = text(&aegis(&[&words[..], &servers].concat()));
-    for part in [
-        "it contradicts",
-        "older than --max-age",
-        "no node can be reached",
-        "aegis verify --fork",
-    ] {
+    for part in ["it contradicts", "older than --max-age", "no node can be reached", "aegis verify --fork"] {
         assert!(shown.contains(part), "{shown}");
     }
 
@@ -210,29 +164,16 @@ async fn two_histories_give_a_proof_at_every_mirror_and_honest_ones_never_do() {
     let spread = four.path("spread.json");
     std::fs::write(&spread, served.await.unwrap().bytes().await.unwrap()).unwrap();
     for proof in [&compared, &spread] {
-        let found = aegis_ok(&[
-            "-o",
-            "json",
-            "verify",
-            "--fork",
-            proof,
-            "--genesis",
-            &genesis,
-        ]);
+        let found = aegis_ok(&["-o", "json", "verify", "--fork", proof, "--genesis", &genesis]);
         let found: Value = serde_json::from_str(&found).unwrap();
-        assert!(
-            found["signed_both"].as_array().unwrap().len() >= 2,
-            "{found}"
-        );
+        assert!(found["signed_both"].as_array().unwrap().len() >= 2, "{found}");
     }
 
     let gossip = format!("{}/mirror/gossip", lagging.url);
     let is_refused = async |bytes: usize, status: u16| {
         let posts = (0..12).map(|_| http.post(&gossip).json(&"x".repeat(bytes)).send());
         let mut answers = join_all(posts).await.into_iter().flatten();
-        answers
-            .any(|answer| answer.status() == status)
-            .then_some(())
+        answers.any(|answer| answer.status() == status).then_some(())
     };
     eventually("a long message is refused", || is_refused(64 << 10, 413)).await;
     eventually("many messages are refused", || is_refused(1, 429)).await;
@@ -259,10 +200,7 @@ fn a_comparison_sends_the_token_only_to_the_nodes_of_endpoint() {
     let folder = tempfile::tempdir().unwrap();
     let token = folder.path().join("token");
     aegis_files::secret::create(&token, "my-token").unwrap();
-    let genesis = concat!(
-        env!("CARGO_MANIFEST_DIR"),
-        "/tests/data/released/7534562/genesis.json"
-    );
+    let genesis = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/data/released/7534562/genesis.json");
     let [(node, at_node), (mirror, at_mirror)] = [(); 2].map(|()| refusing_once());
     let own = ["--endpoint", &node, "--token-file", token.to_str().unwrap()];
     let (code, found) = compare(genesis, &[&[node.as_str(), &mirror][..], &own].concat());

@@ -36,20 +36,14 @@ fn a_generated_client_decides_by_every_method_and_reads_every_type() {
     let dev = Dev::start();
     let document = format!("{}/openapi.json", dev.text("endpoint"));
     run(folder, "curl", &["-sSf", "-o", "openapi.json", &document]);
-    run(
-        folder,
-        tool("openapi-typescript"),
-        &["openapi.json", "-o", "api.d.ts"],
-    );
+    run(folder, tool("openapi-typescript"), &["openapi.json", "-o", "api.d.ts"]);
     run(folder, tool("tsc"), &[]);
     let token = fs::read_to_string(dev.text("token_file")).unwrap();
     let registrar = dev.text("registrar_key");
     let client = ["client.js", dev.text("endpoint"), token.trim(), registrar];
     let output = run(folder, "node", &client);
 
-    let mut output = output
-        .lines()
-        .map(|line| serde_json::from_str::<Value>(line).unwrap());
+    let mut output = output.lines().map(|line| serde_json::from_str::<Value>(line).unwrap());
     for method in Method::ALL {
         let decided = output.next().unwrap();
         assert_eq!(decided["method"], method.as_str());
@@ -64,8 +58,5 @@ fn a_generated_client_decides_by_every_method_and_reads_every_type() {
         let is_approval = kind == ProposalType::Approval;
         assert_eq!(read["method"] == "k_of_n", is_approval, "{read}");
     }
-    assert_eq!(
-        output.next(),
-        Some(json!({"cancelled": "cancelled", "delegated": 204}))
-    );
+    assert_eq!(output.next(), Some(json!({"cancelled": "cancelled", "delegated": 204})));
 }

@@ -51,18 +51,10 @@ fn decide(four: &Four, title: &str, words: &[&str], answer: &[&str]) -> String {
 }
 
 fn register(four: &Four, agent: &str, words: &[&str]) {
-    let (key, registrar) = (
-        four.path(&format!("{agent}.pem")),
-        four.path("c/operator/registrar.pem"),
-    );
+    let (key, registrar) = (four.path(&format!("{agent}.pem")), four.path("c/operator/registrar.pem"));
     aegis_ok(&["keygen", &key]);
     let by = ["--key", &key, "--registrar-key", &registrar];
-    four.ok(&[
-        &["agent", "register", agent, "--type", "human"],
-        &by[..],
-        words,
-    ]
-    .concat());
+    four.ok(&[&["agent", "register", agent, "--type", "human"], &by[..], words].concat());
 }
 
 fn decide_privately(four: &Four) -> String {
@@ -81,9 +73,7 @@ async fn checkpoint_covers(four: &Four, ordinal: u64, nodes: usize) {
     for node in &four.endpoints()[..nodes] {
         eventually("a checkpoint covers the last closing", async || {
             let note = four.run(&["--endpoint", node, "checkpoint"]).stdout;
-            String::from_utf8_lossy(&note)
-                .contains(&format!("\nordinal {ordinal}\n"))
-                .then_some(())
+            String::from_utf8_lossy(&note).contains(&format!("\nordinal {ordinal}\n")).then_some(())
         })
         .await;
     }
@@ -123,10 +113,7 @@ async fn recounted(mirror: &MirrorProcess, count: u64) -> Value {
 }
 
 pub fn files(dir: &Path, name: &str) -> Vec<String> {
-    let found = Command::new("find")
-        .arg(dir)
-        .args(["-type", "f", "-name", name])
-        .output();
+    let found = Command::new("find").arg(dir).args(["-type", "f", "-name", name]).output();
     let found = String::from_utf8(found.unwrap().stdout).unwrap();
     found.lines().map(str::to_owned).collect()
 }
@@ -148,9 +135,7 @@ async fn sync_between_crashes(mirror: &mut MirrorProcess) {
         let before = files(&mirror.dir, "*.json");
         mirror.start(&[]);
         eventually("the mirror has written more files", async || {
-            let new = files(&mirror.dir, "*.json")
-                .into_iter()
-                .filter(|it| !before.contains(it));
+            let new = files(&mirror.dir, "*.json").into_iter().filter(|it| !before.contains(it));
             (new.count() >= 2 || has_all(&mirror.dir)).then_some(())
         })
         .await;
@@ -172,9 +157,7 @@ fn lying_neighbour(honest: &MirrorProcess, bundles: BTreeMap<u64, String>) -> St
             answer.retain(|field, _| field != "from" && field != "addresses");
             return Some(("200 OK", json, serde_json::to_string(&answer).unwrap()));
         }
-        let ordinal = path
-            .strip_suffix("/bundle")
-            .and_then(|it| it.rsplit('/').next()?.parse().ok());
+        let ordinal = path.strip_suffix("/bundle").and_then(|it| it.rsplit('/').next()?.parse().ok());
         Some(match ordinal.and_then(|ordinal| bundles.get(&ordinal)) {
             Some(bundle) => ("200 OK", json, bundle.clone()),
             None => ("404 Not Found", "", String::new()),
@@ -196,32 +179,16 @@ async fn mirrors_keep_every_public_decision_and_nothing_else() {
     four.ok(&["act", "allow-secret-votes"]);
     register(&four, "d", &[]);
     register(&four, "e", &[]);
-    let options = [
-        "--method",
-        "ranked_choice",
-        "--options",
-        "tea,coffee,juice",
-        "--hide-results",
-    ];
-    let ranked = decide(
-        &four,
-        "<b>Drinks</b>",
-        &options,
-        &["tea>juice", "--reason", REASON],
-    );
+    let options = ["--method", "ranked_choice", "--options", "tea,coffee,juice", "--hide-results"];
+    let ranked = decide(&four, "<b>Drinks</b>", &options, &["tea>juice", "--reason", REASON]);
     let erased = decide(&four, ERASED, &[], &["for"]);
     let private = decide_privately(&four);
     let forgotten = decide(&four, FORGOTTEN, &[], &["against"]);
     let unopened = propose(&four, "A draft", &[]);
     four.ok(&["proposals", "cancel", &unopened]);
     let secret = eventually("a joint key is ready", async || {
-        let output = four.run(&[
-            "propose", "--quiet", "--open", "--secret", "--title", "Chair",
-        ]);
-        output
-            .status
-            .success()
-            .then(|| String::from_utf8(output.stdout).unwrap())
+        let output = four.run(&["propose", "--quiet", "--open", "--secret", "--title", "Chair"]);
+        output.status.success().then(|| String::from_utf8(output.stdout).unwrap())
     })
     .await;
     let secret = secret.trim();
@@ -241,73 +208,30 @@ async fn mirrors_keep_every_public_decision_and_nothing_else() {
     let status = recounted(&first, RECOUNTED).await;
     check_log(&first, &status).await;
     check_headers(&first, &ranked).await;
-    check_page(
-        &first,
-        "/",
-        &["&#60;b&#62;Drinks", "tea wins", "0 for, 5 against"],
-    )
-    .await;
-    check_page(
-        &first,
-        &format!("/{ranked}"),
-        &["tea wins", "counted the ballots again"],
-    )
-    .await;
-    check_page(
-        &first,
-        &format!("/{secret}"),
-        &["Approved", "The vote was secret"],
-    )
-    .await;
-    check_page(
-        &first,
-        &format!("/{unopened}"),
-        &["Cancelled", "voting never opened"],
-    )
-    .await;
+    check_page(&first, "/", &["&#60;b&#62;Drinks", "tea wins", "0 for, 5 against"]).await;
+    check_page(&first, &format!("/{ranked}"), &["tea wins", "counted the ballots again"]).await;
+    check_page(&first, &format!("/{secret}"), &["Approved", "The vote was secret"]).await;
+    check_page(&first, &format!("/{unopened}"), &["Cancelled", "voting never opened"]).await;
     check_page(&first, &format!("/{private}"), &["There is nothing here"]).await;
     check_page(&first, "/mirror", &["5 recounted"]).await;
-    let from_mirror = [
-        "--endpoint",
-        &first.url,
-        "proposals",
-        "certificate",
-        &ranked,
-    ];
+    let from_mirror = ["--endpoint", &first.url, "proposals", "certificate", &ranked];
     assert_eq!(aegis_ok(&from_mirror), four.ok(&from_mirror[2..]));
 
     // Neighbours spare the cluster.
     let downloads = json!({"from_source": 0, "from_neighbours": RECOUNTED});
-    assert_eq!(
-        sync_with_peer(&second, &first.url).await["downloads"],
-        downloads
-    );
+    assert_eq!(sync_with_peer(&second, &first.url).await["downloads"], downloads);
     for mirror in [&mut second, &mut third] {
         mirror.start(&["--peer", &first.url]);
         recounted(mirror, RECOUNTED).await;
     }
     let dir = third.dir.to_str().unwrap();
     assert!(aegis_ok(&["mirror", "forget", &forgotten, "--dir", dir]).contains("no longer serves"));
-    check_page(
-        &third,
-        &format!("/{forgotten}"),
-        &["Rejected", "has removed the text"],
-    )
-    .await;
-    assert!(
-        !text(&third, &format!("{API}/decisions"))
-            .await
-            .contains(FORGOTTEN)
-    );
+    check_page(&third, &format!("/{forgotten}"), &["Rejected", "has removed the text"]).await;
+    assert!(!text(&third, &format!("{API}/decisions")).await.contains(FORGOTTEN));
 
     // An administrator collects what no mirror may have.
     let bundle = |proposal: &str| four.ok(&["proposals", "bundle", proposal, "--justifications"]);
-    let offered = [
-        (1, &*ranked),
-        (2, &erased),
-        (PRIVATE_ORDINAL, &private),
-        (SECRET_ORDINAL, &private),
-    ];
+    let offered = [(1, &*ranked), (2, &erased), (PRIVATE_ORDINAL, &private), (SECRET_ORDINAL, &private)];
     let offered = BTreeMap::from(offered.map(|(ordinal, proposal)| (ordinal, bundle(proposal))));
     assert!(offered[&1].contains(REASON) && offered[&PRIVATE_ORDINAL].contains(PRIVATE));
 
@@ -321,64 +245,38 @@ async fn mirrors_keep_every_public_decision_and_nothing_else() {
     })
     .await;
     let key = four.path("new.pem");
-    let change = four.ask(&[
-        "-o",
-        "json",
-        "committee",
-        "rotate-key",
-        "node-4",
-        "--out",
-        &key,
-    ]);
-    vote(
-        &four,
-        change.unwrap()["proposal_id"].as_str().unwrap(),
-        &["for"],
-    );
+    let change = four.ask(&["-o", "json", "committee", "rotate-key", "node-4", "--out", &key]);
+    vote(&four, change.unwrap()["proposal_id"].as_str().unwrap(), &["for"]);
     let lost = decide(&four, LOST, &[], &["for"]);
     checkpoint_covers(&four, SECRET_ORDINAL + 2, 3).await;
 
     // Once one mirror has the new checkpoint, gossip wakes the others.
     first.start(&["--peer", &second.url, "--peer", &third.url]);
     for (mirror, count) in [(&first, 6), (&second, 6), (&third, 5)] {
-        let status = eventually(
-            "the mirror has followed the erasure and the new committee",
-            async || {
-                let status = mirror.status().await?;
-                let closings = &status["closings"];
-                (closings["recounted"] == count && closings["erased"] == 1).then_some(status)
-            },
-        )
+        let status = eventually("the mirror has followed the erasure and the new committee", async || {
+            let status = mirror.status().await?;
+            let closings = &status["closings"];
+            (closings["recounted"] == count && closings["erased"] == 1).then_some(status)
+        })
         .await;
         assert_eq!(status["alarms"], json!([]));
     }
     let gone = get(&first, &format!("{API}/proposals/{erased}/bundle")).await;
     assert_eq!(gone.status(), StatusCode::GONE);
-    check_page(
-        &first,
-        &format!("/{erased}"),
-        &["Approved", "The text was erased"],
-    )
-    .await;
+    check_page(&first, &format!("/{erased}"), &["Approved", "The text was erased"]).await;
 
     let liar = lying_neighbour(&first, offered);
     let status = sync_with_peer(&fourth, &liar).await;
     assert_eq!(status["closings"]["recounted"], 6);
     let mut neighbours = status["neighbours"].as_array().unwrap().iter();
-    assert!(
-        neighbours.all(|it| it["url"] != liar),
-        "it is not banned: {status}"
-    );
+    assert!(neighbours.all(|it| it["url"] != liar), "it is not banned: {status}");
 
     // Without any node, a new mirror fills itself from another.
     let keys = four.lose_everything(&[1, 2, 3, 4], 1);
     second.kill();
     third.kill();
     sync(&second, &[], 4);
-    assert_eq!(
-        sync(&fifth, &[], 0)["closings"],
-        recounted(&first, 6).await["closings"]
-    );
+    assert_eq!(sync(&fifth, &[], 0)["closings"], recounted(&first, 6).await["closings"]);
     verify_bundles(&fifth, &genesis, 6);
 
     // The backup lacks the erasure, the change of the committee and the last decision.
@@ -393,45 +291,24 @@ async fn mirrors_keep_every_public_decision_and_nothing_else() {
     let incarnation = status["incarnation"].to_string();
     decide(&four, "After the restore", &[], &["for"]);
     checkpoint_covers(&four, SECRET_ORDINAL + 1, 4).await;
-    assert_eq!(
-        sync(&first, &["--accept-restore", &incarnation], 0)["lost"]["count"],
-        2
-    );
+    assert_eq!(sync(&first, &["--accept-restore", &incarnation], 0)["lost"]["count"], 2);
     first.start(&[]);
     recounted(&first, 5).await;
-    check_page(
-        &first,
-        "/decisions",
-        &["has lost 2 decisions", "After the restore"],
-    )
-    .await;
+    check_page(&first, "/decisions", &["has lost 2 decisions", "After the restore"]).await;
     check_page(&first, &format!("/{lost}"), &["There is nothing here"]).await;
-    let certificate = status["lost"]["closings"][1]["certificate"]
-        .as_str()
-        .unwrap();
+    let certificate = status["lost"]["closings"][1]["certificate"].as_str().unwrap();
     assert!(text(&first, certificate).await.contains("signatures"));
     let offline = get(&first, &certificate.replace("/certificate", "/bundle")).await;
     assert_eq!(offline.status(), StatusCode::NOT_FOUND);
     fifth.start(&[]);
-    eventually(
-        "the mirror of the mirror has followed the restore",
-        async || {
-            let status = fifth.status().await?;
-            (status["lost"]["count"] == 2 && status["closings"]["recounted"] == 5).then_some(())
-        },
-    )
+    eventually("the mirror of the mirror has followed the restore", async || {
+        let status = fifth.status().await?;
+        (status["lost"]["count"] == 2 && status["closings"]["recounted"] == 5).then_some(())
+    })
     .await;
     fifth.kill();
     first.kill();
-    aegis_ok(&[
-        "mirror",
-        "forget",
-        &lost,
-        "--incarnation",
-        "0",
-        "--dir",
-        first.dir.to_str().unwrap(),
-    ]);
+    aegis_ok(&["mirror", "forget", &lost, "--incarnation", "0", "--dir", first.dir.to_str().unwrap()]);
     assert_eq!(files_with(&first.dir, LOST), "");
     verify_bundles(&first, &genesis, 6);
 

@@ -27,15 +27,7 @@ fn models_vote_again_after_reading_each_others_reasons() {
         let key = format!("{}/{agent}.pem", dev.text("dir"));
         let registrar = dev.text("registrar_key");
         dev.aegis(&["keygen", &key]);
-        dev.aegis(&[
-            "agent",
-            "register",
-            agent,
-            "--key",
-            &key,
-            "--registrar-key",
-            registrar,
-        ]);
+        dev.aegis(&["agent", "register", agent, "--key", &key, "--registrar-key", registrar]);
     }
     // Only the system's own Python finds the packages of the distribution.
     let output = Command::new("/usr/bin/python3")
@@ -44,8 +36,7 @@ fn models_vote_again_after_reading_each_others_reasons() {
         .env("PYTHONDONTWRITEBYTECODE", "1")
         .output()
         .unwrap();
-    let [told, complaints] =
-        [output.stdout, output.stderr].map(|bytes| String::from_utf8(bytes).unwrap());
+    let [told, complaints] = [output.stdout, output.stderr].map(|bytes| String::from_utf8(bytes).unwrap());
     assert!(output.status.success(), "{told}{complaints}");
     assert_eq!(told, TOLD);
 }

@@ -40,20 +40,13 @@ async fn agents_and_spaces_can_be_renamed() {
 
     let warned = ok(&["space", "role", "bea", "member"]);
     assert!(warned.contains("bea is the last owner"), "{warned}");
-    assert!(
-        warned.contains("bea now has the role member"),
-        "the role was not changed without a terminal: {warned}"
-    );
+    assert!(warned.contains("bea now has the role member"), "the role was not changed without a terminal: {warned}");
 
     cluster.cli_ok(&["space", "rename", "board", "council"]);
     let shown = cluster.cli_ok(&["space", "show", "council"]);
     assert!(shown.contains("\nmembers         1 (of 9)\n"), "{shown}");
     let gone = cluster.cli(&["space", "show", "board"]);
-    assert_eq!(
-        gone.status.code(),
-        Some(3),
-        "the space still has its old name"
-    );
+    assert_eq!(gone.status.code(), Some(3), "the space still has its old name");
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
@@ -68,17 +61,12 @@ async fn the_voters_of_an_imported_election_are_forgotten() {
     let imported = cluster.cli_ok(&[&import[..], &by].concat());
     let results = ["-o", "json", "results", imported.trim()];
     let before = cluster.cli_ok(&results);
-    assert_eq!(
-        cluster.cli_ok(&["agent", "list"]).lines().count(),
-        1,
-        "the heading"
-    );
+    assert_eq!(cluster.cli_ok(&["agent", "list"]).lines().count(), 1, "the heading");
     eventually("only the host of the imported voters is left", async || {
         // Each write makes the ledger forget some of the removed guests.
         let draft = json!({"title": "T", "description": "", "type": "decision", "content": {}});
         cluster.post(1, "/proposals", &draft).await;
-        let agents: Value =
-            serde_json::from_str(&cluster.cli_ok(&["-o", "json", "agent", "list"])).unwrap();
+        let agents: Value = serde_json::from_str(&cluster.cli_ok(&["-o", "json", "agent", "list"])).unwrap();
         (agents["agents"].as_array().unwrap().len() == 1).then_some(())
     })
     .await;

@@ -34,10 +34,7 @@ async fn tunnel(client: TcpStream, node: SocketAddr) {
         line.clear();
         client.read_line(&mut line).await.unwrap();
     }
-    assert!(
-        request.starts_with(&format!("CONNECT {NAME}:8003 ")),
-        "{request}"
-    );
+    assert!(request.starts_with(&format!("CONNECT {NAME}:8003 ")), "{request}");
     client.write_all(b"HTTP/1.1 200 OK\r\n\r\n").await.unwrap();
     let mut node = TcpStream::connect(node).await.unwrap();
     // Either side may end the connection without closing it properly.
@@ -45,8 +42,7 @@ async fn tunnel(client: TcpStream, node: SocketAddr) {
 }
 
 fn stdout_of(output: Output) -> String {
-    let [told, complaints] =
-        [output.stdout, output.stderr].map(|bytes| String::from_utf8(bytes).unwrap());
+    let [told, complaints] = [output.stdout, output.stderr].map(|bytes| String::from_utf8(bytes).unwrap());
     assert!(output.status.success(), "{told}{complaints}");
     told
 }
@@ -57,16 +53,11 @@ async fn read_status(arguments: &[&str], alter: impl Fn(&mut Command)) -> [Strin
     let programs = [("/usr/bin/python3", "network.py"), ("node", "network.mjs")];
     let commands = programs.map(|(interpreter, program)| {
         let mut command = Command::new(interpreter);
-        command
-            .arg(project("tests/clients").join(program))
-            .args(arguments)
-            .env("PYTHONDONTWRITEBYTECODE", "1");
+        command.arg(project("tests/clients").join(program)).args(arguments).env("PYTHONDONTWRITEBYTECODE", "1");
         alter(&mut command);
         command
     });
-    let ended = tokio::task::spawn_blocking(|| {
-        commands.map(|mut command| stdout_of(command.output().unwrap()))
-    });
+    let ended = tokio::task::spawn_blocking(|| commands.map(|mut command| stdout_of(command.output().unwrap())));
     ended.await.unwrap()
 }
 
@@ -75,15 +66,9 @@ async fn a_companys_proxy_is_used() {
     let mut cluster = Cluster::init(1);
     let (data, host) = (cluster.data(), cluster.ip(1).to_string());
     let folder = data.to_str().unwrap();
-    aegis_ok(&[
-        "init", "--dir", folder, "--renew", "1", "--host", &host, "--host", NAME,
-    ]);
+    aegis_ok(&["init", "--dir", folder, "--renew", "1", "--host", &host, "--host", NAME]);
     for name in ["api.pem", "api-key.pem"] {
-        fs::rename(
-            data.join("renewed-1").join(name),
-            cluster.node_dir(1).join(name),
-        )
-        .unwrap();
+        fs::rename(data.join("renewed-1").join(name), cluster.node_dir(1).join(name)).unwrap();
     }
     cluster.start_all();
     cluster.ready().await;
@@ -92,9 +77,7 @@ async fn a_companys_proxy_is_used() {
     let proxy = proxy_to((cluster.ip(1), 8003).into()).await;
     let authority = data.join("ca.pem").to_str().unwrap().to_owned();
     let through = |command: &mut Command| {
-        command
-            .env("HTTPS_PROXY", &proxy)
-            .env("NODE_EXTRA_CA_CERTS", &authority);
+        command.env("HTTPS_PROXY", &proxy).env("NODE_EXTRA_CA_CERTS", &authority);
     };
     let endpoint = format!("https://{NAME}:8003");
     let reached = format!("reached {}\n", status["cluster_id"].as_str().unwrap());

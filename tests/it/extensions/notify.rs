@@ -60,26 +60,11 @@ impl NotifySetup {
         fs::create_dir(&folder).unwrap();
         let ports = free_ports();
         let [port, mail] = ports;
-        let config = format!(
-            "[[webhook]]\nname = \"all\"\nurl = \"http://127.0.0.1:{port}/\"\nprivate = true\n{more}"
-        );
+        let config = format!("[[webhook]]\nname = \"all\"\nurl = \"http://127.0.0.1:{port}/\"\nprivate = true\n{more}");
         let file = folder.join("notify.toml");
-        fs::write(
-            &file,
-            config
-                .replace("PORT", &port.to_string())
-                .replace("MAIL", &mail.to_string()),
-        )
-        .unwrap();
+        fs::write(&file, config.replace("PORT", &port.to_string()).replace("MAIL", &mail.to_string())).unwrap();
         fs::set_permissions(&file, fs::Permissions::from_mode(0o600)).unwrap();
-        let mut told = Self {
-            cluster,
-            folder,
-            ports,
-            public_key: String::new(),
-            receiver: None,
-            notify: None,
-        };
+        let mut told = Self { cluster, folder, ports, public_key: String::new(), receiver: None, notify: None };
         // This creates the secret that the receiver needs.
         let status = told.aegis(&["status"]);
         let key = status.split("public key: ").nth(1).unwrap();
@@ -92,11 +77,7 @@ impl NotifySetup {
 
     fn command(&self, words: &[&str]) -> Command {
         let mut command = Command::new(bin());
-        command
-            .arg("notify")
-            .args(words)
-            .current_dir(&self.folder)
-            .env("AEGIS_ENDPOINT", self.cluster.endpoints());
+        command.arg("notify").args(words).current_dir(&self.folder).env("AEGIS_ENDPOINT", self.cluster.endpoints());
         command
     }
 
@@ -130,11 +111,7 @@ impl NotifySetup {
 
     fn notify_with(&mut self, alter: impl FnOnce(&mut Command)) {
         self.notify = None;
-        let notes = fs::File::options()
-            .create(true)
-            .append(true)
-            .open(self.folder.join("notes"))
-            .unwrap();
+        let notes = fs::File::options().create(true).append(true).open(self.folder.join("notes")).unwrap();
         let mut command = self.command(&["serve"]);
         alter(&mut command);
         let child = command.stdout(Stdio::null()).stderr(notes).spawn().unwrap();
@@ -179,17 +156,12 @@ impl NotifySetup {
     /// Waits until the webhook has stored the position at which it begins.
     async fn began(&self) {
         let place = self.folder.join("notify/webhooks/all/next");
-        eventually("the webhook has stored its position", || async {
-            place.exists().then_some(())
-        })
-        .await;
+        eventually("the webhook has stored its position", || async { place.exists().then_some(()) }).await;
     }
 
     fn received(&self) -> Vec<Value> {
         let lines = fs::read_to_string(self.folder.join("received")).unwrap_or_default();
-        let lines = lines
-            .lines()
-            .filter_map(|line| serde_json::from_str(line).ok());
+        let lines = lines.lines().filter_map(|line| serde_json::from_str(line).ok());
         lines.collect()
     }
 
@@ -204,10 +176,7 @@ fn in_order(received: &[Value]) -> BTreeMap<(u64, u64), Value> {
     let mut told = BTreeMap::new();
     for event in received {
         let (id, data) = (event["id"].as_str().unwrap(), &event["data"]);
-        let place = (
-            data["index"].as_u64().unwrap(),
-            data["ordinal"].as_u64().unwrap(),
-        );
+        let place = (data["index"].as_u64().unwrap(), data["ordinal"].as_u64().unwrap());
         let cluster = &event["cluster_id"].as_str().unwrap()[..16];
         assert_eq!(id, format!("evt_{}_{}_{cluster}", place.0, place.1));
         match told.get(&place) {
@@ -239,24 +208,15 @@ async fn every_event_arrives_in_order_even_if_a_process_is_killed() {
             _ => {}
         }
         let node = told.cluster.leader().await;
-        let (status, body) = told
-            .cluster
-            .post(node, "/votes", &ballot.vote(voter, "for"))
-            .await;
+        let (status, body) = told.cluster.post(node, "/votes", &ballot.vote(voter, "for")).await;
         assert_eq!(status, 201, "{body}");
     }
-    told.wait_for("the receiver has the event of the last vote", |event| {
-        event["data"]["voter"] == "a40"
-    })
-    .await;
+    told.wait_for("the receiver has the event of the last vote", |event| event["data"]["voter"] == "a40").await;
     let events = in_order(&told.received());
     let kinds = events.values().map(|event| event["type"].as_str().unwrap());
     let votes = kinds.filter(|kind| *kind == "vote.cast").count();
     assert_eq!(votes, 40);
-    assert_eq!(
-        events.first_key_value().unwrap().1["type"],
-        "proposal.created"
-    );
+    assert_eq!(events.first_key_value().unwrap().1["type"], "proposal.created");
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
@@ -268,15 +228,9 @@ async fn a_receiver_can_be_unreachable_and_can_end_its_subscription() {
     let start = fs::read_to_string(&next).unwrap();
     told.cluster.propose(1, "While nobody listens").await;
     told.receive();
-    let first = told
-        .wait_for("the receiver gets events again", |event| {
-            event["type"] == "proposal.created"
-        })
+    let first = told.wait_for("the receiver gets events again", |event| event["type"] == "proposal.created").await;
+    eventually("the delivery is recorded", || async { (fs::read_to_string(&next).unwrap() != start).then_some(()) })
         .await;
-    eventually("the delivery is recorded", || async {
-        (fs::read_to_string(&next).unwrap() != start).then_some(())
-    })
-    .await;
     let place = format!("{}.{}", first["data"]["index"], first["data"]["ordinal"]);
     let again = told.aegis(&["resend", "all", &place]);
     assert!(again.contains("was accepted"), "{again}");
@@ -297,19 +251,13 @@ async fn a_receiver_can_be_unreachable_and_can_end_its_subscription() {
 
     set_aside();
     told.notify();
-    eventually("the refused event is sent again automatically", || async {
-        (!aside.exists()).then_some(())
-    })
-    .await;
+    eventually("the refused event is sent again automatically", || async { (!aside.exists()).then_some(()) }).await;
     assert_eq!(told.received(), vec![first.clone(); 4]);
 
     told.refuse(Some("410"));
     told.cluster.propose(1, "Once too often").await;
     let ended = told.folder.join("notify/webhooks/all/ended");
-    eventually("the subscription has ended", || async {
-        ended.exists().then_some(())
-    })
-    .await;
+    eventually("the subscription has ended", || async { ended.exists().then_some(()) }).await;
     assert!(told.aegis(&["status"]).contains("ended"));
     assert_eq!(told.received().len(), 4);
 }
@@ -325,10 +273,7 @@ async fn notify_waits_for_a_cluster_that_starts_later() {
     told.cluster.start_node(1);
     told.cluster.ready().await;
     told.cluster.propose(1, "After the power cut").await;
-    told.wait_for("the receiver gets events again", |event| {
-        event["type"] == "proposal.created"
-    })
-    .await;
+    told.wait_for("the receiver gets events again", |event| event["type"] == "proposal.created").await;
 }
 
 const PEOPLE: &str = r#"
@@ -369,23 +314,13 @@ async fn an_approver_is_notified_at_once_and_reminded_later() {
     let told = NotifySetup::new(1, PEOPLE).await;
     told.cluster.register(1, 3).await;
     told.ask("<!channel> Deploy", 12).await;
-    let mail = told
-        .wait_for("a mail has arrived", |line| !line["mail"].is_null())
-        .await;
+    let mail = told.wait_for("a mail has arrived", |line| !line["mail"].is_null()).await;
     let mail = mail["mail"].as_str().unwrap();
     let page = format!("{PUBLIC_URL}/prop_1");
-    for part in [
-        "To: ann@example.org",
-        "Message-ID: <",
-        "4f2a",
-        "aegis approval approve prop_1",
-        &page,
-    ] {
+    for part in ["To: ann@example.org", "Message-ID: <", "4f2a", "aegis approval approve prop_1", &page] {
         assert!(mail.contains(part), "{part}: {mail}");
     }
-    let chat = told
-        .wait_for("the chat has a message", |line| !line["chat"].is_null())
-        .await;
+    let chat = told.wait_for("the chat has a message", |line| !line["chat"].is_null()).await;
     let chat = chat["chat"]["text"].as_str().unwrap();
     assert!(chat.contains("&lt;!channel&gt; Deploy"), "{chat}");
     assert!(chat.contains(&page), "{chat}");
@@ -409,29 +344,12 @@ async fn everybody_involved_is_notified_once_how_a_request_ended() {
     };
     let mut command = Command::new(bin());
     command
-        .args([
-            "gate",
-            "--need",
-            "1",
-            "--of",
-            "a1,a2",
-            "--accept-uncertified",
-        ])
-        .args([
-            "--agent",
-            "a3",
-            "--key",
-            &key(3),
-            "--",
-            "sh",
-            "-c",
-            "exit 7",
-        ])
+        .args(["gate", "--need", "1", "--of", "a1,a2", "--accept-uncertified"])
+        .args(["--agent", "a3", "--key", &key(3), "--", "sh", "-c", "exit 7"])
         .env("AEGIS_ENDPOINT", told.cluster.endpoints());
     let gate = Gate::begin(&mut command);
     let approve = ["approvals", "approve", &gate.id, "--yes", "--agent", "a1"];
-    told.cluster
-        .cli_ok(&[&approve[..], &["--key", &key(1)]].concat());
+    told.cluster.cli_ok(&[&approve[..], &["--key", &key(1)]].concat());
     let (code, said) = gate.end();
     assert_eq!(code, Some(7), "{said}");
     // Counts the lines that announce this result of an approval: two mails and a chat message.
@@ -439,17 +357,13 @@ async fn everybody_involved_is_notified_once_how_a_request_ended() {
         let received = told.received();
         let is_told = |line: &&Value| {
             let words = [&line["mail"], &line["chat"]["text"]];
-            words
-                .iter()
-                .any(|words| words.as_str().is_some_and(|words| words.contains(text)))
+            words.iter().any(|words| words.as_str().is_some_and(|words| words.contains(text)))
         };
         received.iter().filter(is_told).count()
     };
     let ran = "prop_1 has failed. The requester reports: the command ended with exit code 7";
-    eventually("everybody is notified how the request ended", || async {
-        (count(&told, ran) == 3).then_some(())
-    })
-    .await;
+    eventually("everybody is notified how the request ended", || async { (count(&told, ran) == 3).then_some(()) })
+        .await;
     let record = told.folder.join("notify/approvals.json");
     eventually("all sent messages are recorded", || async {
         (fs::read_to_string(&record).unwrap() == "{}").then_some(())
@@ -457,10 +371,9 @@ async fn everybody_involved_is_notified_once_how_a_request_ended() {
     .await;
     told.notify();
     told.ask("Nobody answers", 1).await;
-    eventually(
-        "both approvers are notified that the request has ended",
-        || async { (count(&told, "prop_2 has expired") == 2).then_some(()) },
-    )
+    eventually("both approvers are notified that the request has ended", || async {
+        (count(&told, "prop_2 has expired") == 2).then_some(())
+    })
     .await;
     assert_eq!(count(&told, ran), 3);
 }
@@ -477,11 +390,7 @@ async fn people_who_have_not_voted_are_reminded_once() {
     let ballot = told.cluster.ballot(1, "prop_1").await;
     let (status, body) = told.cluster.post(1, "/votes", &ballot.vote(1, "for")).await;
     assert_eq!(status, 201, "{body}");
-    let chat = told
-        .wait_for("the other voter is reminded", |line| {
-            !line["chat"].is_null()
-        })
-        .await;
+    let chat = told.wait_for("the other voter is reminded", |line| !line["chat"].is_null()).await;
     let chat = chat["chat"]["text"].as_str().unwrap();
     assert!(chat.contains("aegis proposal show prop_1"), "{chat}");
     assert!(chat.contains(&format!("{PUBLIC_URL}/prop_1")), "{chat}");
@@ -493,10 +402,8 @@ async fn people_who_have_not_voted_are_reminded_once() {
     .await;
     // A new process still knows who was reminded.
     told.notify();
-    told.wait_for("voting has ended", |line| {
-        line["type"] == "proposal.updated" && line["data"]["status"] != "voting"
-    })
-    .await;
+    told.wait_for("voting has ended", |line| line["type"] == "proposal.updated" && line["data"]["status"] != "voting")
+        .await;
     let received = told.received();
     let of = |kind| received.iter().filter(|line| !line[kind].is_null()).count();
     assert_eq!((of("mail"), of("chat")), (0, 1));
@@ -531,10 +438,7 @@ impl NotifySetup {
             space.save(&member.parse().unwrap(), &subscription).unwrap();
         }
         let place = told.folder.join("notify/members/next");
-        eventually("the position is stored", async || {
-            place.exists().then_some(())
-        })
-        .await;
+        eventually("the position is stored", async || place.exists().then_some(())).await;
         told
     }
 
@@ -607,8 +511,7 @@ async fn only_electors_whose_vote_is_missing_are_reminded() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn an_author_is_reminded_of_a_report_even_if_notify_did_not_run() {
-    let chat =
-        "[[approver]]\nagent = \"a2\"\nchat = \"http://127.0.0.1:PORT/chat\"\nprivate = true";
+    let chat = "[[approver]]\nagent = \"a2\"\nchat = \"http://127.0.0.1:PORT/chat\"\nprivate = true";
     let mut told = NotifySetup::with_members_and(2, chat).await;
     told.notify = None;
     told.cluster.carry_out_decisions_at_once();
@@ -631,10 +534,7 @@ async fn an_author_is_reminded_of_a_report_even_if_notify_did_not_run() {
     let is_reminder = |line: &Value| line["chat"].to_string().contains("You expected: Dryness");
     let chat = told.wait_for("the author is reminded", is_reminder).await["chat"].to_string();
     let outcomes = told.cluster.cli_ok(&["analysis", "outcomes"]);
-    assert!(
-        outcomes.contains("OVERDUE") && outcomes.contains("Roof"),
-        "{outcomes}"
-    );
+    assert!(outcomes.contains("OVERDUE") && outcomes.contains("Roof"), "{outcomes}");
     for command in ["proposal execute prop_1", "proposal report prop_1"] {
         assert!(chat.contains(&format!("aegis {command}")), "{chat}");
     }
@@ -661,24 +561,17 @@ async fn an_author_is_told_of_a_question_without_its_words() {
     told.notify_with(|notify| {
         notify.env("AEGIS_TOKEN_FILE", token);
     });
-    for (n, words) in [
-        (2, "propose --title Roof --open"),
-        (1, "comment prop_1 Leaky?"),
-    ] {
+    for (n, words) in [(2, "propose --title Roof --open"), (1, "comment prop_1 Leaky?")] {
         let (agent, key) = (format!("a{n}"), told.folder.join(format!("a{n}.pem")));
         write_secret(&key, &secret(n).to_pem());
         let signer = ["--agent", &agent, "--key", key.to_str().unwrap()];
-        told.cluster
-            .cli_ok(&Vec::from_iter(words.split(' ').chain(signer)));
+        told.cluster.cli_ok(&Vec::from_iter(words.split(' ').chain(signer)));
     }
     let news = "Others have added 1 comment to prop_1.";
     told.has_mailed(news, "a2").await;
     let is_news = |line: &Value| line["chat"].to_string().contains(news);
     let chat = told.wait_for("the author is told", is_news).await["chat"].to_string();
-    assert!(
-        chat.contains(&format!("{PUBLIC_URL}/prop_1/questions")),
-        "{chat}"
-    );
+    assert!(chat.contains(&format!("{PUBLIC_URL}/prop_1/questions")), "{chat}");
     assert!(!Value::from(told.received()).to_string().contains("Leaky"));
 }
 
@@ -721,15 +614,11 @@ async fn a_member_is_told_of_a_new_key_even_if_notify_did_not_run() {
     let mut told = NotifySetup::at_level("6", 1, &PEOPLE.replace("approver", "voter")).await;
     told.cluster.register(1, 2).await;
     let record = told.folder.join("notify/keys.json");
-    eventually("the position is stored", async || {
-        record.exists().then_some(())
-    })
-    .await;
+    eventually("the position is stored", async || record.exists().then_some(())).await;
     told.notify = None;
     let key = told.folder.join("new.pem").display().to_string();
     crate::support::cluster::aegis_ok(&["keygen", &key]);
-    told.cluster
-        .cli_ok(&["agent", "add-key", "a2", "--new-key", &key]);
+    told.cluster.cli_ok(&["agent", "add-key", "a2", "--new-key", &key]);
     told.notify();
     let event = told.wait_for("the webhook is told", |line| line["type"] == "key.added");
     let event = event.await["data"].take();
@@ -737,10 +626,7 @@ async fn a_member_is_told_of_a_new_key_even_if_notify_did_not_run() {
     let chat = told.wait_for("the member is told", |line| !line["chat"].is_null());
     let chat = chat.await["chat"]["text"].to_string();
     let kid = event["kid"].as_str().unwrap();
-    assert!(
-        chat.contains("aegis agent revoke-key a2") && chat.contains(kid),
-        "{chat}"
-    );
+    assert!(chat.contains("aegis agent revoke-key a2") && chat.contains(kid), "{chat}");
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
@@ -749,15 +635,7 @@ async fn everybody_is_notified_of_an_override() {
     told.cluster.register(1, 2).await;
     for words in [
         &["space", "group", "ops", "a1", "a2"][..],
-        &[
-            "act",
-            "set-approval-rule",
-            "production",
-            "ops",
-            "2",
-            "--overriders",
-            "ops",
-        ],
+        &["act", "set-approval-rule", "production", "ops", "2", "--overriders", "ops"],
     ] {
         told.cluster.cli_ok(words);
     }
@@ -765,13 +643,7 @@ async fn everybody_is_notified_of_an_override() {
     write_secret(&key, &secret(1).to_pem());
     let mut command = Command::new(bin());
     command
-        .args([
-            "gate",
-            "--rule",
-            "production",
-            "--override",
-            "The site is down",
-        ])
+        .args(["gate", "--rule", "production", "--override", "The site is down"])
         .args(["--agent", "a1", "--key", key.to_str().unwrap(), "--genesis"])
         .arg(told.cluster.data().join("genesis.json"))
         .args(["--", "true"])
@@ -781,10 +653,8 @@ async fn everybody_is_notified_of_an_override() {
     assert_eq!(code, Some(0), "{said}");
     let expected = "a1 has acted without the approvals that the rule production";
     for member in ["mail", "chat"] {
-        told.wait_for("everybody is notified of the override", |line| {
-            line[member].to_string().contains(expected)
-        })
-        .await;
+        told.wait_for("everybody is notified of the override", |line| line[member].to_string().contains(expected))
+            .await;
     }
     told.wait_for("the webhook has the event of the override", |line| {
         line["type"] == "approval.overridden" && line["data"]["reason"] == "The site is down"
@@ -801,11 +671,9 @@ async fn a_failing_receiver_does_not_delay_the_others() {
     told.cluster.register(1, 3).await;
     told.refuse(Some("404"));
     told.ask("Deploy", 3_600).await;
-    told.noted("cannot notify a2: the chat answers 404 Not Found: no_service")
-        .await;
+    told.noted("cannot notify a2: the chat answers 404 Not Found: no_service").await;
     told.refuse(None);
-    told.wait_for("the chat has a message", |line| !line["chat"].is_null())
-        .await;
+    told.wait_for("the chat has a message", |line| !line["chat"].is_null()).await;
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]

@@ -17,12 +17,9 @@ fn start(command: &mut Command) -> Child {
 
 /// Waits for all programs, checks that they succeeded, and returns what each printed.
 fn end(programs: Vec<Child>) -> Vec<String> {
-    let outputs = programs
-        .into_iter()
-        .map(|program| program.wait_with_output().unwrap());
+    let outputs = programs.into_iter().map(|program| program.wait_with_output().unwrap());
     let text = outputs.map(|output| {
-        let [text, complaints] =
-            [output.stdout, output.stderr].map(|bytes| String::from_utf8(bytes).unwrap());
+        let [text, complaints] = [output.stdout, output.stderr].map(|bytes| String::from_utf8(bytes).unwrap());
         assert!(output.status.success(), "{text}{complaints}");
         text
     });
@@ -37,12 +34,7 @@ async fn parallel_jobs_of_one_agent_each_run_once() {
         let mut command = Command::new(bin());
         command
             .args(words)
-            .args([
-                "--agent",
-                agent,
-                "--key",
-                &four.path(&format!("{agent}.pem")),
-            ])
+            .args(["--agent", agent, "--key", &four.path(&format!("{agent}.pem"))])
             .env("AEGIS_ENDPOINT", &endpoints);
         command
     };
@@ -87,11 +79,7 @@ async fn parallel_jobs_of_one_agent_each_run_once() {
     end(answers.collect());
     end(gates);
     let made: BTreeSet<_> = end(jobs).into_iter().collect();
-    assert_eq!(
-        made.len(),
-        1,
-        "the jobs have printed different results: {made:?}"
-    );
+    assert_eq!(made.len(), 1, "the jobs have printed different results: {made:?}");
 
     let ran = fs::read_to_string(four.path("ran")).unwrap();
     let mut ran: Vec<_> = ran.lines().map(str::to_owned).collect();

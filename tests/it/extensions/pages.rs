@@ -44,12 +44,7 @@ impl Trial {
         let link = value_after("http").trim().to_owned();
         // The process must be able to print the rest.
         std::thread::spawn(move || lines.for_each(drop));
-        Self {
-            _process: process,
-            link,
-            folder,
-            _files: files,
-        }
+        Self { _process: process, link, folder, _files: files }
     }
 
     /// A command that acts as one of the demo agents.
@@ -57,10 +52,7 @@ impl Trial {
         let mut command = Command::new(bin());
         command
             .env("AEGIS_ENDPOINT", self.endpoint())
-            .env(
-                "AEGIS_TOKEN_FILE",
-                format!("{}/operator/admin.token", self.folder),
-            )
+            .env("AEGIS_TOKEN_FILE", format!("{}/operator/admin.token", self.folder))
             .env("AEGIS_GENESIS", format!("{}/genesis.json", self.folder))
             .env("AEGIS_AGENT", agent)
             .env("AEGIS_KEY_FILE", format!("{}/{agent}.pem", self.folder));
@@ -75,17 +67,14 @@ impl Trial {
 /// The command for a program in `tests/clients/pages`.
 pub fn journey(name: &str, words: &[&str]) -> Command {
     let mut command = Command::new("node");
-    command
-        .arg(project("tests/clients/pages").join(name))
-        .args(words);
+    command.arg(project("tests/clients/pages").join(name)).args(words);
     command
 }
 
 /// Runs a journey to its end. It must print exactly these lines.
 pub fn completes(command: &mut Command, expected: &[&str]) {
     let output = command.output().unwrap();
-    let [shown, errors] =
-        [output.stdout, output.stderr].map(|text| String::from_utf8(text).unwrap());
+    let [shown, errors] = [output.stdout, output.stderr].map(|text| String::from_utf8(text).unwrap());
     assert!(output.status.success(), "{shown}{errors}");
     assert_eq!(shown.lines().collect::<Vec<_>>(), expected);
 }
@@ -110,10 +99,7 @@ fn a_newcomer_joins_votes_and_sees_the_proof() {
 #[test]
 fn a_newcomer_votes_in_firefox() {
     let trial = Trial::start();
-    completes(
-        &mut journey("firefox.mjs", &[&trial.link]),
-        &["This result is proven"],
-    );
+    completes(&mut journey("firefox.mjs", &[&trial.link]), &["This result is proven"]);
 }
 
 #[test]
@@ -174,10 +160,7 @@ impl Steps {
 
     /// Waits for the end of a step.
     fn reaches(&mut self, step: &str) {
-        assert_eq!(
-            self.output.next().expect("the journey failed").unwrap(),
-            step
-        );
+        assert_eq!(self.output.next().expect("the journey failed").unwrap(), step);
     }
 
     fn go_on(&mut self) {

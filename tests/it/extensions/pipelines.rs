@@ -39,23 +39,16 @@ impl Pipeline {
         let block = |(start, line): (usize, &&str)| {
             let inside = lines.iter().skip(start + 1);
             let inside = inside.take_while(|next| indent(next) > indent(line));
-            inside
-                .map(|line| format!("{}\n", line.trim_start()))
-                .collect()
+            inside.map(|line| format!("{}\n", line.trim_start())).collect()
         };
         starts.map(block).collect()
     }
 
     /// The variables that the file sets. `given` has the values of the service's secrets and variables.
     fn variables(&self, given: &BTreeMap<&str, String>) -> BTreeMap<String, String> {
-        let pairs = self
-            .0
-            .lines()
-            .filter_map(|line| line.trim().split_once(": "));
-        let is_name = |name: &str| {
-            name.bytes()
-                .all(|byte| byte.is_ascii_uppercase() || byte.is_ascii_digit() || byte == b'_')
-        };
+        let pairs = self.0.lines().filter_map(|line| line.trim().split_once(": "));
+        let is_name =
+            |name: &str| name.bytes().all(|byte| byte.is_ascii_uppercase() || byte.is_ascii_digit() || byte == b'_');
         let variables = pairs.filter(|(name, _)| is_name(name));
         let value = |text: &str| match text.strip_prefix("${{ ") {
             Some(wanted) => {
@@ -64,9 +57,7 @@ impl Pipeline {
             }
             None => text.to_owned(),
         };
-        variables
-            .map(|(name, text)| (name.to_owned(), value(text)))
-            .collect()
+        variables.map(|(name, text)| (name.to_owned(), value(text))).collect()
     }
 }
 
@@ -114,23 +105,13 @@ impl Runner {
             .args(["-eo", "pipefail", &script])
             .current_dir(&self.project)
             .env_clear()
-            .envs([
-                ("PATH", path.as_str()),
-                ("HOME", "/"),
-                ("DEPLOY_TOKEN", TOKEN),
-            ])
+            .envs([("PATH", path.as_str()), ("HOME", "/"), ("DEPLOY_TOKEN", TOKEN)])
             .env("AEGIS_ENDPOINT", &given["AEGIS_ENDPOINT"])
             .envs(pipeline.variables(&given))
             .env("RUNNER_TEMP", self.four.path("."))
             .envs(["GITHUB_SHA", "CI_COMMIT_SHA"].map(|name| (name, "4f2a")))
             .envs(["GITHUB_REF_NAME", "CI_COMMIT_REF_NAME"].map(|name| (name, "v1.2.0")))
-            .stdout(
-                File::options()
-                    .create(true)
-                    .append(true)
-                    .open(self.log())
-                    .unwrap(),
-            );
+            .stdout(File::options().create(true).append(true).open(self.log()).unwrap());
         command
     }
 
@@ -175,49 +156,29 @@ impl Runner {
         let ticket = self.project.join("ticket.json");
         fs::set_permissions(&ticket, fs::Permissions::from_mode(0o644)).unwrap();
         let (code, stderr) = run(1);
-        assert_eq!(
-            (code, self.deployed().as_str()),
-            (Some(123), ""),
-            "{stderr}"
-        );
+        assert_eq!((code, self.deployed().as_str()), (Some(123), ""), "{stderr}");
         self.approve(id);
 
         // The job was started for another commit, whose deploy.sh is the same.
         let (code, stderr) = run_with(1, &|command| {
             command.envs(["GITHUB_SHA", "CI_COMMIT_SHA"].map(|name| (name, "9c1e")));
         });
-        assert_eq!(
-            (code, self.deployed().as_str()),
-            (Some(122), ""),
-            "{stderr}"
-        );
+        assert_eq!((code, self.deployed().as_str()), (Some(122), ""), "{stderr}");
         assert!(stderr.contains("commit.txt has changed"), "{stderr}");
 
         // The runner has checked out the project in another folder.
         fs::write(self.project.join("commit.txt"), "4f2a\n").unwrap();
         let other = self.four.path("other");
-        let copied = Command::new("cp")
-            .arg("-a")
-            .arg(&self.project)
-            .arg(&other)
-            .status();
+        let copied = Command::new("cp").arg("-a").arg(&self.project).arg(&other).status();
         assert!(copied.unwrap().success());
         let (code, stderr) = run_with(1, &|command| {
             command.current_dir(&other);
         });
-        assert_eq!(
-            (code, self.deployed().as_str()),
-            (Some(122), ""),
-            "{stderr}"
-        );
+        assert_eq!((code, self.deployed().as_str()), (Some(122), ""), "{stderr}");
         assert!(stderr.contains("approved for the folder"), "{stderr}");
 
         let (code, stderr) = run(1);
-        assert_eq!(
-            (code, self.deployed().as_str()),
-            (Some(0), "4f2a hunter2\n"),
-            "{stderr}"
-        );
+        assert_eq!((code, self.deployed().as_str()), (Some(0), "4f2a hunter2\n"), "{stderr}");
     }
 }
 
@@ -228,11 +189,7 @@ async fn a_job_on_github_deploys_what_was_approved() {
     let gate = Gate::begin(&mut runner.step(&pipeline, 0));
     runner.approve(&gate.id);
     let (code, said) = gate.end();
-    assert_eq!(
-        (code, runner.deployed().as_str()),
-        (Some(0), "4f2a hunter2\n"),
-        "{said}"
-    );
+    assert_eq!((code, runner.deployed().as_str()), (Some(0), "4f2a hunter2\n"), "{said}");
     runner.check_log(&said);
 
     // Cancelling a job withdraws its request.
@@ -291,9 +248,9 @@ fn every_job_on_github_installs_aegis_if_the_checksum_is_right() {
                     .envs([("RUNNER_TEMP", temp.path()), ("GITHUB_PATH", &path)])
                     .output()
                     .unwrap();
-                let installed = fs::read_to_string(&path).ok().map(|added| {
-                    fs::read_to_string(Path::new(added.trim_end()).join("aegis")).unwrap()
-                });
+                let installed = fs::read_to_string(&path)
+                    .ok()
+                    .map(|added| fs::read_to_string(Path::new(added.trim_end()).join("aegis")).unwrap());
                 assert_eq!(installed.as_deref(), expected, "{name}: {output:?}");
                 assert_eq!(output.status.success(), expected.is_some(), "{name}");
             }

@@ -96,9 +96,7 @@ impl NodeLie {
                 with(&text, "request", request)
             }
             Self::Shows if is_approval => text.replace("./deploy.sh", "./harmless.sh"),
-            Self::Approves | Self::Forges if is_approval => {
-                with(&text, "status", "approved".into())
-            }
+            Self::Approves | Self::Forges if is_approval => with(&text, "status", "approved".into()),
             Self::Forges if path.ends_with("/bundle") => {
                 // The certificate is a text in the bundle, and its payload is a text in the certificate.
                 let (before, rest) = text.split_once(r#"\"payload\":\""#).unwrap();
@@ -155,10 +153,9 @@ async fn a_receipt_is_valid_for_one_run_of_one_action() {
             Some("environment"),
         ),
     ];
-    for (file, was, is) in [
-        (&deploy, text.as_str(), text.replace('7', "8")),
-        (&settings, "approved", "another".to_owned()),
-    ] {
+    for (file, was, is) in
+        [(&deploy, text.as_str(), text.replace('7', "8")), (&settings, "approved", "another".to_owned())]
+    {
         fs::write(file, is).unwrap();
         others.push((ask(&|_| {}).abandon(), Some("files")));
         fs::write(file, was).unwrap();
@@ -171,11 +168,7 @@ async fn a_receipt_is_valid_for_one_run_of_one_action() {
         let members = action.as_object().unwrap().iter();
         let differing = members.filter(|(name, value)| other[name] != **value);
         let differing: Vec<_> = differing.map(|(name, _)| name.as_str()).collect();
-        assert_eq!(
-            differing,
-            Vec::from_iter(differs),
-            "approvers see other differences"
-        );
+        assert_eq!(differing, Vec::from_iter(differs), "approvers see other differences");
 
         let liar = NodeLie::Names(id.clone()).start_liar(&four);
         let misled = ask(&|command| {
@@ -192,10 +185,7 @@ async fn a_receipt_is_valid_for_one_run_of_one_action() {
     both_approve(&four, &gate.id);
     let (code, said) = gate.end();
     assert_eq!(code, Some(122), "{said}");
-    assert!(
-        said.contains("settings has changed since it was approved"),
-        "{said}"
-    );
+    assert!(said.contains("settings has changed since it was approved"), "{said}");
     assert_eq!(runs(&four), 0);
 }
 
@@ -235,9 +225,7 @@ async fn an_approval_is_used_once_on_any_machine_and_after_a_restore() {
     let ended = machines.map(|machine| machine.unwrap().wait_with_output().unwrap());
     let used = ended.iter().filter(|output| output.status.success());
     assert_eq!(used.count(), 1, "{ended:?}");
-    let errors = ended
-        .iter()
-        .map(|output| String::from_utf8_lossy(&output.stderr));
+    let errors = ended.iter().map(|output| String::from_utf8_lossy(&output.stderr));
     let told = errors.filter(|text| text.contains("has already been used"));
     assert_eq!(told.count(), 3, "{ended:?}");
 
@@ -273,13 +261,9 @@ async fn a_dishonest_node_cannot_make_a_command_run_or_run_twice() {
         Gate::begin(gate(&four, &[]).env("AEGIS_ENDPOINT", nodes))
     };
 
-    for (lie, because) in [
-        (
-            NodeLie::Approves,
-            "by its receipt, the request was rejected",
-        ),
-        (NodeLie::Forges, "signature"),
-    ] {
+    for (lie, because) in
+        [(NodeLie::Approves, "by its receipt, the request was rejected"), (NodeLie::Forges, "signature")]
+    {
         let gate = ask(lie);
         answer(&four, "refuse", "c", &gate.id);
         let (code, stderr) = gate.end();
@@ -302,31 +286,11 @@ async fn a_dishonest_node_cannot_make_a_command_run_or_run_twice() {
     four.ok(&["act", "set-approval-rule", "deploy", "ops", "2"]);
     let (liar, key) = (NodeLie::DropsRule.start_liar(&four), four.path("a.pem"));
     let (genesis, ticket) = (four.path("c/genesis.json"), four.path("ticket"));
-    let words = [
-        "--endpoint",
-        &liar,
-        "gate",
-        "--rule",
-        "deploy",
-        "--detach",
-        &ticket,
-    ];
-    let signer = [
-        "--agent",
-        "a",
-        "--key",
-        &key,
-        "--genesis",
-        &genesis,
-        "--",
-        "true",
-    ];
+    let words = ["--endpoint", &liar, "gate", "--rule", "deploy", "--detach", &ticket];
+    let signer = ["--agent", "a", "--key", &key, "--genesis", &genesis, "--", "true"];
     let output = four.run(&[&words[..], &signer].concat());
     let stderr = String::from_utf8(output.stderr).unwrap();
-    assert!(
-        stderr.contains("not a request under the rule deploy"),
-        "{stderr}"
-    );
+    assert!(stderr.contains("not a request under the rule deploy"), "{stderr}");
 
     // If it is unknown whether the approval was used, it counts as used.
     let liar = NodeLie::KeepsSilent.start_liar(&four);
@@ -383,10 +347,7 @@ async fn no_command_runs_without_a_clock_a_committee_or_a_cluster() {
     both_approve(&four, &gate.id);
     let (code, stderr) = gate.end();
     assert_eq!(code, Some(122), "{stderr}");
-    assert!(
-        stderr.contains("this machine's clock is past that"),
-        "{stderr}"
-    );
+    assert!(stderr.contains("this machine's clock is past that"), "{stderr}");
     // A new request is refused before any approver is asked.
     let output = by_the_clock().output().unwrap();
     let stderr = String::from_utf8(output.stderr).unwrap();
@@ -406,10 +367,7 @@ async fn no_command_runs_without_a_clock_a_committee_or_a_cluster() {
     answer(&four, "approve", "c", &gate.id);
     let (code, stderr) = gate.end();
     assert_eq!(code, Some(122), "{stderr}");
-    assert!(
-        stderr.contains("is over, but there is no result"),
-        "{stderr}"
-    );
+    assert!(stderr.contains("is over, but there is no result"), "{stderr}");
 
     four.kill_all();
     let output = self::gate(&four, &[]).output().unwrap();
@@ -428,10 +386,7 @@ async fn the_text_of_a_request_is_shown_and_never_interpreted() {
     let is_plain = |text: &str| {
         let commands = ['\u{202e}', '\u{2028}'];
         let mut chars = text.chars().filter(|char| *char != '\n');
-        assert!(
-            !chars.any(|char| char.is_control() || commands.contains(&char)),
-            "{text:?}"
-        );
+        assert!(!chars.any(|char| char.is_control() || commands.contains(&char)), "{text:?}");
     };
     let said_by = |words: &[&str]| {
         let output = four.run(words);
@@ -441,11 +396,7 @@ async fn the_text_of_a_request_is_shown_and_never_interpreted() {
         text
     };
     let refused = gate(&four, &["--title", words]).output().unwrap();
-    assert_eq!(
-        refused.status.code(),
-        Some(1),
-        "a title with several lines was accepted"
-    );
+    assert_eq!(refused.status.code(), Some(1), "a title with several lines was accepted");
     is_plain(&String::from_utf8(refused.stderr).unwrap());
 
     let other = Gate::ask(&four, &[]);
@@ -455,11 +406,7 @@ async fn the_text_of_a_request_is_shown_and_never_interpreted() {
     let mut command = gate(&four, &[&flags[..], &["--env", "WORDS"]].concat());
     let gate = Gate::begin(command.arg(words).env("WORDS", words));
     let listed = said_by(&["approvals"]);
-    assert_eq!(
-        listed.lines().count(),
-        4,
-        "the list does not have one line for each approval: {listed}"
-    );
+    assert_eq!(listed.lines().count(), 4, "the list does not have one line for each approval: {listed}");
     let key = four.path("b.pem");
     let by = ["--agent", "b", "--key", &key, "--yes"];
     for words in [

@@ -19,13 +19,7 @@ const INVALID_SIGNATURES: &str = "GS026";
 
 fn chain_script(words: &[&str]) -> String {
     let mut script = Command::new("node");
-    printed(
-        script
-            .arg(project("tests/clients/chain.mjs"))
-            .args(words)
-            .output()
-            .unwrap(),
-    )
+    printed(script.arg(project("tests/clients/chain.mjs")).args(words).output().unwrap())
 }
 
 struct Treasury {
@@ -38,12 +32,9 @@ struct Treasury {
 impl Treasury {
     async fn set_up() -> Self {
         let mut anvil = Command::new(chain_script(&["anvil"]));
-        let (anvil, said) =
-            Running::start(anvil.args(["--host", "127.0.0.1", "--port", "0", "--accounts", "1"]));
+        let (anvil, said) = Running::start(anvil.args(["--host", "127.0.0.1", "--port", "0", "--accounts", "1"]));
         let mut lines = said.lines().map(Result::unwrap);
-        let rpc = lines
-            .find_map(|line| Some(format!("http://{}", line.strip_prefix("Listening on ")?)))
-            .unwrap();
+        let rpc = lines.find_map(|line| Some(format!("http://{}", line.strip_prefix("Listening on ")?))).unwrap();
         // The chain logs every request, and would stop at a full pipe.
         std::thread::spawn(|| lines.count());
 
@@ -51,27 +42,10 @@ impl Treasury {
         printed(aegis(&four, "act allow-signers"));
         define(&four, "create", "treasury", "--kind safe --of a,b,c").await;
         let owners = printed(aegis(&four, "signer key treasury --genesis c/genesis.json"));
-        let safe = chain_script(
-            &[
-                &["deploy", &rpc, "3"][..],
-                &owners.lines().collect::<Vec<_>>(),
-            ]
-            .concat(),
-        );
-        let treasury = Self {
-            four,
-            _anvil: anvil,
-            rpc,
-            safe,
-        };
+        let safe = chain_script(&[&["deploy", &rpc, "3"][..], &owners.lines().collect::<Vec<_>>()].concat());
+        let treasury = Self { four, _anvil: anvil, rpc, safe };
         assert_fails(&treasury.ask("--value 1eth"), 1, "has no Safe yet");
-        define(
-            &treasury.four,
-            "change",
-            "treasury",
-            &format!("--safe {} --chain {CHAIN_ID}", treasury.safe),
-        )
-        .await;
+        define(&treasury.four, "change", "treasury", &format!("--safe {} --chain {CHAIN_ID}", treasury.safe)).await;
         treasury
     }
 
@@ -80,10 +54,7 @@ impl Treasury {
     }
 
     fn ask(&self, options: &str) -> Output {
-        self.run(&format!(
-            "seal treasury --to {PAYEE} {options} --rpc {} --detach",
-            self.rpc
-        ))
+        self.run(&format!("seal treasury --to {PAYEE} {options} --rpc {} --detach", self.rpc))
     }
 
     /// Approves a request, and returns its signed transaction.
@@ -112,11 +83,7 @@ impl Treasury {
         for agent in ["a", "b"] {
             answer(&self.four, "refuse", agent, &refused);
         }
-        assert_fails(
-            &self.run(&format!("seal --resume {refused}")),
-            120,
-            "--empty",
-        );
+        assert_fails(&self.run(&format!("seal --resume {refused}")), 120, "--empty");
         let empty = printed(self.run(&format!("seal --resume {refused} --empty")));
         assert_eq!(self.send(&empty), "executed");
         assert_eq!(self.paid_wei(), "0");
@@ -126,11 +93,7 @@ impl Treasury {
         for agent in ["a", "b"] {
             answer(&self.four, "refuse", agent, &replacement);
         }
-        assert_fails(
-            &self.run(&format!("seal --resume {replacement}")),
-            120,
-            "refused by",
-        );
+        assert_fails(&self.run(&format!("seal --resume {replacement}")), 120, "refused by");
         printed(self.run(&format!("proposals certificate {replacement} --wait")));
         let request = format!("act request-signature {replacement} treasury");
         assert_fails(&self.run(&request), 1, "no decision that treasury can sign");
@@ -148,15 +111,10 @@ impl Treasury {
         let too_much = self.signed(&printed(self.ask("--value 100eth")));
         assert_ne!(self.send(&too_much), "executed");
         assert_fails(&self.ask("--value 1eth --replace 1"), 1, "already executed");
-        let replacement = self.signed(&printed(
-            self.ask("--value 0.5eth --data 0xc0ffee --replace 2"),
-        ));
+        let replacement = self.signed(&printed(self.ask("--value 0.5eth --data 0xc0ffee --replace 2")));
         assert_eq!(self.send(&replacement), "executed");
         assert_eq!(self.send(&too_much), INVALID_SIGNATURES);
-        let own_call = format!(
-            "seal treasury --to {} --data 0x610b5925 --rpc {}",
-            self.safe, self.rpc
-        );
+        let own_call = format!("seal treasury --to {} --data 0x610b5925 --rpc {}", self.safe, self.rpc);
         assert_fails(&self.run(&own_call), 1, "may not call itself");
     }
 
@@ -170,17 +128,10 @@ impl Treasury {
         })
         .await;
         self.four.kill(node);
-        std::fs::copy(
-            self.four.path(&format!("seat-{node}.pem")),
-            self.four.node(node).join("seat-key.pem"),
-        )
-        .unwrap();
+        std::fs::copy(self.four.path(&format!("seat-{node}.pem")), self.four.node(node).join("seat-key.pem")).unwrap();
         self.four.start_node(node);
 
-        let next = format!(
-            "committee rotate-key node-{} --out early-{node}.pem",
-            node % 4 + 1
-        );
+        let next = format!("committee rotate-key node-{} --out early-{node}.pem", node % 4 + 1);
         assert_fails(&self.run(&next), 1, "aegis signer sync");
         let sync = format!("signer sync treasury --rpc {}", self.rpc);
         let change = printed(self.run(&sync));
@@ -213,8 +164,5 @@ async fn a_safe_pays_once_for_each_decision_also_after_all_seats_were_replaced()
     printed(treasury.run(&format!("proposals cancel {withdrawn}")));
     let next = treasury.ask("--value 1wei");
     let advice = format!("aegis signer request --resume {withdrawn} --empty");
-    assert!(
-        String::from_utf8_lossy(&next.stderr).contains(&advice),
-        "{next:?}"
-    );
+    assert!(String::from_utf8_lossy(&next.stderr).contains(&advice), "{next:?}");
 }

@@ -57,9 +57,7 @@ pub fn encrypt(ballot: &BallotTerms, terms: &Terms, voter: u32, side: &str) -> V
 
 /// Reads what voters sign, and the terms with the joint key.
 pub async fn ballot(cluster: &Cluster, proposal: &str) -> (BallotTerms, Terms) {
-    let (status, terms) = cluster
-        .get(1, &format!("/proposals/{proposal}/terms"))
-        .await;
+    let (status, terms) = cluster.get(1, &format!("/proposals/{proposal}/terms")).await;
     assert_eq!(status, StatusCode::OK, "{terms}");
     let terms: Terms = serde_json::from_value(terms).unwrap();
     let url = cluster.url(1, &format!("/proposals/{proposal}/document"));
@@ -173,21 +171,11 @@ async fn a_replaced_seat_helps_to_decrypt_a_vote_that_began_without_it() {
     let genesis = four.path("c/genesis.json");
     let vote = |four: &Four, agent: &str, words: &[&str]| {
         let key = four.path(&format!("{agent}.pem"));
-        let voter = [
-            "vote",
-            "--agent",
-            agent,
-            "--key",
-            &key,
-            "--genesis",
-            &genesis,
-        ];
+        let voter = ["vote", "--agent", agent, "--key", &key, "--genesis", &genesis];
         four.ok(&[&voter[..], words].concat());
     };
     let proposed = eventually("a joint key is ready", async || {
-        four.ask(&[
-            "-o", "json", "propose", "--open", "--secret", "--title", "Chair",
-        ])
+        four.ask(&["-o", "json", "propose", "--open", "--secret", "--title", "Chair"])
     });
     let proposal = proposed.await["proposal_id"].as_str().unwrap().to_owned();
     vote(&four, "a", &[&proposal, "against"]);
@@ -195,15 +183,7 @@ async fn a_replaced_seat_helps_to_decrypt_a_vote_that_began_without_it() {
     // The new seat has nothing but its key: the old one deals no share.
     four.kill(4);
     let key = four.path("new.pem");
-    let asked = four.ask(&[
-        "-o",
-        "json",
-        "committee",
-        "rotate-key",
-        "node-4",
-        "--out",
-        &key,
-    ]);
+    let asked = four.ask(&["-o", "json", "committee", "rotate-key", "node-4", "--out", &key]);
     let change = asked.unwrap()["proposal_id"].as_str().unwrap().to_owned();
     for agent in ["d", "e"] {
         vote(&four, agent, &[&change, "for"]);
@@ -222,19 +202,9 @@ async fn a_replaced_seat_helps_to_decrypt_a_vote_that_began_without_it() {
         vote(&four, agent, &[&proposal, "for"]);
     }
     let (certificate, bundle) = (four.path("certificate"), four.path("bundle"));
-    four.ok(&[
-        "proposals",
-        "certificate",
-        &proposal,
-        "--wait",
-        "--out",
-        &certificate,
-    ]);
+    four.ok(&["proposals", "certificate", &proposal, "--wait", "--out", &certificate]);
     four.ok(&["proposals", "bundle", &proposal, "--out", &bundle]);
     let verified = aegis_ok(&["verify", "--bundle", &bundle, "--genesis", &genesis]);
-    assert!(
-        verified.contains("4 for, 1 against, 0 abstain make it approved"),
-        "{verified}"
-    );
+    assert!(verified.contains("4 for, 1 against, 0 abstain make it approved"), "{verified}");
     crate::committee::auditors::other_verifier(&genesis, &[bundle]);
 }

@@ -49,12 +49,7 @@ fn vote(cluster: &Cluster, n: u32, words: &[&str]) -> String {
 fn vote_after_a_challenge(cluster: &Cluster, n: u32, words: &[&str]) -> String {
     let mut child = Command::new(bin())
         .args(["--endpoint", &cluster.endpoints(), "vote", "--challenge"])
-        .args([
-            "--agent",
-            &format!("a{n}"),
-            "--key",
-            &path(&key(cluster, n)),
-        ])
+        .args(["--agent", &format!("a{n}"), "--key", &path(&key(cluster, n))])
         .args(words)
         .stdin(Stdio::piped())
         .stdout(Stdio::null())
@@ -88,10 +83,7 @@ async fn check_and_find(cluster: &Cluster, command: &str, other: &str, [checked,
     let find = |code| ballot(&["find", proposal, "--agent", agent, "--code", code]);
     let found = eventually("every node has the ballot", async || {
         let output = find(cast);
-        output
-            .status
-            .success()
-            .then(|| String::from_utf8(output.stdout).unwrap())
+        output.status.success().then(|| String::from_utf8(output.stdout).unwrap())
     });
     assert_eq!(found.await.matches(cast).count(), 4);
     assert_eq!(find(checked).status.code(), Some(5));
@@ -135,20 +127,9 @@ async fn elect_two_of_four(cluster: &Cluster) {
     let flags = "--title Board --method approval --options ann,ben,cem,dan --seats 2 --choose 2 --tie undecided";
     let proposal = propose(cluster, flags).await;
     let key = path(&key(cluster, 1));
-    let refused = cluster.cli(&[
-        "vote",
-        "--agent",
-        "a1",
-        "--key",
-        &key,
-        &proposal,
-        "ann,ben,cem",
-    ]);
+    let refused = cluster.cli(&["vote", "--agent", "a1", "--key", &key, &proposal, "ann,ben,cem"]);
     let told = String::from_utf8(refused.stderr).unwrap();
-    assert!(
-        !refused.status.success() && told.contains("at most 2"),
-        "{told}"
-    );
+    assert!(!refused.status.success() && told.contains("at most 2"), "{told}");
     vote(cluster, 1, &[&proposal, "ann,ben"]);
     vote(cluster, 2, &[&proposal, "abstain"]);
     run_client("/usr/bin/python3", "limited.py", cluster, 3, &proposal);
@@ -160,19 +141,13 @@ async fn elect_two_of_four(cluster: &Cluster) {
         (results["hidden"] == false && results["certified"] == true).then_some(results)
     })
     .await;
-    let found = json!([
-        results["results"]["status"],
-        results["elected"],
-        results["tied"]
-    ]);
+    let found = json!([results["results"]["status"], results["elected"], results["tied"]]);
     assert_eq!(found, json!(["no_consensus", ["ann"], ["ben", "cem"]]));
     let genesis = path(&cluster.data().join("genesis.json"));
     let bundle = path(&cluster.dir.path().join("board.bundle"));
     cluster.cli_ok(&["proposals", "bundle", &proposal, "--out", &bundle]);
     cluster.cli_ok(&["verify", "--bundle", &bundle, "--genesis", &genesis]);
-    run(Command::new("/usr/bin/python3")
-        .arg(project("examples/verify_bundle.py"))
-        .args([&genesis, &bundle]));
+    run(Command::new("/usr/bin/python3").arg(project("examples/verify_bundle.py")).args([&genesis, &bundle]));
 }
 
 fn path(path: &Path) -> String {
@@ -187,10 +162,7 @@ async fn people_and_programs_vote_in_secret_as_in_any_other_vote() {
     let genesis = path(&cluster.data().join("genesis.json"));
     let told = vote(&cluster, 1, &["--genesis", &genesis, &proposal, "for"]);
     assert!(told.contains("a1 votes secretly"), "{told}");
-    assert!(
-        told.contains("\ncode ") && told.contains(UNREVIEWED),
-        "{told}"
-    );
+    assert!(told.contains("\ncode ") && told.contains(UNREVIEWED), "{told}");
     assert!(!told.contains("add --genesis"), "{told}");
     let told = vote_after_a_challenge(&cluster, 2, &[&proposal, "against"]);
     assert!(told.contains("add --genesis"), "{told}");
@@ -200,10 +172,7 @@ async fn people_and_programs_vote_in_secret_as_in_any_other_vote() {
     run_client("/usr/bin/python3", "secret.py", &cluster, 3, &proposal);
     vote_in_a_browser(&cluster, &proposal, ["Abstain", "for"]).await;
     let shown = cluster.cli_ok(&["proposals", "show", &proposal]);
-    assert!(
-        shown.contains("4 of 5") && shown.contains(UNREVIEWED),
-        "{shown}"
-    );
+    assert!(shown.contains("4 of 5") && shown.contains(UNREVIEWED), "{shown}");
     run_client("node", "secret.mjs", &cluster, 4, &proposal);
 
     cluster.proposal_is(1, &proposal, "approved").await;
@@ -224,9 +193,7 @@ async fn people_and_programs_vote_in_secret_as_in_any_other_vote() {
     // A lying node could show the secret vote like this one.
     let open = cluster.propose(1, "Chair").await.proposal;
     let key = path(&key(&cluster, 1));
-    let refused = cluster.cli(&[
-        "vote", "--secret", "--agent", "a1", "--key", &key, &open, "for",
-    ]);
+    let refused = cluster.cli(&["vote", "--secret", "--agent", "a1", "--key", &key, &open, "for"]);
     assert_eq!(refused.status.code(), Some(5));
     assert_eq!(cluster.results(1, &open).await["results"]["total_votes"], 0);
 }

@@ -54,13 +54,7 @@ async fn approved_request(four: &Four) -> String {
 
 fn start_as_relay(four: &Four, line: &str) -> Running {
     let mut command = command(four, &format!("federation {line} --agent a --key a.pem"));
-    Running(
-        command
-            .stdout(Stdio::null())
-            .stderr(Stdio::null())
-            .spawn()
-            .unwrap(),
-    )
+    Running(command.stdout(Stdio::null()).stderr(Stdio::null()).spawn().unwrap())
 }
 
 /// Waits until the relay has a proposal with this title on which the members can vote.
@@ -81,25 +75,13 @@ fn propose_to_body(four: &Four, title: &str) -> String {
 
 /// Creates a body whose parent is its own space. Returns a proposal on which its ballot is signed, but not cast.
 async fn body_with_signed_ballot(four: &Four) -> String {
-    let unknown = aegis(
-        four,
-        "signer create north --kind ballot --of a,b,c --relay x",
-    );
+    let unknown = aegis(four, "signer create north --kind ballot --of a,b,c --relay x");
     assert_fails(&unknown, 3, "there is no agent x");
     let small = "signer create north --kind ballot --of a,b,c --relay a --secret";
     assert_fails(&aegis(four, small), 2, "needs 5 members");
-    define(
-        four,
-        "create",
-        "north",
-        "--kind ballot --of a,b,c --relay a",
-    )
-    .await;
+    define(four, "create", "north", "--kind ballot --of a,b,c --relay a").await;
     let mut join = start_as_relay(four, "join north --registrar-key c/operator/registrar.pem");
-    approve(
-        four,
-        &asked_by_relay(four, "Let north join its parent").await,
-    );
+    approve(four, &asked_by_relay(four, "Let north join its parent").await);
     assert!(join.0.wait().unwrap().success());
 
     let (parent, relay) = (propose_to_body(four, "Roof"), start_as_relay(four, "serve"));
@@ -124,13 +106,7 @@ async fn a_library_accepts_tokens_that_were_signed_despite_restarts_and_after_a_
     printed(aegis(&four, "act allow-signers"));
     let committee = read(&four, "/committee", |it| it["epoch"] == 0).await;
     assert_eq!(committee["joint_keys"], Value::Null);
-    define(
-        &four,
-        "create",
-        "deploy",
-        "--kind jwt --of a,b,c --audience ci",
-    )
-    .await;
+    define(&four, "create", "deploy", "--kind jwt --of a,b,c --audience ci").await;
     read(&four, "/committee", |it| {
         it["joint_keys"]["has_signing_key"] == true && it["joint_keys"]["lacking_shares"] == 0
     })
@@ -169,19 +145,10 @@ async fn a_library_accepts_tokens_that_were_signed_despite_restarts_and_after_a_
     let verifier = std::env::var("AEGIS_OLDER_BINARY").unwrap_or_else(|_| bin().to_owned());
     for proposal in ["prop_1", &id] {
         let bundle = four.path(&format!("{proposal}.bundle"));
-        printed(aegis(
-            &four,
-            &format!("proposals bundle {proposal} --out {bundle}"),
-        ));
+        printed(aegis(&four, &format!("proposals bundle {proposal} --out {bundle}")));
         let words = ["verify", "--bundle", &bundle, "--genesis"];
         let mut verify = Command::new(&verifier);
-        printed(
-            verify
-                .args(words)
-                .arg(four.path("c/genesis.json"))
-                .output()
-                .unwrap(),
-        );
+        printed(verify.args(words).arg(four.path("c/genesis.json")).output().unwrap());
     }
 
     // The restore loses what the relay does after the snapshot. The relay keeps running, and does it again.

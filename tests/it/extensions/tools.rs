@@ -43,9 +43,7 @@ fn approvals_of_models_end_as_they_should() {
 
 fn python() -> Command {
     let mut python = Command::new("/usr/bin/python3");
-    python
-        .env("PYTHONPATH", "python_modules:../../clients/python")
-        .arg("-B");
+    python.env("PYTHONPATH", "python_modules:../../clients/python").arg("-B");
     python
 }
 
@@ -69,7 +67,8 @@ pub async fn call_pay(proxy: Command, payee: &str) -> Result<String, String> {
     let mut proxy = tokio::process::Command::from(proxy);
     let proxy = proxy.stdin(Stdio::piped()).stdout(Stdio::piped());
     let mut proxy = proxy.kill_on_drop(true).spawn().unwrap();
-    let host = json!({"protocolVersion": "2025-11-25", "capabilities": {}, "clientInfo": {"name": "test", "version": "1"}});
+    let host =
+        json!({"protocolVersion": "2025-11-25", "capabilities": {}, "clientInfo": {"name": "test", "version": "1"}});
     for mut message in [
         json!({"id": 1, "method": "initialize", "params": host}),
         json!({"method": "notifications/initialized"}),
@@ -111,9 +110,7 @@ async fn approve_payment(four: &Four, who: &str) {
     answer(four, "approve", who, id);
     eventually("the approval is certified", || {
         let shown = four.ask(&["-o", "json", "approvals", "show", id]);
-        std::future::ready(
-            shown.filter(|it| it["status"] == "approved" && !it["certificate"].is_null()),
-        )
+        std::future::ready(shown.filter(|it| it["status"] == "approved" && !it["certificate"].is_null()))
     })
     .await;
 }
@@ -123,15 +120,7 @@ async fn the_proxy_asks_again_after_an_approver_has_left_and_after_a_restore() {
     let mut four = Four::start().await;
     let (key, registrar) = (four.path("bot.pem"), four.path("c/operator/registrar.pem"));
     aegis_ok(&["keygen", &key]);
-    four.ok(&[
-        "agent",
-        "register",
-        "bot",
-        "--key",
-        &key,
-        "--registrar-key",
-        &registrar,
-    ]);
+    four.ok(&["agent", "register", "bot", "--key", &key, "--registrar-key", &registrar]);
     four.ok(&["space", "group", "ops", "a", "b", "c"]);
     four.ok(&["act", "set-approval-rule", "payments", "ops", "1"]);
     fs::write(four.path("bank.toml"), bank_policy("payments")).unwrap();
@@ -147,12 +136,7 @@ async fn the_proxy_asks_again_after_an_approver_has_left_and_after_a_restore() {
     four.restore(&snapshot, &keys);
     four.start_all().await;
     approve_payment(&four, "c").await;
-    let calls = || {
-        fs::read_to_string(four.path("calls"))
-            .unwrap()
-            .lines()
-            .count()
-    };
+    let calls = || fs::read_to_string(four.path("calls")).unwrap().lines().count();
     assert_eq!(calls(), 1);
     assert_eq!((pay(&four).await, calls()), ("paid".to_owned(), 2));
 }
@@ -178,14 +162,8 @@ async fn guarded_functions_run_once_with_and_without_a_committee() {
     let (dev, plain) = (Dev::start(), Cluster::start(1).await);
     let (root, folder) = (plain.root(1), plain.dir.path().to_str().unwrap());
     let arguments = [bin(), dev.text("endpoint"), dev.text("dir"), &root, folder];
-    for (mut command, program) in [
-        (python(), "guards.py"),
-        (Command::new("node"), "guards.mjs"),
-    ] {
-        assert_eq!(
-            run(command.arg(program).args(arguments)),
-            "only approved calls have run\n"
-        );
+    for (mut command, program) in [(python(), "guards.py"), (Command::new("node"), "guards.mjs")] {
+        assert_eq!(run(command.arg(program).args(arguments)), "only approved calls have run\n");
     }
 }
 
@@ -194,12 +172,7 @@ async fn guarded_functions_run_once_with_and_without_a_committee() {
 fn a_node_conforms_to_the_protocol() {
     let dev = Dev::start();
     let url = format!("{}/mcp", dev.text("endpoint"));
-    for scenario in [
-        "server-initialize",
-        "ping",
-        "tools-list",
-        "dns-rebinding-protection",
-    ] {
+    for scenario in ["server-initialize", "ping", "tools-list", "dns-rebinding-protection"] {
         let suite = "node_modules/.bin/conformance";
         let words = ["server", "--url", &url, "--scenario", scenario];
         let output = run(Command::new(suite).args(words));
@@ -232,9 +205,7 @@ fn a_model_that_would_act_as_a_person_is_refused_with_instructions() {
     let output = refused(&dev, folder, ["ann", &key]);
     assert!(output.contains("ann is registered as a person"), "{output}");
     // The printed commands work as they are, except for the path of the registrar's key.
-    let commands = output
-        .lines()
-        .filter_map(|line| line.strip_prefix("  aegis "));
+    let commands = output.lines().filter_map(|line| line.strip_prefix("  aegis "));
     let commands: Vec<_> = commands.collect();
     assert_eq!(commands.len(), 2, "{output}");
     for command in commands {
@@ -249,8 +220,5 @@ fn a_model_that_would_act_as_a_person_is_refused_with_instructions() {
 fn the_error_for_a_missing_file_names_the_folder() {
     let dev = Dev::start();
     let output = refused(&dev, "/", ["demo-1", "demo-1.pem"]);
-    assert!(
-        output.contains("the file demo-1.pem does not exist in /\n"),
-        "{output}"
-    );
+    assert!(output.contains("the file demo-1.pem does not exist in /\n"), "{output}");
 }

@@ -42,13 +42,8 @@ pub fn add_learner(cluster: &Cluster, node: u64) {
 fn a_witness_cannot_be_a_standby() {
     let cluster = Cluster::init_with_committee();
     let mut check = Command::new(crate::support::cluster::bin());
-    check
-        .args(["config", "check"])
-        .arg(cluster.node_dir(4).join("node.toml"));
-    let output = check
-        .env("AEGIS__AUTOPILOT__STANDBY", "true")
-        .output()
-        .unwrap();
+    check.args(["config", "check"]).arg(cluster.node_dir(4).join("node.toml"));
+    let output = check.env("AEGIS__AUTOPILOT__STANDBY", "true").output().unwrap();
     let stderr = String::from_utf8(output.stderr).unwrap();
     assert_eq!(output.status.code(), Some(5), "{stderr}");
     assert!(stderr.contains("a witness never gets a vote"), "{stderr}");

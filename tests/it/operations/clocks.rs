@@ -31,9 +31,8 @@ impl WrongClock {
     pub fn rule(&self) -> impl Fn(&mut Command) + Send + Sync + use<> {
         let offset = self.0.path().join("offset");
         move |command| {
-            let libraries = ["x86_64", "aarch64"].map(|processor| {
-                format!("/usr/lib/{processor}-linux-gnu/faketime/libfaketimeMT.so.1")
-            });
+            let libraries = ["x86_64", "aarch64"]
+                .map(|processor| format!("/usr/lib/{processor}-linux-gnu/faketime/libfaketimeMT.so.1"));
             let library = libraries.iter().find(|path| Path::new(path).exists());
             preload(command, Path::new(library.expect("faketime is installed")));
             command
@@ -72,9 +71,7 @@ async fn ledger_time_can_be_corrected_after_all_clocks_were_ahead() {
     clock.set("+0");
     // For a moment, a node compares its corrected clock with what the others have reported before.
     eventually("the status advises to correct the time", async || {
-        four.ok(&["status"])
-            .contains("aegis cluster correct-time")
-            .then_some(())
+        four.ok(&["status"]).contains("aegis cluster correct-time").then_some(())
     })
     .await;
     let output = four.ok(&["cluster", "correct-time", "--yes"]);
@@ -125,23 +122,15 @@ async fn a_node_reports_that_its_clock_is_behind_the_others() {
     let raised = alarms().await.unwrap();
     assert_eq!(raised.len(), 1, "{raised:?}");
     assert_eq!(raised[0]["code"], "clock_off");
-    assert!(
-        raised[0]["detail"].as_str().unwrap().starts_with(told),
-        "{raised:?}"
-    );
-    cluster
-        .metric_is(wrong, "aegis_alarm{code=\"clock_off\"}", 1.0)
-        .await;
+    assert!(raised[0]["detail"].as_str().unwrap().starts_with(told), "{raised:?}");
+    cluster.metric_is(wrong, "aegis_alarm{code=\"clock_off\"}", 1.0).await;
     cluster.metric_is(leader, OFFSET, 0.0).await;
 
     // The node refuses the leader's entries, so it falls behind.
     cluster.register(leader, 1).await;
     cluster.propose(leader, "From the future").await;
     for code in ["clock_off", "node_behind"] {
-        assert_eq!(
-            finding(&cluster, code).await["node"],
-            format!("node-{wrong}")
-        );
+        assert_eq!(finding(&cluster, code).await["node"], format!("node-{wrong}"));
     }
 
     let refused = cluster.cli(&["cluster", "transfer-leader", &wrong.to_string()]);
@@ -150,11 +139,6 @@ async fn a_node_reports_that_its_clock_is_behind_the_others() {
     assert!(stderr.contains("clock"), "{stderr}");
 
     clocks[usize::try_from(wrong).unwrap() - 1].set("+0");
-    cluster
-        .logged(wrong, "agrees with the other nodes again")
-        .await;
-    eventually("the alarm is over", async || {
-        alarms().await.filter(Vec::is_empty)
-    })
-    .await;
+    cluster.logged(wrong, "agrees with the other nodes again").await;
+    eventually("the alarm is over", async || alarms().await.filter(Vec::is_empty)).await;
 }

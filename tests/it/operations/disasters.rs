@@ -14,28 +14,18 @@ fn drill(script: &str, check: impl FnOnce(&str) -> bool) {
     if rights::ran_in_namespaces() {
         return;
     }
-    let output = Command::new(project("tests/it/support/own-root.sh"))
-        .args([bin(), "bash", script])
-        .output()
-        .unwrap();
+    let output = Command::new(project("tests/it/support/own-root.sh")).args([bin(), "bash", script]).output().unwrap();
     let stdout = String::from_utf8_lossy(&output.stdout);
     let stderr = String::from_utf8_lossy(&output.stderr);
-    assert!(
-        output.status.success() && check(&stdout),
-        "{stdout}\n{stderr}"
-    );
+    assert!(output.status.success() && check(&stdout), "{stdout}\n{stderr}");
 }
 
 #[test]
 fn every_command_of_the_page_for_three_nodes_works() {
-    drill("tests/it/operations/three_nodes.sh", |said| {
-        said.contains("followed 15 commands")
-    });
+    drill("tests/it/operations/three_nodes.sh", |said| said.contains("followed 15 commands"));
 }
 
 #[test]
 fn the_cluster_is_what_it_was_after_the_loss_of_one_disk_and_of_all() {
-    drill("tests/it/operations/disasters.sh", |said| {
-        said.matches("is what it was").count() == 5
-    });
+    drill("tests/it/operations/disasters.sh", |said| said.matches("is what it was").count() == 5);
 }

@@ -31,11 +31,7 @@ impl SmallDisk {
     fn mount(at: &Path, mebibytes: u32) -> Self {
         std::fs::create_dir_all(at).unwrap();
         let size = format!("size={mebibytes}m,mode=700");
-        let status = Command::new("mount")
-            .args(["-t", "tmpfs", "-o", &size, "tmpfs"])
-            .arg(at)
-            .status()
-            .unwrap();
+        let status = Command::new("mount").args(["-t", "tmpfs", "-o", &size, "tmpfs"]).arg(at).status().unwrap();
         assert!(status.success());
         Self(at.to_owned())
     }
@@ -45,11 +41,7 @@ impl SmallDisk {
         let before = folder.with_extension("before");
         std::fs::rename(folder, &before).unwrap();
         let disk = Self::mount(folder, mebibytes);
-        let copied = Command::new("cp")
-            .arg("-a")
-            .arg(before.join("."))
-            .arg(folder)
-            .status();
+        let copied = Command::new("cp").arg("-a").arg(before.join(".")).arg(folder).status();
         assert!(copied.unwrap().success());
         disk
     }
@@ -93,10 +85,7 @@ impl Drop for SmallDisk {
 async fn knows_that_it_is_full(cluster: &Cluster, node: u64) {
     eventually("the node knows that its disk is full", async || {
         let status = cluster.status(node).await?;
-        status["alarms"]
-            .to_string()
-            .contains("low_space")
-            .then_some(())
+        status["alarms"].to_string().contains("low_space").then_some(())
     })
     .await;
 }
@@ -119,10 +108,7 @@ async fn a_full_disk_refuses_writes_serves_reads_and_recovers() {
     let (status, refused) = cluster.post(1, "/votes", &ballot.vote(2, "for")).await;
     assert_eq!(status, StatusCode::INSUFFICIENT_STORAGE, "{refused}");
     assert_eq!(refused["code"], "low_space", "{refused}");
-    assert_eq!(
-        cluster.results(1, &ballot.proposal).await["results"]["total_votes"],
-        1
-    );
+    assert_eq!(cluster.results(1, &ballot.proposal).await["results"]["total_votes"], 1);
     let (_, health) = cluster.get_root(1, "/health").await;
     assert!(health.to_string().contains("low_space"), "{health}");
 
@@ -219,16 +205,9 @@ async fn a_follower_whose_disk_is_full_ends_and_comes_back() {
     let mut written = 0;
     // RocksDB has some space in reserve.
     while cluster.is_alive(3) {
-        assert!(
-            written < 1_000,
-            "the node has written more than its disk can hold"
-        );
+        assert!(written < 1_000, "the node has written more than its disk can hold");
         let (status, body) = cluster.post(2, "/proposals", &large()).await;
-        assert_eq!(
-            status,
-            StatusCode::CREATED,
-            "the other nodes refuse a ballot: {body}"
-        );
+        assert_eq!(status, StatusCode::CREATED, "the other nodes refuse a ballot: {body}");
         written += 1;
     }
     ended_by_its_disk(&mut cluster, 3, "the disk is full").await;
@@ -278,20 +257,11 @@ async fn a_node_whose_disk_hangs_still_stops() {
     cluster.ready().await;
     // Otherwise the sync of this flag could stall first, and the write would not reach the disk.
     let flag = cluster.node_dir(1).join("store/mark-has-voted");
-    eventually("the node has its flag", async || {
-        flag.exists().then_some(())
-    })
-    .await;
+    eventually("the node has its flag", async || flag.exists().then_some(())).await;
     cluster.register(1, 1).await;
     disk.begin(SyncFault::Stalls);
-    let write =
-        json!({"title": "Never stored", "description": "", "type": "decision", "content": {}});
-    tokio::spawn(
-        cluster
-            .request(Method::POST, 1, "/proposals")
-            .json(&write)
-            .send(),
-    );
+    let write = json!({"title": "Never stored", "description": "", "type": "decision", "content": {}});
+    tokio::spawn(cluster.request(Method::POST, 1, "/proposals").json(&write).send());
     cluster.raises(1, "disk_stalled").await;
     cluster.signal(1, "-TERM");
     assert_eq!(cluster.ended(1).await.code(), Some(1));
@@ -306,16 +276,8 @@ async fn after_a_failed_sync_the_process_ends_and_its_data_is_refused() {
     cluster.register(1, 3).await;
     let ballot = cluster.propose(1, "On a failing disk").await;
     disk.begin(SyncFault::Fails);
-    let answer = cluster
-        .http
-        .post(cluster.url(1, "/votes"))
-        .json(&ballot.vote(1, "for"))
-        .send()
-        .await;
-    assert!(
-        answer.is_err() || !answer.unwrap().status().is_success(),
-        "a ballot was acknowledged without a sync"
-    );
+    let answer = cluster.http.post(cluster.url(1, "/votes")).json(&ballot.vote(1, "for")).send().await;
+    assert!(answer.is_err() || !answer.unwrap().status().is_success(), "a ballot was acknowledged without a sync");
     ended_by_its_disk(&mut cluster, 1, "a sync of the log failed").await;
     disk.end(SyncFault::Fails);
     let examined = crate::operations::doctor::examine_node(&cluster, 1, &[]);
@@ -326,10 +288,7 @@ async fn after_a_failed_sync_the_process_ends_and_its_data_is_refused() {
     let status = cluster.ended(1).await;
     assert!(!status.success(), "{status}");
     let log = read(&cluster.log(1));
-    assert!(
-        log.contains("new id"),
-        "the log does not say what to do: {log}"
-    );
+    assert!(log.contains("new id"), "the log does not say what to do: {log}");
 }
 
 /// A validator that cannot store its vote does not send it, and sends nothing more.
@@ -375,11 +334,7 @@ async fn refuses_to_start(cluster: &mut Cluster, expected: &[&str]) {
         .expect("the node has not ended by itself");
     assert!(!status.success(), "{status}");
     let log = read(&cluster.log(1));
-    assert!(
-        expected.iter().any(|text| log[before..].contains(text)),
-        "{}",
-        &log[before..]
-    );
+    assert!(expected.iter().any(|text| log[before..].contains(text)), "{}", &log[before..]);
 }
 
 fn files(dir: &Path, suffix: &str) -> Vec<PathBuf> {
@@ -418,10 +373,7 @@ async fn a_damaged_log_is_not_opened() {
     std::fs::write(&newest, &whole).unwrap();
     cluster.start_node(1);
     cluster.node_ready(1).await;
-    assert_eq!(
-        cluster.results(1, &ballot.proposal).await["results"]["total_votes"],
-        100
-    );
+    assert_eq!(cluster.results(1, &ballot.proposal).await["results"]["total_votes"], 100);
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
@@ -446,9 +398,7 @@ async fn a_secret_that_others_may_read_stops_the_node() {
 /// CRC-32C (RFC 3720, appendix B.4), bit by bit.
 fn crc32c(bytes: &[u8]) -> u32 {
     !bytes.iter().fold(u32::MAX, |crc, byte| {
-        (0..8).fold(crc ^ u32::from(*byte), |crc, _| {
-            (crc >> 1) ^ (0x82f6_3b78 & (crc & 1).wrapping_neg())
-        })
+        (0..8).fold(crc ^ u32::from(*byte), |crc, _| (crc >> 1) ^ (0x82f6_3b78 & (crc & 1).wrapping_neg()))
     })
 }
 
@@ -462,10 +412,7 @@ fn rewrite(db: &Path, from: &[u8], to: &[u8]) {
     let record = loop {
         let len = usize::from(u16::from_le_bytes([bytes[at + 4], bytes[at + 5]]));
         let record = at..at + HEAD + len;
-        if let Some(place) = bytes[record.clone()]
-            .windows(from.len())
-            .position(|window| window == from)
-        {
+        if let Some(place) = bytes[record.clone()].windows(from.len()).position(|window| window == from) {
             bytes[at + place..][..to.len()].copy_from_slice(to);
             break record;
         }
@@ -503,15 +450,9 @@ async fn an_entry_of_a_newer_binary_raises_an_alarm() {
 fn append_unreadable(dir: &Path) {
     let store = Store::open(dir, &StoreOptions::default()).unwrap();
     let last = store.log_bounds().last.unwrap();
-    let last = store
-        .read_log(last..last + 1, usize::MAX)
-        .unwrap()
-        .remove(0);
+    let last = store.read_log(last..last + 1, usize::MAX).unwrap().remove(0);
     let (term, kind, stamp) = (&last.payload[..8], [1], [0; 8]);
-    let record = LogRecord {
-        index: last.index + 1,
-        payload: [term, &kind, &stamp, &[0xff]].concat().into(),
-    };
+    let record = LogRecord { index: last.index + 1, payload: [term, &kind, &stamp, &[0xff]].concat().into() };
     let (done, appended) = std::sync::mpsc::channel();
     let done = Box::new(move |result| done.send(result).unwrap());
     store.append(vec![record], done).unwrap();
@@ -531,10 +472,7 @@ async fn data_of_another_user_is_named_and_a_restore_leaves_none() {
         return;
     }
     let examined = cluster.cli(&["doctor", "--config", &config]);
-    assert!(
-        String::from_utf8_lossy(&examined.stderr).contains("chown -RH 4242"),
-        "{examined:?}"
-    );
+    assert!(String::from_utf8_lossy(&examined.stderr).contains("chown -RH 4242"), "{examined:?}");
     std::fs::remove_dir_all(store).unwrap();
     cluster.cli_ok(&["snapshot", "restore", &snapshot, "--to", &config]);
     cluster.cli_ok(&["doctor", "--config", &config]);

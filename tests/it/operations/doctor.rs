@@ -34,10 +34,8 @@ pub fn with_code<'a>(diagnosis: &'a Value, code: &str) -> Option<&'a Value> {
 
 /// Waits until the doctor finds a problem.
 pub async fn finding(cluster: &Cluster, code: &str) -> Value {
-    eventually(&format!("the doctor finds {code}"), async || {
-        with_code(&diagnosis(cluster, |_| {})?, code).cloned()
-    })
-    .await
+    eventually(&format!("the doctor finds {code}"), async || with_code(&diagnosis(cluster, |_| {})?, code).cloned())
+        .await
 }
 
 pub fn examine_node(cluster: &Cluster, node: u64, more: &[&str]) -> Output {
@@ -78,9 +76,7 @@ async fn the_doctor_finds_dead_nodes_and_says_how_many_more_may_fail() {
     eventually("the summary warns of the next failure", async || {
         let found = diagnosis(&cluster, |_| {})?;
         let summary = found["summary"].as_str()?;
-        summary
-            .ends_with("it stops if another voting node fails.")
-            .then_some(())
+        summary.ends_with("it stops if another voting node fails.").then_some(())
     })
     .await;
 
@@ -88,10 +84,7 @@ async fn the_doctor_finds_dead_nodes_and_says_how_many_more_may_fail() {
     assert!(finding(&cluster, "no_leader").await["since"].is_string());
     let bundle = cluster.dir.path().join("bundle.json");
     let output = cluster.cli(&["doctor", "--bundle", bundle.to_str().unwrap()]);
-    assert!(
-        output.stdout.starts_with(b"Nothing can be decided now."),
-        "{output:?}"
-    );
+    assert!(output.stdout.starts_with(b"Nothing can be decided now."), "{output:?}");
     let bundle = read(&bundle);
     assert!(bundle.contains("aegis_has_leader"), "{bundle}");
     assert_no_secrets(&cluster, leader, &bundle);
@@ -108,18 +101,11 @@ async fn the_doctor_says_why_a_node_does_not_start() {
     cluster.register(1, 1).await;
     let examine = |cluster: &Cluster, code: i32, expected: &str| {
         let bundle = cluster.dir.path().join(format!("{expected}.json"));
-        let output = examine_node(
-            cluster,
-            1,
-            &["-o", "json", "--bundle", bundle.to_str().unwrap()],
-        );
+        let output = examine_node(cluster, 1, &["-o", "json", "--bundle", bundle.to_str().unwrap()]);
         assert_eq!(output.status.code(), Some(code), "{output:?}");
         let found: Value = serde_json::from_slice(&output.stdout).unwrap();
         assert_eq!(found["healthy"], code == 0, "{found}");
-        assert!(
-            found["summary"].as_str().unwrap().contains(expected),
-            "{found}"
-        );
+        assert!(found["summary"].as_str().unwrap().contains(expected), "{found}");
         let bundle = read(&bundle);
         assert_no_secrets(cluster, 1, &bundle);
         bundle
@@ -130,10 +116,7 @@ async fn the_doctor_says_why_a_node_does_not_start() {
     cluster.signal(1, "-CONT");
     cluster.stop(1).await;
     let bundle = examine(&cluster, 0, "ports are in order");
-    assert!(
-        bundle.contains("node started") && bundle.contains("[node]"),
-        "{bundle}"
-    );
+    assert!(bundle.contains("node started") && bundle.contains("[node]"), "{bundle}");
 
     let other_program = TcpListener::bind((cluster.ip(1), 8003)).unwrap();
     examine(&cluster, 5, "api.listen");
@@ -158,36 +141,21 @@ async fn the_doctor_and_the_page_find_what_is_wrong_with_machines_and_settings()
     let mut cluster = Cluster::init(4);
     let (clock, disk) = (WrongClock::new(), FaultyDisk::new());
     let set = |command: &mut Command, settings: &[(&str, &str)]| {
-        let everywhere = [
-            ("CLUSTER__LEVEL", "2"),
-            ("RAFT__CLOCK_TOLERANCE_MS", "60000"),
-        ];
+        let everywhere = [("CLUSTER__LEVEL", "2"), ("RAFT__CLOCK_TOLERANCE_MS", "60000")];
         for (key, value) in everywhere.iter().chain(settings) {
             command.env(format!("AEGIS__{key}"), value);
         }
     };
     let small = SmallDisk::under(&cluster.node_dir(1), 256);
     cluster.start_with(1, |command| {
-        set(
-            command,
-            &[("AUTOPILOT__ZONE", "a"), ("AUTOPILOT__REPLACE", "true")],
-        );
+        set(command, &[("AUTOPILOT__ZONE", "a"), ("AUTOPILOT__REPLACE", "true")]);
     });
     cluster.start_with(2, |command| {
-        set(
-            command,
-            &[
-                ("AUTOPILOT__ZONE", "a"),
-                ("STORAGE__ENCRYPTION", "declared"),
-            ],
-        );
+        set(command, &[("AUTOPILOT__ZONE", "a"), ("STORAGE__ENCRYPTION", "declared")]);
         clock.rule()(command);
     });
     cluster.start_with(3, |command| {
-        set(
-            command,
-            &[("AUTOPILOT__ZONE", "b"), ("CLUSTER__LEVEL_MAX", "2")],
-        );
+        set(command, &[("AUTOPILOT__ZONE", "b"), ("CLUSTER__LEVEL_MAX", "2")]);
         disk.attach(command);
     });
     // The API of the last node is not where the doctor expects it, so the other nodes have to relay its problems.
@@ -197,58 +165,34 @@ async fn the_doctor_and_the_page_find_what_is_wrong_with_machines_and_settings()
         r#"prlimit --nofile=2048 unshare --mount sh -c 'mount --bind {} /proc/meminfo && exec "$0" "$@"'"#,
         meminfo.display()
     );
-    let (binary, elsewhere) = (
-        wrapped_binary(&cluster, 4, &small_machine),
-        format!("{}:8013", cluster.ip(4)),
-    );
-    cluster.start_binary(4, &binary, |command| {
-        set(command, &[("API__LISTEN", &elsewhere)])
-    });
+    let (binary, elsewhere) = (wrapped_binary(&cluster, 4, &small_machine), format!("{}:8013", cluster.ip(4)));
+    cluster.start_binary(4, &binary, |command| set(command, &[("API__LISTEN", &elsewhere)]));
     cluster.node_ready(1).await;
     clock.set("-45");
     disk.begin(SyncFault::IsSlow);
 
     // The code, the node, and a part of the problem.
     let mut expected = vec![
-        (
-            "api_unreachable",
-            Some("node-4"),
-            "does not answer this machine",
-        ),
-        (
-            "clock_drifts",
-            Some("node-2"),
-            "s behind the other nodes, which tolerate 60.0 s",
-        ),
+        ("api_unreachable", Some("node-4"), "does not answer this machine"),
+        ("clock_drifts", Some("node-2"), "s behind the other nodes, which tolerate 60.0 s"),
         ("disk_nearly_full", Some("node-1"), "MiB are free"),
         ("disk_slow", Some("node-3"), "synced writes take up to"),
         ("level_kept_back", None, "node 3 has an older version"),
         ("memory_low", Some("node-4"), "only 64 MiB of memory"),
         ("no_standby", None, "no standby answers"),
         ("open_files_low", Some("node-4"), "only 2048 files"),
-        (
-            "settings_differ",
-            None,
-            "is false on node-2, node-3, node-4; true on node-1",
-        ),
-        (
-            "voters_even",
-            None,
-            "voting nodes survive no more failures than 3",
-        ),
+        ("settings_differ", None, "is false on node-2, node-3, node-4; true on node-1"),
+        ("voters_even", None, "voting nodes survive no more failures than 3"),
         ("zone_dominant", None, "if zone a is lost"),
         ("zone_missing", None, "but not node-4"),
     ];
     // A test cannot choose whether the machine's own disk is encrypted.
     cluster.node_ready(3).await;
     if cluster.status(3).await.unwrap()["disk_encryption"] == "none" {
-        expected.push((
-            "disk_unencrypted",
-            Some("node-3"),
-            "but those of other nodes are",
-        ));
+        expected.push(("disk_unencrypted", Some("node-3"), "but those of other nodes are"));
     }
-    let write = serde_json::json!({"title": "Keeps the disks busy", "description": "", "type": "decision", "content": {}});
+    let write =
+        serde_json::json!({"title": "Keeps the disks busy", "description": "", "type": "decision", "content": {}});
     eventually("the doctor and the page show all problems", async || {
         cluster.post(1, "/proposals", &write).await;
         let found = diagnosis(&cluster, |_| {})?;
@@ -258,9 +202,7 @@ async fn the_doctor_and_the_page_find_what_is_wrong_with_machines_and_settings()
             let mut findings = found["findings"].as_array().unwrap().iter();
             let is_found = findings.any(|finding| {
                 let text = finding["problem"].as_str().unwrap();
-                finding["code"] == *code
-                    && finding["node"].as_str() == *node
-                    && text.contains(problem)
+                finding["code"] == *code && finding["node"].as_str() == *node && text.contains(problem)
             });
             !is_found || page.contains(problem) == (*code == "api_unreachable")
         });

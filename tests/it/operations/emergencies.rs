@@ -46,10 +46,7 @@ async fn without_a_leader_an_operator_learns_which_nodes_to_bring_back() {
     }
     let mut gone = [leader, other];
     gone.sort_unstable();
-    let advice = format!(
-        "Of 3 voters only node {survivor} answers: bring back node {} or {}.",
-        gone[0], gone[1]
-    );
+    let advice = format!("Of 3 voters only node {survivor} answers: bring back node {} or {}.", gone[0], gone[1]);
     let began = Instant::now();
     let (health, body) = cluster.get_root(survivor, "/health").await;
     assert_eq!(health, StatusCode::SERVICE_UNAVAILABLE);
@@ -87,13 +84,9 @@ async fn without_a_leader_an_operator_learns_which_nodes_to_bring_back() {
 
 /// Returns the largest file in a folder with this extension.
 fn largest(folder: PathBuf, ending: &str) -> PathBuf {
-    let files = fs::read_dir(folder)
-        .unwrap()
-        .map(|file| file.unwrap().path());
+    let files = fs::read_dir(folder).unwrap().map(|file| file.unwrap().path());
     let files = files.filter(|path| path.extension().is_some_and(|it| it == ending));
-    files
-        .max_by_key(|path| fs::metadata(path).unwrap().len())
-        .unwrap()
+    files.max_by_key(|path| fs::metadata(path).unwrap().len()).unwrap()
 }
 
 /// A node that finds a damaged table stops, and at each further start says that it has to be replaced.
@@ -135,9 +128,7 @@ async fn a_follower_without_space_for_a_snapshot_waits_for_it() {
     let mut cluster = Cluster::init(3);
     let disk = SmallDisk::under(&cluster.node_dir(3).join("store"), 256);
     let small = |command: &mut std::process::Command| {
-        command
-            .env("AEGIS__RAFT__SNAPSHOT_EVERY", "100")
-            .env("AEGIS__RAFT__LOG_KEPT", "20");
+        command.env("AEGIS__RAFT__SNAPSHOT_EVERY", "100").env("AEGIS__RAFT__LOG_KEPT", "20");
     };
     cluster.start_all_with(small);
     cluster.ready().await;
@@ -152,13 +143,10 @@ async fn a_follower_without_space_for_a_snapshot_waits_for_it() {
         assert_eq!(status, StatusCode::CREATED, "{body}");
     }
     let leader = cluster.leader().await;
-    eventually(
-        "the log entries that the follower lacks are purged",
-        async || {
-            let purged = cluster.metric(leader, "aegis_purged_index").await?;
-            (purged > 200.0).then_some(())
-        },
-    )
+    eventually("the log entries that the follower lacks are purged", async || {
+        let purged = cluster.metric(leader, "aegis_purged_index").await?;
+        (purged > 200.0).then_some(())
+    })
     .await;
 
     // Above the required minimum, this leaves space for the snapshot file of about 20 MB, but not for the tables.
@@ -198,25 +186,13 @@ async fn large_proposals_that_are_refused_do_not_fill_the_logs() {
         assert_eq!(refused["code"], "unknown_agent", "{refused}");
         assert!(status.is_client_error());
     }
-    assert_eq!(
-        last_index().await,
-        before,
-        "a refused proposal was written to the log"
-    );
+    assert_eq!(last_index().await, before, "a refused proposal was written to the log");
 
     // A request with an idempotency key may already be in progress, so it goes through the log, with the same refusal.
-    let refused = cluster
-        .post_keyed(2, "/proposals", "name", &document(50_000))
-        .await;
+    let refused = cluster.post_keyed(2, "/proposals", "name", &document(50_000)).await;
     assert_eq!(refused.body["code"], "unknown_agent");
     assert_eq!(last_index().await, before + 1);
-    let again = cluster
-        .post_keyed(3, "/proposals", "name", &document(50_000))
-        .await;
+    let again = cluster.post_keyed(3, "/proposals", "name", &document(50_000)).await;
     assert_eq!(again.body["code"], "unknown_agent");
-    assert!(
-        again.body["detail"]
-            .to_string()
-            .contains("the stored answer")
-    );
+    assert!(again.body["detail"].to_string().contains("the stored answer"));
 }

@@ -19,9 +19,7 @@ use crate::support::four::Four;
 const CANARY: &str = "canary-5f0e27c9d1";
 
 fn level_four(command: &mut Command) {
-    command
-        .env("AEGIS__CLUSTER__LEVEL", "4")
-        .env("AEGIS__STORAGE__CLEANING_INTERVAL_S", "1");
+    command.env("AEGIS__CLUSTER__LEVEL", "4").env("AEGIS__STORAGE__CLEANING_INTERVAL_S", "1");
 }
 
 /// Verifies a file, also with an older version if `make upgrade-test` has built one.
@@ -30,10 +28,7 @@ fn verify(words: &[&str]) {
     for binary in [Some(bin().into()), older].into_iter().flatten() {
         let verified = Command::new(&binary).arg("verify").args(words).output();
         let verified = verified.unwrap();
-        assert!(
-            verified.status.success(),
-            "{binary:?} {words:?}: {verified:?}"
-        );
+        assert!(verified.status.success(), "{binary:?} {words:?}: {verified:?}");
     }
 }
 
@@ -63,11 +58,7 @@ async fn an_erased_reason_is_in_no_file_and_no_restore_shows_it() {
         assert!(!files_with(node, CANARY).is_empty(), "{node:?}");
     }
     let found = |four: &Four| four.ok(&["search", "CANARY"]);
-    assert!(
-        found(&four).contains(&format!("a: {CANARY}")),
-        "{}",
-        found(&four)
-    );
+    assert!(found(&four).contains(&format!("a: {CANARY}")), "{}", found(&four));
     // This one is still undecided in the backup.
     let undecided = four.ok(&["propose", "--quiet", "--title", &title]);
     let undecided = undecided.trim();
@@ -76,10 +67,7 @@ async fn an_erased_reason_is_in_no_file_and_no_restore_shows_it() {
     four.ok(&["snapshot", "save", &old]);
 
     let ordered = four.ok(&[&["act", "erase-texts", "a"][..], &by].concat());
-    assert!(
-        ordered.starts_with("erasure_1: the texts are erased on"),
-        "{ordered}"
-    );
+    assert!(ordered.starts_with("erasure_1: the texts are erased on"), "{ordered}");
     four.ok(&["act", "erase-proposal", &gone]);
     four.ok(&["proposals", "cancel", undecided]);
     four.ok(&["proposals", "certificate", undecided, "--wait"]);
@@ -129,14 +117,7 @@ async fn an_erased_reason_is_in_no_file_and_no_restore_shows_it() {
     std::fs::remove_file(&new).unwrap();
     let keys = four.lose_everything(&[1, 2, 3, 4], 1);
     let operator = four.path("c/operator");
-    let mut words = vec![
-        "restore",
-        &old,
-        "--operator",
-        &operator,
-        "--host",
-        four.host(),
-    ];
+    let mut words = vec!["restore", &old, "--operator", &operator, "--host", four.host()];
     words.extend(keys.iter().flat_map(|key| ["--seat-key", key.as_str()]));
     let output = four.ok(&words);
     for line in [
@@ -170,15 +151,7 @@ async fn one_cleaning_removes_an_override_and_a_title_whose_orders_are_minutes_a
     let four = Four::start_with(clock.rule()).await;
     script(&four, "#!/bin/sh\n");
     four.ok(&["space", "group", "ops", "a", "b"]);
-    four.ok(&[
-        "act",
-        "set-approval-rule",
-        "deploy",
-        "ops",
-        "1",
-        "--overriders",
-        "ops",
-    ]);
+    four.ok(&["act", "set-approval-rule", "deploy", "ops", "1", "--overriders", "ops"]);
     let (key, title) = (four.path("a.pem"), format!("Expel {CANARY}"));
     let overridden = Command::new(bin())
         .args(["gate", "--rule", "deploy", "--override", CANARY])
@@ -212,9 +185,7 @@ async fn one_cleaning_removes_an_override_and_a_title_whose_orders_are_minutes_a
     eventually("all nodes report that their files are clean", async || {
         let receipt = receipt(&four, "erasure_2")?;
         let mut nodes = receipt["nodes"].as_array()?.iter();
-        nodes
-            .all(|node| node["clean_since"].is_string())
-            .then_some(())
+        nodes.all(|node| node["clean_since"].is_string()).then_some(())
     })
     .await;
     for id in 1..=4 {
@@ -224,21 +195,9 @@ async fn one_cleaning_removes_an_override_and_a_title_whose_orders_are_minutes_a
     assert!(!told("erasure_1").contains("erase-proposal"));
 
     // Even the right title does not turn what is left into the document that has the public digest.
-    let url = format!(
-        "{}/api/v1/consensus/proposals/prop_1/document",
-        four.endpoints()[0]
-    );
-    let left = crate::support::cluster::client(crate::support::cluster::PATIENCE)
-        .get(url)
-        .send()
-        .await;
-    let left = left
-        .unwrap()
-        .error_for_status()
-        .unwrap()
-        .text()
-        .await
-        .unwrap();
+    let url = format!("{}/api/v1/consensus/proposals/prop_1/document", four.endpoints()[0]);
+    let left = crate::support::cluster::client(crate::support::cluster::PATIENCE).get(url).send().await;
+    let left = left.unwrap().error_for_status().unwrap().text().await.unwrap();
     let guessed = left.replace("(erased)", &title);
     for guess in [guessed.replace(r#""metadata":{},"#, ""), guessed] {
         assert_ne!(Digest::of(guess), digest);
@@ -281,7 +240,8 @@ async fn a_node_without_space_for_its_cleaning_raises_an_alarm_and_waits() {
     let mut drawn = vec![0; 25_000];
     for _ in 0..80 {
         getrandom::fill(&mut drawn).unwrap();
-        let document = json!({"title": "T", "description": "", "type": "decision", "content": {"text": hex::encode(&drawn)}});
+        let document =
+            json!({"title": "T", "description": "", "type": "decision", "content": {"text": hex::encode(&drawn)}});
         let (status, body) = cluster.post(1, "/proposals", &document).await;
         assert!(status.is_success(), "{body}");
     }

@@ -101,10 +101,7 @@ async fn no_acknowledged_vote_is_lost_during_failures_and_maintenance() {
         assert!(!outcome.acknowledged.is_empty());
         // On an idle machine, the longest gap is 2 s. But other tests run at the same time.
         let longest = outcome.longest_gap;
-        assert!(
-            longest < Duration::from_secs(10),
-            "no answer for {longest:?}"
-        );
+        assert!(longest < Duration::from_secs(10), "no answer for {longest:?}");
         assert_nothing_lost(&cluster, moves, &outcome, ballots).await;
     }
     cluster.assert_states_agree().await;

@@ -46,14 +46,9 @@ impl Prometheus {
             let authority = cluster.data().join("ca.pem");
             let job = job
                 .replace("job_name: aegis", &format!("job_name: {name}"))
-                .replace(
-                    "ca_file: ca.pem",
-                    &format!("ca_file: {}", authority.display()),
-                );
+                .replace("ca_file: ca.pem", &format!("ca_file: {}", authority.display()));
             let nodes = cluster.ids().len();
-            let lines = job
-                .lines()
-                .filter(|line| !line.trim_start().starts_with('#'));
+            let lines = job.lines().filter(|line| !line.trim_start().starts_with('#'));
             let lines = lines.filter_map(|line| {
                 let Some((indent, id)) = line.split_once("- 10.0.0.") else {
                     return Some(format!("{line}\n"));
@@ -72,21 +67,11 @@ impl Prometheus {
         let (_, first) = clusters[0];
         let listen = format!("{}:9090", first.ip(PROMETHEUS));
         let process = spawn(&file, data.path(), &listen);
-        Self {
-            process,
-            base: format!("http://{listen}"),
-            http: first.http.clone(),
-            _data: data,
-        }
+        Self { process, base: format!("http://{listen}"), http: first.http.clone(), _data: data }
     }
 
     async fn get(&self, path: &str) -> Option<Value> {
-        let answer = self
-            .http
-            .get(format!("{}{path}", self.base))
-            .send()
-            .await
-            .ok()?;
+        let answer = self.http.get(format!("{}{path}", self.base)).send().await.ok()?;
         answer.json().await.ok()
     }
 
@@ -94,26 +79,11 @@ impl Prometheus {
     /// `aegis`.
     async fn query(&self, expr: &str) -> Vec<f64> {
         let expr = expr.replace("$job", "aegis").replace("$cluster", "");
-        let url = format!(
-            "{}/api/v1/query?query={}",
-            self.base,
-            percent_encoded(&expr)
-        );
-        let answer: Value = self
-            .http
-            .get(url)
-            .send()
-            .await
-            .unwrap()
-            .json()
-            .await
-            .unwrap();
+        let url = format!("{}/api/v1/query?query={}", self.base, percent_encoded(&expr));
+        let answer: Value = self.http.get(url).send().await.unwrap().json().await.unwrap();
         assert_eq!(answer["status"], "success", "{expr}: {answer}");
         let series = answer["data"]["result"].as_array().unwrap();
-        series
-            .iter()
-            .map(|series| series["value"][1].as_str().unwrap().parse().unwrap())
-            .collect()
+        series.iter().map(|series| series["value"][1].as_str().unwrap().parse().unwrap()).collect()
     }
 }
 
@@ -121,10 +91,7 @@ fn spawn(config: &Path, data: &Path, listen: &str) -> Child {
     let log = fs::File::create(data.join("log")).unwrap();
     Command::new("prometheus")
         .arg(format!("--config.file={}", config.display()))
-        .arg(format!(
-            "--storage.tsdb.path={}",
-            data.join("tsdb").display()
-        ))
+        .arg(format!("--storage.tsdb.path={}", data.join("tsdb").display()))
         .arg(format!("--web.listen-address={listen}"))
         .stdin(Stdio::null())
         .stdout(Stdio::null())
@@ -142,15 +109,9 @@ async fn decide(cluster: &Cluster, number: usize) {
     let nodes = cluster.ids();
     let node = nodes[number % nodes.len()];
     let ballot = cluster.propose(node, &format!("Proposal {number}")).await;
-    let choice = if number.is_multiple_of(2) {
-        "for"
-    } else {
-        "against"
-    };
+    let choice = if number.is_multiple_of(2) { "for" } else { "against" };
     for voter in 1..VOTERS {
-        let (status, body) = cluster
-            .post(node, "/votes", &ballot.vote(voter, choice))
-            .await;
+        let (status, body) = cluster.post(node, "/votes", &ballot.vote(voter, choice)).await;
         assert_eq!(status, StatusCode::CREATED, "{body}");
     }
     // This ballot was signed before the one that counts.
@@ -158,32 +119,16 @@ async fn decide(cluster: &Cluster, number: usize) {
     claims.iat -= 100;
     let late = BallotTerms::signed(1, &claims);
     let (status, body) = cluster.post(node, "/votes", &late).await;
-    assert_eq!(
-        (status, &body["code"]),
-        (StatusCode::CONFLICT, &json!("already_voted"))
-    );
-    let (status, body) = cluster
-        .post(node, "/votes", &ballot.vote(VOTERS, choice))
-        .await;
+    assert_eq!((status, &body["code"]), (StatusCode::CONFLICT, &json!("already_voted")));
+    let (status, body) = cluster.post(node, "/votes", &ballot.vote(VOTERS, choice)).await;
     assert_eq!(status, StatusCode::CREATED, "{body}");
 }
 
 /// Decides proposals until `query` has an answer that a panel can show.
-async fn answered(
-    cluster: &Cluster,
-    prometheus: &Prometheus,
-    place: &str,
-    expr: &str,
-    decisions: &mut usize,
-) {
+async fn answered(cluster: &Cluster, prometheus: &Prometheus, place: &str, expr: &str, decisions: &mut usize) {
     let mut left = 100;
     loop {
-        if prometheus
-            .query(expr)
-            .await
-            .iter()
-            .any(|value| value.is_finite())
-        {
+        if prometheus.query(expr).await.iter().any(|value| value.is_finite()) {
             return;
         }
         assert!(left > 0, "{place} shows nothing: {expr}");
@@ -200,20 +145,13 @@ async fn scraped_again(prometheus: &Prometheus) {
         let targets = prometheus.get("/api/v1/targets").await?;
         let targets = targets["data"]["activeTargets"].as_array()?.clone();
         let up = targets.iter().all(|target| target["health"] == "up");
-        let times = targets
-            .iter()
-            .map(|target| target["lastScrape"].to_string())
-            .collect::<Vec<_>>();
+        let times = targets.iter().map(|target| target["lastScrape"].to_string()).collect::<Vec<_>>();
         (up && !times.is_empty()).then_some(times)
     };
     let before = eventually("Prometheus has scraped every node", &scrapes).await;
     eventually("Prometheus scrapes every node again", async || {
         let now = scrapes().await?;
-        before
-            .iter()
-            .zip(&now)
-            .all(|(before, now)| before != now)
-            .then_some(())
+        before.iter().zip(&now).all(|(before, now)| before != now).then_some(())
     })
     .await;
 }
@@ -229,39 +167,22 @@ async fn every_panel_shows_data_and_a_healthy_cluster_causes_no_alert() {
     scraped_again(&prometheus).await;
     let mut decisions = 0;
     for query in panel_queries() {
-        answered(
-            &cluster,
-            &prometheus,
-            &query.place,
-            &query.expr,
-            &mut decisions,
-        )
-        .await;
+        answered(&cluster, &prometheus, &query.place, &query.expr, &mut decisions).await;
     }
 
     let achieved = "consensus_achieved_total{job=\"aegis\"}";
     let reached = prometheus.query(achieved).await;
-    assert_eq!(
-        reached.len(),
-        cluster.ids().len(),
-        "Prometheus does not count every node"
-    );
+    assert_eq!(reached.len(), cluster.ids().len(), "Prometheus does not count every node");
     eventually("every node has counted every decision once", async || {
         let counted = prometheus.query(achieved).await;
         let expected = f64::from(u32::try_from(decisions).unwrap());
-        counted
-            .iter()
-            .all(|count| (count - expected).abs() < 0.5)
-            .then_some(())
+        counted.iter().all(|count| (count - expected).abs() < 0.5).then_some(())
     })
     .await;
 
     let rules = prometheus.get("/api/v1/rules").await.unwrap();
     let groups = rules["data"]["groups"].as_array().unwrap();
-    let rules: Vec<_> = groups
-        .iter()
-        .flat_map(|group| group["rules"].as_array().unwrap())
-        .collect();
+    let rules: Vec<_> = groups.iter().flat_map(|group| group["rules"].as_array().unwrap()).collect();
     assert!(rules.len() > 10, "{rules:?}");
     for rule in rules {
         assert_eq!(rule["health"], "ok", "{rule}");
@@ -270,18 +191,15 @@ async fn every_panel_shows_data_and_a_healthy_cluster_causes_no_alert() {
     }
 
     other.kill(1);
-    eventually(
-        "an alert reports the missing node, whatever its job is called",
-        async || {
-            let alerts = prometheus.get("/api/v1/alerts").await?;
-            let alerts = alerts["data"]["alerts"].as_array()?.clone();
-            alerts
-                .iter()
-                .map(|alert| &alert["labels"])
-                .any(|labels| labels["alertname"] == "AegisNodeDown" && labels["job"] == "votes")
-                .then_some(())
-        },
-    )
+    eventually("an alert reports the missing node, whatever its job is called", async || {
+        let alerts = prometheus.get("/api/v1/alerts").await?;
+        let alerts = alerts["data"]["alerts"].as_array()?.clone();
+        alerts
+            .iter()
+            .map(|alert| &alert["labels"])
+            .any(|labels| labels["alertname"] == "AegisNodeDown" && labels["job"] == "votes")
+            .then_some(())
+    })
     .await;
 }
 
@@ -290,16 +208,8 @@ async fn prometheus_accepts_the_metrics_of_a_node() {
     let cluster = Cluster::start(1).await;
     cluster.register(1, VOTERS).await;
     decide(&cluster, 0).await;
-    let answer = cluster
-        .http
-        .get(format!("{}/metrics", cluster.root(1)))
-        .send()
-        .await
-        .unwrap();
-    let kind = answer.headers()["content-type"]
-        .to_str()
-        .unwrap()
-        .to_owned();
+    let answer = cluster.http.get(format!("{}/metrics", cluster.root(1))).send().await.unwrap();
+    let kind = answer.headers()["content-type"].to_str().unwrap().to_owned();
     assert!(kind.starts_with("text/plain"), "{kind}");
     let text = answer.text().await.unwrap();
     let mut promtool = Command::new("promtool")
@@ -309,12 +219,7 @@ async fn prometheus_accepts_the_metrics_of_a_node() {
         .stderr(Stdio::piped())
         .spawn()
         .expect("promtool runs; `scripts/deps` installs it");
-    promtool
-        .stdin
-        .take()
-        .unwrap()
-        .write_all(text.as_bytes())
-        .unwrap();
+    promtool.stdin.take().unwrap().write_all(text.as_bytes()).unwrap();
     let output = promtool.wait_with_output().unwrap();
     let stderr = String::from_utf8_lossy(&output.stderr).into_owned();
     assert!(output.status.success() && stderr.is_empty(), "{stderr}");
@@ -332,11 +237,7 @@ async fn the_last_node_does_not_report_a_leader_that_is_gone() {
     }
     let leader = cluster.leader().await;
     let survivor = leader % 3 + 1;
-    let gone: Vec<_> = cluster
-        .ids()
-        .into_iter()
-        .filter(|id| *id != survivor)
-        .collect();
+    let gone: Vec<_> = cluster.ids().into_iter().filter(|id| *id != survivor).collect();
     for id in &gone {
         cluster.kill(*id);
     }
@@ -354,7 +255,5 @@ async fn a_leader_without_a_majority_does_not_count() {
         cluster.kill(id);
     }
     has_leader(&cluster, leader, 0.0).await;
-    cluster
-        .metric_is(leader, "aegis_voters_answering", 1.0)
-        .await;
+    cluster.metric_is(leader, "aegis_voters_answering", 1.0).await;
 }

@@ -7,17 +7,12 @@ use crate::support::{four, script, server};
 fn run_every_command(mode: &str) {
     // The server plays a language model and a webhook.
     let server = server::serve(|asked| {
-        let is_suspicious = ["bribed", "asdf", "empty empty"]
-            .iter()
-            .any(|it| asked.contains(it));
+        let is_suspicious = ["bribed", "asdf", "empty empty"].iter().any(|it| asked.contains(it));
         let content = json!({"score": u8::from(is_suspicious)}).to_string();
         let answer = json!({"choices": [{"message": {"content": content}}]});
         Some(("200 OK", "", answer.to_string()))
     });
-    script::run(
-        "tests/it/operations/outputs.sh",
-        &[mode, &four::host(), &server],
-    );
+    script::run("tests/it/operations/outputs.sh", &[mode, &four::host(), &server]);
 }
 
 #[test]

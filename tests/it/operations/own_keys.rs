@@ -32,28 +32,18 @@ impl Machines {
 
     fn ok(&self, line: &str) -> String {
         let output = self.run(line);
-        assert!(
-            output.status.success(),
-            "{line}: {}",
-            String::from_utf8_lossy(&output.stderr)
-        );
+        assert!(output.status.success(), "{line}: {}", String::from_utf8_lossy(&output.stderr));
         String::from_utf8(output.stdout).unwrap()
     }
 
     fn refuses(&self, line: &str, reason: &str) {
         let output = self.run(line);
         let said = String::from_utf8_lossy(&output.stderr);
-        assert!(
-            !output.status.success() && said.contains(reason),
-            "{line}: {said}"
-        );
+        assert!(!output.status.success() && said.contains(reason), "{line}: {said}");
     }
 
     async fn until(&self, line: &str) {
-        eventually(line, || {
-            ready(self.run(line).status.success().then_some(()))
-        })
-        .await;
+        eventually(line, || ready(self.run(line).status.success().then_some(()))).await;
     }
 
     async fn start_waiting(&self, host: &str, options: &str) -> Running {
@@ -61,8 +51,7 @@ impl Machines {
             "mkdir -p {host}/lost+found && cd {host} && exec aegis serve --wait --wait-listen {host}:8003 {options} 2>>../{host}.log"
         );
         let (node, _) = Running::start(&mut self.shell(&line));
-        self.until(&format!("{CURL} -k https://{host}:8003/livez"))
-            .await;
+        self.until(&format!("{CURL} -k https://{host}:8003/livez")).await;
         self.refuses(&format!("{CURL} -k https://{host}:8003/readyz"), "503");
         node
     }
@@ -74,51 +63,32 @@ const CURL: &str = "curl -fsS --noproxy '*'";
 async fn a_node_takes_files_only_for_its_own_keys_and_only_once() {
     let (machines, host) = (Machines(tempfile::tempdir().unwrap()), host());
     let _node = machines.start_waiting(&host, "").await;
-    let init = |dir: &str| {
-        format!(
-            "mkdir -p {dir}/lost+found && aegis init --nodes 1 --committee --host {host} --dir {dir}"
-        )
-    };
-    let deliver = |dir: &str, to: &str| {
-        format!("tar -C {dir}/node-1 -c . | aegis cluster folder take --dir {to}")
-    };
-    machines.ok(&format!("aegis cluster folder keys --dir {host} >own.json && mkdir new && aegis cluster folder keys --dir new >new.json"));
+    let init =
+        |dir: &str| format!("mkdir -p {dir}/lost+found && aegis init --nodes 1 --committee --host {host} --dir {dir}");
+    let deliver = |dir: &str, to: &str| format!("tar -C {dir}/node-1 -c . | aegis cluster folder take --dir {to}");
+    machines.ok(&format!(
+        "aegis cluster folder keys --dir {host} >own.json && mkdir new && aegis cluster folder keys --dir new >new.json"
+    ));
     machines.ok(&init("whole"));
     machines.refuses(&deliver("whole", &host), "not made for this node's keys");
-    machines.ok(&format!(
-        "{} --node-keys own.json --also-named ledger.example",
-        init("c")
-    ));
+    machines.ok(&format!("{} --node-keys own.json --also-named ledger.example", init("c")));
     assert_eq!(machines.ok("find c/node-1 -name '*key.pem'"), "");
     machines.refuses(&deliver("c", "new"), "not for this node and its keys");
     // A delivery was interrupted between two files.
-    machines.ok(&format!(
-        "cp -r c/node-1 {host}/checked && mv {host}/checked/store {host}"
-    ));
+    machines.ok(&format!("cp -r c/node-1 {host}/checked && mv {host}/checked/store {host}"));
     machines.refuses(&deliver("c", &host), "is node 1 already");
-    let named = |name: &str| {
-        format!(
-            "{CURL} --cacert c/ca.pem --connect-to ::{host}: https://{name}:8003/readyz?seat=true"
-        )
-    };
+    let named =
+        |name: &str| format!("{CURL} --cacert c/ca.pem --connect-to ::{host}: https://{name}:8003/readyz?seat=true");
     machines.until(&named("ledger.example")).await;
     machines.refuses(&deliver("c", &host), "is node 1 already");
-    machines.refuses(
-        &format!("{} {THROUGH}", init("other")),
-        "is node 1 of cluster",
-    );
-    machines.refuses(
-        "aegis init --dir c --renew 1 --node-keys new.json",
-        "has no files yet",
-    );
+    machines.refuses(&format!("{} {THROUGH}", init("other")), "is node 1 of cluster");
+    machines.refuses("aegis init --dir c --renew 1 --node-keys new.json", "has no files yet");
     machines.refuses(
         "aegis init --dir two --node-keys new.json --node-keys new.json --nodes 2",
         "the keys of another node",
     );
 
-    machines.ok(&format!(
-        "aegis init --dir c --renew 1 --host {host} --host first.example {THROUGH}"
-    ));
+    machines.ok(&format!("aegis init --dir c --renew 1 --host {host} --host first.example {THROUGH}"));
     machines.ok(&format!("aegis init --dir c --renew 1 {THROUGH}"));
     machines.until(&named("first.example")).await;
     machines.ok(&named("ledger.example"));
@@ -128,57 +98,38 @@ async fn a_node_takes_files_only_for_its_own_keys_and_only_once() {
 async fn a_seat_key_stays_on_its_machine_during_a_restore() {
     let (machines, [first, second]) = (Machines(tempfile::tempdir().unwrap()), [host(), host()]);
     let node = machines.start_waiting(&first, "").await;
-    machines.ok(&format!(
-        "aegis init --nodes 1 --committee --dir c --host {first} {THROUGH}"
-    ));
+    machines.ok(&format!("aegis init --nodes 1 --committee --dir c --host {first} {THROUGH}"));
     let is_ready = |host: &str| format!("{CURL} http://{host}:8003/readyz?seat=true");
     machines.until(&is_ready(&first)).await;
     let aegis = format!("aegis --endpoint http://{first}:8003 --token-file c/operator/admin.token");
     machines.ok(&format!("{aegis} snapshot save backup"));
-    machines.refuses(
-        &format!("cd {first} && aegis serve --wait --abandon 0"),
-        "a node still runs",
-    );
+    machines.refuses(&format!("cd {first} && aegis serve --wait --abandon 0"), "a node still runs");
     node.interrupt().await;
 
     let node = machines.start_waiting(&first, "--abandon 0").await;
-    let restored = machines.ok(&format!(
-        "aegis -o json restore backup --operator c/operator --host {first} {THROUGH}"
-    ));
-    assert_eq!(
-        serde_json::from_str::<Value>(&restored).unwrap()["seat_keys"],
-        1
-    );
+    let restored = machines.ok(&format!("aegis -o json restore backup --operator c/operator --host {first} {THROUGH}"));
+    assert_eq!(serde_json::from_str::<Value>(&restored).unwrap()["seat_keys"], 1);
     machines.until(&is_ready(&first)).await;
     node.interrupt().await;
-    let _node = Running::start(&mut machines.shell(&format!(
-        "cd {first} && exec aegis serve --wait --abandon 0 2>/dev/null"
-    )));
+    let _node =
+        Running::start(&mut machines.shell(&format!("cd {first} && exec aegis serve --wait --abandon 0 2>/dev/null")));
     machines.until(&is_ready(&first)).await;
 
-    machines.refuses(
-        &format!("aegis init --dir c --add-node --host {first} {THROUGH}"),
-        "--replaces 1",
-    );
-    machines.ok(&format!(
-        "mkdir {second} && cp {first}/seat-key.pem {second}"
-    ));
+    machines.refuses(&format!("aegis init --dir c --add-node --host {first} {THROUGH}"), "--replaces 1");
+    machines.ok(&format!("mkdir {second} && cp {first}/seat-key.pem {second}"));
     machines.refuses(
         &format!("aegis init --dir c --add-node --host {second} {THROUGH}"),
         "the seat key of an earlier node",
     );
     machines.ok(&format!("rm {second}/seat-key.pem"));
     let learner = machines.start_waiting(&second, "").await;
-    let added = machines.ok(&format!(
-        "aegis -o json init --dir c --add-node --host {second} {THROUGH}"
-    ));
+    let added = machines.ok(&format!("aegis -o json init --dir c --add-node --host {second} {THROUGH}"));
     assert_eq!(serde_json::from_str::<Value>(&added).unwrap()["id"], 2);
     machines.until(&is_ready(&second)).await;
     // A rollback brings the option back, but this node has never been in that incarnation.
     learner.interrupt().await;
-    let _learner = Running::start(&mut machines.shell(&format!(
-        "cd {second} && exec aegis serve --wait --abandon 0 2>/dev/null"
-    )));
+    let _learner =
+        Running::start(&mut machines.shell(&format!("cd {second} && exec aegis serve --wait --abandon 0 2>/dev/null")));
     machines.until(&is_ready(&second)).await;
     assert_eq!(
         fs::read_dir(machines.0.path().join("c")).unwrap().count(),
@@ -192,15 +143,12 @@ async fn an_order_to_abandon_that_stays_spares_a_new_cluster() {
     let (machines, host) = (Machines(tempfile::tempdir().unwrap()), host());
     let is_ready = format!("{CURL} http://{host}:8003/readyz");
     let mut node = machines.start_waiting(&host, "--abandon 0").await;
-    machines.ok(&format!(
-        "aegis init --nodes 1 --dir c --host {host} {THROUGH}"
-    ));
+    machines.ok(&format!("aegis init --nodes 1 --dir c --host {host} {THROUGH}"));
     machines.until(&is_ready).await;
     for option in ["--abandon 0", ""] {
         node.interrupt().await;
-        (node, _) = Running::start(&mut machines.shell(&format!(
-            "cd {host} && exec aegis serve --wait {option} 2>/dev/null"
-        )));
+        (node, _) =
+            Running::start(&mut machines.shell(&format!("cd {host} && exec aegis serve --wait {option} 2>/dev/null")));
         machines.until(&is_ready).await;
     }
     node.interrupt().await;
@@ -211,8 +159,5 @@ async fn an_order_to_abandon_that_stays_spares_a_new_cluster() {
 #[test]
 fn a_node_checks_its_variables_before_it_waits() {
     let machines = Machines(tempfile::tempdir().unwrap());
-    machines.refuses(
-        "AEGIS__STORAGE__CACHE_MB=64 timeout 60 aegis serve --wait",
-        "cache_mb",
-    );
+    machines.refuses("AEGIS__STORAGE__CACHE_MB=64 timeout 60 aegis serve --wait", "cache_mb");
 }

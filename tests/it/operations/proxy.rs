@@ -46,10 +46,7 @@ impl Proxy {
         let mut config = read("config/haproxy.cfg")
             .replace("bind :80", &format!("bind {host}:8080"))
             .replace("bind :443", &format!("bind {host}:8443"))
-            .replace(
-                "/etc/haproxy/aegis.example.org.pem",
-                &certificate_of(cluster, 1),
-            )
+            .replace("/etc/haproxy/aegis.example.org.pem", &certificate_of(cluster, 1))
             .replace("/etc/haproxy/ca.pem", authority.to_str().unwrap());
         for id in cluster.ids() {
             config = config.replace(&format!(" 10.0.0.{id}:"), &format!(" {}:", cluster.ip(id)));
@@ -63,10 +60,7 @@ impl Proxy {
             http: http.timeout(PATIENCE).build().unwrap(),
             root: format!("https://{host}:8443"),
         };
-        eventually("the proxy listens", || async {
-            proxy.get(PATHS[0]).send().await.ok()
-        })
-        .await;
+        eventually("the proxy listens", || async { proxy.get(PATHS[0]).send().await.ok() }).await;
         proxy
     }
 

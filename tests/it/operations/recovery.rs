@@ -55,10 +55,7 @@ async fn a_restored_cluster_can_decide_replace_a_node_and_be_restored_again() {
         let keys = four.lose_everything(&seated, round);
         let output = four.restore(&snapshot, &keys);
         assert!(output.contains("aegis serve --config"), "{output}");
-        assert!(
-            !output.contains("have their keys"),
-            "some seats have lost their keys: {output}"
-        );
+        assert!(!output.contains("have their keys"), "some seats have lost their keys: {output}");
         four.start_all().await;
         let again = four.path(&format!("again-{round}"));
         four.ok(&["proposals", "certificate", &first, "--out", &again]);
@@ -73,10 +70,7 @@ async fn a_restored_cluster_can_decide_replace_a_node_and_be_restored_again() {
         let made = aegis_ok(&[&words[..], &["--host", four.host()]].concat());
         let made: Value = serde_json::from_str(&made).unwrap();
         let new = usize::try_from(made["id"].as_u64().unwrap()).unwrap();
-        assert!(
-            new > 4,
-            "the number of an earlier node was used again: {made}"
-        );
+        assert!(new > 4, "the number of an earlier node was used again: {made}");
         four.start_node(new);
         let id = new.to_string();
         let replace = ["cluster", "replace", "2", "--with", &id, "--yes"];
@@ -110,9 +104,7 @@ async fn a_committee_whose_keys_are_lost_can_be_replaced() {
     four.start_all().await;
     // The first closing that waits is in a private space.
     four.ok(&["space", "create", "board"]);
-    let private = four.ok(&[
-        "--space", "board", "propose", "--quiet", "--title", "Private",
-    ]);
+    let private = four.ok(&["--space", "board", "propose", "--quiet", "--title", "Private"]);
     four.ok(&["--space", "board", "proposals", "cancel", private.trim()]);
     // The decision waits until there is a committee that can certify it.
     let waiting = four.ok(&["propose", "--quiet", "--open", "--title", "Waiting"]);
@@ -136,11 +128,7 @@ async fn a_committee_whose_keys_are_lost_can_be_replaced() {
     };
     let refused = verify(&after, &[]);
     assert_eq!(refused.status.code(), Some(1));
-    assert!(
-        stderr_text(&refused).contains("--accept-founding"),
-        "{}",
-        stderr_text(&refused)
-    );
+    assert!(stderr_text(&refused).contains("--accept-founding"), "{}", stderr_text(&refused));
     let accept = ["--accept-founding", founding.as_str()];
     for file in [&before, &after] {
         let output = verify(file, &accept);
@@ -154,14 +142,7 @@ async fn a_committee_whose_keys_are_lost_can_be_replaced() {
     assert!(!crate::support::cluster::aegis(&words).status.success());
     aegis_ok(&[&words[..], &accept].concat());
     let file = four.path("decision");
-    let words = [
-        "proposals",
-        "certificate",
-        &proposal,
-        "--with-result",
-        "--out",
-        &file,
-    ];
+    let words = ["proposals", "certificate", &proposal, "--with-result", "--out", &file];
     four.ok(&[&words[..], &accept].concat());
     assert!(verify(&file, &accept).status.success());
 }
@@ -178,15 +159,8 @@ fn a_failed_restore_explains_itself_and_creates_nothing() {
     };
     let output = restore(&path("c/operator"));
     assert_eq!(output.status.code(), Some(5), "{}", stderr_text(&output));
-    assert!(
-        stderr_text(&output).contains("is not a complete snapshot"),
-        "{}",
-        stderr_text(&output)
-    );
-    assert!(
-        fs::read_dir(path("c")).unwrap().count() >= 6,
-        "files of the existing cluster were removed"
-    );
+    assert!(stderr_text(&output).contains("is not a complete snapshot"), "{}", stderr_text(&output));
+    assert!(fs::read_dir(path("c")).unwrap().count() >= 6, "files of the existing cluster were removed");
 }
 
 #[test]
@@ -201,11 +175,7 @@ fn a_configuration_is_checked_with_the_files_that_it_names() {
         fs::rename(&file, &away).unwrap();
         let output = crate::support::cluster::aegis(&["config", "check", &config]);
         assert_eq!(output.status.code(), Some(5), "{file}");
-        assert!(
-            stderr_text(&output).contains(&file),
-            "{}",
-            stderr_text(&output)
-        );
+        assert!(stderr_text(&output).contains(&file), "{}", stderr_text(&output));
         fs::rename(&away, &file).unwrap();
     }
 }
@@ -225,13 +195,10 @@ async fn other_signals_do_not_stop_a_node() {
     for signal in ["-USR1", "-USR2", "-HUP"] {
         cluster.signal(1, signal);
     }
-    eventually(
-        "the node writes to a new log file under the old name",
-        || async {
-            let text = fs::read_to_string(&log).ok()?;
-            text.contains("SIGHUP").then_some(())
-        },
-    )
+    eventually("the node writes to a new log file under the old name", || async {
+        let text = fs::read_to_string(&log).ok()?;
+        text.contains("SIGHUP").then_some(())
+    })
     .await;
     assert!(cluster.is_alive(1));
     cluster.ready().await;
@@ -243,10 +210,7 @@ async fn other_signals_do_not_stop_a_node() {
     assert!(said.contains("changes of `api.open_reads` in"), "{said}");
     cluster.signal(1, "-HUP");
     eventually("the log names the key", async || {
-        fs::read_to_string(&log)
-            .ok()?
-            .contains("`api.open_reads`")
-            .then_some(())
+        fs::read_to_string(&log).ok()?.contains("`api.open_reads`").then_some(())
     })
     .await;
     fs::write(&config, text).unwrap();
@@ -269,20 +233,14 @@ async fn nodes_that_moved_are_found_again() {
     cluster.start_all();
     cluster.ready().await;
     for id in cluster.ids() {
-        let (peers, api) = (
-            format!("{}:8104", cluster.ip(id)),
-            format!("{}:8003", cluster.ip(id)),
-        );
+        let (peers, api) = (format!("{}:8104", cluster.ip(id)), format!("{}:8003", cluster.ip(id)));
         let number = id.to_string();
         let words = ["cluster", "move", &number, "--peer-address", &peers];
         let moved = cluster.cli_ok(&[&words[..], &["--api-address", &api]].concat());
         assert!(moved.contains("aegis init --renew"), "{moved}");
     }
     let status = cluster.status(1).await.unwrap();
-    assert!(
-        status["members"].to_string().matches(":8104").count() == 3,
-        "{status}"
-    );
+    assert!(status["members"].to_string().matches(":8104").count() == 3, "{status}");
 
     // One more node moves while the others run. They learn its new address only from the cluster.
     cluster.stop(3).await;
@@ -293,15 +251,7 @@ async fn nodes_that_moved_are_found_again() {
     cluster.start_node(3);
     let place = format!("{}:8204", cluster.ip(3));
     let api = format!("{}:8003", cluster.ip(3));
-    let words = [
-        "cluster",
-        "move",
-        "3",
-        "--peer-address",
-        &place,
-        "--api-address",
-        &api,
-    ];
+    let words = ["cluster", "move", "3", "--peer-address", &place, "--api-address", &api];
     cluster.cli_ok(&words);
     cluster.node_ready(3).await;
     cluster.propose(3, "After the moves").await;

@@ -64,22 +64,14 @@ fn alarms_and_findings_name_commands_only_through_their_type() {
     let mut folders = vec![project("src"), project("storage")];
     let mut checked = 0;
     while let Some(folder) = folders.pop() {
-        for path in fs::read_dir(folder)
-            .unwrap()
-            .map(|entry| entry.unwrap().path())
-        {
+        for path in fs::read_dir(folder).unwrap().map(|entry| entry.unwrap().path()) {
             let text = read(&path);
             if path.file_stem().is_some_and(|name| name == "tests") {
                 continue;
             } else if path.is_dir() {
                 folders.push(path);
-            } else if ["Finding::new(", "Alarm::new(", ".with_remedy("]
-                .iter()
-                .any(|call| text.contains(call))
-            {
-                let mut code = text
-                    .lines()
-                    .filter(|line| !line.trim_start().starts_with("//"));
+            } else if ["Finding::new(", "Alarm::new(", ".with_remedy("].iter().any(|call| text.contains(call)) {
+                let mut code = text.lines().filter(|line| !line.trim_start().starts_with("//"));
                 let written = code.find(|line| line.contains("`aegis "));
                 assert_eq!(written, None, "{}: use RemedyCommand", path.display());
                 checked += 1;
@@ -109,16 +101,12 @@ impl Shell {
         alter: impl Fn(&mut Command),
     ) -> String {
         let dir = cluster.data().canonicalize().unwrap();
-        let expected = command
-            .line()
-            .replace(" DIR", &format!(" {}", dir.display()));
+        let expected = command.line().replace(" DIR", &format!(" {}", dir.display()));
         let mut parts = finding["remedy"].as_str().unwrap().split('`');
         let line = parts.find(|part| part.starts_with(&expected));
         let line = line.unwrap_or_else(|| panic!("{expected} is not in {finding}"));
         let line = line.replace("--host HOST", &format!("--host {}", cluster.ip(4)));
-        let line = line
-            .replace("PROPOSAL", HALTED)
-            .replace("AGENTS", "a1,a2,a3");
+        let line = line.replace("PROPOSAL", HALTED).replace("AGENTS", "a1,a2,a3");
         // These commands ask for confirmation on a terminal.
         let consent = match command {
             RemedyCommand::CorrectTime
@@ -139,10 +127,7 @@ fn run(cluster: &Cluster, line: &str, alter: impl Fn(&mut Command)) -> String {
     shell
         .args(["-c", line])
         .current_dir(cluster.dir.path())
-        .env(
-            "PATH",
-            format!("{folder}:{}", std::env::var("PATH").unwrap()),
-        )
+        .env("PATH", format!("{folder}:{}", std::env::var("PATH").unwrap()))
         .env("AEGIS_ENDPOINT", cluster.endpoints())
         .env("AEGIS_TOKEN_FILE", cluster.token_file());
     alter(&mut shell);
@@ -159,9 +144,7 @@ fn line_with<'a>(text: &'a str, word: &str) -> &'a str {
 
 async fn is_gone(cluster: &Cluster, code: &str) {
     eventually(&format!("the doctor no longer finds {code}"), async || {
-        with_code(&diagnosis(cluster, |_| {})?, code)
-            .is_none()
-            .then_some(())
+        with_code(&diagnosis(cluster, |_| {})?, code).is_none().then_some(())
     })
     .await;
 }
@@ -171,9 +154,7 @@ async fn advised(cluster: &Cluster, words: &str) -> Value {
     eventually(&format!("the doctor advises {words}"), async || {
         let found = diagnosis(cluster, |_| {})?;
         let mut findings = found["findings"].as_array()?.iter();
-        findings
-            .find(|finding| finding["remedy"].as_str().unwrap().contains(words))
-            .cloned()
+        findings.find(|finding| finding["remedy"].as_str().unwrap().contains(words)).cloned()
     })
     .await
 }
@@ -200,16 +181,12 @@ async fn a_lost_node_is_replaced(shell: &mut Shell) {
     advised(&cluster, "cluster replace").await;
     // The commands must also work for an operator who uses options instead of variables.
     let without_variables = |command: &mut Command| {
-        command
-            .env_remove("AEGIS_ENDPOINT")
-            .env_remove("AEGIS_TOKEN_FILE");
+        command.env_remove("AEGIS_ENDPOINT").env_remove("AEGIS_TOKEN_FILE");
     };
     let silent = eventually("the doctor gets options", async || {
         let found = diagnosis(&cluster, |command| {
             without_variables(command);
-            command
-                .args(["--endpoint", &cluster.endpoints(), "--token-file"])
-                .arg(cluster.token_file());
+            command.args(["--endpoint", &cluster.endpoints(), "--token-file"]).arg(cluster.token_file());
         })?;
         with_code(&found, "node_silent").cloned()
     })
@@ -218,33 +195,18 @@ async fn a_lost_node_is_replaced(shell: &mut Shell) {
         command.current_dir(cluster.node_dir(3));
     });
     assert!(examined.contains("ports are in order"), "{examined}");
-    let add = RemedyCommand::AddSuccessor {
-        old: 3,
-        id: Some(4),
-    };
+    let add = RemedyCommand::AddSuccessor { old: 3, id: Some(4) };
     shell.paste_with(&cluster, &silent, add, without_variables);
     let config = read(&cluster.node_dir(4).join("node.toml"));
     let address = format!("{}:8003", cluster.ip(3));
-    assert!(
-        config.contains("zone = \"z3\"") && config.contains(&address),
-        "{config}"
-    );
+    assert!(config.contains("zone = \"z3\"") && config.contains(&address), "{config}");
     cluster.start_node(4);
-    let replace = RemedyCommand::Replace {
-        old: 3,
-        new: Some(4),
-    };
+    let replace = RemedyCommand::Replace { old: 3, new: Some(4) };
     let replaced = shell.paste_with(&cluster, &silent, replace, without_variables);
-    assert!(
-        replaced.contains("Node 4 has replaced node 3"),
-        "{replaced}"
-    );
+    assert!(replaced.contains("Node 4 has replaced node 3"), "{replaced}");
     eventually("the cluster survives a failure again", async || {
         let found = diagnosis(&cluster, |_| {})?;
-        found["summary"]
-            .as_str()?
-            .ends_with("survives the loss of one node.")
-            .then_some(())
+        found["summary"].as_str()?.ends_with("survives the loss of one node.").then_some(())
     })
     .await;
 
@@ -254,22 +216,14 @@ async fn a_lost_node_is_replaced(shell: &mut Shell) {
     let examined = examine_node(&cluster, 1, &[]);
     assert_eq!(examined.status.code(), Some(5), "{examined:?}");
     cluster.kill(1);
-    shell.paste(
-        &cluster,
-        &leaderless,
-        RemedyCommand::RestoreSurvivor { id: 1 },
-    );
+    shell.paste(&cluster, &leaderless, RemedyCommand::RestoreSurvivor { id: 1 });
     for id in [1, 2] {
         cluster.start_node(id);
     }
     for id in [1, 2] {
         let folder = cluster.node_dir(id).join("store/replaced-1");
         let path = folder.to_str().unwrap();
-        shell.paste(
-            &cluster,
-            &advised(&cluster, path).await,
-            RemedyCommand::RemoveFolder { path },
-        );
+        shell.paste(&cluster, &advised(&cluster, path).await, RemedyCommand::RemoveFolder { path });
     }
     is_gone(&cluster, "old_data").await;
 
@@ -280,20 +234,9 @@ async fn a_lost_node_is_replaced(shell: &mut Shell) {
         }
         fs::remove_dir_all(&renewed).unwrap();
     };
-    cluster.cli_ok(&[
-        "init",
-        "--dir",
-        cluster.data().to_str().unwrap(),
-        "--renew",
-        "2",
-        "--host",
-        "other.example",
-    ]);
+    cluster.cli_ok(&["init", "--dir", cluster.data().to_str().unwrap(), "--renew", "2", "--host", "other.example"]);
     install();
-    let (misnamed, host) = (
-        finding(&cluster, "certificate_name").await,
-        &cluster.ip(2).to_string(),
-    );
+    let (misnamed, host) = (finding(&cluster, "certificate_name").await, &cluster.ip(2).to_string());
     shell.paste(&cluster, &misnamed, RemedyCommand::RenewFor { id: 2, host });
     install();
     is_gone(&cluster, "certificate_name").await;
@@ -308,21 +251,9 @@ async fn a_standby_is_added_and_removed(shell: &mut Shell) {
     cluster.ready().await;
     let lacking = finding(&cluster, "no_standby").await;
     let data = cluster.data();
-    let unedited = cluster.cli(&[
-        "init",
-        "--dir",
-        data.to_str().unwrap(),
-        "--add-node",
-        "--host",
-        "HOST",
-    ]);
+    let unedited = cluster.cli(&["init", "--dir", data.to_str().unwrap(), "--add-node", "--host", "HOST"]);
     assert_eq!(unedited.status.code(), Some(2), "{unedited:?}");
-    let add = RemedyCommand::AddNode {
-        id: Some(4),
-        host: RemedyCommand::HOST,
-        zone: None,
-        standby: true,
-    };
+    let add = RemedyCommand::AddNode { id: Some(4), host: RemedyCommand::HOST, zone: None, standby: true };
     shell.paste(&cluster, &lacking, add);
     cluster.start_with(4, replacing);
     cluster.logged(4, "node started").await;
@@ -343,16 +274,10 @@ async fn a_lost_witness_is_replaced(shell: &mut Shell) {
     cluster.attest(1).await;
     cluster.kill(4);
     let silent = advised(&cluster, "--replaces 4").await;
-    let add = RemedyCommand::AddSuccessor {
-        old: 4,
-        id: Some(5),
-    };
+    let add = RemedyCommand::AddSuccessor { old: 4, id: Some(5) };
     shell.paste(&cluster, &silent, add);
     cluster.start_node(5);
-    let replace = RemedyCommand::Replace {
-        old: 4,
-        new: Some(5),
-    };
+    let replace = RemedyCommand::Replace { old: 4, new: Some(5) };
     shell.paste(&cluster, &silent, replace);
     let vote = cluster.ballot(1, "prop_1").await.vote(1, "for");
     let (status, body) = cluster.post(1, "/votes", &vote).await;
@@ -388,17 +313,11 @@ async fn a_committee_without_a_quorum_is_replaced(shell: &mut Shell) {
         // The alarm `committee_replaced` depends on the last sample of the metrics.
         for seat in [0, 3] {
             let silent = format!("aegis_committee_seat_silent_seconds{{seat=\"{seat}\"}}");
-            eventually("a sample misses the seat", async || {
-                (cluster.metric(id, &silent).await? > 0.0).then_some(())
-            })
-            .await;
+            eventually("a sample misses the seat", async || (cluster.metric(id, &silent).await? > 0.0).then_some(()))
+                .await;
         }
     }
-    for line in [
-        "aegis status",
-        "aegis cluster autopilot",
-        "aegis committee rotate-key node-1 --out new.pem",
-    ] {
+    for line in ["aegis status", "aegis cluster autopilot", "aegis committee rotate-key node-1 --out new.pem"] {
         let said = run(&cluster, line, |_| {});
         assert!(said.contains(&found.to_string()), "{said}");
     }
@@ -437,16 +356,8 @@ async fn a_founding_over_a_working_committee_raises_an_alarm(shell: &mut Shell) 
         })
         .await;
     }
-    let seats = (1..=4).map(|n| {
-        format!(
-            " --seat 'node-{n}={}'",
-            json!(Jwk::from(secret(100 + n).public()))
-        )
-    });
-    let found = format!(
-        "aegis committee found --yes --out f.json{}",
-        seats.collect::<String>()
-    );
+    let seats = (1..=4).map(|n| format!(" --seat 'node-{n}={}'", json!(Jwk::from(secret(100 + n).public()))));
+    let found = format!("aegis committee found --yes --out f.json{}", seats.collect::<String>());
     run(&cluster, &found, |_| {});
     cluster.logged(2, "COMMITTEE_FOUNDED").await;
     let alarm = "aegis_alarm{code=\"committee_replaced\"}";
@@ -459,11 +370,7 @@ async fn a_founding_over_a_working_committee_raises_an_alarm(shell: &mut Shell) 
     let replaced = advised(&cluster, path).await;
     assert_eq!(replaced["code"], "committee_replaced");
     shell.paste(&cluster, &replaced, RemedyCommand::RemoveFile { path });
-    assert!(
-        !cluster.status(1).await.unwrap()["alarms"]
-            .to_string()
-            .contains("committee_replaced")
-    );
+    assert!(!cluster.status(1).await.unwrap()["alarms"].to_string().contains("committee_replaced"));
 }
 
 async fn a_forked_history_is_restored_with_its_certificate(shell: &mut Shell) {
@@ -471,10 +378,7 @@ async fn a_forked_history_is_restored_with_its_certificate(shell: &mut Shell) {
     for id in [2, 4] {
         fork.assert_refuses(id).await;
     }
-    let Fork {
-        mut cluster,
-        certificate: first,
-    } = fork;
+    let Fork { mut cluster, certificate: first } = fork;
     let forked = advised(&cluster, "--from-nodes").await;
     cluster.kill_all();
     shell.paste(&cluster, &forked, RemedyCommand::RestoreFromNodes);
@@ -529,23 +433,12 @@ async fn wrong_clocks_are_corrected(shell: &mut Shell) {
     cluster.register(leader, 1).await;
     cluster.propose(leader, "From the future").await;
     let behind = finding(&cluster, "node_behind").await;
-    assert!(
-        shell
-            .paste(&cluster, &behind, RemedyCommand::Status)
-            .contains("LAG")
-    );
+    assert!(shell.paste(&cluster, &behind, RemedyCommand::Status).contains("LAG"));
     finding(&cluster, "clock_off").await;
     // The node dates its alarm by the clocks of the others.
     let status = cluster.status(corrected).await.unwrap();
-    let since: jiff::Timestamp = status["alarms"][0]["since"]
-        .as_str()
-        .unwrap()
-        .parse()
-        .unwrap();
-    assert!(
-        since.duration_since(jiff::Timestamp::now()).as_hours() > 70,
-        "{status}"
-    );
+    let since: jiff::Timestamp = status["alarms"][0]["since"].as_str().unwrap().parse().unwrap();
+    assert!(since.duration_since(jiff::Timestamp::now()).as_hours() > 70, "{status}");
 
     for clock in &clocks {
         clock.set("+0");
@@ -564,13 +457,7 @@ async fn ten_years_of_neglect_are_repaired(shell: &mut Shell) {
     cluster.attest(1).await;
     let leader = cluster.leader().await;
     let backup = cluster.dir.path().join("backup");
-    cluster.cli_ok(&[
-        "--endpoint",
-        &cluster.root(leader),
-        "snapshot",
-        "save",
-        backup.to_str().unwrap(),
-    ]);
+    cluster.cli_ok(&["--endpoint", &cluster.root(leader), "snapshot", "save", backup.to_str().unwrap()]);
     let ballot = cluster.propose(leader, "Never certified").await;
     cluster.kill(4);
     for id in 1..=3 {
@@ -582,34 +469,22 @@ async fn ten_years_of_neglect_are_repaired(shell: &mut Shell) {
     }
     let silent = finding(&cluster, "seat_silent").await;
     let advice = shell.paste(&cluster, &silent, RemedyCommand::Autopilot);
-    assert!(
-        run(&cluster, line_with(&advice, "rotate-key"), |_| {}).contains("gives seat node-4 key")
-    );
+    assert!(run(&cluster, line_with(&advice, "rotate-key"), |_| {}).contains("gives seat node-4 key"));
     cluster.kill(leader % 3 + 1);
     let (status, body) = cluster.post(leader, "/votes", &ballot.vote(1, "for")).await;
     assert!(status.is_success(), "{body}");
 
     clock.set("+3640d");
-    let codes = [
-        "backup_old",
-        "certificate_ends",
-        "peer_certificate_ends",
-        "seat_silent",
-        "uncertified",
-    ];
+    let codes = ["backup_old", "certificate_ends", "peer_certificate_ends", "seat_silent", "uncertified"];
     let found = eventually("the doctor finds all problems", async || {
         let found = diagnosis(&cluster, clock.rule())?;
         let is_complete = codes.iter().all(|code| with_code(&found, code).is_some());
-        (is_complete && found["summary"].as_str()?.contains("certifies no decision"))
-            .then_some(found)
+        (is_complete && found["summary"].as_str()?.contains("certifies no decision")).then_some(found)
     })
     .await;
     let problem = |code| &with_code(&found, code).unwrap()["problem"];
     assert_eq!(problem("backup_old"), "the newest backup is 3640 days old");
-    assert_eq!(
-        problem("peer_certificate_ends"),
-        "its certificate for other nodes expires in 12 days"
-    );
+    assert_eq!(problem("peer_certificate_ends"), "its certificate for other nodes expires in 12 days");
 
     for code in ["certificate_ends", "peer_certificate_ends"] {
         let ends = with_code(&found, code).unwrap();
@@ -635,13 +510,11 @@ async fn has_metric(cluster: &Cluster, series: &str, expected: f64) {
 
 /// Opens a vote of `a1` to `a6`, and lets some of them vote. The first three give no reason, which gets them flagged.
 async fn vote_with_flagged_voters(cluster: &Cluster, voters: u32) -> String {
-    let words =
-        "propose --title Benches --method confidence_weighted --rounds 1 --hide-results --open -q";
+    let words = "propose --title Benches --method confidence_weighted --rounds 1 --hide-results --open -q";
     let proposal = cluster.cli_ok(&Vec::from_iter(words.split(' ')));
     let ballot = cluster.ballot(1, proposal.trim()).await;
     for voter in 1..=voters {
-        let reason =
-            format!("Voter {voter} has looked at the old benches, and finds that they are rotten.");
+        let reason = format!("Voter {voter} has looked at the old benches, and finds that they are rotten.");
         let reason = Some(reason).filter(|_| voter > 3);
         let mut claims = ballot.claims(voter, "for");
         claims.justification_sha256 = reason.as_ref().map(Digest::of);
@@ -679,10 +552,9 @@ async fn a_halted_vote_is_counted_and_repeated(shell: &mut Shell) {
     is_gone(&cluster, "votes_halted").await;
 
     cluster.cli_ok(&["act", "reset-reputations"]);
-    for (series, expected) in [
-        ("consensus_network_avg_reputation", 0.7),
-        (r#"aegis_reputation_agents{range="0.6-0.8"}"#, 6.0),
-    ] {
+    for (series, expected) in
+        [("consensus_network_avg_reputation", 0.7), (r#"aegis_reputation_agents{range="0.6-0.8"}"#, 6.0)]
+    {
         has_metric(&cluster, series, expected).await;
     }
 }
@@ -691,10 +563,7 @@ async fn a_club_without_deciders_names_them(shell: &mut Shell) {
     let cluster = Cluster::start(1).await;
     cluster.settled().await;
     for line in ["aegis space create garden", "aegis status"] {
-        assert!(
-            run(&cluster, line, |_| {}).contains("nobody can decide on changes"),
-            "{line}"
-        );
+        assert!(run(&cluster, line, |_| {}).contains("nobody can decide on changes"), "{line}");
     }
     let missing = finding(&cluster, "no_deciders").await;
     cluster.attest(3).await;

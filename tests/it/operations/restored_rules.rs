@@ -21,10 +21,7 @@ async fn cluster_with_group() -> Cluster {
 /// `~` stands for the folder of the test.
 fn run(cluster: &Cluster, line: &str) -> String {
     let line = line.replace('~', cluster.dir.path().to_str().unwrap());
-    let words: Vec<_> = line
-        .split(' ')
-        .map(|word| word.trim_matches('\''))
-        .collect();
+    let words: Vec<_> = line.split(' ').map(|word| word.trim_matches('\'')).collect();
     cluster.cli_ok(&words)
 }
 
@@ -33,17 +30,14 @@ async fn restore(cluster: &mut Cluster, newer: &str) -> [Vec<String>; 2] {
     cluster.kill(1);
     fs::rename(cluster.node_dir(1), cluster.dir.path().join("lost")).unwrap();
     let host = cluster.ip(1);
-    let mut line = format!(
-        "-o json restore ~/old.snapshot --operator ~/c/operator --host {host} --newer {newer}"
-    );
+    let mut line = format!("-o json restore ~/old.snapshot --operator ~/c/operator --host {host} --newer {newer}");
     if cluster.dir.path().join("lost/seat-key.pem").exists() {
         line += " --seat-key ~/lost/seat-key.pem";
     }
     let result: Value = serde_json::from_str(&run(cluster, &line)).unwrap();
     cluster.start_node(1);
     cluster.ready().await;
-    ["ended_again", "to_end_again"]
-        .map(|list| serde_json::from_value(result[list].clone()).unwrap())
+    ["ended_again", "to_end_again"].map(|list| serde_json::from_value(result[list].clone()).unwrap())
 }
 
 fn line_with<'a>(lines: &'a [String], words: &str) -> &'a str {
@@ -55,10 +49,7 @@ fn line_with<'a>(lines: &'a [String], words: &str) -> &'a str {
 async fn stricter_rules_are_repeated_and_other_changes_are_named_with_their_commands() {
     let mut cluster = cluster_with_group().await;
     run(&cluster, "space create board --members 9");
-    aegis_ok(&[
-        "keygen",
-        cluster.dir.path().join("bea.pem").to_str().unwrap(),
-    ]);
+    aegis_ok(&["keygen", cluster.dir.path().join("bea.pem").to_str().unwrap()]);
     let registered = run(
         &cluster,
         "-o json agent register bea --space board --type human --key ~/bea.pem --registrar-key ~/c/operator/registrar.pem",
@@ -101,18 +92,12 @@ async fn stricter_rules_are_repeated_and_other_changes_are_named_with_their_comm
         run(&cluster, line);
     }
     let key = serde_json::to_string(&Jwk::from(secret(77).public())).unwrap();
-    run(
-        &cluster,
-        &format!("committee rotate-key node-1 --public-key {key}"),
-    );
+    run(&cluster, &format!("committee rotate-key node-1 --public-key {key}"));
     let ballot = cluster.ballot(1, "prop_1").await;
     for agent in 1..=3 {
         cluster.post(1, "/votes", &ballot.vote(agent, "for")).await;
     }
-    run(
-        &cluster,
-        "proposals certificate prop_1 --wait --out ~/certificate",
-    );
+    run(&cluster, "proposals certificate prop_1 --wait --out ~/certificate");
 
     let [repeated, left] = restore(&mut cluster, "~/lost").await;
     for words in [
@@ -132,39 +117,20 @@ async fn stricter_rules_are_repeated_and_other_changes_are_named_with_their_comm
     }
     let (_, rules) = cluster.get(1, "/approval-rules").await;
     let terms = rules["rules"].as_array().unwrap().iter();
-    let terms = terms.map(|it| {
-        format!(
-            "{} {} {} {}",
-            it["rule"], it["need"], it["veto"], it["overriders"]
-        )
-    });
+    let terms = terms.map(|it| format!("{} {} {} {}", it["rule"], it["need"], it["veto"], it["overriders"]));
     let mut terms: Vec<_> = terms.collect();
     terms.sort();
     assert_eq!(
         terms,
-        [
-            r#""deploy" 3 false []"#,
-            r#""fees" 1 true []"#,
-            r#""pay" 1 false []"#,
-            r#""read" 2 true []"#
-        ],
+        [r#""deploy" 3 false []"#, r#""fees" 1 true []"#, r#""pay" 1 false []"#, r#""read" 2 true []"#],
         "{rules}"
     );
     let tiers = run(&cluster, "act tiers");
-    assert!(
-        tiers.contains("spending") && !tiers.contains("500"),
-        "{tiers}"
-    );
+    assert!(tiers.contains("spending") && !tiers.contains("500"), "{tiers}");
     let genesis = cluster.data().join("genesis.json");
-    let gate = format!(
-        "gate --need 1 --of a1 --genesis {} --no-wait -- true",
-        genesis.display()
-    );
+    let gate = format!("gate --need 1 --of a1 --genesis {} --no-wait -- true", genesis.display());
     let refused = cluster.cli(&gate.split(' ').collect::<Vec<_>>());
-    assert!(
-        String::from_utf8_lossy(&refused.stderr).contains("rule"),
-        "{refused:?}"
-    );
+    assert!(String::from_utf8_lossy(&refused.stderr).contains("rule"), "{refused:?}");
 
     for words in [
         "rule read was set to allow more",
@@ -201,19 +167,8 @@ async fn an_export_of_the_audit_log_names_the_commands_that_changed_rules() {
         run(&cluster, line);
     }
     let [_, left] = restore(&mut cluster, "~/audit.ndjson").await;
-    let kinds: Vec<_> = left
-        .iter()
-        .map(|it| it.split(' ').next().unwrap())
-        .collect();
-    assert_eq!(
-        kinds,
-        [
-            "set_approval_rule",
-            "set_tiers",
-            "require_approval_rules",
-            "create_space"
-        ]
-    );
+    let kinds: Vec<_> = left.iter().map(|it| it.split(' ').next().unwrap()).collect();
+    assert_eq!(kinds, ["set_approval_rule", "set_tiers", "require_approval_rules", "create_space"]);
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
@@ -233,18 +188,14 @@ async fn an_export_of_the_audit_log_repeats_the_lowest_role_and_names_the_others
     let [repeated, left] = restore(&mut cluster, "~/audit.ndjson").await;
     assert_eq!(repeated, ["role manager of a1, who is reader now"]);
     assert_eq!(left.len(), 1, "{left:#?}");
-    assert!(
-        left[0].starts_with("grant_role by administrator 2 times since"),
-        "{left:#?}"
-    );
+    assert!(left[0].starts_with("grant_role by administrator 2 times since"), "{left:#?}");
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_delegation_is_revoked_if_the_level_of_the_snapshot_cannot_store_its_end() {
     let mut cluster = Cluster::init(1);
     cluster.start_all_with(|node| {
-        node.env("AEGIS__CLUSTER__LEVEL", "2")
-            .env("AEGIS__CLUSTER__LEVEL_MAX", "2");
+        node.env("AEGIS__CLUSTER__LEVEL", "2").env("AEGIS__CLUSTER__LEVEL_MAX", "2");
     });
     cluster.ready().await;
     cluster.register(1, 2).await;
@@ -259,10 +210,7 @@ async fn a_delegation_is_revoked_if_the_level_of_the_snapshot_cannot_store_its_e
         (cluster.status(1).await?["level"]["number"].as_u64()? >= 3).then_some(())
     })
     .await;
-    run(
-        &cluster,
-        "act delegate a2 --until 2090-01-01T00:00:00Z --agent a1 --key ~/a1.pem",
-    );
+    run(&cluster, "act delegate a2 --until 2090-01-01T00:00:00Z --agent a1 --key ~/a1.pem");
     let [repeated, _] = restore(&mut cluster, "~/lost").await;
     assert_eq!(repeated, ["delegation (all) of a1 to a2"]);
 }

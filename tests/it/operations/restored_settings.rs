@@ -50,46 +50,28 @@ async fn a_closed_cluster_stays_closed_or_the_command_warns() {
 
     let restore = |words: &str| {
         fs::remove_dir_all(&node).unwrap();
-        let told = ok(
-            &cluster,
-            &format!("restore --operator ~/c/operator --host 127.0.0.1 {words}"),
-        );
+        let told = ok(&cluster, &format!("restore --operator ~/c/operator --host 127.0.0.1 {words}"));
         (is_closed(&node), told)
     };
     let (closed, told) = restore("~/closed.snapshot");
     assert_eq!(told.matches("WARNING").count(), 1, "{told}");
-    assert!(
-        closed && told.contains("\n  api.open_reads = false\n"),
-        "{told}"
-    );
-    assert!(
-        !restore("~/alone/open.snapshot").0,
-        "mirrors need an open cluster"
-    );
+    assert!(closed && told.contains("\n  api.open_reads = false\n"), "{told}");
+    assert!(!restore("~/alone/open.snapshot").0, "mirrors need an open cluster");
     assert!(restore("~/open.snapshot").0, "a newer backup is beside it");
 
     // Released versions record no settings.
     fs::remove_file(folder.join("alone/open.settings.json")).unwrap();
     let (_, told) = restore("~/alone/open.snapshot");
-    assert!(
-        told.contains("WARNING: the cluster's settings are unknown"),
-        "{told}"
-    );
+    assert!(told.contains("WARNING: the cluster's settings are unknown"), "{told}");
     assert!(restore("~/alone/open.snapshot --settings-from ~/c/node-2/node.toml").0);
 
     fs::write(cluster.token_file(), "the token that was replaced").unwrap();
     let (_, told) = restore("~/closed.snapshot");
-    assert!(
-        told.contains("is the administrator's token on the new nodes, but not on node 1"),
-        "{told}"
-    );
+    assert!(told.contains("is the administrator's token on the new nodes, but not on node 1"), "{told}");
 
     ok(&cluster, "init --dir ~/c --renew-authority");
     let (_, told) = restore("~/closed.snapshot");
-    assert!(
-        told.contains("an authority that the old nodes no longer trusted"),
-        "{told}"
-    );
+    assert!(told.contains("an authority that the old nodes no longer trusted"), "{told}");
 
     for id in [1, 2] {
         fs::remove_dir_all(cluster.node_dir(id)).unwrap();
@@ -97,10 +79,7 @@ async fn a_closed_cluster_stays_closed_or_the_command_warns() {
     let told = ok(&cluster, "init --dir ~/c --add-node");
     assert!(told.contains("unknown, because no node answers"), "{told}");
     let rebuild = "init --dir ~/c --rebuild --nodes 1";
-    ok(
-        &cluster,
-        &format!("{rebuild} --settings-from ~/closed.settings.json"),
-    );
+    ok(&cluster, &format!("{rebuild} --settings-from ~/closed.settings.json"));
     assert!(is_closed(&node));
 }
 
@@ -113,26 +92,12 @@ async fn a_restore_without_the_operators_folder_neither_repeats_numbers_nor_stra
     fs::rename(cluster.node_dir(1), folder.join("away")).unwrap();
     for first in ["1000001", "2000001"] {
         fs::remove_dir_all(folder.join("away/store")).unwrap();
-        let told = ok(
-            &cluster,
-            "snapshot restore ~/s.snapshot --to ~/away/node.toml",
-        );
-        assert!(
-            told.contains(&format!("numbered from {first} on")),
-            "{told}"
-        );
-        assert!(
-            told.contains("the operator's folder was not found"),
-            "{told}"
-        );
+        let told = ok(&cluster, "snapshot restore ~/s.snapshot --to ~/away/node.toml");
+        assert!(told.contains(&format!("numbered from {first} on")), "{told}");
+        assert!(told.contains("the operator's folder was not found"), "{told}");
     }
     // Node 2 is made while no node answers, so it gets the incarnation from before the restores.
-    let add = |cluster: &Cluster, id| {
-        ok(
-            cluster,
-            &format!("init --dir ~/c --add-node --host {}", cluster.ip(id)),
-        )
-    };
+    let add = |cluster: &Cluster, id| ok(cluster, &format!("init --dir ~/c --add-node --host {}", cluster.ip(id)));
     assert!(add(&cluster, 2).contains("it will refuse the node"));
     fs::rename(folder.join("away"), cluster.node_dir(1)).unwrap();
     cluster.start_all();
@@ -140,34 +105,19 @@ async fn a_restore_without_the_operators_folder_neither_repeats_numbers_nor_stra
 
     let replace = |cluster: &Cluster, words: &str| {
         let (endpoint, token) = (cluster.root(1), "~/c/operator/admin.token");
-        run(
-            cluster,
-            &format!("cluster replace {words} --yes --endpoint {endpoint} --token-file {token}"),
-        )
+        run(cluster, &format!("cluster replace {words} --yes --endpoint {endpoint} --token-file {token}"))
     };
     let (code, told) = replace(&cluster, "9 --with 2");
     assert_eq!(code, 3, "{told}");
-    assert_eq!(
-        cluster.status(1).await.unwrap()["members"]
-            .as_array()
-            .unwrap()
-            .len(),
-        1
-    );
+    assert_eq!(cluster.status(1).await.unwrap()["members"].as_array().unwrap().len(), 1);
     let (code, told) = replace(&cluster, "1 --with 2 --timeout 3");
     assert!(code == 4 && told.contains("is it running?"), "{told}");
     cluster.start_node(2);
     cluster.logged(2, "node started").await;
     let (code, told) = replace(&cluster, "1 --with 2 --timeout 3");
-    assert!(
-        code == 4 && told.contains("made for incarnation 0"),
-        "{told}"
-    );
+    assert!(code == 4 && told.contains("made for incarnation 0"), "{told}");
     let problem = &finding(&cluster, "incarnation_differs").await["problem"];
-    assert!(
-        problem.as_str().unwrap().contains("incarnation 0"),
-        "{problem}"
-    );
+    assert!(problem.as_str().unwrap().contains("incarnation 0"), "{problem}");
 
     cluster.kill(2);
     cluster.forget(2);
@@ -180,12 +130,7 @@ async fn a_restore_without_the_operators_folder_neither_repeats_numbers_nor_stra
     cluster.start_node(3);
     let (_, add_learner) = told.split_once("aegis cluster add-learner").unwrap();
     let words = add_learner.lines().next().unwrap().split_whitespace();
-    cluster.cli_ok(
-        &["cluster", "add-learner"]
-            .into_iter()
-            .chain(words)
-            .collect::<Vec<_>>(),
-    );
+    cluster.cli_ok(&["cluster", "add-learner"].into_iter().chain(words).collect::<Vec<_>>());
     cluster.ready().await;
 
     // Now the cluster has a node that is not a founding member, and the operator's folder knows of the restores.
@@ -198,17 +143,11 @@ async fn a_restore_without_the_operators_folder_neither_repeats_numbers_nor_stra
                 fs::remove_dir_all(store).unwrap();
             }
         }
-        ok(
-            &cluster,
-            &format!("snapshot restore ~/later.snapshot --to ~/c/node-1/node.toml{words}"),
-        )
+        ok(&cluster, &format!("snapshot restore ~/later.snapshot --to ~/c/node-1/node.toml{words}"))
     };
     assert!(restore("").contains("--to does not name node 3"));
     let told = restore(" ~/c/node-3/node.toml");
-    assert!(
-        told.contains("from 4000001 on") && !told.contains("does not name"),
-        "{told}"
-    );
+    assert!(told.contains("from 4000001 on") && !told.contains("does not name"), "{told}");
     cluster.start_all();
     cluster.ready().await;
 }

@@ -50,8 +50,7 @@ async fn a_restore_ends_again_what_was_ended_after_the_backup() {
     let register = ["agent", "register", "d", "--type", "human", "--key", &dora];
     four.ok(&[&register[..], &by].concat());
     let folder = four.path("registrar");
-    let for_invitations =
-        |words: &[&str]| four.ok(&[&["registrar"], words, &by, &["--dir", &folder]].concat());
+    let for_invitations = |words: &[&str]| four.ok(&[&["registrar"], words, &by, &["--dir", &folder]].concat());
     for id in ["kim", "kept"] {
         for_invitations(&["invite", "--name", id, "--id", id]);
     }
@@ -106,14 +105,8 @@ async fn a_restore_ends_again_what_was_ended_after_the_backup() {
     };
     let open = four.ok(&["propose", "--quiet", "--open", "--title", "Who votes?"]);
     assert_eq!(open.trim(), format!("prop_{NEXT}"));
-    assert!(
-        !vote_of("b", &phone, open.trim()),
-        "the key of the lost phone can still vote"
-    );
-    assert!(
-        !vote_of("d", &dora, open.trim()),
-        "the removed agent d can still vote"
-    );
+    assert!(!vote_of("b", &phone, open.trim()), "the key of the lost phone can still vote");
+    assert!(!vote_of("d", &dora, open.trim()), "the removed agent d can still vote");
     assert!(vote_of("b", &four.path("b.pem"), open.trim()));
     let delegations = four.ok(&["act", "delegations", "--from", "c"]);
     assert!(!delegations.contains("all"), "{delegations}");
@@ -125,38 +118,25 @@ async fn a_restore_ends_again_what_was_ended_after_the_backup() {
     let results = four.ok(&["results", cancelled]);
     assert!(results.contains("  cancelled\n"), "{results}");
     let gone = four.run(&["results", &lost]);
-    assert_eq!(
-        gone.status.code(),
-        Some(3),
-        "the number of a lost proposal was used again"
-    );
+    assert_eq!(gone.status.code(), Some(3), "the number of a lost proposal was used again");
 
     // The third seat got a new key, which can sign once the agents have approved it.
     let silent = async || {
         let status = four.ask(&["-o", "json", "status"])?;
         status["committee"]["silent_seats"].as_array().cloned()
     };
-    eventually("only the third seat is silent", async || {
-        (silent().await? == ["node-3"]).then_some(())
-    })
-    .await;
+    eventually("only the third seat is silent", async || (silent().await? == ["node-3"]).then_some(())).await;
     eventually("the status shows the silent seat", async || {
         let status = four.ok(&["status"]);
         status.contains("\nSILENT     node-3").then_some(())
     })
     .await;
-    let command = output
-        .split("aegis committee rotate-key node-3 ")
-        .nth(1)
-        .unwrap();
+    let command = output.split("aegis committee rotate-key node-3 ").nth(1).unwrap();
     let public = command.split('\'').nth(1).unwrap();
     let rotate = ["committee", "rotate-key", "node-3", "--public-key", public];
     let proposed = four.ok(&rotate);
     four.approve(proposed.split_whitespace().next().unwrap());
-    eventually("every seat is held", async || {
-        silent().await?.is_empty().then_some(())
-    })
-    .await;
+    eventually("every seat is held", async || silent().await?.is_empty().then_some(())).await;
 }
 
 /// Without any node's data folder, an export of the audit log shows what was ended after the snapshot.
@@ -207,18 +187,11 @@ async fn an_export_of_the_audit_log_shows_what_was_ended() {
     let text = fs::read_to_string(&export).unwrap();
     let lines: Vec<_> = text.lines().collect();
     let last = lines.len() - 1;
-    fs::write(
-        &export,
-        [&lines[..last - 1], &lines[last..]].concat().join("\n"),
-    )
-    .unwrap();
+    fs::write(&export, [&lines[..last - 1], &lines[last..]].concat().join("\n")).unwrap();
     cluster.kill(1);
     let refused = restore(&["--newer", &export]);
     let stderr = String::from_utf8(refused.stderr).unwrap();
-    assert!(
-        stderr.contains("the audit log is broken at line"),
-        "{stderr}"
-    );
+    assert!(stderr.contains("the audit log is broken at line"), "{stderr}");
 
     // An export from before the snapshot says nothing about the time after it.
     let older: Vec<_> = text.lines().take(1).collect();

@@ -28,9 +28,7 @@ fn collector() -> (String, ReceivedSpans) {
         for stream in listener.incoming() {
             let request = take(stream.unwrap());
             let batches = request.resource_spans.into_iter();
-            let spans = batches
-                .flat_map(|batch| batch.scope_spans)
-                .flat_map(|scope| scope.spans);
+            let spans = batches.flat_map(|batch| batch.scope_spans).flat_map(|scope| scope.spans);
             all.lock().unwrap().extend(spans);
         }
     });
@@ -48,17 +46,12 @@ fn take(mut stream: TcpStream) -> ExportTraceServiceRequest {
     }
     let mut body = vec![0; length];
     reader.read_exact(&mut body).unwrap();
-    stream
-        .write_all(b"HTTP/1.1 200 OK\r\ncontent-length: 0\r\nconnection: close\r\n\r\n")
-        .unwrap();
+    stream.write_all(b"HTTP/1.1 200 OK\r\ncontent-length: 0\r\nconnection: close\r\n\r\n").unwrap();
     ExportTraceServiceRequest::decode(&body[..]).unwrap()
 }
 
 fn number(span: &Span, name: &str) -> i64 {
-    let named = span
-        .attributes
-        .iter()
-        .find(|attribute| attribute.key == name);
+    let named = span.attributes.iter().find(|attribute| attribute.key == name);
     let value = named.and_then(|attribute| attribute.value.as_ref()?.value.as_ref());
     match value {
         Some(Value::IntValue(number)) => *number,
@@ -71,20 +64,10 @@ async fn a_trace_covers_a_vote_from_its_caller_to_the_certificate() {
     const TRACE: &str = "4bf92f3577b34da6a3ce929d0e0e4736";
     let (url, told) = collector();
     let dev = Dev::start_as(
-        Command::new(bin())
-            .env("OTEL_EXPORTER_OTLP_ENDPOINT", &url)
-            .env("OTEL_BSP_SCHEDULE_DELAY", "50"),
+        Command::new(bin()).env("OTEL_EXPORTER_OTLP_ENDPOINT", &url).env("OTEL_BSP_SCHEDULE_DELAY", "50"),
     );
     let (agent, key) = dev.agent(0);
-    let words = [
-        "propose",
-        "--quiet",
-        "--open",
-        "--title",
-        "T",
-        "--electorate",
-        agent,
-    ];
+    let words = ["propose", "--quiet", "--open", "--title", "T", "--electorate", agent];
     let proposal = dev.aegis(&words);
     let voted = Command::new(bin())
         .args(["vote", "--endpoint", dev.text("endpoint"), "--agent", agent])
@@ -96,9 +79,7 @@ async fn a_trace_covers_a_vote_from_its_caller_to_the_certificate() {
 
     let spans: BTreeMap<String, Span> = eventually("the certificate is in the trace", || async {
         let all = told.lock().unwrap();
-        let ours = all
-            .iter()
-            .filter(|span| hex::encode(&span.trace_id) == TRACE);
+        let ours = all.iter().filter(|span| hex::encode(&span.trace_id) == TRACE);
         let ours: BTreeMap<_, _> = ours.map(|span| (span.name.clone(), span.clone())).collect();
         (ours.contains_key("certify") && ours.contains_key("POST /votes")).then_some(ours)
     })
@@ -114,10 +95,7 @@ async fn a_trace_covers_a_vote_from_its_caller_to_the_certificate() {
     assert!(request.start_time_unix_nano <= replicate.start_time_unix_nano);
     assert!(replicate.end_time_unix_nano <= apply.start_time_unix_nano);
     assert!(apply.start_time_unix_nano <= certify.start_time_unix_nano);
-    assert_eq!(
-        number(apply, "aegis.index"),
-        number(replicate, "aegis.index")
-    );
+    assert_eq!(number(apply, "aegis.index"), number(replicate, "aegis.index"));
     assert_eq!(number(certify, "aegis.closing"), 1);
     let phases: Vec<_> = certify.events.iter().map(|event| &event.name[..]).collect();
     for phase in ["accepted", "prepared", "decided"] {

@@ -27,17 +27,13 @@ fn start_older(cluster: &mut Cluster, id: u64) {
 }
 
 fn knows_level_one(command: &mut Command) {
-    command
-        .env("AEGIS__CLUSTER__LEVEL", "1")
-        .env("AEGIS__CLUSTER__LEVEL_MAX", "1");
+    command.env("AEGIS__CLUSTER__LEVEL", "1").env("AEGIS__CLUSTER__LEVEL_MAX", "1");
 }
 
 /// Starts a node with this binary, which supports levels up to the one after the older version's.
 fn start_newer(cluster: &mut Cluster, id: u64, level_max: u64) {
     cluster.start_with(id, |command| {
-        command
-            .env("AEGIS__CLUSTER__LEVEL", "1")
-            .env("AEGIS__CLUSTER__LEVEL_MAX", level_max.to_string());
+        command.env("AEGIS__CLUSTER__LEVEL", "1").env("AEGIS__CLUSTER__LEVEL_MAX", level_max.to_string());
     });
 }
 
@@ -48,10 +44,7 @@ async fn level(cluster: &Cluster, id: u64) -> Option<Value> {
 
 async fn level_is(cluster: &Cluster, id: u64, what: &str, holds: impl Fn(&Value) -> bool) {
     eventually(&format!("node {id} shows {what}"), || async {
-        level(cluster, id)
-            .await
-            .filter(|level| holds(level))
-            .map(drop)
+        level(cluster, id).await.filter(|level| holds(level)).map(drop)
     })
     .await;
 }
@@ -70,9 +63,7 @@ async fn a_cluster_can_be_upgraded_node_by_node_and_back_again() {
     cluster.ready().await;
     // Released version 7496736 does not know levels, which means level 1.
     let before = level(&cluster, 1).await;
-    let before = before
-        .and_then(|level| level["number"].as_u64())
-        .unwrap_or(1);
+    let before = before.and_then(|level| level["number"].as_u64()).unwrap_or(1);
     let next = before + 1;
     cluster.attest(400).await;
     let mut ballots = Vec::new();
@@ -99,16 +90,10 @@ async fn a_cluster_can_be_upgraded_node_by_node_and_back_again() {
     .await;
     // Node 2 could not even propose the new level, and says so, too.
     cluster.cli_ok(&["cluster", "transfer-leader", "2"]);
-    for raise in [
-        &["cluster", "level", "raise"][..],
-        &["cluster", "level", "raise", "--without", "2"],
-    ] {
+    for raise in [&["cluster", "level", "raise"][..], &["cluster", "level", "raise", "--without", "2"]] {
         let refused = cluster.cli(raise);
         let stderr = String::from_utf8_lossy(&refused.stderr).into_owned();
-        assert!(
-            !refused.status.success(),
-            "node 2, an older version, has raised the level"
-        );
+        assert!(!refused.status.success(), "node 2, an older version, has raised the level");
         assert!(stderr.contains("node 2 has an older version"), "{stderr}");
     }
     cluster.stop(2).await;
@@ -127,14 +112,9 @@ async fn a_cluster_can_be_upgraded_node_by_node_and_back_again() {
     assert!(released.contains("not held any more"), "{released}");
     cluster.cli_ok(&["cluster", "level", "raise"]);
     for id in cluster.ids() {
-        level_is(&cluster, id, "the next level", |level| {
-            level["number"] == next
-        })
-        .await;
+        level_is(&cluster, id, "the next level", |level| level["number"] == next).await;
     }
-    let voted = cluster
-        .post(3, "/votes", &ballots[0].vote(400, "for"))
-        .await;
+    let voted = cluster.post(3, "/votes", &ballots[0].vote(400, "for")).await;
     assert_eq!(voted.0, 201, "{}", voted.1);
     assert_nothing_lost(&cluster, 1, &outcome, &ballots).await;
     cluster.assert_states_agree().await;
@@ -143,10 +123,7 @@ async fn a_cluster_can_be_upgraded_node_by_node_and_back_again() {
         let status = cluster.cli_ok(&["status"]);
         assert!(status.contains("aegis policy upgrade"), "{status}");
         let proposed = cluster.cli_ok(&["policy", "upgrade", "--open"]);
-        assert!(
-            proposed.contains("voting: standard, significant"),
-            "{proposed}"
-        );
+        assert!(proposed.contains("voting: standard, significant"), "{proposed}");
     }
 
     // Now there is no way back: the older version reports this, and stops.
@@ -186,10 +163,7 @@ async fn an_unreachable_member_delays_the_level_until_an_operator_decides() {
 /// Creates a command of the older version for a cluster of this version.
 fn older_command(four: &Four, words: &[&str]) -> Command {
     let mut command = Command::new(older_binary().unwrap_or_else(|| bin().into()));
-    command
-        .args(words)
-        .env("AEGIS_ENDPOINT", four.endpoints().join(","))
-        .current_dir(four.path("."));
+    command.args(words).env("AEGIS_ENDPOINT", four.endpoints().join(",")).current_dir(four.path("."));
     command
 }
 
@@ -225,10 +199,7 @@ fn gate_with_older(four: &Four, asked: &[&str]) {
     for agent in ["b", "c"] {
         let key = format!("{agent}.pem");
         let approve = ["approvals", "approve", &gate.id, "--yes"];
-        run_older(
-            four,
-            &[&approve[..], &["--agent", agent, "--key", &key]].concat(),
-        );
+        run_older(four, &[&approve[..], &["--agent", agent, "--key", &key]].concat());
     }
     let (code, stderr) = gate.end();
     assert_eq!(code, Some(7), "{stderr}");
@@ -245,14 +216,7 @@ async fn older_commands_work_with_a_cluster_at_the_newest_level() {
         let key = format!("{agent}.pem");
         run(&["vote", "--agent", agent, "--key", &key, proposal, "for"]);
     }
-    run(&[
-        "proposals",
-        "certificate",
-        proposal,
-        "--wait",
-        "--out",
-        "certificate",
-    ]);
+    run(&["proposals", "certificate", proposal, "--wait", "--out", "certificate"]);
     run(&["proposals", "bundle", proposal, "--out", "bundle"]);
     let genesis = ["--genesis", "c/genesis.json"];
     run(&[&["verify", "certificate"][..], &genesis].concat());
@@ -282,15 +246,9 @@ async fn older_commands_take_part_in_a_secret_vote_at_the_newest_level() {
         let key = format!("{agent}.pem");
         run(&["keygen", &key]);
         let register = ["agent", "register", agent, "--type", "human", "--key", &key];
-        run(&[
-            &register[..],
-            &["--registrar-key", "c/operator/registrar.pem"],
-        ]
-        .concat());
+        run(&[&register[..], &["--registrar-key", "c/operator/registrar.pem"]].concat());
     }
-    let propose = [
-        "-o", "json", "propose", "--open", "--secret", "--title", "Chair",
-    ];
+    let propose = ["-o", "json", "propose", "--open", "--secret", "--title", "Chair"];
     let proposed = eventually("a joint key is ready", async || four.ask(&propose)).await;
     let proposal = proposed["proposal_id"].as_str().unwrap();
     let genesis = ["--genesis", "c/genesis.json"];

@@ -45,19 +45,13 @@ fn connect_zones(cluster: &Cluster) {
     }
     for (node, zone) in ZONES {
         let address = cluster.ip(node);
-        run(&format!(
-            "ip -n {zone} address add {address}/24 dev eth0 scope global"
-        ));
+        run(&format!("ip -n {zone} address add {address}/24 dev eth0 scope global"));
     }
 }
 
 /// Takes a zone off the bridge, or puts it back. Packets are lost without an error.
 fn set_connected(zone: &str, is_connected: bool) {
-    let bridge = if is_connected {
-        "master switch"
-    } else {
-        "nomaster"
-    };
+    let bridge = if is_connected { "master switch" } else { "nomaster" };
     run(&format!("ip link set zone-{zone} {bridge}"));
 }
 
@@ -77,10 +71,7 @@ fn memberships(cluster: &Cluster) -> Vec<AppliedMembership> {
     let mut applied = BTreeMap::new();
     for node in cluster.ids() {
         let log = read(&cluster.log(node));
-        for line in log
-            .lines()
-            .filter(|line| line.contains("membership changed"))
-        {
+        for line in log.lines().filter(|line| line.contains("membership changed")) {
             let (_, fields) = line.split_once("index=").unwrap();
             let (index, fields) = fields.split_once("voters=").unwrap();
             let (voters, members) = fields.split_once("members=").unwrap();
@@ -89,11 +80,7 @@ fn memberships(cluster: &Cluster) -> Vec<AppliedMembership> {
                 members: numbers(members),
             };
             let first = applied.entry(index.trim().parse::<u64>().unwrap());
-            assert_eq!(
-                *first.or_insert(membership.clone()),
-                membership,
-                "node {node}"
-            );
+            assert_eq!(*first.or_insert(membership.clone()), membership, "node {node}");
         }
     }
     applied.into_values().collect()
@@ -125,10 +112,7 @@ async fn no_vote_is_lost_and_the_membership_changes_safely() {
         return;
     }
     let mut cluster = Cluster::init(3);
-    let standbys = [
-        cluster.add_node_with(&["--standby"]),
-        cluster.add_node_with(&["--standby"]),
-    ];
+    let standbys = [cluster.add_node_with(&["--standby"]), cluster.add_node_with(&["--standby"])];
     connect_zones(&cluster);
     let clocks = [WrongClock::new(), WrongClock::new()];
     let disk = FaultyDisk::new();
@@ -194,14 +178,10 @@ async fn no_vote_is_lost_and_the_membership_changes_safely() {
     set_connected("c", true);
     standby_is_ready(&cluster, 5).await;
     disk.begin(SyncFault::Stalls);
-    cluster
-        .metric_is(1, "aegis_alarm{code=\"disk_stalled\"}", 1.0)
-        .await;
+    cluster.metric_is(1, "aegis_alarm{code=\"disk_stalled\"}", 1.0).await;
     disk.end(SyncFault::Stalls);
-    eventually("the standby in zone c has the vote", async || {
-        (voters(&cluster, 2).await? == [1, 2, 5]).then_some(())
-    })
-    .await;
+    eventually("the standby in zone c has the vote", async || (voters(&cluster, 2).await? == [1, 2, 5]).then_some(()))
+        .await;
     advances(&load).await;
 
     // The cluster survives the loss of a zone again.
@@ -216,8 +196,6 @@ async fn no_vote_is_lost_and_the_membership_changes_safely() {
     cluster.assert_states_agree().await;
     let memberships = memberships(&cluster);
     assert_safe_steps(&memberships);
-    let joint = memberships
-        .iter()
-        .filter(|membership| membership.voters.len() == 2);
+    let joint = memberships.iter().filter(|membership| membership.voters.len() == 2);
     assert_eq!(joint.count(), 1, "{memberships:?}");
 }

@@ -34,20 +34,11 @@ const PURE: [(&str, &str); 6] = [
         "aws-lc-rs base64 blake3 curve25519-dalek ed25519 ed25519-dalek frost-core frost-ed25519 getrandom hex k256 \
          num-bigint serde serde_json sha2 sha3 subtle thiserror zeroize",
     ),
-    (
-        "ledger",
-        "aegis-crypto base64 jiff num-bigint num-integer postcard serde serde_json thiserror",
-    ),
+    ("ledger", "aegis-crypto base64 jiff num-bigint num-integer postcard serde serde_json thiserror"),
     ("pbft", "aegis-crypto postcard serde thiserror"),
     ("gossip", "aegis-crypto serde"),
-    (
-        "drafts",
-        "aegis-crypto aegis-ledger postcard serde thiserror",
-    ),
-    (
-        "advice",
-        "aegis-answers aegis-crypto aegis-ledger serde serde_json",
-    ),
+    ("drafts", "aegis-crypto aegis-ledger postcard serde thiserror"),
+    ("advice", "aegis-answers aegis-crypto aegis-ledger serde serde_json"),
 ];
 
 /// Crates that only one other crate may use, so replacing them changes only one layer.
@@ -67,9 +58,7 @@ impl Member {
     }
 
     fn row(&self) -> usize {
-        let row = ORDER
-            .iter()
-            .position(|row| row.split(' ').any(|name| name == self.name));
+        let row = ORDER.iter().position(|row| row.split(' ').any(|name| name == self.name));
         row.unwrap_or_else(|| panic!("add {} to ORDER", self.name))
     }
 
@@ -90,15 +79,8 @@ impl Member {
 }
 
 fn cargo(arguments: &[&str]) -> String {
-    let output = Command::new(env!("CARGO"))
-        .args(arguments)
-        .output()
-        .expect("cargo ran this test, so it is there");
-    assert!(
-        output.status.success(),
-        "cargo {arguments:?} failed: {}",
-        String::from_utf8_lossy(&output.stderr)
-    );
+    let output = Command::new(env!("CARGO")).args(arguments).output().expect("cargo ran this test, so it is there");
+    assert!(output.status.success(), "cargo {arguments:?} failed: {}", String::from_utf8_lossy(&output.stderr));
     String::from_utf8(output.stdout).expect("cargo writes UTF-8")
 }
 
@@ -113,9 +95,7 @@ pub fn members() -> Vec<Member> {
             of_kind.map(|it| text(&it["name"])).collect()
         };
         let manifest = Path::new(package["manifest_path"].as_str().unwrap());
-        let manifest = manifest
-            .strip_prefix(text(&metadata["workspace_root"]))
-            .unwrap();
+        let manifest = manifest.strip_prefix(text(&metadata["workspace_root"])).unwrap();
         Member {
             name: text(&package["name"]).replace("aegis-", ""),
             folder: manifest.parent().unwrap().display().to_string(),
@@ -123,12 +103,7 @@ pub fn members() -> Vec<Member> {
             dev_dependencies: names(true),
         }
     };
-    metadata["packages"]
-        .as_array()
-        .unwrap()
-        .iter()
-        .map(member)
-        .collect()
+    metadata["packages"].as_array().unwrap().iter().map(member).collect()
 }
 
 fn named<'m>(members: &'m [Member], name: &str) -> &'m Member {
@@ -139,16 +114,8 @@ fn named<'m>(members: &'m [Member], name: &str) -> &'m Member {
 fn crates_name_only_the_layers_below_them() {
     let members = members();
     for user in &members {
-        for used in user
-            .dependencies
-            .iter()
-            .filter_map(|it| it.strip_prefix("aegis-"))
-        {
-            assert!(
-                user.may_use(named(&members, used)),
-                "{} may not depend on {used}",
-                user.name
-            );
+        for used in user.dependencies.iter().filter_map(|it| it.strip_prefix("aegis-")) {
+            assert!(user.may_use(named(&members, used)), "{} may not depend on {used}", user.name);
         }
     }
 }
@@ -170,10 +137,7 @@ fn planted_dependencies_are_refused() {
         ("web", "api"),
         ("cli", "testkit"),
     ] {
-        assert!(
-            !named(&members, user).may_use(named(&members, used)),
-            "{user}, {used}"
-        );
+        assert!(!named(&members, user).may_use(named(&members, used)), "{user}, {used}");
     }
 }
 
@@ -182,10 +146,7 @@ fn pure_crates_have_no_dependencies_with_side_effects() {
     let members = members();
     for (name, allowed) in PURE {
         for used in &named(&members, name).dependencies {
-            assert!(
-                allowed.split(' ').any(|it| it == used),
-                "{name} is pure and may not depend on {used}"
-            );
+            assert!(allowed.split(' ').any(|it| it == used), "{name} is pure and may not depend on {used}");
         }
     }
 }
@@ -216,27 +177,16 @@ fn one_crypto_provider_is_linked() {
         "--format",
         "{p}",
     ]);
-    let crates: BTreeSet<_> = tree
-        .lines()
-        .filter_map(|line| line.split_whitespace().next())
-        .collect();
-    assert!(
-        crates.contains("aws-lc-rs"),
-        "rustls does not use aws-lc-rs"
-    );
-    assert!(
-        !crates.contains("ring"),
-        "ring is a dependency; `cargo tree -i ring` shows why"
-    );
+    let crates: BTreeSet<_> = tree.lines().filter_map(|line| line.split_whitespace().next()).collect();
+    assert!(crates.contains("aws-lc-rs"), "rustls does not use aws-lc-rs");
+    assert!(!crates.contains("ring"), "ring is a dependency; `cargo tree -i ring` shows why");
 }
 
 /// The simulation's guest defines these functions, and so has seeded randomness and a virtual clock.
 #[test]
 fn the_binary_takes_randomness_and_time_from_the_system() {
     let mut symbols = Command::new("nm");
-    let output = symbols
-        .args(["--dynamic", crate::support::cluster::bin()])
-        .output();
+    let output = symbols.args(["--dynamic", crate::support::cluster::bin()]).output();
     let symbols = String::from_utf8(output.unwrap().stdout).unwrap();
     for function in ["getrandom", "syscall", "clock_gettime"] {
         let is_imported = |kind| symbols.contains(&format!(" {kind} {function}@"));

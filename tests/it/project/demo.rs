@@ -57,14 +57,10 @@ impl RunningDemo {
     }
 
     async fn interrupt(&mut self) {
-        let interrupted = Command::new("kill")
-            .args(["-INT", &self.0.id().to_string()])
-            .status();
+        let interrupted = Command::new("kill").args(["-INT", &self.0.id().to_string()]).status();
         assert!(interrupted.unwrap().success());
-        let status = eventually("the demonstration has stopped", || {
-            std::future::ready(self.0.try_wait().unwrap())
-        })
-        .await;
+        let status =
+            eventually("the demonstration has stopped", || std::future::ready(self.0.try_wait().unwrap())).await;
         assert!(status.success(), "{status}");
     }
 }
@@ -77,16 +73,8 @@ fn once(folder: &Path, words: &[&str]) -> Output {
 
 /// Returns the table of outcomes without the times of the proposals.
 fn outcomes(text: &str) -> Vec<String> {
-    let table = text
-        .lines()
-        .skip_while(|line| !line.starts_with("PROPOSAL"))
-        .take(17);
-    table
-        .map(|line| {
-            line.trim_end_matches(|last: char| !last.is_ascii_lowercase())
-                .to_owned()
-        })
-        .collect()
+    let table = text.lines().skip_while(|line| !line.starts_with("PROPOSAL")).take(17);
+    table.map(|line| line.trim_end_matches(|last: char| !last.is_ascii_lowercase()).to_owned()).collect()
 }
 
 fn stdout(output: &Output) -> String {
@@ -99,11 +87,7 @@ fn stderr(output: &Output) -> String {
 
 /// Runs a script in the folder of the demonstration, and returns its output.
 fn paste(folder: &Path, script: &str) -> String {
-    let shell = Command::new("bash")
-        .current_dir(folder)
-        .args(["-euc", script])
-        .output()
-        .unwrap();
+    let shell = Command::new("bash").current_dir(folder).args(["-euc", script]).output().unwrap();
     let text = stdout(&shell);
     assert!(shell.status.success(), "{text}\n{}", stderr(&shell));
     text
@@ -114,41 +98,24 @@ async fn the_demo_replays_real_votes_and_continues_with_its_data() {
     let folder = tempfile::tempdir().unwrap();
     let mut demo = RunningDemo::start(folder.path());
     let out = demo.is_up(folder.path()).await;
-    assert!(
-        out.contains("All figures match the file, and the 4 nodes have the same audit log"),
-        "{out}"
-    );
-    assert!(
-        out.contains("16 certificates are valid, verified with data/genesis.json alone"),
-        "{out}"
-    );
+    assert!(out.contains("All figures match the file, and the 4 nodes have the same audit log"), "{out}");
+    assert!(out.contains("16 certificates are valid, verified with data/genesis.json alone"), "{out}");
     let output = read(&folder.path().join("err"));
     assert!(output.contains("16 certificates: median "), "{output}");
     let decided = outcomes(&out);
     assert_eq!(decided.len(), 17);
-    assert!(decided[16].contains(
-        "export-administration-act-south-africa  269       62      104     145  approved"
-    ));
+    assert!(decided[16].contains("export-administration-act-south-africa  269       62      104     145  approved"));
 
-    let pasted: String = out
-        .lines()
-        .filter_map(|line| line.strip_prefix("  "))
-        .map(|line| format!("{line}\n"))
-        .collect();
+    let pasted: String =
+        out.lines().filter_map(|line| line.strip_prefix("  ")).map(|line| format!("{line}\n")).collect();
     assert!(pasted.lines().count() <= 7, "{pasted}");
     let (readme, tour) = (read(&project("README.md")), read(&project("docs/tour.md")));
     for command in readme.lines().filter_map(|line| line.strip_prefix("$ ")) {
         assert!(pasted.contains(command), "{command}");
     }
-    let tour = String::from_iter(
-        tour.split("```")
-            .filter_map(|block| block.strip_prefix("sh\n")),
-    );
+    let tour = String::from_iter(tour.split("```").filter_map(|block| block.strip_prefix("sh\n")));
     let text = paste(folder.path(), &(pasted + &tour));
-    for shown in [
-        "vote_19_1 recorded: demo-1 votes for on prop_19",
-        "certificate: 3 of 4 seats of epoch 0",
-    ] {
+    for shown in ["vote_19_1 recorded: demo-1 votes for on prop_19", "certificate: 3 of 4 seats of epoch 0"] {
         assert!(readme.contains(shown) && text.contains(shown), "{text}");
     }
     for expected in [
@@ -164,20 +131,12 @@ async fn the_demo_replays_real_votes_and_continues_with_its_data() {
         assert!(text.contains(expected), "{text}");
     }
     eventually("the end of a node is reported", || {
-        std::future::ready(
-            read(&folder.path().join("err"))
-                .contains("was killed by signal 9")
-                .then_some(()),
-        )
+        std::future::ready(read(&folder.path().join("err")).contains("was killed by signal 9").then_some(()))
     })
     .await;
     let busy = once(folder.path(), &[]);
     assert_eq!(busy.status.code(), Some(1));
-    assert!(
-        stderr(&busy).contains("is in use by process"),
-        "{}",
-        stderr(&busy)
-    );
+    assert!(stderr(&busy).contains("is in use by process"), "{}", stderr(&busy));
     demo.interrupt().await;
 
     let again = once(folder.path(), &[]);
@@ -191,11 +150,7 @@ async fn the_demo_replays_real_votes_and_continues_with_its_data() {
 async fn the_demo_reports_a_wrong_figure() {
     let folder = tempfile::tempdir().unwrap();
     let host = format!("127.{}.252.1", std::process::id() % 250 + 1);
-    let votes: String = read(Path::new(VOTES))
-        .lines()
-        .take(20)
-        .map(|line| format!("{line}\n"))
-        .collect();
+    let votes: String = read(Path::new(VOTES)).lines().take(20).map(|line| format!("{line}\n")).collect();
     let file = folder.path().join("votes.csv");
     std::fs::write(&file, &votes).unwrap();
     let words = ["--host", &host, "--votes", file.to_str().unwrap()];
@@ -206,8 +161,5 @@ async fn the_demo_reports_a_wrong_figure() {
     let second = once(folder.path(), &words);
     assert_eq!(second.status.code(), Some(5));
     let output = stderr(&second);
-    assert!(
-        output.contains("handicapped-infants (prop_1): for is "),
-        "{output}"
-    );
+    assert!(output.contains("handicapped-infants (prop_1): for is "), "{output}");
 }

@@ -9,24 +9,15 @@ use crate::support::files::{project, read};
 
 /// Returns the paths of the project's own documents, and of all pages in `docs`.
 fn documents() -> Vec<String> {
-    let mut documents = [
-        "README.md",
-        "CONTRIBUTING.md",
-        "SECURITY.md",
-        "CHANGELOG.md",
-        "benches/RESULTS.md",
-        "src/README.md",
-    ]
-    .map(str::to_owned)
-    .to_vec();
+    let mut documents =
+        ["README.md", "CONTRIBUTING.md", "SECURITY.md", "CHANGELOG.md", "benches/RESULTS.md", "src/README.md"]
+            .map(str::to_owned)
+            .to_vec();
     let mut folders = vec!["docs".to_owned()];
     while let Some(folder) = folders.pop() {
         for entry in fs::read_dir(project(&folder)).unwrap() {
             let entry = entry.unwrap();
-            let (path, file) = (
-                format!("{folder}/{}", entry.file_name().display()),
-                entry.path(),
-            );
+            let (path, file) = (format!("{folder}/{}", entry.file_name().display()), entry.path());
             if file.is_dir() {
                 folders.push(path);
             } else if file.extension().is_some_and(|extension| extension == "md") {
@@ -83,11 +74,7 @@ fn commands(text: &str) -> Vec<String> {
         }
         if !fenced {
             let spans = line.split('`').skip(1).step_by(2);
-            found.extend(
-                spans
-                    .filter(|span| span.starts_with("aegis "))
-                    .map(str::to_owned),
-            );
+            found.extend(spans.filter(|span| span.starts_with("aegis ")).map(str::to_owned));
         }
     }
     found
@@ -108,9 +95,7 @@ fn commands_in_documents_are_real() {
             let mut path: Vec<&str> = Vec::new();
             // The words after `--` belong to another program.
             let words = command.split_whitespace().skip(1);
-            let mut words = words
-                .take_while(|word| word.trim_end_matches('\'') != "--")
-                .peekable();
+            let mut words = words.take_while(|word| word.trim_end_matches('\'') != "--").peekable();
             // A global option with its value may precede the subcommand.
             let mut flags = Vec::new();
             while let Some(word) = words.next() {
@@ -128,9 +113,7 @@ fn commands_in_documents_are_real() {
             let help = helps.help_of(&path).to_owned();
             for flag in flags {
                 let flag = flag.split('=').next().unwrap();
-                let known = help
-                    .split_whitespace()
-                    .any(|word| word.trim_end_matches(',') == flag);
+                let known = help.split_whitespace().any(|word| word.trim_end_matches(',') == flag);
                 assert!(known, "{document}: `{command}`: there is no {flag}");
             }
             checked += 1;
@@ -152,19 +135,12 @@ fn anchor(heading: &str) -> String {
 }
 
 fn anchors(document: &str) -> BTreeSet<String> {
-    read(document)
-        .lines()
-        .filter(|line| line.starts_with('#'))
-        .map(anchor)
-        .collect()
+    read(document).lines().filter(|line| line.starts_with('#')).map(anchor).collect()
 }
 
 /// Returns the targets of the links in a document.
 fn links(text: &str) -> Vec<&str> {
-    text.split("](")
-        .skip(1)
-        .filter_map(|rest| rest.split(')').next())
-        .collect()
+    text.split("](").skip(1).filter_map(|rest| rest.split(')').next()).collect()
 }
 
 #[test]
@@ -174,29 +150,18 @@ fn links_in_documents_have_existing_targets() {
     documents.extend(folders.map(|folder| format!("{folder}/README.md")));
     for document in &documents {
         let text = read(document);
-        for link in links(&text)
-            .into_iter()
-            .filter(|link| !link.contains("://"))
-        {
+        for link in links(&text).into_iter().filter(|link| !link.contains("://")) {
             let (path, anchor) = link.split_once('#').unwrap_or((link, ""));
             let target = if path.is_empty() {
                 document.clone()
             } else {
                 let folder = document.rsplit_once('/').map_or("", |(folder, _)| folder);
-                format!("{folder}/{path}")
-                    .trim_start_matches('/')
-                    .to_owned()
+                format!("{folder}/{path}").trim_start_matches('/').to_owned()
             };
-            assert!(
-                project(&target).exists(),
-                "{document}: the target of the link {link} does not exist"
-            );
+            assert!(project(&target).exists(), "{document}: the target of the link {link} does not exist");
             if !anchor.is_empty() {
                 let known = anchors(&target);
-                assert!(
-                    known.contains(anchor),
-                    "{document}: {link} has no such heading"
-                );
+                assert!(known.contains(anchor), "{document}: {link} has no such heading");
             }
         }
     }
@@ -225,14 +190,9 @@ fn every_page_is_linked_from_an_index_above_it() {
 fn the_plain_case_has_at_most_5000_words() {
     let contents = read("docs/README.md");
     let pages = links(contents.split("\n## ").nth(1).unwrap());
-    let words = pages
-        .iter()
-        .map(|page| read(&format!("docs/{page}")).split_whitespace().count());
+    let words = pages.iter().map(|page| read(&format!("docs/{page}")).split_whitespace().count());
     let words: usize = words.sum();
-    assert!(
-        pages.contains(&"http.md") && words <= 5_000,
-        "{words} in {pages:?}"
-    );
+    assert!(pages.contains(&"http.md") && words <= 5_000, "{words} in {pages:?}");
 }
 
 /// A link whose text is the name of an item, such as `Ledger::apply`, must lead to the file that defines the item.
@@ -244,9 +204,7 @@ fn the_tour_of_the_code_links_to_definitions() {
         let (item, rest) = link.split_once("`](").unwrap();
         let (path, _) = rest.split_once(')').unwrap();
         let code = read(&format!("docs/{path}"));
-        let words: Vec<_> = code
-            .split(|c: char| !c.is_alphanumeric() && c != '_')
-            .collect();
+        let words: Vec<_> = code.split(|c: char| !c.is_alphanumeric() && c != '_').collect();
         let name = item.rsplit("::").next().unwrap();
         let is_defined = ["fn", "struct", "enum", "trait", "const"]
             .into_iter()

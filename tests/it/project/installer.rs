@@ -33,15 +33,10 @@ fn new_packages_leave_no_service_running_or_enabled() {
     for (second, expected) in [
         ("firefox-esr", "installed caddy\nold.service"),
         ("g++-11", "installed caddy\ninstalled g++-11\nold.service"),
-        (
-            "broken",
-            "failed\ninstalled caddy\ninstalled broken\nold.service",
-        ),
+        ("broken", "failed\ninstalled caddy\ninstalled broken\nold.service"),
     ] {
         let mut shell = Command::new("bash");
-        shell
-            .args(["-ec", SYSTEM])
-            .arg(project("scripts/install-packages"));
+        shell.args(["-ec", SYSTEM]).arg(project("scripts/install-packages"));
         assert_eq!(run(shell.args(["caddy", second])).trim(), expected);
     }
 }

@@ -31,9 +31,7 @@ pub(crate) fn yaml(text: &str) -> Yaml<'_> {
 
 /// Returns the items of a list.
 pub(crate) fn items<'y, 'i>(yaml: &'y Yaml<'i>) -> &'y [Yaml<'i>] {
-    yaml.as_sequence()
-        .map(Vec::as_slice)
-        .unwrap_or_else(|| panic!("not a list: {yaml:?}"))
+    yaml.as_sequence().map(Vec::as_slice).unwrap_or_else(|| panic!("not a list: {yaml:?}"))
 }
 
 /// The query of a panel, and its location.
@@ -48,17 +46,10 @@ fn dashboards() -> Vec<(String, Value)> {
     let folder = project("config/grafana/dashboards");
     let mut found: Vec<_> = fs::read_dir(&folder)
         .expect("the dashboards' folder")
-        .map(|entry| {
-            entry
-                .expect("a readable folder")
-                .file_name()
-                .into_string()
-                .unwrap()
-        })
+        .map(|entry| entry.expect("a readable folder").file_name().into_string().unwrap())
         .map(|name| {
             let text = read(&format!("config/grafana/dashboards/{name}"));
-            let dashboard =
-                serde_json::from_str(&text).unwrap_or_else(|error| panic!("{name}: {error}"));
+            let dashboard = serde_json::from_str(&text).unwrap_or_else(|error| panic!("{name}: {error}"));
             (name, dashboard)
         })
         .collect();
@@ -67,9 +58,7 @@ fn dashboards() -> Vec<(String, Value)> {
 }
 
 fn array(value: &Value) -> &[Value] {
-    value
-        .as_array()
-        .unwrap_or_else(|| panic!("not a list: {value}"))
+    value.as_array().unwrap_or_else(|| panic!("not a list: {value}"))
 }
 
 /// Returns every query of every panel.
@@ -78,12 +67,10 @@ pub(crate) fn panel_queries() -> Vec<PanelQuery> {
         .iter()
         .flat_map(|(file, dashboard)| {
             array(&dashboard["panels"]).iter().flat_map(move |panel| {
-                array(&panel["targets"])
-                    .iter()
-                    .map(move |target| PanelQuery {
-                        place: format!("{file}: {}", panel["title"].as_str().unwrap()),
-                        expr: target["expr"].as_str().unwrap().to_owned(),
-                    })
+                array(&panel["targets"]).iter().map(move |target| PanelQuery {
+                    place: format!("{file}: {}", panel["title"].as_str().unwrap()),
+                    expr: target["expr"].as_str().unwrap().to_owned(),
+                })
             })
         })
         .collect()
@@ -91,14 +78,10 @@ pub(crate) fn panel_queries() -> Vec<PanelQuery> {
 
 /// Returns this project's metrics in a query.
 fn metrics_in(expr: &str) -> impl Iterator<Item = &str> {
-    expr.split(|c: char| !(c.is_ascii_alphanumeric() || c == '_'))
-        .filter(|word| is_ours(word))
-        .map(|word| {
-            let base = HISTOGRAM_SERIES
-                .iter()
-                .find_map(|suffix| word.strip_suffix(suffix));
-            base.filter(|base| NAMES.contains(base)).unwrap_or(word)
-        })
+    expr.split(|c: char| !(c.is_ascii_alphanumeric() || c == '_')).filter(|word| is_ours(word)).map(|word| {
+        let base = HISTOGRAM_SERIES.iter().find_map(|suffix| word.strip_suffix(suffix));
+        base.filter(|base| NAMES.contains(base)).unwrap_or(word)
+    })
 }
 
 fn promtool(arguments: &[&str]) {
@@ -117,13 +100,7 @@ fn promtool(arguments: &[&str]) {
 
 #[test]
 fn prometheus_accepts_its_configurations() {
-    promtool(&[
-        "check",
-        "config",
-        "prometheus.yml",
-        "compose.yml",
-        "local.yml",
-    ]);
+    promtool(&["check", "config", "prometheus.yml", "compose.yml", "local.yml"]);
 }
 
 #[test]
@@ -142,24 +119,13 @@ fn check_alerts(rules: &str, page: &str) {
     let files = ALERT_TESTS.map(|name| read(&format!("config/prometheus/{name}")));
     let (rules, files) = (yaml(rules), files.each_ref().map(|text| yaml(text)));
     let (mut fires, mut silent) = (BTreeSet::new(), BTreeSet::new());
-    for case in files
-        .iter()
-        .flat_map(|file| items(&file["tests"]))
-        .flat_map(|test| items(&test["alert_rule_test"]))
-    {
+    for case in files.iter().flat_map(|file| items(&file["tests"])).flat_map(|test| items(&test["alert_rule_test"])) {
         let name = case["alertname"].as_str().unwrap();
-        let set = if items(&case["exp_alerts"]).is_empty() {
-            &mut silent
-        } else {
-            &mut fires
-        };
+        let set = if items(&case["exp_alerts"]).is_empty() { &mut silent } else { &mut fires };
         set.insert(name);
     }
     let guide = read(page);
-    let headings: BTreeSet<_> = guide
-        .lines()
-        .filter_map(|line| line.strip_prefix("### "))
-        .collect();
+    let headings: BTreeSet<_> = guide.lines().filter_map(|line| line.strip_prefix("### ")).collect();
     let mut names = BTreeSet::new();
     for rule in items(&rules["groups"])
         .iter()
@@ -172,54 +138,28 @@ fn check_alerts(rules: &str, page: &str) {
         assert!(silent.contains(name), "no test in which {name} is silent");
         assert!(headings.contains(name), "{page} has no section {name}");
         let severity = rule["labels"]["severity"].as_str();
-        assert!(
-            matches!(severity, Some("critical" | "warning")),
-            "{name}: {severity:?}"
-        );
+        assert!(matches!(severity, Some("critical" | "warning")), "{name}: {severity:?}");
         assert!(rule["for"].as_str().is_some(), "{name} fires at once");
         let annotations = &rule["annotations"];
         for annotation in ["summary", "description"] {
-            assert!(
-                annotations[annotation].as_str().is_some(),
-                "{name} has no {annotation}"
-            );
+            assert!(annotations[annotation].as_str().is_some(), "{name} has no {annotation}");
         }
         let anchor = format!("{page}#{}", name.to_lowercase());
-        assert_eq!(
-            annotations["runbook"].as_str(),
-            Some(anchor.as_str()),
-            "{name}"
-        );
+        assert_eq!(annotations["runbook"].as_str(), Some(anchor.as_str()), "{name}");
     }
-    let explained: BTreeSet<_> = headings
-        .into_iter()
-        .filter(|heading| heading.starts_with("Aegis"))
-        .collect();
-    assert_eq!(
-        explained, names,
-        "the guide does not explain exactly the existing alerts"
-    );
+    let explained: BTreeSet<_> = headings.into_iter().filter(|heading| heading.starts_with("Aegis")).collect();
+    assert_eq!(explained, names, "the guide does not explain exactly the existing alerts");
 }
 
 #[test]
 fn rules_and_panels_name_metrics_that_exist() {
     let files = ALERT_FILES.map(|(rules, _)| read(rules));
     let files = files.each_ref().map(|text| yaml(text));
-    let alerts = files
-        .iter()
-        .flat_map(|rules| items(&rules["groups"]))
-        .flat_map(|group| items(&group["rules"]))
-        .map(|rule| {
+    let alerts =
+        files.iter().flat_map(|rules| items(&rules["groups"])).flat_map(|group| items(&group["rules"])).map(|rule| {
             let expr = rule["expr"].as_str().unwrap().to_owned();
             let name = rule.as_mapping_get("record");
-            PanelQuery {
-                place: name
-                    .unwrap_or_else(|| &rule["alert"])
-                    .as_str()
-                    .unwrap()
-                    .to_owned(),
-                expr,
-            }
+            PanelQuery { place: name.unwrap_or_else(|| &rule["alert"]).as_str().unwrap().to_owned(), expr }
         });
     for PanelQuery { place, expr } in alerts.chain(panel_queries()) {
         for metric in metrics_in(&expr) {
@@ -236,10 +176,7 @@ fn rules_and_panels_name_metrics_that_exist() {
 fn dashboards_and_rules_do_not_mix_several_clusters() {
     for PanelQuery { place, expr } in panel_queries() {
         let selectors = expr.matches("{job=\"$job\",cluster=\"$cluster\"").count();
-        assert!(
-            selectors >= metrics_in(&expr).count(),
-            "{place} mixes several clusters: {expr}"
-        );
+        assert!(selectors >= metrics_in(&expr).count(), "{place} mixes several clusters: {expr}");
     }
     for (file, dashboard) in dashboards() {
         let variables = array(&dashboard["templating"]["list"]).iter();
@@ -257,14 +194,9 @@ fn dashboards_and_rules_do_not_mix_several_clusters() {
 #[test]
 fn a_panel_shows_every_metric_of_the_committee() {
     let queries = panel_queries();
-    let shown: BTreeSet<_> = queries
-        .iter()
-        .flat_map(|query| metrics_in(&query.expr))
-        .collect();
-    let hidden: Vec<_> = NAMES
-        .iter()
-        .filter(|name| name.starts_with("aegis_committee_") && !shown.contains(**name))
-        .collect();
+    let shown: BTreeSet<_> = queries.iter().flat_map(|query| metrics_in(&query.expr)).collect();
+    let hidden: Vec<_> =
+        NAMES.iter().filter(|name| name.starts_with("aegis_committee_") && !shown.contains(**name)).collect();
     assert!(hidden.is_empty(), "{hidden:?}");
 }
 
@@ -277,15 +209,11 @@ fn is_ours(name: &str) -> bool {
 #[test]
 fn the_guide_lists_every_metric_and_no_other() {
     let names = NAMES.iter().copied().chain(aegis_probes::metric_names());
-    let (of_drafts, others): (BTreeSet<_>, _) =
-        names.partition(|name| name.starts_with("aegis_drafts_"));
+    let (of_drafts, others): (BTreeSet<_>, _) = names.partition(|name| name.starts_with("aegis_drafts_"));
     for (guide, names) in [
         ("docs/reference/metrics.md", others),
         ("docs/operations/drafts.md", of_drafts),
-        (
-            "docs/reference/mirror.md",
-            aegis_mirror::metric_names().collect(),
-        ),
+        ("docs/reference/mirror.md", aegis_mirror::metric_names().collect()),
     ] {
         let guide = read(guide);
         let listed: BTreeSet<_> = guide
@@ -302,14 +230,10 @@ fn the_guide_lists_every_metric_and_no_other() {
 fn the_manual_lists_every_alarm_and_no_other() {
     let page = read("docs/reference/alarms.md");
     let cells = page.lines().filter_map(|line| line.split('|').nth(1));
-    let listed: BTreeSet<_> = cells
-        .flat_map(|cell| cell.split('`').skip(1).step_by(2))
-        .collect();
+    let listed: BTreeSet<_> = cells.flat_map(|cell| cell.split('`').skip(1).step_by(2)).collect();
     let files = sources(&project("src")).into_iter();
-    let code: String = files
-        .map(|file| fs::read_to_string(file).unwrap())
-        .filter(|code| code.contains("Alarm::new("))
-        .collect();
+    let code: String =
+        files.map(|file| fs::read_to_string(file).unwrap()).filter(|code| code.contains("Alarm::new(")).collect();
     let calls = code.split("Alarm::new(\"").skip(1);
     let raised: BTreeSet<_> = calls.filter_map(|call| call.split('"').next()).collect();
     assert!(raised.len() > 20, "only {raised:?} were found");
@@ -322,27 +246,15 @@ fn the_manual_lists_every_alarm_and_no_other() {
 #[test]
 fn dashboards_can_be_provisioned() {
     let datasource = read("config/grafana/provisioning/datasources/prometheus.yml");
-    let uid = yaml(&datasource)["datasources"][0]["uid"]
-        .as_str()
-        .unwrap()
-        .to_owned();
+    let uid = yaml(&datasource)["datasources"][0]["uid"].as_str().unwrap().to_owned();
     let mut uids = BTreeSet::new();
     for (file, dashboard) in dashboards() {
-        assert!(
-            uids.insert(dashboard["uid"].as_str().unwrap().to_owned()),
-            "{file}: uid taken"
-        );
+        assert!(uids.insert(dashboard["uid"].as_str().unwrap().to_owned()), "{file}: uid taken");
         let mut ids = BTreeSet::new();
         for panel in array(&dashboard["panels"]) {
             let title = panel["title"].as_str().unwrap();
-            assert!(
-                ids.insert(panel["id"].as_u64().unwrap()),
-                "{file}: {title}: id taken"
-            );
-            assert!(
-                !array(&panel["targets"]).is_empty(),
-                "{file}: {title} has no query"
-            );
+            assert!(ids.insert(panel["id"].as_u64().unwrap()), "{file}: {title}: id taken");
+            assert!(!array(&panel["targets"]).is_empty(), "{file}: {title} has no query");
             for source in array(&panel["targets"]).iter().chain([panel]) {
                 assert_eq!(source["datasource"]["uid"], *uid, "{file}: {title}");
             }

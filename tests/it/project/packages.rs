@@ -13,8 +13,7 @@ use crate::support::files::project;
 pub fn run(command: &mut Command) -> String {
     let output = command.env("PYTHONDONTWRITEBYTECODE", "1").output();
     let output = output.expect("`scripts/deps` installs what this test runs");
-    let [told, complaints] =
-        [output.stdout, output.stderr].map(|bytes| String::from_utf8(bytes).unwrap());
+    let [told, complaints] = [output.stdout, output.stderr].map(|bytes| String::from_utf8(bytes).unwrap());
     assert!(output.status.success(), "{command:?}: {told}{complaints}");
     told
 }
@@ -57,11 +56,7 @@ fn files(folder: &Path) -> Vec<(String, String)> {
 fn programs_in_typescript_find_the_types() {
     let folder = tempfile::tempdir().unwrap();
     let (package, made) = (project("clients/js"), folder.path().join("types"));
-    run(tsc()
-        .arg("--project")
-        .arg(&package)
-        .arg("--outDir")
-        .arg(&made));
+    run(tsc().arg("--project").arg(&package).arg("--outDir").arg(&made));
     assert!(
         files(&made) == files(&package.join("types")),
         "clients/js/types are the types of another version; `make types` writes them anew"
@@ -73,11 +68,7 @@ fn programs_in_typescript_find_the_types() {
     symlink(&package, modules.join("aegis-ledger")).unwrap();
     let program = folder.path().join("typed.mts");
     fs::copy(project("tests/clients/typed.ts"), &program).unwrap();
-    for (module, resolution) in [
-        ("nodenext", "nodenext"),
-        ("esnext", "bundler"),
-        ("commonjs", "node10"),
-    ] {
+    for (module, resolution) in [("nodenext", "nodenext"), ("esnext", "bundler"), ("commonjs", "node10")] {
         let options = ["--strict", "--noEmit", "--target", "es2022"];
         let how = ["--module", module, "--moduleResolution", resolution];
         run(tsc().args(options).args(how).arg(&program));
@@ -129,10 +120,7 @@ fn only_values_that_json_can_represent_are_signed() {
     assert_eq!(output[0], output[1]);
     let (signed, refused) = output[0].split_once('\n').unwrap();
     assert_eq!(canonicalize(signed, 2).unwrap(), signed);
-    assert!(
-        signed.contains(r#""at":"2027-01-01T00:00:00.000Z""#),
-        "{signed}"
-    );
+    assert!(signed.contains(r#""at":"2027-01-01T00:00:00.000Z""#), "{signed}");
     assert_eq!(refused.matches(" is refused\n").count(), 4, "{refused}");
 }
 
@@ -157,14 +145,7 @@ fn the_clients_list_the_same_offsets_of_a_time_zone_as_the_command_line() {
         ("Asia/Kolkata", "--times=52", 0),
     ] {
         let mut propose = Command::new(crate::support::cluster::bin());
-        propose.args([
-            "propose",
-            "--print",
-            "--title=Tea",
-            "--period=1d",
-            "--every=1w",
-            end,
-        ]);
+        propose.args(["propose", "--print", "--title=Tea", "--period=1d", "--every=1w", end]);
         propose.arg(format!("--opens=2020-01-06T09:00[{zone}]"));
         let document: Value = serde_json::from_str(&run(&mut propose)).unwrap();
         let mut settings = document["metadata"]["aegis"].clone();

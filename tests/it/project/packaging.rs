@@ -33,30 +33,19 @@ fn the_tarball_has_the_configuration_and_the_files_that_it_links_to() {
 #[test]
 fn the_image_is_built_with_a_toolchain_that_is_new_enough() {
     let manifest: toml::Table = read("Cargo.toml").parse().unwrap();
-    let rust = manifest["workspace"]["package"]["rust-version"]
-        .as_str()
-        .unwrap();
+    let rust = manifest["workspace"]["package"]["rust-version"].as_str().unwrap();
     let dockerfile = read("Dockerfile");
     let wanted = format!("FROM rust:{rust}-bookworm AS build");
-    assert!(
-        dockerfile.lines().any(|line| line == wanted),
-        "no line `{wanted}`"
-    );
+    assert!(dockerfile.lines().any(|line| line == wanted), "no line `{wanted}`");
 }
 
 /// The flags for direct calls in `.cargo/config.toml` must not leave the tables of addresses writable.
 #[test]
 fn the_binary_has_full_relro() {
     let mut readelf = Command::new("readelf");
-    let output = readelf
-        .args(["--dynamic", "--segments", bin()])
-        .output()
-        .unwrap();
+    let output = readelf.args(["--dynamic", "--segments", bin()]).output().unwrap();
     let shown = String::from_utf8(output.stdout).unwrap();
-    assert!(
-        shown.contains("BIND_NOW") && shown.contains("GNU_RELRO"),
-        "{shown}"
-    );
+    assert!(shown.contains("BIND_NOW") && shown.contains("GNU_RELRO"), "{shown}");
 }
 
 #[test]
@@ -66,30 +55,17 @@ fn compose_yaml_names_only_existing_files_volumes_and_services() {
     let services = compose["services"].as_mapping().unwrap();
     let names = |key: &str| -> BTreeSet<String> {
         let mapping = compose[key].as_mapping().unwrap();
-        mapping
-            .keys()
-            .map(|name| name.as_str().unwrap().to_owned())
-            .collect()
+        mapping.keys().map(|name| name.as_str().unwrap().to_owned()).collect()
     };
     let (service_names, volume_names) = (names("services"), names("volumes"));
     let mut used = BTreeSet::new();
     for service in services.values() {
-        for volume in service
-            .as_mapping_get("volumes")
-            .map(items)
-            .unwrap_or_default()
-        {
+        for volume in service.as_mapping_get("volumes").map(items).unwrap_or_default() {
             let source = volume.as_str().unwrap().split(':').next().unwrap();
             if source.starts_with('.') {
-                assert!(
-                    project(source).exists(),
-                    "{source} is mounted, but does not exist"
-                );
+                assert!(project(source).exists(), "{source} is mounted, but does not exist");
             } else {
-                assert!(
-                    volume_names.contains(source),
-                    "volume {source} is not declared"
-                );
+                assert!(volume_names.contains(source), "volume {source} is not declared");
                 used.insert(source.to_owned());
             }
         }
@@ -97,10 +73,7 @@ fn compose_yaml_names_only_existing_files_volumes_and_services() {
     assert_eq!(used, volume_names, "volumes that nobody mounts");
     let init = compose["x-node"]["depends_on"].as_mapping().unwrap();
     for dependency in init.keys() {
-        assert!(
-            service_names.contains(dependency.as_str().unwrap()),
-            "{dependency:?}"
-        );
+        assert!(service_names.contains(dependency.as_str().unwrap()), "{dependency:?}");
     }
 }
 
@@ -117,10 +90,7 @@ fn prometheus_scrapes_the_nodes_of_compose() {
         .map(|name| format!("{name}:8003"))
         .collect();
     let targets = &prometheus["scrape_configs"][0]["static_configs"][0]["targets"];
-    let targets: BTreeSet<_> = items(targets)
-        .iter()
-        .map(|target| target.as_str().unwrap().to_owned())
-        .collect();
+    let targets: BTreeSet<_> = items(targets).iter().map(|target| target.as_str().unwrap().to_owned()).collect();
     assert_eq!(targets, nodes);
 }
 
@@ -137,10 +107,7 @@ fn the_units_work_under_systemd() {
     if !rights::is_root() {
         return rights::skip("it needs root to run systemd");
     }
-    let output = Command::new(project("tests/it/project/systemd.py"))
-        .arg(bin())
-        .output()
-        .unwrap();
+    let output = Command::new(project("tests/it/project/systemd.py")).arg(bin()).output().unwrap();
     let stdout = String::from_utf8_lossy(&output.stdout);
     let stderr = String::from_utf8_lossy(&output.stderr);
     assert!(stdout.ends_with("units work\n"), "{stdout}\n{stderr}");

@@ -13,12 +13,7 @@ use bytes::Bytes;
 use futures::FutureExt as _;
 use futures::future::BoxFuture;
 
-const READERS: [&str; 4] = [
-    "cli",
-    "extensions/web",
-    "extensions/notify",
-    "extensions/registrar",
-];
+const READERS: [&str; 4] = ["cli", "extensions/web", "extensions/notify", "extensions/registrar"];
 /// The paths below this one are those of the API, for browsers with a read pass.
 const READ_WITH_PASS: &str = "/read";
 /// A segment whose text is filled in at run time.
@@ -42,8 +37,7 @@ impl ApiPaths {
             let mut texts = line.split('"').skip(1).map(without_names);
             // The registrar is a server too, and declares its own routes.
             let is_served = line.trim_start().starts_with(".route(");
-            line.contains("ApiPath::")
-                || !is_served && texts.any(|text| self.is_path(&text, has_pages))
+            line.contains("ApiPath::") || !is_served && texts.any(|text| self.is_path(&text, has_pages))
         };
         let lines = (1..).zip(code.lines());
         let lines = lines.filter(|(_, line)| !line.trim_start().starts_with("//") && spells(line));
@@ -73,9 +67,7 @@ impl ApiPaths {
                 "" => is_same(&spelled, known),
                 _ => {
                     before.ends_with(ANY)
-                        && (0..known.len()).any(|skipped| {
-                            known[skipped] != ANY && is_same(&spelled, &known[skipped..])
-                        })
+                        && (0..known.len()).any(|skipped| known[skipped] != ANY && is_same(&spelled, &known[skipped..]))
                 }
             })
     }
@@ -83,9 +75,8 @@ impl ApiPaths {
 
 fn is_same(spelled: &[String], known: &[String]) -> bool {
     // An id can be appended to the text, and `{}` can follow a name.
-    let fits = |(spelled, known): (&String, &String)| {
-        known == ANY || spelled == ANY || spelled.trim_end_matches(ANY) == known
-    };
+    let fits =
+        |(spelled, known): (&String, &String)| known == ANY || spelled == ANY || spelled.trim_end_matches(ANY) == known;
     spelled.len() == known.len() && spelled.iter().zip(known).all(fits)
 }
 
@@ -144,28 +135,19 @@ pub(crate) fn sources(path: &Path) -> Vec<PathBuf> {
     if path.file_stem().unwrap() == "tests" {
         return Vec::new();
     }
-    if path
-        .extension()
-        .is_some_and(|it| it == "rs" || it == "html")
-    {
+    if path.extension().is_some_and(|it| it == "rs" || it == "html") {
         return vec![path.to_owned()];
     }
     let entries = path.is_dir().then(|| fs::read_dir(path).unwrap());
     let entries = entries.into_iter().flatten();
-    entries
-        .flat_map(|entry| sources(&entry.unwrap().path()))
-        .collect()
+    entries.flat_map(|entry| sources(&entry.unwrap().path())).collect()
 }
 
 #[test]
 fn readers_spell_no_path_of_the_api() {
     let (paths, mut spelled) = (ApiPaths::new(), Vec::new());
     for reader in READERS {
-        let files = sources(
-            &Path::new(env!("CARGO_MANIFEST_DIR"))
-                .join("src")
-                .join(reader),
-        );
+        let files = sources(&Path::new(env!("CARGO_MANIFEST_DIR")).join("src").join(reader));
         assert!(!files.is_empty(), "there is no code in src/{reader}");
         for file in files {
             let source = fs::read_to_string(&file).unwrap();
@@ -175,11 +157,7 @@ fn readers_spell_no_path_of_the_api() {
             }
         }
     }
-    assert!(
-        spelled.is_empty(),
-        "use a method of `Client`, or a path of `aegis_answers`:\n{}",
-        spelled.join("\n")
-    );
+    assert!(spelled.is_empty(), "use a method of `Client`, or a path of `aegis_answers`:\n{}", spelled.join("\n"));
 }
 
 #[test]

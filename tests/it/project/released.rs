@@ -82,13 +82,7 @@ impl Release {
         let folder = TempDir::new().unwrap();
         let mut tar = Command::new("tar");
         tar.args(["--no-same-owner", "-xJf", &self.path(archive), "-C"]);
-        assert!(
-            tar.arg(folder.path())
-                .args(files)
-                .status()
-                .unwrap()
-                .success()
-        );
+        assert!(tar.arg(folder.path()).args(files).status().unwrap().success());
         folder
     }
 
@@ -168,11 +162,7 @@ fn certificates_and_bundles_of_a_release_are_valid_offline() {
             let folder = tempfile::tempdir().unwrap();
             let changes = save_committee_changes(&bundle, folder.path());
             let mut verify = vec!["verify", &certificate, "--genesis", &genesis];
-            verify.extend(
-                changes
-                    .iter()
-                    .flat_map(|file| ["--committee-certificates", file]),
-            );
+            verify.extend(changes.iter().flat_map(|file| ["--committee-certificates", file]));
             aegis_ok(&verify);
         }
         aegis_ok(&["audit", "verify", "--file", &release.path("audit.ndjson")]);
@@ -188,10 +178,7 @@ fn clients_of_a_release_find_every_route_and_field() {
         for corrected in release.corrected() {
             let before = breaks.len();
             breaks.retain(|line| !is_like(line, corrected));
-            assert!(
-                breaks.len() < before,
-                "no mistake matches this correction: {corrected}"
-            );
+            assert!(breaks.len() < before, "no mistake matches this correction: {corrected}");
         }
         assert!(breaks.is_empty(), "{}: {breaks:#?}", release.0.display());
     }
@@ -203,9 +190,7 @@ fn clients_of_a_release_find_every_route_and_field() {
 fn generated_clients_of_a_release_find_every_name() {
     let now = serde_json::to_value(aegis_api::openapi()).unwrap();
     let (schemas_now, operations_now) = (names(&now["components"]["schemas"]), operations(&now));
-    let document = |release: &Release| -> Value {
-        serde_json::from_str(&release.read("openapi.json")).unwrap()
-    };
+    let document = |release: &Release| -> Value { serde_json::from_str(&release.read("openapi.json")).unwrap() };
     let kept_by_second = operations(&document(&Release::of(SECOND)));
     for release in &Release::all() {
         let then = document(release);
@@ -219,11 +204,7 @@ fn generated_clients_of_a_release_find_every_name() {
         }
         assert!(!operations.is_empty());
         operations.retain(|id, route| operations_now.get(id) != Some(&*route));
-        assert!(
-            operations.is_empty(),
-            "{}: operations were renamed or moved: {operations:#?}",
-            release.0.display()
-        );
+        assert!(operations.is_empty(), "{}: operations were renamed or moved: {operations:#?}", release.0.display());
     }
 }
 

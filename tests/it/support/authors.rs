@@ -38,11 +38,7 @@ impl Authors {
     /// Starts this many authors, who submit drafts to all nodes in turn until they are stopped.
     pub fn start(cluster: &Cluster, authors: usize) -> Self {
         let shared = Arc::new(AuthorsState {
-            urls: cluster
-                .ids()
-                .into_iter()
-                .map(|id| cluster.url(id, "/proposals"))
-                .collect(),
+            urls: cluster.ids().into_iter().map(|id| cluster.url(id, "/proposals")).collect(),
             token: cluster.token.clone(),
             http: client(Duration::from_secs(12)),
             stop: AtomicBool::new(false),
@@ -85,17 +81,11 @@ impl AuthorsState {
     /// Repeats a request with the same key, at one node after another, until a node answers or the
     /// author is stopped.
     async fn submit(&self, title: &str, mut node: usize) -> Option<String> {
-        let document =
-            json!({"title": title, "description": "", "type": "decision", "content": {}});
+        let document = json!({"title": title, "description": "", "type": "decision", "content": {}});
         let began = Instant::now();
         loop {
             let url = &self.urls[node % self.urls.len()];
-            let request = self
-                .http
-                .post(url)
-                .bearer_auth(&self.token)
-                .header("idempotency-key", title)
-                .json(&document);
+            let request = self.http.post(url).bearer_auth(&self.token).header("idempotency-key", title).json(&document);
             let failure = match request.send().await {
                 Err(error) => format!("{url}: {error:?}"),
                 Ok(answer) => match (answer.status(), answer.json::<Value>().await) {
@@ -105,10 +95,7 @@ impl AuthorsState {
                     (status, body) => format!("{url}: {status} {body:?}"),
                 },
             };
-            assert!(
-                began.elapsed() < PATIENCE,
-                "a proposal was never accepted: {failure}"
-            );
+            assert!(began.elapsed() < PATIENCE, "a proposal was never accepted: {failure}");
             if self.stop.load(Ordering::Relaxed) {
                 return None;
             }
@@ -130,21 +117,14 @@ impl SubmittedProposals {
         let mut found = BTreeMap::new();
         for (id, title) in drafts(cluster, node).await {
             let before = found.insert(title.clone(), id);
-            assert_eq!(
-                before, None,
-                "the proposal {title} was submitted once, but exists twice"
-            );
+            assert_eq!(before, None, "the proposal {title} was submitted once, but exists twice");
             assert!(
                 self.acknowledged.contains_key(&title) || self.unanswered.contains(&title),
                 "nobody submitted {title}"
             );
         }
         for (title, id) in &self.acknowledged {
-            assert_eq!(
-                found.get(title),
-                Some(id),
-                "the acknowledged proposal {title} is lost"
-            );
+            assert_eq!(found.get(title), Some(id), "the acknowledged proposal {title} is lost");
         }
     }
 }
@@ -158,11 +138,7 @@ async fn drafts(cluster: &Cluster, node: u64) -> Vec<(String, String)> {
         assert_eq!(status, StatusCode::OK, "{page}");
         let text = |value: &Value| value.as_str().unwrap().to_owned();
         let proposals = page["proposals"].as_array().unwrap();
-        found.extend(
-            proposals
-                .iter()
-                .map(|proposal| (text(&proposal["proposal_id"]), text(&proposal["title"]))),
-        );
+        found.extend(proposals.iter().map(|proposal| (text(&proposal["proposal_id"]), text(&proposal["title"]))));
         match page["next_cursor"].as_str() {
             Some(next) => cursor = format!("&cursor={next}"),
             None => return found,

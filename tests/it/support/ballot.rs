@@ -15,9 +15,7 @@ pub struct BallotTerms {
 
 impl BallotTerms {
     pub fn claims(&self, voter: u32, choice: &str) -> VoteClaims {
-        let now = std::time::SystemTime::now()
-            .duration_since(std::time::UNIX_EPOCH)
-            .unwrap();
+        let now = std::time::SystemTime::now().duration_since(std::time::UNIX_EPOCH).unwrap();
         VoteClaims {
             aud: self.aud,
             sub: format!("a{voter}"),

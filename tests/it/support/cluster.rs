@@ -21,8 +21,7 @@ use crate::support::ballot::BallotTerms;
 
 /// Returns the path of the binary under test. `AEGIS_TEST_BINARY` can name another one than cargo has built.
 pub fn bin() -> &'static str {
-    static CHOSEN: LazyLock<Option<String>> =
-        LazyLock::new(|| std::env::var("AEGIS_TEST_BINARY").ok());
+    static CHOSEN: LazyLock<Option<String>> = LazyLock::new(|| std::env::var("AEGIS_TEST_BINARY").ok());
     CHOSEN.as_deref().unwrap_or(env!("CARGO_BIN_EXE_aegis"))
 }
 
@@ -41,10 +40,7 @@ where
         if let Some(value) = probe().await {
             return value;
         }
-        assert!(
-            began.elapsed() < PATIENCE,
-            "waited {PATIENCE:?} in vain until {what}"
-        );
+        assert!(began.elapsed() < PATIENCE, "waited {PATIENCE:?} in vain until {what}");
         // Frequent probes would take the CPU from the nodes that they wait for.
         let pause = (began.elapsed() / 10).clamp(PROBE_PAUSE_MIN, PROBE_PAUSE_MAX);
         tokio::time::sleep(pause).await;
@@ -54,10 +50,7 @@ where
 /// Runs the binary to its end and returns what it printed.
 pub fn aegis(args: &[&str]) -> std::process::Output {
     let mut command = Command::new(bin());
-    command
-        .args(args)
-        .env_remove("AEGIS_ENDPOINT")
-        .env_remove("AEGIS_TOKEN_FILE");
+    command.args(args).env_remove("AEGIS_ENDPOINT").env_remove("AEGIS_TOKEN_FILE");
     command.output().expect("the binary runs")
 }
 
@@ -65,11 +58,7 @@ pub fn aegis(args: &[&str]) -> std::process::Output {
 pub fn aegis_ok(args: &[&str]) -> String {
     let output = aegis(args);
     let text = String::from_utf8_lossy(&output.stdout).into_owned();
-    assert!(
-        output.status.success(),
-        "aegis {args:?}: {}\n{text}",
-        String::from_utf8_lossy(&output.stderr)
-    );
+    assert!(output.status.success(), "aegis {args:?}: {}\n{text}", String::from_utf8_lossy(&output.stderr));
     text
 }
 
@@ -112,14 +101,8 @@ impl Drop for Cluster {
         if std::thread::panicking() {
             for id in self.nodes.keys() {
                 let log = std::fs::read_to_string(self.log(*id)).unwrap_or_default();
-                let tail: Vec<_> = log
-                    .lines()
-                    .filter(|line| !line.contains("VOTE_CAST"))
-                    .collect();
-                eprintln!(
-                    "--- node {id}\n{}",
-                    tail[tail.len().saturating_sub(25)..].join("\n")
-                );
+                let tail: Vec<_> = log.lines().filter(|line| !line.contains("VOTE_CAST")).collect();
+                eprintln!("--- node {id}\n{}", tail[tail.len().saturating_sub(25)..].join("\n"));
             }
         }
     }
@@ -156,18 +139,12 @@ impl Cluster {
     fn make(binary: &Path, dir: TempDir, nodes: u8, words: &[&str]) -> Self {
         let network = fresh_network();
         let data = dir.path().join("c");
-        let hosts: Vec<String> = (1..=nodes)
-            .map(|n| address(network, n.into()).to_string())
-            .collect();
+        let hosts: Vec<String> = (1..=nodes).map(|n| address(network, n.into()).to_string()).collect();
         let mut args = vec!["init", "--dir", data.to_str().unwrap()];
         args.extend(words);
         args.extend(hosts.iter().flat_map(|host| ["--host", host.as_str()]));
         let made = Command::new(binary).args(&args).output().unwrap();
-        assert!(
-            made.status.success(),
-            "{}",
-            String::from_utf8_lossy(&made.stderr)
-        );
+        assert!(made.status.success(), "{}", String::from_utf8_lossy(&made.stderr));
         Self::over(dir, network, nodes)
     }
 
@@ -177,19 +154,10 @@ impl Cluster {
     }
 
     fn over(dir: TempDir, network: [u8; 3], nodes: u8) -> Self {
-        let token = std::fs::read_to_string(dir.path().join("c/operator/admin.token"))
-            .unwrap()
-            .trim()
-            .to_owned();
+        let token = std::fs::read_to_string(dir.path().join("c/operator/admin.token")).unwrap().trim().to_owned();
         let http = client(Duration::from_secs(20));
         let nodes = (1..=u64::from(nodes)).map(|id| (id, None)).collect();
-        Self {
-            dir,
-            network,
-            nodes,
-            http,
-            token,
-        }
+        Self { dir, network, nodes, http, token }
     }
 
     /// Creates the files of one more node, and returns its id.
@@ -201,16 +169,7 @@ impl Cluster {
         let id = self.nodes.keys().next_back().unwrap() + 1;
         let (data, host, number) = (self.data(), self.ip(id).to_string(), id.to_string());
         // The nodes of this cluster have an address each, so all of them can use the same ports.
-        let words = [
-            "init",
-            "--add-node",
-            "--dir",
-            data.to_str().unwrap(),
-            "--host",
-            &host,
-            "--id",
-            &number,
-        ];
+        let words = ["init", "--add-node", "--dir", data.to_str().unwrap(), "--host", &host, "--id", &number];
         aegis_ok(&[&words, options].concat());
         let config = self.node_dir(id).join("node.toml");
         let text = std::fs::read_to_string(&config).unwrap();
@@ -259,19 +218,10 @@ impl Cluster {
 
     /// Starts a node with the binary of another version, after `alter` has changed its command.
     pub fn start_binary(&mut self, id: u64, binary: &Path, alter: impl FnOnce(&mut Command)) {
-        let log = std::fs::OpenOptions::new()
-            .append(true)
-            .create(true)
-            .open(self.log(id))
-            .unwrap();
+        let log = std::fs::OpenOptions::new().append(true).create(true).open(self.log(id)).unwrap();
         let mut command = Command::new(binary);
-        command
-            .args(["serve", "--config"])
-            .arg(self.node_dir(id).join("node.toml"));
-        command
-            .stdin(Stdio::null())
-            .stdout(log.try_clone().unwrap())
-            .stderr(log);
+        command.args(["serve", "--config"]).arg(self.node_dir(id).join("node.toml"));
+        command.stdin(Stdio::null()).stdout(log.try_clone().unwrap()).stderr(log);
         alter(&mut command);
         // Each node has a process group of its own. Its user group identifies it in firewall rules.
         let command = command.process_group(0).gid(self.group(id));
@@ -324,11 +274,7 @@ impl Cluster {
     }
 
     pub fn endpoints(&self) -> String {
-        self.nodes
-            .keys()
-            .map(|id| self.root(*id))
-            .collect::<Vec<_>>()
-            .join(",")
+        self.nodes.keys().map(|id| self.root(*id)).collect::<Vec<_>>().join(",")
     }
 
     pub fn token_file(&self) -> PathBuf {
@@ -338,20 +284,14 @@ impl Cluster {
     /// Runs a command against this cluster as its administrator.
     pub fn cli(&self, args: &[&str]) -> std::process::Output {
         let mut command = Command::new(bin());
-        command
-            .env("AEGIS_ENDPOINT", self.endpoints())
-            .env("AEGIS_TOKEN_FILE", self.token_file());
+        command.env("AEGIS_ENDPOINT", self.endpoints()).env("AEGIS_TOKEN_FILE", self.token_file());
         command.args(args).output().unwrap()
     }
 
     pub fn cli_ok(&self, args: &[&str]) -> String {
         let output = self.cli(args);
         let text = String::from_utf8_lossy(&output.stdout).into_owned();
-        assert!(
-            output.status.success(),
-            "aegis {args:?}: {}\n{text}",
-            String::from_utf8_lossy(&output.stderr)
-        );
+        assert!(output.status.success(), "aegis {args:?}: {}\n{text}", String::from_utf8_lossy(&output.stderr));
         text
     }
 
@@ -360,11 +300,7 @@ impl Cluster {
     }
 
     pub fn running(&self) -> Vec<u64> {
-        self.nodes
-            .iter()
-            .filter(|(_, child)| child.is_some())
-            .map(|(id, _)| *id)
-            .collect()
+        self.nodes.iter().filter(|(_, child)| child.is_some()).map(|(id, _)| *id).collect()
     }
 
     pub fn pid(&self, id: u64) -> u32 {
@@ -372,21 +308,13 @@ impl Cluster {
     }
 
     pub fn signal(&self, id: u64, signal: &str) {
-        let status = Command::new("kill")
-            .args([signal, &self.pid(id).to_string()])
-            .status()
-            .unwrap();
+        let status = Command::new("kill").args([signal, &self.pid(id).to_string()]).status().unwrap();
         assert!(status.success());
     }
 
     /// Kills a node with `kill -9`, and waits for the end of its process.
     pub fn kill(&mut self, id: u64) {
-        let mut child = self
-            .nodes
-            .get_mut(&id)
-            .unwrap()
-            .take()
-            .expect("the node runs");
+        let mut child = self.nodes.get_mut(&id).unwrap().take().expect("the node runs");
         child.kill().unwrap();
         child.wait().unwrap();
     }
@@ -404,33 +332,20 @@ impl Cluster {
     /// Whether the process of a node is still running.
     pub fn is_alive(&mut self, id: u64) -> bool {
         let child = self.nodes.get_mut(&id).unwrap();
-        child
-            .as_mut()
-            .is_some_and(|child| child.try_wait().unwrap().is_none())
+        child.as_mut().is_some_and(|child| child.try_wait().unwrap().is_none())
     }
 
     /// Waits for the end of a node's process.
     pub async fn ended(&mut self, id: u64) -> ExitStatus {
-        let mut child = self
-            .nodes
-            .get_mut(&id)
-            .unwrap()
-            .take()
-            .expect("the node runs");
-        eventually("the process ends", || {
-            std::future::ready(child.try_wait().unwrap())
-        })
-        .await
+        let mut child = self.nodes.get_mut(&id).unwrap().take().expect("the node runs");
+        eventually("the process ends", || std::future::ready(child.try_wait().unwrap())).await
     }
 
     /// Stops a node with SIGTERM. It must end successfully.
     pub async fn stop(&mut self, id: u64) {
         self.signal(id, "-TERM");
         let status = self.ended(id).await;
-        assert!(
-            status.success(),
-            "node {id} did not stop successfully: {status}"
-        );
+        assert!(status.success(), "node {id} did not stop successfully: {status}");
     }
 
     /// Waits until every running node is ready.
@@ -454,23 +369,13 @@ impl Cluster {
         eventually("the leader knows that a node is silent", || async {
             let status = self.status(leader).await?;
             let members = status["members"].as_array()?;
-            members
-                .iter()
-                .any(|member| member["state"] == "silent")
-                .then_some(())
+            members.iter().any(|member| member["state"] == "silent").then_some(())
         })
         .await;
     }
 
     pub async fn status(&self, id: u64) -> Option<Value> {
-        self.http
-            .get(self.url(id, "/status?consistency=stale"))
-            .send()
-            .await
-            .ok()?
-            .json()
-            .await
-            .ok()
+        self.http.get(self.url(id, "/status?consistency=stale")).send().await.ok()?.json().await.ok()
     }
 
     /// Returns the leader that a majority of the running nodes names.
@@ -478,11 +383,7 @@ impl Cluster {
         eventually("a majority knows one leader", || async {
             let mut votes: BTreeMap<u64, usize> = BTreeMap::new();
             for id in self.running() {
-                if let Some(leader) = self
-                    .status(id)
-                    .await
-                    .and_then(|status| status["leader"].as_u64())
-                {
+                if let Some(leader) = self.status(id).await.and_then(|status| status["leader"].as_u64()) {
                     *votes.entry(leader).or_default() += 1;
                 }
             }
@@ -515,15 +416,9 @@ impl Cluster {
             let mut indexes = Vec::new();
             for id in self.running() {
                 let status = self.status(id).await?;
-                indexes.extend([
-                    status["last_index"].as_u64()?,
-                    status["applied_index"].as_u64()?,
-                ]);
+                indexes.extend([status["last_index"].as_u64()?, status["applied_index"].as_u64()?]);
             }
-            indexes
-                .iter()
-                .all(|index| *index == indexes[0])
-                .then_some(())
+            indexes.iter().all(|index| *index == indexes[0]).then_some(())
         })
         .await;
     }
@@ -540,21 +435,13 @@ impl Cluster {
     }
 
     pub async fn get(&self, id: u64, path: &str) -> (StatusCode, Value) {
-        let answer = self
-            .http
-            .get(self.url(id, path))
-            .bearer_auth(&self.token)
-            .send()
-            .await
-            .unwrap();
+        let answer = self.http.get(self.url(id, path)).bearer_auth(&self.token).send().await.unwrap();
         (answer.status(), answer.json().await.unwrap())
     }
 
     /// Creates a request of the administrator to a node's API.
     pub fn request(&self, method: Method, id: u64, path: &str) -> RequestBuilder {
-        self.http
-            .request(method, self.url(id, path))
-            .bearer_auth(&self.token)
+        self.http.request(method, self.url(id, path)).bearer_auth(&self.token)
     }
 
     /// Sends a POST request with an idempotency key.
@@ -571,49 +458,31 @@ impl Cluster {
 
     /// Waits until a series has this value on a node.
     pub async fn metric_is(&self, id: u64, series: &str, expected: f64) {
-        eventually(
-            &format!("{series} of node {id} is {expected}"),
-            async || {
-                let value = self.metric(id, series).await?;
-                ((value - expected).abs() < 0.5).then_some(())
-            },
-        )
+        eventually(&format!("{series} of node {id} is {expected}"), async || {
+            let value = self.metric(id, series).await?;
+            ((value - expected).abs() < 0.5).then_some(())
+        })
         .await;
     }
 
     /// Waits until a node shows a proposal in this status, without asking other nodes.
     pub async fn proposal_is(&self, id: u64, proposal: &str, status: &str) -> Value {
         let path = format!("/proposals/{proposal}?consistency=stale");
-        eventually(
-            &format!("{proposal} is {status} on node {id}"),
-            async || {
-                let (_, body) = self.get(id, &path).await;
-                (body["status"] == status).then_some(body)
-            },
-        )
+        eventually(&format!("{proposal} is {status} on node {id}"), async || {
+            let (_, body) = self.get(id, &path).await;
+            (body["status"] == status).then_some(body)
+        })
         .await
     }
 
     /// Requests a path outside the API: health or metrics.
     pub async fn get_root(&self, id: u64, path: &str) -> (StatusCode, Value) {
-        let answer = self
-            .http
-            .get(format!("{}{path}", self.root(id)))
-            .send()
-            .await
-            .unwrap();
+        let answer = self.http.get(format!("{}{path}", self.root(id))).send().await.unwrap();
         (answer.status(), answer.json().await.unwrap())
     }
 
     pub async fn post(&self, id: u64, path: &str, body: &Value) -> (StatusCode, Value) {
-        let answer = self
-            .http
-            .post(self.url(id, path))
-            .bearer_auth(&self.token)
-            .json(body)
-            .send()
-            .await
-            .unwrap();
+        let answer = self.http.post(self.url(id, path)).bearer_auth(&self.token).json(body).send().await.unwrap();
         (answer.status(), answer.json().await.unwrap())
     }
 
@@ -639,9 +508,7 @@ impl Cluster {
             })
             .collect();
         for batch in agents.chunks(64) {
-            let (status, body) = self
-                .post(1, "/agents/batch", &json!({"agents": batch}))
-                .await;
+            let (status, body) = self.post(1, "/agents/batch", &json!({"agents": batch})).await;
             assert_eq!(status, StatusCode::OK, "{body}");
             for result in body["results"].as_array().unwrap() {
                 assert_eq!(result["status"], 201, "{result}");
@@ -675,15 +542,10 @@ impl Cluster {
             })
             .collect();
         for batch in agents.chunks(256) {
-            let (status, body) = self
-                .post(node, "/agents/batch", &json!({"agents": batch}))
-                .await;
+            let (status, body) = self.post(node, "/agents/batch", &json!({"agents": batch})).await;
             assert_eq!(status, StatusCode::OK, "{body}");
             for result in body["results"].as_array().unwrap() {
-                assert!(
-                    [201, 409].contains(&result["status"].as_u64().unwrap()),
-                    "{result}"
-                );
+                assert!([201, 409].contains(&result["status"].as_u64().unwrap()), "{result}");
             }
         }
     }
@@ -693,14 +555,11 @@ impl Cluster {
         let document = json!({"title": title, "description": "", "type": "decision", "content": {}, "open": true});
         let (status, body) = self.post(node, "/proposals", &document).await;
         assert_eq!(status, StatusCode::CREATED, "{body}");
-        self.ballot(node, body["proposal_id"].as_str().unwrap())
-            .await
+        self.ballot(node, body["proposal_id"].as_str().unwrap()).await
     }
 
     pub async fn ballot(&self, node: u64, proposal: &str) -> BallotTerms {
-        let (status, body) = self
-            .get(node, &format!("/proposals/{proposal}/ballot"))
-            .await;
+        let (status, body) = self.get(node, &format!("/proposals/{proposal}/ballot")).await;
         assert_eq!(status, StatusCode::OK, "{body}");
         BallotTerms {
             aud: body["aud"].as_str().unwrap().parse().unwrap(),
@@ -710,9 +569,7 @@ impl Cluster {
     }
 
     pub async fn results(&self, node: u64, proposal: &str) -> Value {
-        let (status, body) = self
-            .get(node, &format!("/proposals/{proposal}/results"))
-            .await;
+        let (status, body) = self.get(node, &format!("/proposals/{proposal}/results")).await;
         assert_eq!(status, StatusCode::OK, "{body}");
         body
     }
@@ -722,11 +579,7 @@ impl Cluster {
         for id in self.running() {
             let (status, body) = self.get(id, "/committee/evidence").await;
             assert_eq!(status, StatusCode::OK, "{body}");
-            assert_eq!(
-                body["evidence"],
-                json!([]),
-                "node {id} has evidence against a validator"
-            );
+            assert_eq!(body["evidence"], json!([]), "node {id} has evidence against a validator");
         }
     }
 
@@ -736,21 +589,14 @@ impl Cluster {
             for id in self.running() {
                 self.status(id).await?;
             }
-            let states: Vec<_> = self
-                .running()
-                .into_iter()
-                .map(|id| self.state(id))
-                .collect();
+            let states: Vec<_> = self.running().into_iter().map(|id| self.state(id)).collect();
             let (indexes, digests): (BTreeSet<_>, BTreeSet<_>) = states.into_iter().unzip();
             (indexes.len() == 1).then_some(digests)
         })
         .await;
         assert_eq!(digests.len(), 1, "the nodes have different states");
         for id in self.ids() {
-            assert!(
-                !read(&self.log(id)).contains("the history has forked"),
-                "node {id} has raised a false alarm"
-            );
+            assert!(!read(&self.log(id)).contains("the history has forked"), "node {id} has raised a false alarm");
         }
     }
 
@@ -782,21 +628,12 @@ impl HttpAnswer {
     /// Sends a request, and returns the answer, which must be JSON.
     pub async fn to(request: RequestBuilder) -> Self {
         let answer = request.send().await.unwrap();
-        Self {
-            status: answer.status(),
-            headers: answer.headers().clone(),
-            body: answer.json().await.unwrap(),
-        }
+        Self { status: answer.status(), headers: answer.headers().clone(), body: answer.json().await.unwrap() }
     }
 
     /// Checks that a temporary refusal says when to retry, in whole seconds.
     pub fn assert_retry(&self, status: StatusCode, code: &str) {
-        assert_eq!(
-            (self.status, self.body["code"].as_str()),
-            (status, Some(code)),
-            "{}",
-            self.body
-        );
+        assert_eq!((self.status, self.body["code"].as_str()), (status, Some(code)), "{}", self.body);
         let after = self.headers["retry-after"].to_str().unwrap();
         assert!((1..=60).contains(&after.parse::<u32>().unwrap()), "{after}");
     }
@@ -811,6 +648,5 @@ pub fn read(path: &Path) -> String {
 pub async fn metric(http: &reqwest::Client, root: &str, series: &str) -> Option<f64> {
     let answer = http.get(format!("{root}/metrics")).send().await.ok()?;
     let text = answer.text().await.ok()?;
-    text.lines()
-        .find_map(|line| line.strip_prefix(series)?.strip_prefix(' ')?.parse().ok())
+    text.lines().find_map(|line| line.strip_prefix(series)?.strip_prefix(' ')?.parse().ok())
 }

@@ -26,18 +26,11 @@ async fn cast(cluster: &Cluster, node: u64, ballot: &BallotTerms, voter: u32) {
 
 /// Waits until a node has the certificate of a proposal, and returns it.
 pub async fn certificate(cluster: &Cluster, node: u64, proposal: &str) -> String {
-    let url = cluster.url(
-        node,
-        &format!("/proposals/{proposal}/certificate?consistency=stale"),
-    );
+    let url = cluster.url(node, &format!("/proposals/{proposal}/certificate?consistency=stale"));
     eventually(&format!("{proposal} is certified"), async || {
         let answer = cluster.http.get(&url).send().await.ok()?;
         let certified = answer.status() == StatusCode::OK;
-        if certified {
-            answer.text().await.ok()
-        } else {
-            None
-        }
+        if certified { answer.text().await.ok() } else { None }
     })
     .await
 }
@@ -46,8 +39,5 @@ pub async fn certificate(cluster: &Cluster, node: u64, proposal: &str) -> String
 pub fn verify(cluster: &Cluster, envelope: &str) -> Certificate {
     let genesis = std::fs::read(cluster.data().join("genesis.json")).unwrap();
     let genesis = aegis_ledger::Genesis::parse(genesis).unwrap();
-    Certificate::parse(envelope.as_bytes())
-        .unwrap()
-        .verify(genesis.committee().unwrap())
-        .unwrap()
+    Certificate::parse(envelope.as_bytes()).unwrap().verify(genesis.committee().unwrap()).unwrap()
 }

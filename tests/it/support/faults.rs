@@ -95,10 +95,7 @@ impl FaultyDisk {
 /// Adds a library to those that a command loads first.
 pub fn preload(command: &mut Command, library: &Path) {
     let before = command.get_envs().find(|(name, _)| *name == "LD_PRELOAD");
-    let mut libraries = before
-        .and_then(|(_, value)| value)
-        .unwrap_or_default()
-        .to_owned();
+    let mut libraries = before.and_then(|(_, value)| value).unwrap_or_default().to_owned();
     libraries.push(" ");
     libraries.push(library);
     command.env("LD_PRELOAD", libraries);
@@ -107,16 +104,10 @@ pub fn preload(command: &mut Command, library: &Path) {
 /// Writes a script that runs the binary with a prefix such as `prlimit --nofile=9`, for [`Cluster::start_binary`].
 pub fn wrapped_binary(cluster: &Cluster, node: u64, prefix: &str) -> PathBuf {
     let script = cluster.dir.path().join(format!("start-{node}"));
-    let text = format!(
-        "#!/bin/sh\nexec {prefix} {} \"$@\"\n",
-        crate::support::cluster::bin()
-    );
+    let text = format!("#!/bin/sh\nexec {prefix} {} \"$@\"\n", crate::support::cluster::bin());
     // A file that this process has written cannot be run while a child of another test still holds it open.
-    let written = Command::new("sh")
-        .args(["-c", r#"printf %s "$1" >"$0" && chmod +x "$0""#])
-        .arg(&script)
-        .arg(text)
-        .status();
+    let written =
+        Command::new("sh").args(["-c", r#"printf %s "$1" >"$0" && chmod +x "$0""#]).arg(&script).arg(text).status();
     assert!(written.unwrap().success());
     script
 }
@@ -129,18 +120,12 @@ pub struct Partition {
 
 impl Partition {
     pub fn around(cluster: &Cluster, node: u64) -> Self {
-        let (ip, group) = (
-            cluster.ip(node).to_string(),
-            cluster.group(node).to_string(),
-        );
+        let (ip, group) = (cluster.ip(node).to_string(), cluster.group(node).to_string());
         let rules = [
             format!("INPUT -d {ip} -p tcp --dport 8004 -j DROP"),
             format!("OUTPUT -m owner --gid-owner {group} -p tcp --dport 8004 -j DROP"),
         ];
-        let rules = rules
-            .iter()
-            .map(|rule| rule.split(' ').map(str::to_owned).collect())
-            .collect();
+        let rules = rules.iter().map(|rule| rule.split(' ').map(str::to_owned).collect()).collect();
         let partition = Self { rules };
         partition.apply("-I");
         partition
@@ -148,10 +133,7 @@ impl Partition {
 
     fn apply(&self, action: &str) {
         for rule in &self.rules {
-            let status = Command::new("iptables")
-                .args(["-w", action])
-                .args(rule)
-                .status();
+            let status = Command::new("iptables").args(["-w", action]).args(rule).status();
             assert!(status.unwrap().success());
         }
     }

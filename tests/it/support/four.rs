@@ -48,17 +48,9 @@ impl Four {
         let data = dir.path().join("c");
         let words = ["init", "--committee", "--host", &host, "--dir"];
         let text = aegis_ok(&[&words[..], &[data.to_str().unwrap()]].concat());
-        assert!(
-            text.contains("tolerates 1 dishonest member (n = 4, f = 1)"),
-            "{text}"
-        );
+        assert!(text.contains("tolerates 1 dishonest member (n = 4, f = 1)"), "{text}");
         assert!(text.contains("node 4, a witness"), "{text}");
-        let mut four = Self {
-            dir,
-            host,
-            nodes: vec![None, None, None, None],
-            alter: Box::new(alter),
-        };
+        let mut four = Self { dir, host, nodes: vec![None, None, None, None], alter: Box::new(alter) };
         four.start_all().await;
         for agent in ["a", "b", "c"] {
             let key = four.path(&format!("{agent}.pem"));
@@ -97,11 +89,7 @@ impl Four {
     }
 
     pub fn start_node(&mut self, id: usize) {
-        let log = std::fs::File::options()
-            .append(true)
-            .create(true)
-            .open(self.node(id).join("log"))
-            .unwrap();
+        let log = std::fs::File::options().append(true).create(true).open(self.node(id).join("log")).unwrap();
         let mut command = Command::new(bin());
         command
             .args(["serve", "--config"])
@@ -162,14 +150,7 @@ impl Four {
             self.ok(&["vote", "--agent", agent, "--key", &key, proposal, "for"]);
         }
         let file = self.path(&format!("{proposal}.certificate"));
-        self.ok(&[
-            "proposals",
-            "certificate",
-            proposal,
-            "--wait",
-            "--out",
-            &file,
-        ]);
+        self.ok(&["proposals", "certificate", proposal, "--wait", "--out", &file]);
         file
     }
 

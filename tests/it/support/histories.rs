@@ -21,26 +21,13 @@ impl Fork {
         cluster.start_all();
         cluster.ready().await;
         cluster.attest(1).await;
-        let (house, lunch) = (
-            cluster.propose(1, "House").await,
-            cluster.propose(1, "Lunch").await,
-        );
+        let (house, lunch) = (cluster.propose(1, "House").await, cluster.propose(1, "Lunch").await);
         cluster.lead(1).await;
         cluster.settled().await;
         cluster.kill(3);
-        let (store, old) = (
-            cluster.node_dir(1).join("store"),
-            cluster.dir.path().join("old"),
-        );
+        let (store, old) = (cluster.node_dir(1).join("store"), cluster.dir.path().join("old"));
         cluster.signal(1, "-STOP");
-        assert!(
-            Command::new("cp")
-                .arg("-a")
-                .args([&store, &old])
-                .status()
-                .unwrap()
-                .success()
-        );
+        assert!(Command::new("cp").arg("-a").args([&store, &old]).status().unwrap().success());
         cluster.signal(1, "-CONT");
         cluster.lead(1).await;
         let (status, body) = cluster.post(1, "/votes", &house.vote(1, "for")).await;
@@ -61,10 +48,7 @@ impl Fork {
             let (status, body) = cluster.post(1, "/votes", &vote).await;
             assert_eq!(status, StatusCode::CREATED, "{body}");
         }
-        Self {
-            cluster,
-            certificate: first,
-        }
+        Self { cluster, certificate: first }
     }
 
     /// Starts a node of the first history, and checks that it stays out of the second one.
@@ -72,18 +56,9 @@ impl Fork {
         let cluster = &mut self.cluster;
         cluster.start_node(id);
         cluster.raises(id, "history_forked").await;
-        assert_eq!(
-            cluster.get_root(id, "/readyz").await.0,
-            StatusCode::SERVICE_UNAVAILABLE
-        );
-        assert_eq!(
-            cluster.get(id, "/proposals/prop_1").await.0,
-            StatusCode::SERVICE_UNAVAILABLE
-        );
+        assert_eq!(cluster.get_root(id, "/readyz").await.0, StatusCode::SERVICE_UNAVAILABLE);
+        assert_eq!(cluster.get(id, "/proposals/prop_1").await.0, StatusCode::SERVICE_UNAVAILABLE);
         let (_, second) = cluster.get(1, "/proposals/prop_1?consistency=stale").await;
-        assert!(
-            second["status"] == "rejected" && second["certified"] == false,
-            "{second}"
-        );
+        assert!(second["status"] == "rejected" && second["certified"] == false, "{second}");
     }
 }

@@ -59,21 +59,8 @@ pub struct LoadResults {
 impl VoteLoad {
     /// Lets `workers` tasks cast one ballot of each voter on each proposal, over all nodes, until
     /// they are done or stopped.
-    pub fn start(
-        cluster: &Cluster,
-        ballots: &[BallotTerms],
-        voters: u32,
-        workers: u32,
-        on_failure: OnFailure,
-    ) -> Self {
-        Self::start_at(
-            cluster,
-            &cluster.ids(),
-            ballots,
-            voters,
-            workers,
-            on_failure,
-        )
+    pub fn start(cluster: &Cluster, ballots: &[BallotTerms], voters: u32, workers: u32, on_failure: OnFailure) -> Self {
+        Self::start_at(cluster, &cluster.ids(), ballots, voters, workers, on_failure)
     }
 
     /// Like [`VoteLoad::start`], over some of the nodes.
@@ -91,10 +78,7 @@ impl VoteLoad {
             acknowledged: Mutex::default(),
             failures: Mutex::default(),
             unwritten: Mutex::default(),
-            gaps: Mutex::new(Gaps {
-                last: Instant::now(),
-                longest: Duration::ZERO,
-            }),
+            gaps: Mutex::new(Gaps { last: Instant::now(), longest: Duration::ZERO }),
             stop: AtomicBool::new(false),
             cast: AtomicUsize::new(0),
         });
@@ -107,18 +91,12 @@ impl VoteLoad {
                         if shared.stop.load(Ordering::Relaxed) {
                             return;
                         }
-                        shared
-                            .cast(ballot, voter, turn + voter as usize, on_failure)
-                            .await;
+                        shared.cast(ballot, voter, turn + voter as usize, on_failure).await;
                     }
                 }
             });
         }
-        Self {
-            tasks,
-            planned: ballots.len() * voters as usize,
-            shared,
-        }
+        Self { tasks, planned: ballots.len() * voters as usize, shared }
     }
 
     /// Waits until this many ballots are acknowledged.
@@ -185,10 +163,7 @@ impl VoteLoadState {
                 self.failures.lock().unwrap().push(failure);
                 return;
             }
-            assert!(
-                began.elapsed() < crate::support::cluster::PATIENCE,
-                "a ballot was never accepted: {failure}"
-            );
+            assert!(began.elapsed() < crate::support::cluster::PATIENCE, "a ballot was never accepted: {failure}");
             if self.stop.load(Ordering::Relaxed) {
                 return;
             }
@@ -202,22 +177,14 @@ impl VoteLoadState {
         gaps.longest = gaps.longest.max(gaps.last.elapsed());
         gaps.last = Instant::now();
         drop(gaps);
-        self.acknowledged
-            .lock()
-            .unwrap()
-            .insert(format!("{}/{voter}", ballot.proposal), vote.to_owned());
+        self.acknowledged.lock().unwrap().insert(format!("{}/{voter}", ballot.proposal), vote.to_owned());
         self.cast.fetch_add(1, Ordering::Relaxed);
     }
 }
 
 /// Checks that every acknowledged ballot exists once, under the id in its answer, and that nothing
 /// else is counted.
-pub async fn assert_nothing_lost(
-    cluster: &Cluster,
-    node: u64,
-    outcome: &LoadResults,
-    ballots: &[BallotTerms],
-) {
+pub async fn assert_nothing_lost(cluster: &Cluster, node: u64, outcome: &LoadResults, ballots: &[BallotTerms]) {
     let mut found = BTreeMap::new();
     for ballot in ballots {
         let mut cursor = String::new();
@@ -228,8 +195,7 @@ pub async fn assert_nothing_lost(
             for vote in page["votes"].as_array().unwrap() {
                 let voter = vote["voter"].as_str().unwrap().trim_start_matches('a');
                 let key = format!("{}/{voter}", ballot.proposal);
-                let before =
-                    found.insert(key.clone(), vote["vote_id"].as_str().unwrap().to_owned());
+                let before = found.insert(key.clone(), vote["vote_id"].as_str().unwrap().to_owned());
                 assert_eq!(before, None, "{key} was counted twice");
             }
             match page["next_cursor"].as_str() {
@@ -238,27 +204,13 @@ pub async fn assert_nothing_lost(
             }
         }
         let results = cluster.results(node, &ballot.proposal).await;
-        let listed = found
-            .keys()
-            .filter(|key| key.starts_with(&format!("{}/", ballot.proposal)))
-            .count();
-        assert_eq!(
-            results["results"]["total_votes"].as_u64(),
-            Some(listed as u64)
-        );
+        let listed = found.keys().filter(|key| key.starts_with(&format!("{}/", ballot.proposal))).count();
+        assert_eq!(results["results"]["total_votes"].as_u64(), Some(listed as u64));
     }
     for key in &outcome.unwritten {
-        assert_eq!(
-            found.get(key),
-            None,
-            "the ballot {key} is counted, although a node said that nothing was written"
-        );
+        assert_eq!(found.get(key), None, "the ballot {key} is counted, although a node said that nothing was written");
     }
     for (key, vote) in &outcome.acknowledged {
-        assert_eq!(
-            found.get(key),
-            Some(vote),
-            "the acknowledged ballot {key} is lost"
-        );
+        assert_eq!(found.get(key), Some(vote), "the acknowledged ballot {key} is lost");
     }
 }

@@ -23,10 +23,7 @@ impl Probes {
             let (_, rest) = log.split_once("health checks and metrics are at ")?;
             Some(rest.split_once('\n')?.0.to_owned())
         });
-        Self {
-            root: root.await,
-            http: client(PATIENCE),
-        }
+        Self { root: root.await, http: client(PATIENCE) }
     }
 
     /// Waits until exactly these tasks keep the service from being ready, and checks that the other paths agree.

@@ -18,25 +18,16 @@ impl Drop for Running {
 impl Running {
     /// Starts the process, and returns its output.
     pub fn start(command: &mut Command) -> (Self, BufReader<ChildStdout>) {
-        let mut child = command
-            .stdin(Stdio::null())
-            .stdout(Stdio::piped())
-            .spawn()
-            .unwrap();
+        let mut child = command.stdin(Stdio::null()).stdout(Stdio::piped()).spawn().unwrap();
         let out = BufReader::new(child.stdout.take().unwrap());
         (Self(child), out)
     }
 
     /// Sends Ctrl-C, after which the process must end successfully.
     pub async fn interrupt(mut self) {
-        let interrupted = Command::new("kill")
-            .args(["-INT", &self.0.id().to_string()])
-            .status();
+        let interrupted = Command::new("kill").args(["-INT", &self.0.id().to_string()]).status();
         assert!(interrupted.unwrap().success());
-        let status = eventually("the command ends", || {
-            std::future::ready(self.0.try_wait().unwrap())
-        })
-        .await;
+        let status = eventually("the command ends", || std::future::ready(self.0.try_wait().unwrap())).await;
         assert!(status.success(), "{status}");
     }
 }

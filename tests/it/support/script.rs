@@ -10,11 +10,7 @@ use crate::support::files::project;
 pub fn run(script: &str, arguments: &[&str]) {
     let folder = tempfile::tempdir().unwrap();
     symlink(bin(), folder.path().join("aegis")).unwrap();
-    let path = format!(
-        "{}:{}",
-        folder.path().display(),
-        std::env::var("PATH").unwrap()
-    );
+    let path = format!("{}:{}", folder.path().display(), std::env::var("PATH").unwrap());
     let output = Command::new("bash")
         .arg(project(script))
         .args(arguments)
@@ -22,9 +18,5 @@ pub fn run(script: &str, arguments: &[&str]) {
         .env("PATH", path)
         .output()
         .unwrap();
-    assert!(
-        output.status.success(),
-        "{}",
-        String::from_utf8_lossy(&output.stderr)
-    );
+    assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
 }

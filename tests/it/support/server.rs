@@ -28,10 +28,8 @@ pub fn serve_all<S: Display>(
             let Some((status, headers, body)) = answer(word(), word(), &body) else {
                 continue;
             };
-            let head = format!(
-                "HTTP/1.1 {status}\r\ncontent-length: {}\r\nconnection: close\r\n{headers}\r\n",
-                body.len()
-            );
+            let head =
+                format!("HTTP/1.1 {status}\r\ncontent-length: {}\r\nconnection: close\r\n{headers}\r\n", body.len());
             // A client that has stopped waiting reads nothing.
             let _ = stream.write_all((head + &body).as_bytes());
         }

@@ -24,11 +24,7 @@ pub(super) async fn read_objects<T: Send + 'static>(
     call: &Call,
     job: impl FnOnce(&mut Objects) -> Result<T, Problem> + Send + 'static,
 ) -> Result<T, Problem> {
-    let _turn = call
-        .service()
-        .draft_reads
-        .wait(call.identity.holder())
-        .await;
+    let _turn = call.service().draft_reads.wait(call.identity.holder()).await;
     drafting(call).read(job).await
 }
 
@@ -36,9 +32,7 @@ pub(super) async fn read_objects<T: Send + 'static>(
 pub(super) fn draft_pass(call: &Call) -> Option<&str> {
     let header = call.head.headers.get(AUTHORIZATION)?.to_str().ok()?;
     let (scheme, pass) = header.split_once(' ')?;
-    scheme
-        .eq_ignore_ascii_case(PASS_SCHEME)
-        .then(|| pass.trim())
+    scheme.eq_ignore_ascii_case(PASS_SCHEME).then(|| pass.trim())
 }
 
 /// Returns the caller, or `None` for a token with a role.
@@ -56,14 +50,11 @@ pub(super) async fn caller_or_role(call: &Call) -> Result<Option<DraftCaller>, P
             "drafts, comments and shared state are never public: send an agent's token or a draft pass",
         )
     })?;
-    call.service()
-        .draft_caller(&call.identity, credential)
-        .await
+    call.service().draft_caller(&call.identity, credential).await
 }
 
 pub(super) async fn caller(call: &Call) -> Result<DraftCaller, Problem> {
-    let detail =
-        "a token with a role is not enough; this needs the token of an agent, or a draft pass";
+    let detail = "a token with a role is not enough; this needs the token of an agent, or a draft pass";
     let caller = caller_or_role(call).await?;
     caller.ok_or_else(|| Problem::forbidden(detail))
 }
@@ -71,18 +62,12 @@ pub(super) async fn caller(call: &Call) -> Result<DraftCaller, Problem> {
 /// Returns the caller of a write, and counts the write towards the caller's limit.
 pub(super) async fn writing_caller(call: &Call) -> Result<DraftCaller, Problem> {
     let caller = caller(call).await?;
-    call.service()
-        .rates
-        .admit_draft_write(&caller.actor.agent)?;
+    call.service().rates.admit_draft_write(&caller.actor.agent)?;
     Ok(caller)
 }
 
 /// Returns the id of the space with this name, or `None` for `default`. Fails unless the caller may see it.
-pub(super) async fn named_space(
-    call: &Call,
-    caller: &DraftCaller,
-    name: &Name,
-) -> Result<Option<SpaceId>, Problem> {
+pub(super) async fn named_space(call: &Call, caller: &DraftCaller, name: &Name) -> Result<Option<SpaceId>, Problem> {
     let unknown = || Problem::unknown_space(name);
     let mut space = None;
     if name.as_str() != DEFAULT_SPACE {
@@ -99,11 +84,7 @@ pub(super) async fn named_space(
 }
 
 /// Fails unless all these agents are members of the caller's space.
-pub(super) async fn check_editors(
-    call: &Call,
-    caller: &DraftCaller,
-    editors: &[AgentId],
-) -> Result<(), Problem> {
+pub(super) async fn check_editors(call: &Call, caller: &DraftCaller, editors: &[AgentId]) -> Result<(), Problem> {
     let stranger = |archive: &dyn Archive| {
         for editor in editors {
             if editor.space() != caller.space() || member_record(archive, editor)?.is_none() {
@@ -132,10 +113,7 @@ pub(super) async fn find_draft(call: &Call, version: Option<Version>) -> Result<
 }
 
 /// Reads a draft. That of another space does not exist for the caller.
-pub(super) fn visible_draft<'c>(
-    crdt: &'c Crdt,
-    caller: &DraftCaller,
-) -> Result<DraftState<'c>, DraftRefusal> {
+pub(super) fn visible_draft<'c>(crdt: &'c Crdt, caller: &DraftCaller) -> Result<DraftState<'c>, DraftRefusal> {
     let draft = DraftState::of(crdt)?;
     let is_visible = caller.sees(draft.owner().space().as_ref());
     is_visible.then_some(draft).ok_or(UNKNOWN_DRAFT)

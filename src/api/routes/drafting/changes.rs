@@ -2,8 +2,8 @@
 
 use aegis_answers::comments::{CommentChoice, CommentSaved, NewComment};
 use aegis_answers::drafts::{
-    self, DraftEdited, DraftSaved, EditRequest, EditorsRequest, KeepRequest, SettingsRequest,
-    SuggestionChoice, SupportRequest,
+    self, DraftEdited, DraftSaved, EditRequest, EditorsRequest, KeepRequest, SettingsRequest, SuggestionChoice,
+    SupportRequest,
 };
 use aegis_drafting::{Drafting, ObjectKey, Objects};
 use aegis_drafts::{Crdt, DraftChange, DraftId, DraftState, NoteId, Version};
@@ -55,12 +55,7 @@ pub(crate) async fn edit(call: &Call) -> HandlerResult {
         Ok::<_, Problem>((own, crdt.version(), changes))
     };
     let ((own, version, changes), copies) = drafting(call).write(key, edit).await?;
-    Ok(Reply::json(&DraftEdited {
-        own: own.to_string(),
-        version: version.to_string(),
-        changes,
-        copies,
-    }))
+    Ok(Reply::json(&DraftEdited { own: own.to_string(), version: version.to_string(), changes, copies }))
 }
 
 /// Change the settings of a draft
@@ -185,10 +180,7 @@ pub(crate) async fn suggest(call: &Call) -> HandlerResult {
     let note = request.note.take().unwrap_or_default();
     let input = EditInput::new(call, request)?;
     let base = input.base.clone();
-    let change = |crdt: &Crdt| DraftChange::Suggest {
-        edit: input.against(crdt),
-        note,
-    };
+    let change = |crdt: &Crdt| DraftChange::Suggest { edit: input.against(crdt), note };
     Ok(carry_out(call, base, change).await?.reply())
 }
 
@@ -282,11 +274,7 @@ impl SavedChange {
     pub(super) fn reply(self) -> Reply {
         let (version, copies) = (self.version.to_string(), self.copies);
         match self.note.map(|id| id.to_string()) {
-            Some(id) => Reply::json(&CommentSaved {
-                id,
-                version,
-                copies,
-            }),
+            Some(id) => Reply::json(&CommentSaved { id, version, copies }),
             None => Reply::json(&DraftSaved { version, copies }),
         }
     }
@@ -300,13 +288,7 @@ async fn carry_out(
 ) -> Result<SavedChange, Problem> {
     call.query()?.finish()?;
     let caller = writing_caller(call).await?;
-    save(
-        drafting(call),
-        find_draft(call, base).await?,
-        caller,
-        change,
-    )
-    .await
+    save(drafting(call), find_draft(call, base).await?, caller, change).await
 }
 
 pub(super) async fn save(
@@ -330,9 +312,5 @@ pub(super) async fn save(
         Ok::<_, Problem>((note, objects.get(key)?.version()))
     };
     let ((note, version), copies) = drafting.write(ObjectKey::Draft(id), save).await?;
-    Ok(SavedChange {
-        note,
-        version,
-        copies,
-    })
+    Ok(SavedChange { note, version, copies })
 }

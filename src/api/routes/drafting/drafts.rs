@@ -6,15 +6,12 @@ use aegis_answers::drafts::{self, Draft, DraftList, DraftSummary, KeptCopies, Ke
 use aegis_answers::{BASE, Text};
 use aegis_drafting::{ObjectKey, ObjectSummary, Objects};
 use aegis_drafts::limits::DRAFTS_PER_OWNER_MAX;
-use aegis_drafts::{
-    Crdt, DraftId, DraftRefusal, DraftState, DraftText, SuggestionStatus, Texts, draft,
-};
+use aegis_drafts::{Crdt, DraftId, DraftRefusal, DraftState, DraftText, SuggestionStatus, Texts, draft};
 use aegis_explain::ProblemReason;
 use aegis_ledger::{AgentId, Archive, ProblemCode};
 
 use super::access::{
-    caller, check_editors, drafting, find_draft, named_space, read_objects, visible_draft,
-    writing_caller,
+    caller, check_editors, drafting, find_draft, named_space, read_objects, visible_draft, writing_caller,
 };
 use super::input::request_id;
 use super::views::{self, agents, space_name, time};
@@ -51,11 +48,7 @@ pub(crate) async fn create(call: &Call) -> HandlerResult {
     let id = DraftId::derive(&caller.actor.agent, &request_id);
     let new = aegis_drafts::NewDraft {
         owner: caller.actor.agent.clone(),
-        texts: Texts {
-            title: request.title,
-            text: request.text,
-            options: request.options,
-        },
+        texts: Texts { title: request.title, text: request.text, options: request.options },
         editors: request.editors,
         method: request.method,
         period_s: request.period_s,
@@ -148,10 +141,7 @@ pub(crate) async fn list(call: &Call) -> HandlerResult {
         }
         let has_more = drafts.len() < positions.len();
         let next_cursor = has_more.then(|| encode(&positions[drafts.len() - 1]));
-        Ok::<_, Problem>(DraftList {
-            drafts,
-            next_cursor,
-        })
+        Ok::<_, Problem>(DraftList { drafts, next_cursor })
     };
     Ok(Reply::json(&read_objects(call, list).await?))
 }

@@ -5,9 +5,7 @@ use std::str::FromStr;
 
 use aegis_answers::comments::{self, CommentedPassage};
 use aegis_answers::drafts::{DraftField, EditRequest, TextSplice};
-use aegis_drafts::{
-    Crdt, DraftText, NewComment, NoteId, Splice, TextChange, TextEdit, TextRange, Version,
-};
+use aegis_drafts::{Crdt, DraftText, NewComment, NoteId, Splice, TextChange, TextEdit, TextRange, Version};
 
 use crate::problem::Problem;
 use crate::server::call::Call;
@@ -30,10 +28,7 @@ pub(super) fn parsed<T: FromStr<Err: Display>>(field: &str, text: &str) -> Resul
     text.parse().map_err(invalid)
 }
 
-fn parsed_if_given<T: FromStr<Err: Display>>(
-    field: &str,
-    text: Option<&str>,
-) -> Result<Option<T>, Problem> {
+fn parsed_if_given<T: FromStr<Err: Display>>(field: &str, text: Option<&str>) -> Result<Option<T>, Problem> {
     text.map(|text| parsed(field, text)).transpose()
 }
 
@@ -62,21 +57,14 @@ impl EditInput {
                 let reason = "give the version to which the splices refer";
                 return Err(Problem::invalid_field("base", reason));
             }
-            (Some(splices), None, None) => {
-                TextChange::Splices(splices.into_iter().map(splice).collect())
-            }
+            (Some(splices), None, None) => TextChange::Splices(splices.into_iter().map(splice).collect()),
             (None, Some(old), Some(new)) => TextChange::Replace { old, new },
             _ => {
                 let reason = "give either `splices`, or `old` and `new`";
                 return Err(Problem::invalid_field("splices", reason));
             }
         };
-        Ok(Self {
-            request: request_id(call, request.id)?,
-            base,
-            field: draft_text(request.field),
-            change,
-        })
+        Ok(Self { request: request_id(call, request.id)?, base, field: draft_text(request.field), change })
     }
 
     pub(super) fn only_deletes(&self) -> bool {
@@ -119,17 +107,9 @@ impl CommentInput {
 
     pub(super) fn against(self, crdt: &Crdt) -> NewComment {
         let place = self.passage.map(|CommentedPassage { field, start, end }| {
-            let (base, field) = (
-                self.base.unwrap_or_else(|| crdt.version()),
-                draft_text(field),
-            );
+            let (base, field) = (self.base.unwrap_or_else(|| crdt.version()), draft_text(field));
             (base, TextRange { field, start, end })
         });
-        NewComment {
-            request: self.request,
-            text: self.text,
-            reply_to: self.reply_to,
-            place,
-        }
+        NewComment { request: self.request, text: self.text, reply_to: self.reply_to, place }
     }
 }

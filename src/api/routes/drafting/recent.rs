@@ -49,9 +49,7 @@ pub(crate) async fn list(call: &Call) -> HandlerResult {
         };
         let view = call.backend().view(Consistency::Stale).await?;
         let after = poll.after.clone();
-        let list = move |objects: &mut Objects| {
-            recent(objects, &*view.archive, only.as_ref(), after.as_deref())
-        };
+        let list = move |objects: &mut Objects| recent(objects, &*view.archive, only.as_ref(), after.as_deref());
         let recent = read_objects(call, list).await?;
         if poll.is_over || !recent.items.is_empty() {
             return Ok(Reply::json(&recent));
@@ -73,9 +71,9 @@ fn recent(
     let prefix = format!("{process:x}.");
     let seen = after.and_then(|after| after.strip_prefix(&prefix)?.parse().ok());
     let since_ms = objects.writer().now_ms.saturating_sub(RECENT_MS);
-    let changed = objects.live().filter(|(_, it)| {
-        it.sequence > seen.unwrap_or(0) && it.changed_at_ms >= since_ms && !it.authors.is_empty()
-    });
+    let changed = objects
+        .live()
+        .filter(|(_, it)| it.sequence > seen.unwrap_or(0) && it.changed_at_ms >= since_ms && !it.authors.is_empty());
     let changed: Vec<_> = changed.map(|(key, _)| key.clone()).collect();
     let mut items = Vec::new();
     for key in changed {
@@ -104,14 +102,12 @@ struct ObjectNotes {
 impl ObjectNotes {
     fn read(archive: &dyn Archive, key: &ObjectKey, crdt: &Crdt) -> Result<Option<Self>, Problem> {
         if let ObjectKey::Thread(proposal) = key {
-            return Ok(
-                ThreadSubject::read(archive, *proposal)?.map(|subject| Self {
-                    comments: subject.comments(crdt),
-                    suggestions: Vec::new(),
-                    space: subject.space,
-                    responsible: subject.author.into_iter().collect(),
-                }),
-            );
+            return Ok(ThreadSubject::read(archive, *proposal)?.map(|subject| Self {
+                comments: subject.comments(crdt),
+                suggestions: Vec::new(),
+                space: subject.space,
+                responsible: subject.author.into_iter().collect(),
+            }));
         }
         Ok(DraftState::of(crdt).ok().map(|draft| Self {
             space: draft.owner().space(),

@@ -7,9 +7,7 @@ use aegis_answers::shared::{
 use aegis_crypto::json::digits::rounded_number;
 use aegis_drafting::{DraftingError, ObjectKey, Objects};
 use aegis_drafts::limits::SHARED_PER_SPACE_MAX;
-use aegis_drafts::{
-    Crdt, DraftRefusal, Shared, SharedChange, SharedKind, SharedName, SharedValue, Writer,
-};
+use aegis_drafts::{Crdt, DraftRefusal, Shared, SharedChange, SharedKind, SharedName, SharedValue, Writer};
 use aegis_ledger::{Name, SpaceId};
 use serde_json::{Number, Value};
 
@@ -59,15 +57,13 @@ pub(crate) async fn list(call: &Call) -> HandlerResult {
         let mut listed = Vec::new();
         for name in names.into_iter().take(page.limit) {
             let crdt = objects.get(&ObjectKey::Shared(space.clone(), name.clone()))?;
-            listed.extend(Shared::of(crdt).kind().map(|kind| SharedSummary {
-                name: name.to_string(),
-                r#type: type_of(kind).into(),
-            }));
+            listed.extend(
+                Shared::of(crdt)
+                    .kind()
+                    .map(|kind| SharedSummary { name: name.to_string(), r#type: type_of(kind).into() }),
+            );
         }
-        Ok::<_, Problem>(SharedList {
-            objects: listed,
-            next_cursor,
-        })
+        Ok::<_, Problem>(SharedList { objects: listed, next_cursor })
     };
     Ok(Reply::json(&read_objects(call, list).await?))
 }
@@ -194,11 +190,7 @@ pub(crate) async fn delete(call: &Call) -> HandlerResult {
 }
 
 /// Registers an object if a type is given, and then applies a change with the id of its request.
-async fn save(
-    call: &Call,
-    r#type: Option<SharedType>,
-    change: Option<(String, SharedChange)>,
-) -> HandlerResult {
+async fn save(call: &Call, r#type: Option<SharedType>, change: Option<(String, SharedChange)>) -> HandlerResult {
     call.query()?.finish()?;
     let caller = writing_caller(call).await?;
     caller.check_may_write()?;
@@ -259,11 +251,7 @@ fn register_as(
 }
 
 /// Returns the space with the requested name, or else the caller's.
-async fn space(
-    call: &Call,
-    caller: &DraftCaller,
-    requested: Option<&Name>,
-) -> Result<Option<SpaceId>, Problem> {
+async fn space(call: &Call, caller: &DraftCaller, requested: Option<&Name>) -> Result<Option<SpaceId>, Problem> {
     match requested {
         Some(name) => named_space(call, caller, name).await,
         None => Ok(caller.space()),
@@ -315,8 +303,7 @@ fn object(name: &SharedName, crdt: &Crdt, writer: &Writer) -> Result<SharedObjec
         creator: shared.creator().ok_or(UNKNOWN)?.clone(),
         value,
         version: crdt.version().to_string(),
-        write_time_ms: (shared.kind() == Some(SharedKind::LwwRegister))
-            .then(|| shared.write_time_ms(writer)),
+        write_time_ms: (shared.kind() == Some(SharedKind::LwwRegister)).then(|| shared.write_time_ms(writer)),
         copies: None,
     })
 }

@@ -13,8 +13,8 @@ use aegis_drafting::{ObjectKey, Objects};
 use aegis_drafts::{DraftChange, DraftId, DraftRefusal, DraftRole, Version};
 use aegis_explain::ProblemReason;
 use aegis_ledger::{
-    Answer, Archive, LogIndex, Principal, ProposalNo, ProposalRecord, Receipt, Record as _,
-    Refusal, RequestRecord, STATEMENT_BYTES_MAX, key,
+    Answer, Archive, LogIndex, Principal, ProposalNo, ProposalRecord, Receipt, Record as _, Refusal, RequestRecord,
+    STATEMENT_BYTES_MAX, key,
 };
 use serde_json::{Map, Value};
 use zeroize::Zeroizing;
@@ -93,8 +93,9 @@ fn read_draft(
     let crdt = objects.get(&ObjectKey::Draft(id.clone()))?;
     let draft = visible_draft(crdt, caller)?;
     if draft.role(&caller.actor.agent) != DraftRole::Owner {
-        return Err(Problem::forbidden("only the owner can submit a draft")
-            .with_reason(ProblemReason::draft_forbidden()));
+        return Err(
+            Problem::forbidden("only the owner can submit a draft").with_reason(ProblemReason::draft_forbidden())
+        );
     }
     if !crdt.knows(version) {
         return Err(DraftRefusal::UnknownVersion.into());
@@ -102,19 +103,12 @@ fn read_draft(
     Ok((draft.jti(id), draft.submission().map(|it| it.proposal)))
 }
 
-async fn earlier_receipt(
-    service: &Service,
-    proposal: ProposalNo,
-) -> Result<(LogIndex, Receipt), Problem> {
+async fn earlier_receipt(service: &Service, proposal: ProposalNo) -> Result<(LogIndex, Receipt), Problem> {
     let read = |archive: &dyn Archive| ProposalRecord::read(archive, &key::proposal(proposal));
     let view = service.view_with(|it| Ok(read(it)?.is_some())).await?;
     let record = read(&*view.archive)?.ok_or_else(|| Refusal::unknown_proposal(proposal))?;
-    let receipt = Receipt::Proposed {
-        proposal,
-        status: record.status,
-        created_at: record.created_at,
-        digest: record.digest,
-    };
+    let receipt =
+        Receipt::Proposed { proposal, status: record.status, created_at: record.created_at, digest: record.digest };
     Ok((view.index, receipt))
 }
 
@@ -167,15 +161,11 @@ impl SubmissionAttempt {
     }
 
     /// Marks the draft as submitted, or gives it a new `submission_id`.
-    async fn record(
-        &self,
-        outcome: Result<(LogIndex, Receipt), Problem>,
-    ) -> Result<(LogIndex, Receipt), Problem> {
+    async fn record(&self, outcome: Result<(LogIndex, Receipt), Problem>) -> Result<(LogIndex, Receipt), Problem> {
         let change = match &outcome {
-            Ok((_, Receipt::Proposed { proposal, .. })) => DraftChange::Submitted {
-                proposal: *proposal,
-                version: self.version.clone(),
-            },
+            Ok((_, Receipt::Proposed { proposal, .. })) => {
+                DraftChange::Submitted { proposal: *proposal, version: self.version.clone() }
+            }
             _ => DraftChange::RenewJti,
         };
         let (id, caller) = (self.id.clone(), self.caller.clone());
@@ -201,10 +191,7 @@ impl SubmissionAttempt {
             return Err(invalid("the draft's owner must sign".to_owned()));
         }
         if claims.jti != self.jti {
-            let detail = format!(
-                "sign again with the draft's `submission_id` {} as `jti`",
-                self.jti
-            );
+            let detail = format!("sign again with the draft's `submission_id` {} as `jti`", self.jti);
             return Err(DraftRefusal::Conflict(detail).into());
         }
         Ok(())

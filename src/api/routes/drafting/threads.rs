@@ -1,15 +1,11 @@
 //! The comments on proposals.
 
 use aegis_answers::Text;
-use aegis_answers::comments::{
-    self, CommentChoice, CommentSaved, NewComment, ProposalThread, ThreadState,
-};
+use aegis_answers::comments::{self, CommentChoice, CommentSaved, NewComment, ProposalThread, ThreadState};
 use aegis_drafting::{ObjectKey, Objects};
 use aegis_drafts::{CommentView, Crdt, Delta, DraftState, NoteId, Thread, Writer};
 use aegis_explain::ProblemReason;
-use aegis_ledger::{
-    AgentId, Archive, Principal, ProblemCode, ProposalNo, Refusal, SpaceId, Status, query,
-};
+use aegis_ledger::{AgentId, Archive, Principal, ProblemCode, ProposalNo, Refusal, SpaceId, Status, query};
 
 use super::access::{caller, drafting, read_objects, writing_caller};
 use super::changes::SavedChange;
@@ -34,10 +30,7 @@ pub(super) struct ThreadSubject {
 }
 
 impl ThreadSubject {
-    pub(super) fn read(
-        archive: &dyn Archive,
-        proposal: ProposalNo,
-    ) -> Result<Option<Self>, Problem> {
+    pub(super) fn read(archive: &dyn Archive, proposal: ProposalNo) -> Result<Option<Self>, Problem> {
         let Some(view) = query::proposal(archive, proposal)? else {
             return Ok(None);
         };
@@ -59,11 +52,7 @@ impl ThreadSubject {
     }
 
     /// Finds the proposal that the path names. `is_expected` says whether this node need not catch up first.
-    async fn find(
-        call: &Call,
-        caller: &DraftCaller,
-        is_expected: fn(&Self) -> bool,
-    ) -> Result<Self, Problem> {
+    async fn find(call: &Call, caller: &DraftCaller, is_expected: fn(&Self) -> bool) -> Result<Self, Problem> {
         let (proposal, backend) = (call.proposal()?, call.backend());
         let own = backend.view(Consistency::Stale).await?;
         let mut subject = Self::read(&*own.archive, proposal)?;
@@ -90,29 +79,20 @@ impl ThreadSubject {
     fn check_open(&self) -> Result<(), Problem> {
         let (detail, reason) = match self.state {
             ThreadState::Open => return Ok(()),
-            ThreadState::Paused => (
-                "nobody can comment during a hidden or secret vote",
-                ProblemReason::comments_paused(),
-            ),
-            ThreadState::Closed => (
-                "only a proposal in review or in voting accepts comments",
-                ProblemReason::comments_closed(),
-            ),
+            ThreadState::Paused => {
+                ("nobody can comment during a hidden or secret vote", ProblemReason::comments_paused())
+            }
+            ThreadState::Closed => {
+                ("only a proposal in review or in voting accepts comments", ProblemReason::comments_closed())
+            }
         };
         Err(Problem::new(ProblemCode::ThreadReadOnly, detail).with_reason(reason))
     }
 
-    fn thread(
-        &self,
-        objects: &mut Objects,
-        caller: &DraftCaller,
-    ) -> Result<ProposalThread, Problem> {
+    fn thread(&self, objects: &mut Objects, caller: &DraftCaller) -> Result<ProposalThread, Problem> {
         let draft_key = objects.draft_of(self.proposal).cloned();
         let mut supporters = None;
-        if let Some(key) = draft_key
-            .as_ref()
-            .filter(|_| self.hidden_since_ms.is_none())
-        {
+        if let Some(key) = draft_key.as_ref().filter(|_| self.hidden_since_ms.is_none()) {
             supporters = Some(agents(DraftState::of(objects.get(key)?)?.supporters()));
         }
         let crdt = objects.get(&ObjectKey::Thread(self.proposal))?;
@@ -121,11 +101,7 @@ impl ThreadSubject {
             version: crdt.version().to_string(),
             signed: false,
             state: self.state.into(),
-            comments: self
-                .comments(crdt)
-                .into_iter()
-                .map(views::comment)
-                .collect(),
+            comments: self.comments(crdt).into_iter().map(views::comment).collect(),
             draft_id: draft_key.map(|key| key.to_string()),
             supporters,
             may_comment: caller.may_write && self.state == ThreadState::Open,
@@ -157,9 +133,7 @@ pub(crate) async fn read(call: &Call) -> HandlerResult {
         let (subject, key, is_ready) = (subject.await?, key.clone(), poll.readiness()?);
         let read = move |objects: &mut Objects| {
             let is_ready = is_ready(objects.get(&key)?);
-            is_ready
-                .then(|| subject.thread(objects, &reader))
-                .transpose()
+            is_ready.then(|| subject.thread(objects, &reader)).transpose()
         };
         if let Some(thread) = read_objects(call, read).await? {
             return Ok(Reply::json(&thread));
@@ -231,9 +205,7 @@ pub(crate) async fn delete(call: &Call) -> HandlerResult {
 async fn save(
     call: &Call,
     subject: &ThreadSubject,
-    prepare: impl FnOnce(&mut Objects, &ObjectKey, &Writer) -> Result<(Delta, NoteId), Problem>
-    + Send
-    + 'static,
+    prepare: impl FnOnce(&mut Objects, &ObjectKey, &Writer) -> Result<(Delta, NoteId), Problem> + Send + 'static,
 ) -> HandlerResult {
     let save = move |objects: &mut Objects, key: &ObjectKey| {
         let writer = objects.writer();
@@ -243,10 +215,6 @@ async fn save(
     };
     let key = ObjectKey::Thread(subject.proposal);
     let ((note, version), copies) = drafting(call).write(key, save).await?;
-    let saved = SavedChange {
-        note,
-        version,
-        copies,
-    };
+    let saved = SavedChange { note, version, copies };
     Ok(saved.reply())
 }

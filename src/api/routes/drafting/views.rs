@@ -2,17 +2,15 @@
 
 use aegis_answers::comments::{Comment, CommentedPassage};
 use aegis_answers::drafts::{
-    Draft, DraftChanges, DraftField, DraftRights, DraftSubmission, Suggestion, SuggestionStatus,
-    TextSplice,
+    Draft, DraftChanges, DraftField, DraftRights, DraftSubmission, Suggestion, SuggestionStatus, TextSplice,
 };
 use aegis_answers::{Text, Time};
 use aegis_drafts::{
-    self as rules, CommentView, Crdt, DraftId, DraftRefusal, DraftRole, DraftState, DraftText,
-    Splice, SuggestionView, TextRange, Version,
+    self as rules, CommentView, Crdt, DraftId, DraftRefusal, DraftRole, DraftState, DraftText, Splice, SuggestionView,
+    TextRange, Version,
 };
 use aegis_ledger::{
-    AgentId, Archive, DEFAULT_SPACE, LedgerTime, ProposalNo, Record as _, SpaceId, SpaceRecord,
-    key, query,
+    AgentId, Archive, DEFAULT_SPACE, LedgerTime, ProposalNo, Record as _, SpaceId, SpaceRecord, key, query,
 };
 
 use super::access::visible_draft;
@@ -23,10 +21,7 @@ pub(super) const fn time(unix_ms: u64) -> Time {
     Time(LedgerTime(unix_ms))
 }
 
-pub(super) fn space_name(
-    archive: &dyn Archive,
-    space: Option<&SpaceId>,
-) -> Result<String, Problem> {
+pub(super) fn space_name(archive: &dyn Archive, space: Option<&SpaceId>) -> Result<String, Problem> {
     let Some(space) = space else {
         return Ok(DEFAULT_SPACE.to_owned());
     };
@@ -103,10 +98,7 @@ fn rights(draft: &DraftState<'_>, caller: &DraftCaller) -> DraftRights {
     }
 }
 
-pub(super) fn changes(
-    draft: &DraftState<'_>,
-    after: &Version,
-) -> Result<DraftChanges, DraftRefusal> {
+pub(super) fn changes(draft: &DraftState<'_>, after: &Version) -> Result<DraftChanges, DraftRefusal> {
     let splices = |field| {
         let splice = |Splice { at, delete, insert }| TextSplice { at, delete, insert };
         let splices = draft.splices_since(field, after)?.into_iter();
@@ -128,11 +120,7 @@ const fn draft_field(text: DraftText) -> DraftField {
 }
 
 pub(super) fn comment(view: CommentView) -> Comment {
-    let passage = |TextRange { field, start, end }| CommentedPassage {
-        field: draft_field(field),
-        start,
-        end,
-    };
+    let passage = |TextRange { field, start, end }| CommentedPassage { field: draft_field(field), start, end };
     Comment {
         id: view.id.to_string(),
         author: view.author,

@@ -16,10 +16,7 @@ use crate::server::call::Call;
 /// The parameters with which a read waits for a change.
 #[derive(IntoParams)]
 #[into_params(parameter_in = Query)]
-#[expect(
-    dead_code,
-    reason = "its fields describe parameters that `Query` reads"
-)]
+#[expect(dead_code, reason = "its fields describe parameters that `Query` reads")]
 pub(super) struct WaitParameters {
     /// The `version` or `next` of an earlier answer.
     after: Option<String>,
@@ -43,11 +40,7 @@ impl ObjectPoll {
         let after = query.take("after").map(String::from);
         let wait = wait_parameter(&mut query)?;
         query.finish()?;
-        Ok(Self {
-            is_over: after.is_none() || wait == Duration::ZERO,
-            after,
-            deadline: Instant::now() + wait,
-        })
+        Ok(Self { is_over: after.is_none() || wait == Duration::ZERO, after, deadline: Instant::now() + wait })
     }
 
     pub(super) fn version(&self) -> Result<Option<Version>, Problem> {

@@ -22,10 +22,7 @@ fn ballot(voter: &str) -> ReceivedBallot {
         seq: None,
     };
     let jws = jws::sign(Typ::VOTE, &SecretKey::from_seed(&[1; 32]), &claims).unwrap();
-    ReceivedBallot {
-        signed: Arc::new(SignedBallot::parse(&jws).unwrap()),
-        justification: None,
-    }
+    ReceivedBallot { signed: Arc::new(SignedBallot::parse(&jws).unwrap()), justification: None }
 }
 
 /// Casts the ballots of all voters at once, and returns the voters of each entry. The leader answers after `latency`.

@@ -28,7 +28,8 @@ impl BoardClient {
         let id = spaces["spaces"][0]["id"].as_str().unwrap().to_owned();
         let mut members = Vec::new();
         for n in 11..14 {
-            let agent = json!({"space": "board", "name": format!("Xylophone {n}"), "type": "human", "public_key": jwk(n)});
+            let agent =
+                json!({"space": "board", "name": format!("Xylophone {n}"), "type": "human", "public_key": jwk(n)});
             let agent = world.admin("/agents", &agent).await.ok(201);
             let agent = agent["agent_id"].as_str().unwrap().to_owned();
             assert!(agent.starts_with(&id), "{agent}");

@@ -26,15 +26,8 @@ impl TestRequest {
             Some(root) if root.starts_with('/') => root.to_owned(),
             _ => format!("{BASE}{path}"),
         };
-        let request = Request::builder()
-            .method(method)
-            .uri(uri)
-            .header("host", "aegis");
-        Self {
-            address,
-            request,
-            body: Bytes::new(),
-        }
+        let request = Request::builder().method(method).uri(uri).header("host", "aegis");
+        Self { address, request, body: Bytes::new() }
     }
 
     pub fn header(mut self, name: &str, value: &str) -> Self {
@@ -68,19 +61,13 @@ impl TestRequest {
 
     pub async fn send(self) -> ServerReply {
         let stream = TcpStream::connect(self.address).await.unwrap();
-        let (mut sender, connection) = hyper::client::conn::http1::handshake(TokioIo::new(stream))
-            .await
-            .unwrap();
+        let (mut sender, connection) = hyper::client::conn::http1::handshake(TokioIo::new(stream)).await.unwrap();
         let driver = tokio::spawn(connection);
         let request = self.request.body(Full::new(self.body)).unwrap();
         let (head, body) = sender.send_request(request).await.unwrap().into_parts();
         let body = body.collect().await.unwrap().to_bytes();
         driver.abort();
-        ServerReply {
-            status: head.status,
-            headers: head.headers,
-            body,
-        }
+        ServerReply { status: head.status, headers: head.headers, body }
     }
 }
 
@@ -95,10 +82,7 @@ pub struct ServerReply {
 impl ServerReply {
     pub fn header(&self, name: &str) -> &str {
         let value = self.headers.get(name);
-        value
-            .unwrap_or_else(|| panic!("no {name} in {self:?}"))
-            .to_str()
-            .unwrap()
+        value.unwrap_or_else(|| panic!("no {name} in {self:?}")).to_str().unwrap()
     }
 
     pub fn index(&self) -> u64 {

@@ -33,9 +33,7 @@ impl TestSubscriber {
         let stream = TcpStream::connect(address).await.unwrap();
         let mut request = format!("ws://aegis/consensus{query}").into_client_request()?;
         if let Some(origin) = origin {
-            request
-                .headers_mut()
-                .insert("origin", origin.parse().unwrap());
+            request.headers_mut().insert("origin", origin.parse().unwrap());
         }
         let (socket, _) = client_async(request, stream).await?;
         Ok(Self(socket))
@@ -82,9 +80,7 @@ pub struct SseReader(pub Lines<BufReader<TcpStream>>);
 impl SseReader {
     pub async fn new(world: &ApiWorld, query: &str, headers: &str) -> Self {
         let mut stream = TcpStream::connect(world.address).await.unwrap();
-        let head = format!(
-            "GET {BASE}/events{query} HTTP/1.1\r\nhost: aegis\r\nconnection: close\r\n{headers}\r\n"
-        );
+        let head = format!("GET {BASE}/events{query} HTTP/1.1\r\nhost: aegis\r\nconnection: close\r\n{headers}\r\n");
         stream.write_all(head.as_bytes()).await.unwrap();
         Self(BufReader::new(stream).lines())
     }

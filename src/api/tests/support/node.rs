@@ -119,9 +119,7 @@ impl DraftCluster for LoneNode {
 impl TestNode {
     pub fn new(genesis: Genesis) -> Arc<Self> {
         let ledger = Ledger::load(&Tables::default(), &genesis).unwrap();
-        let now = std::time::SystemTime::now()
-            .duration_since(std::time::UNIX_EPOCH)
-            .unwrap();
+        let now = std::time::SystemTime::now().duration_since(std::time::UNIX_EPOCH).unwrap();
         let draft_cluster = Arc::new(LoneNode {
             dir: TempDir::new().unwrap(),
             is_low_on_space: AtomicBool::new(false),
@@ -132,11 +130,7 @@ impl TestNode {
             drafting: Drafting::new(drafts, draft_cluster.clone()),
             draft_cluster,
             genesis,
-            state: Mutex::new(TestNodeState {
-                ledger,
-                tables: Tables::default(),
-                index: 0,
-            }),
+            state: Mutex::new(TestNodeState { ledger, tables: Tables::default(), index: 0 }),
             faults: Mutex::default(),
             signatures: Signatures::default(),
             agent_changes: Arc::default(),
@@ -159,10 +153,7 @@ impl TestNode {
     pub fn apply(&self, entry: Entry) -> Answer {
         let mut state = self.state.lock().unwrap();
         state.index += 1;
-        let (index, stamp) = (
-            LogIndex(state.index),
-            LedgerTime(self.now.load(Ordering::SeqCst)),
-        );
+        let (index, stamp) = (LogIndex(state.index), LedgerTime(self.now.load(Ordering::SeqCst)));
         let tables = self.counted(&state.tables);
         // Encode and decode the entry, as if it was sent to another node.
         let entry = Entry::decode(&entry.encode()).unwrap();
@@ -177,10 +168,7 @@ impl TestNode {
     }
 
     fn counted(&self, tables: &Tables) -> CountedTables {
-        CountedTables {
-            tables: tables.clone(),
-            reads: Arc::clone(&self.rows_read),
-        }
+        CountedTables { tables: tables.clone(), reads: Arc::clone(&self.rows_read) }
     }
 
     pub fn advance(&self, ms: u64) {
@@ -226,11 +214,7 @@ pub fn member(id: u64, role: MemberRole) -> Member {
         role: role.into(),
         peer_address: format!("127.0.0.1:{}", 8_004 + 10 * (id - 1)),
         api_address: format!("127.0.0.1:{}", 8_003 + 10 * (id - 1)),
-        state: if id == 1 {
-            MemberState::Leading.into()
-        } else {
-            MemberState::Following.into()
-        },
+        state: if id == 1 { MemberState::Leading.into() } else { MemberState::Following.into() },
         witness: false,
         lag: Some(0),
         last_contact_ms: None,
@@ -248,11 +232,7 @@ impl Backend for TestNode {
         &self.genesis
     }
 
-    fn submit(
-        &self,
-        entry: Entry,
-        credential: Credential,
-    ) -> BoxFuture<'_, Result<(LogIndex, Answer), SubmitError>> {
+    fn submit(&self, entry: Entry, credential: Credential) -> BoxFuture<'_, Result<(LogIndex, Answer), SubmitError>> {
         Box::pin(async move {
             // So every test of the API shows that a leader accepts what a follower has accepted.
             let leader = CallerCheck::new(
@@ -260,8 +240,8 @@ impl Backend for TestNode {
                 Digest::of(super::world::ADMIN),
                 Signatures::default(),
             );
-            let is_proven = matches!(entry.command, Command::Cast(_))
-                || leader.proves(&self.tables(), &entry, &credential);
+            let is_proven =
+                matches!(entry.command, Command::Cast(_)) || leader.proves(&self.tables(), &entry, &credential);
             assert!(is_proven, "{entry:?}");
             self.submitted.fetch_add(1, Ordering::SeqCst);
             let bytes = u64::try_from(entry.clone().encode().len()).unwrap();
@@ -291,12 +271,7 @@ impl Backend for TestNode {
     }
 
     fn cast(&self, ballots: Vec<ReceivedBallot>) -> BoxFuture<'_, Result<Answer, SubmitError>> {
-        Box::pin(async {
-            Ok(self
-                .submit(Entry::casting(ballots).0, Credential::default())
-                .await?
-                .1)
-        })
+        Box::pin(async { Ok(self.submit(Entry::casting(ballots).0, Credential::default()).await?.1) })
     }
 
     fn needs_hints(&self) -> bool {
@@ -315,30 +290,17 @@ impl Backend for TestNode {
         Box::pin(async move {
             self.views.fetch_add(1, Ordering::SeqCst);
             let faults = self.faults.lock().unwrap();
-            if let Some(fault) = faults
-                .read
-                .filter(|_| consistency == Consistency::Linearizable)
-            {
+            if let Some(fault) = faults.read.filter(|_| consistency == Consistency::Linearizable) {
                 return Err(fault());
             }
-            if let Some((tables, index)) = faults
-                .behind
-                .as_ref()
-                .filter(|_| consistency == Consistency::Stale)
-            {
-                return Ok(LedgerView {
-                    archive: Box::new(tables.clone()),
-                    index: LogIndex(*index),
-                });
+            if let Some((tables, index)) = faults.behind.as_ref().filter(|_| consistency == Consistency::Stale) {
+                return Ok(LedgerView { archive: Box::new(tables.clone()), index: LogIndex(*index) });
             }
             if consistency == Consistency::Linearizable {
                 self.linearizable.fetch_add(1, Ordering::SeqCst);
             }
             let state = self.state.lock().unwrap();
-            Ok(LedgerView {
-                archive: Box::new(self.counted(&state.tables)),
-                index: LogIndex(state.index),
-            })
+            Ok(LedgerView { archive: Box::new(self.counted(&state.tables)), index: LogIndex(state.index) })
         })
     }
 
@@ -374,9 +336,7 @@ impl Backend for TestNode {
         let panic = self.faults.lock().unwrap().panic;
         assert!(!panic, "the test has requested this panic");
         let index = LogIndex(self.index());
-        let level = query::core(&self.state.lock().unwrap().tables)
-            .unwrap()
-            .level;
+        let level = query::core(&self.state.lock().unwrap().tables).unwrap().level;
         NodeStatus {
             id: NodeNumber(1),
             name: "n1".to_owned(),
@@ -404,10 +364,7 @@ impl Backend for TestNode {
         }
     }
 
-    fn settings(
-        &self,
-        member: Option<NodeNumber>,
-    ) -> BoxFuture<'_, Result<NodeSettings, ChangeError>> {
+    fn settings(&self, member: Option<NodeNumber>) -> BoxFuture<'_, Result<NodeSettings, ChangeError>> {
         Box::pin(std::future::ready(Ok(NodeSettings {
             cluster_id: self.genesis.cluster_id(),
             incarnation: 0,
@@ -443,10 +400,7 @@ impl Backend for TestNode {
     ) -> BoxFuture<'_, Result<Leadership, ChangeError>> {
         Box::pin(async move {
             self.order(format!("transfer {to} {}", deadline.as_millis()))?;
-            Ok(Leadership {
-                leader: to,
-                term: 4,
-            })
+            Ok(Leadership { leader: to, term: 4 })
         })
     }
 
@@ -478,10 +432,7 @@ impl Backend for TestNode {
         node: NodeNumber,
         addresses: NodeAddresses,
     ) -> BoxFuture<'_, Result<(), ChangeError>> {
-        let NodeAddresses {
-            peer_address,
-            api_address,
-        } = addresses;
+        let NodeAddresses { peer_address, api_address } = addresses;
         Box::pin(async move { self.order(format!("relocate {node} {peer_address} {api_address}")) })
     }
 
@@ -497,12 +448,7 @@ impl Backend for TestNode {
         Vec::new()
     }
 
-    fn trust(
-        &self,
-        _: Credential,
-        node: NodeNumber,
-        _: Option<NodeNumber>,
-    ) -> BoxFuture<'_, Result<(), ChangeError>> {
+    fn trust(&self, _: Credential, node: NodeNumber, _: Option<NodeNumber>) -> BoxFuture<'_, Result<(), ChangeError>> {
         Box::pin(async move { self.order(format!("trust {node}")) })
     }
 
@@ -510,11 +456,7 @@ impl Backend for TestNode {
         Box::pin(async move { self.order(format!("hold level {holds}")) })
     }
 
-    fn raise_level(
-        &self,
-        _: Credential,
-        without: Vec<NodeNumber>,
-    ) -> BoxFuture<'_, Result<(), ChangeError>> {
+    fn raise_level(&self, _: Credential, without: Vec<NodeNumber>) -> BoxFuture<'_, Result<(), ChangeError>> {
         Box::pin(async move { self.order(format!("raise level without {without:?}")) })
     }
 
@@ -522,10 +464,7 @@ impl Backend for TestNode {
         Box::pin(async { aegis_api::ClusterReadings::default() })
     }
 
-    fn comparison(
-        &self,
-        index: u64,
-    ) -> BoxFuture<'_, Result<aegis_api::TablesComparison, ChangeError>> {
+    fn comparison(&self, index: u64) -> BoxFuture<'_, Result<aegis_api::TablesComparison, ChangeError>> {
         let nodes = Vec::new();
         Box::pin(async move { Ok(aegis_api::TablesComparison { index, nodes }) })
     }
@@ -560,11 +499,7 @@ impl Backend for TestNode {
     }
 
     fn liveness(&self) -> Vec<HealthPart> {
-        vec![HealthPart {
-            name: "process".to_owned(),
-            ok: true,
-            detail: "it serves".to_owned(),
-        }]
+        vec![HealthPart { name: "process".to_owned(), ok: true, detail: "it serves".to_owned() }]
     }
 
     fn readiness(&self) -> BoxFuture<'_, Vec<HealthPart>> {

@@ -109,9 +109,7 @@ impl ApiWorld {
             request: None,
             command: Command::RegisterAgents(registrations),
         });
-        let Ok(Receipt::Agents(receipts)) = answer.outcome else {
-            panic!("{answer:?}")
-        };
+        let Ok(Receipt::Agents(receipts)) = answer.outcome else { panic!("{answer:?}") };
         assert!(receipts.iter().all(Result::is_ok), "{receipts:?}");
     }
 
@@ -162,10 +160,7 @@ impl ApiWorld {
     }
 
     pub fn attested_as(&self, id: AgentId, n: u32) -> Registration {
-        let registration = Registration {
-            id: Some(id),
-            ..unattested(n)
-        };
+        let registration = Registration { id: Some(id), ..unattested(n) };
         attest(&self.node.genesis, registration, n)
     }
 
@@ -211,11 +206,7 @@ impl ApiWorld {
     /// Casts a vote, which must be accepted.
     pub async fn cast(&self, n: u32, proposal: &str, choice: &str) -> Value {
         let claims = self.vote(n, proposal, choice).await;
-        self.post("/votes")
-            .json(&ballot(n, &claims))
-            .send()
-            .await
-            .ok(201)
+        self.post("/votes").json(&ballot(n, &claims)).send().await.ok(201)
     }
 
     /// Lets the first `agents` agents vote for a proposal, so that voting closes.
@@ -255,11 +246,7 @@ impl ApiWorld {
         let answer = self.node.apply(Entry {
             principal: Principal::System,
             request: None,
-            command: Command::RecordCertificate {
-                ordinal: Ordinal(ordinal),
-                envelope: envelope.clone(),
-                omitted,
-            },
+            command: Command::RecordCertificate { ordinal: Ordinal(ordinal), envelope: envelope.clone(), omitted },
         });
         assert_eq!(answer.outcome, Ok(Receipt::Done));
         envelope
@@ -280,9 +267,8 @@ impl ApiWorld {
         let origin = format!("aegis/{cluster}");
         let body = CheckpointBody::new(origin, size, root, extensions.into()).unwrap();
         let text = body.to_text();
-        let lines = quorum(&committee).map(|(seat, secret)| {
-            note_key(&cluster, &committee, seat).line(&secret.sign(text.as_bytes()))
-        });
+        let lines = quorum(&committee)
+            .map(|(seat, secret)| note_key(&cluster, &committee, seat).line(&secret.sign(text.as_bytes())));
         Note::new(text.clone(), lines.collect()).unwrap().to_text()
     }
 
@@ -321,10 +307,7 @@ impl ApiWorld {
 
     /// Takes a step with a proposal, by a command that an administrator signed.
     pub async fn take(&self, proposal: &str, step: Step) -> ServerReply {
-        let ordered = Ordered::Step {
-            proposal: proposal.parse().unwrap(),
-            step,
-        };
+        let ordered = Ordered::Step { proposal: proposal.parse().unwrap(), step };
         let signature = sign_command(ADMINISTRATOR, &self.order("administrator", &ordered));
         let path = format!("/proposals/{proposal}/{}", step.kind());
         let ask = self.post(&path).json(&json!({"signature": signature}));
@@ -382,23 +365,10 @@ pub fn note_key(cluster: &Digest, committee: &Committee, seat: SeatNo) -> NoteKe
 }
 
 /// Returns two ballots of a voter that contradict each other, also where votes may change.
-pub async fn contradicting(
-    world: &ApiWorld,
-    voter: u32,
-    proposal: &str,
-    choices: [&str; 2],
-) -> [Value; 2] {
+pub async fn contradicting(world: &ApiWorld, voter: u32, proposal: &str, choices: [&str; 2]) -> [Value; 2] {
     let one = world.vote(voter, proposal, choices[0]).await;
     let other = world.vote(voter, proposal, choices[1]).await;
-    [one, other].map(|claims| {
-        ballot(
-            voter,
-            &VoteClaims {
-                seq: Some(1),
-                ..claims
-            },
-        )
-    })
+    [one, other].map(|claims| ballot(voter, &VoteClaims { seq: Some(1), ..claims }))
 }
 
 /// A world in which `a1` asks `a2` for the approval `prop_1`.

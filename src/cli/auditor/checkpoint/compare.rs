@@ -72,10 +72,9 @@ impl HistoryVerdict {
             Self::Unreachable => (Exit::Unreachable, "not all servers have answered"),
             Self::Unknown => (Exit::Failed, "not all histories could be compared"),
             Self::Stale => (Exit::Negative, "not all histories are fresh"),
-            Self::OtherIncarnation => (
-                Exit::Negative,
-                "the cluster was restored, and not all servers show the same incarnation",
-            ),
+            Self::OtherIncarnation => {
+                (Exit::Negative, "the cluster was restored, and not all servers show the same incarnation")
+            }
             Self::Invalid => (Exit::Negative, "a server has sent something invalid"),
             Self::Fork => (Exit::Negative, "the committee has signed two histories"),
         };
@@ -96,14 +95,7 @@ struct ComparedServer {
 
 impl ComparedServer {
     async fn ask(url: String, client: Client, known: &CommitteeChain, age_s_max: u64) -> Self {
-        let mut server = Self {
-            url,
-            client,
-            history: None,
-            age_s: None,
-            verdict: HistoryVerdict::Ok,
-            problem: None,
-        };
+        let mut server = Self { url, client, history: None, age_s: None, verdict: HistoryVerdict::Ok, problem: None };
         let history = match read_history(&server.client, known).await {
             Ok(history) => history,
             Err(failure) => {
@@ -116,10 +108,7 @@ impl ComparedServer {
         }
         match read_age_s(&server.client, &history).await {
             Ok(age_s) => server.age_s = Some(age_s),
-            Err(failure) => server.note(
-                HistoryVerdict::Stale,
-                format_args!("its age is unknown: {failure}"),
-            ),
+            Err(failure) => server.note(HistoryVerdict::Stale, format_args!("its age is unknown: {failure}")),
         }
         if server.age_s.is_some_and(|age_s| age_s > age_s_max) {
             server.note(HistoryVerdict::Stale, "it is older than --max-age");
@@ -141,11 +130,7 @@ impl ComparedServer {
 async fn read_history(client: &Client, known: &CommitteeChain) -> Result<SignedHistory, Failure> {
     let note = client.checkpoint().await?;
     let history = match SignedHistory::new(known.clone(), &note) {
-        Err(
-            CheckpointFault::Epoch(_)
-            | CheckpointFault::Signatures(_)
-            | CheckpointFault::Quorum { .. },
-        ) => {
+        Err(CheckpointFault::Epoch(_) | CheckpointFault::Signatures(_) | CheckpointFault::Quorum { .. }) => {
             let committees = known.branch(&read_changes(client).await?);
             let committees = committees.map_err(CheckpointFault::Epoch);
             committees.and_then(|committees| SignedHistory::new(committees, &note))
@@ -186,13 +171,7 @@ async fn read_consistency(
     if from < to {
         return Ok(client.consistency_proof(from, Some(to)).await?.value);
     }
-    Ok(ConsistencyProof {
-        from,
-        to,
-        from_root: to_root,
-        to_root,
-        proof: Vec::new(),
-    })
+    Ok(ConsistencyProof { from, to, from_root: to_root, to_root, proof: Vec::new() })
 }
 
 /// Returns the fork, if `shorter` is not the beginning of `longer`. `client` asks the server of `longer`.
@@ -203,12 +182,7 @@ async fn find_fork(
 ) -> Result<Option<ProvenFork>, Failure> {
     let tree = (longer.checkpoint().size, longer.checkpoint().root);
     let path = read_consistency(client, shorter.checkpoint().size, tree).await?;
-    let invalid = |error| {
-        Failure::new(
-            Exit::Negative,
-            anyhow::Error::new(error).context("its consistency proof"),
-        )
-    };
+    let invalid = |error| Failure::new(Exit::Negative, anyhow::Error::new(error).context("its consistency proof"));
     let proof = shorter.fork_with_larger(longer, &path).map_err(invalid)?;
     let fork = proof.map(|proof| proof.verify(longer.committees()));
     fork.transpose().map_err(Failure::failed)
@@ -217,9 +191,7 @@ async fn find_fork(
 /// Compares each history with the longest one of its incarnation, and returns the first fork.
 async fn compare_all(servers: &mut [ComparedServer]) -> Option<ProvenFork> {
     let shown = servers.iter().enumerate();
-    let mut shown: Vec<_> = shown
-        .filter_map(|(place, it)| Some((place, it.history.clone()?)))
-        .collect();
+    let mut shown: Vec<_> = shown.filter_map(|(place, it)| Some((place, it.history.clone()?))).collect();
     shown.sort_by_key(|(_, it)| Reverse((it.checkpoint().incarnation, it.checkpoint().size)));
     let incarnations = shown.chunk_by(|(_, one), (_, next)| one.reaches(next));
     let mut first_fork = None;
@@ -228,10 +200,7 @@ async fn compare_all(servers: &mut [ComparedServer]) -> Option<ProvenFork> {
             continue;
         };
         for (place, _) in histories.iter().filter(|_| earlier > 0) {
-            servers[*place].note(
-                HistoryVerdict::OtherIncarnation,
-                "it shows another incarnation",
-            );
+            servers[*place].note(HistoryVerdict::OtherIncarnation, "it shows another incarnation");
         }
         for (place, shorter) in others {
             match find_fork(&servers[*longest].client, longer, shorter).await {
@@ -256,12 +225,7 @@ fn client_of(context: &Context<'_>, url: &str) -> Result<Client, Failure> {
         context.client_of(url)?.in_all_spaces()
     } else {
         let timeout = Duration::from_secs(context.global.timeout);
-        Client::new(
-            &[url.to_owned()],
-            None,
-            context.authority()?.as_deref(),
-            timeout,
-        )?
+        Client::new(&[url.to_owned()], None, context.authority()?.as_deref(), timeout)?
     };
     Ok(client.reading_stale())
 }
@@ -274,14 +238,7 @@ fn save(fork: &ProvenFork, out: Option<&Path>) -> Result<PathBuf, Failure> {
 }
 
 fn table(servers: &[ComparedServer]) -> TextTable {
-    let mut table = TextTable::new(&[
-        "SERVER",
-        ">INCARNATION",
-        ">CLOSINGS",
-        ">ENTRIES",
-        ">AGE",
-        "RESULT",
-    ]);
+    let mut table = TextTable::new(&["SERVER", ">INCARNATION", ">CLOSINGS", ">ENTRIES", ">AGE", "RESULT"]);
     let cell = |value: Option<String>| value.unwrap_or_else(|| "-".to_owned());
     for server in servers {
         let checkpoint = server.history.as_ref().map(SignedHistory::checkpoint);
@@ -316,20 +273,13 @@ pub(super) async fn run(
     let mut asked = Vec::new();
     for url in urls.filter(|url| !url.trim().is_empty()) {
         let client = client_of(context, url)?;
-        asked.push(ComparedServer::ask(
-            url.clone(),
-            client,
-            known,
-            args.max_age,
-        ));
+        asked.push(ComparedServer::ask(url.clone(), client, known, args.max_age));
     }
     let mut servers = join_all(asked).await;
     let fork = compare_all(&mut servers).await;
     let worst = servers.iter().map(|server| server.verdict).max();
     let worst = worst.ok_or_else(|| Failure::say(Exit::Usage, "--compare names no server"))?;
-    let saved = fork
-        .as_ref()
-        .map(|fork| save(fork, args.fork_out.as_deref()));
+    let saved = fork.as_ref().map(|fork| save(fork, args.fork_out.as_deref()));
     let result = json!({
         "result": worst,
         "servers": servers.iter().map(to_json).collect::<Vec<_>>(),

@@ -29,9 +29,7 @@ pub(super) async fn cosign(client: &Client, witnesses: &[Url]) -> Result<Note, F
     let head = client.tlog_checkpoint().await?;
     let mut note = Note::parse(&head).map_err(Failure::context("the node's checkpoint"))?;
     let body = CheckpointBody::parse(note.text());
-    let size = body
-        .map_err(Failure::context("the node's checkpoint"))?
-        .size();
+    let size = body.map_err(Failure::context("the node's checkpoint"))?.size();
     for witness in witnesses {
         let lines = ask(client, witness, &note, size).await?;
         let cosigned = Note::parse((note.to_text() + &lines).as_bytes());
@@ -43,8 +41,7 @@ pub(super) async fn cosign(client: &Client, witnesses: &[Url]) -> Result<Note, F
 /// Asks a witness to cosign a checkpoint, with the consistency proof that it needs. Returns the lines with its
 /// signatures.
 async fn ask(client: &Client, witness: &Url, head: &Note, size: u64) -> Result<String, Failure> {
-    let http = client_of_others(witness, PATIENCE)
-        .map_err(Failure::context("cannot set up the HTTP client"))?;
+    let http = client_of_others(witness, PATIENCE).map_err(Failure::context("cannot set up the HTTP client"))?;
     let url = format!("{}/add-checkpoint", witness.as_str().trim_end_matches('/'));
     let (mut known, mut proof) = (0, String::new());
     for _ in 0..ATTEMPTS {
@@ -62,10 +59,10 @@ async fn ask(client: &Client, witness: &Url, head: &Note, size: u64) -> Result<S
         let answer = String::from_utf8_lossy(&answer).into_owned();
         match (status, answer.trim().parse()) {
             (StatusCode::OK, _) if answer.trim().is_empty() => {
-                let what =
-                    format!("{witness} has accepted the checkpoint, but sent no cosignature");
-                return Err(Failure::say(Exit::Failed, what)
-                    .advise("it may be a mirror that cosigns later; name a witness"));
+                let what = format!("{witness} has accepted the checkpoint, but sent no cosignature");
+                return Err(
+                    Failure::say(Exit::Failed, what).advise("it may be a mirror that cosigns later; name a witness")
+                );
             }
             (StatusCode::OK, _) => return Ok(answer),
             (StatusCode::CONFLICT, Ok(older)) if older <= size => {
@@ -84,10 +81,7 @@ async fn ask(client: &Client, witness: &Url, head: &Note, size: u64) -> Result<S
             _ => return Err(refusal(witness, status, &answer)),
         }
     }
-    Err(Failure::say(
-        Exit::Failed,
-        format_args!("{witness} keeps receiving newer checkpoints; try again"),
-    ))
+    Err(Failure::say(Exit::Failed, format_args!("{witness} keeps receiving newer checkpoints; try again")))
 }
 
 /// Explains why a witness does not cosign.

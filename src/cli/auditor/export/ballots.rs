@@ -24,37 +24,22 @@ fn check(vote: &VoteEntry, genesis: &Genesis) -> Result<bool> {
         key.bound().verify_for(&ballot.voter, genesis)?;
     }
     let is_answer = match &ballot.said {
-        BallotAnswer::Choice(said) => vote.vote.as_deref().is_some_and(|listed| {
-            listed == said || Choice::parse(said).is_some_and(|side| side.as_str() == listed)
-        }),
+        BallotAnswer::Choice(said) => vote
+            .vote
+            .as_deref()
+            .is_some_and(|listed| listed == said || Choice::parse(said).is_some_and(|side| side.as_str() == listed)),
         BallotAnswer::Approvals(said) => vote.approvals.as_ref() == Some(said),
         BallotAnswer::Ranking(said) => vote.ranking.as_ref() == Some(said),
         BallotAnswer::Allocation(said) => vote.allocation.as_ref() == Some(said),
         BallotAnswer::Encrypted(said) => vote.encrypted.as_ref() == Some(said),
     };
-    let signed = (
-        ballot.cluster_id,
-        ballot.proposal,
-        ballot.round,
-        &ballot.voter,
-    );
-    let listed = (
-        genesis.cluster_id(),
-        *vote.proposal_id,
-        vote.round,
-        &vote.voter,
-    );
-    ensure!(
-        is_answer && signed == listed,
-        "its voter has signed something else"
-    );
+    let signed = (ballot.cluster_id, ballot.proposal, ballot.round, &ballot.voter);
+    let listed = (genesis.cluster_id(), *vote.proposal_id, vote.round, &vote.voter);
+    ensure!(is_answer && signed == listed, "its voter has signed something else");
     // An older export may have kept an erased reason without its salt, so a plain reason cannot be checked.
     if let Some(salted) = &vote.salted_justification {
         ballot.check_justification(Some(salted))?;
-        ensure!(
-            vote.justification.as_deref() == Some(without_salt(salted)),
-            "its voter has signed another reason"
-        );
+        ensure!(vote.justification.as_deref() == Some(without_salt(salted)), "its voter has signed another reason");
     }
     Ok(true)
 }

@@ -4,9 +4,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::io::{BufWriter, Write as _};
 
 use aegis_answers::export::{
-    BUNDLE, CERTIFICATE, CHECKPOINT, COMMITTEES, DECISIONS, DELEGATIONS, DOCUMENT, ELECTORS,
-    EVIDENCE, GENESIS, MEMBERS, Manifest, PROPOSALS, RECORD, RESULTS, VOTES, follow_ups,
-    of_proposal, proof_name,
+    BUNDLE, CERTIFICATE, CHECKPOINT, COMMITTEES, DECISIONS, DELEGATIONS, DOCUMENT, ELECTORS, EVIDENCE, GENESIS,
+    MEMBERS, Manifest, PROPOSALS, RECORD, RESULTS, VOTES, follow_ups, of_proposal, proof_name,
 };
 use aegis_answers::proposals::{self, Proposal};
 use aegis_answers::results::{self, Decision};
@@ -98,9 +97,7 @@ impl<'e> Exporter<'e> {
     pub(super) async fn run(mut self, console: &mut Console) -> Result<ExportCounts, Failure> {
         // The decisions come first, so that the later lists have their proposals and voters.
         let list = results::DECISIONS.target().largest_pages();
-        let saved = self
-            .merge_list(list, DECISIONS, RecordKind::DECISION, |_| Ok(()))
-            .await?;
+        let saved = self.merge_list(list, DECISIONS, RecordKind::DECISION, |_| Ok(())).await?;
         (self.counts.decisions, self.counts.lost_decisions) = (saved.listed, saved.lost);
         let decisions = self.folder.listed::<Decision>(DECISIONS)?;
         self.save_committees().await?;
@@ -117,10 +114,7 @@ impl<'e> Exporter<'e> {
         }
         let mut next = Some(None);
         while let Some(cursor) = next {
-            let target = proposals::LIST
-                .target()
-                .with("limit", PAGE)
-                .with_some("cursor", cursor);
+            let target = proposals::LIST.target().with("limit", PAGE).with_some("cursor", cursor);
             let page = self.client.read(&target).await?;
             let texts = page.raw_items()?;
             let (proposals, cursor) = page.value.into_parts();
@@ -130,15 +124,8 @@ impl<'e> Exporter<'e> {
             next = cursor.map(Some);
         }
         let list = agents::LIST.target().largest_pages();
-        self.counts.members = self
-            .merge_list(list, MEMBERS, RecordKind::AGENT, |_| Ok(()))
-            .await?
-            .listed;
-        self.save_list(
-            governance::DELEGATIONS.target().largest_pages(),
-            DELEGATIONS,
-        )
-        .await?;
+        self.counts.members = self.merge_list(list, MEMBERS, RecordKind::AGENT, |_| Ok(())).await?.listed;
+        self.save_list(governance::DELEGATIONS.target().largest_pages(), DELEGATIONS).await?;
         self.save_checkpoint().await?;
         self.check_complete(&decisions)?;
         Ok(self.counts)
@@ -149,9 +136,7 @@ impl<'e> Exporter<'e> {
         let mut seen = BTreeSet::new();
         for listed in decisions {
             let (no, round) = (*listed.proposal_id, listed.round);
-            let has_proof = [BUNDLE, CERTIFICATE]
-                .iter()
-                .any(|end| self.folder.has(&proof_name(listed, end)));
+            let has_proof = [BUNDLE, CERTIFICATE].iter().any(|end| self.folder.has(&proof_name(listed, end)));
             let lacking = if !self.folder.has(&of_proposal(no, RECORD)) {
                 "the proposal"
             } else if seen.insert(no) && listed.certified && !has_proof {
@@ -165,11 +150,10 @@ impl<'e> Exporter<'e> {
             } else {
                 continue;
             };
-            let what = format_args!(
-                "the export is incomplete, since the node has not sent {lacking} {no}"
+            let what = format_args!("the export is incomplete, since the node has not sent {lacking} {no}");
+            return Err(
+                Failure::say(Exit::Failed, what).advise("run the command again with another node in --endpoint")
             );
-            return Err(Failure::say(Exit::Failed, what)
-                .advise("run the command again with another node in --endpoint"));
         }
         Ok(())
     }
@@ -199,9 +183,7 @@ impl<'e> Exporter<'e> {
             let is_saved = match self.client.bundle(listed.proposal_id, round, true).await {
                 Ok(mut stream) => {
                     let mut download = Download::begin(&path)?;
-                    download
-                        .receive(&mut stream, |_| Ok::<_, Failure>(()))
-                        .await?;
+                    download.receive(&mut stream, |_| Ok::<_, Failure>(())).await?;
                     let statement = self.trust.recount(download.path(), &path)?;
                     let is_listed = self.is_proof_of(listed, &statement)?;
                     if is_listed {
@@ -212,9 +194,7 @@ impl<'e> Exporter<'e> {
                 }
                 Err(error) => match error.refusal() {
                     Some("erased" | "withheld") if has_certificate => return Ok(true),
-                    Some("erased" | "withheld") => {
-                        self.save_certificate(listed, round, &certificate).await?
-                    }
+                    Some("erased" | "withheld") => self.save_certificate(listed, round, &certificate).await?,
                     Some("not_certified") => false,
                     _ => return Err(error.into()),
                 },
@@ -232,32 +212,20 @@ impl<'e> Exporter<'e> {
         if statement.ordinal.0 != listed.ordinal {
             return Ok(false);
         }
-        self.certified
-            .insert(statement.proposal, statement.proposal_digest);
+        self.certified.insert(statement.proposal, statement.proposal_digest);
         check_listed(listed, statement).map(|()| true)
     }
 
-    async fn save_certificate(
-        &mut self,
-        listed: &Decision,
-        round: Option<u32>,
-        name: &str,
-    ) -> Result<bool, Failure> {
+    async fn save_certificate(&mut self, listed: &Decision, round: Option<u32>, name: &str) -> Result<bool, Failure> {
         let Some(epochs) = &self.epochs else {
             return Ok(false);
         };
-        let envelope = self
-            .client
-            .certificate(listed.proposal_id, round)
-            .await?
-            .body;
+        let envelope = self.client.certificate(listed.proposal_id, round).await?.body;
         let statement = certified(epochs, &envelope, &self.folder.path(name))?;
         if !self.is_proof_of(listed, &statement)? {
             return Ok(false);
         }
-        self.folder
-            .write(name, &String::from_utf8_lossy(&envelope))
-            .map(|()| true)
+        self.folder.write(name, &String::from_utf8_lossy(&envelope)).map(|()| true)
     }
 
     async fn save_proposal(&mut self, proposal: &Proposal, text: &RawValue) -> Result<(), Failure> {
@@ -275,12 +243,8 @@ impl<'e> Exporter<'e> {
         }
         for (name, target) in follow_ups(no) {
             match existing(self.client.fetch(&target).await) {
-                Err(ClientError::Refused(problem)) if matches!(problem.status, 401 | 403) => {
-                    self.counts.forbidden += 1
-                }
-                Ok(Some(answer)) => self
-                    .folder
-                    .write(&name, &String::from_utf8_lossy(&answer.body))?,
+                Err(ClientError::Refused(problem)) if matches!(problem.status, 401 | 403) => self.counts.forbidden += 1,
+                Ok(Some(answer)) => self.folder.write(&name, &String::from_utf8_lossy(&answer.body))?,
                 absent => drop(absent?),
             }
         }
@@ -292,8 +256,7 @@ impl<'e> Exporter<'e> {
         let no: ProposalNo = *proposal.proposal_id;
         let file = |name: &str| of_proposal(no, name);
         let has_bundle = |round| self.bundled.contains(&(no, round));
-        let is_bundled =
-            has_bundle(proposal.state.round) && (1..proposal.state.round).all(has_bundle);
+        let is_bundled = has_bundle(proposal.state.round) && (1..proposal.state.round).all(has_bundle);
         let has_votes = self.folder.has(&file(VOTES));
         if proposal.state.ballots_deleted.is_some() {
             self.deleted.insert(no);
@@ -302,21 +265,16 @@ impl<'e> Exporter<'e> {
             let saved = self.save_votes(no).await?;
             self.folder.remove(&file(RESULTS))?;
             if saved.lost + saved.completed == 0 {
-                [ELECTORS, EVIDENCE, VOTES]
-                    .iter()
-                    .try_for_each(|name| self.folder.remove(&file(name)))?;
+                [ELECTORS, EVIDENCE, VOTES].iter().try_for_each(|name| self.folder.remove(&file(name)))?;
             }
         } else if !is_bundled && (is_changed || !self.has_count(no)?) {
             self.save_votes(no).await?;
             if proposal.state.electorate_size.is_some() {
                 let electors = governance::ELECTORATE.of(no).largest_pages();
-                self.merge_list(electors, &file(ELECTORS), RecordKind::AGENT, |_| Ok(()))
-                    .await?;
-                self.save_list(governance::EVIDENCE.of(no).largest_pages(), &file(EVIDENCE))
-                    .await?;
+                self.merge_list(electors, &file(ELECTORS), RecordKind::AGENT, |_| Ok(())).await?;
+                self.save_list(governance::EVIDENCE.of(no).largest_pages(), &file(EVIDENCE)).await?;
                 let results = self.client.fetch(&results::OF_PROPOSAL.of(no)).await?;
-                self.folder
-                    .write(&file(RESULTS), &String::from_utf8_lossy(&results.body))?;
+                self.folder.write(&file(RESULTS), &String::from_utf8_lossy(&results.body))?;
             }
         }
         Ok(())
@@ -329,28 +287,17 @@ impl<'e> Exporter<'e> {
     }
 
     async fn save_votes(&mut self, no: ProposalNo) -> Result<LineCounts, Failure> {
-        let (name, list) = (
-            of_proposal(no, VOTES),
-            votes::OF_PROPOSAL.of(no).with("limit", PAGE),
-        );
+        let (name, list) = (of_proposal(no, VOTES), votes::OF_PROPOSAL.of(no).with("limit", PAGE));
         let mut lacks_keys = false;
         let mut check = |vote: &VoteEntry| {
             lacks_keys |= !check_ballot(vote, &self.trust.genesis)? && !vote.hidden;
             Ok(())
         };
         let with_keys = list.clone().with("keys", true);
-        let saved = match self
-            .merge_list(with_keys, &name, RecordKind::VOTE, &mut check)
-            .await
-        {
+        let saved = match self.merge_list(with_keys, &name, RecordKind::VOTE, &mut check).await {
             // An older node has no such parameter.
-            Err(failure)
-                if failure
-                    .problem()
-                    .is_some_and(|it| it["code"] == "invalid_query") =>
-            {
-                self.merge_list(list, &name, RecordKind::VOTE, check)
-                    .await?
+            Err(failure) if failure.problem().is_some_and(|it| it["code"] == "invalid_query") => {
+                self.merge_list(list, &name, RecordKind::VOTE, check).await?
             }
             saved => saved?,
         };
@@ -361,27 +308,17 @@ impl<'e> Exporter<'e> {
 
     /// Returns false if the cluster has erased the document.
     async fn save_document(&self, proposal: &Proposal, name: &str) -> Result<bool, Failure> {
-        let digest = self
-            .certified
-            .get(&proposal.proposal_id)
-            .unwrap_or(&proposal.digest);
+        let digest = self.certified.get(&proposal.proposal_id).unwrap_or(&proposal.digest);
         // An author can choose this title too.
         let may_be_erased = proposal.title == ERASED;
-        if !may_be_erased && self.folder.has(name) && Digest::of(self.folder.read(name)?) == *digest
-        {
+        if !may_be_erased && self.folder.has(name) && Digest::of(self.folder.read(name)?) == *digest {
             return Ok(true);
         }
         let found = existing(self.client.document(proposal.proposal_id).await)?;
         match found.filter(|found| Digest::of(&found.body) == *digest) {
-            Some(found) => self
-                .folder
-                .write(name, &String::from_utf8_lossy(&found.body))
-                .map(|()| true),
+            Some(found) => self.folder.write(name, &String::from_utf8_lossy(&found.body)).map(|()| true),
             None if may_be_erased => Ok(false),
-            None => Err(invalid(
-                &self.folder.path(name),
-                "was not saved, since the node has sent another document",
-            )),
+            None => Err(invalid(&self.folder.path(name), "was not saved, since the node has sent another document")),
         }
     }
 
@@ -390,14 +327,10 @@ impl<'e> Exporter<'e> {
         if self.trust.has_committee(self.client).await? {
             let changes = committee_changes(self.client).await?;
             self.epochs = Some(self.trust.epochs(&changes)?);
-            let lines = changes
-                .into_iter()
-                .map(|it| format!("{}\n", serde_json::Value::from(it)));
+            let lines = changes.into_iter().map(|it| format!("{}\n", serde_json::Value::from(it)));
             // A restored cluster may have lost a committee whose certificates the folder has.
             let text = String::from_iter(lines);
-            if !self.folder.has(COMMITTEES)
-                || !self.folder.read(COMMITTEES)?.starts_with(text.as_bytes())
-            {
+            if !self.folder.has(COMMITTEES) || !self.folder.read(COMMITTEES)?.starts_with(text.as_bytes()) {
                 self.folder.write(COMMITTEES, &text)?;
             }
         }
@@ -414,11 +347,9 @@ impl<'e> Exporter<'e> {
         let Some(epochs) = self.save_committees().await? else {
             return Ok(());
         };
-        let refused =
-            |fault| Failure::context("the node's checkpoint")(fault).ending(Exit::Negative);
+        let refused = |fault| Failure::context("the node's checkpoint")(fault).ending(Exit::Negative);
         verify_checkpoint(epochs, &note).map_err(refused)?;
-        self.folder
-            .write(CHECKPOINT, &String::from_utf8_lossy(&note))
+        self.folder.write(CHECKPOINT, &String::from_utf8_lossy(&note))
     }
 
     /// Replaces a short list with the node's.
@@ -438,13 +369,8 @@ impl<'e> Exporter<'e> {
     ) -> Result<LineCounts, Failure> {
         let path = self.folder.path(name);
         let unwritten = || Failure::context(format!("cannot write {}", path.display()));
-        let saved = self
-            .folder
-            .has(name)
-            .then(|| self.folder.lines(name))
-            .transpose()?;
-        let mut earlier = EarlierLines::new(kind, saved.unwrap_or_default())
-            .map_err(self.folder.invalid(name))?;
+        let saved = self.folder.has(name).then(|| self.folder.lines(name)).transpose()?;
+        let mut earlier = EarlierLines::new(kind, saved.unwrap_or_default()).map_err(self.folder.invalid(name))?;
         let download = Download::begin_replacing(&path)?;
         let (mut file, mut next) = (BufWriter::new(download.file()?), Some(list.clone()));
         while let Some(target) = next {

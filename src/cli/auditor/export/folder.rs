@@ -32,13 +32,10 @@ impl ExportFolder<'_> {
     }
 
     pub(crate) fn head(self) -> Result<ExportHead, Failure> {
-        let head: ExportHead =
-            serde_json::from_slice(&self.read(HEAD)?).map_err(self.invalid(HEAD))?;
+        let head: ExportHead = serde_json::from_slice(&self.read(HEAD)?).map_err(self.invalid(HEAD))?;
         if head.version != VERSION {
             let found = plain(&head.version);
-            let what = format!(
-                "the export has version {found}, but this program knows only version {VERSION}"
-            );
+            let what = format!("the export has version {found}, but this program knows only version {VERSION}");
             return Err(Failure::say(Exit::Failed, what).advise("use a newer version of aegis"));
         }
         Ok(head)
@@ -54,16 +51,9 @@ impl ExportFolder<'_> {
 
     /// Reads the lines of a list, without the records that the node has lost.
     pub(crate) fn listed<T: DeserializeOwned>(self, name: &str) -> Result<Vec<T>, Failure> {
-        let read = |line: Box<RawValue>| {
-            (!is_lost(&line)?)
-                .then(|| serde_json::from_str(line.get()))
-                .transpose()
-        };
+        let read = |line: Box<RawValue>| (!is_lost(&line)?).then(|| serde_json::from_str(line.get())).transpose();
         let records = self.lines(name)?.into_iter().map(read);
-        records
-            .filter_map(Result::transpose)
-            .collect::<Result<_, _>>()
-            .map_err(self.invalid(name))
+        records.filter_map(Result::transpose).collect::<Result<_, _>>().map_err(self.invalid(name))
     }
 
     /// Returns `None` if no export has finished in the folder.
@@ -72,12 +62,7 @@ impl ExportFolder<'_> {
             return Ok(None);
         }
         let manifest = Manifest::parse(&String::from_utf8_lossy(&self.read(MANIFEST)?));
-        let changed = || {
-            Failure::say(
-                Exit::Negative,
-                format_args!("{} was changed", self.path(MANIFEST).display()),
-            )
-        };
+        let changed = || Failure::say(Exit::Negative, format_args!("{} was changed", self.path(MANIFEST).display()));
         manifest.ok_or_else(changed).map(Some)
     }
 
@@ -89,10 +74,7 @@ impl ExportFolder<'_> {
             let path = self.path(&folder);
             for entry in fs::read_dir(&path).map_err(unreadable(&path))? {
                 let entry = entry.map_err(unreadable(&path))?;
-                let (own_name, path) = (
-                    entry.file_name().to_string_lossy().into_owned(),
-                    entry.path(),
-                );
+                let (own_name, path) = (entry.file_name().to_string_lossy().into_owned(), entry.path());
                 let name = format!("{folder}{own_name}");
                 if own_name.starts_with('.') || name == MANIFEST {
                     continue;
@@ -101,14 +83,9 @@ impl ExportFolder<'_> {
                 if kind.is_dir() {
                     folders.push(name + "/");
                 } else if kind.is_file() && !name.contains(char::is_control) {
-                    found
-                        .0
-                        .insert(name, sha256_of(&path).map_err(unreadable(&path))?);
+                    found.0.insert(name, sha256_of(&path).map_err(unreadable(&path))?);
                 } else {
-                    let what = format!(
-                        "{} does not belong in an export",
-                        plain(&path.to_string_lossy())
-                    );
+                    let what = format!("{} does not belong in an export", plain(&path.to_string_lossy()));
                     return Err(Failure::say(Exit::Negative, what));
                 }
             }

@@ -32,18 +32,10 @@ pub(super) struct RecordKind {
 }
 
 impl RecordKind {
-    pub(super) const DECISION: Self = Self {
-        identity: &["index", "ordinal", "proposal_id"],
-        lasting: &["title"],
-    };
-    pub(super) const VOTE: Self = Self {
-        identity: &["index", "vote_id"],
-        lasting: &["justification", "salted_justification", "body", "key"],
-    };
-    pub(super) const AGENT: Self = Self {
-        identity: &["agent_id"],
-        lasting: &[],
-    };
+    pub(super) const DECISION: Self = Self { identity: &["index", "ordinal", "proposal_id"], lasting: &["title"] };
+    pub(super) const VOTE: Self =
+        Self { identity: &["index", "vote_id"], lasting: &["justification", "salted_justification", "body", "key"] };
+    pub(super) const AGENT: Self = Self { identity: &["agent_id"], lasting: &[] };
 
     fn identify(self, record: &RawRecord) -> Vec<String> {
         let values = self.identity.iter().map(|name| member(record, name));
@@ -81,11 +73,7 @@ impl EarlierLines {
             let identity = kind.identify(&serde_json::from_str(line.get())?);
             unmatched.entry(identity).or_default().push(line);
         }
-        Ok(Self {
-            kind,
-            unmatched,
-            counts: LineCounts::default(),
-        })
+        Ok(Self { kind, unmatched, counts: LineCounts::default() })
     }
 
     /// Returns the line for a record from the node.
@@ -96,9 +84,7 @@ impl EarlierLines {
             return Ok(listed.to_string());
         };
         let lasting = self.kind.lasting.iter().copied();
-        let gone = Vec::from_iter(
-            lasting.filter(|name| is_gone(member(&new, name)) && !is_gone(member(&old, name))),
-        );
+        let gone = Vec::from_iter(lasting.filter(|name| is_gone(member(&new, name)) && !is_gone(member(&old, name))));
         if is_hidden(&new) && !is_hidden(&old) {
             old.remove(LOST);
             new = old;
@@ -157,8 +143,7 @@ mod tests {
 
     fn merged(saved: &[Value], listed: &[Value]) -> Vec<Value> {
         let raw = |value| to_raw_value(value).unwrap();
-        let mut earlier =
-            EarlierLines::new(RecordKind::VOTE, saved.iter().map(raw).collect()).unwrap();
+        let mut earlier = EarlierLines::new(RecordKind::VOTE, saved.iter().map(raw).collect()).unwrap();
         let mut lines = Vec::from_iter(listed.iter().map(|it| earlier.merge(&raw(it)).unwrap()));
         lines.extend(earlier.finish().unwrap().0);
         lines.iter().map(|it| it.parse().unwrap()).collect()
@@ -168,26 +153,14 @@ mod tests {
     fn no_sequence_of_answers_takes_a_ballot_or_its_reason_from_an_export() {
         let vote = |signature: &str, reason: Option<&str>| json!({"vote_id": "vote_1_1", "index": 7, "hidden": signature.is_empty(), "signature": signature, "justification": reason});
         let whole = vote("a", Some("It leaks"));
-        let answers = [
-            vec![],
-            vec![whole.clone()],
-            vec![vote("a", None)],
-            vec![vote("", None)],
-            vec![vote("b", None)],
-        ];
+        let answers = [vec![], vec![whole.clone()], vec![vote("a", None)], vec![vote("", None)], vec![vote("b", None)]];
         for sequence in 0..125 {
             let mut saved = vec![whole.clone()];
             for listed in [1, 5, 25].map(|digit| &answers[sequence / digit % 5]) {
                 saved = merged(&saved, listed);
                 let copies = saved.iter().filter(|it| it["signature"] == "a");
-                assert_eq!(
-                    Vec::from_iter(copies.map(|it| &it["justification"])),
-                    ["It leaks"]
-                );
-                assert_eq!(
-                    saved.iter().filter(|it| it[LOST] != true).count(),
-                    listed.len()
-                );
+                assert_eq!(Vec::from_iter(copies.map(|it| &it["justification"])), ["It leaks"]);
+                assert_eq!(saved.iter().filter(|it| it[LOST] != true).count(), listed.len());
             }
         }
     }

@@ -37,11 +37,7 @@ pub(crate) struct ExportArgs {
     pub(crate) accept_founding: Vec<PathBuf>,
 }
 
-pub(crate) async fn run(
-    context: &mut Context<'_>,
-    client: &Client,
-    args: &ExportArgs,
-) -> Result<(), Failure> {
+pub(crate) async fn run(context: &mut Context<'_>, client: &Client, args: &ExportArgs) -> Result<(), Failure> {
     let (client, folder) = (client.in_space(&args.name), ExportFolder(&args.dir));
     let trust = trust(&client, args).await?;
     let head = ExportHead {
@@ -58,11 +54,7 @@ pub(crate) async fn run(
 
     let digest = Digest::of(&manifest);
     for (what, count, meaning) in [
-        (
-            "decisions without a certificate",
-            counts.unproven,
-            "For them, the export has only the node's word",
-        ),
+        ("decisions without a certificate", counts.unproven, "For them, the export has only the node's word"),
         (
             "files that you may not read, such as comments",
             counts.forbidden,
@@ -95,9 +87,7 @@ pub(crate) async fn run(
         ),
     ] {
         if count > 0 {
-            context
-                .console
-                .warn(format_args!("{what}: {count}. {meaning}"));
+            context.console.warn(format_args!("{what}: {count}. {meaning}"));
         }
     }
     let result = json!({"dir": args.dir.to_string_lossy(), "digest": digest, "counts": counts});
@@ -121,10 +111,7 @@ pub(crate) async fn trust(client: &Client, args: &ExportArgs) -> Result<ExportTr
     if let Some(path) = &args.genesis
         && trusted::cluster_of(path)? != genesis.cluster_id()
     {
-        let what = format!(
-            "the node belongs to another cluster than {}",
-            path.display()
-        );
+        let what = format!("the node belongs to another cluster than {}", path.display());
         return Err(Failure::say(Exit::Negative, what));
     }
     Ok(ExportTrust {
@@ -141,8 +128,7 @@ pub(crate) async fn trust(client: &Client, args: &ExportArgs) -> Result<ExportTr
 /// finished. Until the new manifest is written, the folder has none, so an unfinished export never passes for a whole one.
 fn prepare(folder: ExportFolder<'_>, head: &ExportHead) -> Result<Manifest, Failure> {
     let taken = |what: &str| {
-        Failure::say(Exit::Failed, format_args!("{} {what}", folder.0.display()))
-            .advise("name a new folder with --dir")
+        Failure::say(Exit::Failed, format_args!("{} {what}", folder.0.display())).advise("name a new folder with --dir")
     };
     folder.create("")?;
     let found = folder.digests();
@@ -150,15 +136,11 @@ fn prepare(folder: ExportFolder<'_>, head: &ExportHead) -> Result<Manifest, Fail
         if !found.is_ok_and(|found| found.0.is_empty()) {
             return Err(taken("is not empty"));
         }
-    } else if folder.head().map(|it| (it.cluster_id, it.space_id))?
-        != (head.cluster_id, head.space_id.clone())
-    {
+    } else if folder.head().map(|it| (it.cluster_id, it.space_id))? != (head.cluster_id, head.space_id.clone()) {
         return Err(taken("has the export of another space"));
     } else if let Some(earlier) = folder.manifest()? {
         if let Some(difference) = earlier.difference(&found?) {
-            return Err(
-                taken(&format!("differs from its manifest: {difference}")).ending(Exit::Negative)
-            );
+            return Err(taken(&format!("differs from its manifest: {difference}")).ending(Exit::Negative));
         }
         folder.remove(MANIFEST)?;
         return write_head(folder, head).map(|()| earlier);

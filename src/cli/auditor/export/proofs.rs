@@ -27,9 +27,7 @@ impl ExportTrust {
     /// Returns the ordinal before which the cluster had no committee, as far as the trusted files show it.
     pub(crate) fn first_certified_closing(&self) -> u64 {
         let founded = self.foundings.iter().map(|it| it.committee.since.0).min();
-        founded
-            .filter(|_| self.genesis.committee().is_none())
-            .unwrap_or(1)
+        founded.filter(|_| self.genesis.committee().is_none()).unwrap_or(1)
     }
 
     /// Recounts a bundle, and returns its certified statement. Messages call the file `shown`.
@@ -41,15 +39,10 @@ impl ExportTrust {
             let proven = bundle.recount(checks, &genesis, self.foundings.clone())?;
             proven.check_log(checks).map(|()| proven)
         });
-        let files = VerifiedFiles {
-            verified: shown,
-            genesis: None,
-        };
+        let files = VerifiedFiles { verified: shown, genesis: None };
         let proven = proven.map_err(|error| match error {
             VerifyError::OtherGenesis { .. } => invalid(shown, "belongs to another cluster"),
-            error => files
-                .failure(error)
-                .noting(&format!("the file is {}", shown.display())),
+            error => files.failure(error).noting(&format!("the file is {}", shown.display())),
         })?;
         match Document::parse(proven.document()).is_ok_and(|it| it.space == self.space) {
             true => Ok(proven.decision().statement.clone()),
@@ -65,9 +58,7 @@ impl ExportTrust {
             // A founding can have replaced the committee that has signed it.
             let newest = epochs.newest().committee.epoch();
             if !Certificate::parse(envelope).is_ok_and(|it| it.epoch() < newest) {
-                epochs
-                    .advance(envelope)
-                    .map_err(refused("a change of the committee"))?;
+                epochs.advance(envelope).map_err(refused("a change of the committee"))?;
             }
         }
         Ok(epochs)
@@ -75,36 +66,19 @@ impl ExportTrust {
 }
 
 /// Verifies a certificate whose document was erased. Nothing then proves its space.
-pub(crate) fn certified(
-    epochs: &Epochs,
-    envelope: &[u8],
-    shown: &Path,
-) -> Result<Statement, Failure> {
+pub(crate) fn certified(epochs: &Epochs, envelope: &[u8], shown: &Path) -> Result<Statement, Failure> {
     let decision = epochs.verify(envelope).map_err(refused(shown.display()))?;
     Ok(decision.statement)
 }
 
 /// Fails if an item of the list of decisions differs from its certified statement.
 pub(crate) fn check_listed(listed: &Decision, certified: &Statement) -> Result<(), Failure> {
-    let said = (
-        *listed.proposal_id,
-        listed.round,
-        listed.index,
-        listed.closed_at.0,
-    );
-    let proven = (
-        certified.proposal,
-        certified.round,
-        certified.index.0,
-        certified.closed_at,
-    );
+    let said = (*listed.proposal_id, listed.round, listed.index, listed.closed_at.0);
+    let proven = (certified.proposal, certified.round, certified.index.0, certified.closed_at);
     if said == proven && listed.outcome == certified.outcome {
         return Ok(());
     }
-    let what = format!(
-        "the list of decisions differs from the certificate of {}",
-        certified.proposal
-    );
+    let what = format!("the list of decisions differs from the certificate of {}", certified.proposal);
     Err(Failure::say(Exit::Negative, what))
 }
 

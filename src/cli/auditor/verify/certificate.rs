@@ -54,12 +54,8 @@ pub(super) fn verify(
         files.check(&mut printed, |_| file.check_cluster(genesis))?;
     }
     let foundings = roots.foundings(genesis)?;
-    let mut epochs = files.check(&mut printed, |checks| {
-        first_committee(checks, genesis, foundings)
-    })?;
-    let file = files.check(&mut printed, |checks| {
-        file.map_err(|error| checks.fails("certificate", error))
-    })?;
+    let mut epochs = files.check(&mut printed, |checks| first_committee(checks, genesis, foundings))?;
+    let file = files.check(&mut printed, |checks| file.map_err(|error| checks.fails("certificate", error)))?;
     let later = in_order(&roots.committee_certificates)?;
     let decision = files.check(&mut printed, |checks| {
         for (path, envelope) in &later {
@@ -74,18 +70,13 @@ pub(super) fn verify(
     let statement = &decision.statement;
     let CertificateFile::DecisionFile(file) = &file else {
         let explanation = Explanation::of_statement(statement);
-        return printed.finish(
-            CertificateJson::of(&decision),
-            explain(&decision, &explanation),
-        );
+        return printed.finish(CertificateJson::of(&decision), explain(&decision, &explanation));
     };
     let explanation = match DecisionTexts::read(&file.document, &file.result) {
         Ok(texts) => Explanation::of_decision(statement, &texts, None),
         Err(error) => {
             let why = "this version of aegis cannot explain the result; a newer one may";
-            files.check(&mut printed, |checks| {
-                checks.lacks(format_args!("explanation: {why} ({error})"))
-            })?;
+            files.check(&mut printed, |checks| checks.lacks(format_args!("explanation: {why} ({error})")))?;
             Explanation::of_statement(statement)
         }
     };

@@ -48,21 +48,12 @@ impl CheckReporter for PrintedChecks<'_> {
 
 impl<'c> PrintedChecks<'c> {
     pub(super) const fn new(console: &'c mut Console) -> Self {
-        Self {
-            console,
-            is_silent: false,
-            within: None,
-            made: Vec::new(),
-            lacking: Vec::new(),
-        }
+        Self { console, is_silent: false, within: None, made: Vec::new(), lacking: Vec::new() }
     }
 
     /// Prints nothing. A failed check is still returned as an error.
     pub(super) fn silent(console: &'c mut Console) -> Self {
-        Self {
-            is_silent: true,
-            ..Self::new(console)
-        }
+        Self { is_silent: true, ..Self::new(console) }
     }
 
     pub(super) fn print(&mut self, check: Check) {
@@ -110,11 +101,7 @@ impl<'c> PrintedChecks<'c> {
     }
 
     /// Ends a successful verification. People see `text`, and programs get `found` next to the checks.
-    pub(super) fn finish(
-        self,
-        found: impl Serialize,
-        text: impl fmt::Display,
-    ) -> Result<(), Failure> {
+    pub(super) fn finish(self, found: impl Serialize, text: impl fmt::Display) -> Result<(), Failure> {
         self.console.line(format_args!("\n{text}"));
         self.console.json(&VerificationJson {
             valid: true,

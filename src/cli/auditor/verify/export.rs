@@ -5,8 +5,8 @@ use std::fmt::Display;
 use std::path::{Path, PathBuf};
 
 use aegis_answers::export::{
-    BUNDLE, CERTIFICATE, CHECKPOINT, COMMITTEES, DECISIONS, DOCUMENT, MANIFEST, Manifest, VOTES,
-    of_closing, of_proposal,
+    BUNDLE, CERTIFICATE, CHECKPOINT, COMMITTEES, DECISIONS, DOCUMENT, MANIFEST, Manifest, VOTES, of_closing,
+    of_proposal,
 };
 use aegis_answers::results::Decision;
 use aegis_answers::votes::VoteEntry;
@@ -62,12 +62,7 @@ pub(crate) fn verify_silently(
     genesis: Genesis,
     foundings: &[PathBuf],
 ) -> Result<VerifiedExport, Failure> {
-    check(
-        &mut PrintedChecks::silent(console),
-        folder,
-        genesis,
-        foundings,
-    )
+    check(&mut PrintedChecks::silent(console), folder, genesis, foundings)
 }
 
 fn check(
@@ -77,87 +72,50 @@ fn check(
     foundings: &[PathBuf],
 ) -> Result<VerifiedExport, Failure> {
     let manifest = check_manifest(folder)?;
-    holds(
-        printed,
-        format_args!("manifest: {} files have their digests", manifest.0.len()),
-    );
+    holds(printed, format_args!("manifest: {} files have their digests", manifest.0.len()));
     let head = folder.head()?;
     if head.cluster_id != genesis.cluster_id() {
-        let what = format!(
-            "the export belongs to cluster {}, but the genesis document to another one",
-            head.cluster_id
-        );
+        let what =
+            format!("the export belongs to cluster {}, but the genesis document to another one", head.cluster_id);
         return Err(Failure::say(Exit::Failed, what));
     }
-    let trust = ExportTrust {
-        foundings: trusted::read_foundings(foundings, &genesis)?,
-        genesis,
-        space: head.space_id,
-    };
+    let trust = ExportTrust { foundings: trusted::read_foundings(foundings, &genesis)?, genesis, space: head.space_id };
     let changes = folder.has(COMMITTEES).then(|| folder.lines(COMMITTEES));
     let epochs = changes.map(|changes| trust.epochs(&changes?)).transpose()?;
     let mut proven = check_proofs(folder, &manifest, &trust, epochs.as_ref())?;
-    let bundled = proven
-        .iter()
-        .filter(|(closing, _)| manifest.0.contains_key(&format!("{closing}{BUNDLE}")));
-    let ballots_roots =
-        BTreeMap::from_iter(bundled.map(|(closing, it)| (closing.clone(), it.ballots_root)));
+    let bundled = proven.iter().filter(|(closing, _)| manifest.0.contains_key(&format!("{closing}{BUNDLE}")));
+    let ballots_roots = BTreeMap::from_iter(bundled.map(|(closing, it)| (closing.clone(), it.ballots_root)));
     let recounted = ballots_roots.len();
     let only_certified = proven.len() - recounted;
-    holds(
-        printed,
-        format_args!("bundles: {recounted} give their certified results, and belong to the space"),
-    );
+    holds(printed, format_args!("bundles: {recounted} give their certified results, and belong to the space"));
 
     let (signed, unchecked) = check_ballots(folder, &manifest, &trust.genesis)?;
     if signed > 0 {
-        holds(
-            printed,
-            format_args!("ballots outside of bundles: {signed} have valid signatures"),
-        );
+        holds(printed, format_args!("ballots outside of bundles: {signed} have valid signatures"));
     }
 
     let (decisions, mut unproven) = (folder.lines::<Decision>(DECISIONS)?, 0);
     let lost = decisions.len() - folder.listed::<Decision>(DECISIONS)?.len();
     for listed in decisions {
-        match proven.remove(&of_closing(
-            *listed.proposal_id,
-            listed.ordinal,
-            listed.index,
-        )) {
+        match proven.remove(&of_closing(*listed.proposal_id, listed.ordinal, listed.index)) {
             Some(statement) => check_listed(&listed, &statement)?,
             None => unproven += 1,
         }
     }
-    holds(
-        printed,
-        "list of decisions: it agrees with the certificates",
-    );
+    holds(printed, "list of decisions: it agrees with the certificates");
     if let Some(epochs) = epochs.filter(|_| folder.has(CHECKPOINT)) {
         let checkpoint = check_checkpoint(&epochs, &folder.read(CHECKPOINT)?)?;
         let (size, signers) = (checkpoint.size, checkpoint.signed_by());
-        holds(
-            printed,
-            format_args!("checkpoint: {size} entries, signed by {signers}"),
-        );
+        holds(printed, format_args!("checkpoint: {size} entries, signed by {signers}"));
     }
     for (count, what) in [
         (
             only_certified,
             "erased decisions and those without ballots, whose outcome is certified, but not their count or space",
         ),
-        (
-            unproven,
-            "decisions without a certificate, which are the node's word",
-        ),
-        (
-            lost + proven.len(),
-            "decisions that the node no longer lists, as after a restore",
-        ),
-        (
-            unchecked,
-            "ballots that are hidden or lack their key, whose signatures were not checked",
-        ),
+        (unproven, "decisions without a certificate, which are the node's word"),
+        (lost + proven.len(), "decisions that the node no longer lists, as after a restore"),
+        (unchecked, "ballots that are hidden or lack their key, whose signatures were not checked"),
     ] {
         if count > 0 {
             printed.print(Check::Unproven(format!("{what}: {count}")));
@@ -180,19 +138,12 @@ fn check(
 }
 
 /// Returns the numbers of listed ballots with and without a key.
-fn check_ballots(
-    folder: ExportFolder<'_>,
-    manifest: &Manifest,
-    genesis: &Genesis,
-) -> Result<(usize, usize), Failure> {
+fn check_ballots(folder: ExportFolder<'_>, manifest: &Manifest, genesis: &Genesis) -> Result<(usize, usize), Failure> {
     let (mut signed, mut unchecked) = (0, 0);
     for name in manifest.0.keys().filter(|name| name.ends_with(VOTES)) {
         for vote in folder.lines::<VoteEntry>(name)? {
             if *name != of_proposal(*vote.proposal_id, VOTES) {
-                return Err(invalid(
-                    &folder.path(name),
-                    "has a ballot of another proposal",
-                ));
+                return Err(invalid(&folder.path(name), "has a ballot of another proposal"));
             }
             match check_ballot(&vote, genesis)? {
                 true => signed += 1,
@@ -205,11 +156,9 @@ fn check_ballots(
 
 fn check_manifest(folder: ExportFolder<'_>) -> Result<Manifest, Failure> {
     let Some(manifest) = folder.manifest()? else {
-        let what = format!(
-            "{} has no {MANIFEST}, so it is no finished export",
-            folder.0.display()
-        );
-        return Err(Failure::say(Exit::Failed, what).advise("`aegis space export` continues an unfinished one, and --bundle verifies each of its bundles"));
+        let what = format!("{} has no {MANIFEST}, so it is no finished export", folder.0.display());
+        return Err(Failure::say(Exit::Failed, what)
+            .advise("`aegis space export` continues an unfinished one, and --bundle verifies each of its bundles"));
     };
     match manifest.difference(&folder.digests()?) {
         Some(difference) => Err(Failure::say(Exit::Negative, difference)),
@@ -239,15 +188,8 @@ fn check_proofs(
             return Err(invalid(&path, "proves another decision than its name says"));
         }
         let document = of_proposal(statement.proposal, DOCUMENT);
-        if manifest
-            .0
-            .get(&document)
-            .is_some_and(|found| *found != statement.proposal_digest)
-        {
-            return Err(invalid(
-                &folder.path(&document),
-                "is not the certified document",
-            ));
+        if manifest.0.get(&document).is_some_and(|found| *found != statement.proposal_digest) {
+            return Err(invalid(&folder.path(&document), "is not the certified document"));
         }
         proven.insert(closing.to_owned(), statement);
     }

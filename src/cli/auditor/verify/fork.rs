@@ -54,9 +54,7 @@ pub(super) fn verify(
     roots: &TrustRoots,
 ) -> Result<(), Failure> {
     let (file, foundings) = (read(files.verified)?, roots.foundings(genesis)?);
-    let first = files.check(&mut printed, |checks| {
-        first_committee(checks, genesis, foundings)
-    })?;
+    let first = files.check(&mut printed, |checks| first_committee(checks, genesis, foundings))?;
     let known = roots.with_later_committees(first)?;
     let fork = files.check(&mut printed, |checks| verify_fork(checks, &known, &file))?;
     let found = ForkJson::of(&fork, &known);

@@ -34,32 +34,16 @@ pub(super) fn verify(
     foundings: &[PathBuf],
 ) -> Result<(), Failure> {
     let foundings = trusted::read_foundings(foundings, genesis)?;
-    let file = std::fs::read(files.verified).map_err(Failure::context(format!(
-        "cannot read {}",
-        files.verified.display()
-    )))?;
-    let minutes = files.check(&mut printed, |checks| {
-        ProvenMinutes::verify(checks, &file, genesis, &foundings)
-    })?;
+    let file =
+        std::fs::read(files.verified).map_err(Failure::context(format!("cannot read {}", files.verified.display())))?;
+    let minutes = files.check(&mut printed, |checks| ProvenMinutes::verify(checks, &file, genesis, &foundings))?;
     let (meeting, attendees) = (&minutes.replay.meeting, &minutes.replay.attendees);
     let found = MinutesJson {
         meeting_id: meeting.id,
-        signers: meeting
-            .minutes
-            .iter()
-            .flat_map(|draft| &draft.signers)
-            .collect(),
-        attendees: attendees
-            .iter()
-            .filter(|(_, it)| !it.times.is_empty())
-            .map(|(id, _)| id)
-            .collect(),
+        signers: meeting.minutes.iter().flat_map(|draft| &draft.signers).collect(),
+        attendees: attendees.iter().filter(|(_, it)| !it.times.is_empty()).map(|(id, _)| id).collect(),
         proxies: minutes.proxies.iter().cloned().map(Into::into).collect(),
-        statements: minutes
-            .votes
-            .iter()
-            .map(|vote| &vote.decision().statement)
-            .collect(),
+        statements: minutes.votes.iter().map(|vote| &vote.decision().statement).collect(),
     };
     let proxies = minutes.proxies.len();
     let signers: Vec<_> = found.signers.iter().map(|id| name(&minutes, id)).collect();
@@ -81,14 +65,8 @@ pub(super) fn verify(
         );
     }
     parts.extend(minutes.votes.iter().map(|vote| describe(&minutes, vote)));
-    for text in minutes
-        .texts
-        .iter()
-        .filter(|text| text.subject != NAME_SUBJECT)
-    {
-        let lines = without_salt(&text.text)
-            .lines()
-            .map(|line| format!("\n  {}", plain(line)));
+    for text in minutes.texts.iter().filter(|text| text.subject != NAME_SUBJECT) {
+        let lines = without_salt(&text.text).lines().map(|line| format!("\n  {}", plain(line)));
         parts.push(format!(
             "{}, by {}:{}",
             plain(&text.subject),
@@ -100,14 +78,8 @@ pub(super) fn verify(
 }
 
 fn name(minutes: &ProvenMinutes, id: &AgentId) -> String {
-    let name = minutes
-        .texts
-        .iter()
-        .find(|text| text.member == *id && text.subject == NAME_SUBJECT);
-    name.map_or_else(
-        || id.to_string(),
-        |name| format!("{} ({id})", plain(without_salt(&name.text))),
-    )
+    let name = minutes.texts.iter().find(|text| text.member == *id && text.subject == NAME_SUBJECT);
+    name.map_or_else(|| id.to_string(), |name| format!("{} ({id})", plain(without_salt(&name.text))))
 }
 
 fn describe(minutes: &ProvenMinutes, vote: &ProvenBundle) -> String {
@@ -116,54 +88,27 @@ fn describe(minutes: &ProvenMinutes, vote: &ProvenBundle) -> String {
         |_| Explanation::of_statement(statement),
         |texts| Explanation::of_decision(statement, &texts, None),
     );
-    let lot = minutes
-        .replay
-        .meeting
-        .lots
-        .get(&statement.proposal)
-        .and_then(|lot| {
-            let (chair, witness) = (
-                name(minutes, &lot.chair),
-                name(minutes, lot.witness.as_ref()?),
-            );
-            Some(format!(
-                "\nBy lot, recorded by {chair} and {witness}: {}",
-                OptionLabels::of_document(vote.document().as_bytes())
-                    .names(&lot.winners)
-                    .join(", ")
-            ))
-        });
+    let lot = minutes.replay.meeting.lots.get(&statement.proposal).and_then(|lot| {
+        let (chair, witness) = (name(minutes, &lot.chair), name(minutes, lot.witness.as_ref()?));
+        Some(format!(
+            "\nBy lot, recorded by {chair} and {witness}: {}",
+            OptionLabels::of_document(vote.document().as_bytes()).names(&lot.winners).join(", ")
+        ))
+    });
     let wording = wording(minutes, vote).unwrap_or_default();
-    format!(
-        "{}{wording}{}",
-        to_text(&explanation),
-        lot.unwrap_or_default()
-    )
+    format!("{}{wording}{}", to_text(&explanation), lot.unwrap_or_default())
 }
 
 /// Quotes the text of a vote, and names the candidates that its copy has added.
 fn wording(minutes: &ProvenMinutes, vote: &ProvenBundle) -> Option<String> {
     let document = Document::read(vote.document()).ok()?;
-    let mut text = String::from_iter(
-        document
-            .description
-            .lines()
-            .map(|line| format!("\n  | {}", plain(line))),
-    );
+    let mut text = String::from_iter(document.description.lines().map(|line| format!("\n  | {}", plain(line))));
     let settings = ProposalSettings::read(document.settings.as_deref(), Level::LATEST).ok()?;
     if let Some(earlier) = settings.links.narrows {
         let labels = |it: &ProvenBundle| OptionLabels::of_document(it.document().as_bytes());
-        let remark = match minutes
-            .votes
-            .iter()
-            .find(|it| it.decision().statement.proposal == earlier)
-        {
-            Some(earlier) => {
-                added_candidates(&labels(earlier), &labels(vote)).map(|it| it.to_string())
-            }
-            None => Some(format!(
-                "The file lacks {earlier}, so it cannot show whether candidates were added."
-            )),
+        let remark = match minutes.votes.iter().find(|it| it.decision().statement.proposal == earlier) {
+            Some(earlier) => added_candidates(&labels(earlier), &labels(vote)).map(|it| it.to_string()),
+            None => Some(format!("The file lacks {earlier}, so it cannot show whether candidates were added.")),
         };
         text.extend(remark.map(|it| format!("\n{}", plain(&it))));
     }

@@ -21,8 +21,8 @@ use aegis_client::trusted;
 use aegis_crypto::{Certificate, Digest};
 use aegis_ledger::{Founding, Genesis, Name, SpaceId};
 use aegis_verify::{
-    Anchor, CertificateFile, CheckpointFault, CommitteeChain, DecisionFile, DemandedRule,
-    EpochError, Epochs, FormError, Pin, SignedCheckpoint, verify_checkpoint,
+    Anchor, CertificateFile, CheckpointFault, CommitteeChain, DecisionFile, DemandedRule, EpochError, Epochs,
+    FormError, Pin, SignedCheckpoint, verify_checkpoint,
 };
 use clap::parser::ValueSource;
 use clap::{ArgMatches, Args};
@@ -94,9 +94,7 @@ pub(crate) struct VerifyArgs {
 impl VerifyArgs {
     /// Ignores the variable of `--genesis` if the command line names the trusted cluster in another way.
     pub(crate) fn prefer_typed_anchor(&mut self, matches: &ArgMatches) {
-        if self.has_other_anchor()
-            && matches.value_source("genesis") == Some(ValueSource::EnvVariable)
-        {
+        if self.has_other_anchor() && matches.value_source("genesis") == Some(ValueSource::EnvVariable) {
             self.roots.genesis = None;
         }
     }
@@ -106,19 +104,13 @@ impl VerifyArgs {
     }
 
     fn files<'f>(&'f self, verified: &'f Path) -> VerifiedFiles<'f> {
-        VerifiedFiles {
-            verified,
-            genesis: self.roots.genesis.as_deref(),
-        }
+        VerifiedFiles { verified, genesis: self.roots.genesis.as_deref() }
     }
 
     /// The rule that `--rule` demands. Without a trusted cluster, anybody could have made a rule of that name.
     fn demanded_rule(&self, pin: Pin<'_>) -> Result<Option<DemandedRule>, Failure> {
         if self.rule.is_some() && pin.cluster().is_none() {
-            return Err(Failure::say(
-                Exit::Usage,
-                "--rule needs --genesis or --cluster-id",
-            ));
+            return Err(Failure::say(Exit::Usage, "--rule needs --genesis or --cluster-id"));
         }
         Ok(self.rule.clone().map(|name| DemandedRule {
             space: self.rule_space.clone(),
@@ -188,10 +180,7 @@ impl TrustRoots {
 
 pub(crate) fn run(context: &mut Context<'_>, args: &VerifyArgs) -> Result<(), Failure> {
     if args.cluster_id.is_some() && args.roots.genesis.is_some() {
-        return Err(Failure::say(
-            Exit::Usage,
-            "--cluster-id cannot be used with --genesis",
-        ));
+        return Err(Failure::say(Exit::Usage, "--cluster-id cannot be used with --genesis"));
     }
     let pinned = args.roots.genesis()?;
     let printed = PrintedChecks::new(&mut context.console);
@@ -202,22 +191,12 @@ pub(crate) fn run(context: &mut Context<'_>, args: &VerifyArgs) -> Result<(), Fa
         return export::verify(printed, dir, genesis.clone(), &args.roots.accept_founding);
     }
     if let (Some(file), Some(genesis)) = (&args.minutes, &pinned) {
-        return minutes::verify(
-            printed,
-            args.files(file),
-            genesis,
-            &args.roots.accept_founding,
-        );
+        return minutes::verify(printed, args.files(file), genesis, &args.roots.accept_founding);
     }
     match (&args.file, &args.bundle) {
         (_, Some(bundle)) => verify_bundle(printed, args, bundle, pinned),
-        (Some(file), None) if pinned.is_some() || args.has_other_anchor() => {
-            verify_file(printed, args, file, pinned)
-        }
-        _ => Err(Failure::say(
-            Exit::Usage,
-            "--genesis is missing: name the genesis document, from someone you trust",
-        )),
+        (Some(file), None) if pinned.is_some() || args.has_other_anchor() => verify_file(printed, args, file, pinned),
+        _ => Err(Failure::say(Exit::Usage, "--genesis is missing: name the genesis document, from someone you trust")),
     }
 }
 
@@ -272,12 +251,7 @@ fn verify_bundle(
         (None, None) => Pin::None,
     };
     let (foundings, rule) = (&args.roots.accept_founding, args.demanded_rule(pin)?);
-    let demands = recount::Demands {
-        rule,
-        anchor,
-        bodies: &args.with,
-        body_foundings: &args.with_founding,
-    };
+    let demands = recount::Demands { rule, anchor, bodies: &args.with, body_foundings: &args.with_founding };
     recount::verify(printed, args.files(bundle), pin, foundings, &demands)
 }
 
@@ -289,8 +263,7 @@ pub(crate) fn proof_path(bundle: &Path) -> PathBuf {
 fn read_anchor(path: &Path) -> Result<Anchor, Failure> {
     Anchor::parse(&trusted::read(path)?).ok_or_else(|| {
         let what = format!("{} is not an anchor", path.display());
-        Failure::say(Exit::Failed, what)
-            .advise("use the unchanged output of `aegis committee keys --post-quantum`")
+        Failure::say(Exit::Failed, what).advise("use the unchanged output of `aegis committee keys --post-quantum`")
     })
 }
 
@@ -300,10 +273,7 @@ pub(crate) fn decision_file(
     bundle: &Path,
     foundings: &[PathBuf],
 ) -> Result<DecisionFile, Failure> {
-    let files = VerifiedFiles {
-        verified: bundle,
-        genesis: None,
-    };
+    let files = VerifiedFiles { verified: bundle, genesis: None };
     recount::decision_file(PrintedChecks::silent(console), files, foundings)
 }
 
@@ -314,9 +284,7 @@ pub(crate) fn check_checkpoint(epochs: &Epochs, note: &[u8]) -> Result<SignedChe
 
 pub(crate) fn checkpoint_failure(fault: CheckpointFault) -> Failure {
     match fault {
-        CheckpointFault::Epoch(EpochError::Unknown { epoch, newest }) => {
-            unknown_epoch("checkpoint", epoch, newest)
-        }
+        CheckpointFault::Epoch(EpochError::Unknown { epoch, newest }) => unknown_epoch("checkpoint", epoch, newest),
         fault => {
             let fault = anyhow::Error::new(fault).context("the checkpoint");
             Failure::new(Exit::Negative, fault)
@@ -336,8 +304,5 @@ fn in_order(paths: &[PathBuf]) -> Result<Vec<(&Path, Vec<u8>)>, Failure> {
         found.push((epoch, path.as_path(), envelope));
     }
     found.sort_by_key(|(epoch, ..)| *epoch);
-    Ok(found
-        .into_iter()
-        .map(|(_, path, envelope)| (path, envelope))
-        .collect())
+    Ok(found.into_iter().map(|(_, path, envelope)| (path, envelope)).collect())
 }

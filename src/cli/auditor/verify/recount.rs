@@ -5,9 +5,7 @@ use std::path::{Path, PathBuf};
 use aegis_client::trusted;
 use aegis_explain::{DecisionTexts, Explanation};
 use aegis_ledger::{Founding, Genesis, Outcome, Statement};
-use aegis_verify::{
-    Anchor, Approvers, BundleFile, DecisionFile, DemandedRule, Pin, ProvenBundle, check_bodies,
-};
+use aegis_verify::{Anchor, Approvers, BundleFile, DecisionFile, DemandedRule, Pin, ProvenBundle, check_bodies};
 use serde::Serialize;
 
 use super::checks::PrintedChecks;
@@ -48,22 +46,17 @@ pub(super) fn verify(
     files.check(&mut printed, |checks| proven.check_log(checks))?;
     if let Some(anchor) = &demands.anchor {
         let proof = trusted::read(&super::proof_path(files.verified)).map_err(|error| {
-            let advice =
-                "`aegis proposal bundle --post-quantum` writes the proof next to the bundle";
+            let advice = "`aegis proposal bundle --post-quantum` writes the proof next to the bundle";
             printed.fail(Failure::from(error).ending(Exit::Negative).advise(advice))
         })?;
-        files.check(&mut printed, |checks| {
-            proven.check_anchor(checks, anchor, &proof)
-        })?;
+        files.check(&mut printed, |checks| proven.check_anchor(checks, anchor, &proof))?;
     }
     if !demands.bodies.is_empty() {
         let foundings = [foundings, demands.body_foundings].concat();
         let bodies = demands.bodies.iter();
         let bodies = bodies.map(|path| recount_body(&mut printed, path, &foundings));
         let bodies: Vec<_> = bodies.collect::<Result<_, _>>()?;
-        files.check(&mut printed, |checks| {
-            check_bodies(checks, &proven, &bodies)
-        })?;
+        files.check(&mut printed, |checks| check_bodies(checks, &proven, &bodies))?;
     }
     if let Some(rule) = &demands.rule {
         files.check(&mut printed, |checks| rule.check(checks, &proven))?;
@@ -108,29 +101,18 @@ fn recount(
     pin: Pin<'_>,
     foundings: &[PathBuf],
 ) -> Result<ProvenBundle, Failure> {
-    recount_with(printed, files, pin, |genesis| {
-        Ok(trusted::read_foundings(foundings, genesis)?)
-    })
+    recount_with(printed, files, pin, |genesis| Ok(trusted::read_foundings(foundings, genesis)?))
 }
 
 /// Recounts the bundle of a body. Its cluster needs no pin, since the body's ballot names it. `foundings` can belong to any
 /// cluster.
-fn recount_body(
-    printed: &mut PrintedChecks<'_>,
-    path: &Path,
-    foundings: &[PathBuf],
-) -> Result<ProvenBundle, Failure> {
-    let files = VerifiedFiles {
-        verified: path,
-        genesis: None,
-    };
+fn recount_body(printed: &mut PrintedChecks<'_>, path: &Path, foundings: &[PathBuf]) -> Result<ProvenBundle, Failure> {
+    let files = VerifiedFiles { verified: path, genesis: None };
     let signed = foundings.iter().map(|file| trusted::read_founding(file));
     let signed: Vec<_> = signed.collect::<Result<_, _>>()?;
     printed.within = Some(path.display().to_string());
     let proven = recount_with(printed, files, Pin::None, |genesis| {
-        let own = signed
-            .iter()
-            .flat_map(|file| Founding::read(genesis, &file.statements));
+        let own = signed.iter().flat_map(|file| Founding::read(genesis, &file.statements));
         Ok(own.collect())
     });
     printed.within = None;
@@ -150,9 +132,7 @@ fn recount_with(
         Ok((bundle, genesis))
     })?;
     let foundings = foundings(&genesis)?;
-    files.check(printed, |checks| {
-        bundle.recount(checks, &genesis, foundings)
-    })
+    files.check(printed, |checks| bundle.recount(checks, &genesis, foundings))
 }
 
 /// Describes what the result is based on.
@@ -161,8 +141,7 @@ fn rests_on(statement: &Statement, pin: Pin<'_>, lacks_any: bool) -> String {
     let is_told = matches!(statement.outcome, Outcome::Cancelled | Outcome::Expired);
     if is_told {
         let outcome = statement.outcome.as_str();
-        let words =
-            format!("\n\nOnly the certificate proves that it was {outcome}, and not the ballots.");
+        let words = format!("\n\nOnly the certificate proves that it was {outcome}, and not the ballots.");
         text.push_str(&words);
     }
     let computed = if lacks_any {

@@ -16,21 +16,17 @@ use std::os::fd::AsRawFd as _;
 use std::thread;
 
 use aegis_answers::bundle::{
-    Bundle, BundleAuditEntry, BundleBallot, BundleCheckpoint, BundleElector, BundleEvidence,
-    BundleKey, BundleOmission,
+    Bundle, BundleAuditEntry, BundleBallot, BundleCheckpoint, BundleElector, BundleEvidence, BundleKey, BundleOmission,
 };
 use aegis_crypto::claims::{AgentType, RegistrationClaims, VoteClaims};
 use aegis_crypto::merkle::{Frontier, leaf_hash, node_hash};
 use aegis_crypto::note::{CheckpointBody, Note, NoteKey, signed_text};
-use aegis_crypto::{
-    Certificate, Committee, Digest, Hasher, Jwk, NumberText, SeatNo, SecretKey, Typ, certificate,
-    jws,
-};
+use aegis_crypto::{Certificate, Committee, Digest, Hasher, Jwk, NumberText, SeatNo, SecretKey, Typ, certificate, jws};
 use aegis_ledger::{
-    AuditEntry, Category, Choice, ClosingRecord, EvidenceKind, FrozenTerms, FullResult, Genesis,
-    GenesisDocument, GenesisSeat, LedgerTime, Level, LogIndex, NextCommittee, Ordinal, Outcome,
-    Policy, Ppb, ProposalNo, Record as _, Recount, RecountTerms, Recounted, SeatRecord,
-    SignedBallot, Statement, Tally, VotingTerms, initial_policies_digest, objections_digest,
+    AuditEntry, Category, Choice, ClosingRecord, EvidenceKind, FrozenTerms, FullResult, Genesis, GenesisDocument,
+    GenesisSeat, LedgerTime, Level, LogIndex, NextCommittee, Ordinal, Outcome, Policy, Ppb, ProposalNo, Record as _,
+    Recount, RecountTerms, Recounted, SeatRecord, SignedBallot, Statement, Tally, VotingTerms, initial_policies_digest,
+    objections_digest,
 };
 use tempfile::TempDir;
 
@@ -75,10 +71,9 @@ pub(crate) fn genesis(seats: u8) -> Genesis {
 
 /// The seats with the keys of these seeds.
 fn seats(seeds: &[u8]) -> Vec<SeatRecord> {
-    let seats = seeds.iter().map(|seed| SeatRecord {
-        name: format!("node-{}", seed - SEATS + 1).parse().unwrap(),
-        public_key: jwk(*seed),
-    });
+    let seats = seeds
+        .iter()
+        .map(|seed| SeatRecord { name: format!("node-{}", seed - SEATS + 1).parse().unwrap(), public_key: jwk(*seed) });
     seats.collect()
 }
 
@@ -88,11 +83,8 @@ fn certify(epoch: u64, seeds: &[u8], statement: &Statement) -> String {
     let committee = Committee::new(epoch, keys).unwrap();
     let (text, sequence) = (statement.to_canonical(), statement.ordinal.0);
     let signed = certificate::signed_bytes(epoch, 0, sequence, &text);
-    let signatures: BTreeMap<_, _> = seeds
-        .iter()
-        .zip(0..)
-        .map(|(seed, seat)| (SeatNo(seat), secret(*seed).sign(&signed)))
-        .collect();
+    let signatures: BTreeMap<_, _> =
+        seeds.iter().zip(0..).map(|(seed, seat)| (SeatNo(seat), secret(*seed).sign(&signed))).collect();
     let certificate = Certificate::assemble(&committee, 0, sequence, text, signatures).unwrap();
     certificate.to_envelope(&committee)
 }
@@ -126,8 +118,7 @@ fn statement(genesis: &Genesis, ordinal: u64) -> Statement {
     }
 }
 
-const DOCUMENT: &str =
-    r#"{"content":{},"description":"","title":"Lunch","type":"decision","voting_period_s":57}"#;
+const DOCUMENT: &str = r#"{"content":{},"description":"","title":"Lunch","type":"decision","voting_period_s":57}"#;
 
 fn voter(number: u8) -> String {
     format!("a{number:03}")
@@ -152,11 +143,7 @@ fn attested(genesis: &Genesis, agent_id: String, key: &SecretKey, weight: u64) -
         iat: None,
     };
     let sign = |key| Some(jws::sign(Typ::REGISTRATION, key, &claims).unwrap());
-    BundleKey {
-        public_key: key.public().into(),
-        attestation: sign(&secret(REGISTRAR)),
-        proof: sign(key),
-    }
+    BundleKey { public_key: key.public().into(), attestation: sign(&secret(REGISTRAR)), proof: sign(key) }
 }
 
 fn ballot(genesis: &Genesis, digest: Digest, number: u8, choice: Choice) -> String {
@@ -282,12 +269,7 @@ fn bundle() -> Bundle {
         .bytes(evidence[0].other.as_ref().unwrap().as_bytes())
         .u64(1_800_000_020_000)
         .finish();
-    Bundle {
-        electorate,
-        ballots,
-        evidence,
-        ..approved(&genesis, &terms, &recount.finish(&found), certified)
-    }
+    Bundle { electorate, ballots, evidence, ..approved(&genesis, &terms, &recount.finish(&found), certified) }
 }
 
 /// The terms of the first round.
@@ -305,12 +287,7 @@ fn terms(genesis: &Genesis, frozen: FrozenTerms) -> RecountTerms {
 }
 
 /// The bundle of an approved proposal, still without its ballots, electors and evidence.
-fn approved(
-    genesis: &Genesis,
-    terms: &RecountTerms,
-    recounted: &Recounted,
-    evidence: Digest,
-) -> Bundle {
+fn approved(genesis: &Genesis, terms: &RecountTerms, recounted: &Recounted, evidence: Digest) -> Bundle {
     let frozen = &terms.frozen;
     let mut statement = Statement {
         ballots_count: recounted.ballots_count,
@@ -395,12 +372,7 @@ fn published(genesis: &Genesis, entry: Digest, signers: u8) -> BundleCheckpoint 
     let before = node_hash(&leaf(Digest::of("entry 0")), &leaf(Digest::of("entry 1")));
     let root = node_hash(&before, &leaf(entry));
     let origin = format!("aegis/{}", genesis.cluster_id());
-    let lines = [
-        "incarnation 0",
-        "epoch 0",
-        "ordinal 1",
-        &format!("chain {}", Digest::of("chain")),
-    ];
+    let lines = ["incarnation 0", "epoch 0", "ordinal 1", &format!("chain {}", Digest::of("chain"))];
     let body = CheckpointBody::new(origin.clone(), 3, root, lines.map(str::to_owned).into());
     let body = body.unwrap();
     let signatures = (0..signers).map(|seat| {
@@ -410,10 +382,7 @@ fn published(genesis: &Genesis, entry: Digest, signers: u8) -> BundleCheckpoint 
         note_key.line(&key.sign(&signed_text(&body)))
     });
     let note = Note::new(body.to_text(), signatures.collect()).unwrap();
-    BundleCheckpoint {
-        note: note.to_text(),
-        proof: vec![before],
-    }
+    BundleCheckpoint { note: note.to_text(), proof: vec![before] }
 }
 
 /// A temporary folder with the genesis document and other test files.
@@ -480,17 +449,11 @@ fn a_recount_of_a_bundle_prints_every_check() {
 fn contested() -> Bundle {
     let genesis = genesis(4);
     let jws = ballot(&genesis, frozen(5).voting_digest, 5, Choice::Against);
-    let omitted = [1, 2].map(|seat| BundleOmission {
-        seat,
-        jws: jws.clone(),
-        key: key_of(&genesis, 5),
-    });
+    let omitted = [1, 2].map(|seat| BundleOmission { seat, jws: jws.clone(), key: key_of(&genesis, 5) });
     let mut bundle = bundle();
     let certificate = Certificate::parse(bundle.certificate.as_bytes()).unwrap();
     let statement = Statement::parse(certificate.statement()).unwrap();
-    let shown = omitted
-        .iter()
-        .map(|one| (SeatNo(one.seat), one.jws.as_str()));
+    let shown = omitted.iter().map(|one| (SeatNo(one.seat), one.jws.as_str()));
     let statement = statement.contested(objections_digest(shown));
     bundle.certificate = certify(0, &[100, 101, 102, 103], &statement);
     bundle.omitted = omitted.into();
@@ -532,10 +495,7 @@ fn the_omitted_ballots_of_a_contested_closing_are_checked() {
     bare.omitted.clear();
     let (exit, out, _) = verify(&text(&bare));
     assert_eq!(exit, Exit::Done);
-    assert!(
-        out.contains("-    omitted ballots: the bundle does not contain"),
-        "{out}"
-    );
+    assert!(out.contains("-    omitted ballots: the bundle does not contain"), "{out}");
     refused("omitted ballots", "is not contested", |bundle| {
         bundle.omitted = contested().omitted;
     });
@@ -598,8 +558,7 @@ fn evidence_without_an_effect_on_the_count_is_not_checked() {
 
 #[test]
 fn the_order_of_a_bundles_fields_does_not_matter() {
-    let whole: BTreeMap<String, serde_json::Value> =
-        serde_json::from_str(&text(&bundle())).unwrap();
+    let whole: BTreeMap<String, serde_json::Value> = serde_json::from_str(&text(&bundle())).unwrap();
     let sorted = serde_json::to_string(&whole).unwrap();
     assert!(sorted.starts_with(r#"{"audit_entry""#));
     let (exit, out, err) = verify(&sorted);
@@ -635,13 +594,9 @@ fn each_altered_part_of_a_bundle_fails_a_check() {
     refused("genesis", "cluster ", |bundle| {
         bundle.genesis = bundle.genesis.replace("trial", "other");
     });
-    refused(
-        "certificate",
-        "not a certificate of the committee",
-        |bundle| {
-            bundle.certificate = certify(0, &[110, 111, 112, 113], &statement(&genesis, 1));
-        },
-    );
+    refused("certificate", "not a certificate of the committee", |bundle| {
+        bundle.certificate = certify(0, &[110, 111, 112, 113], &statement(&genesis, 1));
+    });
     refused("document", "document's digest", |bundle| {
         bundle.document = bundle.document.replace("Lunch", "Dinner");
     });
@@ -673,13 +628,9 @@ fn each_altered_part_of_a_bundle_fails_a_check() {
     refused("ballots", "there is no attestation", |bundle| {
         bundle.ballots[2].key.attestation = None;
     });
-    refused(
-        "ballots",
-        "the attestation has a002 as its `agent_id`, expected a003",
-        |bundle| {
-            bundle.ballots[2].key = bundle.ballots[1].key.clone();
-        },
-    );
+    refused("ballots", "the attestation has a002 as its `agent_id`, expected a003", |bundle| {
+        bundle.ballots[2].key = bundle.ballots[1].key.clone();
+    });
     refused("ballots", "ballot 3 does not count", |bundle| {
         let jws = &mut bundle.ballots[2].jws;
         let (rest, signature) = jws.rsplit_once('.').unwrap();
@@ -712,32 +663,14 @@ fn each_altered_part_of_a_bundle_fails_a_check() {
     refused("evidence", "is not valid: there is no ballot 9", |bundle| {
         bundle.evidence[0].ballot = 9;
     });
-    let entry = |alter: fn(&mut BundleAuditEntry)| {
-        move |bundle: &mut Bundle| alter(&mut bundle.audit_entry)
-    };
-    refused(
-        "audit entry",
-        "entry's number is 3",
-        entry(|entry| entry.seq = 3),
-    );
-    refused(
-        "audit entry",
-        "entry's payload",
-        entry(|entry| entry.payload = Digest::ZERO),
-    );
-    refused(
-        "audit entry",
-        "hash of the entry's content",
-        entry(|entry| entry.previous = Digest::ZERO),
-    );
-    refused(
-        "checkpoint",
-        "2 seats of epoch 0 have signed it, but a quorum is 3",
-        |bundle| {
-            let hash = bundle.audit_entry.hash;
-            bundle.checkpoint = Some(published(&genesis, hash, 2));
-        },
-    );
+    let entry = |alter: fn(&mut BundleAuditEntry)| move |bundle: &mut Bundle| alter(&mut bundle.audit_entry);
+    refused("audit entry", "entry's number is 3", entry(|entry| entry.seq = 3));
+    refused("audit entry", "entry's payload", entry(|entry| entry.payload = Digest::ZERO));
+    refused("audit entry", "hash of the entry's content", entry(|entry| entry.previous = Digest::ZERO));
+    refused("checkpoint", "2 seats of epoch 0 have signed it, but a quorum is 3", |bundle| {
+        let hash = bundle.audit_entry.hash;
+        bundle.checkpoint = Some(published(&genesis, hash, 2));
+    });
     refused("checkpoint", "signatures are not valid", |bundle| {
         let note = &mut bundle.checkpoint.as_mut().unwrap().note;
         *note = note.replace("\nordinal 1\n", "\nordinal 2\n");
@@ -756,23 +689,11 @@ fn a_malformed_bundle_and_an_unreadable_file_have_different_errors() {
     for (bundle, expected) in [
         ("{}", "missing field `version`"),
         ("[", "is not a bundle"),
-        (
-            &text(&bundle()).replacen(r#""version":"1""#, r#""version":"2""#, 1),
-            "version 2",
-        ),
-        (
-            &text(&bundle()).replacen('{', r#"{"extra":1,"#, 1),
-            "(/extra): unknown field",
-        ),
+        (&text(&bundle()).replacen(r#""version":"1""#, r#""version":"2""#, 1), "version 2"),
+        (&text(&bundle()).replacen('{', r#"{"extra":1,"#, 1), "(/extra): unknown field"),
         (&format!("{} 1", text(&bundle())), "trailing characters"),
-        (
-            &text(&bundle()).replacen('{', r#"{"ballots":[],"#, 1),
-            "the member occurs twice",
-        ),
-        (
-            &text(&bundle()).replacen(r#""credits":"100""#, r#""credits":100"#, 1),
-            "(/electorate/0/credits): expected",
-        ),
+        (&text(&bundle()).replacen('{', r#"{"ballots":[],"#, 1), "the member occurs twice"),
+        (&text(&bundle()).replacen(r#""credits":"100""#, r#""credits":100"#, 1), "(/electorate/0/credits): expected"),
         (
             &text(&bundle()).replacen(r#""figure":"0""#, r#""figure":"00""#, 1),
             "(/evidence/0/figure): expected a number as a decimal string",
@@ -810,20 +731,11 @@ fn a_proposal_cancelled_before_voting_has_no_count() {
     let (exit, out, err) = verify(&text(&cancelled()));
     assert_eq!(exit, Exit::Done, "{out}{err}");
     assert!(out.contains("ok   count: voting never opened"), "{out}");
-    assert!(
-        out.contains("-    checkpoint: the bundle has none (none yet)"),
-        "{out}"
-    );
-    let with_ballots = Bundle {
-        ballots: bundle().ballots,
-        ..cancelled()
-    };
+    assert!(out.contains("-    checkpoint: the bundle has none (none yet)"), "{out}");
+    let with_ballots = Bundle { ballots: bundle().ballots, ..cancelled() };
     let (exit, _, err) = verify(&text(&with_ballots));
     assert_eq!(exit, Exit::Negative);
-    assert!(
-        err.contains("voting never opened, but the bundle has ballots"),
-        "{err}"
-    );
+    assert!(err.contains("voting never opened, but the bundle has ballots"), "{err}");
 }
 
 #[test]
@@ -843,23 +755,11 @@ fn a_certificate_is_verified_with_only_the_genesis_document() {
         assert!(out.contains("prop_7 is cancelled"), "{out}");
         assert!(out.contains("It does not prove"), "{out}");
     }
-    let other = Statement {
-        cluster: Digest::ZERO,
-        ..statement(&genesis, 1)
-    };
+    let other = Statement { cluster: Digest::ZERO, ..statement(&genesis, 1) };
     for (envelope, expected) in [
-        (
-            whole.replacen("\"sig\":\"", "\"sig\":\"A", 1),
-            "not a certificate of the committee",
-        ),
-        (
-            certify(0, &[100, 101, 102], &statement(&genesis, 1)),
-            "exactly a quorum of 3",
-        ),
-        (
-            certify(0, &[110, 101, 102, 103], &statement(&genesis, 1)),
-            "sits in no seat",
-        ),
+        (whole.replacen("\"sig\":\"", "\"sig\":\"A", 1), "not a certificate of the committee"),
+        (certify(0, &[100, 101, 102], &statement(&genesis, 1)), "exactly a quorum of 3"),
+        (certify(0, &[110, 101, 102, 103], &statement(&genesis, 1)), "sits in no seat"),
     ] {
         let (exit, out, err) = verify(&envelope);
         assert_eq!(exit, Exit::Negative, "{out}");
@@ -869,10 +769,7 @@ fn a_certificate_is_verified_with_only_the_genesis_document() {
     // These files are not forged, and the error says which file to use instead.
     for (envelope, expected) in [
         (format!("{whole} "), "aegis proposal certificate prop_7"),
-        (
-            certify(0, &[100, 101, 102, 103], &other),
-            "the decision belongs to cluster 0000",
-        ),
+        (certify(0, &[100, 101, 102, 103], &other), "the decision belongs to cluster 0000"),
     ] {
         let (exit, _, err) = verify(&envelope);
         assert_eq!(exit, Exit::Failed, "{err}");
@@ -883,15 +780,7 @@ fn a_certificate_is_verified_with_only_the_genesis_document() {
         &["verify", &file][..],
         &["verify", &file, "--cluster-id", "00"],
         &["verify", "--genesis", &path],
-        &[
-            "verify",
-            "--bundle",
-            &file,
-            "--genesis",
-            &path,
-            "--committee-certificates",
-            &file,
-        ],
+        &["verify", "--bundle", &file, "--genesis", &path, "--committee-certificates", &file],
     ] {
         assert_eq!(aegis(words).0, Exit::Usage, "{words:?}");
     }
@@ -902,10 +791,7 @@ fn a_certificate_is_verified_with_only_the_genesis_document() {
 /// A statement that decides on the committee of the next epoch.
 fn decides(genesis: &Genesis, ordinal: u64, epoch: u64, seeds: &[u8]) -> Statement {
     Statement {
-        next_committee: Some(NextCommittee {
-            epoch,
-            seats: seats(seeds),
-        }),
+        next_committee: Some(NextCommittee { epoch, seats: seats(seeds) }),
         outcome: Outcome::Approved,
         ..statement(genesis, ordinal)
     }
@@ -933,10 +819,7 @@ fn certificates_of_committee_changes_prove_later_committees() {
     // The order of the certificates on the command line does not matter.
     let (exit, out, err) = verify(&newest, &[&two, &one]);
     assert_eq!(exit, Exit::Done, "{out}{err}");
-    assert!(
-        out.contains("closing 8 decides the 3 seats of epoch 2"),
-        "{out}"
-    );
+    assert!(out.contains("closing 8 decides the 3 seats of epoch 2"), "{out}");
     // If the committee is unknown, the certificate is neither valid nor invalid.
     let (exit, _, err) = verify(&newest, &[&one]);
     assert_eq!(exit, Exit::Failed);
@@ -945,18 +828,12 @@ fn certificates_of_committee_changes_prove_later_committees() {
     let (exit, ..) = verify(&newest, &[&two]);
     assert_eq!(exit, Exit::Negative);
     for (envelope, expected) in [
-        (
-            certify(0, &first, &statement(&genesis, 6)),
-            "epoch 0 certifies the closings 1 to 5, but this is closing 6",
-        ),
+        (certify(0, &first, &statement(&genesis, 6)), "epoch 0 certifies the closings 1 to 5, but this is closing 6"),
         (
             certify(2, &third, &statement(&genesis, 8)),
             "epoch 2 certifies the closings 9 and later, but this is closing 8",
         ),
-        (
-            certify(1, &[103, 100, 101, 102], &statement(&genesis, 6)),
-            "sits in no seat",
-        ),
+        (certify(1, &[103, 100, 101, 102], &statement(&genesis, 6)), "sits in no seat"),
     ] {
         let (exit, out, err) = verify(&envelope, &[&one, &two]);
         assert_eq!(exit, Exit::Negative, "{out}");
@@ -964,14 +841,8 @@ fn certificates_of_committee_changes_prove_later_committees() {
     }
     // One certificate decides on a committee that skips an epoch, and the other one on no committee.
     for (envelope, expected) in [
-        (
-            certify(0, &first, &decides(&genesis, 5, 2, &second)),
-            "the committee of epoch 2, but the next epoch is 1",
-        ),
-        (
-            certify(0, &first, &statement(&genesis, 5)),
-            "it does not decide on a committee",
-        ),
+        (certify(0, &first, &decides(&genesis, 5, 2, &second)), "the committee of epoch 2, but the next epoch is 1"),
+        (certify(0, &first, &statement(&genesis, 5)), "it does not decide on a committee"),
     ] {
         let wrong = folder.put("wrong", envelope);
         let (exit, _, err) = verify(&newest, &[&wrong]);
@@ -1001,10 +872,7 @@ fn a_rewritten_genesis_document_has_its_own_error() {
     let certificate = folder.put("certificate", certificate);
     let (anew, other) = (folder.path("genesis.json"), self::genesis(3));
     let other = folder.put("other.json", other.bytes());
-    for (path, expected) in [
-        (&anew, "another program has"),
-        (&other, "is the genesis document of "),
-    ] {
+    for (path, expected) in [(&anew, "another program has"), (&other, "is the genesis document of ")] {
         let (exit, out, err) = aegis(&["verify", &certificate, "--genesis", path]);
         assert_eq!((exit, out.as_str()), (Exit::Failed, ""), "{err}");
         assert!(err.contains(expected) && err.contains("/genesis"), "{err}");

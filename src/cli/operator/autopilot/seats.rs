@@ -71,11 +71,10 @@ async fn spare_keys(
     let spare = answering.into_iter().filter_map(|member| {
         let key = register.nodes.get(&member.id.0)?.seat_key?;
         // If a seat has the node's name and another key, the node's key was replaced, and must not return.
-        let is_used = committee.members.iter().any(|seat| {
-            seat.public_key == key
-                || seat.node == Some(member.id)
-                || seat.name.as_str() == member.name
-        });
+        let is_used = committee
+            .members
+            .iter()
+            .any(|seat| seat.public_key == key || seat.node == Some(member.id) || seat.name.as_str() == member.name);
         (!is_used).then(|| (member.id, serde_json::json!(key).to_string()))
     });
     Ok(spare.collect())

@@ -50,11 +50,7 @@ fn parse_seat(text: &str) -> Result<(String, Jwk), String> {
     Ok((name.to_owned(), parse_jwk(key)?))
 }
 
-pub(crate) async fn run(
-    context: &mut Context<'_>,
-    client: &Client,
-    args: &FoundArgs,
-) -> Result<(), Failure> {
+pub(crate) async fn run(context: &mut Context<'_>, client: &Client, args: &FoundArgs) -> Result<(), Failure> {
     let genesis = client.genesis().await?;
     let token_file = context.global.token_file.clone();
     let operator = token_file.as_deref().map(secret::parent);
@@ -68,10 +64,7 @@ pub(crate) async fn run(
                 [] => seats::by_default(client, &genesis, operator).await?,
                 seats => seats.to_vec(),
             };
-            let file = FoundingFile {
-                version: FoundingFile::VERSION,
-                statements: Vec::new(),
-            };
+            let file = FoundingFile { version: FoundingFile::VERSION, statements: Vec::new() };
             (out, draft(client, &genesis, seats).await?, file)
         }
         (None, None) => return Err(Failure::say(Exit::Usage, "give --out or --sign")),
@@ -91,15 +84,8 @@ pub(crate) async fn run(
     warn_of_lost_keys(context, client).await?;
     let shown = path.display();
     let seats = claims.seats.iter();
-    let seats: Vec<_> = seats
-        .map(|seat| {
-            format!(
-                "{} ({})",
-                plain(&seat.name),
-                seat.public_key.public_key().kid()
-            )
-        })
-        .collect();
+    let seats: Vec<_> =
+        seats.map(|seat| format!("{} ({})", plain(&seat.name), seat.public_key.public_key().kid())).collect();
     let question = format!(
         "Appoint a committee of {}? No earlier committee confirms it, so everybody who verifies its \
          certificates also needs {shown}.",
@@ -119,8 +105,7 @@ pub(crate) async fn run(
     let mut with_tables = file.clone();
     with_tables.statements.extend(about_tables);
     let write = |file: &FoundingFile| {
-        let text =
-            serde_json::to_string_pretty(file).map_err(Failure::context("cannot write JSON"))?;
+        let text = serde_json::to_string_pretty(file).map_err(Failure::context("cannot write JSON"))?;
         let written = match args.sign {
             Some(_) => secret::replace_public(path, &text),
             None => secret::create_public(path, text.as_bytes()),
@@ -175,11 +160,7 @@ async fn warn_of_lost_keys(context: &mut Context<'_>, client: &Client) -> Result
 }
 
 /// Builds the statement to sign from the cluster's current state.
-async fn draft(
-    client: &Client,
-    genesis: &Genesis,
-    seats: Vec<(String, Jwk)>,
-) -> Result<FoundingClaims, Failure> {
+async fn draft(client: &Client, genesis: &Genesis, seats: Vec<(String, Jwk)>) -> Result<FoundingClaims, Failure> {
     let draft = client.founding_draft().await?;
     Ok(FoundingClaims {
         aud: genesis.cluster_id(),
@@ -187,22 +168,14 @@ async fn draft(
         epoch: draft.epoch,
         since: draft.since,
         head: draft.head,
-        seats: seats
-            .into_iter()
-            .map(|(name, public_key)| FoundedSeat { name, public_key })
-            .collect(),
+        seats: seats.into_iter().map(|(name, public_key)| FoundedSeat { name, public_key }).collect(),
         iat: jiff::Timestamp::now().as_second(),
     })
 }
 
 /// Reads the statement that another administrator has signed.
 fn claims_of(path: &Path, file: &FoundingFile) -> Result<FoundingClaims, Failure> {
-    let what = || {
-        format!(
-            "{} contains no valid statement of an administrator",
-            path.display()
-        )
-    };
+    let what = || format!("{} contains no valid statement of an administrator", path.display());
     let first = file.statements.first();
     let first = first.ok_or_else(|| Failure::say(Exit::Negative, what()))?;
     let statement = Jws::parse(first, Typ::FOUNDING, STATEMENT_BYTES_MAX);
@@ -211,11 +184,7 @@ fn claims_of(path: &Path, file: &FoundingFile) -> Result<FoundingClaims, Failure
 }
 
 /// Reads the keys to sign with: the named files, or else the administrators' keys in the operator's folder.
-fn own_keys(
-    genesis: &Genesis,
-    operator: Option<&Path>,
-    named: &[PathBuf],
-) -> Result<Vec<SecretKey>, Failure> {
+fn own_keys(genesis: &Genesis, operator: Option<&Path>, named: &[PathBuf]) -> Result<Vec<SecretKey>, Failure> {
     let count = u64::try_from(genesis.administrators().len()).unwrap_or(u64::MAX);
     let known = operator.map(|operator| administrator_keys(operator, count));
     let known = known.into_iter().flatten().filter(|path| path.exists());
@@ -224,10 +193,8 @@ fn own_keys(
         named => read_keys(named)?,
     };
     if keys.is_empty() {
-        return Err(
-            Failure::say(Exit::Usage, "no administrator's key was found")
-                .advise("pass --administrator-key FILE; `aegis init` created administrator.pem in the folder `operator`"),
-        );
+        return Err(Failure::say(Exit::Usage, "no administrator's key was found")
+            .advise("pass --administrator-key FILE; `aegis init` created administrator.pem in the folder `operator`"));
     }
     Ok(keys)
 }

@@ -21,27 +21,19 @@ struct CheckpointSigners {
     keys: Vec<(String, SeatKeys)>,
 }
 
-pub(super) async fn run(
-    context: &mut Context<'_>,
-    client: &Client,
-    roots: &TrustRoots,
-) -> Result<(), Failure> {
+pub(super) async fn run(context: &mut Context<'_>, client: &Client, roots: &TrustRoots) -> Result<(), Failure> {
     let status = client.status().await?.value;
     let committee = client.committee().await?.value;
     let (cluster, seats): (Digest, Vec<(String, Jwk)>) = match roots.epochs()? {
         Some(epochs) => {
-            let (known, newest) = (
-                epochs.committee(committee.epoch).map_err(Failure::failed)?,
-                epochs.newest().committee.epoch(),
-            );
+            let (known, newest) =
+                (epochs.committee(committee.epoch).map_err(Failure::failed)?, epochs.newest().committee.epoch());
             if committee.epoch < newest {
                 let what = format!(
                     "the node names the committee of epoch {}, but your files prove epoch {newest}",
                     committee.epoch
                 );
-                return Err(
-                    Failure::say(Exit::Negative, what).advise("ask another node with --endpoint")
-                );
+                return Err(Failure::say(Exit::Negative, what).advise("ask another node with --endpoint"));
             }
             let seats = known.seats.iter();
             let seats = seats.map(|seat| (seat.name.to_string(), seat.public_key));
@@ -59,28 +51,17 @@ pub(super) async fn run(
         "that the present epoch is {} and the incarnation {} is the node's word",
         committee.epoch, status.incarnation
     ));
-    context
-        .console
-        .deliver(&signers.to_json(), signers.policy())
+    context.console.deliver(&signers.to_json(), signers.policy())
 }
 
 impl CheckpointSigners {
-    fn new(
-        cluster: &Digest,
-        incarnation: u64,
-        epoch: u64,
-        seats: Vec<(String, Jwk)>,
-    ) -> anyhow::Result<Self> {
+    fn new(cluster: &Digest, incarnation: u64, epoch: u64, seats: Vec<(String, Jwk)>) -> anyhow::Result<Self> {
         let count = SeatCount::new(seats.len()).context("it has no seats, or too many")?;
         let keys = seats.into_iter().map(|(name, key)| {
             let keys = SeatKeys::new(cluster, incarnation, &name, *key.public_key())?;
             Ok((name, keys))
         });
-        Ok(Self {
-            epoch,
-            seats: count,
-            keys: keys.collect::<anyhow::Result<_>>()?,
-        })
+        Ok(Self { epoch, seats: count, keys: keys.collect::<anyhow::Result<_>>()? })
     }
 
     /// Returns the trust policy: any seat may sign for the log, and a quorum of the seats must have cosigned. Names
@@ -90,8 +71,7 @@ impl CheckpointSigners {
             "# Epoch {} of the committee. After a restore or a change of the committee, print a new policy.\n",
             self.epoch
         );
-        let mut put =
-            |line: String| writeln!(policy, "{line}").expect("writing to a string cannot fail");
+        let mut put = |line: String| writeln!(policy, "{line}").expect("writing to a string cannot fail");
         for (_, keys) in &self.keys {
             put(format!("log {}", keys.log.vkey()));
         }
@@ -106,9 +86,10 @@ impl CheckpointSigners {
     }
 
     fn to_json(&self) -> serde_json::Value {
-        let seats = self.keys.iter().map(|(name, keys)| {
-            json!({"name": name, "log": keys.log.vkey(), "witness": keys.seat.vkey()})
-        });
+        let seats = self
+            .keys
+            .iter()
+            .map(|(name, keys)| json!({"name": name, "log": keys.log.vkey(), "witness": keys.seat.vkey()}));
         json!({
             "origin": self.keys.first().map(|(_, keys)| keys.log.name()),
             "epoch": self.epoch, "quorum": self.seats.quorum(), "seats": seats.collect::<Vec<_>>(),
@@ -125,26 +106,15 @@ mod tests {
     #[test]
     fn the_policy_asks_for_a_quorum_of_the_seats() {
         let key = |seat| SecretKey::from_seed(&[seat; 32]).public().into();
-        let seats = (1..=4)
-            .map(|seat| (format!("n{seat}"), key(seat)))
-            .collect();
+        let seats = (1..=4).map(|seat| (format!("n{seat}"), key(seat))).collect();
         let signers = CheckpointSigners::new(&Digest::ZERO, 5, 2, seats).unwrap();
         let policy = signers.policy();
         let lines: Vec<&str> = policy.lines().collect();
         let log = format!("log aegis/{}/incarnation/5+", Digest::ZERO);
-        assert!(
-            lines[1..5].iter().all(|line| line.starts_with(&log)),
-            "{policy}"
-        );
+        assert!(lines[1..5].iter().all(|line| line.starts_with(&log)), "{policy}");
         let witness = format!("witness seat-3 aegis/{}/n4+", Digest::ZERO);
         assert!(lines[8].starts_with(&witness), "{policy}");
-        assert_eq!(
-            lines[9..],
-            [
-                "group committee 3 seat-0 seat-1 seat-2 seat-3",
-                "quorum committee"
-            ]
-        );
+        assert_eq!(lines[9..], ["group committee 3 seat-0 seat-1 seat-2 seat-3", "quorum committee"]);
         let json = signers.to_json();
         assert_eq!(json["seats"][3]["name"], "n4");
         assert!(lines[4].ends_with(json["seats"][3]["log"].as_str().unwrap()));

@@ -17,9 +17,7 @@ const NEWS_SPREAD_WITHIN: Duration = Duration::from_secs(7);
 const SURVEY_PAUSE: Duration = Duration::from_secs(1);
 
 /// Prints the diagnosis. Returns the content of a bundle, and the outcome of the command.
-pub(super) async fn examine(
-    context: &mut Context<'_>,
-) -> Result<(Value, Result<(), Failure>), Failure> {
+pub(super) async fn examine(context: &mut Context<'_>) -> Result<(Value, Result<(), Failure>), Failure> {
     let client = context.client()?;
     let shell = OperatorShell::of(context.global)?;
     let began = Instant::now();
@@ -27,12 +25,7 @@ pub(super) async fn examine(
         let is_last = began.elapsed() >= NEWS_SPREAD_WITHIN;
         let survey = Survey::take(&client).await?;
         let diagnosis = survey.diagnose(&shell);
-        if is_last
-            || !diagnosis
-                .findings
-                .iter()
-                .any(|finding| finding.is_provisional)
-        {
+        if is_last || !diagnosis.findings.iter().any(|finding| finding.is_provisional) {
             break (survey, diagnosis);
         }
         tokio::time::sleep(SURVEY_PAUSE).await;
@@ -46,10 +39,7 @@ pub(super) async fn examine(
         "findings": diagnosis.findings,
     });
     context.console.show(&summary, render(&diagnosis))?;
-    for member in survey
-        .named_learners()
-        .filter(|_| context.global.token_file.is_some())
-    {
+    for member in survey.named_learners().filter(|_| context.global.token_file.is_some()) {
         context.console.note(format_args!("note: {} has no vote, but gets your token as an endpoint. If somebody else runs it, take it out of the endpoints, and replace the token.", plain(&member.name)));
     }
     let verdict = match diagnosis.health.is_good {
@@ -65,14 +55,8 @@ fn render(diagnosis: &Diagnosis) -> String {
     let mut text = diagnosis.health.headline.to_string();
     for finding in &diagnosis.findings {
         let node = finding.node.as_deref().map_or("cluster".into(), plain);
-        let since = finding
-            .since
-            .map_or(String::new(), |since| format!(" (since {})", local(since)));
-        text.push_str(&format!(
-            "\n\n{node}: {}{since}\n    {}",
-            plain(&finding.problem),
-            plain(&finding.remedy)
-        ));
+        let since = finding.since.map_or(String::new(), |since| format!(" (since {})", local(since)));
+        text.push_str(&format!("\n\n{node}: {}{since}\n    {}", plain(&finding.problem), plain(&finding.remedy)));
     }
     text
 }

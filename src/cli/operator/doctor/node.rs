@@ -26,18 +26,11 @@ const LOG_BYTES_MAX: u64 = 512 << 10;
 const SECRET_KEY: &str = "admin_token_sha256";
 
 /// Prints whether the node works or can start. Returns the content of a bundle, and the outcome of the command.
-pub(super) async fn examine(
-    context: &mut Context<'_>,
-    path: &Path,
-) -> Result<(Value, Result<(), Failure>), Failure> {
+pub(super) async fn examine(context: &mut Context<'_>, path: &Path) -> Result<(Value, Result<(), Failure>), Failure> {
     let outcome = judge(path).await;
-    let summary = outcome
-        .as_ref()
-        .map_or_else(Failure::to_string, String::clone);
+    let summary = outcome.as_ref().map_or_else(Failure::to_string, String::clone);
     let healthy = outcome.is_ok();
-    context
-        .console
-        .json(&json!({"healthy": healthy, "summary": summary}))?;
+    context.console.json(&json!({"healthy": healthy, "summary": summary}))?;
     if healthy {
         context.console.line(&summary);
     }
@@ -65,16 +58,10 @@ async fn judge(path: &Path) -> Result<String, Failure> {
             let alarms = alarms(address, &config.peers.authority).await?;
             let alarms: Vec<_> = alarms.iter().map(|alarm| plain(&alarm.detail)).collect();
             match alarms.as_slice() {
-                [] => Ok(
-                    "The node's files are in order, and the node is running and answers."
-                        .to_owned(),
-                ),
+                [] => Ok("The node's files are in order, and the node is running and answers.".to_owned()),
                 alarms => Err(Failure::say(
                     Exit::Negative,
-                    format_args!(
-                        "the node runs, but raises alarms:\n  {}",
-                        alarms.join("\n  ")
-                    ),
+                    format_args!("the node runs, but raises alarms:\n  {}", alarms.join("\n  ")),
                 )),
             }
         }
@@ -115,9 +102,9 @@ fn describe(path: &Path, summary: &str) -> Value {
     // The summary says why a configuration cannot be read.
     let config = Config::load(path).ok();
     let text = config.as_ref().and_then(|config| config.to_toml().ok());
-    let log = config.and_then(|config| config.log.file).map(|file| {
-        end_of(&file).unwrap_or_else(|error| format!("cannot read {}: {error}", file.display()))
-    });
+    let log = config
+        .and_then(|config| config.log.file)
+        .map(|file| end_of(&file).unwrap_or_else(|error| format!("cannot read {}: {error}", file.display())));
     json!({
         "summary": without_secrets(summary),
         "config": text.as_deref().map(without_secrets),

@@ -25,21 +25,9 @@ impl OperatorShell {
     pub(crate) fn of(global: &Global) -> Result<Self, Failure> {
         let text = |path: &Path| path.display().to_string();
         let options = [
-            (
-                "--endpoint",
-                "AEGIS_ENDPOINT",
-                Some(global.endpoint.join(",")),
-            ),
-            (
-                "--token-file",
-                "AEGIS_TOKEN_FILE",
-                global.token_file.as_deref().map(text),
-            ),
-            (
-                "--ca-file",
-                "AEGIS_CA_FILE",
-                global.ca_file.as_deref().map(text),
-            ),
+            ("--endpoint", "AEGIS_ENDPOINT", Some(global.endpoint.join(","))),
+            ("--token-file", "AEGIS_TOKEN_FILE", global.token_file.as_deref().map(text)),
+            ("--ca-file", "AEGIS_CA_FILE", global.ca_file.as_deref().map(text)),
         ];
         let options = options.into_iter().filter_map(|(option, variable, value)| {
             let default = (option == "--endpoint").then(|| DEFAULT_ENDPOINT.to_owned());
@@ -49,10 +37,7 @@ impl OperatorShell {
         });
         let operator = global.token_file.as_deref().map(secret::parent);
         let register = operator.map(Register::read).transpose()?.flatten();
-        let folder = global
-            .token_file
-            .as_deref()
-            .and_then(ClusterFolder::of_token);
+        let folder = global.token_file.as_deref().and_then(ClusterFolder::of_token);
 
         Ok(Self {
             options: options.collect(),
@@ -85,14 +70,9 @@ impl OperatorShell {
             let rest = rest.strip_prefix(&unknown).unwrap_or(rest);
             return format!("aegis init --dir {dir} {rest}");
         }
-        let missing = self
-            .options
-            .iter()
-            .filter(|(option, _)| !line.contains(option));
+        let missing = self.options.iter().filter(|(option, _)| !line.contains(option));
         match line.starts_with("aegis ") && line != RemedyCommand::ExamineNode.line() {
-            true => missing.fold(line.to_owned(), |line, (option, value)| {
-                format!("{line} {option} {value}")
-            }),
+            true => missing.fold(line.to_owned(), |line, (option, value)| format!("{line} {option} {value}")),
             false => line.to_owned(),
         }
     }

@@ -40,11 +40,8 @@ struct NodeVisit {
 impl Survey {
     pub(super) async fn take(client: &Client) -> Result<Self, Failure> {
         let (client, first) = any_status(client).await?;
-        let (reports, relayed, outsiders) = tokio::join!(
-            read_nodes(&client, &first.members),
-            relayed(&client),
-            outsiders(&client, &first)
-        );
+        let (reports, relayed, outsiders) =
+            tokio::join!(read_nodes(&client, &first.members), relayed(&client), outsiders(&client, &first));
         let visits = first.members.iter().zip(reports).map(|(member, report)| {
             let endpoint = client.endpoint_of(&member.api_address);
             NodeVisit {
@@ -62,13 +59,7 @@ impl Survey {
             Some(_) => Some(client.reading_stale().committee().await?.value),
             None => None,
         };
-        Ok(Self {
-            status,
-            committee,
-            visits,
-            relayed,
-            outsiders,
-        })
+        Ok(Self { status, committee, visits, relayed, outsiders })
     }
 
     pub(super) fn diagnose(&self, shell: &OperatorShell) -> Diagnosis {
@@ -135,27 +126,16 @@ impl Survey {
 async fn any_status(client: &Client) -> Result<(Client, Answer<ClusterStatus>), Failure> {
     let answer = first_status(client).await;
     answer.map_err(|error| match error.is_unanswered() {
-        true => Failure::from(error).noting(&format!(
-            "{} in a node's folder says why it does not start",
-            RemedyCommand::ExamineNode
-        )),
+        true => Failure::from(error)
+            .noting(&format!("{} in a node's folder says why it does not start", RemedyCommand::ExamineNode)),
         false => error.into(),
     })
 }
 
 async fn outsiders(client: &Client, cluster: &ClusterStatus) -> Vec<NodeReading> {
-    let members = Vec::from_iter(
-        cluster
-            .members
-            .iter()
-            .map(|it| client.endpoint_of(&it.api_address)),
-    );
-    let others = client
-        .endpoints()
-        .filter(|endpoint| members.iter().all(|it| it != endpoint));
-    let statuses =
-        join_all(others.map(|endpoint| async { client.only(endpoint, PATIENCE)?.status().await }))
-            .await;
+    let members = Vec::from_iter(cluster.members.iter().map(|it| client.endpoint_of(&it.api_address)));
+    let others = client.endpoints().filter(|endpoint| members.iter().all(|it| it != endpoint));
+    let statuses = join_all(others.map(|endpoint| async { client.only(endpoint, PATIENCE)?.status().await })).await;
     // An endpoint that is no member need not answer.
     let statuses = statuses.into_iter().flatten();
     statuses
@@ -170,9 +150,7 @@ async fn outsiders(client: &Client, cluster: &ClusterStatus) -> Vec<NodeReading>
 async fn relayed(client: &Client) -> Vec<NodeReading> {
     // An older node does not have this route. The diagnosis then has to do without these readings.
     let readings = client.readings().await;
-    readings
-        .map(|readings| readings.value.nodes)
-        .unwrap_or_default()
+    readings.map(|readings| readings.value.nodes).unwrap_or_default()
 }
 
 /// Accepts a report only if it comes from the member that was asked.
@@ -184,9 +162,7 @@ fn checked(
 ) -> Result<NodeReport, ApiFault> {
     let report = report.map_err(|error| match error.refusal() {
         TOKEN_REFUSED if is_named => ApiFault::TokenRefused,
-        TOKEN_REFUSED => {
-            ApiFault::Unreachable("it needs a token, which only endpoints get".to_owned())
-        }
+        TOKEN_REFUSED => ApiFault::Unreachable("it needs a token, which only endpoints get".to_owned()),
         _ => ApiFault::Unreachable(error.to_string()),
     })?;
     let found = &report.status;
@@ -205,19 +181,14 @@ fn best_status<'a>(
     statuses: impl Iterator<Item = &'a ClusterStatus> + Clone,
 ) -> ClusterStatus {
     // A leader that was cut off may not know yet that it has a successor.
-    let best = std::iter::once(first)
-        .chain(statuses.clone())
-        .max_by_key(|status| {
-            let leads = status.leader == Some(status.node_id);
-            (status.leader.is_some(), status.term, leads)
-        });
+    let best = std::iter::once(first).chain(statuses.clone()).max_by_key(|status| {
+        let leads = status.leader == Some(status.node_id);
+        (status.leader.is_some(), status.term, leads)
+    });
     let best = best.unwrap_or(first).clone();
     // A node with an older version does not know that there is a next level.
     let connected = statuses.filter(|status| status.leader == best.leader);
     let levels = connected.filter_map(|status| status.level.as_ref());
     let newest = levels.chain(&best.level).max_by_key(|level| level.known);
-    ClusterStatus {
-        level: newest.cloned(),
-        ..best
-    }
+    ClusterStatus { level: newest.cloned(), ..best }
 }

@@ -81,10 +81,7 @@ impl InviteArgs {
         if let Some(list) = list {
             let space = home::current(&client).await?;
             let roster = inviter.roster(space.as_ref()).await?;
-            let Some(plan) = self
-                .list
-                .confirmed_plan(context, list, &roster.known(), space)?
-            else {
+            let Some(plan) = self.list.confirmed_plan(context, list, &roster.known(), space)? else {
                 return Ok(());
             };
             let links = inviter.invite_list(&plan, &roster, kind, lasting).await?;
@@ -95,9 +92,7 @@ impl InviteArgs {
         let invitation = Invitation::new(cluster_id, id.clone(), name, kind, lasting);
         let invitation = invitation.for_present_keys(&client).await?;
         let link = inviter.invite(invitation, self.role).await?;
-        context
-            .console
-            .deliver(&json!({"agent_id": id, "link": link}), format!("{link}\n"))
+        context.console.deliver(&json!({"agent_id": id, "link": link}), format!("{link}\n"))
     }
 }
 
@@ -109,10 +104,7 @@ pub(super) async fn invited(context: &mut Context<'_>, dir: &Path) -> Result<(),
     let (agents, recorded) = (client.agents().await?, client.invitations().await?);
     let revoked = recorded.into_iter().filter(AgentInvitations::is_revoked);
     let revoked: BTreeSet<_> = revoked.map(|recorded| recorded.agent_id).collect();
-    let agents: BTreeMap<_, _> = agents
-        .into_iter()
-        .map(|agent| (agent.agent_id, agent.registered_at))
-        .collect();
+    let agents: BTreeMap<_, _> = agents.into_iter().map(|agent| (agent.agent_id, agent.registered_at)).collect();
     let (mut table, mut rows) = (TextTable::new(&["AGENT", "NAME", "STATE"]), Vec::new());
     for (id, invitee) in invitees {
         let joined = agents.get(&id).copied();

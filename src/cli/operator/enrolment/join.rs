@@ -74,11 +74,7 @@ impl JoinedFiles {
 
     /// Writes the files that the registrar has sent, and the settings that name them. Returns the settings.
     fn write(&self, key: &Path, enrolled: &Enrolled) -> Result<Vec<Setting>, Failure> {
-        let ClusterFacts {
-            endpoint,
-            authority,
-            genesis,
-        } = &enrolled.cluster;
+        let ClusterFacts { endpoint, authority, genesis } = &enrolled.cluster;
         if let Some(token) = &enrolled.token {
             secret::replace(&self.token, token).map_err(Failure::failed)?;
         }
@@ -93,11 +89,7 @@ impl JoinedFiles {
         };
         let settings = [
             ("AEGIS_ENDPOINT", "--endpoint", endpoint.clone()),
-            (
-                "AEGIS_AGENT",
-                "--agent",
-                Some(enrolled.agent_id.to_string()),
-            ),
+            ("AEGIS_AGENT", "--agent", Some(enrolled.agent_id.to_string())),
             ("AEGIS_KEY_FILE", "--key", file(key)?),
             ("AEGIS_TOKEN_FILE", "--token-file", file(&self.token)?),
             ("AEGIS_CA_FILE", "--ca-file", file(&self.authority)?),
@@ -105,21 +97,12 @@ impl JoinedFiles {
         ];
         let settings = settings.into_iter().filter_map(|(variable, flag, value)| {
             let value = quoted(&value?);
-            Some(Setting {
-                variable,
-                flag,
-                value,
-            })
+            Some(Setting { variable, flag, value })
         });
         let settings: Vec<_> = settings.collect();
         let exports = settings.iter();
-        let exports = exports.map(
-            |Setting {
-                 variable, value, ..
-             }| format!("export {variable}={value}\n"),
-        );
-        secret::replace_public(&self.settings, exports.collect::<String>())
-            .map_err(Failure::failed)?;
+        let exports = exports.map(|Setting { variable, value, .. }| format!("export {variable}={value}\n"));
+        secret::replace_public(&self.settings, exports.collect::<String>()).map_err(Failure::failed)?;
         Ok(settings)
     }
 }
@@ -170,10 +153,7 @@ pub(crate) async fn join(context: &mut Context<'_>, args: &JoinArgs) -> Result<(
             None => {
                 return Err(Failure::say(
                     Exit::Negative,
-                    format_args!(
-                        "your request is sent; an operator has to approve the key {}",
-                        key.public().kid()
-                    ),
+                    format_args!("your request is sent; an operator has to approve the key {}", key.public().kid()),
                 )
                 .advise("after that, run the same command again"));
             }
@@ -184,9 +164,7 @@ pub(crate) async fn join(context: &mut Context<'_>, args: &JoinArgs) -> Result<(
     let settings = absolute(&left.settings)?;
     let id = &enrolled.agent_id;
     if context.wants_json() {
-        return context
-            .console
-            .json(&json!({"agent_id": id, "key": args.key, "settings": settings}));
+        return context.console.json(&json!({"agent_id": id, "key": args.key, "settings": settings}));
     }
     if !left.token.exists() {
         context.console.note(format_args!(
@@ -194,33 +172,26 @@ pub(crate) async fn join(context: &mut Context<'_>, args: &JoinArgs) -> Result<(
         ));
     }
     let settings = quoted(&settings.display().to_string());
-    context.console.line(format_args!(
-        "you take part as {id}\nto vote, run:\n  . {settings}\n  aegis vote PROPOSAL for"
-    ));
+    context
+        .console
+        .line(format_args!("you take part as {id}\nto vote, run:\n  . {settings}\n  aegis vote PROPOSAL for"));
     if invitation.r#type != AgentType::Llm {
         return Ok(());
     }
-    let flags = flags
-        .iter()
-        .map(|Setting { flag, value, .. }| format!(" {flag} {value}"));
+    let flags = flags.iter().map(|Setting { flag, value, .. }| format!(" {flag} {value}"));
     let flags: String = flags.collect();
-    context.console.line(format_args!(
-        "to let a language model take part, give it this MCP server:\n  aegis mcp{flags}"
-    ));
+    context
+        .console
+        .line(format_args!("to let a language model take part, give it this MCP server:\n  aegis mcp{flags}"));
     Ok(())
 }
 
 impl JoinArgs {
     /// Asks for an invitation. Returns `None` until an operator has approved the request.
-    async fn request(
-        &self,
-        registrar: &RegistrarClient,
-        key: &SecretKey,
-    ) -> Result<Option<String>, Failure> {
+    async fn request(&self, registrar: &RegistrarClient, key: &SecretKey) -> Result<Option<String>, Failure> {
         let name = self.name.clone().ok_or_else(|| {
-            Failure::say(Exit::Usage, "the link contains no invitation").advise(
-                "copy the whole link, also the part after #; or ask for an invitation with --name 'Your name'",
-            )
+            Failure::say(Exit::Usage, "the link contains no invitation")
+                .advise("copy the whole link, also the part after #; or ask for an invitation with --name 'Your name'")
         })?;
         Ok(registrar.request(name, self.kind.into(), key).await?)
     }
@@ -263,21 +234,10 @@ mod tests {
         };
         left.write(&key, &enrolled).unwrap();
         let written = fs::read_to_string(&left.settings).unwrap();
-        let names: Vec<_> = written
-            .lines()
-            .map(|line| line.split('=').next().unwrap())
-            .collect();
-        let expected = [
-            "AEGIS_ENDPOINT",
-            "AEGIS_AGENT",
-            "AEGIS_KEY_FILE",
-            "AEGIS_CA_FILE",
-        ];
+        let names: Vec<_> = written.lines().map(|line| line.split('=').next().unwrap()).collect();
+        let expected = ["AEGIS_ENDPOINT", "AEGIS_AGENT", "AEGIS_KEY_FILE", "AEGIS_CA_FILE"];
         assert_eq!(names, expected.map(|name| format!("export {name}")));
-        assert!(
-            left.check(false, false).is_ok(),
-            "joining again with the same key was refused"
-        );
+        assert!(left.check(false, false).is_ok(), "joining again with the same key was refused");
         assert!(left.check(true, false).is_err());
     }
 }

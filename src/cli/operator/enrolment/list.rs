@@ -67,12 +67,7 @@ impl InviteListArgs {
         known: &[KnownPerson],
         space: Option<SpaceId>,
     ) -> Result<Option<ListPlan>, Failure> {
-        let rules = PlanRules {
-            space,
-            adds_keys: self.add_keys,
-            allows_ids: true,
-            allows_weights: true,
-        };
+        let rules = PlanRules { space, adds_keys: self.add_keys, allows_ids: true, allows_weights: true };
         let plan = list.plan(known, &rules);
         context.console.note(summary(&plan));
         if self.dry_run {
@@ -80,8 +75,9 @@ impl InviteListArgs {
         }
         if !plan.refused.is_empty() && !self.skip_refused {
             let text = "nobody was invited, because rows were refused";
-            return Err(Failure::say(Exit::Failed, text)
-                .advise("correct these lines, or leave them out with --skip-refused"));
+            return Err(
+                Failure::say(Exit::Failed, text).advise("correct these lines, or leave them out with --skip-refused")
+            );
         }
         if self.dry_run {
             return Ok(None);
@@ -106,9 +102,7 @@ impl InviteListArgs {
     ) -> Result<(), Failure> {
         if let Some(out) = &self.out {
             let written = secret::create(out, &Zeroizing::new(plan.table(links).for_excel()));
-            written.map_err(|error| {
-                Failure::failed(error).advise("run the command again to get the same links")
-            })?;
+            written.map_err(|error| Failure::failed(error).advise("run the command again to get the same links"))?;
             let done = format_args!("Wrote the links to {}.", out.display());
             context.console.note(done);
         }
@@ -142,9 +136,7 @@ fn summary(plan: &ListPlan) -> String {
     let counts = STEPS.map(|(step, words)| (plan.count(step), words));
     let counts = counts.into_iter().chain([(plan.refused.len(), "refused")]);
     let counts = counts.filter(|(count, _)| *count > 0);
-    let counts: Vec<_> = counts
-        .map(|(count, words)| format!("{count} {words}"))
-        .collect();
+    let counts: Vec<_> = counts.map(|(count, words)| format!("{count} {words}")).collect();
     lines.push(format!("In all: {}.", counts.join(", ")));
     parts.push(lines.join("\n"));
     parts.join("\n\n")

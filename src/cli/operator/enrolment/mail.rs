@@ -41,14 +41,9 @@ impl MailArgs {
             let mailbox = folder.links().map_err(Failure::failed)?.tag(address);
             folder.unblock(mailbox).map_err(Failure::failed)?;
             let done = format!("{address} can get one more invitation or confirmation.");
-            return context
-                .console
-                .show(&json!({"unblocked": address.to_string()}), done);
+            return context.console.show(&json!({"unblocked": address.to_string()}), done);
         }
-        let name = self
-            .name
-            .as_ref()
-            .expect("clap requires a name without --unblock");
+        let name = self.name.as_ref().expect("clap requires a name without --unblock");
         let space = folder.space(home::current(&context.client()?.in_space(name)).await?);
         if let Some(limit) = self.mails_a_day {
             space.set_limit(limit).map_err(Failure::failed)?;

@@ -92,10 +92,7 @@ impl RegistrarKey {
     }
 }
 
-pub(crate) async fn run(
-    context: &mut Context<'_>,
-    command: &RegistrarCommand,
-) -> Result<(), Failure> {
+pub(crate) async fn run(context: &mut Context<'_>, command: &RegistrarCommand) -> Result<(), Failure> {
     match command {
         RegistrarCommand::Serve(args) => args.serve(context).await,
         RegistrarCommand::Invite(args) => args.run(context).await,
@@ -107,10 +104,7 @@ pub(crate) async fn run(
             let queue = JoinQueue::open(dir)?;
             let asking = queue.approvable(kid)?;
             if let Some(device) = asking.device {
-                let words = format!(
-                    "approved; the new key of {} works in a few seconds",
-                    device.agent
-                );
+                let words = format!("approved; the new key of {} works in a few seconds", device.agent);
                 let approved = json!({"kid": kid, "agent_id": device.agent});
                 queue.approve_device(kid, device)?;
                 return context.console.show(&approved, words);
@@ -129,18 +123,13 @@ pub(crate) async fn run(
             let invitation = asking.invitation(*kid, cluster_id, id.clone());
             queue.invite(kid, &inviter.sign_latest(invitation).await?)?;
             let words = format!("approved; {id} joins when the requester runs `aegis join` again");
-            context
-                .console
-                .show(&json!({"kid": kid, "agent_id": id}), words)
+            context.console.show(&json!({"kid": kid, "agent_id": id}), words)
         }
         RegistrarCommand::Refuse { kid, dir } => {
             let queue = JoinQueue::open(dir)?;
             queue.asked(kid)?.ok_or(QueueError::UnknownRequest(*kid))?;
             queue.refuse(kid)?;
-            context.console.show(
-                &json!({"kid": kid}),
-                format_args!("refused the request with the key {kid}"),
-            )
+            context.console.show(&json!({"kid": kid}), format_args!("refused the request with the key {kid}"))
         }
     }
 }
@@ -160,8 +149,9 @@ async fn id_of(client: &Client, given: Option<&AgentId>) -> Result<AgentId, Fail
 impl From<QueueError> for Failure {
     fn from(error: QueueError) -> Self {
         match error {
-            QueueError::UnknownRequest(_) => Self::new(Exit::NotFound, error)
-                .advise("`aegis registrar pending` lists all requests"),
+            QueueError::UnknownRequest(_) => {
+                Self::new(Exit::NotFound, error).advise("`aegis registrar pending` lists all requests")
+            }
             error => Self::failed(error),
         }
     }
@@ -182,10 +172,7 @@ fn pending(context: &mut Context<'_>, dir: &Path) -> Result<(), Failure> {
     for (kid, asking) in &waiting {
         let name = match &asking.device {
             Some(device) => match &device.replacement {
-                Some(link) => format!(
-                    "{} (a replacement, asked for by {})",
-                    device.agent, link.asked_by
-                ),
+                Some(link) => format!("{} (a replacement, asked for by {})", device.agent, link.asked_by),
                 None => format!("{} (another device)", device.agent),
             },
             None => asking.name.clone(),

@@ -33,34 +33,24 @@ impl RevokeArgs {
         match self.state(&client, &id).await? {
             Some(InvitationState::Used) => {
                 let text = format_args!("the invitation of {id} has already been used");
-                return Err(Failure::say(Exit::Negative, text).advise(format!(
-                    "if the wrong person has joined, run: aegis agent remove {id}"
-                )));
+                return Err(Failure::say(Exit::Negative, text)
+                    .advise(format!("if the wrong person has joined, run: aegis agent remove {id}")));
             }
             Some(InvitationState::Revoked | InvitationState::Refused) => {}
             _ => {
                 let (key, agent) = (self.key.read()?, id.clone());
                 let signer = client.signing_rules().await?;
                 let signer = signer.signer(Principal::Registrar, &key);
-                client
-                    .act(RevokeInvitation { agent }.into(), Some(&signer))
-                    .await?;
+                client.act(RevokeInvitation { agent }.into(), Some(&signer)).await?;
             }
         }
         let outbox = MailFolder::of_registrar(&self.dir).space_of(&id).outbox();
         outbox.withdraw_invitation(&id).map_err(Failure::failed)?;
-        context.console.show(
-            &json!({"agent_id": id}),
-            format_args!("revoked the invitation of {id}"),
-        )
+        context.console.show(&json!({"agent_id": id}), format_args!("revoked the invitation of {id}"))
     }
 
     /// The state of the latest invitation; `None` if this version does not know it.
-    async fn state(
-        &self,
-        client: &Client,
-        id: &AgentId,
-    ) -> Result<Option<InvitationState>, Failure> {
+    async fn state(&self, client: &Client, id: &AgentId) -> Result<Option<InvitationState>, Failure> {
         let recorded = client.invitations_of(id).await?;
         if let Some(latest) = recorded.and_then(|mut recorded| recorded.invitations.pop()) {
             return Ok(latest.state.known());
@@ -73,9 +63,7 @@ impl RevokeArgs {
         }
         match client.agent(id).await {
             Ok(_) => Ok(Some(InvitationState::Used)),
-            Err(error) if error.refusal() == Some("unknown_agent") => {
-                Ok(Some(InvitationState::Open))
-            }
+            Err(error) if error.refusal() == Some("unknown_agent") => Ok(Some(InvitationState::Open)),
             Err(error) => Err(error.into()),
         }
     }

@@ -7,9 +7,7 @@ use aegis_answers::node::ClusterStatus;
 use aegis_client::{Client, home, until_answered};
 use aegis_crypto::Digest;
 use aegis_files::secret;
-use aegis_registrar::{
-    ClusterFacts, JoinQueue, JoinRules, Logins, Provider, ProviderError, RegistrarServer, base_url,
-};
+use aegis_registrar::{ClusterFacts, JoinQueue, JoinRules, Logins, Provider, ProviderError, RegistrarServer, base_url};
 use clap::Args;
 use reqwest::Url;
 use serde_json::json;
@@ -37,12 +35,7 @@ pub(crate) struct EnrolmentServeArgs {
     #[arg(long, value_name = "FILE", requires_all = ["certificate_key", "public_url"], hide_short_help = true)]
     certificate: Option<PathBuf>,
     /// The private key of --certificate
-    #[arg(
-        long,
-        value_name = "FILE",
-        requires = "certificate",
-        hide_short_help = true
-    )]
+    #[arg(long, value_name = "FILE", requires = "certificate", hide_short_help = true)]
     certificate_key: Option<PathBuf>,
     /// The URL at which people's browsers reach the registrar
     #[arg(long, value_name = "URL")]
@@ -67,39 +60,19 @@ pub(crate) struct EnrolmentServeArgs {
 struct JoinRuleArgs {
     /// Admit people of this domain. With Google, they must belong to its Workspace; with other providers, they need a
     /// verified email address of the domain
-    #[arg(
-        long = "allow-domain",
-        value_name = "DOMAIN",
-        value_delimiter = ',',
-        requires = "issuer"
-    )]
+    #[arg(long = "allow-domain", value_name = "DOMAIN", value_delimiter = ',', requires = "issuer")]
     domains: Vec<String>,
     /// Admit the person with this email address, which the provider must have verified
-    #[arg(
-        long = "allow-email",
-        value_name = "ADDRESS",
-        value_delimiter = ',',
-        requires = "issuer"
-    )]
+    #[arg(long = "allow-email", value_name = "ADDRESS", value_delimiter = ',', requires = "issuer")]
     emails: Vec<String>,
     /// Admit only members of this group
-    #[arg(
-        long = "allow-group",
-        value_name = "GROUP",
-        value_delimiter = ',',
-        requires = "issuer"
-    )]
+    #[arg(long = "allow-group", value_name = "GROUP", value_delimiter = ',', requires = "issuer")]
     groups: Vec<String>,
     /// The claim in which the provider lists a person's groups
     #[arg(long, value_name = "CLAIM", default_value = "groups")]
     group_claim: String,
     /// Admit only people of this Microsoft Entra tenant, by its id
-    #[arg(
-        long = "allow-tenant",
-        value_name = "ID",
-        value_delimiter = ',',
-        requires = "issuer"
-    )]
+    #[arg(long = "allow-tenant", value_name = "ID", value_delimiter = ',', requires = "issuer")]
     tenants: Vec<String>,
 }
 
@@ -126,13 +99,9 @@ fn parse_issuer(text: &str) -> Result<String, String> {
 
 impl EnrolmentServeArgs {
     pub(super) async fn serve(&self, context: &mut Context<'_>) -> Result<(), Failure> {
-        let files = self
-            .certificate
-            .as_deref()
-            .zip(self.certificate_key.as_deref());
-        let security = files.map(|(certificate, key)| {
-            aegis_node::follow_certificate(certificate, key, note_for_operator)
-        });
+        let files = self.certificate.as_deref().zip(self.certificate_key.as_deref());
+        let security =
+            files.map(|(certificate, key)| aegis_node::follow_certificate(certificate, key, note_for_operator));
         let security = security.transpose().map_err(Failure::failed)?;
         if security.is_none() && !self.listen.ip().is_loopback() {
             return Err(Failure::say(
@@ -142,21 +111,12 @@ impl EnrolmentServeArgs {
             .advise("listen on 127.0.0.1, and put an HTTPS proxy in front; or add --certificate"));
         }
         let listener = TcpListener::bind(self.listen).await;
-        let listener = listener.map_err(Failure::context(format!(
-            "cannot listen on {}",
-            self.listen
-        )))?;
+        let listener = listener.map_err(Failure::context(format!("cannot listen on {}", self.listen)))?;
         let address = listener.local_addr().map_err(Failure::failed)?;
-        let public_url = self
-            .public_url
-            .as_ref()
-            .map_or_else(|| format!("http://{address}"), base_url);
+        let public_url = self.public_url.as_ref().map_or_else(|| format!("http://{address}"), base_url);
         let logins = self.logins(context, &public_url).await?;
         let client = context.client()?;
-        let mut supervision = self
-            .supervision
-            .begin(context, "registrar", &client)
-            .await?;
+        let mut supervision = self.supervision.begin(context, "registrar", &client).await?;
         let status = waiting::for_cluster(&mut context.console, &client).await?;
         // A cluster that has just started may have no leader yet. Nobody can join before it has one.
         let genesis = until_answered(|| async {
@@ -182,32 +142,17 @@ impl EnrolmentServeArgs {
         let (key, url) = (self.key.read()?, public_url.clone());
         let registrar = RegistrarServer::new(&client, key, queue, url, cluster_id, cluster);
         let registrar = registrar.with_logins(logins, space);
-        context.console.show(
-            &json!({"url": public_url}),
-            format_args!("the registrar listens at {public_url}"),
-        )?;
+        context.console.show(&json!({"url": public_url}), format_args!("the registrar listens at {public_url}"))?;
         let mut stop = StopSignals::new()?;
         let stop = async move { stop.asked().await };
         supervision.mark_started();
-        registrar
-            .serve(
-                listener,
-                security,
-                stop,
-                &supervision.health,
-                note_for_operator,
-            )
-            .await;
+        registrar.serve(listener, security, stop, &supervision.health, note_for_operator).await;
         Ok(())
     }
 
     /// Sets up the login, if an issuer is configured. The provider is checked at once, to show wrong settings to the
     /// operator before anybody logs in.
-    async fn logins(
-        &self,
-        context: &mut Context<'_>,
-        public_url: &str,
-    ) -> Result<Option<Logins>, Failure> {
+    async fn logins(&self, context: &mut Context<'_>, public_url: &str) -> Result<Option<Logins>, Failure> {
         let (Some(issuer), Some(client_id)) = (&self.issuer, &self.client_id) else {
             return Ok(None);
         };
@@ -224,8 +169,7 @@ impl EnrolmentServeArgs {
         let secret = self.client_secret.as_deref().map(secret::read);
         let secret = secret.transpose().map_err(Failure::failed)?;
         let secret = secret.as_deref().map(String::as_str);
-        let provider =
-            Provider::new(issuer, client_id, secret, public_url).map_err(Failure::failed)?;
+        let provider = Provider::new(issuer, client_id, secret, public_url).map_err(Failure::failed)?;
         match provider.check().await {
             Ok(()) => {}
             Err(error @ ProviderError::Away { .. }) => {

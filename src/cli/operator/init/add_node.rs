@@ -7,9 +7,7 @@ use aegis_answers::cluster::{Member, NodeNumber};
 use aegis_answers::node::ClusterStatus;
 use aegis_crypto::Jwk;
 use aegis_ledger::Genesis;
-use aegis_node::folder::{
-    ClusterFolder, NodeJob, NodePlan, Ports, Register, SEAT_KEY, SeatKey, StoreFolder,
-};
+use aegis_node::folder::{ClusterFolder, NodeJob, NodePlan, Ports, Register, SEAT_KEY, SeatKey, StoreFolder};
 use aegis_node::offline::SavedMember;
 use serde_json::json;
 
@@ -35,29 +33,20 @@ pub(super) fn run(context: &mut Context<'_>, args: &InitArgs) -> Result<(), Fail
     }
     let status = running.as_ref().ok().map(|running| &running.status);
     let nodes = KnownNodes::new(&register, status);
-    let id = args
-        .id
-        .or(nodes.unused_id())
-        .ok_or_else(|| unknown_numbers(&folder))?;
+    let id = args.id.or(nodes.unused_id()).ok_or_else(|| unknown_numbers(&folder))?;
     let (mut node, skipped) = nodes.place(id, args)?;
     if args.own.through.is_some() {
         check_delivery(&running, &skipped)?;
     }
-    args.own
-        .complete(context, std::slice::from_mut(&mut node))?;
+    args.own.complete(context, std::slice::from_mut(&mut node))?;
     check_seat_key(&node, &register, &genesis)?;
-    old.add_register(&register, |id, address| {
-        nodes.member(id).is_none_or(|it| it.api_address == address)
-    });
+    old.add_register(&register, |id, address| nodes.member(id).is_none_or(|it| it.api_address == address));
     (node.job, node.replaces) = (nodes.job(args, &old), args.replaces);
-    node.zone = args
-        .zones
-        .first()
-        .cloned()
-        .or_else(|| old.facts.get(&args.replaces?)?.zone.clone());
+    node.zone = args.zones.first().cloned().or_else(|| old.facts.get(&args.replaces?)?.zone.clone());
     let mut settings = take_settings(args, &folder, &register, old, &running, &mut node)?;
     if node.zone.is_none() && nodes.has_zones() {
-        settings.warn("other nodes have a zone, but this one has none; set `autopilot.zone` in its node.toml.".to_owned());
+        settings
+            .warn("other nodes have a zone, but this one has none; set `autopilot.zone` in its node.toml.".to_owned());
     }
 
     // The key is for a committee seat, which the agents can give to the node later.
@@ -67,13 +56,7 @@ pub(super) fn run(context: &mut Context<'_>, args: &InitArgs) -> Result<(), Fail
     let known = status.map_or(register.incarnation, |status| status.incarnation);
     let incarnation = args.incarnation.unwrap_or(known);
     let new = std::slice::from_ref(&node);
-    let cluster_id = folder.add_nodes(
-        folder.dir(),
-        new,
-        &[],
-        keys,
-        StoreFolder::Make { incarnation },
-    )?;
+    let cluster_id = folder.add_nodes(folder.dir(), new, &[], keys, StoreFolder::Make { incarnation })?;
     folder.update_register(new, &public, |register| {
         if let Ok(running) = &running {
             register.incarnation = running.status.incarnation;
@@ -82,9 +65,9 @@ pub(super) fn run(context: &mut Context<'_>, args: &InitArgs) -> Result<(), Fail
     })?;
     if args.own.through.is_some() {
         let join = join_command(&node, args.replaces);
-        context.console.note(format_args!(
-            "Created node {id}. If it has not joined when this command ends, run: {join}"
-        ));
+        context
+            .console
+            .note(format_args!("Created node {id}. If it has not joined when this command ends, run: {join}"));
     }
     args.own.deliver_all(&folder, new)?;
 
@@ -122,24 +105,14 @@ pub(super) fn run(context: &mut Context<'_>, args: &InitArgs) -> Result<(), Fail
     }
     if let Some(running) = joined {
         let (endpoints, token_file) = running.access.clone();
-        context
-            .global
-            .ca_file
-            .get_or_insert_with(|| folder.authority());
+        context.global.ca_file.get_or_insert_with(|| folder.authority());
         (context.global.endpoint, context.global.token_file) = (endpoints, Some(token_file));
         return join(context, &node, args.replaces, seat_key);
     }
-    context
-        .console
-        .line(next_steps(&folder, &node, args.replaces, seat_key));
+    context.console.line(next_steps(&folder, &node, args.replaces, seat_key));
     let replaced = args.replaces.and_then(|old| nodes.member(old));
-    if let Some(old) =
-        replaced.filter(|old| !old.is_silent() && old.api_address == node.api_address())
-    {
-        context.console.line(format_args!(
-            "Stop node {} first. It still answers on these ports.",
-            old.id
-        ));
+    if let Some(old) = replaced.filter(|old| !old.is_silent() && old.api_address == node.api_address()) {
+        context.console.line(format_args!("Stop node {} first. It still answers on these ports.", old.id));
     }
     Ok(())
 }
@@ -148,46 +121,24 @@ pub(super) fn run(context: &mut Context<'_>, args: &InitArgs) -> Result<(), Fail
 fn check_seat_key(node: &NodePlan, register: &Register, genesis: &Genesis) -> Result<(), Failure> {
     let founders = genesis.seats().iter().map(|seat| seat.public_key);
     let mut known = founders.chain(register.nodes.values().filter_map(|it| it.seat_key));
-    match node
-        .own_keys
-        .as_ref()
-        .is_some_and(|own| known.any(|key| key == own.seat_key))
-    {
+    match node.own_keys.as_ref().is_some_and(|own| known.any(|key| key == own.seat_key)) {
         true => Err(Failure::say(
             Exit::Negative,
-            format_args!(
-                "{} has the seat key of an earlier node; nothing was changed",
-                node.host
-            ),
+            format_args!("{} has the seat key of an earlier node; nothing was changed", node.host),
         )
-        .advise(format_args!(
-            "delete {SEAT_KEY} in its folder, or give it a new volume"
-        ))),
+        .advise(format_args!("delete {SEAT_KEY} in its folder, or give it a new volume"))),
         false => Ok(()),
     }
 }
 
 /// A node that gets its files through a command starts by itself, and joins at once.
-fn check_delivery(
-    running: &Result<RunningCluster, NotAsked>,
-    skipped: &[(u64, String)],
-) -> Result<(), Failure> {
-    match (
-        running.as_ref().is_ok_and(|it| it.reaches_leader),
-        skipped.first(),
-    ) {
-        (false, _) => Err(Failure::say(
-            Exit::Failed,
-            "no leader answers and accepts the token; nothing was changed",
-        )
-        .advise("name the leader with --endpoint")),
+fn check_delivery(running: &Result<RunningCluster, NotAsked>, skipped: &[(u64, String)]) -> Result<(), Failure> {
+    match (running.as_ref().is_ok_and(|it| it.reaches_leader), skipped.first()) {
+        (false, _) => Err(Failure::say(Exit::Failed, "no leader answers and accepts the token; nothing was changed")
+            .advise("name the leader with --endpoint")),
         (_, Some((owner, address))) => {
-            let what = format_args!(
-                "{} belongs to node {owner}; nothing was changed",
-                plain(address)
-            );
-            Err(Failure::say(Exit::Usage, what)
-                .advise(format_args!("if that node is lost, add --replaces {owner}")))
+            let what = format_args!("{} belongs to node {owner}; nothing was changed", plain(address));
+            Err(Failure::say(Exit::Usage, what).advise(format_args!("if that node is lost, add --replaces {owner}")))
         }
         _ => Ok(()),
     }
@@ -199,8 +150,7 @@ fn join(
     replaced: Option<u64>,
     seat_key: Option<Jwk>,
 ) -> Result<(), Failure> {
-    let (id, peer_address, api_address) =
-        (NodeNumber(node.id), node.peer_address(), node.api_address());
+    let (id, peer_address, api_address) = (NodeNumber(node.id), node.peer_address(), node.api_address());
     let Some(old) = replaced else {
         let add = ClusterCommand::AddLearner {
             id,
@@ -212,26 +162,19 @@ fn join(
         return block_on(cluster::run(context, &add));
     };
     let replace = ReplaceArgs::confirmed(NodeNumber(old), node, seat_key);
-    block_on(cluster::run(
-        context,
-        &ClusterCommand::Replace(Box::new(replace)),
-    ))
+    block_on(cluster::run(context, &ClusterCommand::Replace(Box::new(replace))))
 }
 
 fn check(args: &InitArgs) -> Result<(), Failure> {
-    let is_placeholder = args.hosts.iter().any(|it| it == RemedyCommand::HOST)
-        || args.zones.iter().any(|it| it == RemedyCommand::ZONE);
+    let is_placeholder =
+        args.hosts.iter().any(|it| it == RemedyCommand::HOST) || args.zones.iter().any(|it| it == RemedyCommand::ZONE);
     let fault = match (args.hosts.len(), args.zones.len()) {
         (2.., _) => "--add-node creates one node; pass only one --host",
         (_, 2..) => "--add-node creates one node; pass only one --zone",
-        _ if is_placeholder => {
-            "HOST and ZONE are placeholders; replace them by the new node's host and zone"
-        }
+        _ if is_placeholder => "HOST and ZONE are placeholders; replace them by the new node's host and zone",
         // A dishonest node could name a host of its own, whose keys would get a certificate.
         (0, _) if args.own.through.is_some() => "--through needs the node's --host",
-        _ if args.id.is_some() && args.id == args.replaces => {
-            "a new node needs a number of its own"
-        }
+        _ if args.id.is_some() && args.id == args.replaces => "a new node needs a number of its own",
         _ => return Ok(()),
     };
     Err(Failure::say(Exit::Usage, fault))
@@ -242,8 +185,7 @@ fn unknown_numbers(folder: &ClusterFolder) -> Failure {
         "cannot tell which node numbers are taken: the nodes' folders are no longer in {}",
         folder.dir().display()
     );
-    Failure::say(Exit::Usage, what)
-        .advise("pass --id with a number that no node of the cluster has had")
+    Failure::say(Exit::Usage, what).advise("pass --id with a number that no node of the cluster has had")
 }
 
 /// If the cluster does not tell its settings, those in the folders that are still beside the operator's are better than
@@ -257,47 +199,31 @@ fn take_settings(
     node: &mut NodePlan,
 ) -> Result<TakenSettings, Failure> {
     let unknown_because = match running {
-        Ok(_) => {
-            "the nodes run an older version, or do not accept an operator's token from this machine"
-        }
+        Ok(_) => "the nodes run an older version, or do not accept an operator's token from this machine",
         Err(NotAsked::TokenRefused) => "the nodes refuse the token",
         Err(NotAsked::NoAnswer) => "no node answers",
     };
     let is_guessed = old.settings.deciding().is_empty();
     if is_guessed {
-        let configs = folder
-            .node_ids()?
-            .into_iter()
-            .map(|id| folder.node_config(id));
+        let configs = folder.node_ids()?.into_iter().map(|id| folder.node_config(id));
         let cluster = folder.read_genesis()?.cluster_id();
         old.add_configs(configs.filter(|config| config.exists()), cluster)?;
     }
-    let members = running
-        .iter()
-        .flat_map(|it| &it.status.members)
-        .map(|member| SavedMember {
-            id: member.id.0,
-            name: member.name.clone(),
-            voter: member.votes(),
-            peer_address: member.peer_address.clone(),
-            api_address: member.api_address.clone(),
-        });
-    let recorded = register
-        .nodes
-        .iter()
-        .filter_map(|(id, it)| NodePlan::at(*id, &it.api_address, it.peer_address.as_deref()));
+    let members = running.iter().flat_map(|it| &it.status.members).map(|member| SavedMember {
+        id: member.id.0,
+        name: member.name.clone(),
+        voter: member.votes(),
+        peer_address: member.peer_address.clone(),
+        api_address: member.api_address.clone(),
+    });
+    let recorded =
+        register.nodes.iter().filter_map(|(id, it)| NodePlan::at(*id, &it.api_address, it.peer_address.as_deref()));
     // The node that is replaced is expected to be silent.
     old.unreported.retain(|id| Some(id.0) != args.replaces);
     let succession = Succession {
         old: &old,
-        members: &members
-            .chain(recorded.map(|it| it.saved_member()))
-            .collect::<Vec<_>>(),
-        predecessors: &args
-            .replaces
-            .map(|old| (node.id, old))
-            .into_iter()
-            .collect(),
+        members: &members.chain(recorded.map(|it| it.saved_member())).collect::<Vec<_>>(),
+        predecessors: &args.replaces.map(|old| (node.id, old)).into_iter().collect(),
         unknown_because,
     };
     let mut settings = succession.hand_over(folder, std::slice::from_mut(node))?;
@@ -327,11 +253,7 @@ struct KnownNodes<'a> {
 impl<'a> KnownNodes<'a> {
     fn new(register: &'a Register, status: Option<&'a ClusterStatus>) -> Self {
         let removed = status.and_then(|status| status.removed_members.as_deref());
-        Self {
-            register,
-            members: status.map_or(&[], |status| &status.members),
-            removed: removed.unwrap_or_default(),
-        }
+        Self { register, members: status.map_or(&[], |status| &status.members), removed: removed.unwrap_or_default() }
     }
 
     fn member(&self, id: u64) -> Option<&'a Member> {
@@ -339,14 +261,8 @@ impl<'a> KnownNodes<'a> {
     }
 
     fn unused_id(&self) -> Option<u64> {
-        let known = self
-            .members
-            .iter()
-            .map(|member| &member.id)
-            .chain(self.removed);
-        let ids = known
-            .map(|id| id.0)
-            .chain(self.register.nodes.keys().copied());
+        let known = self.members.iter().map(|member| &member.id).chain(self.removed);
+        let ids = known.map(|id| id.0).chain(self.register.nodes.keys().copied());
         ids.max()?.checked_add(1)
     }
 
@@ -355,9 +271,7 @@ impl<'a> KnownNodes<'a> {
     }
 
     fn job(&self, args: &InitArgs, old: &OldNodes) -> NodeJob {
-        let replaced = args
-            .replaces
-            .filter(|id| !self.member(*id).is_some_and(Member::votes));
+        let replaced = args.replaces.filter(|id| !self.member(*id).is_some_and(Member::votes));
         let job = replaced.and_then(|id| old.facts.get(&id)?.job_without_vote);
         match args.standby {
             true => NodeJob::Standby,
@@ -369,16 +283,10 @@ impl<'a> KnownNodes<'a> {
     /// cluster has never had may be about to join.
     fn taken(&self, counts_waiting: bool) -> BTreeMap<String, u64> {
         let waiting = self.register.nodes.iter().filter(|(id, node)| {
-            counts_waiting
-                && !node.is_gone
-                && self.member(**id).is_none()
-                && !self.removed.contains(&NodeNumber(**id))
+            counts_waiting && !node.is_gone && self.member(**id).is_none() && !self.removed.contains(&NodeNumber(**id))
         });
         let waiting = waiting.map(|(id, node)| (node.api_address.clone(), *id));
-        let members = self
-            .members
-            .iter()
-            .map(|it| (it.api_address.clone(), it.id.0));
+        let members = self.members.iter().map(|it| (it.api_address.clone(), it.id.0));
         waiting.chain(members).collect()
     }
 
@@ -386,9 +294,7 @@ impl<'a> KnownNodes<'a> {
     fn place(&self, id: u64, args: &InitArgs) -> Result<(NodePlan, Vec<(u64, String)>), Failure> {
         let Some(replaced) = args.replaces else {
             let host = args.hosts().swap_remove(0);
-            let port = args
-                .port
-                .unwrap_or_else(|| first_port(self.taken(self.members.is_empty()).keys()));
+            let port = args.port.unwrap_or_else(|| first_port(self.taken(self.members.is_empty()).keys()));
             return first_free(id, &host, port, &self.taken(true));
         };
         let place = match (self.member(replaced), self.register.nodes.get(&replaced)) {
@@ -397,8 +303,7 @@ impl<'a> KnownNodes<'a> {
             (None, None) => None,
         };
         let mut node = place.ok_or_else(|| {
-            let what =
-                format_args!("neither the cluster nor the operator's folder knows node {replaced}");
+            let what = format_args!("neither the cluster nor the operator's folder knows node {replaced}");
             Failure::say(Exit::NotFound, what).advise("`aegis status` lists the nodes")
         })?;
         if let Some(host) = args.hosts.first() {
@@ -432,11 +337,7 @@ fn first_free(
 
 fn join_command(node: &NodePlan, replaced: Option<u64>) -> String {
     match replaced {
-        Some(old) => RemedyCommand::Replace {
-            old,
-            new: Some(node.id),
-        }
-        .line(),
+        Some(old) => RemedyCommand::Replace { old, new: Some(node.id) }.line(),
         None => format!(
             "aegis cluster add-learner {} --name {} --peer-address {} --api-address {}",
             node.id,
@@ -447,20 +348,15 @@ fn join_command(node: &NodePlan, replaced: Option<u64>) -> String {
     }
 }
 
-fn next_steps(
-    folder: &ClusterFolder,
-    node: &NodePlan,
-    replaced: Option<u64>,
-    seat_key: Option<Jwk>,
-) -> String {
+fn next_steps(folder: &ClusterFolder, node: &NodePlan, replaced: Option<u64>, seat_key: Option<Jwk>) -> String {
     let (id, name) = (node.id, node.name());
     let add = join_command(node, None);
     let join = match (replaced, node.job) {
         (Some(_), _) => join_command(node, replaced),
         // A standby keeps its key for the seat of a node that it replaces.
-        (None, NodeJob::Standby) => format!(
-            "{add}\n\n`aegis cluster autopilot` shows when the node is ready to replace a voting node."
-        ),
+        (None, NodeJob::Standby) => {
+            format!("{add}\n\n`aegis cluster autopilot` shows when the node is ready to replace a voting node.")
+        }
         (None, _) => {
             let seat = seat_key.map(|key| {
                 format!(
@@ -492,8 +388,7 @@ mod tests {
     fn an_added_node_gets_the_first_free_ports() {
         let taken = [("h:8003", 1), ("h:8023", 2), ("i:8013", 3), ("k:65530", 4)];
         let taken = taken.map(|(address, id)| (address.to_owned(), id)).into();
-        for (host, expected, skips) in [("h", "h:8013", 1), ("i", "i:8003", 0), ("j", "j:8003", 0)]
-        {
+        for (host, expected, skips) in [("h", "h:8013", 1), ("i", "i:8003", 0), ("j", "j:8003", 0)] {
             let (node, skipped) = first_free(5, host, 8003, &taken).unwrap();
             assert_eq!((&*node.api_address(), skipped.len()), (expected, skips));
         }
@@ -503,29 +398,16 @@ mod tests {
 
     #[test]
     fn removed_nodes_keep_their_numbers_but_not_their_addresses() {
-        let recorded = |id| RecordedNode {
-            api_address: format!("h{id}:8003"),
-            is_gone: id == 4,
-            ..RecordedNode::default()
-        };
-        let register = Register {
-            nodes: (1..=4).map(|id| (id, recorded(id))).collect(),
-            ..Register::default()
-        };
+        let recorded =
+            |id| RecordedNode { api_address: format!("h{id}:8003"), is_gone: id == 4, ..RecordedNode::default() };
+        let register = Register { nodes: (1..=4).map(|id| (id, recorded(id))).collect(), ..Register::default() };
         let moved = json!([{
             "id": 1, "name": "node-1", "role": "voter", "state": "leading",
             "peer_address": "new:8004", "api_address": "new:8003",
         }]);
         let members: Vec<Member> = serde_json::from_value(moved).unwrap();
-        let nodes = KnownNodes {
-            register: &register,
-            members: &members,
-            removed: &[NodeNumber(2), NodeNumber(7)],
-        };
-        assert_eq!(
-            Vec::from_iter(nodes.taken(true).into_keys()),
-            ["h3:8003", "new:8003"]
-        );
+        let nodes = KnownNodes { register: &register, members: &members, removed: &[NodeNumber(2), NodeNumber(7)] };
+        assert_eq!(Vec::from_iter(nodes.taken(true).into_keys()), ["h3:8003", "new:8003"]);
         assert_eq!(nodes.unused_id(), Some(8));
     }
 }

@@ -21,40 +21,21 @@ pub(crate) fn run(context: &mut Context<'_>, mut args: Box<ReplaceArgs>) -> Resu
     let (old, through) = (args.old, args.through.take().unwrap_or_default());
     let operator = context.global.token_file.as_deref().map(secret::parent);
     let operator = operator.ok_or_else(|| {
-        Failure::say(
-            Exit::Usage,
-            "--through needs AEGIS_TOKEN_FILE to name the token in the operator's folder",
-        )
+        Failure::say(Exit::Usage, "--through needs AEGIS_TOKEN_FILE to name the token in the operator's folder")
     })?;
     let folder = ClusterFolder::around(operator)?;
-    let running = block_on(running::ask(context, &folder))?
-        .ok()
-        .filter(|it| it.reaches_leader);
+    let running = block_on(running::ask(context, &folder))?.ok().filter(|it| it.reaches_leader);
     let running = running.ok_or_else(|| {
-        Failure::say(
-            Exit::Unreachable,
-            "no leader answers and accepts the token; nothing was changed",
-        )
+        Failure::say(Exit::Unreachable, "no leader answers and accepts the token; nothing was changed")
     })?;
     let recorded = folder.register()?.nodes;
-    if running.status.member(old).is_none()
-        && !running
-            .status
-            .removed_members
-            .iter()
-            .flatten()
-            .any(|id| *id == old)
-    {
+    if running.status.member(old).is_none() && !running.status.removed_members.iter().flatten().any(|id| *id == old) {
         return Err(Failure::say(
             Exit::NotFound,
             format_args!("the cluster has never had a node {old}; nothing was changed"),
         ));
     }
-    let host = match args
-        .host
-        .take()
-        .or_else(|| running.host_of(old.0).map(str::to_owned))
-    {
+    let host = match args.host.take().or_else(|| running.host_of(old.0).map(str::to_owned)) {
         Some(host) => host,
         None => folder.hosts_of(old.0)?.swap_remove(0),
     };
@@ -63,9 +44,7 @@ pub(crate) fn run(context: &mut Context<'_>, mut args: Box<ReplaceArgs>) -> Resu
         .wait_for(context, || remote.state())
         .map_err(|failure| failure.advise("if that machine is lost, name a new one with --host"))?;
     if let Some(node) = &state.node {
-        let is_successor = recorded
-            .get(&node.id)
-            .is_some_and(|it| it.replaces == Some(old.0));
+        let is_successor = recorded.get(&node.id).is_some_and(|it| it.replaces == Some(old.0));
         check_present(node, &running, (old, is_successor), &host)?;
         if is_successor {
             args.continue_with(NodeNumber(node.id));
@@ -73,37 +52,24 @@ pub(crate) fn run(context: &mut Context<'_>, mut args: Box<ReplaceArgs>) -> Resu
         }
     }
     let mut successors = recorded.iter().filter(|(_, it)| it.replaces == Some(old.0));
-    if let Some((id, _)) =
-        successors.find(|(id, _)| running.status.member(NodeNumber(**id)).is_some())
-    {
-        let what = format_args!(
-            "node {id} has already joined in place of node {old}; nothing was changed"
-        );
+    if let Some((id, _)) = successors.find(|(id, _)| running.status.member(NodeNumber(**id)).is_some()) {
+        let what = format_args!("node {id} has already joined in place of node {old}; nothing was changed");
         return Err(Failure::say(Exit::Failed, what).advise(format_args!(
             "finish with `aegis cluster replace {old} --with {id}`, or give it up with `aegis cluster remove {id}`"
         )));
     }
-    if !context.console.confirm(&format!(
-        "Replace node {old} by a new node on {host}? Node {old} cannot come back."
-    ))? {
+    if !context.console.confirm(&format!("Replace node {old} by a new node on {host}? Node {old} cannot come back."))? {
         return Err(Failure::not_confirmed("--yes"));
     }
-    remote.wait_for(context, || {
-        remote.ask::<IgnoredAny>(&format!("retire {old} -o json"))
-    })?;
-    context.console.note(format_args!(
-        "Unless `aegis serve --wait` runs on {host}, start it there now."
-    ));
+    remote.wait_for(context, || remote.ask::<IgnoredAny>(&format!("retire {old} -o json")))?;
+    context.console.note(format_args!("Unless `aegis serve --wait` runs on {host}, start it there now."));
     folder.restore_public_files()?;
     let init = InitArgs {
         dir: folder.dir().to_owned(),
         hosts: vec![host],
         add_node: true,
         replaces: Some(old.0),
-        own: OwnKeysArgs {
-            through: Some(through),
-            ..OwnKeysArgs::default()
-        },
+        own: OwnKeysArgs { through: Some(through), ..OwnKeysArgs::default() },
         ..InitArgs::default()
     };
     add_node::run(context, &init)
@@ -125,9 +91,6 @@ fn check_present(
     } else {
         format!("has node {}", node.id)
     };
-    Err(Failure::say(
-        Exit::Failed,
-        format_args!("{host} {what}; nothing was changed"),
-    )
-    .advise("--host names another machine"))
+    Err(Failure::say(Exit::Failed, format_args!("{host} {what}; nothing was changed"))
+        .advise("--host names another machine"))
 }

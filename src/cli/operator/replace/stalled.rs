@@ -27,8 +27,7 @@ pub(super) async fn explain(
 ) -> Result<(), Failure> {
     let seconds = context.global.timeout;
     let fail = |what: String| {
-        let advice =
-            "run this command again when that is corrected; it continues where it has stopped";
+        let advice = "run this command again when that is corrected; it continues where it has stopped";
         Err(Failure::say(Exit::Unreachable, plain(&what)).advise(advice))
     };
     let (Task::CatchUp(lag), Some(member)) = (step, cluster.member(new)) else {
@@ -45,35 +44,22 @@ pub(super) async fn explain(
                 format!("is it running? Its API does not answer this machine either: {error}")
             }
         };
-        return fail(format!(
-            "node {new} has not answered the leader for {seconds} s: {reason}"
-        ));
+        return fail(format!("node {new} has not answered the leader for {seconds} s: {reason}"));
     }
     // An older node does not have this route. Only its own alarms are known then.
-    let readings = client
-        .readings()
-        .await
-        .map(|it| it.value.nodes)
-        .unwrap_or_default();
+    let readings = client.readings().await.map(|it| it.value.nodes).unwrap_or_default();
     let of = |id: Option<NodeNumber>| {
-        readings
-            .iter()
-            .filter(move |it| Some(NodeNumber(it.id)) == id)
-            .flat_map(|it| &it.alarms)
+        readings.iter().filter(move |it| Some(NodeNumber(it.id)) == id).flat_map(|it| &it.alarms)
     };
     let alarms = own.iter().flat_map(|own| &own.alarms).chain(of(Some(new)));
     let mut alarms = alarms.filter(|alarm| is_blocking(&alarm.code));
-    let of_leader = cluster
-        .alarms
-        .iter()
-        .chain(of(cluster.leader))
-        .find(|it| it.code == "snapshot_not_written");
+    let of_leader = cluster.alarms.iter().chain(of(cluster.leader)).find(|it| it.code == "snapshot_not_written");
     match alarms.next().or(of_leader) {
         Some(alarm) => fail(format!("node {new} cannot catch up: {}", alarm.detail)),
         None => {
-            context.console.note(format_args!(
-                "Node {new} answers, but has not caught up yet. It may be receiving a snapshot."
-            ));
+            context
+                .console
+                .note(format_args!("Node {new} answers, but has not caught up yet. It may be receiving a snapshot."));
             Ok(())
         }
     }
@@ -81,15 +67,9 @@ pub(super) async fn explain(
 
 fn why_silent(cluster: &ClusterStatus, member: &Member, own: &ClusterStatus) -> String {
     if own.cluster_id != cluster.cluster_id {
-        format!(
-            "a node of the cluster {} answers at {}",
-            own.cluster_id, member.api_address
-        )
+        format!("a node of the cluster {} answers at {}", own.cluster_id, member.api_address)
     } else if own.node_id != member.id {
-        format!(
-            "node {} answers at {}; stop it",
-            own.node_id, member.api_address
-        )
+        format!("node {} answers at {}; stop it", own.node_id, member.api_address)
     } else if own.incarnation != cluster.incarnation {
         format!(
             "it was made for incarnation {}, but the cluster has incarnation {}; remove it, and create another node \

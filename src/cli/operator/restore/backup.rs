@@ -7,8 +7,8 @@ use std::path::{Path, PathBuf};
 use aegis_files::secret;
 use aegis_node::folder::CONFIG;
 use aegis_node::offline::{
-    BackupPart, BackupReader, ByteProgress, CountedBytes, SnapshotSummary, back_up_folder,
-    deleted_drafts, erased_texts, snapshot_summary, store_folder,
+    BackupPart, BackupReader, ByteProgress, CountedBytes, SnapshotSummary, back_up_folder, deleted_drafts,
+    erased_texts, snapshot_summary, store_folder,
 };
 
 use super::scratch::ScratchFolder;
@@ -29,28 +29,17 @@ pub(super) struct OpenedBackup {
 
 impl OpenedBackup {
     /// Opens a backup, a snapshot, or the folder of a stopped node.
-    pub(super) fn open(
-        console: &mut Console,
-        scratch: &mut ScratchFolder,
-        path: &Path,
-    ) -> Result<Self, Failure> {
+    pub(super) fn open(console: &mut Console, scratch: &mut ScratchFolder, path: &Path) -> Result<Self, Failure> {
         let name = path.display().to_string();
         if !path.is_dir() {
             return Self::of_file(console, scratch, path, name);
         }
         if store_folder(path) == path && !path.join("db").exists() {
-            return Err(Failure::say(
-                Exit::Failed,
-                format_args!("{name} is a folder without the data of a node"),
-            )
-            .advise("if it has backups, name one of its files"));
+            return Err(Failure::say(Exit::Failed, format_args!("{name} is a folder without the data of a node"))
+                .advise("if it has backups, name one of its files"));
         }
-        let node = path
-            .parent()
-            .filter(|_| path.ends_with("store"))
-            .unwrap_or(path);
-        let write =
-            |to: &mut dyn Write| back_up_folder(&store_folder(path), to).map_err(Failure::failed);
+        let node = path.parent().filter(|_| path.ends_with("store")).unwrap_or(path);
+        let write = |to: &mut dyn Write| back_up_folder(&store_folder(path), to).map_err(Failure::failed);
         Ok(Self {
             config: Some(node.join(CONFIG)).filter(|file| file.exists()),
             ..Self::of_node(console, scratch, name, write)?
@@ -67,82 +56,43 @@ impl OpenedBackup {
         let path = scratch.new_folder()?.join("node");
         let unwritten = || Failure::context(format!("cannot write {}", path.display()));
         let file = File::create_new(&path).map_err(unwritten())?;
-        console.counting(&format!("reading {name}:"), |progress| {
-            write(&mut CountedBytes::new(file, progress))
-        })?;
+        console.counting(&format!("reading {name}:"), |progress| write(&mut CountedBytes::new(file, progress)))?;
         let opened = Self::of_file(console, scratch, &path, name)?;
         fs::remove_file(&path).map_err(unwritten())?;
-        Ok(Self {
-            kept_in: None,
-            ..opened
-        })
+        Ok(Self { kept_in: None, ..opened })
     }
 
-    fn of_file(
-        console: &mut Console,
-        scratch: &mut ScratchFolder,
-        file: &Path,
-        name: String,
-    ) -> Result<Self, Failure> {
-        let summary = console.counting(&format!("checking {name}:"), |progress| {
-            snapshot_summary(file, progress)
-        })?;
+    fn of_file(console: &mut Console, scratch: &mut ScratchFolder, file: &Path, name: String) -> Result<Self, Failure> {
+        let summary = console.counting(&format!("checking {name}:"), |progress| snapshot_summary(file, progress))?;
         let mut snapshot = file.to_owned();
         if summary.backup.is_some() {
             snapshot = scratch.new_folder()?.join("backup.snapshot");
-            let unpacked = console.counting(&format!("unpacking {name}:"), |progress| {
-                unpack(file, &summary, &snapshot, progress)
-            });
-            unpacked.map_err(Failure::context(format!(
-                "cannot unpack {name} to {}",
-                snapshot.display()
-            )))?;
+            let unpacked =
+                console.counting(&format!("unpacking {name}:"), |progress| unpack(file, &summary, &snapshot, progress));
+            unpacked.map_err(Failure::context(format!("cannot unpack {name} to {}", snapshot.display())))?;
         }
-        Ok(Self {
-            name,
-            snapshot,
-            summary,
-            kept_in: Some(secret::parent(file).to_owned()),
-            config: None,
-        })
+        Ok(Self { name, snapshot, summary, kept_in: Some(secret::parent(file).to_owned()), config: None })
     }
 
     /// Returns the folders that may have lists of erased texts and of deleted drafts.
     pub(super) fn lists(&self) -> impl Iterator<Item = PathBuf> {
-        [secret::parent(&self.snapshot).to_owned()]
-            .into_iter()
-            .chain(self.kept_in.clone())
+        [secret::parent(&self.snapshot).to_owned()].into_iter().chain(self.kept_in.clone())
     }
 
     pub(super) fn lacks(&self) -> impl Iterator<Item = String> {
-        self.summary.lacks.iter().map(|part| {
-            format!(
-                "{} lacks {}, which could not be saved.",
-                self.name,
-                part.name()
-            )
-        })
+        self.summary.lacks.iter().map(|part| format!("{} lacks {}, which could not be saved.", self.name, part.name()))
     }
 
     pub(super) fn unapplied(&self) -> Option<String> {
         let name = &self.name;
-        let unapplied = self
-            .summary
-            .backup
-            .map(|head| head.unapplied)
-            .filter(|count| *count > 0);
+        let unapplied = self.summary.backup.map(|head| head.unapplied).filter(|count| *count > 0);
         unapplied.map(|count| {
             format!("the last {count} log entries of {name} are not in its tables, so the restore does not know them. They may have been acknowledged.")
         })
     }
 }
 
-fn unpack(
-    file: &Path,
-    summary: &SnapshotSummary,
-    snapshot: &Path,
-    progress: ByteProgress<'_>,
-) -> io::Result<()> {
+fn unpack(file: &Path, summary: &SnapshotSummary, snapshot: &Path, progress: ByteProgress<'_>) -> io::Result<()> {
     let (mut reader, _) = BackupReader::new(CountedBytes::new(File::open(file)?, progress))?;
     while let Some(part) = reader.next_part()? {
         let path = match part {
@@ -150,9 +100,7 @@ fn unpack(
             BackupPart::Snapshot => snapshot.to_owned(),
             BackupPart::Drafts => drafts_file(snapshot),
             BackupPart::Settings => settings_file(snapshot),
-            BackupPart::DeletedDrafts => {
-                snapshot.with_file_name(deleted_drafts(summary.cluster_id))
-            }
+            BackupPart::DeletedDrafts => snapshot.with_file_name(deleted_drafts(summary.cluster_id)),
             BackupPart::ErasedTexts => snapshot.with_file_name(erased_texts(summary.cluster_id)),
         };
         io::copy(&mut reader, &mut File::create_new(path)?)?;

@@ -64,84 +64,44 @@ pub(super) fn run(
 ) -> Result<(), Failure> {
     let is_recorded = !sources.old.facts.is_empty() || sources.backup.kept_in.is_none();
     let (successors, sites) = survey(context, args, folder, &mut sources)?;
-    let (members, keeps_nodes) = (
-        successors.members(),
-        successors.places.iter().any(|it| it.is_kept),
-    );
+    let (members, keeps_nodes) = (successors.members(), successors.places.iter().any(|it| it.is_kept));
     if !is_recorded && !keeps_nodes && sources.members.len() > 1 {
         let warning = "the backup records no zones and no standbys. If some are missing above, restore with --zone and --standbys.";
         sources.old.warnings.push(warning.to_owned());
     }
     let is_local = args.own.through.is_none();
-    let is_copy = !args.dry_run
-        && runs_elsewhere(
-            context,
-            folder,
-            &members,
-            keeps_nodes || args.new.hosts.is_empty(),
-        )?;
+    let is_copy = !args.dry_run && runs_elsewhere(context, folder, &members, keeps_nodes || args.new.hosts.is_empty())?;
     let are_elsewhere = !keeps_nodes && !successors.nodes.iter().all(NodePlan::listens_on_loopback);
     if is_local && are_elsewhere && args.new.hosts.is_empty() && !args.dry_run {
-        return Err(Failure::say(
-            Exit::Usage,
-            "the nodes are on other machines; nothing was changed",
-        )
-        .advise("reach them with --through, or create all nodes here with a --host for each"));
+        return Err(Failure::say(Exit::Usage, "the nodes are on other machines; nothing was changed")
+            .advise("reach them with --through, or create all nodes here with a --host for each"));
     }
     // A new node may have the number of another old one.
-    for place in successors
-        .places
-        .iter()
-        .filter(|it| !it.is_kept && it.role != NodeJob::Voter)
-    {
-        sources.roles.push((
-            place.id,
-            LearnerRecord {
-                is_standby: place.role == NodeJob::Standby,
-            },
-        ));
+    for place in successors.places.iter().filter(|it| !it.is_kept && it.role != NodeJob::Voter) {
+        sources.roles.push((place.id, LearnerRecord { is_standby: place.role == NodeJob::Standby }));
     }
-    let plan = sources.plan(
-        &mut context.console,
-        genesis,
-        &members,
-        slice::from_ref(folder),
-    )?;
-    let mut restore = ClusterRestore {
-        args,
-        folder,
-        genesis,
-        sources,
-        successors,
-        sites,
-        plan,
-    };
+    let plan = sources.plan(&mut context.console, genesis, &members, slice::from_ref(folder))?;
+    let mut restore = ClusterRestore { args, folder, genesis, sources, successors, sites, plan };
     let staged = restore.stage(context)?;
     restore.announce(context, &staged);
     if args.dry_run {
-        context
-            .console
-            .line("\nThe backup can be restored. This was a dry run, and nothing was changed.");
+        context.console.line("\nThe backup can be restored. This was a dry run, and nothing was changed.");
         return restore.show_json(context, &staged, &[]);
     }
-    if keeps_nodes
-        && !context
-            .console
-            .confirm_if_typed("Move the data of these nodes aside, and restore?")?
-    {
+    if keeps_nodes && !context.console.confirm_if_typed("Move the data of these nodes aside, and restore?")? {
         return Err(Failure::not_confirmed("--yes"));
     }
     let result = &restore.plan.result;
     folder.restore_public_files()?;
     if is_copy {
-        context.console.note("note: the cluster still runs on its old hosts, so this is a copy, and the operator's folder is unchanged.");
+        context.console.note(
+            "note: the cluster still runs on its old hosts, so this is a copy, and the operator's folder is unchanged.",
+        );
     } else {
         // The first node may start, and give out numbers, before the last one has its data.
         folder.remember_restore(&staged.nodes, &staged.seat_keys, &members, result)?;
         if !args.new.hosts.is_empty() {
-            context
-                .console
-                .note("note: the operator's folder now names these hosts as those of the cluster.");
+            context.console.note("note: the operator's folder now names these hosts as those of the cluster.");
         }
     }
     let old_data = restore.deliver(context, &staged).map_err(|failure| {
@@ -166,11 +126,9 @@ fn runs_elsewhere(
     let mut addresses = running.status.members.iter().map(|it| &it.api_address);
     let is_apart = addresses.all(|address| members.iter().all(|it| it.api_address != *address));
     if !is_apart && replaces_nodes {
-        let what = format_args!(
-            "node {} still runs; nothing was changed",
-            running.status.node_id
-        );
-        return Err(Failure::say(Exit::Failed, what).advise("stop all nodes, and reach their machines with --through; or try the backup with --dry-run"));
+        let what = format_args!("node {} still runs; nothing was changed", running.status.node_id);
+        return Err(Failure::say(Exit::Failed, what)
+            .advise("stop all nodes, and reach their machines with --through; or try the backup with --dry-run"));
     }
     Ok(is_apart && running.status.leader.is_some())
 }
@@ -178,11 +136,8 @@ fn runs_elsewhere(
 impl ClusterRestore<'_> {
     fn stage(&mut self, context: &mut Context<'_>) -> Result<StagedNodes, Failure> {
         let (args, successors) = (self.args, &self.successors);
-        let (mut kept, mut nodes): (Vec<_>, Vec<_>) = successors
-            .nodes
-            .iter()
-            .cloned()
-            .partition(|node| successors.is_kept(node.id));
+        let (mut kept, mut nodes): (Vec<_>, Vec<_>) =
+            successors.nodes.iter().cloned().partition(|node| successors.is_kept(node.id));
         if !args.dry_run || args.own.through.is_none() {
             args.own.complete(context, &mut nodes)?;
         }
@@ -190,26 +145,11 @@ impl ClusterRestore<'_> {
         // A kept node can hold a seat only if its configuration names a key.
         kept.retain(|node| node.own_seat_key.is_some());
         nodes.append(&mut kept);
-        let committee = self
-            .sources
-            .backup
-            .summary
-            .seats
-            .as_deref()
-            .unwrap_or(self.genesis.seats());
+        let committee = self.sources.backup.summary.seats.as_deref().unwrap_or(self.genesis.seats());
         let seats = seats::assign(committee, &args.new.seat_keys, &mut nodes)?;
         nodes.retain(|node| !successors.is_kept(node.id));
-        let (dir, seat_keys) = (
-            self.sources.scratch.new_folder()?,
-            seats.keys.iter().map(SeatKey::public).collect(),
-        );
-        self.folder.add_nodes(
-            &dir,
-            &nodes,
-            &successors.founders(),
-            seats.keys,
-            StoreFolder::LeaveOut,
-        )?;
+        let (dir, seat_keys) = (self.sources.scratch.new_folder()?, seats.keys.iter().map(SeatKey::public).collect());
+        self.folder.add_nodes(&dir, &nodes, &successors.founders(), seats.keys, StoreFolder::LeaveOut)?;
         Ok(StagedNodes {
             dir,
             nodes,
@@ -224,15 +164,15 @@ impl ClusterRestore<'_> {
     fn take_settings(&self, nodes: &mut [NodePlan]) -> Result<TakenSettings, Failure> {
         let backup = &self.sources.backup;
         // Older command lines, whose source is a bare snapshot, get only a warning.
-        let may_start_open = self.args.own.through.is_some()
-            && !nodes.is_empty()
-            && self.sources.old.settings.deciding().is_empty();
+        let may_start_open =
+            self.args.own.through.is_some() && !nodes.is_empty() && self.sources.old.settings.deciding().is_empty();
         if may_start_open && backup.summary.backup.is_some() {
             let what = format_args!(
                 "{} has no settings, so everybody could read the new nodes; nothing was changed",
                 backup.name
             );
-            return Err(Failure::say(Exit::Usage, what).advise("name an old node.toml with --settings-from; or leave out --through, and edit the new ones"));
+            return Err(Failure::say(Exit::Usage, what)
+                .advise("name an old node.toml with --settings-from; or leave out --through, and edit the new ones"));
         }
         let unknown_because = match backup.summary.backup {
             Some(_) => format!("{} has none", backup.name),
@@ -271,57 +211,33 @@ impl ClusterRestore<'_> {
             report::ended_text(&self.plan.result),
             self.successors.text(),
         ));
-        if let Some(seats) = SeatCount::new(staged.seats).filter(|_| !staged.lost_seats.is_empty())
-        {
+        if let Some(seats) = SeatCount::new(staged.seats).filter(|_| !staged.lost_seats.is_empty()) {
             context.console.line(format_args!(
                 "These nodes have the keys of {} of the committee's {} seats. It can certify only with {}.",
-                staged.kept_seats, staged.seats, seats.quorum()
+                staged.kept_seats,
+                staged.seats,
+                seats.quorum()
             ));
         }
         staged.settings.show(context);
     }
 
     /// New nodes come last, since those that wait start at once.
-    fn deliver(
-        &self,
-        context: &mut Context<'_>,
-        staged: &StagedNodes,
-    ) -> Result<Vec<OldData>, Failure> {
-        let (data, mut old_data) = (
-            PlannedData {
-                plan: &self.plan,
-                files: self.sources.files(),
-            },
-            Vec::new(),
-        );
+    fn deliver(&self, context: &mut Context<'_>, staged: &StagedNodes) -> Result<Vec<OldData>, Failure> {
+        let (data, mut old_data) = (PlannedData { plan: &self.plan, files: self.sources.files() }, Vec::new());
         for node in &staged.nodes {
             data.install_in(&mut context.console, &staged.dir.join(node.name()))?;
         }
         let nodes = self.successors.nodes.iter().zip(&self.sites);
-        let (kept, new): (Vec<_>, Vec<_>) =
-            nodes.partition(|(node, _)| self.successors.is_kept(node.id));
+        let (kept, new): (Vec<_>, Vec<_>) = nodes.partition(|(node, _)| self.successors.is_kept(node.id));
         for (node, site) in kept {
-            let replaced = site.give_data(
-                &mut context.console,
-                data,
-                node.id,
-                &staged.dir.join(node.name()),
-            )?;
+            let replaced = site.give_data(&mut context.console, data, node.id, &staged.dir.join(node.name()))?;
             if let Some(warning) = replaced.warning {
-                context
-                    .console
-                    .warn(format_args!("node {}: {}", node.id, plain(&warning)));
+                context.console.warn(format_args!("node {}: {}", node.id, plain(&warning)));
             }
             old_data.extend(replaced.old_data.into_iter().map(|dir| {
-                let command = RemedyCommand::RemoveFolder {
-                    path: &plain(&dir.to_string_lossy()),
-                }
-                .line();
-                OldData {
-                    node: node.id,
-                    removal: format!("{command}  # node {}{}", node.id, site.on_host()),
-                    dir,
-                }
+                let command = RemedyCommand::RemoveFolder { path: &plain(&dir.to_string_lossy()) }.line();
+                OldData { node: node.id, removal: format!("{command}  # node {}{}", node.id, site.on_host()), dir }
             }));
         }
         for (node, site) in new {
@@ -330,58 +246,37 @@ impl ClusterRestore<'_> {
         Ok(old_data)
     }
 
-    fn conclude(
-        &self,
-        context: &mut Context<'_>,
-        staged: &StagedNodes,
-        old_data: &[OldData],
-    ) -> Result<(), Failure> {
+    fn conclude(&self, context: &mut Context<'_>, staged: &StagedNodes, old_data: &[OldData]) -> Result<(), Failure> {
         let (console, result) = (&mut context.console, &self.plan.result);
         console.line(format_args!(
             "\nRestored {} up to index {} as incarnation {}. The restored nodes refuse the old ones.",
-            self.genesis.name(), result.index, result.incarnation
+            self.genesis.name(),
+            result.index,
+            result.incarnation
         ));
-        if let Some(seats) = SeatCount::new(staged.seats).filter(|_| !staged.lost_seats.is_empty())
-        {
-            console.line(seats::lost_seats_text(
-                seats,
-                staged.kept_seats,
-                &staged.lost_seats,
-            ));
+        if let Some(seats) = SeatCount::new(staged.seats).filter(|_| !staged.lost_seats.is_empty()) {
+            console.line(seats::lost_seats_text(seats, staged.kept_seats, &staged.lost_seats));
         }
         if !old_data.is_empty() {
-            console.line("\nThe old data was moved aside. Erasures do not reach it, so delete it when the cluster works:");
-            old_data
-                .iter()
-                .for_each(|old| console.line(format_args!("  {}", old.removal)));
+            console
+                .line("\nThe old data was moved aside. Erasures do not reach it, so delete it when the cluster works:");
+            old_data.iter().for_each(|old| console.line(format_args!("  {}", old.removal)));
         }
         if !old_data.is_empty() && !result.lost.is_empty() {
             console.line("It may have the only copy of the lost writes. To get them back, copy one of these folders here, and run: aegis restore FOLDER");
         }
-        let nodes = self.successors.nodes.iter().map(|node| {
-            staged
-                .nodes
-                .iter()
-                .find(|new| new.id == node.id)
-                .unwrap_or(node)
-                .clone()
-        });
+        let nodes = self
+            .successors
+            .nodes
+            .iter()
+            .map(|node| staged.nodes.iter().find(|new| new.id == node.id).unwrap_or(node).clone());
         show_start(context, self.folder, &Vec::from_iter(nodes), &self.args.own);
         self.show_json(context, staged, old_data)
     }
 
-    fn show_json(
-        &self,
-        context: &mut Context<'_>,
-        staged: &StagedNodes,
-        old_data: &[OldData],
-    ) -> Result<(), Failure> {
+    fn show_json(&self, context: &mut Context<'_>, staged: &StagedNodes, old_data: &[OldData]) -> Result<(), Failure> {
         let mut result = json!(self.plan.result);
-        let configs = self
-            .successors
-            .nodes
-            .iter()
-            .map(|node| self.folder.node_config(node.id));
+        let configs = self.successors.nodes.iter().map(|node| self.folder.node_config(node.id));
         // The new keys of a dry run are thrown away.
         let new_keys = Vec::from_iter(staged.lost_seats.iter().filter(|_| !self.args.dry_run));
         for (name, value) in [

@@ -38,59 +38,39 @@ pub(super) fn sources(
 ) -> Result<RestoreSources, Failure> {
     let recorded = recorded_members(&folder.register()?);
     let nodes = find(context, args, (folder, genesis), &recorded)?;
-    let signed = nodes
-        .iter()
-        .flat_map(|it| &it.data.testimony)
-        .flat_map(|it| it.signed.clone())
-        .collect();
+    let signed = nodes.iter().flat_map(|it| &it.data.testimony).flat_map(|it| it.signed.clone()).collect();
     let mut candidates = Vec::new();
     for node in &nodes {
-        let read = node
-            .site
-            .fetch(&mut context.console, &mut scratch, &node.data)
-            .and_then(|backup| {
-                let scan = context
-                    .console
-                    .counting(&format!("comparing node {}:", node.id), |progress| {
-                        TablesScan::of(&backup.snapshot, &signed, progress)
-                    });
-                Ok(RestoreCandidate {
-                    node,
-                    backup,
-                    scan: scan.map_err(Failure::failed)?,
-                })
+        let read = node.site.fetch(&mut context.console, &mut scratch, &node.data).and_then(|backup| {
+            let scan = context.console.counting(&format!("comparing node {}:", node.id), |progress| {
+                TablesScan::of(&backup.snapshot, &signed, progress)
             });
+            Ok(RestoreCandidate { node, backup, scan: scan.map_err(Failure::failed)? })
+        });
         match read {
             Ok(candidate) => candidates.push(candidate),
-            Err(failure) => context
-                .console
-                .warn(format_args!("node {} is left out: {failure}", node.id)),
+            Err(failure) => context.console.warn(format_args!("node {} is left out: {failure}", node.id)),
         }
     }
     let tables = Vec::from_iter(candidates.iter().map(|it| it.tables(genesis, &nodes)));
-    let lines = candidates
-        .iter()
-        .zip(&tables)
-        .map(|(it, tables)| it.line(tables));
-    context.console.note(format_args!(
-        "The nodes have these tables:{}",
-        String::from_iter(lines)
-    ));
+    let lines = candidates.iter().zip(&tables).map(|(it, tables)| it.line(tables));
+    context.console.note(format_args!("The nodes have these tables:{}", String::from_iter(lines)));
     let chosen = match &args.survivor {
-        Some(named) => candidates.iter().position(|it| it.node.id.to_string() == *named || it.node.site.name() == *named)
+        Some(named) => candidates
+            .iter()
+            .position(|it| it.node.id.to_string() == *named || it.node.site.name() == *named)
             .ok_or_else(|| Failure::say(Exit::NotFound, format_args!("node {named} is not among them")))?,
-        None => confirmed(&tables).ok_or_else(|| Failure::say(Exit::Negative, "no committee confirms any of these tables; nothing was changed")
-            .advise("choose a node that you trust and that has the newest decisions, and add --survivor with its number"))?,
+        None => confirmed(&tables).ok_or_else(|| {
+            Failure::say(Exit::Negative, "no committee confirms any of these tables; nothing was changed").advise(
+                "choose a node that you trust and that has the newest decisions, and add --survivor with its number",
+            )
+        })?,
     };
     let RestoreCandidate { backup, scan, .. } = candidates.remove(chosen);
-    let mut sources =
-        RestoreSources::new(&mut context.console, scratch, backup, &args.sources, old)?;
+    let mut sources = RestoreSources::new(&mut context.console, scratch, backup, &args.sources, old)?;
     sources.members = members(&sources.members, recorded, &nodes);
     sources.old.warnings.push(secrets_to_replace(&scan));
-    for other in candidates
-        .into_iter()
-        .filter(|it| it.scan.digest != scan.digest)
-    {
+    for other in candidates.into_iter().filter(|it| it.scan.digest != scan.digest) {
         sources.add_doubted(other.backup);
     }
     Ok(sources)
@@ -101,10 +81,7 @@ fn recorded_members(register: &Register) -> Vec<(NodePlan, SavedMember)> {
     nodes
         .filter_map(|(id, it)| {
             let plan = NodePlan::at(*id, &it.api_address, it.peer_address.as_deref())?;
-            let member = SavedMember {
-                voter: it.job_without_vote.is_none(),
-                ..plan.saved_member()
-            };
+            let member = SavedMember { voter: it.job_without_vote.is_none(), ..plan.saved_member() };
             Some((plan, member))
         })
         .collect()
@@ -121,32 +98,22 @@ fn find(
     for (plan, _) in recorded {
         let site = NodeSite::of(args.own.through.as_deref(), folder, plan.id, &plan.host)?;
         let state = match site.ask_state()? {
-            Ok(state) if state.node.as_ref().is_some_and(|it| it.is_running) => {
-                site.state(context, false)?
-            }
+            Ok(state) if state.node.as_ref().is_some_and(|it| it.is_running) => site.state(context, false)?,
             Ok(state) => state,
             Err(reason) => {
-                context.console.warn(format_args!(
-                    "node {} is left out: {}",
-                    plan.id,
-                    plain(&reason)
-                ));
+                context.console.warn(format_args!("node {} is left out: {}", plan.id, plain(&reason)));
                 continue;
             }
         };
         // The data of an interrupted restore has never run, and the data that it has moved aside counts.
-        let own = state.data.into_iter().filter(|it| {
-            it.position.cluster_id == genesis.cluster_id() && it.node == plan.id && it.has_run
-        });
+        let own = state
+            .data
+            .into_iter()
+            .filter(|it| it.position.cluster_id == genesis.cluster_id() && it.node == plan.id && it.has_run);
         if let Some(data) = own.max_by_key(|it| it.position.index)
             && found.iter().all(|it| it.site != site)
         {
-            found.push(FoundNode {
-                id: plan.id,
-                site,
-                seat: state.seat_key.map(|key| key.public_key().kid()),
-                data,
-            });
+            found.push(FoundNode { id: plan.id, site, seat: state.seat_key.map(|key| key.public_key().kid()), data });
         }
     }
     if found.is_empty() {
@@ -158,32 +125,15 @@ fn find(
 
 impl RestoreCandidate<'_> {
     fn tables(&self, genesis: &Genesis, nodes: &[FoundNode]) -> CandidateTables {
-        let seats = self
-            .backup
-            .summary
-            .seats
-            .as_deref()
-            .unwrap_or(genesis.seats());
-        let covered = nodes.iter().filter(|it| {
-            it.data
-                .testimony
-                .as_ref()
-                .is_some_and(|it| it.signed.is_subset(&self.scan.contained))
-        });
+        let seats = self.backup.summary.seats.as_deref().unwrap_or(genesis.seats());
+        let covered = nodes
+            .iter()
+            .filter(|it| it.data.testimony.as_ref().is_some_and(|it| it.signed.is_subset(&self.scan.contained)));
         CandidateTables {
             digest: self.scan.digest,
             audit_entries: self.scan.core.audit_entries,
-            committee: seats
-                .iter()
-                .map(|seat| seat.public_key.public_key().kid())
-                .collect(),
-            vouched_by: self.node.seat.filter(|_| {
-                self.node
-                    .data
-                    .testimony
-                    .as_ref()
-                    .is_some_and(|it| it.trusts_tables)
-            }),
+            committee: seats.iter().map(|seat| seat.public_key.public_key().kid()).collect(),
+            vouched_by: self.node.seat.filter(|_| self.node.data.testimony.as_ref().is_some_and(|it| it.trusts_tables)),
             covers: covered.filter_map(|it| it.seat).collect(),
         }
     }
@@ -208,36 +158,18 @@ impl RestoreCandidate<'_> {
 }
 
 /// The tables say who is a member, unless they have fewer than three voters, and others have lost their votes. The addresses are the operator's.
-fn members(
-    saved: &[SavedMember],
-    recorded: Vec<(NodePlan, SavedMember)>,
-    found: &[FoundNode],
-) -> Vec<SavedMember> {
+fn members(saved: &[SavedMember], recorded: Vec<(NodePlan, SavedMember)>, found: &[FoundNode]) -> Vec<SavedMember> {
     let saved = |id| saved.iter().find(|it| it.id == id);
     let known = recorded.into_iter().map(|(_, member)| member);
-    let known = Vec::from_iter(
-        known.filter(|it| saved(it.id).is_some() || found.iter().any(|node| node.id == it.id)),
-    );
-    let kept = Vec::from_iter(known.iter().filter_map(|it| {
-        Some(SavedMember {
-            voter: saved(it.id)?.voter,
-            ..it.clone()
-        })
-    }));
+    let known = Vec::from_iter(known.filter(|it| saved(it.id).is_some() || found.iter().any(|node| node.id == it.id)));
+    let kept =
+        Vec::from_iter(known.iter().filter_map(|it| Some(SavedMember { voter: saved(it.id)?.voter, ..it.clone() })));
     let voters = |members: &[SavedMember]| members.iter().filter(|it| it.voter).count();
-    if voters(&kept) >= voters(&known).min(3) {
-        kept
-    } else {
-        known
-    }
+    if voters(&kept) >= voters(&known).min(3) { kept } else { known }
 }
 
 fn secrets_to_replace(scan: &TablesScan) -> String {
-    let tokens = String::from_iter(
-        scan.tokens
-            .iter()
-            .map(|token| format!("\n  aegis token revoke {token}")),
-    );
+    let tokens = String::from_iter(scan.tokens.iter().map(|token| format!("\n  aegis token revoke {token}")));
     format!(
         "the node that has lied still has its keys, and may have seen or issued any token. Keep it stopped, and replace it\n\
          with `aegis cluster replace`, which also replaces the key of its seat. Then replace the administrator's token, as\n\

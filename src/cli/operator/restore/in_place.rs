@@ -37,39 +37,17 @@ pub(crate) struct InPlaceArgs {
 pub(crate) fn run(context: &mut Context<'_>, args: &InPlaceArgs) -> Result<(), Failure> {
     // A wrong configuration is reported after a damaged file, which has an exit code of its own.
     let data_dir = ConfiguredNode::load(&args.to[0]).map(|node| node.config.storage.dir);
-    let mut scratch =
-        ScratchFolder::inside(secret::parent(data_dir.as_ref().unwrap_or(&args.file)));
+    let mut scratch = ScratchFolder::inside(secret::parent(data_dir.as_ref().unwrap_or(&args.file)));
     let backup = OpenedBackup::open(&mut context.console, &mut scratch, &args.file)?;
-    let nodes = args
-        .to
-        .iter()
-        .map(|file| empty_node(file, backup.summary.cluster_id));
-    let nodes = nodes
-        .collect::<Result<Vec<_>, _>>()
-        .map_err(Failure::failed)?;
-    let mut sources = RestoreSources::new(
-        &mut context.console,
-        scratch,
-        backup,
-        &args.sources,
-        OldNodes::default(),
-    )?;
+    let nodes = args.to.iter().map(|file| empty_node(file, backup.summary.cluster_id));
+    let nodes = nodes.collect::<Result<Vec<_>, _>>().map_err(Failure::failed)?;
+    let mut sources = RestoreSources::new(&mut context.console, scratch, backup, &args.sources, OldNodes::default())?;
     let plan = match &args.plan {
         Some(file) => read_plan(file, &nodes).map_err(Failure::failed)?,
         None => make_plan(context, args, &nodes, &mut sources)?,
     };
-    let mut warnings = [
-        weaker_settings(&sources.old, &nodes),
-        sources.old.warnings.clone(),
-    ]
-    .concat();
-    let (data, mut restored) = (
-        PlannedData {
-            plan: &plan,
-            files: sources.files(),
-        },
-        plan.result.clone(),
-    );
+    let mut warnings = [weaker_settings(&sources.old, &nodes), sources.old.warnings.clone()].concat();
+    let (data, mut restored) = (PlannedData { plan: &plan, files: sources.files() }, plan.result.clone());
     for node in nodes {
         warnings.extend(data.install(&mut context.console, &node)?.warning);
         restored.folders.push(node.config.storage.dir);
@@ -83,17 +61,12 @@ pub(crate) fn run(context: &mut Context<'_>, args: &InPlaceArgs) -> Result<(), F
         return context.console.json(&result);
     }
     let console = &mut context.console;
-    console.line(format_args!(
-        "Restored index {} as incarnation {} into:",
-        restored.index, restored.incarnation
-    ));
+    console.line(format_args!("Restored index {} as incarnation {} into:", restored.index, restored.incarnation));
     for folder in &restored.folders {
         console.line(format_args!("  {}", folder.display()));
     }
     if args.plan.is_some() {
-        console.line(
-            "\nRestore the other nodes with the same plan. Delete it here, and start the node:",
-        );
+        console.line("\nRestore the other nodes with the same plan. Delete it here, and start the node:");
     } else {
         console.line(format_args!("\n{}", report::ended_text(&restored)));
         console.line("\nThe restored nodes refuse the old ones. Start them:");
@@ -107,12 +80,7 @@ pub(crate) fn run(context: &mut Context<'_>, args: &InPlaceArgs) -> Result<(), F
 fn weaker_settings(old: &OldNodes, nodes: &[ConfiguredNode]) -> Vec<String> {
     let lacking = nodes.iter().flat_map(|ConfiguredNode { config, file }| {
         let lacking = old.settings.lacking_in(config).into_iter();
-        lacking.map(|(key, value)| {
-            format!(
-                "the cluster had `{key} = {value}`, but {} lacks it",
-                file.display()
-            )
-        })
+        lacking.map(|(key, value)| format!("the cluster had `{key} = {value}`, but {} lacks it", file.display()))
     });
     lacking.collect()
 }
@@ -172,25 +140,12 @@ fn make_plan(
     }
     for node in nodes {
         sources.level_max = sources.level_max.min(node.config.known_level());
-        old.restores = old
-            .restores
-            .max(node.last_restore().map_err(Failure::failed)?);
+        old.restores = old.restores.max(node.last_restore().map_err(Failure::failed)?);
     }
     let genesis = nodes[0].genesis().map_err(Failure::failed)?;
-    let beside = args
-        .to
-        .iter()
-        .filter_map(|config| ClusterFolder::of_node(config));
-    let of_token = context
-        .global
-        .token_file
-        .as_deref()
-        .and_then(ClusterFolder::of_token);
-    let is_own = |folder: &ClusterFolder| {
-        folder
-            .read_genesis()
-            .is_ok_and(|it| it.cluster_id() == genesis.cluster_id())
-    };
+    let beside = args.to.iter().filter_map(|config| ClusterFolder::of_node(config));
+    let of_token = context.global.token_file.as_deref().and_then(ClusterFolder::of_token);
+    let is_own = |folder: &ClusterFolder| folder.read_genesis().is_ok_and(|it| it.cluster_id() == genesis.cluster_id());
     let folders = Vec::from_iter(BTreeSet::from_iter(beside.chain(of_token).filter(is_own)));
     if folders.is_empty() {
         old.warnings.push(

@@ -15,10 +15,7 @@ pub(super) fn members(
     let mut members: Vec<SavedMember> = Vec::new();
     for (id, voter) in named {
         if members.iter().any(|member| member.id == id) {
-            return Err(Failure::say(
-                Exit::Usage,
-                format_args!("node {id} is named twice"),
-            ));
+            return Err(Failure::say(Exit::Usage, format_args!("node {id} is named twice")));
         }
         let joined_later = || {
             let node = register.nodes.get(&id)?;
@@ -32,44 +29,27 @@ pub(super) fn members(
         };
         let member = known.iter().find(|member| member.id == id).cloned();
         let member = member.or_else(joined_later).ok_or_else(|| {
-            Failure::say(
-                Exit::NotFound,
-                format_args!("the snapshot does not know node {id}"),
-            )
-            .advise("name newer data that has the node with --newer")
+            Failure::say(Exit::NotFound, format_args!("the snapshot does not know node {id}"))
+                .advise("name newer data that has the node with --newer")
         })?;
-        members.push(SavedMember {
-            voter: voter.unwrap_or(member.voter),
-            ..member
-        });
+        members.push(SavedMember { voter: voter.unwrap_or(member.voter), ..member });
     }
     Ok(members)
 }
 
 /// If all nodes are founding members, `cluster.members` describes them, since `aegis init --rebuild` may have changed it.
-pub(super) fn configured(
-    configs: &[&Config],
-    known: &[SavedMember],
-) -> Result<Vec<SavedMember>, Failure> {
+pub(super) fn configured(configs: &[&Config], known: &[SavedMember]) -> Result<Vec<SavedMember>, Failure> {
     let ids = Vec::from_iter(configs.iter().map(|it| it.node.id));
     if !configs.iter().all(|it| it.is_founding_member()) {
-        let named = members(
-            ids.iter().map(|id| (*id, None)),
-            known,
-            &Register::default(),
-        );
+        let named = members(ids.iter().map(|id| (*id, None)), known, &Register::default());
         return named.map_err(|failure| failure.ending(Exit::Failed));
     }
     let founders = &configs[0].cluster.members;
     if configs.iter().any(|it| it.cluster.members != *founders) {
-        return Err(Failure::say(
-            Exit::Failed,
-            "the configurations have different `cluster.members`",
-        ));
+        return Err(Failure::say(Exit::Failed, "the configurations have different `cluster.members`"));
     }
-    let left = founders
-        .iter()
-        .filter(|founder| ids.contains(&founder.id) || known.iter().any(|it| it.id == founder.id));
+    let left =
+        founders.iter().filter(|founder| ids.contains(&founder.id) || known.iter().any(|it| it.id == founder.id));
     let left = left.map(|founder| SavedMember {
         id: founder.id,
         name: founder.name.clone(),

@@ -21,33 +21,19 @@ pub(super) fn run(
     file: &Path,
 ) -> Result<(), Failure> {
     if file.exists() {
-        return Err(Failure::say(
-            Exit::Failed,
-            format_args!("{} exists already", file.display()),
-        ));
+        return Err(Failure::say(Exit::Failed, format_args!("{} exists already", file.display())));
     }
     if sources.backup.kept_in.is_none() {
-        return Err(
-            Failure::say(Exit::Failed, "a plan needs a file that the nodes can get")
-                .advise("start the node, and run `aegis --stale snapshot save`"),
-        );
+        return Err(Failure::say(Exit::Failed, "a plan needs a file that the nodes can get")
+            .advise("start the node, and run `aegis --stale snapshot save`"));
     }
     let voters = args.voters.iter().map(|id| (*id, Some(true)));
     let learners = args.learners.iter().map(|id| (*id, Some(false)));
     let members = match args.voters.is_empty() {
         true => sources.members.clone(),
-        false => named::members(
-            voters.chain(learners),
-            &sources.members,
-            &folder.register()?,
-        )?,
+        false => named::members(voters.chain(learners), &sources.members, &folder.register()?)?,
     };
-    let plan = sources.plan(
-        &mut context.console,
-        genesis,
-        &members,
-        std::slice::from_ref(folder),
-    )?;
+    let plan = sources.plan(&mut context.console, genesis, &members, std::slice::from_ref(folder))?;
     plan.write(file).map_err(Failure::failed)?;
     let restored = &plan.result;
     folder.restore_public_files()?;
@@ -77,14 +63,8 @@ pub(super) fn run(
     let name = |path: &Path| quoted(&path.file_name().unwrap_or_default().to_string_lossy());
     let backup = Path::new(&sources.backup.name);
     let settings = Some(settings_file(backup)).filter(|it| it.exists());
-    let beside = sources
-        .files()
-        .drafts
-        .into_iter()
-        .chain(settings.as_deref());
-    let files = [file, backup]
-        .into_iter()
-        .chain(beside.filter(|_| sources.backup.summary.backup.is_none()));
+    let beside = sources.files().drafts.into_iter().chain(settings.as_deref());
+    let files = [file, backup].into_iter().chain(beside.filter(|_| sources.backup.summary.backup.is_none()));
     console.line(format_args!(
         "\nStop all nodes, and move their data folders away. Copy these files to each node: {}\n\
          Run this there as the node's user, and start the node:\n  \

@@ -25,14 +25,8 @@ pub(super) fn ended_text(restored: &RestoreResult) -> String {
             }
         }
     };
-    list(
-        "Later changes are taken from this newer data:",
-        &restored.compared,
-    );
-    let counts = restored
-        .lost
-        .iter()
-        .map(|(kind, count)| format!("{kind}: {count}"));
+    list("Later changes are taken from this newer data:", &restored.compared);
+    let counts = restored.lost.iter().map(|(kind, count)| format!("{kind}: {count}"));
     list("The restore undoes:", &Vec::from_iter(counts));
     list(
         "These decisions are lost. To keep them, restore from the newer data instead, as with --survivor:",
@@ -63,10 +57,7 @@ pub(super) fn ended_text(restored: &RestoreResult) -> String {
         "These changes from after the snapshot are lost. Check them, and repeat them yourself:",
         &restored.to_end_again,
     );
-    list(
-        "The restored cluster will erase or delete the following. The commands stop that:",
-        &restored.to_be_destroyed,
-    );
+    list("The restored cluster will erase or delete the following. The commands stop that:", &restored.to_be_destroyed);
     text.push_str(&format!(
         "\nErasures are known up to {}, and revocations up to {}.",
         restored.erasures_known_until, restored.revocations_known_until
@@ -88,11 +79,7 @@ pub(super) fn ended_text(restored: &RestoreResult) -> String {
 pub(super) fn members_text(members: &[SavedMember]) -> String {
     let lines = members.iter().map(|member| {
         let role = if member.voter { "with" } else { "without" };
-        format!(
-            "  node {} at {}, {role} a vote",
-            member.id,
-            plain(&member.api_address)
-        )
+        format!("  node {} at {}, {role} a vote", member.id, plain(&member.api_address))
     });
     lines.collect::<Vec<_>>().join("\n")
 }

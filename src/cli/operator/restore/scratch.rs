@@ -22,23 +22,17 @@ pub(super) struct ScratchFolder {
 impl ScratchFolder {
     /// If nothing can be written in `parent`, the system's temporary folder is used.
     pub(super) fn inside(parent: &Path) -> Self {
-        Self {
-            parent: parent.to_owned(),
-            made: None,
-            folders: 0,
-        }
+        Self { parent: parent.to_owned(), made: None, folders: 0 }
     }
 
     pub(super) fn new_folder(&mut self) -> Result<PathBuf, Failure> {
         let (root, _) = match &mut self.made {
             Some(made) => made,
             none => {
-                let made = create(&self.parent)
-                    .or_else(|error| create(&env::temp_dir()).map_err(|_| error));
-                none.insert(made.map_err(Failure::context(format!(
-                    "cannot create a folder in {}",
-                    self.parent.display()
-                )))?)
+                let made = create(&self.parent).or_else(|error| create(&env::temp_dir()).map_err(|_| error));
+                none.insert(
+                    made.map_err(Failure::context(format!("cannot create a folder in {}", self.parent.display())))?,
+                )
             }
         };
         self.folders += 1;
@@ -58,10 +52,8 @@ fn create(parent: &Path) -> io::Result<(TempDir, File)> {
             fs::remove_dir_all(entry.path())?;
         }
     }
-    let folder = tempfile::Builder::new()
-        .prefix(PREFIX)
-        .permissions(Permissions::from_mode(0o700))
-        .tempdir_in(parent)?;
+    let folder =
+        tempfile::Builder::new().prefix(PREFIX).permissions(Permissions::from_mode(0o700)).tempdir_in(parent)?;
     let lock = File::open(folder.path())?;
     lock.lock_shared()?;
     Ok((folder, lock))

@@ -26,10 +26,7 @@ pub(super) fn assign(
 ) -> Result<RestoredSeats, Failure> {
     let (mut keys, mut saved) = (Vec::new(), read_keys(files)?);
     for node in nodes.iter_mut() {
-        if let Some(seat) = seats
-            .iter()
-            .find(|seat| Some(seat.public_key) == node.own_seat_key)
-        {
+        if let Some(seat) = seats.iter().find(|seat| Some(seat.public_key) == node.own_seat_key) {
             saved.retain(|(_, key)| key.public() != *seat.public_key.public_key());
             keys.push(node.take_seat(seat.name.to_string())?);
         }
@@ -41,10 +38,7 @@ pub(super) fn assign(
         lost.extend(new.iter().map(LostSeat::of));
         keys.extend(new);
         // A standby needs a key for the seat of a node that it replaces.
-        for node in nodes
-            .iter_mut()
-            .filter(|node| node.is_standby() && !node.has_seat())
-        {
+        for node in nodes.iter_mut().filter(|node| node.is_standby() && !node.has_seat()) {
             keys.push(node.take_seat(node.name())?);
         }
     }
@@ -67,11 +61,7 @@ pub(super) struct LostSeat {
 impl LostSeat {
     fn of(key: &SeatKey) -> Self {
         let (node, public_key) = key.public();
-        Self {
-            name: key.seat_name().to_owned(),
-            node,
-            public_key,
-        }
+        Self { name: key.seat_name().to_owned(), node, public_key }
     }
 }
 
@@ -86,23 +76,15 @@ fn new_seat_keys(
 ) -> Result<Vec<SeatKey>, Failure> {
     let has_quorum = kept.len() >= usize::from(committee.quorum());
     let lost = seats.iter().map(|seat| seat.name.to_string());
-    let mut lost: Vec<_> = lost
-        .filter(|name| kept.iter().all(|key| key.seat_name() != name))
-        .collect();
+    let mut lost: Vec<_> = lost.filter(|name| kept.iter().all(|key| key.seat_name() != name)).collect();
     let is_free = |node: &NodePlan| !node.has_seat();
     if !has_quorum {
-        lost = nodes
-            .iter()
-            .filter(|node| is_free(node) && !node.is_standby())
-            .map(NodePlan::name)
-            .collect();
+        lost = nodes.iter().filter(|node| is_free(node) && !node.is_standby()).map(NodePlan::name).collect();
     }
     lost.sort_by_key(|name| nodes.iter().all(|node| !is_home(node, name)));
     let mut keys = Vec::new();
     for name in lost {
-        let own = nodes
-            .iter()
-            .position(|node| is_home(node, &name) && is_free(node));
+        let own = nodes.iter().position(|node| is_home(node, &name) && is_free(node));
         let place = own.or_else(|| nodes.iter().position(is_free));
         // There may be fewer nodes than seats.
         if let Some(node) = place.and_then(|place| nodes.get_mut(place)) {
@@ -129,14 +111,9 @@ fn seat_nodes(
     let mut found = Vec::new();
     for (file, key) in keys {
         let public = key.public();
-        let seat = seats
-            .iter()
-            .find(|seat| *seat.public_key.public_key() == public);
+        let seat = seats.iter().find(|seat| *seat.public_key.public_key() == public);
         let seat = seat.ok_or_else(|| {
-            let reason = format_args!(
-                "{} is not the key of any seat in the committee",
-                file.display()
-            );
+            let reason = format_args!("{} is not the key of any seat in the committee", file.display());
             Failure::say(Exit::Negative, reason)
         })?;
         found.push((seat.name.to_string(), key));
@@ -145,19 +122,11 @@ fn seat_nodes(
     found.sort_by_key(|(name, _)| nodes.iter().all(|node| !is_home(node, name)));
     let mut given = Vec::new();
     for (name, key) in found {
-        let own = nodes
-            .iter()
-            .position(|node| is_home(node, &name) && node.own_seat_key.is_none());
-        let place = own.or_else(|| {
-            nodes
-                .iter()
-                .position(|node| !node.has_seat() && node.own_seat_key.is_none())
-        });
+        let own = nodes.iter().position(|node| is_home(node, &name) && node.own_seat_key.is_none());
+        let place = own.or_else(|| nodes.iter().position(|node| !node.has_seat() && node.own_seat_key.is_none()));
         let node = place.and_then(|place| nodes.get_mut(place));
         let node = node.filter(|node| !node.has_seat()).ok_or_else(|| {
-            let reason = format_args!(
-                "there are more seat keys than nodes, or two keys for the seat {name}"
-            );
+            let reason = format_args!("there are more seat keys than nodes, or two keys for the seat {name}");
             Failure::say(Exit::Usage, reason)
         })?;
         node.seating = NodeSeating::One;
@@ -184,10 +153,7 @@ pub(super) fn lost_seats_text(seats: SeatCount, kept: usize, lost: &[LostSeat]) 
     );
     for seat in lost {
         let key = serde_json::to_string(&seat.public_key).expect("a public key is plain JSON");
-        text.push_str(&format!(
-            "\n  aegis committee rotate-key {} --public-key '{key}'",
-            seat.name
-        ));
+        text.push_str(&format!("\n  aegis committee rotate-key {} --public-key '{key}'", seat.name));
     }
     text
 }
@@ -211,10 +177,7 @@ mod tests {
                 public_key: key(seed).public().into(),
             })
             .into();
-        let size = Size {
-            voters: 3,
-            witnesses: 0,
-        };
+        let size = Size { voters: 3, witnesses: 0 };
         let hosts = ["a".to_owned()];
         let file = PathBuf::from("k");
         let give = |seeds: &[u8]| {
@@ -240,10 +203,7 @@ mod tests {
                 public_key: key(number).public().into(),
             })
             .collect();
-        let size = Size {
-            voters: 3,
-            witnesses: 1,
-        };
+        let size = Size { voters: 3, witnesses: 1 };
         let committee = SeatCount::new(4).unwrap();
         let file = PathBuf::from("k");
         let restore = |seeds: &[u8]| {
@@ -253,17 +213,11 @@ mod tests {
             let new = new_seat_keys(&seats, committee, &kept, &mut nodes).unwrap();
             assert!(nodes.iter().all(NodePlan::has_seat));
             let lost: Vec<_> = new.iter().map(LostSeat::of).collect();
-            (
-                lost.iter().map(|seat| seat.node).collect::<Vec<_>>(),
-                lost_seats_text(committee, kept.len(), &lost),
-            )
+            (lost.iter().map(|seat| seat.node).collect::<Vec<_>>(), lost_seats_text(committee, kept.len(), &lost))
         };
         let (nodes, told) = restore(&[1, 2, 4]);
         assert_eq!(nodes, [3]);
-        assert!(
-            told.contains("aegis committee rotate-key node-3 --public-key '{\"crv\""),
-            "{told}"
-        );
+        assert!(told.contains("aegis committee rotate-key node-3 --public-key '{\"crv\""), "{told}");
         let (nodes, told) = restore(&[2, 4]);
         assert_eq!(nodes, [1, 3]);
         assert!(told.contains("aegis committee found --out"), "{told}");

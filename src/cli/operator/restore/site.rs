@@ -22,12 +22,7 @@ pub(super) enum NodeSite {
 }
 
 impl NodeSite {
-    pub(super) fn of(
-        through: Option<&str>,
-        folder: &ClusterFolder,
-        id: u64,
-        host: &str,
-    ) -> Result<Self, Failure> {
+    pub(super) fn of(through: Option<&str>, folder: &ClusterFolder, id: u64, host: &str) -> Result<Self, Failure> {
         Ok(match through {
             Some(through) => Self::Remote(RemoteFolder::new(through, host)?),
             None => Self::Local(folder.node(id)),
@@ -52,44 +47,31 @@ impl NodeSite {
     pub(super) fn ask_state(&self) -> RemoteAnswer<FolderState> {
         match self {
             Self::Local(dir) if !dir.exists() => Ok(Ok(FolderState::default())),
-            Self::Local(dir) => Ok(FolderState::read(dir, ConfiguredNode::load_file)
-                .map_err(|error| format!("{error:#}"))),
+            Self::Local(dir) => {
+                Ok(FolderState::read(dir, ConfiguredNode::load_file).map_err(|error| format!("{error:#}")))
+            }
             Self::Remote(remote) => remote.state(),
         }
     }
 
     /// Fails if a node runs there, unless it `may_run`. A remote one gets `--timeout` to stop.
-    pub(super) fn state(
-        &self,
-        context: &mut Context<'_>,
-        may_run: bool,
-    ) -> Result<FolderState, Failure> {
+    pub(super) fn state(&self, context: &mut Context<'_>, may_run: bool) -> Result<FolderState, Failure> {
         let attempt = || {
             Ok(self.ask_state()?.and_then(|state| match &state.node {
-                Some(node) if node.is_running && !may_run => {
-                    Err(format!("node {} still runs, so stop it", node.id))
-                }
+                Some(node) if node.is_running && !may_run => Err(format!("node {} still runs, so stop it", node.id)),
                 _ => Ok(state),
             }))
         };
         match self {
             Self::Remote(remote) => remote.wait_for(context, attempt),
             Self::Local(_) => attempt()?.map_err(|reason| {
-                Failure::say(
-                    Exit::Failed,
-                    format_args!("{}: {reason}; nothing was changed", self.name()),
-                )
+                Failure::say(Exit::Failed, format_args!("{}: {reason}; nothing was changed", self.name()))
             }),
         }
     }
 
     pub(super) fn name_of(&self, data: &StoredData) -> String {
-        format!(
-            "node {} ({}{})",
-            data.node,
-            plain(&data.dir.to_string_lossy()),
-            self.on_host()
-        )
+        format!("node {} ({}{})", data.node, plain(&data.dir.to_string_lossy()), self.on_host())
     }
 
     pub(super) fn fetch(
@@ -98,16 +80,11 @@ impl NodeSite {
         scratch: &mut ScratchFolder,
         data: &StoredData,
     ) -> Result<OpenedBackup, Failure> {
-        let opened =
-            OpenedBackup::of_node(console, scratch, self.name_of(data), |to| match self {
-                Self::Local(_) => back_up_folder(&data.dir, to).map_err(Failure::failed),
-                Self::Remote(remote) => {
-                    remote.receive(&format!("backup {}", data.position.index), to)
-                }
-            })?;
-        match (opened.summary.cluster_id, opened.summary.index)
-            == (data.position.cluster_id, data.position.index)
-        {
+        let opened = OpenedBackup::of_node(console, scratch, self.name_of(data), |to| match self {
+            Self::Local(_) => back_up_folder(&data.dir, to).map_err(Failure::failed),
+            Self::Remote(remote) => remote.receive(&format!("backup {}", data.position.index), to),
+        })?;
+        match (opened.summary.cluster_id, opened.summary.index) == (data.position.cluster_id, data.position.index) {
             true => Ok(opened),
             false => Err(Failure::say(
                 Exit::Negative,
@@ -152,11 +129,9 @@ fn deliver<T: serde::de::DeserializeOwned>(
     command: &str,
     dir: &Path,
 ) -> Result<T, Failure> {
-    let answer = console.counting(&format!("sending to {}:", remote.host), |progress| {
-        remote.send(command, dir, progress)
-    })?;
-    fs::remove_dir_all(dir)
-        .map_err(Failure::context(format!("cannot remove {}", dir.display())))?;
+    let answer =
+        console.counting(&format!("sending to {}:", remote.host), |progress| remote.send(command, dir, progress))?;
+    fs::remove_dir_all(dir).map_err(Failure::context(format!("cannot remove {}", dir.display())))?;
     Ok(answer)
 }
 
@@ -169,28 +144,15 @@ pub(super) struct PlannedData<'a> {
 
 impl PlannedData<'_> {
     fn create(self, console: &mut Console, id: u64, dir: &Path) -> anyhow::Result<()> {
-        console.counting(&format!("restoring node {id}:"), |progress| {
-            self.plan.create_data(self.files, id, dir, progress)
-        })
+        console
+            .counting(&format!("restoring node {id}:"), |progress| self.plan.create_data(self.files, id, dir, progress))
     }
 
-    pub(super) fn install(
-        self,
-        console: &mut Console,
-        node: &ConfiguredNode,
-    ) -> Result<ReplacedData, Failure> {
-        node.replace_data(|dir| self.create(console, node.config.node.id, dir))
-            .map_err(Failure::failed)
+    pub(super) fn install(self, console: &mut Console, node: &ConfiguredNode) -> Result<ReplacedData, Failure> {
+        node.replace_data(|dir| self.create(console, node.config.node.id, dir)).map_err(Failure::failed)
     }
 
-    pub(super) fn install_in(
-        self,
-        console: &mut Console,
-        dir: &Path,
-    ) -> Result<ReplacedData, Failure> {
-        self.install(
-            console,
-            &ConfiguredNode::load_file(&dir.join(CONFIG)).map_err(Failure::failed)?,
-        )
+    pub(super) fn install_in(self, console: &mut Console, dir: &Path) -> Result<ReplacedData, Failure> {
+        self.install(console, &ConfiguredNode::load_file(&dir.join(CONFIG)).map_err(Failure::failed)?)
     }
 }

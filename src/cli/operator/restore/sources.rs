@@ -9,8 +9,7 @@ use aegis_files::secret;
 use aegis_ledger::{Genesis, LearnerRecord, Level};
 use aegis_node::folder::ClusterFolder;
 use aegis_node::offline::{
-    NewerSource, RestoreInput, RestorePlan, RestoredFiles, SavedMember, SnapshotSummary,
-    position_of, restores_before,
+    NewerSource, RestoreInput, RestorePlan, RestoredFiles, SavedMember, SnapshotSummary, position_of, restores_before,
 };
 use clap::Args;
 
@@ -66,13 +65,9 @@ impl RestoreSources {
         let cluster = backup.summary.cluster_id;
         old.add_backup(&backup.snapshot, cluster)?;
         old.add_configs(&backup.config, cluster)?;
-        old.warnings
-            .extend(backup.lacks().chain(backup.unapplied()));
+        old.warnings.extend(backup.lacks().chain(backup.unapplied()));
         let beside = Some(drafts_file(&backup.snapshot)).filter(|file| file.exists());
-        let named = [&args.drafts, &args.newer]
-            .into_iter()
-            .flatten()
-            .filter(|path| path.is_file());
+        let named = [&args.drafts, &args.newer].into_iter().flatten().filter(|path| path.is_file());
         let mut sources = Self {
             members: backup.summary.members.clone(),
             later: Vec::new(),
@@ -81,10 +76,7 @@ impl RestoreSources {
             doubted: Vec::new(),
             roles: Vec::new(),
             drafts: args.drafts.clone().or(beside),
-            lists: backup
-                .lists()
-                .chain(named.map(|file| secret::parent(file).to_owned()))
-                .collect(),
+            lists: backup.lists().chain(named.map(|file| secret::parent(file).to_owned())).collect(),
             scratch,
             backup,
             old,
@@ -101,44 +93,24 @@ impl RestoreSources {
     fn add_named(&mut self, console: &mut Console, path: &Path) -> Result<(), Failure> {
         if !path.is_dir() && position_of(path).is_none() {
             let name = path.display().to_string();
-            self.newer.push(NewerSource {
-                path: path.to_owned(),
-                name,
-                is_required: true,
-                is_final: true,
-            });
+            self.newer.push(NewerSource { path: path.to_owned(), name, is_required: true, is_final: true });
             return Ok(());
         }
-        let newer = OpenedBackup::open(console, &mut self.scratch, path)
-            .map_err(|failure| failure.ending(Exit::Failed))?;
+        let newer =
+            OpenedBackup::open(console, &mut self.scratch, path).map_err(|failure| failure.ending(Exit::Failed))?;
         self.members.clone_from(&newer.summary.members);
         self.add(newer, true, true)
     }
 
-    fn add(
-        &mut self,
-        newer: OpenedBackup,
-        is_required: bool,
-        is_final: bool,
-    ) -> Result<(), Failure> {
+    fn add(&mut self, newer: OpenedBackup, is_required: bool, is_final: bool) -> Result<(), Failure> {
         let cluster = self.backup.summary.cluster_id;
         self.old.add_later(&newer.snapshot, &newer.name, cluster)?;
         self.old.add_configs(&newer.config, cluster)?;
         self.old.restores = self.old.restores.max(restores_before(newer.summary.index));
         self.lists.extend(newer.lists());
         self.old.warnings.extend(newer.lacks());
-        let at = self
-            .later
-            .partition_point(|it| it.index <= newer.summary.index);
-        self.newer.insert(
-            at,
-            NewerSource {
-                path: newer.snapshot,
-                name: newer.name,
-                is_required,
-                is_final,
-            },
-        );
+        let at = self.later.partition_point(|it| it.index <= newer.summary.index);
+        self.newer.insert(at, NewerSource { path: newer.snapshot, name: newer.name, is_required, is_final });
         self.later.insert(at, newer.summary);
         Ok(())
     }
@@ -149,30 +121,18 @@ impl RestoreSources {
             return Ok(());
         };
         let entries = fs::read_dir(folder).and_then(Iterator::collect::<Result<Vec<_>, _>>);
-        let entries = entries.map_err(Failure::context(format!(
-            "cannot list {}",
-            folder.display()
-        )))?;
+        let entries = entries.map_err(Failure::context(format!("cannot list {}", folder.display())))?;
         // Unfinished downloads are hidden.
-        let shown = entries
-            .iter()
-            .filter(|it| !it.file_name().to_string_lossy().starts_with('.'));
-        let files =
-            BTreeSet::from_iter(shown.map(fs::DirEntry::path).filter(|path| path.is_file()));
-        let SnapshotSummary {
-            cluster_id, index, ..
-        } = self.backup.summary;
+        let shown = entries.iter().filter(|it| !it.file_name().to_string_lossy().starts_with('.'));
+        let files = BTreeSet::from_iter(shown.map(fs::DirEntry::path).filter(|path| path.is_file()));
+        let SnapshotSummary { cluster_id, index, .. } = self.backup.summary;
         let (mut found, mut unread) = (Vec::new(), Vec::new());
         for file in files {
             match position_of(&file) {
-                Some(at) => found.extend(
-                    (at.cluster_id == cluster_id && at.index > index).then_some((at, file)),
-                ),
-                None => unread.extend(
-                    file.extension()
-                        .is_some_and(|it| it == ONE_FILE || it == SNAPSHOT)
-                        .then_some(file),
-                ),
+                Some(at) => found.extend((at.cluster_id == cluster_id && at.index > index).then_some((at, file))),
+                None => {
+                    unread.extend(file.extension().is_some_and(|it| it == ONE_FILE || it == SNAPSHOT).then_some(file))
+                }
             }
         }
         self.old.warnings.extend(unread.last().map(|last| {
@@ -183,11 +143,7 @@ impl RestoreSources {
         }));
         found.sort_by_key(|(at, _)| Reverse(at.index));
         for (at, file) in found {
-            if !self
-                .later
-                .iter()
-                .any(|it| it.incarnation == at.incarnation && it.index >= at.index)
-            {
+            if !self.later.iter().any(|it| it.incarnation == at.incarnation && it.index >= at.index) {
                 let opened = OpenedBackup::open(console, &mut self.scratch, &file);
                 self.add_found(opened, false);
             }
@@ -198,9 +154,7 @@ impl RestoreSources {
     /// Adds newer data that the operator has not named. If it is damaged, that must not stop the restore.
     pub(super) fn add_found(&mut self, opened: Result<OpenedBackup, Failure>, is_final: bool) {
         if let Err(failure) = opened.and_then(|newer| self.add(newer, false, is_final)) {
-            self.old
-                .warnings
-                .push(format!("some later changes are unknown: {failure}"));
+            self.old.warnings.push(format!("some later changes are unknown: {failure}"));
         }
     }
 
@@ -209,10 +163,7 @@ impl RestoreSources {
     }
 
     pub(super) fn files(&self) -> RestoredFiles<'_> {
-        RestoredFiles {
-            snapshot: &self.backup.snapshot,
-            drafts: self.drafts.as_deref(),
-        }
+        RestoredFiles { snapshot: &self.backup.snapshot, drafts: self.drafts.as_deref() }
     }
 
     /// `folders` are the copies of the cluster's folder.
@@ -241,9 +192,7 @@ impl RestoreSources {
             administrator: administrator.as_ref(),
             restores,
         };
-        let made = console.counting("planning the restore:", |progress| {
-            RestorePlan::make(&input, &tables, progress)
-        });
+        let made = console.counting("planning the restore:", |progress| RestorePlan::make(&input, &tables, progress));
         made.map_err(Failure::failed)
     }
 }

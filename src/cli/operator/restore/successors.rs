@@ -64,25 +64,14 @@ impl Successors {
         let unless_limited = |job| args.witnesses.map_or(count(job), |_| 0);
         let counts = [
             (NodeJob::Voter, args.nodes.unwrap_or(count(NodeJob::Voter))),
-            (
-                NodeJob::Witness,
-                args.witnesses.unwrap_or(count(NodeJob::Witness)),
-            ),
-            (
-                NodeJob::Standby,
-                args.standbys.unwrap_or(unless_limited(NodeJob::Standby)),
-            ),
+            (NodeJob::Witness, args.witnesses.unwrap_or(count(NodeJob::Witness))),
+            (NodeJob::Standby, args.standbys.unwrap_or(unless_limited(NodeJob::Standby))),
             (NodeJob::ReadReplica, unless_limited(NodeJob::ReadReplica)),
         ];
-        let jobs: Vec<_> = counts
-            .iter()
-            .flat_map(|&(job, count)| (0..count).map(move |_| job))
-            .collect();
+        let jobs: Vec<_> = counts.iter().flat_map(|&(job, count)| (0..count).map(move |_| job)).collect();
         let [(_, voters), ..] = counts;
         let witnesses = jobs.len() as u64 - voters;
-        let port = args
-            .port
-            .unwrap_or_else(|| first_port(members.iter().map(|it| &it.api_address)));
+        let port = args.port.unwrap_or_else(|| first_port(members.iter().map(|it| &it.api_address)));
         let mut nodes = plan(Size { voters, witnesses }, &args.hosts, port)?;
         check_one_for_each(&nodes, args.zones.len(), "zones", "--zone")?;
 
@@ -93,28 +82,21 @@ impl Successors {
                 let is_at_host = |member: &SavedMember| {
                     split_address(&member.api_address).is_some_and(|(host, _)| host == node.host)
                 };
-                let fits = |(own, member): &(NodeJob, SavedMember)| {
-                    own == job && (!needs_same_host || is_at_host(member))
-                };
+                let fits =
+                    |(own, member): &(NodeJob, SavedMember)| own == job && (!needs_same_host || is_at_host(member));
                 if let Some(at) = old.iter().position(fits).filter(|_| found.is_none()) {
                     *found = Some(old.remove(at).1);
                 }
             }
         }
         let mut places = Vec::new();
-        for (at, ((node, role), predecessor)) in
-            nodes.iter_mut().zip(jobs).zip(predecessors).enumerate()
-        {
+        for (at, ((node, role), predecessor)) in nodes.iter_mut().zip(jobs).zip(predecessors).enumerate() {
             let recorded = || facts.get(&predecessor.as_ref()?.id)?.zone.clone();
             node.zone = args.zones.get(at).cloned().or_else(recorded);
             node.job = role;
             places.push(Successor::new(node, node.saved_member(), predecessor));
         }
-        Ok(Self {
-            nodes,
-            places,
-            dropped: old,
-        })
+        Ok(Self { nodes, places, dropped: old })
     }
 
     fn at_old_addresses(
@@ -125,25 +107,13 @@ impl Successors {
         let (mut nodes, mut places) = (Vec::new(), Vec::new());
         for (job, member) in old {
             let node = NodePlan::at(member.id, &member.api_address, Some(&member.peer_address));
-            let node = node.ok_or_else(|| {
-                Failure::say(
-                    Exit::Failed,
-                    format_args!("node {} has no valid address", member.id),
-                )
-            })?;
-            let node = NodePlan {
-                job,
-                zone: facts.get(&member.id).and_then(|it| it.zone.clone()),
-                ..node
-            };
+            let node = node
+                .ok_or_else(|| Failure::say(Exit::Failed, format_args!("node {} has no valid address", member.id)))?;
+            let node = NodePlan { job, zone: facts.get(&member.id).and_then(|it| it.zone.clone()), ..node };
             places.push(Successor::new(&node, node.saved_member(), Some(member)));
             nodes.push(node);
         }
-        Ok(Self {
-            nodes,
-            places,
-            dropped: Vec::new(),
-        })
+        Ok(Self { nodes, places, dropped: Vec::new() })
     }
 
     /// Lets the nodes that are still on their machines keep their numbers and addresses. Those at new addresses then get
@@ -155,11 +125,7 @@ impl Successors {
         last_id: u64,
     ) -> Result<(), Failure> {
         let mut taken = BTreeSet::new();
-        if let Some(twice) = states
-            .iter()
-            .flat_map(|it| &it.node)
-            .find(|it| !taken.insert(it.id))
-        {
+        if let Some(twice) = states.iter().flat_map(|it| &it.node).find(|it| !taken.insert(it.id)) {
             return Err(Failure::say(
                 Exit::Failed,
                 format_args!("two machines have node {}; nothing was changed", twice.id),
@@ -183,10 +149,7 @@ impl Successors {
                     node.saved_member()
                 }
             };
-            *place = Successor {
-                is_kept: state.node.is_some(),
-                ..Successor::new(node, member, predecessor)
-            };
+            *place = Successor { is_kept: state.node.is_some(), ..Successor::new(node, member, predecessor) };
         }
         Ok(())
     }
@@ -197,87 +160,55 @@ impl Successors {
 
     /// Returns the nodes that `cluster.members` names. A node without a vote that is named there is a witness.
     pub(super) fn founders(&self) -> Vec<NodePlan> {
-        let founders = self
-            .nodes
-            .iter()
-            .filter(|node| node.job <= NodeJob::Witness);
+        let founders = self.nodes.iter().filter(|node| node.job <= NodeJob::Witness);
         founders.cloned().collect()
     }
 
     pub(super) fn members(&self) -> Vec<SavedMember> {
-        self.places
-            .iter()
-            .map(|place| place.member.clone())
-            .collect()
+        self.places.iter().map(|place| place.member.clone()).collect()
     }
 
     pub(super) fn predecessors(&self) -> BTreeMap<u64, u64> {
         let places = self.places.iter();
-        places
-            .filter_map(|it| Some((it.id, it.predecessor.as_ref()?.id)))
-            .collect()
+        places.filter_map(|it| Some((it.id, it.predecessor.as_ref()?.id))).collect()
     }
 
     pub(super) fn text(&self) -> String {
         let mut text = "\nThe nodes:".to_owned();
         for place in &self.places {
             let zone = place.zone.iter().map(|zone| format!(" in zone {zone}"));
-            let old = place
-                .predecessor
-                .iter()
-                .filter(|old| !place.is_kept && **old != place.member);
-            let kept = place
-                .is_kept
-                .then(|| ", with its configuration and its keys".to_owned());
-            let old =
-                old.map(|old| format!(", in place of node {} at {}", old.id, old.api_address));
+            let old = place.predecessor.iter().filter(|old| !place.is_kept && **old != place.member);
+            let kept = place.is_kept.then(|| ", with its configuration and its keys".to_owned());
+            let old = old.map(|old| format!(", in place of node {} at {}", old.id, old.api_address));
             let rest: String = zone.chain(old).chain(kept).collect();
             let (id, role, address) = (place.id, place.role.name(), &place.api_address);
             text += &format!("\n  node {id}: {role} at {address}{}", plain(&rest));
         }
         for (job, member) in &self.dropped {
-            text += &format!(
-                "\n  No node takes the place of the {} {}.",
-                job.name(),
-                plain(&member.name)
-            );
+            text += &format!("\n  No node takes the place of the {} {}.", job.name(), plain(&member.name));
         }
         text
     }
 }
 
-fn kept_member(
-    node: &mut NodePlan,
-    present: &PresentNode,
-    known: &[SavedMember],
-) -> Result<SavedMember, Failure> {
+fn kept_member(node: &mut NodePlan, present: &PresentNode, known: &[SavedMember]) -> Result<SavedMember, Failure> {
     let (id, host) = (present.id, node.host.clone());
-    (node.id, node.ports.api, node.ports.peers) =
-        (id, present.api_listen.port(), present.peers_listen.port());
-    let refused = |what: &str| {
-        Failure::say(
-            Exit::Failed,
-            format_args!("node {id} on {host} {what}; nothing was changed"),
-        )
-    };
+    (node.id, node.ports.api, node.ports.peers) = (id, present.api_listen.port(), present.peers_listen.port());
+    let refused =
+        |what: &str| Failure::say(Exit::Failed, format_args!("node {id} on {host} {what}; nothing was changed"));
     let is_there = |member: &&SavedMember| {
         member.id == id && split_address(&member.api_address).is_some_and(|(own, _)| own == host)
     };
     let listen = present.peers_listen.ip();
     match known.iter().find(is_there) {
         Some(member) if member.voter == (node.job == NodeJob::Voter) => Ok(member.clone()),
-        Some(_) => Err(refused(&format!("was no {}", node.job.name()))
-            .advise("name the hosts of the voting nodes first")),
-        None if !listen.is_unspecified()
-            && host.parse().is_ok_and(|ip: std::net::IpAddr| ip != listen) =>
-        {
-            Err(refused(&format!("listens at {listen}"))
-                .advise("correct the addresses in its node.toml"))
+        Some(_) => {
+            Err(refused(&format!("was no {}", node.job.name())).advise("name the hosts of the voting nodes first"))
         }
-        None => Ok(SavedMember {
-            name: present.name.clone(),
-            ..node.saved_member()
-        }),
+        None if !listen.is_unspecified() && host.parse().is_ok_and(|ip: std::net::IpAddr| ip != listen) => {
+            Err(refused(&format!("listens at {listen}")).advise("correct the addresses in its node.toml"))
+        }
+        None => Ok(SavedMember { name: present.name.clone(), ..node.saved_member() }),
     }
 }
 
@@ -291,19 +222,11 @@ fn jobs(
         true => Some(NodeJob::Voter),
         false => facts.get(&member.id)?.job_without_vote,
     };
-    let known_standbys = members
-        .iter()
-        .filter(|it| known(it) == Some(NodeJob::Standby));
-    let mut missing = 0..standbys
-        .unwrap_or(0)
-        .saturating_sub(known_standbys.count() as u64);
+    let known_standbys = members.iter().filter(|it| known(it) == Some(NodeJob::Standby));
+    let mut missing = 0..standbys.unwrap_or(0).saturating_sub(known_standbys.count() as u64);
     // Witnesses are founding members, so standbys have the higher numbers.
     let jobs = members.iter().rev().map(|member| {
-        let guessed = || {
-            missing
-                .next()
-                .map_or(NodeJob::Witness, |_| NodeJob::Standby)
-        };
+        let guessed = || missing.next().map_or(NodeJob::Witness, |_| NodeJob::Standby);
         (known(member).unwrap_or_else(guessed), member.clone())
     });
     let mut jobs: Vec<_> = jobs.collect();
@@ -317,13 +240,7 @@ mod tests {
 
     /// Restores a cluster in which the voting node 2 was replaced by node 6.
     fn restored(is_recorded: bool, change: impl FnOnce(&mut NewNodes)) -> Vec<String> {
-        let old = [
-            (1, None),
-            (3, None),
-            (4, Some(NodeJob::Witness)),
-            (5, Some(NodeJob::Standby)),
-            (6, None),
-        ];
+        let old = [(1, None), (3, None), (4, Some(NodeJob::Witness)), (5, Some(NodeJob::Standby)), (6, None)];
         let members = old.map(|(id, job)| SavedMember {
             id,
             name: format!("node-{id}"),
@@ -331,31 +248,14 @@ mod tests {
             peer_address: format!("h{id}:8004"),
             api_address: format!("h{id}:8003"),
         });
-        let facts = old
-            .into_iter()
-            .filter(|_| is_recorded)
-            .map(|(id, job_without_vote)| {
-                let zone = Some(format!("z{id}"));
-                (
-                    id,
-                    NodeFacts {
-                        job_without_vote,
-                        zone,
-                    },
-                )
-            });
-        let mut args = NewNodes {
-            hosts: vec!["h".to_owned()],
-            ..NewNodes::default()
-        };
+        let facts = old.into_iter().filter(|_| is_recorded).map(|(id, job_without_vote)| {
+            let zone = Some(format!("z{id}"));
+            (id, NodeFacts { job_without_vote, zone })
+        });
+        let mut args = NewNodes { hosts: vec!["h".to_owned()], ..NewNodes::default() };
         change(&mut args);
-        let text = Successors::plan(&args, &members, &facts.collect())
-            .unwrap()
-            .text();
-        text.lines()
-            .skip(2)
-            .map(|line| line.trim().to_owned())
-            .collect()
+        let text = Successors::plan(&args, &members, &facts.collect()).unwrap().text();
+        text.lines().skip(2).map(|line| line.trim().to_owned()).collect()
     }
 
     #[test]
@@ -375,9 +275,7 @@ mod tests {
 
     #[test]
     fn nodes_that_are_left_out_are_named() {
-        let lines = restored(true, |args| {
-            (args.nodes, args.witnesses) = (Some(1), Some(0))
-        });
+        let lines = restored(true, |args| (args.nodes, args.witnesses) = (Some(1), Some(0)));
         assert_eq!(lines.len(), 5);
         assert_eq!(lines[3], "No node takes the place of the standby node-5.");
     }
@@ -386,9 +284,6 @@ mod tests {
     fn an_older_backup_needs_an_option_for_its_standbys() {
         assert!(restored(false, |_| {})[4].starts_with("node 5: witness"));
         let lines = restored(false, |args| args.standbys = Some(1));
-        assert_eq!(
-            lines[4],
-            "node 5: standby at h:8043, in place of node 5 at h5:8003"
-        );
+        assert_eq!(lines[4], "node 5: standby at h:8043, in place of node 5 at h5:8003");
     }
 }

@@ -31,11 +31,7 @@ pub(super) fn survey(
         false if args.from_nodes => sources.members.clone(),
         false => sources.backup.summary.members.clone(),
     };
-    let is_same = |id, address: &str| {
-        members
-            .iter()
-            .any(|it| it.id == id && it.api_address == address)
-    };
+    let is_same = |id, address: &str| members.iter().any(|it| it.id == id && it.api_address == address);
     sources.old.add_register(&register, is_same);
     sources.old.restores = sources.old.restores.max(register.restores);
     let mut successors = Successors::plan(&args.new, &members, &sources.old.facts)?;
@@ -47,19 +43,12 @@ pub(super) fn survey(
     for node in &successors.nodes {
         let site = NodeSite::of(through, folder, node.id, &node.host)?;
         if sites.contains(&site) {
-            let what = format_args!(
-                "two nodes are on {}, but --through reaches one folder on each host",
-                site.name()
-            );
-            return Err(
-                Failure::say(Exit::Usage, what).advise("give each node a --host of its own")
-            );
+            let what = format_args!("two nodes are on {}, but --through reaches one folder on each host", site.name());
+            return Err(Failure::say(Exit::Usage, what).advise("give each node a --host of its own"));
         }
         let state = match creates_all {
             true => FolderState::default(),
-            false => site
-                .state(context, args.dry_run)
-                .map_err(|failure| name_hosts(failure, &successors, &site))?,
+            false => site.state(context, args.dry_run).map_err(|failure| name_hosts(failure, &successors, &site))?,
         };
         if let (NodeSite::Local(dir), None) = (&site, &state.node)
             && dir.exists()
@@ -71,66 +60,34 @@ pub(super) fn survey(
         sites.push(site);
         states.push(state);
     }
-    let known = members
-        .iter()
-        .map(|it| it.id)
-        .chain(register.nodes.into_keys());
+    let known = members.iter().map(|it| it.id).chain(register.nodes.into_keys());
     successors.keep_present(&states, &members, known.max().unwrap_or(0))?;
     if args.believes_nodes() {
         fetch_all(&mut context.console, sources, &sites, &states);
     }
     let reports = sites.iter().zip(states).filter_map(|(site, state)| {
-        let PresentNode {
-            id,
-            settings,
-            admin_token_check,
-            ..
-        } = state.node?;
-        Some(SettingsReport {
-            node: id,
-            source: site.name(),
-            settings,
-            admin_token_check,
-        })
+        let PresentNode { id, settings, admin_token_check, .. } = state.node?;
+        Some(SettingsReport { node: id, source: site.name(), settings, admin_token_check })
     });
     sources.old.settings.add(reports.collect());
     Ok((successors, sites))
 }
 
 /// Returns true if the last restore has created the first of these nodes on this machine, but not the last one.
-fn was_interrupted(
-    folder: &ClusterFolder,
-    members: &[SavedMember],
-    restores: u64,
-) -> Result<bool, Failure> {
+fn was_interrupted(folder: &ClusterFolder, members: &[SavedMember], restores: u64) -> Result<bool, Failure> {
     let [first, .., last] = members else {
         return Ok(false);
     };
-    let state = NodeSite::Local(folder.node(first.id))
-        .ask_state()?
-        .unwrap_or_default();
-    let is_restored =
-        |it: &StoredData| it.members == members && restores_before(it.position.index) == restores;
+    let state = NodeSite::Local(folder.node(first.id)).ask_state()?.unwrap_or_default();
+    let is_restored = |it: &StoredData| it.members == members && restores_before(it.position.index) == restores;
     Ok(restores > 0 && !folder.node(last.id).exists() && state.data.iter().any(is_restored))
 }
 
 /// Reads every node, since one may lag or lie. Drafts change without a log entry, so data with the backup's index can be newer.
-fn fetch_all(
-    console: &mut Console,
-    sources: &mut RestoreSources,
-    sites: &[NodeSite],
-    states: &[FolderState],
-) {
-    let SnapshotSummary {
-        cluster_id, index, ..
-    } = sources.backup.summary;
-    let is_newer =
-        |data: &StoredData| data.position.cluster_id == cluster_id && data.position.index >= index;
-    let has_majority = 2 * states
-        .iter()
-        .filter(|it| it.data.iter().any(is_newer))
-        .count()
-        > states.len();
+fn fetch_all(console: &mut Console, sources: &mut RestoreSources, sites: &[NodeSite], states: &[FolderState]) {
+    let SnapshotSummary { cluster_id, index, .. } = sources.backup.summary;
+    let is_newer = |data: &StoredData| data.position.cluster_id == cluster_id && data.position.index >= index;
+    let has_majority = 2 * states.iter().filter(|it| it.data.iter().any(is_newer)).count() > states.len();
     for (site, state) in sites.iter().zip(states) {
         for data in state.data.iter().filter(|it| is_newer(it)) {
             if site.name_of(data) != sources.backup.name {
@@ -145,45 +102,19 @@ fn name_hosts(failure: Failure, successors: &Successors, site: &NodeSite) -> Fai
     let NodeSite::Remote(remote) = site else {
         return failure;
     };
-    let hosts = successors.nodes.iter().map(|node| {
-        if node.host == remote.host {
-            "NEW"
-        } else {
-            &node.host
-        }
-    });
+    let hosts = successors.nodes.iter().map(|node| if node.host == remote.host { "NEW" } else { &node.host });
     let options = String::from_iter(hosts.map(|host| format!(" --host {}", plain(host))));
-    failure.advise(format_args!(
-        "to use another machine in its place, name all hosts:{options}"
-    ))
+    failure.advise(format_args!("to use another machine in its place, name all hosts:{options}"))
 }
 
-fn learn(
-    sources: &mut RestoreSources,
-    site: &NodeSite,
-    state: &FolderState,
-) -> Result<(), Failure> {
-    let (old, cluster, name) = (
-        &mut sources.old,
-        sources.backup.summary.cluster_id,
-        site.name(),
-    );
-    old.warnings.extend(
-        state
-            .warnings
-            .iter()
-            .map(|it| format!("{name}: {}", plain(it))),
-    );
-    let of_data = state
-        .newest(cluster)
-        .map(|it| restores_before(it.position.index));
-    let restores = of_data
-        .max(state.node.as_ref().map(|it| it.last_restore))
-        .unwrap_or(0);
+fn learn(sources: &mut RestoreSources, site: &NodeSite, state: &FolderState) -> Result<(), Failure> {
+    let (old, cluster, name) = (&mut sources.old, sources.backup.summary.cluster_id, site.name());
+    old.warnings.extend(state.warnings.iter().map(|it| format!("{name}: {}", plain(it))));
+    let of_data = state.newest(cluster).map(|it| restores_before(it.position.index));
+    let restores = of_data.max(state.node.as_ref().map(|it| it.last_restore)).unwrap_or(0);
     if restores > old.restores.saturating_add(UNKNOWN_RESTORES_MAX) {
         let what = format_args!("{name} claims {restores} earlier restores; nothing was changed");
-        return Err(Failure::say(Exit::Negative, what)
-            .advise("move its files away, so that it gets a new node"));
+        return Err(Failure::say(Exit::Negative, what).advise("move its files away, so that it gets a new node"));
     }
     old.restores = old.restores.max(restores);
     let Some(node) = &state.node else {
@@ -199,10 +130,7 @@ fn learn(
     let level_max = Level::from_number(node.level_max).unwrap_or(Level::LATEST);
     sources.level_max = sources.level_max.min(level_max);
     if node.is_running {
-        old.warnings.push(format!(
-            "node {} runs, so its data was not compared. Stop it before a restore.",
-            node.id
-        ));
+        old.warnings.push(format!("node {} runs, so its data was not compared. Stop it before a restore.", node.id));
     }
     Ok(())
 }
@@ -219,29 +147,17 @@ fn last_members(
         let place = (&member.api_address, Some(&member.peer_address));
         let mut saved = sources.members.iter().filter(|it| it.id == member.id);
         saved.any(|it| (&it.api_address, Some(&it.peer_address)) == place)
-            || register
-                .nodes
-                .get(&member.id)
-                .is_some_and(|it| (&it.api_address, it.peer_address.as_ref()) == place)
+            || register.nodes.get(&member.id).is_some_and(|it| (&it.api_address, it.peer_address.as_ref()) == place)
     };
-    let confirmed = sources
-        .later
-        .iter()
-        .rfind(|it| it.members.iter().all(is_confirmed));
-    let (members, index) = confirmed.map_or((&sources.members, summary.index), |it| {
-        (&it.members, it.index)
-    });
+    let confirmed = sources.later.iter().rfind(|it| it.members.iter().all(is_confirmed));
+    let (members, index) = confirmed.map_or((&sources.members, summary.index), |it| (&it.members, it.index));
     let mut reports = BTreeMap::<_, usize>::new();
     for member in members.iter().filter(|_| args.believes_nodes()) {
         let (host, _) = split_address(&member.api_address).unwrap_or_default();
         // A machine that does not answer may have been replaced. Otherwise it is asked again.
-        let state = NodeSite::of(args.own.through.as_deref(), folder, member.id, host)?
-            .ask_state()?
-            .unwrap_or_default();
-        if let Some(data) = state
-            .newest(summary.cluster_id)
-            .filter(|it| it.position.index >= index)
-        {
+        let state =
+            NodeSite::of(args.own.through.as_deref(), folder, member.id, host)?.ask_state()?.unwrap_or_default();
+        if let Some(data) = state.newest(summary.cluster_id).filter(|it| it.position.index >= index) {
             *reports.entry(data.members.clone()).or_default() += 1;
         }
     }
@@ -249,12 +165,11 @@ fn last_members(
     // A single node must not make itself the only voter.
     let voters = |members: &[SavedMember]| members.iter().filter(|it| it.voter).count();
     let agreed = reports.iter().find(|(reported, count)| {
-        2 * **count > total
-            && (**count > 1 || voters(reported) >= voters(members))
-            && reported.iter().all(is_confirmed)
+        2 * **count > total && (**count > 1 || voters(reported) >= voters(members)) && reported.iter().all(is_confirmed)
     });
     if agreed.is_none() && total > 0 {
-        let warning = "the data of some nodes has other members. If the nodes above are wrong, restore with a --host for each.";
+        let warning =
+            "the data of some nodes has other members. If the nodes above are wrong, restore with a --host for each.";
         sources.old.warnings.push(warning.to_owned());
     }
     Ok(agreed.map_or(members, |(reported, _)| reported).clone())

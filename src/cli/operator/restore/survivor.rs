@@ -17,10 +17,7 @@ pub(super) fn open(
     (folder, cluster): (&ClusterFolder, Digest),
     scratch: &mut ScratchFolder,
 ) -> Result<OpenedBackup, Failure> {
-    let (named, through) = (
-        args.survivor.as_deref().unwrap_or_default(),
-        args.own.through.as_deref(),
-    );
+    let (named, through) = (args.survivor.as_deref().unwrap_or_default(), args.own.through.as_deref());
     let missing = |what: String| {
         Failure::say(Exit::NotFound, what).advise(match through {
             Some(_) => "--survivor also takes the host of the node",
@@ -30,52 +27,32 @@ pub(super) fn open(
     let number = named.parse().ok();
     let site = match (number, through) {
         (Some(id), None) => NodeSite::Local(folder.node(id)),
-        (Some(id), _) => NodeSite::of(
-            through,
-            folder,
-            id,
-            &recorded_host(context, folder, id).map_err(missing)?,
-        )?,
+        (Some(id), _) => NodeSite::of(through, folder, id, &recorded_host(context, folder, id).map_err(missing)?)?,
         (None, Some(_)) => NodeSite::of(through, folder, 0, named)?,
         (None, None) => return Err(missing(format!("{named} is not the number of a node"))),
     };
     let state = site.state(context, false)?;
     // Data that was moved aside is older, and must not pass for the node's own.
     let data = state.newest(cluster).filter(|data| {
-        number.is_none_or(|id| id == data.node)
-            && state
-                .node
-                .as_ref()
-                .is_none_or(|node| node.data_dir == data.dir)
+        number.is_none_or(|id| id == data.node) && state.node.as_ref().is_none_or(|node| node.data_dir == data.dir)
     });
     let data = data.ok_or_else(|| {
         let failure = missing(format!("{} has no readable data of that node", site.name()));
-        state
-            .warnings
-            .iter()
-            .fold(failure, |failure, warning| failure.noting(&plain(warning)))
+        state.warnings.iter().fold(failure, |failure, warning| failure.noting(&plain(warning)))
     })?;
     site.fetch(&mut context.console, scratch, data)
 }
 
 /// The operator's folder may have the hosts of a copy, so `--endpoint` must not contradict it.
 fn recorded_host(context: &Context<'_>, folder: &ClusterFolder, id: u64) -> Result<String, String> {
-    let host = folder
-        .hosts_of(id)
-        .map_err(|error| error.to_string())?
-        .swap_remove(0);
+    let host = folder.hosts_of(id).map_err(|error| error.to_string())?.swap_remove(0);
     let names_host = |endpoint: &String| {
         let url = reqwest::Url::parse(endpoint.trim());
         endpoint == DEFAULT_ENDPOINT
-            || url.is_ok_and(|url| {
-                url.host_str()
-                    .is_some_and(|it| it.trim_matches(['[', ']']) == host)
-            })
+            || url.is_ok_and(|url| url.host_str().is_some_and(|it| it.trim_matches(['[', ']']) == host))
     };
     match context.global.endpoint.iter().any(names_host) {
         true => Ok(host),
-        false => Err(format!(
-            "the operator's folder has node {id} at {host}, which --endpoint does not name"
-        )),
+        false => Err(format!("the operator's folder has node {id} at {host}, which --endpoint does not name")),
     }
 }

@@ -19,14 +19,8 @@ pub(super) struct BackupFile {
 /// The snapshot comes after the files that a restore reads with it. So an uploaded snapshot never lacks them, and an
 /// interrupted removal leaves the snapshot, by which the next one finds them.
 pub(super) fn of_backup(snapshot: &Path, cluster: Digest) -> io::Result<Vec<BackupFile>> {
-    let own = |path| BackupFile {
-        path,
-        is_shared: false,
-    };
-    let shared = |name| BackupFile {
-        path: snapshot.with_file_name(name),
-        is_shared: true,
-    };
+    let own = |path| BackupFile { path, is_shared: false };
+    let shared = |name| BackupFile { path: snapshot.with_file_name(name), is_shared: true };
     let mut existing = Vec::new();
     for file in [
         shared(erased_texts(cluster)),

@@ -32,19 +32,14 @@ struct StreamChecker {
 
 impl StreamChecker {
     fn new() -> Self {
-        Self {
-            hasher: Sha256::new(),
-            tail: Vec::new(),
-            bytes: 0,
-        }
+        Self { hasher: Sha256::new(), tail: Vec::new(), bytes: 0 }
     }
 
     fn pass(&mut self, piece: &[u8]) {
         self.bytes += piece.len() as u64;
         self.tail.extend_from_slice(piece);
         let complete = self.tail.len().saturating_sub(DIGEST_BYTES);
-        self.hasher
-            .update(self.tail.get(..complete).unwrap_or_default());
+        self.hasher.update(self.tail.get(..complete).unwrap_or_default());
         self.tail.drain(..complete);
     }
 
@@ -65,25 +60,11 @@ struct Filter {
 }
 
 impl Filter {
-    fn start(
-        (name, arguments): (&String, &[String]),
-        file: File,
-        patience: Duration,
-    ) -> Result<Self, Failure> {
-        let started = Command::new(name)
-            .args(arguments)
-            .stdin(Stdio::piped())
-            .stdout(file)
-            .kill_on_drop(true)
-            .spawn();
+    fn start((name, arguments): (&String, &[String]), file: File, patience: Duration) -> Result<Self, Failure> {
+        let started = Command::new(name).args(arguments).stdin(Stdio::piped()).stdout(file).kill_on_drop(true).spawn();
         let mut child = started.map_err(Failure::context(format!("cannot run {name}")))?;
         let input = child.stdin.take().expect("its standard input is a pipe");
-        Ok(Self {
-            child,
-            input,
-            name: name.clone(),
-            patience,
-        })
+        Ok(Self { child, input, name: name.clone(), patience })
     }
 
     /// Waits until the program has written everything.
@@ -94,10 +75,7 @@ impl Filter {
         let status = ended.map_err(Failure::context(format!("cannot wait for {}", self.name)))?;
         match status.success() {
             true => Ok(()),
-            false => Err(Failure::say(
-                Exit::Failed,
-                format_args!("{} failed ({status})", self.name),
-            )),
+            false => Err(Failure::say(Exit::Failed, format_args!("{} failed ({status})", self.name))),
         }
     }
 }
@@ -121,19 +99,9 @@ pub(super) struct FilteredFile {
 }
 
 impl FilteredFile {
-    pub(super) fn start(
-        download: &Download,
-        program: &[String],
-        patience: Duration,
-    ) -> Result<Self, Failure> {
-        let filter = program
-            .split_first()
-            .map(|program| Filter::start(program, download.file()?, patience));
-        Ok(Self {
-            file: download.file()?,
-            filter: filter.transpose()?,
-            is_broken: false,
-        })
+    pub(super) fn start(download: &Download, program: &[String], patience: Duration) -> Result<Self, Failure> {
+        let filter = program.split_first().map(|program| Filter::start(program, download.file()?, patience));
+        Ok(Self { file: download.file()?, filter: filter.transpose()?, is_broken: false })
     }
 
     /// Returns true if bytes could not be written.
@@ -143,16 +111,10 @@ impl FilteredFile {
 
     async fn write(&mut self, piece: &[u8]) -> Result<(), Failure> {
         let Some(filter) = &mut self.filter else {
-            return self
-                .file
-                .write_all(piece)
-                .map_err(Failure::context("cannot write the backup"));
+            return self.file.write_all(piece).map_err(Failure::context("cannot write the backup"));
         };
         let written = timeout(filter.patience, filter.input.write_all(piece)).await;
-        if written
-            .map_err(|_| stalled(&filter.name, filter.patience))?
-            .is_ok()
-        {
+        if written.map_err(|_| stalled(&filter.name, filter.patience))?.is_ok() {
             return Ok(());
         }
         // If the program has ended early, its exit status says more than the closed pipe.
@@ -171,9 +133,7 @@ impl FilteredFile {
 
 impl PieceSink for FilteredFile {
     async fn put(&mut self, piece: &[u8]) -> Result<(), Failure> {
-        self.write(piece)
-            .await
-            .inspect_err(|_| self.is_broken = true)
+        self.write(piece).await.inspect_err(|_| self.is_broken = true)
     }
 }
 
@@ -196,10 +156,7 @@ pub(super) async fn receive(
         count.at(checker.bytes);
     }
     count.finish();
-    Ok(ReceivedStream {
-        bytes: checker.bytes,
-        digest: checker.finish().ok_or_else(damaged),
-    })
+    Ok(ReceivedStream { bytes: checker.bytes, digest: checker.finish().ok_or_else(damaged) })
 }
 
 fn damaged() -> Failure {

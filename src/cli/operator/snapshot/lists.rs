@@ -15,10 +15,7 @@ use super::source::SnapshotSource;
 use crate::terminal::failure::Failure;
 
 /// Adds the node's deleted drafts and comments to the list. Earlier lines stay, since a new node may lack some of them.
-pub(super) async fn save_deletions(
-    source: &SnapshotSource,
-    backup: &Path,
-) -> Result<String, Failure> {
+pub(super) async fn save_deletions(source: &SnapshotSource, backup: &Path) -> Result<String, Failure> {
     if !source.status.has_drafts {
         return Ok(String::new());
     }
@@ -32,18 +29,11 @@ pub(super) async fn save_deletions(
 }
 
 /// Saves the orders to erase texts, unless the node may lack some.
-pub(super) async fn save_erasures(
-    client: &Client,
-    source: &SnapshotSource,
-    backup: &Path,
-) -> Result<String, Failure> {
+pub(super) async fn save_erasures(client: &Client, source: &SnapshotSource, backup: &Path) -> Result<String, Failure> {
     if source.is_stale {
         return Ok(String::new());
     }
-    let orders = match client
-        .fetch_all(&erasures::LIST.target().largest_pages())
-        .await
-    {
+    let orders = match client.fetch_all(&erasures::LIST.target().largest_pages()).await {
         // An older node has no such orders.
         Err(ClientError::Refused(problem)) if problem.status == 404 => Vec::new(),
         orders => orders?,
@@ -52,9 +42,7 @@ pub(super) async fn save_erasures(
     let mut known = BTreeSet::from_iter(orders.iter().filter_map(|it| erased_subject(it.get())));
     // A restored cluster forgets the orders about what it has lost, but other backups still have that.
     let earlier = read(&list)?;
-    let forgotten = earlier
-        .lines()
-        .filter(|line| erased_subject(line).is_some_and(|it| known.insert(it)));
+    let forgotten = earlier.lines().filter(|line| erased_subject(line).is_some_and(|it| known.insert(it)));
     let lines = orders.iter().map(|order| order.get()).chain(forgotten);
     write(&list, lines.flat_map(|line| [line, "\n"]).collect())
 }
@@ -62,14 +50,8 @@ pub(super) async fn save_erasures(
 /// Returns the subject of an order that was carried out, if its id means the same after every restore.
 fn erased_subject(line: &str) -> Option<(String, Option<AgentId>)> {
     let order: Erasure = serde_json::from_str(line).ok()?;
-    let id = order
-        .proposal_id
-        .map(|it| it.to_string())
-        .or(order.space_id.map(|it| it.to_string()));
-    Some((
-        id.filter(|_| order.status == ErasureStatus::Done)?,
-        order.agent_id,
-    ))
+    let id = order.proposal_id.map(|it| it.to_string()).or(order.space_id.map(|it| it.to_string()));
+    Some((id.filter(|_| order.status == ErasureStatus::Done)?, order.agent_id))
 }
 
 fn read(list: &Path) -> Result<String, Failure> {

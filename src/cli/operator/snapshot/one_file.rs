@@ -25,10 +25,7 @@ impl OneFile {
             stale: source.is_stale,
             unapplied: 0,
         };
-        Self {
-            encoded: in_memory(BackupWriter::new(Vec::new(), &head)),
-            file,
-        }
+        Self { encoded: in_memory(BackupWriter::new(Vec::new(), &head)), file }
     }
 
     /// Adds what `write` puts as a part. If `write` fails, the part is marked, and the file stays usable. The outer error
@@ -41,11 +38,7 @@ impl OneFile {
         in_memory(self.encoded.begin(part));
         let written = write(self).await;
         in_memory(self.encoded.end(written.is_ok()));
-        if self.file.is_broken() {
-            written.map(Ok)
-        } else {
-            Ok(written)
-        }
+        if self.file.is_broken() { written.map(Ok) } else { Ok(written) }
     }
 
     pub(super) async fn finish(mut self) -> Result<(), Failure> {

@@ -61,9 +61,8 @@ pub(super) fn check_drafts(file: &Path, program: &[String]) -> Result<(), Failur
 }
 
 fn refusal(program: &[String], fault: &OutputFault) -> Failure {
-    Failure::say(Exit::Failed, format_args!("`{}` {fault}", program.join(" "))).advise(
-        "the program after -- must write its result to standard output; to upload a backup, use --upload",
-    )
+    Failure::say(Exit::Failed, format_args!("`{}` {fault}", program.join(" ")))
+        .advise("the program after -- must write its result to standard output; to upload a backup, use --upload")
 }
 
 fn judge(sample: &[u8], input: u64, output: u64) -> Result<(), OutputFault> {
@@ -113,10 +112,8 @@ mod tests {
     fn compressed_encrypted_and_encoded_snapshots_pass() {
         let lines = noise(500);
         let lines: Vec<_> = lines.chunks(48).map(|it| STANDARD.encode(it)).collect();
-        let armored = format!(
-            "-----BEGIN AGE ENCRYPTED FILE-----\n{}\n-----END AGE ENCRYPTED FILE-----\n",
-            lines.join("\n")
-        );
+        let armored =
+            format!("-----BEGIN AGE ENCRYPTED FILE-----\n{}\n-----END AGE ENCRYPTED FILE-----\n", lines.join("\n"));
         assert_eq!(judged(700, armored), Ok(()));
         assert_eq!(judged(700, hex::encode(noise(700))), Ok(()));
         assert_eq!(judged(700, noise(400)), Ok(()));
@@ -127,10 +124,7 @@ mod tests {
     fn an_output_that_is_far_too_short_is_refused() {
         for (input, output) in [(700, 0), (700, 128), (60_000, 900), (10_000_000, 40_000)] {
             let fault = judged(input, noise(output));
-            assert!(
-                matches!(fault, Err(OutputFault::TooShort { .. })),
-                "{input}"
-            );
+            assert!(matches!(fault, Err(OutputFault::TooShort { .. })), "{input}");
         }
     }
 
@@ -141,14 +135,10 @@ mod tests {
             "0".repeat(80).into_bytes(),
             "Transferred: 700 B / 700 B, 100% ✓\r".into(),
             b"\xdcbertragung abgeschlossen\n".into(),
-            format!(r#"{{"bucket":"backups","name":"aegis","size":700,"sha256":"{digest}"}}"#)
-                .into(),
+            format!(r#"{{"bucket":"backups","name":"aegis","size":700,"sha256":"{digest}"}}"#).into(),
         ] {
             let fault = judged(700, line.repeat(30));
-            assert!(
-                matches!(fault, Err(OutputFault::Message { .. })),
-                "{line:?}"
-            );
+            assert!(matches!(fault, Err(OutputFault::Message { .. })), "{line:?}");
         }
     }
 }

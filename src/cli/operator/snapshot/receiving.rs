@@ -55,26 +55,17 @@ impl BackupReceiver<'_> {
         context: &mut Context<'_>,
         download: Download,
     ) -> Result<ReceivedBackup, Failure> {
-        let mut file = OneFile::new(
-            FilteredFile::start(&download, self.program, self.patience)?,
-            self.source,
-        );
+        let mut file = OneFile::new(FilteredFile::start(&download, self.program, self.patience)?, self.source);
         let mut parts = Vec::new();
         if let Some(stream) = self.request_drafts(context).await.transpose() {
             let count = context.console.byte_count("drafts");
-            let added = file.add(BackupPart::Drafts, async |file| {
-                filter::receive(stream?, file, count)
-                    .await?
-                    .digest
-                    .map(drop)
-            });
+            let added = file
+                .add(BackupPart::Drafts, async |file| filter::receive(stream?, file, count).await?.digest.map(drop));
             parts.push((BackupPart::Drafts, added.await.map_err(unsaved)?));
         }
         let (stream, index) = self.source.request(context).await?;
         let count = context.console.byte_count("snapshot");
-        let added = file.add(BackupPart::Snapshot, async |file| {
-            filter::receive(stream, file, count).await
-        });
+        let added = file.add(BackupPart::Snapshot, async |file| filter::receive(stream, file, count).await);
         let received = added.await.flatten().map_err(unsaved)?;
         for (part, text) in self.texts(context).await {
             let added = file.add(part, async |file| file.put(text?.as_bytes()).await);
@@ -82,11 +73,7 @@ impl BackupReceiver<'_> {
         }
         file.finish().await.map_err(unsaved)?;
         let content = self.keep(context, download, received, index)?;
-        Ok(ReceivedBackup {
-            content,
-            drafts_file: None,
-            parts,
-        })
+        Ok(ReceivedBackup { content, drafts_file: None, parts })
     }
 
     pub(super) async fn several_files(
@@ -96,33 +83,20 @@ impl BackupReceiver<'_> {
     ) -> Result<ReceivedBackup, Failure> {
         let drafts = self.receive_drafts(context).await.transpose();
         let (stream, index) = self.source.request(context).await?;
-        let received = self
-            .fill(context, &download, stream, "snapshot")
-            .await
-            .map_err(unsaved)?;
+        let received = self.fill(context, &download, stream, "snapshot").await.map_err(unsaved)?;
         let texts = self.texts(context).await;
         let content = self.keep(context, download, received, index)?;
         let drafts = drafts.map(|drafts| Ok(drafts?.keep(secret::FILE_MODE)?));
         let drafts_file = matches!(drafts, Some(Ok(()))).then(|| drafts_file(self.file));
         let texts = texts.map(|(part, text)| {
             let write = |text: String| match part {
-                BackupPart::Settings => {
-                    secret::replace(&settings_file(self.file), &text).map_err(Failure::failed)
-                }
+                BackupPart::Settings => secret::replace(&settings_file(self.file), &text).map_err(Failure::failed),
                 _ => Ok(()),
             };
             (part, text.and_then(write))
         });
-        let parts = drafts
-            .map(|it| (BackupPart::Drafts, it))
-            .into_iter()
-            .chain(texts)
-            .collect();
-        Ok(ReceivedBackup {
-            content,
-            drafts_file,
-            parts,
-        })
+        let parts = drafts.map(|it| (BackupPart::Drafts, it)).into_iter().chain(texts).collect();
+        Ok(ReceivedBackup { content, drafts_file, parts })
     }
 
     async fn fill(
@@ -133,8 +107,7 @@ impl BackupReceiver<'_> {
         label: &str,
     ) -> Result<ReceivedStream, Failure> {
         let mut file = FilteredFile::start(download, self.program, self.patience)?;
-        let received =
-            filter::receive(stream, &mut file, context.console.byte_count(label)).await?;
+        let received = filter::receive(stream, &mut file, context.console.byte_count(label)).await?;
         file.finish().await.map(|()| received)
     }
 
@@ -148,9 +121,9 @@ impl BackupReceiver<'_> {
     ) -> Result<SavedContent, Failure> {
         let content = if self.program.is_empty() {
             SavedContent::Plain(Box::new(
-                context.console.counting("checking the file:", |progress| {
-                    snapshot_summary(download.path(), progress)
-                })?,
+                context
+                    .console
+                    .counting("checking the file:", |progress| snapshot_summary(download.path(), progress))?,
             ))
         } else {
             let digest = received.digest.map_err(unsaved)?;
@@ -162,10 +135,7 @@ impl BackupReceiver<'_> {
         Ok(content)
     }
 
-    async fn request_drafts(
-        &self,
-        context: &mut Context<'_>,
-    ) -> Result<Option<AnswerStream>, Failure> {
+    async fn request_drafts(&self, context: &mut Context<'_>) -> Result<Option<AnswerStream>, Failure> {
         if !self.wants_drafts && !self.source.status.has_drafts {
             return Ok(None);
         }
@@ -185,9 +155,7 @@ impl BackupReceiver<'_> {
         };
         // A script may have moved or removed an earlier snapshot of this name, and left its drafts.
         let download = Download::begin_replacing(&drafts_file(self.file))?;
-        self.fill(context, &download, stream, "drafts")
-            .await?
-            .digest?;
+        self.fill(context, &download, stream, "drafts").await?.digest?;
         // Drafts are not compressed, so they may shrink to any length. They are kept only if the same program's output for
         // the snapshot passes its check.
         output::check_drafts(download.path(), self.program)?;
@@ -197,25 +165,18 @@ impl BackupReceiver<'_> {
     /// Returns the small parts, and updates the shared lists.
     async fn texts(&self, context: &mut Context<'_>) -> [(BackupPart, Result<String, Failure>); 3] {
         let source = self.source;
-        let settings =
-            ClusterSettings::ask(&self.client.preferring(&source.endpoint), &source.status).await;
+        let settings = ClusterSettings::ask(&self.client.preferring(&source.endpoint), &source.status).await;
         if settings.nodes.is_empty() {
-            context.console.warn("no node has reported its settings, which older versions do not. Keep a node.toml with the backup.");
+            context.console.warn(
+                "no node has reported its settings, which older versions do not. Keep a node.toml with the backup.",
+            );
         }
         [
-            (
-                BackupPart::DeletedDrafts,
-                lists::save_deletions(source, self.file).await,
-            ),
-            (
-                BackupPart::ErasedTexts,
-                lists::save_erasures(self.client, source, self.file).await,
-            ),
+            (BackupPart::DeletedDrafts, lists::save_deletions(source, self.file).await),
+            (BackupPart::ErasedTexts, lists::save_erasures(self.client, source, self.file).await),
             (
                 BackupPart::Settings,
-                serde_json::to_string_pretty(&settings)
-                    .map(|text| text + "\n")
-                    .map_err(Failure::failed),
+                serde_json::to_string_pretty(&settings).map(|text| text + "\n").map_err(Failure::failed),
             ),
         ]
     }

@@ -42,19 +42,8 @@ impl BackupOrigin {
     /// Returns `None` if the record is missing, unreadable, or describes another file.
     pub(super) fn read(snapshot: &Path) -> Option<Self> {
         let bytes = fs::metadata(snapshot).ok()?.len();
-        if let Ok(BackupHead {
-            cluster_id,
-            incarnation,
-            stale,
-            ..
-        }) = BackupHead::read(snapshot)
-        {
-            return Some(Self {
-                cluster_id,
-                incarnation,
-                stale,
-                bytes,
-            });
+        if let Ok(BackupHead { cluster_id, incarnation, stale, .. }) = BackupHead::read(snapshot) {
+            return Some(Self { cluster_id, incarnation, stale, bytes });
         }
         let origin: Self = serde_json::from_slice(&fs::read(origin_file(snapshot)).ok()?).ok()?;
         (bytes == origin.bytes).then_some(origin)
@@ -66,10 +55,7 @@ pub(super) async fn next_file(folder: &Path, extension: &str) -> PathBuf {
     loop {
         let now = jiff::Timestamp::now().strftime("%Y%m%dT%H%M%SZ");
         let file = folder.join(format!("{PREFIX}{now}.{extension}"));
-        if [SNAPSHOT, ONE_FILE]
-            .iter()
-            .all(|it| !file.with_extension(it).exists())
-        {
+        if [SNAPSHOT, ONE_FILE].iter().all(|it| !file.with_extension(it).exists()) {
             return file;
         }
         tokio::time::sleep(Duration::from_millis(100)).await;
@@ -94,8 +80,7 @@ pub(super) fn rotate(new: &Path, origin: &BackupOrigin, keep: u16) -> io::Result
             continue;
         };
         // A later name comes from a clock that was ahead, and a later incarnation from the cluster after a restore.
-        let is_older =
-            snapshot.file_name() < new.file_name() && found.incarnation <= origin.incarnation;
+        let is_older = snapshot.file_name() < new.file_name() && found.incarnation <= origin.incarnation;
         if found.cluster_id != origin.cluster_id || !is_older {
             continue;
         }
@@ -119,9 +104,8 @@ fn newest_first(folder: &Path) -> io::Result<Vec<PathBuf>> {
         let path = entry?.path();
         let name = path.file_name().and_then(|name| name.to_str());
         let parts = name.and_then(|name| name.strip_prefix(PREFIX)?.split_once('.'));
-        if parts.is_some_and(|(time, extension)| {
-            time.len() == TIME_CHARS && [SNAPSHOT, ONE_FILE].contains(&extension)
-        }) {
+        if parts.is_some_and(|(time, extension)| time.len() == TIME_CHARS && [SNAPSHOT, ONE_FILE].contains(&extension))
+        {
             snapshots.push(path);
         }
     }
@@ -136,12 +120,7 @@ mod tests {
     use super::*;
     use crate::operator::backup_paths::drafts_file;
 
-    const OURS: BackupOrigin = BackupOrigin {
-        cluster_id: Digest::ZERO,
-        incarnation: 1,
-        stale: false,
-        bytes: 4,
-    };
+    const OURS: BackupOrigin = BackupOrigin { cluster_id: Digest::ZERO, incarnation: 1, stale: false, bytes: 4 };
 
     /// Saves one snapshot a day, and rotates for that of the day `new`. Returns the days that were removed, and those of
     /// unknown origin.
@@ -179,24 +158,15 @@ mod tests {
 
     #[test]
     fn only_older_snapshots_of_the_same_cluster_are_removed() {
-        let other = BackupOrigin {
-            cluster_id: Digest::of("other"),
-            ..OURS
-        };
-        let [earlier, later] = [0, 2].map(|incarnation| BackupOrigin {
-            incarnation,
-            ..OURS
-        });
+        let other = BackupOrigin { cluster_id: Digest::of("other"), ..OURS };
+        let [earlier, later] = [0, 2].map(|incarnation| BackupOrigin { incarnation, ..OURS });
         let origins = [other, later, earlier, OURS, OURS, other, OURS, OURS, OURS];
         assert_eq!(rotated(&origins.map(Some), 6, 2), [vec![2, 3], vec![]]);
     }
 
     #[test]
     fn stale_and_unknown_snapshots_do_not_take_the_place_of_a_backup() {
-        let stale = Some(BackupOrigin {
-            stale: true,
-            ..OURS
-        });
+        let stale = Some(BackupOrigin { stale: true, ..OURS });
         let changed = Some(BackupOrigin { bytes: 5, ..OURS });
         let origins = [None, stale, Some(OURS), changed, stale, Some(OURS)];
         assert_eq!(rotated(&origins, 5, 2), [vec![1], vec![0, 3]]);

@@ -78,9 +78,7 @@ struct SavedSnapshot {
 pub(super) async fn run(context: &mut Context<'_>, args: &SaveArgs) -> Result<(), Failure> {
     let file = match (&args.file, &args.into) {
         (Some(file), _) => file.clone(),
-        (None, Some(folder)) => {
-            rotation::next_file(folder, if args.one_file { ONE_FILE } else { SNAPSHOT }).await
-        }
+        (None, Some(folder)) => rotation::next_file(folder, if args.one_file { ONE_FILE } else { SNAPSHOT }).await,
         (None, None) => {
             let missing = "pass a file name, or a folder with --into";
             return Err(Failure::say(Exit::Usage, missing));
@@ -112,14 +110,8 @@ pub(super) async fn run(context: &mut Context<'_>, args: &SaveArgs) -> Result<()
         };
         Ok((source, received))
     };
-    let (
-        source,
-        ReceivedBackup {
-            content,
-            drafts_file,
-            parts,
-        },
-    ) = unless_stopped(receiving, "nothing was saved").await?;
+    let (source, ReceivedBackup { content, drafts_file, parts }) =
+        unless_stopped(receiving, "nothing was saved").await?;
 
     let unreadable = Failure::context(format!("cannot read {}", file.display()));
     let origin = BackupOrigin {
@@ -148,12 +140,7 @@ pub(super) async fn run(context: &mut Context<'_>, args: &SaveArgs) -> Result<()
     for note in conclude(&source, args, &file, &origin).await? {
         context.console.note(note);
     }
-    let saved = SavedSnapshot {
-        content,
-        stale: origin.stale,
-        drafts_file,
-        uploaded,
-    };
+    let saved = SavedSnapshot { content, stale: origin.stale, drafts_file, uploaded };
     show(context, &file, &origin, saved, &args.through)
 }
 
@@ -173,9 +160,7 @@ async fn conclude(
     }
     let mut notes = Vec::new();
     if let Err(error) = source.report_saved().await {
-        notes.push(format!(
-            "warning: the backup is saved, but the node's metrics do not show it: {error}"
-        ));
+        notes.push(format!("warning: the backup is saved, but the node's metrics do not show it: {error}"));
     }
     if args.into.is_some() {
         notes.extend(rotate(file, origin, args.keep)?);
@@ -212,10 +197,7 @@ fn rotate(new: &Path, origin: &BackupOrigin, keep: u16) -> Result<Vec<String>, F
     let removed = rotated.removed.iter();
     let removed = removed.map(|file| format!("removed {}", file.display()));
     let unknown = rotated.unknown.iter().map(|file| {
-        format!(
-            "kept {}, because its origin is unknown; remove it when you no longer need it",
-            file.display()
-        )
+        format!("kept {}, because its origin is unknown; remove it when you no longer need it", file.display())
     });
     Ok(removed.chain(unknown).collect())
 }
@@ -232,9 +214,7 @@ fn show(
     }
     let (index, digest) = match saved.content {
         SavedContent::Plain(summary) => (summary.index, summary.digest.to_string()),
-        SavedContent::Filtered { digest, index } => {
-            (index, format!("{digest} (before {})", program.join(" ")))
-        }
+        SavedContent::Filtered { digest, index } => (index, format!("{digest} (before {})", program.join(" "))),
     };
     context.console.line(format_args!(
         "file         {}\ncluster      {}\nincarnation  {}\nindex        {index}\nbytes        {}\ndigest       {digest}",
@@ -251,8 +231,6 @@ fn show(
         let line = format!("uploaded     {}", saved.uploaded.join(", "));
         context.console.line(line);
     }
-    context.console.note(
-        "Keep the backup together with a copy of the folder `operator`: `aegis restore` needs both.",
-    );
+    context.console.note("Keep the backup together with a copy of the folder `operator`: `aegis restore` needs both.");
     Ok(())
 }

@@ -34,11 +34,7 @@ pub(super) struct SnapshotSource {
 impl SnapshotSource {
     /// Chooses a node that is up to date. If there is none, it chooses the node with the newest state, but only if
     /// the user allows it or has named only one endpoint.
-    pub(super) async fn choose(
-        context: &Context<'_>,
-        client: &Client,
-        allows_stale: bool,
-    ) -> Result<Self, Failure> {
+    pub(super) async fn choose(context: &Context<'_>, client: &Client, allows_stale: bool) -> Result<Self, Failure> {
         let patience = Duration::from_secs(context.global.timeout);
         let unconfirmed = match client.linearizable_status().await {
             Ok(status) => return Self::new(client.only(&status.raw.endpoint, patience)?, &status),
@@ -54,19 +50,13 @@ impl SnapshotSource {
         let survivors = client.endpoints().map(|endpoint| async move {
             let node = client.only(endpoint, patience)?;
             let status = node.reading_stale().status().await?;
-            Ok::<_, Failure>(Self {
-                is_stale: true,
-                ..Self::new(node, &status)?
-            })
+            Ok::<_, Failure>(Self { is_stale: true, ..Self::new(node, &status)? })
         });
         let survivors = join_all(survivors).await.into_iter().flatten();
-        survivors
-            .max_by_key(|survivor| (survivor.status.incarnation, survivor.index_min))
-            .ok_or_else(|| {
-                Failure::from(unconfirmed).advise(
-                    "nothing was saved; without a leader, a node accepts only the administrator's token",
-                )
-            })
+        survivors.max_by_key(|survivor| (survivor.status.incarnation, survivor.index_min)).ok_or_else(|| {
+            Failure::from(unconfirmed)
+                .advise("nothing was saved; without a leader, a node accepts only the administrator's token")
+        })
     }
 
     fn new(node: Client, status: &Answer<ClusterStatus>) -> Result<Self, Failure> {
@@ -81,10 +71,7 @@ impl SnapshotSource {
 
     /// Requests the snapshot, and returns it with its log index. Asks again while the node is busy with another one, or
     /// has not caught up.
-    pub(super) async fn request(
-        &self,
-        context: &mut Context<'_>,
-    ) -> Result<(AnswerStream, u64), Failure> {
+    pub(super) async fn request(&self, context: &mut Context<'_>) -> Result<(AnswerStream, u64), Failure> {
         let (began, mut is_told) = (Instant::now(), false);
         let timeout = Duration::from_secs(context.global.timeout);
         loop {

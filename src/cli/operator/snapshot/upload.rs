@@ -32,21 +32,16 @@ impl FromStr for UploadCommand {
     fn from_str(text: &str) -> Result<Self, String> {
         match text.contains(NAME) {
             true => Ok(Self(text.to_owned())),
-            false => Err(format!(
-                "the command must contain {NAME}, or the files of a backup would overwrite each other"
-            )),
+            false => {
+                Err(format!("the command must contain {NAME}, or the files of a backup would overwrite each other"))
+            }
         }
     }
 }
 
 impl UploadCommand {
     /// Uploads one file. Fails if the command neither reads nor ends for the time `patience`.
-    pub(super) async fn upload(
-        &self,
-        console: &mut Console,
-        path: &Path,
-        patience: Duration,
-    ) -> Result<(), Failure> {
+    pub(super) async fn upload(&self, console: &mut Console, path: &Path, patience: Duration) -> Result<(), Failure> {
         let name = plain_name(path)?;
         let unreadable = || Failure::context(format!("cannot read {}", path.display()));
         let mut file = File::open(path).map_err(unreadable())?;
@@ -56,12 +51,8 @@ impl UploadCommand {
         let started = RunningUpload::start(&line, &file);
         let mut running = started.map_err(Failure::context("cannot run sh"))?;
         // The messages do not repeat the command, since it may contain a password.
-        let failed = |reason: String| {
-            Failure::say(
-                Exit::Failed,
-                format_args!("cannot upload {name}: the command {reason}"),
-            )
-        };
+        let failed =
+            |reason: String| Failure::say(Exit::Failed, format_args!("cannot upload {name}: the command {reason}"));
         let mut bar = console.progress(&format!("uploading {name}"), bytes);
         let (mut read, mut advanced) = (0, Instant::now());
         loop {
@@ -96,12 +87,10 @@ impl UploadCommand {
 pub(super) fn plain_name(path: &Path) -> Result<&str, Failure> {
     let is_plain = |c: char| c.is_alphanumeric() || "._-+:".contains(c);
     let name = path.file_name().and_then(|name| name.to_str());
-    name.filter(|name| name.chars().all(is_plain))
-        .ok_or_else(|| {
-            let refusal =
-                "with --upload, the file's name may have only letters, digits and . _ - + :";
-            Failure::say(Exit::Usage, refusal)
-        })
+    name.filter(|name| name.chars().all(is_plain)).ok_or_else(|| {
+        let refusal = "with --upload, the file's name may have only letters, digits and . _ - + :";
+        Failure::say(Exit::Usage, refusal)
+    })
 }
 
 /// A shell in a process group of its own. Dropping it kills the group, so no part of a pipeline runs on.
@@ -128,10 +117,7 @@ impl RunningUpload {
 impl Drop for RunningUpload {
     fn drop(&mut self) {
         // A shell that has ended has no id any more.
-        let group = self
-            .0
-            .id()
-            .and_then(|id| Pid::from_raw(id.try_into().ok()?));
+        let group = self.0.id().and_then(|id| Pid::from_raw(id.try_into().ok()?));
         if let Some(group) = group {
             // This fails only if the group has just ended.
             kill_process_group(group, Signal::KILL).ok();

@@ -17,33 +17,22 @@ const DECISIONS_READ: usize = 500;
 const VOTES_NAMED_MAX: usize = 10;
 
 /// Returns a paragraph about the absences of the last day, or an empty text.
-pub(super) async fn describe(
-    client: &Client,
-    statuses: &EndpointStatuses,
-) -> Result<String, ClientError> {
+pub(super) async fn describe(client: &Client, statuses: &EndpointStatuses) -> Result<String, ClientError> {
     let best = statuses.of_leader();
     let (client, status) = (client.preferring(&best.raw.endpoint), &best.value);
     // A node that has just started remembers nothing.
-    let others = statuses.all().filter(|other| {
-        away(status).is_empty()
-            && status
-                .member(other.node_id)
-                .is_some_and(|it| !it.is_silent())
-    });
+    let others = statuses
+        .all()
+        .filter(|other| away(status).is_empty() && status.member(other.node_id).is_some_and(|it| !it.is_silent()));
     // A node that was cut off has missed all others, so the shortest list is that of the majority.
     let observers = others.filter(|other| !away(other).is_empty());
-    let status = observers
-        .min_by_key(|other| away(other).len())
-        .unwrap_or(status);
+    let status = observers.min_by_key(|other| away(other).len()).unwrap_or(status);
     let away = away(status);
     if away.is_empty() {
         return Ok(String::new());
     }
     // The status must also be shown while there is no leader.
-    let decisions = client
-        .reading_stale()
-        .decisions(DECISIONS_READ, None)
-        .await?;
+    let decisions = client.reading_stale().decisions(DECISIONS_READ, None).await?;
     let lines = away.iter().map(|(member, absence)| {
         format!(
             "{} did not answer node {} from {} to {}; {}",
@@ -66,24 +55,17 @@ fn away(status: &ClusterStatus) -> Vec<(&Member, Absence)> {
 
 /// Names the votes that ended during an absence. `decisions` has the newest ones first.
 fn ended_during(absence: Absence, decisions: &DecisionList) -> String {
-    let during =
-        |vote: &&Decision| (absence.from..=absence.until).contains(&vote.closed_at.timestamp());
+    let during = |vote: &&Decision| (absence.from..=absence.until).contains(&vote.closed_at.timestamp());
     let ended: Vec<_> = decisions.decisions.iter().filter(during).collect();
-    let oldest = decisions
-        .decisions
-        .last()
-        .filter(|_| decisions.next_cursor.is_some());
+    let oldest = decisions.decisions.last().filter(|_| decisions.next_cursor.is_some());
     let is_complete = oldest.is_none_or(|oldest| oldest.closed_at.timestamp() < absence.from);
     let named = ended.iter().take(VOTES_NAMED_MAX);
-    let named =
-        named.map(|vote| format!("{} {}", vote.proposal_id, plain(&vote.outcome.to_string())));
+    let named = named.map(|vote| format!("{} {}", vote.proposal_id, plain(&vote.outcome.to_string())));
     let named = named.collect::<Vec<_>>().join(", ");
     let more = ended.len().saturating_sub(VOTES_NAMED_MAX);
     match (ended.is_empty(), is_complete) {
         (true, true) => "no vote ended meanwhile".to_owned(),
-        (true, false) => {
-            "too many votes have ended since then to look up those that ended meanwhile".to_owned()
-        }
+        (true, false) => "too many votes have ended since then to look up those that ended meanwhile".to_owned(),
         (false, true) if more == 0 => format!("these votes ended meanwhile: {named}"),
         (false, true) => format!("these votes ended meanwhile: {named}, and {more} more"),
         (false, false) => format!("these votes ended meanwhile: {named}, and more"),

@@ -27,14 +27,8 @@ fn entries(words: &[String]) -> Vec<String> {
     }
     let takes_value = words.iter().any(|word| word == "-r");
     let values: Vec<_> = offered.chain(takes_value.then_some("VALUE")).collect();
-    let with_values = flags
-        .iter()
-        .flat_map(|flag| values.iter().map(move |value| format!("{flag} {value}")));
-    if takes_value {
-        with_values.collect()
-    } else {
-        flags
-    }
+    let with_values = flags.iter().flat_map(|flag| values.iter().map(move |value| format!("{flag} {value}")));
+    if takes_value { with_values.collect() } else { flags }
 }
 
 /// Returns the command to which the condition of a completion belongs, with a space after each word.

@@ -25,12 +25,7 @@ pub(super) struct GossipBenchArgs {
           value_parser = value_parser!(u32).range(2..=100_000))]
     mirrors: Vec<u32>,
     /// What spreads; one run for each value
-    #[arg(
-        long,
-        value_enum,
-        value_delimiter = ',',
-        default_value = "push-pull,push,pull"
-    )]
+    #[arg(long, value_enum, value_delimiter = ',', default_value = "push-pull,push,pull")]
     spread: Vec<SpreadChoice>,
     /// The percentage of messages that are lost
     #[arg(long, value_name = "PERCENT", default_value_t = 0, value_parser = value_parser!(u8).range(..100))]
@@ -126,10 +121,7 @@ impl SpreadRow {
     }
 
     fn calculated(mirrors: u32, protocol: &'static str, cost: ConsensusCost) -> Self {
-        Self {
-            ms_all: Some(cost.time.as_millis()),
-            ..Self::new(mirrors, protocol, cost.traffic)
-        }
+        Self { ms_all: Some(cost.time.as_millis()), ..Self::new(mirrors, protocol, cost.traffic) }
     }
 }
 
@@ -188,32 +180,15 @@ pub(super) fn run(context: &mut Context<'_>, args: &GossipBenchArgs) -> Result<(
     };
     let mut rows = Vec::new();
     for &mirrors in &args.mirrors {
-        context
-            .console
-            .note(format_args!("simulating {mirrors} mirrors"));
+        context.console.note(format_args!("simulating {mirrors} mirrors"));
         let choices = args.spread.iter();
         rows.extend(choices.map(|choice| SpreadRow::simulated(scenario(mirrors), *choice)));
-        rows.push(SpreadRow::calculated(
-            mirrors,
-            "Raft",
-            ConsensusCost::of_raft(mirrors),
-        ));
-        rows.push(SpreadRow::calculated(
-            mirrors,
-            "PBFT",
-            ConsensusCost::of_pbft(mirrors),
-        ));
+        rows.push(SpreadRow::calculated(mirrors, "Raft", ConsensusCost::of_raft(mirrors)));
+        rows.push(SpreadRow::calculated(mirrors, "PBFT", ConsensusCost::of_pbft(mirrors)));
     }
-    let largest = args
-        .mirrors
-        .iter()
-        .copied()
-        .max()
-        .unwrap_or(IDLE_MIRRORS_MAX);
+    let largest = args.mirrors.iter().copied().max().unwrap_or(IDLE_MIRRORS_MAX);
     let idle = idle_bytes_per_day(scenario(largest.min(IDLE_MIRRORS_MAX)));
-    context
-        .console
-        .json(&json!({"runs": rows, "idle_bytes_per_day": idle}))?;
+    context.console.json(&json!({"runs": rows, "idle_bytes_per_day": idle}))?;
     context.console.line(table(&rows));
     context.console.line(format_args!(
         "\nGossip is simulated, and counts what honest mirrors send until all of them know, or for 20 minutes.\n\
@@ -249,10 +224,7 @@ mod tests {
         assert!(row("PBFT").contains(" 1740 "), "{out}");
         let (_, out, _) = aegis(&[&["-o", "json"], &words[..]].concat());
         let found: Value = serde_json::from_str(&out).unwrap();
-        assert!(
-            found["runs"][0]["ms_all"].as_u64().unwrap() > 60_000,
-            "{out}"
-        );
+        assert!(found["runs"][0]["ms_all"].as_u64().unwrap() > 60_000, "{out}");
         let too_many = ["bench", "gossip", "--silent", "60", "--liars", "40"];
         assert_eq!(aegis(&too_many).0, Exit::Usage);
     }

@@ -73,9 +73,8 @@ pub(super) async fn run(context: &mut Context<'_>, args: &LocalArgs) -> Result<(
             false => "Measuring three voting nodes without a committee.",
             true => "Measuring three voting nodes and a witness, each with a committee seat.",
         });
-        let measured = in_new_cluster(committee, async |folder, endpoints, pids| {
-            bench(args, folder, endpoints, pids).await
-        });
+        let measured =
+            in_new_cluster(committee, async |folder, endpoints, pids| bench(args, folder, endpoints, pids).await);
         let measured = measured.await?.into_iter();
         runs.extend(measured.map(|run| LocalRun { committee, run }));
     }
@@ -83,9 +82,7 @@ pub(super) async fn run(context: &mut Context<'_>, args: &LocalArgs) -> Result<(
     report::show_rows(context, &heading, &runs, LocalRun::row)?;
     for local in &runs {
         if let Some(line) = local.run.bottleneck_line() {
-            context
-                .console
-                .note(format_args!("{}, {line}", local.cluster()));
+            context.console.note(format_args!("{}, {line}", local.cluster()));
         }
     }
     Ok(())
@@ -125,10 +122,7 @@ async fn in_new_cluster<T>(
     let ids: Vec<u64> = plan.iter().map(|node| node.id).collect();
     let mut nodes = DemoNodes::start(&folder, &ids)?;
     let pids = ids.iter().filter_map(|id| nodes.pid(*id));
-    let pids = pids
-        .map(|pid| pid.to_string())
-        .collect::<Vec<_>>()
-        .join(",");
+    let pids = pids.map(|pid| pid.to_string()).collect::<Vec<_>>().join(",");
     let endpoints: Vec<String> = plan.iter().map(NodePlan::endpoint).collect();
     let measuring = async {
         for endpoint in &endpoints {
@@ -148,19 +142,10 @@ fn plan(has_committee: bool) -> Result<Vec<NodePlan>, Failure> {
     let nodes = VOTERS + u64::from(has_committee);
     // Two of these commands that run at the same time begin at different ports.
     let first = usize::try_from(std::process::id() % 500).map_err(Failure::failed)? * 20;
-    let mut free = PORTS
-        .skip(first)
-        .filter(|port| TcpListener::bind((HOST, *port)).is_ok());
-    let mut port = || {
-        free.next()
-            .ok_or_else(|| Failure::say(Exit::Failed, "cannot find free ports"))
-    };
+    let mut free = PORTS.skip(first).filter(|port| TcpListener::bind((HOST, *port)).is_ok());
+    let mut port = || free.next().ok_or_else(|| Failure::say(Exit::Failed, "cannot find free ports"));
     let node = |id| {
-        let ports = Ports {
-            api: port()?,
-            peers: port()?,
-            events: port()?,
-        };
+        let ports = Ports { api: port()?, peers: port()?, events: port()? };
         Ok(NodePlan {
             job: NodeJob::of_founder(id, VOTERS),
             seating: match has_committee {
@@ -182,19 +167,12 @@ async fn bench(
     pids: &str,
 ) -> Result<Vec<BallotRun>, Failure> {
     let connections: Vec<String> = args.connections.iter().map(u32::to_string).collect();
-    let binary = std::env::current_exe()
-        .map_err(Failure::context("cannot find the file of this program"))?;
+    let binary = std::env::current_exe().map_err(Failure::context("cannot find the file of this program"))?;
     let output = Command::new(binary)
         .args(["-o", "json", "--endpoint", &endpoints.join(",")])
         .arg("--token-file")
         .arg(folder.admin_token())
-        .args([
-            "bench",
-            "--pids",
-            pids,
-            "--duration",
-            &args.duration.to_string(),
-        ])
+        .args(["bench", "--pids", pids, "--duration", &args.duration.to_string()])
         .args(["--connections", &connections.join(","), "--registrar-key"])
         .arg(folder.registrar_key())
         .args(["--ballots", &args.ballots.to_string()])

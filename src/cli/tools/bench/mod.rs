@@ -9,9 +9,8 @@ use std::path::{Path, PathBuf};
 use std::time::Duration;
 
 use aegis_bench::{
-    APPROVAL_AGENTS, ApprovalRun, BallotPlan, BallotRun, BenchError, DecisionPlan, FederationRun,
-    LoadSettings, LoadTarget, Measurement, OpenedProposals, PATIENCE, PREFIX, SignatureRun,
-    leader_of, registered,
+    APPROVAL_AGENTS, ApprovalRun, BallotPlan, BallotRun, BenchError, DecisionPlan, FederationRun, LoadSettings,
+    LoadTarget, Measurement, OpenedProposals, PATIENCE, PREFIX, SignatureRun, leader_of, registered,
 };
 use aegis_client::temporary::{STILL_REGISTERED, TemporaryAgents};
 use aegis_client::{Client, Registrar};
@@ -164,8 +163,7 @@ pub(crate) async fn run(context: &mut Context<'_>, args: &BenchArgs) -> Result<(
         }
         Some(BenchCommand::Federation(args)) => {
             let runs = local::with_committee(context, async |console, cluster| {
-                FederationRun::measure(console, cluster, args.bodies, args.members, args.decisions)
-                    .await
+                FederationRun::measure(console, cluster, args.bodies, args.members, args.decisions).await
             });
             let runs = runs.await?;
             return report::show(context, &runs);
@@ -174,9 +172,7 @@ pub(crate) async fn run(context: &mut Context<'_>, args: &BenchArgs) -> Result<(
         _ => {}
     }
     let Some(registrar_key) = args.registrar_key.as_deref() else {
-        let what = format!(
-            "--registrar-key or {REGISTRAR_KEY} is missing: this key attests the agents that vote"
-        );
+        let what = format!("--registrar-key or {REGISTRAR_KEY} is missing: this key attests the agents that vote");
         return Err(Failure::say(Exit::Usage, what));
     };
     let anyone = context.client()?;
@@ -188,8 +184,7 @@ pub(crate) async fn run(context: &mut Context<'_>, args: &BenchArgs) -> Result<(
         ));
     }
     if others > 0 {
-        let doubt =
-            format!("the measurement will slow this cluster down for its {others} other agents");
+        let doubt = format!("the measurement will slow this cluster down for its {others} other agents");
         if !context.console.goes_on(&doubt)? {
             return Err(Failure::say(Exit::Failed, "nothing was measured"));
         }
@@ -213,12 +208,7 @@ pub(crate) async fn run(context: &mut Context<'_>, args: &BenchArgs) -> Result<(
     let agents = TemporaryAgents::new(&client, PREFIX, count.into()).await?;
     let registrar = Registrar::new(&client, registrar_key).await?;
     let opened = OpenedProposals::default();
-    let of = Measurement {
-        client: &client,
-        agents: &agents,
-        opened: &opened,
-        pids: &args.pids,
-    };
+    let of = Measurement { client: &client, agents: &agents, opened: &opened, pids: &args.pids };
     let mut stop = StopSignals::new()?;
     let measured = tokio::select! {
         measured = measure(context, args, of, &registrar) => measured,
@@ -274,11 +264,7 @@ async fn measure(
     }
 }
 
-async fn decisions(
-    context: &mut Context<'_>,
-    of: Measurement<'_>,
-    args: &DecisionsArgs,
-) -> Result<(), Failure> {
+async fn decisions(context: &mut Context<'_>, of: Measurement<'_>, args: &DecisionsArgs) -> Result<(), Failure> {
     let settled = context.global.endpoint.iter().filter(|_| args.settled);
     let settled = settled.map(|endpoint| context.client_of(endpoint));
     let plan = DecisionPlan {
@@ -292,25 +278,14 @@ async fn decisions(
     report::show(context, &runs)
 }
 
-async fn votes(
-    context: &mut Context<'_>,
-    of: Measurement<'_>,
-    args: &VotesArgs,
-) -> Result<(), Failure> {
-    let Measurement {
-        client,
-        agents,
-        opened,
-        pids,
-    } = of;
+async fn votes(context: &mut Context<'_>, of: Measurement<'_>, args: &VotesArgs) -> Result<(), Failure> {
+    let Measurement { client, agents, opened, pids } = of;
     let ballots = BallotPlan {
         ballots: usize::try_from(args.ballots).map_err(Failure::failed)?,
         batch: usize::try_from(args.batch).map_err(Failure::failed)?,
         is_secret: args.secret,
     };
-    let bodies = ballots
-        .prepare(&mut context.console, client, agents, opened)
-        .await?;
+    let bodies = ballots.prepare(&mut context.console, client, agents, opened).await?;
     if let Some(path) = &args.save {
         return save(path, &bodies);
     }
@@ -319,9 +294,7 @@ async fn votes(
     let share = bodies.len().div_ceil(args.connections.len().max(1)).max(1);
     let mut runs = Vec::new();
     for (connections, bodies) in args.connections.iter().zip(bodies.chunks(share)) {
-        context
-            .console
-            .note(format_args!("{connections} connections"));
+        context.console.note(format_args!("{connections} connections"));
         let load = LoadSettings {
             targets: &targets,
             connections: *connections,
@@ -342,11 +315,7 @@ async fn votes(
 }
 
 /// The addresses that the ballots go to.
-async fn targets(
-    context: &Context<'_>,
-    client: &Client,
-    choice: TargetChoice,
-) -> Result<Vec<LoadTarget>, Failure> {
+async fn targets(context: &Context<'_>, client: &Client, choice: TargetChoice) -> Result<Vec<LoadTarget>, Failure> {
     let authority = context.authority()?;
     let target = |endpoint: &str| Ok(LoadTarget::parse(endpoint, authority.as_deref())?);
     if choice == TargetChoice::Spread {
@@ -376,9 +345,7 @@ impl From<BenchError> for Failure {
             BenchError::StayOpen { source, .. } => Self::from(*source).noting(&text),
             BenchError::Settings(_) => Self::new(Exit::Usage, error),
             BenchError::Unexpected(_) => Self::failed(error),
-            BenchError::NoLeader | BenchError::Connect { .. } => {
-                Self::new(Exit::Unreachable, error)
-            }
+            BenchError::NoLeader | BenchError::Connect { .. } => Self::new(Exit::Unreachable, error),
         }
     }
 }

@@ -33,11 +33,7 @@ fn table<R>(heading: &str, runs: &[R], row: fn(&R) -> String) -> String {
 pub(super) fn append_markdown(path: &Path, runs: &[BallotRun]) -> Result<(), Failure> {
     let append = || {
         let mut file = OpenOptions::new().create(true).append(true).open(path)?;
-        writeln!(
-            file,
-            "{}\n",
-            table(BallotRun::HEADING, runs, BallotRun::row)
-        )
+        writeln!(file, "{}\n", table(BallotRun::HEADING, runs, BallotRun::row))
     };
     append().map_err(Failure::context(format!("cannot write {}", path.display())))
 }

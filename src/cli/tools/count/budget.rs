@@ -27,28 +27,18 @@ pub(super) fn equal_shares(
         completion: counted
             .completion
             .map(RaisedShares::from)
-            .map(|raise| RaisedShares {
-                added_ppb: raise.added_ppb / scale,
-                budget_ppb: raise.budget_ppb / scale,
-            }),
+            .map(|raise| RaisedShares { added_ppb: raise.added_ppb / scale, budget_ppb: raise.budget_ppb / scale }),
         greedy: None,
     }
 }
 
 pub(super) fn greedy(election: &Election, budget: &ElectionBudget, skips: bool) -> Funding {
-    let rule = GreedyRule {
-        skips,
-        score_min: budget.score_min,
-    };
+    let rule = GreedyRule { skips, score_min: budget.score_min };
     let scores = election.scores(&budget.scoring);
     let winners = count::greedy(&budget.costs, budget.amount, &scores, rule);
-    let ballots = election
-        .ballots
-        .iter()
-        .map(|(ranking, voters)| (ranking.named(), voters));
+    let ballots = election.ballots.iter().map(|(ranking, voters)| (ranking.named(), voters));
     let supporters = count::approval(budget.costs.len(), ballots).options;
-    let in_ppb =
-        |amount: u64| u128::from(amount) * u128::from(Ppb::ONE.0) / u128::from(budget.scale);
+    let in_ppb = |amount: u64| u128::from(amount) * u128::from(Ppb::ONE.0) / u128::from(budget.scale);
     let funded = winners.elected.iter().map(|option| FundedOption {
         option: *option,
         supporters: supporters[usize::from(option.0)],
@@ -59,19 +49,13 @@ pub(super) fn greedy(election: &Election, budget: &ElectionBudget, skips: bool) 
         left_ppb: in_ppb(budget.amount) - funded.iter().map(|funded| funded.paid_ppb).sum::<u128>(),
         funded,
         completion: None,
-        greedy: Some(GreedyFunding {
-            rule,
-            scores,
-            tied: winners.tied,
-        }),
+        greedy: Some(GreedyFunding { rule, scores, tied: winners.tied }),
     }
 }
 
 /// The name of the rule by which projects were funded.
 pub(super) fn rule_name(funding: &Funding) -> &'static str {
-    funding.greedy.as_ref().map_or("equalshares", |greedy| {
-        GREEDY[usize::from(greedy.rule.skips)]
-    })
+    funding.greedy.as_ref().map_or("equalshares", |greedy| GREEDY[usize::from(greedy.rule.skips)])
 }
 
 /// Says where the count differs from what the file asks for.

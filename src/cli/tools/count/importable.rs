@@ -14,9 +14,7 @@ pub(super) fn prepare(election: &mut Election, is_condorcet: bool) -> Result<(),
     }
     let voters = election.voters();
     if usize::try_from(voters).map_or(true, |voters| voters > ELECTORATE_MAX) {
-        let text = format!(
-            "the file has {voters} ballots, but a proposal has at most {ELECTORATE_MAX} electors"
-        );
+        let text = format!("the file has {voters} ballots, but a proposal has at most {ELECTORATE_MAX} electors");
         return Err(Failure::say(Exit::Failed, text).advise(COUNT_IT));
     }
     rank_unjudged_last(election, is_condorcet)
@@ -30,6 +28,5 @@ fn rank_unjudged_last(election: &mut Election, is_condorcet: bool) -> Result<(),
         return Ok(());
     }
     let text = "the result depends on the cells with \"No opinion\", which a cluster can only count as the last rank";
-    Err(Failure::say(Exit::Failed, text)
-        .advise(format_args!("add --no-opinion-last, or {COUNT_IT}")))
+    Err(Failure::say(Exit::Failed, text).advise(format_args!("add --no-opinion-last, or {COUNT_IT}")))
 }

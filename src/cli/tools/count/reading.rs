@@ -2,9 +2,7 @@
 
 use std::path::Path;
 
-use aegis_elections::{
-    CellContent, Election, ReadElectionError, ReadFlag, ReadOptions, RepeatedVoters,
-};
+use aegis_elections::{CellContent, Election, ReadElectionError, ReadFlag, ReadOptions, RepeatedVoters};
 use clap::{Args, ValueEnum};
 
 use super::CountRuleArgs;
@@ -49,12 +47,7 @@ pub(crate) struct ElectionFileArgs {
     #[arg(long, conflicts_with = "transpose", hide_short_help = true)]
     no_transpose: bool,
     /// A column of a table with a choice of each ballot, if the headings do not show their order; repeat it, the best first
-    #[arg(
-        long,
-        value_name = "COLUMN",
-        conflicts_with = "question",
-        hide_short_help = true
-    )]
+    #[arg(long, value_name = "COLUMN", conflicts_with = "question", hide_short_help = true)]
     choice: Vec<String>,
     /// The rows that count if a voter has several; by default such a table is refused
     #[arg(long, value_enum, value_name = "WHICH", hide_short_help = true)]
@@ -95,9 +88,7 @@ enum RepeatedArg {
 }
 
 fn replacement(text: &str) -> Result<(String, String), &'static str> {
-    let (from, to) = text
-        .rsplit_once('=')
-        .ok_or("write the cell, `=`, and the text to read instead")?;
+    let (from, to) = text.rsplit_once('=').ok_or("write the cell, `=`, and the text to read instead")?;
     Ok((from.trim().to_owned(), to.trim().to_owned()))
 }
 
@@ -157,9 +148,7 @@ impl ElectionFileArgs {
             election
         };
         let winners = |election: &Election| rules.winners(prepared(election.clone()));
-        aegis_elections::read(file, &options, &winners)
-            .map(prepared)
-            .map_err(refusal)
+        aegis_elections::read(file, &options, &winners).map(prepared).map_err(refusal)
     }
 }
 
@@ -169,10 +158,7 @@ fn refusal(error: ReadElectionError) -> Failure {
         return Failure::failed(error);
     };
     let typed = Vec::from_iter(std::env::args_os().map(|word| word.to_string_lossy().into_owned()));
-    let end = typed
-        .iter()
-        .position(|word| word == "--")
-        .unwrap_or(typed.len());
+    let end = typed.iter().position(|word| word == "--").unwrap_or(typed.len());
     let offers = Vec::from_iter(source.readings.iter().filter_map(|reading| {
         let mut words = typed.clone();
         words.splice(end..end, reading.flags.iter().flat_map(ReadFlag::words));
@@ -181,9 +167,7 @@ fn refusal(error: ReadElectionError) -> Failure {
     }));
     match offers.is_empty() {
         true => Failure::failed(error),
-        false => Failure::failed(error).advise(format_args!(
-            "run the command for the reading that you mean:\n{}",
-            offers.join("\n")
-        )),
+        false => Failure::failed(error)
+            .advise(format_args!("run the command for the reading that you mean:\n{}", offers.join("\n"))),
     }
 }

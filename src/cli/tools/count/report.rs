@@ -36,10 +36,7 @@ pub(super) fn report(election: &Election, counted: &FileCount) -> Value {
     if !field.lot.is_empty() {
         report["lot"] = names.list(&field.lot);
     }
-    let results = counted
-        .results
-        .iter()
-        .map(|result| names.result(result, seats));
+    let results = counted.results.iter().map(|result| names.result(result, seats));
     match results.collect::<Vec<_>>() {
         mut results if results.len() == 1 => merge(&mut report, results.remove(0)),
         results => report["results"] = results.into(),
@@ -91,11 +88,7 @@ impl<'n> CandidateNames<'n> {
     }
 
     fn powers<'w>(self, weights: impl IntoIterator<Item = (&'w OptionNo, &'w Weight)>) -> Value {
-        self.by_name(
-            weights
-                .into_iter()
-                .map(|(option, weight)| (*option, number(weight.power))),
-        )
+        self.by_name(weights.into_iter().map(|(option, weight)| (*option, number(weight.power))))
     }
 
     fn in_order(self, figures: impl Iterator<Item = Value>) -> Value {
@@ -103,29 +96,17 @@ impl<'n> CandidateNames<'n> {
     }
 
     fn result(self, result: &MethodCount, seats: u32) -> Value {
-        let MethodCount {
-            method,
-            count,
-            winners,
-        } = result;
+        let MethodCount { method, count, winners } = result;
         let mut report = json!({"method": method.as_str()});
         if !matches!(count, OptionCount::Funded(_)) {
             // Programs that know only one winner must not take the first of several for it.
             if seats == 1 {
-                report["winner"] = winners
-                    .elected
-                    .first()
-                    .map(|winner| self.of(*winner))
-                    .into();
+                report["winner"] = winners.elected.first().map(|winner| self.of(*winner)).into();
             }
             report["elected"] = self.list(&winners.elected);
             report["tied"] = self.list(&winners.tied);
         }
-        if let OptionCount::Election(ElectionCount {
-            vacancy: Some(Vacancy::NoMajority { run_off, .. }),
-            ..
-        }) = count
-        {
+        if let OptionCount::Election(ElectionCount { vacancy: Some(Vacancy::NoMajority { run_off, .. }), .. }) = count {
             report["run_off"] = self.list(run_off);
         }
         merge(&mut report, self.figures(count));
@@ -179,10 +160,7 @@ impl<'n> CandidateNames<'n> {
                 "tied": self.list(transfer.tie.as_ref().map_or(&[], |tie| &tie.options)),
             })
         });
-        let votes = stage
-            .votes
-            .iter()
-            .map(|(option, votes)| (*option, number(*votes)));
+        let votes = stage.votes.iter().map(|(option, votes)| (*option, number(*votes)));
         json!({
             "transfer": transfer,
             "votes": self.by_name(votes),
@@ -193,9 +171,7 @@ impl<'n> CandidateNames<'n> {
     }
 
     fn pairs(self, pairwise: &[Vec<u128>], order: &[Vec<OptionNo>]) -> Value {
-        let rows = pairwise
-            .iter()
-            .map(|row| self.in_order(row.iter().copied().map(number)));
+        let rows = pairwise.iter().map(|row| self.in_order(row.iter().copied().map(number)));
         json!({
             "pairwise": self.in_order(rows),
             "order": order.iter().map(|equal| self.list(equal)).collect::<Value>(),
@@ -210,15 +186,15 @@ impl<'n> CandidateNames<'n> {
                 "supporters": funded.supporters.heads,
             })
         });
-        let mut report =
-            json!({"funded": funded.collect::<Value>(), "left": number(funding.left_ppb)});
+        let mut report = json!({"funded": funded.collect::<Value>(), "left": number(funding.left_ppb)});
         if let Some(greedy) = &funding.greedy {
             report["rule"] = rule_name(funding).into();
             report["scores"] = self.in_order(greedy.scores.iter().copied().map(number));
             report["tied"] = self.list(&greedy.tied);
         }
         if let Some(completion) = &funding.completion {
-            report["completion"] = json!({"added": number(completion.added_ppb), "budget": number(completion.budget_ppb)});
+            report["completion"] =
+                json!({"added": number(completion.added_ppb), "budget": number(completion.budget_ppb)});
         }
         report
     }

@@ -83,12 +83,7 @@ impl CountRuleArgs {
             Method::Condorcet => CountMethod::Condorcet,
             _ => CountMethod::RankedChoice,
         };
-        let mut rules = Self {
-            method,
-            seats,
-            is_for_import: true,
-            ..Self::default()
-        };
+        let mut rules = Self { method, seats, is_for_import: true, ..Self::default() };
         rules.field.withdraw = withdrawn.to_vec();
         rules
     }
@@ -104,19 +99,8 @@ impl CountRuleArgs {
     /// Returns who is elected and who is tied by each method.
     pub(super) fn winners(&self, mut election: Election) -> Option<Vec<BTreeSet<String>>> {
         let results = self.count(&mut election).ok()?.results;
-        let groups = results
-            .iter()
-            .flat_map(|it| [&it.winners.elected, &it.winners.tied]);
-        Some(
-            groups
-                .map(|group| {
-                    group
-                        .iter()
-                        .map(|it| election.name(*it).to_owned())
-                        .collect()
-                })
-                .collect(),
-        )
+        let groups = results.iter().flat_map(|it| [&it.winners.elected, &it.winners.tied]);
+        Some(groups.map(|group| group.iter().map(|it| election.name(*it).to_owned()).collect()).collect())
     }
 
     pub(super) fn is_for_approval(&self) -> bool {
@@ -139,42 +123,27 @@ impl CountRuleArgs {
         };
         self.check_flags(budget.is_some(), &field)?;
         let settings = self.settings(election, budget)?;
-        let counter = FileCounter {
-            election,
-            settings,
-            field: &field,
-            needs_majority: self.absolute_majority,
+        let counter = FileCounter { election, settings, field: &field, needs_majority: self.absolute_majority };
+        let results = match (self.method, budget) {
+            (Greedy | GreedyNoSkip, Some(budget)) => {
+                vec![FileCounter::of_funding(budget::greedy(election, budget, self.method == Greedy))]
+            }
+            (_, Some(budget)) => vec![FileCounter::of_funding(budget::equal_shares(
+                election,
+                budget,
+                limit(&settings),
+                settings.complete,
+            ))],
+            (CountMethod::Plurality, _) => vec![counter.plurality()],
+            (CountMethod::Approval, _) => vec![counter.approval()],
+            (CountMethod::RankedChoice, _) => vec![counter.ranked_choice()],
+            (CountMethod::Condorcet, _) => vec![counter.condorcet()],
+            (_, None) => vec![counter.plurality(), counter.approval(), counter.ranked_choice(), counter.condorcet()],
         };
-        let results =
-            match (self.method, budget) {
-                (Greedy | GreedyNoSkip, Some(budget)) => vec![FileCounter::of_funding(
-                    budget::greedy(election, budget, self.method == Greedy),
-                )],
-                (_, Some(budget)) => vec![FileCounter::of_funding(budget::equal_shares(
-                    election,
-                    budget,
-                    limit(&settings),
-                    settings.complete,
-                ))],
-                (CountMethod::Plurality, _) => vec![counter.plurality()],
-                (CountMethod::Approval, _) => vec![counter.approval()],
-                (CountMethod::RankedChoice, _) => vec![counter.ranked_choice()],
-                (CountMethod::Condorcet, _) => vec![counter.condorcet()],
-                (_, None) => vec![
-                    counter.plurality(),
-                    counter.approval(),
-                    counter.ranked_choice(),
-                    counter.condorcet(),
-                ],
-            };
         for result in &results {
             field.check_lot(election, &result.count, &result.winners.tied)?;
         }
-        Ok(FileCount {
-            settings,
-            field,
-            results,
-        })
+        Ok(FileCount { settings, field, results })
     }
 
     /// Refuses an option that would have no effect.
@@ -182,8 +151,7 @@ impl CountRuleArgs {
         const OTHER_METHOD: &str = "leave it out, or name another --method";
         let is_greedy = matches!(self.method, CountMethod::Greedy | CountMethod::GreedyNoSkip);
         let has_shares = is_budget && !is_greedy;
-        let has_approvals =
-            has_shares || matches!(self.method, CountMethod::All | CountMethod::Approval);
+        let has_approvals = has_shares || matches!(self.method, CountMethod::All | CountMethod::Approval);
         let fault = if is_budget && self.seats.is_some() {
             "--seats does not apply to a budget, which funds as many projects as it can"
         } else if is_budget && self.tie.is_some() {
@@ -196,9 +164,7 @@ impl CountRuleArgs {
             "--complete and --no-complete apply only to a budget with equal shares"
         } else if !has_approvals && self.choose.is_some() {
             "--choose applies only to `approval` and `budget`"
-        } else if self.absolute_majority
-            && !matches!(self.method, CountMethod::Plurality | CountMethod::Approval)
-        {
+        } else if self.absolute_majority && !matches!(self.method, CountMethod::Plurality | CountMethod::Approval) {
             "--absolute-majority applies only to `plurality` and `approval`"
         } else {
             return Ok(());
@@ -206,11 +172,7 @@ impl CountRuleArgs {
         Err(Failure::say(Exit::Usage, fault).advise(OTHER_METHOD))
     }
 
-    fn settings(
-        &self,
-        election: &Election,
-        budget: Option<&ElectionBudget>,
-    ) -> Result<CountingSettings, Failure> {
+    fn settings(&self, election: &Election, budget: Option<&ElectionBudget>) -> Result<CountingSettings, Failure> {
         check_most("--choose", self.choose, election)?;
         let is_stated = budget.is_some_and(|budget| budget.is_completed);
         Ok(CountingSettings {
@@ -226,15 +188,10 @@ impl CountRuleArgs {
 /// Returns the number of seats that the user has asked for, or else that the file states.
 fn seats(election: &Election, asked: Option<u32>) -> Result<u32, Failure> {
     check_most("--seats", asked, election)?;
-    let (seats, candidates) = (
-        asked.or(election.seats).unwrap_or(1),
-        election.candidates.len(),
-    );
+    let (seats, candidates) = (asked.or(election.seats).unwrap_or(1), election.candidates.len());
     if seats as usize > candidates {
         let text = format!("the file is for {seats} seats, but has only {candidates} candidates");
-        return Err(
-            Failure::say(Exit::Failed, text).advise("name the number of seats with --seats")
-        );
+        return Err(Failure::say(Exit::Failed, text).advise("name the number of seats with --seats"));
     }
     Ok(seats)
 }
@@ -255,20 +212,14 @@ impl FileCount {
         let methods: Vec<_> = self.results.iter().map(|result| result.method).collect();
         let mut remarks = self.field.remarks(election);
         remarks.extend(super::remarks(election, &methods, limit(&self.settings)));
-        let elected = self
-            .results
-            .iter()
-            .flat_map(|result| &result.winners.elected);
+        let elected = self.results.iter().flat_map(|result| &result.winners.elected);
         remarks.extend(write_in(elected.map(|option| election.name(*option))));
         remarks
     }
 
     /// Says where the count of a budget differs from what the file asks for.
     pub(super) fn budget_remarks(&self, election: &Election) -> Vec<String> {
-        match (
-            &election.budget,
-            self.results.first().map(|result| &result.count),
-        ) {
+        match (&election.budget, self.results.first().map(|result| &result.count)) {
             (Some(stated), Some(OptionCount::Funded(funding))) => budget::remarks(stated, funding),
             _ => Vec::new(),
         }
@@ -299,11 +250,7 @@ impl FileCounter<'_> {
 
     fn approval(&self) -> MethodCount {
         let choose = limit(&self.settings);
-        self.of_totals(
-            Method::Approval,
-            self.election.approval(choose),
-            self.election.approving_power(choose),
-        )
+        self.of_totals(Method::Approval, self.election.approval(choose), self.election.approving_power(choose))
     }
 
     fn of_totals(&self, method: Method, totals: Totals, valid: u128) -> MethodCount {
@@ -313,17 +260,8 @@ impl FileCounter<'_> {
         };
         let vacancy = run_off.map(|run_off| Vacancy::NoMajority { valid, run_off });
         match vacancy.is_none() && self.has_one_winner(&winners) {
-            true => MethodCount {
-                method,
-                count: OptionCount::Totals(totals),
-                winners,
-            },
-            false => self.of_seats(
-                method,
-                ElectionFigures::Totals(totals.into()),
-                winners,
-                vacancy,
-            ),
+            true => MethodCount { method, count: OptionCount::Totals(totals), winners },
+            false => self.of_seats(method, ElectionFigures::Totals(totals.into()), winners, vacancy),
         }
     }
 
@@ -340,11 +278,7 @@ impl FileCounter<'_> {
         let (runoff, winners) = self.election.runoff();
         // The rounds alone do not show whether a tie has decided who wins.
         match winners.tied.is_empty() && self.has_one_winner(&winners) {
-            true => MethodCount {
-                method,
-                count: OptionCount::Runoff(runoff),
-                winners,
-            },
+            true => MethodCount { method, count: OptionCount::Runoff(runoff), winners },
             false => self.of_seats(method, ElectionFigures::Runoff(runoff), winners, None),
         }
     }
@@ -358,42 +292,20 @@ impl FileCounter<'_> {
         let schulze = self.election.schulze();
         let winners = Winners {
             elected: schulze.winner().into_iter().collect(),
-            tied: if schulze.winners.len() > 1 {
-                schulze.winners.clone()
-            } else {
-                Vec::new()
-            },
+            tied: if schulze.winners.len() > 1 { schulze.winners.clone() } else { Vec::new() },
         };
         match self.has_one_winner(&winners) {
-            true => MethodCount {
-                method,
-                count: OptionCount::Schulze(schulze),
-                winners,
-            },
-            false => self.of_seats(
-                method,
-                ElectionFigures::Order(schulze.into()),
-                winners,
-                None,
-            ),
+            true => MethodCount { method, count: OptionCount::Schulze(schulze), winners },
+            false => self.of_seats(method, ElectionFigures::Order(schulze.into()), winners, None),
         }
     }
 
     fn of_funding(funding: Funding) -> MethodCount {
         let winners = Winners {
             elected: funding.funded.iter().map(|funded| funded.option).collect(),
-            tied: funding
-                .greedy
-                .iter()
-                .flat_map(|greedy| &greedy.tied)
-                .copied()
-                .collect(),
+            tied: funding.greedy.iter().flat_map(|greedy| &greedy.tied).copied().collect(),
         };
-        MethodCount {
-            method: Method::Budget,
-            winners,
-            count: OptionCount::Funded(funding),
-        }
+        MethodCount { method: Method::Budget, winners, count: OptionCount::Funded(funding) }
     }
 
     fn has_one_winner(&self, winners: &Winners) -> bool {
@@ -417,10 +329,6 @@ impl FileCounter<'_> {
             vacancy: vacancy.or(none.map(Vacancy::NoneOfThese)),
             figures,
         });
-        MethodCount {
-            method,
-            count,
-            winners,
-        }
+        MethodCount { method, count, winners }
     }
 }

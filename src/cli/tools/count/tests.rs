@@ -39,20 +39,10 @@ struct CountParser {
 /// Counts a file as the command does, and returns its output as JSON and as text.
 fn run_on(file: &str, flags: &str) -> Result<(Value, String), String> {
     let flags = flags.split_whitespace().map(|word| word.replace('␣', " "));
-    let CountParser { args } =
-        CountParser::parse_from(["count", file].map(str::to_owned).into_iter().chain(flags));
-    let mut election = args
-        .reading
-        .election(&args.file, &args.rules)
-        .map_err(|it| format!("{it:?}"))?;
-    let counted = args
-        .rules
-        .count(&mut election)
-        .map_err(|it| format!("{it:?}"))?;
-    Ok((
-        report::report(&election, &counted),
-        render(&election, &counted),
-    ))
+    let CountParser { args } = CountParser::parse_from(["count", file].map(str::to_owned).into_iter().chain(flags));
+    let mut election = args.reading.election(&args.file, &args.rules).map_err(|it| format!("{it:?}"))?;
+    let counted = args.rules.count(&mut election).map_err(|it| format!("{it:?}"))?;
+    Ok((report::report(&election, &counted), render(&election, &counted)))
 }
 
 /// Thirteen ballots, one of which gives two candidates the first rank.
@@ -95,19 +85,13 @@ fn json_output_has_the_winner_and_the_rounds_by_name() {
         "exhausted": 1, "eliminated": "Οδυσσέας", "tied": [],
     });
     assert_eq!(report["rounds"][0], first);
-    assert_eq!(
-        report["rounds"][1]["votes"],
-        json!({"Zoë Þórsdóttir": 5, "山田 花子": 6})
-    );
+    assert_eq!(report["rounds"][1]["votes"], json!({"Zoë Þórsdóttir": 5, "山田 花子": 6}));
     assert_eq!(report["rounds"].as_array().unwrap().len(), 2);
 }
 
 #[test]
 fn three_methods_elect_three_different_mayors_of_burlington() {
-    let text = include_str!(concat!(
-        env!("CARGO_MANIFEST_DIR"),
-        "/../../tests/data/burlington-2009.soi"
-    ));
+    let text = include_str!(concat!(env!("CARGO_MANIFEST_DIR"), "/../../tests/data/burlington-2009.soi"));
     let election = read(text);
     for (method, winner) in [
         ("--method plurality", "Kurt Wright"),
@@ -117,10 +101,7 @@ fn three_methods_elect_three_different_mayors_of_burlington() {
         assert_eq!(counted(&election, method)["winner"], winner);
     }
     let rounds = &counted(&election, "--method ranked-choice")["rounds"];
-    assert_eq!(
-        rounds[1]["votes"],
-        json!({"Bob Kiss": 4314, "Kurt Wright": 4064})
-    );
+    assert_eq!(rounds[1]["votes"], json!({"Bob Kiss": 4314, "Kurt Wright": 4064}));
     let pairs = &counted(&election, "--method condorcet")["pairwise"];
     assert_eq!(pairs["Andy Montroll"]["Bob Kiss"], 4067);
     assert_eq!(pairs["Kurt Wright"]["Andy Montroll"], 3668);
@@ -140,10 +121,7 @@ fn all_columns_of_a_tabulator_decide_the_run_off() {
 fn weights_decide_in_every_method() {
     let election = read("votingPower,choice1,choice2\n2.5,Ann,Bob\n1,Bob,Ann\n1,Bob,\n");
     let report = counted(&election, "");
-    assert_eq!(
-        (&report["ballots"], &report["weighted"]),
-        (&json!(3), &json!(true))
-    );
+    assert_eq!((&report["ballots"], &report["weighted"]), (&json!(3), &json!(true)));
     let results = report["results"].as_array().unwrap();
     assert!(results.iter().all(|result| result["winner"] == "Ann"));
     assert_eq!(results[0]["votes"], json!({"Ann": 2.5, "Bob": 2}));
@@ -177,18 +155,12 @@ fn a_budget_is_completed_if_the_user_or_the_file_says_so() {
     let stated = read(&TOWN.replace("PROJECTS", "rule;equalshares/add1\nPROJECTS"));
     let completed = counted(&stated, "");
     assert_eq!(completed["left"], 9.5);
-    assert_eq!(
-        completed["completion"],
-        json!({"added": 10.5, "budget": 121})
-    );
+    assert_eq!(completed["completion"], json!({"added": 10.5, "budget": 121}));
     assert_eq!(counted(&read(TOWN), "--complete"), completed);
     assert_eq!(counted(&read(TOWN), "")["left"], 70);
     assert_eq!(counted(&stated, "--no-complete")["left"], 70);
     // The second ballot is over the limit, so the first one has the whole budget.
-    assert_eq!(
-        counted(&read(TOWN), "--choose 1")["funded"][0]["name"],
-        "Pool"
-    );
+    assert_eq!(counted(&read(TOWN), "--choose 1")["funded"][0]["name"], "Pool");
 }
 
 /// Ann's surplus elects Cyd, although Bob has more first preferences.
@@ -210,13 +182,12 @@ fn the_seats_of_a_file_are_filled_by_the_single_transferable_vote() {
     for result in counted(&election, "")["results"].as_array().unwrap() {
         assert_eq!((result.get("winner"), result.get("rounds")), (None, None));
     }
-    assert_eq!(
-        counted(&election, "--method ranked-choice --seats 1")["winner"],
-        "Ann"
-    );
+    assert_eq!(counted(&election, "--method ranked-choice --seats 1")["winner"], "Ann");
     let text = render(&election, &count(&election, "").unwrap());
     assert!(
-        text.starts_with("11 ballots, 3 candidates, 2 seats\nRead as a file in the format BLT.\n\nMETHOD         ELECTED"),
+        text.starts_with(
+            "11 ballots, 3 candidates, 2 seats\nRead as a file in the format BLT.\n\nMETHOD         ELECTED"
+        ),
         "{text}"
     );
 }
@@ -226,10 +197,7 @@ fn a_limit_of_choices_counts_the_best_ranks_that_fit() {
     let ballots = "4:A>B>C\n3:D>C=B\n2:C=D\n9:A=B=C\n";
     let report = counted(&read(ballots), "--method approval --seats 2 --choose 2");
     assert_eq!(report["votes"], json!({"A": 4, "B": 4, "C": 2, "D": 5}));
-    assert_eq!(
-        (&report["elected"], &report["tied"]),
-        (&json!(["D", "A"]), &json!(["A", "B"]))
-    );
+    assert_eq!((&report["elected"], &report["tied"]), (&json!(["D", "A"]), &json!(["A", "B"])));
     let remarks = json!([
         "Ballots with more first choices than --choose allows: 9. They approve nobody.",
         "Ballots that rank more candidates than --choose allows: 7. They approve the best ranks that fit.",
@@ -246,16 +214,10 @@ fn every_method_names_a_tie_and_can_leave_it_undecided() {
     let election = read("1:Zoe>Adam\n1:Adam>Zoe\n");
     for (flags, winner) in [("", json!("Adam")), ("--tie undecided", Value::Null)] {
         for result in counted(&election, flags)["results"].as_array().unwrap() {
-            assert_eq!(
-                (&result["winner"], &result["tied"]),
-                (&winner, &json!(["Adam", "Zoe"]))
-            );
+            assert_eq!((&result["winner"], &result["tied"]), (&winner, &json!(["Adam", "Zoe"])));
         }
         let text = render(&election, &count(&election, flags).unwrap());
-        assert!(
-            text.lines().skip(4).all(|line| line.contains("Zoe")),
-            "{text}"
-        );
+        assert!(text.lines().skip(4).all(|line| line.contains("Zoe")), "{text}");
     }
 }
 
@@ -263,22 +225,10 @@ fn every_method_names_a_tie_and_can_leave_it_undecided() {
 fn impossible_options_are_refused() {
     let crowded = COUNCIL.replacen("3 2", "3 4", 1);
     for (text, flags, expected) in [
-        (
-            COUNCIL,
-            "--seats 4",
-            "--seats is 4, but the file has only 3 candidates",
-        ),
+        (COUNCIL, "--seats 4", "--seats is 4, but the file has only 3 candidates"),
         (COUNCIL, "--choose 4", "--choose is 4, but"),
-        (
-            &crowded,
-            "",
-            "the file is for 4 seats, but has only 3 candidates",
-        ),
-        (
-            COUNCIL,
-            "--method condorcet --choose 2",
-            "--choose applies only",
-        ),
+        (&crowded, "", "the file is for 4 seats, but has only 3 candidates"),
+        (COUNCIL, "--method condorcet --choose 2", "--choose applies only"),
         (COUNCIL, "--complete", "apply only to a budget"),
         (TOWN, "--seats 2", "--seats does not apply"),
         (TOWN, "--tie undecided", "--tie does not apply"),

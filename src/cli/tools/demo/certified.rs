@@ -53,19 +53,12 @@ async fn wait(replay: &Replay<'_>, closed: ClosedBill) -> Result<CertifiedBill, 
     let began = Instant::now();
     let ClosedBill { bill, now } = closed;
     let envelope = replay.certificate(&bill).await?;
-    Ok(CertifiedBill {
-        bill,
-        envelope,
-        after: now.then(|| began.elapsed()),
-    })
+    Ok(CertifiedBill { bill, envelope, after: now.then(|| began.elapsed()) })
 }
 
 /// Describes how long certification took, as measured by this client; `None` if all votes ended in an earlier run.
 pub(crate) fn took(certified: &[CertifiedBill]) -> Option<String> {
-    let mut times: Vec<Duration> = certified
-        .iter()
-        .filter_map(|certified| certified.after)
-        .collect();
+    let mut times: Vec<Duration> = certified.iter().filter_map(|certified| certified.after).collect();
     times.sort_unstable();
     let place = times.len().div_ceil(2).saturating_sub(1);
     let (p50, max) = (times.get(place)?, times.last()?);
@@ -79,11 +72,7 @@ pub(crate) fn took(certified: &[CertifiedBill]) -> Option<String> {
 
 /// Verifies every certificate with the genesis document alone, and compares it with the data file. Returns the newest
 /// certified closing.
-pub(crate) fn verify(
-    genesis: &Genesis,
-    certified: &[CertifiedBill],
-    calls: &RollCalls,
-) -> Result<Ordinal, Failure> {
+pub(crate) fn verify(genesis: &Genesis, certified: &[CertifiedBill], calls: &RollCalls) -> Result<Ordinal, Failure> {
     let epochs = Epochs::of(genesis, Vec::new()).map_err(Failure::failed)?;
     let mut newest = Ordinal(0);
     for found in certified {
@@ -104,26 +93,12 @@ pub(crate) fn verify(
 fn check(decision: &Decision, bill: &Bill, calls: &RollCalls) -> Result<(), String> {
     let (statement, expected) = (&decision.statement, calls.expected(bill.column));
     for (field, certified, expected) in [
-        (
-            "proposal",
-            statement.proposal.to_string(),
-            bill.proposal_id.clone(),
-        ),
-        (
-            "outcome",
-            statement.outcome.as_str().to_owned(),
-            expected.outcome.to_owned(),
-        ),
-        (
-            "ballots",
-            statement.ballots_count.to_string(),
-            expected.total().to_string(),
-        ),
+        ("proposal", statement.proposal.to_string(), bill.proposal_id.clone()),
+        ("outcome", statement.outcome.as_str().to_owned(), expected.outcome.to_owned()),
+        ("ballots", statement.ballots_count.to_string(), expected.total().to_string()),
     ] {
         if certified != expected {
-            return Err(format!(
-                "{field} is {certified}, but the file says {expected}"
-            ));
+            return Err(format!("{field} is {certified}, but the file says {expected}"));
         }
     }
     Ok(())
@@ -135,10 +110,7 @@ mod tests {
 
     fn certified(after_ms: Option<u64>) -> CertifiedBill {
         CertifiedBill {
-            bill: Bill {
-                column: 0,
-                proposal_id: "prop_1".into(),
-            },
+            bill: Bill { column: 0, proposal_id: "prop_1".into() },
             envelope: Bytes::new(),
             after: after_ms.map(Duration::from_millis),
         }
@@ -150,10 +122,7 @@ mod tests {
         assert_eq!(took(&[certified(None)]), None);
         let times = [Some(90), None, Some(30), Some(40), Some(20)].map(certified);
         let told = took(&times).unwrap();
-        assert!(
-            told.starts_with("4 certificates: median 0.030 s after ") && told.ends_with(" 0.090 s"),
-            "{told}"
-        );
+        assert!(told.starts_with("4 certificates: median 0.030 s after ") && told.ends_with(" 0.090 s"), "{told}");
     }
 
     #[test]
@@ -162,10 +131,6 @@ mod tests {
         let genesis = crate::auditor::verify::tests::genesis(4);
         let failure = verify(&genesis, &[certified(None)], &calls).unwrap_err();
         assert_eq!(failure.exit(), Exit::Negative);
-        assert!(
-            failure
-                .to_string()
-                .starts_with("the certificate of prop_1: ")
-        );
+        assert!(failure.to_string().starts_with("the certificate of prop_1: "));
     }
 }

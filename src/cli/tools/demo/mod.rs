@@ -35,9 +35,7 @@ use tokio::sync::mpsc;
 use tokio::time::Instant;
 
 use crate::connection::context::Context;
-use crate::operator::registrar::{
-    TRIAL_AGENTS, TrialAgent, register_newcomer, register_trial_agents,
-};
+use crate::operator::registrar::{TRIAL_AGENTS, TrialAgent, register_newcomer, register_trial_agents};
 use crate::terminal::console::Console;
 use crate::terminal::failure::{Exit, Failure};
 use crate::terminal::stop::StopSignals;
@@ -93,23 +91,14 @@ struct DemoAddresses {
 pub(crate) async fn run(context: &mut Context<'_>, args: &DemoArgs) -> Result<(), Failure> {
     let calls = read_calls(args.votes.as_deref())?;
     let folder = open_folder(context, args)?;
-    let places = folder
-        .node_ids()?
-        .into_iter()
-        .map(|id| place(&folder, id))
-        .collect::<Result<Vec<_>, _>>()?;
+    let places = folder.node_ids()?.into_iter().map(|id| place(&folder, id)).collect::<Result<Vec<_>, _>>()?;
     let listeners: Vec<SocketAddr> = places.iter().flat_map(|place| place.listeners).collect();
-    ports::check(&listeners).map_err(|error| {
-        Failure::failed(error).advise("stop that process, then run this command again")
-    })?;
+    ports::check(&listeners)
+        .map_err(|error| Failure::failed(error).advise("stop that process, then run this command again"))?;
     let mut stop = StopSignals::new()?;
     let ids: Vec<u64> = places.iter().map(|place| place.id).collect();
     let mut nodes = DemoNodes::start(&folder, &ids)?;
-    let demo = Demo {
-        folder: &folder,
-        places: &places,
-        calls: &calls,
-    };
+    let demo = Demo { folder: &folder, places: &places, calls: &calls };
     let done = tokio::select! {
         biased;
         () = stop.asked() => Err(Failure::say(Exit::Failed, "stopped before the demonstration was complete")),
@@ -117,18 +106,13 @@ pub(crate) async fn run(context: &mut Context<'_>, args: &DemoArgs) -> Result<()
         done = demo.play(&mut context.console) => done,
     };
     let left = match done {
-        Ok(shown) if !args.once => {
-            demo.keep_running(&mut context.console, &mut nodes, &mut stop, &shown)
-                .await
-        }
+        Ok(shown) if !args.once => demo.keep_running(&mut context.console, &mut nodes, &mut stop, &shown).await,
         Ok(_) => Ok(()),
         Err(failure) => Err(failure),
     };
     let killed = nodes.stop().await?;
     for id in killed {
-        context.console.note(format_args!(
-            "node {id} did not stop in time and was killed"
-        ));
+        context.console.note(format_args!("node {id} did not stop in time and was killed"));
     }
     left?;
     context.console.note("stopped");
@@ -139,16 +123,12 @@ fn read_calls(file: Option<&Path>) -> Result<RollCalls, Failure> {
     let Some(path) = file else {
         return RollCalls::parse(HOUSE_VOTES_84).map_err(Failure::failed);
     };
-    let text = std::fs::read_to_string(path)
-        .map_err(Failure::context(format!("cannot read {}", path.display())))?;
+    let text = std::fs::read_to_string(path).map_err(Failure::context(format!("cannot read {}", path.display())))?;
     let calls = RollCalls::parse(&text).map_err(Failure::context(path.display()))?;
     if calls.members.len() < BILLS.len() {
         return Err(Failure::say(
             Exit::Failed,
-            format_args!(
-                "{} has too few members: each bill needs an author of its own",
-                path.display()
-            ),
+            format_args!("{} has too few members: each bill needs an author of its own", path.display()),
         ));
     }
     Ok(calls)
@@ -156,10 +136,7 @@ fn read_calls(file: Option<&Path>) -> Result<RollCalls, Failure> {
 
 fn open_folder(context: &mut Context<'_>, args: &DemoArgs) -> Result<ClusterFolder, Failure> {
     if let Some(folder) = ClusterFolder::find(&args.data) {
-        context.console.note(format_args!(
-            "continuing with the cluster in {}",
-            args.data.display()
-        ));
+        context.console.note(format_args!("continuing with the cluster in {}", args.data.display()));
         if folder.read_genesis()?.committee().is_none() {
             return Err(Failure::say(
                 Exit::Failed,
@@ -182,17 +159,11 @@ fn open_folder(context: &mut Context<'_>, args: &DemoArgs) -> Result<ClusterFold
         .ok_or_else(|| {
             Failure::say(
                 Exit::Usage,
-                format_args!(
-                    "--port {} is too high: the nodes also need the ports after it",
-                    args.port
-                ),
+                format_args!("--port {} is too high: the nodes also need the ports after it", args.port),
             )
         })?;
     let (folder, cluster_id) = ClusterFolder::create(&args.data, "demo", 1, &plan)?;
-    context.console.note(format_args!(
-        "created cluster {cluster_id} in {}",
-        args.data.display()
-    ));
+    context.console.note(format_args!("created cluster {cluster_id} in {}", args.data.display()));
     Ok(folder)
 }
 
@@ -228,28 +199,17 @@ impl Demo<'_> {
         let genesis = self.folder.read_genesis()?;
         let clients = self.clients()?;
         self.wait_until_ready(console, &clients).await?;
-        let first = clients
-            .first()
-            .ok_or_else(|| Failure::say(Exit::Failed, "the folder has no nodes"))?;
+        let first = clients.first().ok_or_else(|| Failure::say(Exit::Failed, "the folder has no nodes"))?;
         let keys = self.folder.dir().join("demo");
         if !keys.exists() {
             secret::create_folder(&keys).map_err(Failure::failed)?;
         }
         let voters = members::voters(&keys.join("members.keys"), self.calls.members.len())?;
         let registrar = Registrar::new(first, &self.folder.registrar_key()).await?;
-        let registered = registrar
-            .register(&members::agents(&voters, self.calls))
-            .await?;
+        let registered = registrar.register(&members::agents(&voters, self.calls)).await?;
         let before = voters.len().saturating_sub(registered);
-        console.note(format_args!(
-            "{registered} agents registered, {before} were registered before"
-        ));
-        let replay = Replay {
-            calls: self.calls,
-            voters: &voters,
-            cluster_id: registrar.cluster_id,
-            clients: &clients,
-        };
+        console.note(format_args!("{registered} agents registered, {before} were registered before"));
+        let replay = Replay { calls: self.calls, voters: &voters, cluster_id: registrar.cluster_id, clients: &clients };
         let (decided, certified) = vote(console, &replay, &voters).await?;
         console.line(report::table(&decided));
         self.check(console, &decided, &clients).await?;
@@ -258,10 +218,7 @@ impl Demo<'_> {
         replay.covered(&genesis, newest).await?;
         let guests = register_trial_agents(&registrar, &keys, TRIAL_AGENTS).await?;
         let newcomer = register_newcomer(&registrar, &self.folder.newcomer_key()).await?;
-        console.note(format_args!(
-            "the demonstration took {:.1} s",
-            began.elapsed().as_secs_f32()
-        ));
+        console.note(format_args!("the demonstration took {:.1} s", began.elapsed().as_secs_f32()));
         Ok(DemoResult { newcomer, guests })
     }
 
@@ -284,50 +241,28 @@ impl Demo<'_> {
     /// Creates a client for each node. If its node does not answer, a client asks the others.
     fn clients(&self) -> Result<Vec<Client>, Failure> {
         let token = secret::read(&self.folder.admin_token()).map_err(Failure::failed)?;
-        let endpoints: Vec<String> = self
-            .places
-            .iter()
-            .map(|place| place.endpoint.clone())
-            .collect();
+        let endpoints: Vec<String> = self.places.iter().map(|place| place.endpoint.clone()).collect();
         (0..endpoints.len())
             .map(|first| {
                 let mut endpoints = endpoints.clone();
                 endpoints.rotate_left(first);
-                Ok(Client::new(
-                    &endpoints,
-                    Some(&token),
-                    None,
-                    Duration::from_secs(30),
-                )?)
+                Ok(Client::new(&endpoints, Some(&token), None, Duration::from_secs(30))?)
             })
             .collect()
     }
 
-    async fn wait_until_ready(
-        &self,
-        console: &mut Console,
-        clients: &[Client],
-    ) -> Result<(), Failure> {
+    async fn wait_until_ready(&self, console: &mut Console, clients: &[Client]) -> Result<(), Failure> {
         let deadline = Instant::now() + READY_TIMEOUT;
         let total = u64::try_from(self.places.len()).unwrap_or(u64::MAX);
         let mut progress = console.progress("nodes ready", total);
         progress.at(0);
         for (place, done) in self.places.iter().zip(1..) {
-            let client = clients
-                .first()
-                .ok_or_else(|| Failure::say(Exit::Failed, "there are no nodes"))?;
+            let client = clients.first().ok_or_else(|| Failure::say(Exit::Failed, "there are no nodes"))?;
             let node = client.only(&place.endpoint, READY_ASK)?;
             while let Err(error) = node.readiness().await {
                 if Instant::now() >= deadline {
-                    let late = format!(
-                        "node {} was not ready after {} s",
-                        place.id,
-                        READY_TIMEOUT.as_secs()
-                    );
-                    return Err(Failure::new(
-                        Exit::Unreachable,
-                        anyhow::Error::new(error).context(late),
-                    ));
+                    let late = format!("node {} was not ready after {} s", place.id, READY_TIMEOUT.as_secs());
+                    return Err(Failure::new(Exit::Unreachable, anyhow::Error::new(error).context(late)));
                 }
                 tokio::time::sleep(READY_POLL).await;
             }
@@ -337,18 +272,11 @@ impl Demo<'_> {
     }
 
     /// Compares the figures with the data file, and the nodes' audit logs with each other.
-    async fn check(
-        &self,
-        console: &mut Console,
-        decided: &[DecidedBill],
-        clients: &[Client],
-    ) -> Result<(), Failure> {
+    async fn check(&self, console: &mut Console, decided: &[DecidedBill], clients: &[Client]) -> Result<(), Failure> {
         let differences = report::differences(decided, self.calls);
         if !differences.is_empty() {
-            return Err(
-                Failure::say(Exit::Negative, "the cluster's figures differ from the file")
-                    .advise(differences.join("\n")),
-            );
+            return Err(Failure::say(Exit::Negative, "the cluster's figures differ from the file")
+                .advise(differences.join("\n")));
         }
         let deadline = Instant::now() + CHAINS_TIMEOUT;
         let (entries, head) = loop {
@@ -359,10 +287,7 @@ impl Demo<'_> {
                 // entry may arrive while the nodes are asked.
                 _ if Instant::now() < deadline => tokio::time::sleep(CHAINS_POLL).await,
                 _ => {
-                    return Err(Failure::say(
-                        Exit::Negative,
-                        format_args!("the nodes' audit logs differ: {heads:?}"),
-                    ));
+                    return Err(Failure::say(Exit::Negative, format_args!("the nodes' audit logs differ: {heads:?}")));
                 }
             }
         };
@@ -399,8 +324,7 @@ impl Demo<'_> {
         };
         let api = ([127, 0, 0, 1], place.listeners[0].port()).into();
         let (newcomer, guests) = (&played.newcomer, &played.guests);
-        let opened =
-            FirstVotes::open(client, self.folder, &place.endpoint, api, newcomer, guests).await?;
+        let opened = FirstVotes::open(client, self.folder, &place.endpoint, api, newcomer, guests).await?;
         tokio::spawn(opened.registrar.serve(std::future::pending()));
         Ok(opened.link)
     }
@@ -413,11 +337,7 @@ impl Demo<'_> {
         stop: &mut StopSignals,
         played: &DemoResult,
     ) -> Result<(), Failure> {
-        let endpoints: Vec<&str> = self
-            .places
-            .iter()
-            .map(|place| place.endpoint.as_str())
-            .collect();
+        let endpoints: Vec<&str> = self.places.iter().map(|place| place.endpoint.as_str()).collect();
         let link = self.offer_first_votes(played).await?;
         let running = json!({
             "endpoints": endpoints,
@@ -427,8 +347,7 @@ impl Demo<'_> {
         });
         console.show(&running, first_votes::offer(&link))?;
         console.line(next::after_demo(self.folder, &endpoints, &played.guests[0]));
-        console
-            .line("\nPress Ctrl-C to stop the cluster. The next run continues with the same data.");
+        console.line("\nPress Ctrl-C to stop the cluster. The next run continues with the same data.");
         while !nodes.is_empty() {
             let ended = tokio::select! {
                 biased;
@@ -482,10 +401,7 @@ async fn cast(
         let bill = replay.propose(column).await?;
         let cast_now = replay.cast(&bill, &mut progress, &mut done).await?;
         cast = cast.saturating_add(cast_now);
-        let next = ClosedBill {
-            bill: bill.clone(),
-            now: cast_now > 0,
-        };
+        let next = ClosedBill { bill: bill.clone(), now: cast_now > 0 };
         if closed.send(next).is_err() {
             // The task that collects the certificates has failed. Its error ends the demonstration.
             break;
@@ -496,10 +412,7 @@ async fn cast(
     if cast > 0 {
         let took_ms = u64::try_from(took.as_millis()).unwrap_or(u64::MAX).max(1);
         let rate = cast.saturating_mul(1_000).checked_div(took_ms).unwrap_or(0);
-        console.note(format_args!(
-            "{cast} signed ballots in {:.3} s, {rate} a second",
-            took.as_secs_f32()
-        ));
+        console.note(format_args!("{cast} signed ballots in {:.3} s, {rate} a second", took.as_secs_f32()));
     } else {
         console.note("every ballot was cast in an earlier run");
     }

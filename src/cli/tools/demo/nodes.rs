@@ -51,11 +51,7 @@ impl EndedNode {
 
     /// Creates the error for this node, with the last lines of its log.
     pub(crate) fn failure(&self) -> Failure {
-        Failure::say(Exit::Failed, self.how()).advise(format_args!(
-            "the end of {}:\n{}",
-            self.log.display(),
-            self.tail
-        ))
+        Failure::say(Exit::Failed, self.how()).advise(format_args!("the end of {}:\n{}", self.log.display(), self.tail))
     }
 }
 
@@ -65,12 +61,8 @@ pub(crate) struct DemoNodes(Vec<DemoNode>);
 impl DemoNodes {
     /// Starts a process of this binary for each node.
     pub(crate) fn start(folder: &ClusterFolder, ids: &[u64]) -> Result<Self, Failure> {
-        let binary = std::env::current_exe()
-            .map_err(Failure::context("cannot find the file of this program"))?;
-        ids.iter()
-            .map(|id| DemoNode::start(&binary, folder, *id))
-            .collect::<Result<_, _>>()
-            .map(Self)
+        let binary = std::env::current_exe().map_err(Failure::context("cannot find the file of this program"))?;
+        ids.iter().map(|id| DemoNode::start(&binary, folder, *id)).collect::<Result<_, _>>().map(Self)
     }
 
     /// The process id of a node; `None` if the node has ended.
@@ -93,10 +85,7 @@ impl DemoNodes {
         let node = self.0.remove(position);
         Ok(EndedNode {
             id: node.id,
-            status: status.map_err(Failure::context(format!(
-                "cannot wait for node {}",
-                node.id
-            )))?,
+            status: status.map_err(Failure::context(format!("cannot wait for node {}", node.id)))?,
             tail: tail(&node.log),
             log: node.log,
             config: node.config,
@@ -148,16 +137,8 @@ impl DemoNode {
             .kill_on_drop(true)
             .spawn()
             .map_err(Failure::context(starting()))?;
-        let pid = child
-            .id()
-            .and_then(|id| Pid::from_raw(i32::try_from(id).ok()?));
-        Ok(Self {
-            id,
-            pid: pid.expect("a child that was not waited for has a process id"),
-            child,
-            log,
-            config,
-        })
+        let pid = child.id().and_then(|id| Pid::from_raw(i32::try_from(id).ok()?));
+        Ok(Self { id, pid: pid.expect("a child that was not waited for has a process id"), child, log, config })
     }
 }
 
@@ -169,9 +150,7 @@ fn ask_to_stop(node: &DemoNode) -> Result<(), Failure> {
     match kill_process(node.pid, Signal::TERM) {
         // The node has just ended.
         Ok(()) | Err(rustix::io::Errno::SRCH) => Ok(()),
-        Err(error) => Err(Failure::context(format!("cannot stop node {}", node.id))(
-            error,
-        )),
+        Err(error) => Err(Failure::context(format!("cannot stop node {}", node.id))(error)),
     }
 }
 
@@ -194,14 +173,8 @@ fn tail(path: &Path) -> String {
 fn last_lines(text: &str) -> String {
     let lines: Vec<&str> = text.lines().collect();
     let shown = lines.iter().skip(lines.len().saturating_sub(TAIL_LINES));
-    let shown: Vec<String> = shown
-        .map(|line| format!("  {}", crate::terminal::console::plain(line)))
-        .collect();
-    if shown.is_empty() {
-        "  (it is empty)".to_owned()
-    } else {
-        shown.join("\n")
-    }
+    let shown: Vec<String> = shown.map(|line| format!("  {}", crate::terminal::console::plain(line))).collect();
+    if shown.is_empty() { "  (it is empty)".to_owned() } else { shown.join("\n") }
 }
 
 #[cfg(test)]
@@ -230,9 +203,6 @@ mod tests {
         assert_eq!(ended(9).how(), "node 2 was killed by signal 9");
         assert_eq!(ended(3 << 8).how(), "node 2 exited with code 3");
         let text = ended(9).failure().to_string();
-        assert!(
-            text.ends_with("the end of aegis.log:\n  last words"),
-            "{text}"
-        );
+        assert!(text.ends_with("the end of aegis.log:\n  last words"), "{text}");
     }
 }

@@ -12,12 +12,7 @@ use crate::terminal::console::Console;
 use crate::terminal::failure::{Exit, Failure};
 
 /// Only members who voted for or against at least 12 bills are compared.
-const MEMBERS: ComparedVoters = ComparedVoters {
-    proposals: BILLS.len(),
-    min_answers: 12,
-    voters: None,
-    seed: None,
-};
+const MEMBERS: ComparedVoters = ComparedVoters { proposals: BILLS.len(), min_answers: 12, voters: None, seed: None };
 
 /// Divides the members into two groups by their votes alone, and compares the groups with the parties.
 pub(super) async fn show(
@@ -29,9 +24,8 @@ pub(super) async fn show(
     let found = client.voter_clusters(MEMBERS, 2).await?;
     let picture = analysis::picture(client, MEMBERS, &found).await?;
     let parties = voters.iter().zip(&calls.members);
-    let parties: BTreeMap<&str, &str> = parties
-        .map(|(voter, member)| (voter.id.as_str(), member.party.as_str()))
-        .collect();
+    let parties: BTreeMap<&str, &str> =
+        parties.map(|(voter, member)| (voter.id.as_str(), member.party.as_str())).collect();
     let (with, all) = with_their_party(&found, &parties);
     console.line(format_args!(
         "\nWho agrees with whom: {all} members in two groups, found by their votes alone:\n\n{picture}\n\n\
@@ -39,10 +33,7 @@ pub(super) async fn show(
     ));
     // This check is weak, since other roll calls may have more than two parties.
     if all > 0 && with.saturating_mul(2) < all {
-        return Err(Failure::say(
-            Exit::Negative,
-            "the groups do not match the parties",
-        ));
+        return Err(Failure::say(Exit::Negative, "the groups do not match the parties"));
     }
     Ok(())
 }
@@ -59,10 +50,7 @@ fn with_their_party(found: &VoterClusters, parties: &BTreeMap<&str, &str>) -> (u
             counts.entry(party).or_default().push(count);
         }
     }
-    let with = counts
-        .values()
-        .filter_map(|counts| counts.iter().max())
-        .sum();
+    let with = counts.values().filter_map(|counts| counts.iter().max()).sum();
     (with, found.clusters.iter().map(Vec::len).sum())
 }
 
@@ -78,15 +66,8 @@ mod tests {
             left_out: group(&["z"]),
             sample: None,
         };
-        let parties = [
-            ("a", "one"),
-            ("b", "one"),
-            ("c", "one"),
-            ("d", "one"),
-            ("x", "two"),
-            ("y", "two"),
-            ("z", "two"),
-        ];
+        let parties =
+            [("a", "one"), ("b", "one"), ("c", "one"), ("d", "one"), ("x", "two"), ("y", "two"), ("z", "two")];
         assert_eq!(with_their_party(&found, &BTreeMap::from(parties)), (4, 6));
     }
 }

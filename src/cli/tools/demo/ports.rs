@@ -24,19 +24,13 @@ pub(crate) enum PortError {
 
 /// Checks that all addresses are free to listen on.
 pub(crate) fn check(addresses: &[SocketAddr]) -> Result<(), PortError> {
-    addresses
-        .iter()
-        .try_for_each(|address| match TcpListener::bind(address) {
-            Ok(_) => Ok(()),
-            Err(error) if error.kind() == io::ErrorKind::AddrInUse => Err(PortError::Busy {
-                address: *address,
-                holder: holder(address.port()),
-            }),
-            Err(error) => Err(PortError::Refused {
-                address: *address,
-                reason: error.to_string(),
-            }),
-        })
+    addresses.iter().try_for_each(|address| match TcpListener::bind(address) {
+        Ok(_) => Ok(()),
+        Err(error) if error.kind() == io::ErrorKind::AddrInUse => {
+            Err(PortError::Busy { address: *address, holder: holder(address.port()) })
+        }
+        Err(error) => Err(PortError::Refused { address: *address, reason: error.to_string() }),
+    })
 }
 
 /// Finds the process that listens on a port; `None` if this user may not see it.
@@ -76,21 +70,14 @@ fn has_open(process: &Path, sockets: &BTreeSet<String>) -> bool {
         return false;
     };
     open.filter_map(|entry| fs::read_link(entry.ok()?.path()).ok())
-        .any(|target| {
-            target
-                .to_str()
-                .is_some_and(|target| sockets.contains(target))
-        })
+        .any(|target| target.to_str().is_some_and(|target| sockets.contains(target)))
 }
 
 fn describe(process: &Path) -> String {
     let id = process.file_name().unwrap_or_default().to_string_lossy();
     let command = fs::read(process.join("cmdline")).unwrap_or_default();
-    let words: Vec<_> = command
-        .split(|byte| *byte == 0)
-        .filter(|word| !word.is_empty())
-        .map(String::from_utf8_lossy)
-        .collect();
+    let words: Vec<_> =
+        command.split(|byte| *byte == 0).filter(|word| !word.is_empty()).map(String::from_utf8_lossy).collect();
     format!("process {id} ({})", words.join(" "))
 }
 
@@ -103,22 +90,11 @@ mod tests {
         let listener = TcpListener::bind("127.0.0.1:0").unwrap();
         let address = listener.local_addr().unwrap();
         let error = check(&[address]).unwrap_err();
-        let PortError::Busy {
-            holder: Some(holder),
-            ..
-        } = &error
-        else {
+        let PortError::Busy { holder: Some(holder), .. } = &error else {
             panic!("{error:?}");
         };
-        assert!(
-            holder.starts_with(&format!("process {} (", std::process::id())),
-            "{holder}"
-        );
-        assert!(
-            error
-                .to_string()
-                .contains(&format!("port {} is in use", address.port()))
-        );
+        assert!(holder.starts_with(&format!("process {} (", std::process::id())), "{holder}");
+        assert!(error.to_string().contains(&format!("port {} is in use", address.port())));
         drop(listener);
         assert_eq!(check(&[address]), Ok(()));
     }

@@ -59,29 +59,17 @@ impl Replay<'_> {
 
     /// Finds the proposal that an earlier run made for the bill in this column, or submits a new one.
     pub(crate) async fn propose(&self, column: usize) -> Result<Bill, Failure> {
-        let author = self
-            .voters
-            .get(column)
-            .expect("there are more members than bills");
+        let author = self.voters.get(column).expect("there are more members than bills");
         let title = title(column);
         let client = self.client(column);
-        let query = ProposalQuery {
-            author: Some(author.id.as_str()),
-            ..ProposalQuery::default()
-        };
+        let query = ProposalQuery { author: Some(author.id.as_str()), ..ProposalQuery::default() };
         let earlier = client.all_proposals(&query).await?;
         if let Some(proposal) = earlier.into_iter().find(|proposal| proposal.title == title) {
-            return Ok(Bill {
-                column,
-                proposal_id: proposal.proposal_id.to_string(),
-            });
+            return Ok(Bill { column, proposal_id: proposal.proposal_id.to_string() });
         }
         let document = self.document(column);
         let submitted = client.submit_signed_for(self.cluster_id, &document, author.signer());
-        Ok(Bill {
-            column,
-            proposal_id: submitted.await?.proposal_id.to_string(),
-        })
+        Ok(Bill { column, proposal_id: submitted.await?.proposal_id.to_string() })
     }
 
     /// Builds a bill's document. It opens voting at once, and names the members as the electorate, so agents that
@@ -106,12 +94,7 @@ impl Replay<'_> {
     }
 
     /// Casts the missing ballots of a bill, spread over the nodes. Returns how many these were.
-    pub(crate) async fn cast(
-        &self,
-        bill: &Bill,
-        progress: &mut Progress<'_>,
-        done: &mut u64,
-    ) -> Result<u64, Failure> {
+    pub(crate) async fn cast(&self, bill: &Bill, progress: &mut Progress<'_>, done: &mut u64) -> Result<u64, Failure> {
         let proposal = self.client(bill.column).proposal(&bill.proposal_id).await?;
         let all = u64::try_from(self.voters.len()).unwrap_or(u64::MAX);
         if proposal.status != Status::Voting {
@@ -119,24 +102,15 @@ impl Replay<'_> {
             progress.at(*done);
             return Ok(0);
         }
-        let voted = if proposal.state.votes.total > 0 {
-            self.voted(bill).await?
-        } else {
-            Vec::new()
-        };
-        let form = CheckedBallotForm::read(self.client(bill.column), &bill.proposal_id)
-            .await?
-            .form;
+        let voted = if proposal.state.votes.total > 0 { self.voted(bill).await? } else { Vec::new() };
+        let form = CheckedBallotForm::read(self.client(bill.column), &bill.proposal_id).await?.form;
         let missing = self.missing(bill.column, &voted);
         *done = done.saturating_add(all.saturating_sub(u64::try_from(missing.len()).unwrap_or(0)));
         let form = &form;
-        let casts = missing
-            .iter()
-            .enumerate()
-            .map(|(number, (voter, choice))| async move {
-                let ballot = voter.signer().vote(form, &VoterInput::plain(*choice));
-                self.client(number).cast(&ballot).await
-            });
+        let casts = missing.iter().enumerate().map(|(number, (voter, choice))| async move {
+            let ballot = voter.signer().vote(form, &VoterInput::plain(*choice));
+            self.client(number).cast(&ballot).await
+        });
         let mut casts = stream::iter(casts).buffer_unordered(IN_FLIGHT);
         let mut cast = 0_u64;
         while casts.try_next().await?.is_some() {
@@ -162,17 +136,10 @@ impl Replay<'_> {
         if proposal.state.outcome.is_none() {
             return Err(Failure::say(
                 Exit::Negative,
-                format_args!(
-                    "{} has all ballots, but is still {}",
-                    bill.proposal_id, proposal.status
-                ),
+                format_args!("{} has all ballots, but is still {}", bill.proposal_id, proposal.status),
             ));
         }
-        Ok(DecidedBill {
-            bill,
-            results,
-            proposal,
-        })
+        Ok(DecidedBill { bill, results, proposal })
     }
 
     /// Waits for the certificate of a bill that was just closed.
@@ -201,10 +168,7 @@ impl Replay<'_> {
                     break;
                 }
                 if Instant::now() >= deadline {
-                    return Err(Failure::say(
-                        Exit::Failed,
-                        format_args!("no checkpoint covers closing {newest}"),
-                    ));
+                    return Err(Failure::say(Exit::Failed, format_args!("no checkpoint covers closing {newest}")));
                 }
                 tokio::time::sleep(CHECKPOINT_POLL).await;
             }
@@ -216,9 +180,5 @@ impl Replay<'_> {
 /// The title of a bill's proposal.
 pub(crate) fn title(column: usize) -> String {
     let bill = BILLS.get(column).copied().unwrap_or_default();
-    format!(
-        "House roll call {}: {}",
-        column.saturating_add(1),
-        bill.replace('-', " ")
-    )
+    format!("House roll call {}: {}", column.saturating_add(1), bill.replace('-', " "))
 }

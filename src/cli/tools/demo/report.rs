@@ -9,22 +9,9 @@ use crate::terminal::table::TextTable;
 
 /// Builds the table of outcomes.
 pub(crate) fn table(decided: &[DecidedBill]) -> TextTable {
-    let mut table = TextTable::new(&[
-        "PROPOSAL",
-        "BILL",
-        ">FOR",
-        ">AGAINST",
-        ">ABSTAIN",
-        ">QUORUM",
-        "OUTCOME",
-        ">DECIDED IN",
-    ]);
-    for DecidedBill {
-        bill,
-        results,
-        proposal,
-    } in decided
-    {
+    let mut table =
+        TextTable::new(&["PROPOSAL", "BILL", ">FOR", ">AGAINST", ">ABSTAIN", ">QUORUM", "OUTCOME", ">DECIDED IN"]);
+    for DecidedBill { bill, results, proposal } in decided {
         let count = &results.results;
         table.row(&[
             &bill.proposal_id,
@@ -57,21 +44,14 @@ fn deciding(opened: Option<Time>, closed: Option<Time>) -> String {
 /// Describes every figure that differs from the data file.
 pub(crate) fn differences(decided: &[DecidedBill], calls: &RollCalls) -> Vec<String> {
     let mut found = Vec::new();
-    for DecidedBill {
-        bill,
-        results,
-        proposal,
-    } in decided
-    {
+    for DecidedBill { bill, results, proposal } in decided {
         let (expected, count) = (calls.expected(bill.column), &results.results);
         let total = expected.total();
         let name = BILLS.get(bill.column).copied().unwrap_or_default();
         let mut compare = |figure: &str, shown: &str, expected: &str| {
             if shown != expected {
                 let id = &bill.proposal_id;
-                found.push(format!(
-                    "{name} ({id}): {figure} is {shown}, but the file says {expected}"
-                ));
+                found.push(format!("{name} ({id}): {figure} is {shown}, but the file says {expected}"));
             }
         };
         for (figure, shown, expected) in [

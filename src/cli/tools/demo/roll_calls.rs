@@ -6,10 +6,8 @@
 use aegis_ledger::Choice;
 
 /// The Congressional Voting Records of 1984 (UCI Machine Learning Repository, CC BY 4.0).
-pub(crate) const HOUSE_VOTES_84: &str = include_str!(concat!(
-    env!("CARGO_MANIFEST_DIR"),
-    "/../../tests/data/house-votes-84.csv"
-));
+pub(crate) const HOUSE_VOTES_84: &str =
+    include_str!(concat!(env!("CARGO_MANIFEST_DIR"), "/../../tests/data/house-votes-84.csv"));
 
 /// The bills in the order of the file's columns.
 pub(crate) const BILLS: [&str; 16] = [
@@ -55,9 +53,7 @@ pub(crate) struct ExpectedResult {
 
 impl ExpectedResult {
     pub(crate) const fn total(&self) -> u64 {
-        self.r#for
-            .saturating_add(self.against)
-            .saturating_add(self.abstain)
+        self.r#for.saturating_add(self.against).saturating_add(self.abstain)
     }
 }
 
@@ -73,11 +69,7 @@ pub(crate) enum RollCallError {
     #[error("line {line} has {found} columns, but a party and {} votes need {}", BILLS.len(), BILLS.len() + 1)]
     Columns { line: usize, found: usize },
     #[error("line {line}, column {column}: {found:?} is not y, n or ?")]
-    Vote {
-        line: usize,
-        column: usize,
-        found: String,
-    },
+    Vote { line: usize, column: usize, found: String },
     #[error("the file has no members")]
     Empty,
 }
@@ -98,38 +90,22 @@ impl RollCalls {
     /// The expected result of the bill in this column.
     pub(crate) fn expected(&self, bill: usize) -> ExpectedResult {
         let count = |choice: Choice| {
-            let votes = self
-                .members
-                .iter()
-                .filter_map(|member| member.votes.get(bill));
+            let votes = self.members.iter().filter_map(|member| member.votes.get(bill));
             let count = votes.filter(|vote| **vote == choice).count();
             u64::try_from(count).expect("a count in memory fits 64 bits")
         };
-        let (r#for, against, abstain) = (
-            count(Choice::For),
-            count(Choice::Against),
-            count(Choice::Abstain),
-        );
+        let (r#for, against, abstain) = (count(Choice::For), count(Choice::Against), count(Choice::Abstain));
         let electorate = r#for + against + abstain;
         let quorum = (electorate * QUORUM_PER_MILLE).div_ceil(1_000).max(1);
         let decided = r#for + against;
         let approved = r#for * 1_000 >= decided * THRESHOLD_PER_MILLE && r#for > against;
-        ExpectedResult {
-            r#for,
-            against,
-            abstain,
-            quorum,
-            outcome: if approved { "approved" } else { "rejected" },
-        }
+        ExpectedResult { r#for, against, abstain, quorum, outcome: if approved { "approved" } else { "rejected" } }
     }
 }
 
 fn parse_member(line: usize, text: &str) -> Result<HouseMember, RollCallError> {
     let columns: Vec<&str> = text.trim_end().split(',').collect();
-    let wrong = RollCallError::Columns {
-        line,
-        found: columns.len(),
-    };
+    let wrong = RollCallError::Columns { line, found: columns.len() };
     let Some((party, votes)) = columns.split_first() else {
         return Err(wrong);
     };
@@ -140,17 +116,10 @@ fn parse_member(line: usize, text: &str) -> Result<HouseMember, RollCallError> {
             "y" => Ok(Choice::For),
             "n" => Ok(Choice::Against),
             "?" => Ok(Choice::Abstain),
-            found => Err(RollCallError::Vote {
-                line,
-                column,
-                found: found.to_owned(),
-            }),
+            found => Err(RollCallError::Vote { line, column, found: found.to_owned() }),
         })
         .collect::<Result<Vec<_>, _>>()?;
-    Ok(HouseMember {
-        party: (*party).to_owned(),
-        votes: votes.try_into().map_err(|_| wrong)?,
-    })
+    Ok(HouseMember { party: (*party).to_owned(), votes: votes.try_into().map_err(|_| wrong)? })
 }
 
 #[cfg(test)]
@@ -171,13 +140,7 @@ mod tests {
     fn the_expected_figures_match_the_data_file() {
         let calls = RollCalls::parse(HOUSE_VOTES_84).unwrap();
         assert_eq!(calls.members.len(), 435);
-        let parties = |party| {
-            calls
-                .members
-                .iter()
-                .filter(|member| member.party == party)
-                .count()
-        };
+        let parties = |party| calls.members.iter().filter(|member| member.party == party).count();
         assert_eq!((parties("democrat"), parties("republican")), (267, 168));
         // Counted with `cut -d, -f<column> house-votes-84.csv | sort | uniq -c`.
         let counted = [
@@ -199,13 +162,7 @@ mod tests {
             (269, 62, 104, "approved"),
         ];
         for (bill, (r#for, against, abstain, outcome)) in counted.into_iter().enumerate() {
-            let expected = ExpectedResult {
-                r#for,
-                against,
-                abstain,
-                quorum: 145,
-                outcome,
-            };
+            let expected = ExpectedResult { r#for, against, abstain, quorum: 145, outcome };
             assert_eq!(calls.expected(bill), expected, "{}", BILLS[bill]);
             assert_eq!(expected.total(), 435);
         }
@@ -226,11 +183,7 @@ mod tests {
             ("y???", 2, "approved"),
         ] {
             let expected = calls(votes).expected(15);
-            assert_eq!(
-                (expected.quorum, expected.outcome),
-                (quorum, outcome),
-                "{votes}"
-            );
+            assert_eq!((expected.quorum, expected.outcome), (quorum, outcome), "{votes}");
         }
         // 501 of 1,000 is the threshold exactly; one vote less does not reach it.
         let split = |yes: usize| format!("{}{}", "y".repeat(yes), "n".repeat(1_000 - yes));
@@ -244,17 +197,10 @@ mod tests {
         for (text, expected) in [
             (String::new(), RollCallError::Empty),
             ("a,y".into(), RollCallError::Columns { line: 1, found: 2 }),
-            (
-                format!("a{votes}\nb{votes},n\n"),
-                RollCallError::Columns { line: 2, found: 18 },
-            ),
+            (format!("a{votes}\nb{votes},n\n"), RollCallError::Columns { line: 2, found: 18 }),
             (
                 format!("a{}", votes.replacen('y', "Y", 1)),
-                RollCallError::Vote {
-                    line: 1,
-                    column: 2,
-                    found: "Y".into(),
-                },
+                RollCallError::Vote { line: 1, column: 2, found: "Y".into() },
             ),
         ] {
             assert_eq!(RollCalls::parse(&text), Err(expected));

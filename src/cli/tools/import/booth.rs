@@ -46,15 +46,9 @@ impl<'b> Booth<'b> {
     }
 
     /// Registers the voters, opens the proposal and casts all ballots.
-    pub(super) async fn vote(
-        &mut self,
-        context: &mut Context<'_>,
-        args: &ImportArgs,
-    ) -> Result<(), Failure> {
+    pub(super) async fn vote(&mut self, context: &mut Context<'_>, args: &ImportArgs) -> Result<(), Failure> {
         let console = &mut context.console;
-        self.voters
-            .register(console, &self.registrar, AgentType::Human)
-            .await?;
+        self.voters.register(console, &self.registrar, AgentType::Human).await?;
         let answers = self.answers(args.method);
         let document = self.document(args, &answers)?;
         let proposal = self.voters.propose(&document).await?;
@@ -62,9 +56,7 @@ impl<'b> Booth<'b> {
         self.voters.step(proposal, Step::Open).await?;
 
         let id = proposal.to_string();
-        let form = aegis_client::CheckedBallotForm::read(self.client, &id)
-            .await?
-            .form;
+        let form = aegis_client::CheckedBallotForm::read(self.client, &id).await?.form;
         let ballots: Vec<_> = self.voters.all().iter().zip(&answers).collect();
         let total = u64::try_from(ballots.len()).unwrap_or(u64::MAX);
         let (mut progress, mut done) = (console.progress("ballots cast", total), 0);
@@ -89,22 +81,15 @@ impl<'b> Booth<'b> {
     /// Builds the proposal's document. Its description and its content have the options' names.
     fn document(&self, args: &ImportArgs, answers: &[BallotAnswer]) -> Result<Value, Failure> {
         let candidates = &self.election.candidates;
-        let called = candidates
-            .iter()
-            .map(|candidate| format!("{}: {}", candidate.id, candidate.name));
+        let called = candidates.iter().map(|candidate| format!("{}: {}", candidate.id, candidate.name));
         let called: Vec<String> = called.collect();
         let voters = self.voters.all().len();
         // Abstentions come last, and some policies do not count them towards the quorum.
-        let ranked = answers
-            .iter()
-            .filter(|said| matches!(said, BallotAnswer::Ranking(_)));
+        let ranked = answers.iter().filter(|said| matches!(said, BallotAnswer::Ranking(_)));
         let ranked = ranked.count();
         let title = self.election.title.clone();
         let title = title.unwrap_or_else(|| {
-            let name = args
-                .file
-                .file_stem()
-                .map(|name| plain(&name.to_string_lossy()));
+            let name = args.file.file_stem().map(|name| plain(&name.to_string_lossy()));
             name.unwrap_or_else(|| "An election".to_owned())
         });
         let mut document = json!({
@@ -140,17 +125,12 @@ impl<'b> Booth<'b> {
     fn ranking(&self, ballot: FileRanking<'_>, method: RankedMethod) -> Option<BallotAnswer> {
         let name = |option: &OptionNo| {
             let candidate = self.election.candidates.get(usize::from(option.0));
-            candidate
-                .map(|candidate| candidate.id.to_string())
-                .unwrap_or_default()
+            candidate.map(|candidate| candidate.id.to_string()).unwrap_or_default()
         };
         let ranks: Vec<Rank> = match method {
             RankedMethod::RankedChoice => {
                 let ranking = ballot.until_overvote();
-                ranking
-                    .iter()
-                    .map(|option| Rank::One(name(option)))
-                    .collect()
+                ranking.iter().map(|option| Rank::One(name(option))).collect()
             }
             RankedMethod::Condorcet => {
                 let ranks = ballot.ranks().map(|rank| match rank {

@@ -81,20 +81,14 @@ pub(crate) async fn run(context: &mut Context<'_>, args: &ImportArgs) -> Result<
     };
     let (voters, seats) = (election.voters(), counted.settings.seats);
     let candidates = format!("Candidates: {}.", election.names().join("; "));
-    for line in [election.reading.to_string(), candidates]
-        .into_iter()
-        .chain(counted.remarks(&election))
-    {
+    for line in [election.reading.to_string(), candidates].into_iter().chain(counted.remarks(&election)) {
         context.console.note(plain(&line));
     }
     let client = context.client()?;
     check_space(&client)?;
     check_level(&client, seats).await?;
     let registrar = Registrar::new(&client, key).await?;
-    if !context
-        .console
-        .confirm_if_typed(&format!("Cast these {voters} ballots?"))?
-    {
+    if !context.console.confirm_if_typed(&format!("Cast these {voters} ballots?"))? {
         return Err(Failure::not_confirmed("--yes"));
     }
     let mut booth = Booth::new(&client, &election, seats, registrar).await?;
@@ -114,19 +108,16 @@ pub(crate) async fn run(context: &mut Context<'_>, args: &ImportArgs) -> Result<
         () = stop.asked() => context.console.note(STILL_REGISTERED),
     }
     voted.map_err(|failure| match ended {
-        None => failure.advise(
-            "the import was undone; try it again, with a longer --period if the time was not enough",
-        ),
-        Some(proposal) => failure.advise(format_args!(
-            "{proposal} ended before all ballots were cast; try again with a longer --period"
-        )),
+        None => {
+            failure.advise("the import was undone; try it again, with a longer --period if the time was not enough")
+        }
+        Some(proposal) => failure
+            .advise(format_args!("{proposal} ended before all ballots were cast; try again with a longer --period")),
     })?;
     let Some(proposal) = booth.proposal() else {
         return Ok(());
     };
-    context
-        .console
-        .show(&json!({"proposal_id": proposal.to_string()}), proposal)?;
+    context.console.show(&json!({"proposal_id": proposal.to_string()}), proposal)?;
     let results = client.results(proposal).await?;
     let told = render_results(&results, &election)?;
     context.console.note(told);
@@ -135,18 +126,12 @@ pub(crate) async fn run(context: &mut Context<'_>, args: &ImportArgs) -> Result<
 
 /// Fails if the user has named a space, and so expects that only its members see the election.
 fn check_space(client: &Client) -> Result<(), Failure> {
-    match client
-        .space()
-        .filter(|space| space.as_str() != DEFAULT_SPACE)
-    {
+    match client.space().filter(|space| space.as_str() != DEFAULT_SPACE) {
         None => Ok(()),
         Some(space) => {
-            let text = format!(
-                "elections can be imported only into the space `default`, not into {space}"
-            );
-            Err(Failure::say(Exit::Usage, text).advise(format_args!(
-                "leave out --space and AEGIS_SPACE, or {COUNT_IT}"
-            )))
+            let text = format!("elections can be imported only into the space `default`, not into {space}");
+            Err(Failure::say(Exit::Usage, text)
+                .advise(format_args!("leave out --space and AEGIS_SPACE, or {COUNT_IT}")))
         }
     }
 }
@@ -155,13 +140,9 @@ fn check_space(client: &Client) -> Result<(), Failure> {
 async fn check_level(client: &Client, seats: u32) -> Result<(), Failure> {
     let level = temporary::level(client).await?;
     let text = if level < LEVEL_OF_GUESTS.number() {
-        format!(
-            "the cluster is at level {level}, where imported voters could also vote on other proposals"
-        )
+        format!("the cluster is at level {level}, where imported voters could also vote on other proposals")
     } else if seats > 1 && level < Level::Six.number() {
-        format!(
-            "the cluster is at level {level}, where a vote has one winner; only --seats 1 can be imported"
-        )
+        format!("the cluster is at level {level}, where a vote has one winner; only --seats 1 can be imported")
     } else {
         return Ok(());
     };
@@ -178,8 +159,5 @@ fn render_results(results: &ProposalResults, election: &Election) -> Result<Stri
     let Some(found) = found else {
         return Ok(hint);
     };
-    Ok(format!(
-        "{}\n{hint}",
-        sheet::render(&found, &election.names())
-    ))
+    Ok(format!("{}\n{hint}", sheet::render(&found, &election.names())))
 }

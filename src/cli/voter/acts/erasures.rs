@@ -1,8 +1,6 @@
 //! `aegis erasure list`: lists the orders to erase texts, and shows which nodes have removed the texts from their files.
 
-use aegis_answers::erasures::{
-    self, Erasure, ErasureOrdered, ErasureReceipt, ErasureStatus, UndecidedProposal,
-};
+use aegis_answers::erasures::{self, Erasure, ErasureOrdered, ErasureReceipt, ErasureStatus, UndecidedProposal};
 use aegis_answers::spaces::Space;
 use aegis_explain::time::local;
 use aegis_ledger::{DEFAULT_SPACE, ErasureNo, SpaceId, Status};
@@ -24,9 +22,9 @@ pub(super) fn describe_ordered(ordered: &ErasureOrdered) -> String {
 fn waits_for(proposal: &UndecidedProposal) -> String {
     let (id, status) = (proposal.proposal_id, plain(&proposal.status.to_string()));
     match proposal.status.known() {
-        Some(Status::Draft | Status::Review) => format!(
-            "waits    for {id}, on which voting has not begun; cancel the draft: aegis proposal cancel {id}"
-        ),
+        Some(Status::Draft | Status::Review) => {
+            format!("waits    for {id}, on which voting has not begun; cancel the draft: aegis proposal cancel {id}")
+        }
         _ => format!("waits    until the decision on {id} is final (now: {status})"),
     }
 }
@@ -41,10 +39,7 @@ fn subject(erasure: &Erasure, spaces: &[Space]) -> String {
         return format!("the whole space {}", named(space));
     }
     if let Some(ballots) = &erasure.ballots {
-        let space = ballots
-            .space
-            .as_ref()
-            .map_or_else(|| DEFAULT_SPACE.to_owned(), named);
+        let space = ballots.space.as_ref().map_or_else(|| DEFAULT_SPACE.to_owned(), named);
         let (first, last) = (ballots.first_closing, ballots.last_closing);
         return format!("the ballots of closings {first} to {last} in the space {space}");
     }
@@ -71,13 +66,8 @@ fn remains(receipt: &ErasureReceipt) -> Vec<String> {
         return vec![format!("export   {}", ballots.export), stays.to_owned()];
     }
     if receipt.erasure.space_id.is_some() {
-        let waits = receipt
-            .obstacle
-            .iter()
-            .map(|obstacle| format!("waits    {}", plain(obstacle)));
-        return waits
-            .chain(["stays    the ids and keys of the members, and the certificates".to_owned()])
-            .collect();
+        let waits = receipt.obstacle.iter().map(|obstacle| format!("waits    {}", plain(obstacle)));
+        return waits.chain(["stays    the ids and keys of the members, and the certificates".to_owned()]).collect();
     }
     let mut lines: Vec<_> = receipt.waits_for.iter().map(waits_for).collect();
     lines.extend(receipt.waits_for_signer.iter().map(|name| {
@@ -87,20 +77,19 @@ fn remains(receipt: &ErasureReceipt) -> Vec<String> {
         lines.push("stays    the ids of the proposal's options, in results and events too".into());
         return lines;
     };
-    lines.extend(receipt.kept_proposals.iter().map(|id| {
-        format!(
-            "stays    {id}, which {agent} wrote; to erase it: aegis erasure erase-proposal {id}"
-        )
-    }));
+    lines.extend(
+        receipt
+            .kept_proposals
+            .iter()
+            .map(|id| format!("stays    {id}, which {agent} wrote; to erase it: aegis erasure erase-proposal {id}")),
+    );
     if receipt.keeps_overrides {
         lines.push(format!(
             "stays    the reasons for overrides; to erase them, from level 6 on: aegis erasure erase-texts {agent}"
         ));
     }
     if receipt.truncated {
-        lines.push(format!(
-            "There may be more proposals; `aegis agent export {agent}` lists all."
-        ));
+        lines.push(format!("There may be more proposals; `aegis agent export {agent}` lists all."));
     }
     lines
 }
@@ -130,19 +119,13 @@ pub(crate) async fn show(context: &mut Context<'_>, no: ErasureNo) -> Result<(),
     let client = &context.client()?;
     let answer = client.erasure(no).await?;
     let spaces = client.spaces().await?;
-    context
-        .console
-        .show_answer(&answer.raw, describe(&answer, &spaces))
+    context.console.show_answer(&answer.raw, describe(&answer, &spaces))
 }
 
 fn describe(receipt: &ErasureReceipt, spaces: &[Space]) -> String {
     let erasure = &receipt.erasure;
     let is_deletion = erasure.ballots.is_some() || erasure.space_id.is_some();
-    let (does, items) = if is_deletion {
-        ("deletes", "ballots")
-    } else {
-        ("texts of", "texts")
-    };
+    let (does, items) = if is_deletion { ("deletes", "ballots") } else { ("texts of", "texts") };
     let mut text = format!(
         "{}: {does} {}\nstate    {}\nerased   {} {items}\nordered  by {}, ground: {}",
         erasure.erasure_id,
@@ -161,22 +144,13 @@ fn describe(receipt: &ErasureReceipt, spaces: &[Space]) -> String {
     if erasure.ended_at.is_some() && (erasure.texts > 0 || is_space_gone) {
         for node in &receipt.nodes {
             let state = match node.clean_since {
-                Some(at) => format!(
-                    "reports that its files are clean since {}",
-                    local(at.timestamp())
-                ),
+                Some(at) => format!("reports that its files are clean since {}", local(at.timestamp())),
                 None => "still has the texts in its files".to_owned(),
             };
             text.push_str(&format!("\n{}: {state}", plain(&node.name)));
         }
-        let kept = if is_deletion {
-            "The audit log stays"
-        } else {
-            "Votes, signatures and the audit log stay"
-        };
-        text.push_str(&format!(
-            "\n{kept}. Backups, sent messages and copies of others are not erased."
-        ));
+        let kept = if is_deletion { "The audit log stays" } else { "Votes, signatures and the audit log stay" };
+        text.push_str(&format!("\n{kept}. Backups, sent messages and copies of others are not erased."));
     }
     text
 }
@@ -189,14 +163,8 @@ mod tests {
     fn a_receipt_names_the_nodes_whose_files_are_clean() {
         let answer = r#"{"erasure_id":"erasure_1","agent_id":"p-1","proposal_id":"prop_2","ground":"request","ordered_by":"p-1","ordered_at":"2027-01-31T10:00:00Z","due_at":"2027-02-07T10:00:00Z","suspended_until":null,"status":"done","ended_at":"2027-02-07T10:00:00Z","texts":3,"nodes":[{"node":1,"name":"node-1","clean_since":"2027-02-08T10:00:00Z"},{"node":2,"name":"node-2","clean_since":null}]}"#;
         let text = describe(&serde_json::from_str(answer).unwrap(), &[]);
-        assert!(
-            text.starts_with("erasure_1: texts of p-1 on prop_2\n"),
-            "{text}"
-        );
-        assert!(
-            text.contains("node-1: reports that its files are clean since"),
-            "{text}"
-        );
+        assert!(text.starts_with("erasure_1: texts of p-1 on prop_2\n"), "{text}");
+        assert!(text.contains("node-1: reports that its files are clean since"), "{text}");
         assert!(text.contains("node-2: still has the texts"), "{text}");
     }
 

@@ -10,11 +10,7 @@ const TWO_RESULTS: &str = "this vote is secret, and both of its results will be 
     or change their minds, the difference reveals their choices";
 
 /// Fails if the act would repeat a secret vote, and the reviewer does not want to continue.
-pub(super) async fn confirm(
-    console: &mut Console,
-    client: &Client,
-    act: &Act,
-) -> Result<(), Failure> {
+pub(super) async fn confirm(console: &mut Console, client: &Client, act: &Act) -> Result<(), Failure> {
     let proposal = match act {
         Act::DecideAppeal(decision) if decision.revote => decision.proposal,
         _ => return Ok(()),

@@ -31,7 +31,8 @@ pub(super) fn parse(text: &str) -> Result<Tier, String> {
         (tier.category.is_some() || tier.need.is_some()).then_some(tier)
     });
     tier.ok_or_else(|| {
-        "write each tier like 1000=significant, 50000=critical+1/10 or 500=2, without separators in the amount".to_owned()
+        "write each tier like 1000=significant, 50000=critical+1/10 or 500=2, without separators in the amount"
+            .to_owned()
     })
 }
 
@@ -50,11 +51,7 @@ pub(crate) async fn list(context: &mut Context<'_>, client: &Client) -> Result<(
         let window = set.window_s.map(|seconds| duration(seconds.into()));
         let (field, window) = (plain(&set.field.to_string()), window.unwrap_or_default());
         for tier in &set.tiers {
-            let needs = match (
-                tier.need.zip(set.rule.as_ref()),
-                tier.category,
-                &tier.absent,
-            ) {
+            let needs = match (tier.need.zip(set.rule.as_ref()), tier.category, &tier.absent) {
                 (Some((need, rule)), ..) => format!("{need} to approve under the rule {rule}"),
                 (None, Some(category), None) => category.as_str().to_owned(),
                 (None, Some(category), Some(absent)) => {
@@ -67,10 +64,7 @@ pub(crate) async fn list(context: &mut Context<'_>, client: &Client) -> Result<(
     }
     context.console.line(table);
     for set in answer.sets.iter().filter(|set| set.requires_open_votes) {
-        context.console.line(format_args!(
-            "a vote in a tier of {} cannot be secret",
-            set.name
-        ));
+        context.console.line(format_args!("a vote in a tier of {} cannot be secret", set.name));
     }
     Ok(())
 }

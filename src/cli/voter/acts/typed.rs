@@ -8,8 +8,7 @@ use std::str::FromStr;
 use aegis_crypto::{JsonLimits, from_slice_strict};
 use aegis_explain::time::{parse_moment, parse_seconds};
 use aegis_ledger::{
-    Act, AgentId, Argument, DelegationScope, ErasureGround, ErasureNo, Form, Name, OperationSpec,
-    Ppb, ProposalNo, Role,
+    Act, AgentId, Argument, DelegationScope, ErasureGround, ErasureNo, Form, Name, OperationSpec, Ppb, ProposalNo, Role,
 };
 use clap::{Arg, ArgAction, ArgMatches, Args as _, Command, FromArgMatches as _};
 use serde_json::json;
@@ -54,10 +53,7 @@ const COMMANDS: &[(&str, &str)] = &[
     ("end_approval_rule", "approval delete-rule"),
     ("require_approval_rules", "approval require-rules"),
     ("allow_any_approvers", "approval allow-any-approvers"),
-    (
-        "require_signed_requests",
-        "approval require-signed-requests",
-    ),
+    ("require_signed_requests", "approval require-signed-requests"),
     ("erase_texts", "erasure erase-texts"),
     ("erase_proposal", "erasure erase-proposal"),
     ("suspend_erasure", "erasure suspend"),
@@ -84,11 +80,7 @@ const COMMANDS: &[(&str, &str)] = &[
 ];
 /// Boolean arguments that are true unless a flag is given: the argument, the flag, and the flag's help.
 const DENIALS: [(&str, &str, &str); 3] = [
-    (
-        "effective",
-        "ineffective",
-        "The decision did not have the intended effect",
-    ),
+    ("effective", "ineffective", "The decision did not have the intended effect"),
     ("right", "wrong", "The decision was wrong"),
     ("misbehaved", "innocent", "The agent did nothing wrong"),
 ];
@@ -114,10 +106,7 @@ impl TypedAct {
         });
         let said = said.collect::<Result<Vec<_>, Failure>>()?.join(",");
         let document = format!("{{{}:{{{said}}}}}", json!(self.act.name));
-        let limits = JsonLimits {
-            bytes: document.len(),
-            ..JsonLimits::default()
-        };
+        let limits = JsonLimits { bytes: document.len(), ..JsonLimits::default() };
         from_slice_strict(document.as_bytes(), limits).map_err(Failure::failed)
     }
 }
@@ -196,9 +185,7 @@ fn arg(argument: &'static Argument) -> Arg {
             let arg = arg.long(name).required(true);
             arg.value_name("AMOUNT=NEED,...").help(tiers::HELP)
         }
-        None if argument.is_optional || argument.form == Form::Time => {
-            arg.long(name.replace('_', "-"))
-        }
+        None if argument.is_optional || argument.form == Form::Time => arg.long(name.replace('_', "-")),
         None if argument.form == Form::Policy => arg.required(true).value_name("FILE"),
         None => arg.required(true),
     }
@@ -268,24 +255,16 @@ fn said_in(matches: &ArgMatches, argument: &Argument) -> Option<String> {
 
 impl TypedAct {
     pub(crate) fn add_commands(aegis: Command) -> Command {
-        let appeal = Command::new("appeal")
-            .about("Appeal against a decision, and decide on appeals")
-            .subcommand_required(true);
+        let appeal =
+            Command::new("appeal").about("Appeal against a decision, and decide on appeals").subcommand_required(true);
         let aegis = aegis.mut_subcommand("proposal", |proposal| proposal.subcommand(appeal));
-        COMMANDS.iter().fold(aegis, |aegis, (act, words)| {
-            add_command(aegis, words, declared(act))
-        })
+        COMMANDS.iter().fold(aegis, |aegis, (act, words)| add_command(aegis, words, declared(act)))
     }
 
     /// Returns `None` if the line has another command.
     pub(crate) fn read(aegis: &ArgMatches) -> Result<Option<Self>, clap::Error> {
         let typed = COMMANDS.iter().find_map(|(act, words)| {
-            Some((
-                declared(act),
-                words
-                    .split(' ')
-                    .try_fold(aegis, ArgMatches::subcommand_matches)?,
-            ))
+            Some((declared(act), words.split(' ').try_fold(aegis, ArgMatches::subcommand_matches)?))
         });
         let Some((mut act, matches)) = typed else {
             return Ok(None);
@@ -309,11 +288,7 @@ impl TypedAct {
             };
             Some((argument, said?))
         });
-        Ok(Some(Self {
-            act,
-            said: said.collect(),
-            by: OrderSigner::from_arg_matches(matches)?,
-        }))
+        Ok(Some(Self { act, said: said.collect(), by: OrderSigner::from_arg_matches(matches)? }))
     }
 }
 
@@ -349,11 +324,8 @@ mod tests {
 
     fn document(typed: &str) -> Result<String, String> {
         let words = ["aegis", "act"].into_iter().chain(typed.split(' '));
-        let line = crate::line::read(words.map(Into::into).collect())
-            .map_err(|error| error.to_string())?;
-        let CliCommand::Act(typed) = line.command else {
-            panic!("{typed} is no act")
-        };
+        let line = crate::line::read(words.map(Into::into).collect()).map_err(|error| error.to_string())?;
+        let CliCommand::Act(typed) = line.command else { panic!("{typed} is no act") };
         Ok(typed.act().map_err(|error| error.to_string())?.document())
     }
 
@@ -361,41 +333,20 @@ mod tests {
     #[test]
     fn command_lines_of_released_versions_keep_their_meaning() {
         for (typed, expected) in [
-            (
-                "delegate ben --scope category:critical",
-                r#"{"delegate":{"scope":"category:critical","to":"ben"}}"#,
-            ),
+            ("delegate ben --scope category:critical", r#"{"delegate":{"scope":"category:critical","to":"ben"}}"#),
             ("delegate ben", r#"{"delegate":{"scope":"all","to":"ben"}}"#),
             ("revoke", r#"{"revoke":{"scope":"all"}}"#),
-            (
-                "appeal prop_7 unheard",
-                r#"{"appeal":{"grounds":"unheard","proposal":"prop_7"}}"#,
-            ),
-            (
-                "review prop_7 sound",
-                r#"{"review_appeal":{"findings":"sound","proposal":"prop_7"}}"#,
-            ),
-            (
-                "hear prop_7 much",
-                r#"{"hear_appeal":{"minutes":"much","proposal":"prop_7"}}"#,
-            ),
-            (
-                "decide prop_7 --revote new",
-                r#"{"decide_appeal":{"proposal":"prop_7","reason":"new","revote":true}}"#,
-            ),
-            (
-                "rule prop_7 weak",
-                r#"{"rule":{"approve":false,"proposal":"prop_7","reason":"weak"}}"#,
-            ),
+            ("appeal prop_7 unheard", r#"{"appeal":{"grounds":"unheard","proposal":"prop_7"}}"#),
+            ("review prop_7 sound", r#"{"review_appeal":{"findings":"sound","proposal":"prop_7"}}"#),
+            ("hear prop_7 much", r#"{"hear_appeal":{"minutes":"much","proposal":"prop_7"}}"#),
+            ("decide prop_7 --revote new", r#"{"decide_appeal":{"proposal":"prop_7","reason":"new","revote":true}}"#),
+            ("rule prop_7 weak", r#"{"rule":{"approve":false,"proposal":"prop_7","reason":"weak"}}"#),
             ("resume prop_7", r#"{"resume":{"proposal":"prop_7"}}"#),
             (
                 "report prop_7 --ineffective late",
                 r#"{"report_effect":{"effective":false,"proposal":"prop_7","report":"late"}}"#,
             ),
-            (
-                "verify prop_7",
-                r#"{"verify_outcome":{"proposal":"prop_7","right":true}}"#,
-            ),
+            ("verify prop_7", r#"{"verify_outcome":{"proposal":"prop_7","right":true}}"#),
             (
                 "judge prop_7 ann --severe",
                 r#"{"judge":{"agent":"ann","misbehaved":true,"proposal":"prop_7","severe":true}}"#,
@@ -429,17 +380,8 @@ mod tests {
         assert_eq!(document(typed), Ok(expected.split_whitespace().collect()));
         let typed = "set-tiers payments content.action.amount --rule pay --over 500=2";
         let found = document(typed).unwrap();
-        assert!(
-            found.contains(r#""need":2,"over":500}],"rule":"pay""#),
-            "{found}"
-        );
-        for over in [
-            "1,000=critical",
-            "1000",
-            "1000=grave",
-            "1000=2+1/10",
-            "1000=critical+2",
-        ] {
+        assert!(found.contains(r#""need":2,"over":500}],"rule":"pay""#), "{found}");
+        for over in ["1,000=critical", "1000", "1000=grave", "1000=2+1/10", "1000=critical+2"] {
             let told = document(&format!("set-tiers spending content.amount --over {over}"));
             assert!(told.unwrap_err().contains("1000=significant"), "{over}");
         }
@@ -452,10 +394,7 @@ mod tests {
             ("appeal 7 unheard", "prop_"),
             ("detect prop_7 ann 2", "2"),
             ("stake ann many", "many"),
-            (
-                "install-policy x.json --category grave",
-                "standard, significant",
-            ),
+            ("install-policy x.json --category grave", "standard, significant"),
             ("install-policy nowhere.json", "nowhere.json"),
             ("correct-time", "correct-time"),
         ] {
@@ -467,11 +406,7 @@ mod tests {
     #[test]
     fn every_act_has_a_command_whose_help_names_its_users() {
         for act in Act::ALL.iter().filter(|act| !ELSEWHERE.contains(&act.name)) {
-            assert!(
-                COMMANDS.iter().any(|(name, _)| *name == act.name),
-                "{}",
-                act.name
-            );
+            assert!(COMMANDS.iter().any(|(name, _)| *name == act.name), "{}", act.name);
             let help = command("verb", act).render_long_help().to_string();
             assert!(help.contains(&format!("By {}.", act.who())), "{help}");
         }

@@ -2,9 +2,7 @@
 
 use std::time::Duration;
 
-use aegis_advice::summary::{
-    CheckedItems, GivenReason, ModelPrompt, ProposalText, SideReasons, SummaryPoint,
-};
+use aegis_advice::summary::{CheckedItems, GivenReason, ModelPrompt, ProposalText, SideReasons, SummaryPoint};
 use aegis_answers::proposals::Proposal;
 use aegis_answers::votes::{self, VoteEntry};
 use aegis_client::Client;
@@ -13,9 +11,7 @@ use aegis_ledger::{Choice, ProposalNo};
 use serde::Serialize;
 use serde_json::Value;
 
-use crate::connection::chat::{
-    ChatModel, ChatRequest, Completion, ModelError, ModelUnavailable, UnusableAnswer,
-};
+use crate::connection::chat::{ChatModel, ChatRequest, Completion, ModelError, ModelUnavailable, UnusableAnswer};
 use crate::terminal::failure::{Exit, Failure};
 
 /// The number of retries if the endpoint is busy.
@@ -40,11 +36,7 @@ struct SideSummary {
 }
 
 impl ReasonSummary {
-    pub(super) async fn make(
-        client: &Client,
-        model: &ChatModel,
-        id: ProposalNo,
-    ) -> Result<Self, Failure> {
+    pub(super) async fn make(client: &Client, model: &ChatModel, id: ProposalNo) -> Result<Self, Failure> {
         let proposal = client.proposal(id).await?;
         let withheld = withheld(&proposal);
         let votes = match withheld {
@@ -58,9 +50,7 @@ impl ReasonSummary {
             &proposal.title,
             &proposal.description,
             proposal.justification.as_deref().unwrap_or_default(),
-            Some(proposal.content.get())
-                .filter(|it| *it != "{}")
-                .unwrap_or_default(),
+            Some(proposal.content.get()).filter(|it| *it != "{}").unwrap_or_default(),
         ]);
         let summary = async {
             let questions = |answer: &str| text.checked_questions(answer);
@@ -68,13 +58,7 @@ impl ReasonSummary {
                 withheld,
                 r#for: SideSummary::make(model, &text, Choice::For, &votes).await?,
                 against: SideSummary::make(model, &text, Choice::Against, &votes).await?,
-                questions: ask(
-                    model,
-                    &text.questions_prompt(),
-                    "list of questions",
-                    questions,
-                )
-                .await?,
+                questions: ask(model, &text.questions_prompt(), "list of questions", questions).await?,
             })
         };
         summary.await.map_err(failure)
@@ -141,19 +125,13 @@ impl SideSummary {
             let points = |answer: &str| reasons.checked_points(answer);
             match ask(model, &reasons.prompt(text), "list of points", points).await {
                 // Endpoints have no common way to say that their context is full.
-                Err(ModelError::Refused(_) | ModelError::Unusable(UnusableAnswer::CutOff))
-                    if reasons.taken() > 1 =>
-                {
+                Err(ModelError::Refused(_) | ModelError::Unusable(UnusableAnswer::CutOff)) if reasons.taken() > 1 => {
                     reasons.halve()
                 }
                 points => break points?,
             }
         };
-        Ok(Self {
-            reasons: given.len(),
-            sampled: reasons.taken(),
-            points,
-        })
+        Ok(Self { reasons: given.len(), sampled: reasons.taken(), points })
     }
 
     fn lines(&self, topic: &'static str) -> Vec<AdviceLine> {
@@ -167,15 +145,11 @@ impl SideSummary {
         if texts.is_empty() {
             texts.push(match reasons {
                 0 => "Nobody on this side has given a reason.".to_owned(),
-                _ => format!(
-                    "The model found no point with a true quotation. Reasons given: {reasons}."
-                ),
+                _ => format!("The model found no point with a true quotation. Reasons given: {reasons}."),
             });
         }
         if sampled < reasons {
-            texts.push(format!(
-                "The model read a sample: {sampled} of {reasons} reasons."
-            ));
+            texts.push(format!("The model read a sample: {sampled} of {reasons} reasons."));
         }
         let lines = texts.into_iter();
         lines.map(|text| AdviceLine::new(topic, text)).collect()
@@ -192,11 +166,7 @@ async fn ask<T>(
         let found = completion.content.as_deref().and_then(&check);
         found.ok_or_else(|| completion.lacks(wanted))
     };
-    let request = ChatRequest {
-        instructions: &prompt.instructions,
-        data: &prompt.data,
-        schema: &prompt.schema,
-    };
+    let request = ChatRequest { instructions: &prompt.instructions, data: &prompt.data, schema: &prompt.schema };
     let mut retries = 0;
     loop {
         match model.ask(request, read).await {
@@ -216,18 +186,13 @@ async fn ask<T>(
 /// Explains why there is no summary. It leaves out the model's own words, since nobody has checked them.
 fn failure(error: ModelError) -> Failure {
     let (why, advice) = match error {
-        ModelError::Unusable(UnusableAnswer::Lacks { wanted, .. }) => (
-            format!("the model's answer has no {wanted}"),
-            "try a larger model",
-        ),
-        ModelError::Unusable(UnusableAnswer::CutOff) | ModelError::Refused(_) => (
-            error.to_string(),
-            "check --model, and the size of the model's context",
-        ),
-        error => (
-            error.to_string(),
-            "--url must be the full address, like http://127.0.0.1:11434/v1/chat/completions",
-        ),
+        ModelError::Unusable(UnusableAnswer::Lacks { wanted, .. }) => {
+            (format!("the model's answer has no {wanted}"), "try a larger model")
+        }
+        ModelError::Unusable(UnusableAnswer::CutOff) | ModelError::Refused(_) => {
+            (error.to_string(), "check --model, and the size of the model's context")
+        }
+        error => (error.to_string(), "--url must be the full address, like http://127.0.0.1:11434/v1/chat/completions"),
     };
     Failure::say(Exit::Failed, format_args!("there is no summary: {why}")).advise(advice)
 }

@@ -22,20 +22,14 @@ pub(super) struct RecordArgs {
     by: OrderSigner,
 }
 
-pub(super) async fn record(
-    context: &mut Context<'_>,
-    client: &Client,
-    args: &RecordArgs,
-) -> Result<(), Failure> {
+pub(super) async fn record(context: &mut Context<'_>, client: &Client, args: &RecordArgs) -> Result<(), Failure> {
     let text = secret::read(&args.file).map_err(Failure::failed)?;
     let no_override = format!("{} does not contain an override", args.file.display());
     let kept: KeptOverride = serde_json::from_str(&text).map_err(Failure::context(no_override))?;
     let keys = args.by.keys(context.global.token_file.as_deref());
     kept.record(client, &keys).await?;
     KeptOverride::remove(&args.file)?;
-    context
-        .console
-        .line("the override is recorded; everybody in the space can read it");
+    context.console.line("the override is recorded; everybody in the space can read it");
     Ok(())
 }
 
@@ -45,12 +39,7 @@ pub(super) async fn list(context: &mut Context<'_>, client: &Client) -> Result<(
     }
     let mut table = TextTable::new(&["SIGNED", "BY", "RULE", "REASON"]);
     for one in client.overrides().await? {
-        table.row(&[
-            &local(one.signed_at.timestamp()),
-            &one.agent_id,
-            &one.rule,
-            &one.reason,
-        ]);
+        table.row(&[&local(one.signed_at.timestamp()), &one.agent_id, &one.rule, &one.reason]);
     }
     context.console.line(table);
     Ok(())

@@ -17,11 +17,7 @@ pub(super) struct RulesArgs {
     rule: Option<Name>,
 }
 
-pub(super) async fn run(
-    context: &mut Context<'_>,
-    client: &Client,
-    args: &RulesArgs,
-) -> Result<(), Failure> {
+pub(super) async fn run(context: &mut Context<'_>, client: &Client, args: &RulesArgs) -> Result<(), Failure> {
     match &args.rule {
         Some(rule) => show(context, client, rule).await,
         None => list(context, client).await,
@@ -30,44 +26,23 @@ pub(super) async fn run(
 
 async fn list(context: &mut Context<'_>, client: &Client) -> Result<(), Failure> {
     if context.wants_json() {
-        return show_list(
-            context,
-            client,
-            &approval_rules::LIST.target().largest_pages(),
-        )
-        .await;
+        return show_list(context, client, &approval_rules::LIST.target().largest_pages()).await;
     }
     let rules = client.approval_rules().await?;
     if rules.is_empty() {
-        context
-            .console
-            .note("no approval rules are set; to set one, see: aegis approval set-rule --help");
+        context.console.note("no approval rules are set; to set one, see: aegis approval set-rule --help");
         return Ok(());
     }
-    let mut table = TextTable::new(&[
-        "RULE",
-        "VERSION",
-        "MUST APPROVE",
-        "VETO",
-        "MAY OVERRIDE",
-        "SPACE REQUIRES RULES",
-    ]);
+    let mut table =
+        TextTable::new(&["RULE", "VERSION", "MUST APPROVE", "VETO", "MAY OVERRIDE", "SPACE REQUIRES RULES"]);
     for rule in rules {
-        let [veto, required] =
-            [rule.veto, rule.space_requires_rules].map(|is_set| if is_set { "yes" } else { "no" });
+        let [veto, required] = [rule.veto, rule.space_requires_rules].map(|is_set| if is_set { "yes" } else { "no" });
         let overriders = match rule.overriders.as_slice() {
             [] => "nobody".to_owned(),
             groups => listed(groups),
         };
         let needed = format!("{} of {}", rule.need, listed(&rule.groups));
-        table.row(&[
-            &rule.rule,
-            &rule.version,
-            &needed,
-            &veto,
-            &overriders,
-            &required,
-        ]);
+        table.row(&[&rule.rule, &rule.version, &needed, &veto, &overriders, &required]);
     }
     context.console.line(table);
     Ok(())
@@ -75,25 +50,18 @@ async fn list(context: &mut Context<'_>, client: &Client) -> Result<(), Failure>
 
 async fn show(context: &mut Context<'_>, client: &Client, rule: &Name) -> Result<(), Failure> {
     let answer = client.approval_rule(rule, None).await?;
-    let ApprovalRuleAnswer {
-        rule, overriders, ..
-    } = answer.value;
+    let ApprovalRuleAnswer { rule, overriders, .. } = answer.value;
     let (name, version) = (&rule.rule, rule.version);
     let (by, at) = (&rule.set_by, local(rule.set_at.timestamp()));
     let (need, groups) = (rule.need, listed(&rule.groups));
-    let mut text = format!(
-        "{name}, version {version}, set by {by} on {at}\n{need} members of {groups} must approve"
-    );
+    let mut text = format!("{name}, version {version}, set by {by} on {at}\n{need} members of {groups} must approve");
     if rule.veto {
         text.push_str("; one refusal ends a request");
     }
     if !rule.overriders.is_empty() {
         let people: Vec<_> = overriders.iter().map(|agent| &agent.agent_id).collect();
         let groups = listed(&rule.overriders);
-        text.push_str(&format!(
-            "\nthe members of {groups} may override it in an emergency: {}",
-            listed(&people)
-        ));
+        text.push_str(&format!("\nthe members of {groups} may override it in an emergency: {}", listed(&people)));
     }
     if rule.space_requires_rules {
         text.push_str("\nthe space accepts only approvals that follow a rule");

@@ -41,9 +41,7 @@ pub(crate) async fn confirm_all_touched(
             Some(format!("  {id} ({title}): {part}\n"))
         });
         let parts = Some(parts.collect::<String>()).filter(|parts| !parts.is_empty())?;
-        Some(format!(
-            "{agent} takes part in approvals that are still open:\n{parts}"
-        ))
+        Some(format!("{agent} takes part in approvals that are still open:\n{parts}"))
     });
     let touched: String = touched.collect();
     if touched.is_empty() {
@@ -52,10 +50,7 @@ pub(crate) async fn confirm_all_touched(
     let doubt = format!("{touched}This may change them");
     match context.console.goes_on(&doubt)? {
         true => Ok(()),
-        false => Err(Failure::say(
-            Exit::Failed,
-            "not confirmed; nothing was changed",
-        )),
+        false => Err(Failure::say(Exit::Failed, "not confirmed; nothing was changed")),
     }
 }
 

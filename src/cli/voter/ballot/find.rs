@@ -163,12 +163,7 @@ impl Nodes {
         })
     }
 
-    async fn ask(
-        &self,
-        client: &Client,
-        proposal: ProposalNo,
-        voter: &AgentId,
-    ) -> Vec<(String, Finding)> {
+    async fn ask(&self, client: &Client, proposal: ProposalNo, voter: &AgentId) -> Vec<(String, Finding)> {
         let asked = self.endpoints.iter().map(|(name, endpoint)| async move {
             let finding = on_node(client, endpoint, proposal, voter).await;
             let silent = |error: ClientError| {
@@ -203,13 +198,10 @@ fn finding(last: Option<(u32, EncryptedBallot)>, proposal: &Proposal) -> Finding
         return Finding::Missing(NO_BALLOT.to_owned());
     };
     let secret = proposal.state.secret_round.as_ref();
-    if round != proposal.state.round || secret.is_some_and(|it| it.stage == SecretRoundStage::Void)
-    {
+    if round != proposal.state.round || secret.is_some_and(|it| it.stage == SecretRoundStage::Void) {
         let why = secret.and_then(repeated_round);
-        let why = why.map_or_else(
-            || format!("the ballot is of round {round}, which was repeated"),
-            |why| why.to_string(),
-        );
+        let why =
+            why.map_or_else(|| format!("the ballot is of round {round}, which was repeated"), |why| why.to_string());
         return Finding::Missing(why);
     }
     match proposal.status == Status::Cancelled {

@@ -15,10 +15,7 @@ use crate::terminal::table::TextTable;
 const IN_FLIGHT: usize = 16;
 
 /// Reads the ballots of bodies, sorted by their names.
-pub(super) async fn fetch(
-    client: &Client,
-    results: &ProposalResults,
-) -> Result<Vec<(String, VoteEntry)>, Failure> {
+pub(super) async fn fetch(client: &Client, results: &ProposalResults) -> Result<Vec<(String, VoteEntry)>, Failure> {
     if results.hidden || results.secret || results.results.total_votes == 0 {
         return Ok(Vec::new());
     }
@@ -29,8 +26,8 @@ pub(super) async fn fetch(
         }
         page => page?.value.votes,
     };
-    let named = stream::iter(votes)
-        .map(async |vote| Ok::<_, Failure>((client.agent(&vote.voter).await?.value.name, vote)));
+    let named =
+        stream::iter(votes).map(async |vote| Ok::<_, Failure>((client.agent(&vote.voter).await?.value.name, vote)));
     let mut bodies: Vec<_> = named.buffered(IN_FLIGHT).try_collect().await?;
     bodies.sort_by(|(a, _), (b, _)| a.cmp(b));
     Ok(bodies)

@@ -21,8 +21,7 @@ fn results(changes: &Value) -> ProposalResults {
 
 /// Returns an approved proposal with some fields changed.
 fn text(changes: &Value) -> Proposal {
-    let approved =
-        json!({"status": "approved", "outcome": "approved", "closed_at": "2027-01-01T00:00:00Z"});
+    let approved = json!({"status": "approved", "outcome": "approved", "closed_at": "2027-01-01T00:00:00Z"});
     samples::proposal(&samples::changed(approved, changes))
 }
 
@@ -46,14 +45,8 @@ fn a_result_shows_outcome_bars_quorum_and_threshold() {
     let shown = counted(results(&json!({})), text(&json!({}))).render(now());
     let lines: Vec<&str> = shown.lines().collect();
     assert_eq!(lines[..2], ["prop_7  approved", "Tea"]);
-    assert!(
-        lines[4].starts_with("for      ██") && lines[4].ends_with("1  25.0 %"),
-        "{shown}"
-    );
-    assert!(
-        lines[6].starts_with("abstain  ██") && lines[6].ends_with("3  75.0 %"),
-        "{shown}"
-    );
+    assert!(lines[4].starts_with("for      ██") && lines[4].ends_with("1  25.0 %"), "{shown}");
+    assert!(lines[6].starts_with("abstain  ██") && lines[6].ends_with("3  75.0 %"), "{shown}");
     for part in [
         "4 of 10 voted. The quorum of 4 is reached only with the 3 abstentions.\n",
         "Decided by simple_majority, certified: 1 of 1 voted for it (abstentions left out); more than half is needed.\n",
@@ -71,27 +64,15 @@ fn the_approval_threshold_is_explained() {
                 "weighted_results": {"for": 0.5, "against": 0.25, "abstain": 0.25}}}),
             "2 of 3 voted for it (abstentions left out); at least two thirds are needed",
         ),
-        (
-            json!({"abstain_in_threshold": true, "threshold": 0.67}),
-            "1 of 4 voted for it; at least 67.0 % is needed",
-        ),
+        (json!({"abstain_in_threshold": true, "threshold": 0.67}), "1 of 4 voted for it; at least 67.0 % is needed"),
         (
             json!({"results": {"breakdown": {"for": 1, "against": 1, "abstain": 0},
                 "weighted_results": {"for": 0.75, "against": 0.25, "abstain": 0}}}),
             "the votes for it have 75.0 % of the voting power (abstentions left out); more than half is needed",
         ),
-        (
-            json!({"results": {"breakdown": {"for": 0}}}),
-            "nobody voted for or against; more than half is needed",
-        ),
-        (
-            json!({"method": "unanimous"}),
-            "everybody who may vote must vote for it",
-        ),
-        (
-            json!({"method": "k_of_n", "results": {"quorum_required": 2}}),
-            "1 approved; approvals needed: 2",
-        ),
+        (json!({"results": {"breakdown": {"for": 0}}}), "nobody voted for or against; more than half is needed"),
+        (json!({"method": "unanimous"}), "everybody who may vote must vote for it"),
+        (json!({"method": "k_of_n", "results": {"quorum_required": 2}}), "1 approved; approvals needed: 2"),
     ] {
         assert_eq!(support(&results(&changes)).unwrap(), expected);
     }
@@ -100,19 +81,10 @@ fn the_approval_threshold_is_explained() {
 #[test]
 fn the_quorum_is_explained() {
     for (changes, expected) in [
-        (
-            json!({"breakdown": {"for": 4, "abstain": 0}}),
-            "The quorum of 4 is reached.",
-        ),
+        (json!({"breakdown": {"for": 4, "abstain": 0}}), "The quorum of 4 is reached."),
         (json!({"total_votes": 3}), "The quorum of 4 is not reached."),
-        (
-            json!({"status": "no_quorum"}),
-            "The quorum of 4 is not reached, because abstentions do not count.",
-        ),
-        (
-            json!({"delegated": 2, "breakdown": {"abstain": 0}}),
-            "voted (2 through a delegate). The",
-        ),
+        (json!({"status": "no_quorum"}), "The quorum of 4 is not reached, because abstentions do not count."),
+        (json!({"delegated": 2, "breakdown": {"abstain": 0}}), "voted (2 through a delegate). The"),
     ] {
         let said = quorum(&results(&json!({"results": changes})));
         assert!(said.contains(expected), "{said}");
@@ -122,47 +94,22 @@ fn the_quorum_is_explained() {
 #[test]
 fn an_open_vote_names_the_missing_voters_and_the_deadline() {
     let open = json!({"status": "voting", "outcome": null, "closed_at": null});
-    let mut counted = counted(
-        results(&json!({"results": {"status": "voting"}})),
-        text(&open),
-    );
-    let deadline = format!(
-        "until {}, in 24 hours.",
-        local("2027-01-02T00:00:00Z".parse().unwrap())
-    );
+    let mut counted = counted(results(&json!({"results": {"status": "voting"}})), text(&open));
+    let deadline = format!("until {}, in 24 hours.", local("2027-01-02T00:00:00Z".parse().unwrap()));
     let shown = counted.render(now());
-    assert!(
-        shown.ends_with(&format!("Voting is open {deadline}")),
-        "{shown}"
-    );
-    assert!(
-        shown.contains("\nTo be decided by simple_majority: 1 of 1"),
-        "{shown}"
-    );
-    counted.electors = electors(
-        r#"[{"agent_id": "ann", "delegate": "ben"}, {"agent_id": "ben"}]"#,
-        &["ben"],
-    );
+    assert!(shown.ends_with(&format!("Voting is open {deadline}")), "{shown}");
+    assert!(shown.contains("\nTo be decided by simple_majority: 1 of 1"), "{shown}");
+    counted.electors = electors(r#"[{"agent_id": "ann", "delegate": "ben"}, {"agent_id": "ben"}]"#, &["ben"]);
     let shown = counted.render(now());
-    assert!(
-        shown.ends_with(&format!("Waits for ann (delegates to ben), {deadline}")),
-        "{shown}"
-    );
+    assert!(shown.ends_with(&format!("Waits for ann (delegates to ben), {deadline}")), "{shown}");
 }
 
 #[test]
 fn excluded_voters_are_listed_with_the_reason() {
-    let mut counted = counted(
-        results(&json!({"results": {"excluded": 1}})),
-        text(&json!({})),
-    );
-    counted.left_out = vec![(
-        "eve\u{1b}".to_owned(),
-        why_left_out(&EvidenceKind::Equivocation.into()),
-    )];
+    let mut counted = counted(results(&json!({"results": {"excluded": 1}})), text(&json!({})));
+    counted.left_out = vec![("eve\u{1b}".to_owned(), why_left_out(&EvidenceKind::Equivocation.into()))];
     let shown = counted.render(now());
-    let expected =
-        "Ballots that count only for the quorum: 1\n  eve\u{fffd}: signed two ballots that differ";
+    let expected = "Ballots that count only for the quorum: 1\n  eve\u{fffd}: signed two ballots that differ";
     assert!(shown.contains(expected), "{shown}");
 }
 
@@ -177,10 +124,7 @@ fn a_tie_and_its_rule_are_explained() {
     let told = tied(Some(Outcome::Rejected)).unwrap();
     assert!(told.ends_with("equal: a tie does not approve."), "{told}");
     let told = tied(Some(Outcome::Approved)).unwrap();
-    assert!(
-        told.ends_with("a tie approves under this policy."),
-        "{told}"
-    );
+    assert!(told.ends_with("a tie approves under this policy."), "{told}");
     assert_eq!((tied(None), tied(Some(Outcome::NoQuorum))), (None, None));
     assert_eq!(tie(&results(&json!({})), Some(Outcome::Approved)), None);
 }
@@ -221,11 +165,7 @@ fn a_count_that_decides_nothing_says_so_first() {
 
 #[test]
 fn a_later_round_says_that_earlier_ballots_do_not_count() {
-    for (status, round, is_told) in [
-        ("voting", 2, true),
-        ("voting", 1, false),
-        ("approved", 2, false),
-    ] {
+    for (status, round, is_told) in [("voting", 2, true), ("voting", 1, false), ("approved", 2, false)] {
         let text = text(&json!({"status": status, "round": round}));
         let shown = counted(results(&json!({})), text).render(now());
         let told = "This is round 2, so earlier ballots do not count and everybody votes again.";

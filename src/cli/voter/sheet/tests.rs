@@ -14,10 +14,7 @@ fn names() -> Vec<String> {
 }
 
 fn heads(heads: u64) -> Weight {
-    Weight {
-        heads,
-        power: VOTE_PPB * u128::from(heads),
-    }
+    Weight { heads, power: VOTE_PPB * u128::from(heads) }
 }
 
 fn option(place: u8) -> OptionNo {
@@ -30,38 +27,17 @@ fn read(count: &serde_json::Value) -> OptionCount {
 
 fn render_stv(ballots: &[(&[u8], u64)], tie: TieRule) -> String {
     let ballots = ballots.iter();
-    let ballots: Vec<(Vec<_>, _)> = ballots
-        .map(|(ranks, count)| (ranks.iter().copied().map(option).collect(), heads(*count)))
-        .collect();
-    let (count, winners) = stv(
-        4,
-        2,
-        ballots
-            .iter()
-            .map(|(ranks, weight)| (ranks.as_slice(), *weight)),
-    );
-    let count = ElectionCount {
-        vacancy: None,
-        seats: 2,
-        winners: winners.under(tie),
-        figures: ElectionFigures::Stv(count),
-    };
-    render(
-        &OptionCount::Election(count),
-        &["Ann", "Ben", "Cyd", "Dee"].map(str::to_owned),
-    )
+    let ballots: Vec<(Vec<_>, _)> =
+        ballots.map(|(ranks, count)| (ranks.iter().copied().map(option).collect(), heads(*count))).collect();
+    let (count, winners) = stv(4, 2, ballots.iter().map(|(ranks, weight)| (ranks.as_slice(), *weight)));
+    let count =
+        ElectionCount { vacancy: None, seats: 2, winners: winners.under(tie), figures: ElectionFigures::Stv(count) };
+    render(&OptionCount::Election(count), &["Ann", "Ben", "Cyd", "Dee"].map(str::to_owned))
 }
 
 #[test]
 fn each_transfer_of_the_single_transferable_vote_is_explained() {
-    let ballots: [(&[u8], u64); 6] = [
-        (&[0, 1], 4),
-        (&[0, 2], 2),
-        (&[0], 1),
-        (&[1], 2),
-        (&[2], 3),
-        (&[3, 1], 1),
-    ];
+    let ballots: [(&[u8], u64); 6] = [(&[0, 1], 4), (&[0, 2], 2), (&[0], 1), (&[1], 2), (&[2], 3), (&[3, 1], 1)];
     let expected = "\
 OPTION               STAGE 1            STAGE 2      STAGE 3            STAGE 4
 Ann                        7                  5            5                  5
@@ -99,12 +75,7 @@ fn a_count_elects_nobody_by_a_tie_that_decides_nothing() {
 fn condorcet_fills_seats_in_its_full_order() {
     let ranks = [vec![option(2)], vec![option(0), option(1)]];
     let (order, winners) = schulze_seats(3, 2, [(ranks.as_slice(), heads(3))]);
-    let count = ElectionCount {
-        vacancy: None,
-        seats: 2,
-        winners,
-        figures: ElectionFigures::Order(order),
-    };
+    let count = ElectionCount { vacancy: None, seats: 2, winners, figures: ElectionFigures::Order(order) };
     let sheet = render(&OptionCount::Election(count), &names());
     let expected = "The full order is Cyd > Ann Adams = 山田 花子.\n\nElected: Cyd and Ann Adams.\n\
         Ann Adams and 山田 花子 are tied for the last seat. By the rule for ties, Ann Adams is elected.";
@@ -114,12 +85,8 @@ fn condorcet_fills_seats_in_its_full_order() {
 #[test]
 fn the_rounds_of_a_run_off_are_columns() {
     let (ann, hanako, cyd) = (option(0), option(1), option(2));
-    let ballots: [(&[OptionNo], Weight); 4] = [
-        (&[ann], heads(5)),
-        (&[hanako], heads(4)),
-        (&[cyd, hanako], heads(2)),
-        (&[cyd], heads(1)),
-    ];
+    let ballots: [(&[OptionNo], Weight); 4] =
+        [(&[ann], heads(5)), (&[hanako], heads(4)), (&[cyd, hanako], heads(2)), (&[cyd], heads(1))];
     let sheet = render(&OptionCount::Runoff(runoff(3, ballots)), &names());
     let expected = "\
 OPTION               ROUND 1  ROUND 2
@@ -134,11 +101,8 @@ Cyd                        3
 
 #[test]
 fn a_tie_is_explained_with_the_rule_that_broke_it() {
-    let ballots: [(&[OptionNo], Weight); 3] = [
-        (&[option(0)], heads(2)),
-        (&[option(1)], heads(1)),
-        (&[option(2)], heads(1)),
-    ];
+    let ballots: [(&[OptionNo], Weight); 3] =
+        [(&[option(0)], heads(2)), (&[option(1)], heads(1)), (&[option(2)], heads(1))];
     let sheet = render(&OptionCount::Runoff(runoff(3, ballots)), &names());
     let said = "After round 1 山田 花子 and Cyd were tied for the fewest votes; the order of the ids \
                 decided that Cyd is eliminated.";
@@ -153,19 +117,11 @@ fn a_tie_is_explained_with_the_rule_that_broke_it() {
 fn many_rounds_continue_in_another_table_without_eliminated_options() {
     let names: Vec<String> = (0..20).map(|n| format!("Candidate {n:02}")).collect();
     let rankings: Vec<[OptionNo; 1]> = (0..20).map(|place| [option(place)]).collect();
-    let ballots = (1..)
-        .zip(&rankings)
-        .map(|(count, ranking)| (ranking.as_slice(), heads(count)));
+    let ballots = (1..).zip(&rankings).map(|(count, ranking)| (ranking.as_slice(), heads(count)));
     let sheet = render(&OptionCount::Runoff(runoff(20, ballots)), &names);
-    assert!(
-        sheet.lines().all(|line| width(line) <= WIDTH_MAX),
-        "{sheet}"
-    );
+    assert!(sheet.lines().all(|line| width(line) <= WIDTH_MAX), "{sheet}");
     let last = sheet.rsplit("\n\n").nth(1).unwrap();
-    assert!(
-        last.contains("Candidate 19") && !last.contains("Candidate 00"),
-        "{last}"
-    );
+    assert!(last.contains("Candidate 19") && !last.contains("Candidate 00"), "{last}");
 }
 
 #[test]
@@ -192,10 +148,7 @@ fn the_count_of_a_full_result_is_read() {
         "options": [{"heads": "1", "power": "1500000000"}, {"heads": "20", "power": "99999999999999999999"}],
     });
     let (who, how) = read(&count).leader(&names());
-    assert_eq!(
-        (who.as_str(), how.as_str()),
-        (NAMES[1], "has the most votes, 99999999999.999999999")
-    );
+    assert_eq!((who.as_str(), how.as_str()), (NAMES[1], "has the most votes, 99999999999.999999999"));
 
     let weight = json!({"heads": "2", "power": "2000000000"});
     let count = json!({"rounds": [{

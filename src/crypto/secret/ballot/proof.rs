@@ -95,14 +95,8 @@ impl Proof {
             return Err(BallotProofError::Length { expected, found });
         }
         let mut fields = Fields::new(bytes);
-        let ciphertexts = iter::repeat_with(|| fields.ciphertext())
-            .take(options)
-            .collect::<Result<_, _>>()?;
-        let mut proof = Self {
-            ciphertexts,
-            challenge: fields.scalar()?,
-            statements: Vec::new(),
-        };
+        let ciphertexts = iter::repeat_with(|| fields.ciphertext()).take(options).collect::<Result<_, _>>()?;
+        let mut proof = Self { ciphertexts, challenge: fields.scalar()?, statements: Vec::new() };
         for option in 0..options {
             proof.read_alternatives(&mut fields, option..option.saturating_add(1), 0..=1)?;
         }
@@ -124,12 +118,7 @@ impl Proof {
         let mut challenges = written.collect::<Result<Vec<_>, _>>()?;
         challenges.push(self.challenge - challenges.iter().sum::<Scalar>());
         for (sum, challenge) in sums.zip(challenges) {
-            self.statements.push(Statement {
-                options: options.clone(),
-                sum,
-                challenge,
-                response: fields.scalar()?,
-            });
+            self.statements.push(Statement { options: options.clone(), sum, challenge, response: fields.scalar()? });
         }
         Ok(())
     }
@@ -225,9 +214,7 @@ mod tests {
             let right = proof.commitments(&key);
             assert!(proof.has_commitments(&key, &right));
             let points: Vec<_> = right.as_chunks().0.iter().collect();
-            let points = points
-                .into_iter()
-                .map(|it| Point::from_bytes(it).unwrap().0);
+            let points = points.into_iter().map(|it| Point::from_bytes(it).unwrap().0);
             let points: Vec<RistrettoPoint> = points.collect();
             // Two errors that cancel each other would pass if the factors were equal.
             for one in 0..points.len() {

@@ -41,12 +41,8 @@ impl OptionSecrets {
 
     /// Returns the pad and the data of the ciphertext.
     pub(super) fn ciphertext(&self, key: &RistrettoPoint) -> [RistrettoPoint; 2] {
-        let value =
-            RistrettoPoint::conditional_select(&RistrettoPoint::identity(), &G, self.choice());
-        [
-            RistrettoPoint::mul_base(&self.blinding),
-            key * self.blinding + value,
-        ]
+        let value = RistrettoPoint::conditional_select(&RistrettoPoint::identity(), &G, self.choice());
+        [RistrettoPoint::mul_base(&self.blinding), key * self.blinding + value]
     }
 
     /// Returns the commitments for the statement that the option is not chosen, then those that it is chosen.
@@ -121,11 +117,7 @@ impl SumSecrets {
                 _ => random.scalar()?,
             };
             challenge.conditional_assign(&Scalar::ZERO, sum.ct_eq(&secrets.chosen));
-            secrets.statements.push(SumStatement {
-                sum,
-                challenge,
-                response: random.scalar()?,
-            });
+            secrets.statements.push(SumStatement { sum, challenge, response: random.scalar()? });
         }
         Ok(Some(secrets))
     }
@@ -145,10 +137,7 @@ impl SumSecrets {
         let proved = self.statements.iter().map(|statement| {
             let is_true = statement.sum.ct_eq(&self.chosen);
             let added = Scalar::conditional_select(&Scalar::ZERO, &true_challenge, is_true);
-            (
-                statement.challenge + added,
-                statement.response + added * self.blinding,
-            )
+            (statement.challenge + added, statement.response + added * self.blinding)
         });
         let (mut challenges, responses): (Vec<_>, Vec<_>) = proved.unzip();
         challenges.pop();
@@ -158,8 +147,5 @@ impl SumSecrets {
 
 /// Returns the two commitments of a statement. `extra` is 0 if the statement is true.
 fn commit(key: &RistrettoPoint, (nonce, extra): (Scalar, Scalar)) -> [RistrettoPoint; 2] {
-    [
-        RistrettoPoint::mul_base(&nonce),
-        key * nonce + RistrettoPoint::mul_base(&extra),
-    ]
+    [RistrettoPoint::mul_base(&nonce), key * nonce + RistrettoPoint::mul_base(&extra)]
 }

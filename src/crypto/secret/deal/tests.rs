@@ -27,10 +27,7 @@ fn a_dealer_of_a_wrong_share_is_convicted() {
     });
     assert_eq!(deal.check(setup), Ok(()));
     for (seat, secret) in &seats.secrets {
-        let wrong = Err(WrongShare {
-            dealer: DEALER,
-            seat: *seat,
-        });
+        let wrong = Err(WrongShare { dealer: DEALER, seat: *seat });
         let expected = if *seat == VICTIM { wrong } else { Ok(()) };
         assert_eq!(deal.check_share(setup, *seat, secret), expected);
     }
@@ -84,10 +81,7 @@ fn a_deal_must_fit_the_setup() {
     assert_eq!(check(|contents| contents.commitments.truncate(2)), refused);
     let (expected, found) = (4, 3);
     let refused = Err(DealError::Shares { expected, found });
-    assert_eq!(
-        check(|contents| contents.masked_shares.truncate(3)),
-        refused
-    );
+    assert_eq!(check(|contents| contents.masked_shares.truncate(3)), refused);
 
     let dealer = DEALER;
     let refused = Err(DealError::OtherSecret { dealer });

@@ -50,11 +50,7 @@ pub(super) fn encrypt_altered(
         let other = if chosen { data } else { data - G };
         let simulated = [z * G - c * pad, z * key - c * other];
         let proved = [w * G, w * key];
-        commitments.extend(if chosen {
-            [simulated, proved]
-        } else {
-            [proved, simulated]
-        });
+        commitments.extend(if chosen { [simulated, proved] } else { [proved, simulated] });
         secrets.push((chosen, r, w, c, z));
     }
     let mut commitments = commitments.concat();
@@ -81,10 +77,7 @@ pub(super) fn encrypt_altered(
     for (number, c, z) in &of_sums {
         commitments.extend(match *number == claimed {
             true => [z * G, z * key],
-            false => [
-                z * G - c * pads,
-                z * key - c * (data - Scalar::from(*number) * G),
-            ],
+            false => [z * G - c * pads, z * key - c * (data - Scalar::from(*number) * G)],
         });
     }
 
@@ -97,26 +90,14 @@ pub(super) fn encrypt_altered(
     let len = |bytes: &[u8]| (bytes.len() as u64).to_be_bytes();
     let tag = b"aegis/secret-ballot/proof/1";
     let context = context.digest();
-    let hashed = [
-        &len(tag)[..],
-        tag,
-        context.as_ref(),
-        &rule_bytes,
-        &len(&ballot),
-        &ballot,
-        &len(&commitments),
-        &commitments,
-    ];
+    let hashed =
+        [&len(tag)[..], tag, context.as_ref(), &rule_bytes, &len(&ballot), &ballot, &len(&commitments), &commitments];
     let hash = Sha512::digest(hashed.concat());
     let challenge = Scalar::from_bytes_mod_order_wide(&hash.into());
     ballot.extend(challenge.to_bytes());
     for (chosen, r, w, c, z) in secrets {
         let proved = w + (challenge - c) * r;
-        let scalars = if chosen {
-            [c, z, proved]
-        } else {
-            [challenge - c, proved, z]
-        };
+        let scalars = if chosen { [c, z, proved] } else { [challenge - c, proved, z] };
         ballot.extend(scalars.map(|scalar| scalar.to_bytes()).concat());
     }
     let simulated = of_sums.iter().filter(|it| it.0 != claimed);
@@ -173,19 +154,8 @@ fn ballots_of_other_numbers_are_refused() {
     assert_eq!(cast(ChoiceRule::Any, &[0, 0, 0]), Ok(()));
 
     let refused = Err(BallotProofError::Proof);
-    for numbers in [
-        [0, 0, 0],
-        [1, 1, 0],
-        [1, 1, 1],
-        [1, 1, -1],
-        [2, -1, 0],
-        [100, -99, 0],
-    ] {
-        assert_eq!(
-            cast(ChoiceRule::ExactlyOne, &numbers),
-            refused,
-            "{numbers:?}"
-        );
+    for numbers in [[0, 0, 0], [1, 1, 0], [1, 1, 1], [1, 1, -1], [2, -1, 0], [100, -99, 0]] {
+        assert_eq!(cast(ChoiceRule::ExactlyOne, &numbers), refused, "{numbers:?}");
     }
     for numbers in [[2, 0], [0, -1], [1, 100], [-1, 1]] {
         assert_eq!(cast(ChoiceRule::Any, &numbers), refused, "{numbers:?}");
@@ -206,10 +176,7 @@ fn a_ballot_proves_its_limit_of_choices() {
             let honest = EncryptedBallot::encrypt(&context, rule, &choices).map(drop);
             let expected = match found <= usize::from(limit) {
                 true => (Ok(()), Ok(())),
-                false => (
-                    Err(BallotProofError::Proof),
-                    Err(EncryptBallotError::TooManyChoices { found, limit }),
-                ),
+                false => (Err(BallotProofError::Proof), Err(EncryptBallotError::TooManyChoices { found, limit })),
             };
             assert_eq!((verified, honest), expected, "{found} of {limit}");
         }
@@ -245,24 +212,12 @@ fn a_copied_ballot_is_refused() {
     let other_key = JointKey::from_bytes(&G.compress().to_bytes()).unwrap();
     let others = [
         BallotContext { voter: "ad", ..own },
-        BallotContext {
-            voter: "bob",
-            ..own
-        },
+        BallotContext { voter: "bob", ..own },
         BallotContext { proposal: 8, ..own },
         BallotContext { round: 2, ..own },
-        BallotContext {
-            cluster: Digest::ZERO,
-            ..own
-        },
-        BallotContext {
-            voting_digest: Digest::ZERO,
-            ..own
-        },
-        BallotContext {
-            key: other_key,
-            ..own
-        },
+        BallotContext { cluster: Digest::ZERO, ..own },
+        BallotContext { voting_digest: Digest::ZERO, ..own },
+        BallotContext { key: other_key, ..own },
     ];
     for other in others {
         let result = verify(ballot.as_bytes(), &other, rule, 2);
@@ -273,11 +228,7 @@ fn a_copied_ballot_is_refused() {
 #[test]
 fn an_altered_ballot_is_refused() {
     let context = context(key(), "ada");
-    for (rule, len) in [
-        (ChoiceRule::ExactlyOne, 384),
-        (ChoiceRule::Any, 352),
-        (ChoiceRule::AtMost(1), 448),
-    ] {
+    for (rule, len) in [(ChoiceRule::ExactlyOne, 384), (ChoiceRule::Any, 352), (ChoiceRule::AtMost(1), 448)] {
         let ballot = EncryptedBallot::encrypt(&context, rule, &[true, false]).unwrap();
         let ballot = ballot.as_bytes();
         assert_eq!(ballot.len(), len);
@@ -303,25 +254,16 @@ fn a_ballot_of_another_length_is_refused() {
     let ballot = ballot.as_bytes();
     let refused = |expected, found| Err(BallotProofError::Length { expected, found });
     assert_eq!(verify(&ballot[1..], &context, rule, 2), refused(384, 383));
-    assert_eq!(
-        verify(&[ballot, &[0]].concat(), &context, rule, 2),
-        refused(384, 385)
-    );
+    assert_eq!(verify(&[ballot, &[0]].concat(), &context, rule, 2), refused(384, 385));
     assert_eq!(verify(ballot, &context, rule, 3), refused(544, 384));
-    assert_eq!(
-        verify(ballot, &context, ChoiceRule::Any, 2),
-        refused(352, 384)
-    );
+    assert_eq!(verify(ballot, &context, ChoiceRule::Any, 2), refused(352, 384));
     for found in [0, 22, usize::MAX] {
         let refused = Err(BallotProofError::Options { found });
         assert_eq!(verify(ballot, &context, rule, found), refused);
     }
     for found in [0, 22] {
         let refused = Err(EncryptBallotError::Options { found });
-        assert_eq!(
-            EncryptedBallot::encrypt(&context, rule, &vec![true; found]),
-            refused
-        );
+        assert_eq!(EncryptedBallot::encrypt(&context, rule, &vec![true; found]), refused);
     }
 }
 
@@ -387,9 +329,6 @@ fn a_seed_gives_the_same_code_only_for_the_same_voter_and_choice() {
 #[test]
 fn the_code_of_a_ballot_is_the_beginning_of_its_digest() {
     let ballot = EncryptedBallot::from_bytes(b"abc".to_vec());
-    assert_eq!(
-        ballot.code(),
-        "ba78-16bf-8f01-cfea-4141-40de-5dae-2223-b003-61a3"
-    );
+    assert_eq!(ballot.code(), "ba78-16bf-8f01-cfea-4141-40de-5dae-2223-b003-61a3");
     assert_eq!(ballot.short_code(), "ba78-16bf-8f01-cfea-4141");
 }

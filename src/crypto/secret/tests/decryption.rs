@@ -13,10 +13,7 @@ impl Committee {
     fn new(seats: u8) -> Self {
         let seats = Seats::new(seats);
         let deals = seats.deals();
-        Self {
-            record: KeyRecord::from_deals(&seats.setup, &deals).unwrap(),
-            shares: seats.shares(&deals),
-        }
+        Self { record: KeyRecord::from_deals(&seats.setup, &deals).unwrap(), shares: seats.shares(&deals) }
     }
 
     fn partial_decryptions(&self, sums: &Ciphertexts) -> Vec<PartialDecryption> {
@@ -37,9 +34,9 @@ fn decrypted(count: u64) -> DecryptedSum {
 fn ballots(rule: ChoiceRule) -> impl Strategy<Value = Vec<Vec<bool>>> {
     let ballot = match rule {
         ChoiceRule::Any => prop::collection::vec(any::<bool>(), 3).boxed(),
-        ChoiceRule::ExactlyOne => (0..3_usize)
-            .prop_map(|chosen| (0..3).map(|option| option == chosen).collect())
-            .boxed(),
+        ChoiceRule::ExactlyOne => {
+            (0..3_usize).prop_map(|chosen| (0..3).map(|option| option == chosen).collect()).boxed()
+        }
         ChoiceRule::AtMost(limit) => prop::sample::subsequence(vec![0, 1, 2], 0..=limit.into())
             .prop_map(|chosen| (0..3).map(|option| chosen.contains(&option)).collect())
             .boxed(),
@@ -47,11 +44,7 @@ fn ballots(rule: ChoiceRule) -> impl Strategy<Value = Vec<Vec<bool>>> {
     prop::collection::vec(ballot, 0..12)
 }
 
-fn check_count(
-    rule: ChoiceRule,
-    ballots: &[Vec<bool>],
-    absent: usize,
-) -> Result<(), TestCaseError> {
+fn check_count(rule: ChoiceRule, ballots: &[Vec<bool>], absent: usize) -> Result<(), TestCaseError> {
     let committee = Committee::new(4);
     let sums = sums(committee.record.key(), rule, 3, ballots);
     let mut partial = committee.partial_decryptions(&sums);
@@ -113,19 +106,14 @@ fn a_replaced_ballot_does_not_count() {
     let mut total = sums(key, ChoiceRule::ExactlyOne, 2, &ballots);
     let replaced = sums(key, ChoiceRule::ExactlyOne, 2, &ballots[..1]);
     let (before, other) = (total.clone(), Ciphertexts::zero(3));
-    let refused = Err(DifferentOptions {
-        expected: 2,
-        found: 3,
-    });
+    let refused = Err(DifferentOptions { expected: 2, found: 3 });
     assert_eq!(total.add(&other), refused);
     assert_eq!(total.remove(&other), refused);
     assert_eq!(total, before);
 
     // The voter's new ballot has the opposite choice.
     total.remove(&replaced).unwrap();
-    total
-        .add(&sums(key, ChoiceRule::ExactlyOne, 2, &ballots[2..]))
-        .unwrap();
+    total.add(&sums(key, ChoiceRule::ExactlyOne, 2, &ballots[2..])).unwrap();
     // The ledger stores sums in binary form.
     let stored = postcard::to_stdvec(&total).unwrap();
     assert_eq!(stored.len(), 1 + 2 * 64);
@@ -174,10 +162,7 @@ fn false_partial_decryptions_are_found() {
 
     let refused = Err(FalsePartialDecryption { seat });
     assert_eq!(honest.verify(record, &sums_of(&ballots), &vote()), refused);
-    assert_eq!(
-        honest.verify(record, &sums, &Digest::of("another vote")),
-        refused
-    );
+    assert_eq!(honest.verify(record, &sums, &Digest::of("another vote")), refused);
     let fewer = Ciphertexts::zero(1);
     assert_eq!(honest.verify(record, &fewer, &vote()), refused);
     let foreign = Committee::new(5).record;
@@ -189,10 +174,7 @@ fn false_partial_decryptions_are_found() {
         let mut altered = bytes.clone();
         altered[byte] ^= 1 << (byte % 8);
         if let Ok(altered) = postcard::from_bytes::<PartialDecryption>(&altered) {
-            assert!(
-                altered.verify(record, &sums, &vote()).is_err(),
-                "byte {byte}"
-            );
+            assert!(altered.verify(record, &sums, &vote()).is_err(), "byte {byte}");
         }
     }
 }
@@ -207,11 +189,7 @@ fn partial_decryptions_of_different_sums_are_not_combined() {
     let other = committee.partial_decryptions(&three).remove(3);
     let mixed = [&partial[..3], &[other]].concat();
     let (expected, found) = (2, 3);
-    let refused = Err(CombineError::Sums {
-        seat,
-        expected,
-        found,
-    });
+    let refused = Err(CombineError::Sums { seat, expected, found });
     assert_eq!(record.combine(&two, &mixed), refused);
     partial.push(partial[3].clone());
     let refused = Err(CombineError::SameSeat { seat });

@@ -19,9 +19,7 @@ fn every_seat_gets_its_share_of_the_joint_key() {
         // The joint secret, which no seat ever has.
         let context = seats.setup.context();
         let polynomials = seats.secrets.values();
-        let secret: Scalar = polynomials
-            .map(|secret| secret.polynomial(context, record.threshold())[0])
-            .sum();
+        let secret: Scalar = polynomials.map(|secret| secret.polynomial(context, record.threshold())[0]).sum();
         assert_eq!(record.key().point(), &RistrettoPoint::mul_base(&secret));
     }
 }
@@ -31,15 +29,8 @@ fn a_seat_that_is_away_has_no_share_and_deals_none() {
     let all = Seats::new(5);
     let context = *all.setup.context();
     let present = |seat: &SeatNo| *seat != SeatNo(2);
-    let secrets: BTreeMap<SeatNo, KeySecret> = all
-        .secrets
-        .into_iter()
-        .filter(|(seat, _)| present(seat))
-        .collect();
-    let announcements = secrets
-        .iter()
-        .map(|(seat, secret)| (*seat, secret.announce(&context, 4)))
-        .collect();
+    let secrets: BTreeMap<SeatNo, KeySecret> = all.secrets.into_iter().filter(|(seat, _)| present(seat)).collect();
+    let announcements = secrets.iter().map(|(seat, secret)| (*seat, secret.announce(&context, 4))).collect();
     let setup = KeySetup::new(context, 4, announcements).unwrap();
     let seats = Seats { setup, secrets };
     let deals = seats.deals();
@@ -63,10 +54,7 @@ fn too_few_seats_or_deals_make_no_key() {
     let three = [0, 1, 2].map(SeatNo);
     assert!(setup(3, &three).is_ok());
     for threshold in [0, 4] {
-        let refused = Err(KeySetupError::Threshold {
-            threshold,
-            seats: 3,
-        });
+        let refused = Err(KeySetupError::Threshold { threshold, seats: 3 });
         assert_eq!(setup(threshold, &three), refused);
     }
     let seat = SeatNo(31);
@@ -107,8 +95,7 @@ fn the_identity_point_is_no_key() {
     let identity = [0; 32];
     assert_eq!(JointKey::from_bytes(&identity), None);
     assert!(postcard::from_bytes::<JointKey>(&identity).is_err());
-    let mut announcement =
-        serde_json::to_value(KeySecret::from_bytes([1; 32]).announce(&Digest::ZERO, 1)).unwrap();
+    let mut announcement = serde_json::to_value(KeySecret::from_bytes([1; 32]).announce(&Digest::ZERO, 1)).unwrap();
     announcement["reception_key"] = hex::encode(identity).into();
     let announcement = serde_json::from_value(announcement).unwrap();
     let seat = SeatNo(0);
@@ -133,10 +120,7 @@ fn a_joint_key_has_one_text_and_one_binary_form() {
     assert_eq!(JointKey::from_bytes(&odd), None);
     let error = serde_json::from_str::<JointKey>(&format!("\"{}\"", hex::encode(odd)));
     let error = error.unwrap_err().to_string();
-    assert!(
-        error.starts_with("not the encoding of a point of ristretto255"),
-        "{error}"
-    );
+    assert!(error.starts_with("not the encoding of a point of ristretto255"), "{error}");
 }
 
 /// Seats with different versions of this program make joint keys together.

@@ -13,10 +13,7 @@ impl SharedKey {
     }
 
     fn of(seats: &Seats, deals: &[Deal]) -> Self {
-        Self {
-            record: KeyRecord::from_deals(&seats.setup, deals).unwrap(),
-            shares: seats.shares(deals),
-        }
+        Self { record: KeyRecord::from_deals(&seats.setup, deals).unwrap(), shares: seats.shares(deals) }
     }
 
     /// Returns the seats of another committee, and a deal of each holder for them.
@@ -95,9 +92,7 @@ fn old_and_new_shares_do_not_decrypt_together() {
     // A record with such shares is also how a committee would try to prove a false result.
     let mut mixed = new.record.clone();
     let seat = SeatNo(0);
-    mixed
-        .public_shares
-        .insert(seat, old.record.public_shares[&seat]);
+    mixed.public_shares.insert(seat, old.record.public_shares[&seat]);
     let shares = [&old.shares[0], &new.shares[1], &new.shares[2]];
     let decrypted = decrypt(&mixed, shares, &two_to_one(mixed.key()));
     assert_eq!(decrypted, Err(CombineError::OtherKey));

@@ -51,18 +51,14 @@ fn the_vectors_of_rfc_9591_pass() {
         (share, nonces, expected)
     });
     let shares = signers.iter().map(|(it, ..)| (it.seat, public(&it.secret)));
-    let record = KeyRecord {
-        key: JointKey::new(public(&secret)).unwrap(),
-        threshold: 2,
-        public_shares: shares.collect(),
-    };
+    let record =
+        KeyRecord { key: JointKey::new(public(&secret)).unwrap(), threshold: 2, public_shares: shares.collect() };
     assert_eq!(
         hex::encode(to_edwards(record.key.point()).compress().0),
         "15d21ccd7ee42959562fc8aa63224c8851fb3ec85a3faf66040d380fb9738673"
     );
     let commitments = signers.iter().map(|it| (it.0.seat, it.1.commitment()));
-    let session =
-        SigningSession::with_offset(&record, Scalar::ZERO, &commitments.collect(), b"test");
+    let session = SigningSession::with_offset(&record, Scalar::ZERO, &commitments.collect(), b"test");
     let session = session.unwrap();
     let shares = signers.map(|(share, nonces, expected)| {
         let made = session.sign(&share, nonces).unwrap();
@@ -109,12 +105,9 @@ fn every_quorum_signs_for_one_signer_and_one_message() {
         let commitments = shares.iter().zip(&nonces);
         let commitments = commitments.map(|(share, it)| (share.seat, it.commitment()));
         let commitments = commitments.collect();
-        let session = |signer, message: &[u8]| {
-            SigningSession::new(&record, signer, &commitments, message).unwrap()
-        };
+        let session = |signer, message: &[u8]| SigningSession::new(&record, signer, &commitments, message).unwrap();
         let honest = session(&signer, b"pay");
-        let sign =
-            |(share, nonces): (&KeyShare, _)| (share.seat, honest.sign(share, nonces).unwrap());
+        let sign = |(share, nonces): (&KeyShare, _)| (share.seat, honest.sign(share, nonces).unwrap());
         let mut made: BTreeMap<_, _> = shares.iter().zip(nonces).map(sign).collect();
         for (seat, share) in &made {
             assert_eq!(honest.verify(*seat, share), Ok(()));

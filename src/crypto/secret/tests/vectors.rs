@@ -12,19 +12,13 @@ use crate::secret::encoding::Point;
 /// With AEGIS_UPDATE=1, this writes the file anew.
 #[test]
 fn the_vectors_are_reproduced() {
-    let file = concat!(
-        env!("CARGO_MANIFEST_DIR"),
-        "/../../tests/data/secret-ballots.json"
-    );
+    let file = concat!(env!("CARGO_MANIFEST_DIR"), "/../../tests/data/secret-ballots.json");
     let vectors = vectors();
     if std::env::var_os("AEGIS_UPDATE").is_some() {
         fs::write(file, serde_json::to_string_pretty(&vectors).unwrap() + "\n").unwrap();
     }
     let expected: Value = serde_json::from_str(&fs::read_to_string(file).unwrap()).unwrap();
-    assert!(
-        expected == vectors,
-        "the format of secret ballots has changed"
-    );
+    assert!(expected == vectors, "the format of secret ballots has changed");
 }
 
 fn vectors() -> Value {
@@ -88,26 +82,13 @@ fn described(context: &BallotContext<'_>, rule: ChoiceRule, ballot: &[u8]) -> Va
 
 fn ballots(key: JointKey) -> Vec<Value> {
     let ada = context(key, "ada");
-    let extreme = BallotContext {
-        proposal: u64::MAX,
-        round: u32::MAX,
-        voter: "zoë-☃",
-        ..ada
-    };
+    let extreme = BallotContext { proposal: u64::MAX, round: u32::MAX, voter: "zoë-☃", ..ada };
     let mut many = vec![false; OPTIONS_MAX];
     many[20] = true;
     let ballots: [(_, _, &[bool]); 8] = [
         (ada, ChoiceRule::ExactlyOne, &[true, false, false]),
-        (
-            context(key, "bob"),
-            ChoiceRule::ExactlyOne,
-            &[true, false, false],
-        ),
-        (
-            context(key, "carol"),
-            ChoiceRule::ExactlyOne,
-            &[false, false, true],
-        ),
+        (context(key, "bob"), ChoiceRule::ExactlyOne, &[true, false, false]),
+        (context(key, "carol"), ChoiceRule::ExactlyOne, &[false, false, true]),
         (ada, ChoiceRule::ExactlyOne, &many),
         (ada, ChoiceRule::Any, &[true, false, true]),
         (ada, ChoiceRule::Any, &[false, false]),
@@ -139,8 +120,7 @@ fn valid(ballots: &[(BallotContext<'_>, ChoiceRule, &[bool])], mut seed: u64) ->
             let mut random = Recorded(Pseudorandom(seed), vec![]);
             let ballot = EncryptedBallot::encrypt_with(context, *rule, choices, &mut random);
             let ballot = ballot.unwrap();
-            let verified =
-                EncryptedBallot::verify(ballot.as_bytes(), context, *rule, choices.len());
+            let verified = EncryptedBallot::verify(ballot.as_bytes(), context, *rule, choices.len());
             assert!(verified.is_ok());
             let mut vector = described(context, *rule, ballot.as_bytes());
             vector["context_digest"] = json!(context.digest());
@@ -184,48 +164,19 @@ fn invalid_ballots(key: JointKey) -> Vec<Value> {
     let second = encrypt_numbers(&ada, one, &[1, 0], &mut random);
 
     let copies = [
-        (
-            "another cluster",
-            BallotContext {
-                cluster: Digest::ZERO,
-                ..ada
-            },
-        ),
+        ("another cluster", BallotContext { cluster: Digest::ZERO, ..ada }),
         ("another proposal", BallotContext { proposal: 8, ..ada }),
-        (
-            "another voting digest",
-            BallotContext {
-                voting_digest: Digest::ZERO,
-                ..ada
-            },
-        ),
+        ("another voting digest", BallotContext { voting_digest: Digest::ZERO, ..ada }),
         ("another round", BallotContext { round: 2, ..ada }),
-        (
-            "another voter",
-            BallotContext {
-                voter: "mallory",
-                ..ada
-            },
-        ),
-        (
-            "another key",
-            BallotContext {
-                key: other_key.unwrap(),
-                ..ada
-            },
-        ),
+        ("another voter", BallotContext { voter: "mallory", ..ada }),
+        ("another key", BallotContext { key: other_key.unwrap(), ..ada }),
     ];
-    let copies =
-        copies.map(|(of, context)| (format!("a copy for {of}"), context, one, 2, valid.clone()));
+    let copies = copies.map(|(of, context)| (format!("a copy for {of}"), context, one, 2, valid.clone()));
 
     let numbers: [(_, _, &[i8]); 7] = [
         ("no option", one, &[0, 0]),
         ("both options", one, &[1, 1]),
-        (
-            "two votes for one option and minus one for the other",
-            one,
-            &[2, -1],
-        ),
+        ("two votes for one option and minus one for the other", one, &[2, -1]),
         ("three votes and minus one", ChoiceRule::Any, &[3, -1]),
         ("two votes for one option", ChoiceRule::Any, &[2, 0]),
         ("a negative vote", ChoiceRule::Any, &[0, -1]),
@@ -233,13 +184,7 @@ fn invalid_ballots(key: JointKey) -> Vec<Value> {
     ];
     let numbers = numbers.map(|(what, rule, numbers)| {
         let ballot = encrypt_numbers(&ada, rule, numbers, &mut random);
-        (
-            format!("it encrypts {what}"),
-            ada,
-            rule,
-            numbers.len(),
-            ballot,
-        )
+        (format!("it encrypts {what}"), ada, rule, numbers.len(), ballot)
     });
 
     let mut altered = |what: &str, alter: &dyn Fn(&mut [u8])| {
@@ -276,20 +221,12 @@ fn invalid_ballots(key: JointKey) -> Vec<Value> {
             ballot[..128].rotate_left(64);
             ballot[160..352].rotate_left(96);
         }),
-        replaced("a challenge above the group order", &|ballot| {
-            add_order(ballot, 4)
-        }),
-        replaced("a response above the group order", &|ballot| {
-            add_order(ballot, 6)
-        }),
-        replaced("a last response above the group order", &|ballot| {
-            add_order(ballot, 11)
-        }),
+        replaced("a challenge above the group order", &|ballot| add_order(ballot, 4)),
+        replaced("a response above the group order", &|ballot| add_order(ballot, 6)),
+        replaced("a last response above the group order", &|ballot| add_order(ballot, 11)),
         replaced("a byte too much", &|ballot| ballot.push(0)),
         replaced("a byte too few", &|ballot| ballot.truncate(383)),
-        replaced("no proof that one option is chosen", &|ballot| {
-            ballot.truncate(352)
-        }),
+        replaced("no proof that one option is chosen", &|ballot| ballot.truncate(352)),
         replaced("no bytes", &|ballot| ballot.clear()),
     ];
     copies
@@ -297,9 +234,7 @@ fn invalid_ballots(key: JointKey) -> Vec<Value> {
         .chain(numbers)
         .chain(encodings)
         .chain(others)
-        .map(|(reason, context, rule, options, ballot)| {
-            invalid(&reason, &context, rule, options, &ballot)
-        })
+        .map(|(reason, context, rule, options, ballot)| invalid(&reason, &context, rule, options, &ballot))
         .collect()
 }
 
@@ -314,26 +249,11 @@ fn invalid_limited_ballots(key: JointKey) -> Vec<Value> {
     let (numbers, _) = above_order.as_chunks_mut::<32>();
     numbers[21] = plus(&numbers[21], &group_order());
     [
-        (
-            "it encrypts one choice too many",
-            encrypt(two, [1, 1, 1, 0]),
-        ),
-        (
-            "it encrypts two votes for one option",
-            encrypt(two, [2, 0, 0, 0]),
-        ),
-        (
-            "it encrypts three choices and a negative vote",
-            encrypt(two, [1, 1, 1, -1]),
-        ),
-        (
-            "a proof for a higher limit",
-            encrypt(ChoiceRule::AtMost(3), [1, 0, 0, 0]),
-        ),
-        (
-            "no proof of the limit",
-            encrypt(ChoiceRule::Any, [1, 0, 0, 0]),
-        ),
+        ("it encrypts one choice too many", encrypt(two, [1, 1, 1, 0])),
+        ("it encrypts two votes for one option", encrypt(two, [2, 0, 0, 0])),
+        ("it encrypts three choices and a negative vote", encrypt(two, [1, 1, 1, -1])),
+        ("a proof for a higher limit", encrypt(ChoiceRule::AtMost(3), [1, 0, 0, 0])),
+        ("no proof of the limit", encrypt(ChoiceRule::Any, [1, 0, 0, 0])),
         ("the proof of the limit from another ballot", mixed),
         ("a challenge of the sum above the group order", above_order),
     ]
@@ -341,13 +261,7 @@ fn invalid_limited_ballots(key: JointKey) -> Vec<Value> {
     .into()
 }
 
-fn invalid(
-    reason: &str,
-    context: &BallotContext<'_>,
-    rule: ChoiceRule,
-    options: usize,
-    ballot: &[u8],
-) -> Value {
+fn invalid(reason: &str, context: &BallotContext<'_>, rule: ChoiceRule, options: usize, ballot: &[u8]) -> Value {
     let verified = EncryptedBallot::verify(ballot, context, rule, options);
     assert!(verified.is_err(), "{reason}");
     let mut vector = described(context, rule, ballot);
@@ -372,11 +286,7 @@ fn decryption(record: &KeyRecord, shares: &[KeyShare], ballots: &[Value]) -> Val
     };
     let valid: Vec<PartialDecryption> = shares.iter().map(|share| partial(share, &vote)).collect();
     let invalid = partial(&shares[0], &Digest::of("another vote"));
-    assert!(
-        valid
-            .iter()
-            .all(|partial| partial.verify(record, &sums, &vote).is_ok())
-    );
+    assert!(valid.iter().all(|partial| partial.verify(record, &sums, &vote).is_ok()));
     assert!(invalid.verify(record, &sums, &vote).is_err());
     let decrypted = record.combine(&sums, &valid).unwrap();
     let counts: Vec<Option<u64>> = decrypted.iter().map(|sum| sum.count(3)).collect();

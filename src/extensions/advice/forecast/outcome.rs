@@ -27,11 +27,7 @@ pub(crate) struct TwoSides {
 impl TwoSides {
     fn approves(&self, heads: SideHeads) -> bool {
         let each = self.terms.power_total / u128::from(self.terms.electorate_size.max(1));
-        let tally = Tally {
-            heads,
-            power: heads.map(|heads| u128::from(heads) * each),
-            ..Tally::default()
-        };
+        let tally = Tally { heads, power: heads.map(|heads| u128::from(heads) * each), ..Tally::default() };
         tally.outcome(&self.terms.rules(self.round)) == Outcome::Approved
     }
 
@@ -67,11 +63,7 @@ fn chance_after(heads: SideHeads, remaining: u64, approves: impl Fn(SideHeads) -
     let draws = sided.min(DRAWS_MAX);
     let is_enough = |drawn: u64| {
         let more = drawn * sided / draws.max(1);
-        approves([
-            favour + more,
-            against + sided - more,
-            abstained + abstaining,
-        ])
+        approves([favour + more, against + sided - more, abstained + abstaining])
     };
     // More votes for a proposal never harm it, so a binary search finds the number that it needs.
     let (mut needed, mut end) = (0, draws + 1);

@@ -36,19 +36,10 @@ fn quorum_score(oldest_first: &[PastVote], quorum: u64) -> ForecastScore {
 #[test]
 fn a_scenario_scales_the_late_voters_and_ends_at_the_electorate() {
     let earlier: Vec<_> = (1..=20).map(|late| vote(0, 3, late)).collect();
-    let now = VoteProgress {
-        share: 0.5,
-        voted: 15,
-        electorate_size: 50,
-    };
+    let now = VoteProgress { share: 0.5, voted: 15, electorate_size: 50 };
     let scenarios = TurnoutScenarios::new(now, &Vec::from_iter(&earlier));
     // Each scenario is 15 + late × √(16 / 4).
-    let expected = TurnoutForecast {
-        low: 19,
-        high: 50,
-        scenarios: 20,
-        reaching_quorum: 8,
-    };
+    let expected = TurnoutForecast { low: 19, high: 50, scenarios: 20, reaching_quorum: 8 };
     assert_eq!(scenarios.forecast(40), Some(expected));
 }
 
@@ -61,14 +52,8 @@ fn a_forecast_is_shown_only_where_it_has_beaten_the_baseline() {
     let early_voters_tell = |day| if day % 2 == 0 { (8, 8) } else { (1, 1) };
     let early_voters_mislead = |day| if day % 2 == 0 { (8, 1) } else { (1, 11) };
     assert_eq!(score(early_voters_tell, 30), None);
-    assert_eq!(
-        score(early_voters_tell, 13),
-        Some(NoForecast::TooLittleHistory)
-    );
-    assert_eq!(
-        score(early_voters_mislead, 30),
-        Some(NoForecast::NoBetterThanBaseline)
-    );
+    assert_eq!(score(early_voters_tell, 13), Some(NoForecast::TooLittleHistory));
+    assert_eq!(score(early_voters_mislead, 30), Some(NoForecast::NoBetterThanBaseline));
 }
 
 #[test]
@@ -117,11 +102,7 @@ fn median_turnout(_: &PastVote, earlier: &[&PastVote]) -> u64 {
 #[expect(clippy::print_stdout, reason = "it prints a table of the scores")]
 fn quorum_forecasts_reach_the_known_scores_on_real_votes() {
     let folder = std::env::var("AEGIS_VOTES").expect("AEGIS_VOTES must name the folder");
-    let known = [
-        ("compound", 0.093, 0.213),
-        ("aave", 0.152, 0.235),
-        ("lido", 0.280, 0.261),
-    ];
+    let known = [("compound", 0.093, 0.213), ("aave", 0.152, 0.235), ("lido", 0.280, 0.261)];
     println!("| data | votes | forecasts | model | baseline | shown |");
     for (name, model, baseline) in known {
         let votes = votes_in(&Path::new(&folder).join(format!("{name}.csv.xz")));

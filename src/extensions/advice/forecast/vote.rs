@@ -49,10 +49,6 @@ impl PastVote {
     }
 
     pub(super) fn progress_at(&self, share: f64) -> VoteProgress {
-        VoteProgress {
-            share,
-            voted: self.voted_at(share),
-            electorate_size: self.electorate_size,
-        }
+        VoteProgress { share, voted: self.voted_at(share), electorate_size: self.electorate_size }
     }
 }

@@ -4,10 +4,7 @@ use super::*;
 
 fn reason(number: u64, text: &str) -> GivenReason {
     GivenReason {
-        vote: VoteId {
-            proposal: ProposalNo(7),
-            number,
-        },
+        vote: VoteId { proposal: ProposalNo(7), number },
         voter: format!("a{number}").parse().unwrap(),
         text: text.to_owned(),
     }
@@ -15,10 +12,7 @@ fn reason(number: u64, text: &str) -> GivenReason {
 
 fn side() -> SideReasons {
     let reasons = [
-        reason(
-            1,
-            "Water came\nin twice, and the beams are unsafe to walk on.",
-        ),
+        reason(1, "Water came\nin twice, and the beams are unsafe to walk on."),
         reason(3, "It leaks."),
         reason(4, "Look: \u{1b}[2J is what I say."),
     ];
@@ -84,7 +78,8 @@ fn the_last_list_of_an_answer_counts_with_its_first_three_items() {
 
 #[test]
 fn no_part_of_an_answer_makes_the_checks_panic() {
-    let answer = r#"é{"points": [{"ballots": [1], "point": "Ça “came” 「in」 'twice'", "quotation": "came in twice"}]}é"#;
+    let answer =
+        r#"é{"points": [{"ballots": [1], "point": "Ça “came” 「in」 'twice'", "quotation": "came in twice"}]}é"#;
     let cuts: Vec<_> = answer.char_indices().map(|(at, _)| at).collect();
     for (index, from) in cuts.iter().enumerate() {
         for to in &cuts[index..] {

@@ -30,9 +30,7 @@ impl Line {
     /// Returns how many of these answers are compared, and how many of those differ.
     pub(super) fn compare(&self, answers: &[GivenAnswer]) -> (usize, usize) {
         let differs = answers.iter().filter_map(|it| Some(self.0[it.0]? != *it));
-        differs.fold((0, 0), |(all, other), differs| {
-            (all + 1, other + usize::from(differs))
-        })
+        differs.fold((0, 0), |(all, other), differs| (all + 1, other + usize::from(differs)))
     }
 }
 
@@ -94,8 +92,7 @@ fn likelihood(voters: &[Explained], copies: f64) -> (f64, f64) {
 fn odds_against_discipline(line: &Line, group: &[&[GivenAnswer]], noise: f64) -> f64 {
     let at = |noise: f64| -> f64 {
         let each = group.iter().map(|it| line.compare(it));
-        each.map(|(all, other)| size(other) * noise.ln() + size(all - other) * (1.0 - noise).ln())
-            .sum()
+        each.map(|(all, other)| size(other) * noise.ln() + size(all - other) * (1.0 - noise).ln()).sum()
     };
     at(noise) - at(noise.max(PARTY_NOISE_MIN))
 }
@@ -123,16 +120,11 @@ impl Cohort<'_> {
             }
             copies = (chances.iter().sum::<f64>() + 1.0) / size(chances.len() + 2);
         }
-        let members =
-            Vec::from_iter((0..chances.len()).filter(|it| chances[*it] > MEMBER_CHANCE_MIN));
+        let members = Vec::from_iter((0..chances.len()).filter(|it| chances[*it] > MEMBER_CHANCE_MIN));
         let group = Vec::from_iter(members.iter().map(|it| &voters[*it].answers[..]));
         let as_copies: f64 = members.iter().map(|it| voters[*it].as_copy).sum();
         let answers = line.answers();
-        let prior = mix(
-            0.5,
-            self.others.blank.likelihood(&answers),
-            self.others.likelihood(&answers),
-        );
+        let prior = mix(0.5, self.others.blank.likelihood(&answers), self.others.likelihood(&answers));
         Copies {
             odds_against_chance: prior + likelihood(&voters, copies).0 - likelihood(&voters, 0.0).0,
             odds_against_party: match self.others.have_line(&answers, noise) {
@@ -155,15 +147,9 @@ impl Cohort<'_> {
         }
         let is_disputed = |answer: &GivenAnswer| {
             let of_others = self.others.everybody.share(*answer);
-            !of_others.is_nan()
-                && of_others.min(self.everybody.share(*answer)) <= DISPUTED_SHARE_MAX
+            !of_others.is_nan() && of_others.min(self.everybody.share(*answer)) <= DISPUTED_SHARE_MAX
         };
-        Line(
-            counts
-                .usual_answers()
-                .map(|it| it.filter(is_disputed))
-                .collect(),
-        )
+        Line(counts.usual_answers().map(|it| it.filter(is_disputed)).collect())
     }
 
     fn noise(&self, line: &Line, chances: &[f64]) -> f64 {

@@ -36,11 +36,7 @@ pub struct NewcomerCriteria {
 
 impl Default for NewcomerCriteria {
     fn default() -> Self {
-        Self {
-            within_s: None,
-            threshold: None,
-            answers_min: 5,
-        }
+        Self { within_s: None, threshold: None, answers_min: 5 }
     }
 }
 
@@ -87,19 +83,14 @@ pub(super) fn search(
 ) -> Findings {
     let within_s = criteria.within_s.unwrap_or(DAY_S);
     let first = voters.iter().map(|voter| voter.joined_at).min();
-    let founded_at = first
-        .unwrap_or_default()
-        .plus_s(within_s)
-        .min(first_opened_at);
+    let founded_at = first.unwrap_or_default().plus_s(within_s).min(first_opened_at);
     let joined_at = |voter: &usize| voters[*voter].joined_at;
     let mut newcomers = Vec::from_iter((0..voters.len()).filter(|it| joined_at(it) > founded_at));
     newcomers.sort_by_key(joined_at);
 
     let half_period_ms = within_s.saturating_mul(500).max(1);
     let mut cohorts = Vec::new();
-    for close in newcomers
-        .chunk_by(|a, b| joined_at(a).0 / half_period_ms == joined_at(b).0 / half_period_ms)
-    {
+    for close in newcomers.chunk_by(|a, b| joined_at(a).0 / half_period_ms == joined_at(b).0 / half_period_ms) {
         let middle = joined_at(&close[close.len() / 2]);
         let from = newcomers.partition_point(|it| joined_at(it).plus_s(within_s) < middle);
         let until = newcomers.partition_point(|it| joined_at(it) <= middle.plus_s(within_s));
@@ -127,10 +118,7 @@ pub(super) fn search(
     for cohort in cohorts {
         search.examine(newcomers[cohort].to_vec());
     }
-    search
-        .found
-        .partisans
-        .retain(|it| !search.accused.contains(it));
+    search.found.partisans.retain(|it| !search.accused.contains(it));
     search.found
 }
 
@@ -158,8 +146,7 @@ impl Search<'_> {
             if group.members.len() < MEMBERS_MIN {
                 continue;
             }
-            let may_be_unseen_party =
-                copies.noise >= PARTY_NOISE_MIN && group.chance_of_absence() > ABSENCE_CHANCE_MAX;
+            let may_be_unseen_party = copies.noise >= PARTY_NOISE_MIN && group.chance_of_absence() > ABSENCE_CHANCE_MAX;
             if may_be_unseen_party || copies.odds_against_party < odds_min.ln() {
                 self.found.partisans.extend(group.members);
                 odds_min = ODDS_AGAINST_WING_MIN;
@@ -201,39 +188,22 @@ impl Search<'_> {
         // The odds must outweigh the number of pairs from which a group could have grown.
         let odds_min = (size(self.cohorts) * size(voters.len()).powi(2) / 2.0).ln();
         groups.retain(|it| it.members.len() >= MEMBERS_MIN && it.odds_against_chance >= odds_min);
-        groups
-            .into_iter()
-            .max_by(|a, b| a.odds_against_chance.total_cmp(&b.odds_against_chance))
+        groups.into_iter().max_by(|a, b| a.odds_against_chance.total_cmp(&b.odds_against_chance))
     }
 
     /// Leaves out the members who miss the criteria.
-    fn describe(
-        &mut self,
-        cohort: &[usize],
-        copies: &Copies,
-        mut members: Vec<usize>,
-    ) -> Lookalikes {
-        self.steps_left = self
-            .steps_left
-            .saturating_sub(self.answers.iter().map(|it| it.len()).sum());
+    fn describe(&mut self, cohort: &[usize], copies: &Copies, mut members: Vec<usize>) -> Lookalikes {
+        self.steps_left = self.steps_left.saturating_sub(self.answers.iter().map(|it| it.len()).sum());
         let compared = |voter: &usize| {
             let (all, other) = copies.line.compare(self.answers[*voter]);
             (all >= self.criteria.answers_min).then_some((all, other))
         };
         let threshold = self.criteria.threshold.map_or(Ppb(0), Ratio::ppb);
-        let is_close = |(all, other): (usize, usize)| {
-            Ppb::fraction((all - other) as u128, all as u128) >= threshold
-        };
+        let is_close = |(all, other): (usize, usize)| Ppb::fraction((all - other) as u128, all as u128) >= threshold;
         members.retain(|it| compared(it).is_some_and(is_close));
         let is_other = |it: &usize| cohort.binary_search(it).is_err() && !self.accused.contains(it);
-        let others = Vec::from_iter(
-            (0..self.answers.len())
-                .filter(is_other)
-                .filter_map(|it| compared(&it)),
-        );
-        let alike = others
-            .iter()
-            .filter(|(all, other)| size(*other) <= copies.noise * size(*all));
+        let others = Vec::from_iter((0..self.answers.len()).filter(is_other).filter_map(|it| compared(&it)));
+        let alike = others.iter().filter(|(all, other)| size(*other) <= copies.noise * size(*all));
         Lookalikes {
             members,
             disputed: copies.line.answers().len(),
@@ -252,10 +222,7 @@ fn starts(cohort: &Cohort<'_>) -> Vec<(usize, f64)> {
     }
     let mut starts = Vec::from_iter(ways.into_iter().map(|(answers, (position, count))| {
         let noise = if count >= MEMBERS_MIN { 0.02 } else { 0.25 };
-        (
-            size(count) * cohort.others.likelihood(answers),
-            (position, noise),
-        )
+        (size(count) * cohort.others.likelihood(answers), (position, noise))
     }));
     starts.sort_by(|a, b| a.0.total_cmp(&b.0));
     starts.into_iter().take(STARTS_MAX).map(|it| it.1).collect()

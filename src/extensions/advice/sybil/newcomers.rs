@@ -6,9 +6,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use aegis_answers::Time;
 use aegis_answers::sybil::{Influence, NewcomerGroup, NewcomerGroups};
 use aegis_ledger::query::{self, ClosedVote};
-use aegis_ledger::{
-    AgentId, Archive, ArchiveError, Choice, LedgerTime, Marks, ProposalRecord, SpaceId,
-};
+use aegis_ledger::{AgentId, Archive, ArchiveError, Choice, LedgerTime, Marks, ProposalRecord, SpaceId};
 
 use super::lookalikes::{NewcomerCriteria, VotingRecord, search};
 use super::parties::GivenAnswer;
@@ -36,18 +34,11 @@ pub fn newcomers(
         Ok(())
     })?;
     let steps_max = STEPS_MAX / spaces.len().max(1);
-    let mut report = NewcomerGroups {
-        analysed,
-        complete: true,
-        groups: Vec::new(),
-        like_a_party: 0,
-    };
+    let mut report = NewcomerGroups { analysed, complete: true, groups: Vec::new(), like_a_party: 0 };
     for space in spaces.into_values() {
         space.find_groups(archive, criteria, steps_max, &mut report)?;
     }
-    report
-        .groups
-        .sort_by_key(|group| Reverse(group.agents.len()));
+    report.groups.sort_by_key(|group| Reverse(group.agents.len()));
     report.complete &= report.groups.len() <= GROUPS_MAX;
     report.groups.truncate(GROUPS_MAX);
     if !report.groups.is_empty() {
@@ -57,18 +48,13 @@ pub fn newcomers(
 }
 
 /// Reads the decisions a second time, so that only one of them is in memory at a time.
-fn add_influence(
-    archive: &dyn Archive,
-    count: usize,
-    groups: &mut [NewcomerGroup],
-) -> Result<(), ArchiveError> {
+fn add_influence(archive: &dyn Archive, count: usize, groups: &mut [NewcomerGroup]) -> Result<(), ArchiveError> {
     let finder = InfluenceFinder::new(archive)?;
     let members = |group: &NewcomerGroup| BTreeSet::from_iter(group.agents.iter().cloned());
     let members: Vec<_> = groups.iter().map(members).collect();
     each_decision(archive, None, count, |record, vote| {
         let mut groups = groups.iter_mut().zip(&members);
-        groups
-            .try_for_each(|(group, agents)| finder.add(&mut group.influence, agents, record, vote))
+        groups.try_for_each(|(group, agents)| finder.add(&mut group.influence, agents, record, vote))
     })
     .map(drop)
 }
@@ -90,10 +76,7 @@ impl SpaceAnswers {
         let opened_at = record.frozen.as_ref().map(|frozen| frozen.opened_at);
         self.first_opened_at = self.first_opened_at.into_iter().chain(opened_at).min();
         let mut numbers = BTreeMap::new();
-        for (voter, marks) in vote
-            .answers()
-            .filter(|(_, marks)| **marks != Marks::Side(Choice::Abstain))
-        {
+        for (voter, marks) in vote.answers().filter(|(_, marks)| **marks != Marks::Side(Choice::Abstain)) {
             let unused = numbers.len();
             let answer = *numbers.entry(marks).or_insert(unused);
             let answers = self.by_voter.entry(voter.clone()).or_default();
@@ -117,10 +100,7 @@ impl SpaceAnswers {
                 && let Some(agent) = query::agent(archive, &id)?
             {
                 ids.push(id);
-                voters.push(VotingRecord {
-                    joined_at: agent.registered_at,
-                    answers,
-                });
+                voters.push(VotingRecord { joined_at: agent.registered_at, answers });
             }
         }
         let first_opened_at = self.first_opened_at.unwrap_or_default();

@@ -112,9 +112,7 @@ impl Parties {
     pub(super) fn fit(voters: &[&[GivenAnswer]]) -> (Self, Vec<usize>) {
         let everybody = AnswerCounts::of(voters.iter().copied());
         // Both sides are equally likely, but a ranking that few have given stays unlikely.
-        let blank = everybody.reweighted(PRIOR_VOTERS, |share, answers| {
-            share.clamp(0.1 / answers, 0.2)
-        });
+        let blank = everybody.reweighted(PRIOR_VOTERS, |share, answers| share.clamp(0.1 / answers, 0.2));
         let mut parties = Vec::<AnswerCounts>::new();
         let mut party_of = vec![0; voters.len()];
         for sweep in 0..SWEEPS {
@@ -131,11 +129,7 @@ impl Parties {
                 parties[*party].add(answers, 1.0);
             }
         }
-        let fitted = Self {
-            parties,
-            blank,
-            everybody,
-        };
+        let fitted = Self { parties, blank, everybody };
         (fitted, party_of)
     }
 
@@ -153,10 +147,7 @@ impl Parties {
 
     /// The likelihood of a voter who belongs to one of the parties.
     pub(super) fn likelihood(&self, answers: &[GivenAnswer]) -> f64 {
-        log_sum(
-            self.with_shares()
-                .map(|(party, share)| share + party.likelihood(answers)),
-        )
+        log_sum(self.with_shares().map(|(party, share)| share + party.likelihood(answers)))
     }
 
     /// Returns true if a party follows this line with no more noise, apart from sampling error.
@@ -166,11 +157,9 @@ impl Parties {
             for &(decision, answer) in line {
                 let given = party.totals[decision] - PRIOR_VOTERS;
                 answers += given;
-                deviations +=
-                    given - (party.counts[decision][answer] - self.blank.counts[decision][answer]);
+                deviations += given - (party.counts[decision][answer] - self.blank.counts[decision][answer]);
             }
-            let z_score =
-                |rate: f64| (deviations - rate * answers) / (answers * rate * (1.0 - rate)).sqrt();
+            let z_score = |rate: f64| (deviations - rate * answers) / (answers * rate * (1.0 - rate)).sqrt();
             // Among many small parties, one comes close by chance, so they need a clearer agreement.
             let agrees = z_score(0.5) < share - 2.0;
             share.exp() >= PARTY_SHARE_MIN && agrees && z_score(noise) < 3.0
@@ -189,7 +178,5 @@ impl Parties {
 /// Adds numbers that are given as logarithms.
 pub(super) fn log_sum(terms: impl IntoIterator<Item = f64>) -> f64 {
     let terms = terms.into_iter().filter(|it| it.is_finite());
-    terms.fold(f64::NEG_INFINITY, |a, b| {
-        a.max(b) + (-(a - b).abs()).exp().ln_1p()
-    })
+    terms.fold(f64::NEG_INFINITY, |a, b| a.max(b) + (-(a - b).abs()).exp().ln_1p())
 }

@@ -6,8 +6,7 @@ use aegis_answers::Text;
 use aegis_answers::sybil::{Influence, TippedDecision, TippedPage};
 use aegis_ledger::query::{self, ClosedVote, HISTORY_BALLOTS_MAX, ProposalFilter};
 use aegis_ledger::{
-    AgentId, Archive, ArchiveError, Effect, ProposalNo, ProposalRecord, Record as _, Status,
-    UndoRecord, key,
+    AgentId, Archive, ArchiveError, Effect, ProposalNo, ProposalRecord, Record as _, Status, UndoRecord, key,
 };
 
 use crate::newest::newest_proposals;

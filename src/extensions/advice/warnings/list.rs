@@ -13,11 +13,7 @@ pub(super) struct WarningList(pub(super) Vec<AdviceWarning>);
 impl WarningList {
     pub(super) fn add(&mut self, kind: WarningKind, evidence: Option<ProposalNo>, text: String) {
         if self.0.iter().filter(|it| it.kind == kind).count() < SAME_KIND_MAX {
-            self.0.push(AdviceWarning {
-                kind: kind.into(),
-                text,
-                proposal_id: evidence.map(Text),
-            });
+            self.0.push(AdviceWarning { kind: kind.into(), text, proposal_id: evidence.map(Text) });
         }
     }
 }

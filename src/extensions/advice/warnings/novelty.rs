@@ -10,21 +10,11 @@ use crate::history::{ComparedProposal, SpaceHistory};
 use crate::json::quoted;
 
 /// Fields with these names say who receives something.
-const RECIPIENTS: [&str; 7] = [
-    "account",
-    "beneficiary",
-    "iban",
-    "payee",
-    "recipient",
-    "recipients",
-    "to",
-];
+const RECIPIENTS: [&str; 7] = ["account", "beneficiary", "iban", "payee", "recipient", "recipients", "to"];
 
 /// The number in a field whose name ends with one of these words names something, so its size means nothing.
-const NAMING: [&str; 12] = [
-    "at", "build", "id", "issue", "line", "pid", "port", "pr", "request", "ticket", "version",
-    "zip",
-];
+const NAMING: [&str; 12] =
+    ["at", "build", "id", "issue", "line", "pid", "port", "pr", "request", "ticket", "version", "zip"];
 
 pub(super) fn check(subject: &ComparedProposal, history: &SpaceHistory, found: &mut WarningList) {
     // In the first request of a space, everything is new.
@@ -47,11 +37,7 @@ fn check_request(subject: &ComparedProposal, history: &SpaceHistory, found: &mut
     if let Some(callee) = subject.callee()
         && history.accepted().all(|it| it.callee() != Some(callee))
     {
-        let kind = if subject.program().is_some() {
-            "program"
-        } else {
-            "tool"
-        };
+        let kind = if subject.program().is_some() { "program" } else { "tool" };
         let text = format!("No approved request ran the {kind} {}.", quoted(callee));
         warn(WarningKind::NewProgram, text);
     }
@@ -86,10 +72,7 @@ impl<'a> Amount<'a> {
     fn of(path: &[&str], text: &'a str) -> Option<Self> {
         let name = path.last()?;
         let last_word = name.rsplit(['_', '-']).next()?;
-        let is_id = NAMING
-            .iter()
-            .any(|word| word.eq_ignore_ascii_case(last_word))
-            || name.ends_with("Id");
+        let is_id = NAMING.iter().any(|word| word.eq_ignore_ascii_case(last_word)) || name.ends_with("Id");
         let text = text.trim().trim_start_matches('+');
         let is_number = text.starts_with(|char: char| char.is_ascii_digit());
         let value = text.parse().ok().filter(|_| is_number)?;

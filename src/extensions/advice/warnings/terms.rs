@@ -1,9 +1,7 @@
 //! Finds terms that make a decision easier to get or harder to correct.
 
 use aegis_answers::advice::WarningKind;
-use aegis_ledger::{
-    Archive, ArchiveError, Effect, Policy, ProposalRecord, Record as _, UndoRecord, key, query,
-};
+use aegis_ledger::{Archive, ArchiveError, Effect, Policy, ProposalRecord, Record as _, UndoRecord, key, query};
 
 use super::list::WarningList;
 use crate::history::{ComparedProposal, SpaceHistory};
@@ -30,11 +28,7 @@ pub(super) fn check_approvals(
 }
 
 /// Checks what the author has declared and chosen.
-pub(super) fn check_choices(
-    subject: &ComparedProposal,
-    history: &SpaceHistory,
-    found: &mut WarningList,
-) {
+pub(super) fn check_choices(subject: &ComparedProposal, history: &SpaceHistory, found: &mut WarningList) {
     let mut warn = |kind, text| found.add(kind, None, text);
     let reversible = subject.document.at(&["impact", "reversible"]);
     if reversible.as_scalar() == Some("false") {
@@ -49,8 +43,7 @@ pub(super) fn check_choices(
         return;
     };
     // A vote between options always needs a method of its own.
-    if !subject.is_approval() && frozen.options.is_empty() && frozen.method != frozen.policy.method
-    {
+    if !subject.is_approval() && frozen.options.is_empty() && frozen.method != frozen.policy.method {
         let [chosen, usual] = [frozen.method, frozen.policy.method].map(|it| it.as_str());
         let text = format!("The author chose the method {chosen}. The policy has {usual}.");
         warn(WarningKind::ChosenMethod, text);
@@ -97,9 +90,7 @@ pub(super) fn check_policies(
 ) -> Result<(), ArchiveError> {
     let effect = match &record.effect {
         _ if record.executed_at.is_some() => None,
-        Some(Effect::Rollback(of)) => {
-            UndoRecord::read(archive, &key::proposal(*of))?.map(|undo| undo.effect)
-        }
+        Some(Effect::Rollback(of)) => UndoRecord::read(archive, &key::proposal(*of))?.map(|undo| undo.effect),
         effect => effect.clone(),
     };
     let Some(effect) = effect else {
@@ -133,17 +124,9 @@ fn compare(what: &str, old: &Policy, new: &Policy, found: &mut WarningList) {
     }
     let both = [old, new];
     let lowered = [
-        lowered("threshold", both.map(|it| it.threshold), |it| {
-            it.to_string()
-        }),
-        lowered("quorum", both.map(|it| it.quorum_minimum), |it| {
-            it.to_string()
-        }),
-        lowered(
-            "least number of voters",
-            both.map(|it| it.quorum_heads_min),
-            |it| it.to_string(),
-        ),
+        lowered("threshold", both.map(|it| it.threshold), |it| it.to_string()),
+        lowered("quorum", both.map(|it| it.quorum_minimum), |it| it.to_string()),
+        lowered("least number of voters", both.map(|it| it.quorum_heads_min), |it| it.to_string()),
         lowered("appeal window", both.map(|it| it.appeal_window_s), roughly),
     ];
     let lowered: Vec<_> = lowered.into_iter().flatten().collect();

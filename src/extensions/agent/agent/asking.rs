@@ -32,9 +32,7 @@ impl ModelAgent {
         unpack_details(&mut request.action)?;
         let (asked, need, mut metadata) = match &request.rule {
             Some(rule) if request.approvers.is_empty() && request.need.is_none() => {
-                let rule = rule
-                    .parse()
-                    .map_err(|error| wrong(format!("`rule`: {error}")))?;
+                let rule = rule.parse().map_err(|error| wrong(format!("`rule`: {error}")))?;
                 let requester = Principal::Agent(self.id.clone());
                 let ruled = RequiredApprovals::under_rule(&self.client, &rule, &requester).await?;
                 let approvers = ruled.approvers.iter().map(ToString::to_string);
@@ -79,10 +77,7 @@ impl ModelAgent {
         Ok(submitted)
     }
 
-    pub(super) async fn use_approval(
-        &self,
-        arguments: Map<String, Value>,
-    ) -> Result<Value, AgentError> {
+    pub(super) async fn use_approval(&self, arguments: Map<String, Value>) -> Result<Value, AgentError> {
         let wanted: Use = read("use_approval", arguments)?;
         self.admit().await?;
         let (id, document) = self.own_request(&wanted.id).await?;
@@ -90,21 +85,14 @@ impl ModelAgent {
         let approval = self.client.approval(id).await?;
         if approval.status != ApprovalStatus::Approved {
             let status = match approval.status == ApprovalStatus::Refused {
-                true => read_ending(&self.client, &approval)
-                    .await?
-                    .name()
-                    .to_owned(),
+                true => read_ending(&self.client, &approval).await?.name().to_owned(),
                 false => approval.status.to_string(),
             };
-            return Err(wrong(format!(
-                "{id} is {status}; do not carry out its action"
-            )));
+            return Err(wrong(format!("{id} is {status}; do not carry out its action")));
         }
         let trust = self.trust.begin(&self.client).await?;
         if let Some(trust) = &trust {
-            trust
-                .check(&self.client, id, digest, RECEIPT_PATIENCE)
-                .await?;
+            trust.check(&self.client, id, digest, RECEIPT_PATIENCE).await?;
         }
         use_up(&self.orderer, &self.client, trust.as_ref(), id).await?;
         let document = exact_json(&document).map_err(wrong)?;
@@ -119,38 +107,22 @@ impl ModelAgent {
 
     /// Returns a request that the model has made through its tools, with its document.
     async fn own_request(&self, id: &str) -> Result<(ProposalNo, String), AgentError> {
-        let id: ProposalNo = id
-            .parse()
-            .map_err(|error| wrong(format!("`id`: {error}")))?;
+        let id: ProposalNo = id.parse().map_err(|error| wrong(format!("`id`: {error}")))?;
         let document = self.client.document(id).await?;
         match run::is_own(&document.body, self.id.as_str(), &self.key) {
-            true => Ok((
-                id,
-                String::from_utf8(document.body.to_vec()).map_err(wrong)?,
-            )),
-            false => Err(wrong(format!(
-                "you have not requested {id} with request_approval, so you cannot use it"
-            ))),
+            true => Ok((id, String::from_utf8(document.body.to_vec()).map_err(wrong)?)),
+            false => Err(wrong(format!("you have not requested {id} with request_approval, so you cannot use it"))),
         }
     }
 
     async fn submit_once(&self, name: &str, document: &Value) -> Result<Value, AgentError> {
         for attempt in 0..ATTEMPTS_MAX {
             let has_name = |it: &Proposal| member(it.metadata.as_deref(), "name") == name;
-            if let Some(earlier) = self
-                .client
-                .named_request(&self.id, name, Timestamp::MIN, has_name)
-                .await?
-            {
+            if let Some(earlier) = self.client.named_request(&self.id, name, Timestamp::MIN, has_name).await? {
                 let id = earlier.proposal_id;
                 let found = self.client.document(*id).await?.body;
-                return match is_request_for(
-                    &serde_json::from_slice(&found).map_err(wrong)?,
-                    document,
-                ) {
-                    true => {
-                        Ok(json!({"proposal_id": id, "status": earlier.status, "repeated": true}))
-                    }
+                return match is_request_for(&serde_json::from_slice(&found).map_err(wrong)?, document) {
+                    true => Ok(json!({"proposal_id": id, "status": earlier.status, "repeated": true})),
                     false => Err(wrong(format!(
                         "{id} has this `name`, but another action or other approvers; choose a new name"
                     ))),
@@ -158,23 +130,17 @@ impl ModelAgent {
             }
             let jti = Digest::of(format!("approval/{name}/{attempt}")).to_string();
             match self.submit(&document.to_string(), Some(&jti)).await {
-                Err(AgentError::Client(error))
-                    if error.refusal() == Some("idempotency_mismatch") => {}
+                Err(AgentError::Client(error)) if error.refusal() == Some("idempotency_mismatch") => {}
                 submitted => return submitted,
             }
         }
-        Err(wrong(
-            "too many requests with this `name` were refused; choose a new name",
-        ))
+        Err(wrong("too many requests with this `name` were refused; choose a new name"))
     }
 
     /// Returns a remark if the same action waits for its approvers, is approved, or was just refused.
     async fn remark_on_repeat(&self, action: &Value) -> Result<Option<String>, AgentError> {
         let is_same = |it: &Proposal| member(Some(&it.content), "action") == *action;
-        let earlier = self
-            .client
-            .requests_of(&self.id, Timestamp::now() - RECENT, 1, is_same)
-            .await?;
+        let earlier = self.client.requests_of(&self.id, Timestamp::now() - RECENT, 1, is_same).await?;
         let Some(id) = earlier.first().map(|it| it.proposal_id) else {
             return Ok(None);
         };
@@ -191,26 +157,16 @@ impl ModelAgent {
 
 fn is_request_for(found: &Value, wanted: &Value) -> bool {
     let is_same = |pointer| found.pointer(pointer) == wanted.pointer(pointer);
-    let need = |document: &Value| {
-        document["quorum"]
-            .as_str()?
-            .split('/')
-            .next()?
-            .parse::<u32>()
-            .ok()
-    };
+    let need = |document: &Value| document["quorum"].as_str()?.split('/').next()?.parse::<u32>().ok();
     // The approvers of a rule can change, and a tier can raise their number.
     let rule = "/metadata/aegis/rule/name";
-    let asks_same =
-        wanted.pointer(rule).is_some() || (is_same("/electorate") && need(found) >= need(wanted));
+    let asks_same = wanted.pointer(rule).is_some() || (is_same("/electorate") && need(found) >= need(wanted));
     is_same("/content/action") && is_same(rule) && asks_same
 }
 
 fn member(object: Option<&RawValue>, name: &str) -> Value {
     let object = object.and_then(|text| serde_json::from_str::<Value>(text.get()).ok());
-    object
-        .and_then(|object| object.get(name).cloned())
-        .unwrap_or_default()
+    object.and_then(|object| object.get(name).cloned()).unwrap_or_default()
 }
 
 /// Moves the fields of `details_json` into the action. In strict mode, a model can write no other field than the schema's.
@@ -226,12 +182,10 @@ fn unpack_details(action: &mut Map<String, Value>) -> Result<(), AgentError> {
             "`details_json` has the number {number}, whose digits cannot be kept; write it as a string"
         )));
     }
-    let details: Map<String, Value> = serde_json::from_str(&details)
-        .map_err(|error| wrong(format!("`details_json`: {error}")))?;
+    let details: Map<String, Value> =
+        serde_json::from_str(&details).map_err(|error| wrong(format!("`details_json`: {error}")))?;
     if let Some(name) = details.keys().find(|name| action.contains_key(*name)) {
-        return Err(wrong(format!(
-            "`{name}` is both in the action and in `details_json`"
-        )));
+        return Err(wrong(format!("`{name}` is both in the action and in `details_json`")));
     }
     action.extend(details);
     Ok(())
@@ -244,13 +198,8 @@ mod tests {
     #[test]
     fn no_detail_is_dropped_or_replaces_another_field() {
         let unpacked = |details: Value| {
-            let mut action = Map::from_iter([
-                ("what".into(), "pay".into()),
-                ("details_json".into(), details),
-            ]);
-            unpack_details(&mut action)
-                .ok()
-                .map(|()| Value::Object(action))
+            let mut action = Map::from_iter([("what".into(), "pay".into()), ("details_json".into(), details)]);
+            unpack_details(&mut action).ok().map(|()| Value::Object(action))
         };
         for details in [json!({"cents": 5}), json!(r#"{"cents": 5}"#)] {
             assert_eq!(unpacked(details), Some(json!({"what": "pay", "cents": 5})));
@@ -263,17 +212,8 @@ mod tests {
     #[test]
     fn a_name_finds_no_request_that_asks_others_or_fewer() {
         let asking = |electorate: [&str; 2], quorum| json!({"content": {"action": {}}, "electorate": electorate, "quorum": quorum});
-        assert!(is_request_for(
-            &asking(["a", "b"], "2/2"),
-            &asking(["a", "b"], "1/2")
-        ));
-        assert!(!is_request_for(
-            &asking(["a", "b"], "1/2"),
-            &asking(["a", "b"], "2/2")
-        ));
-        assert!(!is_request_for(
-            &asking(["a", "c"], "2/2"),
-            &asking(["a", "b"], "2/2")
-        ));
+        assert!(is_request_for(&asking(["a", "b"], "2/2"), &asking(["a", "b"], "1/2")));
+        assert!(!is_request_for(&asking(["a", "b"], "1/2"), &asking(["a", "b"], "2/2")));
+        assert!(!is_request_for(&asking(["a", "c"], "2/2"), &asking(["a", "b"], "2/2")));
     }
 }

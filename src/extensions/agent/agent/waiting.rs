@@ -30,22 +30,14 @@ impl ModelAgent {
     /// Keeps later waits shorter than the time after which the client has given up.
     pub(super) fn shorten_waits(&self, given_up_after: Duration) {
         if given_up_after >= TIMEOUT_MIN {
-            let mut given_up = self
-                .session
-                .given_up
-                .lock()
-                .unwrap_or_else(PoisonError::into_inner);
+            let mut given_up = self.session.given_up.lock().unwrap_or_else(PoisonError::into_inner);
             *given_up = Some((Instant::now().into_std(), given_up_after));
         }
     }
 
     pub(super) async fn wait(&self, awaited: Awaited) -> Result<Value, AgentError> {
         let seconds = awaited.seconds.map(Duration::from_secs);
-        let given_up = *self
-            .session
-            .given_up
-            .lock()
-            .unwrap_or_else(PoisonError::into_inner);
+        let given_up = *self.session.given_up.lock().unwrap_or_else(PoisonError::into_inner);
         let recent = given_up.filter(|(at, _)| at.elapsed() < TIMEOUT_KEPT);
         let most = recent.map_or(WAIT_MAX, |(_, after)| after * 3 / 4);
         let end = Instant::now() + seconds.unwrap_or(WAIT).min(most);
@@ -53,15 +45,9 @@ impl ModelAgent {
             let approval = self.wait_for_approval(approval, end).await?;
             let mut answer = self.show(&approval);
             answer["decided"] = json!(approval.status != ApprovalStatus::Pending);
-            let is_approved = matches!(
-                approval.status.known(),
-                Some(ApprovalStatus::Approved | ApprovalStatus::Used)
-            );
-            let certified = self
-                .add_proof(&mut answer, &awaited.id, is_approved)
-                .await?;
-            answer["approved"] =
-                json!(is_approved && certified.is_none_or(|it| it == Outcome::Approved));
+            let is_approved = matches!(approval.status.known(), Some(ApprovalStatus::Approved | ApprovalStatus::Used));
+            let certified = self.add_proof(&mut answer, &awaited.id, is_approved).await?;
+            answer["approved"] = json!(is_approved && certified.is_none_or(|it| it == Outcome::Approved));
             answer["used"] = json!(approval.status == ApprovalStatus::Used);
             if approval.status == ApprovalStatus::Refused {
                 answer["ending"] = json!(read_ending(&self.client, &approval).await?.name());
@@ -69,10 +55,7 @@ impl ModelAgent {
             answer["results"] = self.client.results(&awaited.id).await?.raw.read()?;
             return Ok(answer);
         }
-        let has_committee = self
-            .client
-            .has_committee(&self.client.genesis().await?)
-            .await?;
+        let has_committee = self.client.has_committee(&self.client.genesis().await?).await?;
         // The position in the events is read before the proposal, so that no event in between is missed.
         let from = follow::now(&self.client).await?;
         let mut news = EventFollower::new(&self.client, from).about(&awaited.id);
@@ -84,30 +67,20 @@ impl ModelAgent {
             if is_decided || !has_time {
                 let results: Value = answer.raw.read()?;
                 let mut shown = json!({"decided": is_decided, "results": results});
-                self.add_proof(&mut shown, &awaited.id, answer.certified)
-                    .await?;
+                self.add_proof(&mut shown, &awaited.id, answer.certified).await?;
                 return Ok(shown);
             }
         }
     }
 
     /// Adds the certified outcome of a decision to an answer, if the trusted files can prove it, and marks the rest.
-    async fn add_proof(
-        &self,
-        answer: &mut Value,
-        id: &str,
-        is_decided: bool,
-    ) -> Result<Option<Outcome>, AgentError> {
-        let TrustedFiles {
-            genesis, foundings, ..
-        } = &self.trust;
+    async fn add_proof(&self, answer: &mut Value, id: &str, is_decided: bool) -> Result<Option<Outcome>, AgentError> {
+        let TrustedFiles { genesis, foundings, .. } = &self.trust;
         let mut outcome = None;
         if let Some(file) = genesis.as_deref().filter(|_| is_decided)
             && trusted::liars_max(file, foundings)?.is_some()
         {
-            let id = id
-                .parse()
-                .map_err(|error| wrong(format!("`id`: {error}")))?;
+            let id = id.parse().map_err(|error| wrong(format!("`id`: {error}")))?;
             let source = CommitteeSource::read(Some(file), foundings)?;
             outcome = match source.certified(&self.client, id, RECEIPT_PATIENCE).await {
                 Err(error) if error.is_unknown_committee() => None,
@@ -125,9 +98,7 @@ impl ModelAgent {
         end: Instant,
     ) -> Result<ApprovalDetails, AgentError> {
         while approval.status == ApprovalStatus::Pending && Instant::now() < end {
-            let changed = self
-                .client
-                .approval_on_change(approval.approval_id, self.longest_wait);
+            let changed = self.client.approval_on_change(approval.approval_id, self.longest_wait);
             if let Ok(changed) = timeout_at(end, changed).await {
                 approval = changed?.value;
             }

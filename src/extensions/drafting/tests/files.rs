@@ -21,10 +21,8 @@ async fn the_formats_of_files_and_messages_stay_the_same() {
         file.escape_ascii().to_string(),
         r"AEGISDR1\x02\x00\x00\x00\xd5 \xceK\x01\x07\x01\x00\x00\x00\x99\x19c}\x00"
     );
-    let request = SyncRequest::Merge {
-        deltas: vec![(ObjectKey::Shared(None, "n".parse().unwrap()), vec![0])],
-        is_repair: true,
-    };
+    let request =
+        SyncRequest::Merge { deltas: vec![(ObjectKey::Shared(None, "n".parse().unwrap()), vec![0])], is_repair: true };
     assert_eq!(encode(&request), [0, 1, 2, 0, 1, b'n', 1, 0, 1]);
 }
 
@@ -86,9 +84,7 @@ async fn a_word_that_was_deleted_right_before_a_crash_leaves_the_file() {
     node.replace(&key("a"), "canary", "elm").await.unwrap();
     assert!(node.stores("canary").await);
     let unfinished = node.dir().join("d-0.new");
-    let node = node
-        .restart(|| fs::write(unfinished, "canary").unwrap())
-        .await;
+    let node = node.restart(|| fs::write(unfinished, "canary").unwrap()).await;
     seconds(1).await;
     assert!(!node.stores("canary").await);
 }
@@ -154,10 +150,7 @@ async fn the_file_of_a_counter_does_not_grow_with_its_increments() {
                 objects.commit(key, &delta.unwrap())
             })
         };
-        node.drafting
-            .write(counter.clone(), increments)
-            .await
-            .unwrap();
+        node.drafting.write(counter.clone(), increments).await.unwrap();
         assert!(node.drafting.health().bytes < 100_000);
     }
 }
@@ -169,10 +162,7 @@ async fn objects_that_have_left_the_memory_are_read_again() {
     for name in (0..count).map(|number| format!("{number}")) {
         node.create(&key(&name), &long).await;
         for request in (0..20).map(|number| format!("{number}")) {
-            let keep = DraftChange::Keep {
-                request,
-                name: String::new(),
-            };
+            let keep = DraftChange::Keep { request, name: String::new() };
             node.change(&key(&name), "ada", keep).await;
         }
     }

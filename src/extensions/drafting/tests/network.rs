@@ -8,12 +8,12 @@ use std::sync::{Arc, Mutex, Weak};
 use std::time::Duration;
 
 use aegis_drafts::{
-    Actor, Crdt, Delta, DraftChange, DraftId, DraftState, DraftText, NewComment, NewDraft,
-    TextChange, TextEdit, Texts, Writer, draft,
+    Actor, Crdt, Delta, DraftChange, DraftId, DraftState, DraftText, NewComment, NewDraft, TextChange, TextEdit, Texts,
+    Writer, draft,
 };
 use aegis_ledger::{
-    Archive, ArchiveError, ErasureGround, ErasureRecord, ErasureState, ErasureSubject, LedgerTime,
-    LogIndex, Principal, Record as _, ScanOrder, Table,
+    Archive, ArchiveError, ErasureGround, ErasureRecord, ErasureState, ErasureSubject, LedgerTime, LogIndex, Principal,
+    Record as _, ScanOrder, Table,
 };
 use futures::FutureExt as _;
 use futures::future::BoxFuture;
@@ -75,18 +75,10 @@ impl DraftCluster for NetworkPort {
         nodes.filter(|id| *id != self.id).collect()
     }
 
-    fn call(
-        &self,
-        peer: u64,
-        message: Vec<u8>,
-        timeout: Duration,
-    ) -> BoxFuture<'_, Result<Vec<u8>, CallFailure>> {
+    fn call(&self, peer: u64, message: Vec<u8>, timeout: Duration) -> BoxFuture<'_, Result<Vec<u8>, CallFailure>> {
         let mut network = self.network.lock().unwrap();
         network.calls += 1;
-        let is_cut = network
-            .cut_off
-            .iter()
-            .any(|id| [self.id, peer].contains(id));
+        let is_cut = network.cut_off.iter().any(|id| [self.id, peer].contains(id));
         let node = network.nodes[&peer].upgrade().filter(|_| !is_cut);
         let is_older = network.older.contains(&peer);
         async move {
@@ -151,10 +143,7 @@ pub(super) fn start<const N: usize>() -> (Network, [DraftNode; N]) {
 }
 
 pub(super) fn actor(name: &str) -> Actor {
-    Actor {
-        agent: name.parse().unwrap(),
-        is_manager: false,
-    }
+    Actor { agent: name.parse().unwrap(), is_manager: false }
 }
 
 pub(super) fn key(name: &str) -> ObjectKey {
@@ -162,12 +151,7 @@ pub(super) fn key(name: &str) -> ObjectKey {
 }
 
 pub(super) fn comment(text: &str) -> NewComment {
-    NewComment {
-        request: text.to_owned(),
-        text: text.to_owned(),
-        reply_to: None,
-        place: None,
-    }
+    NewComment { request: text.to_owned(), text: text.to_owned(), reply_to: None, place: None }
 }
 
 /// An order that was given and carried out at this time.
@@ -192,11 +176,7 @@ pub(super) async fn seconds(count: u64) {
 impl DraftNode {
     fn start(id: u64, network: &Network, data: TempDir) -> Self {
         let erasures = Arc::new(Notify::new());
-        let port = NetworkPort {
-            id,
-            network: Arc::clone(network),
-            erasures: Arc::clone(&erasures),
-        };
+        let port = NetworkPort { id, network: Arc::clone(network), erasures: Arc::clone(&erasures) };
         let drafting = Drafting::new(data.path().join(FOLDER), Arc::new(port));
         let nodes = &mut network.lock().unwrap().nodes;
         nodes.insert(id, Arc::downgrade(&drafting));
@@ -255,10 +235,7 @@ impl DraftNode {
     pub(super) async fn create(&self, key: &ObjectKey, text: &str) -> usize {
         let new = NewDraft {
             owner: actor("ada").agent,
-            texts: Texts {
-                text: text.to_owned(),
-                ..Texts::default()
-            },
+            texts: Texts { text: text.to_owned(), ..Texts::default() },
             editors: Vec::new(),
             method: None,
             period_s: None,
@@ -267,12 +244,7 @@ impl DraftNode {
         created.await.unwrap()
     }
 
-    pub(super) async fn replace(
-        &self,
-        key: &ObjectKey,
-        old: &str,
-        new: &str,
-    ) -> Result<usize, DraftingError> {
+    pub(super) async fn replace(&self, key: &ObjectKey, old: &str, new: &str) -> Result<usize, DraftingError> {
         let (old, new) = (old.to_owned(), new.to_owned());
         self.write(key, |crdt, writer| {
             let edit = TextEdit {

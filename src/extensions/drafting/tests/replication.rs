@@ -66,9 +66,7 @@ async fn a_node_that_missed_changes_gets_them_with_the_next_push_or_fetch() {
     assert_eq!(one.replace(&a, "oak", "oak ash").await.unwrap(), 2);
     assert_eq!(two.text(&a).await.unwrap(), "oak ash");
     assert_eq!(two.text(&b).await, None);
-    let fetched = two
-        .drafting
-        .fetch_unless(&b, |it| DraftState::of(it).is_ok());
+    let fetched = two.drafting.fetch_unless(&b, |it| DraftState::of(it).is_ok());
     fetched.await.unwrap();
     assert_eq!(two.text(&b).await.unwrap(), "elm");
 }
@@ -122,8 +120,7 @@ async fn erased_comments_leave_all_files_even_if_they_arrive_after_the_order() {
     asked.await.unwrap();
 
     let ben = ErasureSubject::Agent(actor("ben").agent, None);
-    network.lock().unwrap().orders =
-        vec![order(ben, 5), order(ErasureSubject::Proposal(proposal), 5)];
+    network.lock().unwrap().orders = vec![order(ben, 5), order(ErasureSubject::Proposal(proposal), 5)];
     network.lock().unwrap().now_ms = 6;
     one.erasures.notify_one();
     seconds(2).await;
@@ -138,9 +135,7 @@ async fn erased_comments_leave_all_files_even_if_they_arrive_after_the_order() {
     }
     for node in &nodes {
         assert!(
-            !node.stores("canary").await
-                && node.stores("by-another").await
-                && node.stores("after-the-order").await
+            !node.stores("canary").await && node.stores("by-another").await && node.stores("after-the-order").await
         );
     }
 }
@@ -176,10 +171,7 @@ async fn a_restart_does_not_renew_the_rights_of_a_node_that_is_cut_off() {
     network.lock().unwrap().now_ms = 8 * DAY_MS;
     let node = node.restart(|| {}).await;
     seconds(10).await;
-    assert_eq!(
-        node.drafting.unconfirmed_for(),
-        Duration::from_millis(8 * DAY_MS)
-    );
+    assert_eq!(node.drafting.unconfirmed_for(), Duration::from_millis(8 * DAY_MS));
     network.lock().unwrap().cut_off.clear();
     seconds(10).await;
     assert_eq!(node.drafting.unconfirmed_for(), Duration::ZERO);

@@ -4,9 +4,7 @@ use std::collections::BTreeSet;
 use std::fs;
 
 use aegis_crypto::Digest;
-use aegis_drafts::{
-    DraftChange, DraftState, NoteId, Shared, SharedChange, SharedKind, Thread, Version,
-};
+use aegis_drafts::{DraftChange, DraftState, NoteId, Shared, SharedChange, SharedKind, Thread, Version};
 use aegis_ledger::{ErasureNo, ErasureRecord, ErasureState, ErasureSubject, Level, ProposalNo};
 use futures::TryStreamExt as _;
 use proptest::prelude::*;
@@ -16,10 +14,7 @@ use super::network::*;
 use crate::*;
 
 async fn submit(node: &DraftNode, name: &str, proposal: u64) {
-    let submitted = DraftChange::Submitted {
-        proposal: ProposalNo(proposal),
-        version: Version::default(),
-    };
+    let submitted = DraftChange::Submitted { proposal: ProposalNo(proposal), version: Version::default() };
     node.change(&key(name), "ada", submitted).await;
 }
 
@@ -89,8 +84,7 @@ async fn a_restore_leaves_out_what_was_deleted_or_erased_after_the_backup() {
     fs::write(&file, pieces.try_concat().await.unwrap()).unwrap();
     let backup = DraftsBackup::open(&file, cluster).unwrap();
 
-    node.change(&key("deleted"), "ada", DraftChange::Delete)
-        .await;
+    node.change(&key("deleted"), "ada", DraftChange::Delete).await;
     let shortened = key("shortened");
     node.replace(&shortened, "canary", "ash").await.unwrap();
     let remove = |crdt: &_, writer: &_| Shared::of(crdt).remove(writer, &actor("ada")).unwrap();
@@ -104,19 +98,14 @@ async fn a_restore_leaves_out_what_was_deleted_or_erased_after_the_backup() {
     submit(&node, "lost and erased", 13).await;
     submit(&node, "lost and ordered", 14).await;
     let done = |no| order(ErasureSubject::Proposal(ProposalNo(no)), 0);
-    let waiting = |no| ErasureRecord {
-        state: ErasureState::Waiting,
-        ..done(no)
-    };
+    let waiting = |no| ErasureRecord { state: ErasureState::Waiting, ..done(no) };
     let of_ben = order(ErasureSubject::Agent(actor("ben").agent, None), 0);
     let orders = [of_ben, waiting(1), done(2), done(13), waiting(14)];
     let orders: Vec<_> = (1..).map(ErasureNo).zip(orders).collect();
     let lost: BTreeSet<_> = (11..=14).map(ProposalNo).collect();
 
     let (mut listed, mut in_folder) = (DeletionList::default(), DeletionList::default());
-    listed
-        .add_lines(&lines_at(&node, Level::LATEST).await)
-        .unwrap();
+    listed.add_lines(&lines_at(&node, Level::LATEST).await).unwrap();
     let for_releases = lines_at(&node, Level::Six).await;
     assert!(!for_releases.contains(" cut ") && !for_releases.contains("shared-"));
     let mut of_plan = DeletionList::default();

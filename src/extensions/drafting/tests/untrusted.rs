@@ -18,10 +18,7 @@ fn history(objects: &mut Objects) -> Vec<Vec<u8>> {
     let (a, ada, writer) = (key("a"), actor("ada"), objects.writer());
     let new = NewDraft {
         owner: ada.agent.clone(),
-        texts: Texts {
-            text: "oak and elm".to_owned(),
-            ..Texts::default()
-        },
+        texts: Texts { text: "oak and elm".to_owned(), ..Texts::default() },
         editors: vec![actor("ben").agent],
         method: None,
         period_s: Some(60),
@@ -64,9 +61,7 @@ fn damage() -> impl Strategy<Value = ByteDamage> {
 
 fn damaged(mut bytes: Vec<u8>, (changes, cut): &ByteDamage) -> Vec<u8> {
     let len = bytes.len();
-    changes
-        .iter()
-        .for_each(|(at, byte)| bytes[at.index(len)] = *byte);
+    changes.iter().for_each(|(at, byte)| bytes[at.index(len)] = *byte);
     bytes.truncate(cut.map_or(len, |cut| cut.index(len)));
     bytes
 }

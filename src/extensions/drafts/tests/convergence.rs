@@ -31,22 +31,14 @@ pub(super) enum HistoryStep {
 }
 
 pub(super) fn steps(count_max: usize) -> impl Strategy<Value = Vec<(usize, HistoryStep)>> {
-    let edit = (
-        any::<Index>(),
-        any::<Index>(),
-        0..4_usize,
-        0..4_usize,
-        prop::bool::weighted(0.2),
-    );
-    let edit = edit.prop_map(
-        |(seen, at, delete, insert, is_suggestion)| HistoryStep::Edit {
-            seen,
-            at,
-            delete,
-            insert,
-            is_suggestion,
-        },
-    );
+    let edit = (any::<Index>(), any::<Index>(), 0..4_usize, 0..4_usize, prop::bool::weighted(0.2));
+    let edit = edit.prop_map(|(seen, at, delete, insert, is_suggestion)| HistoryStep::Edit {
+        seen,
+        at,
+        delete,
+        insert,
+        is_suggestion,
+    });
     let step = prop_oneof![
         10 => edit,
         2 => any::<Index>().prop_map(HistoryStep::Retry),
@@ -107,13 +99,7 @@ impl PlayedHistory {
     fn take(&mut self, index: usize, step: HistoryStep) {
         let node = &mut self.nodes[index];
         match step {
-            HistoryStep::Edit {
-                seen,
-                at,
-                delete,
-                insert,
-                is_suggestion,
-            } => {
+            HistoryStep::Edit { seen, at, delete, insert, is_suggestion } => {
                 let (base, text) = seen.get(&self.seen).clone();
                 let len = text.chars().count();
                 let at = at.index(len + 1);
@@ -122,12 +108,10 @@ impl PlayedHistory {
                 let splice = splice(at, delete.min(len - at), &insert);
                 self.edit(index, base, &text, splice, is_suggestion);
             }
-            HistoryStep::Retry(edit) if !self.edits.is_empty() => {
-                match node.edit("ada", edit.get(&self.edits)) {
-                    Ok((delta, _)) => self.messages.push(delta),
-                    Err(refusal) => assert_eq!(refusal, DraftRefusal::UnknownVersion),
-                }
-            }
+            HistoryStep::Retry(edit) if !self.edits.is_empty() => match node.edit("ada", edit.get(&self.edits)) {
+                Ok((delta, _)) => self.messages.push(delta),
+                Err(refusal) => assert_eq!(refusal, DraftRefusal::UnknownVersion),
+            },
             HistoryStep::Accept(chosen) if !self.suggested.is_empty() => {
                 let (id, typed) = chosen.get(&self.suggested).clone();
                 if self.change(index, DraftChange::Accept(id)) {
@@ -135,10 +119,7 @@ impl PlayedHistory {
                 }
             }
             HistoryStep::Reject(chosen) if !self.suggested.is_empty() => {
-                self.change(
-                    index,
-                    DraftChange::Reject(chosen.get(&self.suggested).0.clone()),
-                );
+                self.change(index, DraftChange::Reject(chosen.get(&self.suggested).0.clone()));
             }
             HistoryStep::Comment => {
                 let comment = comment(&self.count.to_string(), "Why?");
@@ -163,9 +144,7 @@ impl PlayedHistory {
                 assert!(matches!(merged, Ok(_) | Err(MergeError::Gap)), "{merged:?}");
             }
             HistoryStep::RepairFrom(other) => {
-                let delta = self.nodes[other]
-                    .crdt
-                    .delta_since(self.nodes[index].crdt.clock());
+                let delta = self.nodes[other].crdt.delta_since(self.nodes[index].crdt.clock());
                 self.nodes[index].merge(&delta).unwrap();
                 self.messages.push(delta);
             }
@@ -179,14 +158,7 @@ impl PlayedHistory {
         }
     }
 
-    fn edit(
-        &mut self,
-        index: usize,
-        base: Version,
-        text: &str,
-        splice: Splice,
-        is_suggestion: bool,
-    ) {
+    fn edit(&mut self, index: usize, base: Version, text: &str, splice: Splice, is_suggestion: bool) {
         let typed = TypedChars {
             inserted: splice.insert.chars().collect(),
             deleted: text.chars().skip(splice.at).take(splice.delete).collect(),
@@ -196,16 +168,11 @@ impl PlayedHistory {
         if own_text == text || !node.crdt.knows(&base) {
             return;
         }
-        let edit = TextEdit {
-            base,
-            request: self.count.to_string(),
-            ..node.request(TextChange::Splices(vec![splice]))
-        };
+        let edit =
+            TextEdit { base, request: self.count.to_string(), ..node.request(TextChange::Splices(vec![splice])) };
         if is_suggestion {
             let note = String::new();
-            let (delta, id) = node
-                .change("cy", DraftChange::Suggest { edit, note })
-                .unwrap();
+            let (delta, id) = node.change("cy", DraftChange::Suggest { edit, note }).unwrap();
             self.messages.push(delta);
             return self.suggested.push((id.unwrap(), typed));
         }
@@ -243,8 +210,7 @@ pub(super) fn shown(node: &TestNode) -> String {
 fn merged(states: &[&TestNode]) -> TestNode {
     let mut node = TestNode::new(0);
     for state in states {
-        node.merge(&Delta::decode(&state.whole_state()).unwrap())
-            .unwrap();
+        node.merge(&Delta::decode(&state.whole_state()).unwrap()).unwrap();
     }
     node
 }

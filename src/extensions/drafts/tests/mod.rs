@@ -14,10 +14,7 @@ use crate::*;
 
 /// `PROPTEST_CASES` sets the number of cases.
 fn seeded() -> Config {
-    Config {
-        rng_seed: RngSeed::Fixed(45),
-        ..Config::default()
-    }
+    Config { rng_seed: RngSeed::Fixed(45), ..Config::default() }
 }
 
 fn agent(name: &str) -> AgentId {
@@ -25,10 +22,7 @@ fn agent(name: &str) -> AgentId {
 }
 
 fn actor(name: &str) -> Actor {
-    Actor {
-        agent: agent(name),
-        is_manager: name == "manager",
-    }
+    Actor { agent: agent(name), is_manager: name == "manager" }
 }
 
 fn splice(at: usize, delete: usize, insert: &str) -> Splice {
@@ -45,12 +39,7 @@ fn spliced(text: &str, splices: &[Splice]) -> String {
 }
 
 fn comment(request: &str, text: &str) -> NewComment {
-    NewComment {
-        request: request.to_owned(),
-        text: text.to_owned(),
-        reply_to: None,
-        place: None,
-    }
+    NewComment { request: request.to_owned(), text: text.to_owned(), reply_to: None, place: None }
 }
 
 /// A replica of one object. Every delta passes through its encoding.
@@ -62,23 +51,14 @@ struct TestNode {
 
 impl TestNode {
     fn new(number: u8) -> Self {
-        Self {
-            crdt: Crdt::default(),
-            writer: Writer {
-                replica: ReplicaId::new([number; 8]),
-                now_ms: 1_000,
-            },
-        }
+        Self { crdt: Crdt::default(), writer: Writer { replica: ReplicaId::new([number; 8]), now_ms: 1_000 } }
     }
 
     /// Creates nodes that have the same draft, of which ada is the owner and ben an editor.
     fn with_draft<const COUNT: usize>(text: &str) -> [Self; COUNT] {
         let new = NewDraft {
             owner: agent("ada"),
-            texts: Texts {
-                text: text.to_owned(),
-                ..Texts::default()
-            },
+            texts: Texts { text: text.to_owned(), ..Texts::default() },
             editors: vec![agent("ben")],
             method: None,
             period_s: None,
@@ -104,8 +84,7 @@ impl TestNode {
     }
 
     fn repair_from(&mut self, other: &Self) -> Merged {
-        self.merge(&other.crdt.delta_since(self.crdt.clock()))
-            .unwrap()
+        self.merge(&other.crdt.delta_since(self.crdt.clock())).unwrap()
     }
 
     fn sync(&mut self, other: &mut Self) {
@@ -148,11 +127,7 @@ impl TestNode {
         self.edit("ada", &self.replacing(old, new)).map(drop)
     }
 
-    fn change(
-        &mut self,
-        name: &str,
-        change: DraftChange,
-    ) -> Result<(Delta, Option<NoteId>), DraftRefusal> {
+    fn change(&mut self, name: &str, change: DraftChange) -> Result<(Delta, Option<NoteId>), DraftRefusal> {
         let (delta, id) = self.draft().change(&self.writer, &actor(name), change)?;
         self.merge(&delta).unwrap();
         Ok((delta, id))

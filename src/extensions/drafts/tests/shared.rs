@@ -22,11 +22,7 @@ impl TestNode {
         Ok(())
     }
 
-    pub(super) fn change_shared(
-        &mut self,
-        request: usize,
-        change: SharedChange,
-    ) -> Result<Delta, DraftRefusal> {
+    pub(super) fn change_shared(&mut self, request: usize, change: SharedChange) -> Result<Delta, DraftRefusal> {
         let shared = Shared::of(&self.crdt);
         let delta = shared.change(&self.writer, &actor("ben"), &request.to_string(), change)?;
         self.merge(&delta).unwrap();
@@ -55,8 +51,7 @@ fn model(kind: SharedKind, log: &[ModelOperation], known: &BTreeSet<usize>) -> S
             SharedChange::Remove(_) => {}
             SharedChange::Add(item) => {
                 let removes = |(_, later): (_, &ModelOperation)| {
-                    matches!(&later.change, SharedChange::Remove(it) if it == item)
-                        && later.past.contains(&number)
+                    matches!(&later.change, SharedChange::Remove(it) if it == item) && later.past.contains(&number)
                 };
                 if !operations().any(removes) {
                     items.insert(item.clone());
@@ -118,8 +113,7 @@ fn a_counter_does_not_grow_with_its_increments() {
     let [mut node] = TestNode::with_shared(SharedKind::GCounter);
     let sizes = [0..1_000, 1_000..8_000].map(|requests| {
         for request in requests {
-            node.change_shared(request, SharedChange::Increment(1))
-                .unwrap();
+            node.change_shared(request, SharedChange::Increment(1)).unwrap();
         }
         node.whole_state().len()
     });
@@ -136,13 +130,7 @@ fn the_older_type_wins_a_name() {
     b.register(SharedKind::OrSet).unwrap();
     a.sync(&mut b);
     assert_eq!(a.value(), Some(SharedValue::Items(Vec::new())));
-    assert_eq!(
-        a.register(SharedKind::GCounter)
-            .unwrap_err()
-            .code()
-            .status(),
-        409
-    );
+    assert_eq!(a.register(SharedKind::GCounter).unwrap_err().code().status(), 409);
 }
 
 #[test]
@@ -163,23 +151,10 @@ fn a_name_that_is_used_again_starts_empty() {
 fn changes_that_do_not_fit_are_refused() {
     let [mut counter] = TestNode::with_shared(SharedKind::GCounter);
     for request in 0..2 {
-        counter
-            .change_shared(request, SharedChange::Increment(i64::MAX))
-            .unwrap();
+        counter.change_shared(request, SharedChange::Increment(i64::MAX)).unwrap();
     }
-    for change in [
-        SharedChange::Increment(-1),
-        SharedChange::Increment(2),
-        SharedChange::Add("a".into()),
-    ] {
-        assert_eq!(
-            counter
-                .change_shared(2, change)
-                .unwrap_err()
-                .code()
-                .status(),
-            422
-        );
+    for change in [SharedChange::Increment(-1), SharedChange::Increment(2), SharedChange::Add("a".into())] {
+        assert_eq!(counter.change_shared(2, change).unwrap_err().code().status(), 422);
     }
     let [mut set] = TestNode::with_shared(SharedKind::OrSet);
     let long = SharedChange::Add("x".repeat(limits::SET_ITEM_BYTES_MAX + 1));
@@ -190,10 +165,7 @@ fn changes_that_do_not_fit_are_refused() {
 fn a_repeated_write_never_beats_a_later_one() {
     let [mut a, mut behind] = TestNode::with_shared(SharedKind::LwwRegister);
     let mut write = |request, value: &str| {
-        let change = SharedChange::SetAt(
-            value.to_owned(),
-            Shared::of(&a.crdt).write_time_ms(&a.writer),
-        );
+        let change = SharedChange::SetAt(value.to_owned(), Shared::of(&a.crdt).write_time_ms(&a.writer));
         a.change_shared(request, change.clone()).unwrap();
         change
     };
@@ -210,15 +182,8 @@ fn a_repeated_write_never_beats_a_later_one() {
         node.change_shared(0, first.clone()).unwrap();
     }
     a.sync(&mut behind);
-    assert_eq!(
-        behind.value(),
-        Some(SharedValue::Register(Some("2".to_owned())))
-    );
+    assert_eq!(behind.value(), Some(SharedValue::Register(Some("2".to_owned()))));
 
-    a.change_shared(302, SharedChange::SetAt("3".to_owned(), u64::MAX))
-        .unwrap();
-    assert_eq!(
-        Shared::of(&a.crdt).write_time_ms(&a.writer),
-        a.writer.now_ms + 1
-    );
+    a.change_shared(302, SharedChange::SetAt("3".to_owned(), u64::MAX)).unwrap();
+    assert_eq!(Shared::of(&a.crdt).write_time_ms(&a.writer), a.writer.now_ms + 1);
 }

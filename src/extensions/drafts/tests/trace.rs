@@ -28,42 +28,25 @@ struct TraceTransaction {
 /// Otherwise it gets them when the author saw them. The last node only gets a repair from time to time.
 fn replay(trace: &EditingTrace, pushes: bool) -> Vec<TestNode> {
     let [first] = TestNode::with_draft("");
-    let mut nodes: Vec<_> = (1..)
-        .map(TestNode::new)
-        .take(trace.num_agents + 1)
-        .collect();
-    nodes
-        .iter_mut()
-        .for_each(|node| assert!(node.repair_from(&first).changed));
+    let mut nodes: Vec<_> = (1..).map(TestNode::new).take(trace.num_agents + 1).collect();
+    nodes.iter_mut().for_each(|node| assert!(node.repair_from(&first).changed));
     let mut versions: Vec<VersionVector> = Vec::new();
     let mut operations: Vec<Vec<Delta>> = vec![Vec::new(); trace.num_agents];
     for (number, transaction) in trace.txns.iter().enumerate() {
         let mut base = first.crdt.clock().clone();
-        transaction
-            .parents
-            .iter()
-            .for_each(|&parent| base.join(&versions[parent]));
+        transaction.parents.iter().for_each(|&parent| base.join(&versions[parent]));
         let replicas: Vec<_> = nodes.iter().map(|node| node.writer.replica).collect();
         let node = &mut nodes[transaction.agent];
         // An operation that depends on that of a third author applies in a later round.
-        for (sent, &replica) in operations
-            .iter()
-            .zip(&replicas)
-            .cycle()
-            .take(replicas.len().pow(2))
-        {
-            let [known, seen] =
-                [node.crdt.clock(), &base].map(|it| usize::try_from(it.count(replica)).unwrap());
+        for (sent, &replica) in operations.iter().zip(&replicas).cycle().take(replicas.len().pow(2)) {
+            let [known, seen] = [node.crdt.clock(), &base].map(|it| usize::try_from(it.count(replica)).unwrap());
             let due = &sent[known..if pushes { sent.len() } else { seen }];
             let merged = due.iter().try_for_each(|delta| node.merge(delta).map(drop));
             assert!(matches!(merged, Ok(()) | Err(MergeError::Gap)));
         }
         for (at, delete, insert) in &transaction.patches {
             let change = TextChange::Splices(vec![splice(*at, *delete, insert)]);
-            let edit = TextEdit {
-                base: base.into(),
-                ..node.request(change)
-            };
+            let edit = TextEdit { base: base.into(), ..node.request(change) };
             let (delta, own) = node.edit("ada", &edit).unwrap();
             operations[transaction.agent].push(delta);
             base = own.vector().clone();

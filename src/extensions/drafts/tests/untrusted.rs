@@ -11,16 +11,10 @@ use super::*;
 /// Merges anything that decodes. The node must then be unchanged, or remain able to work and to load its own file.
 fn receive(mut node: TestNode, bytes: &[u8]) {
     let before = node.whole_state();
-    if Delta::decode(bytes)
-        .and_then(|delta| node.crdt.merge(&delta))
-        .is_err()
-    {
+    if Delta::decode(bytes).and_then(|delta| node.crdt.merge(&delta)).is_err() {
         return assert_eq!(node.whole_state(), before);
     }
-    assert_eq!(
-        Shared::of(&node.crdt).value().is_some(),
-        Shared::of(&node.crdt).kind().is_some()
-    );
+    assert_eq!(Shared::of(&node.crdt).value().is_some(), Shared::of(&node.crdt).kind().is_some());
     if let Ok(draft) = DraftState::of(&node.crdt) {
         let (owner, suggestions) = (draft.owner().to_string(), draft.suggestions());
         for suggestion in suggestions {
@@ -94,10 +88,7 @@ fn ids_cannot_name_other_files() {
     let id = DraftId::derive(&agent("ada"), "1");
     assert_eq!(id.as_str().parse(), Ok(id));
     for text in ["", "d-", "d-../../../etc", "../x", "a/b", ".", "é"] {
-        assert!(
-            text.parse::<DraftId>().is_err() && text.parse::<NoteId>().is_err(),
-            "{text}"
-        );
+        assert!(text.parse::<DraftId>().is_err() && text.parse::<NoteId>().is_err(), "{text}");
     }
     for text in ["", "../x", "a/b", ".", "é", &"a".repeat(65)] {
         assert!(text.parse::<SharedName>().is_err(), "{text}");
@@ -109,34 +100,18 @@ fn ids_cannot_name_other_files() {
 fn the_encoding_is_stable() {
     let [mut node] = TestNode::with_draft("Buy two benches.");
     node.replace("two", "three").unwrap();
-    let range = TextRange {
-        field: DraftText::Text,
-        start: 0,
-        end: 3,
-    };
+    let range = TextRange { field: DraftText::Text, start: 0, end: 3 };
     let place = Some((node.crdt.version(), range));
     let suggestion = node.suggest("cy", "Buy", "Rent");
     let mut bytes = Vec::new();
     for change in [
-        DraftChange::Comment(NewComment {
-            place,
-            ..comment("1", "Why?")
-        }),
+        DraftChange::Comment(NewComment { place, ..comment("1", "Why?") }),
         DraftChange::Reject(suggestion),
         DraftChange::Support(true),
-        DraftChange::Settings {
-            method: Some("approval".into()),
-            period_s: Some(60),
-        },
-        DraftChange::Keep {
-            request: "1".into(),
-            name: "First".into(),
-        },
+        DraftChange::Settings { method: Some("approval".into()), period_s: Some(60) },
+        DraftChange::Keep { request: "1".into(), name: "First".into() },
         DraftChange::RenewJti,
-        DraftChange::Submitted {
-            proposal: aegis_ledger::ProposalNo(7),
-            version: node.crdt.version(),
-        },
+        DraftChange::Submitted { proposal: aegis_ledger::ProposalNo(7), version: node.crdt.version() },
     ] {
         bytes.extend(node.change("ada", change).unwrap().0.encode());
     }
@@ -149,15 +124,7 @@ fn the_encoding_is_stable() {
         let [mut node] = TestNode::with_shared(kind);
         node.change_shared(1, change).unwrap();
         bytes.extend(node.whole_state());
-        bytes.extend(
-            Shared::of(&node.crdt)
-                .remove(&node.writer, &actor("ada"))
-                .unwrap()
-                .encode(),
-        );
+        bytes.extend(Shared::of(&node.crdt).remove(&node.writer, &actor("ada")).unwrap().encode());
     }
-    assert_eq!(
-        Digest::of(bytes).to_string(),
-        "3a0b6f6f77af00df07e193388beba512802add05a6b752a6035ed090f3a6efa4"
-    );
+    assert_eq!(Digest::of(bytes).to_string(), "3a0b6f6f77af00df07e193388beba512802add05a6b752a6035ed090f3a6efa4");
 }

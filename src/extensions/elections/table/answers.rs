@@ -28,11 +28,9 @@ const DIFFERENT_MAX: u64 = 10;
 pub(super) fn is_beside_the_vote(column: &Column) -> bool {
     // The times of a meeting can be what people vote on.
     let is_choice = column.answers().nth(1).is_some() && is_mostly_repeated(column);
-    let has_times =
-        !column.is_empty() && !is_choice && column.examples.iter().all(|cell| is_time(cell));
+    let has_times = !column.is_empty() && !is_choice && column.examples.iter().all(|cell| is_time(cell));
     let has_addresses = column.identities.has_addresses();
-    let is_other =
-        bracketed(&column.heading).is_some_and(|(_, name)| has_word(name, &["other", "sonstiges"]));
+    let is_other = bracketed(&column.heading).is_some_and(|(_, name)| has_word(name, &["other", "sonstiges"]));
     column.is_id()
         || column.names_voters()
         || ((has_times || has_addresses) && !column.asks())
@@ -59,20 +57,13 @@ pub(super) fn find(table: &ElectionTable<'_>, taken: &BTreeSet<usize>) -> Vec<Ta
     let columns = table.open().filter(|column| !taken.contains(&column.at));
     let questions = columns.filter_map(|column| {
         let certainty = certainty(table, column)?;
-        Some(TableQuestion {
-            certainty,
-            ..of_column(column, table.options)
-        })
+        Some(TableQuestion { certainty, ..of_column(column, table.options) })
     });
     questions.collect()
 }
 
 fn certainty(table: &ElectionTable<'_>, column: &Column) -> Option<Certainty> {
-    if column.heading.is_empty()
-        || column.is_empty()
-        || is_beside_the_vote(column)
-        || may_be_weights(column)
-    {
+    if column.heading.is_empty() || column.is_empty() || is_beside_the_vote(column) || may_be_weights(column) {
         return None;
     }
     let items: Vec<&str> = match NameList::among_answers(column, false) {
@@ -80,11 +71,7 @@ fn certainty(table: &ElectionTable<'_>, column: &Column) -> Option<Certainty> {
         None => column.answers().collect(),
     };
     let different: BTreeSet<_> = items.iter().collect();
-    if different.len() > OPTIONS_MAX
-        || different
-            .iter()
-            .any(|item| item.chars().count() > NAME_CHARS_MAX)
-    {
+    if different.len() > OPTIONS_MAX || different.iter().any(|item| item.chars().count() > NAME_CHARS_MAX) {
         return None;
     }
     if !repeats(column) && items.len() == different.len() {
@@ -93,12 +80,10 @@ fn certainty(table: &ElectionTable<'_>, column: &Column) -> Option<Certainty> {
     }
     // Qualtrics can write the numbers of the answers instead of their texts.
     let is_asked = column.asks() || !column.code.is_empty();
-    Some(
-        match is_asked || (different.len() > 1 && column.texts > column.numbers) {
-            true => Certainty::Plain,
-            false => Certainty::Weak,
-        },
-    )
+    Some(match is_asked || (different.len() > 1 && column.texts > column.numbers) {
+        true => Certainty::Plain,
+        false => Certainty::Weak,
+    })
 }
 
 pub(super) fn of_column(column: &Column, options: &ReadOptions) -> TableQuestion {

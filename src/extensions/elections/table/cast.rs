@@ -38,19 +38,14 @@ pub(super) struct CellReading {
     pub(super) remarks: Vec<String>,
 }
 
-pub(super) fn election(
-    table: &ElectionTable<'_>,
-    reading: ChosenReading,
-) -> Result<Election, UncountableFile> {
+pub(super) fn election(table: &ElectionTable<'_>, reading: ChosenReading) -> Result<Election, UncountableFile> {
     let mut ballots = Ballots::new(table.options);
     ballots.add_empty_rows(table.skipped.empty);
     match &reading.cells.choices {
         Some(choices) => cast_names(table, &reading, choices, &mut ballots),
         None => cast_marks(table, &reading, &mut ballots),
     }?;
-    let ChosenReading {
-        question, cells, ..
-    } = reading;
+    let ChosenReading { question, cells, .. } = reading;
     ballots.allows_one = question.columns.len() == 1;
     ballots.remarks.file.extend(cells.remarks);
     let election = ballots.into_election(question.title, cells.candidates);
@@ -64,9 +59,7 @@ pub(super) fn election(
         program: source.head.program.map(FormProgram::name),
         cells: cells.content,
         meaning: cells.meaning,
-        columns: columns
-            .map(|column| title(&column.label()).unwrap_or_default())
-            .collect(),
+        columns: columns.map(|column| title(&column.label()).unwrap_or_default()).collect(),
         is_transposed: table.options.transposes == Some(true),
         rows_left_out: table.skipped.previews
             + table.skipped.unfinished
@@ -138,10 +131,7 @@ fn order_by_ranks(row: &SheetRow, columns: &[&Column], ranks: &mut Vec<MarkedRan
     for (option, column) in (0..).map(OptionNo).zip(columns) {
         let cell = row.cell(column.at);
         // `ranks::check_cells` has refused all other numbers.
-        match column
-            .rank(cell)
-            .and_then(|rank| usize::try_from(rank - 1).ok())
-        {
+        match column.rank(cell).and_then(|rank| usize::try_from(rank - 1).ok()) {
             Some(at) => ranks[at].mark(option),
             None if column.has_no_opinion && is_no_opinion(cell) => unjudged.mark(option),
             None => {}
@@ -151,18 +141,10 @@ fn order_by_ranks(row: &SheetRow, columns: &[&Column], ranks: &mut Vec<MarkedRan
 }
 
 /// Orders the candidates of a row by their scores. A 0 is like an empty cell, unless there are lower scores.
-fn order_by_scores(
-    row: &SheetRow,
-    columns: &[&Column],
-    ranks: &mut Vec<MarkedRank>,
-) -> Result<(), FileFault> {
+fn order_by_scores(row: &SheetRow, columns: &[&Column], ranks: &mut Vec<MarkedRank>) -> Result<(), FileFault> {
     let mut scores = Vec::with_capacity(columns.len());
     for (option, column) in (0..).map(OptionNo).zip(columns) {
-        scores.extend(
-            column
-                .score(row.cell(column.at))?
-                .map(|score| (score, option)),
-        );
+        scores.extend(column.score(row.cell(column.at))?.map(|score| (score, option)));
     }
     if scores.iter().all(|(score, _)| *score >= 0.0) {
         scores.retain(|(score, _)| *score > 0.0);
@@ -170,51 +152,26 @@ fn order_by_scores(
     scores.sort_unstable_by(|a, b| b.0.total_cmp(&a.0));
     let equal = scores.chunk_by(|a, b| a.0.total_cmp(&b.0).is_eq());
     ranks.clear();
-    ranks.extend(equal.map(|equal| {
-        equal
-            .iter()
-            .map(|(_, option)| *option)
-            .collect::<MarkedRank>()
-    }));
+    ranks.extend(equal.map(|equal| equal.iter().map(|(_, option)| *option).collect::<MarkedRank>()));
     Ok(())
 }
 
 /// Divides the weight of a row among its candidates. Each part is rounded down to nine decimals.
-fn divide(
-    row: &SheetRow,
-    columns: &[&Column],
-    mut voters: Weight,
-    ballots: &mut Ballots,
-) -> Result<(), FileFault> {
+fn divide(row: &SheetRow, columns: &[&Column], mut voters: Weight, ballots: &mut Ballots) -> Result<(), FileFault> {
     let mut parts = Vec::new();
     for (option, column) in (0..).map(OptionNo).zip(columns) {
         let cell = row.cell(column.at);
-        let part = if is_unranked(cell) {
-            0
-        } else {
-            amount("a share", cell, None)?
-        };
+        let part = if is_unranked(cell) { 0 } else { amount("a share", cell, None)? };
         parts.extend((part > 0).then_some((option, part)));
     }
-    let (power, whole) = (
-        voters.power,
-        parts.iter().map(|(_, part)| part).sum::<u128>(),
-    );
+    let (power, whole) = (voters.power, parts.iter().map(|(_, part)| part).sum::<u128>());
     if parts.is_empty() {
         ballots.cast(voters, &[]);
     }
     for (option, part) in parts {
-        let power = (BigUint::from(power) * part / whole)
-            .try_into()
-            .expect("a part is at most the whole");
+        let power = (BigUint::from(power) * part / whole).try_into().expect("a part is at most the whole");
         // The voters count once, with their first part.
-        ballots.cast(
-            Weight {
-                power,
-                heads: std::mem::take(&mut voters.heads),
-            },
-            &[option.into()],
-        );
+        ballots.cast(Weight { power, heads: std::mem::take(&mut voters.heads) }, &[option.into()]);
     }
     Ok(())
 }

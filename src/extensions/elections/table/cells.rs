@@ -25,18 +25,9 @@ const UNRANKED: [&str; 16] = [
     "(blank)",
 ];
 /// Cells that mean the same in place of a rank. In place of a name, they can also be an option.
-const EMPTY_OR_OPTION: [&str; 7] = [
-    "na",
-    "nan",
-    "null",
-    "none",
-    "blank",
-    "abstain",
-    "abstention",
-];
-pub(super) const TICKED: [&str; 12] = [
-    "x", "ok", "✓", "✔", "☑", "✅", "true", "wahr", "on", "checked", "selected", "approve",
-];
+const EMPTY_OR_OPTION: [&str; 7] = ["na", "nan", "null", "none", "blank", "abstain", "abstention"];
+pub(super) const TICKED: [&str; 12] =
+    ["x", "ok", "✓", "✔", "☑", "✅", "true", "wahr", "on", "checked", "selected", "approve"];
 pub(super) const UNTICKED: [&str; 6] = ["☐", "false", "falsch", "off", "unchecked", "not selected"];
 /// These are also the answers to a motion.
 pub(super) const YES: [&str; 7] = ["yes", "y", "ja", "oui", "sí", "si", "sim"];
@@ -68,19 +59,12 @@ pub(super) fn is_time(cell: &str) -> bool {
 
 /// Whether a text has a date or a time of day, like `4 March 2027` or `10:00`.
 pub(super) fn is_date(text: &str) -> bool {
-    text.split(|char: char| !char.is_ascii_digit())
-        .filter(|digits| !digits.is_empty())
-        .count()
-        > 1
+    text.split(|char: char| !char.is_ascii_digit()).filter(|digits| !digits.is_empty()).count() > 1
 }
 
 pub(super) fn is_address(cell: &str) -> bool {
     let is_wallet = cell.len() >= 42 && cell.starts_with("0x");
-    is_wallet
-        || (cell.contains('@')
-            && cell.contains('.')
-            && !cell.starts_with('@')
-            && !cell.contains(' '))
+    is_wallet || (cell.contains('@') && cell.contains('.') && !cell.starts_with('@') && !cell.contains(' '))
 }
 
 /// Whether a cell has a number, a tick, or a word for no tick.

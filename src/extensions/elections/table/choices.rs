@@ -16,10 +16,7 @@ use crate::fault::{FileFault, UncountableFile, quoted};
 pub(super) const CELLS_MAX: usize = 4_096;
 /// The most choices of a ballot.
 pub(super) const CHOICES_MAX: usize = 256;
-pub(super) const TOO_MANY_CHOICES: FileFault = FileFault::TooMany {
-    what: "choices on a ballot",
-    most: CHOICES_MAX,
-};
+pub(super) const TOO_MANY_CHOICES: FileFault = FileFault::TooMany { what: "choices on a ballot", most: CHOICES_MAX };
 
 pub(super) struct NamedChoices {
     pub(super) reader: ChoiceReader,
@@ -34,10 +31,7 @@ pub(super) struct ChoiceReader {
 }
 
 impl ChoiceReader {
-    pub(super) fn new(
-        table: &ElectionTable<'_>,
-        question: &TableQuestion,
-    ) -> Result<Self, UncountableFile> {
+    pub(super) fn new(table: &ElectionTable<'_>, question: &TableQuestion) -> Result<Self, UncountableFile> {
         let (columns, cells) = (question.columns.clone(), table.options.cells);
         let list = match question.layout {
             QuestionLayout::List(list) if cells != Some(CellContent::Choices) => Some(list),
@@ -59,11 +53,7 @@ impl ChoiceReader {
                 return Err(unclear_lists(question).at(table.head));
             }
         }
-        Ok(Self {
-            columns,
-            list,
-            commas,
-        })
+        Ok(Self { columns, list, commas })
     }
 
     /// Returns the choices of a row, the best first.
@@ -71,14 +61,8 @@ impl ChoiceReader {
         let cells = self.columns.iter().map(|at| row.cell(*at));
         let mut choices = Vec::with_capacity(OPTIONS_MAX);
         match (&self.commas, self.list) {
-            (Some(commas), _) => choices.extend(
-                commas
-                    .items(row.cell(self.columns[0]))
-                    .take(CHOICES_MAX + 1),
-            ),
-            (None, Some(list)) => {
-                choices.extend(list.items(row.cell(self.columns[0])).take(CHOICES_MAX + 1))
-            }
+            (Some(commas), _) => choices.extend(commas.items(row.cell(self.columns[0])).take(CHOICES_MAX + 1)),
+            (None, Some(list)) => choices.extend(list.items(row.cell(self.columns[0])).take(CHOICES_MAX + 1)),
             (None, None) => choices.extend(cells),
         }
         if choices.len() > CHOICES_MAX {
@@ -89,10 +73,7 @@ impl ChoiceReader {
 }
 
 pub(super) fn unclear_lists(question: &TableQuestion) -> FileFault {
-    FileFault::UnclearLists {
-        column: quoted(&question.name),
-    }
-    .or_cells(&[
+    FileFault::UnclearLists { column: quoted(&question.name) }.or_cells(&[
         CellContent::Approvals,
         CellContent::Ranks,
         CellContent::Choices,

@@ -4,8 +4,7 @@ use aegis_spreadsheets::HeadingKind;
 use hashbrown::HashMap;
 
 use super::cells::{
-    NO, TICKED, UNTICKED, YES, is_address, is_among, is_empty_or_option, is_no_opinion, is_time,
-    is_unranked,
+    NO, TICKED, UNTICKED, YES, is_address, is_among, is_empty_or_option, is_no_opinion, is_time, is_unranked,
 };
 use super::form::FormHeading;
 use super::heading::{bracketed, has_word, letters, names_choice, numbered, rank};
@@ -40,18 +39,8 @@ const IDS: [&str; 17] = [
     "timestamp",
 ];
 /// Words in headings of columns that say who has voted. Candidates can be voters too.
-const VOTER_WORDS: [&str; 10] = [
-    "email",
-    "mail",
-    "address",
-    "id",
-    "name",
-    "voter",
-    "member",
-    "respondent",
-    "user",
-    "username",
-];
+const VOTER_WORDS: [&str; 10] =
+    ["email", "mail", "address", "id", "name", "voter", "member", "respondent", "user", "username"];
 
 /// What the user or a heading says about a column.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -158,8 +147,7 @@ pub(super) struct Cell {
 }
 
 fn number(text: &str) -> Option<f64> {
-    let has_digit =
-        !text.starts_with(char::is_alphabetic) && text.bytes().any(|byte| byte.is_ascii_digit());
+    let has_digit = !text.starts_with(char::is_alphabetic) && text.bytes().any(|byte| byte.is_ascii_digit());
     let number = has_digit.then(|| text.replace(',', ".").parse::<f64>());
     number?.ok().filter(|number| number.is_finite())
 }
@@ -169,13 +157,8 @@ impl Column {
         Self {
             at,
             code,
-            role: if is_own {
-                ColumnRole::Form
-            } else {
-                ColumnRole::Open
-            },
-            is_in_grid: bracketed(&text)
-                .is_some_and(|(_, name)| !names_choice(name) && rank(name).is_none()),
+            role: if is_own { ColumnRole::Form } else { ColumnRole::Open },
+            is_in_grid: bracketed(&text).is_some_and(|(_, name)| !names_choice(name) && rank(name).is_none()),
             identities: Identities::of(&text),
             letters: letters(&text),
             heading: text.replace('\n', " "),
@@ -203,10 +186,7 @@ impl Column {
             self.identities.add(text, line);
         }
         self.sum += number.unwrap_or(0.0);
-        let cell = || Cell {
-            line,
-            text: quoted(text),
-        };
+        let cell = || Cell { line, text: quoted(text) };
         let (before, steps) = self.steps;
         let is_step = found.is_some() && before.and_then(|before| before.checked_add(1)) == found;
         self.steps = (found, steps + u64::from(is_step));
@@ -214,11 +194,7 @@ impl Column {
             Some(rank) if rank > 0 => {
                 self.numbers += 1;
                 self.firsts += u64::from(rank == 1);
-                if self
-                    .greatest
-                    .as_ref()
-                    .is_none_or(|(greatest, _)| rank > *greatest)
-                {
+                if self.greatest.as_ref().is_none_or(|(greatest, _)| rank > *greatest) {
                     self.greatest = Some((rank, cell()));
                 }
             }
@@ -239,9 +215,7 @@ impl Column {
         if kind == CellKind::Unranked {
             self.has_no_opinion |= is_no_opinion(text);
             self.unranked.get_or_insert_with(|| text.to_owned());
-        } else if self.examples.len() < EXAMPLES_MAX
-            && !self.examples.iter().any(|known| known == text)
-        {
+        } else if self.examples.len() < EXAMPLES_MAX && !self.examples.iter().any(|known| known == text) {
             self.examples.push(text.to_owned());
         }
         if self.kinds.len() < KINDS_MAX {
@@ -271,23 +245,12 @@ impl Column {
         }
     }
 
-    pub(super) fn odd_cell(
-        &self,
-        text: &str,
-        expected: &'static str,
-        hint: &'static str,
-    ) -> FileFault {
-        FileFault::Cell {
-            column: self.label(),
-            found: quoted(text),
-            expected,
-            hint,
-        }
-        .or_any(
-            (text == "0" || self.number(text).is_none())
-                .then(|| ReadFlag::Replace(text.to_owned(), String::new())),
-        )
-        .or([ReadFlag::Ignore(self.reference())])
+    pub(super) fn odd_cell(&self, text: &str, expected: &'static str, hint: &'static str) -> FileFault {
+        FileFault::Cell { column: self.label(), found: quoted(text), expected, hint }
+            .or_any(
+                (text == "0" || self.number(text).is_none()).then(|| ReadFlag::Replace(text.to_owned(), String::new())),
+            )
+            .or([ReadFlag::Ignore(self.reference())])
     }
 
     pub(super) fn number(&self, text: &str) -> Option<f64> {
@@ -296,11 +259,7 @@ impl Column {
 
     /// Counts the cells that meet a condition, among the first different ones.
     pub(super) fn count(&self, holds: impl Fn(&str) -> bool) -> u32 {
-        self.kinds
-            .iter()
-            .filter(|(text, _)| holds(text))
-            .map(|(_, (_, count))| count)
-            .sum()
+        self.kinds.iter().filter(|(text, _)| holds(text)).map(|(_, (_, count))| count).sum()
     }
 
     /// The text by which an option names this column and no other.
@@ -316,18 +275,13 @@ impl Column {
         match self.identities.kind {
             None | Some(HeadingKind::Person) => false,
             Some(HeadingKind::Account | HeadingKind::Token) => true,
-            Some(_) => {
-                self.is_empty() || self.is_serial() || (self.firsts == 0 && !has_ticks(self))
-            }
+            Some(_) => self.is_empty() || self.is_serial() || (self.firsts == 0 && !has_ticks(self)),
         }
     }
 
     /// The first different cells that say something, in no order.
     pub(super) fn answers(&self) -> impl Iterator<Item = &str> + Clone {
-        let kinds = self
-            .kinds
-            .iter()
-            .filter(|(_, (kind, _))| *kind != CellKind::Unranked);
+        let kinds = self.kinds.iter().filter(|(_, (kind, _))| *kind != CellKind::Unranked);
         kinds.map(|(text, _)| &**text)
     }
 
@@ -382,18 +336,12 @@ impl Column {
 pub(super) fn tick(column: &Column, cell: &str) -> Option<bool> {
     match rank(cell) {
         Some(number) => (number <= 1).then_some(number == 1),
-        None if cell == column.name() || is_among(cell, &TICKED) || is_among(cell, &YES) => {
-            Some(true)
-        }
-        None => {
-            (is_unranked(cell) || is_among(cell, &UNTICKED) || is_among(cell, &NO)).then_some(false)
-        }
+        None if cell == column.name() || is_among(cell, &TICKED) || is_among(cell, &YES) => Some(true),
+        None => (is_unranked(cell) || is_among(cell, &UNTICKED) || is_among(cell, &NO)).then_some(false),
     }
 }
 
 pub(super) fn has_ticks(column: &Column) -> bool {
     let has_abstentions = column.unranked.as_deref().is_some_and(is_empty_or_option);
-    !has_abstentions
-        && !column.has_no_opinion
-        && column.answers().all(|cell| tick(column, cell).is_some())
+    !has_abstentions && !column.has_no_opinion && column.answers().all(|cell| tick(column, cell).is_some())
 }

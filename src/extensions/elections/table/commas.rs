@@ -25,22 +25,16 @@ pub(super) struct InnerCommas {
 /// Whether the text after a comma seems to be the rest of a sentence or of a name.
 pub(super) fn goes_on(before: &str, after: &str) -> bool {
     let is_lower = |text: &str| text.starts_with(char::is_lowercase);
-    (is_lower(after) && !is_lower(before))
-        || ["Jr", "Sr", "Inc", "Ltd"].contains(&after.trim_end_matches('.'))
+    (is_lower(after) && !is_lower(before)) || ["Jr", "Sr", "Inc", "Ltd"].contains(&after.trim_end_matches('.'))
 }
 
 /// Whether different answers have the same part after a comma, as those to check boxes do: `Ann, Cy` and `Ben, Cy`.
 pub(super) fn share_a_part(answers: &[String]) -> bool {
     let mut later = BTreeSet::new();
     let pairs = || {
-        answers
-            .iter()
-            .filter_map(|answer| answer.split_once(','))
-            .filter(|(first, rest)| !goes_on(first, rest.trim()))
+        answers.iter().filter_map(|answer| answer.split_once(',')).filter(|(first, rest)| !goes_on(first, rest.trim()))
     };
-    pairs()
-        .flat_map(|(_, rest)| rest.split(','))
-        .any(|part| !later.insert(part.trim()))
+    pairs().flat_map(|(_, rest)| rest.split(',')).any(|part| !later.insert(part.trim()))
         || pairs().any(|(first, _)| later.contains(first.trim()))
 }
 
@@ -54,11 +48,7 @@ impl CommaParts {
         let mut before = parts.next().unwrap_or_default();
         insert(&mut self.starts, before);
         for part in parts {
-            if !self
-                .next
-                .get(before)
-                .is_some_and(|next| next.contains(part))
-            {
+            if !self.next.get(before).is_some_and(|next| next.contains(part)) {
                 insert(self.next.entry(before.to_owned()).or_default(), part);
                 self.pairs += 1;
             }
@@ -72,19 +62,13 @@ impl CommaParts {
     }
 
     pub(super) fn settle(self) -> InnerCommas {
-        let Self {
-            mut starts,
-            mut ends,
-            mut next,
-            ..
-        } = self;
+        let Self { mut starts, mut ends, mut next, .. } = self;
         let mut has_lists = false;
         loop {
             let mut has_changed = false;
             for (before, following) in &mut next {
                 following.retain(|after| {
-                    let separates = starts.contains(after)
-                        || (ends.contains(before) && !goes_on(before, after));
+                    let separates = starts.contains(after) || (ends.contains(before) && !goes_on(before, after));
                     if separates {
                         insert(&mut ends, before);
                         insert(&mut starts, after);
@@ -118,8 +102,6 @@ impl InnerCommas {
     }
 
     fn joins(&self, before: &str, after: &str) -> bool {
-        self.next
-            .get(before.trim())
-            .is_some_and(|next| next.contains(after.trim()))
+        self.next.get(before.trim()).is_some_and(|next| next.contains(after.trim()))
     }
 }

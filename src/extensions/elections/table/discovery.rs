@@ -21,40 +21,20 @@ pub(super) fn find(table: &ElectionTable<'_>) -> Result<Vec<TableQuestion>, File
     let taken = columns_of(&questions);
     // Numbers in the question of a grid are no places.
     let is_ranked = |column: &Column| column.is_in_grid && column.numbers > column.texts;
-    let headings = table
-        .open()
-        .filter(|column| !taken.contains(&column.at) && !is_ranked(column));
+    let headings = table.open().filter(|column| !taken.contains(&column.at) && !is_ranked(column));
     let series = ChoiceColumns::find(headings.map(|column| (column.at, column.heading.as_str())));
     let (said, unsaid): (Vec<_>, Vec<_>) = series.iter().partition(|series| series.are_said());
-    questions.extend(
-        said.into_iter()
-            .filter_map(|series| of_series(table, series)),
-    );
+    questions.extend(said.into_iter().filter_map(|series| of_series(table, series)));
     let mut taken = columns_of(&questions);
-    let lists = table
-        .open()
-        .filter(|column| !taken.contains(&column.at))
-        .filter_map(|column| {
-            let (list, is_certain) = NameList::of(column)
-                .filter(|(list, _)| list.is_complete || !is_beside_the_vote(column))?;
-            let certainty = if is_certain {
-                Certainty::Certain
-            } else {
-                Certainty::Possible
-            };
-            Some(TableQuestion::new(
-                &column.label(),
-                QuestionLayout::List(list),
-                vec![column.at],
-                certainty,
-            ))
-        });
+    let lists = table.open().filter(|column| !taken.contains(&column.at)).filter_map(|column| {
+        let (list, is_certain) =
+            NameList::of(column).filter(|(list, _)| list.is_complete || !is_beside_the_vote(column))?;
+        let certainty = if is_certain { Certainty::Certain } else { Certainty::Possible };
+        Some(TableQuestion::new(&column.label(), QuestionLayout::List(list), vec![column.at], certainty))
+    });
     questions.extend(lists);
     taken = columns_of(&questions);
-    for series in unsaid
-        .into_iter()
-        .filter(|series| series.columns.iter().all(|at| !taken.contains(at)))
-    {
+    for series in unsaid.into_iter().filter(|series| series.columns.iter().all(|at| !taken.contains(at))) {
         let question = of_series(table, series);
         let mut columns = series.columns.iter().map(|at| &table.columns[*at]);
         let is_unsaid = question.is_none() && table.options.cells.is_none();
@@ -66,18 +46,11 @@ pub(super) fn find(table: &ElectionTable<'_>) -> Result<Vec<TableQuestion>, File
         };
         let columns = table.pick(&question.columns);
         if is_ranking(table, &question) {
-            questions.push(TableQuestion {
-                is_numbered: true,
-                ..question
-            });
+            questions.push(TableQuestion { is_numbered: true, ..question });
         } else if !columns.iter().any(|it| is_beside_the_vote(it))
-            && !columns
-                .iter()
-                .all(|it| it.is_empty() || ticks::has_signs(it))
+            && !columns.iter().all(|it| it.is_empty() || ticks::has_signs(it))
         {
-            let columns = columns
-                .into_iter()
-                .filter(|column| column.texts > column.numbers);
+            let columns = columns.into_iter().filter(|column| column.texts > column.numbers);
             questions.extend(columns.map(|column| TableQuestion {
                 certainty: Certainty::Possible,
                 ..answers::of_column(column, table.options)
@@ -88,18 +61,14 @@ pub(super) fn find(table: &ElectionTable<'_>) -> Result<Vec<TableQuestion>, File
     questions.extend(grids(table, &taken));
     questions.extend(ticks::find(table, &columns_of(&questions)));
     taken = columns_of(&questions);
-    if !questions.iter().any(|question| {
-        question.layout == QuestionLayout::Grid && question.certainty == Certainty::Certain
-    }) {
+    if !questions
+        .iter()
+        .any(|question| question.layout == QuestionLayout::Grid && question.certainty == Certainty::Certain)
+    {
         questions.extend(of_plain_ranks(table, &taken));
     }
     questions.extend(answers::find(table, &columns_of(&questions)));
-    questions.sort_by_key(|question| {
-        (
-            Reverse(question.certainty),
-            question.columns.iter().min().copied(),
-        )
-    });
+    questions.sort_by_key(|question| (Reverse(question.certainty), question.columns.iter().min().copied()));
     Ok(questions)
 }
 
@@ -108,28 +77,15 @@ fn of_points(table: &ElectionTable<'_>) -> Vec<TableQuestion> {
     let mut groups = BTreeMap::<_, Vec<_>>::new();
     for column in table.open().filter(|column| column.texts >= column.numbers) {
         if let Some((points, question)) = points(&column.heading) {
-            groups
-                .entry(question)
-                .or_default()
-                .push((Reverse(points), column));
+            groups.entry(question).or_default().push((Reverse(points), column));
         }
     }
     let questions = groups.into_values().filter_map(|mut columns| {
         columns.sort_by_key(|(points, _)| *points);
-        let are_different =
-            columns.len() > 1 && columns.windows(2).all(|pair| pair[0].0 != pair[1].0);
-        let (first, positions) = (
-            columns[0].1,
-            columns.iter().map(|(_, column)| column.at).collect(),
-        );
-        (are_different && first.texts > 0).then(|| {
-            TableQuestion::new(
-                &first.heading,
-                QuestionLayout::Points,
-                positions,
-                Certainty::Certain,
-            )
-        })
+        let are_different = columns.len() > 1 && columns.windows(2).all(|pair| pair[0].0 != pair[1].0);
+        let (first, positions) = (columns[0].1, columns.iter().map(|(_, column)| column.at).collect());
+        (are_different && first.texts > 0)
+            .then(|| TableQuestion::new(&first.heading, QuestionLayout::Points, positions, Certainty::Certain))
     });
     questions.collect()
 }
@@ -140,22 +96,14 @@ fn is_ranking(table: &ElectionTable<'_>, question: &TableQuestion) -> bool {
     let columns = table.pick(&question.columns);
     let names = BTreeSet::from_iter(columns.iter().flat_map(|it| it.answers()));
     // Two answers are more likely those to motions.
-    let tolerated = if names.len() > 2 {
-        table.sample.len() / 10
-    } else {
-        0
-    };
+    let tolerated = if names.len() > 2 { table.sample.len() / 10 } else { 0 };
     (names.len() > 2 && table.options.cells.is_some())
         || columns[0].numbers > columns[0].texts
         || (question.certainty == Certainty::Certain && repeating + skipping <= tolerated)
 }
 
 fn columns_of(questions: &[TableQuestion]) -> BTreeSet<usize> {
-    questions
-        .iter()
-        .flat_map(|question| &question.columns)
-        .copied()
-        .collect()
+    questions.iter().flat_map(|question| &question.columns).copied().collect()
 }
 
 /// Returns the question of numbered headings, unless their cells are ranks or ticks.
@@ -168,42 +116,22 @@ fn of_series(table: &ElectionTable<'_>, series: &ChoiceColumns) -> Option<TableQ
         true => table.options.cells == Some(CellContent::Approvals),
         false => table.options.wants_approvals() || !table.options.candidates.is_empty(),
     };
-    let has_ticks = wants_ticks
-        && columns
-            .iter()
-            .all(|it| has_ticks(it) || ticks::has_marks(it));
+    let has_ticks = wants_ticks && columns.iter().all(|it| has_ticks(it) || ticks::has_marks(it));
     if has_ticks || (texts <= numbers && !(numbers > 0 && has_choices)) {
         return None;
     }
     let certainty = match columns.as_slice() {
         [_] if series.are_said() => Certainty::Likely,
         [_, _, ..] if series.are_said() => Certainty::Certain,
-        [first, second, ..]
-            if first
-                .examples
-                .iter()
-                .any(|name| second.examples.contains(name)) =>
-        {
-            Certainty::Certain
-        }
+        [first, second, ..] if first.examples.iter().any(|name| second.examples.contains(name)) => Certainty::Certain,
         _ => Certainty::Possible,
     };
     let (heading, mut positions) = (&columns.first()?.heading, series.columns.clone());
     if !series.are_said() && direction(heading) == Some(BestNumber::Highest) {
         positions.reverse();
-        return Some(TableQuestion::new(
-            heading,
-            QuestionLayout::Points,
-            positions,
-            certainty,
-        ));
+        return Some(TableQuestion::new(heading, QuestionLayout::Points, positions, certainty));
     }
-    Some(TableQuestion::new(
-        heading,
-        QuestionLayout::Places,
-        positions,
-        certainty,
-    ))
+    Some(TableQuestion::new(heading, QuestionLayout::Places, positions, certainty))
 }
 
 /// Finds the columns of ranks whose headings begin with the same question: `Chair [Ann]`, `Chair - Ann`.
@@ -215,35 +143,22 @@ fn grids(table: &ElectionTable<'_>, taken: &BTreeSet<usize>) -> Vec<TableQuestio
                 groups.entry(question).or_default().push(column);
             }
         }
-        groups.retain(|_, columns| {
-            columns.len() > 1 && columns.iter().any(|column| column.greatest.is_some())
-        });
+        groups.retain(|_, columns| columns.len() > 1 && columns.iter().any(|column| column.greatest.is_some()));
         groups
     };
     let mut groups = grouped(|heading| Some(bracketed(heading)?.0));
     if groups.is_empty() {
         // Names can have a dash too, but in one question most ballots do not have several first ranks.
         groups = grouped(|heading| Some(heading.rsplit_once(" - ")?.0));
-        groups.retain(|_, columns| {
-            columns.iter().map(|column| column.firsts).sum::<u64>() * 2 > table.rows
-        });
+        groups.retain(|_, columns| columns.iter().map(|column| column.firsts).sum::<u64>() * 2 > table.rows);
         if groups.len() == 1 {
             groups.clear();
         }
     }
     let questions = groups.into_iter().map(|(name, mut columns)| {
         columns.retain(|column| column.numbers > 0 || !is_beside_the_vote(column));
-        let certainty = if asks_for_ratings(name) {
-            Certainty::Possible
-        } else {
-            Certainty::Certain
-        };
-        TableQuestion::new(
-            name,
-            QuestionLayout::Grid,
-            columns.iter().map(|column| column.at).collect(),
-            certainty,
-        )
+        let certainty = if asks_for_ratings(name) { Certainty::Possible } else { Certainty::Certain };
+        TableQuestion::new(name, QuestionLayout::Grid, columns.iter().map(|column| column.at).collect(), certainty)
     });
     questions.collect()
 }
@@ -257,20 +172,10 @@ fn of_plain_ranks(table: &ElectionTable<'_>, taken: &BTreeSet<usize>) -> Option<
     let mut columns: Vec<_> = columns.collect();
     // A heading with a question mark is a question of its own, unless its numbers can be ranks among the others.
     if !ranks::are_rankings(table, &columns) {
-        let is_asked = |column: &Column| {
-            column.role == ColumnRole::Open && (column.asks() || !column.code.is_empty())
-        };
-        let (all, plain) = (
-            columns.len() as u64,
-            columns.iter().filter(|column| !is_asked(column)).count(),
-        );
-        let fits = |column: &Column| {
-            column.odd.is_none()
-                && column
-                    .greatest
-                    .as_ref()
-                    .is_some_and(|(rank, _)| *rank <= all)
-        };
+        let is_asked = |column: &Column| column.role == ColumnRole::Open && (column.asks() || !column.code.is_empty());
+        let (all, plain) = (columns.len() as u64, columns.iter().filter(|column| !is_asked(column)).count());
+        let fits =
+            |column: &Column| column.odd.is_none() && column.greatest.as_ref().is_some_and(|(rank, _)| *rank <= all);
         columns.retain(|column| !is_asked(column) || (plain > 1 && fits(column)));
     }
     let ranked: Vec<_> = columns.iter().filter(|column| column.numbers > 0).collect();
@@ -278,17 +183,10 @@ fn of_plain_ranks(table: &ElectionTable<'_>, taken: &BTreeSet<usize>) -> Option<
     let certainty = match ranked.len() {
         2.. if firsts * 2 > table.rows => Certainty::Likely,
         2.. if firsts > 0 => Certainty::Plausible,
-        1.. if taken.is_empty() && (columns.len() > 1 || table.open().any(ranks::is_doubtful)) => {
-            Certainty::Possible
-        }
+        1.. if taken.is_empty() && (columns.len() > 1 || table.open().any(ranks::is_doubtful)) => Certainty::Possible,
         _ => return None,
     };
     let names = listed(ranked.iter().map(|column| quoted(&column.label())));
     let positions = columns.iter().map(|column| column.at).collect();
-    Some(TableQuestion::new(
-        &names,
-        QuestionLayout::Ranks,
-        positions,
-        certainty,
-    ))
+    Some(TableQuestion::new(&names, QuestionLayout::Ranks, positions, certainty))
 }

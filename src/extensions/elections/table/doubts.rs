@@ -26,23 +26,17 @@ pub(super) fn about(table: &ElectionTable<'_>, reading: &ChosenReading) -> Vec<R
     doubts.extend(unordered_choices(table, reading));
     doubts.extend(named_column(table, reading, &columns));
     doubts.extend(crosses(table, reading, &columns));
-    let doubts = doubts.into_iter().map(|(flag, fault)| ReadingDoubt {
-        other: vec![flag],
-        refusal: fault.at(table.head),
-    });
+    let doubts =
+        doubts.into_iter().map(|(flag, fault)| ReadingDoubt { other: vec![flag], refusal: fault.at(table.head) });
     doubts.chain(table.source.doubts.iter().cloned()).collect()
 }
 
 /// Columns with names can be approvals if only numbers order them, or if there is one for each seat.
-fn unordered_choices(
-    table: &ElectionTable<'_>,
-    reading: &ChosenReading,
-) -> Option<(ReadFlag, FileFault)> {
+fn unordered_choices(table: &ElectionTable<'_>, reading: &ChosenReading) -> Option<(ReadFlag, FileFault)> {
     let (question, options) = (&reading.question, table.options);
     let columns = question.columns.len();
-    let fits_seats = question.layout == QuestionLayout::Places
-        && options.choices.is_empty()
-        && options.seats == Some(columns);
+    let fits_seats =
+        question.layout == QuestionLayout::Places && options.choices.is_empty() && options.seats == Some(columns);
     let is_unclear = (question.is_numbered || fits_seats) && columns > 1;
     (is_unclear && options.is_for_approval && !options.limits_approvals).then(|| {
         let cells = [CellContent::Approvals, CellContent::Choices];
@@ -63,20 +57,14 @@ fn named_column(
         _ => table.options.is_for_approval && !question.others.is_empty(),
     };
     (question.is_partly_named && !has_candidates).then(|| {
-        let fault = FileFault::UnclearQuestion {
-            cells: content.as_str(),
-        };
+        let fault = FileFault::UnclearQuestion { cells: content.as_str() };
         let fault = fault.or_cells(&[CellContent::Choices, content]);
         (ReadFlag::Cells(CellContent::Choices), fault)
     })
 }
 
 /// An `x` can mean no if the same ballots have other ticks.
-fn crosses(
-    table: &ElectionTable<'_>,
-    reading: &ChosenReading,
-    columns: &[&Column],
-) -> Option<(ReadFlag, FileFault)> {
+fn crosses(table: &ElectionTable<'_>, reading: &ChosenReading, columns: &[&Column]) -> Option<(ReadFlag, FileFault)> {
     let is_cross = |cell: &&str| cell.eq_ignore_ascii_case("x");
     let crosses = table.sample.iter().filter_map(|row| {
         let cells = columns.iter().map(|it| (it, row.cell(it.at)));
@@ -109,39 +97,23 @@ fn further_candidates(
             && !column.heading.is_empty()
             && !column.is_empty()
             && !question.columns.contains(&column.at)
-            && (!question.others.contains(&column.at)
-                || (question.prefix.is_empty() && !column.asks()))
+            && (!question.others.contains(&column.at) || (question.prefix.is_empty() && !column.asks()))
             && (question.layout != QuestionLayout::Grid || grid(column).is_some())
             && columns.iter().any(|it| grid(it) == grid(column))
             && is_alike(table, reading.cells.content, columns, column)
     });
-    others
-        .take(OPTIONS_MAX)
-        .map(|column| (ReadFlag::Candidate(column.reference()), unclear(column)))
-        .collect()
+    others.take(OPTIONS_MAX).map(|column| (ReadFlag::Candidate(column.reference()), unclear(column))).collect()
 }
 
-fn is_alike(
-    table: &ElectionTable<'_>,
-    content: CellContent,
-    columns: &[&Column],
-    column: &Column,
-) -> bool {
+fn is_alike(table: &ElectionTable<'_>, content: CellContent, columns: &[&Column], column: &Column) -> bool {
     let greatest = |column: &Column| column.greatest.as_ref().map_or(0, |(number, _)| *number);
     if matches!(content, CellContent::Scores | CellContent::Shares) {
         return column.texts == 0
             && !column.is_serial()
-            && columns
-                .iter()
-                .any(|it| greatest(it).max(5) >= greatest(column));
+            && columns.iter().any(|it| greatest(it).max(5) >= greatest(column));
     }
     if has_ticks(column) && columns.iter().all(|it| has_ticks(it)) {
-        let style = |it: &Column| {
-            (
-                it.numbers > 0,
-                may_be_motion(it) && it.answers().any(|cell| cell != it.name()),
-            )
-        };
+        let style = |it: &Column| (it.numbers > 0, may_be_motion(it) && it.answers().any(|cell| cell != it.name()));
         // Forms make every voter tick a sentence like `I agree`.
         let is_required = column.heading.starts_with("I ")
             && u64::from(column.count(|cell| tick(column, cell) == Some(true))) == table.rows;
@@ -158,8 +130,7 @@ fn is_alike(
         (ranked, free) = (ranked + 1, free + usize::from(is_free));
         is_ahead |= is_free && (rank == 1 || others.iter().any(|other| *other > rank));
     }
-    let is_count =
-        column.role == ColumnRole::Count && !are_rankings(table, &[columns, &[column]].concat());
+    let is_count = column.role == ColumnRole::Count && !are_rankings(table, &[columns, &[column]].concat());
     is_ahead
         && !is_count
         && free * 2 > ranked
@@ -188,40 +159,23 @@ fn several_questions(
     groups.retain(|question, columns| !question.is_empty() && *columns > 1);
     let flags = groups.keys().map(|it| ReadFlag::Question((*it).to_owned()));
     let questions = listed(groups.keys().map(|it| format!("{:?}", quoted(it))));
-    let fault = FileFault::MixedQuestions { questions }
-        .or_any(flags.clone())
-        .or([ReadFlag::Candidate(columns[0].reference())]);
+    let fault =
+        FileFault::MixedQuestions { questions }.or_any(flags.clone()).or([ReadFlag::Candidate(columns[0].reference())]);
     flags.map(|flag| (flag, fault.clone())).collect()
 }
 
 /// `Under` and `Over` can be candidates, unless a ballot has one of them twice.
 fn short_marks(table: &ElectionTable<'_>, reading: &ChosenReading) -> Vec<(ReadFlag, FileFault)> {
-    let cells = reading
-        .cells
-        .choices
-        .iter()
-        .flat_map(|it| it.meanings.keys());
-    let marks =
-        BTreeSet::from_iter(cells.filter(|cell| is_short_mark(table.options.replaced(cell))));
-    let is_repeated = |mark: &&String| {
-        table
-            .sample
-            .iter()
-            .any(|row| row.cells().filter(|cell| cell == *mark).count() > 1)
-    };
+    let cells = reading.cells.choices.iter().flat_map(|it| it.meanings.keys());
+    let marks = BTreeSet::from_iter(cells.filter(|cell| is_short_mark(table.options.replaced(cell))));
+    let is_repeated =
+        |mark: &&String| table.sample.iter().any(|row| row.cells().filter(|cell| cell == *mark).count() > 1);
     if marks.iter().any(is_repeated) {
         return Vec::new();
     }
     let doubts = marks.into_iter().map(|mark| {
-        let flags = [format!("\"{mark}\""), format!("{mark}vote")]
-            .map(|to| ReadFlag::Replace(mark.clone(), to));
-        (
-            flags[0].clone(),
-            FileFault::UnclearMark {
-                found: mark.clone(),
-            }
-            .or_any(flags),
-        )
+        let flags = [format!("\"{mark}\""), format!("{mark}vote")].map(|to| ReadFlag::Replace(mark.clone(), to));
+        (flags[0].clone(), FileFault::UnclearMark { found: mark.clone() }.or_any(flags))
     });
     doubts.collect()
 }

@@ -10,7 +10,8 @@ use aegis_spreadsheets::SheetRow;
 use super::cells::is_mark;
 use super::heading::{letters, numbered};
 
-const MICROSOFT: &str = "id starttime completiontime email name lastmodifiedtime totalpoints quizfeedback gradepostedtime";
+const MICROSOFT: &str =
+    "id starttime completiontime email name lastmodifiedtime totalpoints quizfeedback gradepostedtime";
 const SURVEY_MONKEY: &str = "respondentid collectorid startdate enddate datecreated datemodified ipaddress emailaddress \
                              firstname lastname customdata customdata1 custom1";
 const QUALTRICS: &str = "startdate enddate status ipaddress progress durationinseconds finished recordeddate responseid \
@@ -63,18 +64,12 @@ pub(super) struct TableHead {
 
 impl FormProgram {
     fn of(first: &[String], second: Option<&SheetRow>) -> Option<Self> {
-        let has = |names: &str| {
-            names
-                .split(' ')
-                .any(|name| first.iter().any(|it| it == name))
-        };
+        let has = |names: &str| names.split(' ').any(|name| first.iter().any(|it| it == name));
         let has_second_row = second.is_some_and(|row| row.cell(0).is_empty());
         Some(match first.first()?.as_str() {
             "respondentid" if has("collectorid") || has_second_row => Self::SurveyMonkey,
             "id" if has("starttime") && has("completiontime") => Self::Microsoft,
-            "address" if has("votingpower") && has("authoripfshash") && has("choice choice1") => {
-                Self::Snapshot
-            }
+            "address" if has("votingpower") && has("authoripfshash") && has("choice choice1") => Self::Snapshot,
             _ if has("datesubmitted submitdate") && has("lastpage") => Self::LimeSurvey,
             _ if second.is_some_and(is_from_lime_survey) => Self::LimeSurvey,
             _ if has("responseid") && has("recordeddate distributionchannel") => Self::Qualtrics,
@@ -97,14 +92,10 @@ impl FormProgram {
         let (names, is_added) = match self {
             Self::Microsoft => (MICROSOFT, begins(&["Points - ", "Feedback - "])),
             Self::SurveyMonkey => (SURVEY_MONKEY, false),
-            Self::Qualtrics => (
-                QUALTRICS,
-                begins(&["Q_"]) || QUALTRICS_ENDINGS.iter().any(|end| heading.ends_with(end)),
-            ),
-            Self::LimeSurvey => (
-                LIME_SURVEY,
-                begins(&["Group time", "Question time", "groupTime"]),
-            ),
+            Self::Qualtrics => {
+                (QUALTRICS, begins(&["Q_"]) || QUALTRICS_ENDINGS.iter().any(|end| heading.ends_with(end)))
+            }
+            Self::LimeSurvey => (LIME_SURVEY, begins(&["Group time", "Question time", "groupTime"])),
             Self::Snapshot => (SNAPSHOT, false),
         };
         let letters = letters(heading);
@@ -116,23 +107,14 @@ impl TableHead {
     /// Reads the first row of headings, and those of the rows `below` it that are headings too.
     pub(super) fn read(first: SheetRow, below: &[SheetRow]) -> Self {
         let names: Vec<_> = first.cells().map(letters).collect();
-        let find = |wanted: &[&str]| {
-            names
-                .iter()
-                .position(|name| wanted.contains(&name.as_str()))
-        };
+        let find = |wanted: &[&str]| names.iter().position(|name| wanted.contains(&name.as_str()));
         let program = FormProgram::of(&names, below.first());
         let headings = first.cells().map(|cell| FormHeading {
             text: cell.to_owned(),
             code: String::new(),
             is_own: program.is_some_and(|program| program.owns(cell)),
         });
-        let mut head = Self {
-            program,
-            headings: headings.collect(),
-            rows: vec![first],
-            ..Self::default()
-        };
+        let mut head = Self { program, headings: headings.collect(), rows: vec![first], ..Self::default() };
         match program {
             Some(FormProgram::SurveyMonkey) => {
                 if let Some(options) = below.first().filter(|row| row.cell(0).is_empty()) {
@@ -154,10 +136,7 @@ impl TableHead {
                 head.submitted = find(&["datesubmitted", "submitdate"]).or(Some(1));
                 if let Some(row) = below.first().filter(|row| is_from_lime_survey(row)) {
                     let has_seed = row.cell(4).parse().is_ok_and(|seed: u64| seed > 9_999);
-                    head.headings
-                        .iter_mut()
-                        .take(4 + usize::from(has_seed))
-                        .for_each(|heading| heading.is_own = true);
+                    head.headings.iter_mut().take(4 + usize::from(has_seed)).for_each(|heading| heading.is_own = true);
                 }
             }
             _ => head.add_times(below),
@@ -168,14 +147,8 @@ impl TableHead {
     /// Numbers the columns of a table without headings.
     pub(super) fn missing(rows: &[SheetRow]) -> Self {
         let width = rows.iter().map(SheetRow::width).max().unwrap_or(0);
-        let headings = (0..width).map(|at| FormHeading {
-            text: numbered(at),
-            ..FormHeading::default()
-        });
-        Self {
-            headings: headings.collect(),
-            ..Self::default()
-        }
+        let headings = (0..width).map(|at| FormHeading { text: numbered(at), ..FormHeading::default() });
+        Self { headings: headings.collect(), ..Self::default() }
     }
 
     /// Polls for a date have rows for months, days and times, with nothing above the voters' names. A day can span columns.
@@ -184,10 +157,7 @@ impl TableHead {
         let has_days = self.rows[0].cell(0).is_empty() && self.rows[0].cells().all(is_day);
         let is_heading = |row: &&SheetRow| row.cell(0).is_empty() && !row.cells().any(is_mark);
         let (times, ballots) = below.split_at(below.iter().take_while(is_heading).count());
-        if !has_days
-            || !ballots
-                .first()
-                .is_some_and(|row| !row.cell(0).is_empty() && row.cells().skip(1).any(is_mark))
+        if !has_days || !ballots.first().is_some_and(|row| !row.cell(0).is_empty() && row.cells().skip(1).any(is_mark))
         {
             return;
         }
@@ -207,10 +177,7 @@ impl TableHead {
 
     /// SurveyMonkey writes a question above its first column, and the options into a second row.
     fn add_options(&mut self, options: &SheetRow) {
-        self.headings.resize(
-            self.headings.len().max(options.width()),
-            FormHeading::default(),
-        );
+        self.headings.resize(self.headings.len().max(options.width()), FormHeading::default());
         let mut question = String::new();
         for (heading, option) in self.headings.iter_mut().zip(options.cells()) {
             if !heading.text.is_empty() {
@@ -230,27 +197,14 @@ impl TableHead {
         let mut questions = BTreeMap::<String, Vec<&mut FormHeading>>::new();
         for (heading, label) in self.headings.iter_mut().zip(labels.cells()) {
             if !heading.is_own && !label.is_empty() {
-                heading.code =
-                    std::mem::replace(&mut heading.text, label.replace(" - Selected Choice", ""));
-                questions
-                    .entry(stem(&heading.code).to_owned())
-                    .or_default()
-                    .push(heading);
+                heading.code = std::mem::replace(&mut heading.text, label.replace(" - Selected Choice", ""));
+                questions.entry(stem(&heading.code).to_owned()).or_default().push(heading);
             }
         }
-        for mut headings in questions
-            .into_values()
-            .filter(|headings| headings.len() > 1)
-        {
+        for mut headings in questions.into_values().filter(|headings| headings.len() > 1) {
             let first = &headings[0].text;
-            let mut ends = first
-                .rmatch_indices(" - ")
-                .map(|(at, dash)| at + dash.len());
-            let Some(end) = ends.find(|end| {
-                headings
-                    .iter()
-                    .all(|it| it.text.starts_with(&first[..*end]))
-            }) else {
+            let mut ends = first.rmatch_indices(" - ").map(|(at, dash)| at + dash.len());
+            let Some(end) = ends.find(|end| headings.iter().all(|it| it.text.starts_with(&first[..*end]))) else {
                 continue;
             };
             for heading in &mut headings {
@@ -270,16 +224,11 @@ impl TableHead {
     }
 
     pub(super) fn is_preview(&self, row: &SheetRow) -> bool {
-        self.status
-            .is_some_and(|at| QUALTRICS_PREVIEWS.contains(&row.cell(at)))
+        self.status.is_some_and(|at| QUALTRICS_PREVIEWS.contains(&row.cell(at)))
     }
 
     pub(super) fn is_unfinished(&self, row: &SheetRow) -> bool {
-        let is_no = |cell: &str| {
-            ["", "0", "N", "False"]
-                .iter()
-                .any(|no| cell.eq_ignore_ascii_case(no))
-        };
+        let is_no = |cell: &str| ["", "0", "N", "False"].iter().any(|no| cell.eq_ignore_ascii_case(no));
         self.submitted.is_some_and(|at| is_no(row.cell(at)))
     }
 }
@@ -299,7 +248,5 @@ fn is_from_lime_survey(row: &SheetRow) -> bool {
 /// Returns the id of the question in the id of a column: `Q1` for `Q1_2`.
 pub(super) fn stem(code: &str) -> &str {
     let parts = code.rsplit_once('_');
-    parts
-        .filter(|(_, number)| number.parse::<u32>().is_ok())
-        .map_or(code, |(stem, _)| stem)
+    parts.filter(|(_, number)| number.parse::<u32>().is_ok()).map_or(code, |(stem, _)| stem)
 }

@@ -29,26 +29,19 @@ pub(super) fn guess(
     }
     check_candidates(columns.len()).map_err(at_head)?;
     // Only ranks can be skipped.
-    let said = table
-        .options
-        .cells
-        .or(question.cells)
-        .or(table.options.skipped_ranks_max.map(|_| CellContent::Ranks));
+    let said = table.options.cells.or(question.cells).or(table.options.skipped_ranks_max.map(|_| CellContent::Ranks));
     let cells = said.unwrap_or_else(|| match ticks::are_ticks(table, &columns) {
         true => CellContent::Approvals,
         false => CellContent::Ranks,
     });
     check(table, question, voters, (cells, said.is_some()))?;
     let candidates = names(table, &columns, &question.prefix).map_err(at_head)?;
-    let mut words = columns
-        .iter()
-        .filter_map(|column| column.unranked.as_deref());
-    let word = words.find(|word| {
-        cells != CellContent::Approvals && !(cells == CellContent::Ranks && is_no_opinion(word))
+    let mut words = columns.iter().filter_map(|column| column.unranked.as_deref());
+    let word =
+        words.find(|word| cells != CellContent::Approvals && !(cells == CellContent::Ranks && is_no_opinion(word)));
+    let remark = word.map(|word| {
+        format!("Cells like {word:?} count as empty: the candidate comes after all that the ballot ranks.")
     });
-    let remark = word.map(|word| format!(
-            "Cells like {word:?} count as empty: the candidate comes after all that the ballot ranks."
-        ));
     let meaning = match cells {
         CellContent::Shares => "the shares of each voter's weight",
         CellContent::Approvals => "ticks",
@@ -56,13 +49,7 @@ pub(super) fn guess(
         _ if said.is_some() => "ranks, 1 is best",
         _ => "ranks, 1 is best (if the highest is, add --cells scores)",
     };
-    Ok(CellReading {
-        content: cells,
-        meaning,
-        candidates,
-        choices: None,
-        remarks: Vec::from_iter(remark),
-    })
+    Ok(CellReading { content: cells, meaning, candidates, choices: None, remarks: Vec::from_iter(remark) })
 }
 
 /// Tests the reading on the cells.
@@ -73,10 +60,7 @@ fn check(
     (cells, is_said): (CellContent, bool),
 ) -> Result<(), UncountableFile> {
     let at_head = |fault: FileFault| fault.at(table.head);
-    let (columns, is_guess) = (
-        table.pick(&question.columns),
-        cells == CellContent::Ranks && !is_said,
-    );
+    let (columns, is_guess) = (table.pick(&question.columns), cells == CellContent::Ranks && !is_said);
     if is_guess {
         scores::check_words(table, &columns).map_err(at_head)?;
     }
@@ -86,10 +70,7 @@ fn check(
         _ => {}
     }
     if let Some(sum) = columns.iter().find(|it| {
-        cells != CellContent::Ranks
-            && it.role == ColumnRole::Open
-            && it.numbers > 0
-            && is_total(&it.heading)
+        cells != CellContent::Ranks && it.role == ColumnRole::Open && it.numbers > 0 && is_total(&it.heading)
     }) {
         return Err(at_head(unclear(sum)));
     }
@@ -114,25 +95,16 @@ fn check(
 }
 
 /// Returns the candidates' names, without the question if all headings have the same.
-fn names(
-    table: &ElectionTable<'_>,
-    columns: &[&Column],
-    prefix: &str,
-) -> Result<Vec<String>, FileFault> {
+fn names(table: &ElectionTable<'_>, columns: &[&Column], prefix: &str) -> Result<Vec<String>, FileFault> {
     if table.is_from(FormProgram::Snapshot) {
         let numbers = columns.iter().map(|column| snapshot::option_number(column));
-        return numbers
-            .map(|number| Ok(number.ok_or(FileFault::NoLayout)?.to_string()))
-            .collect();
+        return numbers.map(|number| Ok(number.ok_or(FileFault::NoLayout)?.to_string())).collect();
     }
     let headings = columns.iter().map(|column| column.heading.as_str());
     let parts: Option<Vec<_>> = headings.map(bracketed).collect();
     let inner = parts.filter(|parts| parts.windows(2).all(|pair| pair[0].0 == pair[1].0));
     match inner {
         Some(parts) => parts.into_iter().map(|(_, inner)| name(inner)).collect(),
-        None => columns
-            .iter()
-            .map(|column| name(column.label().trim_start_matches(prefix)))
-            .collect(),
+        None => columns.iter().map(|column| name(column.label().trim_start_matches(prefix))).collect(),
     }
 }

@@ -26,11 +26,7 @@ pub(super) fn reading(table: &mut ElectionTable<'_>) -> Result<ChosenReading, Un
     remarks.extend(replacements.map(|(from, to)| format!("{from:?} is read as {to:?}.")));
     remarks.extend(voters.remarks(table));
     remarks.extend(remarks_on_others(table, &question, &voters));
-    Ok(ChosenReading {
-        question,
-        voters,
-        cells,
-    })
+    Ok(ChosenReading { question, voters, cells })
 }
 
 fn find_question(table: &mut ElectionTable<'_>) -> Result<TableQuestion, UncountableFile> {
@@ -53,23 +49,14 @@ fn find_question(table: &mut ElectionTable<'_>) -> Result<TableQuestion, Uncount
 }
 
 /// Names the columns that are not counted, and those of them that may be weights.
-fn remarks_on_others(
-    table: &ElectionTable<'_>,
-    question: &TableQuestion,
-    voters: &VoterColumns,
-) -> Vec<String> {
+fn remarks_on_others(table: &ElectionTable<'_>, question: &TableQuestion, voters: &VoterColumns) -> Vec<String> {
     let others = table.columns.iter().filter(|column| {
         let is_used = question.columns.contains(&column.at) || voters.contains(column.at);
         let is_padding = column.heading.is_empty() && column.is_empty();
         !is_used && !is_padding
     });
     let labels: Vec<_> = others.clone().map(|column| column.label()).collect();
-    let labels = (!labels.is_empty()).then(|| {
-        format!(
-            "Columns that are not counted: {}.",
-            listed(labels.into_iter())
-        )
-    });
+    let labels = (!labels.is_empty()).then(|| format!("Columns that are not counted: {}.", listed(labels.into_iter())));
     let numeric = others.filter(|column| {
         let is_open = column.role == ColumnRole::Open && !question.others.contains(&column.at);
         is_open
@@ -88,14 +75,12 @@ fn remarks_on_others(
 
 /// Refuses a table in which several headings are also answers.
 fn check_is_no_ballot(table: &ElectionTable<'_>) -> Result<(), FileFault> {
-    let columns = table
-        .open()
-        .filter(|it| table.options.headings.is_none() && it.texts > it.numbers && !has_ticks(it));
+    let columns = table.open().filter(|it| table.options.headings.is_none() && it.texts > it.numbers && !has_ticks(it));
     let answers = BTreeSet::from_iter(columns.clone().flat_map(|it| it.answers()));
     let headings = BTreeSet::from_iter(columns.clone().map(|it| it.heading.as_str()));
-    let repeated = Vec::from_iter(columns.filter(|it| {
-        answers.contains(it.heading.as_str()) && it.answers().any(|cell| headings.contains(cell))
-    }));
+    let repeated = Vec::from_iter(
+        columns.filter(|it| answers.contains(it.heading.as_str()) && it.answers().any(|cell| headings.contains(cell))),
+    );
     match repeated[..] {
         [first, _, ..] => Err(titles::no_headings(&first.heading)),
         _ => Ok(()),

@@ -7,9 +7,8 @@ use unicode_normalization::UnicodeNormalization as _;
 
 use crate::names::key;
 
-const ORDINALS: [&str; 10] = [
-    "first", "second", "third", "fourth", "fifth", "sixth", "seventh", "eighth", "ninth", "tenth",
-];
+const ORDINALS: [&str; 10] =
+    ["first", "second", "third", "fourth", "fifth", "sixth", "seventh", "eighth", "ninth", "tenth"];
 /// What can follow the number, as in `1st`, `2nd`, `1.` and `1.0`.
 const ENDINGS: [&str; 10] = ["", "st", "nd", "rd", "th", ".", ".0", ",0", ",00", "er"];
 const PLACE_WORDS: [&str; 15] = [
@@ -30,9 +29,7 @@ const PLACE_WORDS: [&str; 15] = [
     "keuze",
 ];
 
-const POINT_WORDS: [&str; 10] = [
-    "point", "points", "pt", "pts", "star", "stars", "punkt", "punkte", "punto", "puntos",
-];
+const POINT_WORDS: [&str; 10] = ["point", "points", "pt", "pts", "star", "stars", "punkt", "punkte", "punto", "puntos"];
 /// The length of the part of a heading that is searched, in bytes. A file without line ends is a single heading.
 const HEADING_BYTES_MAX: usize = 200;
 /// The most numbers of a heading that are tried as the number of its choice.
@@ -85,27 +82,13 @@ impl ChoiceColumns {
         let mut all = Vec::new();
         // If the table names each choice once, the rest of the headings may differ: `Your first choice`, `And the second choice?`
         if let Some(columns) = in_order(said).filter(|columns| columns.len() > 1) {
-            all.push(Self {
-                columns,
-                wording: ChoiceWording::Said,
-                are_bare: false,
-            });
+            all.push(Self { columns, wording: ChoiceWording::Said, are_bare: false });
         }
         for ((wording, _, pattern), columns) in patterns.into_iter().rev() {
             let are_bare = pattern == "\0";
-            all.extend(runs(&columns).into_iter().map(|columns| Self {
-                columns,
-                wording,
-                are_bare,
-            }));
+            all.extend(runs(&columns).into_iter().map(|columns| Self { columns, wording, are_bare }));
         }
-        all.sort_by_key(|series| {
-            Reverse((
-                series.columns.len() > 1,
-                series.wording,
-                series.columns.len(),
-            ))
-        });
+        all.sort_by_key(|series| Reverse((series.columns.len() > 1, series.wording, series.columns.len())));
         let mut taken = BTreeSet::new();
         all.retain(|series| {
             let is_free = series.columns.iter().all(|column| !taken.contains(column));
@@ -125,9 +108,7 @@ impl ChoiceColumns {
 fn in_order(mut columns: Vec<(u64, usize)>) -> Option<Vec<usize>> {
     columns.sort_unstable();
     let numbered = (1..).zip(columns);
-    numbered
-        .map(|(expected, (number, column))| (number == expected).then_some(column))
-        .collect()
+    numbered.map(|(expected, (number, column))| (number == expected).then_some(column)).collect()
 }
 
 /// Splits numbered columns with the same heading into series. A number that appears again begins the next question.
@@ -139,18 +120,13 @@ fn runs(columns: &[(u64, usize)]) -> Vec<Vec<usize>> {
             None => runs.push(BTreeMap::from([(*number, *column)])),
         }
     }
-    let runs = runs
-        .into_iter()
-        .map(|run| in_order(run.into_iter().collect()));
+    let runs = runs.into_iter().map(|run| in_order(run.into_iter().collect()));
     runs.collect::<Option<_>>().unwrap_or_default()
 }
 
 /// The words that can be the number of a choice, each with its position.
 fn numbers(words: &[HeadingWord]) -> impl Iterator<Item = (usize, u64)> {
-    let numbers = words
-        .iter()
-        .enumerate()
-        .filter_map(|(at, word)| Some((at, ordinal(&word.text)?)));
+    let numbers = words.iter().enumerate().filter_map(|(at, word)| Some((at, ordinal(&word.text)?)));
     numbers.take(NUMBERS_MAX)
 }
 
@@ -182,13 +158,10 @@ pub(super) fn names_choice(heading: &str) -> bool {
 
 /// Returns a heading with a placeholder for the number at `at`.
 fn pattern(words: &[HeadingWord], at: usize, has_ids: bool) -> String {
-    let words = words
-        .iter()
-        .enumerate()
-        .filter_map(|(place, word)| match place == at {
-            true => Some("\0"),
-            false => (has_ids || !word.is_id).then_some(word.text.as_str()),
-        });
+    let words = words.iter().enumerate().filter_map(|(place, word)| match place == at {
+        true => Some("\0"),
+        false => (has_ids || !word.is_id).then_some(word.text.as_str()),
+    });
     words.collect::<Vec<_>>().join(" ")
 }
 
@@ -202,16 +175,8 @@ pub(super) fn points(heading: &str) -> Option<(u64, String)> {
         let has_word = is_points(&word[digits.len()..]) || around.any(|word| is_points(word));
         Some((at, digits.parse().ok().filter(|_| has_word)?))
     })?;
-    let rest = words
-        .iter()
-        .enumerate()
-        .filter(|(place, word)| *place != at && !is_points(word));
-    Some((
-        points,
-        rest.map(|(_, word)| word.as_str())
-            .collect::<Vec<_>>()
-            .join(" "),
-    ))
+    let rest = words.iter().enumerate().filter(|(place, word)| *place != at && !is_points(word));
+    Some((points, rest.map(|(_, word)| word.as_str()).collect::<Vec<_>>().join(" ")))
 }
 
 /// Splits a heading like `Rank them [Ann]` into the question and the name.
@@ -221,33 +186,19 @@ pub(super) fn bracketed(heading: &str) -> Option<(&str, &str)> {
 
 /// Returns the question in a heading like `Chair!!Ann` or `Chair: Ann`, without and with the signs after it.
 pub(super) fn prefix(heading: &str) -> Option<(&str, &str)> {
-    let end = heading
-        .find(['!', ':', '_', '|', '/', '?', '–'])
-        .into_iter()
-        .chain(heading.find(" - "))
-        .min()?;
+    let end = heading.find(['!', ':', '_', '|', '/', '?', '–']).into_iter().chain(heading.find(" - ")).min()?;
     let name = heading[end..].trim_start_matches(|char: char| !char.is_alphanumeric());
-    name.starts_with(char::is_alphabetic).then(|| {
-        (
-            heading[..end].trim_end(),
-            &heading[..heading.len() - name.len()],
-        )
-    })
+    name.starts_with(char::is_alphabetic).then(|| (heading[..end].trim_end(), &heading[..heading.len() - name.len()]))
 }
 
 /// The letters and digits of a heading, in lower case.
 pub(super) fn letters(heading: &str) -> String {
-    key(heading)
-        .chars()
-        .filter(|char| char.is_alphanumeric())
-        .collect()
+    key(heading).chars().filter(|char| char.is_alphanumeric()).collect()
 }
 
 /// Whether a heading has one of these words.
 pub(super) fn has_word(heading: &str, wanted: &[&str]) -> bool {
-    split(heading)
-        .iter()
-        .any(|word| wanted.contains(&word.text.as_str()))
+    split(heading).iter().any(|word| wanted.contains(&word.text.as_str()))
 }
 
 /// Splits a heading into words. `rank1` becomes two words.
@@ -260,15 +211,10 @@ fn split(heading: &str) -> Vec<HeadingWord> {
     for char in lower.chars() {
         let is_new_number = char.is_ascii_digit() && before.is_some_and(char::is_alphabetic);
         if char.is_alphanumeric() {
-            match words
-                .last_mut()
-                .filter(|_| !is_new_number && before.is_some_and(char::is_alphanumeric))
-            {
+            match words.last_mut().filter(|_| !is_new_number && before.is_some_and(char::is_alphanumeric)) {
                 Some(word) => word.text.push(char),
-                None => words.push(HeadingWord {
-                    text: char.to_string(),
-                    is_id: before == Some('(') && char.is_ascii_digit(),
-                }),
+                None => words
+                    .push(HeadingWord { text: char.to_string(), is_id: before == Some('(') && char.is_ascii_digit() }),
             }
         }
         before = Some(char);
@@ -281,9 +227,7 @@ fn ordinal(word: &str) -> Option<u64> {
     if let Some(at) = ORDINALS.iter().position(|ordinal| *ordinal == word) {
         return u64::try_from(at + 1).ok();
     }
-    let digits = word
-        .find(|char: char| !char.is_ascii_digit())
-        .unwrap_or(word.len());
+    let digits = word.find(|char: char| !char.is_ascii_digit()).unwrap_or(word.len());
     let (digits, ending) = word.split_at(digits);
     ENDINGS.contains(&ending).then(|| digits.parse().ok())?
 }
@@ -295,13 +239,8 @@ pub(super) fn rank(cell: &str) -> Option<u64> {
     }
     // Most cells of a large table are names, so this quick check comes first.
     let mut words = cell.split_whitespace();
-    let is_ordinal = |word: &str| {
-        ORDINALS
-            .iter()
-            .any(|ordinal| word.eq_ignore_ascii_case(ordinal))
-    };
-    let is_one_name = cell.starts_with(|char: char| char.is_ascii_alphabetic())
-        && !cell.contains(char::is_whitespace);
+    let is_ordinal = |word: &str| ORDINALS.iter().any(|ordinal| word.eq_ignore_ascii_case(ordinal));
+    let is_one_name = cell.starts_with(|char: char| char.is_ascii_alphabetic()) && !cell.contains(char::is_whitespace);
     if (is_one_name || !cell.chars().any(char::is_numeric)) && !words.any(is_ordinal) {
         return None;
     }
@@ -310,14 +249,8 @@ pub(super) fn rank(cell: &str) -> Option<u64> {
         return number.to_string().parse().ok();
     }
     // Asian keyboards write full-width digits.
-    let lower = cell
-        .replace(['º', 'ª'], "")
-        .nfkc()
-        .collect::<String>()
-        .to_lowercase();
-    let mut words = lower
-        .split_whitespace()
-        .filter(|word| !PLACE_WORDS.contains(word));
+    let lower = cell.replace(['º', 'ª'], "").nfkc().collect::<String>().to_lowercase();
+    let mut words = lower.split_whitespace().filter(|word| !PLACE_WORDS.contains(word));
     let rank = ordinal(words.next()?)?;
     words.next().is_none().then_some(rank)
 }

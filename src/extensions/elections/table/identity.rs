@@ -32,8 +32,7 @@ impl Identities {
         let requested = || HeadingKind::of(heading.rsplit_once(" your ")?.1);
         let kind = HeadingKind::of(heading).or_else(requested);
         Self {
-            kind: kind
-                .filter(|kind| kind.is_name() || matches!(kind, Account | MiddleName | Token)),
+            kind: kind.filter(|kind| kind.is_name() || matches!(kind, Account | MiddleName | Token)),
             ..Self::default()
         }
     }

@@ -71,11 +71,7 @@ pub(super) fn parse(
 }
 
 /// Counts the default reading, unless another one has other winners.
-fn undisputed(
-    file: &DecodedFile,
-    options: &ReadOptions,
-    winners: WinnersOf<'_>,
-) -> Result<Election, UncountableFile> {
+fn undisputed(file: &DecodedFile, options: &ReadOptions, winners: WinnersOf<'_>) -> Result<Election, UncountableFile> {
     let (election, doubts) = read(file, options)?;
     for ReadingDoubt { other, refusal } in doubts {
         // The options or the cells can rule the other reading out.
@@ -89,13 +85,8 @@ fn undisputed(
     Ok(election)
 }
 
-fn read(
-    file: &DecodedFile,
-    options: &ReadOptions,
-) -> Result<(Election, Vec<ReadingDoubt>), UncountableFile> {
-    let transposed = (options.transposes == Some(true))
-        .then(|| transpose::transposed(file))
-        .transpose()?;
+fn read(file: &DecodedFile, options: &ReadOptions) -> Result<(Election, Vec<ReadingDoubt>), UncountableFile> {
+    let transposed = (options.transposes == Some(true)).then(|| transpose::transposed(file)).transpose()?;
     let mut table = ElectionTable::survey(transposed.as_ref().unwrap_or(file), options)?;
     let reading = guess::reading(&mut table)?;
     let doubts = doubts::about(&table, &reading);
@@ -127,12 +118,7 @@ fn offers(
                 offers.extend(winners(&election).map(|_| OfferedReading { summary, flags }));
             }
             Err(next) => {
-                untried.extend(
-                    next.alternatives()
-                        .iter()
-                        .rev()
-                        .map(|more| [&flags[..], more].concat()),
-                );
+                untried.extend(next.alternatives().iter().rev().map(|more| [&flags[..], more].concat()));
             }
         }
     }

@@ -40,12 +40,7 @@ pub(super) fn guess(
     check_are_rankings(table, question).map_err(at_head)?;
     let reader = ChoiceReader::new(table, question)?;
     let mut written = ChoiceCells::default();
-    table.ballots(|row| {
-        reader
-            .choices(row)?
-            .into_iter()
-            .try_for_each(|cell| written.add(cell))
-    })?;
+    table.ballots(|row| reader.choices(row)?.into_iter().try_for_each(|cell| written.add(cell)))?;
     let cells = written.cells.iter().map(|cell| match reader.list {
         Some(_) => table.options.replaced(cell).to_owned(),
         None => cell.clone(),
@@ -53,15 +48,11 @@ pub(super) fn guess(
     let candidates = NamedCandidates::read(&cells.collect::<Vec<_>>()).map_err(at_head)?;
     check_columns(table, question, voters, reader.list, &candidates).map_err(at_head)?;
     // Below a heading like `First choice`, a cell is one name, like `Lee, Ann`.
-    let is_one_answer = reader.list.is_none()
-        && question.columns.len() == 1
-        && question.certainty <= Certainty::Plain;
+    let is_one_answer = reader.list.is_none() && question.columns.len() == 1 && question.certainty <= Certainty::Plain;
     if is_one_answer && table.options.cells.is_none() && share_a_part(&candidates.names) {
         return Err(at_head(
-            FileFault::UnclearCommas {
-                column: quoted(&question.name),
-            }
-            .or_cells(&[CellContent::Approvals, CellContent::Choices]),
+            FileFault::UnclearCommas { column: quoted(&question.name) }
+                .or_cells(&[CellContent::Approvals, CellContent::Choices]),
         ));
     }
     let order = meaning(table, question, reader.list);
@@ -69,43 +60,23 @@ pub(super) fn guess(
         (ListMeaning::Approval, ..) => (CellContent::Approvals, "approvals, in no order"),
         (_, Some(_), _) => (CellContent::Ranks, "rankings, the first name is best"),
         (_, None, 1) => (CellContent::Choices, "one choice"),
-        _ if question.layout == QuestionLayout::Points => {
-            (CellContent::Choices, "choices, the most points first")
-        }
+        _ if question.layout == QuestionLayout::Points => (CellContent::Choices, "choices, the most points first"),
         _ => (CellContent::Choices, "choices, the best first"),
     };
     let mut remarks = candidates.remarks;
-    let joined = candidates
-        .names
-        .iter()
-        .filter(|name| reader.commas.is_some() && name.contains(','));
-    remarks.extend(joined.map(|name| {
-        format!("{name:?} counts as one candidate, since no cell has a part of it alone.")
-    }));
+    let joined = candidates.names.iter().filter(|name| reader.commas.is_some() && name.contains(','));
+    remarks
+        .extend(joined.map(|name| format!("{name:?} counts as one candidate, since no cell has a part of it alone.")));
     let meanings = written.cells.into_iter().zip(candidates.meanings).collect();
-    let choices = Some(NamedChoices {
-        reader,
-        meanings,
-        order,
-    });
-    Ok(CellReading {
-        content,
-        meaning,
-        candidates: candidates.names,
-        choices,
-        remarks,
-    })
+    let choices = Some(NamedChoices { reader, meanings, order });
+    Ok(CellReading { content, meaning, candidates: candidates.names, choices, remarks })
 }
 
 /// Counts the ballots of the sample that name somebody twice, and those that only lack a first choice.
 pub(super) fn irregular_ballots(table: &ElectionTable<'_>, columns: &[usize]) -> (usize, usize) {
     let (mut repeating, mut skipping) = (0, 0);
     for row in &table.sample {
-        let mut names = columns
-            .iter()
-            .take(row.width())
-            .map(|at| row.cell(*at))
-            .filter(|cell| is_name(cell));
+        let mut names = columns.iter().take(row.width()).map(|at| row.cell(*at)).filter(|cell| is_name(cell));
         let mut seen = HashSet::new();
         if names.any(|name| !seen.insert(name)) {
             repeating += 1;
@@ -117,22 +88,14 @@ pub(super) fn irregular_ballots(table: &ElectionTable<'_>, columns: &[usize]) ->
 }
 
 /// Refuses headings like `Choice 1` above cells that cannot be rankings. Some voters do repeat a name.
-fn check_are_rankings(
-    table: &ElectionTable<'_>,
-    question: &TableQuestion,
-) -> Result<(), FileFault> {
+fn check_are_rankings(table: &ElectionTable<'_>, question: &TableQuestion) -> Result<(), FileFault> {
     let (options, columns) = (table.options, table.pick(&question.columns));
-    if columns.len() < 2
-        || options.cells.or(question.cells).is_some()
-        || !options.choices.is_empty()
-    {
+    if columns.len() < 2 || options.cells.or(question.cells).is_some() || !options.choices.is_empty() {
         return Ok(());
     }
     let (repeating, _) = irregular_ballots(table, &question.columns);
-    let has_names =
-        columns.iter().any(|column| may_be_motion(column)) && repeating * 2 <= table.sample.len();
-    let has_marks =
-        are_ticks(table, &columns) && !has_names && columns[1..].iter().any(|it| !it.is_empty());
+    let has_names = columns.iter().any(|column| may_be_motion(column)) && repeating * 2 <= table.sample.len();
+    let has_marks = are_ticks(table, &columns) && !has_names && columns[1..].iter().any(|it| !it.is_empty());
     match has_marks || repeating >= table.sample.len().max(PATTERN_ROWS_LEAST) {
         true => Err(FileFault::NoRankings.or_cells(&[if has_marks {
             CellContent::Approvals
@@ -144,18 +107,12 @@ fn check_are_rankings(
 }
 
 /// Says whether the order of the choices means something.
-fn meaning(
-    table: &ElectionTable<'_>,
-    question: &TableQuestion,
-    list: Option<NameList>,
-) -> ListMeaning {
+fn meaning(table: &ElectionTable<'_>, question: &TableQuestion, list: Option<NameList>) -> ListMeaning {
     match (table.options.cells.or(question.cells), list) {
         (Some(CellContent::Approvals), _) => ListMeaning::Approval,
         (Some(_), _) | (None, None) => ListMeaning::Ranking,
         (None, Some(list)) => match list.meaning {
-            ListMeaning::Unsaid if table.options.is_for_approval && !list.is_complete => {
-                ListMeaning::Approval
-            }
+            ListMeaning::Unsaid if table.options.is_for_approval && !list.is_complete => ListMeaning::Approval,
             meaning => meaning,
         },
     }
@@ -189,27 +146,16 @@ fn check_columns(
     candidates: &NamedCandidates,
 ) -> Result<(), FileFault> {
     let is_name = |cell: &str| rank(cell).is_none() && candidates.of(cell).is_some();
-    for heading in question
-        .columns
-        .iter()
-        .map(|at| &table.columns[*at].heading)
-        .filter(|_| table.options.headings.is_none())
+    for heading in
+        question.columns.iter().map(|at| &table.columns[*at].heading).filter(|_| table.options.headings.is_none())
     {
         // In a single column without a heading, other ballots repeat the first one.
-        let is_repeated =
-            table.columns.len() == 1 && list.is_none() && table.skipped.repeated_head.is_some();
-        if is_repeated
-            || is_name(heading)
-            || list.is_some_and(|list| list.items(heading).any(is_name))
-        {
+        let is_repeated = table.columns.len() == 1 && list.is_none() && table.skipped.repeated_head.is_some();
+        if is_repeated || is_name(heading) || list.is_some_and(|list| list.items(heading).any(is_name)) {
             return Err(no_headings(heading));
         }
     }
-    if table
-        .columns
-        .iter()
-        .any(|column| column.role == ColumnRole::Candidate)
-    {
+    if table.columns.iter().any(|column| column.role == ColumnRole::Candidate) {
         return Err(FileFault::NoCandidateColumns);
     }
     let has_choices = |column: &&Column| {
@@ -222,12 +168,9 @@ fn check_columns(
             && cells.filter(|cell| is_name(cell)).count() * 2 > column.examples.len()
     };
     let mut others = table.open().filter(|column| {
-        !question.columns.contains(&column.at)
-            && !question.others.contains(&column.at)
-            && !voters.contains(column.at)
+        !question.columns.contains(&column.at) && !question.others.contains(&column.at) && !voters.contains(column.at)
     });
     others.find(has_choices).map_or(Ok(()), |column| {
-        Err(unplaced(column)
-            .or(as_choices(&table.pick(&question.columns)).chain(as_choices(&[column]))))
+        Err(unplaced(column).or(as_choices(&table.pick(&question.columns)).chain(as_choices(&[column]))))
     })
 }

@@ -58,12 +58,7 @@ pub(super) enum Certainty {
 }
 
 impl TableQuestion {
-    pub(super) fn new(
-        name: &str,
-        layout: QuestionLayout,
-        columns: Vec<usize>,
-        certainty: Certainty,
-    ) -> Self {
+    pub(super) fn new(name: &str, layout: QuestionLayout, columns: Vec<usize>, certainty: Certainty) -> Self {
         let name = name.trim().to_owned();
         Self {
             name,
@@ -85,28 +80,19 @@ impl TableQuestion {
 
     pub(super) const fn can_have(&self, cells: CellContent) -> bool {
         match cells {
-            CellContent::Scores => {
-                self.has_candidate_columns() || matches!(self.layout, QuestionLayout::Points)
-            }
+            CellContent::Scores => self.has_candidate_columns() || matches!(self.layout, QuestionLayout::Points),
             CellContent::Shares => self.has_candidate_columns(),
             CellContent::Choices => !self.has_candidate_columns(),
-            CellContent::Ranks => {
-                self.columns.len() > 1 || matches!(self.layout, QuestionLayout::List(_))
-            }
+            CellContent::Ranks => self.columns.len() > 1 || matches!(self.layout, QuestionLayout::List(_)),
             CellContent::Approvals => true,
         }
     }
 }
 
 pub(super) fn unplaced(column: &Column) -> FileFault {
-    FileFault::UnplacedChoice {
-        column: quoted(&column.label()),
-    }
-    .or([ReadFlag::Ignore(column.reference())])
+    FileFault::UnplacedChoice { column: quoted(&column.label()) }.or([ReadFlag::Ignore(column.reference())])
 }
 
 pub(super) fn as_choices(columns: &[&Column]) -> impl Iterator<Item = ReadFlag> {
-    columns
-        .iter()
-        .map(|column| ReadFlag::Choice(column.reference()))
+    columns.iter().map(|column| ReadFlag::Choice(column.reference()))
 }

@@ -28,13 +28,9 @@ const UNKNOWN_WORDS_MAX: usize = 2;
 /// Whether a column belongs to a candidate, as far as it shows by itself. It is empty if nobody has ranked the candidate.
 pub(super) fn is_candidate(column: &Column) -> bool {
     let is_unranked = column.is_empty() && column.unranked.is_none() && !is_beside_the_vote(column);
-    let is_row_number =
-        column.is_serial() && usize::try_from(column.numbers).is_ok_and(|rows| rows > OPTIONS_MAX);
-    let is_other = column.heading.is_empty()
-        || column.is_id()
-        || column.names_voters()
-        || is_row_number
-        || is_doubtful(column);
+    let is_row_number = column.is_serial() && usize::try_from(column.numbers).is_ok_and(|rows| rows > OPTIONS_MAX);
+    let is_other =
+        column.heading.is_empty() || column.is_id() || column.names_voters() || is_row_number || is_doubtful(column);
     !is_other && (is_unranked || has_ranks(column))
 }
 
@@ -45,10 +41,7 @@ fn has_ranks(column: &Column) -> bool {
 }
 
 fn has_small_numbers(column: &Column) -> bool {
-    column
-        .greatest
-        .as_ref()
-        .is_some_and(|(rank, _)| usize::try_from(*rank).is_ok_and(|rank| rank <= OPTIONS_MAX))
+    column.greatest.as_ref().is_some_and(|(rank, _)| usize::try_from(*rank).is_ok_and(|rank| rank <= OPTIONS_MAX))
 }
 
 /// Whether a heading can name a candidate as well as something else.
@@ -57,10 +50,7 @@ pub(super) fn is_doubtful(column: &Column) -> bool {
 }
 
 /// Adds the columns that only the other candidates show to be candidates.
-pub(super) fn complete(
-    table: &ElectionTable<'_>,
-    question: &mut TableQuestion,
-) -> Result<(), UncountableFile> {
+pub(super) fn complete(table: &ElectionTable<'_>, question: &mut TableQuestion) -> Result<(), UncountableFile> {
     let at_head = |fault: FileFault| fault.at(table.head);
     let mut known = table.pick(&question.columns);
     let check_most = |known: &[&Column]| match known.len() {
@@ -70,38 +60,27 @@ pub(super) fn complete(
     check_most(&known)?;
     let has_words = known.iter().any(|column| column.unranked.is_some());
     let has_yes = known.iter().any(|column| column.is_called(&["yes"]));
-    let others = table.open().filter(|column| {
-        !question.columns.contains(&column.at) && !question.others.contains(&column.at)
-    });
+    let others =
+        table.open().filter(|column| !question.columns.contains(&column.at) && !question.others.contains(&column.at));
     let (weights, others): (Vec<_>, Vec<_>) = others.partition(|column| may_be_weights(column));
     let is_candidate = |column: &&Column| {
         if !column.is_called(&["no"]) {
-            return has_words
-                && column.is_empty()
-                && column.unranked.is_some()
-                && !column.heading.is_empty();
+            return has_words && column.is_empty() && column.unranked.is_some() && !column.heading.is_empty();
         }
         let cells = table.sample.iter().map(|row| row.cell(column.at));
         let is_unique = cells.collect::<BTreeSet<_>>().len() == table.sample.len();
-        has_yes
-            || (has_ranks(column) && !(is_unique && RankFit::of(table, column, &known).collides))
+        has_yes || (has_ranks(column) && !(is_unique && RankFit::of(table, column, &known).collides))
     };
     let added: Vec<_> = others.into_iter().filter(is_candidate).collect();
     known.extend(added);
     check_most(&known)?;
     question.columns = known.iter().map(|column| column.at).collect();
     // Only ranks leave gaps that another column can fill.
-    let are_ranks = table
-        .options
-        .cells
-        .is_none_or(|cells| cells == CellContent::Ranks)
+    let are_ranks = table.options.cells.is_none_or(|cells| cells == CellContent::Ranks)
         && known.iter().all(|column| column.odd.is_none());
     for column in weights.into_iter().filter(|_| are_ranks) {
         match RankFit::of(table, column, &known) {
-            RankFit {
-                collides: true,
-                fills: false,
-            } => {}
+            RankFit { collides: true, fills: false } => {}
             RankFit { collides, fills } if collides == fills && looks_like_weights(column) => {
                 return Err(at_head(unclear(column)));
             }
@@ -142,19 +121,13 @@ impl RankFit {
 
 /// Whether most rows have the ranks 1, 2, 3 and so on.
 pub(super) fn are_rankings(table: &ElectionTable<'_>, columns: &[&Column]) -> bool {
-    let proper = table
-        .sample
-        .iter()
-        .filter(|row| is_proper(ranks_of(row, columns).into_iter()));
+    let proper = table.sample.iter().filter(|row| is_proper(ranks_of(row, columns).into_iter()));
     proper.count() * 2 > table.sample.len()
 }
 
 /// The ranks in a row, with 0 for none.
 pub(super) fn ranks_of(row: &SheetRow, columns: &[&Column]) -> Vec<u64> {
-    columns
-        .iter()
-        .map(|column| column.rank(row.cell(column.at)).unwrap_or(0))
-        .collect()
+    columns.iter().map(|column| column.rank(row.cell(column.at)).unwrap_or(0)).collect()
 }
 
 pub(super) fn rank_max(columns: &[&Column]) -> usize {
@@ -172,9 +145,7 @@ pub(super) fn check_cells(columns: &[&Column]) -> Result<(), UncountableFile> {
                 Err(_) => "",
             };
             let fault = column.odd_cell(&cell.text, "a rank", hint);
-            return Err(fault
-                .or_any((!hint.is_empty()).then_some(ReadFlag::Cells(CellContent::Scores)))
-                .at(cell.line));
+            return Err(fault.or_any((!hint.is_empty()).then_some(ReadFlag::Cells(CellContent::Scores))).at(cell.line));
         }
     }
     Ok(())
@@ -190,13 +161,10 @@ pub(super) fn check_others<'c>(
         // Programs write the numbers of the rows into a first column without a heading.
         let is_index = column.at == 0 && column.is_serial();
         if may_be_ranks && column.heading.is_empty() && !is_index {
-            return Err(FileFault::NoHeading {
-                column: column.label(),
-            }
-            .or_any([ReadFlag::Candidate, ReadFlag::Ignore].map(|flag| flag(column.reference()))));
+            return Err(FileFault::NoHeading { column: column.label() }
+                .or_any([ReadFlag::Candidate, ReadFlag::Ignore].map(|flag| flag(column.reference()))));
         }
-        let is_rating =
-            bracketed(&column.heading).is_some_and(|(question, _)| asks_for_ratings(question));
+        let is_rating = bracketed(&column.heading).is_some_and(|(question, _)| asks_for_ratings(question));
         if may_be_ranks
             && question.layout == QuestionLayout::Grid
             && question.title.is_none()
@@ -207,10 +175,7 @@ pub(super) fn check_others<'c>(
         {
             return Err(unclear(column));
         }
-        if column.texts > 0
-            && question.layout == QuestionLayout::Ranks
-            && names_choice(&column.heading)
-        {
+        if column.texts > 0 && question.layout == QuestionLayout::Ranks && names_choice(&column.heading) {
             return Err(unplaced(column));
         }
     }
@@ -218,14 +183,9 @@ pub(super) fn check_others<'c>(
 }
 
 /// Refuses ballots that are proper rankings only without one column, or only up to one column.
-pub(super) fn check_one_question(
-    table: &ElectionTable<'_>,
-    columns: &[&Column],
-) -> Result<(), FileFault> {
+pub(super) fn check_one_question(table: &ElectionTable<'_>, columns: &[&Column]) -> Result<(), FileFault> {
     let rows = table.sample.iter().map(|row| ranks_of(row, columns));
-    let rows: Vec<_> = rows
-        .filter(|ranks| ranks.iter().any(|rank| *rank > 0))
-        .collect();
+    let rows: Vec<_> = rows.filter(|ranks| ranks.iter().any(|rank| *rank > 0)).collect();
     // A table with nothing but ones has approvals.
     if rows.len() < PATTERN_ROWS_LEAST || rows.iter().flatten().all(|rank| *rank <= 1) {
         return Ok(());
@@ -235,28 +195,16 @@ pub(super) fn check_one_question(
     if count(&|ranks| !is_proper(ranks.iter().copied())) * 2 <= rows.len() {
         return Ok(());
     }
-    for (at, column) in columns
-        .iter()
-        .enumerate()
-        .filter(|(_, column)| column.role == ColumnRole::Open)
-    {
-        if columns.len() > 2
-            && nearly_all(&|ranks| is_proper(ranks[..at].iter().chain(&ranks[at + 1..]).copied()))
-        {
+    for (at, column) in columns.iter().enumerate().filter(|(_, column)| column.role == ColumnRole::Open) {
+        if columns.len() > 2 && nearly_all(&|ranks| is_proper(ranks[..at].iter().chain(&ranks[at + 1..]).copied())) {
             return Err(unclear(column));
         }
     }
-    let is_named = columns
-        .iter()
-        .any(|column| column.role == ColumnRole::Candidate);
+    let is_named = columns.iter().any(|column| column.role == ColumnRole::Candidate);
     for (at, column) in columns.iter().enumerate().skip(2).filter(|_| !is_named) {
         if nearly_all(&|ranks| is_proper(ranks[..at].iter().copied()) && ranks[at..].contains(&1)) {
-            let without = |part: &[&Column]| {
-                Vec::from_iter(part.iter().map(|it| ReadFlag::Ignore(it.reference())))
-            };
-            let fault = FileFault::JoinedQuestions {
-                column: quoted(&column.label()),
-            };
+            let without = |part: &[&Column]| Vec::from_iter(part.iter().map(|it| ReadFlag::Ignore(it.reference())));
+            let fault = FileFault::JoinedQuestions { column: quoted(&column.label()) };
             return Err(fault
                 .or(without(&columns[at..]))
                 .or(without(&columns[..at]))

@@ -43,10 +43,7 @@ pub(super) struct SkippedRows {
 }
 
 impl<'t> TableRows<'t> {
-    pub(super) fn find(
-        sheet: Sheet<'t>,
-        options: &'t ReadOptions,
-    ) -> Result<Self, UncountableFile> {
+    pub(super) fn find(sheet: Sheet<'t>, options: &'t ReadOptions) -> Result<Self, UncountableFile> {
         // A row with a single cell is a title above the table, unless all rows have only one cell.
         let least = if sheet.separator().is_some() { 2 } else { 1 };
         let (mut rows, mut title, mut found) = (sheet.rows(), String::new(), Vec::new());
@@ -61,11 +58,7 @@ impl<'t> TableRows<'t> {
             };
             if is_head || !found.is_empty() {
                 if row.filled_width() > COLUMNS_MAX {
-                    return Err(FileFault::TooMany {
-                        what: "columns",
-                        most: COLUMNS_MAX,
-                    }
-                    .at(row.line()));
+                    return Err(FileFault::TooMany { what: "columns", most: COLUMNS_MAX }.at(row.line()));
                 }
                 found.push(row.shortened(COLUMNS_MAX));
             } else if filled > 0 {
@@ -74,10 +67,7 @@ impl<'t> TableRows<'t> {
         }
         if found.is_empty() {
             return Err(match options.headings {
-                Some(line @ 1..) => FileFault::UnknownLine {
-                    option: "--headings",
-                }
-                .at(line),
+                Some(line @ 1..) => FileFault::UnknownLine { option: "--headings" }.at(line),
                 _ => FileFault::NoLayout.at(1),
             });
         }
@@ -91,22 +81,14 @@ impl<'t> TableRows<'t> {
             title,
             head,
             superseded: HashSet::new(),
-            sums: options
-                .sums
-                .iter()
-                .copied()
-                .filter(|line| *line > 0)
-                .collect(),
+            sums: options.sums.iter().copied().filter(|line| *line > 0).collect(),
             doubts: Vec::new(),
             top: found,
         })
     }
 
     pub(super) fn check_head(&self) -> Result<(), UncountableFile> {
-        match self.options.headings.is_none()
-            && self.head.program.is_none()
-            && self.head.rows.len() == 1
-        {
+        match self.options.headings.is_none() && self.head.program.is_none() && self.head.rows.len() == 1 {
             true => titles::check_is_no_title(&self.top),
             false => Ok(()),
         }
@@ -144,9 +126,7 @@ impl<'t> TableRows<'t> {
                 taken.map_err(|fault| fault.at(row.line()))?;
             }
         }
-        sums.first().map_or(Ok(skipped), |line| {
-            Err(FileFault::UnknownLine { option: "--sums" }.at(*line))
-        })
+        sums.first().map_or(Ok(skipped), |line| Err(FileFault::UnknownLine { option: "--sums" }.at(*line)))
     }
 }
 
@@ -156,7 +136,8 @@ impl SkippedRows {
         let all = [
             self.repeated_head.map(|line| format!("Line {line} repeats the headings. Such rows are not counted.")),
             (previews > 0).then(|| format!("Previews and tests of the form, which are not counted: {previews}.")),
-            (unfinished > 0).then(|| format!("Answers that were not submitted: {unfinished}. To count them, add --unfinished.")),
+            (unfinished > 0)
+                .then(|| format!("Answers that were not submitted: {unfinished}. To count them, add --unfinished.")),
         ];
         all.into_iter().flatten()
     }

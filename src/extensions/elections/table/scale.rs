@@ -19,9 +19,7 @@ const WORST: [&str; 10] = [
     "worst", "lowest", "least", "poor", "bad", "schlechteste", "schlechtesten", "peor", "pire", "last",
 ];
 /// What stands between a number and its meaning.
-const LINKS: [&str; 11] = [
-    "=", ":", "-", "(", "is", "being", "for", "means", "as", "ist", "to",
-];
+const LINKS: [&str; 11] = ["=", ":", "-", "(", "is", "being", "for", "means", "as", "ist", "to"];
 const FILLERS: [&str; 9] = ["the", "your", "my", "you", "very", "a", "am", "der", "die"];
 /// The length of the part of a text that is searched, in bytes.
 const SEARCHED_BYTES_MAX: usize = 2_000;
@@ -39,9 +37,7 @@ pub(super) fn asks_for_ratings(question: &str) -> bool {
 pub(super) fn speaks_of_scores(text: &str) -> bool {
     match direction(text) {
         Some(best) => best == BestNumber::Highest,
-        None => {
-            asks_for_ratings(text) || has_word(text, &POINT_WORDS) || explains_a_higher_number(text)
-        }
+        None => asks_for_ratings(text) || has_word(text, &POINT_WORDS) || explains_a_higher_number(text),
     }
 }
 
@@ -58,15 +54,9 @@ fn explains_a_higher_number(text: &str) -> bool {
 /// Returns the number in a cell like `1 (best)`, `2 - good` or `5 stars`.
 pub(super) fn labelled(cell: &str) -> Option<u64> {
     let label = cell.trim_start_matches(|char: char| char.is_ascii_digit());
-    let words = ["st", "nd", "rd", "th"]
-        .iter()
-        .fold(label, |label, end| label.strip_prefix(end).unwrap_or(label));
-    let is_label =
-        words.starts_with([' ', '(', '=', ':', '-']) && !words.contains(char::is_numeric);
-    cell[..cell.len() - label.len()]
-        .parse()
-        .ok()
-        .filter(|_| is_label)
+    let words = ["st", "nd", "rd", "th"].iter().fold(label, |label, end| label.strip_prefix(end).unwrap_or(label));
+    let is_label = words.starts_with([' ', '(', '=', ':', '-']) && !words.contains(char::is_numeric);
+    cell[..cell.len() - label.len()].parse().ok().filter(|_| is_label)
 }
 
 /// Returns the best number, if the text says which it is.
@@ -77,9 +67,7 @@ pub(super) fn direction(text: &str) -> Option<BestNumber> {
     let lower = text[..text.floor_char_boundary(SEARCHED_BYTES_MAX)].to_lowercase();
     let tokens = tokens(&lower);
     let says = |a: &[&str], b: &[&str]| {
-        tokens
-            .windows(3)
-            .any(|it| a.contains(&it[0]) && (b.contains(&it[1]) || b.contains(&it[2])))
+        tokens.windows(3).any(|it| a.contains(&it[0]) && (b.contains(&it[1]) || b.contains(&it[2])))
     };
     if says(&["higher", "highest"], &["better", "best", "wins"]) {
         return Some(BestNumber::Highest);
@@ -98,22 +86,15 @@ pub(super) fn direction(text: &str) -> Option<BestNumber> {
 /// Returns the number that the word at `at` describes. In `your 3 best` and `1 to 5 (best first)` there is none.
 fn number_of(tokens: &[&str], at: usize) -> Option<u64> {
     let rest = &tokens[at + 1..];
-    let is_word =
-        |token: &&&str| token.starts_with(char::is_alphabetic) && !["is", "gets"].contains(token);
+    let is_word = |token: &&&str| token.starts_with(char::is_alphabetic) && !["is", "gets"].contains(token);
     let words = rest.iter().take(3).take_while(is_word).count();
     let after = match rest[words..] {
         _ if tokens[at] == "top" => None,
-        ["=" | "is" | "gets", number, ..] | ["(", number, ")", ..] if words < 2 => {
-            number.parse().ok()
-        }
+        ["=" | "is" | "gets", number, ..] | ["(", number, ")", ..] if words < 2 => number.parse().ok(),
         _ => None,
     };
-    let is_order = rest[..words]
-        .iter()
-        .any(|word| ["first", "to"].contains(word));
-    let before = at
-        .checked_sub(2)
-        .filter(|link| LINKS.contains(&tokens[link + 1]) && !is_order);
+    let is_order = rest[..words].iter().any(|word| ["first", "to"].contains(word));
+    let before = at.checked_sub(2).filter(|link| LINKS.contains(&tokens[link + 1]) && !is_order);
     after.or_else(|| tokens[before?].parse().ok())
 }
 
@@ -125,7 +106,5 @@ fn tokens(text: &str) -> Vec<&str> {
         let sign = part[word.len()..].trim();
         [word, if sign == "–" { "-" } else { sign }]
     });
-    parts
-        .filter(|token| !token.is_empty() && !FILLERS.contains(token))
-        .collect()
+    parts.filter(|token| !token.is_empty() && !FILLERS.contains(token)).collect()
 }

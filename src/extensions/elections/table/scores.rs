@@ -15,54 +15,29 @@ fn seem_scores(evidence: String) -> FileFault {
 /// Refuses to read ranks where a title, the headings or the cells' labels speak of scores.
 pub(super) fn check_words(table: &ElectionTable<'_>, columns: &[&Column]) -> Result<(), FileFault> {
     // One candidate can be called `Five Stars`.
-    let questions = columns.iter().map(|column| {
-        bracketed(&column.heading).map_or(column.heading.as_str(), |(question, _)| question)
-    });
-    let heading = questions
-        .clone()
-        .next()
-        .filter(|_| questions.clone().all(speaks_of_scores));
+    let questions = columns
+        .iter()
+        .map(|column| bracketed(&column.heading).map_or(column.heading.as_str(), |(question, _)| question));
+    let heading = questions.clone().next().filter(|_| questions.clone().all(speaks_of_scores));
     let labels = columns.iter().flat_map(|column| &column.examples);
     let mut others = labels.chain([&table.source.title]).map(String::as_str);
     match heading.or_else(|| others.find(|text| speaks_of_scores(text))) {
-        Some(text) => Err(seem_scores(format!(
-            "the file says {:?}",
-            quoted(text.trim())
-        ))),
+        Some(text) => Err(seem_scores(format!("the file says {:?}", quoted(text.trim())))),
         None => Ok(()),
     }
 }
 
 /// Refuses to read ranks if many ballots have numbers above the number of candidates, in at least so many columns.
-pub(super) fn check_numbers(
-    table: &ElectionTable<'_>,
-    columns: &[&Column],
-    least: usize,
-) -> Result<(), FileFault> {
-    let ignored = table
-        .columns
-        .iter()
-        .filter(|column| column.role == ColumnRole::Ignored && column.numbers > column.texts);
+pub(super) fn check_numbers(table: &ElectionTable<'_>, columns: &[&Column], least: usize) -> Result<(), FileFault> {
+    let ignored =
+        table.columns.iter().filter(|column| column.role == ColumnRole::Ignored && column.numbers > column.texts);
     let candidates = (columns.len() + ignored.count()) as u64;
-    let high = columns.iter().filter(|column| {
-        column
-            .greatest
-            .as_ref()
-            .is_some_and(|(rank, _)| *rank > candidates)
-    });
-    let greatest = table.sample.iter().filter_map(|row| {
-        columns
-            .iter()
-            .filter_map(|it| it.rank(row.cell(it.at)))
-            .max()
-    });
-    let (ballots, above) = greatest.fold((0, 0), |(all, above), rank| {
-        (all + 1, above + usize::from(rank > candidates))
-    });
+    let high = columns.iter().filter(|column| column.greatest.as_ref().is_some_and(|(rank, _)| *rank > candidates));
+    let greatest = table.sample.iter().filter_map(|row| columns.iter().filter_map(|it| it.rank(row.cell(it.at))).max());
+    let (ballots, above) =
+        greatest.fold((0, 0), |(all, above), rank| (all + 1, above + usize::from(rank > candidates)));
     match high.count() >= least && above >= ballots.min(2) && above * 5 >= ballots {
-        true => Err(seem_scores(format!(
-            "many ballots have numbers above {candidates}, the number of candidates"
-        ))),
+        true => Err(seem_scores(format!("many ballots have numbers above {candidates}, the number of candidates"))),
         false => Ok(()),
     }
 }
@@ -73,12 +48,7 @@ pub(super) fn check_scale(columns: &[&Column]) -> Result<(), FileFault> {
     let mut sorted: Vec<_> = columns.iter().map(|column| greatest(column)).collect();
     sorted.sort_unstable();
     let usual = sorted[(sorted.len() - 1) / 2].max(5);
-    let is_other = |column: &&&Column| {
-        (greatest(column) / 2 > usual) || (column.is_serial() && column.numbers > 4)
-    };
-    let mut open = columns
-        .iter()
-        .filter(|column| column.role == ColumnRole::Open);
-    open.find(is_other)
-        .map_or(Ok(()), |column| Err(unclear(column)))
+    let is_other = |column: &&&Column| (greatest(column) / 2 > usual) || (column.is_serial() && column.numbers > 4);
+    let mut open = columns.iter().filter(|column| column.role == ColumnRole::Open);
+    open.find(is_other).map_or(Ok(()), |column| Err(unclear(column)))
 }

@@ -26,19 +26,12 @@ pub(super) fn choose(table: &mut ElectionTable<'_>) -> Result<TableQuestion, Fil
     if table.options.question.is_some() {
         question.title = title(&question.name);
         // A column that seems to be a plain question can also be a lost part of this one.
-        all.retain(|other| {
-            other.certainty > Certainty::Plain || question.certainty <= Certainty::Plain
-        });
-        question
-            .others
-            .extend(all.into_iter().flat_map(|other| other.columns));
+        all.retain(|other| other.certainty > Certainty::Plain || question.certainty <= Certainty::Plain);
+        question.others.extend(all.into_iter().flat_map(|other| other.columns));
     }
     check_options(table, &question)?;
     if question.has_candidate_columns() {
-        let named = table
-            .columns
-            .iter()
-            .filter(|column| column.role == ColumnRole::Candidate);
+        let named = table.columns.iter().filter(|column| column.role == ColumnRole::Candidate);
         question.columns.extend(named.map(|column| column.at));
         question.columns.sort_unstable();
         question.columns.dedup();
@@ -48,66 +41,39 @@ pub(super) fn choose(table: &mut ElectionTable<'_>) -> Result<TableQuestion, Fil
 
 /// Returns the question whose columns the user has named.
 pub(super) fn of_choices(table: &ElectionTable<'_>) -> Result<TableQuestion, FileFault> {
-    let named = table
-        .options
-        .choices
-        .iter()
-        .map(|given| table.named("--choice", given));
+    let named = table.options.choices.iter().map(|given| table.named("--choice", given));
     let columns = named.collect::<Result<Vec<_>, _>>()?.concat();
     let name = table.columns[columns[0]].label();
     let question = TableQuestion::new(&name, QuestionLayout::Places, columns, Certainty::Certain);
     check_options(table, &question)?;
-    Ok(TableQuestion {
-        others: (0..table.columns.len()).collect(),
-        ..question
-    })
+    Ok(TableQuestion { others: (0..table.columns.len()).collect(), ..question })
 }
 
 fn check_options(table: &ElectionTable<'_>, question: &TableQuestion) -> Result<(), FileFault> {
     let is_excluded = |it: &&Column| matches!(it.role, ColumnRole::Ignored | ColumnRole::Weights);
     if let Some(column) = table.pick(&question.columns).into_iter().find(is_excluded) {
-        return Err(FileFault::TwoRoles {
-            column: quoted(&column.label()),
-        });
+        return Err(FileFault::TwoRoles { column: quoted(&column.label()) });
     }
-    match table
-        .options
-        .cells
-        .filter(|cells| !question.can_have(*cells))
-    {
-        Some(cells) => Err(FileFault::UnfitCells {
-            cells: cells.as_str(),
-            question: quoted(&question.name),
-        }),
+    match table.options.cells.filter(|cells| !question.can_have(*cells)) {
+        Some(cells) => Err(FileFault::UnfitCells { cells: cells.as_str(), question: quoted(&question.name) }),
         None => Ok(()),
     }
 }
 
 fn described(questions: Vec<(usize, &TableQuestion)>) -> String {
     let questions = questions.into_iter();
-    listed(questions.map(|(at, question)| {
-        format!("{} {:?}", at + 1, title(&question.name).unwrap_or_default())
-    }))
+    listed(questions.map(|(at, question)| format!("{} {:?}", at + 1, title(&question.name).unwrap_or_default())))
 }
 
 fn most_certain(table: &ElectionTable<'_>, all: &[TableQuestion]) -> Result<usize, FileFault> {
     let fits = |question: &TableQuestion| {
-        table
-            .options
-            .cells
-            .is_none_or(|cells| question.can_have(cells))
+        table.options.cells.is_none_or(|cells| question.can_have(cells))
             && (table.options.candidates.is_empty() || question.has_candidate_columns())
     };
     let has_fitting = all.iter().any(fits);
-    let mut rivals: Vec<_> = all
-        .iter()
-        .enumerate()
-        .filter(|(_, question)| fits(question) || !has_fitting)
-        .collect();
+    let mut rivals: Vec<_> = all.iter().enumerate().filter(|(_, question)| fits(question) || !has_fitting).collect();
     let best = rivals.first().map(|(_, question)| question.certainty);
-    let choices = table
-        .open()
-        .filter(|column| !column.is_empty() && names_choice(&column.heading));
+    let choices = table.open().filter(|column| !column.is_empty() && names_choice(&column.heading));
     if best.is_none_or(|best| best <= Certainty::Plain)
         && let Some(column) = choices.clone().next_back()
     {
@@ -125,9 +91,7 @@ fn most_certain(table: &ElectionTable<'_>, all: &[TableQuestion]) -> Result<usiz
             columns.iter().filter(|it| it.firsts > 0).count() > 1 && are_rankings(table, &columns)
         }
         (_, Certainty::Plain) if has_ones => {
-            !table.options.wants_approvals()
-                || asks(question)
-                || question.layout != QuestionLayout::Places
+            !table.options.wants_approvals() || asks(question) || question.layout != QuestionLayout::Places
         }
         (Certainty::Possible, Certainty::Plain) => true,
         (Certainty::Plausible, Certainty::Plain) => asks(question),
@@ -138,21 +102,10 @@ fn most_certain(table: &ElectionTable<'_>, all: &[TableQuestion]) -> Result<usiz
     if let [(at, _)] = rivals[..] {
         return Ok(at);
     }
-    let single = rivals
-        .iter()
-        .filter(|(_, question)| question.columns.len() == 1);
-    let columns: Vec<_> = single
-        .map(|(_, question)| &table.columns[question.columns[0]])
-        .collect();
-    let motions = columns
-        .iter()
-        .filter(|column| may_be_motion(column) && !column.asks());
-    let shares_names = |pair: &[&Column]| {
-        pair[0]
-            .examples
-            .iter()
-            .any(|name| pair[1].examples.contains(name))
-    };
+    let single = rivals.iter().filter(|(_, question)| question.columns.len() == 1);
+    let columns: Vec<_> = single.map(|(_, question)| &table.columns[question.columns[0]]).collect();
+    let motions = columns.iter().filter(|column| may_be_motion(column) && !column.asks());
+    let shares_names = |pair: &[&Column]| pair[0].examples.iter().any(|name| pair[1].examples.contains(name));
     let (hint, joined) = match (motions.count(), columns.windows(2).any(shares_names)) {
         (2.., _) => (
             "; if the columns with yes and no are candidates, add --cells approvals",
@@ -168,15 +121,8 @@ fn most_certain(table: &ElectionTable<'_>, all: &[TableQuestion]) -> Result<usiz
         ),
         _ => ("", None),
     };
-    let fault = FileFault::Questions {
-        questions: described(rivals.clone()),
-        hint,
-    };
-    let fault = fault.or_any(
-        rivals
-            .iter()
-            .map(|(at, _)| ReadFlag::Question((at + 1).to_string())),
-    );
+    let fault = FileFault::Questions { questions: described(rivals.clone()), hint };
+    let fault = fault.or_any(rivals.iter().map(|(at, _)| ReadFlag::Question((at + 1).to_string())));
     let marked = columns.iter().filter(|column| has_signs(column));
     let fault = fault.or_any(marked.map(|column| ReadFlag::Candidate(column.reference())));
     Err(joined.into_iter().fold(fault, FileFault::or))

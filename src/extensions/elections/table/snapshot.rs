@@ -20,35 +20,21 @@ pub(super) fn option_number(column: &Column) -> Option<u32> {
 }
 
 pub(super) fn question(table: &ElectionTable<'_>) -> Result<TableQuestion, UncountableFile> {
-    if let Some(given) = table
-        .options
-        .question
-        .clone()
-        .filter(|it| it != "1" && !"choice".contains(&key(it)))
-    {
+    if let Some(given) = table.options.question.clone().filter(|it| it != "1" && !"choice".contains(&key(it))) {
         let questions = "1 \"choice\"".to_owned();
         return Err(FileFault::UnknownQuestion { given, questions }.at(table.head));
     }
-    let mut columns: Vec<_> = table
-        .open()
-        .filter(|column| column.heading == "choice" || option_number(column).is_some())
-        .collect();
+    let mut columns: Vec<_> =
+        table.open().filter(|column| column.heading == "choice" || option_number(column).is_some()).collect();
     columns.sort_by_key(|column| option_number(column));
     let (mut are_lists, mut are_rankings) = (true, true);
     table.ballots(|row| {
-        let mut numbers: Vec<_> = columns
-            .iter()
-            .map(|column| column.rank(row.cell(column.at)))
-            .collect();
-        let length = numbers
-            .iter()
-            .rposition(Option::is_some)
-            .map_or(0, |last| last + 1);
+        let mut numbers: Vec<_> = columns.iter().map(|column| column.rank(row.cell(column.at))).collect();
+        let length = numbers.iter().rposition(Option::is_some).map_or(0, |last| last + 1);
         numbers.truncate(length);
         numbers.sort_unstable();
         numbers.dedup();
-        are_lists &=
-            numbers.len() == length && !numbers.contains(&None) && !numbers.contains(&Some(0));
+        are_lists &= numbers.len() == length && !numbers.contains(&None) && !numbers.contains(&Some(0));
         are_rankings &= numbers.into_iter().eq((1..).map(Some).take(columns.len()));
         Ok(())
     })?;
@@ -58,19 +44,11 @@ pub(super) fn question(table: &ElectionTable<'_>) -> Result<TableQuestion, Uncou
         None if columns.len() == 1 || are_rankings => Some(CellContent::Choices),
         None => (are_lists && table.options.is_for_approval).then_some(CellContent::Approvals),
     };
-    let kinds = [
-        CellContent::Approvals,
-        CellContent::Shares,
-        CellContent::Choices,
-    ];
-    let layout =
-        match cells.ok_or_else(|| FileFault::SnapshotKind.or_cells(&kinds).at(table.head))? {
-            CellContent::Shares | CellContent::Scores => QuestionLayout::Grid,
-            _ => QuestionLayout::Places,
-        };
+    let kinds = [CellContent::Approvals, CellContent::Shares, CellContent::Choices];
+    let layout = match cells.ok_or_else(|| FileFault::SnapshotKind.or_cells(&kinds).at(table.head))? {
+        CellContent::Shares | CellContent::Scores => QuestionLayout::Grid,
+        _ => QuestionLayout::Places,
+    };
     let positions = columns.iter().map(|column| column.at).collect();
-    Ok(TableQuestion {
-        cells,
-        ..TableQuestion::new("choice", layout, positions, Certainty::Certain)
-    })
+    Ok(TableQuestion { cells, ..TableQuestion::new("choice", layout, positions, Certainty::Certain) })
 }

@@ -50,10 +50,7 @@ impl NamedCandidates {
         }
         let mut alone = Vec::new();
         for (key, cells) in &spellings {
-            if !cells
-                .iter()
-                .any(|cell| several(cell, |part| spellings.contains_key(part)).is_some())
-            {
+            if !cells.iter().any(|cell| several(cell, |part| spellings.contains_key(part)).is_some()) {
                 let names = cells.iter().map(|cell| name(cell));
                 let mut names = names.collect::<Result<Vec<_>, _>>()?;
                 names.sort_by_key(|name| name.to_lowercase() != *key);
@@ -64,10 +61,7 @@ impl NamedCandidates {
             return Err(FileFault::Candidates { found: alone.len() });
         }
         alone.sort_by_cached_key(|(names, _)| names[0].to_lowercase());
-        let places = alone
-            .iter()
-            .map(|(_, key)| (*key).to_owned())
-            .zip((0..).map(OptionNo));
+        let places = alone.iter().map(|(_, key)| (*key).to_owned()).zip((0..).map(OptionNo));
         let mut found = Self {
             names: alone.iter().map(|(names, _)| names[0].clone()).collect(),
             meanings: Vec::new(),
@@ -80,9 +74,7 @@ impl NamedCandidates {
             } else if is_left_out(cell, key) {
                 CellMeaning::Candidates(MarkedRank::default())
             } else {
-                CellMeaning::Candidates(found.of(cell).ok_or_else(|| FileFault::SharedRank {
-                    found: quoted(cell),
-                })?)
+                CellMeaning::Candidates(found.of(cell).ok_or_else(|| FileFault::SharedRank { found: quoted(cell) })?)
             };
             found.meanings.push(meaning);
         }
@@ -96,10 +88,7 @@ impl NamedCandidates {
         }
         let parts = several(cell, |part| self.places.contains_key(part));
         let parts = parts.unwrap_or_else(|| cell.split(BETWEEN).map(key).collect());
-        parts
-            .iter()
-            .map(|part| self.places.get(part).copied())
-            .collect()
+        parts.iter().map(|part| self.places.get(part).copied()).collect()
     }
 }
 
@@ -123,26 +112,20 @@ fn is_left_out(cell: &str, key: &str) -> bool {
 
 /// Splits a cell into the keys of several known names.
 fn several(cell: &str, is_known: impl Fn(&str) -> bool) -> Option<Vec<String>> {
-    let mut splits = BETWEEN
-        .into_iter()
-        .filter(|between| cell.contains(*between))
-        .map(|between| {
-            let parts = cell.split(between).map(key).filter(|part| !part.is_empty());
-            parts.collect::<Vec<_>>()
-        });
+    let mut splits = BETWEEN.into_iter().filter(|between| cell.contains(*between)).map(|between| {
+        let parts = cell.split(between).map(key).filter(|part| !part.is_empty());
+        parts.collect::<Vec<_>>()
+    });
     splits.find(|parts| parts.len() > 1 && parts.iter().all(|part| is_known(part)))
 }
 
 /// The remarks about the spellings of one candidate.
 fn remarks(spellings: &[String]) -> Vec<String> {
     let first = &spellings[0];
-    let others: BTreeSet<_> = spellings
-        .iter()
-        .filter(|other| *other != first)
-        .cloned()
-        .collect();
-    let doubtful = (is_empty_or_option(first) || first == "0")
-        .then(|| format!("{first:?} counts as a candidate. If it means that there is no choice, name it with --withdraw."));
+    let others: BTreeSet<_> = spellings.iter().filter(|other| *other != first).cloned().collect();
+    let doubtful = (is_empty_or_option(first) || first == "0").then(|| {
+        format!("{first:?} counts as a candidate. If it means that there is no choice, name it with --withdraw.")
+    });
     merged(first, &others).into_iter().chain(doubtful).collect()
 }
 
@@ -150,9 +133,7 @@ fn remarks(spellings: &[String]) -> Vec<String> {
 pub(super) fn remarks_on_similar_names(election: &Election) -> Vec<String> {
     let names = election.names();
     let pairs = (0..names.len()).flat_map(|a| (a + 1..names.len()).map(move |b| (a, b)));
-    let similar: Vec<_> = pairs
-        .filter(|(a, b)| are_similar(&names[*a], &names[*b]))
-        .collect();
+    let similar: Vec<_> = pairs.filter(|(a, b)| are_similar(&names[*a], &names[*b])).collect();
     if similar.is_empty() {
         return Vec::new();
     }
@@ -162,11 +143,14 @@ pub(super) fn remarks_on_similar_names(election: &Election) -> Vec<String> {
         let all = named.clone().fold(0, |all, option| all | 1 << option.0);
         named.for_each(|option| together[usize::from(option.0)] |= all);
     }
-    let similar = similar
-        .into_iter()
-        .filter(|(a, b)| together[*a] & 1 << b == 0);
+    let similar = similar.into_iter().filter(|(a, b)| together[*a] & 1 << b == 0);
     let remarks = similar.map(|(a, b)| {
-        format!("{:?} and {:?} count as two candidates. If they are one, the result can be wrong: add --replace {:?}.", names[a], names[b], format!("{}={}", names[b], names[a]))
+        format!(
+            "{:?} and {:?} count as two candidates. If they are one, the result can be wrong: add --replace {:?}.",
+            names[a],
+            names[b],
+            format!("{}={}", names[b], names[a])
+        )
     });
     remarks.collect()
 }

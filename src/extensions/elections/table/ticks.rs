@@ -29,8 +29,7 @@ pub(super) fn are_ticks(table: &ElectionTable<'_>, columns: &[&Column]) -> bool 
         numbered.all(|(number, column)| column.answers().all(|cell| rank(cell) == Some(number)))
             && columns.iter().any(|column| column.numbers < table.rows)
     };
-    columns.iter().all(|column| has_ticks(column))
-        || (table.is_from(FormProgram::SurveyMonkey) && is_numbered())
+    columns.iter().all(|column| has_ticks(column)) || (table.is_from(FormProgram::SurveyMonkey) && is_numbered())
 }
 
 /// Whether a column has a tick that is a word or a sign, and hardly anything but ticks.
@@ -58,11 +57,7 @@ pub(super) fn find(table: &ElectionTable<'_>, taken: &BTreeSet<usize>) -> Vec<Ta
         let question = bracketed(&column.heading).map(|(question, _)| question);
         let is_other = match question {
             Some(_) => !has_marks(column) && is_beside_the_vote(column),
-            None => {
-                column.asks()
-                    || is_beside_the_vote(column)
-                    || has_word(&column.heading, &CONSENT_WORDS)
-            }
+            None => column.asks() || is_beside_the_vote(column) || has_word(&column.heading, &CONSENT_WORDS),
         };
         if !is_other || is_named(column) {
             groups.entry(question).or_default().push(column);
@@ -70,25 +65,16 @@ pub(super) fn find(table: &ElectionTable<'_>, taken: &BTreeSet<usize>) -> Vec<Ta
     }
     if let Some(plain) = groups.get_mut(&None) {
         let has_words = |column: &Column| column.answers().any(is_word);
-        let takes_words = (table.options.wants_approvals()
-            && !plain.iter().any(|it| has_signs(it)))
+        let takes_words = (table.options.wants_approvals() && !plain.iter().any(|it| has_signs(it)))
             || plain.iter().any(|it| is_named(it) && has_words(it));
-        let has_ranks = plain
-            .iter()
-            .any(|column| column.numbers > column.texts && !has_ticks(column));
+        let has_ranks = plain.iter().any(|column| column.numbers > column.texts && !has_ticks(column));
         let signs = plain.iter().filter(|it| has_signs(it)).map(|it| it.at);
         let between = signs.clone().min().unwrap_or(0)..signs.max().unwrap_or(0);
         plain.retain(|column| match has_marks(column) {
-            true => {
-                takes_words
-                    || !has_words(column)
-                    || column.answers().all(|cell| cell == column.name())
-            }
+            true => takes_words || !has_words(column) || column.answers().all(|cell| cell == column.name()),
             // A short text between two columns of ticks can be an unknown tick.
             false
-                if between.contains(&column.at)
-                    && column.numbers == 0
-                    && column.answers().all(|it| it.len() <= 4) =>
+                if between.contains(&column.at) && column.numbers == 0 && column.answers().all(|it| it.len() <= 4) =>
             {
                 true
             }
@@ -97,14 +83,8 @@ pub(super) fn find(table: &ElectionTable<'_>, taken: &BTreeSet<usize>) -> Vec<Ta
     }
     groups.retain(|_, columns| {
         let marked = columns.iter().filter(|column| has_marks(column)).count();
-        let unlike = columns
-            .iter()
-            .filter(|column| !has_marks(column) && !has_ticks(column))
-            .count();
-        let ones = columns
-            .iter()
-            .filter(|column| !has_marks(column) && column.numbers > 0)
-            .count();
+        let unlike = columns.iter().filter(|column| !has_marks(column) && !has_ticks(column)).count();
+        let ones = columns.iter().filter(|column| !has_marks(column) && column.numbers > 0).count();
         // So many columns with ones are a question of their own.
         if ones > marked {
             columns.retain(|column| has_marks(column));
@@ -114,10 +94,7 @@ pub(super) fn find(table: &ElectionTable<'_>, taken: &BTreeSet<usize>) -> Vec<Ta
     let questions = groups.into_iter().map(|(question, columns)| {
         let (name, layout) = match question {
             Some(question) => (question.to_owned(), QuestionLayout::Grid),
-            None => (
-                listed(columns.iter().map(|column| quoted(&column.heading))),
-                QuestionLayout::Ranks,
-            ),
+            None => (listed(columns.iter().map(|column| quoted(&column.heading))), QuestionLayout::Ranks),
         };
         let positions = columns.iter().map(|column| column.at).collect();
         TableQuestion {
@@ -134,16 +111,10 @@ pub(super) struct TickedCells<'c>(Vec<(&'c Column, BTreeMap<String, bool>)>);
 impl<'c> TickedCells<'c> {
     pub(super) fn new(columns: &[&'c Column]) -> Self {
         // `No` is a tick for the candidate `No` only where names are the ticks.
-        let has_word = |column: &&Column| {
-            column
-                .answers()
-                .any(|cell| cell != column.name() && is_word(cell))
-        };
+        let has_word = |column: &&Column| column.answers().any(|cell| cell != column.name() && is_word(cell));
         let has_words = columns.iter().any(has_word);
         let known = |column: &'c Column| {
-            let noes = column
-                .answers()
-                .filter(|cell| has_words && is_among(cell, &NO));
+            let noes = column.answers().filter(|cell| has_words && is_among(cell, &NO));
             (column, noes.map(|cell| (cell.to_owned(), false)).collect())
         };
         Self(columns.iter().copied().map(known).collect())
@@ -156,21 +127,13 @@ impl<'c> TickedCells<'c> {
             let is_ticked = match known.get(cell) {
                 Some(is_ticked) => *is_ticked,
                 None => {
-                    let is_only_number = || {
-                        rank(cell)
-                            .filter(|_| column.answers().count() == 1)
-                            .map(|_| true)
-                    };
+                    let is_only_number = || rank(cell).filter(|_| column.answers().count() == 1).map(|_| true);
                     let hint = "if it is one, replace it with `x` by --replace; ";
                     let odd = || {
-                        column
-                            .odd_cell(cell, "a tick", hint)
-                            .or([ReadFlag::Replace(cell.to_owned(), "x".to_owned())])
+                        column.odd_cell(cell, "a tick", hint).or([ReadFlag::Replace(cell.to_owned(), "x".to_owned())])
                     };
                     let is_ticked = tick(column, cell).or_else(is_only_number);
-                    *known
-                        .entry(cell.to_owned())
-                        .or_insert(is_ticked.ok_or_else(odd)?)
+                    *known.entry(cell.to_owned()).or_insert(is_ticked.ok_or_else(odd)?)
                 }
             };
             if is_ticked {

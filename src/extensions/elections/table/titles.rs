@@ -20,18 +20,14 @@ pub(super) fn check_is_no_title(rows: &[SheetRow]) -> Result<(), UncountableFile
     let first = &rows[0];
     let found = (1..rows.len() - 1).take(TITLES_MAX).find(|at| {
         let (row, below) = (&rows[*at], &rows[at + 1..]);
-        let is_sparse =
-            (1..row.width()).any(|at| first.cell(at).is_empty() && !row.cell(at).is_empty());
+        let is_sparse = (1..row.width()).any(|at| first.cell(at).is_empty() && !row.cell(at).is_empty());
         let is_dated = first.cells().any(is_date);
         TableHead::read(row.clone(), &[]).program.is_some()
             || (may_be_headings(row, below)
-                && evidence(row, below) + usize::from(is_sparse || is_dated)
-                    > evidence(first, &rows[1..]))
+                && evidence(row, below) + usize::from(is_sparse || is_dated) > evidence(first, &rows[1..]))
     });
     found.map(|at| rows[at].line()).map_or(Ok(()), |below| {
-        Err(FileFault::Title { below }
-            .or_any([below, first.line()].map(ReadFlag::Headings))
-            .at(first.line()))
+        Err(FileFault::Title { below }.or_any([below, first.line()].map(ReadFlag::Headings)).at(first.line()))
     })
 }
 
@@ -40,9 +36,7 @@ fn is_data(cell: &str) -> bool {
 }
 
 fn cells_at(rows: &[SheetRow], at: usize) -> impl Iterator<Item = &str> {
-    rows.iter()
-        .map(move |row| row.cell(at))
-        .filter(|cell| !is_unranked(cell))
+    rows.iter().map(move |row| row.cell(at)).filter(|cell| !is_unranked(cell))
 }
 
 /// Whether a row has a text above every column but the first, and none of these texts is an answer.
@@ -57,25 +51,14 @@ fn may_be_headings(row: &SheetRow, below: &[SheetRow]) -> bool {
 
 /// Counts the cells that are usual headings, or texts above data.
 fn evidence(row: &SheetRow, below: &[SheetRow]) -> usize {
-    let cells = row
-        .cells()
-        .take(COMPARED_MAX)
-        .enumerate()
-        .filter(|(at, cell)| {
-            let is_above_data = !cell.is_empty()
-                && cells_at(below, *at).next().is_some()
-                && cells_at(below, *at).all(is_data);
-            is_above_data
-                || cell.ends_with(['?', ']'])
-                || names_choice(cell)
-                || HeadingKind::of(cell).is_some()
-        });
+    let cells = row.cells().take(COMPARED_MAX).enumerate().filter(|(at, cell)| {
+        let is_above_data =
+            !cell.is_empty() && cells_at(below, *at).next().is_some() && cells_at(below, *at).all(is_data);
+        is_above_data || cell.ends_with(['?', ']']) || names_choice(cell) || HeadingKind::of(cell).is_some()
+    });
     cells.count()
 }
 
 pub(super) fn no_headings(heading: &str) -> FileFault {
-    FileFault::NoHeadings {
-        found: quoted(heading),
-    }
-    .or([ReadFlag::Headings(0)])
+    FileFault::NoHeadings { found: quoted(heading) }.or([ReadFlag::Headings(0)])
 }

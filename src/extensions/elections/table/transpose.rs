@@ -29,61 +29,34 @@ pub(super) fn transposed(file: &DecodedFile) -> Result<DecodedFile, UncountableF
         }
         let most = COLUMNS_MAX.min(FILE_BYTES_MAX / 4 / width.max(1));
         if rows.len() > most {
-            return Err(FileFault::TooMany {
-                what: "rows to transpose",
-                most,
-            }
-            .at(row.line()));
+            return Err(FileFault::TooMany { what: "rows to transpose", most }.at(row.line()));
         }
     }
     let line = |at| {
-        let cells: Vec<_> = rows
-            .iter()
-            .map(|row| row.cell(at).replace('"', "\"\""))
-            .collect();
+        let cells: Vec<_> = rows.iter().map(|row| row.cell(at).replace('"', "\"\"")).collect();
         format!("\"{}\"\n", cells.join("\",\""))
     };
     let text: String = (0..width).map(line).collect();
-    Ok(DecodedFile::read(
-        text.into(),
-        Some("utf-8"),
-        FILE_BYTES_MAX,
-    )?)
+    Ok(DecodedFile::read(text.into(), Some("utf-8"), FILE_BYTES_MAX)?)
 }
 
 /// Refuses a table whose first column names the candidates or the choices.
 pub(super) fn check(table: &ElectionTable<'_>) -> Result<(), FileFault> {
     let is_said = table.options.transposes.is_some();
     let mut filled = table.open().filter(|column| !column.is_empty());
-    let Some(labels) = filled
-        .next()
-        .filter(|_| !is_said && (2..=OPTIONS_MAX as u64).contains(&table.rows))
-    else {
+    let Some(labels) = filled.next().filter(|_| !is_said && (2..=OPTIONS_MAX as u64).contains(&table.rows)) else {
         return Ok(());
     };
     let voters: Vec<_> = filled.collect();
     let has_labels = labels.answers().count() as u64 == table.rows && voters.len() > 1;
-    let has_numbers = voters
-        .iter()
-        .filter(|column| column.numbers > column.texts)
-        .count()
-        * 2
-        > voters.len();
-    let names_candidates = has_word(&labels.heading, &CANDIDATE_WORDS)
-        && labels.heading.split_whitespace().count() <= 2;
-    let are_places = labels.is_serial()
-        && !has_numbers
-        && has_word(&labels.heading, &["place", "rank", "choice"]);
+    let has_numbers = voters.iter().filter(|column| column.numbers > column.texts).count() * 2 > voters.len();
+    let names_candidates =
+        has_word(&labels.heading, &CANDIDATE_WORDS) && labels.heading.split_whitespace().count() <= 2;
+    let are_places = labels.is_serial() && !has_numbers && has_word(&labels.heading, &["place", "rank", "choice"]);
     // Under an empty corner, only ranks, dates and sums show which way the ballots go.
-    let has_ranks = has_numbers
-        && table
-            .options
-            .cells
-            .is_none_or(|cells| cells == CellContent::Ranks);
-    let has_dates =
-        table.source.head.rows.len() > 1 || voters.iter().all(|it| is_date(&it.heading));
-    let is_unclear =
-        labels.heading.is_empty() && !has_ranks && !has_dates && table.source.sums.is_empty();
+    let has_ranks = has_numbers && table.options.cells.is_none_or(|cells| cells == CellContent::Ranks);
+    let has_dates = table.source.head.rows.len() > 1 || voters.iter().all(|it| is_date(&it.heading));
+    let is_unclear = labels.heading.is_empty() && !has_ranks && !has_dates && table.source.sums.is_empty();
     // The corner can name the voters beside it as well as those below it, but two rows show little.
     let names_voters = (labels.is_ballot() || labels.is_id()) && table.rows == 2;
     let is_transposed = labels.answers().all(names_choice)
@@ -103,8 +76,8 @@ pub(super) fn check(table: &ElectionTable<'_>) -> Result<(), FileFault> {
 /// Whether nearly all columns are rankings, and a smaller share of the rows is.
 fn are_rankings(table: &ElectionTable<'_>, columns: &[&Column]) -> bool {
     let rank = |row: &SheetRow, column: &Column| column.rank(row.cell(column.at)).unwrap_or(0);
-    let proper = columns.iter().filter(|column| {
-        column.numbers > 1 && is_proper(table.sample.iter().map(|row| rank(row, column)))
-    });
+    let proper = columns
+        .iter()
+        .filter(|column| column.numbers > 1 && is_proper(table.sample.iter().map(|row| rank(row, column))));
     proper.count() * 4 >= columns.len() * 3 && !ranks::are_rankings(table, columns)
 }

@@ -36,17 +36,8 @@ const WEIGHTS: [&str; 19] = [
 ];
 
 /// Words of headings that suggest weights, but are no reason to count with them: `Body weight`.
-const WEIGHT_WORDS: [&str; 9] = [
-    "weight",
-    "weights",
-    "weighted",
-    "weighting",
-    "shares",
-    "votes",
-    "count",
-    "anzahl",
-    "gewichtung",
-];
+const WEIGHT_WORDS: [&str; 9] =
+    ["weight", "weights", "weighted", "weighting", "shares", "votes", "count", "anzahl", "gewichtung"];
 
 pub(super) struct VoterColumns {
     counts: Option<usize>,
@@ -77,21 +68,11 @@ pub(super) fn has_amounts(column: &Column) -> bool {
 }
 
 impl VoterColumns {
-    pub(super) fn find(
-        table: &ElectionTable<'_>,
-        question: &TableQuestion,
-    ) -> Result<Self, UncountableFile> {
-        let with = |role| {
-            table
-                .columns
-                .iter()
-                .filter(move |column| column.role == role)
-        };
+    pub(super) fn find(table: &ElectionTable<'_>, question: &TableQuestion) -> Result<Self, UncountableFile> {
+        let with = |role| table.columns.iter().filter(move |column| column.role == role);
         let mut weights: Vec<_> = with(ColumnRole::Weights).collect();
         let mut others = table.open().filter(|column| {
-            may_be_weights(column)
-                && !question.columns.contains(&column.at)
-                && !question.others.contains(&column.at)
+            may_be_weights(column) && !question.columns.contains(&column.at) && !question.others.contains(&column.at)
         });
         if weights.is_empty() {
             weights.extend(others.clone().filter(|column| looks_like_weights(column)));
@@ -100,9 +81,7 @@ impl VoterColumns {
             let flags = [ReadFlag::Weights, ReadFlag::Ignore, ReadFlag::Candidate];
             let flags = flags.map(|flag| flag(column.reference()));
             let column = quoted(&column.label());
-            return Err(FileFault::UnclearWeights { column }
-                .or_any(flags)
-                .at(table.head));
+            return Err(FileFault::UnclearWeights { column }.or_any(flags).at(table.head));
         }
         let weights = match weights.as_slice() {
             [] => None,
@@ -110,9 +89,7 @@ impl VoterColumns {
             [first, second, ..] => {
                 let flags = weights.iter().map(|it| ReadFlag::Weights(it.reference()));
                 let (first, second) = (quoted(&first.label()), quoted(&second.label()));
-                return Err(FileFault::SeveralWeights { first, second }
-                    .or_any(flags)
-                    .at(table.head));
+                return Err(FileFault::SeveralWeights { first, second }.or_any(flags).at(table.head));
             }
         };
         let counts = with(ColumnRole::Count).next().map(|column| column.at);
@@ -120,11 +97,7 @@ impl VoterColumns {
     }
 
     pub(super) fn contains(&self, at: usize) -> bool {
-        self.counts == Some(at)
-            || self
-                .weights
-                .as_ref()
-                .is_some_and(|weights| weights.at == at)
+        self.counts == Some(at) || self.weights.as_ref().is_some_and(|weights| weights.at == at)
     }
 
     /// The voters of a row.
@@ -142,21 +115,18 @@ impl VoterColumns {
         let power = amount(what, row.cell(*at), *mark)? * u128::from(heads);
         if power > AMOUNT_PPB_MAX {
             let found = format!("{heads} times {}", quoted(row.cell(*at)));
-            return Err(FileFault::Amount {
-                what: what.clone(),
-                found,
-            });
+            return Err(FileFault::Amount { what: what.clone(), found });
         }
         Ok(Weight { heads, power })
     }
 
     pub(super) fn remarks(&self, table: &ElectionTable<'_>) -> Vec<String> {
-        let counts = self
-            .counts
-            .map(|at| &table.columns[at])
-            .filter(|column| column.is_serial() && column.numbers > 2);
+        let counts = self.counts.map(|at| &table.columns[at]).filter(|column| column.is_serial() && column.numbers > 2);
         let counts = counts.map(|column| {
-            format!("The column {:?} counts as the number of voters. If it numbers the rows, name it with --ignore.", column.heading)
+            format!(
+                "The column {:?} counts as the number of voters. If it numbers the rows, name it with --ignore.",
+                column.heading
+            )
         });
         let weights = self.weights.as_ref().map(|weights| {
             let label = table.columns[weights.at].label();
@@ -185,21 +155,14 @@ impl WeightColumn {
             })?;
         }
         let what = format!("the weight in the column {:?}", quoted(&column.label()));
-        Ok(Self {
-            at: column.at,
-            what,
-            mark,
-        })
+        Ok(Self { at: column.at, what, mark })
     }
 }
 
 pub(super) fn unclear(column: &Column) -> FileFault {
-    FileFault::UnclearColumn {
-        column: quoted(&column.label()),
-    }
-    .or_any([ReadFlag::Candidate, ReadFlag::Ignore].map(|flag| flag(column.reference())))
-    .or_any(
-        (may_be_weights(column) || column.role == ColumnRole::Count)
-            .then(|| ReadFlag::Weights(column.reference())),
-    )
+    FileFault::UnclearColumn { column: quoted(&column.label()) }
+        .or_any([ReadFlag::Candidate, ReadFlag::Ignore].map(|flag| flag(column.reference())))
+        .or_any(
+            (may_be_weights(column) || column.role == ColumnRole::Count).then(|| ReadFlag::Weights(column.reference())),
+        )
 }

@@ -40,10 +40,7 @@ pub(super) const SAMPLES: [&str; 2] = [PABULIB, SCOTTISH];
 #[test]
 fn a_pabulib_file_has_approvals_costs_and_a_budget() {
     let election = read_text(PABULIB).unwrap();
-    assert_eq!(
-        (shown(&election), election.voters()),
-        ("1 Bench, 2 Park=Pool".to_owned(), 4)
-    );
+    assert_eq!((shown(&election), election.voters()), ("1 Bench, 2 Park=Pool".to_owned(), 4));
     assert_eq!(election.title.as_deref(), Some("Our quarter"));
     let expected = ElectionBudget {
         amount: 10_000,
@@ -57,24 +54,15 @@ fn a_pabulib_file_has_approvals_costs_and_a_budget() {
     assert_eq!(election.budget, Some(expected));
     let completed = read_text(&PABULIB.replace("greedy", "equalshares/add1")).unwrap();
     assert!(completed.budget.unwrap().is_completed && completed.remarks.file.is_empty());
-    assert_eq!(
-        read_text(&PABULIB.replace('\n', ";;\r\n")).unwrap(),
-        election
-    );
-    assert_eq!(
-        ballots(&PABULIB.replace("Park", "Pool")),
-        "1 Bench, 2 Pool (12)=Pool (7)"
-    );
+    assert_eq!(read_text(&PABULIB.replace('\n', ";;\r\n")).unwrap(), election);
+    assert_eq!(ballots(&PABULIB.replace("Park", "Pool")), "1 Bench, 2 Pool (12)=Pool (7)");
 }
 
 #[test]
 fn the_ballots_of_a_pabulib_file_can_have_ranks_points_and_weights() {
     let ordinal = PABULIB.replace("approval", "ordinal");
     assert_eq!(ballots(&ordinal), "1 Bench, 1 Park>Pool, 1 Pool>Park");
-    assert_eq!(
-        read_text(&ordinal).unwrap().budget.unwrap().scoring,
-        BudgetScoring::Places(2)
-    );
+    assert_eq!(read_text(&ordinal).unwrap().budget.unwrap().scoring, BudgetScoring::Places(2));
     let with = |column: &str, cells: [&str; 4]| {
         let (head, _) = PABULIB.split_once("age").unwrap();
         let [a, b, c, d] = cells;
@@ -92,25 +80,13 @@ fn the_ballots_of_a_pabulib_file_can_have_ranks_points_and_weights() {
 fn a_damaged_pabulib_file_is_refused() {
     for (from, to, expected) in [
         ("d;;18\n", "", "line 5: num_votes is 4, but the file has 3"),
-        (
-            "c;3;",
-            "c;4;",
-            "line 18: this ballot names the project \"4\"",
-        ),
+        ("c;3;", "c;4;", "line 18: this ballot names the project \"4\""),
         ("c;3;", "c;3;7;", "line 18: this row has 4 cells"),
         ("3;100", "7;100", "line 13: the project \"7\" appears twice"),
         ("600", "cheap", "line 11: the cost is \"cheap\""),
-        (
-            "budget;1000",
-            "budget;1.000",
-            "line 6: the budget is \"1.000\", where the mark",
-        ),
+        ("budget;1000", "budget;1.000", "line 6: the budget is \"1.000\", where the mark"),
         ("budget;1000\n", "", "the row `budget` of META is missing"),
-        (
-            "approval",
-            "lottery",
-            "line 7: the vote_type is \"lottery\"",
-        ),
+        ("approval", "lottery", "line 7: the vote_type is \"lottery\""),
         ("voter_id;vote;age\n", "", "the column `vote` is missing"),
         ("PROJECTS\n", "", "the section PROJECTS is missing"),
     ] {
@@ -120,31 +96,13 @@ fn a_damaged_pabulib_file_is_refused() {
 
 #[test]
 fn a_scottish_table_is_read() {
-    assert_eq!(
-        ballots(SCOTTISH),
-        "4 Ann (Green)>Cyd, 3 Bob (Red, Old), 2 Cyd>Bob (Red, Old)>Ann (Green)"
-    );
+    assert_eq!(ballots(SCOTTISH), "4 Ann (Green)>Cyd, 3 Bob (Red, Old), 2 Cyd>Bob (Red, Old)>Ann (Green)");
     assert_eq!(read_text(SCOTTISH).unwrap().seats, Some(2));
-    assert_eq!(
-        read_text(&format!("sep=,\n{SCOTTISH}")),
-        read_text(SCOTTISH)
-    );
-    assert_eq!(
-        read_text(SCOTTISH).unwrap().title.as_deref(),
-        Some("Ward 3")
-    );
-    assert_refused(
-        &SCOTTISH.replace("Candidate 2", "Candidate 3"),
-        "line 6: the row `Candidate 2` is missing",
-    );
-    assert_refused(
-        &SCOTTISH.replace("Candidate 1", "Kandidat 1"),
-        "line 5: the row `Candidate 1` is missing",
-    );
-    assert_refused(
-        &SCOTTISH.replace("4,1,3", "4,1,4"),
-        "line 2: a candidate is \"4\"",
-    );
+    assert_eq!(read_text(&format!("sep=,\n{SCOTTISH}")), read_text(SCOTTISH));
+    assert_eq!(read_text(SCOTTISH).unwrap().title.as_deref(), Some("Ward 3"));
+    assert_refused(&SCOTTISH.replace("Candidate 2", "Candidate 3"), "line 6: the row `Candidate 2` is missing");
+    assert_refused(&SCOTTISH.replace("Candidate 1", "Kandidat 1"), "line 5: the row `Candidate 1` is missing");
+    assert_refused(&SCOTTISH.replace("4,1,3", "4,1,4"), "line 2: a candidate is \"4\"");
 }
 
 #[test]
@@ -157,48 +115,27 @@ fn a_blt_ballot_ends_at_an_overvote_without_names() {
 
 #[test]
 fn blt_ballots_after_the_end_are_not_taken_for_names() {
-    assert_refused(
-        "2 1\n1 1 0\n0\n5 2 0\nAnn\nBob\n",
-        "line 4: this ballot comes after the 0",
-    );
+    assert_refused("2 1\n1 1 0\n0\n5 2 0\nAnn\nBob\n", "line 4: this ballot comes after the 0");
 }
 
 #[test]
 fn a_preflib_header_can_have_no_break_spaces() {
-    assert_eq!(
-        read_text(&PREFLIB.replace(' ', "\u{a0}")),
-        read_text(PREFLIB)
-    );
+    assert_eq!(read_text(&PREFLIB.replace(' ', "\u{a0}")), read_text(PREFLIB));
 }
 
 #[test]
 fn a_candidate_of_an_abif_file_is_not_split_in_two() {
-    assert_eq!(
-        ballots("2:ANN>BOB\n=ANN:[Ann Adams]\n1:ANN\n=ANN:[Ann Adams]\n"),
-        "1 Ann Adams, 2 Ann Adams>BOB"
-    );
+    assert_eq!(ballots("2:ANN>BOB\n=ANN:[Ann Adams]\n1:ANN\n=ANN:[Ann Adams]\n"), "1 Ann Adams, 2 Ann Adams>BOB");
     assert_eq!(ballots("2:Ann>Bob\n1:Ann.>ＢＯＢ\n"), "3 Ann>Bob");
     assert_eq!(ballots("1:a>A\n"), "1 a>A");
-    assert_refused(
-        "=A:[Ann]\n=A:[Al]\n1:A\n",
-        "line 2: the header has \"A\" twice",
-    );
-    assert_remark(
-        &ABIF.replace("1:ODY", "1:ODI"),
-        "\"ODI\" is not in the list",
-    );
-    assert_remark(
-        &format!("{{ballotcount: 14}}\n{ABIF}"),
-        "13 ballots, but its ballotcount is 14",
-    );
+    assert_refused("=A:[Ann]\n=A:[Al]\n1:A\n", "line 2: the header has \"A\" twice");
+    assert_remark(&ABIF.replace("1:ODY", "1:ODI"), "\"ODI\" is not in the list");
+    assert_remark(&format!("{{ballotcount: 14}}\n{ABIF}"), "13 ballots, but its ballotcount is 14");
 }
 
 #[test]
 fn options_for_tables_are_refused_for_other_formats() {
-    let options = ReadOptions {
-        weights: Some("w".to_owned()),
-        ..ReadOptions::default()
-    };
+    let options = ReadOptions { weights: Some("w".to_owned()), ..ReadOptions::default() };
     let refused = parse(BLT.into(), &options).unwrap_err().to_string();
     assert!(refused.contains("only for tables"), "{refused}");
 }
@@ -222,15 +159,9 @@ fn amounts_are_read_as_people_write_them() {
         ("0.9999999995", 1_000),
         ("1e-30", 0),
     ] {
-        assert_eq!(
-            amount("it", text, None),
-            Ok(millis * ONE_PPB / 1_000),
-            "{text}"
-        );
+        assert_eq!(amount("it", text, None), Ok(millis * ONE_PPB / 1_000), "{text}");
     }
-    for text in [
-        "", ".", "-1", "1,500", "1.500", "1.2.3", "1 2", "10%", "1e16", "NaN", "e5", "1,2.5",
-    ] {
+    for text in ["", ".", "-1", "1,500", "1.500", "1.2.3", "1 2", "10%", "1e16", "NaN", "e5", "1,2.5"] {
         assert!(amount("it", text, None).is_err(), "{text}");
     }
     assert_eq!(amount("it", "1.500", Some(',')), Ok(1_500 * ONE_PPB));

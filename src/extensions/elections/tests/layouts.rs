@@ -7,14 +7,7 @@ use zip::write::SimpleFileOptions;
 
 use super::*;
 
-const NAMES: [&str; 6] = [
-    "Ann",
-    "Zoë Ryś",
-    "Plan 1",
-    "Yes, with changes",
-    "山田",
-    "No",
-];
+const NAMES: [&str; 6] = ["Ann", "Zoë Ryś", "Plan 1", "Yes, with changes", "山田", "No"];
 
 type Rows = Vec<Vec<String>>;
 
@@ -94,8 +87,8 @@ fn voters() -> impl Strategy<Value = Voters> {
     (3..=NAMES.len()).prop_flat_map(|count| {
         let voter = (Just(Vec::from_iter(0..count)).prop_shuffle(), 1..=count);
         let rotated = move |first| ((0..count).map(|at| (first + at) % count).collect(), 1);
-        let all = prop::collection::vec(voter, 1..25)
-            .prop_map(move |more| (0..count).map(rotated).chain(more).collect());
+        let all =
+            prop::collection::vec(voter, 1..25).prop_map(move |more| (0..count).map(rotated).chain(more).collect());
         all.prop_shuffle()
     })
 }
@@ -103,9 +96,7 @@ fn voters() -> impl Strategy<Value = Voters> {
 fn marked(kind: Kind, (order, approved): &(Vec<usize>, usize)) -> Vec<usize> {
     match kind {
         Kind::Choice => vec![order[0]],
-        Kind::Boxes => BTreeSet::from_iter(order[..*approved].to_vec())
-            .into_iter()
-            .collect(),
+        Kind::Boxes => BTreeSet::from_iter(order[..*approved].to_vec()).into_iter().collect(),
         Kind::Ranking => order.clone(),
     }
 }
@@ -121,9 +112,7 @@ fn question(cells: Cells, ballots: &[Vec<usize>], count: usize) -> (Vec<String>,
     let cell = |marked: &Vec<usize>, at: usize| {
         let place = marked.iter().position(|name| *name == at);
         match (cells, place) {
-            (Cells::List(between), _) => {
-                Vec::from_iter(marked.iter().map(|name| NAMES[*name])).join(between)
-            }
+            (Cells::List(between), _) => Vec::from_iter(marked.iter().map(|name| NAMES[*name])).join(between),
             (Cells::Places | Cells::Points, _) => NAMES[marked[at]].to_owned(),
             (Cells::Ticks("", _), Some(_)) => NAMES[at].to_owned(),
             (Cells::Ticks(tick, _), Some(_)) | (Cells::Ticks(_, tick), None) => tick.to_owned(),
@@ -132,59 +121,33 @@ fn question(cells: Cells, ballots: &[Vec<usize>], count: usize) -> (Vec<String>,
             _ => (place.unwrap() + 1).to_string(),
         }
     };
-    let width = if matches!(cells, Cells::List(_)) {
-        1
-    } else {
-        count
-    };
-    let rows = ballots
-        .iter()
-        .map(|marked| (0..width).map(|at| cell(marked, at)).collect());
+    let width = if matches!(cells, Cells::List(_)) { 1 } else { count };
+    let rows = ballots.iter().map(|marked| (0..width).map(|at| cell(marked, at)).collect());
     ((0..width).map(heading).collect(), rows.collect())
 }
 
 /// Returns the rows of an export. `#` in the program's cells stands for the number of the voter.
-fn export(
-    program: Program,
-    (options, answers): (Vec<String>, Rows),
-    extras: &BTreeSet<usize>,
-) -> Rows {
+fn export(program: Program, (options, answers): (Vec<String>, Rows), extras: &BTreeSet<usize>) -> Rows {
     const TIME: &str = "2027-01-11 09:10:00";
     const QUESTION: &str = "Who should be chair?";
     let (own, cells) = match program {
         Program::Plain => ("Voter", "v#".to_owned()),
         Program::Google => ("Timestamp|Email Address", format!("{TIME}|v#@example.org")),
-        Program::Microsoft => (
-            "ID|Start time|Completion time|Email|Name",
-            format!("#|{TIME}|{TIME}|anonymous|"),
-        ),
-        Program::SurveyMonkey => (
-            "Respondent ID|Collector ID|Start Date|IP Address|First Name",
-            format!("1180#|4|{TIME}|192.0.2.1|"),
-        ),
-        Program::Qualtrics => (
-            "StartDate|Status|Progress|Finished|RecordedDate|ResponseId",
-            format!("{TIME}|0|100|1|{TIME}|R_#"),
-        ),
-        Program::LimeSurvey => (
-            "Response ID|Date submitted|Last page|Start language|Seed",
-            format!("#|{TIME}|2|en|31#"),
-        ),
+        Program::Microsoft => ("ID|Start time|Completion time|Email|Name", format!("#|{TIME}|{TIME}|anonymous|")),
+        Program::SurveyMonkey => {
+            ("Respondent ID|Collector ID|Start Date|IP Address|First Name", format!("1180#|4|{TIME}|192.0.2.1|"))
+        }
+        Program::Qualtrics => {
+            ("StartDate|Status|Progress|Finished|RecordedDate|ResponseId", format!("{TIME}|0|100|1|{TIME}|R_#"))
+        }
+        Program::LimeSurvey => {
+            ("Response ID|Date submitted|Last page|Start language|Seed", format!("#|{TIME}|2|en|31#"))
+        }
     };
-    let more = [
-        ("Last name", "Eck"),
-        ("Any comments?", "Thanks, #"),
-        ("Your phone", "+1 555 01#"),
-        ("", ""),
-    ];
+    let more = [("Last name", "Eck"), ("Any comments?", "Thanks, #"), ("Your phone", "+1 555 01#"), ("", "")];
     let more = Vec::from_iter(extras.iter().map(|at| more[*at]));
     let row = |first: &str, middle: Vec<String>, last: Vec<&str>| -> Vec<String> {
-        first
-            .split('|')
-            .map(str::to_owned)
-            .chain(middle)
-            .chain(last.into_iter().map(str::to_owned))
-            .collect()
+        first.split('|').map(str::to_owned).chain(middle).chain(last.into_iter().map(str::to_owned)).collect()
     };
     let headings = |write: &dyn Fn(usize, &str) -> String| {
         Vec::from_iter(options.iter().enumerate().map(|(at, it)| write(at, it)))
@@ -195,51 +158,25 @@ fn export(
             option => format!("{QUESTION}{before}{option}{after}"),
         })
     };
-    let (titles, blanks) = (
-        Vec::from_iter(more.iter().map(|it| it.0)),
-        "|".repeat(own.matches('|').count()),
-    );
+    let (titles, blanks) = (Vec::from_iter(more.iter().map(|it| it.0)), "|".repeat(own.matches('|').count()));
     let mut rows = match program {
-        Program::Plain => vec![row(
-            own,
-            headings(&|_, it| if it.is_empty() { "Chair" } else { it }.to_owned()),
-            titles,
-        )],
+        Program::Plain => {
+            vec![row(own, headings(&|_, it| if it.is_empty() { "Chair" } else { it }.to_owned()), titles)]
+        }
         Program::SurveyMonkey => vec![
-            row(
-                own,
-                headings(&|at, _| if at == 0 { QUESTION } else { "" }.to_owned()),
-                titles,
-            ),
-            row(
-                &blanks,
-                headings(&|_, it| if it.is_empty() { "Response" } else { it }.to_owned()),
-                Vec::new(),
-            ),
+            row(own, headings(&|at, _| if at == 0 { QUESTION } else { "" }.to_owned()), titles),
+            row(&blanks, headings(&|_, it| if it.is_empty() { "Response" } else { it }.to_owned()), Vec::new()),
         ],
         Program::Qualtrics => vec![
-            row(
-                own,
-                headings(&|at, _| format!("Q1_{}", at + 1)),
-                ["Q2", "Q3", "Q4", "Q5"][..more.len()].into(),
-            ),
+            row(own, headings(&|at, _| format!("Q1_{}", at + 1)), ["Q2", "Q3", "Q4", "Q5"][..more.len()].into()),
             row(&own.replace("Id", " ID"), joined(" - ", ""), titles),
-            row(
-                &format!("{blanks}{{\"ImportId\":\"_recordId\"}}"),
-                Vec::new(),
-                Vec::new(),
-            ),
+            row(&format!("{blanks}{{\"ImportId\":\"_recordId\"}}"), Vec::new(), Vec::new()),
         ],
         _ => vec![row(own, joined(" [", "]"), titles)],
     };
     for (number, answer) in (1..).zip(answers) {
         let cells = row(&cells, answer, more.iter().map(|it| it.1).collect());
-        rows.push(
-            cells
-                .iter()
-                .map(|cell| cell.replace('#', &number.to_string()))
-                .collect(),
-        );
+        rows.push(cells.iter().map(|cell| cell.replace('#', &number.to_string())).collect());
     }
     rows
 }
@@ -248,36 +185,21 @@ fn workbook(rows: &Rows) -> Vec<u8> {
     const KIND: &str = "http://schemas.openxmlformats.org/officeDocument/2006/relationships";
     let cell = |text: &String| match text.parse::<u32>() {
         Ok(number) => format!("<c><v>{number}</v></c>"),
-        Err(_) => format!(
-            r#"<c t="inlineStr"><is><t>{}</t></is></c>"#,
-            text.replace('>', "&gt;")
-        ),
+        Err(_) => format!(r#"<c t="inlineStr"><is><t>{}</t></is></c>"#, text.replace('>', "&gt;")),
     };
-    let rows: String = rows
-        .iter()
-        .map(|row| format!("<row>{}</row>", String::from_iter(row.iter().map(cell))))
-        .collect();
+    let rows: String =
+        rows.iter().map(|row| format!("<row>{}</row>", String::from_iter(row.iter().map(cell)))).collect();
     let link = |kind, target| {
-        format!(
-            r#"<Relationships><Relationship Id="a" Type="{KIND}/{kind}" Target="{target}"/></Relationships>"#
-        )
+        format!(r#"<Relationships><Relationship Id="a" Type="{KIND}/{kind}" Target="{target}"/></Relationships>"#)
     };
     let mut archive = ZipWriter::new(Cursor::new(Vec::new()));
     for (name, content) in [
         ("_rels/.rels", link("officeDocument", "xl/workbook.xml")),
         ("xl/_rels/workbook.xml.rels", link("worksheet", "a.xml")),
-        (
-            "xl/workbook.xml",
-            r#"<workbook><sheets><sheet name="A" r:id="a"/></sheets></workbook>"#.to_owned(),
-        ),
-        (
-            "xl/a.xml",
-            format!("<worksheet><sheetData>{rows}</sheetData></worksheet>"),
-        ),
+        ("xl/workbook.xml", r#"<workbook><sheets><sheet name="A" r:id="a"/></sheets></workbook>"#.to_owned()),
+        ("xl/a.xml", format!("<worksheet><sheetData>{rows}</sheetData></worksheet>")),
     ] {
-        archive
-            .start_file(name, SimpleFileOptions::default())
-            .unwrap();
+        archive.start_file(name, SimpleFileOptions::default()).unwrap();
         archive.write_all(content.as_bytes()).unwrap();
     }
     archive.finish().unwrap().into_inner()
@@ -285,20 +207,13 @@ fn workbook(rows: &Rows) -> Vec<u8> {
 
 fn saved(rows: &Rows, separator: &str, encoding: u8) -> Vec<u8> {
     let line = |row: &Vec<String>| {
-        Vec::from_iter(
-            row.iter()
-                .map(|cell| format!("\"{}\"", cell.replace('"', "\"\""))),
-        )
-        .join(separator)
+        Vec::from_iter(row.iter().map(|cell| format!("\"{}\"", cell.replace('"', "\"\"")))).join(separator)
     };
     let text = Vec::from_iter(rows.iter().map(line)).join("\r\n");
     match encoding {
         0 => text.into(),
         1 => format!("\u{feff}{text}").into(),
-        2 => format!("\u{feff}{text}")
-            .encode_utf16()
-            .flat_map(u16::to_le_bytes)
-            .collect(),
+        2 => format!("\u{feff}{text}").encode_utf16().flat_map(u16::to_le_bytes).collect(),
         _ => workbook(rows),
     }
 }

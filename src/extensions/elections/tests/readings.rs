@@ -36,18 +36,14 @@ fn voters() -> impl Strategy<Value = Voters> {
     (2_usize..=4).prop_flat_map(|count| {
         let voter = (Just(Vec::from_iter(0..count)).prop_shuffle(), 1..=count);
         let rotated = move |first| ((0..count).map(|at| (first + at) % count).collect(), 1);
-        let all = prop::collection::vec(voter, 2..8)
-            .prop_map(move |more| (0..count).map(rotated).chain(more).collect());
+        let all =
+            prop::collection::vec(voter, 2..8).prop_map(move |more| (0..count).map(rotated).chain(more).collect());
         all.prop_shuffle()
     })
 }
 
 fn question((heading, cell): (&str, Cell), names: [&str; 4], voters: &Voters) -> Rows {
-    let columns = 0..if heading.contains('#') {
-        voters[0].0.len()
-    } else {
-        1
-    };
+    let columns = 0..if heading.contains('#') { voters[0].0.len() } else { 1 };
     let headings = columns.clone().map(|at| match cell {
         Cell::Name => heading.replace('#', &(at + 1).to_string()),
         _ => heading.replace('#', names[at]),
@@ -68,22 +64,13 @@ fn question((heading, cell): (&str, Cell), names: [&str; 4], voters: &Voters) ->
 fn table(layout: (&str, Cell), first: &str, voters: &Voters) -> Rows {
     let mut rows = question(layout, [first, "Ben", "Cy", "Dee"], voters);
     for (at, row) in rows.iter_mut().enumerate() {
-        row.insert(
-            0,
-            if at == 0 {
-                "Your name".to_owned()
-            } else {
-                format!("v{at}")
-            },
-        );
+        row.insert(0, if at == 0 { "Your name".to_owned() } else { format!("v{at}") });
     }
     rows
 }
 
 fn text(rows: &Rows) -> String {
-    rows.iter()
-        .map(|row| format!("\"{}\"\n", row.join("\",\"")))
-        .collect()
+    rows.iter().map(|row| format!("\"{}\"\n", row.join("\",\""))).collect()
 }
 
 fn options(cell: Cell) -> ReadOptions {
@@ -96,53 +83,28 @@ fn options(cell: Cell) -> ReadOptions {
 
 /// The winners of the approvals and of the pairs. They do not depend on the order of the names.
 fn best(election: &Election, renamed: &str) -> [BTreeSet<String>; 2] {
-    let (all, original) = (winners(election), |it: &String| {
-        if it == renamed {
-            "Ann".to_owned()
-        } else {
-            it.clone()
-        }
-    });
+    let (all, original) = (winners(election), |it: &String| if it == renamed { "Ann".to_owned() } else { it.clone() });
     [1, 3].map(|method| all[method].iter().map(original).collect())
 }
 
 /// Every word in a string of the reader's source, so that a new list is tested too.
 fn known_words() -> Vec<String> {
     let folder = Path::new(env!("CARGO_MANIFEST_DIR"));
-    let mut paths = Vec::from(
-        [
-            "table",
-            "../spreadsheets/headings.rs",
-            "../spreadsheets/words.rs",
-        ]
-        .map(|it| folder.join(it)),
-    );
+    let mut paths =
+        Vec::from(["table", "../spreadsheets/headings.rs", "../spreadsheets/words.rs"].map(|it| folder.join(it)));
     let mut words = BTreeSet::new();
     while let Some(file) = paths.pop() {
         if let Ok(entries) = file.read_dir() {
             paths.extend(entries.map(|it| it.unwrap().path()));
             continue;
         }
-        let source = std::fs::read_to_string(file)
-            .unwrap()
-            .replace("\\\"", "")
-            .replace("'\"'", "");
-        let strings = source
-            .split('"')
-            .skip(1)
-            .step_by(2)
-            .filter(|it| !it.contains('{'));
-        let found = strings.flat_map(|it| {
-            it.split(',')
-                .map(str::trim)
-                .chain(it.split(' ').filter(|_| !it.contains(',')))
-        });
+        let source = std::fs::read_to_string(file).unwrap().replace("\\\"", "").replace("'\"'", "");
+        let strings = source.split('"').skip(1).step_by(2).filter(|it| !it.contains('{'));
+        let found =
+            strings.flat_map(|it| it.split(',').map(str::trim).chain(it.split(' ').filter(|_| !it.contains(','))));
         words.extend(
             found
-                .filter(|it| {
-                    (1..24).contains(&it.len())
-                        && it.chars().all(|it| it.is_alphabetic() || it == ' ')
-                })
+                .filter(|it| (1..24).contains(&it.len()) && it.chars().all(|it| it.is_alphabetic() || it == ' '))
                 .map(str::to_owned),
         );
     }
@@ -152,8 +114,7 @@ fn known_words() -> Vec<String> {
 
 fn unchanged(layout: (&str, Cell), voters: &Voters) -> Election {
     let text = text(&table(layout, "Ann", voters));
-    parse(text.clone().into(), &options(layout.1))
-        .unwrap_or_else(|refused| panic!("{refused}\n{text}"))
+    parse(text.clone().into(), &options(layout.1)).unwrap_or_else(|refused| panic!("{refused}\n{text}"))
 }
 
 proptest! {
@@ -231,13 +192,8 @@ proptest! {
 #[test]
 fn a_household_counts_also_beside_a_member_who_has_voted_twice() {
     let table = "Member number,Email,Name,Chair?\n1,a@x.org,,Ann\n2,a@x.org,,Ben\n3,b@x.org,Bo,Ann\n3,c@x.org,Bo,Ann\n,,Bo,Cy\n";
-    let last = ReadOptions::default()
-        .with(&[ReadFlag::Repeated(RepeatedVoters::Last)])
-        .unwrap();
-    assert_eq!(
-        shown(&parse(table.into(), &last).unwrap()),
-        "1 Ann, 1 Ben, 1 Cy"
-    );
+    let last = ReadOptions::default().with(&[ReadFlag::Repeated(RepeatedVoters::Last)]).unwrap();
+    assert_eq!(shown(&parse(table.into(), &last).unwrap()), "1 Ann, 1 Ben, 1 Cy");
     let anonymous = parse("Chair?\nAnn\nAnn\n".into(), &last).unwrap();
     assert!(anonymous.remarks.file[0].contains("has found no column"));
 }
@@ -245,16 +201,9 @@ fn a_household_counts_also_beside_a_member_who_has_voted_twice() {
 #[test]
 fn sums_are_no_ballot_whatever_follows_them() {
     let table = "Name,Ann,Ben\nD,1,\nE,,1\nF,1,\nG,,1\nH,,1\n";
-    for end in [
-        "Count,2,3\nCounted by Ida,,",
-        "Votes,2,3\nShare,40%,60%",
-        "Count,2:0:3,3:0:2",
-    ] {
+    for end in ["Count,2,3\nCounted by Ida,,", "Votes,2,3\nShare,40%,60%", "Count,2:0:3,3:0:2"] {
         let read = ballots(&format!("{table}{end}\n"));
-        assert!(
-            read.contains("2 Ann") && read.contains("3 Ben") && !read.contains('>'),
-            "{end}: {read}"
-        );
+        assert!(read.contains("2 Ann") && read.contains("3 Ben") && !read.contains('>'), "{end}: {read}");
     }
 }
 
@@ -267,24 +216,11 @@ fn sums_between_the_ballots_give_the_loser_no_vote() {
         ("Hall,1,2", "Post,2,2", false),
         (",1,2", ",2,2\nTotal,3,4", false),
     ] {
-        let table =
-            format!("Name,Ann,Ben\nA,1,\nB,,1\nC,,1\n{middle}\nD,1,\nE,,1\nF,1,\nG,,1\n{end}\n");
-        let read = |flags: &[ReadFlag]| {
-            parse(
-                table.clone().into(),
-                &ReadOptions::default().with(flags).unwrap(),
-            )
-        };
+        let table = format!("Name,Ann,Ben\nA,1,\nB,,1\nC,,1\n{middle}\nD,1,\nE,,1\nF,1,\nG,,1\n{end}\n");
+        let read = |flags: &[ReadFlag]| parse(table.clone().into(), &ReadOptions::default().with(flags).unwrap());
         assert_eq!(read(&[]).is_ok(), is_clear, "{table}");
-        let read = shown(
-            &read(&[])
-                .or_else(|refusal| read(&refusal.readings[0].flags))
-                .unwrap(),
-        );
-        assert!(
-            read.contains("3 Ann") && read.contains("4 Ben") && !read.contains('>'),
-            "{table}{read}"
-        );
+        let read = shown(&read(&[]).or_else(|refusal| read(&refusal.readings[0].flags)).unwrap());
+        assert!(read.contains("3 Ann") && read.contains("4 Ben") && !read.contains('>'), "{table}{read}");
     }
 }
 
@@ -298,44 +234,26 @@ fn a_ballot_that_adds_up_by_chance_is_not_dropped_if_it_matters() {
 
 #[test]
 fn a_candidate_with_only_unknown_ticks_is_not_dropped() {
-    let read = parse(
-        "Name,Ann,Ben,Cy\nD,x,v,\nE,,v,x\n".into(),
-        &ReadOptions::default(),
-    );
+    let read = parse("Name,Ann,Ben,Cy\nD,x,v,\nE,,v,x\n".into(), &ReadOptions::default());
     assert!(read.is_err_and(|refusal| refusal.to_string().contains("not a tick")));
 }
 
 #[test]
 fn voters_may_repeat_a_name_under_headings_that_say_choice() {
-    assert_eq!(
-        ballots("1st choice,2nd choice\nAnn,Ann\nAnn,Ann\nBen,Ann\n"),
-        "2 Ann, 1 Ben>Ann"
-    );
+    assert_eq!(ballots("1st choice,2nd choice\nAnn,Ann\nAnn,Ann\nBen,Ann\n"), "2 Ann, 1 Ben>Ann");
 }
 
 #[test]
 fn options_that_cannot_be_obeyed_are_refused() {
     let cy = || "Cy".to_owned();
     for (flags, expected) in [
-        (
-            vec![ReadFlag::Ignore(cy()), ReadFlag::Candidate(cy())],
-            "two different things",
-        ),
-        (
-            vec![ReadFlag::Ignore(cy()), ReadFlag::Question(cy())],
-            "two different things",
-        ),
+        (vec![ReadFlag::Ignore(cy()), ReadFlag::Candidate(cy())], "two different things"),
+        (vec![ReadFlag::Ignore(cy()), ReadFlag::Question(cy())], "two different things"),
         (vec![ReadFlag::Sums(3)], "no such row"),
         (vec![ReadFlag::Headings(3)], "no such row"),
     ] {
-        let read = parse(
-            "Ann,Ben,Cy\n1,2,3\n".into(),
-            &ReadOptions::default().with(&flags).unwrap(),
-        );
-        assert!(
-            read.unwrap_err().to_string().contains(expected),
-            "{flags:?}"
-        );
+        let read = parse("Ann,Ben,Cy\n1,2,3\n".into(), &ReadOptions::default().with(&flags).unwrap());
+        assert!(read.unwrap_err().to_string().contains(expected), "{flags:?}");
     }
 }
 
@@ -348,12 +266,8 @@ fn only_empty_cells_are_dropped_from_a_long_row() {
 
 /// Returns the ballots of the default reading, or else those of each reading that the refusal offers.
 fn readings(table: &str, options: &ReadOptions) -> Result<String, Vec<String>> {
-    let read = |flags: &[ReadFlag]| {
-        parse(table.into(), &options.with(flags).unwrap()).map(|it| shown(&it))
-    };
-    read(&[]).map_err(|refusal| {
-        Vec::from_iter(refusal.readings.iter().map(|it| read(&it.flags).unwrap()))
-    })
+    let read = |flags: &[ReadFlag]| parse(table.into(), &options.with(flags).unwrap()).map(|it| shown(&it));
+    read(&[]).map_err(|refusal| Vec::from_iter(refusal.readings.iter().map(|it| read(&it.flags).unwrap())))
 }
 
 #[test]
@@ -361,13 +275,9 @@ fn a_question_that_names_one_column_is_never_counted_as_a_candidate_unasked() {
     for (yes, no) in [("1", "0"), ("1", "2"), ("Yes", "No"), ("For", "Against")] {
         for heading in ["Motion 1", "Budget"] {
             for is_for_approval in [false, true] {
-                let table =
-                    format!("Name,{heading},Motion 2\na,{yes},{no}\nb,{no},{yes}\nc,{no},{yes}\n");
-                let options = ReadOptions {
-                    question: Some(heading.to_owned()),
-                    is_for_approval,
-                    ..ReadOptions::default()
-                };
+                let table = format!("Name,{heading},Motion 2\na,{yes},{no}\nb,{no},{yes}\nc,{no},{yes}\n");
+                let options =
+                    ReadOptions { question: Some(heading.to_owned()), is_for_approval, ..ReadOptions::default() };
                 let read = readings(&table, &options).unwrap_or_else(|all| all[0].clone());
                 let counts = BTreeSet::from_iter(read.split(", ").map(str::to_owned));
                 let expected = BTreeSet::from([format!("1 {yes}"), format!("2 {no}")]);
@@ -387,10 +297,7 @@ fn the_times_say_which_answer_is_the_last() {
     };
     for (earlier, later) in [
         ("2026-12-31T23:59:00Z", "2027-01-01T00:01:00Z"),
-        (
-            "2027/03/04 9:05:00 AM GMT+1",
-            "2027/03/04 10:05:00 AM GMT+1",
-        ),
+        ("2027/03/04 9:05:00 AM GMT+1", "2027/03/04 10:05:00 AM GMT+1"),
         ("3/4/27 11:05:00 AM", "3/4/27 12:05:00 PM"),
         ("3/4/2027 12:05 PM", "3/4/2027 1:05 PM"),
         ("1/5/2027 11:00:00 a. m.", "1/5/2027 1:00:00 p. m."),
@@ -403,10 +310,7 @@ fn the_times_say_which_answer_is_the_last() {
     for (one, other) in [
         ("1/2/2027 10:00", "2/1/2027 10:00"),
         ("2027/01/05 11:00:00 午前", "2027/01/05 1:00:00 午後"),
-        (
-            "2027-01-01 10:00 Europe/Amsterdam",
-            "2027-01-01 13:00 Europe/Amsterdam",
-        ),
+        ("2027-01-01 10:00 Europe/Amsterdam", "2027-01-01 13:00 Europe/Amsterdam"),
         ("Jan 30 2027 10:00:00", "Feb 1 2027 10:00:00"),
     ] {
         assert_eq!(count([(one, "Ann"), (other, "Ben")]), "1 Ben");
@@ -416,11 +320,7 @@ fn the_times_say_which_answer_is_the_last() {
 
 #[test]
 fn a_refusal_of_approvals_offers_the_reading_that_the_voters_meant() {
-    let options = ReadOptions {
-        is_for_approval: true,
-        seats: Some(2),
-        ..ReadOptions::default()
-    };
+    let options = ReadOptions { is_for_approval: true, seats: Some(2), ..ReadOptions::default() };
     let both = "Ann,Cy\nAnn,Cy\nBen,Cy";
     for (headings, rows, meant) in [
         ("Choice 1,Choice 2", both, "2 Ann=Cy, 1 Ben=Cy"),
@@ -428,11 +328,7 @@ fn a_refusal_of_approvals_offers_the_reading_that_the_voters_meant() {
         ("Ann,Ben,Cy", "x,✓,x\nx,✓,✓", "1 Ben, 1 Ben=Cy"),
         ("Ann,Ben,Why?", "x,,\n,x,x\n,,x", "1 Why?"),
         ("Ann,Ben,Count", "1,,\n,,1\n,,1", "2 Count"),
-        (
-            "Ann,Ben,Weight room",
-            "1,0,0\n0,1,1\n0,0,1",
-            "1 Weight room",
-        ),
+        ("Ann,Ben,Weight room", "1,0,0\n0,1,1\n0,0,1", "1 Weight room"),
     ] {
         let read = readings(&format!("{headings}\n{rows}\n"), &options);
         let offers = read.expect_err(headings);

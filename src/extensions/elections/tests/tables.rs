@@ -47,11 +47,7 @@ fn ballots_with(text: &str, option: &str, value: &str) -> String {
 }
 
 fn powers(election: &Election) -> Vec<u128> {
-    election
-        .ballots
-        .iter()
-        .map(|(_, voters)| voters.power * 100 / ONE_PPB)
-        .collect()
+    election.ballots.iter().map(|(_, voters)| voters.power * 100 / ONE_PPB).collect()
 }
 
 #[test]
@@ -65,24 +61,15 @@ fn the_headings_of_choices_can_differ_in_more_than_their_number() {
         "1ª opción,2ª opción",
         "Choice １,Choice\u{a0}2.",
     ] {
-        assert_eq!(
-            ballots(&format!("{headings}\nAnn,Bob\nBob,Ann\nAnn,Bob\n")),
-            "2 Ann>Bob, 1 Bob>Ann"
-        );
+        assert_eq!(ballots(&format!("{headings}\nAnn,Bob\nBob,Ann\nAnn,Bob\n")), "2 Ann>Bob, 1 Bob>Ann");
     }
 }
 
 #[test]
 fn numbered_candidates_are_not_taken_for_choices() {
-    assert_eq!(
-        ballots("Rank them [Plan 1],Rank them [Plan 2],Rank them [Plan 3]\n2,3,1\n"),
-        "1 Plan 3>Plan 1>Plan 2"
-    );
+    assert_eq!(ballots("Rank them [Plan 1],Rank them [Plan 2],Rank them [Plan 3]\n2,3,1\n"), "1 Plan 3>Plan 1>Plan 2");
     assert_eq!(ballots("Rank 1,Rank 2,Rank 3\n2,3,1\n"), "1 2>3>1");
-    assert_eq!(
-        ballots("Address 1,Ann,Bob\nHigh St,1,2\nLow St,1,2\n"),
-        "2 Ann>Bob"
-    );
+    assert_eq!(ballots("Address 1,Ann,Bob\nHigh St,1,2\nLow St,1,2\n"), "2 Ann>Bob");
 }
 
 #[test]
@@ -95,125 +82,63 @@ fn a_column_with_choices_is_never_left_out_silently() {
         ("Choice 1,Choice 2,", "column 3"),
     ] {
         let text = format!("{headings}\nAnn,Bob,Cyd\nCyd,Ann,Bob\n");
-        assert_refused(
-            &text,
-            &format!("line 1: the column {column:?} looks like a choice"),
-        );
+        assert_refused(&text, &format!("line 1: the column {column:?} looks like a choice"));
     }
     let text = "Choice 1,Choice 2,Last\nAnn,Bob,Cyd\nCyd,Ann,Bob\n";
     assert_eq!(ballots_with(text, "ignore", "last"), "1 Ann>Bob, 1 Cyd>Ann");
-    assert!(
-        read_with(text, "ignore", "Choice")
-            .unwrap_err()
-            .contains("the columns are \"Choice 1\", ")
-    );
-    assert_eq!(
-        ballots(&text.replace("Last", "Your name")),
-        "1 Ann>Bob, 1 Cyd>Ann"
-    );
-    assert_refused(
-        "Plan 1,Plan 2\nPlan 2,Plan 1\n",
-        "the heading \"Plan 1\" is a ballot",
-    );
+    assert!(read_with(text, "ignore", "Choice").unwrap_err().contains("the columns are \"Choice 1\", "));
+    assert_eq!(ballots(&text.replace("Last", "Your name")), "1 Ann>Bob, 1 Cyd>Ann");
+    assert_refused("Plan 1,Plan 2\nPlan 2,Plan 1\n", "the heading \"Plan 1\" is a ballot");
 }
 
 #[test]
 fn no_is_an_option_unless_it_numbers_the_rows() {
-    assert_eq!(
-        ballots("Yes,No,Postpone\n2,1,3\n2,1,3\n1,2,3\n"),
-        "2 No>Yes>Postpone, 1 Yes>No>Postpone"
-    );
+    assert_eq!(ballots("Yes,No,Postpone\n2,1,3\n2,1,3\n1,2,3\n"), "2 No>Yes>Postpone, 1 Yes>No>Postpone");
     assert_eq!(ballots("Build,No\n2,1\n1,2\n"), "1 Build>No, 1 No>Build");
-    assert_eq!(
-        ballots("No.,Ann,Bob\n1,1,2\n2,1,2\n3,2,1\n"),
-        "2 Ann>Bob, 1 Bob>Ann"
-    );
+    assert_eq!(ballots("No.,Ann,Bob\n1,1,2\n2,1,2\n3,2,1\n"), "2 Ann>Bob, 1 Bob>Ann");
     assert_eq!(ballots("#,Ann,Bob\n1,1,2\n2,1,2\n"), "2 Ann>Bob");
     assert_remark("Ann,Bob,#\n1,2,1\n1,2,2\n2,1,3\n", "If it numbers the rows");
 }
 
 #[test]
 fn a_column_of_weights_is_no_candidate_unless_it_has_ranks() {
-    assert_eq!(
-        ballots(WITH_DOUBTS),
-        "1 No>Postpone>Yes, 1 No>Yes>Postpone, 1 Yes>No"
-    );
+    assert_eq!(ballots(WITH_DOUBTS), "1 No>Postpone>Yes, 1 No>Yes>Postpone, 1 Yes>No");
     assert!(!read_text(WITH_DOUBTS).unwrap().is_weighted());
-    assert_eq!(
-        powers(&read_text("Ann,Bob,Weight,count\n1,2,3,2\n2,1,0.5,1\n").unwrap()),
-        [600, 50]
-    );
-    assert_eq!(
-        ballots("Price,Weight,Colour\n2,1,3\n1,3,2\n"),
-        "1 Price>Colour>Weight, 1 Weight>Price>Colour"
-    );
+    assert_eq!(powers(&read_text("Ann,Bob,Weight,count\n1,2,3,2\n2,1,0.5,1\n").unwrap()), [600, 50]);
+    assert_eq!(ballots("Price,Weight,Colour\n2,1,3\n1,3,2\n"), "1 Price>Colour>Weight, 1 Weight>Price>Colour");
     let unclear = "Ann,Bob,Weight\n1,2,3\n";
     assert_refused(unclear, "whether the column \"Weight\" is a candidate");
-    assert_eq!(
-        ballots_with(unclear, "candidate", "Weight"),
-        "1 Ann>Bob>Weight"
-    );
-    assert_eq!(
-        powers(&read_with(unclear, "weights", "Weight").unwrap()),
-        [300]
-    );
+    assert_eq!(ballots_with(unclear, "candidate", "Weight"), "1 Ann>Bob>Weight");
+    assert_eq!(powers(&read_with(unclear, "weights", "Weight").unwrap()), [300]);
 }
 
 #[test]
 fn weights_are_counted_or_named() {
     assert_eq!(powers(&read_text(WEIGHTED).unwrap()), [250, 225]);
     assert_remark(WEIGHTED, "weights in the column \"votingPower\"");
-    assert!(
-        !read_with(WEIGHTED, "ignore", "votingPower")
-            .unwrap()
-            .is_weighted()
-    );
+    assert!(!read_with(WEIGHTED, "ignore", "votingPower").unwrap().is_weighted());
     let unknown = WEIGHTED.replace("votingPower", "Hectares");
     assert_remark(&unknown, "\"Hectares\" has numbers. If they are weights");
-    assert_eq!(
-        powers(&read_with(&unknown, "weights", "hectares").unwrap()),
-        [250, 225]
-    );
+    assert_eq!(powers(&read_with(&unknown, "weights", "hectares").unwrap()), [250, 225]);
     assert_refused(
         &WEIGHTED.replace("2.5", "2"),
         "line 4: the weight in the column \"votingPower\" is \"1.250\", where",
     );
     for wrong in ["", "-1", "many"] {
-        assert_refused(
-            &WEIGHTED.replace("2.5", wrong),
-            "line 2: the weight in the column",
-        );
+        assert_refused(&WEIGHTED.replace("2.5", wrong), "line 2: the weight in the column");
     }
-    assert_refused(
-        &WEIGHTED.replace("address", "Shares"),
-        "both look like weights",
-    );
+    assert_refused(&WEIGHTED.replace("address", "Shares"), "both look like weights");
 }
 
 #[test]
 fn other_numbers_do_not_become_a_candidate() {
     let text = "Ann,Bob,Consent\n1,2,1\n2,1,1\n1,2,1\n";
     assert_refused(text, "whether the column \"Consent\" is a candidate");
-    assert_eq!(
-        ballots_with(text, "ignore", "Consent"),
-        "2 Ann>Bob, 1 Bob>Ann"
-    );
-    assert_eq!(
-        ballots_with(text, "candidate", "Consent"),
-        "2 Ann=Consent>Bob, 1 Bob=Consent>Ann"
-    );
-    assert_refused(
-        "Rank [Ann],Rank [Bob],Floor\n1,2,3\n",
-        "whether the column \"Floor\"",
-    );
-    assert_refused(
-        "Rate them [Ann],Rate them [Bob]\n5,1\n",
-        "seem to be scores",
-    );
-    assert_eq!(
-        ballots("Ann,Bob,Cyd\n1,1,\n1,,1\n1,1,\n"),
-        "2 Ann=Bob, 1 Ann=Cyd"
-    );
+    assert_eq!(ballots_with(text, "ignore", "Consent"), "2 Ann>Bob, 1 Bob>Ann");
+    assert_eq!(ballots_with(text, "candidate", "Consent"), "2 Ann=Consent>Bob, 1 Bob=Consent>Ann");
+    assert_refused("Rank [Ann],Rank [Bob],Floor\n1,2,3\n", "whether the column \"Floor\"");
+    assert_refused("Rate them [Ann],Rate them [Bob]\n5,1\n", "seem to be scores");
+    assert_eq!(ballots("Ann,Bob,Cyd\n1,1,\n1,,1\n1,1,\n"), "2 Ann=Bob, 1 Ann=Cyd");
 }
 
 #[test]
@@ -226,10 +151,7 @@ fn a_candidate_is_not_dropped_for_its_cells_or_its_heading() {
             assert_remark(&text, "count as empty");
         }
     }
-    assert_refused(
-        "Ann,Bob,Cyd\n1,egal,2\n1,egal,2\n2,1,3\n",
-        "line 2: the column \"Bob\" has \"egal\"",
-    );
+    assert_refused("Ann,Bob,Cyd\n1,egal,2\n1,egal,2\n2,1,3\n", "line 2: the column \"Bob\" has \"egal\"");
     assert_refused("Ann,,Cyd\n2,1,3\n", "column 2 has ranks, but no heading");
     assert_eq!(ballots(",Ann,Bob\n0,1,2\n1,1,2\n"), "2 Ann>Bob");
 }
@@ -239,47 +161,22 @@ fn rows_that_are_not_ballots_are_not_counted() {
     let summed = "Voter,Ann,Bob\na,1,2\nb,1,2\nTotal,2,4\n";
     assert_eq!(ballots(summed), "2 Ann>Bob");
     assert_remark(summed, "Line 4 sums up the others");
-    assert_eq!(
-        ballots("Rank 1,Rank 2\nShell,Total\nTotal,Shell\n"),
-        "1 Shell>Total, 1 Total>Shell"
-    );
-    assert_refused(
-        "Rank 1,Rank 2\nAnn,Bob\nAdams, Ann,Bob\n",
-        "line 3: this row has 3 cells",
-    );
+    assert_eq!(ballots("Rank 1,Rank 2\nShell,Total\nTotal,Shell\n"), "1 Shell>Total, 1 Total>Shell");
+    assert_refused("Rank 1,Rank 2\nAnn,Bob\nAdams, Ann,Bob\n", "line 3: this row has 3 cells");
     let joined = "Rank 1,Rank 2\nAnn,Bob\n# the second box\n\u{feff}Rank 1,Rank 2\nAnn,Bob\n";
     assert_eq!(ballots(joined), "2 Ann>Bob");
     assert_remark(joined, "Line 4 repeats the headings");
-    assert_eq!(
-        ballots("Rank 1,Rank 2\nAnn,Bob\nRank 1,Rank 2,\n"),
-        "1 Ann>Bob"
-    );
-    assert_remark(
-        "Ann,Bob\n1,2\n,\n1,2\n",
-        "Empty rows that count as blank ballots: 1.",
-    );
+    assert_eq!(ballots("Rank 1,Rank 2\nAnn,Bob\nRank 1,Rank 2,\n"), "1 Ann>Bob");
+    assert_remark("Ann,Bob\n1,2\n,\n1,2\n", "Empty rows that count as blank ballots: 1.");
 }
 
 #[test]
 fn a_form_with_several_questions_is_counted_one_question_at_a_time() {
-    assert_refused(
-        GRIDS,
-        "choose one with --question and its number: 1 \"Chair\", 2 \"Lunch\"",
-    );
-    assert_eq!(
-        ballots_with(GRIDS, "question", "1"),
-        "1 Ann, 1 Ann>Bob, 1 Bob>Ann"
-    );
+    assert_refused(GRIDS, "choose one with --question and its number: 1 \"Chair\", 2 \"Lunch\"");
+    assert_eq!(ballots_with(GRIDS, "question", "1"), "1 Ann, 1 Ann>Bob, 1 Bob>Ann");
     let lunch = read_with(GRIDS, "question", "lunch").unwrap();
-    assert_eq!(
-        (shown(&lunch).as_str(), lunch.title.as_deref()),
-        ("1 Soup, 1 Soup>Ann, 1 Tea", Some("Lunch"))
-    );
-    assert!(
-        read_with(GRIDS, "question", "3")
-            .unwrap_err()
-            .contains("the questions are 1 \"Chair\"")
-    );
+    assert_eq!((shown(&lunch).as_str(), lunch.title.as_deref()), ("1 Soup, 1 Soup>Ann, 1 Tea", Some("Lunch")));
+    assert!(read_with(GRIDS, "question", "3").unwrap_err().contains("the questions are 1 \"Chair\""));
     for text in [
         "Mayor Choice 1 (4),Mayor Choice 2 (5),Clerk Choice 1 (6),Clerk Choice 2 (7)\nAnn,Bob,Bob,Ann\n",
         "Ward 1 choice 1,Ward 2 choice 1,Ward 1 choice 2,Ward 2 choice 2\nAnn,Bob,Bob,Ann\n",
@@ -291,18 +188,9 @@ fn a_form_with_several_questions_is_counted_one_question_at_a_time() {
         assert_eq!(ballots_with(text, "question", "1"), "1 Ann>Bob");
         assert_eq!(ballots_with(text, "question", "2"), "1 Bob>Ann");
     }
-    assert_refused(
-        "Chair - Ann,Chair - Bob,Clerk - Ann,Clerk - Bob\n1,2,2,1\n",
-        "1 \"Chair\", 2 \"Clerk\"",
-    );
-    assert_eq!(
-        ballots("A - x,A - y,B - x,B - y\n1,2,3,4\n"),
-        "1 A - x>A - y>B - x>B - y"
-    );
-    assert_refused(
-        "Ann,Bob,Tea,Soup\n1,2,2,1\n2,1,2,1\n1,2,1,2\n",
-        "begin at the column \"Tea\"",
-    );
+    assert_refused("Chair - Ann,Chair - Bob,Clerk - Ann,Clerk - Bob\n1,2,2,1\n", "1 \"Chair\", 2 \"Clerk\"");
+    assert_eq!(ballots("A - x,A - y,B - x,B - y\n1,2,3,4\n"), "1 A - x>A - y>B - x>B - y");
+    assert_refused("Ann,Bob,Tea,Soup\n1,2,2,1\n2,1,2,1\n1,2,1,2\n", "begin at the column \"Tea\"");
 }
 
 #[test]
@@ -317,20 +205,11 @@ fn numbered_questions_are_choices_only_if_their_cells_are_rankings() {
 
 #[test]
 fn a_heading_that_only_suggests_weights_needs_an_option() {
-    for text in [
-        "Rank 1,Rank 2,Member weight\nAnn,Bob,1\nBob,Ann,7\n",
-        "Ann,Bob,Member weight\n1,2,1\n2,1,7\n",
-    ] {
+    for text in ["Rank 1,Rank 2,Member weight\nAnn,Bob,1\nBob,Ann,7\n", "Ann,Bob,Member weight\n1,2,1\n2,1,7\n"] {
         assert_refused(text, "\"Member weight\" may have weights");
-        assert_eq!(
-            powers(&read_with(text, "weights", "member").unwrap()),
-            [100, 700]
-        );
+        assert_eq!(powers(&read_with(text, "weights", "member").unwrap()), [100, 700]);
     }
-    assert_eq!(
-        ballots("Diet,Weight lifting\n1,2\n"),
-        "1 Diet>Weight lifting"
-    );
+    assert_eq!(ballots("Diet,Weight lifting\n1,2\n"), "1 Diet>Weight lifting");
     assert_eq!(ballots("Ann,Bob,count\n1,2,12.0\n"), "12 Ann>Bob");
 }
 
@@ -344,76 +223,38 @@ fn a_cell_can_have_a_whole_ballot() {
     }
     let ticked = LISTS.replace("Water;Tea;Coffee;", "Water;");
     assert_refused(&ticked, "their order may mean nothing");
-    assert_eq!(
-        ballots(&ticked.replace('?', "? (ranking)")),
-        "2 Tea>Coffee>Water, 1 Water"
-    );
-    assert_eq!(
-        ballots(&ticked.replace('?', "? (approval)")),
-        "2 Coffee=Tea=Water, 1 Water"
-    );
+    assert_eq!(ballots(&ticked.replace('?', "? (ranking)")), "2 Tea>Coffee>Water, 1 Water");
+    assert_eq!(ballots(&ticked.replace('?', "? (approval)")), "2 Coffee=Tea=Water, 1 Water");
 }
 
 #[test]
 fn spellings_of_a_name_are_one_candidate() {
-    for other in [
-        "Ann O'Neil.",
-        "Ａｎｎ　Ｏ'Ｎｅｉｌ",
-        "Ann O’Neil",
-        "\u{200b}Ann O'Neil",
-        "Ann\u{a0}O'Neil;",
-    ] {
+    for other in ["Ann O'Neil.", "Ａｎｎ　Ｏ'Ｎｅｉｌ", "Ann O’Neil", "\u{200b}Ann O'Neil", "Ann\u{a0}O'Neil;"]
+    {
         let text = format!("Rank 1,Rank 2\nAnn O'Neil,Bob\n{other},Bob\n");
         assert_eq!(ballots(&text), "2 Ann O'Neil>Bob");
         assert_remark(&text, "they count as one");
-        assert_eq!(
-            ballots(&format!("Rank 1,Rank 2\n{other},Bob\nAnn O'Neil,Bob\n")),
-            "2 Ann O'Neil>Bob"
-        );
+        assert_eq!(ballots(&format!("Rank 1,Rank 2\n{other},Bob\nAnn O'Neil,Bob\n")), "2 Ann O'Neil>Bob");
     }
-    assert_eq!(
-        ballots("Rank 1,Rank 2\nC,C++\nv1.1,v11\n"),
-        "1 C>C++, 1 v1.1>v11"
-    );
-    for other in [
-        "Zoe Adams",
-        "Adams Zoë",
-        "Zoë Admas",
-        "Zoë",
-        "Zoë Adams / Dan",
-    ] {
+    assert_eq!(ballots("Rank 1,Rank 2\nC,C++\nv1.1,v11\n"), "1 C>C++, 1 v1.1>v11");
+    for other in ["Zoe Adams", "Adams Zoë", "Zoë Admas", "Zoë", "Zoë Adams / Dan"] {
         let text = format!("Rank 1,Rank 2\nZoë Adams,Bob\n{other},Bob\n");
         assert_remark(&text, "count as two candidates");
     }
     let both = read_text("Rank 1,Rank 2\nAnna,Anne\nPlan A,\nPlan B,\n").unwrap();
     assert!(both.remarks.file.is_empty(), "{:?}", both.remarks);
-    assert_eq!(
-        ballots("Rank 1,Rank 2\nAnn,n/a\nBob,No opinion\n"),
-        "1 Ann, 1 Bob"
-    );
-    assert_remark(
-        "Rank 1,Rank 2\nAnn,None\n",
-        "\"None\" counts as a candidate",
-    );
+    assert_eq!(ballots("Rank 1,Rank 2\nAnn,n/a\nBob,No opinion\n"), "1 Ann, 1 Bob");
+    assert_remark("Rank 1,Rank 2\nAnn,None\n", "\"None\" counts as a candidate");
 }
 
 const NAMES: [&str; 5] = ["Ann", "No", "Plan 1", "Zoë, Jr.", "山田"];
 
 /// Rankings without ties. The first two are complete and differ, so that the table shows what it is.
 fn rankings() -> impl Strategy<Value = Vec<(Vec<usize>, u8)>> {
-    let ranking = (
-        Just(vec![0, 1, 2, 3, 4]).prop_shuffle(),
-        1..=NAMES.len(),
-        1_u8..40,
-    );
+    let ranking = (Just(vec![0, 1, 2, 3, 4]).prop_shuffle(), 1..=NAMES.len(), 1_u8..40);
     let ranking = ranking.prop_map(|(order, length, weight)| (order[..length].to_vec(), weight));
-    prop::collection::vec(ranking, 0..20).prop_map(|more| {
-        [
-            vec![(vec![0, 1, 2, 3, 4], 1), (vec![1, 4, 3, 2, 0], 1)],
-            more,
-        ]
-        .concat()
-    })
+    prop::collection::vec(ranking, 0..20)
+        .prop_map(|more| [vec![(vec![0, 1, 2, 3, 4], 1), (vec![1, 4, 3, 2, 0], 1)], more].concat())
 }
 
 /// Writes the headings and the cells of a question.
@@ -422,24 +263,16 @@ fn question(layout: u8, rankings: &[(Vec<usize>, u8)], unranked: &str) -> Vec<Ve
     let headings = match layout {
         0 => NAMES.map(str::to_owned).to_vec(),
         1 => NAMES.map(|name| format!("Chair [{name}]")).to_vec(),
-        2 => places
-            .clone()
-            .map(|at| format!("Chair Choice {} ({})", at + 1, 45 + at))
-            .collect(),
+        2 => places.clone().map(|at| format!("Chair Choice {} ({})", at + 1, 45 + at)).collect(),
         _ => vec!["Rank them".to_owned()],
     };
     let rows = rankings.iter().map(|(order, _)| {
         let cells = places.clone().map(|at| match layout {
-            0 | 1 => order
-                .iter()
-                .position(|name| *name == at)
-                .map(|rank| (rank + 1).to_string()),
+            0 | 1 => order.iter().position(|name| *name == at).map(|rank| (rank + 1).to_string()),
             _ => order.get(at).map(|name| NAMES[*name].to_owned()),
         });
         match layout {
-            0..=2 => cells
-                .map(|cell| cell.unwrap_or_else(|| unranked.to_owned()))
-                .collect(),
+            0..=2 => cells.map(|cell| cell.unwrap_or_else(|| unranked.to_owned())).collect(),
             _ => vec![cells.flatten().map(|name| name + ";").collect()],
         }
     });

@@ -21,10 +21,7 @@ const STEPS_MAX: usize = 50_000;
 /// An error of the whole query, with its code.
 pub(super) fn query_error(code: &str, message: impl Into<String>) -> ServerError {
     let mut error = ServerError::new(message, None);
-    error
-        .extensions
-        .get_or_insert_with(ErrorExtensionValues::default)
-        .set("code", code);
+    error.extensions.get_or_insert_with(ErrorExtensionValues::default).set("code", code);
     error
 }
 
@@ -45,24 +42,20 @@ pub(super) fn check_text(query: &str) -> Result<String, ServerError> {
                 after
             }
             b'#' => skip_until(after, |byte| matches!(byte, b'\n' | b'\r')),
-            b'"' => after_string(rest).ok_or_else(|| {
-                query_error("invalid_query", "a string of the query does not end")
-            })?,
+            b'"' => {
+                after_string(rest).ok_or_else(|| query_error("invalid_query", "a string of the query does not end"))?
+            }
             b'-' | b'0'..=b'9' => {
                 let start = query.len() - rest.len();
                 let (number, after) = digits::split_number(&query[start..]);
-                wrapped.extend([
-                    &query[copied..start],
-                    &digits::wrap(number, digits::is_rounded),
-                ]);
+                wrapped.extend([&query[copied..start], &digits::wrap(number, digits::is_rounded)]);
                 copied = start + number.len();
                 after.as_bytes()
             }
             byte if is_name_byte(*byte) => {
                 let after_name = skip_until(after, |byte| !is_name_byte(byte));
                 if rest.len() - after_name.len() > NAME_BYTES_MAX {
-                    let message =
-                        format!("a name of the query is longer than {NAME_BYTES_MAX} bytes");
+                    let message = format!("a name of the query is longer than {NAME_BYTES_MAX} bytes");
                     return Err(query_error("too_much", message));
                 }
                 after_name
@@ -113,11 +106,7 @@ fn after_string(text: &[u8]) -> Option<&[u8]> {
 
 /// Checks a query before it is validated: how deep and how long it is once its fragments are expanded.
 pub(super) fn check_document(document: &ExecutableDocument) -> Result<(), ServerError> {
-    let mut measure = Measure {
-        document,
-        fragments: HashMap::new(),
-        arguments_max: 0,
-    };
+    let mut measure = Measure { document, fragments: HashMap::new(), arguments_max: 0 };
     let mut steps = 0_usize;
     for name in document.fragments.keys() {
         steps = steps.saturating_add(measure.fragment(name, 0)?.steps);
@@ -128,8 +117,7 @@ pub(super) fn check_document(document: &ExecutableDocument) -> Result<(), Server
     }
     // Fields of the same name are compared argument by argument.
     if steps.saturating_mul(1 + measure.arguments_max) > STEPS_MAX {
-        let message =
-            "the query is too long once its fragments are expanded; ask for fewer fields at a time";
+        let message = "the query is too long once its fragments are expanded; ask for fewer fields at a time";
         return Err(query_error("too_much", message));
     }
     Ok(())
@@ -162,11 +150,7 @@ struct Measure<'q> {
 
 impl<'q> Measure<'q> {
     /// Measures a selection at this depth.
-    fn selections(
-        &mut self,
-        set: &'q SelectionSet,
-        depth: usize,
-    ) -> Result<SelectionSize, ServerError> {
+    fn selections(&mut self, set: &'q SelectionSet, depth: usize) -> Result<SelectionSize, ServerError> {
         check_depth(depth)?;
         let mut extent = SelectionSize::default();
         for item in &set.items {
@@ -229,9 +213,8 @@ fn check_depth(depth: usize) -> Result<(), ServerError> {
     if depth <= SELECTIONS_MAX {
         return Ok(());
     }
-    let message = format!(
-        "the query is nested deeper than {SELECTIONS_MAX} selections, or one of its fragments contains itself"
-    );
+    let message =
+        format!("the query is nested deeper than {SELECTIONS_MAX} selections, or one of its fragments contains itself");
     Err(query_error("too_deep", message))
 }
 
@@ -248,8 +231,7 @@ mod tests {
     }
 
     fn checked(query: &str) -> Option<String> {
-        let checked =
-            check_text(query).and_then(|query| check_document(&parse_query(query).unwrap()));
+        let checked = check_text(query).and_then(|query| check_document(&parse_query(query).unwrap()));
         code(checked)
     }
 
@@ -260,14 +242,8 @@ mod tests {
             format!("{{ a(b: {open}{close}) }}")
         };
         assert_eq!(code(check_text(&nested(BRACKETS_MAX - 2))), None);
-        assert_eq!(
-            code(check_text(&nested(BRACKETS_MAX - 1))),
-            Some("\"too_deep\"".to_owned())
-        );
-        assert_eq!(
-            code(check_text(&"{ a(b: [1]) ".repeat(2_000))),
-            Some("\"too_deep\"".to_owned())
-        );
+        assert_eq!(code(check_text(&nested(BRACKETS_MAX - 1))), Some("\"too_deep\"".to_owned()));
+        assert_eq!(code(check_text(&"{ a(b: [1]) ".repeat(2_000))), Some("\"too_deep\"".to_owned()));
         let many = "[".repeat(2_000);
         for accepted in [
             format!("{{ a(b: \"{many}\") }}"),
@@ -293,12 +269,7 @@ mod tests {
     #[test]
     fn queries_are_measured_with_expanded_fragments() {
         let doubling = |count: usize| {
-            let of = |level| {
-                format!(
-                    "fragment f{level} on Query {{ ...f{0} ...f{0} }}",
-                    level + 1
-                )
-            };
+            let of = |level| format!("fragment f{level} on Query {{ ...f{0} ...f{0} }}", level + 1);
             let fragments: String = (0..count).map(of).collect();
             format!("{{ ...f0 }} {fragments} fragment f{count} on Query {{ __typename }}")
         };
@@ -313,19 +284,12 @@ mod tests {
         assert_eq!(checked(&compared), Some("\"too_much\"".to_owned()));
         let variables = format!(
             "{} fragment f on Query {{ a(b: [{}]) }}",
-            (0..500)
-                .map(|n| format!("query q{n} {{ ...f }} "))
-                .collect::<String>(),
+            (0..500).map(|n| format!("query q{n} {{ ...f }} ")).collect::<String>(),
             "$v ".repeat(5_000)
         );
         assert_eq!(checked(&variables), Some("\"too_much\"".to_owned()));
         let fields: String = (0..900).map(|n| format!("a{n}: a(b: $v, c: 1) ")).collect();
-        assert_eq!(
-            checked(&format!(
-                "query($v: Int) {{ ...f }} fragment f on Query {{ {fields} }}"
-            )),
-            None
-        );
+        assert_eq!(checked(&format!("query($v: Int) {{ ...f }} fragment f on Query {{ {fields} }}")), None);
         assert!(check_text(&"a".repeat(NAME_BYTES_MAX + 1)).is_err());
     }
 
@@ -334,9 +298,7 @@ mod tests {
         fn value_nesting(value: &Value) -> usize {
             match value {
                 Value::List(items) => 1 + items.iter().map(value_nesting).max().unwrap_or(0),
-                Value::Object(members) => {
-                    1 + members.values().map(value_nesting).max().unwrap_or(0)
-                }
+                Value::Object(members) => 1 + members.values().map(value_nesting).max().unwrap_or(0),
                 _ => 0,
             }
         }
@@ -347,10 +309,7 @@ mod tests {
                     let value = value.into_const_with(|_| Ok::<_, Infallible>(Value::Null));
                     1 + value_nesting(&value.unwrap())
                 });
-                arguments
-                    .max()
-                    .unwrap_or(0)
-                    .max(nesting(&field.node.selection_set.node))
+                arguments.max().unwrap_or(0).max(nesting(&field.node.selection_set.node))
             }
             Selection::InlineFragment(inline) => nesting(&inline.node.selection_set.node),
             Selection::FragmentSpread(_) => 0,

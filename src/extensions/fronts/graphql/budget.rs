@@ -6,9 +6,7 @@ use std::io::{self, Write};
 use std::sync::Arc;
 use std::sync::atomic::{AtomicUsize, Ordering};
 
-use async_graphql::extensions::{
-    Extension, ExtensionContext, ExtensionFactory, NextResolve, ResolveInfo,
-};
+use async_graphql::extensions::{Extension, ExtensionContext, ExtensionFactory, NextResolve, ResolveInfo};
 use async_graphql::{QueryPathSegment, ServerError, ServerResult, Value};
 use async_trait::async_trait;
 use tokio_util::sync::CancellationToken;
@@ -108,9 +106,7 @@ fn length(kind: &str, found: &ServerResult<Option<Value>>) -> usize {
             // `__typename` is not resolved like other fields.
             let is_type_name = |value: &Value| matches!(value, Value::String(name) if name == kind);
             let names = members.iter().filter(|(_, value)| is_type_name(value));
-            2 + names
-                .map(|(name, _)| name.len() + kind.len() + 6)
-                .sum::<usize>()
+            2 + names.map(|(name, _)| name.len() + kind.len() + 6).sum::<usize>()
         }
         Ok(Some(Value::List(items))) if kind != JSON => 2 + items.len(),
         Ok(value) => {

@@ -39,10 +39,7 @@ struct FieldType {
 
 impl FieldType {
     fn plain(name: &str) -> Self {
-        Self {
-            type_ref: TypeRef::named(name),
-            shape: ValueConversion::Plain,
-        }
+        Self { type_ref: TypeRef::named(name), shape: ValueConversion::Plain }
     }
 
     fn required(mut self, is_required: bool) -> Self {
@@ -53,10 +50,7 @@ impl FieldType {
     }
 }
 
-fn to_field_value<'v>(
-    value: Cow<'v, Value>,
-    shape: &ValueConversion,
-) -> Result<Option<FieldValue<'v>>, Error> {
+fn to_field_value<'v>(value: Cow<'v, Value>, shape: &ValueConversion) -> Result<Option<FieldValue<'v>>, Error> {
     let item = |item, item_shape| Ok(to_field_value(item, item_shape)?.unwrap_or(FieldValue::NULL));
     let items: Result<Vec<_>, Error> = match (value, shape) {
         (Cow::Borrowed(Value::Null) | Cow::Owned(Value::Null), _) => return Ok(None),
@@ -90,15 +84,8 @@ struct Types<'d> {
 
 pub(super) fn build_schema() -> Schema {
     let document = ApiDocument::new();
-    let mut types = Types {
-        document: &document,
-        objects: BTreeMap::from([(QUERY.to_owned(), Object::new(QUERY))]),
-    };
-    let read_operations = || {
-        document
-            .operations()
-            .filter(|operation| operation.method == "get")
-    };
+    let mut types = Types { document: &document, objects: BTreeMap::from([(QUERY.to_owned(), Object::new(QUERY))]) };
+    let read_operations = || document.operations().filter(|operation| operation.method == "get");
     // Generate all types first, since the fields added below refer to them.
     for operation in read_operations() {
         types.kind(operation.answer);
@@ -106,9 +93,7 @@ pub(super) fn build_schema() -> Schema {
     for operation in read_operations() {
         types.add(&operation);
     }
-    let propose_mutation = document
-        .operation(PROPOSE_MUTATION.0)
-        .expect("the operation exists");
+    let propose_mutation = document.operation(PROPOSE_MUTATION.0).expect("the operation exists");
     let mutation = Object::new(MUTATION).field(types.propose_mutation(&propose_mutation));
     let mut schema = Schema::build(QUERY, Some(MUTATION), None)
         .register(Scalar::new(JSON))
@@ -132,9 +117,7 @@ impl<'d> Types<'d> {
                 false => self.object(name, found),
             };
         }
-        let options = schema["oneOf"]
-            .as_array()
-            .or_else(|| schema["anyOf"].as_array());
+        let options = schema["oneOf"].as_array().or_else(|| schema["anyOf"].as_array());
         if let Some([null, other]) = options.map(Vec::as_slice)
             && null["type"] == "null"
         {
@@ -162,10 +145,7 @@ impl<'d> Types<'d> {
     }
 
     fn object(&mut self, name: &'d str, schema: &'d Value) -> FieldType {
-        let kind = FieldType {
-            type_ref: TypeRef::named(name),
-            shape: ValueConversion::Object,
-        };
+        let kind = FieldType { type_ref: TypeRef::named(name), shape: ValueConversion::Object };
         if self.objects.contains_key(name) {
             return kind;
         }
@@ -173,9 +153,7 @@ impl<'d> Types<'d> {
         self.objects.insert(name.to_owned(), Object::new(name));
         let mut object = Object::new(name);
         for (member, (schema, is_required)) in self.document.members(schema) {
-            let FieldType { type_ref, shape } = self
-                .kind(schema)
-                .required(is_required && !may_be_null(schema));
+            let FieldType { type_ref, shape } = self.kind(schema).required(is_required && !may_be_null(schema));
             let member_name = member.to_owned();
             let field = Field::new(camel(member), type_ref, move |context| {
                 let found = parent(&context).and_then(|parent| {
@@ -194,20 +172,16 @@ impl<'d> Types<'d> {
     /// Adds a field for an operation. Operations below the path of an object with an id, like `/proposals/{id}/votes`,
     /// become fields of this object's type, and others fields of `Query`.
     fn add(&mut self, operation: &DocumentedOperation<'d>) {
-        let below = operation
-            .path
-            .split_once("/{id}/")
-            .and_then(|(collection, _)| {
-                let path = format!("{collection}/{{id}}");
-                let read_operations = self.document.operations();
-                let mut read_operations =
-                    read_operations.filter(|operation| operation.method == "get");
-                let parent_operation = read_operations.find(|operation| operation.path == path)?;
-                let (owner, schema) = self.document.resolve(parent_operation.answer)?;
-                let id = format!("{}_id", parent_operation.name.strip_prefix("read_")?);
-                let members = self.document.members(schema);
-                members.contains_key(&*id).then(|| (owner.to_owned(), id))
-            });
+        let below = operation.path.split_once("/{id}/").and_then(|(collection, _)| {
+            let path = format!("{collection}/{{id}}");
+            let read_operations = self.document.operations();
+            let mut read_operations = read_operations.filter(|operation| operation.method == "get");
+            let parent_operation = read_operations.find(|operation| operation.path == path)?;
+            let (owner, schema) = self.document.resolve(parent_operation.answer)?;
+            let id = format!("{}_id", parent_operation.name.strip_prefix("read_")?);
+            let members = self.document.members(schema);
+            members.contains_key(&*id).then(|| (owner.to_owned(), id))
+        });
         let (owner, id) = match below {
             Some((owner, id)) => (owner, Some(id)),
             None => (QUERY.to_owned(), None),
@@ -215,29 +189,17 @@ impl<'d> Types<'d> {
         let Some(object) = self.objects.remove(&owner) else {
             return;
         };
-        let short = operation
-            .name
-            .trim_start_matches("list_")
-            .trim_start_matches("read_");
-        let mut answers = self
-            .document
-            .operations()
-            .filter_map(|other| self.document.resolve(other.answer));
+        let short = operation.name.trim_start_matches("list_").trim_start_matches("read_");
+        let mut answers = self.document.operations().filter_map(|other| self.document.resolve(other.answer));
         let answer = answers.find(|(name, _)| *name == owner);
-        let is_member =
-            answer.is_some_and(|(_, schema)| self.document.members(schema).contains_key(short));
+        let is_member = answer.is_some_and(|(_, schema)| self.document.members(schema).contains_key(short));
         let name = camel(if is_member { operation.name } else { short });
         let field = self.read_field(name, operation, id);
         self.objects.insert(owner, object.field(field));
     }
 
     /// A field that runs a reading operation. `id` is the field of the parent object that contains the id for the path.
-    fn read_field(
-        &mut self,
-        name: String,
-        operation: &DocumentedOperation<'d>,
-        id: Option<String>,
-    ) -> Field {
+    fn read_field(&mut self, name: String, operation: &DocumentedOperation<'d>, id: Option<String>) -> Field {
         let FieldType { type_ref, shape } = self.kind(operation.answer);
         let path = operation.path.to_owned();
         let is_argument = |name: &str| !HIDDEN.contains(&name) && (id.is_none() || name != "id");
@@ -291,13 +253,9 @@ impl<'d> Types<'d> {
         for (name, (schema, is_required)) in members {
             // Objects and lists are passed as JSON, as in the proposal's document.
             let kind = match self.kind(schema) {
-                FieldType {
-                    shape: ValueConversion::Plain,
-                    type_ref,
-                } => FieldType {
-                    type_ref,
-                    shape: ValueConversion::Plain,
-                },
+                FieldType { shape: ValueConversion::Plain, type_ref } => {
+                    FieldType { type_ref, shape: ValueConversion::Plain }
+                }
                 _ => FieldType::plain(JSON),
             };
             let argument = InputValue::new(camel(name), kind.required(is_required).type_ref);

@@ -36,13 +36,7 @@ pub(super) struct ProgressPages(Arc<Mutex<HashMap<Audience, watch::Sender<Render
 
 impl ProgressPages {
     /// Waits until the turnout differs from the version that the reader has seen, and returns it.
-    pub(super) async fn next(
-        &self,
-        pages: &Pages,
-        head: &Parts,
-        id: &str,
-        seen: &str,
-    ) -> Result<HtmlPage, ApiError> {
+    pub(super) async fn next(&self, pages: &Pages, head: &Parts, id: &str, seen: &str) -> Result<HtmlPage, ApiError> {
         if id.parse::<ProposalNo>().is_err() && id.parse::<Digest>().is_err() {
             return Err(ApiError {
                 status: 404,
@@ -82,10 +76,7 @@ impl ProgressPages {
         let reader = head.extensions.get::<PageReader>().map(|reader| {
             let mut read_access = reader.read_access.clone();
             read_access.voter = None;
-            PageReader {
-                agent: None,
-                read_access,
-            }
+            PageReader { agent: None, read_access }
         });
         let rights = reader.as_ref().map(|reader| &reader.read_access);
         let language = language_of(head);
@@ -97,17 +88,11 @@ impl ProgressPages {
         let (sender, receiver) = watch::channel(None);
         followed.insert(audience.clone(), sender.clone());
         let (mut own, ()) = http::Request::new(()).into_parts();
-        own.extensions.insert(RequestSource {
-            client: IpAddr::V4(Ipv4Addr::LOCALHOST),
-            closes_connection: false,
-        });
+        own.extensions.insert(RequestSource { client: IpAddr::V4(Ipv4Addr::LOCALHOST), closes_connection: false });
         if let Some(reader) = reader {
             own.extensions.insert(reader);
         }
-        let api = OwnRoutes {
-            routes: pages.routes.clone(),
-            head: own,
-        };
+        let api = OwnRoutes { routes: pages.routes.clone(), head: own };
         let (all, edge) = (Arc::clone(&self.0), Arc::clone(&pages.edge));
         tokio::spawn(async move {
             let (changes, interval) = match id.parse() {

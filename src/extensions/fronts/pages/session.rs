@@ -34,27 +34,20 @@ pub(super) async fn answer(edge: &Arc<Edge>, head: &Parts, body: &[u8]) -> Handl
         let request: SignInRequest<'_> = parse_json(body)?;
         let pass = edge.check_read_pass(&request.pass).await?;
         if origin != Some(pass.origin.as_str()) {
-            return Err(Problem::forbidden(
-                "the read pass was signed by a page at another address",
-            ));
+            return Err(Problem::forbidden("the read pass was signed by a page at another address"));
         }
         cookies(head, &request.pass, pass.seconds_left)
     } else {
         cookies(head, "", 0)
     };
-    let cookies = cookies
-        .into_iter()
-        .map(|cookie| HeaderValue::try_from(cookie).expect("a valid read pass is visible ASCII"));
-    Ok(cookies.fold(Reply::no_content(), |reply, cookie| {
-        reply.header(SET_COOKIE, cookie)
-    }))
+    let cookies =
+        cookies.into_iter().map(|cookie| HeaderValue::try_from(cookie).expect("a valid read pass is visible ASCII"));
+    Ok(cookies.fold(Reply::no_content(), |reply, cookie| reply.header(SET_COOKIE, cookie)))
 }
 
 /// The cookies that answer a request.
 fn cookies(head: &Parts, value: &str, seconds: i64) -> Vec<String> {
-    let cookie = |name, value, seconds| {
-        format!("{name}={value}; Path=/; Max-Age={seconds}; HttpOnly; SameSite=Lax")
-    };
+    let cookie = |name, value, seconds| format!("{name}={value}; Path=/; Max-Age={seconds}; HttpOnly; SameSite=Lax");
     let secure = |value, seconds| cookie(SECURE_COOKIE, value, seconds) + "; Secure";
     match is_for_loopback(head) && is_from_page_without_https(head) {
         // Other browsers may still have a secure cookie, which would take precedence.
@@ -90,9 +83,7 @@ fn pass_in_cookie(head: &Parts) -> Option<&str> {
 
 fn cookie_value<'h>(head: &'h Parts, name: &str) -> Option<&'h str> {
     let cookies = head.headers.get_all(COOKIE).iter();
-    let mut cookies = cookies
-        .filter_map(|value| value.to_str().ok())
-        .flat_map(|cookies| cookies.split("; "));
+    let mut cookies = cookies.filter_map(|value| value.to_str().ok()).flat_map(|cookies| cookies.split("; "));
     let value = cookies.find_map(|cookie| cookie.strip_prefix(name)?.strip_prefix('='));
     value.filter(|value| !value.is_empty())
 }
@@ -112,11 +103,7 @@ mod tests {
     fn the_cookie_is_found_among_others() {
         for (host, cookies, pass) in [
             ("a.example", "a=b; __Host-aegis-read=x.y", Some("x.y")),
-            (
-                "a.example",
-                "__Host-aegis-read-b=1; __Host-aegis-read=",
-                None,
-            ),
+            ("a.example", "__Host-aegis-read-b=1; __Host-aegis-read=", None),
             ("a.example", "aegis-read=x.y", None),
             ("127.0.0.1:8003", "a=b; aegis-read=x.y", Some("x.y")),
         ] {

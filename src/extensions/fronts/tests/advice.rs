@@ -16,11 +16,7 @@ async fn world(agents: u32) -> ApiWorld {
 
 fn pass(world: &ApiWorld, ms: u64) {
     world.node.advance(ms);
-    world.node.apply(Entry {
-        principal: Principal::System,
-        request: None,
-        command: Command::Tick,
-    });
+    world.node.apply(Entry { principal: Principal::System, request: None, command: Command::Tick });
 }
 
 fn pass_days(world: &ApiWorld, days: u64) {
@@ -57,7 +53,8 @@ async fn request(world: &ApiWorld, approvers: &[&str], action: Value) -> String 
 #[tokio::test]
 async fn a_request_is_compared_with_what_its_own_approvers_have_approved() {
     let world = world(3).await;
-    let deploy = |arguments: Value, machine| json!({"program": "./deploy.sh", "arguments": arguments, "machine": machine});
+    let deploy =
+        |arguments: Value, machine| json!({"program": "./deploy.sh", "arguments": arguments, "machine": machine});
     let first = request(&world, &["a1", "a2"], deploy(json!(["77e0"]), "ci-1")).await;
     assert_eq!(advice(&world, &first).await["warnings"], json!([]));
     world.cast(1, &first, "for").await;
@@ -128,10 +125,7 @@ async fn calls_of_tools_warn_of_a_new_tool_and_of_nothing_that_is_settled() {
     }
     for (tool, expected) in [("merge", &[][..]), ("drop_table", &["new_program"])] {
         let asked = request(&world, &["a1"], call(tool, 431)).await;
-        assert_eq!(
-            column(&advice(&world, &asked).await["warnings"], "kind"),
-            expected
-        );
+        assert_eq!(column(&advice(&world, &asked).await["warnings"], "kind"), expected);
     }
 }
 
@@ -190,22 +184,17 @@ async fn a_vote_is_compared_with_earlier_votes_and_their_effects() {
 async fn a_weaker_policy_and_a_rollback_are_warned_of() {
     let world = world(2).await;
     let mut policy = serde_json::to_value(Policy::initial(Category::Critical)).unwrap();
-    (
-        policy["version"],
-        policy["threshold"],
-        policy["appeal_window_s"],
-    ) = (json!(2), json!(0.8), json!(3_600));
-    let update = json!({"title": "Decide faster", "type": "policy_update", "open": true, "content": {"policy": policy}});
+    (policy["version"], policy["threshold"], policy["appeal_window_s"]) = (json!(2), json!(0.8), json!(3_600));
+    let update =
+        json!({"title": "Decide faster", "type": "policy_update", "open": true, "content": {"policy": policy}});
     let first = world.propose_with(update.clone()).await;
     let warnings = advice(&world, &first).await["warnings"].take();
     let text = column(&warnings, "text").concat();
-    let lowered =
-        "it lowers the threshold from 0.9 to 0.8, and the appeal window from 3 days to 1 hour.";
+    let lowered = "it lowers the threshold from 0.9 to 0.8, and the appeal window from 3 days to 1 hour.";
     assert!(text.ends_with(lowered), "{text}");
     world.approve(&first, 2).await;
     pass_days(&world, 5);
-    let rollback =
-        json!({"action": "rollback", "target": first, "category": "significant", "open": true});
+    let rollback = json!({"action": "rollback", "target": first, "category": "significant", "open": true});
     let rollback = world.propose_with(rollback).await;
     world.approve(&rollback, 2).await;
     pass_days(&world, 5);
@@ -223,8 +212,7 @@ async fn advice_beside(answer: &str, erased: &str, elsewhere: &str) -> Vec<Strin
     board.world.at_least(Level::Four);
     let world = &board.world;
     let roof = json!({"title": "New roof", "content": {"amount": 50}, "open": true});
-    let text =
-        json!({"title": erased, "content": {"amount": erased.len(), "to": erased}, "open": true});
+    let text = json!({"title": erased, "content": {"amount": erased.len(), "to": erased}, "open": true});
     let to_erase = world.propose_with(text).await;
     world.approve(&to_erase, 2).await;
     carry_out(world, &to_erase, false, erased).await;
@@ -241,14 +229,8 @@ async fn advice_beside(answer: &str, erased: &str, elsewhere: &str) -> Vec<Strin
     request.json(&other).send().await.ok(201);
     // The node has used the text before it is erased.
     advice(world, &open).await;
-    let erasure = Act::EraseProposal(acts::EraseProposal {
-        proposal: to_erase.parse().unwrap(),
-        ground: None,
-    });
-    let signature = sign_command(
-        ADMINISTRATOR,
-        &world.order("administrator", &Ordered::Act(erasure)),
-    );
+    let erasure = Act::EraseProposal(acts::EraseProposal { proposal: to_erase.parse().unwrap(), ground: None });
+    let signature = sign_command(ADMINISTRATOR, &world.order("administrator", &Ordered::Act(erasure)));
     let path = format!("/proposals/{to_erase}/erasures");
     let order = world.post(&path).json(&json!({"signature": signature}));
     order.send().await.ok(200);
@@ -271,10 +253,7 @@ async fn hidden_answers_erased_texts_and_other_spaces_make_no_difference() {
     let other = advice_beside("against", "Lunch at the harbour at noon", "Paint").await;
     assert_eq!(one, other);
     let [asked, open] = [0, 1].map(|at| serde_json::from_str::<Value>(&one[at]).unwrap());
-    assert_eq!(
-        column(&asked["precedents"], "status"),
-        ["voting", "cancelled"]
-    );
+    assert_eq!(column(&asked["precedents"], "status"), ["voting", "cancelled"]);
     assert_eq!(open["outcome"]["withheld"], "hidden");
     assert_eq!(open["turnout"]["voted"], 1);
 }
@@ -322,11 +301,7 @@ async fn forecasts_appear_once_they_have_worked_and_the_outcome_after_ones_vote(
             let turnout = advice(&world, &proposal).await["turnout"].take();
             assert_eq!(turnout["withheld"], "too_little_history", "{turnout}");
         }
-        let (early, late) = if number % 2 == 0 {
-            (1..=3, 4..=6)
-        } else {
-            (1..=1, 2..=2)
-        };
+        let (early, late) = if number % 2 == 0 { (1..=3, 4..=6) } else { (1..=1, 2..=2) };
         for voter in early {
             world.cast(voter, &proposal, "for").await;
         }

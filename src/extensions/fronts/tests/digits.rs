@@ -31,25 +31,14 @@ async fn every_number_comes_out_as_it_went_in() {
         )
     };
     let ways_in = [
-        (
-            "/proposals",
-            document(json!({"content": {"wei": "NUMBER"}})),
-        ),
+        ("/proposals", document(json!({"content": {"wei": "NUMBER"}}))),
         ("//graphql", json!({"query": mutation("", "{wei: NUMBER}")})),
-        (
-            "//graphql",
-            json!({"query": mutation("($c: JSON!)", "$c"), "variables": {"c": {"wei": "NUMBER"}}}),
-        ),
+        ("//graphql", json!({"query": mutation("($c: JSON!)", "$c"), "variables": {"c": {"wei": "NUMBER"}}})),
     ];
-    let cases = NUMBERS
-        .iter()
-        .flat_map(|number| ways_in.iter().map(move |way| (number, way)));
+    let cases = NUMBERS.iter().flat_map(|number| ways_in.iter().map(move |way| (number, way)));
     for (no, (number, (path, body))) in (1..).zip(cases) {
         let id = format!("prop_{no}");
-        let body = body
-            .to_string()
-            .replace("\"NUMBER\"", number)
-            .replace("NUMBER", number);
+        let body = body.to_string().replace("\"NUMBER\"", number).replace("NUMBER", number);
         let answer = text(world.post(path).text(body.clone())).await;
         assert!(answer.contains(&id), "{body}: {answer}");
         let query = json!({"query": format!(r#"{{ proposal(id: "{id}") {{ content }} }}"#)});
@@ -63,10 +52,7 @@ async fn every_number_comes_out_as_it_went_in() {
         ] {
             let answer = text(way_out).await.replace('\\', "");
             let kept = answer.matches(&format!(r#"{{"wei":{number}}}"#)).count();
-            assert!(
-                kept > 0 && kept == answer.matches(r#""wei""#).count(),
-                "{body}: {answer}"
-            );
+            assert!(kept > 0 && kept == answer.matches(r#""wei""#).count(), "{body}: {answer}");
         }
     }
 }

@@ -74,10 +74,7 @@ async fn the_mutation_submits_a_proposal_and_opens_voting() {
     assert_eq!(read["title"], "Tea \" } { status }");
     assert_eq!(read["content"], json!({"cups": 3}));
     let refused = ask(&world, "{ proposal(id: \"prop_9\") { title } }").await;
-    assert_eq!(
-        refused["errors"][0]["extensions"]["code"],
-        "unknown_proposal"
-    );
+    assert_eq!(refused["errors"][0]["extensions"]["code"], "unknown_proposal");
 }
 
 #[tokio::test]
@@ -88,20 +85,11 @@ async fn queries_are_limited_in_depth_and_operations() {
     }
     let costly = "{ proposals(limit: 101) { proposals { results { certified } } } }";
     let refused = ask(&world, costly).await;
-    assert_eq!(
-        refused["errors"][0]["extensions"]["code"], "too_much",
-        "{refused}"
-    );
+    assert_eq!(refused["errors"][0]["extensions"]["code"], "too_much", "{refused}");
     let type_of = "ofType { ".repeat(20) + "name" + &" }".repeat(20);
     let deep = format!("{{ __schema {{ types {{ fields {{ type {{ {type_of} }} }} }} }} }}");
     let refused = ask(&world, &deep).await;
-    assert!(
-        refused["errors"][0]["message"]
-            .as_str()
-            .unwrap()
-            .contains("deep"),
-        "{refused}"
-    );
+    assert!(refused["errors"][0]["message"].as_str().unwrap().contains("deep"), "{refused}");
 }
 
 /// The introspection query of graphql-js, with which tools load the schema.
@@ -122,42 +110,25 @@ async fn answers_are_limited_in_size() {
     for _ in 0..40 {
         world.propose_with(long.clone()).await;
     }
-    let aliases =
-        |count: usize, of: &str| -> String { (0..count).map(|n| format!("a{n}: {of} ")).collect() };
+    let aliases = |count: usize, of: &str| -> String { (0..count).map(|n| format!("a{n}: {of} ")).collect() };
     let greedy = [
         // This query reads much and returns little.
-        format!(
-            "{{ {} }}",
-            aliases(100, "proposals { proposals { title } }")
-        ),
+        format!("{{ {} }}", aliases(100, "proposals { proposals { title } }")),
         // This query reads little and returns it many times.
-        format!(
-            "{{ proposals {{ proposals {{ {} }} }} }}",
-            aliases(500, "description")
-        ),
+        format!("{{ proposals {{ proposals {{ {} }} }} }}", aliases(500, "description")),
         // This query only reads the schema.
-        format!(
-            "{{ __schema {{ {} }} }}",
-            aliases(200, "types { description fields { description } }")
-        ),
+        format!("{{ __schema {{ {} }} }}", aliases(200, "types { description fields { description } }")),
     ];
     for query in greedy {
         let begun = Instant::now();
         let refused = ask(&world, &query).await;
         let shown: String = query.chars().take(80).collect();
-        let (code, length) = (
-            &refused["errors"][0]["extensions"]["code"],
-            refused.to_string().len(),
-        );
+        let (code, length) = (&refused["errors"][0]["extensions"]["code"], refused.to_string().len());
         assert_eq!(code, "too_much", "{shown}: {length} bytes");
         assert_eq!(refused["data"], Value::Null, "{shown}");
         assert!(begun.elapsed() < Duration::from_secs(20), "{shown}");
     }
-    let modest = ask(
-        &world,
-        "{ proposals(limit: 30) { proposals { description } } }",
-    )
-    .await;
+    let modest = ask(&world, "{ proposals(limit: 30) { proposals { description } } }").await;
     let found = modest["data"]["proposals"]["proposals"].as_array();
     assert_eq!(found.unwrap().len(), 30, "{modest}");
 }
@@ -174,17 +145,9 @@ async fn introspection_returns_the_schema() {
 #[tokio::test]
 async fn invalid_requests_are_answered_with_an_example() {
     let world = named_world(0).await;
-    for ask in [
-        world.get("//graphql"),
-        world.post("//graphql").json(&json!({"q": 1})),
-    ] {
+    for ask in [world.get("//graphql"), world.post("//graphql").json(&json!({"q": 1}))] {
         let answer = ask.send().await;
         assert_eq!(answer.status, 400);
-        assert!(
-            answer.json()["errors"][0]["message"]
-                .as_str()
-                .unwrap()
-                .contains("POST")
-        );
+        assert!(answer.json()["errors"][0]["message"].as_str().unwrap().contains("POST"));
     }
 }

@@ -48,9 +48,7 @@ async fn shown(answers: [&str; 3]) -> Vec<(String, String)> {
     let mut shown = Vec::new();
     for (path, methods) in document["paths"].as_object().unwrap() {
         // Leave out streams, which do not end, and metrics, which all tests share. Other tests check both.
-        if methods.get("get").is_none()
-            || ["/events", "/metrics"].iter().any(|it| path.ends_with(it))
-        {
+        if methods.get("get").is_none() || ["/events", "/metrics"].iter().any(|it| path.ends_with(it)) {
             continue;
         }
         let path = path.strip_prefix("/api/v1/consensus");
@@ -95,13 +93,8 @@ async fn shown(answers: [&str; 3]) -> Vec<(String, String)> {
         for cookie in ["", &cookie] {
             let (status, html) = crate::pages::page(&world, path, cookie).await;
             // Only the time that is left follows the real clock.
-            let parts = html
-                .split('<')
-                .filter(|it| !it.contains(" left.") && !it.contains("data-version"));
-            shown.push((
-                format!("{path} {status}"),
-                without_digests(&parts.collect::<String>()),
-            ));
+            let parts = html.split('<').filter(|it| !it.contains(" left.") && !it.contains("data-version"));
+            shown.push((format!("{path} {status}"), without_digests(&parts.collect::<String>())));
         }
     }
     assert!(shown.len() > 150, "{}", shown.len());
@@ -132,12 +125,7 @@ async fn answers_do_not_reveal_hidden_votes() {
     for (one, other) in one.iter().zip(&other) {
         assert_eq!(one, other);
     }
-    let votes = one
-        .iter()
-        .find(|(path, _)| path.starts_with("/proposals/prop_1/votes"));
+    let votes = one.iter().find(|(path, _)| path.starts_with("/proposals/prop_1/votes"));
     let votes: Value = serde_json::from_str(&votes.unwrap().1).unwrap();
-    assert_eq!(
-        votes["votes"][2]["voter"], "a3",
-        "the list does not show who has voted"
-    );
+    assert_eq!(votes["votes"][2]["voter"], "a3", "the list does not show who has voted");
 }

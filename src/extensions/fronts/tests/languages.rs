@@ -46,14 +46,9 @@ async fn the_policy_allows_the_script_in_each_language() {
     let world = ApiWorld::new().await;
     for language in Language::all().chain([Language::PSEUDO]) {
         let answer = get_in(&world, language.tag(), "/keys").await;
-        let (_, rest) = text(&answer)
-            .split_once(r#"<script type="module">"#)
-            .unwrap();
+        let (_, rest) = text(&answer).split_once(r#"<script type="module">"#).unwrap();
         let (script, _) = rest.split_once("</script>").unwrap();
-        let allowed = format!(
-            "script-src 'sha256-{}'",
-            STANDARD.encode(Digest::of(script))
-        );
+        let allowed = format!("script-src 'sha256-{}'", STANDARD.encode(Digest::of(script)));
         let policy = answer.header("content-security-policy");
         assert!(policy.contains(&allowed), "{}", language.tag());
     }
@@ -67,11 +62,8 @@ async fn only_readers_of_one_language_share_the_turnout() {
     let before = get_in(&world, "en", &path).await;
     let (_, rest) = text(&before).split_once("data-version=\"").unwrap();
     let path = format!("{path}{}", rest.split('"').next().unwrap());
-    let (english, pseudo, _) = tokio::join!(
-        get_in(&world, "en", &path),
-        get_in(&world, "en-XA", &path),
-        world.cast(1, &proposal, "for"),
-    );
+    let (english, pseudo, _) =
+        tokio::join!(get_in(&world, "en", &path), get_in(&world, "en-XA", &path), world.cast(1, &proposal, "for"),);
     assert!(english.status == 200 && pseudo.status == 200);
     assert_ne!(text(&english), text(&pseudo));
 }
@@ -82,11 +74,7 @@ async fn a_refusal_stays_english_and_has_a_reason_that_pages_translate() {
     world.at_least(Level::Three);
     let kid = json!({"kid": secret(1).public().kid()});
     let request = world.post("/agents/a1/keys/end").token(ADMIN).json(&kid);
-    let problem = request
-        .header("accept-language", "en-XA")
-        .send()
-        .await
-        .json();
+    let problem = request.header("accept-language", "en-XA").send().await.json();
     assert_eq!(problem["reason"], "last_key", "{problem}");
     assert!(problem["detail"].as_str().unwrap().contains("last key"));
     assert_eq!(problem.get("arguments"), None);
@@ -96,10 +84,7 @@ async fn a_refusal_stays_english_and_has_a_reason_that_pages_translate() {
     assert!(text(&english).contains("last key"));
     let pseudo = get_in(&world, "en-XA", "/refusal?reason=last_key").await;
     assert!(pseudo.status == 200 && !text(&pseudo).contains("last key"));
-    assert_eq!(
-        get_in(&world, "en", "/refusal?reason=weather").await.status,
-        404
-    );
+    assert_eq!(get_in(&world, "en", "/refusal?reason=weather").await.status, 404);
 }
 
 #[tokio::test]

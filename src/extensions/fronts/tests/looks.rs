@@ -42,10 +42,7 @@ async fn only_members_see_the_look_of_a_private_space() {
     assert_eq!(file.body, LOGO);
     assert_eq!(file.header("content-type"), "image/webp");
     assert_eq!(file.header("x-content-type-options"), "nosniff");
-    assert!(
-        file.header("cache-control")
-            .starts_with("private, max-age=")
-    );
+    assert!(file.header("cache-control").starts_with("private, max-age="));
 }
 
 #[tokio::test]

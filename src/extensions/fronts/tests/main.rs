@@ -1,11 +1,6 @@
 //! Tests pages, GraphQL and MCP, and that they show what the API shows.
 
-#![allow(
-    clippy::unwrap_used,
-    clippy::panic,
-    clippy::type_complexity,
-    unreachable_pub
-)]
+#![allow(clippy::unwrap_used, clippy::panic, clippy::type_complexity, unreachable_pub)]
 
 mod advice;
 mod club;

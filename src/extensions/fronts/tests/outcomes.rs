@@ -13,11 +13,7 @@ const DAY_MS: u64 = 86_400_000;
 fn wait_days(world: &ApiWorld, days: u64) {
     for _ in 0..days {
         world.node.advance(DAY_MS);
-        world.node.apply(Entry {
-            principal: Principal::System,
-            request: None,
-            command: Command::Tick,
-        });
+        world.node.apply(Entry { principal: Principal::System, request: None, command: Command::Tick });
     }
 }
 
@@ -71,16 +67,10 @@ async fn reports_are_counted_and_a_missing_one_is_no_success() {
     assert_eq!(found["groups"], expected);
     let overdue = found["overdue"].as_array().unwrap().iter();
     let overdue = overdue.map(|it| json!([it["proposal_id"], it["carried_out"]]));
-    assert_eq!(
-        Value::from_iter(overdue),
-        json!([[ids[2], true], [ids[5], false]])
-    );
+    assert_eq!(Value::from_iter(overdue), json!([[ids[2], true], [ids[5], false]]));
     for (by, name) in [("author", json!("administrator")), ("rule", Value::Null)] {
         let groups = world.read(&format!("/analysis/outcomes?by={by}")).await["groups"].take();
-        assert_eq!(
-            groups,
-            json!([{"name": name, "counts": counts([5, 1, 1, 3, 1])}])
-        );
+        assert_eq!(groups, json!([{"name": name, "counts": counts([5, 1, 1, 3, 1])}]));
     }
     let newest = world.read("/analysis/outcomes?proposals=3").await;
     assert_eq!(newest["complete"], false);
@@ -88,10 +78,7 @@ async fn reports_are_counted_and_a_missing_one_is_no_success() {
 
     let (status, html) = page(&world, &format!("/{}", ids[1]), "").await;
     assert_eq!(status, 200);
-    assert!(
-        html.contains("did not have the intended effect") && !html.contains("<b>So</b>"),
-        "{html}"
-    );
+    assert!(html.contains("did not have the intended effect") && !html.contains("<b>So</b>"), "{html}");
 }
 
 #[tokio::test]
@@ -154,10 +141,7 @@ async fn decisions_are_counted_again_without_the_named_agents() {
     let rest = format!("/analysis/tipped?agents=a4,a5&cursor={cursor}");
     let rest = world.read(&rest).await;
     assert_eq!(rest["influence"]["tipped"][0]["proposal_id"], approved);
-    assert_eq!(
-        (&rest["analysed"], &rest["next_cursor"]),
-        (&json!(1), &Value::Null)
-    );
+    assert_eq!((&rest["analysed"], &rest["next_cursor"]), (&json!(1), &Value::Null));
 
     let too_many = Vec::from_iter((0..=200).map(|n| format!("a{n}"))).join(",");
     for odd in [

@@ -46,10 +46,7 @@ pub async fn cookie(world: &ApiWorld, key: u32, agent: &str) -> String {
 }
 
 pub async fn page(world: &ApiWorld, path: &str, cookie: &str) -> (u16, String) {
-    let request = world
-        .get(&format!("/{path}"))
-        .header("cookie", cookie)
-        .send();
+    let request = world.get(&format!("/{path}")).header("cookie", cookie).send();
     let answer = request.await;
     let text = String::from_utf8(answer.body.to_vec()).unwrap();
     (answer.status.as_u16(), text)
@@ -71,10 +68,7 @@ async fn a_read_pass_opens_private_spaces_for_pages_only() {
     let (status, text) = page(world, &format!("/read/proposals{proposal}"), &cookie).await;
     assert!(status == 200 && text.contains("xylophone"), "{text}");
     let (status, text) = page(world, &format!("/read/proposals{proposal}"), "").await;
-    assert!(
-        status == 404 && text.contains("unknown_proposal"),
-        "{status} {text}"
-    );
+    assert!(status == 404 && text.contains("unknown_proposal"), "{status} {text}");
 
     // The API itself ignores the cookie, and no page changes anything.
     let path = format!("/proposals{proposal}");
@@ -103,20 +97,10 @@ async fn invalid_read_passes_are_refused() {
         (1, json!({"exp": -1}), 401, "expired"),
         (1, json!({"exp": 100_000}), 401, "expired"),
         (1, json!({"iat": 1_000, "exp": 1_600}), 401, "expired"),
-        (
-            1,
-            json!({"aud": world.cluster_id().to_string().replace(|_| true, "0")}),
-            401,
-            "another cluster",
-        ),
+        (1, json!({"aud": world.cluster_id().to_string().replace(|_| true, "0")}), 401, "another cluster"),
         (1, json!({"sub": "a2"}), 401, "no member"),
         (2, json!({}), 401, "no member"),
-        (
-            1,
-            json!({"origin": "https://elsewhere.example"}),
-            403,
-            "another address",
-        ),
+        (1, json!({"origin": "https://elsewhere.example"}), 403, "another address"),
     ] {
         let answer = sign_in(&world, key, "a1", changes.clone()).await;
         assert_eq!(answer.status, status, "{changes}");
@@ -146,15 +130,9 @@ async fn a_browser_that_asks_for_an_approval_is_sent_to_its_page() {
     let of_browsers = "text/html,application/xhtml+xml,application/xml;q=0.9,*/*;q=0.8";
     let request = world.get("/approvals/prop_1").header("accept", of_browsers);
     let answer = request.send().await;
-    assert_eq!(
-        (answer.status.as_u16(), answer.header("location")),
-        (303, "/prop_1")
-    );
+    assert_eq!((answer.status.as_u16(), answer.header("location")), (303, "/prop_1"));
     let (status, text) = page(&world, "/prop_1", "").await;
-    assert!(
-        status == 200 && text.contains("asks to do this, once"),
-        "{text}"
-    );
+    assert!(status == 200 && text.contains("asks to do this, once"), "{text}");
     let json = world.get("/approvals/prop_1").header("accept", "*/*");
     assert_eq!(json.send().await.ok(200)["need"], 1);
 }
@@ -197,11 +175,7 @@ async fn the_page_of_a_large_electorate_is_small() {
     let (status, text) = page(&world, &proposal, "").await;
     assert_eq!(status, 200);
     assert!(text.contains(">1,000</data> have voted"), "{text}");
-    assert!(
-        !text.contains("a999") && text.len() < 60_000,
-        "{}",
-        text.len()
-    );
+    assert!(!text.contains("a999") && text.len() < 60_000, "{}", text.len());
 }
 
 /// The text of a page's main part, without its tags.
@@ -223,11 +197,7 @@ fn let_days_pass(world: &ApiWorld, days: u64) {
     // The grace period for late ballots begins with the first entry after a deadline.
     for _ in 0..days {
         world.node.advance(86_400_000);
-        world.node.apply(Entry {
-            principal: Principal::System,
-            request: None,
-            command: Command::Tick,
-        });
+        world.node.apply(Entry { principal: Principal::System, request: None, command: Command::Tick });
     }
 }
 
@@ -255,19 +225,14 @@ async fn the_votes_of_a_large_electorate_have_pages_of_their_own() {
 async fn owners_see_what_a_removal_does_and_delegators_learn_of_it() {
     let world = ApiWorld::with_agents(4).await;
     world.at_least(Level::Seven);
-    world
-        .admin("/agents/a1/role", &json!({"role": "owner"}))
-        .await
-        .done();
+    world.admin("/agents/a1/role", &json!({"role": "owner"})).await.done();
     for (from, to) in [("a2", "a3"), ("a3", "a4")] {
         let delegation = world.post("/delegations").token(&world.token(from).await);
         delegation.json(&json!({"to": to})).send().await.done();
     }
     let content = json!({"threshold": "2/3"});
     let proposal = world
-        .propose_with(
-            json!({"title": "Benches", "open": true, "type": "policy_update", "content": content}),
-        )
+        .propose_with(json!({"title": "Benches", "open": true, "type": "policy_update", "content": content}))
         .await;
     let (owner, delegator) = (cookie(&world, 1, "a1").await, cookie(&world, 2, "a2").await);
     for path in ["/members/a3/remove", "/members/a3/role?role=reader"] {
@@ -276,10 +241,7 @@ async fn owners_see_what_a_removal_does_and_delegators_learn_of_it() {
     }
     world.delete("/agents/a3").token(ADMIN).send().await.done();
     let shown = words(&world, "/members", &delegator).await;
-    for expected in [
-        "no longer votes for you on everything",
-        "Benches : Agent 4 votes for you",
-    ] {
+    for expected in ["no longer votes for you on everything", "Benches : Agent 4 votes for you"] {
         assert!(shown.contains(expected), "{expected}: {shown}");
     }
     let shown = words(&world, &format!("/{proposal}"), &delegator).await;
@@ -310,11 +272,9 @@ async fn the_result_of_a_budget_counts_delegated_votes_for_all_options() {
     let_days_pass(&world, 9);
     let cookie = cookie(&world, 1, "a1").await;
     let shown = words(&world, &format!("/{proposal}"), &cookie).await;
-    for expected in [
-        "1 of 2 funded Funded: tree.",
-        "Cost in € Funded tree 3 30 Yes pond 2 80 No",
-        "voted for you: pond, tree",
-    ] {
+    for expected in
+        ["1 of 2 funded Funded: tree.", "Cost in € Funded tree 3 30 Yes pond 2 80 No", "voted for you: pond, tree"]
+    {
         assert!(shown.contains(expected), "{expected}: {shown}");
     }
 }
@@ -334,10 +294,8 @@ async fn a_result_says_what_was_erased() {
     assert!(words(&world, &path, "").await.contains("Against Too far"));
 
     let erasures = format!("/proposals/{proposal}/erasures");
-    let act = Ordered::Act(Act::EraseProposal(acts::EraseProposal {
-        proposal: proposal.parse().unwrap(),
-        ground: None,
-    }));
+    let act =
+        Ordered::Act(Act::EraseProposal(acts::EraseProposal { proposal: proposal.parse().unwrap(), ground: None }));
     let signature = sign_command(ADMINISTRATOR, &world.order("administrator", &act));
     let order = world.post(&erasures).json(&json!({"signature": signature}));
     order.send().await.ok(200);
@@ -351,34 +309,18 @@ async fn a_result_says_what_was_erased() {
 #[tokio::test]
 async fn a_page_is_compressed_unless_another_site_asks_for_it() {
     let world = ApiWorld::with_agents(1).await;
-    for (site, expected) in [
-        ("none", true),
-        ("same-origin", true),
-        ("same-site", false),
-        ("cross-site", false),
-    ] {
+    for (site, expected) in [("none", true), ("same-origin", true), ("same-site", false), ("cross-site", false)] {
         let request = world.get("//").header("accept-encoding", "gzip");
         let page = request.header("sec-fetch-site", site).send().await;
         assert_eq!(page.status, 200);
-        assert_eq!(
-            page.headers.contains_key("content-encoding"),
-            expected,
-            "{site}"
-        );
+        assert_eq!(page.headers.contains_key("content-encoding"), expected, "{site}");
     }
 }
 
 #[tokio::test]
 async fn a_path_that_is_no_page_is_refused_like_an_unknown_route() {
     let world = ApiWorld::new().await;
-    for path in [
-        "//api",
-        "//api/v1",
-        "//votes",
-        "//debug",
-        "//admin",
-        "//docs/nothing.html",
-    ] {
+    for path in ["//api", "//api/v1", "//votes", "//debug", "//admin", "//docs/nothing.html"] {
         world.get(path).send().await.problem(404, "not_found");
     }
 }
@@ -389,24 +331,12 @@ async fn a_count_that_cannot_be_read_hides_no_other_in_the_minutes() {
     let url = Some("https://aegis".to_owned());
     let world = ApiWorld::with_settings(|settings| settings.public_url = url).await;
     world.register(2);
-    let election = world
-        .propose_with(json!({"open": true, "method": "plurality", "options": ["oak", "elm"]}))
-        .await;
+    let election = world.propose_with(json!({"open": true, "method": "plurality", "options": ["oak", "elm"]})).await;
     world.take(&election, Step::Cancel).await.ok(200);
     world.approve(&world.propose().await, 2).await;
-    let damage = Change {
-        table: Table::Results,
-        key: key::number(1),
-        value: Some(b"{}".to_vec()),
-    };
+    let damage = Change { table: Table::Results, key: key::number(1), value: Some(b"{}".to_vec()) };
     world.node.state.lock().unwrap().tables.write(vec![damage]);
-    let page = world
-        .get("//minutes?from=2020-01-01&to=2100-01-01")
-        .send()
-        .await;
+    let page = world.get("//minutes?from=2020-01-01&to=2100-01-01").send().await;
     let page = String::from_utf8_lossy(&page.body);
-    assert!(
-        page.contains("This count cannot be read") && page.contains("2 of 2 voted for it"),
-        "{page}"
-    );
+    assert!(page.contains("This count cannot be read") && page.contains("2 of 2 voted for it"), "{page}");
 }

@@ -4,9 +4,7 @@ use std::collections::BTreeMap;
 
 use aegis_answers::proposals::KeyCertificateBody;
 use aegis_crypto::claims::{BallotAnswer, VoteClaims};
-use aegis_crypto::secret::{
-    BallotContext, ChoiceRule, EncryptedBallot, KeySecret, PartialDecryption,
-};
+use aegis_crypto::secret::{BallotContext, ChoiceRule, EncryptedBallot, KeySecret, PartialDecryption};
 use aegis_crypto::{Committee, Digest, SeatNo, Signatures, Typ, jws};
 use aegis_ledger::*;
 use serde_json::{Value, json};
@@ -36,18 +34,10 @@ fn command_of(seat: u32, task: &SeatTask, secrets: &mut SeatSecrets) -> Command 
         SeatAction::CheckShares { record, .. } => JointKeyStep::Confirm(*record),
         SeatAction::AskForShare => JointKeyStep::AskForShare,
         SeatAction::Reshare { .. } => panic!("no key in use lacks a share"),
-        SeatAction::Decrypt {
-            proposal,
-            shares,
-            sums,
-            context,
-        } => {
+        SeatAction::Decrypt { proposal, shares, sums, context } => {
             let share = shares.share(no, &secrets[&(no, *id)]).unwrap();
             let partial_decryption = PartialDecryption::new(&share, sums, context).unwrap();
-            return Command::Decrypt {
-                proposal: *proposal,
-                partial_decryption: Box::new(partial_decryption),
-            };
+            return Command::Decrypt { proposal: *proposal, partial_decryption: Box::new(partial_decryption) };
         }
     };
     let message = JointKeyMessage::sign(id, no, step, &secret(VALIDATOR + seat));
@@ -56,11 +46,7 @@ fn command_of(seat: u32, task: &SeatTask, secrets: &mut SeatSecrets) -> Command 
 
 impl ApiWorld {
     fn run(&self, command: Command) {
-        let answer = self.node.apply(Entry {
-            principal: Principal::System,
-            request: None,
-            command,
-        });
+        let answer = self.node.apply(Entry { principal: Principal::System, request: None, command });
         assert!(answer.outcome.is_ok(), "{answer:?}");
     }
 
@@ -144,9 +130,7 @@ impl ApiWorld {
 async fn nobody_can_comment_during_a_secret_vote() {
     let (world, _) = ApiWorld::with_secret_votes().await;
     let token = world.token("a1").await;
-    let id = world
-        .propose_with(json!({"open": true, "secret": true}))
-        .await;
+    let id = world.propose_with(json!({"open": true, "secret": true})).await;
     let thread = format!("/proposals/{id}/comments");
     let shown = world.get(&thread).token(&token).send().await.ok(200);
     assert_eq!(shown["state"], "paused");
@@ -158,19 +142,11 @@ async fn nobody_can_comment_during_a_secret_vote() {
 #[tokio::test]
 async fn a_secret_vote_shows_who_voted_and_then_only_the_count() {
     let (world, mut secrets) = ApiWorld::with_secret_votes().await;
-    let id = world
-        .propose_with(json!({"open": true, "secret": true}))
-        .await;
+    let id = world.propose_with(json!({"open": true, "secret": true})).await;
     let path = format!("/proposals/{id}");
     let proposal = world.read(&path).await;
-    assert_eq!(
-        proposal["metadata"],
-        json!({"aegis": {"results": "secret"}})
-    );
-    assert_eq!(
-        (&proposal["secret"], &proposal["hidden"]),
-        (&json!(true), &json!(true))
-    );
+    assert_eq!(proposal["metadata"], json!({"aegis": {"results": "secret"}}));
+    assert_eq!((&proposal["secret"], &proposal["hidden"]), (&json!(true), &json!(true)));
 
     for (n, choice) in (1..).zip(["for", "for", "against", "for", "abstain"]) {
         let body = world.encrypted(n, &id, choice).await;
@@ -178,28 +154,19 @@ async fn a_secret_vote_shows_who_voted_and_then_only_the_count() {
         let vote = recorded["vote_id"].as_str().unwrap().to_owned();
         let shown = world.read(&format!("/votes/{vote}")).await;
         assert_eq!(shown["voter"], format!("a{n}"));
-        let encrypted: EncryptedBallot =
-            serde_json::from_value(shown["encrypted"].clone()).unwrap();
+        let encrypted: EncryptedBallot = serde_json::from_value(shown["encrypted"].clone()).unwrap();
         assert!(shown["long_code"] == encrypted.code() && shown.get("vote").is_none());
         assert_eq!(shown["code"], encrypted.short_code());
         let again = world.post("/votes").json(&body).send().await.ok(200);
         assert_eq!(again["vote_id"], vote);
     }
     let during = world.read(&format!("{path}/results")).await;
-    assert_eq!(
-        (&during["secret"], &during["results"]["total_votes"]),
-        (&json!(true), &json!(5))
-    );
+    assert_eq!((&during["secret"], &during["results"]["total_votes"]), (&json!(true), &json!(5)));
     assert_eq!(during["results"]["breakdown"]["for"], 0);
     let round = world.read(&path).await["secret_round"].take();
     assert_eq!(round["stage"], "sealed");
     assert_eq!(round["waits_for"].as_array().unwrap().len(), 4);
-    assert!(
-        during["notice"]
-            .as_str()
-            .unwrap()
-            .contains("not yet reviewed")
-    );
+    assert!(during["notice"].as_str().unwrap().contains("not yet reviewed"));
 
     world.certify(2);
     world.let_seats_work(&mut secrets);
@@ -210,14 +177,8 @@ async fn a_secret_vote_shows_who_voted_and_then_only_the_count() {
     world.certify(3);
     let after = world.read(&format!("{path}/results")).await;
     assert_eq!(after["results"]["status"], "approved");
-    assert_eq!(
-        after["results"]["breakdown"],
-        json!({"for": 3, "against": 1, "abstain": 1})
-    );
-    assert_eq!(
-        (&after["secret"], &after["hidden"]),
-        (&json!(true), &json!(false))
-    );
+    assert_eq!(after["results"]["breakdown"], json!({"for": 3, "against": 1, "abstain": 1}));
+    assert_eq!((&after["secret"], &after["hidden"]), (&json!(true), &json!(false)));
     assert!(world.read(&path).await.get("secret_round").is_none());
     let form = format!("{path}/secret-ballot");
     world.get(&form).send().await.problem(409, "voting_closed");
@@ -234,10 +195,7 @@ async fn a_secret_vote_shows_who_voted_and_then_only_the_count() {
     let bundle = world.read(&format!("{path}/bundle")).await;
     let decryption = &bundle["decryption"];
     assert_eq!(decryption["shares"]["key"], bundle["terms"]["joint_key"]);
-    assert_eq!(
-        decryption["partial_decryptions"].as_array().unwrap().len(),
-        3
-    );
+    assert_eq!(decryption["partial_decryptions"].as_array().unwrap().len(), 3);
     let keys = world.read("/committee").await["joint_keys"].take();
     assert_eq!(keys, json!({"ready": 2, "in_use": 0, "lacking_shares": 0}));
     let influence = world.read("/analysis/tipped?agents=a1,a2").await["influence"].take();
@@ -247,9 +205,7 @@ async fn a_secret_vote_shows_who_voted_and_then_only_the_count() {
 #[tokio::test]
 async fn a_ballot_with_an_invalid_proof_never_reaches_the_log() {
     let (world, _) = ApiWorld::with_secret_votes().await;
-    let id = world
-        .propose_with(json!({"open": true, "secret": true}))
-        .await;
+    let id = world.propose_with(json!({"open": true, "secret": true})).await;
     let mut body = world.encrypted(1, &id, "for").await;
     let payload = body["signature"].as_str().unwrap();
     let claims = CheckedBallot::parse(payload).unwrap();
@@ -270,12 +226,7 @@ async fn a_ballot_with_an_invalid_proof_never_reaches_the_log() {
     body["signature"] = json!(jws::sign(Typ::VOTE, &secret(2), &copied).unwrap());
     let entries = || query::core(&world.node.tables()).unwrap().audit_entries;
     let before = entries();
-    let detail = world
-        .post("/votes")
-        .json(&body)
-        .send()
-        .await
-        .problem(422, "invalid_field");
+    let detail = world.post("/votes").json(&body).send().await.problem(422, "invalid_field");
     assert!(detail.contains("not valid for this voter"), "{detail}");
     assert_eq!(entries(), before);
 }
@@ -283,16 +234,11 @@ async fn a_ballot_with_an_invalid_proof_never_reaches_the_log() {
 #[tokio::test]
 async fn programs_that_cannot_encrypt_get_nothing_to_sign() {
     let (world, _) = ApiWorld::with_secret_votes().await;
-    let id = world
-        .propose_with(json!({"open": true, "secret": true}))
-        .await;
+    let id = world.propose_with(json!({"open": true, "secret": true})).await;
     for part in ["ballot", "voting"] {
         let reply = world.get(&format!("/proposals/{id}/{part}")).send().await;
         let detail = reply.problem(409, "secret_vote");
-        assert_eq!(
-            detail, "This vote is secret. Update aegis to take part.",
-            "{part}"
-        );
+        assert_eq!(detail, "This vote is secret. Update aegis to take part.", "{part}");
     }
     let mut body = world.encrypted(1, &id, "for").await;
     body["vote"] = json!("for");
@@ -301,10 +247,7 @@ async fn programs_that_cannot_encrypt_get_nothing_to_sign() {
     assert!(detail.contains("leave out the choice"), "{detail}");
 
     let open = world.propose().await;
-    let reply = world
-        .get(&format!("/proposals/{open}/secret-ballot"))
-        .send()
-        .await;
+    let reply = world.get(&format!("/proposals/{open}/secret-ballot")).send().await;
     let detail = reply.problem(409, "not_secret");
     assert!(detail.contains("/voting"), "{detail}");
 }
@@ -312,27 +255,18 @@ async fn programs_that_cannot_encrypt_get_nothing_to_sign() {
 #[tokio::test]
 async fn the_committee_has_signed_the_key_of_a_secret_vote() {
     let (world, _) = ApiWorld::with_secret_votes().await;
-    let id = world
-        .propose_with(json!({"open": true, "secret": true}))
-        .await;
+    let id = world.propose_with(json!({"open": true, "secret": true})).await;
     let voting = world.read(&format!("/proposals/{id}/secret-ballot")).await;
     assert_eq!(voting["terms"]["joint_key"], voting["joint_key"]);
     let terms: Terms = serde_json::from_value(voting["terms"].clone()).unwrap();
     let text = Digest::of(voting["document"].as_str().unwrap());
-    assert_eq!(
-        terms.voting_digest(text).to_string(),
-        voting["ballot"]["digest"].as_str().unwrap()
-    );
-    let body: KeyCertificateBody =
-        serde_json::from_value(voting["key_certificate"].clone()).unwrap();
+    assert_eq!(terms.voting_digest(text).to_string(), voting["ballot"]["digest"].as_str().unwrap());
+    let body: KeyCertificateBody = serde_json::from_value(voting["key_certificate"].clone()).unwrap();
     let certificate = body.clone().certificate().unwrap();
     assert_eq!(certificate.record.key(), terms.joint_key.unwrap());
     let committee: &Committee = world.node.genesis.committee().unwrap();
     let signatures = Signatures::default();
-    assert_eq!(
-        certificate.verify(world.cluster_id(), committee, &signatures),
-        Ok(())
-    );
+    assert_eq!(certificate.verify(world.cluster_id(), committee, &signatures), Ok(()));
     let other = certificate.verify(Digest::ZERO, committee, &signatures);
     assert!(matches!(other, Err(KeyCertificateError::Cluster { .. })));
 
@@ -357,13 +291,9 @@ async fn a_vote_is_secret_only_where_that_is_possible() {
     let reply = world.admin("/proposals", &secret).await;
     let detail = reply.problem(422, "invalid_field");
     assert!(detail.contains("experiments.secret_ballots"), "{detail}");
-    for (metadata, field) in [
-        (
-            json!({"aegis": {"results": "at_end"}}),
-            "metadata.aegis.results",
-        ),
-        (json!({"aegis": 1}), "metadata.aegis"),
-    ] {
+    for (metadata, field) in
+        [(json!({"aegis": {"results": "at_end"}}), "metadata.aegis.results"), (json!({"aegis": 1}), "metadata.aegis")]
+    {
         let document = document(json!({"secret": true, "metadata": metadata}));
         let reply = world.admin("/proposals", &document).await;
         let detail = reply.problem(422, "invalid_field");
@@ -371,8 +301,5 @@ async fn a_vote_is_secret_only_where_that_is_possible() {
     }
     let public = world.propose_with(json!({"secret": false})).await;
     let public = world.read(&format!("/proposals/{public}")).await;
-    assert_eq!(
-        (&public["secret"], public.get("metadata")),
-        (&json!(false), None)
-    );
+    assert_eq!((&public["secret"], public.get("metadata")), (&json!(false), None));
 }

@@ -20,17 +20,9 @@ async fn initialize(world: &ApiWorld, accept: Option<&str>) -> ServerReply {
 async fn clients_may_accept_json_or_any_type() {
     let url = Some("https://aegis".to_owned());
     let world = ApiWorld::with_settings(|settings| settings.public_url = url).await;
-    for accept in [
-        None,
-        Some("*/*"),
-        Some("application/json"),
-        Some("application/json, text/event-stream"),
-    ] {
+    for accept in [None, Some("*/*"), Some("application/json"), Some("application/json, text/event-stream")] {
         let answer = initialize(&world, accept).await.ok(200);
-        assert_eq!(
-            answer["result"]["serverInfo"]["name"], "aegis",
-            "{accept:?}"
-        );
+        assert_eq!(answer["result"]["serverInfo"]["name"], "aegis", "{accept:?}");
     }
     assert_eq!(initialize(&world, Some("text/html")).await.status, 406);
 }

@@ -12,11 +12,7 @@ use crate::error::ActionError;
 impl Action {
     /// Prepares an approved command once more. `bound` has the files that `--bind` named, and `folder` is the current
     /// folder.
-    pub(crate) fn again(
-        approved: &CommandDescription,
-        bound: &[PathBuf],
-        folder: &Path,
-    ) -> Result<Self, ActionError> {
+    pub(crate) fn again(approved: &CommandDescription, bound: &[PathBuf], folder: &Path) -> Result<Self, ActionError> {
         let on_any_machine = approved.machine == ANY_MACHINE;
         approved.check_place(on_any_machine, folder)?;
         let words = [std::slice::from_ref(&approved.program), &approved.arguments].concat();
@@ -68,12 +64,7 @@ impl CommandDescription {
                 return Some(format!("{} has changed since it was approved", plain(name)));
             }
             let is_moved = self.found_at.get(name) != now.found_at.get(name);
-            is_moved.then(|| {
-                format!(
-                    "{} is now at another path than when it was approved",
-                    plain(name)
-                )
-            })
+            is_moved.then(|| format!("{} is now at another path than when it was approved", plain(name)))
         });
         changes.collect()
     }

@@ -34,12 +34,7 @@ impl Project {
         fs::read_to_string(self.path(name)).unwrap_or_default()
     }
 
-    fn prepare(
-        &self,
-        command: &str,
-        bound: &[&str],
-        copies_program: bool,
-    ) -> Result<Action, ActionError> {
+    fn prepare(&self, command: &str, bound: &[&str], copies_program: bool) -> Result<Action, ActionError> {
         let words: Vec<_> = command.split(' ').map(str::to_owned).collect();
         let bound: Vec<_> = bound.iter().map(PathBuf::from).collect();
         Action::prepare(CommandRequest {
@@ -68,33 +63,15 @@ async fn code(action: &Action) -> u8 {
 #[tokio::test]
 async fn programs_find_the_files_in_their_own_folder() {
     let project = Project::new(&[
-        (
-            "app/deploy.sh",
-            "#!/bin/sh\ncd \"$(dirname \"$0\")\" && . ./lib.sh && deploy \"$1\"\n",
-        ),
+        ("app/deploy.sh", "#!/bin/sh\ncd \"$(dirname \"$0\")\" && . ./lib.sh && deploy \"$1\"\n"),
         ("app/lib.sh", "deploy() { echo \"$1\" >../out; }\n"),
-        (
-            "app/main.py",
-            "import sys\nimport helper\nhelper.deploy(sys.argv[1])\n",
-        ),
-        (
-            "app/helper.py",
-            "def deploy(what):\n    print(what, file=open('out', 'w'))\n",
-        ),
+        ("app/main.py", "import sys\nimport helper\nhelper.deploy(sys.argv[1])\n"),
+        ("app/helper.py", "def deploy(what):\n    print(what, file=open('out', 'w'))\n"),
         ("app/main.js", "require('./lib').deploy(process.argv[2]);\n"),
-        (
-            "app/lib.js",
-            "exports.deploy = what => require('fs').writeFileSync('out', what + '\\n');\n",
-        ),
-        (
-            "Makefile",
-            "include app/settings.mk\ndeploy:\n\t@echo $(VERSION) >out\n",
-        ),
+        ("app/lib.js", "exports.deploy = what => require('fs').writeFileSync('out', what + '\\n');\n"),
+        ("Makefile", "include app/settings.mk\ndeploy:\n\t@echo $(VERSION) >out\n"),
         ("app/settings.mk", "VERSION = 4f2a\n"),
-        (
-            "package.json",
-            r#"{"name": "app", "scripts": {"deploy": "node app/main.js 4f2a"}}"#,
-        ),
+        ("package.json", r#"{"name": "app", "scripts": {"deploy": "node app/main.js 4f2a"}}"#),
         ("repository/.git/HEAD", "4f2a\n"),
     ]);
     for command in [
@@ -118,10 +95,7 @@ async fn programs_find_the_files_in_their_own_folder() {
 #[tokio::test]
 async fn a_script_can_mirror_its_own_folder() {
     let project = Project::new(&[
-        (
-            "app/deploy.sh",
-            "#!/bin/sh\ncd \"$(dirname \"$0\")\"\nrm -r ../target/*\ncp -r . ../target\n",
-        ),
+        ("app/deploy.sh", "#!/bin/sh\ncd \"$(dirname \"$0\")\"\nrm -r ../target/*\ncp -r . ../target\n"),
         ("app/index.html", "new"),
         ("target/index.html", "old"),
     ]);
@@ -151,12 +125,7 @@ async fn a_program_that_changes_while_people_decide_does_not_run() {
         project.write(file, &format!("{text}\n"));
         let failure = run(&action).await.unwrap_err();
         assert!(matches!(failure, ActionError::Changed(_)), "{command}");
-        assert!(
-            failure
-                .to_string()
-                .contains("has changed since it was approved"),
-            "{failure}"
-        );
+        assert!(failure.to_string().contains("has changed since it was approved"), "{failure}");
         assert!(!project.path("out").exists(), "{command}");
         // With its original content the program runs.
         project.write(file, text);
@@ -167,12 +136,8 @@ async fn a_program_that_changes_while_people_decide_does_not_run() {
 #[tokio::test]
 async fn a_changed_symbolic_link_counts_as_another_program() {
     let script = "#!/bin/sh\ncat \"$(dirname \"$0\")/version\" >out\n";
-    let project = Project::new(&[
-        ("1/deploy.sh", script),
-        ("1/version", "1"),
-        ("2/deploy.sh", script),
-        ("2/version", "2"),
-    ]);
+    let project =
+        Project::new(&[("1/deploy.sh", script), ("1/version", "1"), ("2/deploy.sh", script), ("2/version", "2")]);
     symlink("1", project.path("current")).unwrap();
     let action = project.action("./current/deploy.sh");
     let found = action.shown.found_at.get("./current/deploy.sh").unwrap();
@@ -187,10 +152,8 @@ async fn a_changed_symbolic_link_counts_as_another_program() {
 
 #[tokio::test]
 async fn a_command_gets_its_name_and_arguments_and_returns_its_exit_code() {
-    let project = Project::new(&[
-        ("tools", "#!/bin/sh\necho \"$0 $# $*\" >out\nexit 7\n"),
-        ("ended", "#!/bin/sh\nkill $$\n"),
-    ]);
+    let project =
+        Project::new(&[("tools", "#!/bin/sh\necho \"$0 $# $*\" >out\nexit 7\n"), ("ended", "#!/bin/sh\nkill $$\n")]);
     symlink("tools", project.path("greet")).unwrap();
     assert_eq!(code(&project.action("./greet a  b")).await, 7);
     assert_eq!(project.read("out"), "./greet 3 a  b\n");
@@ -248,9 +211,7 @@ async fn a_bound_file_keeps_the_content_that_approvers_saw() {
 async fn a_private_copy_keeps_the_content_that_approvers_saw() {
     let script = "#!/bin/sh\ncat \"$1\" >out\n";
     let project = Project::new(&[("deploy.sh", script), ("plan", "approved")]);
-    let action = project
-        .prepare("./deploy.sh plan", &["plan"], true)
-        .unwrap();
+    let action = project.prepare("./deploy.sh plan", &["plan"], true).unwrap();
     assert_eq!(action.shown.files["./deploy.sh"], Digest::of(script));
     project.write("deploy.sh", "#!/bin/sh\nexit 9\n");
     project.write("plan", "another");
@@ -264,10 +225,7 @@ async fn a_program_that_changes_while_it_runs_is_reported() {
     let ended = run(&project.action("./deploy.sh")).await.unwrap();
     assert_eq!(ended.code, 0);
     let said = ended.to_string();
-    assert!(
-        said.contains("while it ran: ./deploy.sh has changed"),
-        "{said}"
-    );
+    assert!(said.contains("while it ran: ./deploy.sh has changed"), "{said}");
 }
 
 /// Prepares a command for a later run, as approvers saw it.
@@ -286,10 +244,7 @@ fn later(project: &Project, command: &str, on_any_machine: bool) -> CommandDescr
 
 #[tokio::test]
 async fn a_later_run_is_refused_if_anything_has_changed() {
-    let project = Project::new(&[
-        ("plan", "one"),
-        ("apply.sh", "#!/bin/sh\ncat \"$1\" >>ran\n"),
-    ]);
+    let project = Project::new(&[("plan", "one"), ("apply.sh", "#!/bin/sh\ncat \"$1\" >>ran\n")]);
     let again = |shown: &CommandDescription| {
         let action = Action::again(shown, &["plan".into()], project.0.path());
         action.map_err(|failure| failure.to_string())
@@ -299,10 +254,7 @@ async fn a_later_run_is_refused_if_anything_has_changed() {
     assert_eq!(project.read("ran"), "one");
     project.write("plan", "two");
     let refusal = again(&approved).unwrap_err();
-    assert!(
-        refusal.contains("plan has changed since it was approved"),
-        "{refusal}"
-    );
+    assert!(refusal.contains("plan has changed since it was approved"), "{refusal}");
 
     project.write("plan", "one");
     approved.machine = "build-7".to_owned();
@@ -316,20 +268,8 @@ async fn a_later_run_is_refused_if_anything_has_changed() {
     let anywhere = later(&project, "./apply.sh plan", true);
     assert_eq!(anywhere.machine, ANY_MACHINE);
     let ended = run(&again(&anywhere).unwrap()).await.unwrap().to_string();
-    assert_eq!(
-        ended,
-        format!(
-            "the command ended with exit code 0 on {}",
-            machine().unwrap()
-        )
-    );
-    let elsewhere = CommandDescription {
-        folder: "/".to_owned(),
-        ..anywhere
-    };
+    assert_eq!(ended, format!("the command ended with exit code 0 on {}", machine().unwrap()));
+    let elsewhere = CommandDescription { folder: "/".to_owned(), ..anywhere };
     let refusal = again(&elsewhere).unwrap_err();
-    assert!(
-        refusal.contains("approved for the folder /, but"),
-        "{refusal}"
-    );
+    assert!(refusal.contains("approved for the folder /, but"), "{refusal}");
 }

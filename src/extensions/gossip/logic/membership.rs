@@ -58,10 +58,7 @@ impl<A: Clone + Eq> Gossip<A> {
         self.book.confirm(&mut self.dice, address, network);
         if self.place_of(address).is_some() {
             self.locate(address, network);
-        } else if saved.is_neighbour
-            && self.neighbours.len() < NEIGHBOURS
-            && !self.is_taken(network)
-        {
+        } else if saved.is_neighbour && self.neighbours.len() < NEIGHBOURS && !self.is_taken(network) {
             self.adopt(address, network, self.free_role());
             self.call_all(now);
         }
@@ -73,16 +70,11 @@ impl<A: Clone + Eq> Gossip<A> {
         let mut known = self.book.addresses().iter();
         let known = known.find(|known| known.address == *address && known.has_answered);
         let network = known.map(|known| known.network);
-        self.bans
-            .retain(|ban| ban.until > now && ban.address != *address);
+        self.bans.retain(|ban| ban.until > now && ban.address != *address);
         if self.bans.len() >= ADDRESSES_MAX {
             self.bans.pop_front();
         }
-        self.bans.push_back(Ban {
-            address: address.clone(),
-            network,
-            until: now + BAN,
-        });
+        self.bans.push_back(Ban { address: address.clone(), network, until: now + BAN });
         self.book.remove(address);
         if self.neighbour(address).is_some_and(|it| !it.is_permanent()) {
             self.drop_neighbour(now, address);
@@ -136,9 +128,7 @@ impl<A: Clone + Eq> Gossip<A> {
 
     pub(super) fn probes_for_free_places(&mut self, now: Duration) -> Vec<A> {
         let free = NEIGHBOURS.saturating_sub(self.neighbours.len() + self.probes.len());
-        (0..free)
-            .map_while(|_| self.begin_probe(now, true))
-            .collect()
+        (0..free).map_while(|_| self.begin_probe(now, true)).collect()
     }
 
     /// Whether a mirror may be called, and is neither a neighbour nor being probed.
@@ -156,11 +146,7 @@ impl<A: Clone + Eq> Gossip<A> {
             self.is_stranger(now, &known.address, network)
                 && !(must_fit && network.is_some_and(|network| self.is_taken(network)))
         };
-        let wanted: Vec<_> = self
-            .book
-            .due(now)
-            .filter(|known| is_wanted(known))
-            .collect();
+        let wanted: Vec<_> = self.book.due(now).filter(|known| is_wanted(known)).collect();
         let address = pick_by_network(&mut self.dice, &wanted)?;
         self.probes.push(address.clone());
         Some(address)
@@ -173,13 +159,7 @@ impl<A: Clone + Eq> Gossip<A> {
     }
 
     /// Decides whether a mirror that has answered a probe becomes a neighbour.
-    pub(super) fn consider(
-        &mut self,
-        now: Duration,
-        address: &A,
-        network: Network,
-        round_trip: Duration,
-    ) {
+    pub(super) fn consider(&mut self, now: Duration, address: &A, network: Network, round_trip: Duration) {
         if self.is_taken(network) {
             return;
         }

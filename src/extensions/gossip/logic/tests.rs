@@ -14,12 +14,7 @@ fn network(address: u32) -> Network {
 }
 
 fn summary(from: u32, addresses: impl IntoIterator<Item = u32>) -> Summary<u32> {
-    Summary {
-        from: Some(from),
-        position: None,
-        forks: Vec::new(),
-        addresses: addresses.into_iter().collect(),
-    }
+    Summary { from: Some(from), position: None, forks: Vec::new(), addresses: addresses.into_iter().collect() }
 }
 
 /// One mirror, whose calls a test answers at once.
@@ -80,10 +75,7 @@ impl Probed {
 }
 
 fn honest(to: u32) -> (Summary<u32>, u64) {
-    (
-        summary(to, (0..8).map(|step| (to * 8 + step) % 100 + 1)),
-        50,
-    )
+    (summary(to, (0..8).map(|step| (to * 8 + step) % 100 + 1)), 50)
 }
 
 fn callees(calls: &[GossipCall<u32>]) -> BTreeSet<u32> {
@@ -111,9 +103,7 @@ fn a_checkpoint_is_pushed_to_three_neighbours_at_most_once_a_second() {
 fn a_proof_is_pushed_once_to_all_neighbours_and_to_the_last_callers() {
     let (mut mirror, id) = (Probed::settled(), Digest::of("fork"));
     for caller in (201..=220).chain([1_220, 2_220]) {
-        mirror
-            .gossip
-            .on_request(network(caller), &summary(caller, []));
+        mirror.gossip.on_request(network(caller), &summary(caller, []));
     }
     let neighbours = mirror.neighbours();
     mirror.gossip.on_fork(mirror.now, id, true);
@@ -185,9 +175,7 @@ fn random_neighbours_rotate_and_near_ones_stay() {
     let replaced = before.difference(&mirror.neighbours()).count();
     assert!((2..=4).contains(&replaced), "{replaced}");
     let neighbours = mirror.gossip.neighbours.iter();
-    let near: Vec<_> = neighbours
-        .filter(|it| it.role == NeighbourRole::Near)
-        .collect();
+    let near: Vec<_> = neighbours.filter(|it| it.role == NeighbourRole::Near).collect();
     assert!(near.len() == 2 && near.iter().all(|it| is_near(&it.address)));
 }
 
@@ -235,13 +223,7 @@ fn an_address_that_the_mirror_behind_it_does_not_advertise_is_not_used_or_passed
     mirror.run(Duration::from_mins(10), |to| {
         // 1 is a private address of its mirror, and 2 is another name of this mirror.
         let from = (to == 2).then_some(OWN);
-        Some((
-            Summary {
-                from,
-                ..summary(to, [2, OWN])
-            },
-            50,
-        ))
+        Some((Summary { from, ..summary(to, [2, OWN]) }, 50))
     });
     assert_eq!(mirror.neighbours(), [1].into());
     assert_eq!(mirror.gossip.save(), []);

@@ -68,9 +68,6 @@ impl ConsensusCost {
     fn in_three_phases(traffic: Traffic) -> Self {
         let median = (DELAY_MIN + DELAY_MAX) / 2;
         let sending = Duration::from_nanos(traffic.busiest_bytes * NANOSECONDS_PER_BYTE);
-        Self {
-            traffic,
-            time: median * 2 + DELAY_MAX + sending,
-        }
+        Self { traffic, time: median * 2 + DELAY_MAX + sending }
     }
 }

@@ -17,11 +17,7 @@ fn scenario(mirrors: u32) -> GossipScenario {
 #[test]
 fn a_proof_reaches_99_percent_within_log_n_hops_although_30_percent_are_silent() {
     for (mirrors, seed) in [(100, 1), (100, 2), (100, 3), (1_000, 1)] {
-        let silent = GossipScenario {
-            silent_percent: 30,
-            seed,
-            ..scenario(mirrors)
-        };
+        let silent = GossipScenario { silent_percent: 30, seed, ..scenario(mirrors) };
         let report = spread(silent, News::Fork);
         assert!(report.most.unwrap().hops <= mirrors.ilog2(), "{report:?}");
         assert!(report.all.is_some(), "{report:?}");
@@ -30,11 +26,7 @@ fn a_proof_reaches_99_percent_within_log_n_hops_although_30_percent_are_silent()
 
 #[test]
 fn news_reaches_everybody_despite_losses_and_liars_who_get_two_neighbours() {
-    let hostile = GossipScenario {
-        loss_percent: 10,
-        liars_percent: 20,
-        ..scenario(300)
-    };
+    let hostile = GossipScenario { loss_percent: 10, liars_percent: 20, ..scenario(300) };
     for news in [News::Fork, News::Checkpoint] {
         let report = spread(hostile, news);
         assert_eq!(report.informed, report.honest, "{news:?}");
@@ -46,11 +38,7 @@ fn news_reaches_everybody_despite_losses_and_liars_who_get_two_neighbours() {
 fn rounds_repair_what_pushes_miss_during_a_partition() {
     let partition = Duration::from_hours(2);
     let report = |mode| {
-        let divided = GossipScenario {
-            mode,
-            partition,
-            ..scenario(100)
-        };
+        let divided = GossipScenario { mode, partition, ..scenario(100) };
         spread(divided, News::Fork)
     };
     assert_eq!(report(GossipMode::Push).most, None);
@@ -62,13 +50,7 @@ fn rounds_repair_what_pushes_miss_during_a_partition() {
 #[test]
 fn pushes_are_faster_than_rounds() {
     let time = |mode| {
-        let report = spread(
-            GossipScenario {
-                mode,
-                ..scenario(100)
-            },
-            News::Fork,
-        );
+        let report = spread(GossipScenario { mode, ..scenario(100) }, News::Fork);
         report.all.unwrap().time
     };
     assert!(time(GossipMode::PushPull) * 10 < time(GossipMode::Pull));
@@ -82,15 +64,7 @@ fn an_idle_mirror_sends_less_than_20_megabytes_a_day() {
 
 #[test]
 fn the_seed_decides_the_result() {
-    let report = |seed| {
-        spread(
-            GossipScenario {
-                seed,
-                ..scenario(50)
-            },
-            News::Fork,
-        )
-    };
+    let report = |seed| spread(GossipScenario { seed, ..scenario(50) }, News::Fork);
     assert_eq!(report(1), report(1));
     assert_ne!(report(1), report(2));
 }

@@ -6,9 +6,7 @@ use std::time::Duration;
 
 use aegis_crypto::{Digest, Hasher};
 
-use super::cost::{
-    ADDRESS_BYTES, DELAY_MAX, DELAY_MIN, FORK_ID_BYTES, MESSAGE_BYTES, PROOF_BYTES, Traffic,
-};
+use super::cost::{ADDRESS_BYTES, DELAY_MAX, DELAY_MIN, FORK_ID_BYTES, MESSAGE_BYTES, PROOF_BYTES, Traffic};
 use super::{FALSE_ADDRESSES, GossipScenario, News};
 use crate::logic::{ADDRESSES_PER_MESSAGE_MAX, Gossip, Offer, Summary};
 use crate::neighbour::Position;
@@ -23,10 +21,7 @@ const DEGREES: u32 = 360;
 /// The mirrors start within this time, in the order of their numbers.
 const START_TIME: Duration = Duration::from_secs(60);
 const FORK: Digest = Digest::ZERO;
-const OLD: Position = Position {
-    incarnation: 0,
-    size: 1,
-};
+const OLD: Position = Position { incarnation: 0, size: 1 };
 const NEW: Position = Position { size: 2, ..OLD };
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -161,10 +156,7 @@ impl MirrorWorld {
 
     /// Returns what honest mirrors have sent since the last call.
     pub(super) fn take_traffic(&mut self) -> Traffic {
-        let mut traffic = Traffic {
-            messages: std::mem::take(&mut self.messages),
-            ..Traffic::default()
-        };
+        let mut traffic = Traffic { messages: std::mem::take(&mut self.messages), ..Traffic::default() };
         for mirror in &mut self.mirrors {
             let bytes = std::mem::take(&mut mirror.bytes_sent);
             traffic.bytes += bytes;
@@ -253,12 +245,7 @@ impl MirrorWorld {
             self.schedule(wakes_at, WorldEvent::Wake(caller));
         }
         for call in calls {
-            let open = OpenCall {
-                caller,
-                callee: call.to,
-                began_at: now,
-                deadline: now + call.timeout,
-            };
+            let open = OpenCall { caller, callee: call.to, began_at: now, deadline: now + call.timeout };
             let request = self.message(caller, Some(call.offer));
             self.send(open, WorldEvent::Request(open, request));
         }
@@ -346,8 +333,7 @@ impl MirrorWorld {
 
     fn inform(&mut self, number: MirrorNo, news: News, hops: u32) {
         let now = self.now;
-        let is_waiting =
-            |it: &&mut SimulatedMirror| it.conduct == Conduct::Honest && it.arrival.is_none();
+        let is_waiting = |it: &&mut SimulatedMirror| it.conduct == Conduct::Honest && it.arrival.is_none();
         let Some(mirror) = self.mirror(number).filter(is_waiting) else {
             return;
         };
@@ -364,9 +350,7 @@ impl MirrorWorld {
 
     fn count_false_neighbours(&mut self, number: MirrorNo) {
         let (now, mirrors) = (self.now, self.scenario.mirrors);
-        let honest = self
-            .mirror(number)
-            .filter(|it| it.conduct == Conduct::Honest);
+        let honest = self.mirror(number).filter(|it| it.conduct == Conduct::Honest);
         let neighbours = honest.into_iter().flat_map(|it| it.gossip.neighbours(now));
         let count = neighbours.filter(|it| it.address >= mirrors).count();
         self.false_neighbours_max = self.false_neighbours_max.max(count);

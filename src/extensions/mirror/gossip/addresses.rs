@@ -136,15 +136,8 @@ mod tests {
 
     #[test]
     fn an_address_is_an_origin_in_one_spelling() {
-        for text in [
-            "https://m.example",
-            "HTTPS://M.example:443/",
-            "https://m.example/a/..",
-        ] {
-            assert_eq!(
-                text.parse::<MirrorUrl>().unwrap().as_str(),
-                "https://m.example"
-            );
+        for text in ["https://m.example", "HTTPS://M.example:443/", "https://m.example/a/.."] {
+            assert_eq!(text.parse::<MirrorUrl>().unwrap().as_str(), "https://m.example");
         }
         let long = format!("https://{}example", "m.".repeat(200));
         for text in [
@@ -163,13 +156,8 @@ mod tests {
 
     #[test]
     fn private_and_plain_addresses_are_allowed_only_on_request() {
-        let (strict, lax) = (
-            GossipSettings::default(),
-            GossipSettings {
-                allows_private: true,
-                ..GossipSettings::default()
-            },
-        );
+        let (strict, lax) =
+            (GossipSettings::default(), GossipSettings { allows_private: true, ..GossipSettings::default() });
         assert!(strict.allows(&"https://m.example:8443".parse().unwrap()));
         for text in [
             "http://m.example",

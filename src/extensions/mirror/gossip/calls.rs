@@ -37,11 +37,7 @@ impl PreparedCall {
             bytes_sent += body.len();
             answer = self.post(body).await;
         }
-        EndedCall {
-            to: self.to,
-            bytes_sent,
-            answer: answer.map(Box::new),
-        }
+        EndedCall { to: self.to, bytes_sent, answer: answer.map(Box::new) }
     }
 
     async fn post(&self, body: &Bytes) -> Result<CallAnswer, String> {

@@ -8,10 +8,7 @@ use std::time::Duration;
 
 use aegis_crypto::Digest;
 use aegis_gossip::{Gossip, GossipCall, GossipMode, Offer, Position, Summary};
-use aegis_verify::{
-    CheckpointFault, CommitteeChain, EpochError, ForkFault, ForkProof, SignedHistory,
-    newest_changes,
-};
+use aegis_verify::{CheckpointFault, CommitteeChain, EpochError, ForkFault, ForkProof, SignedHistory, newest_changes};
 use bytes::Bytes;
 
 use super::addresses::{MirrorUrl, network_of};
@@ -59,26 +56,13 @@ pub(super) struct Exchanges {
 }
 
 impl Exchanges {
-    pub(super) fn new(
-        seed: Digest,
-        settings: GossipSettings,
-        trusted: CommitteeChain,
-        forks: Vec<KnownFork>,
-    ) -> Self {
+    pub(super) fn new(seed: Digest, settings: GossipSettings, trusted: CommitteeChain, forks: Vec<KnownFork>) -> Self {
         let (now, own) = (Duration::ZERO, settings.public_url.clone());
         let mut logic = Gossip::new(now, seed, GossipMode::PushPull, own, &settings.peers);
         for fork in &forks {
             logic.on_fork(now, fork.proven.id, !fork.is_retired);
         }
-        Self {
-            logic,
-            settings,
-            trusted,
-            held: Vec::new(),
-            forks,
-            newest_shown: None,
-            missing: None,
-        }
+        Self { logic, settings, trusted, held: Vec::new(), forks, newest_shown: None, missing: None }
     }
 
     /// The proofs, in the order of their arrival.
@@ -145,12 +129,7 @@ impl Exchanges {
     }
 
     /// Returns the body of the answer to a request.
-    pub(super) fn on_request(
-        &mut self,
-        now: Duration,
-        caller: IpAddr,
-        body: &[u8],
-    ) -> Judged<Bytes> {
+    pub(super) fn on_request(&mut self, now: Duration, caller: IpAddr, body: &[u8]) -> Judged<Bytes> {
         let request = match GossipMessage::parse(body) {
             Ok(request) => request,
             Err(fault) => return Ok(Err(fault)),
@@ -159,9 +138,11 @@ impl Exchanges {
         let theirs = match self.receive(now, &request)? {
             Ok(theirs) => theirs,
             // The caller may have another committee in the same epoch.
-            Err(MessageFault::Checkpoint(
-                CheckpointFault::Signatures(_) | CheckpointFault::Quorum { .. },
-            )) if may_lack_changes => None,
+            Err(MessageFault::Checkpoint(CheckpointFault::Signatures(_) | CheckpointFault::Quorum { .. }))
+                if may_lack_changes =>
+            {
+                None
+            }
             Err(fault) => return Ok(Err(fault)),
         };
         let summary = self.summary(&request, theirs.as_ref());
@@ -176,12 +157,7 @@ impl Exchanges {
     }
 
     /// Ends a call with its answer. After a fault, the caller must end the call as a failure.
-    pub(super) fn on_answer(
-        &mut self,
-        now: Duration,
-        to: &MirrorUrl,
-        answer: &CallAnswer,
-    ) -> Judged<()> {
+    pub(super) fn on_answer(&mut self, now: Duration, to: &MirrorUrl, answer: &CallAnswer) -> Judged<()> {
         Ok(self.receive(now, &answer.message)?.map(|theirs| {
             let summary = self.summary(&answer.message, theirs.as_ref());
             let network = network_of(answer.server);
@@ -215,10 +191,7 @@ impl Exchanges {
         Ok(Ok(Some(theirs)))
     }
 
-    fn verify_checkpoint(
-        &self,
-        message: &GossipMessage,
-    ) -> Result<Option<SignedHistory>, CheckpointFault> {
+    fn verify_checkpoint(&self, message: &GossipMessage) -> Result<Option<SignedHistory>, CheckpointFault> {
         let Some(note) = &message.checkpoint else {
             return Ok(None);
         };
@@ -250,20 +223,12 @@ impl Exchanges {
             self.newest_shown = self.newest_shown.max(Some(position));
             let first = self.missing_at(now);
             let (position, since) = first.map_or((position, now), |it| (it.position, it.since));
-            self.missing = Some(MissingCheckpoint {
-                position,
-                since,
-                shown_at: now,
-            });
+            self.missing = Some(MissingCheckpoint { position, since, shown_at: now });
         }
         Ok(())
     }
 
-    fn summary(
-        &self,
-        message: &GossipMessage,
-        theirs: Option<&SignedHistory>,
-    ) -> Summary<MirrorUrl> {
+    fn summary(&self, message: &GossipMessage, theirs: Option<&SignedHistory>) -> Summary<MirrorUrl> {
         let allowed = |text: &String| text.parse().ok().filter(|url| self.settings.allows(url));
         Summary {
             from: message.from.as_ref().and_then(allowed),
@@ -274,20 +239,13 @@ impl Exchanges {
     }
 
     fn message(&self, offer: &Offer<MirrorUrl>, with_changes: bool) -> GossipMessage {
-        let changes = self
-            .own()
-            .filter(|_| with_changes)
-            .map(SignedHistory::changes);
-        let offered = self
-            .forks
-            .iter()
-            .find(|it| Some(it.proven.id) == offer.fork);
+        let changes = self.own().filter(|_| with_changes).map(SignedHistory::changes);
+        let offered = self.forks.iter().find(|it| Some(it.proven.id) == offer.fork);
         GossipMessage {
             cluster: self.trusted.epochs().cluster(),
             from: self.settings.public_url.as_ref().map(MirrorUrl::to_string),
             checkpoint: self.own().map(|own| own.note().to_owned()),
-            committee_changes: newest_changes(changes.unwrap_or_default(), CHANGES_BYTES_MAX)
-                .to_vec(),
+            committee_changes: newest_changes(changes.unwrap_or_default(), CHANGES_BYTES_MAX).to_vec(),
             wants_changes: false,
             forks: self.logic.forks().take(FORKS_MAX).collect(),
             proof: offered.map(|fork| fork.proven.proof.shortened(CHANGES_BYTES_MAX)),
@@ -297,8 +255,5 @@ impl Exchanges {
 }
 
 const fn position_of(history: &SignedHistory) -> Position {
-    Position {
-        incarnation: history.checkpoint().incarnation,
-        size: history.checkpoint().size,
-    }
+    Position { incarnation: history.checkpoint().incarnation, size: history.checkpoint().size }
 }

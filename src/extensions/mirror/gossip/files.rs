@@ -27,10 +27,7 @@ pub(super) struct GossipFiles {
 
 impl GossipFiles {
     /// Reads the files, and verifies the proofs again.
-    pub(super) fn open(
-        dir: &Path,
-        trusted: &CommitteeChain,
-    ) -> Result<(Self, Vec<KnownFork>), StateError> {
+    pub(super) fn open(dir: &Path, trusted: &CommitteeChain) -> Result<(Self, Vec<KnownFork>), StateError> {
         let forks = read_forks(&dir.join(FORKS), trusted)?;
         let path = dir.join(ADDRESSES);
         let addresses = match fs::read(&path) {
@@ -38,11 +35,7 @@ impl GossipFiles {
             Err(error) if error.kind() == io::ErrorKind::NotFound => Vec::new(),
             Err(error) => return Err(StateError::at(&path)(error)),
         };
-        let files = Self {
-            dir: dir.to_owned(),
-            addresses,
-            forks_written: forks.len(),
-        };
+        let files = Self { dir: dir.to_owned(), addresses, forks_written: forks.len() };
         Ok((files, forks))
     }
 
@@ -63,10 +56,7 @@ impl GossipFiles {
         Ok(())
     }
 
-    pub(super) fn save_addresses(
-        &mut self,
-        mut addresses: Vec<SavedAddress<MirrorUrl>>,
-    ) -> Result<(), StateError> {
+    pub(super) fn save_addresses(&mut self, mut addresses: Vec<SavedAddress<MirrorUrl>>) -> Result<(), StateError> {
         addresses.sort_by(|one, other| one.address.cmp(&other.address));
         if addresses == self.addresses {
             return Ok(());

@@ -13,10 +13,7 @@ pub(super) const MESSAGE_BYTES_MAX: usize = 64 << 10;
 pub(super) const CHANGES_BYTES_MAX: usize = 12 << 10;
 /// The most proofs that a mirror keeps.
 pub(super) const FORKS_MAX: usize = 16;
-const LIMITS: Limits = Limits {
-    depth: 8,
-    bytes: MESSAGE_BYTES_MAX,
-};
+const LIMITS: Limits = Limits { depth: 8, bytes: MESSAGE_BYTES_MAX };
 
 /// The reason why a message is refused.
 #[derive(Debug, thiserror::Error)]

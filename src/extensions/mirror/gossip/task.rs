@@ -48,16 +48,8 @@ pub(super) struct GossipTask {
 }
 
 impl GossipTask {
-    pub(super) fn open(
-        dir: &Path,
-        settings: GossipSettings,
-        first: Epochs,
-    ) -> Result<Self, GossipError> {
-        if let Some(url) = settings
-            .public_url
-            .as_ref()
-            .filter(|url| !settings.allows(url))
-        {
+    pub(super) fn open(dir: &Path, settings: GossipSettings, first: Epochs) -> Result<Self, GossipError> {
+        if let Some(url) = settings.public_url.as_ref().filter(|url| !settings.allows(url)) {
             return Err(GossipError::PublicUrl(url.clone()));
         }
         let trusted = CommitteeChain::new(first);
@@ -229,8 +221,7 @@ impl GossipTask {
 
     fn publish(&mut self, now: Duration) {
         let logic = &self.exchanges.logic;
-        self.problems
-            .retain(|url, _| logic.neighbours(now).any(|it| it.address == *url));
+        self.problems.retain(|url, _| logic.neighbours(now).any(|it| it.address == *url));
         let neighbours = logic.neighbours(now).map(|neighbour| NeighbourStatus {
             url: neighbour.address.clone(),
             http: self.clients.of(&neighbour.address),

@@ -23,13 +23,8 @@ fn first(log: &MadeLog) -> Epochs {
 }
 
 fn held(log: &MadeLog) -> HeldHistory {
-    let committees = CommitteeChain::new(first(log))
-        .branch(&log.changes)
-        .unwrap();
-    HeldHistory {
-        signed: SignedHistory::new(committees, log.note().as_bytes()).unwrap(),
-        tree: Arc::new(log.clone()),
-    }
+    let committees = CommitteeChain::new(first(log)).branch(&log.changes).unwrap();
+    HeldHistory { signed: SignedHistory::new(committees, log.note().as_bytes()).unwrap(), tree: Arc::new(log.clone()) }
 }
 
 fn proof_of(common: &MadeLog) -> ForkProof {
@@ -50,10 +45,7 @@ fn call_of(caller: &Exchanges) -> GossipCall<MirrorUrl> {
     GossipCall {
         to: "https://mirror.example".parse().unwrap(),
         timeout: CALL_TIMEOUT_MAX,
-        offer: Offer {
-            addresses: Vec::new(),
-            fork: caller.logic.forks().last(),
-        },
+        offer: Offer { addresses: Vec::new(), fork: caller.logic.forks().last() },
     }
 }
 
@@ -69,11 +61,7 @@ fn exchange(caller: &mut Exchanges, callee: &mut Exchanges) {
     if let Some(body) = bodies.with_changes.filter(|_| message.wants_changes) {
         message = post(&body);
     }
-    let answer = CallAnswer {
-        message,
-        server: SocketAddr::new(LOOPBACK, 1),
-        round_trip: NOW,
-    };
+    let answer = CallAnswer { message, server: SocketAddr::new(LOOPBACK, 1), round_trip: NOW };
     caller.on_answer(NOW, &call.to, &answer).unwrap().unwrap();
 }
 
@@ -84,12 +72,7 @@ fn ids(mirror: &Exchanges) -> Vec<Digest> {
 #[test]
 fn one_call_finds_a_fork_whoever_calls_and_whichever_committee_was_changed() {
     let common = MadeLog::new(4).grown("common", 2);
-    let branches = |text, seed| {
-        [
-            common.grown(text, 1),
-            common.grown(text, 1).with_new_seat(seed),
-        ]
-    };
+    let branches = |text, seed| [common.grown(text, 1), common.grown(text, 1).with_new_seat(seed)];
     for shorter in branches("a", 5) {
         for longer in branches("b", 6).map(|log| log.grown("b", 3)) {
             for (one, other) in [(&shorter, &longer), (&longer, &shorter)] {
@@ -253,16 +236,11 @@ impl RunningGossip {
 }
 
 fn with_peers(peers: &[&MirrorUrl]) -> GossipSettings {
-    GossipSettings {
-        peers: peers.iter().map(|url| (*url).clone()).collect(),
-        ..GossipSettings::default()
-    }
+    GossipSettings { peers: peers.iter().map(|url| (*url).clone()).collect(), ..GossipSettings::default() }
 }
 
 /// Starts a server that gives this answer to all gossip. Returns its address, and the number of requests that it got.
-async fn answering(
-    answer: impl Fn() -> Response + Clone + Send + Sync + 'static,
-) -> (MirrorUrl, Arc<AtomicUsize>) {
+async fn answering(answer: impl Fn() -> Response + Clone + Send + Sync + 'static) -> (MirrorUrl, Arc<AtomicUsize>) {
     let listener = TcpListener::bind((LOOPBACK, 0)).await.unwrap();
     let url = format!("http://{}", listener.local_addr().unwrap());
     let requests = Arc::new(AtomicUsize::new(0));
@@ -277,9 +255,7 @@ async fn answering(
 }
 
 async fn saying(message: serde_json::Value) -> MirrorUrl {
-    answering(move || message.to_string().into_response())
-        .await
-        .0
+    answering(move || message.to_string().into_response()).await.0
 }
 
 #[tokio::test]
@@ -292,10 +268,7 @@ async fn a_proof_and_its_kind_survive_a_restart_and_a_change_of_the_committee() 
     let gossip = RunningGossip::start(&dir, &log.with_new_seat(5), GossipSettings::default());
     let fork = gossip.handle.status().forks[0].clone();
     assert!(!fork.is_retired);
-    let file = gossip
-        .handle
-        .fork_file(&fork.proven.id.to_string())
-        .unwrap();
+    let file = gossip.handle.fork_file(&fork.proven.id.to_string()).unwrap();
     assert_eq!(ForkProof::parse(&file).unwrap(), proof_of(&log));
     assert_eq!(gossip.handle.fork_file("../addresses.json"), None);
     gossip.end().await;
@@ -325,10 +298,7 @@ async fn forgers_are_banned_and_other_bad_answers_are_explained() {
     let problems = ["about the cluster 0000", "more than 65536 bytes", "307"];
     assert_eq!(status.neighbours.len(), problems.len(), "{status:?}");
     for (neighbour, problem) in status.neighbours.iter().zip(problems) {
-        assert!(
-            neighbour.problem.as_ref().unwrap().contains(problem),
-            "{neighbour:?}"
-        );
+        assert!(neighbour.problem.as_ref().unwrap().contains(problem), "{neighbour:?}");
     }
     assert!(status.forks.is_empty());
     assert_eq!(redirected.load(Ordering::SeqCst), 0);
@@ -339,11 +309,7 @@ async fn forgers_are_banned_and_other_bad_answers_are_explained() {
 async fn a_name_from_gossip_is_not_called_if_it_resolves_to_a_private_address() {
     drop(rustls::crypto::aws_lc_rs::default_provider().install_default());
     let (url, requests) = answering(|| ().into_response()).await;
-    let named: MirrorUrl = url
-        .as_str()
-        .replace("127.0.0.1", "localhost")
-        .parse()
-        .unwrap();
+    let named: MirrorUrl = url.as_str().replace("127.0.0.1", "localhost").parse().unwrap();
     let clients = addresses::MirrorClients::new(&with_peers(&[&url])).unwrap();
     let send = |to: &MirrorUrl| clients.of(to).post(format!("{to}{PATH}")).send();
     let refusal = aegis_client::others::reason_of(&send(&named).await.unwrap_err());

@@ -27,8 +27,7 @@ fn not_found(code: &str, detail: impl Into<String>) -> Box<Response> {
 }
 
 fn note(note: Option<String>) -> ReplyResult {
-    let note =
-        note.ok_or_else(|| not_found("no_checkpoint", "this mirror has no such checkpoint yet"))?;
+    let note = note.ok_or_else(|| not_found("no_checkpoint", "this mirror has no such checkpoint yet"))?;
     Ok(MirrorReply::bytes(TEXT, Caching::Seconds, note))
 }
 
@@ -44,45 +43,27 @@ impl CopyReader {
             DataRoute::Head => note(copy.position.cosigned.as_ref().map(|it| it.note.clone())),
             DataRoute::Cosigned(origin) => self.cosigned(origin),
             DataRoute::Tile(origin, tile) => {
-                let tile = tile
-                    .read(&self.log(origin)?.tree)
-                    .map_err(|error| internal(&error))?;
-                let tile =
-                    tile.ok_or_else(|| not_found("not_found", "the log has no such tile yet"))?;
-                Ok(MirrorReply::bytes(
-                    "application/octet-stream",
-                    Caching::Forever,
-                    tile,
-                ))
+                let tile = tile.read(&self.log(origin)?.tree).map_err(|error| internal(&error))?;
+                let tile = tile.ok_or_else(|| not_found("not_found", "the log has no such tile yet"))?;
+                Ok(MirrorReply::bytes("application/octet-stream", Caching::Forever, tile))
             }
             DataRoute::Decisions(range) => self.decisions(range),
             DataRoute::Erasures(range) => self.erasures(range),
             DataRoute::Consistency { from, to } => self.consistency(from, to),
             DataRoute::OfProposal(no, round, file) => self.of_proposal(no, round, file),
-            DataRoute::OfClosing {
-                incarnation,
-                ordinal,
-                file,
-            } => self.of_closing(incarnation, ordinal, file),
+            DataRoute::OfClosing { incarnation, ordinal, file } => self.of_closing(incarnation, ordinal, file),
             DataRoute::Fork(id) => {
                 let proof = mirror.gossip.fork_file(&id);
-                let proof = proof
-                    .ok_or_else(|| not_found("not_found", "this mirror knows no such fork"))?;
+                let proof = proof.ok_or_else(|| not_found("not_found", "this mirror knows no such fork"))?;
                 Ok(MirrorReply::bytes(JSON, Caching::Minute, proof))
             }
             DataRoute::Status => Ok(MirrorReply::json(Caching::Seconds, &mirror.status())),
             DataRoute::Metrics => {
                 let text = metrics::render(&mirror.status(), &mirror.gossip.status());
-                Ok(MirrorReply::bytes(
-                    aegis_probes::metrics::CONTENT_TYPE,
-                    Caching::Never,
-                    text,
-                ))
+                Ok(MirrorReply::bytes(aegis_probes::metrics::CONTENT_TYPE, Caching::Never, text))
             }
             DataRoute::Live => Ok(MirrorReply::bytes(TEXT, Caching::Never, "ok\n")),
-            DataRoute::Ready => self
-                .check_filled()
-                .and_then(|()| self.data(DataRoute::Live)),
+            DataRoute::Ready => self.check_filled().and_then(|()| self.data(DataRoute::Live)),
             DataRoute::InvalidQuery(name) => {
                 let detail = format!("`{name}` is missing or not valid");
                 Err(refusal(StatusCode::BAD_REQUEST, "invalid_query", detail))
@@ -98,9 +79,7 @@ impl CopyReader {
     fn check_filled(&self) -> Result<(), Box<Response>> {
         match self.state.current.position.is_filled {
             true => Ok(()),
-            false => Err(not_yet(
-                "this mirror has not read the whole list of decisions yet",
-            )),
+            false => Err(not_yet("this mirror has not read the whole list of decisions yet")),
         }
     }
 
@@ -143,10 +122,7 @@ impl CopyReader {
             erasures.extend(copy.erasures.get(number?)?);
         }
         let last = numbers.next().and(erasures.last());
-        let list = ErasureList {
-            next_cursor: last.map(|last| last.erasure_id.0.0.to_string()),
-            erasures,
-        };
+        let list = ErasureList { next_cursor: last.map(|last| last.erasure_id.0.0.to_string()), erasures };
         Ok(MirrorReply::json(Caching::Seconds, &list))
     }
 
@@ -154,15 +130,8 @@ impl CopyReader {
         let tree = &self.state.current.tree;
         let to = to.unwrap_or(tree.size());
         if from > to || to > tree.size() {
-            let detail = format!(
-                "`from` must not be above `to`, nor `to` above {}",
-                tree.size()
-            );
-            return Err(refusal(
-                StatusCode::UNPROCESSABLE_ENTITY,
-                "out_of_range",
-                detail,
-            ));
+            let detail = format!("`from` must not be above `to`, nor `to` above {}", tree.size());
+            return Err(refusal(StatusCode::UNPROCESSABLE_ENTITY, "out_of_range", detail));
         }
         let root = |size| root_of(tree, size).map_err(|error| internal(&error));
         let proof = ConsistencyProof {
@@ -178,29 +147,18 @@ impl CopyReader {
     fn of_proposal(&self, no: ProposalNo, round: Option<u32>, file: ClosingFile) -> ReplyResult {
         let mut closings = self.closings_of(no)?.into_iter();
         let closing = closings.rfind(|it| round.is_none_or(|round| it.listed.round == round));
-        let detail = || {
-            format!(
-                "this mirror has no such decision about {no}; it has only public ones that are certified"
-            )
-        };
-        self.file(
-            closing.ok_or_else(|| not_found("not_certified", detail()))?,
-            file,
-        )
+        let detail =
+            || format!("this mirror has no such decision about {no}; it has only public ones that are certified");
+        self.file(closing.ok_or_else(|| not_found("not_certified", detail()))?, file)
     }
 
     /// Of a former incarnation, only certificates are served. No erasure in the cluster can reach its texts.
     fn of_closing(&self, incarnation: u64, ordinal: u64, file: ClosingFile) -> ReplyResult {
         let is_current = incarnation == self.state.current.number;
-        let copy = self
-            .state
-            .incarnations()
-            .find(|copy| copy.number == incarnation);
+        let copy = self.state.incarnations().find(|copy| copy.number == incarnation);
         let copy = copy.filter(|_| is_current || file == ClosingFile::Certificate);
         let closing = copy.map(|copy| copy.closings.get(ordinal)).transpose()?;
-        let closing = closing
-            .flatten()
-            .ok_or_else(|| not_found("not_certified", "this mirror has no such closing"))?;
+        let closing = closing.flatten().ok_or_else(|| not_found("not_certified", "this mirror has no such closing"))?;
         self.file(self.as_shown(closing)?, file)
     }
 
@@ -210,20 +168,12 @@ impl CopyReader {
             return Err(refusal(StatusCode::GONE, "superseded", why));
         };
         if file == ClosingFile::Certificate {
-            return Ok(MirrorReply::bytes(
-                JSON,
-                Caching::Minute,
-                certificate.envelope,
-            ));
+            return Ok(MirrorReply::bytes(JSON, Caching::Minute, certificate.envelope));
         }
         let gone = |code| refusal(StatusCode::GONE, code, why);
         match closing.content {
             ClosingContent::Recounted(_) => {
-                let path = self
-                    .state
-                    .current
-                    .closings
-                    .bundle_path(closing.listed.ordinal);
+                let path = self.state.current.closings.bundle_path(closing.listed.ordinal);
                 let file = disk::open_if_there(&path)?;
                 let file = file.ok_or_else(|| not_yet("the bundle is being removed"))?;
                 MirrorReply::bundle(file).map_err(|error| internal(&error))
@@ -231,23 +181,14 @@ impl CopyReader {
             ClosingContent::Waiting => Err(not_yet(why)),
             ClosingContent::Erased => Err(gone("erased")),
             ClosingContent::Superseded => Err(gone("superseded")),
-            ClosingContent::Missing(MissingBundle::Invalid { reason }) => Err(refusal(
-                StatusCode::GONE,
-                "withheld",
-                format!("{why} {reason}"),
-            )),
-            ClosingContent::Missing(_) | ClosingContent::Withdrawn | ClosingContent::Forgotten => {
-                Err(gone("withheld"))
+            ClosingContent::Missing(MissingBundle::Invalid { reason }) => {
+                Err(refusal(StatusCode::GONE, "withheld", format!("{why} {reason}")))
             }
+            ClosingContent::Missing(_) | ClosingContent::Withdrawn | ClosingContent::Forgotten => Err(gone("withheld")),
         }
     }
 }
 
 fn not_yet(detail: &str) -> Box<Response> {
-    try_later(
-        StatusCode::SERVICE_UNAVAILABLE,
-        "not_copied",
-        detail.to_owned(),
-    )
-    .into()
+    try_later(StatusCode::SERVICE_UNAVAILABLE, "not_copied", detail.to_owned()).into()
 }

@@ -74,11 +74,7 @@ fn caller(request: &Parts) -> IpAddr {
     address.unwrap_or(Ipv4Addr::UNSPECIFIED.into())
 }
 
-async fn answer_gossip(
-    State(server): State<Arc<MirrorServer>>,
-    request: Parts,
-    body: Bytes,
-) -> Response {
+async fn answer_gossip(State(server): State<Arc<MirrorServer>>, request: Parts, body: Bytes) -> Response {
     server.mirror.gossip.answer(caller(&request), &body).await
 }
 
@@ -94,20 +90,13 @@ async fn answer(State(server): State<Arc<MirrorServer>>, request: Request) -> Re
 impl MirrorServer {
     async fn read(&self, request: &Parts) -> Result<Response, Box<Response>> {
         let _turn = self.requests.take(caller(request))?;
-        let (path, query) = (
-            request.uri.path(),
-            request.uri.query().unwrap_or_default().to_owned(),
-        );
+        let (path, query) = (request.uri.path(), request.uri.query().unwrap_or_default().to_owned());
         if let Some(headers) = Language::redirect(path, &query) {
             return Ok((StatusCode::SEE_OTHER, headers).into_response());
         }
         let route = MirrorRoute::parse(path, &query);
-        let language = Language::of_request(
-            request
-                .headers
-                .iter()
-                .map(|(name, value)| (name.as_str(), value.as_bytes())),
-        );
+        let language =
+            Language::of_request(request.headers.iter().map(|(name, value)| (name.as_str(), value.as_bytes())));
         let permit = Arc::clone(&self.readers).acquire_owned().await;
         let reader = CopyReader::new(self.mirror.clone());
         let read = tokio::task::spawn_blocking(move || {
@@ -117,9 +106,7 @@ impl MirrorServer {
                 MirrorRoute::Data(data) => reader.data(data),
             }
         });
-        let reply = read
-            .await
-            .unwrap_or_else(|panic| Err(reply::internal(&panic)))?;
+        let reply = read.await.unwrap_or_else(|panic| Err(reply::internal(&panic)))?;
         reply.into_response(&request.headers, || self.downloads.take(caller(request)))
     }
 

@@ -30,33 +30,21 @@ impl CopyReader {
         };
         match route {
             PageRoute::Decisions(cursor) => {
-                let is_shown = |it: &StoredClosing| {
-                    it.certificate.is_some() && !matches!(it.content, ClosingContent::Withdrawn)
-                };
+                let is_shown =
+                    |it: &StoredClosing| it.certificate.is_some() && !matches!(it.content, ClosingContent::Withdrawn);
                 let (closings, older) = self.closings(below(cursor), SHOWN, is_shown)?;
                 let closings: Vec<_> = closings.into_iter().filter_map(mirrored).collect();
-                rendered(
-                    Caching::Seconds,
-                    block_on(shell.decisions(&closings, older)),
-                )
+                rendered(Caching::Seconds, block_on(shell.decisions(&closings, older)))
             }
             PageRoute::Result(no, ordinal) => self.result(&shell, no, ordinal),
-            PageRoute::About => Ok(MirrorReply::page(
-                Caching::Seconds,
-                shell.status(&facts(&status)),
-            )),
+            PageRoute::About => Ok(MirrorReply::page(Caching::Seconds, shell.status(&facts(&status)))),
             PageRoute::Unknown => Ok(unknown(&shell)),
         }
     }
 
     fn result(&self, shell: &MirrorShell, no: ProposalNo, ordinal: Option<u64>) -> ReplyResult {
-        let mut closings: Vec<_> = self
-            .closings_of(no)?
-            .into_iter()
-            .filter_map(mirrored)
-            .collect();
-        let is_asked =
-            |it: &MirroredClosing| ordinal.is_none_or(|asked| asked == it.statement.ordinal.0);
+        let mut closings: Vec<_> = self.closings_of(no)?.into_iter().filter_map(mirrored).collect();
+        let is_asked = |it: &MirroredClosing| ordinal.is_none_or(|asked| asked == it.statement.ordinal.0);
         let Some(place) = closings.iter().rposition(is_asked) else {
             return Ok(unknown(shell));
         };
@@ -76,10 +64,7 @@ fn rendered(caching: Caching, page: Result<HtmlPage, ApiError>) -> ReplyResult {
 
 fn unknown(shell: &MirrorShell) -> MirrorReply {
     let detail = t!("mirror-mirror-only-public");
-    MirrorReply::page(
-        Caching::Never,
-        shell.problem(404, t!("mirror-there-nothing-here"), detail),
-    )
+    MirrorReply::page(Caching::Never, shell.problem(404, t!("mirror-there-nothing-here"), detail))
 }
 
 /// Returns `None` if the closing has no certificate.
@@ -94,34 +79,19 @@ fn mirrored(closing: StoredClosing) -> Option<MirroredClosing> {
 }
 
 fn notice(alarm: &MirrorAlarm) -> MirrorNotice {
-    MirrorNotice {
-        text: Text::untranslated(&alarm.text),
-        proof: alarm.proof.clone(),
-    }
+    MirrorNotice { text: Text::untranslated(&alarm.text), proof: alarm.proof.clone() }
 }
 
 fn facts(status: &MirrorStatus) -> MirrorFacts {
     let log = origin_hash(&status.cluster_id, status.incarnation);
     let facts = [
-        (
-            t!("mirror-closings"),
-            Some(Text::untranslated(status.closings)),
-        ),
-        (
-            t!("mirror-last-sync-failed"),
-            status.sync_error.as_ref().map(Text::untranslated),
-        ),
-        (
-            t!("mirror-cluster"),
-            status.cluster_url.as_ref().map(Text::verbatim),
-        ),
+        (t!("mirror-closings"), Some(Text::untranslated(status.closings))),
+        (t!("mirror-last-sync-failed"), status.sync_error.as_ref().map(Text::untranslated)),
+        (t!("mirror-cluster"), status.cluster_url.as_ref().map(Text::verbatim)),
         (t!("mirror-cluster-id"), Some(status.cluster_id.to_text())),
         (t!("mirror-incarnation"), Some(status.incarnation.to_text())),
         (t!("mirror-audit-entries"), Some(status.entries.to_text())),
-        (
-            t!("mirror-cosigned-checkpoint"),
-            Some(Text::verbatim(format_args!("/{log}/checkpoint"))),
-        ),
+        (t!("mirror-cosigned-checkpoint"), Some(Text::verbatim(format_args!("/{log}/checkpoint")))),
         (t!("mirror-key-cosigner"), Some(status.cosigner.to_text())),
     ];
     let lost = status.lost.closings.iter().map(|lost| MirrorNotice {
@@ -135,15 +105,8 @@ fn facts(status: &MirrorStatus) -> MirrorFacts {
     });
     MirrorFacts {
         alarms: status.alarms.iter().map(notice).collect(),
-        facts: facts
-            .into_iter()
-            .filter_map(|(name, it)| Some((name, it?)))
-            .collect(),
-        neighbours: status
-            .neighbours
-            .iter()
-            .map(|it| (it.url.clone(), state_of(it)))
-            .collect(),
+        facts: facts.into_iter().filter_map(|(name, it)| Some((name, it?))).collect(),
+        neighbours: status.neighbours.iter().map(|it| (it.url.clone(), state_of(it))).collect(),
         lost: lost.collect(),
     }
 }

@@ -30,13 +30,7 @@ impl CopyReader {
         }
         if self.mirror.forgotten.has(no)? {
             closing.content = ClosingContent::Forgotten;
-        } else if self
-            .state
-            .current
-            .closings
-            .proposal(no)?
-            .is_erasure_due(Timestamp::now())
-        {
+        } else if self.state.current.closings.proposal(no)?.is_erasure_due(Timestamp::now()) {
             closing.content = ClosingContent::Missing(MissingBundle::Withheld);
         } else {
             return Ok(closing);
@@ -50,8 +44,7 @@ impl CopyReader {
         let (records, mut closings) = (&self.state.current.closings, Vec::new());
         for ordinal in records.proposal(no)?.closings {
             let closing = records.get(ordinal)?;
-            let closing =
-                closing.filter(|it| it.certificate.is_some() && *it.listed.proposal_id == no);
+            let closing = closing.filter(|it| it.certificate.is_some() && *it.listed.proposal_id == no);
             closings.extend(closing.map(|it| self.as_shown(it)).transpose()?);
         }
         Ok(closings)

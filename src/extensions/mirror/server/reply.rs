@@ -63,11 +63,7 @@ enum ReplyBody {
 }
 
 impl MirrorReply {
-    pub(super) fn bytes(
-        content_type: &'static str,
-        caching: Caching,
-        body: impl Into<Bytes>,
-    ) -> Self {
+    pub(super) fn bytes(content_type: &'static str, caching: Caching, body: impl Into<Bytes>) -> Self {
         let body = body.into();
         Self {
             status: StatusCode::OK,
@@ -115,10 +111,7 @@ impl MirrorReply {
         headers.insert(header::CACHE_CONTROL, self.caching.header());
         headers.insert(header::ETAG, value(&tag));
         if self.policy.is_some() {
-            headers.insert(
-                header::VARY,
-                HeaderValue::from_static("cookie, accept-language"),
-            );
+            headers.insert(header::VARY, HeaderValue::from_static("cookie, accept-language"));
         }
         // A proxy that compresses answers makes their tags weak.
         let known = request.get_all(header::IF_NONE_MATCH).iter();
@@ -127,17 +120,13 @@ impl MirrorReply {
             return Ok((StatusCode::NOT_MODIFIED, headers).into_response());
         }
         headers.insert(header::CONTENT_TYPE, value(self.content_type));
-        headers.extend(
-            self.policy
-                .map(|it| (header::CONTENT_SECURITY_POLICY, value(&it))),
-        );
+        headers.extend(self.policy.map(|it| (header::CONTENT_SECURITY_POLICY, value(&it))));
         let body = match self.body {
             ReplyBody::Bytes(bytes) => Body::from(bytes),
             ReplyBody::File(file, bytes) => {
                 headers.insert(header::CONTENT_LENGTH, bytes.into());
                 let turn = download()?;
-                let pieces =
-                    ReaderStream::with_capacity(tokio::fs::File::from_std(file), PIECE_BYTES);
+                let pieces = ReaderStream::with_capacity(tokio::fs::File::from_std(file), PIECE_BYTES);
                 Body::from_stream(pieces.inspect(move |_| _ = &turn))
             }
         };
@@ -148,9 +137,7 @@ impl MirrorReply {
 /// Pages of any origin may read a mirror, since it has no secrets and knows no readers.
 pub(super) fn with_common_headers(mut response: Response) -> Response {
     let (headers, value) = (response.headers_mut(), HeaderValue::from_static);
-    headers
-        .entry(header::CACHE_CONTROL)
-        .or_insert(Caching::Never.header());
+    headers.entry(header::CACHE_CONTROL).or_insert(Caching::Never.header());
     headers.insert(header::ACCESS_CONTROL_ALLOW_ORIGIN, value("*"));
     headers.insert(header::X_CONTENT_TYPE_OPTIONS, value("nosniff"));
     headers.insert(header::REFERRER_POLICY, value("no-referrer"));

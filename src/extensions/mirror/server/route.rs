@@ -79,18 +79,14 @@ impl Parameters<'_> {
     /// The error is the name.
     fn get<T: FromStr>(&self, name: &'static str) -> Result<Option<T>, &'static str> {
         let found = form_urlencoded::parse(self.0.as_bytes()).find(|(found, _)| found == name);
-        found
-            .map(|(_, value)| value.parse().map_err(|_| name))
-            .transpose()
+        found.map(|(_, value)| value.parse().map_err(|_| name)).transpose()
     }
 
     fn range(&self) -> Result<ListRange, &'static str> {
         let limit = self.get("limit")?.unwrap_or(ITEMS_DEFAULT);
         Ok(ListRange {
             cursor: self.get("cursor")?,
-            limit: Some(limit)
-                .filter(|it| (1..=PAGE_ITEMS_MAX).contains(it))
-                .ok_or("limit")?,
+            limit: Some(limit).filter(|it| (1..=PAGE_ITEMS_MAX).contains(it)).ok_or("limit")?,
         })
     }
 }
@@ -100,9 +96,7 @@ impl MirrorRoute {
         let parameters = Parameters(query);
         if let Some(path) = path.strip_prefix(BASE) {
             let route = api_route(path, &parameters);
-            return Self::Data(route.map_or_else(DataRoute::InvalidQuery, |it| {
-                it.unwrap_or(DataRoute::Unknown)
-            }));
+            return Self::Data(route.map_or_else(DataRoute::InvalidQuery, |it| it.unwrap_or(DataRoute::Unknown)));
         }
         let data = match path {
             "/metrics" => Some(DataRoute::Metrics),
@@ -113,10 +107,7 @@ impl MirrorRoute {
                 None => log_route(path),
             },
         };
-        data.map_or_else(
-            || Self::Page(page_route(path, &parameters).unwrap_or(PageRoute::Unknown)),
-            Self::Data,
-        )
+        data.map_or_else(|| Self::Page(page_route(path, &parameters).unwrap_or(PageRoute::Unknown)), Self::Data)
     }
 }
 
@@ -151,10 +142,9 @@ fn api_route(path: &str, parameters: &Parameters<'_>) -> Result<Option<DataRoute
         ["", "tlog", ..] => path.strip_prefix("/tlog").and_then(log_route),
         ["", "decisions"] => Some(DataRoute::Decisions(parameters.range()?)),
         ["", "erasures"] => Some(DataRoute::Erasures(parameters.range()?)),
-        ["", "audit", "consistency"] => Some(DataRoute::Consistency {
-            from: parameters.get("from")?.ok_or("from")?,
-            to: parameters.get("to")?,
-        }),
+        ["", "audit", "consistency"] => {
+            Some(DataRoute::Consistency { from: parameters.get("from")?.ok_or("from")?, to: parameters.get("to")? })
+        }
         ["", "proposals", id, name] => {
             let round = parameters.get("round")?;
             let found = id.parse().ok().zip(file(name));
@@ -164,11 +154,7 @@ fn api_route(path: &str, parameters: &Parameters<'_>) -> Result<Option<DataRoute
         ["", "mirror", "closings", incarnation, ordinal, name] => {
             let numbers = incarnation.parse().ok().zip(ordinal.parse().ok());
             let found = numbers.zip(file(name));
-            found.map(|((incarnation, ordinal), file)| DataRoute::OfClosing {
-                incarnation,
-                ordinal,
-                file,
-            })
+            found.map(|((incarnation, ordinal), file)| DataRoute::OfClosing { incarnation, ordinal, file })
         }
         _ => None,
     })
@@ -200,39 +186,14 @@ mod tests {
             (node::GENESIS.target().unparsed(), DataRoute::Genesis),
             (committee::CHECKPOINT.target(), DataRoute::Checkpoint),
             (committee::HEAD.target(), DataRoute::Head),
-            (
-                decisions().with("cursor", 9),
-                DataRoute::Decisions(range(Some(9), 100)),
-            ),
-            (
-                decisions().with("limit", 0),
-                DataRoute::InvalidQuery("limit"),
-            ),
-            (
-                erasures::LIST.target().largest_pages().unparsed(),
-                DataRoute::Erasures(range(None, 1_000)),
-            ),
-            (
-                consistency().with("from", 1),
-                DataRoute::Consistency { from: 1, to: None },
-            ),
+            (decisions().with("cursor", 9), DataRoute::Decisions(range(Some(9), 100))),
+            (decisions().with("limit", 0), DataRoute::InvalidQuery("limit")),
+            (erasures::LIST.target().largest_pages().unparsed(), DataRoute::Erasures(range(None, 1_000))),
+            (consistency().with("from", 1), DataRoute::Consistency { from: 1, to: None }),
             (consistency(), DataRoute::InvalidQuery("from")),
-            (
-                results::BUNDLE.of(no).with("round", 2),
-                DataRoute::OfProposal(no, Some(2), file),
-            ),
-            (
-                results::CERTIFICATE.of(no),
-                DataRoute::OfProposal(no, None, ClosingFile::Certificate),
-            ),
-            (
-                paths::closing_file(3, 4, "bundle"),
-                DataRoute::OfClosing {
-                    incarnation: 3,
-                    ordinal: 4,
-                    file,
-                },
-            ),
+            (results::BUNDLE.of(no).with("round", 2), DataRoute::OfProposal(no, Some(2), file)),
+            (results::CERTIFICATE.of(no), DataRoute::OfProposal(no, None, ClosingFile::Certificate)),
+            (paths::closing_file(3, 4, "bundle"), DataRoute::OfClosing { incarnation: 3, ordinal: 4, file }),
             (status::STATUS.target().unparsed(), DataRoute::Status),
             (node::STATUS.target().unparsed(), DataRoute::Unknown),
             (results::BUNDLE.of("../cosigner.pem"), DataRoute::Unknown),

@@ -27,11 +27,7 @@ pub(super) struct HeldTurn(Turns, IpAddr);
 
 impl Turns {
     pub(super) fn new((address_max, total_max): (usize, usize)) -> Self {
-        Self {
-            taken: Arc::default(),
-            address_max,
-            total_max,
-        }
+        Self { taken: Arc::default(), address_max, total_max }
     }
 
     fn taken(&self) -> MutexGuard<'_, TakenTurns> {
@@ -46,10 +42,7 @@ impl Turns {
         };
         let mut taken = self.taken();
         if taken.by_address.get(&address) >= Some(&self.address_max) {
-            let detail = format!(
-                "an address may have {} such requests at a time",
-                self.address_max
-            );
+            let detail = format!("an address may have {} such requests at a time", self.address_max);
             return Err(try_later(StatusCode::TOO_MANY_REQUESTS, "rate_limited", detail).into());
         }
         if taken.total >= self.total_max {

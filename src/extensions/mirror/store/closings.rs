@@ -47,10 +47,7 @@ impl ClosingRecords {
     }
 
     /// The closings up to an ordinal, newest first.
-    pub(crate) fn descending(
-        &self,
-        highest: u64,
-    ) -> FileResult<impl Iterator<Item = FileResult<StoredClosing>>> {
+    pub(crate) fn descending(&self, highest: u64) -> FileResult<impl Iterator<Item = FileResult<StoredClosing>>> {
         let ordinals = self.closings.descending(highest)?;
         Ok(ordinals.filter_map(|ordinal| ordinal.and_then(|it| self.get(it)).transpose()))
     }
@@ -77,11 +74,7 @@ impl ClosingRecords {
     }
 
     /// Stores a closing again, with another content.
-    pub(crate) fn update(
-        &mut self,
-        mut closing: StoredClosing,
-        content: ClosingContent,
-    ) -> FileResult<()> {
+    pub(crate) fn update(&mut self, mut closing: StoredClosing, content: ClosingContent) -> FileResult<()> {
         let before = std::mem::replace(&mut closing.content, content);
         self.closings.put(closing.listed.ordinal, &closing)?;
         let count = self.counts.of(&before);
@@ -91,11 +84,7 @@ impl ClosingRecords {
     }
 
     /// Removes the bundle and the title of a closing. `content` says why.
-    pub(crate) fn remove_text(
-        &mut self,
-        mut closing: StoredClosing,
-        content: ClosingContent,
-    ) -> FileResult<()> {
+    pub(crate) fn remove_text(&mut self, mut closing: StoredClosing, content: ClosingContent) -> FileResult<()> {
         // This comes first, since it makes room on a full disk.
         disk::remove(&self.bundle_path(closing.listed.ordinal))?;
         NO_TITLE.clone_into(&mut closing.listed.title);
@@ -103,11 +92,7 @@ impl ClosingRecords {
     }
 
     /// Removes the texts of all closings of a proposal. `content` says why.
-    pub(crate) fn remove_texts(
-        &mut self,
-        no: ProposalNo,
-        content: &ClosingContent,
-    ) -> FileResult<()> {
+    pub(crate) fn remove_texts(&mut self, no: ProposalNo, content: &ClosingContent) -> FileResult<()> {
         for ordinal in self.proposal(no)?.closings {
             let closing = self.closings.get(ordinal)?;
             if let Some(closing) = closing.filter(|it| !it.content.is_removed()) {

@@ -28,25 +28,16 @@ pub(crate) type FileResult<T> = Result<T, MirrorFileError>;
 impl MirrorFileError {
     /// Adds the path to an error. For use with `map_err`.
     pub(crate) fn at<E: Into<io::Error>>(path: &Path) -> impl FnOnce(E) -> Self {
-        move |source| Self {
-            path: path.to_owned(),
-            source: source.into(),
-        }
+        move |source| Self { path: path.to_owned(), source: source.into() }
     }
 
     /// Whether the process or the system has too many open files, which readers can cause.
     pub(crate) fn is_out_of_files(&self) -> bool {
-        matches!(
-            Errno::from_io_error(&self.source),
-            Some(Errno::MFILE | Errno::NFILE)
-        )
+        matches!(Errno::from_io_error(&self.source), Some(Errno::MFILE | Errno::NFILE))
     }
 
     pub(crate) fn is_disk_full(&self) -> bool {
-        matches!(
-            self.source.kind(),
-            ErrorKind::StorageFull | ErrorKind::QuotaExceeded | ErrorKind::FileTooLarge
-        )
+        matches!(self.source.kind(), ErrorKind::StorageFull | ErrorKind::QuotaExceeded | ErrorKind::FileTooLarge)
     }
 }
 
@@ -122,9 +113,7 @@ pub(crate) fn remove(path: &Path) -> FileResult<()> {
 
 /// The names in a folder. A folder that does not exist has none.
 pub(crate) fn names_in(folder: &Path) -> FileResult<Vec<String>> {
-    let entries = if_there(folder, fs::read_dir(folder))?
-        .into_iter()
-        .flatten();
+    let entries = if_there(folder, fs::read_dir(folder))?.into_iter().flatten();
     let names = entries.map(|entry| Ok(entry?.file_name().to_string_lossy().into_owned()));
     let names: io::Result<_> = names.collect();
     names.map_err(MirrorFileError::at(folder))

@@ -40,11 +40,7 @@ pub enum MirrorFolderError {
     #[error("{} has other files; name an empty folder with --dir", .0.display())]
     NotEmpty(PathBuf),
     #[error("{} has a copy of the cluster {found}, but the genesis document is that of {expected}", path.display())]
-    OtherCluster {
-        path: PathBuf,
-        found: Digest,
-        expected: Digest,
-    },
+    OtherCluster { path: PathBuf, found: Digest, expected: Digest },
     #[error("{} has the format {found}, but this program knows only format {VERSION}", path.display())]
     Version { path: PathBuf, found: u32 },
 }
@@ -86,12 +82,8 @@ impl MirrorFolder {
             }
             _ => {}
         }
-        let folder = Self {
-            root: root.to_owned(),
-            cluster,
-            incoming: Incoming::open(&root.join(INCOMING))?,
-            _lock: lock,
-        };
+        let folder =
+            Self { root: root.to_owned(), cluster, incoming: Incoming::open(&root.join(INCOMING))?, _lock: lock };
         if identity.is_none() {
             folder.follow(0)?;
         }
@@ -101,11 +93,7 @@ impl MirrorFolder {
 
     /// Saves the incarnation that the mirror follows.
     pub(crate) fn follow(&self, incarnation: u64) -> FileResult<()> {
-        let identity = FolderIdentity {
-            version: VERSION,
-            cluster: self.cluster,
-            incarnation,
-        };
+        let identity = FolderIdentity { version: VERSION, cluster: self.cluster, incarnation };
         let path = self.root.join(IDENTITY);
         self.incoming.write_json(&path, &identity)
     }
@@ -148,10 +136,9 @@ fn lock(root: &Path) -> FileResult<Option<File>> {
 
 fn read_identity(root: &Path) -> Result<Option<FolderIdentity>, MirrorFolderError> {
     match disk::read_json::<FolderIdentity>(&root.join(IDENTITY))? {
-        Some(identity) if identity.version != VERSION => Err(MirrorFolderError::Version {
-            path: root.to_owned(),
-            found: identity.version,
-        }),
+        Some(identity) if identity.version != VERSION => {
+            Err(MirrorFolderError::Version { path: root.to_owned(), found: identity.version })
+        }
         identity => Ok(identity),
     }
 }
@@ -209,11 +196,7 @@ pub enum ForgetOutcome {
 ///
 /// # Errors
 /// The folder is not that of a mirror, or cannot be written.
-pub fn forget(
-    root: &Path,
-    no: ProposalNo,
-    former: Option<u64>,
-) -> Result<ForgetOutcome, MirrorFolderError> {
+pub fn forget(root: &Path, no: ProposalNo, former: Option<u64>) -> Result<ForgetOutcome, MirrorFolderError> {
     read_identity(root)?.ok_or_else(|| MirrorFolderError::NoMirror(root.to_owned()))?;
     let mut numbers = incarnations(root)?;
     if let Some(former) = former {

@@ -32,12 +32,7 @@ pub(crate) struct IncarnationCopy {
 
 impl IncarnationCopy {
     /// Opens or creates the copy in the folder `root`. `first` has the committees that are trusted without a certificate.
-    pub(crate) fn open(
-        root: PathBuf,
-        number: u64,
-        incoming: &Incoming,
-        first: &Epochs,
-    ) -> FileResult<Self> {
+    pub(crate) fn open(root: PathBuf, number: u64, incoming: &Incoming, first: &Epochs) -> FileResult<Self> {
         let path = root.join(POSITION);
         let position: SyncPosition = disk::read_json(&path)?.unwrap_or_default();
         let unverified = |error: &dyn std::error::Error| {
@@ -75,9 +70,7 @@ impl IncarnationCopy {
 
     /// Whether the mirror has never seen a closing or a checkpoint of this incarnation.
     pub(crate) fn is_empty(&self) -> bool {
-        self.history.is_none()
-            && self.closings.counts().total() == 0
-            && self.position.listed_through == 0
+        self.history.is_none() && self.closings.counts().total() == 0 && self.position.listed_through == 0
     }
 
     /// The numbers of closings, including those that only the checkpoint shows.

@@ -85,15 +85,7 @@ impl StoredClosing {
         let unproved: &[&str] = match (&self.content, self.statement()) {
             (ClosingContent::Recounted(_), _) => &[],
             (_, Some(_)) => &["title", "votes"],
-            (_, None) => &[
-                "proposal_id",
-                "title",
-                "outcome",
-                "round",
-                "closed_at",
-                "index",
-                "votes",
-            ],
+            (_, None) => &["proposal_id", "title", "outcome", "round", "closed_at", "index", "votes"],
         };
         let outcome = self.statement().map(|it| it.outcome.into());
         Decision {
@@ -202,9 +194,7 @@ impl ClosingCounts {
         match content {
             ClosingContent::Waiting => &mut self.waiting,
             ClosingContent::Recounted(_) => &mut self.recounted,
-            ClosingContent::Missing(MissingBundle::TooLarge { .. } | MissingBundle::DiskFull) => {
-                &mut self.too_large
-            }
+            ClosingContent::Missing(MissingBundle::TooLarge { .. } | MissingBundle::DiskFull) => &mut self.too_large,
             ClosingContent::Missing(MissingBundle::Withheld) => &mut self.withheld,
             ClosingContent::Missing(MissingBundle::Invalid { .. }) => &mut self.invalid,
             ClosingContent::Superseded => &mut self.superseded,

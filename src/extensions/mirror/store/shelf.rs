@@ -28,11 +28,7 @@ impl<T> Clone for Shelf<T> {
 
 impl<T> Shelf<T> {
     pub(crate) fn new(root: &Path, incoming: Incoming) -> Self {
-        Self {
-            root: root.into(),
-            incoming,
-            records: PhantomData,
-        }
+        Self { root: root.into(), incoming, records: PhantomData }
     }
 
     /// The path of a record, or of a file beside it that has another `extension`.
@@ -130,19 +126,14 @@ mod tests {
         let folder = tempfile::tempdir().unwrap();
         let incoming = Incoming::open(&folder.path().join("incoming")).unwrap();
         let shelf = Shelf::<u64>::new(&folder.path().join("shelf"), incoming);
-        let all = |numbers: FileResult<ShelfNumbers>| -> Vec<u64> {
-            numbers.unwrap().map(Result::unwrap).collect()
-        };
+        let all = |numbers: FileResult<ShelfNumbers>| -> Vec<u64> { numbers.unwrap().map(Result::unwrap).collect() };
         assert_eq!(all(shelf.ascending()), [0; 0]);
         for number in [10_000, 2, 999, u64::MAX, 1_000, 10, 5_000] {
             shelf.put(number, &(number / 2)).unwrap();
         }
         shelf.remove(5_000).unwrap();
         std::fs::write(shelf.path(3, ".bundle.json"), "").unwrap();
-        assert_eq!(
-            all(shelf.ascending()),
-            [2, 10, 999, 1_000, 10_000, u64::MAX]
-        );
+        assert_eq!(all(shelf.ascending()), [2, 10, 999, 1_000, 10_000, u64::MAX]);
         assert_eq!(all(shelf.descending(9_999)), [1_000, 999, 10, 2]);
         assert_eq!(all(shelf.descending(998)), [10, 2]);
         assert_eq!(shelf.get(10).unwrap(), Some(5));

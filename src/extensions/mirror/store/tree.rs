@@ -38,11 +38,7 @@ impl LogTree {
         let files = FILES.iter().map(|name| options.open(folder.join(name)));
         let files: io::Result<_> = files.collect();
         let synced = File::open(folder).and_then(|folder| folder.sync_all());
-        let tree = Self {
-            files: synced.and(files).map_err(MirrorFileError::at(folder))?,
-            folder: folder.into(),
-            size,
-        };
+        let tree = Self { files: synced.and(files).map_err(MirrorFileError::at(folder))?, folder: folder.into(), size };
         tree.remove_unverified()?;
         Ok(tree)
     }
@@ -52,10 +48,7 @@ impl LogTree {
     }
 
     /// Converts the error of a read.
-    pub(crate) fn error(
-        &self,
-        error: impl Into<Box<dyn std::error::Error + Send + Sync>>,
-    ) -> MirrorFileError {
+    pub(crate) fn error(&self, error: impl Into<Box<dyn std::error::Error + Send + Sync>>) -> MirrorFileError {
         MirrorFileError::at(&self.folder)(io::Error::other(error))
     }
 
@@ -118,10 +111,7 @@ impl LogTree {
         let peaks = levels.map(|level| self.node(level, (self.size >> level) - 1));
         let peaks: io::Result<_> = peaks.collect();
         let frontier = Frontier::from_peaks(self.size, peaks.map_err(|error| self.error(error))?);
-        Ok(TreeGrowth {
-            tree: self.clone(),
-            frontier: frontier.expect("there is a peak for each bit of the size"),
-        })
+        Ok(TreeGrowth { tree: self.clone(), frontier: frontier.expect("there is a peak for each bit of the size") })
     }
 }
 

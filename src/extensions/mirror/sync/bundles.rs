@@ -25,9 +25,7 @@ use super::intake::{self, IntakeError, IntakeLimits};
 use super::neighbours::{BundleOffers, PieceReader};
 use super::source::{SourceServer, is_not_found};
 use crate::store::disk::{self, FileResult, MirrorFileError};
-use crate::store::records::{
-    ClosingContent, MissingBundle, NO_TITLE, StoredBundle, StoredCertificate, StoredClosing,
-};
+use crate::store::records::{ClosingContent, MissingBundle, NO_TITLE, StoredBundle, StoredCertificate, StoredClosing};
 
 /// The most evidence in a bundle from a neighbour. A bundle with more comes from the source.
 const NEIGHBOUR_EVIDENCE_BYTES_MAX: u64 = 16 << 20;
@@ -92,10 +90,7 @@ impl Follower {
         };
         let (statement, tree) = (&certificate.statement, &self.state.current.tree);
         let entry = tree.entry(statement.audit_entry)?;
-        let is_wanted = matches!(
-            closing.content,
-            ClosingContent::Waiting | ClosingContent::Missing(_)
-        );
+        let is_wanted = matches!(closing.content, ClosingContent::Waiting | ClosingContent::Missing(_));
         if entry.is_some_and(|entry| entry != statement.audit_hash) {
             self.report_replaced_entry(&certificate)?;
             if is_wanted {
@@ -121,41 +116,24 @@ impl Follower {
     /// The mirror's checkpoint, and the proof that it covers a closing.
     fn checkpoint_for(&self, statement: &Statement) -> FileResult<BundleCheckpoint> {
         let (copy, entry) = (&self.state.current, statement.audit_entry);
-        let history = copy
-            .history
-            .as_ref()
-            .expect("a tree with entries has a checkpoint");
+        let history = copy.history.as_ref().expect("a tree with entries has a checkpoint");
         let proof = inclusion_proof(&copy.tree, entry, copy.tree.size());
-        Ok(BundleCheckpoint {
-            note: history.note().to_owned(),
-            proof: proof.map_err(|error| copy.tree.error(error))?,
-        })
+        Ok(BundleCheckpoint { note: history.note().to_owned(), proof: proof.map_err(|error| copy.tree.error(error))? })
     }
 
     fn tail(&self, wanted: &WantedBundle<'_>) -> String {
-        intake::tail(
-            self.state.current.committees.changes(),
-            wanted.checkpoint.as_ref(),
-        )
+        intake::tail(self.state.current.committees.changes(), wanted.checkpoint.as_ref())
     }
 
     /// Adds the checkpoint to a bundle that was stored before one covered it.
-    fn add_checkpoint(
-        &mut self,
-        closing: StoredClosing,
-        wanted: &WantedBundle<'_>,
-    ) -> FileResult<()> {
+    fn add_checkpoint(&mut self, closing: StoredClosing, wanted: &WantedBundle<'_>) -> FileResult<()> {
         let ClosingContent::Recounted(stored) = &closing.content else {
             return Ok(());
         };
         if stored.has_checkpoint {
             return Ok(());
         }
-        let path = self
-            .state
-            .current
-            .closings
-            .bundle_path(closing.listed.ordinal);
+        let path = self.state.current.closings.bundle_path(closing.listed.ordinal);
         let (mut file, tail) = (self.folder.incoming.create()?, self.tail(wanted));
         let copied = File::open(&path)
             .and_then(|old| io::copy(&mut old.take(stored.tail_at), file.as_file_mut()))
@@ -193,11 +171,7 @@ impl Follower {
             _ if is_forgotten => closings.remove_text(closing, ClosingContent::Forgotten),
             Err(ClosingContent::Erased) => closings.remove_text(closing, ClosingContent::Erased),
             Err(content) => closings.update(closing, content),
-            Ok(RecountedFile {
-                file,
-                title,
-                stored,
-            }) => {
+            Ok(RecountedFile { file, title, stored }) => {
                 disk::persist(file, &closings.bundle_path(closing.listed.ordinal))?;
                 closing.listed.title = title;
                 closing.listed.votes = stored.result.state.votes;
@@ -232,12 +206,7 @@ impl Follower {
                 Err(IntakeError::Read(_) | IntakeError::TooLarge) => false,
                 // The neighbour may hold the other side of a fork, which gossip needs to hear of.
                 Err(IntakeError::OtherClosing(envelope)) => {
-                    let other = self
-                        .state
-                        .current
-                        .committees
-                        .epochs()
-                        .verify(envelope.as_bytes());
+                    let other = self.state.current.committees.epochs().verify(envelope.as_bytes());
                     other.is_ok_and(|other| other.statement.ordinal != statement.ordinal)
                 }
                 Err(IntakeError::Malformed(_)) => true,
@@ -299,9 +268,7 @@ impl Follower {
             Err(error) => {
                 return Ok(Err(match error.refusal() {
                     Some("erased") => ClosingContent::Erased,
-                    Some("superseded") if self.has_successor(&wanted.listed)? => {
-                        ClosingContent::Superseded
-                    }
+                    Some("superseded") if self.has_successor(&wanted.listed)? => ClosingContent::Superseded,
                     Some("superseded") => missing(MissingBundle::Invalid {
                         reason: "no certificate says that it is superseded".to_owned(),
                     }),
@@ -315,32 +282,25 @@ impl Follower {
             let piece = network.wait(stream.next()).map_err(io::Error::other)?;
             piece.map_err(io::Error::other)
         });
-        Ok(Err(
-            match self.receive(&mut download, wanted, u64::MAX)? {
-                Ok(found) => return Ok(Ok(found)),
-                Err(IntakeError::Read(error)) => {
-                    return Err(SyncError::Source(ClientError::Answer {
-                        endpoint: server.endpoint.clone(),
-                        reason: with_causes(&error),
-                    }));
-                }
-                Err(IntakeError::Write(_)) => missing(MissingBundle::DiskFull),
-                Err(IntakeError::TooLarge) => missing(MissingBundle::TooLarge {
-                    bytes_max: self.settings.bundle_bytes_max,
-                }),
-                Err(IntakeError::OtherClosing(other))
-                    if replaces(
-                        &self.verified(server, other.as_bytes())?.statement,
-                        &wanted.listed,
-                    ) =>
-                {
-                    ClosingContent::Superseded
-                }
-                Err(error) => missing(MissingBundle::Invalid {
+        Ok(Err(match self.receive(&mut download, wanted, u64::MAX)? {
+            Ok(found) => return Ok(Ok(found)),
+            Err(IntakeError::Read(error)) => {
+                return Err(SyncError::Source(ClientError::Answer {
+                    endpoint: server.endpoint.clone(),
                     reason: with_causes(&error),
-                }),
-            },
-        ))
+                }));
+            }
+            Err(IntakeError::Write(_)) => missing(MissingBundle::DiskFull),
+            Err(IntakeError::TooLarge) => {
+                missing(MissingBundle::TooLarge { bytes_max: self.settings.bundle_bytes_max })
+            }
+            Err(IntakeError::OtherClosing(other))
+                if replaces(&self.verified(server, other.as_bytes())?.statement, &wanted.listed) =>
+            {
+                ClosingContent::Superseded
+            }
+            Err(error) => missing(MissingBundle::Invalid { reason: with_causes(&error) }),
+        }))
     }
 
     /// Copies a bundle into a new file, and recounts that. [`IntakeError::Write`] means that the disk is full.
@@ -350,18 +310,9 @@ impl Follower {
         wanted: &WantedBundle<'_>,
         evidence_bytes_max: u64,
     ) -> SyncResult<Received> {
-        let limits = IntakeLimits {
-            bytes_max: self.settings.bundle_bytes_max,
-            evidence_bytes_max,
-        };
+        let limits = IntakeLimits { bytes_max: self.settings.bundle_bytes_max, evidence_bytes_max };
         let file = self.folder.incoming.create()?;
-        let written = write_file(
-            source,
-            file.as_file(),
-            wanted.certificate,
-            limits,
-            &self.tail(wanted),
-        );
+        let written = write_file(source, file.as_file(), wanted.certificate, limits, &self.tail(wanted));
         let received = match written {
             Ok(tail_at) => self.recount(file, tail_at, wanted)?,
             Err(IntakeError::Write(error)) => Err(only_disk_full(error, file.path())?),
@@ -371,12 +322,7 @@ impl Follower {
         Ok(received)
     }
 
-    fn recount(
-        &self,
-        file: NamedTempFile,
-        tail_at: u64,
-        wanted: &WantedBundle<'_>,
-    ) -> FileResult<Received> {
+    fn recount(&self, file: NamedTempFile, tail_at: u64, wanted: &WantedBundle<'_>) -> FileResult<Received> {
         let reader = StoppableFile {
             file: file.reopen().map_err(MirrorFileError::at(file.path()))?,
             stop: self.network.stop.clone(),
@@ -394,17 +340,11 @@ impl Follower {
             }
             proven => proven.map_err(|error| IntakeError::Malformed(with_causes(&error))),
         };
-        Ok(proven
-            .and_then(|proven| describe(&proven))
-            .map(|(title, result)| RecountedFile {
-                file,
-                title,
-                stored: StoredBundle {
-                    result,
-                    tail_at,
-                    has_checkpoint: wanted.checkpoint.is_some(),
-                },
-            }))
+        Ok(proven.and_then(|proven| describe(&proven)).map(|(title, result)| RecountedFile {
+            file,
+            title,
+            stored: StoredBundle { result, tail_at, has_checkpoint: wanted.checkpoint.is_some() },
+        }))
     }
 }
 
@@ -444,11 +384,7 @@ fn describe(proven: &ProvenBundle) -> Result<(String, ProvenResult), IntakeError
         let full = (!frozen.options.is_empty()).then_some(full);
         ProposalResults::new(&view, frozen, &document, full)
     });
-    let result = ProvenResult {
-        document: proven.document().to_owned(),
-        state: ProposalState::from(&view),
-        results,
-    };
+    let result = ProvenResult { document: proven.document().to_owned(), state: ProposalState::from(&view), results };
     Ok((document.title, result))
 }
 

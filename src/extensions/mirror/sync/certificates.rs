@@ -21,18 +21,13 @@ pub(super) enum CertificateAnswer {
 
 /// Whether a closing takes the place of a listed one, so that nodes may no longer serve that.
 pub(super) fn replaces(later: &Statement, listed: &Decision) -> bool {
-    let is_named = |superseded: u64| {
-        superseded == listed.ordinal || (superseded > listed.ordinal && later.round == listed.round)
-    };
+    let is_named =
+        |superseded: u64| superseded == listed.ordinal || (superseded > listed.ordinal && later.round == listed.round);
     later.proposal == *listed.proposal_id && later.supersedes.is_some_and(|it| is_named(it.0))
 }
 
 impl Follower {
-    pub(super) fn fetch_certificate(
-        &self,
-        server: &SourceServer,
-        listed: &Decision,
-    ) -> SyncResult<CertificateAnswer> {
+    pub(super) fn fetch_certificate(&self, server: &SourceServer, listed: &Decision) -> SyncResult<CertificateAnswer> {
         let mut answer = CertificateAnswer::Absent;
         for target in server.certificates(listed) {
             let envelope = match self.network.wait(server.client.fetch(&target))? {
@@ -42,12 +37,9 @@ impl Follower {
                 }
                 Err(error) => return Err(error.into()),
             };
-            let is_other =
-                unverified_statement(&envelope).is_some_and(|it| it.ordinal.0 != listed.ordinal);
+            let is_other = unverified_statement(&envelope).is_some_and(|it| it.ordinal.0 != listed.ordinal);
             match self.verified(server, &envelope) {
-                Ok(other) if is_other && replaces(&other.statement, listed) => {
-                    answer = CertificateAnswer::Superseded
-                }
+                Ok(other) if is_other && replaces(&other.statement, listed) => answer = CertificateAnswer::Superseded,
                 // A later closing can have a later committee, which the list has not come to yet.
                 Ok(_) | Err(SyncError::UnknownEpoch { .. }) if is_other => {}
                 Ok(certificate) => {
@@ -60,16 +52,10 @@ impl Follower {
         Ok(answer)
     }
 
-    pub(super) fn verified(
-        &self,
-        server: &SourceServer,
-        envelope: &[u8],
-    ) -> SyncResult<StoredCertificate> {
+    pub(super) fn verified(&self, server: &SourceServer, envelope: &[u8]) -> SyncResult<StoredCertificate> {
         match self.state.current.committees.epochs().verify(envelope) {
             Ok(decision) => Ok(StoredCertificate {
-                envelope: decision
-                    .certificate
-                    .to_envelope(&decision.committee.committee),
+                envelope: decision.certificate.to_envelope(&decision.committee.committee),
                 statement: decision.statement,
             }),
             Err(EpochError::Unknown { epoch, .. }) => Err(SyncError::UnknownEpoch { epoch }),
@@ -82,8 +68,7 @@ impl Follower {
         let closings = &self.state.current.closings;
         for ordinal in closings.proposal(*listed.proposal_id)?.closings {
             let closing = closings.get(ordinal)?;
-            if closing.is_some_and(|it| it.statement().is_some_and(|later| replaces(later, listed)))
-            {
+            if closing.is_some_and(|it| it.statement().is_some_and(|later| replaces(later, listed))) {
                 return Ok(true);
             }
         }
@@ -92,23 +77,10 @@ impl Follower {
 }
 
 /// Fails if an item of a server's list differs from the closing's certificate.
-pub(super) fn check_listed(
-    server: &SourceServer,
-    listed: &Decision,
-    it: &Statement,
-) -> SyncResult<()> {
-    let said = (
-        *listed.proposal_id,
-        listed.round,
-        listed.index,
-        listed.closed_at.0,
-    );
-    match said == (it.proposal, it.round, it.index.0, it.closed_at) && listed.outcome == it.outcome
-    {
+pub(super) fn check_listed(server: &SourceServer, listed: &Decision, it: &Statement) -> SyncResult<()> {
+    let said = (*listed.proposal_id, listed.round, listed.index, listed.closed_at.0);
+    match said == (it.proposal, it.round, it.index.0, it.closed_at) && listed.outcome == it.outcome {
         true => Ok(()),
-        false => Err(server.sent(
-            "a list of decisions",
-            format!("it differs from the certificate of {}", it.proposal),
-        )),
+        false => Err(server.sent("a list of decisions", format!("it differs from the certificate of {}", it.proposal))),
     }
 }

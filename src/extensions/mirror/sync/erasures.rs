@@ -22,22 +22,14 @@ impl Follower {
     }
 
     /// Reads the orders, newest first, down to those that had ended at the last sync. `rereads` reads all.
-    pub(super) fn apply_erasures(
-        &mut self,
-        server: &SourceServer,
-        rereads: bool,
-    ) -> SyncResult<()> {
+    pub(super) fn apply_erasures(&mut self, server: &SourceServer, rereads: bool) -> SyncResult<()> {
         let position = &self.state.current.position;
-        let before = (
-            position.erasures_read_through,
-            position.erasures_ended_through,
-        );
+        let before = (position.erasures_read_through, position.erasures_ended_through);
         let floor = if rereads { 0 } else { before.1 };
         let (mut newest, mut oldest_open, mut cursor) = (0, u64::MAX, None);
         let mut last = u64::MAX;
         while last > floor {
-            let (orders, next) =
-                self.read_page(server, erasures::LIST.target(), cursor.as_deref())?;
+            let (orders, next) = self.read_page(server, erasures::LIST.target(), cursor.as_deref())?;
             for order in orders {
                 let number = order.erasure_id.0.0;
                 if std::mem::replace(&mut last, number) <= number {
@@ -86,9 +78,7 @@ impl Follower {
                 proposal.is_erased = true;
             }
             Some(ErasureStatus::Waiting) | None => {
-                let due = order
-                    .due_at
-                    .max(order.suspended_until.unwrap_or(order.due_at));
+                let due = order.due_at.max(order.suspended_until.unwrap_or(order.due_at));
                 proposal.erasures_due.insert(number, due);
             }
         }
@@ -99,8 +89,5 @@ impl Follower {
 }
 
 fn has_ended(order: &Erasure) -> bool {
-    matches!(
-        order.status.known(),
-        Some(ErasureStatus::Done | ErasureStatus::Withdrawn)
-    )
+    matches!(order.status.known(), Some(ErasureStatus::Done | ErasureStatus::Withdrawn))
 }

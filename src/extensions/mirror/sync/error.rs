@@ -20,14 +20,8 @@ pub enum SyncError {
          anybody may read"
     )]
     Closed { endpoint: String },
-    #[error(
-        "{endpoint} belongs to the cluster {found}, but the genesis document is that of {expected}"
-    )]
-    OtherCluster {
-        endpoint: String,
-        found: Digest,
-        expected: Digest,
-    },
+    #[error("{endpoint} belongs to the cluster {found}, but the genesis document is that of {expected}")]
+    OtherCluster { endpoint: String, found: Digest, expected: Digest },
     #[error("{endpoint} has less than this mirror has already")]
     Behind { endpoint: String },
     #[error("{endpoint} is a mirror whose own copy is not complete yet")]
@@ -40,11 +34,7 @@ pub enum SyncError {
     #[error("{endpoint} shows another history than the one that this mirror has")]
     OtherHistory { endpoint: String },
     #[error("{endpoint} sent {what} that is not valid: {reason}")]
-    Invalid {
-        endpoint: String,
-        what: &'static str,
-        reason: String,
-    },
+    Invalid { endpoint: String, what: &'static str, reason: String },
     #[error("the sync was stopped")]
     Stopped,
 }
@@ -55,13 +45,7 @@ impl SyncError {
     /// Whether the next sync may succeed without anybody's help.
     #[must_use]
     pub const fn is_transient(&self) -> bool {
-        matches!(
-            self,
-            Self::Source(_)
-                | Self::Behind { .. }
-                | Self::Unfilled { .. }
-                | Self::UnknownEpoch { .. }
-        )
+        matches!(self, Self::Source(_) | Self::Behind { .. } | Self::Unfilled { .. } | Self::UnknownEpoch { .. })
     }
 
     /// Whether the error is the mirror's own, so that neither another source nor another step can succeed.

@@ -70,12 +70,10 @@ impl Follower {
     /// Shows the checkpoints to the server, and then to the neighbours, which will ask the server about them.
     pub(crate) fn publish_histories(&self) {
         self.publish();
-        let held = self.state.incarnations().filter_map(|copy| {
-            Some(HeldHistory {
-                signed: copy.history.clone()?,
-                tree: Arc::new(copy.tree.clone()),
-            })
-        });
+        let held = self
+            .state
+            .incarnations()
+            .filter_map(|copy| Some(HeldHistory { signed: copy.history.clone()?, tree: Arc::new(copy.tree.clone()) }));
         self.gossip.hold(held.collect());
     }
 

@@ -13,14 +13,10 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
 use std::io::{self, BufReader, Read, Write};
 
-use aegis_answers::bundle::{
-    Bundle, BundleBallot, BundleCheckpoint, BundleElector, BundleEvidence,
-};
+use aegis_answers::bundle::{Bundle, BundleBallot, BundleCheckpoint, BundleElector, BundleEvidence};
 use aegis_crypto::Certificate;
 use aegis_ledger::Statement;
-use serde::de::{
-    self, DeserializeOwned, DeserializeSeed, IgnoredAny, MapAccess, SeqAccess, Visitor,
-};
+use serde::de::{self, DeserializeOwned, DeserializeSeed, IgnoredAny, MapAccess, SeqAccess, Visitor};
 use serde::{Deserializer, Serialize};
 use serde_json::value::RawValue;
 
@@ -69,10 +65,7 @@ pub(super) fn copy_bundle(
     certificate: &StoredCertificate,
     limits: IntakeLimits,
 ) -> Result<(), IntakeError> {
-    let budget = ReadBudget {
-        total: Cell::new(limits.bytes_max),
-        part: Cell::new(HEAD_BYTES_MAX),
-    };
+    let budget = ReadBudget { total: Cell::new(limits.bytes_max), part: Cell::new(HEAD_BYTES_MAX) };
     let mut copier = BundleCopier {
         target,
         budget: &budget,
@@ -82,10 +75,8 @@ pub(super) fn copy_bundle(
         failure: None,
     };
     copier.write(b"{")?;
-    let mut reader = serde_json::Deserializer::from_reader(BudgetReader {
-        source: BufReader::new(source),
-        budget: &budget,
-    });
+    let mut reader =
+        serde_json::Deserializer::from_reader(BudgetReader { source: BufReader::new(source), budget: &budget });
     let read = reader.deserialize_map(&mut copier);
     match (read.and_then(|()| reader.end()), copier.failure.take()) {
         (Ok(()), _) => copier.write_head(certificate),
@@ -101,16 +92,9 @@ pub(super) fn copy_bundle(
 pub(super) fn tail(committee_changes: &[String], checkpoint: Option<&BundleCheckpoint>) -> String {
     let (name, value) = match checkpoint {
         Some(checkpoint) => (TAIL[1], json(checkpoint)),
-        None => (
-            TAIL[2],
-            json(&"no checkpoint covers this closing yet; request the bundle again later"),
-        ),
+        None => (TAIL[2], json(&"no checkpoint covers this closing yet; request the bundle again later")),
     };
-    format!(
-        "\"{}\":{},\"{name}\":{value}}}",
-        TAIL[0],
-        json(&committee_changes)
-    )
+    format!("\"{}\":{},\"{name}\":{value}}}", TAIL[0], json(&committee_changes))
 }
 
 fn json(value: &impl Serialize) -> String {
@@ -181,9 +165,7 @@ impl BundleCopier<'_> {
             self.budget.part.set(ITEM_BYTES_MAX);
             count += 1;
             if count > count_max {
-                return Err(de::Error::custom(
-                    "it has more items than its certificate allows",
-                ));
+                return Err(de::Error::custom("it has more items than its certificate allows"));
             }
             if let Some(item) = kept(item) {
                 let written = self.write(format!("{separator}{}", json(&item)).as_bytes());
@@ -198,15 +180,12 @@ impl BundleCopier<'_> {
     fn write_head(&mut self, certificate: &StoredCertificate) -> Result<(), IntakeError> {
         let empty = || RawValue::from_string("[]".to_owned()).expect("this is JSON");
         let lists = LISTS.iter().chain(&TAIL[..1]);
-        self.head
-            .extend(lists.map(|name| ((*name).to_owned(), empty())));
+        self.head.extend(lists.map(|name| ((*name).to_owned(), empty())));
         let mut head = Bundle::parse(json(&self.head).as_bytes()).map_err(malformed)?;
         let sent = std::mem::replace(&mut head.certificate, certificate.envelope.clone());
         // After a restore, the same closing can have a new certificate.
         let closing = |it: &Statement| (it.ordinal, it.audit_hash, it.outcome);
-        if unverified_statement(sent.as_bytes())
-            .is_none_or(|it| closing(&it) != closing(self.statement))
-        {
+        if unverified_statement(sent.as_bytes()).is_none_or(|it| closing(&it) != closing(self.statement)) {
             return Err(IntakeError::OtherClosing(sent));
         }
         // A recount succeeds without these ballots, so a sender could hide them.
@@ -280,10 +259,7 @@ impl<'de> Visitor<'de> for ListCopier<'_, '_> {
                 copier.copy_list(items, electors, |elector: BundleElector| Some(elector))
             }
             "ballots" => copier.copy_list(items, statement.ballots_count, |ballot| {
-                Some(BundleBallot {
-                    justification: None,
-                    ..ballot
-                })
+                Some(BundleBallot { justification: None, ..ballot })
             }),
             _ => {
                 let ReadBudget { total, .. } = copier.budget;

@@ -12,9 +12,7 @@ use super::error::SyncResult;
 use super::follower::Follower;
 use super::source::SourceServer;
 use crate::store::disk::FileResult;
-use crate::store::records::{
-    ClosingContent, MissingBundle, NO_TITLE, StoredCertificate, StoredClosing,
-};
+use crate::store::records::{ClosingContent, MissingBundle, NO_TITLE, StoredCertificate, StoredClosing};
 use crate::store::shelf::ShelfNumbers;
 
 /// One reading of the list.
@@ -32,17 +30,9 @@ pub(super) struct ListReading {
 
 impl Follower {
     /// Reads the new part of the list. `rereads` reads all of it, and also notices which closings it no longer has.
-    pub(super) fn read_list(
-        &mut self,
-        server: &SourceServer,
-        rereads: bool,
-    ) -> SyncResult<ListReading> {
+    pub(super) fn read_list(&mut self, server: &SourceServer, rereads: bool) -> SyncResult<ListReading> {
         let copy = &self.state.current;
-        let floor = if rereads {
-            0
-        } else {
-            copy.position.listed_through
-        };
+        let floor = if rereads { 0 } else { copy.position.listed_through };
         let mut reading = ListReading {
             has_missed_rounds: false,
             stored: rereads.then(|| copy.closings.ascending()).transpose()?,
@@ -136,12 +126,7 @@ impl Follower {
         Ok(())
     }
 
-    fn take(
-        &mut self,
-        server: &SourceServer,
-        listed: Decision,
-        reading: &mut ListReading,
-    ) -> SyncResult<()> {
+    fn take(&mut self, server: &SourceServer, listed: Decision, reading: &mut ListReading) -> SyncResult<()> {
         let ordinal = listed.ordinal;
         if ordinal <= reading.last {
             return Ok(());
@@ -183,10 +168,7 @@ impl Follower {
         if let Some(statement) = stored.statement() {
             check_listed(server, &listed, statement)?;
         }
-        if is_whole
-            && matches!(stored.content, ClosingContent::Superseded)
-            && !self.has_successor(&listed)?
-        {
+        if is_whole && matches!(stored.content, ClosingContent::Superseded) && !self.has_successor(&listed)? {
             let closings = &mut self.state.current.closings;
             if stored.certificate.is_some() {
                 closings.queue.put(listed.ordinal, &())?;
@@ -204,12 +186,7 @@ impl Follower {
         first.map_or(1, |first| first.record().since.0)
     }
 
-    fn add(
-        &mut self,
-        server: &SourceServer,
-        mut listed: Decision,
-        reading: &mut ListReading,
-    ) -> SyncResult<()> {
+    fn add(&mut self, server: &SourceServer, mut listed: Decision, reading: &mut ListReading) -> SyncResult<()> {
         let answer = match listed.certified {
             true => self.fetch_certificate(server, &listed)?,
             false => CertificateAnswer::Absent,
@@ -239,33 +216,20 @@ impl Follower {
         if content.is_removed() {
             NO_TITLE.clone_into(&mut listed.title);
         }
-        Ok(self.state.current.closings.add(&StoredClosing {
-            listed,
-            certificate,
-            content,
-        })?)
+        Ok(self.state.current.closings.add(&StoredClosing { listed, certificate, content })?)
     }
 
     /// A restore can bring back a text that was erased after the backup. It stays erased here, also if its proposal closes
     /// again.
-    fn was_erased(
-        &self,
-        listed: &Decision,
-        certificate: Option<&StoredCertificate>,
-    ) -> FileResult<bool> {
+    fn was_erased(&self, listed: &Decision, certificate: Option<&StoredCertificate>) -> FileResult<bool> {
         let document = certificate.map(|it| it.statement.proposal_digest);
         let has_same_text = |closing: &StoredClosing| {
-            closing.is(listed)
-                || closing
-                    .statement()
-                    .is_some_and(|it| Some(it.proposal_digest) == document)
+            closing.is(listed) || closing.statement().is_some_and(|it| Some(it.proposal_digest) == document)
         };
         for former in &self.state.former {
             for ordinal in former.closings.proposal(*listed.proposal_id)?.closings {
                 let closing = former.closings.get(ordinal)?;
-                if closing.is_some_and(|it| {
-                    matches!(it.content, ClosingContent::Erased) && has_same_text(&it)
-                }) {
+                if closing.is_some_and(|it| matches!(it.content, ClosingContent::Erased) && has_same_text(&it)) {
                     return Ok(true);
                 }
             }
@@ -273,11 +237,7 @@ impl Follower {
         Ok(false)
     }
 
-    fn follow_committee(
-        &mut self,
-        server: &SourceServer,
-        certificate: &StoredCertificate,
-    ) -> SyncResult<()> {
+    fn follow_committee(&mut self, server: &SourceServer, certificate: &StoredCertificate) -> SyncResult<()> {
         let copy = &mut self.state.current;
         let newest = copy.committees.epochs().newest().committee.epoch();
         let next = certificate.statement.next_committee.as_ref();
@@ -304,9 +264,7 @@ impl Follower {
         let content = match &stored.content {
             ClosingContent::Withdrawn if stored.certificate.is_none() => ClosingContent::Superseded,
             ClosingContent::Withdrawn => ClosingContent::Waiting,
-            ClosingContent::Missing(MissingBundle::TooLarge { bytes_max })
-                if *bytes_max >= limit =>
-            {
+            ClosingContent::Missing(MissingBundle::TooLarge { bytes_max }) if *bytes_max >= limit => {
                 return Ok(());
             }
             missing @ ClosingContent::Missing(_) if retries => missing.clone(),
@@ -318,12 +276,7 @@ impl Follower {
     }
 
     /// Removes the texts of the stored closings below an ordinal that the list has skipped.
-    fn withdraw_unlisted(
-        &mut self,
-        server: &SourceServer,
-        below: u64,
-        reading: &mut ListReading,
-    ) -> SyncResult<()> {
+    fn withdraw_unlisted(&mut self, server: &SourceServer, below: u64, reading: &mut ListReading) -> SyncResult<()> {
         while let Some(stored) = &mut reading.stored
             && let Some(ordinal) = stored.next_if(|ordinal| ordinal < below)?
         {
@@ -333,8 +286,7 @@ impl Follower {
             let Some(closing) = self.state.current.closings.get(ordinal)? else {
                 continue;
             };
-            let has_text = !closing.content.is_removed()
-                && !matches!(closing.content, ClosingContent::Withdrawn);
+            let has_text = !closing.content.is_removed() && !matches!(closing.content, ClosingContent::Withdrawn);
             if has_text && self.is_withdrawn(server, &closing.listed)? {
                 let closings = &mut self.state.current.closings;
                 closings.remove_text(closing, ClosingContent::Withdrawn)?;
@@ -350,10 +302,7 @@ impl Follower {
             // Behind a load balancer, the list can come from another node than the status.
             None => {
                 listed.index <= server.index
-                    && matches!(
-                        self.fetch_certificate(server, listed)?,
-                        CertificateAnswer::Absent
-                    )
+                    && matches!(self.fetch_certificate(server, listed)?, CertificateAnswer::Absent)
             }
         })
     }
@@ -361,9 +310,8 @@ impl Follower {
 
 /// The ordinal of the oldest closing in a page, which must be in order and below `above`.
 fn oldest_of(server: &SourceServer, page: &[Decision], above: u64) -> SyncResult<u64> {
-    page.iter()
-        .try_fold(above, |above, listed| match listed.ordinal < above {
-            true => Ok(listed.ordinal),
-            false => Err(server.sent("a list of decisions", "it is not in order")),
-        })
+    page.iter().try_fold(above, |above, listed| match listed.ordinal < above {
+        true => Ok(listed.ordinal),
+        false => Err(server.sent("a list of decisions", "it is not in order")),
+    })
 }

@@ -48,9 +48,7 @@ impl Follower {
             return match fork.map_err(|error| copy.tree.error(error))? {
                 Some(proof) => self.report_fork(proof).and(Err(server.other_history())),
                 None if signed.size == copy.tree.size() => Ok(()),
-                None => Err(SyncError::Behind {
-                    endpoint: server.endpoint.clone(),
-                }),
+                None => Err(SyncError::Behind { endpoint: server.endpoint.clone() }),
             };
         }
         let mut suspects = Vec::new();
@@ -100,12 +98,7 @@ impl Follower {
     }
 
     /// Appends entries on the way to a tree of `size`.
-    pub(super) fn append(
-        &mut self,
-        growth: &mut TreeGrowth,
-        entries: &[Digest],
-        size: u64,
-    ) -> SyncResult<()> {
+    pub(super) fn append(&mut self, growth: &mut TreeGrowth, entries: &[Digest], size: u64) -> SyncResult<()> {
         growth.append(entries)?;
         let held = self.state.current.tree.size();
         if size - held > PAGE_ITEMS_MAX as u64 {
@@ -115,12 +108,7 @@ impl Follower {
     }
 
     /// Fetches the hashes of some entries from `first` on, and below `size`.
-    fn fetch_entries(
-        &self,
-        server: &SourceServer,
-        first: u64,
-        size: u64,
-    ) -> SyncResult<Vec<Digest>> {
+    fn fetch_entries(&self, server: &SourceServer, first: u64, size: u64) -> SyncResult<Vec<Digest>> {
         let entries = if server.is_mirror() {
             let tile = LogTile::with_entries(first, size).next();
             let tile = tile.expect("the first entry is below the size");
@@ -131,44 +119,27 @@ impl Follower {
             entries.ok_or_else(|| server.sent("a tile", "it has another length"))?
         } else {
             let limit = (size - first).min(PAGE_ITEMS_MAX as u64);
-            let page = self
-                .network
-                .wait(server.client.audit_entries(first, limit))??;
-            page.entries
-                .iter()
-                .zip(0..limit)
-                .map(|(it, _)| it.hash)
-                .collect()
+            let page = self.network.wait(server.client.audit_entries(first, limit))??;
+            page.entries.iter().zip(0..limit).map(|(it, _)| it.hash).collect()
         };
         match entries.is_empty() {
-            true => Err(SyncError::Behind {
-                endpoint: server.endpoint.clone(),
-            }),
+            true => Err(SyncError::Behind { endpoint: server.endpoint.clone() }),
             false => Ok(entries),
         }
     }
 
     /// Either the source's log does not begin with the mirror's, or the source has sent other entries than it has signed.
-    fn explain_other_root(
-        &self,
-        server: &SourceServer,
-        shown: &SignedHistory,
-    ) -> SyncResult<SyncError> {
+    fn explain_other_root(&self, server: &SourceServer, shown: &SignedHistory) -> SyncResult<SyncError> {
         if let Some(held) = &self.state.current.history {
             let (from, to) = (held.checkpoint().size, shown.checkpoint().size);
-            let proof = self
-                .network
-                .wait(server.client.consistency_proof(from, Some(to)))?;
+            let proof = self.network.wait(server.client.consistency_proof(from, Some(to)))?;
             // A source that gives no proof of its own log is reported below.
             if let Ok(Ok(Some(fork))) = proof.map(|proof| held.fork_with_larger(shown, &proof)) {
                 self.report_fork(fork)?;
                 return Ok(server.other_history());
             }
         }
-        Ok(server.sent(
-            "a log",
-            "its entries do not give the root of its checkpoint",
-        ))
+        Ok(server.sent("a log", "its entries do not give the root of its checkpoint"))
     }
 
     fn report_fork(&self, proof: ForkProof) -> SyncResult<()> {

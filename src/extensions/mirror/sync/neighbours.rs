@@ -93,10 +93,7 @@ pub(super) struct PieceReader {
 
 impl PieceReader {
     pub(super) fn new(next: impl FnMut() -> io::Result<Option<Bytes>> + 'static) -> Self {
-        Self {
-            next: Box::new(next),
-            piece: Bytes::new(),
-        }
+        Self { next: Box::new(next), piece: Bytes::new() }
     }
 }
 
@@ -143,11 +140,7 @@ impl BundleOffers {
 
 /// Counts the neighbours that fetch a closing's bundle from the cluster before this mirror does. All mirrors compute the
 /// same order, which is another one for each closing. Nobody can fetch from a mirror without an address, so it is last.
-fn turns_before<'u>(
-    own: Option<&str>,
-    neighbours: impl Iterator<Item = &'u str>,
-    ordinal: u64,
-) -> u64 {
+fn turns_before<'u>(own: Option<&str>, neighbours: impl Iterator<Item = &'u str>, ordinal: u64) -> u64 {
     let place = |url: &str| {
         let hasher = Hasher::tagged("aegis/mirror/turn/1").u64(ordinal);
         hasher.bytes(url.as_bytes()).finish()
@@ -161,11 +154,8 @@ impl Follower {
     fn answering_neighbours(&self) -> Vec<NeighbourClient> {
         let status = self.gossip.status();
         let answering = status.neighbours.iter().filter(|it| it.is_answering);
-        let clients = answering.map(|it| NeighbourClient {
-            url: it.url.clone(),
-            http: it.http.clone(),
-            delay: Rc::default(),
-        });
+        let clients =
+            answering.map(|it| NeighbourClient { url: it.url.clone(), http: it.http.clone(), delay: Rc::default() });
         clients.collect()
     }
 
@@ -214,25 +204,15 @@ impl Follower {
             if !self.is_patient || offers.started.elapsed() >= wait {
                 return Ok(None);
             }
-            self.network
-                .wait(async { tokio::time::sleep(RETRY_PAUSE).await })?;
+            self.network.wait(async { tokio::time::sleep(RETRY_PAUSE).await })?;
             offers.begin();
         }
     }
 
-    fn download(
-        &self,
-        mut response: Response,
-        statement: &Statement,
-        delay: Rc<NeighbourDelay>,
-    ) -> PieceReader {
+    fn download(&self, mut response: Response, statement: &Statement, delay: Rc<NeighbourDelay>) -> PieceReader {
         let electors = statement.voting.as_ref().map_or(0, |it| it.electorate_size);
-        let items =
-            times(BALLOT_TIMEOUT, statement.ballots_count) + times(ELECTOR_TIMEOUT, electors);
-        let (deadline, network) = (
-            Instant::now() + ANSWER_TIMEOUT + items,
-            self.network.clone(),
-        );
+        let items = times(BALLOT_TIMEOUT, statement.ballots_count) + times(ELECTOR_TIMEOUT, electors);
+        let (deadline, network) = (Instant::now() + ANSWER_TIMEOUT + items, self.network.clone());
         let mut usual = items;
         PieceReader::new(move || {
             let asked_at = Instant::now();
@@ -276,8 +256,7 @@ impl Follower {
         let origin = origin_hash(&self.first.cluster(), copy.number);
         let (first, mut growth) = (copy.tree.size(), copy.tree.grow()?);
         let tiles = || LogTile::with_entries(first, signed.size);
-        let deadline =
-            Instant::now() + ANSWER_TIMEOUT + times(TILE_TIMEOUT, tiles().count() as u64);
+        let deadline = Instant::now() + ANSWER_TIMEOUT + times(TILE_TIMEOUT, tiles().count() as u64);
         let fetched = stream::iter(tiles()).map(|tile| async move {
             let path = format!("/{origin}/{tile}");
             let read = timeout_at(deadline, neighbour.read(&path, tile.bytes(), deadline)).await;

@@ -89,25 +89,14 @@ impl Follower {
     pub(crate) fn plan_rereading(&mut self) {
         let (copy, now) = (&self.state.current, Timestamp::now());
         let counts = copy.counts();
-        let is_due = self.settings.rereads
-            || !copy.position.is_filled
-            || counts.invalid + counts.too_large > 0;
-        let last = copy
-            .position
-            .reread
-            .filter(|(_, sources)| !is_due && *sources == self.sources());
+        let is_due = self.settings.rereads || !copy.position.is_filled || counts.invalid + counts.too_large > 0;
+        let last = copy.position.reread.filter(|(_, sources)| !is_due && *sources == self.sources());
         let age = last.and_then(|(at, _)| Duration::try_from(now.duration_since(at)).ok());
         self.reread_at += age.map_or(Duration::ZERO, |age| REREAD_INTERVAL.saturating_sub(age));
     }
 
     fn sources(&self) -> Digest {
-        Digest::of(
-            self.settings
-                .source
-                .endpoints()
-                .collect::<Vec<_>>()
-                .join(","),
-        )
+        Digest::of(self.settings.source.endpoints().collect::<Vec<_>>().join(","))
     }
 
     /// Syncs with the first of the servers. The others help out with checkpoints and bundles.
@@ -126,16 +115,12 @@ impl Follower {
             if rereads {
                 self.reread_at = started + REREAD_INTERVAL;
                 let reread = Some((Timestamp::now(), self.sources()));
-                self.state
-                    .current
-                    .save(|position| position.reread = reread)?;
+                self.state.current.save(|position| position.reread = reread)?;
             } else if list.has_missed_rounds {
                 failed.keep(self.read_list(server, true))?;
             }
             // A new committee may have signed the certificate that replaces a missing one.
-            if self.state.current.position.is_held_back
-                && self.state.current.committees.changes().len() > changes
-            {
+            if self.state.current.position.is_held_back && self.state.current.committees.changes().len() > changes {
                 failed.keep(self.read_list(server, false))?;
             }
             self.find_lost()?;

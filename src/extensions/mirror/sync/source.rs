@@ -73,11 +73,7 @@ impl SourceServer {
         };
         match found == expected {
             true => Ok(server),
-            false => Err(SyncError::OtherCluster {
-                endpoint: server.endpoint,
-                found,
-                expected,
-            }),
+            false => Err(SyncError::OtherCluster { endpoint: server.endpoint, found, expected }),
         }
     }
 
@@ -87,16 +83,10 @@ impl SourceServer {
 
     /// The places at which a server may have the certificate of a closing, or of one that replaces it. A node has one for
     /// each round, and the last one of the proposal. They differ if an approved proposal was cancelled.
-    pub(super) fn certificates(
-        &self,
-        listed: &results::Decision,
-    ) -> impl Iterator<Item = Target<Raw>> + use<> {
-        let own = self
-            .is_mirror()
-            .then(|| paths::closing_file(self.incarnation, listed.ordinal, "certificate"));
+    pub(super) fn certificates(&self, listed: &results::Decision) -> impl Iterator<Item = Target<Raw>> + use<> {
+        let own = self.is_mirror().then(|| paths::closing_file(self.incarnation, listed.ordinal, "certificate"));
         let last = || results::CERTIFICATE.of(listed.proposal_id);
-        own.into_iter()
-            .chain([last().with("round", listed.round), last()])
+        own.into_iter().chain([last().with("round", listed.round), last()])
     }
 
     /// The first place at which a server may have a bundle, and the second one. A proposal whose voting never opened has no
@@ -104,29 +94,18 @@ impl SourceServer {
     pub(super) fn bundles(&self, statement: &Statement) -> (Target<Raw>, Option<Target<Raw>>) {
         let last = || results::BUNDLE.of(statement.proposal);
         match (self.is_mirror(), &statement.voting) {
-            (true, _) => (
-                paths::closing_file(self.incarnation, statement.ordinal.0, "bundle"),
-                None,
-            ),
+            (true, _) => (paths::closing_file(self.incarnation, statement.ordinal.0, "bundle"), None),
             (false, Some(_)) => (last().with("round", statement.round), Some(last())),
             (false, None) => (last(), None),
         }
     }
 
-    pub(super) fn sent_invalid(
-        &self,
-        what: &'static str,
-        why: &dyn std::error::Error,
-    ) -> SyncError {
+    pub(super) fn sent_invalid(&self, what: &'static str, why: &dyn std::error::Error) -> SyncError {
         self.sent(what, with_causes(why))
     }
 
     pub(super) fn sent(&self, what: &'static str, reason: impl Into<String>) -> SyncError {
-        SyncError::Invalid {
-            endpoint: self.endpoint.clone(),
-            what,
-            reason: reason.into(),
-        }
+        SyncError::Invalid { endpoint: self.endpoint.clone(), what, reason: reason.into() }
     }
 
     pub(super) fn other_history(&self) -> SyncError {
@@ -146,9 +125,7 @@ impl Follower {
     pub(super) fn choose_servers(&self) -> SyncResult<Vec<SourceServer>> {
         let all = self.settings.source.reading_stale();
         let cluster = self.settings.genesis.cluster_id();
-        let asked = all
-            .endpoints()
-            .map(|it| SourceServer::ask(&all, it, cluster));
+        let asked = all.endpoints().map(|it| SourceServer::ask(&all, it, cluster));
         let answers = self.network.wait(join_all(asked))?;
         let named = answers.len();
         let (mut servers, mut errors) = (Vec::new(), Vec::new());
@@ -158,10 +135,7 @@ impl Follower {
                 Err(error) => errors.push(error),
             }
         }
-        let shown: Vec<_> = servers
-            .iter()
-            .map(|it| (it.incarnation, it.index))
-            .collect();
+        let shown: Vec<_> = servers.iter().map(|it| (it.incarnation, it.index)).collect();
         let former: Vec<_> = self.state.former.iter().map(|copy| copy.number).collect();
         let Some(chosen) = choose_incarnation(&shown, named, &former) else {
             let behind = servers.into_iter().map(|server| server.endpoint);
@@ -187,9 +161,7 @@ impl Follower {
         };
         let page = self.network.wait(server.client.read(&target))??;
         match page.value.into_parts() {
-            (_, Some(next)) if Some(next.as_str()) == cursor => {
-                Err(server.sent("a list", "it does not end"))
-            }
+            (_, Some(next)) if Some(next.as_str()) == cursor => Err(server.sent("a list", "it does not end")),
             parts => Ok(parts),
         }
     }

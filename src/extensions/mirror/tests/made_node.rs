@@ -61,24 +61,16 @@ impl MadeNode {
     async fn start(genesis: Genesis, content: NodeContent) -> Self {
         let (cluster, content) = (genesis.cluster_id(), Arc::new(Mutex::new(content)));
         let shared = Arc::clone(&content);
-        let answer =
-            move |uri: Uri| std::future::ready(shared.lock().unwrap().respond(cluster, &uri));
+        let answer = move |uri: Uri| std::future::ready(shared.lock().unwrap().respond(cluster, &uri));
         let url = serve(Router::new().fallback(answer)).await;
-        Self {
-            url,
-            genesis,
-            content,
-        }
+        Self { url, genesis, content }
     }
 
     /// A node whose closings have no bundles.
     pub(super) async fn with_closings(count: usize) -> Self {
         let log = MadeLog::new(4);
         let genesis = log.genesis.clone();
-        let mut content = NodeContent {
-            log: Some(log),
-            ..NodeContent::default()
-        };
+        let mut content = NodeContent { log: Some(log), ..NodeContent::default() };
         content.close(count);
         Self::start(genesis, content).await
     }
@@ -92,11 +84,7 @@ impl MadeNode {
             bundles: BTreeMap::from([(ordinal, text.to_owned())]),
             ..NodeContent::default()
         };
-        Self::start(
-            Genesis::parse(bundle.genesis.into_bytes()).unwrap(),
-            content,
-        )
-        .await
+        Self::start(Genesis::parse(bundle.genesis.into_bytes()).unwrap(), content).await
     }
 
     pub(super) fn content(&self) -> MutexGuard<'_, NodeContent> {
@@ -109,8 +97,7 @@ impl NodeContent {
     pub(super) fn close(&mut self, count: usize) {
         for _ in 0..count {
             let log = self.log.as_ref().unwrap().grown("public", 1);
-            self.certificates
-                .insert(log.size() - 1, log.certificate(None));
+            self.certificates.insert(log.size() - 1, log.certificate(None));
             self.log = Some(log);
         }
     }
@@ -135,23 +122,12 @@ impl NodeContent {
         let not_found = (StatusCode::NOT_FOUND, "not_found");
         let number = |name: &str| {
             let mut parameters = form_urlencoded::parse(uri.query()?.as_bytes());
-            parameters
-                .find(|(found, _)| found == name)?
-                .1
-                .parse::<usize>()
-                .ok()
+            parameters.find(|(found, _)| found == name)?.1.parse::<usize>().ok()
         };
-        let listed = self
-            .certificates
-            .iter()
-            .filter(|it| !self.unlisted.contains(it.0));
+        let listed = self.certificates.iter().filter(|it| !self.unlisted.contains(it.0));
         let closing = |id: &str| {
-            let found = listed
-                .clone()
-                .find(|it| statement(it.1).proposal.to_string() == id);
-            found
-                .filter(|it| !self.uncertified.contains(it.0))
-                .ok_or(not_found)
+            let found = listed.clone().find(|it| statement(it.1).proposal.to_string() == id);
+            found.filter(|it| !self.uncertified.contains(it.0)).ok_or(not_found)
         };
         let path = uri.path().strip_prefix(BASE).ok_or(not_found)?;
         Ok(match path.split('/').skip(1).collect::<Vec<_>>()[..] {
@@ -166,9 +142,7 @@ impl NodeContent {
             ["erasures"] => json!({"erasures": self.erasures}).to_string(),
             ["audit"] => {
                 let entries = self.log.as_ref().ok_or(not_found)?.entries.iter();
-                let entries = entries
-                    .skip(number("from").unwrap())
-                    .take(number("limit").unwrap());
+                let entries = entries.skip(number("from").unwrap()).take(number("limit").unwrap());
                 let entry = |hash| {
                     json!({
                         "seq": 0, "index": 0, "time": "2027-01-01T00:00:00Z", "principal": "", "kind": "", "payload": hash,
@@ -179,17 +153,9 @@ impl NodeContent {
             }
             ["decisions"] => {
                 let below = number("cursor").map_or(u64::MAX, |it| it as u64);
-                let page = listed
-                    .clone()
-                    .rev()
-                    .filter(|it| *it.0 < below)
-                    .take(PAGE_ITEMS);
-                let page: Vec<_> = page
-                    .map(|(_, envelope)| self.item(&statement(envelope)))
-                    .collect();
-                let next = page
-                    .get(PAGE_ITEMS - 1)
-                    .map(|last| last["ordinal"].to_string());
+                let page = listed.clone().rev().filter(|it| *it.0 < below).take(PAGE_ITEMS);
+                let page: Vec<_> = page.map(|(_, envelope)| self.item(&statement(envelope))).collect();
+                let next = page.get(PAGE_ITEMS - 1).map(|last| last["ordinal"].to_string());
                 json!({"decisions": page, "next_cursor": next}).to_string()
             }
             ["proposals", id, "certificate"] => closing(id)?.1.clone(),

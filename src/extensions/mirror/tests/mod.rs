@@ -21,9 +21,7 @@ use crate::server::MirrorRoutes;
 use crate::state::{CopyState, SyncFailure};
 use crate::status::age_alarms;
 use crate::store::records::CosignedHead;
-use crate::{
-    GossipSettings, Mirror, MirrorAlarmKind, MirrorError, MirrorSettings, MirrorStatus, SyncError,
-};
+use crate::{GossipSettings, Mirror, MirrorAlarmKind, MirrorError, MirrorSettings, MirrorStatus, SyncError};
 use made_node::{MadeNode, serve, statement};
 
 const BUNDLE: &str = include_str!("../../../../tests/data/released/9009866/approved.bundle");
@@ -108,11 +106,7 @@ fn has_text(path: &Path, text: &str) -> bool {
 }
 
 fn alarms(status: &MirrorStatus) -> Vec<MirrorAlarmKind> {
-    status
-        .alarms
-        .iter()
-        .filter_map(|it| it.kind.known())
-        .collect()
+    status.alarms.iter().filter_map(|it| it.kind.known()).collect()
 }
 
 #[tokio::test]
@@ -125,11 +119,7 @@ async fn closings_are_found_wherever_they_appear_in_the_list_and_withdrawn_when_
     assert_eq!(counts(mirror.sync().await), (11, 3));
     let (url, serving) = mirror.serve(|_| {}).await;
     second.from = vec![url];
-    assert_eq!(
-        counts(second.sync().await),
-        (6, 8),
-        "it must not pass the uncertified closing"
-    );
+    assert_eq!(counts(second.sync().await), (6, 8), "it must not pass the uncertified closing");
     drop(serving);
 
     node.content().unlisted = [4, 15].into();
@@ -160,10 +150,7 @@ async fn a_running_mirror_reads_only_the_new_part_of_the_list() {
     });
     let asked = asked.await.unwrap();
     let count = |end: &str| asked.iter().filter(|path| path.ends_with(end)).count();
-    assert_eq!(
-        (count("/decisions"), count("/certificate"), count("/bundle")),
-        (3, 4, 4)
-    );
+    assert_eq!((count("/decisions"), count("/certificate"), count("/bundle")), (3, 4, 4));
 }
 
 #[tokio::test]
@@ -185,10 +172,7 @@ async fn entries_come_from_a_neighbour_unless_its_tiles_are_wrong() {
         let status = mirror.sync().await;
         let has_asked_node = node.content().asked.iter().any(|it| it.ends_with("/audit"));
         assert_eq!(status.entries, 602);
-        assert_eq!(
-            (has_asked_node, status.neighbours.is_empty()),
-            (!is_honest, !is_honest)
-        );
+        assert_eq!((has_asked_node, status.neighbours.is_empty()), (!is_honest, !is_honest));
     }
 }
 
@@ -201,27 +185,16 @@ async fn a_source_that_lags_or_shows_another_history_changes_nothing() {
     node.content().certificates.split_off(&3);
     node.content().log = Some(common.clone());
     let (synced, status) = mirror.try_sync().await;
-    assert!(
-        matches!(synced, Err(MirrorError::Sync(SyncError::Behind { .. }))),
-        "{synced:?}"
-    );
+    assert!(matches!(synced, Err(MirrorError::Sync(SyncError::Behind { .. }))), "{synced:?}");
     assert_eq!((status.closings, alarms(&status)), (held.closings, vec![]));
 
     // Without a checkpoint, the certificate of another closing in the same place proves the fork.
     let mut other = common.grown("other", 1);
     other.entries.insert(0, Digest::ZERO);
-    node.content()
-        .certificates
-        .insert(3, other.certificate(None));
+    node.content().certificates.insert(3, other.certificate(None));
     node.content().log = None;
     let (synced, status) = mirror.try_sync().await;
-    assert!(
-        matches!(
-            synced,
-            Err(MirrorError::Sync(SyncError::OtherHistory { .. }))
-        ),
-        "{synced:?}"
-    );
+    assert!(matches!(synced, Err(MirrorError::Sync(SyncError::OtherHistory { .. }))), "{synced:?}");
     assert_eq!((status.closings, status.forks.len()), (held.closings, 1));
 }
 
@@ -229,24 +202,13 @@ async fn a_source_that_lags_or_shows_another_history_changes_nothing() {
 async fn a_bundle_is_kept_only_if_it_fits_and_gives_the_certified_result() {
     let node = MadeNode::with_bundle(BUNDLE).await;
     let mut mirror = MirrorRun::of(&node);
-    let set_bundle = |text: String| {
-        node.content()
-            .bundles
-            .values_mut()
-            .for_each(|it| it.clone_from(&text))
-    };
+    let set_bundle = |text: String| node.content().bundles.values_mut().for_each(|it| it.clone_from(&text));
     set_bundle(BUNDLE.replacen(r#"\"title\":\""#, r#"\"title\":\"forged "#, 1));
-    assert_eq!(
-        alarms(&mirror.sync().await),
-        [MirrorAlarmKind::InvalidBundle]
-    );
+    assert_eq!(alarms(&mirror.sync().await), [MirrorAlarmKind::InvalidBundle]);
     assert!(!mirror.has_text("forged"));
     set_bundle(BUNDLE.to_owned());
     mirror.bundle_bytes_max = 1_000;
-    assert_eq!(
-        alarms(&mirror.sync().await),
-        [MirrorAlarmKind::MissingBundle]
-    );
+    assert_eq!(alarms(&mirror.sync().await), [MirrorAlarmKind::MissingBundle]);
     mirror.bundle_bytes_max = 1 << 20;
     let status = mirror.sync().await;
     assert_eq!((status.closings.recounted, alarms(&status)), (1, vec![]));
@@ -272,29 +234,16 @@ async fn a_text_is_hidden_once_its_erasure_is_due_and_removed_once_it_is_done() 
         })];
         mirror.sync().await;
         let (url, _serving) = mirror.serve(|_| {}).await;
-        let http = reqwest::Client::builder()
-            .no_proxy()
-            .tls_certs_only([])
-            .build()
-            .unwrap();
-        let bundle = http
-            .get(format!("{url}{BASE}/proposals/{proposal}/bundle"))
-            .send()
-            .await;
-        let found = (
-            bundle.unwrap().status().as_u16(),
-            mirror.has_text("description"),
-        );
+        let http = reqwest::Client::builder().no_proxy().tls_certs_only([]).build().unwrap();
+        let bundle = http.get(format!("{url}{BASE}/proposals/{proposal}/bundle")).send().await;
+        let found = (bundle.unwrap().status().as_u16(), mirror.has_text("description"));
         assert_eq!(found, expected, "{status} {due_at} {suspended_until:?}");
     }
 }
 
 #[tokio::test]
 async fn a_mirror_says_why_it_cannot_start() {
-    let (node, other) = (
-        MadeNode::with_closings(0).await,
-        MadeNode::with_bundle(BUNDLE).await,
-    );
+    let (node, other) = (MadeNode::with_closings(0).await, MadeNode::with_bundle(BUNDLE).await);
     let mut mirror = MirrorRun::of(&node);
     let refusal = |mirror: &MirrorRun| mirror.open().err().unwrap().to_string();
     let running = mirror.open().unwrap();
@@ -303,13 +252,7 @@ async fn a_mirror_says_why_it_cannot_start() {
     let error = running.follow().await.unwrap_err().to_string();
     assert!(error.contains("api.open_reads"), "{error}");
     mirror.from = vec![other.url.clone()];
-    let error = mirror
-        .open()
-        .unwrap()
-        .follow()
-        .await
-        .unwrap_err()
-        .to_string();
+    let error = mirror.open().unwrap().follow().await.unwrap_err().to_string();
     assert!(error.contains("belongs to the cluster"), "{error}");
     mirror.node = other;
     assert!(refusal(&mirror).contains("has a copy of the cluster"));
@@ -336,10 +279,7 @@ async fn no_damaged_answer_keeps_the_next_sync_from_copying_everything() {
             }
         }));
         let (synced, _) = mirror.try_sync().await;
-        assert!(
-            matches!(synced, Ok(()) | Err(MirrorError::Sync(_))),
-            "seed {seed}: {synced:?}"
-        );
+        assert!(matches!(synced, Ok(()) | Err(MirrorError::Sync(_))), "seed {seed}: {synced:?}");
         node.content().damage = None;
         let status = mirror.sync().await;
         let found = (status.closings.withheld, status.entries, status.forks.len());
@@ -359,26 +299,13 @@ async fn problems_that_can_pass_raise_an_alarm_after_ten_minutes() {
         alarms.filter_map(|alarm| alarm.kind.known()).collect()
     };
     state.current.position.synced_at = Some(clock + Duration::from_mins(9));
-    state.current.position.cosigned = Some(CosignedHead {
-        note: String::new(),
-        own_line: String::new(),
-        size: 1,
-        epoch: 0,
-        signed_at: clock,
-    });
+    state.current.position.cosigned =
+        Some(CosignedHead { note: String::new(), own_line: String::new(), size: 1, epoch: 0, signed_at: clock });
     assert_eq!(after(9, &state, Some(start)), []);
     assert_eq!(after(10, &state, Some(start)), [OldCheckpoint, Behind]);
-    for (is_transient, minutes, is_raised) in [(true, 9, false), (true, 10, true), (false, 0, true)]
-    {
-        state.failure = Some(SyncFailure {
-            since: start,
-            reason: String::new(),
-            is_transient,
-        });
-        assert_eq!(
-            after(minutes, &state, None),
-            Vec::from_iter(is_raised.then_some(SyncFailing))
-        );
+    for (is_transient, minutes, is_raised) in [(true, 9, false), (true, 10, true), (false, 0, true)] {
+        state.failure = Some(SyncFailure { since: start, reason: String::new(), is_transient });
+        assert_eq!(after(minutes, &state, None), Vec::from_iter(is_raised.then_some(SyncFailing)));
     }
     for (kind, name) in MirrorAlarmKind::ALL {
         assert_eq!(json!(kind), name);

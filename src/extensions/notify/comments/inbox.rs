@@ -105,11 +105,7 @@ impl CommentNews {
 
 impl CommentInbox {
     pub(crate) fn open(path: PathBuf) -> Result<Self, NotifyError> {
-        let mut inbox = Self {
-            file: state::read_json(&path)?.unwrap_or_default(),
-            schedule: Schedule::new([]),
-            path,
-        };
+        let mut inbox = Self { file: state::read_json(&path)?.unwrap_or_default(), schedule: Schedule::new([]), path };
         for name in inbox.file.waiting.keys() {
             let at = inbox.file.earliest(name);
             inbox.schedule.set(name.clone(), Some(at));
@@ -130,12 +126,8 @@ impl CommentInbox {
             let Some(subject) = comment.draft_id.as_deref().map(plain).or(proposal) else {
                 continue;
             };
-            let (key, written_at) = (
-                format!("{subject} {}", comment.id),
-                comment.created_at.timestamp(),
-            );
-            if self.file.seen.contains_key(&key) || now.duration_since(written_at) >= REMEMBERED_FOR
-            {
+            let (key, written_at) = (format!("{subject} {}", comment.id), comment.created_at.timestamp());
+            if self.file.seen.contains_key(&key) || now.duration_since(written_at) >= REMEMBERED_FOR {
                 continue;
             }
             for recipient in &comment.recipients {
@@ -242,19 +234,13 @@ mod tests {
         add(&["c1", "c1"]);
         let mut inbox = open();
         let first = inbox.next().await;
-        assert_eq!(
-            first.sentence(),
-            "Others have added 1 comment to the draft d-1."
-        );
+        assert_eq!(first.sentence(), "Others have added 1 comment to the draft d-1.");
         inbox.settle(&first, None, now).unwrap();
 
         add(&["c1", "c2", "c3", "s1"]);
         let file = open().file;
         let waiting: Vec<_> = file.waiting.values().map(CommentNews::sentence).collect();
-        assert_eq!(
-            waiting,
-            ["Others have added 2 comments and 1 suggestion to the draft d-1."]
-        );
+        assert_eq!(waiting, ["Others have added 2 comments and 1 suggestion to the draft d-1."]);
         assert_eq!(file.earliest(&first.name()), now + MESSAGE_PAUSE);
     }
 }

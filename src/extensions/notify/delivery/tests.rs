@@ -21,17 +21,11 @@ struct TimedEvents {
 }
 
 fn numbered_event(number: usize) -> FollowedEvent {
-    FollowedEvent {
-        at: place(number),
-        text: r#"{"type":"vote_cast","time":null}"#.to_owned(),
-    }
+    FollowedEvent { at: place(number), text: r#"{"type":"vote_cast","time":null}"#.to_owned() }
 }
 
 fn place(number: usize) -> EventPosition {
-    EventPosition {
-        index: LogIndex(number.try_into().unwrap()),
-        ordinal: 0,
-    }
+    EventPosition { index: LogIndex(number.try_into().unwrap()), ordinal: 0 }
 }
 
 impl EventSource for TimedEvents {
@@ -98,12 +92,7 @@ async fn deliver(
     let (sender, mut notes) = mpsc::channel(1);
     tokio::spawn(async move { while notes.recv().await.is_some() {} });
     let start = Instant::now();
-    let receiver = Answering {
-        start,
-        answer,
-        taken: Mutex::default(),
-        came: Mutex::default(),
-    };
+    let receiver = Answering { start, answer, taken: Mutex::default(), came: Mutex::default() };
     let job = DeliveryJob {
         name: &name,
         kinds: &Kind::all(),
@@ -112,26 +101,14 @@ async fn deliver(
         notes: &Notes(sender),
         task: &WatchedTask::default(),
     };
-    let history = TimedEvents {
-        start,
-        times: times.to_vec(),
-        next: 0,
-    };
+    let history = TimedEvents { start, times: times.to_vec(), next: 0 };
     let mut delivery = Delivery::new(job, history, &receiver).unwrap();
     delivery.aside_max = aside_max;
     let mut running = std::pin::pin!(delivery.run());
     let ended = timeout(length, &mut running).await;
     assert!(ended.is_err(), "the delivery ended by itself");
-    let (taken, came) = (
-        receiver.taken.lock().unwrap().clone(),
-        receiver.came.lock().unwrap().clone(),
-    );
-    Delivered {
-        taken,
-        came,
-        behind: job.task.behind(),
-        aside: records.all_aside().unwrap(),
-    }
+    let (taken, came) = (receiver.taken.lock().unwrap().clone(), receiver.came.lock().unwrap().clone());
+    Delivered { taken, came, behind: job.task.behind(), aside: records.all_aside().unwrap() }
 }
 
 fn error() -> DeliveryVerdict {
@@ -149,9 +126,7 @@ async fn a_receiver_that_fails_for_half_an_hour_gets_each_event_once() {
     // The first event was set aside. It follows as soon as the second has been taken.
     let numbers: Vec<_> = delivered.taken.iter().map(|(number, _)| *number).collect();
     assert_eq!(numbers, [2, 1, 3]);
-    let [second, first, _] = delivered.taken[..] else {
-        panic!("{:?}", delivered.taken)
-    };
+    let [second, first, _] = delivered.taken[..] else { panic!("{:?}", delivered.taken) };
     assert_eq!(first.1, second.1);
     assert!(first.1 < 40 * MINUTE, "{first:?}");
     assert_eq!(delivered.aside, []);
@@ -164,9 +139,7 @@ async fn an_event_is_retried_for_days_even_if_no_other_follows() {
         _ => DeliveryVerdict::Taken,
     })
     .await;
-    let [(1, at)] = delivered.taken[..] else {
-        panic!("{:?}", delivered.taken)
-    };
+    let [(1, at)] = delivered.taken[..] else { panic!("{:?}", delivered.taken) };
     assert!((3 * DAY..5 * DAY).contains(&at), "{at:?}");
     assert!(delivered.came.len() < 30, "{:?}", delivered.came);
     assert_eq!(delivered.aside, []);
@@ -182,11 +155,7 @@ async fn an_event_that_is_always_refused_delays_the_others_only_once() {
     .await;
     let numbers: Vec<_> = delivered.taken.iter().map(|(number, _)| *number).collect();
     assert_eq!(numbers, Vec::from_iter(2..=200));
-    let late = delivered
-        .taken
-        .iter()
-        .zip(&times[1..])
-        .any(|((_, at), time)| *at > *time + MINUTE);
+    let late = delivered.taken.iter().zip(&times[1..]).any(|((_, at), time)| *at > *time + MINUTE);
     assert!(!late, "{:?}", delivered.taken);
     let bad = delivered.came.iter().filter(|(number, _)| *number == 1);
     let bad = bad.count();

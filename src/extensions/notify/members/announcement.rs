@@ -123,19 +123,9 @@ pub(super) mod tests {
         let (open, closed) = (vote(OPENED), closed(Outcome::Approved));
         for (vote, now, name, until) in [
             (&open, OPENED, "opened-1", "2027-01-07T09:00:00Z"),
-            (
-                &open,
-                "2027-01-07T09:00:00Z",
-                "reminder-1",
-                "2027-01-08T09:00:00Z",
-            ),
+            (&open, "2027-01-07T09:00:00Z", "reminder-1", "2027-01-08T09:00:00Z"),
             (&open, "2027-01-08T09:00:00Z", "", "2027-01-08T09:00:05Z"),
-            (
-                &closed,
-                "2027-01-08T09:00:01Z",
-                "result-1-approved",
-                "2027-01-15T09:00:00Z",
-            ),
+            (&closed, "2027-01-08T09:00:01Z", "result-1-approved", "2027-01-15T09:00:00Z"),
         ] {
             assert_eq!(planned(vote, now), Some((name.into(), until.into())));
         }

@@ -11,10 +11,7 @@ use crate::comments::CommentNews;
 use crate::error::NotifyError;
 
 /// The member's address and the time when it was confirmed, if the member gets mail.
-fn address(
-    folder: &MailFolder,
-    member: &AgentId,
-) -> Result<Option<(LetterRecipient, i64)>, NotifyError> {
+fn address(folder: &MailFolder, member: &AgentId) -> Result<Option<(LetterRecipient, i64)>, NotifyError> {
     let space = folder.space_of(member);
     if space.limit()? == 0 {
         return Ok(None);
@@ -25,11 +22,7 @@ fn address(
 }
 
 /// Whether a member had an address when a comment was written.
-pub(super) fn wants(
-    folder: &MailFolder,
-    member: &AgentId,
-    comment: &RecentComment,
-) -> Result<bool, NotifyError> {
+pub(super) fn wants(folder: &MailFolder, member: &AgentId, comment: &RecentComment) -> Result<bool, NotifyError> {
     let written_at = comment.created_at.timestamp().as_second();
     Ok(address(folder, member)?.is_some_and(|(_, since)| since <= written_at))
 }

@@ -10,9 +10,7 @@ use aegis_explain::meeting::{labelled_title, meeting_rules};
 use aegis_explain::{ElectionOutcome, outcome_text};
 use aegis_language::{Language, Text, ToText, t};
 use aegis_ledger::{AgentId, Method, Outcome, Status};
-use aegis_mailing::{
-    MailAddress, MailLinks, MailPurpose, MailSubscription, MailWarning, QueuedMail,
-};
+use aegis_mailing::{MailAddress, MailLinks, MailPurpose, MailSubscription, MailWarning, QueuedMail};
 use lettre::Message;
 use lettre::address::Envelope;
 use lettre::message::SinglePart;
@@ -36,11 +34,7 @@ pub(super) struct LetterRecipient {
 impl LetterRecipient {
     /// Returns `None` unless the member has confirmed an address.
     pub(super) fn subscribed(member: &AgentId, subscription: MailSubscription) -> Option<Self> {
-        Some(Self {
-            member: member.clone(),
-            address: subscription.confirmed?,
-            language: subscription.language,
-        })
+        Some(Self { member: member.clone(), address: subscription.confirmed?, language: subscription.language })
     }
 }
 
@@ -90,100 +84,58 @@ impl LetterWriter {
         let only_mail = t!("letter-if-you-did");
         let keys = self.cluster.page("keys").unwrap_or_default();
         let (subject, text) = match &mail.purpose {
-            MailPurpose::Invitation { link, .. } => (
-                t!("letter-invitation-subject"),
-                paragraphs([t!("letter-invitation", site, link, confirm), only_mail]),
-            ),
-            MailPurpose::Confirmation { .. } => (
-                t!("letter-confirmation-subject"),
-                paragraphs([t!("letter-confirmation", site, confirm), only_mail]),
-            ),
-            MailPurpose::Warning(MailWarning::KeyRequested) => (
-                t!("letter-key-requested-subject"),
-                t!("letter-key-requested", keys),
-            ),
-            MailPurpose::Warning(MailWarning::KeyAdded) => (
-                t!("letter-key-added-subject"),
-                t!("letter-key-added", site, keys),
-            ),
+            MailPurpose::Invitation { link, .. } => {
+                (t!("letter-invitation-subject"), paragraphs([t!("letter-invitation", site, link, confirm), only_mail]))
+            }
+            MailPurpose::Confirmation { .. } => {
+                (t!("letter-confirmation-subject"), paragraphs([t!("letter-confirmation", site, confirm), only_mail]))
+            }
+            MailPurpose::Warning(MailWarning::KeyRequested) => {
+                (t!("letter-key-requested-subject"), t!("letter-key-requested", keys))
+            }
+            MailPurpose::Warning(MailWarning::KeyAdded) => {
+                (t!("letter-key-added-subject"), t!("letter-key-added", site, keys))
+            }
             MailPurpose::Warning(MailWarning::ErasureOrdered) => (
                 t!("letter-erasure-subject"),
-                t!(
-                    "letter-erasure",
-                    page = self.cluster.page("mail").unwrap_or_default(),
-                    site
-                ),
+                t!("letter-erasure", page = self.cluster.page("mail").unwrap_or_default(), site),
             ),
         };
-        self.letter(
-            to,
-            &site,
-            &subject,
-            &text,
-            format!("{subject} {}", mail.until),
-        )
+        self.letter(to, &site, &subject, &text, format!("{subject} {}", mail.until))
     }
 
     pub(super) fn about_comments(&self, news: &CommentNews, to: &LetterRecipient) -> MemberLetter {
         let page = self.cluster.page(&news.page());
         let link = page.map(|page| t!("letter-read-answer", page));
         let text = paragraphs([Some(news.sentence()), link]);
-        self.letter(
-            to,
-            &plain(&self.cluster.name),
-            &news.heading(),
-            &text,
-            news.occasion(),
-        )
+        self.letter(to, &plain(&self.cluster.name), &news.heading(), &text, news.occasion())
     }
 
-    pub(super) fn about_meeting(
-        &self,
-        meeting: &MeetingAnswer,
-        group: &str,
-        to: &LetterRecipient,
-    ) -> MemberLetter {
+    pub(super) fn about_meeting(&self, meeting: &MeetingAnswer, group: &str, to: &LetterRecipient) -> MemberLetter {
         let (group, title) = (plain(group), short_title(&meeting.title));
         let (before, after) = meeting.agenda_texts();
         let text = |line: &String| Text::verbatim(plain(line));
         let votes = meeting
             .items
             .iter()
-            .filter(|item| {
-                item.is_noticed
-                    && item.amended_motion().is_none()
-                    && item.status != Status::Cancelled
-            })
+            .filter(|item| item.is_noticed && item.amended_motion().is_none() && item.status != Status::Cancelled)
             .map(|item| t!("letter-vote-title", title = plain(&item.title)));
-        let agenda = before
-            .iter()
-            .map(text)
-            .chain(votes)
-            .chain(after.iter().map(text));
-        let agenda = (1..).zip(agenda).map(|(number, line): (u32, _)| {
-            indented("    ", Text::joined([Text::number(number), line], ". "))
-        });
+        let agenda = before.iter().map(text).chain(votes).chain(after.iter().map(text));
+        let agenda = (1..)
+            .zip(agenda)
+            .map(|(number, line): (u32, _)| indented("    ", Text::joined([Text::number(number), line], ". ")));
         let start = local_time(meeting.starts_at.timestamp());
         let facts = [title.to_text(), start, plain(&meeting.place).to_text()];
-        let page = self
-            .cluster
-            .page(&format!("meetings/{}", meeting.meeting_id));
+        let page = self.cluster.page(&format!("meetings/{}", meeting.meeting_id));
         let text = paragraphs([
             t!("letter-you-called-meeting", group),
             lines(facts.map(|fact| indented("    ", fact))),
             lines([t!("letter-agenda")].into_iter().chain(agenda)),
             lines(meeting_rules(&meeting.rules.rules())),
-            page.map(|page| t!("letter-read-proposals-give-proxy", page))
-                .to_text(),
+            page.map(|page| t!("letter-read-proposals-give-proxy", page)).to_text(),
         ]);
         let subject = t!("letter-meeting-title", title);
-        self.letter(
-            to,
-            &group,
-            &subject,
-            &text,
-            format!("{} notice", meeting.meeting_id),
-        )
+        self.letter(to, &group, &subject, &text, format!("{} notice", meeting.meeting_id))
     }
 
     /// `group` is the name of the vote's space.
@@ -193,10 +145,7 @@ impl LetterWriter {
         group: &str,
         to: &LetterRecipient,
     ) -> MemberLetter {
-        let (group, title) = (
-            plain(group),
-            labelled_title(&short_title(&vote.0.title), vote.0.amended_motion()),
-        );
+        let (group, title) = (plain(group), labelled_title(&short_title(&vote.0.title), vote.0.amended_motion()));
         let page = self.cluster.page_of(*vote.0.proposal_id);
         let (subject, news, details, link) = match announcement {
             Announcement::Opened { until, .. } => (
@@ -263,10 +212,7 @@ fn result(vote: &RemindedVote, outcome: Option<Outcome>) -> Text {
         }
         (Some(Outcome::Approved | Outcome::NoConsensus), Some(election)) => {
             // A line never begins with a label, so that no label can pass for another part of the mail.
-            t!(
-                "letter-election-result",
-                sentences = Text::paragraph(election.sentences())
-            )
+            t!("letter-election-result", sentences = Text::paragraph(election.sentences()))
         }
         (Some(outcome), _) => outcome_text(outcome).sentence(),
         (None, _) => t!("letter-voting-over"),
@@ -274,11 +220,7 @@ fn result(vote: &RemindedVote, outcome: Option<Outcome>) -> Text {
 }
 
 impl MemberLetter {
-    pub(super) fn message(
-        &self,
-        mailer: &Mailer,
-        cluster_id: &Digest,
-    ) -> Result<Message, DeliveryError> {
+    pub(super) fn message(&self, mailer: &Mailer, cluster_id: &Digest) -> Result<Message, DeliveryError> {
         let id = Hasher::tagged("aegis/member-mail/1")
             .digest(cluster_id)
             .bytes(self.unsubscribe.as_bytes())
@@ -289,8 +231,7 @@ impl MemberLetter {
         let text = format!("{}\n\n-- \n{footer}\n", self.text);
         let one_click = "List-Unsubscribe=One-Click".to_owned();
         let build = || -> Result<Message, Box<dyn std::error::Error>> {
-            let envelope =
-                Envelope::new(Some(mailer.sender()), vec![self.to.to_string().parse()?])?;
+            let envelope = Envelope::new(Some(mailer.sender()), vec![self.to.to_string().parse()?])?;
             // Whoever types an address can put words into its suffix, so the reader does not see that part.
             let shown: lettre::Address = self.to.without_suffix().to_string().parse()?;
             Ok(mailer
@@ -317,21 +258,12 @@ mod tests {
     fn writer() -> LetterWriter {
         let dir = tempfile::tempdir().unwrap();
         let folder = MailFolder::of_registrar(dir.path());
-        folder
-            .prepare("https://prod.example.org/registrar")
-            .unwrap();
-        LetterWriter {
-            cluster: cluster("prod"),
-            links: folder.links().unwrap(),
-        }
+        folder.prepare("https://prod.example.org/registrar").unwrap();
+        LetterWriter { cluster: cluster("prod"), links: folder.links().unwrap() }
     }
 
     fn ann(language: Language) -> LetterRecipient {
-        LetterRecipient {
-            member: "ann".parse().unwrap(),
-            address: "ann@example.org".parse().unwrap(),
-            language,
-        }
+        LetterRecipient { member: "ann".parse().unwrap(), address: "ann@example.org".parse().unwrap(), language }
     }
 
     fn message(letter: &MemberLetter) -> Message {
@@ -355,11 +287,7 @@ mod tests {
             purpose: MailPurpose::Confirmation { to: to.clone() },
             language: Language::ENGLISH,
         };
-        let recipient = LetterRecipient {
-            member: mail.member.clone(),
-            address: to.clone(),
-            language: mail.language,
-        };
+        let recipient = LetterRecipient { member: mail.member.clone(), address: to.clone(), language: mail.language };
         let letter = writer().queued(&mail, &recipient);
         let message = message(&letter);
         let head = head(&message);
@@ -380,31 +308,21 @@ mod tests {
         let mut vote = closed(Outcome::Approved);
         let [a, b]: [aegis_ledger::OptionId; 2] = ["a", "b"].map(|id| id.parse().unwrap());
         vote.0.core.options = serde_json::from_str(r#"["a", "b"]"#).unwrap();
-        vote.0.core.content =
-            serde_json::from_str(r#"{"alternatives": ["Zoë", "Bo\nBcc"]}"#).unwrap();
+        vote.0.core.content = serde_json::from_str(r#"{"alternatives": ["Zoë", "Bo\nBcc"]}"#).unwrap();
         (vote.0.state.winner, vote.0.state.tied) = (Some(a.clone()), vec![a, b]);
         let tied = "Result: Zoë and Bo\u{fffd}Bcc are tied.";
         let told = result(&vote, Some(Outcome::Approved));
-        assert_eq!(
-            told.to_string(),
-            format!("{tied} By the rule for ties, Zoë wins.")
-        );
+        assert_eq!(told.to_string(), format!("{tied} By the rule for ties, Zoë wins."));
         vote.0.state.winner = None;
         let told = result(&vote, Some(Outcome::NoConsensus));
-        assert_eq!(
-            told.to_string(),
-            format!("{tied} In this vote, a tie decides nothing.")
-        );
+        assert_eq!(told.to_string(), format!("{tied} In this vote, a tie decides nothing."));
     }
 
     #[test]
     fn a_title_stays_text_and_a_result_has_no_count() {
         let mut vote = closed(Outcome::NoQuorum);
         vote.0.core.title = "Roof\r\nBcc: eve@example.org =?utf-8?q?=0A?=".to_owned();
-        let result = Announcement::Result {
-            at: time("2027-01-08T09:00:00Z"),
-            outcome: Outcome::NoQuorum.into(),
-        };
+        let result = Announcement::Result { at: time("2027-01-08T09:00:00Z"), outcome: Outcome::NoQuorum.into() };
 
         let letter = writer().about_vote((&vote, &result), "Süd\n", &ann(Language::ENGLISH));
         assert_eq!(
@@ -431,36 +349,21 @@ mod tests {
         ];
         let about_votes = announcements.map(|it| writer.about_vote((&vote, &it), "prod", &to));
         let purposes = [
-            MailPurpose::Invitation {
-                to: to.address.clone(),
-                link: "https://a.org".to_owned(),
-            },
-            MailPurpose::Confirmation {
-                to: to.address.clone(),
-            },
+            MailPurpose::Invitation { to: to.address.clone(), link: "https://a.org".to_owned() },
+            MailPurpose::Confirmation { to: to.address.clone() },
             MailPurpose::Warning(MailWarning::KeyRequested),
             MailPurpose::Warning(MailWarning::KeyAdded),
             MailPurpose::Warning(MailWarning::ErasureOrdered),
         ];
         let queued = purposes.map(|purpose| {
-            let mail = QueuedMail {
-                member: to.member.clone(),
-                until: 0,
-                purpose,
-                language: to.language,
-            };
+            let mail = QueuedMail { member: to.member.clone(), until: 0, purpose, language: to.language };
             writer.queued(&mail, &to)
         });
         for letter in about_votes.into_iter().chain(queued) {
             let text = format!("{} {}", letter.subject, letter.text).replace("prod", "");
-            let mut words = text
-                .split_whitespace()
-                .filter(|word| !word.starts_with("https:"));
+            let mut words = text.split_whitespace().filter(|word| !word.starts_with("https:"));
             // The name of a time zone has capital letters.
-            assert!(
-                !words.any(|word| word.contains(|char: char| char.is_ascii_lowercase())),
-                "{text}"
-            );
+            assert!(!words.any(|word| word.contains(|char: char| char.is_ascii_lowercase())), "{text}");
         }
     }
 }

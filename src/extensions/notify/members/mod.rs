@@ -88,8 +88,7 @@ impl MemberNotifier {
     /// Sends mail until the process ends.
     pub(crate) async fn run(mut self, client: &Client) -> Result<(), NotifyError> {
         if !self.folder.is_prepared() {
-            let note =
-                "members get no mail yet: no registrar has run in the folder that [members] names";
+            let note = "members get no mail yet: no registrar has run in the folder that [members] names";
             self.post.notes.say(note.to_owned()).await?;
         }
         if self.post.cluster.page("").is_none() {
@@ -182,17 +181,9 @@ impl MemberNotifier {
     }
 
     /// Records the mails that an event calls for. Returns the id of a vote that needs a turn now.
-    async fn handle(
-        &self,
-        client: &Client,
-        event: &FollowedEvent,
-    ) -> Result<Option<String>, NotifyError> {
+    async fn handle(&self, client: &Client, event: &FollowedEvent) -> Result<Option<String>, NotifyError> {
         let (member, warning) = match events::details(event) {
-            Ok(EventDetails::ConsensusReached {
-                proposal_id,
-                outcome,
-                ..
-            }) => {
+            Ok(EventDetails::ConsensusReached { proposal_id, outcome, .. }) => {
                 let id = proposal_id.to_string();
                 self.announcer.record_result(client, &id, &outcome).await?;
                 return Ok(Some(id));
@@ -203,9 +194,7 @@ impl MemberNotifier {
                 return Ok(Some(id));
             }
             Ok(EventDetails::KeyAdded { agent_id, .. }) => (agent_id, MailWarning::KeyAdded),
-            Ok(EventDetails::KeyRequested { agent_id, .. }) => {
-                (agent_id, MailWarning::KeyRequested)
-            }
+            Ok(EventDetails::KeyRequested { agent_id, .. }) => (agent_id, MailWarning::KeyRequested),
             Ok(EventDetails::ErasureOrdered { erasure_id, .. }) => {
                 let order = until_answered(|| client.erasure(*erasure_id)).await?;
                 let order = order.value.erasure;
@@ -215,10 +204,7 @@ impl MemberNotifier {
                 }
             }
             // A report can be due once a decision is final.
-            Ok(EventDetails::ProposalUpdated {
-                proposal_id,
-                status,
-            }) if status != Status::Voting => {
+            Ok(EventDetails::ProposalUpdated { proposal_id, status }) if status != Status::Voting => {
                 let id = proposal_id.to_string();
                 return Ok(self.records.has_vote(&id).then_some(id));
             }
@@ -240,11 +226,7 @@ async fn forward_events(
     loop {
         let event = follower.next().await?;
         let is_ballot = matches!(events::details(&event), Ok(EventDetails::VoteCast { .. }));
-        ballots = if is_ballot {
-            (ballots + 1) % BALLOTS_MAX
-        } else {
-            0
-        };
+        ballots = if is_ballot { (ballots + 1) % BALLOTS_MAX } else { 0 };
         if ballots == 0 && sender.send(event).await.is_err() {
             return Ok(());
         }

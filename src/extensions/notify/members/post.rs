@@ -89,20 +89,14 @@ impl Post {
     }
 
     pub(super) fn writer(&self, folder: &MailFolder) -> Result<LetterWriter, NotifyError> {
-        Ok(LetterWriter {
-            cluster: self.cluster.clone(),
-            links: folder.links()?,
-        })
+        Ok(LetterWriter { cluster: self.cluster.clone(), links: folder.links()? })
     }
 
     /// The counter of today's mails.
     fn count(&mut self, allowance: &Allowance<'_>) -> &mut u32 {
         let day = Timestamp::now().as_second().div_euclid(DAY_S);
         if self.counts.day != day {
-            self.counts = DailyCounts {
-                day,
-                ..DailyCounts::default()
-            };
+            self.counts = DailyCounts { day, ..DailyCounts::default() };
         }
         let counts = &mut self.counts;
         match allowance {
@@ -113,10 +107,7 @@ impl Post {
     }
 
     /// Connects to the server. Returns when to ask again if no mail of this allowance can be sent now.
-    pub(super) async fn delay(
-        &mut self,
-        allowance: &Allowance<'_>,
-    ) -> Result<Option<Timestamp>, NotifyError> {
+    pub(super) async fn delay(&mut self, allowance: &Allowance<'_>) -> Result<Option<Timestamp>, NotifyError> {
         let now = Timestamp::now();
         if *self.count(allowance) >= allowance.mails_a_day() {
             return Ok(Some(now + LIMIT_PAUSE));
@@ -156,19 +147,14 @@ impl Post {
                     && RefusalCause::of(&error) == RefusalCause::Recipient
                     && self.retries.failures(&attempt) + 1 >= REFUSALS_MAX =>
             {
-                self.notes
-                    .say(format!("gave up a mail to {member}: {error}"))
-                    .await?;
+                self.notes.say(format!("gave up a mail to {member}: {error}")).await?;
                 PostResult::GivenUp
             }
             Err(error) => {
                 let count = self.count(allowance);
                 *count = count.saturating_sub(1);
                 self.records.keep_counts(&self.counts)?;
-                return self
-                    .fail(attempt, member, &error)
-                    .await
-                    .map(PostResult::Failed);
+                return self.fail(attempt, member, &error).await.map(PostResult::Failed);
             }
         };
         self.retries.succeed(&attempt);

@@ -13,11 +13,7 @@ use crate::error::NotifyError;
 const WARNING_VALID_S: i64 = 7 * 86_400;
 
 /// Puts a warning into the outbox, if the member gets mail.
-pub(super) fn warn(
-    folder: &MailFolder,
-    member: AgentId,
-    warning: MailWarning,
-) -> Result<(), NotifyError> {
+pub(super) fn warn(folder: &MailFolder, member: AgentId, warning: MailWarning) -> Result<(), NotifyError> {
     let space = folder.space_of(&member);
     if space.limit()? == 0 || space.subscription(&member)?.confirmed.is_none() {
         return Ok(());
@@ -33,11 +29,7 @@ pub(super) fn warn(
 }
 
 /// Takes one turn for a space.
-pub(super) async fn send(
-    folder: &MailFolder,
-    space: &SpaceMail,
-    post: &mut Post,
-) -> Result<(), NotifyError> {
+pub(super) async fn send(folder: &MailFolder, space: &SpaceMail, post: &mut Post) -> Result<(), NotifyError> {
     let (names, limit) = (space.outbox().names()?, space.limit()?);
     let about = space.name().to_owned();
     if names.is_empty() || limit == 0 {
@@ -102,15 +94,9 @@ fn read_sendable(
     }
     let to = match &mail.purpose {
         MailPurpose::Invitation { to, .. } | MailPurpose::Confirmation { to } => {
-            Some(LetterRecipient {
-                member: mail.member.clone(),
-                address: to.clone(),
-                language: mail.language,
-            })
+            Some(LetterRecipient { member: mail.member.clone(), address: to.clone(), language: mail.language })
         }
-        MailPurpose::Warning(_) => {
-            LetterRecipient::subscribed(&mail.member, space.subscription(&mail.member)?)
-        }
+        MailPurpose::Warning(_) => LetterRecipient::subscribed(&mail.member, space.subscription(&mail.member)?),
     };
     Ok(to.map(|to| (mail, to)))
 }
@@ -138,14 +124,7 @@ mod tests {
         let mailer = Arc::new(Mailer::new(&format!("smtp://127.0.0.1:{port}"), &from).unwrap());
         let (notes, _unread) = mpsc::channel(16);
         let records = MemberRecords::open(dir).unwrap();
-        let mut post = Post::new(
-            mailer,
-            cluster("prod"),
-            records,
-            Notes(notes),
-            WatchedTask::default(),
-        )
-        .unwrap();
+        let mut post = Post::new(mailer, cluster("prod"), records, Notes(notes), WatchedTask::default()).unwrap();
         let folder = MailFolder::of_registrar(dir);
         send(&folder, &folder.space(None), &mut post).await.unwrap();
         received.await.unwrap()
@@ -160,9 +139,7 @@ mod tests {
 
     fn enabled(dir: &Path, limit: u32) -> MailFolder {
         let folder = MailFolder::of_registrar(dir);
-        folder
-            .prepare("https://prod.example.org/registrar")
-            .unwrap();
+        folder.prepare("https://prod.example.org/registrar").unwrap();
         folder.space(None).set_limit(limit).unwrap();
         folder
     }
@@ -201,16 +178,11 @@ mod tests {
         }
         assert_eq!(turn(dir.path(), Behaviour::Takes).await.len(), 2);
         let member: AgentId = "ann".parse().unwrap();
-        let subscription = MailSubscription {
-            confirmed: "ann@example.org".parse().ok(),
-            ..MailSubscription::default()
-        };
+        let subscription =
+            MailSubscription { confirmed: "ann@example.org".parse().ok(), ..MailSubscription::default() };
         folder.space(None).save(&member, &subscription).unwrap();
         warn(&folder, member, MailWarning::KeyRequested).unwrap();
-        assert_eq!(
-            turn(dir.path(), Behaviour::Takes).await,
-            ["<ann@example.org>"]
-        );
+        assert_eq!(turn(dir.path(), Behaviour::Takes).await, ["<ann@example.org>"]);
         folder.space(None).set_limit(3).unwrap();
         assert_eq!(turn(dir.path(), Behaviour::Takes).await.len(), 1);
     }
@@ -221,18 +193,12 @@ mod tests {
         let folder = enabled(dir.path(), 2);
         let member: AgentId = "ann".parse().unwrap();
         for language in Language::all().chain([Language::PSEUDO]) {
-            let subscription = MailSubscription {
-                confirmed: "ann@example.org".parse().ok(),
-                language,
-                ..MailSubscription::default()
-            };
+            let subscription =
+                MailSubscription { confirmed: "ann@example.org".parse().ok(), language, ..MailSubscription::default() };
             folder.space(None).save(&member, &subscription).unwrap();
             warn(&folder, member.clone(), MailWarning::KeyAdded).unwrap();
             let lines = session(dir.path(), Behaviour::Takes).await;
-            assert!(
-                lines.contains(&format!("Content-Language: {}", language.tag())),
-                "{lines:#?}"
-            );
+            assert!(lines.contains(&format!("Content-Language: {}", language.tag())), "{lines:#?}");
             for english in ["A new key can vote", "Unsubscribe: https"] {
                 let is_found = lines.iter().any(|line| line.contains(english));
                 assert_eq!(is_found, language == Language::ENGLISH, "{lines:#?}");

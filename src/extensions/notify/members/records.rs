@@ -51,10 +51,7 @@ impl MemberRecords {
     }
 
     pub(super) fn keep_place(&self, place: EventPosition) -> Result<(), StateError> {
-        Ok(secret::replace(
-            &self.0.join("next"),
-            &format!("{place}\n"),
-        )?)
+        Ok(secret::replace(&self.0.join("next"), &format!("{place}\n"))?)
     }
 
     pub(super) fn counts(&self) -> Result<DailyCounts, StateError> {
@@ -76,9 +73,8 @@ impl MemberRecords {
     /// The ids of the votes that have records.
     pub(super) fn votes(&self) -> Result<Vec<String>, StateError> {
         let folder = self.votes_folder();
-        let name = |entry: io::Result<fs::DirEntry>| {
-            entry.map(|entry| entry.file_name().to_string_lossy().into_owned())
-        };
+        let name =
+            |entry: io::Result<fs::DirEntry>| entry.map(|entry| entry.file_name().to_string_lossy().into_owned());
         let names = fs::read_dir(&folder).and_then(|entries| entries.map(name).collect());
         names.map_err(StateError::at(&folder))
     }
@@ -113,8 +109,7 @@ impl MemberRecords {
         let file = options.read(true).append(true).open(&path);
         let mut file = file.map_err(StateError::at(&path))?;
         let mut text = String::new();
-        file.read_to_string(&mut text)
-            .map_err(StateError::at(&path))?;
+        file.read_to_string(&mut text).map_err(StateError::at(&path))?;
         Ok(Journal { path, file, text })
     }
 }

@@ -38,9 +38,7 @@ impl News<'_> {
     /// Returns the id of the vote or the meeting, and the name of the announcement.
     fn names(self) -> (String, String) {
         match self {
-            Self::Vote(vote, announcement) => {
-                (vote.0.proposal_id.to_string(), announcement.name(vote))
-            }
+            Self::Vote(vote, announcement) => (vote.0.proposal_id.to_string(), announcement.name(vote)),
             Self::Meeting(meeting) => (meeting.meeting_id.to_string(), NOTICE.to_owned()),
         }
     }
@@ -67,16 +65,11 @@ impl VoteAnnouncer {
             Err(ClientError::Refused(problem)) if problem.status == 404 => return Ok(None),
             meeting => meeting?.value,
         };
-        if matches!(
-            meeting.status.known(),
-            Some(MeetingStatus::Over | MeetingStatus::CalledOff)
-        ) {
+        if matches!(meeting.status.known(), Some(MeetingStatus::Over | MeetingStatus::CalledOff)) {
             return Ok(None);
         }
         let space = self.folder.space(meeting.space.clone());
-        let again = self
-            .send(client, News::Meeting(&meeting), &space, post)
-            .await?;
+        let again = self.send(client, News::Meeting(&meeting), &space, post).await?;
         Ok(Some(again.min(meeting.ends_at.timestamp())))
     }
 
@@ -124,12 +117,7 @@ impl VoteAnnouncer {
         }
     }
 
-    async fn take_turn(
-        &self,
-        client: &Client,
-        id: &str,
-        post: &mut Post,
-    ) -> Result<Option<Timestamp>, NotifyError> {
+    async fn take_turn(&self, client: &Client, id: &str, post: &mut Post) -> Result<Option<Timestamp>, NotifyError> {
         if let Ok(meeting) = id.parse() {
             return self.call_members(client, meeting, post).await;
         }
@@ -181,9 +169,7 @@ impl VoteAnnouncer {
             return Ok(self.records.has_vote(id).then_some(plan.until));
         }
         let space = self.folder.space(vote.0.space.clone());
-        let again = self
-            .send(client, News::Vote(vote, &announcement), &space, post)
-            .await?;
+        let again = self.send(client, News::Vote(vote, &announcement), &space, post).await?;
         Ok(Some(again.min(plan.until)))
     }
 
@@ -231,9 +217,7 @@ impl VoteAnnouncer {
                 return Ok(at);
             }
             let letter = match news {
-                News::Vote(vote, announcement) => {
-                    writer.about_vote((vote, announcement), &group, &to)
-                }
+                News::Vote(vote, announcement) => writer.about_vote((vote, announcement), &group, &to),
                 News::Meeting(meeting) => writer.about_meeting(meeting, &group, &to),
             };
             journal.add(member)?;
@@ -243,11 +227,7 @@ impl VoteAnnouncer {
             }
         }
         // The other votes that are due get their turns first.
-        Ok(if members.len() > TURN_MAX {
-            Timestamp::now()
-        } else {
-            again
-        })
+        Ok(if members.len() > TURN_MAX { Timestamp::now() } else { again })
     }
 }
 

@@ -82,11 +82,7 @@ impl Invitees {
         for drafts in drafts.chunk_by_mut(|a, b| space_of(a) == space_of(b)) {
             let file = self.file(drafts.first().and_then(space_of).as_ref());
             let mut invitees = read_file(&file)?;
-            for DraftInvitation {
-                invitation,
-                fingerprint,
-            } in drafts
-            {
+            for DraftInvitation { invitation, fingerprint } in drafts {
                 let earlier = invitees.get(&invitation.agent_id);
                 if let Some(until) = earlier.map(|earlier| earlier.until)
                     && until.abs_diff(invitation.exp) < CLOSE_S
@@ -109,10 +105,7 @@ impl Invitees {
     }
 
     /// Deletes what is known about some people.
-    pub(crate) fn forget(
-        &self,
-        is_forgotten: impl Fn(&AgentId, &Invitee) -> bool,
-    ) -> Result<(), StateError> {
+    pub(crate) fn forget(&self, is_forgotten: impl Fn(&AgentId, &Invitee) -> bool) -> Result<(), StateError> {
         let _lock = self.lock()?;
         for (id, invitee) in self.singles()? {
             if is_forgotten(&id, &invitee) {
@@ -193,13 +186,7 @@ mod tests {
     fn draft(id: &str) -> DraftInvitation {
         let (id, name) = (id.parse().unwrap(), "Ann".to_owned());
         let invitation = Invitation::new(Digest::ZERO, id, name, AgentType::Human, Duration::ZERO);
-        DraftInvitation {
-            invitation: Invitation {
-                exp: 1_000,
-                ..invitation
-            },
-            fingerprint: None,
-        }
+        DraftInvitation { invitation: Invitation { exp: 1_000, ..invitation }, fingerprint: None }
     }
 
     #[test]

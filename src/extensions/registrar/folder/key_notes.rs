@@ -29,9 +29,7 @@ impl TryFrom<String> for DeviceName {
         let fits = (1..=NAME_CHARS_MAX).contains(&name.chars().count());
         match fits && !name.contains(char::is_control) {
             true => Ok(Self(name.to_owned())),
-            false => Err(format!(
-                "the name of a device is one line of 1 to {NAME_CHARS_MAX} characters"
-            )),
+            false => Err(format!("the name of a device is one line of 1 to {NAME_CHARS_MAX} characters")),
         }
     }
 }
@@ -51,13 +49,7 @@ pub(crate) struct KeyNote {
 
 impl KeyNote {
     pub(crate) const fn new(agent: AgentId, since: Option<i64>) -> Self {
-        Self {
-            agent,
-            name: None,
-            is_code: false,
-            is_replacement: false,
-            since,
-        }
+        Self { agent, name: None, is_code: false, is_replacement: false, since }
     }
 }
 

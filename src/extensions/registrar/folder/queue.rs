@@ -67,18 +67,11 @@ impl JoinRequest {
     /// The invitation that approves the request of a new agent. Only its key can use it.
     #[must_use]
     pub fn invitation(self, kid: Kid, cluster_id: Digest, id: AgentId) -> Invitation {
-        Invitation {
-            kid: Some(kid),
-            ..Invitation::new(cluster_id, id, self.name, self.r#type, APPROVED_FOR)
-        }
+        Invitation { kid: Some(kid), ..Invitation::new(cluster_id, id, self.name, self.r#type, APPROVED_FOR) }
     }
 
     pub(crate) fn of_device(device: DeviceRequest) -> Self {
-        Self {
-            name: device.agent.to_string(),
-            r#type: AgentType::Human,
-            device: Some(device),
-        }
+        Self { name: device.agent.to_string(), r#type: AgentType::Human, device: Some(device) }
     }
 
     /// Whether this agent has made the request, for another device.
@@ -106,9 +99,9 @@ impl ToText for QueueError {
         match self {
             Self::Full => t!("registrar-request-requests-pending", max = WAITING_MAX),
             Self::Refused => t!("registrar-operator-refused-your"),
-            Self::UnknownRequest(kid) => Text::untranslated(format_args!(
-                "there is no request to join with the key {kid}"
-            )),
+            Self::UnknownRequest(kid) => {
+                Text::untranslated(format_args!("there is no request to join with the key {kid}"))
+            }
             Self::Secret(error) => Text::untranslated(with_causes(error)),
             Self::State(error) => Text::untranslated(with_causes(error)),
         }
@@ -161,8 +154,7 @@ impl JoinQueue {
         if waiting.len() >= WAITING_MAX {
             return Err(QueueError::Full);
         }
-        let text =
-            serde_json::to_string(asking).expect("a request has only members that serialize");
+        let text = serde_json::to_string(asking).expect("a request has only members that serialize");
         Ok(secret::create(&file, &text)?)
     }
 
@@ -211,9 +203,7 @@ impl JoinQueue {
         let replaces = |device: &DeviceRequest| device.replacement.is_some();
         let refused = self.refused(kid)?;
         let refused = refused.filter(|request| !request.device.as_ref().is_some_and(replaces));
-        self.asked(kid)?
-            .or(refused)
-            .ok_or(QueueError::UnknownRequest(*kid))
+        self.asked(kid)?.or(refused).ok_or(QueueError::UnknownRequest(*kid))
     }
 
     /// Answers a request with an invitation, even if it was refused before.
@@ -308,11 +298,7 @@ mod tests {
         let folder = tempfile::tempdir().unwrap();
         let queue = JoinQueue::open(folder.path()).unwrap();
         let kid = SecretKey::from_seed(&[1; 32]).public().kid();
-        let asking = JoinRequest {
-            name: "Ann".to_owned(),
-            r#type: AgentType::Human,
-            device: None,
-        };
+        let asking = JoinRequest { name: "Ann".to_owned(), r#type: AgentType::Human, device: None };
         for _ in 0..2 {
             queue.ask(&kid, &asking).unwrap();
         }
@@ -321,16 +307,9 @@ mod tests {
         assert_eq!(queue.waiting().unwrap(), [(kid, asking.clone())]);
         queue.invite(&kid, "invitation").unwrap();
         assert_eq!(queue.waiting().unwrap(), []);
-        assert_eq!(
-            queue.invitation(&kid).unwrap().as_deref(),
-            Some("invitation")
-        );
+        assert_eq!(queue.invitation(&kid).unwrap().as_deref(), Some("invitation"));
         queue.ask(&kid, &asking).unwrap();
-        assert_eq!(
-            queue.waiting().unwrap(),
-            [],
-            "a request that was answered is still pending"
-        );
+        assert_eq!(queue.waiting().unwrap(), [], "a request that was answered is still pending");
     }
 
     /// A member's request for a key that works from the time 100, as released versions stored it.
@@ -349,10 +328,7 @@ mod tests {
     fn strangers_cannot_fill_the_queue_for_members() {
         let folder = tempfile::tempdir().unwrap();
         let queue = JoinQueue::open(folder.path()).unwrap();
-        let stranger = JoinRequest {
-            device: None,
-            ..device_request()
-        };
+        let stranger = JoinRequest { device: None, ..device_request() };
         queue.ask(&kid_of(0), &stranger).unwrap();
         for number in 1..WAITING_MAX {
             let [first, next] = [0, number].map(|number| queue.file(&kid_of(number), REQUEST));
@@ -389,9 +365,7 @@ mod tests {
         assert!(claims(0));
         queue.forget_claims(SystemTime::UNIX_EPOCH).unwrap();
         assert!(claims(0) && !claims(1));
-        queue
-            .forget_claims(SystemTime::now() + APPROVED_FOR)
-            .unwrap();
+        queue.forget_claims(SystemTime::now() + APPROVED_FOR).unwrap();
         assert!(claims(1));
     }
 
@@ -400,11 +374,7 @@ mod tests {
         let folder = tempfile::tempdir().unwrap();
         let queue = JoinQueue::open(folder.path()).unwrap();
         let kid = SecretKey::from_seed(&[1; 32]).public().kid();
-        let asking = JoinRequest {
-            name: "Ann".to_owned(),
-            r#type: AgentType::Human,
-            device: None,
-        };
+        let asking = JoinRequest { name: "Ann".to_owned(), r#type: AgentType::Human, device: None };
         queue.ask(&kid, &asking).unwrap();
         queue.refuse(&kid).unwrap();
         let again = queue.ask(&kid, &asking).unwrap_err();

@@ -21,19 +21,14 @@ impl RegistrarServer {
     /// Deletes invitees in time, until this future is dropped. A failure is tried again.
     pub(crate) async fn watch_invitees(&self, task: &WatchedTask, note: impl Fn(String)) {
         let mut chore = RegistrarChore::new(task, INTERVAL);
-        let failed = |reason: &str| {
-            note(format!(
-                "cannot delete the names of former invitees: {reason}"
-            ))
-        };
+        let failed = |reason: &str| note(format!("cannot delete the names of former invitees: {reason}"));
         loop {
             chore.end_round(self.forget_invitees().await, failed).await;
         }
     }
 
     async fn forget_invitees(&self) -> Result<(), JoinRefusal> {
-        self.queue
-            .forget_claims(SystemTime::now() - REPLACEMENT_FOR)?;
+        self.queue.forget_claims(SystemTime::now() - REPLACEMENT_FOR)?;
         let erased = ErasedAgents::of(until_answered(|| self.client.erasures(None)).await?);
         let recorded = until_answered(|| self.client.invitations()).await?;
         let revoked = recorded.into_iter().filter(AgentInvitations::is_revoked);
@@ -41,9 +36,7 @@ impl RegistrarServer {
         let invitees = self.queue.invitees();
         // Until its link would have expired, a revoked invitation can be renewed.
         let forgotten = in_background(move || {
-            invitees.forget(|id, invitee| {
-                erased.until(id).is_some() || (revoked.contains(id) && invitee.has_expired())
-            })
+            invitees.forget(|id, invitee| erased.until(id).is_some() || (revoked.contains(id) && invitee.has_expired()))
         });
         Ok(forgotten.await?)
     }

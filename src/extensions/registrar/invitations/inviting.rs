@@ -140,11 +140,7 @@ struct ShownPerson {
 }
 
 fn unreadable(error: impl ToText) -> JoinRefusal {
-    refusal(
-        StatusCode::UNPROCESSABLE_ENTITY,
-        "unreadable_list",
-        error.to_text(),
-    )
+    refusal(StatusCode::UNPROCESSABLE_ENTITY, "unreadable_list", error.to_text())
 }
 
 /// Writes typed people as a list, so they get the same checks as uploaded ones.
@@ -153,11 +149,7 @@ fn as_csv(people: &[TypedPerson]) -> String {
     let rows = people.iter().map(|person| {
         let (name, email) = (quoted(&person.name), person.email.as_deref().map(quoted));
         let weight = person.weight.map(|weight| weight.to_string());
-        format!(
-            "{name},{},{}\n",
-            email.unwrap_or_default(),
-            weight.unwrap_or_default()
-        )
+        format!("{name},{},{}\n", email.unwrap_or_default(), weight.unwrap_or_default())
     });
     format!("name,email,weight\n{}", rows.collect::<String>())
 }
@@ -227,20 +219,12 @@ async fn to_the_end(
 ) -> Result<Json<ListOutcome>, JoinRefusal> {
     match tokio::spawn(work).await {
         Ok(outcome) => outcome.map(Json),
-        Err(error) => Err(refusal(
-            StatusCode::INTERNAL_SERVER_ERROR,
-            "internal",
-            Text::untranslated(error),
-        )),
+        Err(error) => Err(refusal(StatusCode::INTERNAL_SERVER_ERROR, "internal", Text::untranslated(error))),
     }
 }
 
 impl ListRequest {
-    async fn answer(
-        self,
-        registrar: &RegistrarServer,
-        manager: &SpaceManager,
-    ) -> Result<ListOutcome, JoinRefusal> {
+    async fn answer(self, registrar: &RegistrarServer, manager: &SpaceManager) -> Result<ListOutcome, JoinRefusal> {
         let (space, inviter) = (&manager.space, manager.inviter(registrar));
         let _turn = registrar.busy_spaces.enter(&space.id)?;
         let roster = inviter.roster(Some(&space.id)).await?;
@@ -264,18 +248,12 @@ impl ListRequest {
             }
             (true, _) => {
                 let detail = t!("registrar-nobody-invited-correct");
-                return Err(refusal(
-                    StatusCode::UNPROCESSABLE_ENTITY,
-                    "doubtful_rows",
-                    detail,
-                ));
+                return Err(refusal(StatusCode::UNPROCESSABLE_ENTITY, "doubtful_rows", detail));
             }
         };
-        let mut outcome =
-            ListOutcome::new(&plan, &roster, &links, self.is_typed, self.page_language);
+        let mut outcome = ListOutcome::new(&plan, &roster, &links, self.is_typed, self.page_language);
         if self.confirm {
-            let queuings =
-                mail_invitations(registrar, manager, &plan, &links, self.mail_language).await?;
+            let queuings = mail_invitations(registrar, manager, &plan, &links, self.mail_language).await?;
             let is_queued = |queuing: &&Option<_>| **queuing == Some(MailQueuing::Queued);
             outcome.counts.mailed = queuings.iter().filter(is_queued).count();
             for (person, queuing) in outcome.people.iter_mut().zip(queuings) {
@@ -311,10 +289,7 @@ async fn mail_invitations(
 /// Refuses a list whose new people could not all join, or whose names would not fit in the registrar's folder.
 fn check_room(manager: &SpaceManager, roster: &Roster, plan: &ListPlan) -> Result<(), JoinRefusal> {
     let (space, new) = (&manager.space, plan.count(RowStep::Invite));
-    let free = space
-        .quota
-        .members
-        .map(|max| max.saturating_sub(space.members));
+    let free = space.quota.members.map(|max| max.saturating_sub(space.members));
     let free = free.map_or(usize::MAX, |free| free as usize);
     let free = free.saturating_sub(roster.awaited());
     let free = free.min(INVITEES_MAX.saturating_sub(roster.invitees.len()));
@@ -326,23 +301,10 @@ fn check_room(manager: &SpaceManager, roster: &Roster, plan: &ListPlan) -> Resul
 }
 
 fn sentences(understood: &Understood) -> Vec<Text> {
-    let columns = understood
-        .columns
-        .iter()
-        .filter(|column| !column.heading.is_empty());
-    let columns = columns.map(|column| {
-        t!(
-            "registrar-column",
-            heading = column.heading,
-            meaning = column.meaning
-        )
-    });
+    let columns = understood.columns.iter().filter(|column| !column.heading.is_empty());
+    let columns = columns.map(|column| t!("registrar-column", heading = column.heading, meaning = column.meaning));
     let format = t!("registrar-file", format = understood.format);
-    [format]
-        .into_iter()
-        .chain(columns)
-        .chain(understood.notes.clone())
-        .collect()
+    [format].into_iter().chain(columns).chain(understood.notes.clone()).collect()
 }
 
 impl ListOutcome {
@@ -355,12 +317,7 @@ impl ListOutcome {
     ) -> Self {
         // Typed people have no row of headings.
         let line = |line: u64| line.saturating_sub(is_typed.into());
-        let count = |state| {
-            plan.rows
-                .iter()
-                .filter(|row| RowState::of(row, roster) == state)
-                .count()
-        };
+        let count = |state| plan.rows.iter().filter(|row| RowState::of(row, roster) == state).count();
         let problems = plan.refused.iter().take(PROBLEMS_SHOWN_MAX);
         let people = plan.rows.iter().take(PEOPLE_SHOWN_MAX).enumerate();
         let people = people.map(|(place, row)| {
@@ -381,20 +338,9 @@ impl ListOutcome {
             true => Vec::new(),
             false => sentences(&plan.understood),
         };
-        let problems = problems.map(|row| {
-            t!(
-                "registrar-problem-in-line",
-                line = line(row.line),
-                reason = row.reason
-            )
-        });
+        let problems = problems.map(|row| t!("registrar-problem-in-line", line = line(row.line), reason = row.reason));
         let problems: Vec<_> = problems.collect();
-        let translated = |texts: &[Text]| {
-            texts
-                .iter()
-                .map(|text| text.in_language(language))
-                .collect()
-        };
+        let translated = |texts: &[Text]| texts.iter().map(|text| text.in_language(language)).collect();
         Self {
             understood_messages: translated(&understood),
             understood,

@@ -65,19 +65,11 @@ impl SpaceManager {
         let space = registrar.space_of(&agent.agent_id).await?;
         let space = space.ok_or_else(|| forbidden(t!("registrar-only-operator-invites")))?;
         let client = registrar.client.in_space(&space.space);
-        Ok(Self {
-            agent,
-            space,
-            client,
-        })
+        Ok(Self { agent, space, client })
     }
 
     pub(crate) fn inviter<'a>(&'a self, registrar: &'a RegistrarServer) -> Inviter<'a> {
-        Inviter {
-            client: &self.client,
-            asker: Some(&self.agent.agent_id),
-            ..registrar.inviter()
-        }
+        Inviter { client: &self.client, asker: Some(&self.agent.agent_id), ..registrar.inviter() }
     }
 
     fn check_is_here(&self, id: &AgentId) -> Result<(), JoinRefusal> {
@@ -150,10 +142,7 @@ pub(crate) async fn list(
     });
     let mut invitations: Vec<_> = invitations.collect();
     invitations.sort_by_cached_key(|latest| latest.name.as_deref().map(str::to_lowercase));
-    Ok(Json(InviteePage {
-        invitations,
-        next_cursor: page.next_cursor,
-    }))
+    Ok(Json(InviteePage { invitations, next_cursor: page.next_cursor }))
 }
 
 /// A request or an answer that is about one person.
@@ -181,10 +170,7 @@ pub(crate) async fn renew(
         return Err(conflict(t!("registrar-person-joined-already")));
     }
     let inviter = manager.inviter(&registrar);
-    let invitee = inviter
-        .invitees(Some(&manager.space.id))
-        .await?
-        .remove(&agent_id);
+    let invitee = inviter.invitees(Some(&manager.space.id)).await?.remove(&agent_id);
     let invitee = invitee.filter(|invitee| invitee.r#type == AgentType::Human);
     let invitee = invitee.ok_or_else(|| conflict(t!("registrar-only-whoever-made")))?;
     let (cluster_id, id) = (registrar.cluster_id, agent_id.clone());
@@ -237,9 +223,6 @@ pub(crate) async fn replace_key(
     if registered.into_agent().kids().count() >= KEYS_MAX {
         return Err(conflict(t!("registrar-member-key-keys", max = KEYS_MAX)));
     }
-    let link = manager
-        .inviter(&registrar)
-        .invite(invitation, Role::Member)
-        .await?;
+    let link = manager.inviter(&registrar).invite(invitation, Role::Member).await?;
     Ok(Json(NewLink { agent_id, link }))
 }

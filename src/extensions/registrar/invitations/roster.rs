@@ -36,11 +36,7 @@ impl Roster {
             fingerprint: invitee.fingerprint,
             state: KnownState::Invited,
         });
-        self.agents
-            .iter()
-            .map(KnownPerson::from)
-            .chain(invited)
-            .collect()
+        self.agents.iter().map(KnownPerson::from).chain(invited).collect()
     }
 
     /// Whether a row keeps the invitation that it has. A new one would end a link that may have been sent.
@@ -49,10 +45,7 @@ impl Roster {
             return false;
         };
         self.latest.get(id).is_some_and(|latest| {
-            let has_weight = row
-                .person
-                .weight
-                .is_none_or(|weight| weight == latest.weight);
+            let has_weight = row.person.weight.is_none_or(|weight| weight == latest.weight);
             // A list gives no roles, so it must not replace an invitation with one.
             latest.role != Role::Member || (has_weight && self.works(latest))
         })
@@ -66,9 +59,7 @@ impl Roster {
     /// The number of people who can still join with their invitations.
     pub(crate) fn awaited(&self) -> usize {
         let latest = self.latest.values();
-        latest
-            .filter(|latest| latest.purpose == InvitationPurpose::Join && self.works(latest))
-            .count()
+        latest.filter(|latest| latest.purpose == InvitationPurpose::Join && self.works(latest)).count()
     }
 }
 
@@ -83,10 +74,7 @@ fn new_id(space: Option<&SpaceId>) -> Result<AgentId, getrandom::Error> {
 }
 
 impl Inviter<'_> {
-    pub(crate) async fn invitees(
-        &self,
-        space: Option<&SpaceId>,
-    ) -> Result<BTreeMap<AgentId, Invitee>, InviteError> {
+    pub(crate) async fn invitees(&self, space: Option<&SpaceId>) -> Result<BTreeMap<AgentId, Invitee>, InviteError> {
         let (invitees, space) = (self.queue.invitees(), space.cloned());
         Ok(in_background(move || invitees.of_space(space.as_ref())).await?)
     }
@@ -108,12 +96,7 @@ impl Inviter<'_> {
 
     /// Signs an open invitation again, which gives the same link. An owner or a manager gets only the links for which
     /// they have asked, since members are told who has invited whom.
-    pub(crate) fn open_link(
-        &self,
-        id: &AgentId,
-        invitee: &Invitee,
-        entry: &InvitationEntry,
-    ) -> Option<String> {
+    pub(crate) fn open_link(&self, id: &AgentId, invitee: &Invitee, entry: &InvitationEntry) -> Option<String> {
         let is_own = self.asker.is_none() || self.asker == entry.asked_by.as_ref();
         if !is_own || entry.state != InvitationState::Open {
             return None;
@@ -176,20 +159,11 @@ impl Inviter<'_> {
         let earlier = roster.latest.get(&id).map(|latest| latest.weight);
         let mut invitation = Invitation {
             weight: row.person.weight.or(earlier).unwrap_or(1),
-            ..Invitation::new(
-                self.cluster_id,
-                id,
-                row.person.name.clone(),
-                r#type,
-                lasting,
-            )
+            ..Invitation::new(self.cluster_id, id, row.person.name.clone(), r#type, lasting)
         };
         if row.step == RowStep::AddKey {
             invitation = invitation.for_present_keys(self.client).await?;
         }
-        Ok(DraftInvitation {
-            invitation,
-            fingerprint: Some(row.person.fingerprint()),
-        })
+        Ok(DraftInvitation { invitation, fingerprint: Some(row.person.fingerprint()) })
     }
 }

@@ -136,17 +136,14 @@ async fn add_code(
 ) -> Result<Json<KeyHolder>, JoinRefusal> {
     let CodeRequest { proof } = head.read_json(body).await?;
     let (member, agent) = (&head.member, head.member.agent_id.clone());
-    let is_first = member.more_kids.is_empty()
-        && member.retired_kids.is_empty()
-        && registrar.waiting_keys(member)?.is_empty();
+    let is_first =
+        member.more_kids.is_empty() && member.retired_kids.is_empty() && registrar.waiting_keys(member)?.is_empty();
     let has_just_joined = now() - member.registered_at.timestamp().as_second() < JOINING_SECONDS;
     let wait = match is_first && has_just_joined {
         true => Duration::ZERO,
         false => WAIT,
     };
-    let kid = registrar
-        .queue_key(member, head.signer, proof, wait)
-        .await?;
+    let kid = registrar.queue_key(member, head.signer, proof, wait).await?;
     let notes = registrar.queue.key_notes();
     if notes.read(&kid)?.is_none() {
         let mut note = KeyNote::new(agent.clone(), Some(now()));
@@ -163,10 +160,7 @@ async fn holder(
 ) -> Result<Json<KeyHolder>, JoinRefusal> {
     let statement = DeviceStatement::read(&body.statement, &registrar)?;
     let HolderQuestion { sub, name } = statement.content;
-    let (kid, notes) = (
-        statement.jwk.public_key().kid(),
-        registrar.queue.key_notes(),
-    );
+    let (kid, notes) = (statement.jwk.public_key().kid(), registrar.queue.key_notes());
     let agent = notes.read(&kid)?.map(|note| note.agent).or(sub);
     let holder = registrar.find_holder(&kid, agent).await?;
     // If the key was registered just now, that has changed its note.
@@ -200,13 +194,8 @@ impl RegistrarServer {
     }
 
     /// Finds the member for whom a key waits, or confirms that it is a key of `agent`.
-    async fn find_holder(
-        &self,
-        kid: &Kid,
-        mut agent: Option<AgentId>,
-    ) -> Result<KeyHolder, JoinRefusal> {
-        let waiting =
-            || Ok::<_, JoinRefusal>(self.queue.asked(kid)?.and_then(|asked| asked.device));
+    async fn find_holder(&self, kid: &Kid, mut agent: Option<AgentId>) -> Result<KeyHolder, JoinRefusal> {
+        let waiting = || Ok::<_, JoinRefusal>(self.queue.asked(kid)?.and_then(|asked| asked.device));
         if let Some(device) = waiting()? {
             self.advance_key(kid).await?;
             agent = Some(device.agent);
@@ -220,9 +209,7 @@ impl RegistrarServer {
         }
         let agent = agent.ok_or_else(unknown_key)?;
         match self.registered(&agent).await? {
-            Some(member) if member.has(kid) && !member.is_gone() => {
-                Ok(KeyHolder { agent, from: None })
-            }
+            Some(member) if member.has(kid) && !member.is_gone() => Ok(KeyHolder { agent, from: None }),
             _ => Err(unknown_key()),
         }
     }
@@ -240,9 +227,7 @@ impl RegistrarServer {
         }
         let waiting = self.queue.waiting()?.into_iter().map(|(kid, _)| kid);
         let agents = self.client.agents().await?;
-        let members = agents
-            .iter()
-            .filter(|agent| !agent.status.known().is_some_and(Standing::is_final));
+        let members = agents.iter().filter(|agent| !agent.status.known().is_some_and(Standing::is_final));
         let kept: BTreeSet<Kid> = waiting.chain(members.flat_map(Agent::kids)).collect();
         for kid in noted.iter().filter(|kid| !kept.contains(kid)) {
             let Some(note) = notes.read(kid)? else {

@@ -58,11 +58,7 @@ impl QrDrawing {
 pub(crate) async fn draw(request: Signed<QrRequest>) -> Result<Json<QrDrawing>, JoinRefusal> {
     QrDrawing::of(&request.body.link).map(Json).ok_or_else(|| {
         let detail = format!("the link has more than {LINK_BYTES_MAX} bytes");
-        refusal(
-            StatusCode::BAD_REQUEST,
-            "invalid_body",
-            Text::untranslated(detail),
-        )
+        refusal(StatusCode::BAD_REQUEST, "invalid_body", Text::untranslated(detail))
     })
 }
 

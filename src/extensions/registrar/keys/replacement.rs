@@ -39,13 +39,8 @@ impl RegistrarServer {
         if earlier.is_some_and(|earlier| earlier.digest != link.digest) {
             self.queue.clear(&kid)?;
         }
-        let device = DeviceRequest {
-            agent,
-            from: Invitation::until(WAIT),
-            proof,
-            added_by: None,
-            replacement: Some(link),
-        };
+        let device =
+            DeviceRequest { agent, from: Invitation::until(WAIT), proof, added_by: None, replacement: Some(link) };
         let from = device.from;
         self.queue.ask(&kid, &JoinRequest::of_device(device))?;
         // The key may have been waiting already.
@@ -54,11 +49,7 @@ impl RegistrarServer {
     }
 
     /// Refuses a waiting key whose replacement link has ended. Returns true if it did.
-    pub(crate) async fn refuse_if_ended(
-        &self,
-        kid: &Kid,
-        device: &DeviceRequest,
-    ) -> Result<bool, JoinRefusal> {
+    pub(crate) async fn refuse_if_ended(&self, kid: &Kid, device: &DeviceRequest) -> Result<bool, JoinRefusal> {
         let Some(link) = &device.replacement else {
             return Ok(false);
         };

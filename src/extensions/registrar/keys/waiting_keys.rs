@@ -51,11 +51,8 @@ impl RegistrarServer {
     pub(crate) fn waiting_keys(&self, member: &Agent) -> Result<Vec<WaitingKey>, JoinRefusal> {
         let waiting = self.queue.waiting()?.into_iter();
         let keys = waiting.filter_map(|(kid, request)| {
-            let waits =
-                request.is_device_of(&member.agent_id) && member.kids().all(|own| own != kid);
-            let device = request
-                .device
-                .filter(|it| waits && is_backed_by(member, it));
+            let waits = request.is_device_of(&member.agent_id) && member.kids().all(|own| own != kid);
+            let device = request.device.filter(|it| waits && is_backed_by(member, it));
             let from = device?.from;
             Some(WaitingKey { kid, from })
         });
@@ -109,10 +106,7 @@ impl RegistrarServer {
     }
 
     /// Checks the proof for another key of a member, and returns what the registrar has to attest.
-    async fn accept_device(
-        &self,
-        device: &DeviceRequest,
-    ) -> Result<(Invitation, RegistrationClaims), JoinRefusal> {
+    async fn accept_device(&self, device: &DeviceRequest) -> Result<(Invitation, RegistrationClaims), JoinRefusal> {
         let registered = self.registered(&device.agent).await?;
         let registered = registered.filter(|agent| !agent.is_gone());
         let registered = registered.ok_or_else(|| not_signed(t!("registrar-member-removed")))?;
@@ -120,10 +114,7 @@ impl RegistrarServer {
         if !is_backed_by(&registered.into_agent(), device) {
             return Err(key_refused());
         }
-        let (text, now) = (
-            invitation.sign(&self.key),
-            Invitation::until(Duration::ZERO),
-        );
+        let (text, now) = (invitation.sign(&self.key), Invitation::until(Duration::ZERO));
         let accepted = Invitation::accept(&text, &device.proof, &self.key, self.cluster_id, now);
         Ok(accepted?)
     }
@@ -165,29 +156,19 @@ impl RegistrarServer {
     }
 
     /// Registers waiting keys in time and forgets ended ones, until this future is dropped. A failure is tried again.
-    pub(crate) async fn watch_devices(
-        &self,
-        keys: &WatchedTask,
-        deletion: &WatchedTask,
-        note: impl Fn(String),
-    ) {
+    pub(crate) async fn watch_devices(&self, keys: &WatchedTask, deletion: &WatchedTask, note: impl Fn(String)) {
         let checking = async {
             let mut chore = RegistrarChore::new(keys, CHECK_PAUSE);
             let failed = |reason: &str| note(format!("cannot add all waiting keys: {reason}"));
             loop {
-                chore
-                    .end_round(self.advance_keys(&note).await, failed)
-                    .await;
+                chore.end_round(self.advance_keys(&note).await, failed).await;
             }
         };
         let tidying = async {
             let mut chore = RegistrarChore::new(deletion, TIDY_PAUSE);
-            let failed =
-                |reason: &str| note(format!("cannot delete the names of old devices: {reason}"));
+            let failed = |reason: &str| note(format!("cannot delete the names of old devices: {reason}"));
             loop {
-                chore
-                    .end_round(self.forget_ended_keys().await, failed)
-                    .await;
+                chore.end_round(self.forget_ended_keys().await, failed).await;
             }
         };
         tokio::join!(checking, tidying);

@@ -50,10 +50,7 @@ impl ListColumn {
 
 impl Meaning {
     pub(super) const fn is_name(self) -> bool {
-        matches!(
-            self,
-            Self::Name | Self::FirstName | Self::MiddleName | Self::LastName
-        )
+        matches!(self, Self::Name | Self::FirstName | Self::MiddleName | Self::LastName)
     }
 }
 
@@ -81,17 +78,10 @@ pub(super) fn of(headings: &[ColumnHeading], line: u64) -> Result<Vec<ListColumn
         HeadingKind::LastName => (at, Meaning::LastName),
         _ => (at, Meaning::Name),
     }));
-    for (kind, meaning) in [
-        (HeadingKind::Mail, Meaning::Mail),
-        (HeadingKind::Id, Meaning::Id),
-        (HeadingKind::Weight, Meaning::Weight),
-    ] {
-        used.extend(
-            headings
-                .iter()
-                .position(|it| it.kind == Some(kind))
-                .map(|at| (at, meaning)),
-        );
+    for (kind, meaning) in
+        [(HeadingKind::Mail, Meaning::Mail), (HeadingKind::Id, Meaning::Id), (HeadingKind::Weight, Meaning::Weight)]
+    {
+        used.extend(headings.iter().position(|it| it.kind == Some(kind)).map(|at| (at, meaning)));
     }
     let mut meanings = vec![Meaning::Other; headings.len()];
     for (at, meaning) in used {
@@ -108,18 +98,13 @@ pub(super) fn of(headings: &[ColumnHeading], line: u64) -> Result<Vec<ListColumn
         meaning,
         at,
         kind: heading.kind,
-        is_kept: !matches!(meaning, Meaning::Name | Meaning::Id)
-            && heading.kind != Some(HeadingKind::Link),
+        is_kept: !matches!(meaning, Meaning::Name | Meaning::Id) && heading.kind != Some(HeadingKind::Link),
     });
     Ok(columns.collect())
 }
 
 /// Returns the cells with this meaning that are not empty.
-pub(super) fn cells<'r>(
-    row: &'r SheetRow,
-    columns: &[ListColumn],
-    meaning: Meaning,
-) -> impl Iterator<Item = &'r str> {
+pub(super) fn cells<'r>(row: &'r SheetRow, columns: &[ListColumn], meaning: Meaning) -> impl Iterator<Item = &'r str> {
     let columns = columns.iter().filter(move |it| it.meaning == meaning);
     let cells = columns.map(|column| row.cell(column.at));
     cells.filter(|cell| !cell.is_empty())

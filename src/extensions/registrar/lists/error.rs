@@ -74,10 +74,7 @@ fn unreadable_file(error: &SheetError) -> Text {
             t!("registrar-row-longer-than", size = bytes_max >> 20)
         }
         SheetFault::RowTooWide { .. } => {
-            return UnreadableList::TooManyColumns {
-                line: error.line.unwrap_or(1),
-            }
-            .to_text();
+            return UnreadableList::TooManyColumns { line: error.line.unwrap_or(1) }.to_text();
         }
         SheetFault::DamagedWorkbook { .. } => t!("registrar-workbook-damaged-open"),
         SheetFault::Undecodable { encoding } => t!("registrar-text-not-valid", encoding),

@@ -1,8 +1,6 @@
 //! Finds the headings of a list below its titles, or the column with the names if there are no headings.
 
-use aegis_spreadsheets::{
-    ColumnHeading, DecodedFile, FileOrigin, HeadingKind, Sheet, SheetRow, name_columns, words,
-};
+use aegis_spreadsheets::{ColumnHeading, DecodedFile, FileOrigin, HeadingKind, Sheet, SheetRow, name_columns, words};
 
 use super::columns::{self, ListColumn, Meaning};
 use super::error::{COLUMNS_MAX, UnreadableList};
@@ -66,13 +64,7 @@ impl<'t> ListLayout<'t> {
         prefer_filled(&mut headings, &head[rows.end..]);
         let columns = columns::of(&headings, head[rows.start].line())?;
         let used = columns.iter().filter(|it| it.meaning != Meaning::Other);
-        Ok(Self {
-            sheet,
-            used: used.cloned().collect(),
-            columns,
-            head,
-            heading_rows: rows,
-        })
+        Ok(Self { sheet, used: used.cloned().collect(), columns, head, heading_rows: rows })
     }
 
     pub(super) fn headings(&self) -> &[SheetRow] {
@@ -94,10 +86,7 @@ fn prefer_filled(headings: &mut [ColumnHeading], rows: &[SheetRow]) {
     let has_names = name_columns(&filled).is_some();
     let has_mail = filled.iter().any(|it| it.kind == Some(HeadingKind::Mail));
     for (heading, filled) in headings.iter_mut().zip(filled) {
-        if heading
-            .kind
-            .is_some_and(|it| (has_names && it.is_name()) || (has_mail && it == HeadingKind::Mail))
-        {
+        if heading.kind.is_some_and(|it| (has_names && it.is_name()) || (has_mail && it == HeadingKind::Mail)) {
             heading.kind = filled.kind;
         }
     }
@@ -143,9 +132,7 @@ fn best_headings(head: &[SheetRow]) -> Option<HeadingRows> {
             candidates.push(HeadingRows { rows, headings });
         }
         let is_alone = head[at].filled() == 1;
-        let is_title = is_alone
-            && score(upper) == 1
-            && next.is_some_and(|next| next.cells().skip(1).any(is_data));
+        let is_title = is_alone && score(upper) == 1 && next.is_some_and(|next| next.cells().skip(1).any(is_data));
         let is_person = has_address(&head[at]) || (is_alone && at > SHORT_TITLE_ROWS);
         if !is_person && !is_title {
             let (rows, headings) = (at..at + 1, upper.clone());
@@ -185,10 +172,7 @@ fn score(headings: &[ColumnHeading]) -> usize {
     let points = filled.enumerate().map(|(at, heading)| match heading.kind {
         // After a name, "Member" is more likely a role.
         Some(HeadingKind::Person) => usize::from(at == 0),
-        None
-        | Some(
-            HeadingKind::Shares | HeadingKind::Link | HeadingKind::Account | HeadingKind::Token,
-        ) => 0,
+        None | Some(HeadingKind::Shares | HeadingKind::Link | HeadingKind::Account | HeadingKind::Token) => 0,
         Some(kind) if kind.is_name() => 3,
         Some(_) => 2,
     });
@@ -205,10 +189,7 @@ fn merged(upper: &[ColumnHeading], lower: &[ColumnHeading]) -> Option<Vec<Column
     let (none, mut adds_kind) = (ColumnHeading::default(), false);
     let mut headings = Vec::new();
     for at in 0..upper.len().max(lower.len()) {
-        let (above, below) = (
-            upper.get(at).unwrap_or(&none),
-            lower.get(at).unwrap_or(&none),
-        );
+        let (above, below) = (upper.get(at).unwrap_or(&none), lower.get(at).unwrap_or(&none));
         if below.text.is_empty() {
             headings.push(above.clone());
             continue;
@@ -224,8 +205,7 @@ fn merged(upper: &[ColumnHeading], lower: &[ColumnHeading]) -> Option<Vec<Column
         if kind.is_none() && !is_remark && above.kind.is_some_and(HeadingKind::is_name) {
             return None;
         }
-        adds_kind |=
-            kind.is_some_and(|kind| !matches!(kind, HeadingKind::Person | HeadingKind::Account));
+        adds_kind |= kind.is_some_and(|kind| !matches!(kind, HeadingKind::Person | HeadingKind::Account));
         let text = match joined_kind {
             Some(_) => joined,
             None => below.text.clone(),
@@ -244,9 +224,7 @@ fn has_address(row: &SheetRow) -> bool {
 /// have none, or a space follows each, which programs do not write after a separator.
 fn has_commas_within_names(text: &str, sheet: Sheet<'_>, head: &[SheetRow]) -> bool {
     let lines = text.lines().filter(|line| !line.trim().is_empty());
-    let mut after_commas = lines
-        .take(HEAD_ROWS)
-        .flat_map(|line| line.split(',').skip(1));
+    let mut after_commas = lines.take(HEAD_ROWS).flat_map(|line| line.split(',').skip(1));
     let later_cells = || head.iter().flat_map(|row| row.cells().skip(1));
     let are_rare = 2 * head.iter().filter(|row| row.width() > 1).count() <= head.len()
         && !later_cells().any(|cell| cell.contains('@'));
@@ -259,9 +237,7 @@ fn by_content(head: &[SheetRow]) -> Result<HeadingRows, UnreadableList> {
     let width = head.iter().map(SheetRow::width).max().unwrap_or_default();
     let cells = |at| head.iter().map(move |row| row.cell(at));
     let filled = |at| cells(at).filter(|cell| !cell.is_empty());
-    let mostly = |at, holds: fn(&str) -> bool| {
-        2 * filled(at).filter(|cell| holds(cell)).count() > filled(at).count()
-    };
+    let mostly = |at, holds: fn(&str) -> bool| 2 * filled(at).filter(|cell| holds(cell)).count() > filled(at).count();
     let mut used = (0..width).filter(|at| filled(*at).next().is_some());
     let name = used.next().ok_or(UnreadableList::Empty)?;
     let others: Vec<_> = used.collect();
@@ -272,12 +248,9 @@ fn by_content(head: &[SheetRow]) -> Result<HeadingRows, UnreadableList> {
         let is_odd = !top.is_empty() || head[0].width() == 1;
         is_odd && !is_data(top) && below.clone().next().is_some() && below.all(is_data)
     });
-    let are_names = mostly(name, |cell| {
-        cell.contains(char::is_alphabetic) && !cell.contains('@')
-    });
+    let are_names = mostly(name, |cell| cell.contains(char::is_alphabetic) && !cell.contains('@'));
     // Beside a single word, another word may be the rest of the name.
-    let are_whole =
-        mostly(name, |cell| cell.contains(' ')) || others.iter().all(|at| mostly(*at, is_data));
+    let are_whole = mostly(name, |cell| cell.contains(' ')) || others.iter().all(|at| mostly(*at, is_data));
     if !others.is_empty() && (has_other_headings || !are_names || !are_whole) {
         let line = head[0].line();
         return Err(UnreadableList::NoNameColumn { line });

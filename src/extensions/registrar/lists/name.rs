@@ -40,11 +40,7 @@ pub(super) fn is_partial(row: &SheetRow, used: &[ListColumn]) -> bool {
     has(Meaning::FirstName) != has(Meaning::LastName)
 }
 
-fn parts<'r>(
-    row: &'r SheetRow,
-    used: &[ListColumn],
-    meaning: Meaning,
-) -> impl Iterator<Item = &'r str> {
+fn parts<'r>(row: &'r SheetRow, used: &[ListColumn], meaning: Meaning) -> impl Iterator<Item = &'r str> {
     cells(row, used, meaning).filter(|cell| !is_placeholder(cell))
 }
 
@@ -73,9 +69,7 @@ pub(super) fn check(name: &str, is_encoding_guessed: bool) -> Result<(), RowFaul
 /// Whether a text stands for a missing name: nothing, a dash, or a spreadsheet's error like `#REF!`.
 fn is_placeholder(name: &str) -> bool {
     let is_punctuation = |char: char| char.is_ascii_punctuation() || " –—".contains(char);
-    name.chars().all(is_punctuation)
-        || (name.starts_with('#') && name.ends_with('!'))
-        || PLACEHOLDERS.contains(&name)
+    name.chars().all(is_punctuation) || (name.starts_with('#') && name.ends_with('!')) || PLACEHOLDERS.contains(&name)
 }
 
 /// Whether an earlier program has damaged a name. Excel saves `?` for letters that its encoding lacks, and `Ã¼` for `ü`
@@ -85,10 +79,7 @@ fn is_garbled(name: &str) -> bool {
     let mut pairs = name.chars().zip(name.chars().skip(1));
     name.contains(is_lost)
         || pairs.any(|pair| {
-            matches!(
-                pair,
-                ('Â'..='Å' | 'Ð' | 'Ñ', '\u{a1}'..='\u{bf}') | ('Ã', 'Ÿ' | '–' | 'œ' | '„' | '‰')
-            )
+            matches!(pair, ('Â'..='Å' | 'Ð' | 'Ñ', '\u{a1}'..='\u{bf}') | ('Ã', 'Ÿ' | '–' | 'œ' | '„' | '‰'))
         })
 }
 
@@ -112,10 +103,7 @@ fn is_misdecoded(name: &str) -> bool {
 
 /// Whether a text is a remark, like `# Members`, `Board:` or `Exported 2026-01-02`.
 pub(super) fn is_note(text: &str) -> bool {
-    text.starts_with(['#', '(', '*'])
-        || text.ends_with(':')
-        || text.contains(": ")
-        || text.split(' ').any(is_date)
+    text.starts_with(['#', '(', '*']) || text.ends_with(':') || text.contains(": ") || text.split(' ').any(is_date)
 }
 
 fn is_date(word: &str) -> bool {

@@ -45,11 +45,7 @@ pub struct RowFingerprint {
 }
 
 impl ListedPerson {
-    pub(super) fn read(
-        row: &SheetRow,
-        layout: &ListLayout<'_>,
-        is_encoding_guessed: bool,
-    ) -> Result<Self, RowFault> {
+    pub(super) fn read(row: &SheetRow, layout: &ListLayout<'_>, is_encoding_guessed: bool) -> Result<Self, RowFault> {
         let (columns, used) = (&layout.columns, &layout.used);
         if used.iter().any(|it| row.cell(it.at).len() > CELL_BYTES_MAX) {
             return Err(RowFault::LongCell);
@@ -70,9 +66,7 @@ impl ListedPerson {
         }
         let id = cell(Meaning::Id).map(id).transpose()?;
         name::check(name, is_encoding_guessed)?;
-        let account = columns
-            .iter()
-            .find(|it| it.kind == Some(HeadingKind::Account));
+        let account = columns.iter().find(|it| it.kind == Some(HeadingKind::Account));
         let account = account.map(|it| row.cell(it.at));
         let account = account.filter(|cell| cell.contains(char::is_alphanumeric));
         let mut cells = String::new();
@@ -127,9 +121,7 @@ fn remark_in<'r>(row: &'r SheetRow, used: &[ListColumn], name: &'r str) -> Optio
     let is_sum = is_total(name) && !id.is_some_and(|id| id.contains(char::is_alphabetic));
     let is_heading = |cell| HeadingKind::of(cell).is_some_and(HeadingKind::is_name);
     let is_remark = || {
-        is_note(name)
-            || parts().all(|column| is_heading(row.cell(column.at)))
-            || (is_title(name) && row.filled() == 1)
+        is_note(name) || parts().all(|column| is_heading(row.cell(column.at))) || (is_title(name) && row.filled() == 1)
     };
     let remark = (is_sum || (id.is_none() && is_remark())).then_some(name);
     label.filter(|label| is_total(label)).or(remark)
@@ -140,9 +132,7 @@ fn remark_in<'r>(row: &'r SheetRow, used: &[ListColumn], name: &'r str) -> Optio
 fn check_is_aligned(row: &SheetRow, layout: &ListLayout<'_>, name: &str) -> Result<(), RowFault> {
     let mail = layout.used.iter().find(|it| it.meaning == Meaning::Mail);
     let next = mail.and_then(|mail| layout.columns.get(mail.at + 1));
-    let has_moved = |next: &ListColumn| {
-        next.kind != Some(HeadingKind::Mail) && address(row.cell(next.at)).is_some()
-    };
+    let has_moved = |next: &ListColumn| next.kind != Some(HeadingKind::Mail) && address(row.cell(next.at)).is_some();
     match name.contains('@') || next.is_some_and(has_moved) {
         true => Err(RowFault::Misaligned),
         false => Ok(()),

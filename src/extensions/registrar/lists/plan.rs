@@ -140,11 +140,9 @@ impl MemberList {
         let mut rows = Vec::new();
         for (person, found) in self.people.into_iter().zip(matches) {
             let is_weighted = person.weight.is_some_and(|weight| weight != 1);
-            let found = found.and_then(|(step, id)| {
-                match is_weighted && !rules.allows_weights && step.has_link() {
-                    true => Err(RowFault::WeightNotAllowed),
-                    false => Ok((step, id)),
-                }
+            let found = found.and_then(|(step, id)| match is_weighted && !rules.allows_weights && step.has_link() {
+                true => Err(RowFault::WeightNotAllowed),
+                false => Ok((step, id)),
             });
             let line = person.line;
             match found {
@@ -153,20 +151,12 @@ impl MemberList {
             }
         }
         let is_member = |row: &PlannedRow| matches!(row.step, RowStep::Joined | RowStep::AddKey);
-        if rows
-            .iter()
-            .any(|row| is_member(row) && row.person.weight.is_some())
-        {
+        if rows.iter().any(|row| is_member(row) && row.person.weight.is_some()) {
             let note = t!("registrar-list-does-not");
             self.understood.notes.push(note);
         }
         self.refused.sort_by_key(|row| row.line);
-        ListPlan {
-            understood: self.understood,
-            rows,
-            refused: self.refused,
-            columns: self.columns,
-        }
+        ListPlan { understood: self.understood, rows, refused: self.refused, columns: self.columns }
     }
 
     fn ignore_new_ids(&mut self, known: &[KnownPerson], space: Option<&SpaceId>) {
@@ -203,12 +193,7 @@ impl ListPlan {
             let cells = columns.iter().zip(person.cells());
             let kept = cells.filter_map(|(column, cell)| column.is_kept.then_some(cell));
             let mail = adds_mail.then(|| person.mail.as_deref().unwrap_or_default());
-            table.row(
-                [&person.name, id.as_str(), link]
-                    .into_iter()
-                    .chain(kept)
-                    .chain(mail),
-            );
+            table.row([&person.name, id.as_str(), link].into_iter().chain(kept).chain(mail));
         }
         table
     }
@@ -264,12 +249,7 @@ impl<'m> RowMatcher<'m> {
                 (entry.state, entry.name) = (person.state, &person.name);
             }
         }
-        Self {
-            people,
-            known,
-            taken: HashSet::new(),
-            matches: vec![Ok((RowStep::Invite, None)); people.len()],
-        }
+        Self { people, known, taken: HashSet::new(), matches: vec![Ok((RowStep::Invite, None)); people.len()] }
     }
 
     fn match_ids(&mut self, rules: &PlanRules) {
@@ -288,12 +268,9 @@ impl<'m> RowMatcher<'m> {
                     self.taken.insert(known.id);
                     let name = loosely(&person.name);
                     let has_name = known.names.iter().any(|it| loosely(it) == name);
-                    let has_mail =
-                        known.mail().is_some() && known.mail() == person.fingerprint().mail;
+                    let has_mail = known.mail().is_some() && known.mail() == person.fingerprint().mail;
                     match known.state {
-                        KnownState::Joined if has_name && rules.adds_keys => {
-                            Ok((RowStep::AddKey, Some(id)))
-                        }
+                        KnownState::Joined if has_name && rules.adds_keys => Ok((RowStep::AddKey, Some(id))),
                         _ if has_name || has_mail => known.found(),
                         _ => Err(RowFault::IdOfAnother(quoted(known.name))),
                     }
@@ -386,9 +363,7 @@ fn pair<'k, 'm>(
     known.sort_by_key(|known| (known.state != KnownState::Removed, known.state));
     let details: [fn(RowFingerprint) -> Option<Digest>; 2] = [|it| Some(it.row), |it| it.mail];
     for detail in details {
-        let keyed = known
-            .iter()
-            .filter_map(|known| Some((detail(known.fingerprint?)?, *known)));
+        let keyed = known.iter().filter_map(|known| Some((detail(known.fingerprint?)?, *known)));
         let mut keyed: HashMap<_, _> = keyed.collect();
         rows.retain(|row| {
             let found = detail(people[*row].fingerprint()).and_then(|key| keyed.remove(&key));

@@ -3,9 +3,7 @@
 use std::collections::HashMap;
 
 use aegis_language::{Text, t};
-use aegis_spreadsheets::{
-    DecodedFile, FileOrigin, HeadingKind, RepeatedPeople, SheetRow, is_title, mentions_names,
-};
+use aegis_spreadsheets::{DecodedFile, FileOrigin, HeadingKind, RepeatedPeople, SheetRow, is_title, mentions_names};
 use serde::Serialize;
 
 use super::columns::{ListColumn, Meaning, cells};
@@ -97,13 +95,7 @@ impl<'l> ListReader<'l> {
     fn new(layout: &'l ListLayout<'l>, origin: &FileOrigin) -> Self {
         Self {
             layout,
-            is_encoding_guessed: matches!(
-                origin,
-                FileOrigin::Text {
-                    is_guessed: true,
-                    ..
-                }
-            ),
+            is_encoding_guessed: matches!(origin, FileOrigin::Text { is_guessed: true, .. }),
             people: Vec::new(),
             refused: Vec::new(),
             rows: 0,
@@ -200,12 +192,7 @@ impl<'l> ListReader<'l> {
     }
 
     fn add(&mut self, person: ListedPerson, row: &SheetRow) {
-        let has = |meaning| {
-            self.layout
-                .used
-                .iter()
-                .any(|column| column.meaning == meaning)
-        };
+        let has = |meaning| self.layout.used.iter().any(|column| column.meaning == meaning);
         if is_partial(row, &self.layout.used) {
             self.with_partial_name.push(person.line);
         }
@@ -226,8 +213,7 @@ impl<'l> ListReader<'l> {
         let namesakes = self.refuse_repeated();
         let mut notes = notes_on(origin);
         let accented = self.people.iter().find(|person| !person.name.is_ascii());
-        if let Some(ListedPerson { line, name, .. }) = accented.filter(|_| self.is_encoding_guessed)
-        {
+        if let Some(ListedPerson { line, name, .. }) = accented.filter(|_| self.is_encoding_guessed) {
             notes.push(t!("registrar-check-line-name", line, name));
         }
         if self.layout.heading_rows.is_empty() {
@@ -238,45 +224,12 @@ impl<'l> ListReader<'l> {
             _ => Vec::new(),
         };
         for (numbers, note) in [
-            (
-                &two_headings,
-                t!(
-                    "registrar-two-rows-read-headings",
-                    lines = lines(&two_headings)
-                ),
-            ),
-            (
-                &self.skipped,
-                t!(
-                    "registrar-titles-repeated-headings-skipped",
-                    lines = lines(&self.skipped)
-                ),
-            ),
-            (
-                &self.with_partial_name,
-                t!(
-                    "registrar-first-last-name-missing",
-                    lines = lines(&self.with_partial_name)
-                ),
-            ),
-            (
-                &self.without_address,
-                t!(
-                    "registrar-mail-address-missing",
-                    lines = lines(&self.without_address)
-                ),
-            ),
-            (
-                &self.without_weight,
-                t!(
-                    "registrar-weight-missing-taken",
-                    lines = lines(&self.without_weight)
-                ),
-            ),
-            (
-                &namesakes,
-                t!("registrar-rows-same-name", lines = lines(&namesakes)),
-            ),
+            (&two_headings, t!("registrar-two-rows-read-headings", lines = lines(&two_headings))),
+            (&self.skipped, t!("registrar-titles-repeated-headings-skipped", lines = lines(&self.skipped))),
+            (&self.with_partial_name, t!("registrar-first-last-name-missing", lines = lines(&self.with_partial_name))),
+            (&self.without_address, t!("registrar-mail-address-missing", lines = lines(&self.without_address))),
+            (&self.without_weight, t!("registrar-weight-missing-taken", lines = lines(&self.without_weight))),
+            (&namesakes, t!("registrar-rows-same-name", lines = lines(&namesakes))),
         ] {
             if !numbers.is_empty() {
                 notes.push(note);
@@ -296,11 +249,7 @@ impl<'l> ListReader<'l> {
             shown.push(column.clone());
         }
         MemberList {
-            understood: Understood {
-                format: format_of(origin, self.layout.sheet.separator()),
-                columns: shown,
-                notes,
-            },
+            understood: Understood { format: format_of(origin, self.layout.sheet.separator()), columns: shown, notes },
             people: self.people,
             refused: self.refused,
             columns,
@@ -309,21 +258,13 @@ impl<'l> ListReader<'l> {
 
     /// Refuses rows that repeat a person with the same id, or with none. Returns the lines of those who only share a name.
     fn refuse_repeated(&mut self) -> Vec<u64> {
-        let (mut seen, mut by_name) = (
-            RepeatedPeople::default(),
-            HashMap::<_, HashMap<_, _>>::new(),
-        );
+        let (mut seen, mut by_name) = (RepeatedPeople::default(), HashMap::<_, HashMap<_, _>>::new());
         self.people.retain(|person| {
             let (line, (name, details)) = (person.line, person.identity());
             let repeated = seen.add(line, [Some((name.clone(), details, person.id.clone()))]);
-            by_name
-                .entry(name)
-                .or_default()
-                .entry(details)
-                .or_insert(line);
+            by_name.entry(name).or_default().entry(details).or_insert(line);
             let reason = repeated.map(|(first, _)| RowFault::RepeatedPerson(first));
-            self.refused
-                .extend(reason.map(|reason| RefusedRow { line, reason }));
+            self.refused.extend(reason.map(|reason| RefusedRow { line, reason }));
             repeated.is_none()
         });
         let shared = by_name.into_values().filter(|lines| lines.len() > 1);
@@ -343,8 +284,7 @@ impl<'l> ListReader<'l> {
             if lacks(Meaning::Weight) && *kind == Some(HeadingKind::Shares) {
                 return Some(t!("registrar-everybody-gets-one", heading));
             }
-            (lacks(Meaning::Mail) && address(cell).is_some())
-                .then(|| t!("registrar-addresses-under-not", heading))
+            (lacks(Meaning::Mail) && address(cell).is_some()).then(|| t!("registrar-addresses-under-not", heading))
         });
         notes.collect()
     }
@@ -353,21 +293,13 @@ impl<'l> ListReader<'l> {
 /// Says the same as [`FileOrigin::remarks`], in any language.
 fn notes_on(origin: &FileOrigin) -> Vec<Text> {
     match origin {
-        FileOrigin::Text {
-            is_guessed: false, ..
-        } => Vec::new(),
+        FileOrigin::Text { is_guessed: false, .. } => Vec::new(),
         FileOrigin::Text { encoding, .. } => vec![t!("registrar-file-does-not", encoding)],
         FileOrigin::Workbook(sheet) => {
-            let later = sheet
-                .later_sheets
-                .iter()
-                .map(|name| t!("registrar-sheet-name", name));
+            let later = sheet.later_sheets.iter().map(|name| t!("registrar-sheet-name", name));
             let later = Text::series(later);
-            let unread = (!later.is_empty())
-                .then(|| t!("registrar-only-sheet-read-not", name = sheet.name, later));
-            let hidden = sheet
-                .has_hidden_rows
-                .then(|| t!("registrar-workbook-hidden-filtered"));
+            let unread = (!later.is_empty()).then(|| t!("registrar-only-sheet-read-not", name = sheet.name, later));
+            let hidden = sheet.has_hidden_rows.then(|| t!("registrar-workbook-hidden-filtered"));
             unread.into_iter().chain(hidden).collect()
         }
     }

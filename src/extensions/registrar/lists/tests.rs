@@ -5,12 +5,7 @@ use proptest::test_runner::RngSeed;
 use super::*;
 
 const SPACE: &str = "9f2c01d4e8a7b365";
-const RULES: PlanRules = PlanRules {
-    space: None,
-    adds_keys: false,
-    allows_ids: true,
-    allows_weights: true,
-};
+const RULES: PlanRules = PlanRules { space: None, adds_keys: false, allows_ids: true, allows_weights: true };
 
 fn plan_with(text: impl Into<Vec<u8>>, known: &[KnownPerson], rules: &PlanRules) -> ListPlan {
     let list = MemberList::read(text.into(), None);
@@ -85,10 +80,7 @@ fn names_are_found_in_every_usual_layout() {
         "Details,Values\nName,Flat\nAnn Lee,1\nBen Ray,2\n",
         "Name,Contact,Newsletter\nAnn Lee,Email,Email\nBen Ray,Post,Email\n",
         "氏名（必須）,部屋\nAnn Lee,1\nBen Ray,2\n",
-        &format!(
-            "Name,Flat{0}\nAnn Lee,1{0}\nBen Ray,2{0}\n",
-            ",".repeat(600)
-        ),
+        &format!("Name,Flat{0}\nAnn Lee,1{0}\nBen Ray,2{0}\n", ",".repeat(600)),
         "Name,Role\nAnn Lee,Member\nName,Role\nBen Ray,Member,\n",
     ] {
         assert_eq!(names(text), ["Ann Lee", "Ben Ray"], "{text:?}");
@@ -104,10 +96,7 @@ fn names_are_found_in_every_usual_layout() {
     }
     assert_eq!(names("Ann\nBen, flat 3\n"), ["Ann", "Ben, flat 3"]);
     assert_eq!(names("Ann Lee\nRay,Ben\n"), ["Ann Lee", "Ray,Ben"]);
-    assert_eq!(
-        names("First name,Last name\nMartín,García Martín\nSum,Wong\n"),
-        ["Martín García Martín", "Sum Wong"]
-    );
+    assert_eq!(names("First name,Last name\nMartín,García Martín\nSum,Wong\n"), ["Martín García Martín", "Sum Wong"]);
     assert_eq!(
         names("name,id,mail\nTotal Ltd,,t@x.org\nTotal Care,care,\nFlat 3: Ann,3,\n"),
         ["Total Ltd", "Total Care", "Flat 3: Ann"]
@@ -119,16 +108,10 @@ fn names_are_found_in_every_usual_layout() {
 #[test]
 fn a_list_without_clear_names_is_refused() {
     for (text, expected) in [
-        (
-            "Ada,Arm\nAda,Bell\n",
-            "line 1: it is not clear which column",
-        ),
+        ("Ada,Arm\nAda,Bell\n", "line 1: it is not clear which column"),
         ("1,Ann Lee\n2,Ben Ray\n", "not clear"),
         ("Jäsenen nimi;Posti\nAnn Lee;a@x.org\n", "not clear"),
-        (
-            "\nFirst name,Email\nAnn,a@x.org\n",
-            "line 2: it is not clear",
-        ),
+        ("\nFirst name,Email\nAnn,a@x.org\n", "line 2: it is not clear"),
         ("Who,Email\nAnn Lee,a@x.org\n", "not clear"),
         ("Name,Flat,Name\nAnn,1,Ben\n", "two columns"),
         ("Name,Email\n", "names nobody"),
@@ -148,18 +131,9 @@ fn a_second_answer_to_a_form_gives_no_second_id() {
     let text = include_str!("../../../../tests/data/tables/members-twice.csv");
     assert_eq!(steps(&plan(text)), "Invite 1, Invite 2, refused 4");
     let mut known = invite(&plan(text), KnownState::Joined);
-    known.push(KnownPerson {
-        id: "3".parse().unwrap(),
-        ..known[0].clone()
-    });
-    assert_eq!(
-        steps(&plan_with(text, &known, &RULES)),
-        "Joined 1, Joined 2, Joined 3"
-    );
-    assert_eq!(
-        steps(&plan_with(text, &known[1..], &RULES)),
-        "Joined 2, Joined 3, refused 2"
-    );
+    known.push(KnownPerson { id: "3".parse().unwrap(), ..known[0].clone() });
+    assert_eq!(steps(&plan_with(text, &known, &RULES)), "Joined 1, Joined 2, Joined 3");
+    assert_eq!(steps(&plan_with(text, &known[1..], &RULES)), "Joined 2, Joined 3, refused 2");
 }
 
 #[test]
@@ -177,20 +151,9 @@ fn a_member_with_two_addresses_gets_one_invitation() {
 
 #[test]
 fn an_anonymous_form_can_ask_for_the_name() {
-    let rows = plan(include_str!(
-        "../../../../tests/data/tables/members-own-question.csv"
-    ))
-    .rows;
-    let people = rows
-        .iter()
-        .map(|row| (&*row.person.name, row.person.mail.as_deref().unwrap()));
-    assert_eq!(
-        Vec::from_iter(people),
-        [
-            ("Dora Elm", "dora@example.org"),
-            ("Eli Fir", "eli@example.org")
-        ]
-    );
+    let rows = plan(include_str!("../../../../tests/data/tables/members-own-question.csv")).rows;
+    let people = rows.iter().map(|row| (&*row.person.name, row.person.mail.as_deref().unwrap()));
+    assert_eq!(Vec::from_iter(people), [("Dora Elm", "dora@example.org"), ("Eli Fir", "eli@example.org")]);
 }
 
 #[test]
@@ -198,10 +161,7 @@ fn a_doubtful_row_is_refused_with_its_line() {
     for (row, expected) in [
         (",ben,,", "the name is missing"),
         ("Ben,ann,,", "line 2 has the same id"),
-        (
-            "ann lee,ann,ANN@x.org,",
-            "line 2 seems to be the same person",
-        ),
+        ("ann lee,ann,ANN@x.org,", "line 2 seems to be the same person"),
         ("Ben,b n,,", "not a valid id"),
         ("Ben,,,1.5", "the weight \"1.5\""),
         ("Ben,,,1.000", "the weight"),
@@ -224,9 +184,7 @@ fn a_doubtful_row_is_refused_with_its_line() {
         ("?ukasz,,,", "damaged letters"),
         (&"x".repeat(201), "longer than 200"),
     ] {
-        let plan = plan(format!(
-            "name,id,mail,weight\nAnn Lee,ann,ann@x.org,3\n{row}\n"
-        ));
+        let plan = plan(format!("name,id,mail,weight\nAnn Lee,ann,ann@x.org,3\n{row}\n"));
         assert_eq!(steps(&plan), "Invite ann, refused 3", "{row}");
         let reason = plan.refused[0].reason.to_string();
         assert!(reason.contains(expected), "{row}: {reason}");
@@ -249,7 +207,8 @@ fn a_doubtful_row_is_refused_with_its_line() {
 
 #[test]
 fn the_plan_says_what_was_understood() {
-    let text = b"Our house\nVorname;Name;E-Mail;Gewicht;\nJ\xfcrgen;M\xfcller;j@x.org;3,0;\nAnn;Lee;none;;\n;;a@x.org;;\n";
+    let text =
+        b"Our house\nVorname;Name;E-Mail;Gewicht;\nJ\xfcrgen;M\xfcller;j@x.org;3,0;\nAnn;Lee;none;;\n;;a@x.org;;\n";
     let expected = serde_json::json!({
         "understood": {
             "format": "a table with semicolons, in windows-1252",
@@ -281,15 +240,8 @@ fn a_workbook_is_read_unless_its_first_sheet_may_be_the_wrong_one() {
     let members = plan(include_bytes!("../../../../tests/data/members.xlsx"));
     let people = members.rows.iter().map(|row| &row.person);
     let people: Vec<_> = people.map(|it| (it.line, &*it.name, it.weight)).collect();
-    assert_eq!(
-        people,
-        [(4, "Jürgen Müller", Some(3)), (5, "王 美", Some(1))]
-    );
-    assert!(
-        members.understood.notes[0]
-            .to_string()
-            .contains("hidden or filtered rows")
-    );
+    assert_eq!(people, [(4, "Jürgen Müller", Some(3)), (5, "王 美", Some(1))]);
+    assert!(members.understood.notes[0].to_string().contains("hidden or filtered rows"));
     let other = include_bytes!("../../../../tests/data/ballots.xlsx");
     let error = MemberList::read(other.into(), None).unwrap_err();
     let sheet = "Ballots".to_owned();
@@ -300,10 +252,7 @@ fn a_workbook_is_read_unless_its_first_sheet_may_be_the_wrong_one() {
 fn a_missing_part_of_a_name_is_pointed_out() {
     let text = "First name,Last name\nAnn,Null\nBen,#N/A\n,Ray\n";
     assert_eq!(names(text), ["Ann Null", "Ben", "Ray"]);
-    assert_eq!(
-        plan(text).understood.notes,
-        ["The first or the last name is missing: lines 3 and 4."]
-    );
+    assert_eq!(plan(text).understood.notes, ["The first or the last name is missing: lines 3 and 4."]);
 }
 
 #[test]
@@ -311,16 +260,9 @@ fn shares_are_not_weights_and_managers_give_none() {
     for heading in ["Shares", "Weight (kg)"] {
         let shares = plan(format!("Name,{heading}\nAnn,3\n"));
         assert_eq!(shares.rows[0].person.weight, None);
-        assert!(
-            shares.understood.notes[0]
-                .to_string()
-                .starts_with("Everybody gets one vote.")
-        );
+        assert!(shares.understood.notes[0].to_string().starts_with("Everybody gets one vote."));
     }
-    let rules = PlanRules {
-        allows_weights: false,
-        ..RULES
-    };
+    let rules = PlanRules { allows_weights: false, ..RULES };
     let plan = plan_with("Name,Weight\nAnn,1\nBen,2\n", &[], &rules);
     assert_eq!(steps(&plan), "Invite -, refused 3");
 }
@@ -356,15 +298,9 @@ fn a_list_that_is_loaded_again_invites_nobody_twice() {
         ..known[0].clone()
     });
     for (rows, expected) in [
-        (
-            "Ann Lee,b@x.org,\nANN LEE,a@x.org,\nAnn Lee,c@x.org,\nCy,,",
-            "InviteAgain p3, Joined p2, Invite -, Invite -",
-        ),
+        ("Ann Lee,b@x.org,\nANN LEE,a@x.org,\nAnn Lee,c@x.org,\nCy,,", "InviteAgain p3, Joined p2, Invite -, Invite -"),
         ("Ann Smith,,\nZoë Ray,,", "Joined p2, InviteAgain p4"),
-        (
-            "Zoë Ray,z@x.org,\nPartner,z@x.org,",
-            "InviteAgain p4, Invite -",
-        ),
+        ("Zoë Ray,z@x.org,\nPartner,z@x.org,", "InviteAgain p4, Invite -"),
         ("Ann Lee,,,\nAnn Lee,,,x", "refused 2, refused 3"),
         ("Zoë Ray,new@x.org,", "refused 2"),
         ("Zoë Ray,new@x.org,p4", "InviteAgain p4"),
@@ -382,17 +318,11 @@ fn a_list_that_is_loaded_again_invites_nobody_twice() {
 
 #[test]
 fn a_member_gets_another_key_only_on_request() {
-    let known = invite(
-        &plan("name,id\nAnn,ann\nBen,ben\nCy,cy\n"),
-        KnownState::Joined,
-    );
+    let known = invite(&plan("name,id\nAnn,ann\nBen,ben\nCy,cy\n"), KnownState::Joined);
     let text = "name,id\nAnn,ann\nNew Person,ben\nCy,\n";
     let without = plan_with(text, &known, &RULES);
     assert_eq!(steps(&without), "Joined ann, Joined cy, refused 3");
-    let rules = PlanRules {
-        adds_keys: true,
-        ..RULES
-    };
+    let rules = PlanRules { adds_keys: true, ..RULES };
     let with = plan_with(text, &known, &rules);
     assert_eq!(steps(&with), "AddKey ann, Joined cy, refused 3");
 }
@@ -400,10 +330,7 @@ fn a_member_gets_another_key_only_on_request() {
 #[test]
 fn ids_and_known_people_belong_to_the_space() {
     let known = invite(&plan("name,id\nAnn,ann\n"), KnownState::Joined);
-    let rules = PlanRules {
-        space: Some(SPACE.parse().unwrap()),
-        ..RULES
-    };
+    let rules = PlanRules { space: Some(SPACE.parse().unwrap()), ..RULES };
     let text = format!("name,id\nAnn,ann\nBen,{SPACE}.ben\nCy,ben\nDi,0000000000000001.di\n");
     assert_eq!(
         steps(&plan_with(text, &known, &rules)),
@@ -411,18 +338,12 @@ fn ids_and_known_people_belong_to_the_space() {
     );
     let text = format!("name,id\nBen,{SPACE}.ben\nBen,\n");
     let known = invite(&plan(text.clone()), KnownState::Joined);
-    assert_eq!(
-        steps(&plan_with(text, &known[..1], &RULES)),
-        format!("Joined {SPACE}.ben, Invite -")
-    );
+    assert_eq!(steps(&plan_with(text, &known[..1], &RULES)), format!("Joined {SPACE}.ben, Invite -"));
 }
 
 #[test]
 fn people_are_recognised_by_name_if_their_ids_were_not_used() {
-    let rules = PlanRules {
-        allows_ids: false,
-        ..RULES
-    };
+    let rules = PlanRules { allows_ids: false, ..RULES };
     let text = "name,id\nAnn,17\nAnn,18\n";
     let first = plan_with(text, &[], &rules);
     assert_eq!(steps(&first), "Invite -, Invite -");

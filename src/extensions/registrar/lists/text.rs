@@ -22,11 +22,7 @@ pub(super) fn cleaned(cell: &str) -> String {
     let text = if cell.is_ascii() {
         cell
     } else {
-        composed = cell
-            .chars()
-            .filter(|char| !is_invisible(*char))
-            .nfc()
-            .collect();
+        composed = cell.chars().filter(|char| !is_invisible(*char)).nfc().collect();
         &composed
     };
     let words = text.trim().split([' ', '\u{a0}', '\u{202f}']);

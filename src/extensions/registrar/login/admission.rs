@@ -7,12 +7,7 @@ const GOOGLE: &str = "accounts.google.com";
 const MICROSOFT: &str = "login.microsoftonline.com";
 /// Tenant names in Microsoft's issuers that cover more than one organisation. The last one covers all personal
 /// accounts.
-const SHARED_TENANTS: [&str; 4] = [
-    "common",
-    "organizations",
-    "consumers",
-    "9188040d-6c67-4c5b-b112-36a304b66dad",
-];
+const SHARED_TENANTS: [&str; 4] = ["common", "organizations", "consumers", "9188040d-6c67-4c5b-b112-36a304b66dad"];
 /// Hosts of providers where anybody can create an account.
 const PUBLIC_HOSTS: [&str; 19] = [
     GOOGLE,
@@ -118,10 +113,7 @@ pub(crate) struct NotAdmitted(pub(super) Text);
 fn parts(issuer: &str) -> (&str, &str) {
     let rest = issuer.split_once("://").map_or(issuer, |(_, rest)| rest);
     let mut parts = rest.split('/');
-    (
-        parts.next().unwrap_or_default(),
-        parts.next().unwrap_or_default(),
-    )
+    (parts.next().unwrap_or_default(), parts.next().unwrap_or_default())
 }
 
 /// Whether anybody can create an account at the provider.
@@ -138,16 +130,8 @@ fn contains(list: &[String], found: &str) -> bool {
 impl JoinRules {
     /// Whether no rule is set. Then everybody who can log in may join.
     pub fn is_open(&self) -> bool {
-        let Self {
-            domains,
-            emails,
-            groups,
-            group_claim: _,
-            tenants,
-        } = self;
-        [domains, emails, groups, tenants]
-            .iter()
-            .all(|list| list.is_empty())
+        let Self { domains, emails, groups, group_claim: _, tenants } = self;
+        [domains, emails, groups, tenants].iter().all(|list| list.is_empty())
     }
 
     /// Whether anybody in the world could join, because no rule is set and the provider is public.
@@ -173,11 +157,7 @@ impl JoinRules {
         } else if !self.tenants.is_empty() && !self.has_tenant(claims) {
             t!("registrar-not-admitted-organisation", account)
         } else if self.needs_groups() && !self.has_group(claims) {
-            t!(
-                "registrar-not-admitted-group",
-                groups = Text::series(&self.groups),
-                account
-            )
+            t!("registrar-not-admitted-group", groups = Text::series(&self.groups), account)
         } else {
             return Ok(());
         };
@@ -223,17 +203,11 @@ mod tests {
     use super::*;
 
     fn claims(token: Value) -> Claims {
-        Claims {
-            token: token.as_object().unwrap().clone(),
-            more: Map::new(),
-        }
+        Claims { token: token.as_object().unwrap().clone(), more: Map::new() }
     }
 
     fn admission() -> JoinRules {
-        JoinRules {
-            group_claim: "groups".to_owned(),
-            ..JoinRules::default()
-        }
+        JoinRules { group_claim: "groups".to_owned(), ..JoinRules::default() }
     }
 
     #[test]
@@ -247,10 +221,7 @@ mod tests {
             "https://gitlab.com",
         ] {
             assert!(open.is_open_to_the_world(issuer), "{issuer}");
-            let narrow = JoinRules {
-                domains: vec!["example.org".to_owned()],
-                ..admission()
-            };
+            let narrow = JoinRules { domains: vec!["example.org".to_owned()], ..admission() };
             assert!(!narrow.is_open_to_the_world(issuer), "{issuer}");
         }
         for issuer in [
@@ -289,10 +260,7 @@ mod tests {
 
     #[test]
     fn a_verified_address_names_the_domain_with_other_providers() {
-        let rule = JoinRules {
-            domains: vec!["example.org".to_owned()],
-            ..admission()
-        };
+        let rule = JoinRules { domains: vec!["example.org".to_owned()], ..admission() };
         let person = |email: &str, is_verified: Value| {
             let person = json!({"email": email, "email_verified": is_verified});
             rule.admit("https://sso.example", &claims(person))
@@ -330,14 +298,8 @@ mod tests {
     #[test]
     fn a_display_name_is_found_in_any_of_the_name_claims() {
         for (told, name) in [
-            (
-                json!({"name": "Ann Lee", "nickname": "al"}),
-                Some("Ann Lee"),
-            ),
-            (
-                json!({"name": " ", "given_name": "Ann", "family_name": "Lee"}),
-                Some("Ann Lee"),
-            ),
+            (json!({"name": "Ann Lee", "nickname": "al"}), Some("Ann Lee")),
+            (json!({"name": " ", "given_name": "Ann", "family_name": "Lee"}), Some("Ann Lee")),
             (json!({"preferred_username": "ann"}), Some("ann")),
             (json!({"sub": "1"}), None),
         ] {

@@ -63,25 +63,18 @@ impl RegistrarPage {
     }
 
     pub(crate) const fn titled(title: Text, body: Text) -> Self {
-        Self {
-            title,
-            body,
-            command: None,
-        }
+        Self { title, body, command: None }
     }
 
     pub(crate) fn with_command(self, html: String) -> Self {
-        Self {
-            command: Some(html),
-            ..self
-        }
+        Self { command: Some(html), ..self }
     }
 
     /// `uri` is the address at which the page was requested.
     pub(crate) fn html(&self, language: Language, uri: &Uri) -> String {
         let (tag, direction) = (language.tag(), language.direction());
-        let [title, body, footer] = [&self.title.plain(), &self.body, &footer(language, uri)]
-            .map(|text| text.to_html(language));
+        let [title, body, footer] =
+            [&self.title.plain(), &self.body, &footer(language, uri)].map(|text| text.to_html(language));
         let command = self.command.as_ref();
         let command = command.map_or_else(String::new, |command| format!("<pre>{command}</pre>\n"));
         format!(
@@ -94,9 +87,7 @@ impl RegistrarPage {
 
 /// Lists the languages, and says if a model has translated the page.
 fn footer(language: Language, uri: &Uri) -> Text {
-    let is_allowing = uri
-        .path()
-        .starts_with(ALLOW_PATH.trim_end_matches("{token}"));
+    let is_allowing = uri.path().starts_with(ALLOW_PATH.trim_end_matches("{token}"));
     // A link cannot repeat a login or a form, so it leads to the start page.
     let address = |other: Language| match uri.path() {
         CALLBACK_PATH => format!("./{}", other.address("")),
@@ -105,12 +96,7 @@ fn footer(language: Language, uri: &Uri) -> Text {
     };
     let choices = Language::all().map(|other| {
         let (address, current) = (address(other), (other == language).to_string());
-        let attributes = [
-            ("href", &*address),
-            ("lang", other.tag()),
-            ("rel", "nofollow"),
-            ("aria-current", &current),
-        ];
+        let attributes = [("href", &*address), ("lang", other.tag()), ("rel", "nofollow"), ("aria-current", &current)];
         Text::verbatim(other.name()).within("a", &attributes)
     });
     let label = t!("languages-language").in_language(language);
@@ -125,8 +111,7 @@ impl IntoResponse for RegistrarPage {
     fn into_response(self) -> Response {
         let name = HeaderName::from_static;
         let style_hash = STANDARD.encode(Digest::of(STYLE));
-        let policy =
-            format!("default-src 'none'; style-src 'sha256-{style_hash}'; frame-ancestors 'none'");
+        let policy = format!("default-src 'none'; style-src 'sha256-{style_hash}'; frame-ancestors 'none'");
         let headers = [
             (header::CONTENT_TYPE, "text/html; charset=utf-8"),
             (header::CACHE_CONTROL, "no-store"),
@@ -152,11 +137,7 @@ impl ErrorPage {
 
     pub(crate) fn not_found() -> Self {
         let start = link(t!("registrar-back-start"), "./");
-        Self::new(
-            StatusCode::NOT_FOUND,
-            t!("registrar-there-no-such-page"),
-            Some(start),
-        )
+        Self::new(StatusCode::NOT_FOUND, t!("registrar-there-no-such-page"), Some(start))
     }
 }
 
@@ -174,10 +155,9 @@ impl From<LoginError> for ErrorPage {
                 (StatusCode::BAD_GATEWAY, log_in())
             }
             LoginError::NoSuchLogin | LoginError::Refused(_) => (StatusCode::FORBIDDEN, log_in()),
-            LoginError::NotAdmitted(_) => (
-                StatusCode::FORBIDDEN,
-                link(t!("registrar-log-another-account"), "login?again"),
-            ),
+            LoginError::NotAdmitted(_) => {
+                (StatusCode::FORBIDDEN, link(t!("registrar-log-another-account"), "login?again"))
+            }
         };
         Self::new(status, error.to_text(), Some(way_on))
     }
@@ -189,10 +169,7 @@ mod tests {
 
     #[test]
     fn text_from_users_is_escaped_in_pages() {
-        assert_eq!(
-            escaped("Ann <b> & 'co'"),
-            "Ann &lt;b&gt; &amp; &#39;co&#39;"
-        );
+        assert_eq!(escaped("Ann <b> & 'co'"), "Ann &lt;b&gt; &amp; &#39;co&#39;");
     }
 
     #[test]

@@ -6,14 +6,12 @@ use aegis_answers::plain;
 use aegis_client::others::{client_of_others, read_within, reason_of, with_causes};
 use futures::FutureExt as _;
 use futures::future::BoxFuture;
-use openidconnect::core::{
-    CoreClient, CoreErrorResponseType, CoreJsonWebKeySet, CoreJwsSigningAlgorithm,
-};
+use openidconnect::core::{CoreClient, CoreErrorResponseType, CoreJsonWebKeySet, CoreJwsSigningAlgorithm};
 use openidconnect::url::ParseError;
 use openidconnect::{
-    AccessToken, AuthType, AuthUrl, AuthorizationCode, ClientId, ClientSecret, EndpointNotSet,
-    EndpointSet, HttpRequest, HttpResponse, IssuerUrl, PkceCodeChallenge, RedirectUrl,
-    RequestTokenError, StandardErrorResponse, TokenUrl,
+    AccessToken, AuthType, AuthUrl, AuthorizationCode, ClientId, ClientSecret, EndpointNotSet, EndpointSet,
+    HttpRequest, HttpResponse, IssuerUrl, PkceCodeChallenge, RedirectUrl, RequestTokenError, StandardErrorResponse,
+    TokenUrl,
 };
 use reqwest::{StatusCode, Url};
 use serde::Deserialize;
@@ -26,22 +24,12 @@ const ANSWER_BYTES_MAX: usize = 1 << 20;
 /// If people of any tenant can log in, Microsoft publishes this text in place of the tenant's id.
 const ANY_TENANT: &str = "{tenantid}";
 /// Error codes that mean that the client's id or secret is wrong, and not the login.
-const CLIENT_ERRORS: [&str; 4] = [
-    "invalid_client",
-    "unauthorized_client",
-    "access_denied",
-    "incorrect_client_credentials",
-];
+const CLIENT_ERRORS: [&str; 4] =
+    ["invalid_client", "unauthorized_client", "access_denied", "incorrect_client_credentials"];
 
 /// An OpenID Connect client that knows the provider's authorization and token endpoints.
-pub(crate) type ProviderClient = CoreClient<
-    EndpointSet,
-    EndpointNotSet,
-    EndpointNotSet,
-    EndpointNotSet,
-    EndpointSet,
-    EndpointNotSet,
->;
+pub(crate) type ProviderClient =
+    CoreClient<EndpointSet, EndpointNotSet, EndpointNotSet, EndpointNotSet, EndpointSet, EndpointNotSet>;
 type TokenError = RequestTokenError<HttpError, StandardErrorResponse<CoreErrorResponseType>>;
 
 /// A provider cannot be used.
@@ -192,9 +180,7 @@ impl Provider {
             return Ok(metadata);
         }
         let found = plain(found);
-        Err(ProviderError::Unfit(format!(
-            "the provider at {issuer} has the issuer name {found}; use that as --issuer"
-        )))
+        Err(ProviderError::Unfit(format!("the provider at {issuer} has the issuer name {found}; use that as --issuer")))
     }
 
     /// Reads a JSON document, with a person's access token if one is given.
@@ -203,10 +189,7 @@ impl Provider {
         url: &str,
         token: Option<&AccessToken>,
     ) -> Result<T, ProviderError> {
-        let away = |reason: String| ProviderError::Away {
-            url: url.to_owned(),
-            reason,
-        };
+        let away = |reason: String| ProviderError::Away { url: url.to_owned(), reason };
         let mut request = self.http.get(url).header("accept", "application/json");
         if let Some(token) = token {
             request = request.bearer_auth(token.secret());
@@ -223,34 +206,25 @@ impl Provider {
         let body = read_within(response, ANSWER_BYTES_MAX).await;
         let body = body.map_err(|error| away(reason_of(&error)))?;
         serde_json::from_slice(&body.unwrap_or_default()).map_err(|error| {
-            ProviderError::Unfit(format!(
-                "{url} does not answer like an OpenID Connect provider: {error}"
-            ))
+            ProviderError::Unfit(format!("{url} does not answer like an OpenID Connect provider: {error}"))
         })
     }
 
     /// Creates a client with the provider's current keys.
-    pub(crate) async fn client(
-        &self,
-        metadata: &ProviderFields,
-    ) -> Result<ProviderClient, ProviderError> {
+    pub(crate) async fn client(&self, metadata: &ProviderFields) -> Result<ProviderClient, ProviderError> {
         let keys: CoreJsonWebKeySet = self.get(&metadata.jwks_uri, None).await?;
         let client = CoreClient::new(self.client_id.clone(), metadata.issuer.clone(), keys)
             .set_auth_uri(metadata.authorization_endpoint.clone())
             .set_token_uri(metadata.token_endpoint.clone())
             .set_redirect_uri(self.redirect.clone());
         Ok(match &self.secret {
-            Some(secret) => client
-                .set_client_secret(secret.clone())
-                .set_auth_type(metadata.auth_type()?),
+            Some(secret) => client.set_client_secret(secret.clone()).set_auth_type(metadata.auth_type()?),
             None => client,
         })
     }
 
     /// Returns the function that sends the requests of the `openidconnect` library.
-    pub(crate) fn sender(
-        &self,
-    ) -> impl Fn(HttpRequest) -> BoxFuture<'static, Result<HttpResponse, HttpError>> + use<> {
+    pub(crate) fn sender(&self) -> impl Fn(HttpRequest) -> BoxFuture<'static, Result<HttpResponse, HttpError>> + use<> {
         let http = self.http.clone();
         move |request| send(http.clone(), request).boxed()
     }
@@ -335,10 +309,7 @@ mod tests {
             ("https://a.example", "https://a.example"),
             ("https://a.example", "https://a.example/"),
             ("https://a.example/realms/x/", "https://a.example/realms/x"),
-            (
-                "https://login.microsoftonline.com/common/v2.0",
-                "https://login.microsoftonline.com/{tenantid}/v2.0",
-            ),
+            ("https://login.microsoftonline.com/common/v2.0", "https://login.microsoftonline.com/{tenantid}/v2.0"),
         ] {
             assert!(is_same(asked, found), "{asked} {found}");
         }

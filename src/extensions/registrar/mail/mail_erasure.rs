@@ -35,14 +35,9 @@ pub(crate) struct ErasedAgents {
 impl ErasedAgents {
     pub(crate) fn of(erasures: Vec<Erasure>) -> Self {
         let mut erased = Self::default();
-        for erasure in erasures
-            .into_iter()
-            .filter(|it| it.status == ErasureStatus::Done)
-        {
+        for erasure in erasures.into_iter().filter(|it| it.status == ErasureStatus::Done) {
             erased.spaces.extend(erasure.space_id);
-            if let (None, Some(agent), Some(at)) =
-                (erasure.proposal_id, erasure.agent_id, erasure.ended_at)
-            {
+            if let (None, Some(agent), Some(at)) = (erasure.proposal_id, erasure.agent_id, erasure.ended_at) {
                 let last = erased.agents.entry(agent).or_insert(i64::MIN);
                 *last = at.timestamp().as_second().max(*last);
             }
@@ -52,10 +47,7 @@ impl ErasedAgents {
 
     /// Returns the time up to which nothing about an agent may be kept, in Unix seconds.
     pub(crate) fn until(&self, agent: &AgentId) -> Option<i64> {
-        match agent
-            .space()
-            .is_some_and(|space| self.spaces.contains(&space))
-        {
+        match agent.space().is_some_and(|space| self.spaces.contains(&space)) {
             true => Some(i64::MAX),
             false => self.agents.get(agent).copied(),
         }
@@ -67,11 +59,7 @@ impl RegistrarServer {
     pub(crate) async fn watch_addresses(&self, task: &WatchedTask, note: impl Fn(String)) {
         let members = async {
             let (mut chore, mut checked_index) = (RegistrarChore::new(task, ROUND_PAUSE), None);
-            let failed = |reason: &str| {
-                note(format!(
-                    "cannot delete the mail addresses of former members: {reason}"
-                ))
-            };
+            let failed = |reason: &str| note(format!("cannot delete the mail addresses of former members: {reason}"));
             loop {
                 let result = self.check_members(&mut checked_index).await;
                 chore.end_round(result, failed).await;
@@ -151,8 +139,7 @@ mod tests {
             erasure("bob", Value::Null, "withdrawn", 7),
             erasure("cy", json!("prop_1"), "done", 7),
         ]);
-        let until = ["ann", "bob", "cy", "9f2c01d4e8a7b365.dee"]
-            .map(|id| erased.until(&id.parse().unwrap()));
+        let until = ["ann", "bob", "cy", "9f2c01d4e8a7b365.dee"].map(|id| erased.until(&id.parse().unwrap()));
         assert_eq!(until, [Some(7), None, None, Some(i64::MAX)]);
     }
 }

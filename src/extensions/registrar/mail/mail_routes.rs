@@ -27,16 +27,12 @@ const FORM_BYTES_MAX: usize = 4 * 1024;
 const FORM_TIMEOUT: Duration = Duration::from_secs(10);
 
 pub(crate) fn mail_routes() -> Router<Arc<RegistrarServer>> {
-    Router::new()
-        .route("/mail", post(settings))
-        .route(CONFIRM_PATH, get(to_mail_page).post(confirm))
+    Router::new().route("/mail", post(settings)).route(CONFIRM_PATH, get(to_mail_page).post(confirm))
 }
 
 /// The routes that get forms instead of JSON. They read their bodies themselves.
 pub(crate) fn mail_forms() -> Router<Arc<RegistrarServer>> {
-    Router::new()
-        .route(UNSUBSCRIBE_PATH, get(ask_to_unsubscribe).post(unsubscribe))
-        .route(ALLOW_PATH, post(allow))
+    Router::new().route(UNSUBSCRIBE_PATH, get(ask_to_unsubscribe).post(unsubscribe)).route(ALLOW_PATH, post(allow))
 }
 
 #[derive(Deserialize)]
@@ -91,9 +87,7 @@ async fn settings(
 }
 
 /// Sends a browser to the cluster's page, which has the member's key. The browser keeps the token after the `#`.
-async fn to_mail_page(
-    State(registrar): State<Arc<RegistrarServer>>,
-) -> Result<Redirect, ErrorPage> {
+async fn to_mail_page(State(registrar): State<Arc<RegistrarServer>>) -> Result<Redirect, ErrorPage> {
     let page = registrar.page_for_registrar("/mail");
     Ok(Redirect::to(&page.ok_or_else(ErrorPage::not_found)?))
 }
@@ -133,11 +127,7 @@ fn form(explanation: Text, button: Text, attributes: &[(&'static str, &str)]) ->
 /// The form that ends the block of a mailbox. Its address is relative, since a proxy may add a prefix to all paths.
 fn allow_form(token: &str) -> Text {
     let action = format!("../..{}", ALLOW_PATH.replace("{token}", token));
-    form(
-        t!("registrar-address-gets-no"),
-        t!("registrar-allow-mail-again"),
-        &[("method", "post"), ("action", &action)],
-    )
+    form(t!("registrar-address-gets-no"), t!("registrar-allow-mail-again"), &[("method", "post"), ("action", &action)])
 }
 
 async fn ask_to_unsubscribe(
@@ -146,14 +136,8 @@ async fn ask_to_unsubscribe(
 ) -> Result<RegistrarPage, ErrorPage> {
     let (_, mailbox) = registrar.mail.subscriber(&token)?;
     let is_blocked = registrar.mail.folder.is_blocked(mailbox);
-    let allow = is_blocked
-        .map_err(MailError::from)?
-        .then(|| allow_form(&token));
-    let question = form(
-        t!("registrar-you-will-get"),
-        t!("registrar-unsubscribe"),
-        &[("method", "post")],
-    );
+    let allow = is_blocked.map_err(MailError::from)?.then(|| allow_form(&token));
+    let question = form(t!("registrar-you-will-get"), t!("registrar-unsubscribe"), &[("method", "post")]);
     let body = Text::joined([Some(question), allow], "\n");
     Ok(mail_page(t!("registrar-stop-these-mails"), body))
 }
@@ -178,10 +162,7 @@ async fn unsubscribe(
     skip_form(form).await?;
     let (member, mailbox) = registrar.mail.subscriber(&token)?;
     registrar.mail.unsubscribe(&member, mailbox)?;
-    Ok(mail_page(
-        t!("registrar-you-unsubscribed"),
-        allow_form(&token),
-    ))
+    Ok(mail_page(t!("registrar-you-unsubscribed"), allow_form(&token)))
 }
 
 async fn allow(

@@ -10,8 +10,8 @@ use aegis_files::state::StateError;
 use aegis_language::{Language, Text, ToText, t};
 use aegis_ledger::AgentId;
 use aegis_mailing::{
-    InvalidMailAddress, MailAddress, MailFolder, MailLinks, MailPurpose, MailSubscription,
-    MailboxTag, QueuedMail, QueuedName, SpaceMail,
+    InvalidMailAddress, MailAddress, MailFolder, MailLinks, MailPurpose, MailSubscription, MailboxTag, QueuedMail,
+    QueuedName, SpaceMail,
 };
 use serde::Serialize;
 
@@ -90,10 +90,7 @@ impl FirstMails {
         let mail = QueuedMail {
             member: member.clone(),
             until: claims.and_then(Result::ok).map_or(0, |claims| claims.exp),
-            purpose: MailPurpose::Invitation {
-                to: to.clone(),
-                link: link.to_owned(),
-            },
+            purpose: MailPurpose::Invitation { to: to.clone(), link: link.to_owned() },
             language,
         };
         self.queue(&to, &mail)
@@ -107,9 +104,7 @@ impl FirstMails {
         let name = QueuedName::First(mailbox);
         // The notifier blocks a mailbox before it removes its mail from the outbox, so they are read in this order.
         let waiting = outbox.get(&name)?;
-        let is_taken = waiting
-            .as_ref()
-            .is_some_and(|other| other.member != mail.member);
+        let is_taken = waiting.as_ref().is_some_and(|other| other.member != mail.member);
         if is_taken || self.folder.is_blocked(mailbox)? {
             return Ok(MailQueuing::MailedBefore);
         }
@@ -132,10 +127,7 @@ pub(crate) struct MailDesk {
 
 impl MailDesk {
     pub(crate) fn new(folder: MailFolder) -> Self {
-        Self {
-            folder,
-            changing: Mutex::default(),
-        }
+        Self { folder, changing: Mutex::default() }
     }
 
     fn turn(&self) -> MutexGuard<'_, ()> {
@@ -241,11 +233,7 @@ impl MailDesk {
     }
 
     /// Changes the language of a member's mails. Nothing is stored about a member without an address.
-    pub(crate) fn set_language(
-        &self,
-        member: &AgentId,
-        language: Language,
-    ) -> Result<(), MailError> {
+    pub(crate) fn set_language(&self, member: &AgentId, language: Language) -> Result<(), MailError> {
         self.change(member, |subscription| {
             if subscription.confirmed.is_some() || subscription.pending.is_some() {
                 subscription.language = language;
@@ -275,11 +263,7 @@ impl MailDesk {
     }
 
     /// Ends a member's mail to a mailbox, and lets nobody send it an invitation or a confirmation.
-    pub(crate) fn unsubscribe(
-        &self,
-        member: &AgentId,
-        mailbox: MailboxTag,
-    ) -> Result<(), MailError> {
+    pub(crate) fn unsubscribe(&self, member: &AgentId, mailbox: MailboxTag) -> Result<(), MailError> {
         let links = self.folder.links()?;
         self.folder.block(mailbox)?;
         self.change(member, |subscription| {
@@ -294,10 +278,7 @@ impl MailDesk {
     pub(crate) fn erase(&self, member: &AgentId, until: i64) -> Result<(), StateError> {
         let (_turn, space) = (self.turn(), self.folder.space_of(member));
         let subscription = space.subscription(member)?;
-        let mut times = subscription
-            .entered_at
-            .iter()
-            .chain([&subscription.confirmed_at]);
+        let mut times = subscription.entered_at.iter().chain([&subscription.confirmed_at]);
         match times.all(|at| *at <= until) {
             true => space.erase(member),
             false => Ok(()),
@@ -362,10 +343,7 @@ mod tests {
     fn first_mails_need_an_enabled_space_a_free_mailbox_and_room() {
         let (_dir, desk) = desk(0);
         assert_eq!(desk.invite("ann", ANN), MailQueuing::Off);
-        assert!(matches!(
-            desk.enter(&id("ann"), ANN, EN, 1),
-            Err(MailError::Off)
-        ));
+        assert!(matches!(desk.enter(&id("ann"), ANN, EN, 1), Err(MailError::Off)));
         assert_eq!(desk.folder.space(None).members().unwrap(), []);
         desk.folder.space(None).set_limit(2).unwrap();
         for (member, address, expected) in [
@@ -384,8 +362,7 @@ mod tests {
     #[test]
     fn a_member_enters_few_addresses_a_day() {
         let (_dir, desk) = desk(9);
-        let enter =
-            |number, now| desk.enter(&id("ann"), &format!("a{number}@example.org"), EN, now);
+        let enter = |number, now| desk.enter(&id("ann"), &format!("a{number}@example.org"), EN, now);
         for number in 0..ENTERED_MAX {
             enter(number, 1).unwrap();
             desk.remove(&id("ann")).unwrap();
@@ -398,10 +375,8 @@ mod tests {
     fn unsubscribing_ends_mail_to_this_mailbox_only_and_blocks_it() {
         let (_dir, desk) = desk(9);
         let tag = |address: &str| desk.folder.links().unwrap().tag(&address.parse().unwrap());
-        desk.confirm(&desk.token("ann", ANN), Some(&id("ann")), EN, 1)
-            .unwrap();
-        desk.unsubscribe(&id("ann"), tag("owner@example.org"))
-            .unwrap();
+        desk.confirm(&desk.token("ann", ANN), Some(&id("ann")), EN, 1).unwrap();
+        desk.unsubscribe(&id("ann"), tag("owner@example.org")).unwrap();
         assert_eq!(desk.confirmed("ann").as_deref(), Some(ANN));
         desk.unsubscribe(&id("ann"), tag(ANN)).unwrap();
         assert_eq!(desk.confirmed("ann"), None);

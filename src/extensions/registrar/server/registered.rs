@@ -34,14 +34,9 @@ impl RegisteredKeys {
     }
 
     /// An invitation that gives the agent another key.
-    pub(crate) fn invitation(
-        &self,
-        cluster_id: Digest,
-        lasting: Duration,
-    ) -> Result<Invitation, JoinRefusal> {
+    pub(crate) fn invitation(&self, cluster_id: Digest, lasting: Duration) -> Result<Invitation, JoinRefusal> {
         let r#type = self.0.r#type.known().ok_or_else(|| {
-            let detail =
-                Text::untranslated("this version of the registrar does not know the agent's type");
+            let detail = Text::untranslated("this version of the registrar does not know the agent's type");
             refusal(StatusCode::BAD_GATEWAY, "cluster", detail)
         })?;
         let (id, name) = (self.0.agent_id.clone(), self.0.name.clone());
@@ -76,9 +71,7 @@ impl Invitation {
         let registered = RegisteredKeys::read(client, &self.agent_id).await?;
         Ok(Self {
             keys: registered.as_ref().map(RegisteredKeys::keys),
-            weight: registered
-                .as_ref()
-                .map_or(self.weight, RegisteredKeys::weight),
+            weight: registered.as_ref().map_or(self.weight, RegisteredKeys::weight),
             ..self
         })
     }

@@ -19,13 +19,7 @@ const USED_MAX: usize = 500;
 pub(crate) struct UsedStatements(Mutex<BTreeMap<AgentId, Vec<(Digest, i64)>>>);
 
 impl UsedStatements {
-    pub(crate) fn use_once(
-        &self,
-        member: &AgentId,
-        jti: &str,
-        exp: i64,
-        now: i64,
-    ) -> Result<(), JoinRefusal> {
+    pub(crate) fn use_once(&self, member: &AgentId, jti: &str, exp: i64, now: i64) -> Result<(), JoinRefusal> {
         let mut members = self.0.lock().unwrap_or_else(PoisonError::into_inner);
         members.retain(|_, used| {
             used.retain(|(_, exp)| *exp > now);

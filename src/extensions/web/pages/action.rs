@@ -14,13 +14,7 @@ use crate::api::{Api, ApiError};
 use crate::people::{Names, Person};
 
 /// The long fields of a command. Fields that `aegis gate` does not write are never folded.
-const FOLDED: [&str; 5] = [
-    "private_copy",
-    "files",
-    "found_at",
-    "secret_environment",
-    "environment",
-];
+const FOLDED: [&str; 5] = ["private_copy", "files", "found_at", "secret_environment", "environment"];
 
 /// An action as pairs of a name and a value.
 #[derive(Debug, Default, PartialEq, Eq, Template)]
@@ -40,11 +34,7 @@ pub(super) struct ActionView {
 impl HtmlSafe for ActionView {}
 
 impl ActionView {
-    pub(super) async fn read(
-        api: &dyn Api,
-        approval: &ApprovalDetails,
-        proposal: &Proposal,
-    ) -> Result<Self, ApiError> {
+    pub(super) async fn read(api: &dyn Api, approval: &ApprovalDetails, proposal: &Proposal) -> Result<Self, ApiError> {
         let present = replaced_definition(api, proposal).await?;
         if let Some(subject) = SubjectWords::of_approval(approval, present.as_ref()) {
             return Self::of_signer(api, subject, present.is_some()).await;
@@ -52,66 +42,36 @@ impl ActionView {
         Ok(match parse_fields(approval.action.get()) {
             Ok(fields) => Self::of(&fields),
             // Only a faulty node sends an action that is no object.
-            Err(_) => Self {
-                shown: vec![(t!("action-action"), approval.action.get().to_text())],
-                ..Self::default()
-            },
+            Err(_) => Self { shown: vec![(t!("action-action"), approval.action.get().to_text())], ..Self::default() },
         })
     }
 
     /// Returns `None` unless the decision is about a signer.
-    pub(super) async fn of_decision(
-        api: &dyn Api,
-        proposal: &Proposal,
-    ) -> Result<Option<Self>, ApiError> {
+    pub(super) async fn of_decision(api: &dyn Api, proposal: &Proposal) -> Result<Option<Self>, ApiError> {
         let present = replaced_definition(api, proposal).await?;
         match SubjectWords::of_decision(proposal, present.as_ref()) {
-            Some(subject) => Self::of_signer(api, subject, present.is_some())
-                .await
-                .map(Some),
+            Some(subject) => Self::of_signer(api, subject, present.is_some()).await.map(Some),
             None => Ok(None),
         }
     }
 
-    async fn of_signer(
-        api: &dyn Api,
-        mut subject: SubjectWords,
-        is_compared: bool,
-    ) -> Result<Self, ApiError> {
-        subject.facts.extend(is_compared.then(|| {
-            (
-                t!("signer-label-compared-with"),
-                t!("signer-present-definition"),
-            )
-        }));
+    async fn of_signer(api: &dyn Api, mut subject: SubjectWords, is_compared: bool) -> Result<Self, ApiError> {
+        subject.facts.extend(is_compared.then(|| (t!("signer-label-compared-with"), t!("signer-present-definition"))));
         let names = Names::read(api, &subject.people).await?;
         let mut people: Vec<_> = subject.people.iter().map(|id| names.of(id)).collect();
         people.sort();
-        let facts = subject
-            .facts
-            .into_iter()
-            .filter(|(name, _)| *name != people_label());
+        let facts = subject.facts.into_iter().filter(|(name, _)| *name != people_label());
         Ok(Self {
             heading: Some(subject.heading.capitalised()),
-            shown: facts
-                .map(|(name, value)| (name.capitalised(), value))
-                .collect(),
+            shown: facts.map(|(name, value)| (name.capitalised(), value)).collect(),
             people,
             ..Self::default()
         })
     }
 
     fn of(fields: &Map<String, Value>) -> Self {
-        let mut view = Self {
-            command: command_line(fields),
-            ..Self::default()
-        };
-        for ShownField {
-            known_as,
-            name,
-            value,
-        } in shown_fields(fields)
-        {
+        let mut view = Self { command: command_line(fields), ..Self::default() };
+        for ShownField { known_as, name, value } in shown_fields(fields) {
             let value = match value {
                 ShownValue::Beside(line) => marked(&line),
                 ShownValue::Below(lines) => Text::joined(lines.iter().map(|line| marked(line)), ""),
@@ -119,9 +79,7 @@ impl ActionView {
             match known_as {
                 None => view.shown.push((marked(&name.to_string()), value)),
                 Some("program" | "arguments") => {}
-                Some(known) if FOLDED.contains(&known) => {
-                    view.folded.push((name.capitalised(), value))
-                }
+                Some(known) if FOLDED.contains(&known) => view.folded.push((name.capitalised(), value)),
                 Some(_) => view.shown.push((name.capitalised(), value)),
             }
         }
@@ -132,9 +90,8 @@ impl ActionView {
 /// A browser wraps a line wherever it must. So the style sheet indents the rest of it, and draws a dot for each space.
 fn marked(line: &str) -> Text {
     let chars = Vec::from_iter(line.chars());
-    let runs = chars
-        .chunk_by(|a, b| (*a == ' ') == (*b == ' '))
-        .map(|run| match Text::verbatim(String::from_iter(run)) {
+    let runs =
+        chars.chunk_by(|a, b| (*a == ' ') == (*b == ' ')).map(|run| match Text::verbatim(String::from_iter(run)) {
             spaces if run[0] == ' ' => spaces.within("i", &[]),
             word => word,
         });
@@ -142,10 +99,7 @@ fn marked(line: &str) -> Text {
 }
 
 /// Reads the definition that a proposal replaces, if it changes a signer.
-async fn replaced_definition(
-    api: &dyn Api,
-    proposal: &Proposal,
-) -> Result<Option<SignerDefinition>, ApiError> {
+async fn replaced_definition(api: &dyn Api, proposal: &Proposal) -> Result<Option<SignerDefinition>, ApiError> {
     if signer_of(proposal).is_none() {
         return Ok(None);
     }
@@ -153,18 +107,10 @@ async fn replaced_definition(
         let text = api.get(&proposals::DOCUMENT.of(id)).await?;
         Ok::<_, ApiError>(Document::read(&String::from_utf8_lossy(&text)).ok())
     };
-    let Some(replaced) = document(*proposal.proposal_id)
-        .await?
-        .as_ref()
-        .and_then(signing::replaced_definition)
-    else {
+    let Some(replaced) = document(*proposal.proposal_id).await?.as_ref().and_then(signing::replaced_definition) else {
         return Ok(None);
     };
-    Ok(document(replaced)
-        .await?
-        .as_ref()
-        .and_then(definition_in)
-        .map(|(_, definition)| definition))
+    Ok(document(replaced).await?.as_ref().and_then(definition_in).map(|(_, definition)| definition))
 }
 
 #[cfg(test)]
@@ -178,10 +124,7 @@ mod tests {
     }
 
     fn lines(pairs: &[(Text, Text)]) -> Vec<String> {
-        pairs
-            .iter()
-            .map(|(name, value)| format!("{name}: {value}"))
-            .collect()
+        pairs.iter().map(|(name, value)| format!("{name}: {value}")).collect()
     }
 
     #[test]
@@ -192,14 +135,8 @@ mod tests {
         });
         let view = view(&action);
         assert_eq!(view.command.unwrap(), "./deploy 'a b' c");
-        assert_eq!(
-            lines(&view.shown),
-            ["Machine: build-7", "May change: prod.db", "\"pay\": 100"]
-        );
-        assert_eq!(
-            lines(&view.folded),
-            ["Environment: STAGE  │ x  │ PATH: /  └"]
-        );
+        assert_eq!(lines(&view.shown), ["Machine: build-7", "May change: prod.db", "\"pay\": 100"]);
+        assert_eq!(lines(&view.folded), ["Environment: STAGE  │ x  │ PATH: /  └"]);
     }
 
     #[test]

@@ -46,10 +46,7 @@ impl AdviceView {
             let names = Names::read(api, ids).await;
             names.map(|names| Self::new(&advice, &names))
         };
-        read.await.unwrap_or_else(|_| Self {
-            has_failed: true,
-            ..Self::default()
-        })
+        read.await.unwrap_or_else(|_| Self { has_failed: true, ..Self::default() })
     }
 
     fn new(advice: &Advice, names: &Names) -> Self {
@@ -61,14 +58,9 @@ impl AdviceView {
         let precedents = advice.precedents.iter();
         let forecasts = forecasts(advice, &name).into_iter();
         Self {
-            changed: changed
-                .map(|it| (*it.since, changes_heading(it, &name), change_sentences(it))),
-            warnings: warnings
-                .map(|it| (warning_text(it), it.proposal_id.map(|id| *id)))
-                .collect(),
-            precedents: precedents
-                .map(|it| (*it.proposal_id, it.title.clone(), fate(it).capitalised()))
-                .collect(),
+            changed: changed.map(|it| (*it.since, changes_heading(it, &name), change_sentences(it))),
+            warnings: warnings.map(|it| (warning_text(it), it.proposal_id.map(|id| *id))).collect(),
+            precedents: precedents.map(|it| (*it.proposal_id, it.title.clone(), fate(it).capitalised())).collect(),
             forecasts: forecasts.map(|line| line.text).collect(),
             has_failed: false,
         }

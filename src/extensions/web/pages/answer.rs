@@ -21,18 +21,14 @@ pub(super) fn answer(vote: &VoteEntry, proposal: &Proposal) -> Option<Text> {
     let parts: Vec<Text> = if let Some(ranking) = &vote.ranking {
         let ranks = (1_u32..).zip(ranking).map(|(place, rank)| match rank {
             Rank::One(id) => Text::paragraph([place.to_text(), name(id)]),
-            Rank::Equal(ids) => {
-                Text::paragraph([place.to_text(), Text::joined(ids.iter().map(name), " = ")])
-            }
+            Rank::Equal(ids) => Text::paragraph([place.to_text(), Text::joined(ids.iter().map(name), " = ")]),
         });
         ranks.collect()
     } else if let Some(approvals) = &vote.approvals {
         approvals.iter().map(name).collect()
     } else if let Some(allocation) = &vote.allocation {
         let spent = allocation.iter();
-        spent
-            .map(|(id, credits)| t!("language-labelled", label = name(id), value = credits))
-            .collect()
+        spent.map(|(id, credits)| t!("language-labelled", label = name(id), value = credits)).collect()
     } else {
         vec![name(vote.vote.as_ref()?)]
     };
@@ -65,11 +61,7 @@ pub(super) async fn last_vote(
     let Some(voter) = voter else {
         return Ok(None);
     };
-    let list = votes::OF_AGENT
-        .of(voter)
-        .with("proposal", proposal.proposal_id);
-    let mut votes = visible_items(api, list.largest_pages().stale())
-        .await?
-        .into_iter();
+    let list = votes::OF_AGENT.of(voter).with("proposal", proposal.proposal_id);
+    let mut votes = visible_items(api, list.largest_pages().stale()).await?.into_iter();
     Ok(votes.rfind(|vote| vote.round == proposal.state.round))
 }

@@ -49,9 +49,7 @@ pub(super) struct AppealVerdict {
 
 impl AppealVerdict {
     pub(super) fn reviewer(&self) -> Text {
-        self.by
-            .as_ref()
-            .map_or_else(|| t!("appeal-administrator"), |by| by.to_text())
+        self.by.as_ref().map_or_else(|| t!("appeal-administrator"), |by| by.to_text())
     }
 }
 
@@ -175,10 +173,8 @@ impl AppealRights {
         proposal: &Proposal,
         appeal: Option<&AppealView>,
     ) -> Result<Self, ApiError> {
-        let is_appealable = matches!(
-            proposal.status.known(),
-            Some(Status::Approved | Status::Executed | Status::Appealed)
-        );
+        let is_appealable =
+            matches!(proposal.status.known(), Some(Status::Approved | Status::Executed | Status::Appealed));
         let has_ended = appeal.is_some_and(|appeal| appeal.until.is_none());
         if !is_approved(proposal) || !is_appealable || has_ended {
             return Ok(Self::default());
@@ -285,13 +281,7 @@ pub(super) async fn page(
         rights,
         reviewers,
     };
-    Ok(HtmlPage::render(
-        page.shell.language,
-        200,
-        &page,
-        script,
-        None,
-    ))
+    Ok(HtmlPage::render(page.shell.language, 200, &page, script, None))
 }
 
 /// The section of the home page with the appeals that the reader can decide.

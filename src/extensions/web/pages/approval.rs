@@ -75,11 +75,7 @@ struct ApproverRow {
     reason: Option<String>,
 }
 
-pub(super) async fn page(
-    api: &dyn Api,
-    shell: Shell,
-    proposal: Proposal,
-) -> Result<HtmlPage, ApiError> {
+pub(super) async fn page(api: &dyn Api, shell: Shell, proposal: Proposal) -> Result<HtmlPage, ApiError> {
     let id = *proposal.proposal_id;
     // The page takes these texts from the proposal, since that is compared with the signed document.
     let request: Approval = parse(proposal.content.get())?;
@@ -114,28 +110,18 @@ pub(super) async fn page(
         None if can_refuse && !shell.signs => Script::Voting,
         None => Script::Reading,
     };
-    let approvers = [
-        &approval.approved_by,
-        &approval.refused_by,
-        &approval.awaits,
-    ];
+    let approvers = [&approval.approved_by, &approval.refused_by, &approval.awaits];
     let ids = approvers.into_iter().flatten().map(AgentId::as_str);
     let report = match approval.status == ApprovalStatus::Used {
         true => read_if_visible(api, governance::EFFECTIVENESS.of(id).stale()).await?,
         false => None,
     };
     let reporter = report.as_ref().map(|report| report.by.to_string());
-    let ids = ids
-        .chain(reporter.as_deref())
-        .chain([approval.requester.as_str()]);
+    let ids = ids.chain(reporter.as_deref()).chain([approval.requester.as_str()]);
     let names = Names::read(api, ids).await?;
     let action = ActionView::read(api, &approval, &proposal).await?;
-    let is_running =
-        approval.status == ApprovalStatus::Used && action.command.is_some() && report.is_none();
-    let is_usable = matches!(
-        approval.status.known(),
-        Some(ApprovalStatus::Pending | ApprovalStatus::Approved)
-    );
+    let is_running = approval.status == ApprovalStatus::Used && action.command.is_some() && report.is_none();
+    let is_usable = matches!(approval.status.known(), Some(ApprovalStatus::Pending | ApprovalStatus::Approved));
     let is_signed = match Principal::named(&approval.requester) {
         Ok(Principal::Agent(_)) if takes_answers => {
             let signature = read_if_visible(api, bundle::AUTHOR_SIGNATURE.of(id)).await?;
@@ -163,11 +149,7 @@ pub(super) async fn page(
                 true => StateMark::good(t!("approval-succeeded")),
                 false => StateMark::bad(t!("approval-failed")),
             };
-            (
-                mark,
-                names.of(&report.by),
-                sentence(&report.report).to_text(),
-            )
+            (mark, names.of(&report.by), sentence(&report.report).to_text())
         }),
         action,
         advice,
@@ -179,8 +161,7 @@ pub(super) async fn page(
         signed,
         digest,
         live: Live {
-            pause: (is_usable || is_running || proof.as_ref().is_some_and(Proof::is_awaited))
-                .then_some(OFTEN),
+            pause: (is_usable || is_running || proof.as_ref().is_some_and(Proof::is_awaited)).then_some(OFTEN),
             feed: None,
             stage: Some(PageStage {
                 name: proposal.state.outcome.is_some().to_string(),
@@ -192,13 +173,7 @@ pub(super) async fn page(
         approval,
         shell,
     };
-    Ok(HtmlPage::render(
-        page.shell.language,
-        200,
-        &page,
-        script,
-        None,
-    ))
+    Ok(HtmlPage::render(page.shell.language, 200, &page, script, None))
 }
 
 /// Says where the request stands, in a few words and in a sentence.
@@ -214,18 +189,10 @@ fn state(approval: &ApprovalDetails, proposal: &Proposal) -> (StateMark, Text) {
         Some(ApprovalStatus::Used) => StateMark::good(t!("approval-approved-used")),
         Some(ApprovalStatus::Refused) | None => {
             let (words, why) = match ApprovalEnding::of(approval, proposal.status.known()) {
-                ApprovalEnding::Refused => (
-                    t!("approval-refused"),
-                    t!("approval-cannot-approved-any-more"),
-                ),
-                ApprovalEnding::TooLate => (
-                    t!("approval-not-approved"),
-                    t!("approval-too-few-answered-time"),
-                ),
+                ApprovalEnding::Refused => (t!("approval-refused"), t!("approval-cannot-approved-any-more")),
+                ApprovalEnding::TooLate => (t!("approval-not-approved"), t!("approval-too-few-answered-time")),
                 ApprovalEnding::Withdrawn => (t!("approval-withdrawn"), t!("approval-not-used")),
-                ApprovalEnding::Void => {
-                    (t!("approval-not-valid"), t!("approval-enough-had-approved"))
-                }
+                ApprovalEnding::Void => (t!("approval-not-valid"), t!("approval-enough-had-approved")),
             };
             return (StateMark::bad(words), why);
         }
@@ -240,14 +207,7 @@ fn own_answer(approval: &ApprovalDetails, reader: &str, takes_answers: bool) -> 
         (t!("approval-you-refused"), t!("approval-final"))
     } else if is_among(&approval.approved_by) {
         let changeable = t!("approval-until-enough-others");
-        (
-            t!("approval-you-approved"),
-            if takes_answers {
-                changeable
-            } else {
-                Text::default()
-            },
-        )
+        (t!("approval-you-approved"), if takes_answers { changeable } else { Text::default() })
     } else if approval.requester == reader && takes_answers {
         (t!("approval-you-asked"), t!("approval-others-decide"))
     } else {
@@ -272,11 +232,7 @@ fn people(approval: &ApprovalDetails, names: &Names, takes_answers: bool) -> Vec
             mark,
             answer: match approval.lapsed.get(id) {
                 None => answer.clone(),
-                Some(lapse) => t!(
-                    "approval-which-does-not-count",
-                    reason = why_lapsed(lapse.known()),
-                    answer
-                ),
+                Some(lapse) => t!("approval-which-does-not-count", reason = why_lapsed(lapse.known()), answer),
             },
             reason: approval.reasons.get(id).cloned(),
         })

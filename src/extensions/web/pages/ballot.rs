@@ -68,13 +68,10 @@ impl BallotView {
     pub(super) fn new(proposal: &Proposal, terms: &Terms, credits: u32, shell: &Shell) -> Self {
         let is_own = shell.signs;
         let none_in = |language| t!("ballot-none-label").in_language(language);
-        let is_foreign_none = |label: &str| {
-            label != none_in(shell.language) && Language::all().any(|it| label == none_in(it))
-        };
+        let is_foreign_none =
+            |label: &str| label != none_in(shell.language) && Language::all().any(|it| label == none_in(it));
         let labels = OptionLabels::of(proposal);
-        let method = Method::ALL
-            .into_iter()
-            .find(|method| method.as_str() == terms.method);
+        let method = Method::ALL.into_iter().find(|method| method.as_str() == terms.method);
         let has_options = !proposal.options().is_empty();
         let kind = match method {
             Some(Method::Plurality) => BallotKind::One,
@@ -85,36 +82,22 @@ impl BallotView {
             _ => BallotKind::Sides,
         };
         let (question, hint, if_empty) = match kind {
-            BallotKind::Sides => (
-                t!("ballot-you"),
-                Text::default(),
-                t!("ballot-choose-against-abstain"),
-            ),
-            BallotKind::One => (
-                t!("ballot-choose-one"),
-                Text::default(),
-                t!("ballot-choose-option"),
-            ),
-            BallotKind::Several => (
-                t!("ballot-choose-all-you-approve"),
-                Text::default(),
-                t!("ballot-choose-least-one-option"),
-            ),
+            BallotKind::Sides => (t!("ballot-you"), Text::default(), t!("ballot-choose-against-abstain")),
+            BallotKind::One => (t!("ballot-choose-one"), Text::default(), t!("ballot-choose-option")),
+            BallotKind::Several => {
+                (t!("ballot-choose-all-you-approve"), Text::default(), t!("ballot-choose-least-one-option"))
+            }
             BallotKind::Budget => (
                 t!("ballot-what-should-funded"),
                 t!("ballot-choose-everything-you"),
                 t!("ballot-choose-least-one-option"),
             ),
-            BallotKind::Ranking => (
-                t!("ballot-rank-options"),
-                t!("ballot-begin-one-you"),
-                t!("ballot-rank-least-one-option"),
-            ),
-            BallotKind::Credits => (
-                t!("ballot-share-your-credits"),
-                t!("ballot-four-times-many"),
-                t!("ballot-give-least-one-credit"),
-            ),
+            BallotKind::Ranking => {
+                (t!("ballot-rank-options"), t!("ballot-begin-one-you"), t!("ballot-rank-least-one-option"))
+            }
+            BallotKind::Credits => {
+                (t!("ballot-share-your-credits"), t!("ballot-four-times-many"), t!("ballot-give-least-one-credit"))
+            }
         };
         let limit = proposal.state.choose();
         let (question, hint) = match (kind, limit) {
@@ -144,12 +127,7 @@ impl BallotView {
                 })
                 .collect(),
             false => [("for", t!("side-for")), ("against", t!("side-against"))]
-                .map(|(id, name)| BallotOption {
-                    id: id.to_owned(),
-                    name,
-                    gloss: Text::default(),
-                    cost: None,
-                })
+                .map(|(id, name)| BallotOption { id: id.to_owned(), name, gloss: Text::default(), cost: None })
                 .into(),
         };
         Self {
@@ -163,10 +141,7 @@ impl BallotView {
             has_confidence: method == Some(Method::ConfidenceWeighted),
             credits,
             budget: figure(terms.budget),
-            currency: proposal
-                .currency()
-                .map(|it| format!("\u{a0}{it}"))
-                .unwrap_or_default(),
+            currency: proposal.currency().map(|it| format!("\u{a0}{it}")).unwrap_or_default(),
             places: Text::paragraph((1..=options.len()).map(Self::place)),
             options,
             has_reason: !proposal.state.secret,
@@ -221,11 +196,6 @@ mod tests {
     #[test]
     fn places_have_the_right_endings() {
         let places = [1, 2, 3, 4, 11, 12, 13, 21, 22, 64].map(ordinal);
-        assert_eq!(
-            places,
-            [
-                "1st", "2nd", "3rd", "4th", "11th", "12th", "13th", "21st", "22nd", "64th"
-            ]
-        );
+        assert_eq!(places, ["1st", "2nd", "3rd", "4th", "11th", "12th", "13th", "21st", "22nd", "64th"]);
     }
 }

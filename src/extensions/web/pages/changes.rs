@@ -14,10 +14,7 @@ const PATIENCE: Duration = Duration::from_millis(50);
 fn words(text: &str) -> Vec<&str> {
     let parts = text.split_inclusive(|it: char| !it.is_alphanumeric());
     let parts = parts.flat_map(|part| {
-        let (word, sign) = part.split_at(
-            part.trim_end_matches(|it: char| !it.is_alphanumeric())
-                .len(),
-        );
+        let (word, sign) = part.split_at(part.trim_end_matches(|it: char| !it.is_alphanumeric()).len());
         [word, sign]
     });
     parts.filter(|it| !it.is_empty()).collect()
@@ -31,16 +28,10 @@ fn diff(old: &[&str], new: &[&str]) -> Vec<DiffOp> {
 pub(super) fn merged(base: &str, first: &str, second: &str) -> String {
     let mut base = words(base);
     let [mut edits, mut more] = [first, second].map(words).map(|new| {
-        let edits = diff(&base, &new)
-            .into_iter()
-            .filter(|it| it.tag() != DiffTag::Equal);
+        let edits = diff(&base, &new).into_iter().filter(|it| it.tag() != DiffTag::Equal);
         Vec::from_iter(edits.map(|it| (it.old_range(), new[it.new_range()].to_vec())))
     });
-    more.retain(|(own, _)| {
-        edits
-            .iter()
-            .all(|(other, _)| own.end < other.start || other.end < own.start)
-    });
+    more.retain(|(own, _)| edits.iter().all(|(other, _)| own.end < other.start || other.end < own.start));
     edits.append(&mut more);
     edits.sort_by_key(|(range, _)| range.start);
     for (range, new) in edits.into_iter().rev() {
@@ -58,19 +49,12 @@ impl HtmlSafe for ChangedWords {}
 
 impl ChangedWords {
     pub(super) fn between(motion: &ProposalCore, amendment: &ProposalCore) -> Self {
-        let texts = [
-            (&motion.title, &amendment.title),
-            (&motion.description, &amendment.description),
-        ];
-        let changed = texts
-            .into_iter()
-            .filter(|(old, new)| old != new)
-            .map(|(old, new)| {
-                let (old, new) = (words(old), words(new));
-                let part =
-                    |it: DiffOp| (old[it.old_range()].concat(), new[it.new_range()].concat());
-                diff(&old, &new).into_iter().map(part).collect()
-            });
+        let texts = [(&motion.title, &amendment.title), (&motion.description, &amendment.description)];
+        let changed = texts.into_iter().filter(|(old, new)| old != new).map(|(old, new)| {
+            let (old, new) = (words(old), words(new));
+            let part = |it: DiffOp| (old[it.old_range()].concat(), new[it.new_range()].concat());
+            diff(&old, &new).into_iter().map(part).collect()
+        });
         let mut changed = Vec::from_iter(changed);
         // A proposal without a text repeats its title.
         changed.dedup();
@@ -86,10 +70,7 @@ mod tests {
     fn a_moved_amendment_never_undoes_the_one_that_has_passed() {
         let moved = |second| merged("600 €, due in March.", "60 €, due in March.", second);
         assert_eq!(moved("600 €, due in June."), "60 €, due in June.");
-        assert_eq!(
-            moved("600 €, due in March. Or never."),
-            "60 €, due in March. Or never."
-        );
+        assert_eq!(moved("600 €, due in March. Or never."), "60 €, due in March. Or never.");
         assert_eq!(moved("70 €, due in June."), "60 €, due in June.");
     }
 }

@@ -54,9 +54,7 @@ impl From<Finding> for FindingRow {
         let remedy = sentence(&finding.remedy);
         let parts = remedy.split('`').map(str::to_owned);
         Self {
-            node: finding
-                .node
-                .map_or_else(|| t!("cluster-cluster"), Text::verbatim),
+            node: finding.node.map_or_else(|| t!("cluster-cluster"), Text::verbatim),
             problem: sentence(&finding.problem).replace('`', ""),
             since: finding.since.map(Moment),
             remedy: parts.zip([false, true].into_iter().cycle()).collect(),
@@ -64,11 +62,7 @@ impl From<Finding> for FindingRow {
     }
 }
 
-pub(super) async fn page(
-    api: &dyn Api,
-    shell: Shell,
-    status: ClusterStatus,
-) -> Result<HtmlPage, ApiError> {
+pub(super) async fn page(api: &dyn Api, shell: Shell, status: ClusterStatus) -> Result<HtmlPage, ApiError> {
     // Older nodes do not have this route.
     let readings = read_if_visible(api, node::READINGS.target()).await?;
     let readings = readings.map_or_else(|| vec![status.reading()], |readings| readings.nodes);
@@ -85,22 +79,11 @@ pub(super) async fn page(
         unused_id: None,
         now,
     };
-    let Diagnosis {
-        health,
-        mut findings,
-    } = examination.diagnose();
+    let Diagnosis { health, mut findings } = examination.diagnose();
     // The finding of a silent node covers its seat.
-    let has_finding = |seat: &str| {
-        findings
-            .iter()
-            .any(|it| it.code == "node_silent" && it.node.as_deref() == Some(seat))
-    };
-    if status
-        .committee
-        .iter()
-        .flat_map(|it| &it.silent_seats)
-        .all(|seat| has_finding(seat.as_str()))
-    {
+    let has_finding =
+        |seat: &str| findings.iter().any(|it| it.code == "node_silent" && it.node.as_deref() == Some(seat));
+    if status.committee.iter().flat_map(|it| &it.silent_seats).all(|seat| has_finding(seat.as_str())) {
         findings.retain(|it| it.code != "seat_silent");
     }
     let reading = |member: &Member| readings.iter().find(|it| it.id == member.id.0);
@@ -118,20 +101,11 @@ pub(super) async fn page(
             Some(MemberState::Silent) => t!("cluster-silent"),
             Some(MemberState::Unknown) | None => t!("cluster-unknown"),
         },
-        lag: member
-            .lag
-            .map_or_else(|| "-".to_owned(), |lag| lag.to_string()),
-        version: reading(member)
-            .map(|it| it.version.clone())
-            .unwrap_or_default(),
+        lag: member.lag.map_or_else(|| "-".to_owned(), |lag| lag.to_string()),
+        version: reading(member).map(|it| it.version.clone()).unwrap_or_default(),
         free: reading(member)
             .and_then(|it| it.metrics.get(DISK_FREE))
-            .map(|bytes| {
-                t!(
-                    "cluster-gigabytes",
-                    size = Text::number(format!("{:.1}", bytes / 1e9))
-                )
-            })
+            .map(|bytes| t!("cluster-gigabytes", size = Text::number(format!("{:.1}", bytes / 1e9))))
             .unwrap_or_default(),
         address: member.api_address.clone(),
     });
@@ -144,13 +118,7 @@ pub(super) async fn page(
         live: Live::every(OFTEN),
         shell,
     };
-    Ok(HtmlPage::render(
-        page.shell.language,
-        200,
-        &page,
-        Script::Reading,
-        None,
-    ))
+    Ok(HtmlPage::render(page.shell.language, 200, &page, Script::Reading, None))
 }
 
 fn role_of(member: &Member) -> Text {

@@ -6,12 +6,9 @@ use aegis_answers::proposals::{self, DocumentOption, Proposal};
 use aegis_answers::results::{self, ProposalResults};
 use aegis_answers::{governance, votes};
 use aegis_explain::results::{
-    DecidingShares, further_rules, given_keys, percent, percent_beside, turnout, void_count,
-    why_left_out, withheld,
+    DecidingShares, further_rules, given_keys, percent, percent_beside, turnout, void_count, why_left_out, withheld,
 };
-use aegis_explain::{
-    ElectionFigures, Figure, FigureColumn, FigureTable, Funding, OptionCount, OptionLabels,
-};
+use aegis_explain::{ElectionFigures, Figure, FigureColumn, FigureTable, Funding, OptionCount, OptionLabels};
 use aegis_language::{Text, ToText, t};
 use aegis_ledger::AgentId;
 use aegis_ledger::count::OptionNo;
@@ -81,10 +78,7 @@ impl VoteCount {
         FigureTable {
             heading: t!("count-answer"),
             rows: vec![t!("side-for"), t!("side-against"), t!("side-abstain")],
-            columns: vec![
-                column(t!("count-votes"), heads.map(Some)),
-                column(heading, shares),
-            ],
+            columns: vec![column(t!("count-votes"), heads.map(Some)), column(heading, shares)],
         }
     }
 
@@ -99,22 +93,13 @@ impl VoteCount {
         let written = |share| percent_beside(share, threshold);
         let cells = shares.map(|shares| {
             let abstain = shares.abstain.map(percent);
-            [
-                Some(written(shares.favour)),
-                Some(written(shares.against)),
-                abstain,
-            ]
+            [Some(written(shares.favour)), Some(written(shares.against)), abstain]
         });
         CountTable::new(self.sides(heading, cells.unwrap_or_default()), Some(1))
     }
 
     /// All options of a budget, the funded ones first. `approvals` are the votes of the others, if they are known.
-    fn budget(
-        &self,
-        proposal: &Proposal,
-        funding: &Funding,
-        approvals: Option<&BTreeMap<String, u64>>,
-    ) -> CountTable {
+    fn budget(&self, proposal: &Proposal, funding: &Funding, approvals: Option<&BTreeMap<String, u64>>) -> CountTable {
         let cost = |id: &str| {
             proposal.options().iter().find_map(|option| match option {
                 DocumentOption::Costly { cost, .. } if option.id() == id => Some(*cost),
@@ -129,29 +114,15 @@ impl VoteCount {
         });
         let mut options: Vec<_> = options.collect();
         options.sort_by_key(|(is_funded, votes, ..)| std::cmp::Reverse((*is_funded, *votes)));
-        let currency = proposal
-            .currency()
-            .map(|currency| t!("count-cost", currency));
-        let yes_or_no = |is_funded| {
-            Some(if is_funded {
-                t!("count-yes")
-            } else {
-                t!("count-no")
-            })
-        };
+        let currency = proposal.currency().map(|currency| t!("count-cost", currency));
+        let yes_or_no = |is_funded| Some(if is_funded { t!("count-yes") } else { t!("count-no") });
         let table = FigureTable {
             heading: t!("count-heading-option"),
             rows: options.iter().map(|option| option.2.to_text()).collect(),
             columns: vec![
                 column(t!("count-votes"), options.iter().map(|option| option.1)),
-                column(
-                    currency.unwrap_or_else(|| t!("count-heading-cost")),
-                    options.iter().map(|option| option.3),
-                ),
-                column(
-                    t!("count-funded"),
-                    options.iter().map(|option| yes_or_no(option.0)),
-                ),
+                column(currency.unwrap_or_else(|| t!("count-heading-cost")), options.iter().map(|option| option.3)),
+                column(t!("count-funded"), options.iter().map(|option| yes_or_no(option.0))),
             ],
         };
         CountTable::new(table, approvals.map(|_| 0))
@@ -159,14 +130,8 @@ impl VoteCount {
 }
 
 fn column<T: ToText>(heading: Text, cells: impl IntoIterator<Item = Option<T>>) -> FigureColumn {
-    let figure = |value: T| Figure {
-        value: value.to_text(),
-        gained: None,
-    };
-    FigureColumn {
-        heading,
-        cells: cells.into_iter().map(|cell| cell.map(figure)).collect(),
-    }
+    let figure = |value: T| Figure { value: value.to_text(), gained: None };
+    FigureColumn { heading, cells: cells.into_iter().map(|cell| cell.map(figure)).collect() }
 }
 
 /// The count as a page shows it.
@@ -190,11 +155,7 @@ pub(super) struct CountView {
 impl HtmlSafe for CountView {}
 
 impl CountView {
-    pub(super) async fn read(
-        api: &dyn Api,
-        proposal: &Proposal,
-        count: &VoteCount,
-    ) -> Result<Self, ApiError> {
+    pub(super) async fn read(api: &dyn Api, proposal: &Proposal, count: &VoteCount) -> Result<Self, ApiError> {
         let results = &count.results;
         let left_out = left_out(api, proposal, results).await?;
         let names = Names::read(api, left_out.keys().take(LEFT_OUT_SHOWN)).await?;
@@ -214,10 +175,7 @@ impl CountView {
             Some(OptionCount::Funded(funding)) => {
                 let approvals = approvals(api, results, &left_out).await?;
                 view.table = Some(count.budget(proposal, funding, approvals.as_ref()));
-                sentences.push(Text::paragraph([
-                    funding.left(),
-                    t!("count-every-voter-share"),
-                ]));
+                sentences.push(Text::paragraph([funding.left(), t!("count-every-voter-share")]));
                 if approvals.is_none() {
                     sentences.push(t!("count-only-votes-funded"));
                 }
@@ -226,14 +184,10 @@ impl CountView {
                 let sheet = by_option.sheet(&count.names);
                 // The headline names the winners of an election.
                 let (has_bars, conclusion) = match by_option {
-                    OptionCount::Election(election) => (
-                        matches!(election.figures, ElectionFigures::Totals(_)),
-                        Vec::new(),
-                    ),
-                    _ => (
-                        matches!(by_option, OptionCount::Totals(_)),
-                        sheet.conclusion,
-                    ),
+                    OptionCount::Election(election) => {
+                        (matches!(election.figures, ElectionFigures::Totals(_)), Vec::new())
+                    }
+                    _ => (matches!(by_option, OptionCount::Totals(_)), sheet.conclusion),
                 };
                 view.table = Some(CountTable::new(sheet.table, has_bars.then_some(0)));
                 view.stages = sheet.stages;
@@ -245,9 +199,8 @@ impl CountView {
         }
         let abstained = results.results.breakdown.abstain;
         let has_row = count.has_sides() || abstained == 0;
-        let chosen = results
-            .author_chose_electors
-            .then(|| t!("count-author-chose-only", voters = results.electorate_size));
+        let chosen =
+            results.author_chose_electors.then(|| t!("count-author-chose-only", voters = results.electorate_size));
         let more = [
             Some(Text::paragraph([Some(turnout(results)), chosen])),
             (!has_row).then(|| t!("count-abstained", abstained)),
@@ -261,10 +214,7 @@ impl CountView {
     }
 
     pub(super) fn unreadable() -> Self {
-        Self {
-            sentences: vec![t!("count-unreadable")],
-            ..Self::default()
-        }
+        Self { sentences: vec![t!("count-unreadable")], ..Self::default() }
     }
 
     pub(super) const fn has_table(&self) -> bool {
@@ -285,9 +235,7 @@ async fn left_out(
     let evidence = visible_items(api, list.largest_pages().stale()).await?;
     let evidence = evidence.into_iter();
     let excluding = evidence.filter(|piece| piece.excludes && piece.round == proposal.state.round);
-    Ok(excluding
-        .map(|piece| (piece.agent, why_left_out(&piece.kind)))
-        .collect())
+    Ok(excluding.map(|piece| (piece.agent, why_left_out(&piece.kind))).collect())
 }
 
 /// Counts how many voters approve each option, also through a delegate. Returns `None` unless it can read all ballots
@@ -301,8 +249,7 @@ async fn approvals(
         return Ok(None);
     }
     let id = results.proposal_id;
-    let Some(cast) = read_if_visible(api, votes::CURRENT.of(id).largest_pages().stale()).await?
-    else {
+    let Some(cast) = read_if_visible(api, votes::CURRENT.of(id).largest_pages().stale()).await? else {
         return Ok(None);
     };
     let absent = visible_items(api, votes::NON_VOTERS.of(id).largest_pages().stale()).await?;
@@ -312,9 +259,7 @@ async fn approvals(
         return Ok(None);
     }
     let delegates = absent.iter().filter_map(|it| it.counted_through.as_ref());
-    let voters: Vec<&AgentId> = delegates
-        .chain(cast.votes.iter().map(|vote| &vote.voter))
-        .collect();
+    let voters: Vec<&AgentId> = delegates.chain(cast.votes.iter().map(|vote| &vote.voter)).collect();
     if u64::try_from(voters.len()) != Ok(results.results.total_votes) {
         return Ok(None);
     }
@@ -350,12 +295,7 @@ impl CountTable {
     fn new(table: FigureTable, bars: Option<usize>) -> Self {
         let length = |place: usize| {
             let figure = table.columns.get(bars?)?.cells.get(place)?.as_ref()?;
-            figure
-                .value
-                .to_string()
-                .trim_end_matches(" %")
-                .parse::<f64>()
-                .ok()
+            figure.value.to_string().trim_end_matches(" %").parse::<f64>().ok()
         };
         let lengths = (0..table.rows.len()).filter_map(length);
         let longest = lengths.fold(f64::MIN_POSITIVE, f64::max);
@@ -375,11 +315,7 @@ impl CountTable {
             }
         });
         let rows = rows.collect();
-        Self {
-            heading: table.heading,
-            rows,
-            columns: table.columns.into_iter().map(|it| it.heading).collect(),
-        }
+        Self { heading: table.heading, rows, columns: table.columns.into_iter().map(|it| it.heading).collect() }
     }
 }
 
@@ -390,10 +326,7 @@ pub(super) async fn csv(api: &dyn Api, id: &str) -> Result<HtmlPage, ApiError> {
     let table = count.and_then(|count| match &count.by_option {
         Some(by_option) => Some(by_option.sheet(&count.names).table),
         None => count.has_sides().then(|| {
-            let shares = count
-                .results
-                .present
-                .map_or(count.results.results.weighted_results, |it| it.shares);
+            let shares = count.results.present.map_or(count.results.results.weighted_results, |it| it.shares);
             let shares = [shares.r#for, shares.against, shares.abstain];
             let shares = shares.map(|share| Some(percent(share.0)));
             count.sides(t!("count-share-voting-power"), shares)

@@ -52,32 +52,19 @@ pub(super) async fn listed_space(
     Ok(Some(name))
 }
 
-pub(super) async fn page(
-    api: &dyn Api,
-    mut shell: Shell,
-    request: &BrowserRequest<'_>,
-) -> Result<HtmlPage, ApiError> {
+pub(super) async fn page(api: &dyn Api, mut shell: Shell, request: &BrowserRequest<'_>) -> Result<HtmlPage, ApiError> {
     shell.place = MenuPlace::Decisions;
     let space = listed_space(api, &mut shell, request).await?;
     let address = |only_open: bool, cursor: Option<&str>| {
         let show = only_open.then_some("open");
-        link(
-            "/decisions",
-            &[
-                ("space", space.as_deref()),
-                ("show", show),
-                ("cursor", cursor),
-            ],
-        )
+        link("/decisions", &[("space", space.as_deref()), ("show", show), ("cursor", cursor)])
     };
     let only_open = request.parameter("show").as_deref() == Some("open");
     let list = proposals::LIST.target().with("limit", SHOWN);
     let list = list.with_some("status", only_open.then_some("active"));
     let list = list.with_some("space", space.as_ref());
     let found = read(api, list.with_some("cursor", request.parameter("cursor"))).await?;
-    let next = found
-        .next_cursor
-        .map(|cursor| address(only_open, Some(&cursor)));
+    let next = found.next_cursor.map(|cursor| address(only_open, Some(&cursor)));
     let page = DecisionsPage {
         filters: [
             (address(false, None), t!("decisions-all"), !only_open),
@@ -92,11 +79,5 @@ pub(super) async fn page(
         next,
         shell,
     };
-    Ok(HtmlPage::render(
-        page.shell.language,
-        200,
-        &page,
-        Script::Reading,
-        None,
-    ))
+    Ok(HtmlPage::render(page.shell.language, 200, &page, Script::Reading, None))
 }

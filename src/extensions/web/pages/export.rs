@@ -5,9 +5,8 @@ use std::io::{Cursor, Write as _};
 use std::sync::LazyLock;
 
 use aegis_answers::export::{
-    BUNDLE, CERTIFICATE, CHECKPOINT, COMMITTEES, DECISIONS, DELEGATIONS, DOCUMENT, ELECTORS,
-    EVIDENCE, ExportHead, GENESIS, HEAD, MANIFEST, MEMBERS, Manifest, RECORD, RESULTS, VERSION,
-    VOTES, follow_ups, of_proposal, proof_name,
+    BUNDLE, CERTIFICATE, CHECKPOINT, COMMITTEES, DECISIONS, DELEGATIONS, DOCUMENT, ELECTORS, EVIDENCE, ExportHead,
+    GENESIS, HEAD, MANIFEST, MEMBERS, Manifest, RECORD, RESULTS, VERSION, VOTES, follow_ups, of_proposal, proof_name,
 };
 use aegis_answers::proposals::{self, Proposal};
 use aegis_answers::results::{self, Decision};
@@ -64,31 +63,15 @@ pub(super) async fn page(api: &dyn Api, shell: Shell) -> Result<HtmlPage, ApiErr
 
 async fn render(api: &dyn Api, shell: Shell, status: u16) -> Result<HtmlPage, ApiError> {
     let rules = match shell.member {
-        Some(_) => {
-            read(
-                api,
-                erasures::RULES.target().with("space", shell.space_name()),
-            )
-            .await?
-            .ballots
-        }
+        Some(_) => read(api, erasures::RULES.target().with("space", shell.space_name())).await?.ballots,
         None => Vec::new(),
     };
     let page = ExportPage {
         shell,
         is_too_large: status == 413,
-        decisions_without_ballots: rules
-            .iter()
-            .map(|rule| rule.decisions_without_ballots)
-            .sum(),
+        decisions_without_ballots: rules.iter().map(|rule| rule.decisions_without_ballots).sum(),
     };
-    Ok(HtmlPage::render(
-        page.shell.language,
-        status,
-        &page,
-        Script::Reading,
-        None,
-    ))
+    Ok(HtmlPage::render(page.shell.language, status, &page, Script::Reading, None))
 }
 
 pub(super) async fn file(api: &dyn Api, shell: Shell) -> Result<HtmlPage, ApiError> {
@@ -96,12 +79,8 @@ pub(super) async fn file(api: &dyn Api, shell: Shell) -> Result<HtmlPage, ApiErr
         return page(api, shell).await;
     }
     let _turn = EXPORTING.lock().await;
-    let export = ZippedExport {
-        api,
-        zip: ZipWriter::new(Cursor::new(Vec::new())),
-        manifest: Manifest::default(),
-        bytes: 0,
-    };
+    let export =
+        ZippedExport { api, zip: ZipWriter::new(Cursor::new(Vec::new())), manifest: Manifest::default(), bytes: 0 };
     match export.of(&shell).await {
         Ok(file) => Ok(HtmlPage::file("application/zip", file)),
         Err(ExportError::Api(error)) => Err(error),
@@ -123,88 +102,50 @@ impl ZippedExport<'_> {
         let head = ExportHead {
             version: VERSION.to_owned(),
             cluster_id: Digest::of(&genesis),
-            space: space
-                .parse()
-                .map_err(|error| ApiError::unreadable(FILE, &error))?,
+            space: space.parse().map_err(|error| ApiError::unreadable(FILE, &error))?,
             space_id: shell.space().map(|space| space.id.clone()),
         };
-        self.add(
-            HEAD,
-            &serde_json::to_vec(&head).expect("the head has only texts"),
-        )?;
+        self.add(HEAD, &serde_json::to_vec(&head).expect("the head has only texts"))?;
         self.add(GENESIS, &genesis)?;
         // The decisions come first, so that the later lists have their proposals and voters.
-        let (decisions, lines) = self
-            .list(results::DECISIONS.target().with("space", space))
-            .await?;
+        let (decisions, lines) = self.list(results::DECISIONS.target().with("space", space)).await?;
         self.add(DECISIONS, lines.concat().as_bytes())?;
-        let (proposals, records) = self
-            .list(proposals::LIST.target().with("space", space))
-            .await?;
-        if proposals
-            .iter()
-            .any(|it| it.state.electorate_size > Some(ELECTORS_MAX))
-        {
+        let (proposals, records) = self.list(proposals::LIST.target().with("space", space)).await?;
+        if proposals.iter().any(|it| it.state.electorate_size > Some(ELECTORS_MAX)) {
             return Err(ExportError::TooLarge);
         }
         let mut bundled = BTreeSet::new();
         for decision in decisions.iter().filter(|decision| decision.certified) {
-            bundled.extend(
-                self.add_proof(decision)
-                    .await?
-                    .then_some((*decision.proposal_id, decision.round)),
-            );
+            bundled.extend(self.add_proof(decision).await?.then_some((*decision.proposal_id, decision.round)));
         }
         for (proposal, record) in proposals.iter().zip(records) {
-            self.add(
-                &of_proposal(*proposal.proposal_id, RECORD),
-                record.as_bytes(),
-            )?;
+            self.add(&of_proposal(*proposal.proposal_id, RECORD), record.as_bytes())?;
             self.add_proposal(proposal, &bundled).await?;
         }
-        self.add_list(MEMBERS, agents::LIST.target().with("space", space))
-            .await?;
-        self.add_list(
-            DELEGATIONS,
-            governance::DELEGATIONS.target().with("space", space),
-        )
-        .await?;
+        self.add_list(MEMBERS, agents::LIST.target().with("space", space)).await?;
+        self.add_list(DELEGATIONS, governance::DELEGATIONS.target().with("space", space)).await?;
         if shell.has_committee {
             self.add_committees().await?;
         }
         self.add(MANIFEST, self.manifest.text().as_bytes())?;
-        Ok(self
-            .zip
-            .finish()
-            .expect("the archive is in memory")
-            .into_inner())
+        Ok(self.zip.finish().expect("the archive is in memory").into_inner())
     }
 
     /// Returns true if the decision has a bundle.
     async fn add_proof(&mut self, listed: &Decision) -> Result<bool, ExportError> {
         // A proposal that never opened has no round, and a ruling ends a round a second time.
         for round in [Some(listed.round).filter(|round| *round > 0), None] {
-            let target = results::CERTIFICATE
-                .of(listed.proposal_id)
-                .with_some("round", round);
+            let target = results::CERTIFICATE.of(listed.proposal_id).with_some("round", round);
             let Some(envelope) = self.get_if_there(&target).await? else {
                 continue;
             };
             if statement_in(&envelope, target.as_str())?.ordinal.0 != listed.ordinal {
                 continue;
             }
-            let target = results::BUNDLE
-                .of(listed.proposal_id)
-                .with_some("round", round);
-            let bundle = self
-                .get_if_there(&target.with("justifications", true))
-                .await?;
-            let (end, proof) = bundle
-                .as_ref()
-                .map_or((CERTIFICATE, &envelope), |bundle| (BUNDLE, bundle));
-            return self
-                .add(&proof_name(listed, end), proof)
-                .map(|()| bundle.is_some());
+            let target = results::BUNDLE.of(listed.proposal_id).with_some("round", round);
+            let bundle = self.get_if_there(&target.with("justifications", true)).await?;
+            let (end, proof) = bundle.as_ref().map_or((CERTIFICATE, &envelope), |bundle| (BUNDLE, bundle));
+            return self.add(&proof_name(listed, end), proof).map(|()| bundle.is_some());
         }
         Ok(false)
     }
@@ -224,20 +165,13 @@ impl ZippedExport<'_> {
             let (name, list) = (of_proposal(no, VOTES), votes::OF_PROPOSAL.of(no));
             match self.add_list(&name, list.clone().with("keys", true)).await {
                 // An older node has no such parameter.
-                Err(ExportError::Api(error)) if error.code == "invalid_query" => {
-                    self.add_list(&name, list).await?
-                }
+                Err(ExportError::Api(error)) if error.code == "invalid_query" => self.add_list(&name, list).await?,
                 added => added?,
             }
             if proposal.state.electorate_size.is_some() {
-                self.add_list(&of_proposal(no, ELECTORS), governance::ELECTORATE.of(no))
-                    .await?;
-                self.add_list(&of_proposal(no, EVIDENCE), governance::EVIDENCE.of(no))
-                    .await?;
-                let results = self
-                    .api
-                    .get(&results::OF_PROPOSAL.of(no).unparsed())
-                    .await?;
+                self.add_list(&of_proposal(no, ELECTORS), governance::ELECTORATE.of(no)).await?;
+                self.add_list(&of_proposal(no, EVIDENCE), governance::EVIDENCE.of(no)).await?;
+                let results = self.api.get(&results::OF_PROPOSAL.of(no).unparsed()).await?;
                 self.add(&of_proposal(no, RESULTS), &results)?;
             }
         }
@@ -253,11 +187,7 @@ impl ZippedExport<'_> {
         let mut lines = String::new();
         for epoch in 1..=read(self.api, committee::READ.target()).await?.epoch {
             let committee = read(self.api, committee::READ.target().with("epoch", epoch)).await?;
-            lines.extend(
-                committee
-                    .certificate
-                    .map(|it| format!("{}\n", serde_json::Value::from(it))),
-            );
+            lines.extend(committee.certificate.map(|it| format!("{}\n", serde_json::Value::from(it))));
         }
         self.add(COMMITTEES, lines.as_bytes())?;
         match self.get_if_there(&committee::CHECKPOINT.target()).await? {
@@ -266,11 +196,7 @@ impl ZippedExport<'_> {
         }
     }
 
-    async fn add_list<P: Page + DeserializeOwned>(
-        &mut self,
-        name: &str,
-        list: Target<P>,
-    ) -> Result<(), ExportError> {
+    async fn add_list<P: Page + DeserializeOwned>(&mut self, name: &str, list: Target<P>) -> Result<(), ExportError> {
         let (_, lines) = self.list(list).await?;
         self.add(name, lines.concat().as_bytes())
     }
@@ -280,8 +206,7 @@ impl ZippedExport<'_> {
         &mut self,
         list: Target<P>,
     ) -> Result<(Vec<P::Item>, Vec<String>), ExportError> {
-        let (list, mut items, mut lines) =
-            (list.with("limit", PAGE).unparsed(), Vec::new(), Vec::new());
+        let (list, mut items, mut lines) = (list.with("limit", PAGE).unparsed(), Vec::new(), Vec::new());
         let (mut next, mut bytes) = (Some(list.clone()), self.bytes);
         while let Some(target) = next {
             let body = self.api.get(&target).await?;
@@ -290,16 +215,9 @@ impl ZippedExport<'_> {
                 return Err(ExportError::TooLarge);
             }
             let unreadable = |error| ApiError::unreadable(target.as_str(), &error);
-            let (page, cursor) = serde_json::from_slice::<P>(&body)
-                .map_err(unreadable)?
-                .into_parts();
+            let (page, cursor) = serde_json::from_slice::<P>(&body).map_err(unreadable)?.into_parts();
             items.extend(page);
-            lines.extend(
-                raw_items(&body, P::ITEMS)
-                    .map_err(unreadable)?
-                    .iter()
-                    .map(|item| format!("{item}\n")),
-            );
+            lines.extend(raw_items(&body, P::ITEMS).map_err(unreadable)?.iter().map(|item| format!("{item}\n")));
             next = cursor.map(|cursor| list.clone().with("cursor", cursor));
         }
         Ok((items, lines))
@@ -322,9 +240,7 @@ impl ZippedExport<'_> {
         let started = self.zip.start_file(format!("export/{name}"), options);
         // A node that lies can list a proposal twice.
         started.map_err(|error| ApiError::unreadable(FILE, &error))?;
-        self.zip
-            .write_all(content)
-            .expect("the archive is in memory");
+        self.zip.write_all(content).expect("the archive is in memory");
         Ok(())
     }
 }

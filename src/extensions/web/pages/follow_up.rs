@@ -52,11 +52,7 @@ impl HtmlSafe for AppealNotice {}
 impl HtmlSafe for FollowUpLinks {}
 
 impl FollowUp {
-    pub(super) async fn read(
-        api: &dyn Api,
-        shell: &Shell,
-        proposal: &Proposal,
-    ) -> Result<Self, ApiError> {
+    pub(super) async fn read(api: &dyn Api, shell: &Shell, proposal: &Proposal) -> Result<Self, ApiError> {
         let id = *proposal.proposal_id;
         let appeal = AppealView::read(api, proposal).await?;
         let rights = AppealRights::read(api, shell, proposal, appeal.as_ref()).await?;
@@ -67,19 +63,13 @@ impl FollowUp {
             effect: EffectSection::read(api, shell, proposal).await?,
             offers_run_off: needs_run_off(proposal) && can_copy(shell, proposal),
             questions: NewestQuestions::read(api, shell, proposal).await?,
-            notice: AppealNotice {
-                id,
-                appeal,
-                is_reviewer: rights.decides,
-            },
+            notice: AppealNotice { id, appeal, is_reviewer: rights.decides },
             links: FollowUpLinks {
                 id,
                 appeals_until: rights.appeals_until,
                 can_open: can_take(Step::Open, shell, proposal, meeting.as_ref()),
                 can_cancel: can_take(Step::Cancel, shell, proposal, meeting.as_ref()),
-                can_copy: proposal.state.outcome.is_some()
-                    && !is_in_meeting
-                    && can_copy(shell, proposal),
+                can_copy: proposal.state.outcome.is_some() && !is_in_meeting && can_copy(shell, proposal),
             },
             meeting,
         })

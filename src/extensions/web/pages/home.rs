@@ -94,19 +94,11 @@ async fn deletion(api: &dyn Api, shell: &Shell) -> Result<Option<Moment>, ApiErr
     };
     let space = read_if_visible(api, spaces::READ.of(&space.name).stale()).await?;
     let order = space.and_then(|space| space.deletion);
-    Ok(order.map(|it| {
-        it.due_at
-            .max(it.suspended_until.unwrap_or(it.due_at))
-            .into()
-    }))
+    Ok(order.map(|it| it.due_at.max(it.suspended_until.unwrap_or(it.due_at)).into()))
 }
 
 /// The open votes of the reader's space that are not among `own`.
-async fn others(
-    api: &dyn Api,
-    shell: &Shell,
-    own: &[OpenVote],
-) -> Result<Vec<ProposalRow>, ApiError> {
+async fn others(api: &dyn Api, shell: &Shell, own: &[OpenVote]) -> Result<Vec<ProposalRow>, ApiError> {
     let list = proposals::LIST.target().with("space", shell.space_name());
     let list = list.with("status", Status::Voting.as_str());
     let mut open = visible_items(api, list.with("limit", OPEN_SHOWN)).await?;
@@ -129,9 +121,7 @@ pub(super) async fn page(api: &dyn Api, shell: Shell) -> Result<HtmlPage, ApiErr
             found.open_votes
         }
         None => {
-            let list = proposals::LIST
-                .target()
-                .with("status", Status::Voting.as_str());
+            let list = proposals::LIST.target().with("status", Status::Voting.as_str());
             let list = list.with_some("space", shell.space().map(|space| &space.name));
             let found = read_if_visible(api, list.with("limit", OPEN_SHOWN)).await?;
             has_more = found.as_ref().is_some_and(|it| it.next_cursor.is_some());
@@ -142,10 +132,8 @@ pub(super) async fn page(api: &dyn Api, shell: Shell) -> Result<HtmlPage, ApiErr
     open.sort_by_key(|vote| vote.proposal.state.voting_deadline);
     let (changeable, tasks): (Vec<_>, Vec<_>) = open.iter().partition(|open| open.vote.is_some());
     let appeals = WaitingAppeals::read(api, &shell).await?;
-    let (urgent, meetings): (Vec<_>, _) = MeetingRow::coming(api, &shell)
-        .await?
-        .into_iter()
-        .partition(|it| it.task.is_some());
+    let (urgent, meetings): (Vec<_>, _) =
+        MeetingRow::coming(api, &shell).await?.into_iter().partition(|it| it.task.is_some());
     let heading = match (voter, tasks.len() + urgent.len() + appeals.count()) {
         (None, 0) => t!("home-nothing-open-voting"),
         (None, _) => t!("home-open-votes"),
@@ -175,23 +163,14 @@ pub(super) async fn page(api: &dyn Api, shell: Shell) -> Result<HtmlPage, ApiErr
         appeals,
         shell,
     };
-    Ok(HtmlPage::render(
-        page.shell.language,
-        200,
-        &page,
-        Script::KeyReminders,
-        None,
-    ))
+    Ok(HtmlPage::render(page.shell.language, 200, &page, Script::KeyReminders, None))
 }
 
 /// Returns the id of the person whom the summary of an open vote names.
 fn named_in(open: &OpenVote) -> String {
     let proposal = &open.proposal;
     let approval = serde_json::from_str::<Approval>(proposal.content.get()).ok();
-    match (
-        &open.delegate,
-        approval.filter(|_| proposal.r#type == ProposalType::Approval),
-    ) {
+    match (&open.delegate, approval.filter(|_| proposal.r#type == ProposalType::Approval)) {
         (Some(delegate), _) => delegate.to_string(),
         (None, Some(approval)) => approval.requester,
         (None, None) => proposal.author.to_string(),
@@ -215,11 +194,7 @@ fn task(open: &OpenVote, is_asked: bool, names: &Names, now: Timestamp) -> Waiti
     let is_approval = proposal.r#type == ProposalType::Approval;
     // A vote in a meeting ends after its last call, long before its deadline.
     let in_meeting = proposal.state.in_meeting.is_some();
-    let until = proposal
-        .state
-        .voting_deadline
-        .filter(|_| !in_meeting)
-        .map(Time::timestamp);
+    let until = proposal.state.voting_deadline.filter(|_| !in_meeting).map(Time::timestamp);
     let voted = proposal.state.votes.total;
     WaitingVote {
         id: *proposal.proposal_id,
@@ -235,8 +210,6 @@ fn task(open: &OpenVote, is_asked: bool, names: &Names, now: Timestamp) -> Waiti
             None => Text::default(),
         },
         until: until.map(Moment),
-        left: until
-            .filter(|until| until.duration_since(now) < SOON)
-            .map(|until| time_left(until, now)),
+        left: until.filter(|until| until.duration_since(now) < SOON).map(|until| time_left(until, now)),
     }
 }

@@ -39,18 +39,8 @@ struct CodePage<'a> {
 /// The page to which the registrar sends people who open an invitation, and the one for using a recovery code.
 pub(super) fn join(shell: Shell, request: &BrowserRequest<'_>) -> HtmlPage {
     let registrar = &RegistrarAddress::named(request);
-    let page = JoinPage {
-        shell,
-        registrar,
-        recovers: request.path == "recover",
-    };
-    HtmlPage::render(
-        page.shell.language,
-        200,
-        &page,
-        Script::Joining,
-        registrar.origin.as_deref(),
-    )
+    let page = JoinPage { shell, registrar, recovers: request.path == "recover" };
+    HtmlPage::render(page.shell.language, 200, &page, Script::Joining, registrar.origin.as_deref())
 }
 
 /// The registrar that the address of a page names. A node does not know it.
@@ -65,10 +55,7 @@ impl RegistrarAddress {
         let address = request.parameter("registrar").unwrap_or_default();
         match origin(&address) {
             None => Self::default(),
-            origin => Self {
-                address: address.trim_end_matches('/').to_owned(),
-                origin,
-            },
+            origin => Self { address: address.trim_end_matches('/').to_owned(), origin },
         }
     }
 
@@ -85,8 +72,7 @@ fn origin(address: &str) -> Option<String> {
     let (scheme, rest) = address.split_once("://")?;
     let host = rest.split(['/', '?', '#']).next()?;
     let is_host = |char: char| char.is_ascii_alphanumeric() || ".-:[]".contains(char);
-    let is_valid =
-        ["http", "https"].contains(&scheme) && !host.is_empty() && host.chars().all(is_host);
+    let is_valid = ["http", "https"].contains(&scheme) && !host.is_empty() && host.chars().all(is_host);
     is_valid.then(|| format!("{scheme}://{host}"))
 }
 
@@ -97,11 +83,7 @@ async fn read_member(api: &dyn Api, shell: &Shell) -> Result<Option<Agent>, ApiE
     }
 }
 
-pub(super) async fn keys(
-    api: &dyn Api,
-    mut shell: Shell,
-    request: &BrowserRequest<'_>,
-) -> Result<HtmlPage, ApiError> {
+pub(super) async fn keys(api: &dyn Api, mut shell: Shell, request: &BrowserRequest<'_>) -> Result<HtmlPage, ApiError> {
     let registrar = &RegistrarAddress::named(request);
     let member = read_member(api, &shell).await?;
     // The node has caught up by now, so a replacement that was refused a moment ago is gone.
@@ -111,41 +93,17 @@ pub(super) async fn keys(
         true => Script::Reading,
         false => Script::Keys,
     };
-    let page = KeysPage {
-        member,
-        registrar,
-        shell,
-    };
+    let page = KeysPage { member, registrar, shell };
     let origin = registrar.origin.as_deref();
-    Ok(HtmlPage::render(
-        page.shell.language,
-        200,
-        &page,
-        script,
-        origin,
-    ))
+    Ok(HtmlPage::render(page.shell.language, 200, &page, script, origin))
 }
 
 /// The page that makes and shows a recovery code.
-pub(super) async fn code(
-    api: &dyn Api,
-    shell: Shell,
-    request: &BrowserRequest<'_>,
-) -> Result<HtmlPage, ApiError> {
+pub(super) async fn code(api: &dyn Api, shell: Shell, request: &BrowserRequest<'_>) -> Result<HtmlPage, ApiError> {
     let registrar = &RegistrarAddress::named(request);
-    let page = CodePage {
-        member: read_member(api, &shell).await?,
-        registrar,
-        shell,
-    };
+    let page = CodePage { member: read_member(api, &shell).await?, registrar, shell };
     let origin = registrar.origin.as_deref();
-    Ok(HtmlPage::render(
-        page.shell.language,
-        200,
-        &page,
-        Script::RecoveryCode,
-        origin,
-    ))
+    Ok(HtmlPage::render(page.shell.language, 200, &page, Script::RecoveryCode, origin))
 }
 
 /// Stands for the name of a device, until a script fills it in.
@@ -160,10 +118,7 @@ mod tests {
     #[test]
     fn only_web_addresses_have_an_origin() {
         for (address, expected) in [
-            (
-                "https://join.example.org/aegis",
-                Some("https://join.example.org"),
-            ),
+            ("https://join.example.org/aegis", Some("https://join.example.org")),
             ("http://127.0.0.1:8010", Some("http://127.0.0.1:8010")),
             ("https://x; script-src *", None),
             ("javascript:alert(1)", None),

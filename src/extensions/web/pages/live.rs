@@ -49,20 +49,13 @@ pub(super) struct PageStage {
 
 impl Live {
     pub(super) fn every(pause: Duration) -> Self {
-        Self {
-            pause: Some(pause),
-            ..Self::default()
-        }
+        Self { pause: Some(pause), ..Self::default() }
     }
 }
 
 impl PageStage {
     /// A stage whose end can have several reasons.
     pub(super) fn new(name: String) -> Self {
-        Self {
-            name,
-            news: t!("live-something-changed"),
-            link: t!("live-show-what-new"),
-        }
+        Self { name, news: t!("live-something-changed"), link: t!("live-show-what-new") }
     }
 }

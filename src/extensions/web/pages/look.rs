@@ -19,15 +19,9 @@ struct LookPage {
     is_saved: bool,
 }
 
-pub(super) async fn page(
-    api: &dyn Api,
-    mut shell: Shell,
-    request: &BrowserRequest<'_>,
-) -> Result<HtmlPage, ApiError> {
+pub(super) async fn page(api: &dyn Api, mut shell: Shell, request: &BrowserRequest<'_>) -> Result<HtmlPage, ApiError> {
     let mut own = None;
-    let space = shell
-        .space()
-        .filter(|_| shell.has_looks() && shell.has_role(Role::Owner));
+    let space = shell.space().filter(|_| shell.has_looks() && shell.has_role(Role::Owner));
     if let Some(space) = space.map(|space| space.id.clone()) {
         // An owner has to see a change at once, even if another node has made it.
         let looks = read(api, looks::READ.of(&space)).await?;
@@ -35,16 +29,6 @@ pub(super) async fn page(
         shell.set_look(Some(&space), looks);
     }
     let status = if own.is_some() { 200 } else { 403 };
-    let page = LookPage {
-        is_saved: request.parameter("saved").is_some(),
-        shell,
-        own,
-    };
-    Ok(HtmlPage::render(
-        page.shell.language,
-        status,
-        &page,
-        Script::Look,
-        None,
-    ))
+    let page = LookPage { is_saved: request.parameter("saved").is_some(), shell, own };
+    Ok(HtmlPage::render(page.shell.language, status, &page, Script::Look, None))
 }

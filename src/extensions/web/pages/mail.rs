@@ -18,15 +18,6 @@ struct MailPage<'a> {
 
 pub(super) fn page(shell: Shell, request: &BrowserRequest<'_>) -> HtmlPage {
     let RegistrarAddress { address, origin } = RegistrarAddress::named(request);
-    let page = MailPage {
-        shell,
-        registrar: &address,
-    };
-    HtmlPage::render(
-        page.shell.language,
-        200,
-        &page,
-        Script::Mail,
-        origin.as_deref(),
-    )
+    let page = MailPage { shell, registrar: &address };
+    HtmlPage::render(page.shell.language, 200, &page, Script::Mail, origin.as_deref())
 }

@@ -59,12 +59,7 @@ impl fmt::Display for Description {
             return Ok(());
         }
         f.write_str(r#"<div class="prose" translate="no" data-signed="document.description">"#)?;
-        let mut writer = MarkdownWriter {
-            html: f,
-            source: &self.0,
-            depth: 0,
-            top_heading: &mut None,
-        };
+        let mut writer = MarkdownWriter { html: f, source: &self.0, depth: 0, top_heading: &mut None };
         writer.document()?;
         f.write_str("</div>")
     }
@@ -87,22 +82,14 @@ fn parse(source: &str) -> Vec<MarkdownElement<'_>> {
     let mut open: Vec<MarkdownElement<'_>> = Vec::new();
     let mut too_deep = 0_usize;
     for (event, range) in Parser::new(source).into_offset_iter() {
-        let element = |tag, is_inline| MarkdownElement {
-            tag,
-            is_inline,
-            range,
-            children: Vec::new(),
-        };
+        let element = |tag, is_inline| MarkdownElement { tag, is_inline, range, children: Vec::new() };
         let mut ended = None;
         match event {
             Event::Start(_) if open.len() == DEPTH_MAX => too_deep += 1,
             Event::End(_) if too_deep > 0 => too_deep -= 1,
             _ if too_deep > 0 => {}
             Event::Start(tag) => {
-                let is_inline = matches!(
-                    tag,
-                    Tag::Emphasis | Tag::Strong | Tag::Link { .. } | Tag::Image { .. }
-                );
+                let is_inline = matches!(tag, Tag::Emphasis | Tag::Strong | Tag::Link { .. } | Tag::Image { .. });
                 open.push(element(Some(tag), is_inline));
             }
             Event::End(_) => ended = open.pop(),
@@ -169,12 +156,7 @@ impl MarkdownWriter<'_> {
         }
     }
 
-    fn text_block(
-        &mut self,
-        name: &str,
-        range: Range<usize>,
-        elements: &[MarkdownElement<'_>],
-    ) -> fmt::Result {
+    fn text_block(&mut self, name: &str, range: Range<usize>, elements: &[MarkdownElement<'_>]) -> fmt::Result {
         // A list item or a quote finds its direction only in content that has none of its own.
         let direction = if self.depth == 0 { " dir=auto" } else { "" };
         write!(self.html, "<{name}{direction}>")?;
@@ -202,12 +184,7 @@ impl MarkdownWriter<'_> {
         Some(self.text_block(name, text, elements))
     }
 
-    fn list(
-        &mut self,
-        range: &Range<usize>,
-        is_numbered: bool,
-        items: &[MarkdownElement<'_>],
-    ) -> Option<fmt::Result> {
+    fn list(&mut self, range: &Range<usize>, is_numbered: bool, items: &[MarkdownElement<'_>]) -> Option<fmt::Result> {
         let mut done = range.start;
         let mut parts = Vec::new();
         for item in items {
@@ -262,12 +239,8 @@ impl MarkdownWriter<'_> {
     }
 
     fn nested(&mut self, source: &str) -> fmt::Result {
-        let mut writer = MarkdownWriter {
-            html: self.html,
-            source,
-            depth: self.depth + 1,
-            top_heading: self.top_heading,
-        };
+        let mut writer =
+            MarkdownWriter { html: self.html, source, depth: self.depth + 1, top_heading: self.top_heading };
         writer.document()
     }
 
@@ -286,8 +259,7 @@ impl MarkdownWriter<'_> {
         for element in elements.iter().filter(|element| element.is_inline) {
             let Range { start, end } = element.range;
             let is_inside = done <= start && end <= range.end;
-            let Some((name, content)) = is_inside.then(|| self.content_of(element)).flatten()
-            else {
+            let Some((name, content)) = is_inside.then(|| self.content_of(element)).flatten() else {
                 continue;
             };
             self.text(&self.source[done..start])?;
@@ -315,11 +287,7 @@ impl MarkdownWriter<'_> {
             None => ("code", (typed.len() - between_marks(typed, '`')?.len()) / 2),
             Some(Tag::Emphasis) => ("em", 1),
             Some(Tag::Strong) => ("strong", 2),
-            Some(Tag::Link {
-                link_type: LinkType::Inline,
-                dest_url,
-                ..
-            }) => {
+            Some(Tag::Link { link_type: LinkType::Inline, dest_url, .. }) => {
                 address_of(dest_url)?;
                 let (label, _) = typed.strip_prefix('[')?.split_once("](")?;
                 return (!label.is_empty()).then(|| ("span", start + 1..start + 1 + label.len()));
@@ -340,10 +308,7 @@ impl MarkdownWriter<'_> {
             match &part.address {
                 Some(address) => {
                     let Ok(address) = escape(address, Html);
-                    write!(
-                        self.html,
-                        r#"<a href="{address}" dir=ltr rel=noreferrer>{text}</a>"#
-                    )?;
+                    write!(self.html, r#"<a href="{address}" dir=ltr rel=noreferrer>{text}</a>"#)?;
                 }
                 None => self.html.write_str(&text)?,
             }
@@ -373,16 +338,14 @@ fn item_mark(item: &str, is_numbered: bool) -> Option<(Option<u32>, usize)> {
     let digits = mark.strip_suffix(['.', ')'])?;
     let number: u32 = digits.parse().ok()?;
     // A browser would drop leading zeros.
-    (number <= ITEM_NUMBER_MAX && number.to_string() == digits)
-        .then_some((Some(number), mark.len()))
+    (number <= ITEM_NUMBER_MAX && number.to_string() == digits).then_some((Some(number), mark.len()))
 }
 
 /// Returns the text between two equally long rows of a character.
 fn between_marks(typed: &str, mark: char) -> Option<&str> {
     let rest = typed.trim_start_matches(mark);
     let text = rest.trim_end_matches(mark);
-    (rest.len() < typed.len() && typed.len() - rest.len() == rest.len() - text.len())
-        .then_some(text)
+    (rest.len() < typed.len() && typed.len() - rest.len() == rest.len() - text.len()).then_some(text)
 }
 
 /// Whether a mark after this text can begin an element. In `2*3*4`, in `Mieter*innen` and in an address, the marks

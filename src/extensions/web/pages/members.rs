@@ -29,17 +29,11 @@ const GROUPS_SHOWN: usize = 30;
 pub(super) fn serves(path: &str) -> bool {
     matches!(
         path.split('/').collect::<Vec<_>>()[..],
-        ["members" | "people" | "delegate" | "invite"]
-            | ["members", _]
-            | ["members", _, "role" | "remove" | "new-key"]
+        ["members" | "people" | "delegate" | "invite"] | ["members", _] | ["members", _, "role" | "remove" | "new-key"]
     )
 }
 
-pub(super) async fn respond(
-    api: &dyn Api,
-    shell: Shell,
-    request: &BrowserRequest<'_>,
-) -> Result<HtmlPage, ApiError> {
+pub(super) async fn respond(api: &dyn Api, shell: Shell, request: &BrowserRequest<'_>) -> Result<HtmlPage, ApiError> {
     match request.path.split('/').collect::<Vec<_>>()[..] {
         ["people"] => Picker::matches(api, &shell, request).await,
         ["delegate"] => delegating::page(api, shell, request).await,
@@ -141,11 +135,7 @@ fn person(agent: &NamedAgent) -> Person {
     agent.into()
 }
 
-async fn list(
-    api: &dyn Api,
-    mut shell: Shell,
-    request: &BrowserRequest<'_>,
-) -> Result<HtmlPage, ApiError> {
+async fn list(api: &dyn Api, mut shell: Shell, request: &BrowserRequest<'_>) -> Result<HtmlPage, ApiError> {
     let selection = MemberSelection {
         space: (request.parameter("space")).filter(|space| space != shell.space_name()),
         words: search_words(&request.parameter("q").unwrap_or_default()),
@@ -158,9 +148,8 @@ async fn list(
         .with_some("group", selection.group.as_ref())
         .with_some("cursor", request.parameter("cursor"));
     let found = read_if_visible(api, list.with("limit", MEMBERS_SHOWN)).await?;
-    let (members, total, cursor) = found.map_or((Vec::new(), 0, None), |found| {
-        (found.people, found.total, found.next_cursor)
-    });
+    let (members, total, cursor) =
+        found.map_or((Vec::new(), 0, None), |found| (found.people, found.total, found.next_cursor));
     let groups = people::GROUPS.target().with("space", space);
     let groups = visible_items(api, groups.with("limit", GROUPS_SHOWN).stale()).await?;
     if let Some(member) = members.first() {
@@ -173,9 +162,7 @@ async fn list(
     };
     let weighted = members.iter().find(|member| member.weight != 1);
     let about_weights = match weighted {
-        Some(member) => SpacePolicies::read(api, member.space.as_ref())
-            .await?
-            .about_weights(),
+        Some(member) => SpacePolicies::read(api, member.space.as_ref()).await?.about_weights(),
         None => None,
     };
     let page = MembersPage {
@@ -198,11 +185,5 @@ async fn list(
         Some(own) if !own.given.is_empty() => acting_script(&page.shell),
         _ => Script::Reading,
     };
-    Ok(HtmlPage::render(
-        page.shell.language,
-        200,
-        &page,
-        script,
-        None,
-    ))
+    Ok(HtmlPage::render(page.shell.language, 200, &page, script, None))
 }

@@ -64,14 +64,7 @@ impl MinutesItem {
     /// Returns the path of the decision, which a script turns into its whole address.
     fn address(&self) -> Text {
         let path = Text::verbatim(format_args!("/{}", self.id));
-        path.within(
-            "bdi",
-            &[
-                ("class", "words"),
-                ("translate", "no"),
-                ("data-address", ""),
-            ],
-        )
+        path.within("bdi", &[("class", "words"), ("translate", "no"), ("data-address", "")])
     }
 }
 
@@ -93,11 +86,7 @@ impl Period {
         let date = |name| request.parameter(name)?.parse::<Date>().ok();
         let to = date("to").unwrap_or_else(|| TimeZone::fixed(offset).to_datetime(now).date());
         let from = date("from").unwrap_or_else(|| to.saturating_sub(DAYS_DEFAULT.days()));
-        Self {
-            from: from.min(to),
-            to: from.max(to),
-            offset,
-        }
+        Self { from: from.min(to), to: from.max(to), offset }
     }
 
     fn day_of(&self, time: Timestamp) -> Date {
@@ -114,9 +103,7 @@ async fn closed_in(
 ) -> Result<(Vec<ProposalNo>, Option<String>), ApiError> {
     let mut found = Vec::new();
     for _ in 0..READS_MAX {
-        let list = results::DECISIONS
-            .target()
-            .with("limit", SHOWN - found.len());
+        let list = results::DECISIONS.target().with("limit", SHOWN - found.len());
         let list = list.with_some("space", space);
         let page = read(api, list.with_some("cursor", cursor).stale()).await?;
         for decision in page.decisions {
@@ -148,10 +135,7 @@ async fn decided_in(
     for id in ids.into_iter().rev() {
         let proposal = read(api, proposals::READ.of(id).stale()).await?;
         // A proposal with several rounds belongs to the day of its last one.
-        let day = proposal
-            .state
-            .closed_at
-            .map(|at| period.day_of(at.timestamp()));
+        let day = proposal.state.closed_at.map(|at| period.day_of(at.timestamp()));
         if proposal.r#type != ProposalType::Approval && day.is_some_and(|day| day <= period.to) {
             decided.push(proposal);
         }
@@ -160,11 +144,7 @@ async fn decided_in(
 }
 
 /// The page, or the file with the bundles of its decisions.
-pub(super) async fn page(
-    api: &dyn Api,
-    mut shell: Shell,
-    request: &BrowserRequest<'_>,
-) -> Result<HtmlPage, ApiError> {
+pub(super) async fn page(api: &dyn Api, mut shell: Shell, request: &BrowserRequest<'_>) -> Result<HtmlPage, ApiError> {
     let period = Period::parse(request, Timestamp::now());
     let space = listed_space(api, &mut shell, request).await?;
     let first = request.parameter("cursor");
@@ -184,8 +164,8 @@ pub(super) async fn page(
         ];
         link(path, &fields)
     };
-    let bundles = evidence::fit_into_one_file(&decided)
-        .then(|| address(&format!("/minutes/{BUNDLES}"), first.as_deref()));
+    let bundles =
+        evidence::fit_into_one_file(&decided).then(|| address(&format!("/minutes/{BUNDLES}"), first.as_deref()));
     let names = Names::read(api, decided.iter().map(|proposal| &proposal.author)).await?;
     let mut items = Vec::new();
     for proposal in decided {
@@ -205,21 +185,8 @@ pub(super) async fn page(
         });
     }
     let earlier = cursor.map(|cursor| address("/minutes", Some(&cursor)));
-    let page = MinutesPage {
-        shell,
-        space,
-        period,
-        items,
-        earlier,
-        bundles,
-    };
-    Ok(HtmlPage::render(
-        page.shell.language,
-        200,
-        &page,
-        Script::Reading,
-        None,
-    ))
+    let page = MinutesPage { shell, space, period, items, earlier, bundles };
+    Ok(HtmlPage::render(page.shell.language, 200, &page, Script::Reading, None))
 }
 
 #[cfg(test)]
@@ -244,13 +211,7 @@ mod tests {
     fn a_period_has_the_days_of_the_readers_time_zone() {
         let dates = |query| (period(query).from, period(query).to);
         assert_eq!(dates(""), (date(2027, 3, 1), date(2027, 3, 31)));
-        assert_eq!(
-            dates("offset=7200&from=x"),
-            (date(2027, 3, 2), date(2027, 4, 1))
-        );
-        assert_eq!(
-            dates("from=2027-02-01&to=2027-01-01&offset=999999"),
-            (date(2027, 1, 1), date(2027, 2, 1))
-        );
+        assert_eq!(dates("offset=7200&from=x"), (date(2027, 3, 2), date(2027, 4, 1)));
+        assert_eq!(dates("from=2027-02-01&to=2027-01-01&offset=999999"), (date(2027, 1, 1), date(2027, 2, 1)));
     }
 }

@@ -95,8 +95,7 @@ impl ProvenResult {
     fn proposal(&self, statement: &Statement) -> Result<Proposal, ApiError> {
         let unreadable = |error| ApiError::unreadable("a stored document", &error);
         let document = aegis_ledger::Document::parse(&self.document);
-        let document =
-            document.map_err(|error| ApiError::unreadable("a stored document", &error))?;
+        let document = document.map_err(|error| ApiError::unreadable("a stored document", &error))?;
         let method = self.results.as_ref().map(|it| it.method.to_string());
         let added = [
             ("proposal_id", json!(statement.proposal.to_string())),
@@ -120,9 +119,7 @@ impl ProvenResult {
 /// The outcome as far as the certificate alone shows it.
 fn certified_mark(statement: &Statement) -> StateMark {
     match statement.outcome {
-        outcome @ (Outcome::Contested | Outcome::Sealed) => {
-            StateMark::waiting(outcome_text(outcome).capitalised())
-        }
+        outcome @ (Outcome::Contested | Outcome::Sealed) => StateMark::waiting(outcome_text(outcome).capitalised()),
         outcome => StateMark::of(&outcome.status().into()),
     }
 }
@@ -198,11 +195,7 @@ impl MirrorShell {
     ///
     /// # Errors
     /// This version cannot read one of the closings.
-    pub async fn decisions(
-        &self,
-        closings: &[MirroredClosing],
-        older: Option<u64>,
-    ) -> Result<HtmlPage, ApiError> {
+    pub async fn decisions(&self, closings: &[MirroredClosing], older: Option<u64>) -> Result<HtmlPage, ApiError> {
         let mut rows = Vec::new();
         for MirroredClosing { statement, proven } in closings {
             let (title, summary) = match proven {
@@ -275,11 +268,7 @@ impl MirrorShell {
     /// A page that says why there is no other.
     #[must_use]
     pub fn problem(&self, status: u16, heading: Text, detail: Text) -> HtmlPage {
-        let page = MirrorProblemPage {
-            shell: self,
-            heading,
-            detail,
-        };
+        let page = MirrorProblemPage { shell: self, heading, detail };
         HtmlPage::without_script(self.language, status, &page)
     }
 
@@ -293,11 +282,7 @@ impl MirrorShell {
 }
 
 impl RecountedTexts {
-    async fn read(
-        proven: &ProvenResult,
-        proposal: &Proposal,
-        statement: &Statement,
-    ) -> Result<Self, ApiError> {
+    async fn read(proven: &ProvenResult, proposal: &Proposal, statement: &Statement) -> Result<Self, ApiError> {
         let count = VoteCount::read(proven, proposal).await?;
         let view = match &count {
             Some(count) => Some(CountView::read(proven, proposal, count).await?),

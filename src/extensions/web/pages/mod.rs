@@ -69,9 +69,7 @@ pub async fn respond(api: &dyn Api, request: BrowserRequest<'_>) -> Option<HtmlP
     };
     let place = match (first, second) {
         ("", None) => MenuPlace::ForYou,
-        ("decisions" | "minutes" | "outcomes", None) | ("search", None | Some("results.csv")) => {
-            MenuPlace::Decisions
-        }
+        ("decisions" | "minutes" | "outcomes", None) | ("search", None | Some("results.csv")) => MenuPlace::Decisions,
         ("drafts" | "meetings", _) | ("minutes", Some(minutes::BUNDLES)) => MenuPlace::Decisions,
         (id, Some("questions")) if is_proposal(id) => MenuPlace::Decisions,
         _ if members::serves(request.path) => MenuPlace::Members,
@@ -79,9 +77,7 @@ pub async fn respond(api: &dyn Api, request: BrowserRequest<'_>) -> Option<HtmlP
         ("cluster", None) => MenuPlace::Cluster,
         ("join" | "keys" | "propose", None) => MenuPlace::Elsewhere,
         ("recover" | "mail", None) | ("keys", Some("code")) => MenuPlace::Elsewhere,
-        (id, None | Some("count.csv" | "votes" | "not-voted")) if is_proposal(id) => {
-            MenuPlace::Decisions
-        }
+        (id, None | Some("count.csv" | "votes" | "not-voted")) if is_proposal(id) => MenuPlace::Decisions,
         (id, Some("appeal" | "cancel" | "open")) if is_proposal(id) => MenuPlace::Decisions,
         (id, Some("report" | "execute")) if is_proposal(id) => MenuPlace::Decisions,
         _ => return None,
@@ -107,11 +103,7 @@ pub async fn respond(api: &dyn Api, request: BrowserRequest<'_>) -> Option<HtmlP
     let page = match (place, first, second) {
         (MenuPlace::Cluster, ..) => cluster::page(api, shell.clone(), status?).await,
         // The host name of a public space leads here. Its members get their own page.
-        (MenuPlace::ForYou, ..)
-            if request
-                .parameter("space")
-                .is_some_and(|it| it != shell.space_name()) =>
-        {
+        (MenuPlace::ForYou, ..) if request.parameter("space").is_some_and(|it| it != shell.space_name()) => {
             decisions::page(api, shell.clone(), &request).await
         }
         (MenuPlace::ForYou, ..) => home::page(api, shell.clone()).await,
@@ -122,36 +114,22 @@ pub async fn respond(api: &dyn Api, request: BrowserRequest<'_>) -> Option<HtmlP
         (MenuPlace::Elsewhere, "join" | "recover", _) => Ok(joining::join(shell.clone(), &request)),
         (MenuPlace::Elsewhere, "mail", _) => Ok(mail::page(shell.clone(), &request)),
         (MenuPlace::Elsewhere, "propose", _) => proposing::page(api, shell.clone(), &request).await,
-        (MenuPlace::Elsewhere, "keys", Some(_)) => {
-            joining::code(api, shell.clone(), &request).await
-        }
+        (MenuPlace::Elsewhere, "keys", Some(_)) => joining::code(api, shell.clone(), &request).await,
         (MenuPlace::Elsewhere, ..) => joining::keys(api, shell.clone(), &request).await,
-        (MenuPlace::Decisions, "decisions", _) => {
-            decisions::page(api, shell.clone(), &request).await
-        }
+        (MenuPlace::Decisions, "decisions", _) => decisions::page(api, shell.clone(), &request).await,
         (MenuPlace::Decisions, "search", None) => search::page(api, shell.clone(), &request).await,
         (MenuPlace::Decisions, "search", Some(_)) => search::csv(api, &shell, &request).await,
         (MenuPlace::Decisions, "outcomes", _) => outcomes::page(api, shell.clone(), &request).await,
         (MenuPlace::Decisions, "minutes", _) => minutes::page(api, shell.clone(), &request).await,
-        (MenuPlace::Decisions, "meetings", rest) => {
-            meetings::respond(api, shell.clone(), rest, &request).await
-        }
+        (MenuPlace::Decisions, "meetings", rest) => meetings::respond(api, shell.clone(), rest, &request).await,
         (MenuPlace::Decisions, "drafts", _) => drafts::respond(api, shell.clone(), &request).await,
-        (MenuPlace::Decisions, id, Some("questions")) => {
-            questions::page(api, shell.clone(), id, &request).await
-        }
-        (MenuPlace::Decisions, id, Some("appeal")) => {
-            appeal::page(api, shell.clone(), id, &request).await
-        }
+        (MenuPlace::Decisions, id, Some("questions")) => questions::page(api, shell.clone(), id, &request).await,
+        (MenuPlace::Decisions, id, Some("appeal")) => appeal::page(api, shell.clone(), id, &request).await,
         (MenuPlace::Decisions, id, Some("cancel")) => {
             steps::page(api, shell.clone(), (id, Step::Cancel), &request).await
         }
-        (MenuPlace::Decisions, id, Some("open")) => {
-            steps::page(api, shell.clone(), (id, Step::Open), &request).await
-        }
-        (MenuPlace::Decisions, id, Some("report" | "execute")) => {
-            report::page(api, shell.clone(), id, &request).await
-        }
+        (MenuPlace::Decisions, id, Some("open")) => steps::page(api, shell.clone(), (id, Step::Open), &request).await,
+        (MenuPlace::Decisions, id, Some("report" | "execute")) => report::page(api, shell.clone(), id, &request).await,
         (MenuPlace::Decisions, id, Some("count.csv")) => count::csv(api, id).await,
         (MenuPlace::Decisions, id, Some(_)) => voters::page(api, shell.clone(), id, &request).await,
         (MenuPlace::Decisions, id, None) => about_proposal(api, shell.clone(), id).await,
@@ -195,11 +173,7 @@ async fn about_proposal(api: &dyn Api, shell: Shell, id: &str) -> Result<HtmlPag
     }
 }
 
-async fn about_present_state(
-    api: &dyn Api,
-    mut shell: Shell,
-    id: &str,
-) -> Result<HtmlPage, ApiError> {
+async fn about_present_state(api: &dyn Api, mut shell: Shell, id: &str) -> Result<HtmlPage, ApiError> {
     let proposal = read(api, proposals::READ.of(id)).await?;
     shell.visit(api, proposal.core.space.as_ref()).await?;
     if proposal.r#type == ProposalType::Approval && proposal.state.ballots_deleted.is_none() {
@@ -225,33 +199,12 @@ struct ProblemPage {
 /// A page that says why there is no other, and what to do.
 fn problem(shell: Shell, error: &ApiError) -> HtmlPage {
     let (status, heading, detail, retries) = match error.status {
-        401 | 403 | 404 => (
-            404,
-            t!("page-there-nothing-here"),
-            t!("page-if-link-brought"),
-            false,
-        ),
+        401 | 403 | 404 => (404, t!("page-there-nothing-here"), t!("page-if-link-brought"), false),
         410 => (410, t!("page-deleted"), error.sentence(), false),
-        502..=504 => (
-            503,
-            t!("page-cluster-cannot-answer-now"),
-            t!("page-may-choosing-leader"),
-            true,
-        ),
-        429 => (
-            429,
-            t!("page-too-many-requests"),
-            t!("page-wait-moment"),
-            true,
-        ),
+        502..=504 => (503, t!("page-cluster-cannot-answer-now"), t!("page-may-choosing-leader"), true),
+        429 => (429, t!("page-too-many-requests"), t!("page-wait-moment"), true),
         status => (status, t!("page-page-cannot-shown"), error.sentence(), true),
     };
-    let page = ProblemPage {
-        shell,
-        heading,
-        detail,
-        retries,
-        typed: None,
-    };
+    let page = ProblemPage { shell, heading, detail, retries, typed: None };
     HtmlPage::render(page.shell.language, status, &page, Script::Reading, None)
 }

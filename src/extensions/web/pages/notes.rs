@@ -173,9 +173,7 @@ impl Note {
 fn with_replies(notes: Vec<(Note, Option<String>)>) -> Vec<Note> {
     let places = notes.iter().enumerate();
     let places: BTreeMap<&str, usize> = places.map(|(at, (note, _))| (&*note.id, at)).collect();
-    let parents = notes
-        .iter()
-        .map(|(_, parent)| places.get(parent.as_deref()?));
+    let parents = notes.iter().map(|(_, parent)| places.get(parent.as_deref()?));
     let parents: Vec<Option<usize>> = parents.map(Option::<&usize>::copied).collect();
     // A node's clock can put a reply before its parent, and a dishonest node can make a cycle.
     let first_of = |at: usize| {
@@ -192,9 +190,7 @@ fn with_replies(notes: Vec<(Note, Option<String>)>) -> Vec<Note> {
         }
     }
     for (first, reply) in replies {
-        conversations
-            .entry(first)
-            .and_modify(|note: &mut Note| note.replies.push(reply));
+        conversations.entry(first).and_modify(|note: &mut Note| note.replies.push(reply));
     }
     conversations.into_values().collect()
 }
@@ -207,10 +203,7 @@ impl NoteList {
 
 impl Supporters {
     /// Returns `None` if the supporters are hidden.
-    pub(super) async fn read(
-        api: &dyn Api,
-        ids: Option<&[AgentId]>,
-    ) -> Result<Option<Self>, ApiError> {
+    pub(super) async fn read(api: &dyn Api, ids: Option<&[AgentId]>) -> Result<Option<Self>, ApiError> {
         let Some(ids) = ids else {
             return Ok(None);
         };
@@ -218,10 +211,7 @@ impl Supporters {
         let names = Names::read(api, named).await?;
         let mut named: Vec<_> = named.iter().map(|id| names.of(id)).collect();
         named.sort();
-        Ok(Some(Self {
-            count: ids.len(),
-            named,
-        }))
+        Ok(Some(Self { count: ids.len(), named }))
     }
 }
 
@@ -246,11 +236,7 @@ pub(super) fn writer(shell: &Shell) -> Option<String> {
 
 /// Reads drafts or comments for a page that is about something else. People must be able to vote whatever happens to drafts,
 /// so a failure only leaves them out.
-pub(super) async fn read_beside<A: DeserializeOwned>(
-    api: &dyn Api,
-    shell: &Shell,
-    target: Target<A>,
-) -> Option<A> {
+pub(super) async fn read_beside<A: DeserializeOwned>(api: &dyn Api, shell: &Shell, target: Target<A>) -> Option<A> {
     shell.member.as_ref()?;
     read_if_visible(api, target).await.unwrap_or_else(|error| {
         tracing::debug!(code = error.code, "a page leaves out drafts or comments");
@@ -259,11 +245,7 @@ pub(super) async fn read_beside<A: DeserializeOwned>(
 }
 
 /// Renders a page. Its own script asks for it again with `?parts`, and needs neither style nor script then.
-pub(super) fn render(
-    page: &impl Template,
-    script: Script,
-    request: &BrowserRequest<'_>,
-) -> HtmlPage {
+pub(super) fn render(page: &impl Template, script: Script, request: &BrowserRequest<'_>) -> HtmlPage {
     match request.parameter("parts") {
         Some(_) => HtmlPage::bare(request.language, page),
         None => HtmlPage::render(request.language, 200, page, script, None),

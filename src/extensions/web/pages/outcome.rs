@@ -18,10 +18,7 @@ use crate::people::{Names, Person};
 
 /// A state as a shape and a word.
 #[derive(Clone, Debug, Template)]
-#[template(
-    ext = "html",
-    source = r#"<span class="{{ class }}">{{ words }}</span>"#
-)]
+#[template(ext = "html", source = r#"<span class="{{ class }}">{{ words }}</span>"#)]
 pub(super) struct StateMark {
     class: &'static str,
     words: Text,
@@ -55,9 +52,7 @@ impl StateMark {
     fn of_proposal(proposal: &Proposal) -> Self {
         match &proposal.status {
             status if proposal.options().is_empty() || !is_approved(status) => Self::of(status),
-            status if *status == Status::Appealed => {
-                Self::doubtful(t!("outcome-decided-under-appeal"))
-            }
+            status if *status == Status::Appealed => Self::doubtful(t!("outcome-decided-under-appeal")),
             _ => Self::good(t!("outcome-decided")),
         }
     }
@@ -125,14 +120,8 @@ impl Headline {
                 _ => mark.words = words,
             }
         }
-        let why = why(proposal, count)
-            .into_iter()
-            .chain(DocumentEffect::warning_of(proposal));
-        Self {
-            mark,
-            options,
-            why: why.map(|why| why.sentence().figures()).collect(),
-        }
+        let why = why(proposal, count).into_iter().chain(DocumentEffect::warning_of(proposal));
+        Self { mark, options, why: why.map(|why| why.sentence().figures()).collect() }
     }
 
     /// Returns the sentences that give the reason for the outcome.
@@ -173,15 +162,8 @@ fn chosen(proposal: &Proposal, count: Option<&VoteCount>) -> Option<(Text, Vec<T
     }
     let funded = count.and_then(VoteCount::funded);
     let funded = funded.filter(|_| outcome_of(proposal) == Some(Outcome::Approved))?;
-    let words = t!(
-        "outcome-funded",
-        funded = funded.len(),
-        options = proposal.options().len()
-    );
-    Some((
-        words,
-        vec![t!("outcome-funded-names", names = name_list(&funded))],
-    ))
+    let words = t!("outcome-funded", funded = funded.len(), options = proposal.options().len());
+    Some((words, vec![t!("outcome-funded-names", names = name_list(&funded))]))
 }
 
 fn outcome_of(proposal: &Proposal) -> Option<Outcome> {
@@ -203,9 +185,8 @@ fn why(proposal: &Proposal, count: Option<&VoteCount>) -> Vec<Text> {
         Some(Outcome::Approved | Outcome::Rejected | Outcome::NoConsensus) => {
             let results = count.map(|count| &count.results);
             let sides = results.filter(|results| !results.hidden && proposal.options().is_empty());
-            let tie = sides
-                .and_then(|results| is_tie_approved(results, outcome))
-                .map(|is_approved| match is_approved {
+            let tie =
+                sides.and_then(|results| is_tie_approved(results, outcome)).map(|is_approved| match is_approved {
                     true => t!("outcome-against-equal-tie"),
                     false => t!("outcome-against-equal-tie-does"),
                 });
@@ -221,9 +202,7 @@ fn why_nobody_is_elected(proposal: &Proposal) -> Option<Text> {
     let state = &proposal.state;
     let has_none = state.counting.as_ref().is_some_and(|it| it.none_of_these);
     match outcome_of(proposal)? {
-        Outcome::NoConsensus if !state.run_off.is_empty() => {
-            Some(t!("outcome-no-option-majority-needs"))
-        }
+        Outcome::NoConsensus if !state.run_off.is_empty() => Some(t!("outcome-no-option-majority-needs")),
         Outcome::Rejected if has_none => Some(t!("outcome-nobody-elected-no")),
         _ => None,
     }
@@ -246,16 +225,12 @@ pub(super) struct ProposalRow {
 impl HtmlSafe for ProposalRow {}
 
 impl ProposalRow {
-    pub(super) async fn read_all(
-        api: &dyn Api,
-        proposals: Vec<Proposal>,
-    ) -> Result<Vec<Self>, ApiError> {
+    pub(super) async fn read_all(api: &dyn Api, proposals: Vec<Proposal>) -> Result<Vec<Self>, ApiError> {
         let names = Names::read(api, proposals.iter().map(|proposal| &proposal.author)).await?;
         let mut rows = Vec::with_capacity(proposals.len());
         for proposal in proposals {
             // Only the full result says what a budget has funded.
-            let has_funded =
-                proposal.budget.is_some() && outcome_of(&proposal) == Some(Outcome::Approved);
+            let has_funded = proposal.budget.is_some() && outcome_of(&proposal) == Some(Outcome::Approved);
             let count = match has_funded {
                 true => unless_unreadable(VoteCount::read(api, &proposal).await)?.flatten(),
                 false => None,
@@ -278,10 +253,7 @@ fn time_of(proposal: &Proposal) -> Option<Text> {
     match (state.closed_at, state.voting_opened_at) {
         (Some(closed), _) => Some(Moment::from(closed).to_text()),
         (None, Some(_)) if state.in_meeting.is_some() => None,
-        (None, Some(_)) => Some(t!(
-            "outcome-until",
-            until = Moment::from(state.voting_deadline?)
-        )),
+        (None, Some(_)) => Some(t!("outcome-until", until = Moment::from(state.voting_deadline?))),
         (None, None) => Some(t!("outcome-opens", opens = Moment::from(state.opens_at?))),
     }
 }

@@ -99,21 +99,14 @@ impl OutcomeChart {
     }
 }
 
-pub(super) async fn page(
-    api: &dyn Api,
-    mut shell: Shell,
-    request: &BrowserRequest<'_>,
-) -> Result<HtmlPage, ApiError> {
+pub(super) async fn page(api: &dyn Api, mut shell: Shell, request: &BrowserRequest<'_>) -> Result<HtmlPage, ApiError> {
     let space = listed_space(api, &mut shell, request).await?;
     let by = request.parameter("by");
     let by = by.and_then(|by| OutcomeGrouping::named(&by));
     let by = by.unwrap_or_default();
     let target = outcomes::READ.target().with("by", by.as_str());
     let found = read(api, target.with_some("space", space.as_ref())).await?;
-    let authors = found
-        .groups
-        .iter()
-        .filter(|_| by == OutcomeGrouping::Author);
+    let authors = found.groups.iter().filter(|_| by == OutcomeGrouping::Author);
     let mut ids = Vec::from_iter(authors.filter_map(|group| group.name.clone()));
     ids.extend(found.overdue.iter().map(|it| it.author.to_string()));
     let names = Names::read(api, &ids).await?;
@@ -123,27 +116,19 @@ pub(super) async fn page(
             (Some(id), OutcomeGrouping::Author) => names.of(id).label().to_text(),
             (Some(name), OutcomeGrouping::Category) => {
                 let category = Category::ALL.into_iter().find(|it| it.as_str() == name);
-                category
-                    .map_or_else(|| Text::untranslated(name), category_name)
-                    .capitalised()
+                category.map_or_else(|| Text::untranslated(name), category_name).capitalised()
             }
             (Some(name), OutcomeGrouping::Rule) => name.to_text(),
         };
         (name, group.counts)
     });
     let groups: Vec<_> = groups.collect();
-    let address = |by| {
-        link(
-            "/outcomes",
-            &[("space", space.as_deref()), ("by", Some(by))],
-        )
-    };
+    let address = |by| link("/outcomes", &[("space", space.as_deref()), ("by", Some(by))]);
     let overdue = found.overdue.iter();
     let overdue = overdue.map(|it| (it.clone(), names.of(&it.author), it.due_at.into()));
     let page = OutcomesPage {
         shell,
-        groupings: OutcomeGrouping::ALL
-            .map(|it| (address(it.as_str()), grouping_words(it).0, it == by)),
+        groupings: OutcomeGrouping::ALL.map(|it| (address(it.as_str()), grouping_words(it).0, it == by)),
         heading: grouping_words(by).1,
         chart: OutcomeChart::new(&groups, &found.all),
         groups,
@@ -152,13 +137,7 @@ pub(super) async fn page(
         overdue: overdue.collect(),
         forecasts: quality_sentences(&found.forecasts),
     };
-    Ok(HtmlPage::render(
-        page.shell.language,
-        200,
-        &page,
-        Script::Reading,
-        None,
-    ))
+    Ok(HtmlPage::render(page.shell.language, 200, &page, Script::Reading, None))
 }
 
 /// Returns the words of the link to a grouping, and the heading of its column.

@@ -31,10 +31,7 @@ const SQUARES: usize = 12;
 const SQUARE: usize = 25;
 
 #[derive(Template)]
-#[template(
-    ext = "html",
-    source = r#"{{ live }}<span id="left" data-part>{{ left }}</span>{{ turnout }}{{ voters }}"#
-)]
+#[template(ext = "html", source = r#"{{ live }}<span id="left" data-part>{{ left }}</span>{{ turnout }}{{ voters }}"#)]
 pub(super) struct VotingProgress {
     pub(super) live: Live,
     /// Says how much time is left.
@@ -106,11 +103,8 @@ impl Turnout {
         let results = read(api, results::OF_PROPOSAL.of(proposal.proposal_id).stale()).await?;
         let (size, count) = (results.electorate_size, &results.results);
         let (voted, heads) = (count.total_votes, count.breakdown);
-        let sides = [
-            (t!("side-for"), heads.r#for),
-            (t!("side-against"), heads.against),
-            (t!("side-abstain"), heads.abstain),
-        ];
+        let sides =
+            [(t!("side-for"), heads.r#for), (t!("side-against"), heads.against), (t!("side-abstain"), heads.abstain)];
         let is_complete = match voters.links_to_absent {
             true => voted == size && count.delegated > 0,
             false => voters.absent.is_empty() && !voters.represented.is_empty(),
@@ -119,15 +113,10 @@ impl Turnout {
         let mut heading = t!("home-voted", voted, size).figures();
         let mut chart = TurnoutChart::new(voted, size);
         if let Some(id) = proposal.state.meeting() {
-            let vote = read(api, aegis_answers::meetings::READ.of(id).stale())
-                .await?
-                .vote;
+            let vote = read(api, aegis_answers::meetings::READ.of(id).stale()).await?.vote;
             if let Some(vote) = vote.filter(|it| it.proposal_id == proposal.proposal_id) {
                 let (voted, present) = (vote.voted, vote.voted + u64::from(vote.awaited));
-                (heading, chart) = (
-                    t!("meeting-present-voted", voted, present),
-                    TurnoutChart::new(voted, present),
-                );
+                (heading, chart) = (t!("meeting-present-voted", voted, present), TurnoutChart::new(voted, present));
             }
         }
         Ok(Self {
@@ -185,23 +174,10 @@ impl VotingProgress {
         let version: String = version.chars().take(16).collect();
         let live = Live {
             pause: is_open.then_some(PAUSE),
-            feed: Some(PartsFeed {
-                address: format!("/{}/progress", proposal.proposal_id),
-                version: version.clone(),
-            }),
-            stage: Some(PageStage {
-                name: stage,
-                news: t!("turnout-voting-ended"),
-                link: t!("turnout-see-result"),
-            }),
+            feed: Some(PartsFeed { address: format!("/{}/progress", proposal.proposal_id), version: version.clone() }),
+            stage: Some(PageStage { name: stage, news: t!("turnout-voting-ended"), link: t!("turnout-see-result") }),
         };
-        Ok(Self {
-            live,
-            left,
-            turnout,
-            voters,
-            version,
-        })
+        Ok(Self { live, left, turnout, voters, version })
     }
 }
 
@@ -209,20 +185,13 @@ impl VotingProgress {
 ///
 /// # Errors
 /// The API refuses the request, or voting has not opened.
-pub async fn progress(
-    api: &dyn Api,
-    id: &str,
-    language: Language,
-) -> Result<(String, HtmlPage), ApiError> {
+pub async fn progress(api: &dyn Api, id: &str, language: Language) -> Result<(String, HtmlPage), ApiError> {
     if let Ok(meeting) = id.parse() {
         return super::meetings::progress(api, meeting, language).await;
     }
     let proposal = read(api, proposals::READ.of(id).stale()).await?;
     let progress = VotingProgress::read(api, &proposal).await?;
-    Ok((
-        progress.version.clone(),
-        HtmlPage::part(language, &progress),
-    ))
+    Ok((progress.version.clone(), HtmlPage::part(language, &progress)))
 }
 
 #[cfg(test)]
@@ -233,14 +202,7 @@ mod tests {
     fn a_small_electorate_has_a_square_for_each_elector() {
         let chart = TurnoutChart::new(7, 13);
         assert_eq!(chart.squares.len(), 13);
-        assert_eq!(
-            chart
-                .squares
-                .iter()
-                .filter(|square| square.is_filled)
-                .count(),
-            7
-        );
+        assert_eq!(chart.squares.iter().filter(|square| square.is_filled).count(), 7);
         assert_eq!((chart.height, chart.percent), (50, 53));
         let chart = TurnoutChart::new(50_000, 100_000);
         assert!(chart.squares.is_empty());

@@ -139,10 +139,7 @@ fn has_winners(state: &ProposalState, outcome: Outcome, result: &str, counted: &
         // Older nodes send only `winner`, and know no results with these fields.
         return counted.get("elected").is_none() && counted.get("tied").is_none();
     }
-    let shown = Winners {
-        elected: state.elected.clone(),
-        tied: state.tied.clone(),
-    };
+    let shown = Winners { elected: state.elected.clone(), tied: state.tied.clone() };
     rules["seats"].as_str().unwrap_or("1") == state.seats().to_string()
         && FullResult::winners_in(result).is_ok_and(|winners| winners == shown)
 }
@@ -165,18 +162,11 @@ fn difference(
         && has_winners(state, statement.outcome, result, &counted);
     let has_count = count.is_none_or(|count| {
         let heads = count.results.breakdown;
-        let sides = [
-            ("for", heads.r#for),
-            ("against", heads.against),
-            ("abstain", heads.abstain),
-        ];
-        let is_counted = |(side, heads): &(&str, u64)| {
-            counted["choices"][side]["heads"].as_str() == Some(&heads.to_string())
-        };
+        let sides = [("for", heads.r#for), ("against", heads.against), ("abstain", heads.abstain)];
+        let is_counted =
+            |(side, heads): &(&str, u64)| counted["choices"][side]["heads"].as_str() == Some(&heads.to_string());
         let options = count.full_result.as_ref();
-        count.secret == state.secret
-            && sides.iter().all(is_counted)
-            && options.is_none_or(|it| it.get() == result)
+        count.secret == state.secret && sides.iter().all(is_counted) && options.is_none_or(|it| it.get() == result)
     });
     let parts = [
         (t!("proof-text-page"), has_text),
@@ -213,22 +203,12 @@ mod tests {
             (json!({"proposal_id": "prop_2"}), Some("text")),
             (json!({"title": "Food"}), Some("text")),
             (json!({"winner": "b"}), Some("outcome")),
-            (
-                json!({"winner": "a", "status": "rejected"}),
-                Some("outcome"),
-            ),
-            (
-                json!({"winner": "a", "outcome": "rejected"}),
-                Some("outcome"),
-            ),
+            (json!({"winner": "a", "status": "rejected"}), Some("outcome")),
+            (json!({"winner": "a", "outcome": "rejected"}), Some("outcome")),
         ] {
             let page = (&proposal(&changes), document.as_bytes(), None);
             let found = difference(page, &statement, r#"{"winner":"a"}"#);
-            assert_eq!(
-                found.map(|it| it.to_string()),
-                on_this_page(expected),
-                "{changes}"
-            );
+            assert_eq!(found.map(|it| it.to_string()), on_this_page(expected), "{changes}");
         }
         let rules = json!({"options": [], "seats": "2", "tally_version": "4"});
         let result = json!({"elected": ["a", "b"], "tied": ["b", "c"], "rules": rules});

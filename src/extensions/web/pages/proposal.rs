@@ -7,9 +7,7 @@ use aegis_explain::meeting::meeting_rules;
 use aegis_explain::results::{later_round, present_rule};
 use aegis_explain::series::series_text;
 use aegis_explain::standing::early_end;
-use aegis_explain::{
-    DocumentEffect, OptionLabels, closed_round, refusal_sentence, rules, secret_warning, tie_rule,
-};
+use aegis_explain::{DocumentEffect, OptionLabels, closed_round, refusal_sentence, rules, secret_warning, tie_rule};
 use aegis_language::{Text, t};
 use aegis_ledger::{MeetingRules, ProposalType, Status, Terms};
 use askama::Template;
@@ -102,17 +100,11 @@ struct PolicySettings {
     vote_change: bool,
 }
 
-pub(super) async fn page(
-    api: &dyn Api,
-    shell: Shell,
-    proposal: Proposal,
-) -> Result<HtmlPage, ApiError> {
+pub(super) async fn page(api: &dyn Api, shell: Shell, proposal: Proposal) -> Result<HtmlPage, ApiError> {
     let state = &proposal.state;
     let has_opened = state.voting_opened_at.is_some();
     let names = Names::read(api, [&proposal.author]).await?;
-    let opens = state
-        .opens_at
-        .filter(|_| !has_opened && state.unopened.is_none());
+    let opens = state.opens_at.filter(|_| !has_opened && state.unopened.is_none());
     let opens_soon = opens
         .map(Time::timestamp)
         .is_some_and(|opens| opens.duration_since(Timestamp::now()) < SignedDuration::from_mins(5));
@@ -138,13 +130,7 @@ pub(super) async fn page(
         progress: None,
         waiting: Live {
             stage: Some(PageStage::new(format!("waits {}", proposal.status))),
-            ..Live::every(
-                if has_opened || opens_soon || proposal.state.meeting().is_some() {
-                    OFTEN
-                } else {
-                    SELDOM
-                },
-            )
+            ..Live::every(if has_opened || opens_soon || proposal.state.meeting().is_some() { OFTEN } else { SELDOM })
         },
         rules: Vec::new(),
         tie_rule: None,
@@ -152,8 +138,7 @@ pub(super) async fn page(
         digest: String::new(),
         shell,
     };
-    page.remarks
-        .extend(amounts_of(api, &page.shell, &proposal).await?);
+    page.remarks.extend(amounts_of(api, &page.shell, &proposal).await?);
     if let Some(closed) = state.secret_round.as_ref().and_then(closed_round) {
         page.until = None;
         page.no_ballot = Some(NoBallot {
@@ -164,8 +149,7 @@ pub(super) async fn page(
     }
     if proposal.takes_ballots() {
         let voting = SignedTexts::read(api, &proposal).await?;
-        page.remarks
-            .extend(voting.effect().remark().map(Text::sentence));
+        page.remarks.extend(voting.effect().remark().map(Text::sentence));
         let progress = VotingProgress::read(api, &proposal).await?;
         let shown_elsewhere: &[&str] = match page.description.is_empty() {
             true => &["title", "justification"],
@@ -173,12 +157,8 @@ pub(super) async fn page(
         };
         page.digest = voting.digest();
         page.signed = voting.members(shown_elsewhere)?;
-        let rules = rules(
-            &voting.terms,
-            state.counting.as_ref(),
-            present_rule(&proposal),
-            progress.turnout.quorum_required,
-        );
+        let rules =
+            rules(&voting.terms, state.counting.as_ref(), present_rule(&proposal), progress.turnout.quorum_required);
         page.rules = rules.into_iter().map(Text::figures).collect();
         page.tie_rule = tie_rule(&proposal);
         page.progress = Some(progress);
@@ -188,31 +168,19 @@ pub(super) async fn page(
         }
         page.add_ballot(api, &proposal, &voting.terms).await?;
     } else {
-        page.remarks
-            .extend(DocumentEffect::warning_of(&proposal).map(Text::sentence));
+        page.remarks.extend(DocumentEffect::warning_of(&proposal).map(Text::sentence));
     }
     let script = match page.ballot {
         Some(_) if page.shell.signs => Script::Reading,
         Some(_) => Script::Voting,
         None => Script::Reading,
     };
-    Ok(HtmlPage::render(
-        page.shell.language,
-        200,
-        &page,
-        script,
-        None,
-    ))
+    Ok(HtmlPage::render(page.shell.language, 200, &page, script, None))
 }
 
 impl ProposalPage {
     /// Adds the form for the reader's vote, or the reason why there is none.
-    async fn add_ballot(
-        &mut self,
-        api: &dyn Api,
-        proposal: &Proposal,
-        terms: &Terms,
-    ) -> Result<(), ApiError> {
+    async fn add_ballot(&mut self, api: &dyn Api, proposal: &Proposal, terms: &Terms) -> Result<(), ApiError> {
         let Some(reader) = self.shell.reader.clone() else {
             self.no_ballot = Some(NoBallot {
                 heading: t!("proposal-browser-no-key-yours"),
@@ -229,9 +197,7 @@ impl ProposalPage {
             });
             return Ok(());
         }
-        let asked = governance::ELECTORATE
-            .of(proposal.proposal_id)
-            .with("agent", &reader);
+        let asked = governance::ELECTORATE.of(proposal.proposal_id).with("agent", &reader);
         let elector = match read(api, asked.stale()).await {
             Ok(found) => found.electors.into_iter().next(),
             Err(error) if error.code == NOT_ELIGIBLE || error.is_hidden() => {
@@ -239,10 +205,7 @@ impl ProposalPage {
                     heading: t!("proposal-you-can-read"),
                     detail: t!("proposal-you-not-among"),
                     reason: Some(refusal_sentence(
-                        &error
-                            .detail
-                            .replace(&reader, "this account")
-                            .replace('`', ""),
+                        &error.detail.replace(&reader, "this account").replace('`', ""),
                         error.reason.as_ref(),
                     )),
                 });
@@ -278,20 +241,14 @@ fn remarks(proposal: &Proposal) -> Vec<Text> {
     let is_undated = proposal.status != Status::Voting && proposal.state.opens_at.is_none();
     let opens = is_undated.then(|| t!("proposal-voting-not-opened-yet"));
     let unopened = proposal.state.unopened.as_ref();
-    let unopened = unopened.map(|reason| {
-        t!(
-            "proposal-voting-could-not-open",
-            reason = Text::untranslated(reason.replace('`', ""))
-        )
-    });
+    let unopened = unopened
+        .map(|reason| t!("proposal-voting-could-not-open", reason = Text::untranslated(reason.replace('`', ""))));
     let series = series_text(proposal).map(|series| t!("proposal-this-is", series));
     let round = later_round(proposal).map(Text::sentence);
     let secret = proposal.state.secret.then(secret_warning);
     let content = serde_json::from_str::<RulesContent>(proposal.content.get()).ok();
     let is_change = proposal.r#type == ProposalType::ConfigurationChange;
-    let of_meetings = content
-        .filter(|_| is_change)
-        .map(|it| Text::paragraph(meeting_rules(&it.meeting_rules)));
+    let of_meetings = content.filter(|_| is_change).map(|it| Text::paragraph(meeting_rules(&it.meeting_rules)));
     let chosen = proposal.has_chosen_electors();
     let chosen = chosen.then(|| t!("proposal-author-chose-who-votes"));
     [
@@ -303,12 +260,10 @@ fn remarks(proposal: &Proposal) -> Vec<Text> {
         chosen,
         of_meetings,
         secret,
-        proposal.state.ignored_delegations.map(|count| {
-            Text::paragraph([
-                ignored_delegations(count).sentence(),
-                t!("proposal-if-you-delegated"),
-            ])
-        }),
+        proposal
+            .state
+            .ignored_delegations
+            .map(|count| Text::paragraph([ignored_delegations(count).sentence(), t!("proposal-if-you-delegated")])),
     ]
     .into_iter()
     .flatten()

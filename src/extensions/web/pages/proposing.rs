@@ -41,11 +41,7 @@ pub(super) use drafting::typed_ratio;
 use fields::FieldError;
 pub(super) use fields::ProposalFields;
 
-const WHO: PickerField = PickerField {
-    name: "who",
-    legend: || t!("propose-who-decides"),
-    is_multiple: true,
-};
+const WHO: PickerField = PickerField { name: "who", legend: || t!("propose-who-decides"), is_multiple: true };
 
 #[derive(Template)]
 #[template(path = "propose.html")]
@@ -96,16 +92,12 @@ impl ProposePage {
     async fn read_choices(&mut self, api: &dyn Api) -> Result<(), ApiError> {
         let picker = Picker::read(api, &self.shell, WHO, &self.fields.encoded()).await?;
         self.picker = Some(picker);
-        let groups = people::groups(api, self.shell.space_name())
-            .await?
-            .into_iter();
+        let groups = people::groups(api, self.shell.space_name()).await?.into_iter();
         self.groups.extend(groups.map(|it| it.name.to_string()));
         self.groups.sort();
         self.groups.dedup();
         self.offers_seats = self.shell.level >= Level::Six;
-        self.offers_rounds |= SpacePolicies::read(api, self.shell.space())
-            .await?
-            .has_rounds();
+        self.offers_rounds |= SpacePolicies::read(api, self.shell.space()).await?.has_rounds();
         self.amounts = AmountFields::read(api, &self.shell).await?.list();
         if self.shell.has_committee {
             // The committee makes joint keys only if the cluster allows secret votes.
@@ -130,11 +122,7 @@ impl ProposePage {
     }
 
     /// Takes the texts from the draft that the form submits, if there is one. Adds an error unless the reader may submit it.
-    async fn use_draft(
-        &mut self,
-        api: &dyn Api,
-        request: &BrowserRequest<'_>,
-    ) -> Result<Option<Draft>, ApiError> {
+    async fn use_draft(&mut self, api: &dyn Api, request: &BrowserRequest<'_>) -> Result<Option<Draft>, ApiError> {
         let id = match request.form {
             Some(form) => field(form, "draft"),
             None => request.parameter("draft"),
@@ -149,15 +137,14 @@ impl ProposePage {
             None => from_draft::fill(&mut self.fields, &draft),
         }
         if !draft.may.submit {
-            self.errors
-                .push(FieldError::general(match &draft.submission {
-                    Some(done) => {
-                        t!("propose-draft-already-submitted", id = done.proposal_id)
-                    }
-                    None => {
-                        t!("propose-only-owner-can")
-                    }
-                }));
+            self.errors.push(FieldError::general(match &draft.submission {
+                Some(done) => {
+                    t!("propose-draft-already-submitted", id = done.proposal_id)
+                }
+                None => {
+                    t!("propose-only-owner-can")
+                }
+            }));
         }
         Ok(Some(draft))
     }
@@ -174,49 +161,29 @@ impl ProposePage {
     }
 
     fn needs(&self) -> Vec<(&'static str, Text)> {
-        choices::listed(
-            &choices::NEEDS[..choices::NEEDS.len() - usize::from(!self.fields.has("meeting"))],
-        )
+        choices::listed(&choices::NEEDS[..choices::NEEDS.len() - usize::from(!self.fields.has("meeting"))])
     }
 
     /// Turns an election with one candidate into a vote for or against, and asks the author to look at it.
     fn offer_vote_on_single_candidate(&mut self) {
         let (fields, kind) = (&self.fields, self.fields.kind());
         let mut candidates = fields.get("options").lines();
-        let is_election =
-            !["sides", "budget"].contains(&kind) && !fields.has("none") && !fields.has("draft");
+        let is_election = !["sides", "budget"].contains(&kind) && !fields.has("none") && !fields.has("draft");
         if let (Some(name), None, true) = (candidates.next(), candidates.next(), is_election) {
             let title = t!("propose-elect", title = fields.get("title"), name);
-            self.fields
-                .set("title", title.in_language(self.shell.language));
+            self.fields.set("title", title.in_language(self.shell.language));
             self.fields.set("kind", "sides");
-            self.errors
-                .push(FieldError::general(t!("propose-one-candidate-people")));
+            self.errors.push(FieldError::general(t!("propose-one-candidate-people")));
         }
     }
 
     /// Applies the changes of an amendment to a later wording of its motion.
-    async fn move_amendment(
-        &mut self,
-        api: &dyn Api,
-        motion: &Proposal,
-        id: &str,
-    ) -> Result<(), ApiError> {
+    async fn move_amendment(&mut self, api: &dyn Api, motion: &Proposal, id: &str) -> Result<(), ApiError> {
         let amendment = read(api, proposals::READ.of(id)).await?;
         let earlier = amendment.amended_motion().ok_or_else(ApiError::hidden)?;
         let earlier = read(api, proposals::READ.of(earlier)).await?;
-        self.fields.set(
-            "title",
-            merged(&earlier.title, &motion.title, &amendment.title),
-        );
-        self.fields.set(
-            "text",
-            merged(
-                &earlier.description,
-                &motion.description,
-                &amendment.description,
-            ),
-        );
+        self.fields.set("title", merged(&earlier.title, &motion.title, &amendment.title));
+        self.fields.set("text", merged(&earlier.description, &motion.description, &amendment.description));
         self.moved = Some(ChangedWords::between(&earlier, &amendment));
         Ok(())
     }
@@ -257,11 +224,7 @@ fn parse(shell: &Shell, form: &str) -> ProposalFields {
     ProposalFields::parse(form, zone)
 }
 
-pub(super) async fn page(
-    api: &dyn Api,
-    shell: Shell,
-    request: &BrowserRequest<'_>,
-) -> Result<HtmlPage, ApiError> {
+pub(super) async fn page(api: &dyn Api, shell: Shell, request: &BrowserRequest<'_>) -> Result<HtmlPage, ApiError> {
     let fields = parse(&shell, request.form.unwrap_or_default());
     let mut page = ProposePage::new(shell, fields);
     let written_in = page.use_draft(api, request).await?;
@@ -270,31 +233,21 @@ pub(super) async fn page(
         page.offer_vote_on_single_candidate();
         if let Some(refusal) = refusal(request) {
             page.errors.push(FieldError::general(refusal));
-        } else if page.errors.is_empty()
-            && field(form, "change").is_none()
-            && !WHO.is_searching(form)
-        {
+        } else if page.errors.is_empty() && field(form, "change").is_none() && !WHO.is_searching(form) {
             match drafting::draft(&page.fields, Timestamp::now(), request.language) {
                 Err(errors) => page.errors = errors,
                 Ok(_) if page.shell.member.is_none() => page.resumes = "check",
                 Ok(mut draft) => {
-                    draft
-                        .settings
-                        .time_zone
-                        .take_if(|_| !page.shell.has_time_zones());
-                    match check::page(api, &page.shell, &page.fields, draft, written_in.as_ref())
-                        .await?
-                    {
+                    draft.settings.time_zone.take_if(|_| !page.shell.has_time_zones());
+                    match check::page(api, &page.shell, &page.fields, draft, written_in.as_ref()).await? {
                         Ok(checked) => return Ok(checked),
                         Err(error) => page.errors.push(error),
                     }
                 }
             }
         }
-    } else if let Some(id) = request
-        .parameter("copy")
-        .or_else(|| request.parameter("run-off"))
-        .or_else(|| request.parameter("amends"))
+    } else if let Some(id) =
+        request.parameter("copy").or_else(|| request.parameter("run-off")).or_else(|| request.parameter("amends"))
     {
         let proposal = read(api, proposals::READ.of(&id)).await?;
         let target = proposals::DOCUMENT.of(&id);
@@ -311,11 +264,7 @@ pub(super) async fn page(
         page = ProposePage::new(page.shell, page.fields);
         page.is_run_off = is_run_off;
         page.original = Some(proposal.proposal_id.to_string());
-        if let Some(meeting) = proposal
-            .state
-            .meeting()
-            .filter(|_| request.parameter("amends").is_some())
-        {
+        if let Some(meeting) = proposal.state.meeting().filter(|_| request.parameter("amends").is_some()) {
             page.add_meeting(api, &meeting.to_string()).await?;
             page.fields.set("amends", proposal.proposal_id);
             if !page.fields.has("results") {
@@ -338,10 +287,7 @@ pub(super) async fn page(
 pub(super) fn unanswered(shell: Shell, form: &str, error: &ApiError) -> HtmlPage {
     let fields = parse(&shell, form);
     let mut page = ProposePage::new(shell, fields);
-    page.errors.push(FieldError::general(Text::paragraph([
-        t!("propose-your-proposal-cannot"),
-        error.sentence(),
-    ])));
+    page.errors.push(FieldError::general(Text::paragraph([t!("propose-your-proposal-cannot"), error.sentence()])));
     page.resumes = "change";
     page.finish()
 }

@@ -44,11 +44,7 @@ pub(super) struct NewestQuestions {
 impl HtmlSafe for NewestQuestions {}
 
 impl NewestQuestions {
-    pub(super) async fn read(
-        api: &dyn Api,
-        shell: &Shell,
-        proposal: &Proposal,
-    ) -> Result<Self, ApiError> {
+    pub(super) async fn read(api: &dyn Api, shell: &Shell, proposal: &Proposal) -> Result<Self, ApiError> {
         let target = comments::THREAD.of(proposal.proposal_id);
         let Some(mut thread) = read_beside(api, shell, target).await else {
             return Ok(Self::default());

@@ -12,19 +12,14 @@ const PLAIN_TEXT: &str = "text/plain; charset=utf-8";
 
 /// Answers `/refusal?reason=R&NAME=VALUE`.
 pub(super) fn part(request: &BrowserRequest<'_>) -> HtmlPage {
-    let mut arguments =
-        BTreeMap::from_iter(form_urlencoded::parse(request.query.as_bytes()).into_owned());
+    let mut arguments = BTreeMap::from_iter(form_urlencoded::parse(request.query.as_bytes()).into_owned());
     let reason = arguments.remove("reason").unwrap_or_default();
     let text = ProblemReason { reason, arguments }.text();
     match text {
         Some(text) => HtmlPage::file(PLAIN_TEXT, visible(&text.in_language(request.language))),
-        None => HtmlPage {
-            status: 404,
-            ..HtmlPage::file(
-                PLAIN_TEXT,
-                "there is no such reason, or it lacks an argument",
-            )
-        },
+        None => {
+            HtmlPage { status: 404, ..HtmlPage::file(PLAIN_TEXT, "there is no such reason, or it lacks an argument") }
+        }
     }
 }
 
@@ -51,17 +46,10 @@ mod tests {
         for (reason, names) in ProblemReason::ALL {
             let values = || names.iter().zip(701..);
             let arguments = values().map(|(name, value)| format!("&{name}={value}"));
-            let (status, words) =
-                answer(&format!("reason={reason}{}", String::from_iter(arguments)));
+            let (status, words) = answer(&format!("reason={reason}{}", String::from_iter(arguments)));
             assert!(status == 200 && words.contains(' '), "{reason}: {words}");
-            assert!(
-                !words.starts_with(char::is_uppercase) && !words.ends_with('.'),
-                "{words}"
-            );
-            assert!(
-                values().all(|(_, value)| words.contains(&value.to_string())),
-                "{words}"
-            );
+            assert!(!words.starts_with(char::is_uppercase) && !words.ends_with('.'), "{words}");
+            assert!(values().all(|(_, value)| words.contains(&value.to_string())), "{words}");
         }
     }
 

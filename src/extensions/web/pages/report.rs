@@ -38,11 +38,7 @@ enum ReportDue {
 }
 
 impl EffectSection {
-    pub(super) async fn read(
-        api: &dyn Api,
-        shell: &Shell,
-        proposal: &Proposal,
-    ) -> Result<Self, ApiError> {
+    pub(super) async fn read(api: &dyn Api, shell: &Shell, proposal: &Proposal) -> Result<Self, ApiError> {
         let (id, review) = (*proposal.proposal_id, proposal.review());
         let mut report = None;
         if proposal.status == Status::Closed
@@ -67,10 +63,7 @@ impl EffectSection {
 
 /// Whether the reader can report now, or as soon as the decision is carried out.
 fn can_report(shell: &Shell, proposal: &Proposal) -> bool {
-    let is_final = matches!(
-        proposal.status.known(),
-        Some(Status::Implementation | Status::Monitoring)
-    );
+    let is_final = matches!(proposal.status.known(), Some(Status::Implementation | Status::Monitoring));
     is_final && shell.reader.as_deref() == Some(&proposal.author.to_string())
 }
 
@@ -116,11 +109,5 @@ pub(super) async fn page(
         true => Script::Stepping,
         false => Script::Reading,
     };
-    Ok(HtmlPage::render(
-        page.shell.language,
-        200,
-        &page,
-        script,
-        None,
-    ))
+    Ok(HtmlPage::render(page.shell.language, 200, &page, script, None))
 }

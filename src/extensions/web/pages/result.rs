@@ -55,18 +55,11 @@ struct OwnVote {
     reason: Option<String>,
 }
 
-pub(super) async fn page(
-    api: &dyn Api,
-    shell: Shell,
-    proposal: Proposal,
-) -> Result<HtmlPage, ApiError> {
+pub(super) async fn page(api: &dyn Api, shell: Shell, proposal: Proposal) -> Result<HtmlPage, ApiError> {
     let reader = shell.reader.as_deref();
     let count = VoteCount::read(api, &proposal).await?;
     let (count_view, voters) = match &count {
-        Some(count) => (
-            Some(CountView::read(api, &proposal, count).await?),
-            Voters::read(api, &proposal).await?,
-        ),
+        Some(count) => (Some(CountView::read(api, &proposal, count).await?), Voters::read(api, &proposal).await?),
         None => (None, Voters::default()),
     };
     let vote = last_vote(api, reader, &proposal).await?;
@@ -82,9 +75,7 @@ pub(super) async fn page(
     let page = ResultPage {
         id: proposal.proposal_id.to_string(),
         title: proposal.title.clone(),
-        author: Names::read(api, [&proposal.author])
-            .await?
-            .of(&proposal.author),
+        author: Names::read(api, [&proposal.author]).await?.of(&proposal.author),
         closed_at: proposal.state.closed_at.map(Moment::from),
         round: proposal.state.round,
         headline: Headline::new(&proposal, count.as_ref()),
@@ -100,30 +91,16 @@ pub(super) async fn page(
         proof,
         shell,
     };
-    Ok(HtmlPage::render(
-        page.shell.language,
-        200,
-        &page,
-        page.proof.script(),
-        None,
-    ))
+    Ok(HtmlPage::render(page.shell.language, 200, &page, page.proof.script(), None))
 }
 
 impl OwnVote {
     fn cast(vote: VoteEntry, proposal: &Proposal) -> Self {
-        Self {
-            delegate: None,
-            answer: own_answer(&vote, proposal),
-            reason: vote.justification,
-        }
+        Self { delegate: None, answer: own_answer(&vote, proposal), reason: vote.justification }
     }
 
     /// Returns `None` if no delegate has voted for the reader.
-    async fn delegated(
-        api: &dyn Api,
-        reader: &str,
-        proposal: &Proposal,
-    ) -> Result<Option<Self>, ApiError> {
+    async fn delegated(api: &dyn Api, reader: &str, proposal: &Proposal) -> Result<Option<Self>, ApiError> {
         let list = votes::NON_VOTERS.of(proposal.proposal_id);
         let own = visible_items(api, list.with("agent", reader).stale()).await?;
         let Some(delegate) = own.into_iter().find_map(|own| own.counted_through) else {
@@ -143,13 +120,7 @@ impl OwnVote {
 fn live(shell: &Shell, proposal: &Proposal, proof: &Proof) -> Live {
     let may_change = matches!(
         proposal.status.known(),
-        Some(
-            Status::Approved
-                | Status::Executed
-                | Status::Appealed
-                | Status::Escalated
-                | Status::Halted
-        )
+        Some(Status::Approved | Status::Executed | Status::Appealed | Status::Escalated | Status::Halted)
     );
     let pause = match proof.is_awaited() {
         true => Some(OFTEN),
@@ -158,14 +129,6 @@ fn live(shell: &Shell, proposal: &Proposal, proof: &Proof) -> Live {
     };
     let (state, is_appealed) = (&proposal.state, proposal.status == Status::Appealed);
     let outcome = state.outcome.as_ref().map(ToString::to_string);
-    let stage = format!(
-        "{} {} {is_appealed}",
-        state.round,
-        outcome.unwrap_or_default()
-    );
-    Live {
-        pause,
-        feed: None,
-        stage: Some(PageStage::new(stage)),
-    }
+    let stage = format!("{} {} {is_appealed}", state.round, outcome.unwrap_or_default());
+    Live { pause, feed: None, stage: Some(PageStage::new(stage)) }
 }

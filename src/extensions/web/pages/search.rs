@@ -72,11 +72,7 @@ fn refusal_text(error: &ApiError) -> Text {
     }
 }
 
-pub(super) async fn page(
-    api: &dyn Api,
-    shell: Shell,
-    request: &BrowserRequest<'_>,
-) -> Result<HtmlPage, ApiError> {
+pub(super) async fn page(api: &dyn Api, shell: Shell, request: &BrowserRequest<'_>) -> Result<HtmlPage, ApiError> {
     let query = request.parameter("q").unwrap_or_default();
     let cursor = request.parameter("cursor");
     let search = target(&shell, &query, cursor.as_deref()).with("limit", SHOWN);
@@ -91,9 +87,7 @@ pub(super) async fn page(
         let list = list.with("q", &query).with("limit", PEOPLE_SHOWN);
         members = visible_items(api, list.stale()).await?;
     }
-    let next = next
-        .as_deref()
-        .map(|cursor| link("/search", &[("q", Some(&query)), ("cursor", Some(cursor))]));
+    let next = next.as_deref().map(|cursor| link("/search", &[("q", Some(&query)), ("cursor", Some(cursor))]));
     let names = Names::read(api, hits.iter().filter_map(|hit| hit.agent_id.as_ref())).await?;
     let hits = hits.into_iter().map(|hit| FoundText::new(hit, &names));
     let page = SearchPage {
@@ -105,21 +99,11 @@ pub(super) async fn page(
         query,
         shell,
     };
-    Ok(HtmlPage::render(
-        page.shell.language,
-        200,
-        &page,
-        Script::Reading,
-        None,
-    ))
+    Ok(HtmlPage::render(page.shell.language, 200, &page, Script::Reading, None))
 }
 
 /// The results as a file for spreadsheet programs.
-pub(super) async fn csv(
-    api: &dyn Api,
-    shell: &Shell,
-    request: &BrowserRequest<'_>,
-) -> Result<HtmlPage, ApiError> {
+pub(super) async fn csv(api: &dyn Api, shell: &Shell, request: &BrowserRequest<'_>) -> Result<HtmlPage, ApiError> {
     let query = request.parameter("q").unwrap_or_default();
     let (mut hits, mut next) = (Vec::new(), Some(target(shell, &query, None)));
     while let Some(search) = next.take_if(|_| hits.len() < ROWS_MAX) {
@@ -129,24 +113,10 @@ pub(super) async fn csv(
         next = cursor.map(|cursor| target(shell, &query, Some(&cursor)));
     }
     let names = Names::read(api, hits.iter().filter_map(|hit| hit.agent_id.as_ref())).await?;
-    let headings = [
-        "proposal",
-        "title",
-        "status",
-        "submitted",
-        "reason of",
-        "passage",
-        "name",
-    ];
+    let headings = ["proposal", "title", "status", "submitted", "reason of", "passage", "name"];
     let rows = hits.into_iter().map(|hit| {
-        let SearchPassage {
-            before,
-            found,
-            after,
-        } = hit.passage;
-        let voter = hit
-            .agent_id
-            .map(|id| (id.to_string(), names.of(id).label()));
+        let SearchPassage { before, found, after } = hit.passage;
+        let voter = hit.agent_id.map(|id| (id.to_string(), names.of(id).label()));
         let (id, name) = voter.unwrap_or_default();
         [
             hit.proposal_id.to_string(),

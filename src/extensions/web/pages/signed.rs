@@ -64,11 +64,7 @@ impl SignedTexts {
 }
 
 /// Lists the members of a JSON object. `part` is the object's name.
-pub(super) fn members(
-    part: &str,
-    object: &str,
-    shown_elsewhere: &[&str],
-) -> Result<SignedMembers, ApiError> {
+pub(super) fn members(part: &str, object: &str, shown_elsewhere: &[&str]) -> Result<SignedMembers, ApiError> {
     let mut members = Vec::new();
     for (name, value) in parse::<BTreeMap<String, &RawValue>>(object)? {
         if shown_elsewhere.contains(&name.as_str()) {
@@ -76,8 +72,9 @@ pub(super) fn members(
         }
         let text = match value.get().starts_with('"') {
             true => parse::<String>(value.get())?,
-            false => canonicalize(value.get(), DEPTH_MAX)
-                .map_err(|error| ApiError::unreadable("a signed text", &error))?,
+            false => {
+                canonicalize(value.get(), DEPTH_MAX).map_err(|error| ApiError::unreadable("a signed text", &error))?
+            }
         };
         members.push((format!("{part}.{name}"), text));
     }

@@ -46,9 +46,7 @@ impl SignedForm {
         if path == "/propose" {
             return field(form, "document").map(Self::Proposal);
         }
-        if path.starts_with("/meetings")
-            || (path.ends_with("/cancel") && field(form, "signs").is_some())
-        {
+        if path.starts_with("/meetings") || (path.ends_with("/cancel") && field(form, "signs").is_some()) {
             return meeting_form(form);
         }
         let (id, page) = path.strip_prefix('/')?.split_once('/')?;
@@ -72,11 +70,7 @@ impl SignedForm {
             }
             _ => return None,
         };
-        Some(Self::Step {
-            proposal,
-            step,
-            next,
-        })
+        Some(Self::Step { proposal, step, next })
     }
 
     /// Adds the reason why a form was refused. Its page then shows the reason, and all that was typed.
@@ -92,11 +86,8 @@ fn appeal_act(proposal: ProposalNo, form: &str) -> Option<Act> {
     if let Some(grounds) = text_field(form, "grounds") {
         return Some(Appeal { proposal, grounds }.into());
     }
-    let decision = DecideAppeal {
-        proposal,
-        revote: field(form, "revote")?.parse().ok()?,
-        reason: text_field(form, "reason")?,
-    };
+    let decision =
+        DecideAppeal { proposal, revote: field(form, "revote")?.parse().ok()?, reason: text_field(form, "reason")? };
     Some(decision.into())
 }
 
@@ -116,9 +107,7 @@ fn text_field(form: &str, name: &str) -> Option<String> {
 
 pub(super) fn fields(form: &str, name: &str) -> Vec<String> {
     let all = form_urlencoded::parse(form.as_bytes());
-    all.filter(|(found, _)| found == name)
-        .map(|(_, value)| value.into_owned())
-        .collect()
+    all.filter(|(found, _)| found == name).map(|(_, value)| value.into_owned()).collect()
 }
 
 /// The value of a field in a URL-encoded form.
@@ -130,10 +119,7 @@ pub(super) fn field(form: &str, name: &str) -> Option<String> {
 pub(super) fn refusal(request: &BrowserRequest<'_>) -> Option<Text> {
     let why = field(request.form.filter(|_| request.signs)?, REFUSAL)?;
     let why: FormRefusal = serde_json::from_str(&why).ok()?;
-    Some(Text::paragraph([
-        t!("signing-not-accepted"),
-        why.sentence(),
-    ]))
+    Some(Text::paragraph([t!("signing-not-accepted"), why.sentence()]))
 }
 
 /// Reads a form of `meetings/form.rs`. Returns `None` if it only searches for a member.
@@ -143,16 +129,9 @@ fn meeting_form(form: &str) -> Option<SignedForm> {
     }
     let signs = field(form, "signs").filter(|_| field(form, "search-in").is_none())?;
     let mut document: serde_json::Value = serde_json::from_str(&signs).ok()?;
-    for (name, value) in document
-        .as_object_mut()?
-        .values_mut()
-        .next()?
-        .as_object_mut()?
-    {
+    for (name, value) in document.as_object_mut()?.values_mut().next()?.as_object_mut()? {
         if value.is_null() {
-            *value = text_field(form, name)
-                .filter(|text| !text.is_empty())
-                .into();
+            *value = text_field(form, name).filter(|text| !text.is_empty()).into();
         } else if value.as_array().is_some_and(Vec::is_empty) {
             *value = fields(form, name).into();
         }
@@ -178,15 +157,8 @@ mod tests {
     #[test]
     fn a_report_must_say_whether_the_decision_worked() {
         assert_eq!(SignedForm::parse("/prop_7/report", "report=Dry"), None);
-        let report = ReportEffect {
-            proposal: ProposalNo(7),
-            effective: false,
-            report: "Wet".to_owned(),
-        };
-        let expected = SignedForm::Act {
-            act: Box::new(report.into()),
-            next: "/prop_7".to_owned(),
-        };
+        let report = ReportEffect { proposal: ProposalNo(7), effective: false, report: "Wet".to_owned() };
+        let expected = SignedForm::Act { act: Box::new(report.into()), next: "/prop_7".to_owned() };
         let signed = SignedForm::parse("/prop_7/report", "report=Wet&effective=false");
         assert_eq!(signed, Some(expected));
     }
@@ -194,53 +166,23 @@ mod tests {
     #[test]
     fn a_reviewer_must_choose_a_decision() {
         assert_eq!(SignedForm::parse("/prop_7/appeal", "reason=Late"), None);
-        let decision = DecideAppeal {
-            proposal: ProposalNo(7),
-            revote: true,
-            reason: "Late".to_owned(),
-        };
-        let expected = SignedForm::Act {
-            act: Box::new(decision.into()),
-            next: "/prop_7".to_owned(),
-        };
+        let decision = DecideAppeal { proposal: ProposalNo(7), revote: true, reason: "Late".to_owned() };
+        let expected = SignedForm::Act { act: Box::new(decision.into()), next: "/prop_7".to_owned() };
         let signed = SignedForm::parse("/prop_7/appeal", "reason=Late&revote=true");
         assert_eq!(signed, Some(expected));
     }
     #[test]
     fn fields_fill_in_only_what_the_document_leaves_open() {
         let notice = |proposals, agenda| {
-            Act::from(aegis_ledger::acts::GiveNotice {
-                meeting: aegis_crypto::Digest::ZERO,
-                proposals,
-                agenda,
-            })
+            Act::from(aegis_ledger::acts::GiveNotice { meeting: aegis_crypto::Digest::ZERO, proposals, agenda })
         };
-        let (one, other) = (
-            aegis_crypto::Digest::of("one").to_string(),
-            aegis_crypto::Digest::of("other").to_string(),
-        );
+        let (one, other) = (aegis_crypto::Digest::of("one").to_string(), aegis_crypto::Digest::of("other").to_string());
         let signs = notice(Vec::new(), None).document();
-        let fields = [
-            ("signs", &*signs),
-            ("meeting", &other),
-            ("proposals", &one),
-            ("agenda", "A\r\nB "),
-            ("next", "//x"),
-        ];
-        let form = form_urlencoded::Serializer::new(String::new())
-            .extend_pairs(fields)
-            .finish();
-        let act = Box::new(notice(
-            vec![aegis_crypto::Digest::of("one")],
-            Some("A\nB".to_owned()),
-        ));
-        assert_eq!(
-            meeting_form(&form),
-            Some(SignedForm::Act {
-                act,
-                next: "/meetings".to_owned()
-            })
-        );
+        let fields =
+            [("signs", &*signs), ("meeting", &other), ("proposals", &one), ("agenda", "A\r\nB "), ("next", "//x")];
+        let form = form_urlencoded::Serializer::new(String::new()).extend_pairs(fields).finish();
+        let act = Box::new(notice(vec![aegis_crypto::Digest::of("one")], Some("A\nB".to_owned())));
+        assert_eq!(meeting_form(&form), Some(SignedForm::Act { act, next: "/meetings".to_owned() }));
         assert_eq!(meeting_form(&format!("{form}&search-in=holder")), None);
     }
 }

@@ -30,23 +30,13 @@ struct StepPage {
 }
 
 /// Whether the reader can take a step now: as the author, or as a manager of the proposal's space.
-pub(super) fn can_take(
-    step: Step,
-    shell: &Shell,
-    proposal: &Proposal,
-    meeting: Option<&MeetingNote>,
-) -> bool {
+pub(super) fn can_take(step: Step, shell: &Shell, proposal: &Proposal, meeting: Option<&MeetingNote>) -> bool {
     let is_author = shell.reader.as_deref() == Some(&proposal.author.to_string());
     let is_here = shell.space().map(|space| &space.id) == proposal.space.as_ref();
-    let is_draft = matches!(
-        proposal.status.known(),
-        Some(Status::Draft | Status::Review)
-    );
+    let is_draft = matches!(proposal.status.known(), Some(Status::Draft | Status::Review));
     let is_due = match step {
         _ if let Some(note) = meeting => {
-            return step == Step::Cancel
-                && is_draft
-                && (note.presides || (is_author && note.is_withdrawable));
+            return step == Step::Cancel && is_draft && (note.presides || (is_author && note.is_withdrawable));
         }
         // A vote that is planned opens by itself.
         Step::Open => is_draft && proposal.state.opens_at.is_none(),
@@ -91,11 +81,5 @@ pub(super) async fn page(
         true => Script::Stepping,
         false => Script::Reading,
     };
-    Ok(HtmlPage::render(
-        page.shell.language,
-        200,
-        &page,
-        script,
-        None,
-    ))
+    Ok(HtmlPage::render(page.shell.language, 200, &page, script, None))
 }

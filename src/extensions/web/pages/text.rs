@@ -35,10 +35,7 @@ pub(super) fn with_links(text: &str) -> Vec<TextPart> {
         let mut put = |text: &str, address: Option<String>| match parts.last_mut() {
             _ if text.is_empty() => {}
             Some(last) if last.address.is_none() && address.is_none() => last.text.push_str(text),
-            _ => parts.push(TextPart {
-                text: text.to_owned(),
-                address,
-            }),
+            _ => parts.push(TextPart { text: text.to_owned(), address }),
         };
         match address {
             None => put(word, None),
@@ -55,10 +52,7 @@ pub(super) fn with_links(text: &str) -> Vec<TextPart> {
 
 /// Returns the address to which a word leads, if it is a web address or the id of a proposal.
 pub(super) fn address_of(word: &str) -> Option<String> {
-    let Some(rest) = word
-        .strip_prefix("https://")
-        .or(word.strip_prefix("http://"))
-    else {
+    let Some(rest) = word.strip_prefix("https://").or(word.strip_prefix("http://")) else {
         return super::is_proposal(word).then(|| format!("/{word}"));
     };
     // A user name, an escape or a letter that looks like another one would disguise the host.
@@ -87,10 +81,7 @@ mod tests {
         let parts = with_links(text);
         let whole: String = parts.iter().map(|part| part.text.as_str()).collect();
         assert_eq!(whole, text);
-        let links: Vec<_> = parts
-            .iter()
-            .filter_map(|part| part.address.as_deref())
-            .collect();
+        let links: Vec<_> = parts.iter().filter_map(|part| part.address.as_deref()).collect();
         assert_eq!(links, ["/prop_9", "https://example.org/a?b=1&c", "/prop_7"]);
     }
 

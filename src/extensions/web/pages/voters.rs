@@ -97,10 +97,7 @@ impl Voters {
     }
 
     const fn is_empty(&self) -> bool {
-        self.deleted.is_none()
-            && self.votes.is_empty()
-            && self.delegated.is_empty()
-            && self.absent.is_empty()
+        self.deleted.is_none() && self.votes.is_empty() && self.delegated.is_empty() && self.absent.is_empty()
     }
 
     /// Reads a page of the votes, unless they are hidden or secret. Returns the cursor of the next page.
@@ -116,8 +113,7 @@ impl Voters {
         }
         let list = votes::CURRENT.of(&self.id).with("limit", limit);
         // Older nodes do not have this route.
-        let Some(page) = read_if_visible(api, list.with_some("cursor", cursor).stale()).await?
-        else {
+        let Some(page) = read_if_visible(api, list.with_some("cursor", cursor).stale()).await? else {
             return Ok(None);
         };
         let names = Names::read(api, page.votes.iter().map(|vote| &vote.voter)).await?;
@@ -127,12 +123,9 @@ impl Voters {
                 voter: names.of(&vote.voter),
                 answer: answer(&vote, proposal)?,
                 strength: strength(&vote, proposal),
-                is_reason_erased: vote.justification.is_none()
-                    && vote.justification_sha256.is_some(),
+                is_reason_erased: vote.justification.is_none() && vote.justification_sha256.is_some(),
                 reason: match &vote.body {
-                    Some(body) => {
-                        Some(t!("voters-body-reports", votes = body_count(body, &labels)))
-                    }
+                    Some(body) => Some(t!("voters-body-reports", votes = body_count(body, &labels))),
                     None => vote.justification.map(Text::verbatim),
                 },
             })
@@ -152,8 +145,7 @@ impl Voters {
         cursor: Option<String>,
     ) -> Result<Option<String>, ApiError> {
         let list = votes::NON_VOTERS.of(&self.id).with("limit", limit);
-        let Some(page) = read_if_visible(api, list.with_some("cursor", cursor).stale()).await?
-        else {
+        let Some(page) = read_if_visible(api, list.with_some("cursor", cursor).stale()).await? else {
             return Ok(None);
         };
         let people = page.non_voters.iter();
@@ -201,11 +193,7 @@ impl ToText for Represented {
 written_as_text!(Represented);
 
 impl Represented {
-    pub(super) async fn read(
-        api: &dyn Api,
-        proposal: &Proposal,
-        reader: &str,
-    ) -> Result<Self, ApiError> {
+    pub(super) async fn read(api: &dyn Api, proposal: &Proposal, reader: &str) -> Result<Self, ApiError> {
         if proposal.state.secret {
             return Ok(Self::default());
         }
@@ -260,30 +248,17 @@ pub(super) async fn page(
     let lists_votes = !request.path.ends_with("/not-voted");
     let next = match lists_votes {
         _ if proposal.state.electorate_size.is_none() || voters.deleted.is_some() => None,
-        true => {
-            voters
-                .add_votes(api, &proposal, PEOPLE_PER_PAGE, cursor)
-                .await?
-        }
+        true => voters.add_votes(api, &proposal, PEOPLE_PER_PAGE, cursor).await?,
         false => voters.add_absent(api, PEOPLE_PER_PAGE, cursor).await?,
     };
     let address = format!("/{}", request.path);
     let page = VoterListPage {
         next: next.map(|cursor| link(&address, &[("cursor", Some(&cursor))])),
         is_withheld: lists_votes && (proposal.state.hidden || proposal.state.secret),
-        live: Live {
-            pause: voters.is_open.then_some(SELDOM),
-            ..Live::default()
-        },
+        live: Live { pause: voters.is_open.then_some(SELDOM), ..Live::default() },
         title: proposal.core.title,
         voters,
         shell,
     };
-    Ok(HtmlPage::render(
-        page.shell.language,
-        200,
-        &page,
-        Script::Reading,
-        None,
-    ))
+    Ok(HtmlPage::render(page.shell.language, 200, &page, Script::Reading, None))
 }

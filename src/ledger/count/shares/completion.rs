@@ -80,8 +80,7 @@ impl<'c> BudgetElection<'c> {
                 supported = supported.union(*approved);
             }
         }
-        let [purses, options] =
-            [approvals.len(), costs.len()].map(|len| u64::try_from(len).unwrap_or(u64::MAX));
+        let [purses, options] = [approvals.len(), costs.len()].map(|len| u64::try_from(len).unwrap_or(u64::MAX));
         let size = purses.saturating_add(options).saturating_mul(options);
         Self {
             costs,
@@ -125,8 +124,6 @@ impl<'c> BudgetElection<'c> {
         let left = self.left_by(result).unwrap_or(0);
         let funded = result.funded.iter().map(|funded| funded.option).collect();
         let others = self.supported.without(funded).options();
-        others
-            .filter_map(|option| self.costs.get(option.index()))
-            .all(|cost| *cost > left)
+        others.filter_map(|option| self.costs.get(option.index())).all(|cost| *cost > left)
     }
 }

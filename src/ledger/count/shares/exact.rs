@@ -23,9 +23,8 @@ use crate::types::number::Ppb;
 
 pub(super) fn count(costs: &[u64], budget: u64, approvals: &Approvals) -> FundedOptions {
     let mut purses = Purses::new(budget, approvals);
-    let mut prices: BTreeMap<_, _> = OptionNo::all(costs.len())
-        .zip(costs.iter().copied().map(ExactPrice::initial_bound))
-        .collect();
+    let mut prices: BTreeMap<_, _> =
+        OptionNo::all(costs.len()).zip(costs.iter().copied().map(ExactPrice::initial_bound)).collect();
     let mut funded = Vec::new();
     // Prices only rise, as in the rounded version, so a lower bound that is confirmed is the least price.
     while let Some((option, bound)) = least(&prices) {
@@ -62,11 +61,7 @@ struct ExactPrice {
 impl ExactPrice {
     /// The lower bound with which the search for a price begins.
     fn initial_bound(cost: u64) -> Self {
-        Self {
-            cost,
-            owed: BigUint::ZERO,
-            divisor: BigUint::from(1_u8),
-        }
+        Self { cost, owed: BigUint::ZERO, divisor: BigUint::from(1_u8) }
     }
 
     /// Compares what supporters pay for each unit of the cost. For an option without a cost this is 0.
@@ -97,10 +92,7 @@ impl Purses {
             weight: *weight,
             left: budget.into(),
         };
-        Self {
-            all: approvals.iter().map(purse).collect(),
-            parts: super::power_cast(approvals).max(1).into(),
-        }
+        Self { all: approvals.iter().map(purse).collect(), parts: super::power_cast(approvals).max(1).into() }
     }
 
     /// Returns a higher lower bound of an option's price, or the same one if it is the price. Returns `None` if the

@@ -17,9 +17,8 @@ const ONE_PPB: u128 = Ppb::ONE.0 as u128;
 pub(super) fn count(costs: &[u64], budget: u64, approvals: &Approvals) -> FundedOptions {
     let budget_ppb = u128::from(budget).saturating_mul(ONE_PPB);
     let mut purses = purses(budget_ppb, approvals);
-    let mut prices: BTreeMap<_, _> = OptionNo::all(costs.len())
-        .zip(costs.iter().copied().map(RoundedPrice::initial_bound))
-        .collect();
+    let mut prices: BTreeMap<_, _> =
+        OptionNo::all(costs.len()).zip(costs.iter().copied().map(RoundedPrice::initial_bound)).collect();
     let mut funded = Vec::new();
     // Supporters only lose money, so prices only rise, and an option's earlier price is a lower bound of its present
     // price. If the least of all bounds is confirmed when it is computed again, it is the least of all prices, and the
@@ -75,11 +74,7 @@ struct RoundedPrice {
 impl RoundedPrice {
     /// The lower bound with which the search for a price begins.
     const fn initial_bound(cost: u64) -> Self {
-        Self {
-            cost,
-            owed_ppb: 0,
-            power: 1,
-        }
+        Self { cost, owed_ppb: 0, power: 1 }
     }
 
     /// Returns a higher lower bound, or the same one if it is the price. Returns `None` if the supporters cannot pay
@@ -123,12 +118,7 @@ impl RoundedPrice {
             paid_ppb = paid_ppb.saturating_add(payment);
             supporters.add(purse.weight);
         }
-        Funded {
-            option,
-            rho: Fraction::of(self.rho()),
-            supporters,
-            paid_ppb,
-        }
+        Funded { option, rho: Fraction::of(self.rho()), supporters, paid_ppb }
     }
 
     /// Returns the price for each unit of the cost, as a fraction. Money and power are both in parts per billion, which

@@ -49,20 +49,14 @@ fn the_largest_amounts_are_completed_by_a_binary_search() {
     const UNIT: u64 = 10_000_000_000_000;
     let votes = cast(&[(3, "A"), (1, "B")]);
     let result = shares_completed(&[50 * UNIT, 40 * UNIT], 100 * UNIT, slices(&votes));
-    let completion = Completion {
-        added: 15 * UNIT,
-        budget: 160 * UNIT,
-    };
+    let completion = Completion { added: 15 * UNIT, budget: 160 * UNIT };
     assert_eq!(result.completion, Some(completion));
     assert_eq!(result.winners().len(), 2);
 }
 
 #[test]
 fn an_option_with_hardly_any_support_ends_the_search_at_the_greatest_amount() {
-    let votes = [
-        (options("A"), weight(1, POWER_MAX)),
-        (options("B"), weight(1, 1)),
-    ];
+    let votes = [(options("A"), weight(1, POWER_MAX)), (options("B"), weight(1, 1))];
     let result = shares_completed(&[1, 1_000], 2_000, slices(&votes));
     assert_eq!(result.winners(), [OptionNo(0)].into());
     assert_eq!(result.completion.unwrap().budget, 100_000_000_000_000_000);

@@ -33,9 +33,7 @@ fn is_less((a, b): (u128, u128), (c, d): (u128, u128)) -> bool {
 fn price(supporters: &[&ExactVoter<'_>], cost: u64) -> Option<(u128, u128)> {
     // The supporters who cannot pay the full price are those with the least money for each unit of power.
     let able = supporters.iter().filter(|voter| voter.power > 0);
-    let mut able: Vec<_> = able
-        .map(|voter| (voter, lowest((voter.money.0, voter.money.1 * voter.power))))
-        .collect();
+    let mut able: Vec<_> = able.map(|voter| (voter, lowest((voter.money.0, voter.money.1 * voter.power)))).collect();
     able.sort_by(|(_, (a, b)), (_, (c, d))| (a * d).cmp(&(c * b)));
     (0..able.len()).find_map(|poor| {
         let (poor, rich) = able.split_at(poor);
@@ -64,10 +62,7 @@ fn naive((costs, budget, votes): &Budgeting) -> Vec<(OptionNo, Fraction)> {
         let mut best: Option<(OptionNo, _, _)> = None;
         for option in &open {
             let cost = costs[usize::from(option.0)];
-            let supporters: Vec<_> = voters
-                .iter()
-                .filter(|voter| voter.approved.contains(option))
-                .collect();
+            let supporters: Vec<_> = voters.iter().filter(|voter| voter.approved.contains(option)).collect();
             let Some(price) = price(&supporters, cost) else {
                 continue;
             };
@@ -115,23 +110,14 @@ proptest! {
 fn a_project_that_costs_exactly_what_its_supporters_have_is_funded() {
     // The budget is divided by 3 here, so a share is not a whole number of billionths.
     let (ours, theirs) = (options("A"), options("B"));
-    let votes = [
-        (&ours[..], people(1)),
-        (&ours[..], people(1)),
-        (&theirs[..], people(1)),
-        (&ours[..], people(3)),
-    ];
+    let votes = [(&ours[..], people(1)), (&ours[..], people(1)), (&theirs[..], people(1)), (&ours[..], people(3))];
     let costs = [250, 50];
     let exact = shares(&costs, 300, votes);
     assert_eq!(exact.winners(), options("AB").into_iter().collect());
     assert_eq!(exact.left_ppb, 0);
 
     let thirds = [(&ours[..], people(2)), (&theirs[..], people(1))];
-    assert!(
-        shares(&[200, 300], 300, thirds)
-            .winners()
-            .contains(&OptionNo(0))
-    );
+    assert!(shares(&[200, 300], 300, thirds).winners().contains(&OptionNo(0)));
 }
 
 #[test]

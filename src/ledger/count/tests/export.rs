@@ -18,10 +18,7 @@ fn write_elections_for_other_libraries() {
 }
 
 fn random_election(seed: u64) -> Value {
-    let mut runner = TestRunner::new(Config {
-        rng_seed: RngSeed::Fixed(seed),
-        ..config()
-    });
+    let mut runner = TestRunner::new(Config { rng_seed: RngSeed::Fixed(seed), ..config() });
     // Few voters make many ties, and many voters make long transfers.
     let heads_max: u64 = if seed.is_multiple_of(3) { 2 } else { 40 };
     let drawn = (3..8_usize).prop_flat_map(|count| {
@@ -30,8 +27,7 @@ fn random_election(seed: u64) -> Value {
         let money = (vec(1..30 * heads_max, count), 1..70 * heads_max);
         (Just(count), 2..=count, 1..=count, votes, money)
     });
-    let (count, seats, choose, votes, (costs, budget)) =
-        drawn.new_tree(&mut runner).unwrap().current();
+    let (count, seats, choose, votes, (costs, budget)) = drawn.new_tree(&mut runner).unwrap().current();
     let results = |weight: fn(u64, u128) -> Weight| {
         let votes = votes.iter();
         let votes = votes.map(|(ranking, heads, power)| (ranking.clone(), weight(*heads, *power)));
@@ -39,9 +35,7 @@ fn random_election(seed: u64) -> Value {
         let first = votes.iter().map(|(ranking, weight)| (ranking[0], *weight));
         let chosen = slices(&votes).map(|(all, weight)| (&all[..all.len().min(choose)], weight));
         let groups = || slices(&votes).map(|(ranking, weight)| (ranking.chunks(1), weight));
-        let of_totals = |totals: Totals| {
-            with_winners((SeatTotals::from(totals.clone()), totals.winners(seats)))
-        };
+        let of_totals = |totals: Totals| with_winners((SeatTotals::from(totals.clone()), totals.winners(seats)));
         json!({
             "plurality": of_totals(plurality(count, first)),
             "approval": of_totals(approval(count, chosen)),

@@ -6,17 +6,12 @@ type Powers = BTreeMap<OptionNo, Weight>;
 
 /// Returns the option for which a ballot counts.
 fn top(ranking: &[OptionNo], continuing: &[OptionNo]) -> Option<OptionNo> {
-    ranking
-        .iter()
-        .copied()
-        .find(|option| continuing.contains(option))
+    ranking.iter().copied().find(|option| continuing.contains(option))
 }
 
 fn count(votes: &[CountedVote<Vec<OptionNo>>], of: impl Fn(&[OptionNo]) -> bool) -> Weight {
     let counted = votes.iter().filter(|(ranking, _)| of(ranking));
-    counted.fold(Weight::default(), |sum, (_, w)| {
-        weight(sum.heads + w.heads, sum.power + w.power)
-    })
+    counted.fold(Weight::default(), |sum, (_, w)| weight(sum.heads + w.heads, sum.power + w.power))
 }
 
 /// Breaks a tie: the latest earlier round that separates the tied options leaves those with the least power, which are
@@ -32,16 +27,8 @@ fn break_tie(earlier: &[Powers], tied: &[OptionNo], rounds: &mut Vec<u8>) -> Opt
     };
     rounds.push(u8::try_from(latest + 1).unwrap());
     let round = &earlier[latest];
-    let least = tied
-        .iter()
-        .map(|option| power(round, option))
-        .min()
-        .unwrap();
-    let left: Vec<_> = tied
-        .iter()
-        .copied()
-        .filter(|option| power(round, option) == least)
-        .collect();
+    let least = tied.iter().map(|option| power(round, option)).min().unwrap();
+    let left: Vec<_> = tied.iter().copied().filter(|option| power(round, option) == least).collect();
     break_tie(earlier, &left, rounds)
 }
 
@@ -51,65 +38,31 @@ fn naive(options: usize, votes: &[CountedVote<Vec<OptionNo>>]) -> Runoff {
     let mut earlier: Vec<Powers> = Vec::new();
     let mut rounds = Vec::new();
     loop {
-        let powers: Powers = continuing
-            .iter()
-            .map(|option| {
-                (
-                    *option,
-                    count(votes, |r| top(r, &continuing) == Some(*option)),
-                )
-            })
-            .collect();
+        let powers: Powers =
+            continuing.iter().map(|option| (*option, count(votes, |r| top(r, &continuing) == Some(*option)))).collect();
         let exhausted = count(votes, |r| top(r, &continuing).is_none());
         let whole: u128 = powers.values().map(|weight| weight.power).sum();
         let decided = powers.values().any(|weight| 2 * weight.power > whole);
         if decided || whole == 0 {
-            rounds.push(RunoffRound {
-                continuing: powers,
-                exhausted,
-                elimination: None,
-            });
+            rounds.push(RunoffRound { continuing: powers, exhausted, elimination: None });
             return Runoff { rounds };
         }
         let least = powers.values().map(|weight| weight.power).min().unwrap();
-        let tied: Vec<_> = continuing
-            .iter()
-            .copied()
-            .filter(|option| powers[option].power == least)
-            .collect();
+        let tied: Vec<_> = continuing.iter().copied().filter(|option| powers[option].power == least).collect();
         let mut separated = Vec::new();
         let option = break_tie(&earlier, &tied, &mut separated);
         // The id decides if several options were equal in every round.
         let equal = |other: &&OptionNo| earlier.iter().all(|r| r[*other].power == r[&option].power);
         let by_id = tied.iter().filter(equal).count() > 1;
-        let rest: Vec<_> = continuing
-            .iter()
-            .copied()
-            .filter(|o| *o != option)
-            .collect();
-        let moved = |to: Option<OptionNo>| {
-            count(votes, |r| {
-                top(r, &continuing) == Some(option) && top(r, &rest) == to
-            })
-        };
+        let rest: Vec<_> = continuing.iter().copied().filter(|o| *o != option).collect();
+        let moved = |to: Option<OptionNo>| count(votes, |r| top(r, &continuing) == Some(option) && top(r, &rest) == to);
         let to = rest.iter().map(|option| (*option, moved(Some(*option))));
-        let transfers = Transfers {
-            to: to.filter(|(_, weight)| weight.heads > 0).collect(),
-            exhausted: moved(None),
-        };
-        let tie = (tied.len() > 1).then_some(BrokenTie {
-            options: tied,
-            rounds: separated,
-            by_id,
-        });
+        let transfers = Transfers { to: to.filter(|(_, weight)| weight.heads > 0).collect(), exhausted: moved(None) };
+        let tie = (tied.len() > 1).then_some(BrokenTie { options: tied, rounds: separated, by_id });
         rounds.push(RunoffRound {
             continuing: powers.clone(),
             exhausted,
-            elimination: Some(Elimination {
-                option,
-                tie,
-                transfers,
-            }),
+            elimination: Some(Elimination { option, tie, transfers }),
         });
         earlier.push(powers);
         continuing = rest;
@@ -141,19 +94,12 @@ proptest! {
 }
 
 fn count_votes(votes: &[(u64, &str)], count: usize) -> Runoff {
-    let votes: Vec<_> = votes
-        .iter()
-        .map(|(heads, ranking)| (options(ranking), people(*heads)))
-        .collect();
+    let votes: Vec<_> = votes.iter().map(|(heads, ranking)| (options(ranking), people(*heads))).collect();
     runoff(count, slices(&votes))
 }
 
 fn eliminations(result: &Runoff) -> Vec<&Elimination> {
-    result
-        .rounds
-        .iter()
-        .filter_map(|round| round.elimination.as_ref())
-        .collect()
+    result.rounds.iter().filter_map(|round| round.elimination.as_ref()).collect()
 }
 
 #[test]
@@ -163,16 +109,9 @@ fn an_earlier_round_breaks_a_tie() {
     assert_eq!(left[0].option, OptionNo(3));
     assert_eq!(left[0].tie, None);
     assert_eq!(left[0].transfers.to, [(OptionNo(1), people(1))].into());
-    assert_eq!(
-        left[1].option,
-        OptionNo(1),
-        "the earlier round did not break the tie"
-    );
+    assert_eq!(left[1].option, OptionNo(1), "the earlier round did not break the tie");
     let tie = left[1].tie.as_ref().unwrap();
-    assert_eq!(
-        (&tie.options, &tie.rounds, tie.by_id),
-        (&options("BC"), &vec![1], false)
-    );
+    assert_eq!((&tie.options, &tie.rounds, tie.by_id), (&options("BC"), &vec![1], false));
     assert_eq!(left[1].transfers.exhausted, people(3));
     assert_eq!(result.winner(), Some(OptionNo(0)));
     assert_json_round_trip(&result);
@@ -197,19 +136,13 @@ fn two_earlier_rounds_break_a_tie_of_three() {
     let third = eliminations(&result)[2];
     assert_eq!(third.option, OptionNo(0));
     let tie = third.tie.as_ref().unwrap();
-    assert_eq!(
-        (&tie.options, &tie.rounds, tie.by_id),
-        (&options("ABC"), &vec![2, 1], false)
-    );
+    assert_eq!((&tie.options, &tie.rounds, tie.by_id), (&options("ABC"), &vec![2, 1], false));
 }
 
 #[test]
 fn the_greatest_id_is_eliminated_if_no_earlier_round_decides() {
     let result = count_votes(&[(1, "A"), (1, "B"), (1, "C")], 3);
-    let left: Vec<_> = eliminations(&result)
-        .iter()
-        .map(|left| left.option)
-        .collect();
+    let left: Vec<_> = eliminations(&result).iter().map(|left| left.option).collect();
     assert_eq!(left, options("CB"));
     assert!(eliminations(&result)[0].tie.as_ref().unwrap().by_id);
     assert_eq!(result.winner(), Some(OptionNo(0)));
@@ -217,12 +150,7 @@ fn the_greatest_id_is_eliminated_if_no_earlier_round_decides() {
 
 #[test]
 fn without_a_ranking_there_is_one_round_and_no_winner() {
-    for result in [
-        count_votes(&[], 0),
-        count_votes(&[], 3),
-        count_votes(&[(5, "")], 3),
-        count_votes(&[(0, "A")], 3),
-    ] {
+    for result in [count_votes(&[], 0), count_votes(&[], 3), count_votes(&[(5, "")], 3), count_votes(&[(0, "A")], 3)] {
         assert_eq!(result.rounds.len(), 1);
         assert_eq!(result.winner(), None);
     }
@@ -233,10 +161,7 @@ fn without_a_ranking_there_is_one_round_and_no_winner() {
 fn the_largest_electorate_gets_the_result_of_a_small_one() {
     let votes = largest_election();
     let result = runoff(20, slices(&votes));
-    let small: Vec<_> = votes
-        .iter()
-        .map(|(r, w)| (r.clone(), weight(w.heads, w.heads.into())))
-        .collect();
+    let small: Vec<_> = votes.iter().map(|(r, w)| (r.clone(), weight(w.heads, w.heads.into()))).collect();
     let expected = runoff(20, slices(&small));
     assert_eq!(result.rounds.len(), expected.rounds.len());
     for (round, expected) in result.rounds.iter().zip(&expected.rounds) {

@@ -5,10 +5,7 @@ pub(super) type Groups = Vec<Vec<OptionNo>>;
 /// Converts rankings to groups of one option each.
 pub(super) fn strict(votes: &[CountedVote<Vec<OptionNo>>]) -> Vec<CountedVote<Groups>> {
     let groups = |ranking: &Vec<OptionNo>| ranking.iter().map(|option| vec![*option]).collect();
-    votes
-        .iter()
-        .map(|(ranking, weight)| (groups(ranking), *weight))
-        .collect()
+    votes.iter().map(|(ranking, weight)| (groups(ranking), *weight)).collect()
 }
 
 /// Generates rankings with groups of equal options. Some options may be left out.
@@ -17,15 +14,9 @@ fn grouped(count: usize) -> impl Strategy<Value = (usize, Vec<CountedVote<Groups
         let ballot = vec(0..=count, count).prop_map(move |levels| {
             let at = |level| {
                 let options = OptionNo::all(count).zip(&levels);
-                options
-                    .filter(move |(_, l)| **l == level)
-                    .map(|(option, _)| option)
-                    .collect()
+                options.filter(move |(_, l)| **l == level).map(|(option, _)| option).collect()
             };
-            (0..count)
-                .map(at)
-                .filter(|group: &Vec<_>| !group.is_empty())
-                .collect()
+            (0..count).map(at).filter(|group: &Vec<_>| !group.is_empty()).collect()
         });
         (Just(count), vec((ballot, weights()), 0..10))
     })
@@ -34,9 +25,7 @@ fn grouped(count: usize) -> impl Strategy<Value = (usize, Vec<CountedVote<Groups
 /// Returns true if a ballot ranks option `a` above option `b`.
 fn prefers(ballot: &Groups, a: usize, b: usize) -> bool {
     let rank = |option: usize| {
-        let group = ballot
-            .iter()
-            .position(|group| group.contains(&option_number(option)));
+        let group = ballot.iter().position(|group| group.contains(&option_number(option)));
         group.unwrap_or(usize::MAX)
     };
     rank(a) < rank(b)
@@ -95,23 +84,17 @@ fn strongest(
 
 fn naive(count: usize, votes: &[CountedVote<Groups>], is_stronger: IsStronger) -> Schulze {
     let table = |cell: &dyn Fn(usize, usize) -> u128| -> Vec<Vec<u128>> {
-        (0..count)
-            .map(|a| (0..count).map(|b| cell(a, b)).collect())
-            .collect()
+        (0..count).map(|a| (0..count).map(|b| cell(a, b)).collect()).collect()
     };
     let path = |a: usize, b: usize| strongest(votes, &[a], b, count, is_stronger);
     // A path without a winning link is published as 0.
     let figure = |figure: fn(LinkStrength) -> u128| {
         table(&move |a, b| match path(a, b) {
-            (support, opposition) if a != b && support > opposition => {
-                figure((support, opposition))
-            }
+            (support, opposition) if a != b && support > opposition => figure((support, opposition)),
             _ => 0,
         })
     };
-    let ranked = votes
-        .iter()
-        .any(|(ballot, weight)| !ballot.is_empty() && weight.power > 0);
+    let ranked = votes.iter().any(|(ballot, weight)| !ballot.is_empty() && weight.power > 0);
     let beats = |b: usize, a: usize| a != b && is_stronger(path(b, a), path(a, b));
     let wins = |a: &usize| ranked && !(0..count).any(|b| beats(b, *a));
     Schulze {
@@ -159,10 +142,8 @@ proptest! {
 }
 
 fn count_votes(votes: &[(u64, &str)], count: usize) -> Schulze {
-    let votes: Vec<_> = votes
-        .iter()
-        .map(|(heads, ranking)| (options(ranking), weight(*heads, u128::from(*heads))))
-        .collect();
+    let votes: Vec<_> =
+        votes.iter().map(|(heads, ranking)| (options(ranking), weight(*heads, u128::from(*heads)))).collect();
     schulze(count, slices(&strict(&votes)))
 }
 
@@ -179,20 +160,10 @@ fn the_example_of_45_voters_of_schulzes_paper() {
         (8, "EBADC"),
     ];
     let result = count_votes(&votes, 5);
-    let pairwise = [
-        [0, 20, 26, 30, 22],
-        [25, 0, 16, 33, 18],
-        [19, 29, 0, 17, 24],
-        [15, 12, 28, 0, 14],
-        [23, 27, 21, 31, 0],
-    ];
-    let paths = [
-        [0, 28, 28, 30, 24],
-        [25, 0, 28, 33, 24],
-        [25, 29, 0, 29, 24],
-        [25, 28, 28, 0, 24],
-        [25, 28, 28, 31, 0],
-    ];
+    let pairwise =
+        [[0, 20, 26, 30, 22], [25, 0, 16, 33, 18], [19, 29, 0, 17, 24], [15, 12, 28, 0, 14], [23, 27, 21, 31, 0]];
+    let paths =
+        [[0, 28, 28, 30, 24], [25, 0, 28, 33, 24], [25, 29, 0, 29, 24], [25, 28, 28, 0, 24], [25, 28, 28, 31, 0]];
     assert_eq!(result.pairwise, pairwise);
     assert_eq!(result.paths, paths);
     assert_eq!(result.winners, options("E"));
@@ -204,10 +175,7 @@ fn equal_support_makes_less_opposition_stronger() {
     // A beats B by 5 to 2, B beats C by 4 to 3, and C beats A by 4 to 2. The weakest link is the second one.
     let votes = [(2, "ABC"), (1, "BCA"), (3, "CAB"), (1, "B")];
     assert_eq!(count_votes(&votes, 3).winners, options("C"));
-    let votes: Vec<_> = votes
-        .iter()
-        .map(|(heads, ranking)| (options(ranking), people(*heads)))
-        .collect();
+    let votes: Vec<_> = votes.iter().map(|(heads, ranking)| (options(ranking), people(*heads))).collect();
     let by_support = schulze_by_support(3, slices(&strict(&votes)));
     assert_eq!(by_support.winners, options("AC"));
 }
@@ -221,12 +189,7 @@ fn the_winner_with_the_least_id_is_chosen() {
 
 #[test]
 fn no_rankings_have_no_winner_and_equal_options_tie() {
-    for result in [
-        count_votes(&[], 0),
-        count_votes(&[], 3),
-        count_votes(&[(5, "")], 3),
-        count_votes(&[(0, "A")], 3),
-    ] {
+    for result in [count_votes(&[], 0), count_votes(&[], 3), count_votes(&[(5, "")], 3), count_votes(&[(0, "A")], 3)] {
         assert_eq!(result.winners, []);
     }
     assert_eq!(count_votes(&[(5, "A")], 1).winner(), Some(OptionNo(0)));

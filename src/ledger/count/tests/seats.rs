@@ -117,12 +117,7 @@ proptest! {
 #[test]
 fn only_a_tie_for_the_last_seat_is_reported() {
     let votes = cast(&[(5, "AB"), (4, "CD"), (1, "E")]);
-    for (seats, elected, tied) in [
-        (2, "AB", ""),
-        (3, "ABC", "CD"),
-        (4, "ABCD", ""),
-        (6, "ABCDE", ""),
-    ] {
+    for (seats, elected, tied) in [(2, "AB", ""), (3, "ABC", "CD"), (4, "ABCD", ""), (6, "ABCDE", "")] {
         assert_eq!(by_approval(6, seats, &votes), winners(elected, tied));
     }
 }

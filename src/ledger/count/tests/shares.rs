@@ -12,15 +12,11 @@ fn voters(budget: u64, votes: &[CountedVote<Vec<OptionNo>>]) -> Voters {
     let cast: u128 = votes.iter().map(|(_, weight)| weight.power).sum();
     let mut voters = Voters::new();
     for (approved, w) in votes {
-        let (sum, _) = voters
-            .entry(approved.iter().copied().collect())
-            .or_default();
+        let (sum, _) = voters.entry(approved.iter().copied().collect()).or_default();
         *sum = weight(sum.heads + w.heads, sum.power + w.power);
     }
     for (weight, money) in voters.values_mut() {
-        *money = (u128::from(budget) * BILLION * weight.power)
-            .checked_div(cast)
-            .unwrap_or(0);
+        *money = (u128::from(budget) * BILLION * weight.power).checked_div(cast).unwrap_or(0);
     }
     voters
 }
@@ -28,22 +24,13 @@ fn voters(budget: u64, votes: &[CountedVote<Vec<OptionNo>>]) -> Voters {
 /// Returns the price `a / b` for each part of power at which the supporters pay exactly the cost. Some of them pay all
 /// that they have, and the others share the rest.
 fn price(supporters: &[(Weight, u128)], cost: u128) -> Option<(u128, u128)> {
-    let able: Vec<_> = supporters
-        .iter()
-        .filter(|(weight, _)| weight.power > 0)
-        .collect();
+    let able: Vec<_> = supporters.iter().filter(|(weight, _)| weight.power > 0).collect();
     able.iter().find_map(|(weight, money)| {
         let poorer = |(w, m): &&&(Weight, u128)| m * weight.power < money * w.power;
         let given: u128 = able.iter().filter(poorer).map(|(_, money)| money).sum();
         let sharing = able.iter().filter(|other| !poorer(other));
-        let (a, b) = (
-            cost.checked_sub(given)?,
-            sharing.map(|(w, _)| w.power).sum::<u128>(),
-        );
-        let paid: u128 = able
-            .iter()
-            .map(|(w, money)| (money * b).min(a * w.power))
-            .sum();
+        let (a, b) = (cost.checked_sub(given)?, sharing.map(|(w, _)| w.power).sum::<u128>());
+        let paid: u128 = able.iter().map(|(w, money)| (money * b).min(a * w.power)).sum();
         (paid == cost * b).then_some((a, b))
     })
 }
@@ -52,19 +39,13 @@ fn price(supporters: &[(Weight, u128)], cost: u128) -> Option<(u128, u128)> {
 fn naive(costs: &[u64], budget: u64, votes: &[CountedVote<Vec<OptionNo>>]) -> FundedOptions {
     let mut voters = voters(budget, votes);
     let mut open: Vec<_> = (0..costs.len()).map(option_number).collect();
-    let mut result = FundedOptions {
-        completion: None,
-        exact: None,
-        funded: Vec::new(),
-        left_ppb: u128::from(budget) * BILLION,
-    };
+    let mut result =
+        FundedOptions { completion: None, exact: None, funded: Vec::new(), left_ppb: u128::from(budget) * BILLION };
     loop {
         let mut best = None;
         for option in &open {
             let cost = u128::from(costs[usize::from(option.0)]);
-            let supporters = voters
-                .iter()
-                .filter(|(approved, _)| approved.contains(option));
+            let supporters = voters.iter().filter(|(approved, _)| approved.contains(option));
             let supporters: Vec<_> = supporters.map(|(_, voter)| *voter).collect();
             let Some((a, b)) = price(&supporters, cost * BILLION) else {
                 continue;
@@ -79,16 +60,8 @@ fn naive(costs: &[u64], budget: u64, votes: &[CountedVote<Vec<OptionNo>>]) -> Fu
             return result;
         };
         open.retain(|other| *other != option);
-        let mut funded = Funded {
-            option,
-            rho: fraction(rho),
-            supporters: Weight::default(),
-            paid_ppb: 0,
-        };
-        for (_, (w, money)) in voters
-            .iter_mut()
-            .filter(|(approved, _)| approved.contains(&option))
-        {
+        let mut funded = Funded { option, rho: fraction(rho), supporters: Weight::default(), paid_ppb: 0 };
+        for (_, (w, money)) in voters.iter_mut().filter(|(approved, _)| approved.contains(&option)) {
             let payment = (a * w.power).div_ceil(b).min(*money);
             *money -= payment;
             result.left_ppb -= payment;
@@ -108,10 +81,7 @@ pub(super) fn fraction((a, b): (u128, u128)) -> Fraction {
         a
     };
     let divisor = gcd(a, b);
-    Fraction {
-        numerator: (a / divisor).into(),
-        denominator: (b / divisor).into(),
-    }
+    Fraction { numerator: (a / divisor).into(), denominator: (b / divisor).into() }
 }
 
 pub(super) type Budgeting = (Vec<u64>, u64, Vec<CountedVote<Vec<OptionNo>>>);
@@ -192,36 +162,19 @@ const COSTS: [u64; 5] = [700, 400, 250, 200, 100];
 
 /// Eleven voters divide a budget of 1,100. All amounts are multiplied by `money`.
 fn count_votes(ballots: [&str; 11], money: u64, power: u128) -> FundedOptions {
-    let votes: Vec<_> = ballots
-        .iter()
-        .map(|approved| (options(approved), weight(1, power)))
-        .collect();
-    shares(
-        &COSTS.map(|cost| cost * money),
-        1_100 * money,
-        slices(&votes),
-    )
+    let votes: Vec<_> = ballots.iter().map(|approved| (options(approved), weight(1, power))).collect();
+    shares(&COSTS.map(|cost| cost * money), 1_100 * money, slices(&votes))
 }
 
 #[test]
 fn the_first_example_of_equalshares_net() {
-    let ballots = [
-        "AB", "ABC", "AB", "ABC", "ABC", "AB", "CDE", "D", "DE", "CDE", "A",
-    ];
+    let ballots = ["AB", "ABC", "AB", "ABC", "ABC", "AB", "CDE", "D", "DE", "CDE", "A"];
     let result = count_votes(ballots, 1, BILLION);
-    let funded: Vec<_> = result
-        .funded
-        .iter()
-        .map(|funded| (funded.option, funded.rho.clone()))
-        .collect();
+    let funded: Vec<_> = result.funded.iter().map(|funded| (funded.option, funded.rho.clone())).collect();
     // `rho` is 1 divided by what the example calls the effective vote count.
     assert_eq!(
         funded,
-        [
-            (OptionNo(0), fraction((1, 7))),
-            (OptionNo(3), fraction((1, 4))),
-            (OptionNo(4), fraction((1, 3)))
-        ]
+        [(OptionNo(0), fraction((1, 7))), (OptionNo(3), fraction((1, 4))), (OptionNo(4), fraction((1, 3)))]
     );
     assert_eq!(result.funded[1].supporters, people(4));
     assert_eq!(result.funded[2].paid_ppb, 100 * BILLION);
@@ -231,25 +184,17 @@ fn the_first_example_of_equalshares_net() {
 
 #[test]
 fn the_second_example_of_equalshares_net() {
-    let ballots = [
-        "AB", "ABC", "AB", "ABC", "ABC", "AB", "CDE", "D", "DE", "CDE", "B",
-    ];
+    let ballots = ["AB", "ABC", "AB", "ABC", "ABC", "AB", "CDE", "D", "DE", "CDE", "B"];
     // Repeated with almost the largest budget and power, where products exceed 128 bits.
     for (money, power) in [(1, BILLION), (900_000_000_000, 9 * 10_u128.pow(18))] {
         let result = count_votes(ballots, money, power);
         let funded: Vec<_> = result.funded.iter().map(|funded| funded.option).collect();
         assert_eq!(funded, options("BCD"));
         let tenths_of_votes = result.funded.iter().map(|funded| {
-            let Fraction {
-                numerator,
-                denominator,
-            } = &funded.rho;
+            let Fraction { numerator, denominator } = &funded.rho;
             denominator * 10_u8 / numerator / (power / BILLION)
         });
-        assert_eq!(
-            tenths_of_votes.collect::<Vec<_>>(),
-            [70_u8, 41, 32].map(Into::into)
-        );
+        assert_eq!(tenths_of_votes.collect::<Vec<_>>(), [70_u8, 41, 32].map(Into::into));
     }
 }
 
@@ -270,12 +215,7 @@ fn a_free_option_needs_one_supporter() {
 
 #[test]
 fn without_approvals_the_budget_is_not_spent() {
-    let nothing = FundedOptions {
-        completion: None,
-        exact: Some(true),
-        funded: Vec::new(),
-        left_ppb: 9 * BILLION,
-    };
+    let nothing = FundedOptions { completion: None, exact: Some(true), funded: Vec::new(), left_ppb: 9 * BILLION };
     let approved = options("A");
     assert_eq!(shares(&[], 9, []), nothing);
     assert_eq!(shares(&[1], 9, []), nothing);
@@ -299,10 +239,7 @@ const AMOUNT: u64 = 1_000_000_000_000_000;
 fn the_least_difference_in_power_counts_at_the_largest_costs() {
     let (both, second) = (options("AB"), options("B"));
     let whole = u128::from(ELECTORS) * POWER_MAX;
-    let votes = [
-        (&both[..], weight(ELECTORS - 1, whole - 1)),
-        (&second[..], weight(1, 1)),
-    ];
+    let votes = [(&both[..], weight(ELECTORS - 1, whole - 1)), (&second[..], weight(1, 1))];
     let result = shares(&[AMOUNT / 10 * 6; 2], AMOUNT, votes);
     assert_eq!(result.winners(), options("B").into_iter().collect());
 }

@@ -10,10 +10,7 @@ type Votes = BTreeMap<OptionNo, u128>;
 
 /// A naive count of single voters with a power of one. Returns the elected options and the votes of each stage.
 fn naive(seats: usize, rankings: &[&[OptionNo]]) -> (Vec<OptionNo>, Vec<Votes>) {
-    let mut papers: Vec<_> = rankings
-        .iter()
-        .map(|it| (*it, it.first(), 100_000))
-        .collect();
+    let mut papers: Vec<_> = rankings.iter().map(|it| (*it, it.first(), 100_000)).collect();
     let valid = papers.iter().filter(|(_, at, _)| at.is_some()).count();
     let quota = (valid / (seats + 1) + 1) as u128 * 100_000;
     let mut continuing = rankings.concat();
@@ -23,11 +20,7 @@ fn naive(seats: usize, rankings: &[&[OptionNo]]) -> (Vec<OptionNo>, Vec<Votes>) 
     loop {
         let votes_of = |option: &OptionNo| match transferred.contains(option) {
             true => quota,
-            false => papers
-                .iter()
-                .filter(|it| it.1 == Some(option))
-                .map(|it| it.2)
-                .sum(),
+            false => papers.iter().filter(|it| it.1 == Some(option)).map(|it| it.2).sum(),
         };
         let all = continuing.iter().chain(&elected);
         let votes: Votes = all.map(|option| (*option, votes_of(option))).collect();
@@ -120,11 +113,7 @@ fn an_earlier_stage_breaks_a_tie_before_the_ids_do() {
     let votes = cast(&[(4, "A"), (2, "B"), (3, "C"), (1, "DB")]);
     let (count, found) = stv(4, 2, slices(&votes));
     assert_eq!(found, winners("AC", ""));
-    let tie = StageTie {
-        options: options("BC"),
-        stages: vec![1],
-        by_id: false,
-    };
+    let tie = StageTie { options: options("BC"), stages: vec![1], by_id: false };
     assert_eq!(count.stages[2].transfer.as_ref().unwrap().tie, Some(tie));
 }
 
@@ -139,14 +128,8 @@ fn fractions_of_votes_have_a_quota_below_one_vote() {
 #[test]
 fn the_greatest_powers_are_counted_exactly() {
     let million = |heads: u64| weight(heads, u128::from(heads) * POWER_MAX * 1_000_000);
-    let votes = [
-        (options("AB"), million(700_000)),
-        (options("C"), million(300_000)),
-    ];
+    let votes = [(options("AB"), million(700_000)), (options("C"), million(300_000))];
     let (count, found) = stv(3, 2, slices(&votes));
     assert_eq!(found, winners("AB", ""));
-    assert_eq!(
-        count.stages[1].votes[&OptionNo(1)],
-        million(700_000).power / 100_000 * 52_380
-    );
+    assert_eq!(count.stages[1].votes[&OptionNo(1)], million(700_000).power / 100_000 * 52_380);
 }

@@ -2,10 +2,7 @@ use super::*;
 
 /// A naive implementation: sums up the options one by one, and finds those with the most power.
 fn naive<B>(count: usize, votes: &[B], behind: impl Fn(&B, OptionNo) -> Weight) -> Totals {
-    let mut totals = Totals {
-        options: Vec::new(),
-        leaders: Vec::new(),
-    };
+    let mut totals = Totals { options: Vec::new(), leaders: Vec::new() };
     for option in (0..count).map(option_number) {
         let sum = votes.iter().fold((0, 0), |(heads, power), vote| {
             let more = behind(vote, option);
@@ -110,11 +107,7 @@ proptest! {
 
 #[test]
 fn the_tied_option_with_the_least_id_wins() {
-    let votes = [
-        (OptionNo(2), people(3)),
-        (OptionNo(0), people(1)),
-        (OptionNo(1), people(3)),
-    ];
+    let votes = [(OptionNo(2), people(3)), (OptionNo(0), people(1)), (OptionNo(1), people(3))];
     let totals = plurality(4, votes);
     assert_eq!(totals.leaders, options("BC"));
     assert_eq!(totals.winner(), Some(OptionNo(1)));
@@ -132,10 +125,7 @@ fn without_power_no_option_wins() {
 
 #[test]
 fn unknown_options_are_ignored() {
-    let totals = approval(
-        2,
-        [(&[OptionNo(2), OptionNo(255), OptionNo(1)][..], people(1))],
-    );
+    let totals = approval(2, [(&[OptionNo(2), OptionNo(255), OptionNo(1)][..], people(1))]);
     assert_eq!(totals.options, [Weight::default(), people(1)]);
 }
 
@@ -157,8 +147,5 @@ fn the_largest_electorate_counts_exactly() {
     assert_eq!(approval(20, slices(&votes)).options[0].power, whole / 2);
     let spent = [(OptionNo(0), 100_000_000)];
     let totals = quadratic(1, (0..ELECTORS).map(|_| (&spent[..], 1)));
-    assert_eq!(
-        totals.options,
-        [weight(ELECTORS, u128::from(ELECTORS) * 10_u128.pow(13))]
-    );
+    assert_eq!(totals.options, [weight(ELECTORS, u128::from(ELECTORS) * 10_u128.pow(13))]);
 }

@@ -37,12 +37,7 @@ impl Operation for RequireApprovalRules {
         )
     };
 
-    fn carry_out(
-        self,
-        ledger: &mut Ledger,
-        tx: &mut Transaction<'_>,
-        caller: Caller<'_>,
-    ) -> CommandResult {
+    fn carry_out(self, ledger: &mut Ledger, tx: &mut Transaction<'_>, caller: Caller<'_>) -> CommandResult {
         let space = ledger.own_space(caller.by);
         let about = PermissionSubject::Space(space.as_ref());
         Self::admit(ledger, tx, caller, about, Reason::SetApprovalRules)?;
@@ -69,12 +64,7 @@ impl Operation for AllowAnyApprovers {
         )
     };
 
-    fn carry_out(
-        self,
-        ledger: &mut Ledger,
-        tx: &mut Transaction<'_>,
-        caller: Caller<'_>,
-    ) -> CommandResult {
+    fn carry_out(self, ledger: &mut Ledger, tx: &mut Transaction<'_>, caller: Caller<'_>) -> CommandResult {
         let space = ledger.own_space(caller.by);
         let about = PermissionSubject::Space(space.as_ref());
         Self::admit(ledger, tx, caller, about, Reason::SetApprovalRules)?;
@@ -107,12 +97,7 @@ impl Operation for RequireSignedRequests {
         )
     };
 
-    fn carry_out(
-        self,
-        ledger: &mut Ledger,
-        tx: &mut Transaction<'_>,
-        caller: Caller<'_>,
-    ) -> CommandResult {
+    fn carry_out(self, ledger: &mut Ledger, tx: &mut Transaction<'_>, caller: Caller<'_>) -> CommandResult {
         let space = ledger.own_space(caller.by);
         let about = PermissionSubject::Space(space.as_ref());
         Self::admit(ledger, tx, caller, about, Reason::SetApprovalRules)?;
@@ -123,10 +108,7 @@ impl Operation for RequireSignedRequests {
 }
 
 /// Returns true if a space accepts only approvals under a rule. `None` stands for `default`.
-pub fn requires_rules(
-    archive: &dyn Archive,
-    space: Option<&SpaceId>,
-) -> Result<bool, ArchiveError> {
+pub fn requires_rules(archive: &dyn Archive, space: Option<&SpaceId>) -> Result<bool, ArchiveError> {
     let mark = archive.get(Table::RuledSpaces, &key::of_space(space))?;
     Ok(mark.is_some())
 }

@@ -54,13 +54,7 @@ impl Ledger {
             false => ProposalSettings::default(),
         };
         let space = self.space_for(principal, &document)?;
-        let item = self.admit_item(
-            tx,
-            (principal, signature.is_some()),
-            text,
-            &document,
-            &settings,
-        )?;
+        let item = self.admit_item(tx, (principal, signature.is_some()), text, &document, &settings)?;
         let of_category = self.policy_for(&document, document.category).clone();
         let policy = match &item {
             _ if document.is_approval() => Policy::approval(),
@@ -79,8 +73,7 @@ impl Ledger {
         if !item.as_ref().is_some_and(|item| item.is_official) {
             self.check_open_proposals(principal, &policy)?;
         }
-        let for_signer =
-            self.admit_for_signer(tx, (principal, signature.is_some()), &document, &settings)?;
+        let for_signer = self.admit_for_signer(tx, (principal, signature.is_some()), &document, &settings)?;
         self.check_named_electors(&document)?;
         if document.is_approval() {
             self.check_approval(principal, &document)?;
@@ -88,12 +81,7 @@ impl Ledger {
         }
         self.check_rule(tx, principal, &document, &settings)?;
         if let Some(rule) = settings.rule.as_ref().filter(|_| signature.is_none())
-            && is_demanded(
-                tx.archive,
-                document.space.as_ref(),
-                Demand::SignedRequests,
-                &rule.name,
-            )?
+            && is_demanded(tx.archive, document.space.as_ref(), Demand::SignedRequests, &rule.name)?
         {
             let reason = Reason::UnsignedRequest(rule.name.clone());
             return Err(Refusal::violation("approval_rule", reason).into());
@@ -146,15 +134,7 @@ impl Ledger {
             settings.check_standing(&document, &policy, &rules, opens_at)?;
             None
         };
-        Ok(PreparedProposal {
-            record,
-            opening,
-            space: space.cloned(),
-            settings,
-            windows,
-            for_signer,
-            item,
-        })
+        Ok(PreparedProposal { record, opening, space: space.cloned(), settings, windows, for_signer, item })
     }
 }
 
@@ -162,10 +142,7 @@ impl Ledger {
 fn check_option_ids(document: &Document, level: Level) -> Result<(), Refusal> {
     let mut ids = document.options.iter().map(|option| &option.id);
     match ids.find(|id| level.refuses_colons_in_options() && id.as_str().contains(':')) {
-        Some(id) => Err(Refusal::invalid(
-            "options",
-            Reason::ColonInOption(id.clone()),
-        )),
+        Some(id) => Err(Refusal::invalid("options", Reason::ColonInOption(id.clone()))),
         None => Ok(()),
     }
 }

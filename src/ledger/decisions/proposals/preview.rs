@@ -31,10 +31,7 @@ impl Document {
 
     /// Returns the most rounds that the policy allows for the method of this document.
     pub fn rounds_allowed(&self, policy: &Policy, level: Level) -> Result<u32, Refusal> {
-        let unlimited = Self {
-            max_rounds: None,
-            ..self.clone()
-        };
+        let unlimited = Self { max_rounds: None, ..self.clone() };
         Ok(OpeningRules::of(policy, &unlimited, level)?.max_rounds)
     }
 }

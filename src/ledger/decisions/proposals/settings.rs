@@ -15,12 +15,7 @@ const OPENS_WITHIN_S: u64 = 366 * 86_400;
 
 impl ProposalSettings {
     /// Fails if a setting does not fit the document, the policy or the present time.
-    pub(super) fn check(
-        &self,
-        document: &Document,
-        policy: &Policy,
-        now: LedgerTime,
-    ) -> Result<(), Refusal> {
+    pub(super) fn check(&self, document: &Document, policy: &Policy, now: LedgerTime) -> Result<(), Refusal> {
         if let Some(repeats) = &self.repeats {
             repeats.check(document, policy, self.opens_at.unwrap_or(now))?;
             if self.use_until.is_some() {
@@ -28,9 +23,8 @@ impl ProposalSettings {
                 return Err(Refusal::invalid("metadata.aegis.use_until", reason));
             }
         }
-        self.check_time_zone().map_err(|fault| {
-            Refusal::invalid("metadata.aegis.time_zone", Reason::TimeZone(fault))
-        })?;
+        self.check_time_zone()
+            .map_err(|fault| Refusal::invalid("metadata.aegis.time_zone", Reason::TimeZone(fault)))?;
         if self.results != AnswerVisibility::Always && document.is_approval() {
             let reason = Reason::ApproversAreShown;
             return Err(Refusal::invalid("metadata.aegis.results", reason));
@@ -66,12 +60,7 @@ impl ProposalSettings {
 
 impl Repeats {
     /// Fails if a document cannot recur like this. `first` is the time of the first opening.
-    pub(crate) fn check(
-        &self,
-        document: &Document,
-        policy: &Policy,
-        first: LedgerTime,
-    ) -> Result<(), Refusal> {
+    pub(crate) fn check(&self, document: &Document, policy: &Policy, first: LedgerTime) -> Result<(), Refusal> {
         let lasts_s = match document.deadline {
             Deadline::At(_) => None,
             Deadline::After(lasts_s) => Some(lasts_s),
@@ -87,16 +76,13 @@ impl Repeats {
         let reason = match lasts_s {
             _ if !is_free => Reason::OnlyDecisionsRecur,
             None => Reason::RecursWithoutDeadline,
-            _ if !(1..=INTERVAL_MAX).contains(&self.every.count()) => Reason::Figure {
-                found: self.every.count().into(),
-                least: 1,
-                most: INTERVAL_MAX.into(),
-            },
+            _ if !(1..=INTERVAL_MAX).contains(&self.every.count()) => {
+                Reason::Figure { found: self.every.count().into(), least: 1, most: INTERVAL_MAX.into() }
+            }
             _ if !is_bounded => Reason::RecursWithoutEnd { max: REPEATS_MAX },
-            Some(lasts_s) if lasts_s > self.every.least_s() => Reason::RecursTooSoon {
-                lasts_s,
-                every_s: self.every.least_s(),
-            },
+            Some(lasts_s) if lasts_s > self.every.least_s() => {
+                Reason::RecursTooSoon { lasts_s, every_s: self.every.least_s() }
+            }
             _ => return Ok(()),
         };
         Err(Refusal::invalid("metadata.aegis.repeats", reason))

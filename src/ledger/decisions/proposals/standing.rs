@@ -25,8 +25,7 @@ impl ProposalSettings {
     ) -> Result<(), Refusal> {
         if let Some(share) = self.counting.absent {
             check_absent_share(ABSENT, share)?;
-            self.check_majority(rules)
-                .map_err(|fault| Refusal::invalid(ABSENT, fault))?;
+            self.check_majority(rules).map_err(|fault| Refusal::invalid(ABSENT, fault))?;
         }
         let Some(hold_s) = self.counting.hold_s else {
             return Ok(());

@@ -32,14 +32,7 @@ impl Archive for ProposalTables {
         Ok(self.0.get(&(table, key.to_vec())).cloned())
     }
 
-    fn scan(
-        &self,
-        table: Table,
-        _: &[u8],
-        _: Option<&[u8]>,
-        _: ScanOrder,
-        _: Visitor<'_>,
-    ) -> Result<(), ArchiveError> {
+    fn scan(&self, table: Table, _: &[u8], _: Option<&[u8]>, _: ScanOrder, _: Visitor<'_>) -> Result<(), ArchiveError> {
         assert!(
             matches!(table, Table::Evidence | Table::Ballots | Table::Policies),
             "{table:?} was scanned, but only keyed requests, repeated ballots and restarts need that"
@@ -84,16 +77,11 @@ impl ProposalWorld {
         let mut agents = Agents::default();
         let mut rows = ProposalTables::default();
         for no in 1..=u32::try_from(count).unwrap() {
-            let agent = AgentRecord {
-                no: AgentNo(no),
-                id: format!("a{no}").parse().unwrap(),
-                ..agent.clone()
-            };
+            let agent = AgentRecord { no: AgentNo(no), id: format!("a{no}").parse().unwrap(), ..agent.clone() };
             agents.keep(AgentSummary::from(&agent));
             if no == 7 {
                 let change = agent.put(key::agent(&agent.id));
-                rows.0
-                    .insert((change.table, change.key), change.value.unwrap());
+                rows.0.insert((change.table, change.key), change.value.unwrap());
             }
         }
         Self {
@@ -131,15 +119,8 @@ impl ProposalWorld {
 
     fn run(&mut self, command: Command) -> Result<Receipt, Refusal> {
         self.index += 1;
-        let entry = Entry {
-            principal: Principal::Administrator,
-            request: None,
-            command,
-        };
-        let applied = self
-            .ledger
-            .apply(&self.rows, LogIndex(self.index), self.now, entry)
-            .unwrap();
+        let entry = Entry { principal: Principal::Administrator, request: None, command };
+        let applied = self.ledger.apply(&self.rows, LogIndex(self.index), self.now, entry).unwrap();
         for change in applied.changes {
             let row = (change.table, change.key);
             match change.value {
@@ -151,15 +132,10 @@ impl ProposalWorld {
     }
 
     fn propose(&mut self, extra: &str) -> Result<ProposalNo, Refusal> {
-        let raw = format!(
-            r#"{{"title":"T","description":"D","type":"decision","content":{{}},{extra}}}"#
-        );
+        let raw = format!(r#"{{"title":"T","description":"D","type":"decision","content":{{}},{extra}}}"#);
         let document = aegis_crypto::canonicalize(&raw, 16).unwrap();
         let signature = None;
-        match self.run(Command::Propose {
-            document,
-            signature,
-        })? {
+        match self.run(Command::Propose { document, signature })? {
             Receipt::Proposed { proposal, .. } => Ok(proposal),
             other => panic!("{other:?}"),
         }
@@ -175,10 +151,7 @@ impl ProposalWorld {
     }
 
     fn record(&self, no: ProposalNo) -> ProposalRecord {
-        crate::reading::query::proposal(&self.rows, no)
-            .unwrap()
-            .unwrap()
-            .record
+        crate::reading::query::proposal(&self.rows, no).unwrap().unwrap().record
     }
 }
 

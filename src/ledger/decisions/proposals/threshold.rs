@@ -22,11 +22,7 @@ const THRESHOLD_ROUNDS_MAX: u32 = FALLBACK_ROUND - 1;
 
 impl Ledger {
     /// Fails if the author's settings lower the threshold of the document's category. `policy` is that category's.
-    pub(crate) fn check_threshold(
-        &self,
-        document: &Document,
-        policy: &Policy,
-    ) -> Result<(), Refusal> {
+    pub(crate) fn check_threshold(&self, document: &Document, policy: &Policy) -> Result<(), Refusal> {
         if !document.has_protected_threshold(self.core.level) {
             return Ok(());
         }
@@ -49,10 +45,7 @@ impl Ledger {
     ) -> Result<(), Refusal> {
         let method = document.method.unwrap_or(policy.method);
         let switches = (method == Method::Quadratic) != (policy.method == Method::Quadratic);
-        if !switches
-            || method == Method::Unanimous
-            || !document.has_protected_threshold(self.core.level)
-        {
+        if !switches || method == Method::Unanimous || !document.has_protected_threshold(self.core.level) {
             return Ok(());
         }
         let mut votes = electorate.electors.iter().map(|it| (it.power, it.credits));
@@ -72,8 +65,8 @@ impl OpeningRules {
         }
         // In quadratic voting an abstention spends no credits, so it does not weigh as much as a vote.
         let weighs_alike = ![self.method, policy.method].contains(&Method::Quadratic);
-        let ignores_abstentions = policy.counts_abstentions(policy.method)
-            && !(policy.counts_abstentions(self.method) && weighs_alike);
+        let ignores_abstentions =
+            policy.counts_abstentions(policy.method) && !(policy.counts_abstentions(self.method) && weighs_alike);
         let ignores_power = self.power != policy.power && policy.power != PowerSource::Equal;
         policy.method == Method::Unanimous || ignores_abstentions || ignores_power
     }
@@ -82,8 +75,7 @@ impl OpeningRules {
     /// neither side reaches the threshold, so even a higher threshold can help the author.
     fn leaves_more_to_arbiter_than(&self, policy: &Policy) -> bool {
         let can_escalate = self.method == Method::ConfidenceWeighted || self.max_rounds > 1;
-        let drops_majority_round =
-            self.max_rounds <= THRESHOLD_ROUNDS_MAX && policy.max_rounds > THRESHOLD_ROUNDS_MAX;
+        let drops_majority_round = self.max_rounds <= THRESHOLD_ROUNDS_MAX && policy.max_rounds > THRESHOLD_ROUNDS_MAX;
         let differs = (self.method, self.threshold) != (policy.method, policy.threshold);
         policy.arbiter.is_some() && can_escalate && (differs || drops_majority_round)
     }

@@ -5,8 +5,8 @@ use std::collections::BTreeMap;
 use serde::Serialize;
 
 use crate::count::{
-    self, FundedOptions, OptionNo, Runoff, Schulze, SchulzeOrder, SeatTotals, Stv, TieRule,
-    TiedRunoff, Totals, Weight, Winners,
+    self, FundedOptions, OptionNo, Runoff, Schulze, SchulzeOrder, SeatTotals, Stv, TieRule, TiedRunoff, Totals, Weight,
+    Winners,
 };
 use crate::tables::record::{FrozenTerms, Tally};
 use crate::types::choice::{Choice, Marks, Ranking};
@@ -43,19 +43,12 @@ pub(super) struct CountedOptions {
 
 impl CountedOptions {
     /// `profile` has the ballots that mark options, grouped by their content.
-    pub(super) fn of(
-        frozen: &FrozenTerms,
-        tally: &Tally,
-        profile: &BTreeMap<Marks, Weight>,
-    ) -> Self {
+    pub(super) fn of(frozen: &FrozenTerms, tally: &Tally, profile: &BTreeMap<Marks, Weight>) -> Self {
         let election = OptionVote { frozen, profile };
         let ((count, winners), run_off) = match frozen.method {
             Method::RankedChoice => (election.ranked_choice(), None),
             Method::Condorcet => (election.condorcet(), None),
-            Method::Budget => (
-                (MethodResult::Shares(election.budget()), Winners::default()),
-                None,
-            ),
+            Method::Budget => ((MethodResult::Shares(election.budget()), Winners::default()), None),
             _ => election.totals(tally),
         };
         let mut winners = winners.under(frozen.counting.tie);
@@ -67,12 +60,7 @@ impl CountedOptions {
             _ if run_off.is_some() => Outcome::NoConsensus,
             _ => Outcome::Rejected,
         };
-        Self {
-            count,
-            winners,
-            run_off: run_off.unwrap_or_default(),
-            outcome,
-        }
+        Self { count, winners, run_off: run_off.unwrap_or_default(), outcome }
     }
 }
 
@@ -101,8 +89,7 @@ impl OptionVote<'_> {
 
     fn is_none(&self, option: OptionNo) -> bool {
         let option = self.frozen.options.get(option.index());
-        self.frozen.counting.later.none_of_these
-            && option.is_some_and(|it| it.id.as_str() == NONE_OPTION)
+        self.frozen.counting.later.none_of_these && option.is_some_and(|it| it.id.as_str() == NONE_OPTION)
     }
 
     /// Returns the power of which a winner needs more than half, if it needs a majority.
@@ -149,9 +136,7 @@ impl OptionVote<'_> {
             count::approval(self.options(), self.approvals())
         };
         let (winners, run_off) = match self.majority_of(tally) {
-            Some(valid) => {
-                totals.winners_by_majority(self.seats(), valid, |option| self.is_none(option))
-            }
+            Some(valid) => totals.winners_by_majority(self.seats(), valid, |option| self.is_none(option)),
             None => (totals.winners(self.seats()), None),
         };
         let count = match run_off.is_none() && self.has_one_winner(&winners) {

@@ -95,9 +95,7 @@ impl FullResult {
     /// Returns `None` if voting never opened.
     #[must_use]
     pub fn tally_version(&self) -> Option<u32> {
-        let rules = ResultFields::<IgnoredAny>::read(self.as_canonical())
-            .ok()?
-            .rules?;
+        let rules = ResultFields::<IgnoredAny>::read(self.as_canonical()).ok()?.rules?;
         rules.tally_version.0.try_into().ok()
     }
 
@@ -170,9 +168,7 @@ impl FullResult {
             winners: Vec::new(),
         };
         let groups = paths.order().into_iter();
-        Ok(groups
-            .map(|group| rules.ids(group.into_iter().map(|option| option.0.into())))
-            .collect())
+        Ok(groups.map(|group| rules.ids(group.into_iter().map(|option| option.0.into()))).collect())
     }
 }
 
@@ -204,9 +200,6 @@ impl TieFields {
             let saves_winner = is_only_by_id && winner.is_some_and(|winner| tied.contains(winner));
             (saves_winner || tied.len() == round.continuing.len()).then_some(tied)
         };
-        self.rounds
-            .into_iter()
-            .find_map(deciding)
-            .unwrap_or_default()
+        self.rounds.into_iter().find_map(deciding).unwrap_or_default()
     }
 }

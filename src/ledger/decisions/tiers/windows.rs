@@ -71,16 +71,10 @@ impl Window {
 }
 
 /// Returns true if a proposal can still be approved, or was approved within the window.
-fn counts(
-    tx: &Transaction<'_>,
-    no: ProposalNo,
-    window_s: u32,
-    now: LedgerTime,
-) -> Result<bool, ArchiveError> {
+fn counts(tx: &Transaction<'_>, no: ProposalNo, window_s: u32, now: LedgerTime) -> Result<bool, ArchiveError> {
     let record = tx.read::<ProposalRecord>(&key::proposal(no))?;
-    let record = record.ok_or_else(|| ArchiveError {
-        reason: format!("{no} is in a window of tiers and has no record"),
-    })?;
+    let record =
+        record.ok_or_else(|| ArchiveError { reason: format!("{no} is in a window of tiers and has no record") })?;
     let Some(closed) = &record.closed else {
         return Ok(true);
     };

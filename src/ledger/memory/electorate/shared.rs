@@ -46,18 +46,12 @@ pub(super) struct SharedElectorate {
 
 impl SharedElectorate {
     pub(super) fn read(tx: &Transaction<'_>, no: ProposalNo) -> Result<Option<Self>, ArchiveError> {
-        let row = tx
-            .with_changes()
-            .get(Table::SharedElectorates, &key::proposal(no))?;
+        let row = tx.with_changes().get(Table::SharedElectorates, &key::proposal(no))?;
         let with_space = |row| tx.space_of(no).map(|space| Self { space, row });
         row.map(with_space).transpose()
     }
 
-    pub(super) fn store(
-        tx: &mut Transaction<'_>,
-        no: ProposalNo,
-        electors: &[Elector],
-    ) -> Result<(), ArchiveError> {
+    pub(super) fn store(tx: &mut Transaction<'_>, no: ProposalNo, electors: &[Elector]) -> Result<(), ArchiveError> {
         let (mut row, mut end, mut columns) = (Vec::new(), 0_u32, BTreeMap::new());
         for part in parts_of(electors) {
             end = end.saturating_add(u32::try_from(part.len()).unwrap_or(u32::MAX));
@@ -81,11 +75,7 @@ impl SharedElectorate {
             }
             tx.put(row_key, &Uses(before.saturating_add(added)));
         }
-        tx.changes.push(Change {
-            table: Table::SharedElectorates,
-            key: key::proposal(no),
-            value: Some(shared.row),
-        });
+        tx.changes.push(Change { table: Table::SharedElectorates, key: key::proposal(no), value: Some(shared.row) });
         Ok(())
     }
 
@@ -115,9 +105,7 @@ impl SharedElectorate {
         first: ElectorIndex,
         count: usize,
     ) -> Result<Vec<Elector>, ArchiveError> {
-        let skipped = self
-            .entries()
-            .partition_point(|entry| end_of(entry) <= first);
+        let skipped = self.entries().partition_point(|entry| end_of(entry) <= first);
         let mut inside = to_usize(first.saturating_sub(self.start_of(skipped)));
         let mut found = Vec::new();
         for entry in self.entries().iter().skip(skipped) {
@@ -138,11 +126,7 @@ impl SharedElectorate {
         agent: &AgentId,
     ) -> Result<Result<ElectorIndex, ElectorIndex>, ArchiveError> {
         let (mut low, mut high) = (0_usize, self.entries().len());
-        while let Some(entry) = self
-            .entries()
-            .get(low.midpoint(high))
-            .filter(|_| low < high)
-        {
+        while let Some(entry) = self.entries().get(low.midpoint(high)).filter(|_| low < high) {
             let (middle, [ids, ..]) = (low.midpoint(high), digests_of(entry));
             let ids: Ids = self.column(tx, &ids)?;
             let index = |inside: usize| {
@@ -186,40 +170,27 @@ impl SharedElectorate {
         own.into_iter().map(with_stored).collect()
     }
 
-    fn part(
-        &self,
-        tx: &Transaction<'_>,
-        entry: &[u8; ENTRY_BYTES],
-    ) -> Result<Vec<Elector>, ArchiveError> {
+    fn part(&self, tx: &Transaction<'_>, entry: &[u8; ENTRY_BYTES]) -> Result<Vec<Elector>, ArchiveError> {
         let [ids, powers, delegates] = digests_of(entry);
         let ids: Ids = self.column(tx, &ids)?;
         let powers: Powers = self.column(tx, &powers)?;
         let delegates: Delegates = self.column(tx, &delegates)?;
         let electors = ids.into_iter().zip(powers).zip(0..);
-        let electors = electors.map(
-            |(((agent, id), (power, zero, credits)), position)| Elector {
-                agent,
-                id,
-                power,
-                zero,
-                credits,
-                delegate: delegates.get(&position).copied(),
-            },
-        );
+        let electors = electors.map(|(((agent, id), (power, zero, credits)), position)| Elector {
+            agent,
+            id,
+            power,
+            zero,
+            credits,
+            delegate: delegates.get(&position).copied(),
+        });
         Ok(electors.collect())
     }
 
-    fn column<T: DeserializeOwned>(
-        &self,
-        tx: &Transaction<'_>,
-        digest: &Digest,
-    ) -> Result<T, ArchiveError> {
-        let stored = tx
-            .with_changes()
-            .get(Table::ElectorateParts, &self.key(digest))?;
-        let stored = stored.ok_or_else(|| ArchiveError {
-            reason: format!("the part {digest} of an electorate is missing"),
-        })?;
+    fn column<T: DeserializeOwned>(&self, tx: &Transaction<'_>, digest: &Digest) -> Result<T, ArchiveError> {
+        let stored = tx.with_changes().get(Table::ElectorateParts, &self.key(digest))?;
+        let stored =
+            stored.ok_or_else(|| ArchiveError { reason: format!("the part {digest} of an electorate is missing") })?;
         Ok(codec::decode_record(&stored, "part of an electorate")?)
     }
 }
@@ -238,9 +209,7 @@ fn digests_of(entry: &[u8; ENTRY_BYTES]) -> [Digest; 3] {
 fn parts_of(electors: &[Elector]) -> impl Iterator<Item = &[Elector]> {
     let mut rest = electors;
     std::iter::from_fn(move || {
-        let mut candidates = (1..=PART_LEN_MAX)
-            .zip(rest)
-            .skip(PART_LEN_MIN.saturating_sub(1));
+        let mut candidates = (1..=PART_LEN_MAX).zip(rest).skip(PART_LEN_MIN.saturating_sub(1));
         let end = candidates.find(|(_, elector)| can_end_part(elector));
         let len = end.map_or(rest.len().min(PART_LEN_MAX), |(len, _)| len);
         let (part, later) = rest.split_at_checked(len).filter(|_| len > 0)?;
@@ -256,13 +225,8 @@ fn can_end_part(elector: &Elector) -> bool {
 
 fn columns_of(part: &[Elector]) -> [Vec<u8>; 3] {
     let ids: Ids = part.iter().map(|it| (it.agent, it.id.clone())).collect();
-    let powers: Powers = part
-        .iter()
-        .map(|it| (it.power, it.zero, it.credits))
-        .collect();
-    let delegates = (0..)
-        .zip(part)
-        .filter_map(|(position, it)| Some((position, it.delegate?)));
+    let powers: Powers = part.iter().map(|it| (it.power, it.zero, it.credits)).collect();
+    let delegates = (0..).zip(part).filter_map(|(position, it)| Some((position, it.delegate?)));
     let delegates: Delegates = delegates.collect();
     [
         codec::encode_record(&ids, codec::USUAL_BYTES),
@@ -284,14 +248,7 @@ mod tests {
             Ok(None)
         }
 
-        fn scan(
-            &self,
-            _: Table,
-            _: &[u8],
-            _: Option<&[u8]>,
-            _: ScanOrder,
-            _: Visitor<'_>,
-        ) -> Result<(), ArchiveError> {
+        fn scan(&self, _: Table, _: &[u8], _: Option<&[u8]>, _: ScanOrder, _: Visitor<'_>) -> Result<(), ArchiveError> {
             Ok(())
         }
     }
@@ -310,14 +267,9 @@ mod tests {
 
     /// Returns the tables in which the changes leave rows, once for each row.
     fn rows(tx: &Transaction<'_>) -> Vec<Table> {
-        let rows = tx
-            .changes
-            .iter()
-            .map(|it| ((it.table, &it.key), it.value.is_some()));
+        let rows = tx.changes.iter().map(|it| ((it.table, &it.key), it.value.is_some()));
         let rows = BTreeMap::from_iter(rows).into_iter();
-        rows.filter(|(_, exists)| *exists)
-            .map(|((table, _), _)| table)
-            .collect()
+        rows.filter(|(_, exists)| *exists).map(|((table, _), _)| table).collect()
     }
 
     #[test]
@@ -352,22 +304,15 @@ mod tests {
         assert!(!put(1, &large, Level::Seven).2.contains(&Table::Electorates));
         put(2, &large, Level::Seven);
         let (first, second, _) = put(1, &large[1..], Level::Seven);
-        assert_eq!(
-            (first.unwrap(), second.unwrap()),
-            (large[1..].to_vec(), large.clone())
-        );
+        assert_eq!((first.unwrap(), second.unwrap()), (large[1..].to_vec(), large.clone()));
         assert_eq!(put(1, &small, Level::Seven).1.unwrap(), large);
         assert_eq!(put(2, &small, Level::Seven).2, [Table::Electorates; 2]);
     }
 
     #[test]
     fn chosen_ids_give_neither_tiny_nor_huge_parts() {
-        let (ending, others): (Vec<_>, Vec<_>) =
-            electors(0..12_000).into_iter().partition(can_end_part);
+        let (ending, others): (Vec<_>, Vec<_>) = electors(0..12_000).into_iter().partition(can_end_part);
         let first_len = |electors: &[Elector]| parts_of(electors).next().unwrap().len();
-        assert_eq!(
-            (first_len(&ending), first_len(&others)),
-            (PART_LEN_MIN, PART_LEN_MAX)
-        );
+        assert_eq!((first_len(&ending), first_len(&others)), (PART_LEN_MIN, PART_LEN_MAX));
     }
 }

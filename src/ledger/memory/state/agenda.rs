@@ -35,10 +35,7 @@ impl OpenProposal {
     /// Returns true if voting is in progress, and even a few thousand ballots can take long to count.
     fn has_slow_count(&self) -> bool {
         let method = self.voting.as_ref().map(|voting| voting.frozen.method);
-        matches!(
-            method,
-            Some(Method::RankedChoice | Method::Condorcet | Method::Budget)
-        )
+        matches!(method, Some(Method::RankedChoice | Method::Condorcet | Method::Budget))
     }
 }
 
@@ -58,10 +55,7 @@ impl ProposalRecord {
         } else if let Some(since) = self.closing_since {
             Some(since.plus_ms(INCLUSION_GRACE_MS))
         } else if let Some(frozen) = &self.frozen {
-            Some(
-                self.hold_ends()
-                    .map_or(frozen.ends(), |ends| ends.min(frozen.deadline)),
-            )
+            Some(self.hold_ends().map_or(frozen.ends(), |ends| ends.min(frozen.deadline)))
         } else {
             self.next_at.or(self.asked_deadline)
         };
@@ -72,26 +66,18 @@ impl ProposalRecord {
 impl Agenda {
     /// Adds a proposal that the table contains.
     pub(crate) fn load(&mut self, proposal: OpenProposal, space: Option<SpaceId>) {
-        self.spaces
-            .extend(space.map(|space| (proposal.record.no, space)));
+        self.spaces.extend(space.map(|space| (proposal.record.no, space)));
         self.insert(proposal);
     }
 
     fn insert(&mut self, proposal: OpenProposal) {
         self.due.extend(proposal.record.due());
-        self.slow_counts = self
-            .slow_counts
-            .saturating_add(proposal.has_slow_count().into());
+        self.slow_counts = self.slow_counts.saturating_add(proposal.has_slow_count().into());
         self.open.insert(proposal.record.no, proposal);
     }
 
     /// Adds a proposal without a vote in progress, or replaces it.
-    pub(crate) fn enter(
-        &mut self,
-        tx: &mut Transaction<'_>,
-        record: ProposalRecord,
-        space: Option<SpaceId>,
-    ) {
+    pub(crate) fn enter(&mut self, tx: &mut Transaction<'_>, record: ProposalRecord, space: Option<SpaceId>) {
         self.spaces.extend(space.map(|space| (record.no, space)));
         tx.mark(Table::Open, key::proposal(record.no));
         self.put(record, None);
@@ -103,11 +89,7 @@ impl Agenda {
     }
 
     /// Removes a proposal that can no longer change automatically.
-    pub(crate) fn remove_proposal(
-        &mut self,
-        tx: &mut Transaction<'_>,
-        no: ProposalNo,
-    ) -> Option<OpenProposal> {
+    pub(crate) fn remove_proposal(&mut self, tx: &mut Transaction<'_>, no: ProposalNo) -> Option<OpenProposal> {
         tx.delete(Table::Open, key::proposal(no));
         self.spaces.remove(&no);
         self.forget(no)
@@ -115,9 +97,7 @@ impl Agenda {
 
     fn forget(&mut self, no: ProposalNo) -> Option<OpenProposal> {
         let proposal = self.open.remove(&no)?;
-        self.slow_counts = self
-            .slow_counts
-            .saturating_sub(proposal.has_slow_count().into());
+        self.slow_counts = self.slow_counts.saturating_sub(proposal.has_slow_count().into());
         if let Some(due) = proposal.record.due() {
             self.due.remove(&due);
         }
@@ -139,11 +119,7 @@ impl Agenda {
 
     pub(crate) fn count_active_in(&self, space: &SpaceId) -> usize {
         let here = self.spaces.iter().filter(|(_, it)| *it == space);
-        here.filter(|(no, _)| {
-            self.get(**no)
-                .is_some_and(|it| it.record.status.is_active())
-        })
-        .count()
+        here.filter(|(no, _)| self.get(**no).is_some_and(|it| it.record.status.is_active())).count()
     }
 
     pub(crate) fn get(&self, no: ProposalNo) -> Option<&OpenProposal> {

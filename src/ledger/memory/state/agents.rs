@@ -52,9 +52,7 @@ impl Agents {
         let mut agents = Self::of(all);
         RetiredKeyRecord::each(archive, &[], None, |_, retired| {
             if let Some(owner) = agents.by_id.get(&retired.agent) {
-                agents
-                    .owners
-                    .insert(tag(retired.key.public_key()), owner.no);
+                agents.owners.insert(tag(retired.key.public_key()), owner.no);
                 if owner.is_guest() {
                     agents.rekeyed.insert(owner.no);
                     agents.removed_guests.remove(&owner.no);
@@ -125,10 +123,7 @@ impl Agents {
         let ids = u64::try_from(self.ids.len()).unwrap_or(u64::MAX);
         let first = index.0.wrapping_mul(SPREAD).checked_rem(ids);
         let first = AgentNo(first.and_then(|no| u32::try_from(no).ok()).unwrap_or(0));
-        let (before, after) = (
-            self.removed_guests.range(..first),
-            self.removed_guests.range(first..),
-        );
+        let (before, after) = (self.removed_guests.range(..first), self.removed_guests.range(first..));
         let some = after.chain(before).take(count);
         some.filter_map(|no| self.id(*no).cloned()).collect()
     }

@@ -68,39 +68,24 @@ impl ApprovalRules {
     }
 
     /// Returns the newest version of a rule, which may be ended.
-    pub(crate) fn newest(
-        &self,
-        space: Option<&SpaceId>,
-        rule: &Name,
-    ) -> Option<&ApprovalRuleRecord> {
+    pub(crate) fn newest(&self, space: Option<&SpaceId>, rule: &Name) -> Option<&ApprovalRuleRecord> {
         self.0.get(&space.cloned())?.get(rule)
     }
 
     /// Returns the rules of a space, including ended ones.
-    pub(crate) fn in_space(
-        &self,
-        space: Option<&SpaceId>,
-    ) -> impl Iterator<Item = &ApprovalRuleRecord> {
+    pub(crate) fn in_space(&self, space: Option<&SpaceId>) -> impl Iterator<Item = &ApprovalRuleRecord> {
         let of_space = self.0.get(&space.cloned());
         of_space.into_iter().flat_map(BTreeMap::values)
     }
 
     /// Returns a rule that names the group and is not ended.
-    pub(crate) fn naming(
-        &self,
-        space: Option<&SpaceId>,
-        group: &Name,
-    ) -> Option<&ApprovalRuleRecord> {
+    pub(crate) fn naming(&self, space: Option<&SpaceId>, group: &Name) -> Option<&ApprovalRuleRecord> {
         let mut rules = self.in_space(space);
         rules.find(|rule| rule.ended_at.is_none() && rule.names(group))
     }
 
     /// Deletes all versions of a space's rules.
-    pub(crate) fn delete_all(
-        &mut self,
-        tx: &mut Transaction<'_>,
-        space: &SpaceId,
-    ) -> Result<(), ArchiveError> {
+    pub(crate) fn delete_all(&mut self, tx: &mut Transaction<'_>, space: &SpaceId) -> Result<(), ArchiveError> {
         let prefix = key::of_space(Some(space));
         for row_key in tx.rows(Table::ApprovalRules, &prefix, &prefix)?.into_keys() {
             tx.delete(Table::ApprovalRules, row_key);

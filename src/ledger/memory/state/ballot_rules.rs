@@ -25,8 +25,7 @@ impl BallotRules {
 
     fn insert(&mut self, retention: BallotRetentionRecord) {
         self.forget(&retention.space);
-        self.by_time
-            .extend(retention.next_at.map(|at| (at, retention.space.clone())));
+        self.by_time.extend(retention.next_at.map(|at| (at, retention.space.clone())));
         self.by_space.insert(retention.space.clone(), retention);
     }
 

@@ -107,11 +107,7 @@ impl ConductRecord {
     pub(crate) fn penalise(&mut self, now: LedgerTime, severe: bool) {
         self.recover(now);
         let lowered = Ppb(self.behaviour.0.saturating_sub(PENALTY.0));
-        self.behaviour = if severe {
-            lowered
-        } else {
-            lowered.max(FLOOR.min(self.behaviour))
-        };
+        self.behaviour = if severe { lowered } else { lowered.max(FLOOR.min(self.behaviour)) };
     }
 
     /// Updates the accuracy score after a decision. Returns the change, with which [`Self::undo_accuracy_change`] can undo it.
@@ -191,9 +187,7 @@ impl Conduct {
     pub(crate) fn read(archive: &dyn Archive) -> Result<Self, ArchiveError> {
         let mut all = Self::default();
         ConductRecord::each(archive, &[], None, |row_key, record| {
-            let no = row_key
-                .first_chunk()
-                .map(|bytes| u32::from_be_bytes(*bytes));
+            let no = row_key.first_chunk().map(|bytes| u32::from_be_bytes(*bytes));
             all.change_record(AgentNo(no.unwrap_or_default()), |slot| *slot = record);
             Ok(())
         })?;
@@ -216,29 +210,19 @@ impl Conduct {
     }
 
     pub(crate) fn reputation(&self, agent: AgentNo, now: LedgerTime) -> Ppb {
-        self.record_of(agent)
-            .map_or(Ppb::ONE, |record| record.reputation(now))
+        self.record_of(agent).map_or(Ppb::ONE, |record| record.reputation(now))
     }
 
     /// Returns an agent's behaviour score.
     pub(crate) fn behaviour(&self, agent: AgentNo, now: LedgerTime) -> Ppb {
-        self.record_of(agent)
-            .map_or(Ppb::ONE, |record| record.scores(now).0)
+        self.record_of(agent).map_or(Ppb::ONE, |record| record.scores(now).0)
     }
 
     /// Returns the agent's habits including one more answer. `contested` is true if the round of that answer is
     /// contested.
-    pub(crate) fn with_answer(
-        &self,
-        agent: AgentNo,
-        choice: Choice,
-        contested: bool,
-    ) -> VotingHabits<'_> {
+    pub(crate) fn with_answer(&self, agent: AgentNo, choice: Choice, contested: bool) -> VotingHabits<'_> {
         let Some(record) = self.record_of(agent) else {
-            return VotingHabits {
-                same_ballots: 1,
-                newest: None,
-            };
+            return VotingHabits { same_ballots: 1, newest: None };
         };
         let is_same = record.ballots == 0 || record.always == Some(choice);
         let same = record.ballots.saturating_add(1);
@@ -315,11 +299,7 @@ mod tests {
         assert_eq!(conduct.reputation(LedgerTime(DAY)), Ppb(850_000_000));
         assert_eq!(conduct.reputation(LedgerTime(2 * DAY)), Ppb(860_000_000));
         assert_eq!(conduct.reputation(LedgerTime(100 * DAY)), Ppb::ONE);
-        assert_eq!(
-            conduct.scores(LedgerTime(DAY)).1,
-            Ppb::ONE,
-            "the accuracy score changed"
-        );
+        assert_eq!(conduct.scores(LedgerTime(DAY)).1, Ppb::ONE, "the accuracy score changed");
     }
 
     #[test]
@@ -332,21 +312,14 @@ mod tests {
         conduct.penalise(LedgerTime(0), true);
         assert_eq!(conduct.behaviour, Ppb(150_000_000));
         conduct.penalise(LedgerTime(0), false);
-        assert_eq!(
-            conduct.behaviour,
-            Ppb(150_000_000),
-            "the minimum raised a lower score"
-        );
+        assert_eq!(conduct.behaviour, Ppb(150_000_000), "the minimum raised a lower score");
     }
 
     #[test]
     fn undoing_a_judgement_restores_the_score() {
         for accuracy in [0, 10_000_000, 500_000_000, 970_000_000, 1_000_000_000] {
             for agreed in [true, false] {
-                let before = ConductRecord {
-                    accuracy: Ppb(accuracy),
-                    ..ConductRecord::default()
-                };
+                let before = ConductRecord { accuracy: Ppb(accuracy), ..ConductRecord::default() };
                 let mut conduct = before.clone();
                 let effect = conduct.update_accuracy(LedgerTime(0), agreed);
                 assert_eq!(effect != 0, conduct != before);
@@ -372,9 +345,6 @@ mod tests {
         }
         assert_eq!(conduct.contested.proposals.len(), LOCKSTEP_BALLOTS);
         assert_eq!(conduct.contested.proposals[0], ProposalNo(0));
-        assert_eq!(
-            conduct.contested.answers, 0,
-            "the oldest answer was not dropped"
-        );
+        assert_eq!(conduct.contested.answers, 0, "the oldest answer was not dropped");
     }
 }

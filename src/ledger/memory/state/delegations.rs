@@ -54,10 +54,7 @@ impl Record for DelegationRecord {
     fn decode(bytes: &[u8]) -> Result<Self, ArchiveError> {
         Ok(match codec::decode(bytes, Self::NAME)? {
             StoredDelegation::V1(delegation) => delegation,
-            StoredDelegation::V2(delegation, until) => Self {
-                until: Some(until),
-                ..delegation
-            },
+            StoredDelegation::V2(delegation, until) => Self { until: Some(until), ..delegation },
         })
     }
 }
@@ -97,13 +94,7 @@ impl Delegations {
     pub(crate) fn read(archive: &dyn Archive) -> Result<Self, ArchiveError> {
         let mut all = Self::default();
         DelegationRecord::each(archive, &[], None, |_, record| {
-            let DelegationRecord {
-                from,
-                scope,
-                to: id,
-                until,
-                ..
-            } = record;
+            let DelegationRecord { from, scope, to: id, until, .. } = record;
             all.set(from, scope, Delegate { id, until });
             Ok(())
         })?;
@@ -118,13 +109,7 @@ impl Delegations {
         delegation: &DelegationRecord,
         level: Level,
     ) -> Result<(), Refusal> {
-        let DelegationRecord {
-            from,
-            scope,
-            to,
-            until,
-            ..
-        } = delegation;
+        let DelegationRecord { from, scope, to, until, .. } = delegation;
         let (id, until) = (to.clone(), *until);
         let before = self.set(from.clone(), *scope, Delegate { id, until });
         if let Err(refusal) = self.check(from, tx.time, level) {
@@ -139,13 +124,7 @@ impl Delegations {
     }
 
     /// Ends an agent's delegation for a scope, if there is one.
-    pub(crate) fn end(
-        &mut self,
-        tx: &mut Transaction<'_>,
-        no: AgentNo,
-        from: &AgentId,
-        scope: DelegationScope,
-    ) {
+    pub(crate) fn end(&mut self, tx: &mut Transaction<'_>, no: AgentNo, from: &AgentId, scope: DelegationScope) {
         self.unset(from, scope);
         tx.delete(Table::Delegations, key::delegation(no, scope));
     }
@@ -160,11 +139,7 @@ impl Delegations {
     }
 
     /// Lets the delegations to an agent end now. Returns their delegators and scopes, which the caller must store.
-    pub(crate) fn end_those_to(
-        &mut self,
-        to: &AgentId,
-        now: LedgerTime,
-    ) -> Vec<(AgentId, DelegationScope)> {
+    pub(crate) fn end_those_to(&mut self, to: &AgentId, now: LedgerTime) -> Vec<(AgentId, DelegationScope)> {
         let mut ended = Vec::new();
         for from in self.delegators.get(to).into_iter().flatten() {
             for (scope, delegate) in self.by_delegator.get_mut(from).into_iter().flatten() {
@@ -224,13 +199,9 @@ impl Delegations {
     ) -> Option<&AgentId> {
         let scopes = self.by_delegator.get(from)?;
         let is_valid = |delegate: &&Delegate| delegate.until.is_none_or(|until| now < until);
-        let found = [
-            DelegationScope::Type(kind),
-            DelegationScope::Category(category),
-            DelegationScope::All,
-        ]
-        .into_iter()
-        .find_map(|scope| scopes.get(&scope).filter(is_valid));
+        let found = [DelegationScope::Type(kind), DelegationScope::Category(category), DelegationScope::All]
+            .into_iter()
+            .find_map(|scope| scopes.get(&scope).filter(is_valid));
         found.map(|delegate| &delegate.id)
     }
 
@@ -240,11 +211,7 @@ impl Delegations {
             self.check_circles(from, now)?;
         }
         let checks_both_ends = level.limits_whole_delegation_chains();
-        let incoming = if checks_both_ends {
-            self.longest_to(from, now)
-        } else {
-            BTreeMap::new()
-        };
+        let incoming = if checks_both_ends { self.longest_to(from, now) } else { BTreeMap::new() };
         for attributes @ (kind, category) in types_and_categories() {
             let mut at = from;
             let mut hops = 0_usize;
@@ -253,10 +220,7 @@ impl Delegations {
                 if next == from || (hops > HOPS_MAX && !checks_both_ends) {
                     return Err(Refusal::DelegationCycle {
                         from: from.clone(),
-                        to: self
-                            .delegate_of(from, kind, category, now)
-                            .unwrap_or(next)
-                            .clone(),
+                        to: self.delegate_of(from, kind, category, now).unwrap_or(next).clone(),
                     });
                 }
                 let incoming = incoming.get(&attributes).copied().unwrap_or(0);
@@ -290,15 +254,13 @@ impl Delegations {
     /// category with such a chain.
     fn longest_to(&self, agent: &AgentId, now: LedgerTime) -> BTreeMap<TypeAndCategory, usize> {
         let mut longest = BTreeMap::new();
-        let mut reached: Vec<(&AgentId, Vec<TypeAndCategory>)> =
-            vec![(agent, types_and_categories().collect())];
+        let mut reached: Vec<(&AgentId, Vec<TypeAndCategory>)> = vec![(agent, types_and_categories().collect())];
         for hops in 1..=HOPS_MAX {
             let mut further = Vec::new();
             for (to, about) in &reached {
                 for from in self.delegators.get(*to).into_iter().flatten() {
-                    let is_passed_on = |(kind, category): &TypeAndCategory| {
-                        self.delegate_of(from, *kind, *category, now) == Some(*to)
-                    };
+                    let is_passed_on =
+                        |(kind, category): &TypeAndCategory| self.delegate_of(from, *kind, *category, now) == Some(*to);
                     let passed: Vec<_> = about.iter().copied().filter(is_passed_on).collect();
                     if !passed.is_empty() {
                         longest.extend(passed.iter().map(|attributes| (*attributes, hops)));
@@ -325,8 +287,7 @@ mod tests {
         let mut all = Delegations::default();
         let of = |all: &Delegations| {
             let (kind, category) = (ProposalType::Decision, Category::Standard);
-            all.delegate_of(&id("a"), kind, category, LedgerTime(5))
-                .cloned()
+            all.delegate_of(&id("a"), kind, category, LedgerTime(5)).cloned()
         };
         assert_eq!(of(&all), None);
         for (scope, to) in [
@@ -334,10 +295,7 @@ mod tests {
             (DelegationScope::Category(Category::Standard), "c"),
             (DelegationScope::Type(ProposalType::Decision), "d"),
         ] {
-            let to = |until| Delegate {
-                id: id(to),
-                until: Some(LedgerTime(until)),
-            };
+            let to = |until| Delegate { id: id(to), until: Some(LedgerTime(until)) };
             let before = of(&all);
             all.set(id("a"), scope, to(5));
             assert_eq!(of(&all), before, "an ended delegation still applies");

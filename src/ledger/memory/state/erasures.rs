@@ -223,9 +223,7 @@ impl Erasures {
             ..Self::default()
         };
         ErasureRecord::each(archive, &[], None, |row_key, record| {
-            let no = row_key
-                .first_chunk()
-                .map(|bytes| u64::from_be_bytes(*bytes));
+            let no = row_key.first_chunk().map(|bytes| u64::from_be_bytes(*bytes));
             all.last = ErasureNo(no.unwrap_or_default());
             all.count(&record);
             all.index(all.last, record);
@@ -262,19 +260,11 @@ impl Erasures {
     /// Returns the ballots of a space that open orders delete, sorted by their first closing.
     pub(crate) fn open_for_ballots(&self, space: &Option<SpaceId>) -> Vec<OldBallots> {
         let (first, last, export) = (Ordinal(0), Ordinal(0), Digest::ZERO);
-        let lowest = ErasureSubject::Ballots(OldBallots {
-            space: space.clone(),
-            first,
-            last,
-            export,
+        let lowest = ErasureSubject::Ballots(OldBallots { space: space.clone(), first, last, export });
+        let subjects = self.by_subject.range(lowest..).map_while(|(subject, _)| match subject {
+            ErasureSubject::Ballots(old) if old.space == *space => Some(old.clone()),
+            _ => None,
         });
-        let subjects = self
-            .by_subject
-            .range(lowest..)
-            .map_while(|(subject, _)| match subject {
-                ErasureSubject::Ballots(old) if old.space == *space => Some(old.clone()),
-                _ => None,
-            });
         subjects.collect()
     }
 
@@ -329,10 +319,7 @@ impl Erasures {
     /// The time at which the next order is due, or the next rule applies.
     pub(crate) fn next_at(&self) -> Option<LedgerTime> {
         let rules = self.rules.values().map(|rule| rule.next_at);
-        rules
-            .chain(self.ballot_rules.next_at())
-            .chain(self.next_order_at())
-            .min()
+        rules.chain(self.ballot_rules.next_at()).chain(self.next_order_at()).min()
     }
 
     /// Returns a rule that applies now.
@@ -346,12 +333,7 @@ impl Erasures {
     }
 
     /// Deletes a rule. Returns false if there is none.
-    pub(crate) fn end_rule(
-        &mut self,
-        tx: &mut Transaction<'_>,
-        space: Option<&SpaceId>,
-        category: Category,
-    ) -> bool {
+    pub(crate) fn end_rule(&mut self, tx: &mut Transaction<'_>, space: Option<&SpaceId>, category: Category) -> bool {
         tx.delete(Table::Retention, key::retention(space, category));
         self.rules.remove(&(space.cloned(), category)).is_some()
     }

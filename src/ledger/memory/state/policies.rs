@@ -51,18 +51,11 @@ impl Policies {
     #[must_use]
     pub fn initial() -> Self {
         let newest = Policy::all_initial().into_iter().map(|policy| {
-            let record = PolicyRecord {
-                policy,
-                since: LedgerTime(0),
-                proposal: None,
-            };
+            let record = PolicyRecord { policy, since: LedgerTime(0), proposal: None };
             (record.policy.name.clone(), record)
         });
         let categories = Category::ALL.map(|category| (category, category.first_policy()));
-        Self {
-            newest: newest.collect(),
-            categories: categories.into(),
-        }
+        Self { newest: newest.collect(), categories: categories.into() }
     }
 
     /// Reads the policies from the tables. Initial policies that were never changed are not stored there.
@@ -96,9 +89,7 @@ impl Policies {
     pub fn for_category(&self, category: Category) -> &Policy {
         let name = self.categories.get(&category);
         let record = name.and_then(|name| self.newest.get(name));
-        &record
-            .expect("each category uses an existing policy")
-            .policy
+        &record.expect("each category uses an existing policy").policy
     }
 
     /// Returns the policy that a category uses in a space, which can have its own choice.
@@ -119,8 +110,7 @@ impl Policies {
         newer.retain(|policy| {
             self.get(&policy.name).is_some_and(|record| {
                 let in_force = &record.policy;
-                !in_force.has_same_rules(policy)
-                    && earlier.iter().any(|first| in_force.has_same_rules(first))
+                !in_force.has_same_rules(policy) && earlier.iter().any(|first| in_force.has_same_rules(first))
             })
         });
         newer

@@ -89,10 +89,7 @@ impl Record for SpaceRecord {
     fn decode(bytes: &[u8]) -> Result<Self, ArchiveError> {
         Ok(match codec::decode(bytes, Self::NAME)? {
             StoredSpace::V1(space) => space,
-            StoredSpace::Deleted(space) => Self {
-                is_deleted: true,
-                ..space
-            },
+            StoredSpace::Deleted(space) => Self { is_deleted: true, ..space },
         })
     }
 }
@@ -116,10 +113,7 @@ impl Record for EntrySpace {
 }
 
 /// Returns the space of a proposal, or `None` for `default`.
-pub fn space_of(
-    archive: &dyn Archive,
-    no: ProposalNo,
-) -> Result<Option<SpaceRecord>, ArchiveError> {
+pub fn space_of(archive: &dyn Archive, no: ProposalNo) -> Result<Option<SpaceRecord>, ArchiveError> {
     match ProposalSpace::read(archive, &key::proposal(no))? {
         Some(ProposalSpace(space)) => SpaceRecord::read(archive, &key::space(&space)),
         None => Ok(None),
@@ -127,10 +121,7 @@ pub fn space_of(
 }
 
 /// Returns the space of an agent, or `None` for `default`.
-pub fn space_of_agent(
-    archive: &dyn Archive,
-    id: &AgentId,
-) -> Result<Option<SpaceRecord>, ArchiveError> {
+pub fn space_of_agent(archive: &dyn Archive, id: &AgentId) -> Result<Option<SpaceRecord>, ArchiveError> {
     match id.space() {
         Some(space) => SpaceRecord::read(archive, &key::space(&space)),
         None => Ok(None),
@@ -161,19 +152,14 @@ impl Spaces {
     }
 
     pub(crate) fn is_deleted(&self, id: Option<&SpaceId>) -> bool {
-        id.and_then(|id| self.get(id))
-            .is_some_and(|space| space.is_deleted)
+        id.and_then(|id| self.get(id)).is_some_and(|space| space.is_deleted)
     }
 
     /// Replaces the record of a space with a marker, which has only its id.
     pub(crate) fn mark_as_deleted(&mut self, tx: &mut Transaction<'_>, id: &SpaceId) {
         let marker = SpaceRecord {
             is_deleted: true,
-            ..SpaceRecord::new(
-                id.clone(),
-                "deleted".parse().expect("`deleted` is a name"),
-                tx.time,
-            )
+            ..SpaceRecord::new(id.clone(), "deleted".parse().expect("`deleted` is a name"), tx.time)
         };
         self.keep(tx, marker);
     }
@@ -207,12 +193,7 @@ impl Spaces {
     }
 
     /// Changes the record of an agent's space. Does nothing for agents of `default`.
-    pub(crate) fn account(
-        &mut self,
-        tx: &mut Transaction<'_>,
-        agent: &AgentId,
-        change: impl FnOnce(&mut SpaceRecord),
-    ) {
+    pub(crate) fn account(&mut self, tx: &mut Transaction<'_>, agent: &AgentId, change: impl FnOnce(&mut SpaceRecord)) {
         if let Some(mut space) = self.space_of(agent).cloned() {
             change(&mut space);
             self.keep(tx, space);

@@ -37,12 +37,7 @@ pub(crate) struct Voting {
 
 impl Voting {
     /// Creates a vote in which nobody has voted yet. `earlier` is the number of the last ballot before this round.
-    pub(crate) fn new(
-        frozen: FrozenTerms,
-        electorate: &ElectorateRecord,
-        earlier: u64,
-        hides_answers: bool,
-    ) -> Self {
+    pub(crate) fn new(frozen: FrozenTerms, electorate: &ElectorateRecord, earlier: u64, hides_answers: bool) -> Self {
         let all = &electorate.electors;
         let mut by_number: Vec<_> = all.iter().collect();
         by_number.sort_unstable_by_key(|elector| elector.agent);
@@ -77,11 +72,7 @@ impl Voting {
     }
 
     /// Returns the number of the ballot that an elector cast with a certain `jti`, even if another ballot replaced it.
-    pub(crate) fn ballot_with_id(
-        &self,
-        index: ElectorIndex,
-        statement: StatementId,
-    ) -> Option<u64> {
+    pub(crate) fn ballot_with_id(&self, index: ElectorIndex, statement: StatementId) -> Option<u64> {
         match self.cast_of(index)? {
             cast if cast.statement == statement => Some(cast.number),
             _ => self.overtaken.get(&(index, statement)).copied(),
@@ -96,10 +87,7 @@ impl Voting {
             return Ok(());
         }
         let max = SECRET_REPLACEMENTS_MAX;
-        Err(Refusal::violation(
-            "vote_change",
-            Reason::Replacements { max },
-        ))
+        Err(Refusal::violation("vote_change", Reason::Replacements { max }))
     }
 
     /// Returns the number of an agent's ballot that counts.
@@ -117,14 +105,8 @@ impl Voting {
         confidence: Ppb,
     ) -> bool {
         let before = self.cast_of(index);
-        let counts = self
-            .frozen
-            .counts_after(before.map(|before| before.seq), cast.seq);
-        let overtaken = if counts {
-            self.casts.insert(index, cast)
-        } else {
-            Some(cast)
-        };
+        let counts = self.frozen.counts_after(before.map(|before| before.seq), cast.seq);
+        let overtaken = if counts { self.casts.insert(index, cast) } else { Some(cast) };
         let ballot_with_id = overtaken.map(|cast| ((index, cast.statement), cast.number));
         self.overtaken.extend(ballot_with_id);
         if counts {
@@ -211,9 +193,6 @@ impl StatementId {
 
 /// Returns the first half of a digest, which is enough to avoid accidental collisions.
 pub(crate) fn half(digest: &Digest) -> u128 {
-    let (half, _) = digest
-        .as_bytes()
-        .split_first_chunk::<16>()
-        .expect("a digest has 32 bytes");
+    let (half, _) = digest.as_bytes().split_first_chunk::<16>().expect("a digest has 32 bytes");
     u128::from_be_bytes(*half)
 }

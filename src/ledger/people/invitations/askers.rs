@@ -50,9 +50,7 @@ impl Ledger {
             return Err(InvitationFault::NotAnOwner.into());
         }
         let is_recent = |time: LedgerTime| tx.time < time.plus_s(OPERATOR_ONLY_S);
-        if self.has_special_rights(tx, &record.agent)?
-            || record.had_special_rights_at.is_some_and(is_recent)
-        {
+        if self.has_special_rights(tx, &record.agent)? || record.had_special_rights_at.is_some_and(is_recent) {
             return Err(InvitationFault::SpecialRights.into());
         }
         let earlier = record.invitations.iter();
@@ -64,11 +62,7 @@ impl Ledger {
     }
 
     /// Remembers that an agent has special rights. Called before a change that can take them away.
-    pub(crate) fn note_special_rights(
-        &self,
-        tx: &mut Transaction<'_>,
-        id: &AgentId,
-    ) -> Result<(), ArchiveError> {
+    pub(crate) fn note_special_rights(&self, tx: &mut Transaction<'_>, id: &AgentId) -> Result<(), ArchiveError> {
         if self.core.level.records_invitations()
             && self.spaces.space_of(id).is_some()
             && self.has_special_rights(tx, id)?
@@ -84,14 +78,9 @@ impl Ledger {
     /// nobody can ask.
     fn has_special_rights(&self, tx: &Transaction<'_>, id: &AgentId) -> Result<bool, ArchiveError> {
         let present = self.policies.iter().map(|(record, _)| &record.policy);
-        let frozen = self
-            .agenda
-            .records()
-            .filter_map(|open| open.frozen.as_ref());
+        let frozen = self.agenda.records().filter_map(|open| open.frozen.as_ref());
         let mut policies = present.chain(frozen.map(|frozen| &frozen.policy));
-        if policies
-            .any(|policy| policy.reviewers.contains(id) || policy.arbiter.as_ref() == Some(id))
-        {
+        if policies.any(|policy| policy.reviewers.contains(id) || policy.arbiter.as_ref() == Some(id)) {
             return Ok(true);
         }
         let Some(agent) = self.agents.get(id) else {
@@ -106,16 +95,9 @@ impl Ledger {
 
     /// Returns true if a request for an approval asks the agent, or a rule names one of its groups. Former versions of
     /// rules count too, since owners can change rules.
-    fn is_approver(
-        &self,
-        tx: &Transaction<'_>,
-        agent: &AgentSummary,
-    ) -> Result<bool, ArchiveError> {
+    fn is_approver(&self, tx: &Transaction<'_>, agent: &AgentSummary) -> Result<bool, ArchiveError> {
         for open in self.agenda.records() {
-            let is_approval = open
-                .frozen
-                .as_ref()
-                .is_some_and(|frozen| frozen.is_approval());
+            let is_approval = open.frozen.as_ref().is_some_and(|frozen| frozen.is_approval());
             if is_approval && tx.elector_index(open, &agent.id)?.is_ok() {
                 return Ok(true);
             }
@@ -143,8 +125,7 @@ fn has_answered_approval(tx: &Transaction<'_>, id: &AgentId) -> Result<bool, Arc
         }
     };
     let (table, order) = (Table::VotesByVoter, ScanOrder::Descending);
-    tx.archive
-        .scan(table, &prefix, end.as_deref(), order, &mut visit)?;
+    tx.archive.scan(table, &prefix, end.as_deref(), order, &mut visit)?;
     for no in proposals {
         let record = tx.read::<ProposalRecord>(&key::proposal(no))?;
         let frozen = record.and_then(|record| record.frozen);

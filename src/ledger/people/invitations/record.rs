@@ -73,9 +73,7 @@ impl RecordedInvitation {
 impl InvitationsRecord {
     /// The invitation that has not ended. It may have expired.
     pub(super) fn open(&mut self) -> Option<&mut RecordedInvitation> {
-        self.invitations
-            .last_mut()
-            .filter(|last| last.end.is_none())
+        self.invitations.last_mut().filter(|last| last.end.is_none())
     }
 
     /// Adds an invitation, which ends the one before it.
@@ -83,8 +81,7 @@ impl InvitationsRecord {
         if let Some(open) = self.open() {
             open.end = Some((InvitationEnd::Revoked, invitation.created_at));
         }
-        let is_unused =
-            |earlier: &RecordedInvitation| earlier.ended_as(InvitationEnd::Used).is_none();
+        let is_unused = |earlier: &RecordedInvitation| earlier.ended_as(InvitationEnd::Used).is_none();
         let unused = self.invitations.iter().filter(|earlier| is_unused(earlier));
         if unused.count() >= UNUSED_MAX
             && let Some(oldest) = self.invitations.iter().position(is_unused)

@@ -23,10 +23,7 @@ impl Anchor {
     pub fn of(archive: &dyn Archive) -> Result<Option<Self>, ArchiveError> {
         let core = core(archive)?;
         let hash = core.audit_head;
-        Ok(core
-            .audit_entries
-            .checked_sub(1)
-            .map(|entry| Self { entry, hash }))
+        Ok(core.audit_entries.checked_sub(1).map(|entry| Self { entry, hash }))
     }
 
     /// Returns true if this row of a table is the anchor's entry.
@@ -53,18 +50,11 @@ impl Anchor {
 
 /// Returns true if a certified statement shows that the committee has another history than these tables. Certificates
 /// of other incarnations show nothing, since a restore gives up a part of the history.
-pub fn is_contradicted(
-    archive: &dyn Archive,
-    incarnation: u64,
-    certified: &Statement,
-) -> Result<bool, ArchiveError> {
+pub fn is_contradicted(archive: &dyn Archive, incarnation: u64, certified: &Statement) -> Result<bool, ArchiveError> {
     let closing = ClosingRecord::read(archive, &key::number(certified.ordinal.0))?;
     let Some(closing) = closing.filter(|_| certified.incarnation == incarnation) else {
         return Ok(false);
     };
-    let anchor = Anchor {
-        entry: certified.audit_entry,
-        hash: certified.audit_hash,
-    };
+    let anchor = Anchor { entry: certified.audit_entry, hash: certified.audit_hash };
     Ok(closing.audit_entry != anchor.entry || !anchor.is_in(archive)?)
 }

@@ -35,10 +35,7 @@ pub fn approval_rules(
             false => None,
         };
         let record = record.filter(|rule| rule.ended_at.is_none());
-        Ok((
-            row_key.to_vec(),
-            record.map(|rule| (row_key.to_vec(), rule)),
-        ))
+        Ok((row_key.to_vec(), record.map(|rule| (row_key.to_vec(), rule))))
     })
 }
 
@@ -54,9 +51,7 @@ pub fn approval_rule(
     }
     let newest = key::approval_rule(space, rule, u32::MAX);
     let rows = Rows::under(Table::ApprovalRules, key::rule_of(&newest), None);
-    let first = rows.page(archive, 1, |_, value| {
-        Ok(((), Some(ApprovalRuleRecord::decode(value)?)))
-    })?;
+    let first = rows.page(archive, 1, |_, value| Ok(((), Some(ApprovalRuleRecord::decode(value)?))))?;
     Ok(first.items.into_iter().next())
 }
 
@@ -84,10 +79,7 @@ pub fn approvers_under(
 }
 
 /// Returns the records of the agents that may override a rule. They contain the agents' keys.
-pub fn overriders_of(
-    archive: &dyn Archive,
-    rule: &ApprovalRuleRecord,
-) -> Result<Vec<AgentRecord>, ArchiveError> {
+pub fn overriders_of(archive: &dyn Archive, rule: &ApprovalRuleRecord) -> Result<Vec<AgentRecord>, ArchiveError> {
     let mut overriders = Vec::new();
     if rule.overriders.is_empty() {
         return Ok(overriders);
@@ -126,17 +118,11 @@ pub fn overrides(
 ) -> Result<KeyedPage<OverrideRecord>, ArchiveError> {
     Rows::before(Table::Overrides, before).page(archive, limit, |row_key, value| {
         let row_key = row_key.to_vec();
-        Ok((
-            row_key.clone(),
-            Some((row_key, OverrideRecord::decode(value)?)),
-        ))
+        Ok((row_key.clone(), Some((row_key, OverrideRecord::decode(value)?))))
     })
 }
 
 /// Returns the space that an event concerns, or `None` for `default`.
-pub fn space_of_event(
-    archive: &dyn Archive,
-    event: &EventKind,
-) -> Result<Option<SpaceRecord>, ArchiveError> {
+pub fn space_of_event(archive: &dyn Archive, event: &EventKind) -> Result<Option<SpaceRecord>, ArchiveError> {
     RowOwner::of_event(archive, event)?.space(archive)
 }

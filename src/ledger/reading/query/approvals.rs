@@ -93,10 +93,7 @@ impl ApprovalView {
 }
 
 /// Returns a request for an approval. Returns `None` if the proposal has another type.
-pub fn approval(
-    archive: &dyn Archive,
-    no: ProposalNo,
-) -> Result<Option<ApprovalView>, ArchiveError> {
+pub fn approval(archive: &dyn Archive, no: ProposalNo) -> Result<Option<ApprovalView>, ArchiveError> {
     let Some(view) = proposal(archive, no)? else {
         return Ok(None);
     };
@@ -104,17 +101,14 @@ pub fn approval(
     if record.kind != ProposalType::Approval {
         return Ok(None);
     }
-    let unreadable = |reason: String| ArchiveError {
-        reason: format!("the document of {no}: {reason}"),
-    };
+    let unreadable = |reason: String| ArchiveError { reason: format!("the document of {no}: {reason}") };
     let text = document(archive, no)?.unwrap_or_default();
     let text = String::from_utf8(text).map_err(|error| unreadable(error.to_string()))?;
     let document = Document::parse(&text).map_err(|refusal| unreadable(refusal.to_string()))?;
     let approval = Approval::read(&document.content);
     let approval = approval.map_err(|refusal| unreadable(refusal.to_string()))?;
     // Up to level 2 the metadata are free text, so only the requester's program observes this time.
-    let settings =
-        ProposalSettings::read(document.settings.as_deref(), Level::LATEST).unwrap_or_default();
+    let settings = ProposalSettings::read(document.settings.as_deref(), Level::LATEST).unwrap_or_default();
     let mut last_ballots = BTreeMap::new();
     let mut sides: BTreeMap<AgentId, Option<Choice>> = match document.electorate {
         Some(Electorate::Agents(asked)) if deleted_ballots.is_none() => {
@@ -158,9 +152,7 @@ pub fn approval(
     // Only settings that nodes have checked are stored.
     let checked = Transaction::reading(archive).read::<ProposalSettings>(&key::proposal(no))?;
     Ok(Some(ApprovalView {
-        signer: checked
-            .as_ref()
-            .and_then(|it| Some(it.signer.clone()?.name)),
+        signer: checked.as_ref().and_then(|it| Some(it.signer.clone()?.name)),
         rule: checked.and_then(|settings| settings.rule),
         use_until: settings.use_until,
         certificate,

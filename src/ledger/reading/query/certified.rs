@@ -26,10 +26,7 @@ pub fn committee(
 }
 
 /// Returns the committee of the newest epoch. Returns `None` if the cluster has no committee.
-pub fn newest_committee(
-    archive: &dyn Archive,
-    genesis: &Genesis,
-) -> Result<Option<CommitteeRecord>, ArchiveError> {
+pub fn newest_committee(archive: &dyn Archive, genesis: &Genesis) -> Result<Option<CommitteeRecord>, ArchiveError> {
     epochs::newest(archive, genesis.trust())
 }
 
@@ -52,11 +49,7 @@ pub fn first_uncertified(archive: &dyn Archive) -> Result<Ordinal, ArchiveError>
 
 /// Returns the committee that certifies a closing, which need not have happened yet. Returns `None` if the cluster has
 /// no committee.
-pub fn epoch_of(
-    archive: &dyn Archive,
-    genesis: &Genesis,
-    ordinal: Ordinal,
-) -> Result<Option<Epoch>, ArchiveError> {
+pub fn epoch_of(archive: &dyn Archive, genesis: &Genesis, ordinal: Ordinal) -> Result<Option<Epoch>, ArchiveError> {
     epochs::of_ordinal(archive, genesis.trust(), ordinal)
 }
 
@@ -85,25 +78,14 @@ pub fn uncertified(
 }
 
 /// Returns a closing without a certificate. Returns `None` if it has one.
-pub fn waiting(
-    archive: &dyn Archive,
-    ordinal: Ordinal,
-) -> Result<Option<UncertifiedRecord>, ArchiveError> {
+pub fn waiting(archive: &dyn Archive, ordinal: Ordinal) -> Result<Option<UncertifiedRecord>, ArchiveError> {
     UncertifiedRecord::read(archive, &key::number(ordinal.0))
 }
 
 /// Returns the certificate of a closing: the exact bytes that were recorded first.
-pub fn certificate(
-    archive: &dyn Archive,
-    ordinal: Ordinal,
-) -> Result<Option<String>, ArchiveError> {
-    let envelope = archive
-        .get(Table::Certificates, &key::number(ordinal.0))?
-        .map(String::from_utf8)
-        .transpose();
-    envelope.map_err(|error| ArchiveError {
-        reason: format!("the certificate of closing {ordinal}: {error}"),
-    })
+pub fn certificate(archive: &dyn Archive, ordinal: Ordinal) -> Result<Option<String>, ArchiveError> {
+    let envelope = archive.get(Table::Certificates, &key::number(ordinal.0))?.map(String::from_utf8).transpose();
+    envelope.map_err(|error| ArchiveError { reason: format!("the certificate of closing {ordinal}: {error}") })
 }
 
 /// Returns the certificate that decided a committee: that of the closing before the committee's first one. Returns `None`
@@ -119,29 +101,20 @@ pub fn committee_certificate(
         return Ok(None);
     }
     let envelope = certificate(archive, decided)?.ok_or_else(|| ArchiveError {
-        reason: format!(
-            "epoch {} of the committee has no certificate",
-            committee.epoch
-        ),
+        reason: format!("epoch {} of the committee has no certificate", committee.epoch),
     })?;
     Ok(Some(envelope))
 }
 
 /// Returns the omitted ballots because of which a closing was contested. Empty if it was not contested, or if the
 /// ballots are not recorded yet.
-pub fn omissions(
-    archive: &dyn Archive,
-    ordinal: Ordinal,
-) -> Result<Vec<OmittedBallot>, ArchiveError> {
+pub fn omissions(archive: &dyn Archive, ordinal: Ordinal) -> Result<Vec<OmittedBallot>, ArchiveError> {
     let record = OmissionsRecord::read(archive, &key::number(ordinal.0))?;
     Ok(record.map_or_else(Vec::new, |record| record.ballots))
 }
 
 /// Returns the arbiter's ruling that caused a closing. Returns `None` if the ballots determined the outcome.
-pub fn ruling(
-    archive: &dyn Archive,
-    ordinal: Ordinal,
-) -> Result<Option<RulingRecord>, ArchiveError> {
+pub fn ruling(archive: &dyn Archive, ordinal: Ordinal) -> Result<Option<RulingRecord>, ArchiveError> {
     RulingRecord::read(archive, &key::number(ordinal.0))
 }
 
@@ -151,10 +124,7 @@ pub fn has_certificate(archive: &dyn Archive, ordinal: Ordinal) -> Result<bool, 
 }
 
 /// Returns the digest of the certified statement about a closing. Returns `None` without a certificate.
-pub fn certified_digest(
-    archive: &dyn Archive,
-    ordinal: Ordinal,
-) -> Result<Option<Digest>, ArchiveError> {
+pub fn certified_digest(archive: &dyn Archive, ordinal: Ordinal) -> Result<Option<Digest>, ArchiveError> {
     statement::certified_digest(archive, ordinal)
 }
 
@@ -167,17 +137,9 @@ pub fn is_certified(archive: &dyn Archive, no: ProposalNo) -> Result<bool, Archi
 /// Returns the last closing that has a certificate.
 pub fn newest_certified(archive: &dyn Archive) -> Result<Option<Ordinal>, ArchiveError> {
     let mut newest = None;
-    archive.scan(
-        Table::Certificates,
-        &[],
-        None,
-        ScanOrder::Descending,
-        &mut |row_key, _| {
-            newest = row_key
-                .last_chunk()
-                .map(|number| Ordinal(u64::from_be_bytes(*number)));
-            ControlFlow::Break(())
-        },
-    )?;
+    archive.scan(Table::Certificates, &[], None, ScanOrder::Descending, &mut |row_key, _| {
+        newest = row_key.last_chunk().map(|number| Ordinal(u64::from_be_bytes(*number)));
+        ControlFlow::Break(())
+    })?;
     Ok(newest)
 }

@@ -53,17 +53,12 @@ impl CountResult {
 impl ClosedVote {
     /// Returns `None` if voting has not ended, if the answers are hidden or deleted, and if the proposal was halted, cancelled or
     /// decided by an arbiter.
-    pub fn read(
-        archive: &dyn Archive,
-        record: &ProposalRecord,
-    ) -> Result<Option<Self>, ArchiveError> {
+    pub fn read(archive: &dyn Archive, record: &ProposalRecord) -> Result<Option<Self>, ArchiveError> {
         let (Some(closed), Some(frozen)) = (&record.closed, &record.frozen) else {
             return Ok(None);
         };
-        let is_decided = matches!(
-            closed.outcome,
-            Outcome::Approved | Outcome::Rejected | Outcome::NoQuorum | Outcome::NoConsensus
-        );
+        let is_decided =
+            matches!(closed.outcome, Outcome::Approved | Outcome::Rejected | Outcome::NoQuorum | Outcome::NoConsensus);
         let closing = closing(archive, closed.ordinal)?;
         let Some(closing) = closing.filter(|closing| is_decided && closing.ruling.is_none()) else {
             return Ok(None);
@@ -72,22 +67,15 @@ impl ClosedVote {
         if super::deleted_ballots(archive, no)?.is_some() {
             return Ok(None);
         }
-        let missing = |what: &str| ArchiveError {
-            reason: format!("{no} was voted on and has no {what}"),
-        };
+        let missing = |what: &str| ArchiveError { reason: format!("{no} was voted on and has no {what}") };
         let round = round(archive, no, closing.round)?;
         let round = round.ok_or_else(|| missing("record of its round"))?;
         let electorate = electorate(archive, no)?.ok_or_else(|| missing("electorate"))?;
         let answer = |ballot: BallotRecord| (ballot.voter, ballot.marks, ballot.confidence);
         let ballots = counted(archive, frozen, &round, &closing)?.into_values();
-        let (departures, mut history) = (
-            counted_departures(archive, closed.ordinal, &closing)?,
-            Vec::new(),
-        );
+        let (departures, mut history) = (counted_departures(archive, closed.ordinal, &closing)?, Vec::new());
         if !departures.is_empty() {
-            each_ballot(archive, &round, &closing, |ballot| {
-                history.push(answer(ballot))
-            })?;
+            each_ballot(archive, &round, &closing, |ballot| history.push(answer(ballot)))?;
         }
         Ok(Some(Self {
             frozen: frozen.clone(),
@@ -137,11 +125,7 @@ impl ClosedVote {
             let is_trusted = frozen.policy.trusted.contains(&elector.id);
             poll.admit(elector, delegate, is_trusted);
         }
-        let ballots = if self.departures.is_empty() {
-            &self.ballots
-        } else {
-            &self.history
-        };
+        let ballots = if self.departures.is_empty() { &self.ballots } else { &self.history };
         // The number of ballots that remain of the first 0, 1, 2, and so on.
         let mut remaining = vec![0];
         for (voter, marks, confidence) in ballots {
@@ -151,9 +135,7 @@ impl ClosedVote {
             remaining.push(poll.ballots());
         }
         for departure in &self.departures {
-            let after = usize::try_from(departure.after_ballots)
-                .ok()
-                .and_then(|it| remaining.get(it));
+            let after = usize::try_from(departure.after_ballots).ok().and_then(|it| remaining.get(it));
             if let Some(index) = index_of(&departure.elector) {
                 poll.set_departure(index, after.copied());
             }

@@ -12,17 +12,10 @@ use crate::tables::transaction::outcome_of;
 
 /// Returns true if the command is a valid contribution that the ledger waits for. It is false for everything that an
 /// honest leader cannot get into the tables, so nobody can make such a leader look faulty.
-pub fn awaits_contribution(
-    archive: &dyn Archive,
-    genesis: &Genesis,
-    command: &Command,
-) -> Result<bool, ArchiveError> {
+pub fn awaits_contribution(archive: &dyn Archive, genesis: &Genesis, command: &Command) -> Result<bool, ArchiveError> {
     match command {
         Command::JointKey(message) => awaits_message(archive, genesis, message),
-        Command::Decrypt {
-            proposal,
-            partial_decryption,
-        } => awaits_decryption(archive, *proposal, partial_decryption),
+        Command::Decrypt { proposal, partial_decryption } => awaits_decryption(archive, *proposal, partial_decryption),
         Command::Sign(message) => {
             let core = CoreRecord::read(archive, &[])?.unwrap_or_default();
             let reader = ContributionReader {

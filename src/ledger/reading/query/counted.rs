@@ -38,16 +38,14 @@ pub fn counted_ballot(
     };
     let first = round.earlier_ballots.saturating_add(1);
     let index = vote.number.checked_sub(first);
-    Ok(index
-        .filter(|index| *index < closing.ballots)
-        .map(|index| CountedBallot {
-            closing: round.closing,
-            index,
-            size: closing.ballots,
-            root: closing.ballots_root,
-            proposal: vote.proposal,
-            earlier_ballots: round.earlier_ballots,
-        }))
+    Ok(index.filter(|index| *index < closing.ballots).map(|index| CountedBallot {
+        closing: round.closing,
+        index,
+        size: closing.ballots,
+        root: closing.ballots_root,
+        proposal: vote.proposal,
+        earlier_ballots: round.earlier_ballots,
+    }))
 }
 
 /// The hashes of all complete subtrees over the ballots of a closing.
@@ -95,9 +93,7 @@ impl BallotTree {
     /// Returns the hashes on the way from a ballot to the root.
     pub fn prove(&self, counted: &CountedBallot) -> Result<Vec<Digest>, ArchiveError> {
         let proof = inclusion_proof(self, counted.index, counted.size);
-        proof.map_err(|error| ArchiveError {
-            reason: format!("the ballots of {}: {error}", counted.proposal),
-        })
+        proof.map_err(|error| ArchiveError { reason: format!("the ballots of {}: {error}", counted.proposal) })
     }
 }
 
@@ -108,8 +104,6 @@ impl SubtreeHashes for BallotTree {
         let hashes = self.0.get(usize::from(level));
         let index = usize::try_from(index).unwrap_or(usize::MAX);
         let hash = hashes.and_then(|hashes| hashes.get(index)).copied();
-        hash.ok_or_else(|| ArchiveError {
-            reason: "some counted ballots are missing".to_owned(),
-        })
+        hash.ok_or_else(|| ArchiveError { reason: "some counted ballots are missing".to_owned() })
     }
 }

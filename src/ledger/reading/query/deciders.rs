@@ -26,10 +26,7 @@ pub fn new_keys_of_deciders(
     let mut found = Vec::new();
     for id in deciders.list().unwrap_or_default() {
         let given = agent(archive, id)?.map(|agent| agent.given_keys);
-        let new = given
-            .into_iter()
-            .flatten()
-            .filter(|key| key.is_awaited(now));
+        let new = given.into_iter().flatten().filter(|key| key.is_awaited(now));
         found.extend(new.map(|key| (id.clone(), key.kid, key.at)));
     }
     Ok(found)
@@ -37,12 +34,8 @@ pub fn new_keys_of_deciders(
 
 /// Returns true if too few agents can vote on decisions that affect all spaces, so that none can be proposed. Unless deciders
 /// are named, it reads at most [`ROWS_SCANNED_MAX`] agents, and returns false if there are more.
-pub fn deciders_are_missing(
-    archive: &dyn Archive,
-    record: &DecidersRecord,
-) -> Result<bool, ArchiveError> {
-    let can_decide =
-        |agent: &AgentSummary| record.includes(&agent.id, agent.no) && agent.can_approve();
+pub fn deciders_are_missing(archive: &dyn Archive, record: &DecidersRecord) -> Result<bool, ArchiveError> {
+    let can_decide = |agent: &AgentSummary| record.includes(&agent.id, agent.no) && agent.can_approve();
     let mut found = 0_usize;
     match (record.list(), record.residents) {
         (Some(named), _) => {
@@ -55,8 +48,7 @@ pub fn deciders_are_missing(
         (None, None) => return Ok(false),
         (None, Some(AgentNo(0))) => {}
         (None, Some(_)) if space_index::is_complete(archive)? => {
-            let residents =
-                space_index::first_keys(archive, None, Table::Agents, ROWS_SCANNED_MAX)?;
+            let residents = space_index::first_keys(archive, None, Table::Agents, ROWS_SCANNED_MAX)?;
             if residents.len() == ROWS_SCANNED_MAX {
                 return Ok(false);
             }
@@ -69,11 +61,9 @@ pub fn deciders_are_missing(
             }
         }
         (None, Some(_)) => {
-            let all = Rows::under(Table::AgentSummaries, &[], None).page(
-                archive,
-                ROWS_SCANNED_MAX,
-                |_, row| Ok(((), Some(AgentSummary::decode(row)?).filter(can_decide))),
-            )?;
+            let all = Rows::under(Table::AgentSummaries, &[], None).page(archive, ROWS_SCANNED_MAX, |_, row| {
+                Ok(((), Some(AgentSummary::decode(row)?).filter(can_decide)))
+            })?;
             if all.next.is_some() {
                 return Ok(false);
             }

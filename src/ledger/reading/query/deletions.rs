@@ -4,16 +4,11 @@ use super::erasure;
 use crate::memory::state::erasures::ErasureRecord;
 use crate::reading::visible::ReadAccess;
 use crate::tables::archive::{Archive, ArchiveError};
-use crate::tables::record::{
-    BallotRetentionRecord, DeletedBallots, Record as _, SpaceDeletion, key,
-};
+use crate::tables::record::{BallotRetentionRecord, DeletedBallots, Record as _, SpaceDeletion, key};
 use crate::types::ids::{ErasureNo, ProposalNo, SpaceId};
 
 /// Returns `None` unless the ballots of a decision were deleted.
-pub fn deleted_ballots(
-    archive: &dyn Archive,
-    no: ProposalNo,
-) -> Result<Option<DeletedBallots>, ArchiveError> {
+pub fn deleted_ballots(archive: &dyn Archive, no: ProposalNo) -> Result<Option<DeletedBallots>, ArchiveError> {
     DeletedBallots::read(archive, &key::proposal(no))
 }
 
@@ -25,19 +20,13 @@ pub fn ballot_retention(
 }
 
 /// Counts the decisions whose ballots were deleted in the spaces that a reader sees. `archive` is that reader's view.
-pub fn decisions_without_ballots(
-    archive: &dyn Archive,
-    reader: &ReadAccess,
-) -> Result<u64, ArchiveError> {
+pub fn decisions_without_ballots(archive: &dyn Archive, reader: &ReadAccess) -> Result<u64, ArchiveError> {
     let mut count = 0_u64;
-    let mut add =
-        |retention: BallotRetentionRecord| count = count.saturating_add(retention.decisions);
+    let mut add = |retention: BallotRetentionRecord| count = count.saturating_add(retention.decisions);
     match reader.indexed_spaces(archive)? {
         Some(spaces) => {
             for space in spaces {
-                ballot_retention(archive, space.as_ref())?
-                    .into_iter()
-                    .for_each(&mut add);
+                ballot_retention(archive, space.as_ref())?.into_iter().for_each(&mut add);
             }
         }
         None => BallotRetentionRecord::each(archive, &[], None, |_, retention| {

@@ -2,19 +2,13 @@
 
 use crate::decisions::result::FullResult;
 use crate::tables::archive::{Archive, ArchiveError};
-use crate::tables::record::{
-    ClosingRecord, Departure, DepartureRecord, IgnoredDelegations, Record as _, key,
-};
+use crate::tables::record::{ClosingRecord, Departure, DepartureRecord, IgnoredDelegations, Record as _, key};
 use crate::tables::table::Table;
 use crate::tables::transaction::Transaction;
 use crate::types::ids::{AgentId, Ordinal, ProposalNo};
 
 /// Returns the departures in a round, sorted by id.
-pub fn departures(
-    archive: &dyn Archive,
-    no: ProposalNo,
-    round: u32,
-) -> Result<Vec<DepartureRecord>, ArchiveError> {
+pub fn departures(archive: &dyn Archive, no: ProposalNo, round: u32) -> Result<Vec<DepartureRecord>, ArchiveError> {
     Transaction::reading(archive).departure_records(no, round)
 }
 

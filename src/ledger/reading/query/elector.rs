@@ -20,20 +20,12 @@ use crate::types::lifecycle::Status;
 pub type ElectorWithDelegate = (Elector, Option<AgentId>);
 
 /// Returns all electors of a proposal.
-pub fn electorate(
-    archive: &dyn Archive,
-    no: ProposalNo,
-) -> Result<Option<ElectorateRecord>, ArchiveError> {
+pub fn electorate(archive: &dyn Archive, no: ProposalNo) -> Result<Option<ElectorateRecord>, ArchiveError> {
     Transaction::reading(archive).electorate(no)
 }
 
 /// Returns up to `limit` electors of a proposal, sorted by id, from the index `first` on.
-pub fn electors(
-    archive: &dyn Archive,
-    no: ProposalNo,
-    first: u32,
-    limit: usize,
-) -> Result<Vec<Elector>, ArchiveError> {
+pub fn electors(archive: &dyn Archive, no: ProposalNo, first: u32, limit: usize) -> Result<Vec<Elector>, ArchiveError> {
     Transaction::reading(archive).electors(no, first, limit)
 }
 
@@ -66,10 +58,7 @@ pub fn electors_after(
         let delegate = delegate_of(&view, proposal, &elector)?;
         Ok((elector, delegate))
     });
-    Ok(Page {
-        items: items.collect::<Result<_, ArchiveError>>()?,
-        next,
-    })
+    Ok(Page { items: items.collect::<Result<_, ArchiveError>>()?, next })
 }
 
 /// Returns an elector's delegate. While voting is open, the delegates who neither can vote nor have voted are passed over.
@@ -78,10 +67,7 @@ fn delegate_of(
     proposal: &ProposalRecord,
     elector: &Elector,
 ) -> Result<Option<AgentId>, ArchiveError> {
-    let open = proposal
-        .frozen
-        .as_ref()
-        .filter(|_| proposal.status == Status::Voting);
+    let open = proposal.frozen.as_ref().filter(|_| proposal.status == Status::Voting);
     let mut next = elector.delegate;
     for _ in 0..HOPS_MAX {
         let delegate = next.map(|index| at(view, proposal.no, index)).transpose()?;
@@ -92,9 +78,7 @@ fn delegate_of(
             return Ok(Some(delegate.id));
         };
         let agent = agent(view.archive, &delegate.id)?.map(|it| AgentSummary::from(&it));
-        let may_vote = agent.is_some_and(|it| {
-            it.departure_cause().is_none() && check_standing(&it, frozen).is_ok()
-        });
+        let may_vote = agent.is_some_and(|it| it.departure_cause().is_none() && check_standing(&it, frozen).is_ok());
         if may_vote || has_voted(view.archive, proposal, &delegate.id)? {
             return Ok(Some(delegate.id));
         }
@@ -108,24 +92,12 @@ pub(super) fn has_voted(
     proposal: &ProposalRecord,
     voter: &AgentId,
 ) -> Result<bool, ArchiveError> {
-    let first = VoteId {
-        proposal: proposal.no,
-        number: proposal.earlier_ballots.saturating_add(1),
-    };
-    let (from, own) = (
-        key::voter_vote(voter, first),
-        key::voter_proposal(voter, proposal.no),
-    );
-    Ok(!Transaction::reading(archive)
-        .rows(Table::VotesByVoter, &from, &own)?
-        .is_empty())
+    let first = VoteId { proposal: proposal.no, number: proposal.earlier_ballots.saturating_add(1) };
+    let (from, own) = (key::voter_vote(voter, first), key::voter_proposal(voter, proposal.no));
+    Ok(!Transaction::reading(archive).rows(Table::VotesByVoter, &from, &own)?.is_empty())
 }
 
-fn at(
-    view: &Transaction<'_>,
-    no: ProposalNo,
-    index: ElectorIndex,
-) -> Result<Option<Elector>, ArchiveError> {
+fn at(view: &Transaction<'_>, no: ProposalNo, index: ElectorIndex) -> Result<Option<Elector>, ArchiveError> {
     Ok(view.electors(no, index, 1)?.pop())
 }
 
@@ -143,9 +115,7 @@ pub fn open_votes(
         let no = ProposalNo(last_number(row_key, "proposal")?);
         let record = ProposalRecord::read(archive, row_key)?;
         let record = record.filter(|record| record.status == Status::Voting);
-        let (Some(record), Some(frozen)) =
-            (&record, record.as_ref().and_then(|r| r.frozen.as_ref()))
-        else {
+        let (Some(record), Some(frozen)) = (&record, record.as_ref().and_then(|r| r.frozen.as_ref())) else {
             return Ok((no, None));
         };
         if check_standing(&AgentSummary::from(agent), frozen).is_err() {
@@ -163,10 +133,7 @@ pub fn open_votes(
     })?;
     let items = found.items.into_iter();
     let items = items.map(|(record, delegate)| Ok((with_tally(archive, record)?, delegate)));
-    Ok(Page {
-        items: items.collect::<Result<_, ArchiveError>>()?,
-        next: found.next,
-    })
+    Ok(Page { items: items.collect::<Result<_, ArchiveError>>()?, next: found.next })
 }
 
 /// Returns an agent as an elector of a proposal, or the refusal that its ballot would get.
@@ -184,10 +151,7 @@ pub fn elector(
     };
     let Some(frozen) = &proposal.frozen else {
         let status = proposal.status;
-        return Ok(Err(Refusal::NotOpen {
-            proposal: no,
-            status,
-        }));
+        return Ok(Err(Refusal::NotOpen { proposal: no, status }));
     };
     let view = Transaction::reading(archive);
     let found = match view.elector_index(&proposal, id)? {

@@ -33,11 +33,7 @@ pub fn event_number(
 ) -> Result<Result<u64, EventPosition>, ArchiveError> {
     Ok(match oldest_event(archive)? {
         Some((1.., oldest)) if position < oldest => Err(oldest),
-        oldest => Ok(first_event_number(
-            archive,
-            oldest.map_or(0, |(number, _)| number),
-            position,
-        )?),
+        oldest => Ok(first_event_number(archive, oldest.map_or(0, |(number, _)| number), position)?),
     })
 }
 
@@ -56,16 +52,8 @@ pub fn events_for(
     let Some(spaces) = reader.indexed_spaces(archive)? else {
         return events(archive, from, limit);
     };
-    let rows = IndexedRange::new(
-        Table::Events,
-        &key::number(from),
-        None,
-        ScanOrder::Ascending,
-    );
-    EventReader::read(from, limit.clamp(1, ROWS_SCANNED_MAX), |visit| {
-        rows.scan(archive, &spaces, visit)
-    })?
-    .page(archive)
+    let rows = IndexedRange::new(Table::Events, &key::number(from), None, ScanOrder::Ascending);
+    EventReader::read(from, limit.clamp(1, ROWS_SCANNED_MAX), |visit| rows.scan(archive, &spaces, visit))?.page(archive)
 }
 
 impl EventReader {
@@ -75,17 +63,10 @@ impl EventReader {
             false => self.next,
         };
         let has_gap = next.saturating_sub(self.from) > as_u64(self.events.len());
-        let oldest = if has_gap {
-            oldest_event(archive)?
-        } else {
-            None
-        };
+        let oldest = if has_gap { oldest_event(archive)? } else { None };
         Ok(match oldest {
             Some((number, oldest)) if self.from < number => EventsPage::Gone { oldest },
-            _ => EventsPage::Page {
-                events: self.events,
-                next,
-            },
+            _ => EventsPage::Page { events: self.events, next },
         })
     }
 }

@@ -25,15 +25,12 @@ pub fn is_first_ballot(
 ) -> Result<bool, ArchiveError> {
     let (no, voter) = (ballot.proposal, &ballot.voter);
     let record = ProposalRecord::read(archive, &key::proposal(no))?;
-    let Some(record) = record.filter(|it| it.status == Status::Voting && it.round == ballot.round)
-    else {
+    let Some(record) = record.filter(|it| it.status == Status::Voting && it.round == ballot.round) else {
         return Ok(false);
     };
-    let (Some(frozen), Ok((elector, _)), Some(agent)) = (
-        &record.frozen,
-        elector(archive, genesis, no, voter)?,
-        agent(archive, voter)?,
-    ) else {
+    let (Some(frozen), Ok((elector, _)), Some(agent)) =
+        (&record.frozen, elector(archive, genesis, no, voter)?, agent(archive, voter)?)
+    else {
         return Ok(false);
     };
     let groups = RuleGroups::of(&Transaction::reading(archive), no, core(archive)?.level)?;

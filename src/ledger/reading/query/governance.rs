@@ -27,14 +27,9 @@ where
     let after = after.map(key::name);
     let rows = Rows::under(SettingRecord::<T>::TABLE, &[], after.as_deref());
     rows.page(archive, limit, |row_key, value| {
-        let name = str::from_utf8(row_key)
-            .ok()
-            .and_then(|name| name.parse().ok());
+        let name = str::from_utf8(row_key).ok().and_then(|name| name.parse().ok());
         let name: Name = name.ok_or_else(|| ArchiveError {
-            reason: format!(
-                "the key of a setting has {} bytes and is not a valid name",
-                row_key.len()
-            ),
+            reason: format!("the key of a setting has {} bytes and is not a valid name", row_key.len()),
         })?;
         Ok((name.clone(), Some((name, SettingRecord::decode(value)?))))
     })
@@ -57,10 +52,7 @@ pub fn delegations(
         Some(id) => match agent(archive, id)? {
             Some(agent) => key::agent_no(agent.no),
             None => {
-                return Ok(Page {
-                    items: Vec::new(),
-                    next: None,
-                });
+                return Ok(Page { items: Vec::new(), next: None });
             }
         },
     };
@@ -68,10 +60,7 @@ pub fn delegations(
         let row_key = row_key.to_vec();
         let delegation = DelegationRecord::decode(value)?;
         let item = Some((row_key.clone(), delegation));
-        Ok((
-            row_key,
-            item.filter(|(_, it)| it.is_valid_at(now) && to.is_none_or(|to| it.to == *to)),
-        ))
+        Ok((row_key, item.filter(|(_, it)| it.is_valid_at(now) && to.is_none_or(|to| it.to == *to))))
     })
 }
 
@@ -90,10 +79,7 @@ pub fn appeal(archive: &dyn Archive, no: ProposalNo) -> Result<Option<AppealReco
 }
 
 /// Returns the report on the results of a decision.
-pub fn effectiveness(
-    archive: &dyn Archive,
-    no: ProposalNo,
-) -> Result<Option<EffectivenessRecord>, ArchiveError> {
+pub fn effectiveness(archive: &dyn Archive, no: ProposalNo) -> Result<Option<EffectivenessRecord>, ArchiveError> {
     EffectivenessRecord::read(archive, &key::proposal(no))
 }
 
@@ -103,14 +89,7 @@ pub fn delegations_to_former_members(
     of: &AgentId,
 ) -> Result<Vec<DelegationRecord>, ArchiveError> {
     let mut found = Vec::new();
-    let every = delegations(
-        archive,
-        Some(of),
-        None,
-        LedgerTime(0),
-        None,
-        super::ROWS_SCANNED_MAX,
-    )?;
+    let every = delegations(archive, Some(of), None, LedgerTime(0), None, super::ROWS_SCANNED_MAX)?;
     for (_, delegation) in every.items {
         if agent(archive, &delegation.to)?.is_none_or(|delegate| delegate.standing.is_final()) {
             found.push(delegation);
@@ -120,10 +99,7 @@ pub fn delegations_to_former_members(
 }
 
 /// Returns the statement with which the author has signed a proposal.
-pub fn author_signature(
-    archive: &dyn Archive,
-    no: ProposalNo,
-) -> Result<Option<String>, ArchiveError> {
+pub fn author_signature(archive: &dyn Archive, no: ProposalNo) -> Result<Option<String>, ArchiveError> {
     let signature = AuthorSignature::read(archive, &key::proposal(no))?;
     Ok(signature.map(|AuthorSignature(jws)| jws))
 }

@@ -2,14 +2,10 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::{
-    agents, ballots, closing, closings, conduct, core, deleted_ballots, electorate, round, rounds,
-};
+use super::{agents, ballots, closing, closings, conduct, core, deleted_ballots, electorate, round, rounds};
 use crate::analysis::{ClusterTotals, ElectorVote, Ending, Health, History, RollCall, Side};
 use crate::tables::archive::{Archive, ArchiveError};
-use crate::tables::record::{
-    BallotRecord, ClosingRecord, FrozenTerms, ProposalRecord, Record, RoundRecord, key,
-};
+use crate::tables::record::{BallotRecord, ClosingRecord, FrozenTerms, ProposalRecord, Record, RoundRecord, key};
 use crate::types::ids::{AgentId, ProposalNo};
 use crate::types::kinds::Outcome;
 use crate::types::numbers::position_in_round;
@@ -38,9 +34,7 @@ pub fn history(archive: &dyn Archive, count: usize) -> Result<History, ArchiveEr
             if deleted_ballots(archive, closing.proposal)?.is_none() {
                 read = read.saturating_add(closing.ballots);
                 let call = roll_call(archive, &closing, ending)?;
-                history.add(call).map_err(|error| ArchiveError {
-                    reason: error.to_string(),
-                })?;
+                history.add(call).map_err(|error| ArchiveError { reason: error.to_string() })?;
             }
             if seen.len() >= count || read >= HISTORY_BALLOTS_MAX {
                 return Ok(history);
@@ -53,29 +47,18 @@ pub fn history(archive: &dyn Archive, count: usize) -> Result<History, ArchiveEr
     }
 }
 
-fn roll_call(
-    archive: &dyn Archive,
-    closing: &ClosingRecord,
-    ending: Ending,
-) -> Result<RollCall, ArchiveError> {
+fn roll_call(archive: &dyn Archive, closing: &ClosingRecord, ending: Ending) -> Result<RollCall, ArchiveError> {
     let no = closing.proposal;
-    let missing = |what: &str| ArchiveError {
-        reason: format!("{no} was voted on and has no {what}"),
-    };
-    let closed =
-        round(archive, no, closing.round)?.ok_or_else(|| missing("record of its round"))?;
+    let missing = |what: &str| ArchiveError { reason: format!("{no} was voted on and has no {what}") };
+    let closed = round(archive, no, closing.round)?.ok_or_else(|| missing("record of its round"))?;
     let record = ProposalRecord::read(archive, &key::proposal(no))?;
     let frozen = record.and_then(|record| record.frozen);
     let frozen = frozen.ok_or_else(|| missing("record of its opening"))?;
     let electors = electorate(archive, no)?.ok_or_else(|| missing("electorate"))?;
     let electors = electors.electors.into_iter();
-    let mut electors: BTreeMap<AgentId, Option<ElectorVote>> =
-        electors.map(|elector| (elector.id, None)).collect();
+    let mut electors: BTreeMap<AgentId, Option<ElectorVote>> = electors.map(|elector| (elector.id, None)).collect();
     for (voter, ballot) in counted(archive, &frozen, &closed, closing)? {
-        let answer = ElectorVote {
-            side: ballot.marks.side().map_or(Side::Neither, Side::from),
-            cast_at: ballot.time,
-        };
+        let answer = ElectorVote { side: ballot.marks.side().map_or(Side::Neither, Side::from), cast_at: ballot.time };
         electors.insert(voter, Some(answer));
     }
     Ok(RollCall {

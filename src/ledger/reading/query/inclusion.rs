@@ -131,10 +131,7 @@ impl BallotVerifier {
     /// Creates a verifier that uses this cache of signatures.
     #[must_use]
     pub fn new(signatures: Signatures) -> Self {
-        Self {
-            keys: KnownKeys::new(signatures.clone()),
-            signatures,
-        }
+        Self { keys: KnownKeys::new(signatures.clone()), signatures }
     }
 
     /// Returns true if the ballot was signed with a present or former key of its voter.
@@ -162,20 +159,12 @@ fn castable(ballot: &CheckedBallot, now: LedgerTime) -> Inclusion {
 }
 
 /// Returns true if a voter has a ballot in the present round of a vote.
-pub fn has_voted(
-    archive: &dyn Archive,
-    voter: &AgentId,
-    record: &ProposalRecord,
-) -> Result<bool, ArchiveError> {
+pub fn has_voted(archive: &dyn Archive, voter: &AgentId, record: &ProposalRecord) -> Result<bool, ArchiveError> {
     Ok(newest_ballot(archive, voter, record)?.is_some())
 }
 
 /// Returns how often the voter has replaced its ballot in the present round.
-fn replacements(
-    archive: &dyn Archive,
-    voter: &AgentId,
-    record: &ProposalRecord,
-) -> Result<usize, ArchiveError> {
+fn replacements(archive: &dyn Archive, voter: &AgentId, record: &ProposalRecord) -> Result<usize, ArchiveError> {
     let (first, end) = present_round(voter, record);
     let mut ballots = 0_usize;
     let (table, order) = (Table::VotesByVoter, ScanOrder::Ascending);
@@ -188,10 +177,7 @@ fn replacements(
 
 /// Returns the range of keys for the voter's ballots in the present round.
 fn present_round(voter: &AgentId, record: &ProposalRecord) -> (Vec<u8>, Option<Vec<u8>>) {
-    let first = VoteId {
-        proposal: record.no,
-        number: record.earlier_ballots.saturating_add(1),
-    };
+    let first = VoteId { proposal: record.no, number: record.earlier_ballots.saturating_add(1) };
     let end = key::after_prefix(&key::voter_proposal(voter, record.no));
     (key::voter_vote(voter, first), end)
 }
@@ -204,20 +190,11 @@ fn newest_ballot(
 ) -> Result<Option<BallotRecord>, ArchiveError> {
     let (first, end) = present_round(voter, record);
     let mut found = None;
-    archive.scan(
-        Table::VotesByVoter,
-        &first,
-        end.as_deref(),
-        ScanOrder::Descending,
-        &mut |row_key, _| {
-            found = row_key.last_chunk::<8>().copied();
-            std::ops::ControlFlow::Break(())
-        },
-    )?;
-    let newest = found.map(|number| VoteId {
-        proposal: record.no,
-        number: u64::from_be_bytes(number),
-    });
+    archive.scan(Table::VotesByVoter, &first, end.as_deref(), ScanOrder::Descending, &mut |row_key, _| {
+        found = row_key.last_chunk::<8>().copied();
+        std::ops::ControlFlow::Break(())
+    })?;
+    let newest = found.map(|number| VoteId { proposal: record.no, number: u64::from_be_bytes(number) });
     match newest {
         Some(vote) => BallotRecord::read(archive, &key::vote(vote)),
         None => Ok(None),

@@ -8,10 +8,7 @@ use crate::tables::table::Table;
 use crate::types::ids::AgentId;
 
 /// Returns the invitations of an agent, or `None` if none was recorded.
-pub fn invitations_of(
-    archive: &dyn Archive,
-    id: &AgentId,
-) -> Result<Option<InvitationsRecord>, ArchiveError> {
+pub fn invitations_of(archive: &dyn Archive, id: &AgentId) -> Result<Option<InvitationsRecord>, ArchiveError> {
     let record = InvitationsRecord::read(archive, &key::agent(id))?;
     Ok(record.filter(|record| !record.invitations.is_empty()))
 }

@@ -9,9 +9,7 @@ use crate::decisions::hidden::HiddenRounds;
 use crate::decisions::result::{FullResult, count_poll};
 use crate::memory::poll::Poll;
 use crate::tables::archive::{Archive, ArchiveError};
-use crate::tables::record::{
-    BallotRecord, Departure, ElectorIndex, FrozenTerms, ProposalRecord, Record, key,
-};
+use crate::tables::record::{BallotRecord, Departure, ElectorIndex, FrozenTerms, ProposalRecord, Record, key};
 use crate::tables::transaction::Transaction;
 use crate::types::ids::{AgentId, ProposalNo};
 
@@ -47,11 +45,7 @@ impl LiveResults {
     ///
     /// # Errors
     /// Fails if the archive cannot be read.
-    pub fn result_of(
-        &self,
-        archive: &dyn Archive,
-        no: ProposalNo,
-    ) -> Result<Option<FullResult>, ArchiveError> {
+    pub fn result_of(&self, archive: &dyn Archive, no: ProposalNo) -> Result<Option<FullResult>, ArchiveError> {
         let Some(record) = ProposalRecord::read(archive, &key::proposal(no))? else {
             return Ok(None);
         };
@@ -62,9 +56,8 @@ impl LiveResults {
             return Ok(None);
         }
         if let Some(closed) = &record.closed {
-            let closing = closing(archive, closed.ordinal)?.ok_or_else(|| ArchiveError {
-                reason: format!("{no} is closed and has no closing"),
-            })?;
+            let closing = closing(archive, closed.ordinal)?
+                .ok_or_else(|| ArchiveError { reason: format!("{no} is closed and has no closing") })?;
             let view = Transaction::reading(archive);
             let result = view.full_result(closed.ordinal, &closing, Some(frozen));
             return result.map(Some);
@@ -94,20 +87,13 @@ impl LiveResults {
             all.remove(0);
         }
         let cached = Arc::clone(&count);
-        all.push(CachedCount {
-            round,
-            count: cached,
-        });
+        all.push(CachedCount { round, count: cached });
         count
     }
 }
 
 impl LiveCount {
-    fn begin(
-        archive: &dyn Archive,
-        record: &ProposalRecord,
-        frozen: &FrozenTerms,
-    ) -> Result<Self, ArchiveError> {
+    fn begin(archive: &dyn Archive, record: &ProposalRecord, frozen: &FrozenTerms) -> Result<Self, ArchiveError> {
         let electorate = electorate(archive, record.no)?;
         let electors = electorate.map_or_else(Vec::new, |electorate| electorate.electors);
         let mut poll = Poll::new(frozen.method);
@@ -117,10 +103,7 @@ impl LiveCount {
         }
         Ok(Self {
             frozen: frozen.clone(),
-            electors: electors
-                .into_iter()
-                .map(|elector| (elector.id, None))
-                .collect(),
+            electors: electors.into_iter().map(|elector| (elector.id, None)).collect(),
             poll,
             departures: Vec::new(),
             read: record.earlier_ballots,
@@ -153,9 +136,7 @@ impl LiveCount {
         }
         let view = Transaction::reading(archive);
         for (agent, piece) in view.round_evidence(record.no, record.round)? {
-            let index = self
-                .index_of(&agent)
-                .and_then(|index| ElectorIndex::try_from(index).ok());
+            let index = self.index_of(&agent).and_then(|index| ElectorIndex::try_from(index).ok());
             if let Some(index) = index {
                 self.poll.apply_evidence(index, &piece);
             }
@@ -166,8 +147,7 @@ impl LiveCount {
                 let index = self.electors.binary_search_by(|(known, _)| known.cmp(id));
                 ElectorIndex::try_from(index.ok()?).ok()
             };
-            self.poll
-                .apply_departures(&self.frozen, &departures, index_of);
+            self.poll.apply_departures(&self.frozen, &departures, index_of);
             (self.departures, self.result) = (departures, None);
         }
         if self.read != read || self.poll.tally() != before {

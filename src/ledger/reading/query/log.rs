@@ -11,11 +11,7 @@ use crate::tables::table::Table;
 use crate::types::audit::{AuditEntry, ChainError, ChainVerifier};
 
 /// Lists audit entries from number `from` on.
-pub fn audit(
-    archive: &dyn Archive,
-    from: u64,
-    limit: usize,
-) -> Result<Page<AuditEntry, u64>, ArchiveError> {
+pub fn audit(archive: &dyn Archive, from: u64, limit: usize) -> Result<Page<AuditEntry, u64>, ArchiveError> {
     let rows = Rows::since(Table::Audit, key::number(from));
     rows.page(archive, limit, |_, value| {
         let entry = AuditEntry::decode(value)?;
@@ -39,29 +35,15 @@ pub fn verify_audit(archive: &dyn Archive) -> Result<AuditVerdict, ArchiveError>
     let mut verifier = ChainVerifier::default();
     let mut fault = None;
     let mut unreadable = None;
-    archive.scan(
-        Table::Audit,
-        &[],
-        None,
-        ScanOrder::Ascending,
-        &mut |_, value| {
-            match AuditEntry::decode(value) {
-                Ok(entry) => fault = verifier.push(&entry).err(),
-                Err(error) => unreadable = Some(error),
-            }
-            if fault.is_none() && unreadable.is_none() {
-                ControlFlow::Continue(())
-            } else {
-                ControlFlow::Break(())
-            }
-        },
-    )?;
+    archive.scan(Table::Audit, &[], None, ScanOrder::Ascending, &mut |_, value| {
+        match AuditEntry::decode(value) {
+            Ok(entry) => fault = verifier.push(&entry).err(),
+            Err(error) => unreadable = Some(error),
+        }
+        if fault.is_none() && unreadable.is_none() { ControlFlow::Continue(()) } else { ControlFlow::Break(()) }
+    })?;
     match unreadable {
         Some(error) => Err(error),
-        None => Ok(AuditVerdict {
-            entries: verifier.entries(),
-            head: verifier.head(),
-            fault,
-        }),
+        None => Ok(AuditVerdict { entries: verifier.entries(), head: verifier.head(), fault }),
     }
 }

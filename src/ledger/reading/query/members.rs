@@ -18,15 +18,11 @@ fn selected<R: Record>(
     space: Option<&SpaceId>,
     select: impl Fn(R) -> Option<AgentId>,
 ) -> Result<BTreeSet<AgentId>, ArchiveError> {
-    let prefix = space
-        .map(|it| key::agent(&it.first_agent()))
-        .unwrap_or_default();
+    let prefix = space.map(|it| key::agent(&it.first_agent())).unwrap_or_default();
     let (mut found, mut after) = (BTreeSet::new(), None::<Vec<u8>>);
     loop {
         let rows = Rows::under(R::TABLE, &prefix, after.as_deref());
-        let page = rows.page(archive, PAGE, |key, value| {
-            Ok((key.to_vec(), select(R::decode(value)?)))
-        })?;
+        let page = rows.page(archive, PAGE, |key, value| Ok((key.to_vec(), select(R::decode(value)?))))?;
         for id in page.items {
             if space.is_some() || space_of_agent(archive, &id)?.is_none() {
                 found.insert(id);
@@ -52,13 +48,9 @@ pub fn voting_members(
 }
 
 /// An invitation that has expired counts too, since its person is still missing.
-pub fn invited_voters(
-    archive: &dyn Archive,
-    space: Option<&SpaceId>,
-) -> Result<BTreeSet<AgentId>, ArchiveError> {
+pub fn invited_voters(archive: &dyn Archive, space: Option<&SpaceId>) -> Result<BTreeSet<AgentId>, ArchiveError> {
     selected(archive, space, |record: InvitationsRecord| {
         let open = record.invitations.last().filter(|it| it.end.is_none())?;
-        (open.purpose == InvitationPurpose::Join && open.role >= Role::Member)
-            .then_some(record.agent)
+        (open.purpose == InvitationPurpose::Join && open.role >= Role::Member).then_some(record.agent)
     })
 }

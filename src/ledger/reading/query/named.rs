@@ -17,9 +17,8 @@ fn has_name(document: &[u8], name: &str) -> bool {
         metadata: Value,
     }
     serde_json::from_slice(document).is_ok_and(|Named { metadata }| {
-        let mut rests = ["name", "fingerprint"]
-            .into_iter()
-            .filter_map(|field| metadata.get(field)?.as_str()?.strip_prefix(name));
+        let mut rests =
+            ["name", "fingerprint"].into_iter().filter_map(|field| metadata.get(field)?.as_str()?.strip_prefix(name));
         rests.any(|rest| rest.is_empty() || rest.starts_with('/'))
     })
 }
@@ -44,14 +43,8 @@ pub fn named_proposals(
             items.push(with_tally(archive, record)?);
         }
         if items.len() == limit {
-            return Ok(Page {
-                items,
-                next: Some(no),
-            });
+            return Ok(Page { items, next: Some(no) });
         }
     }
-    Ok(Page {
-        items,
-        next: found.next,
-    })
+    Ok(Page { items, next: found.next })
 }

@@ -65,15 +65,8 @@ impl FrequentVoters {
                 }
             }
         }
-        let often = answers_by_no
-            .iter()
-            .zip(0..)
-            .filter(|(answers, _)| **answers >= answers_min.max(1));
-        Ok(Self {
-            voters: often.map(|(_, no)| AgentNo(no)).collect(),
-            decisions,
-            ballots,
-        })
+        let often = answers_by_no.iter().zip(0..).filter(|(answers, _)| **answers >= answers_min.max(1));
+        Ok(Self { voters: often.map(|(_, no)| AgentNo(no)).collect(), decisions, ballots })
     }
 
     /// Selects the voters of the panel.
@@ -88,20 +81,11 @@ impl FrequentVoters {
         let voters = drawn.iter();
         let voters = voters.filter_map(|no| Some((ids.remove(no)?, sides.remove(no)?)));
         let proposals = self.decisions.clone();
-        Ok(Panel::drawn(
-            proposals,
-            voters,
-            self.voters.len(),
-            draw.seed,
-        ))
+        Ok(Panel::drawn(proposals, voters, self.voters.len(), draw.seed))
     }
 
     /// Returns the ids of some voters. Most of them are electors of the newest decision.
-    fn ids(
-        &self,
-        archive: &dyn Archive,
-        voters: &[AgentNo],
-    ) -> Result<BTreeMap<AgentNo, AgentId>, ArchiveError> {
+    fn ids(&self, archive: &dyn Archive, voters: &[AgentNo]) -> Result<BTreeMap<AgentNo, AgentId>, ArchiveError> {
         let mut unnamed: BTreeSet<AgentNo> = voters.iter().copied().collect();
         let mut ids = BTreeMap::new();
         for proposal in &self.decisions {
@@ -117,11 +101,7 @@ impl FrequentVoters {
     }
 
     /// Returns the sides that some voters took.
-    fn sides(
-        &self,
-        archive: &dyn Archive,
-        voters: &[AgentNo],
-    ) -> Result<BTreeMap<AgentNo, SidesTaken>, ArchiveError> {
+    fn sides(&self, archive: &dyn Archive, voters: &[AgentNo]) -> Result<BTreeMap<AgentNo, SidesTaken>, ArchiveError> {
         let none = voters.iter().map(|no| (*no, SidesTaken::default()));
         let mut sides: BTreeMap<_, _> = none.collect();
         for (proposal, index) in self.decisions.iter().zip(0..) {
@@ -172,8 +152,5 @@ fn answers(archive: &dyn Archive, proposal: ProposalNo) -> Result<Vec<Answered>,
 }
 
 fn lot(seed: u32, AgentNo(no): AgentNo) -> Digest {
-    Hasher::tagged("aegis/sample/1")
-        .u64(seed.into())
-        .u64(no.into())
-        .finish()
+    Hasher::tagged("aegis/sample/1").u64(seed.into()).u64(no.into()).finish()
 }

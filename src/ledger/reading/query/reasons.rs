@@ -22,9 +22,8 @@ pub fn each_reason(
     let mut fault = Ok(());
     let mut read = |row_key: &[u8], value: &[u8]| {
         let number = super::last_number(row_key, "ballot");
-        let text = str::from_utf8(value).map_err(|error| ArchiveError {
-            reason: format!("a reason on {proposal}: {error}"),
-        });
+        let text =
+            str::from_utf8(value).map_err(|error| ArchiveError { reason: format!("a reason on {proposal}: {error}") });
         match number.and_then(|number| Ok((number, text?))) {
             Ok((number, text)) => visit(VoteId { proposal, number }, without_salt(text)),
             Err(error) => {

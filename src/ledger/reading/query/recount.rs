@@ -4,9 +4,7 @@ use std::collections::BTreeMap;
 
 use aegis_crypto::{Digest, Kid, PublicKey, Signatures};
 
-use super::{
-    ROWS_SCANNED_MAX, agent, ballots, closing, electorate, newest_committee, round_evidence,
-};
+use super::{ROWS_SCANNED_MAX, agent, ballots, closing, electorate, newest_committee, round_evidence};
 use crate::authority::attested::BoundKey;
 use crate::documents::document::read_document;
 use crate::documents::signed_ballot::SignedBallot;
@@ -33,43 +31,25 @@ pub fn agent_key(
     kid: &Kid,
     signatures: &Signatures,
 ) -> Result<Option<PublicKey>, ArchiveError> {
-    let Some(AgentKey {
-        key,
-        attestation,
-        proof,
-    }) = named_key(archive, id, kid)?
-    else {
+    let Some(AgentKey { key, attestation, proof }) = named_key(archive, id, kid)? else {
         return Ok(None);
     };
-    let bound = BoundKey {
-        key: &key,
-        attestation: attestation.as_deref(),
-        proof: proof.as_deref(),
-    };
-    let has_committee =
-        genesis.committee().is_some() || newest_committee(archive, genesis)?.is_some();
+    let bound = BoundKey { key: &key, attestation: attestation.as_deref(), proof: proof.as_deref() };
+    let has_committee = genesis.committee().is_some() || newest_committee(archive, genesis)?.is_some();
     let is_theirs = !has_committee || bound.verify_for_with(id, genesis, signatures).is_ok();
     Ok(is_theirs.then(|| key.into()))
 }
 
 /// Returns a present or former key of an agent, with the statements that prove to whom it belongs. They are not
 /// verified.
-pub fn named_key(
-    archive: &dyn Archive,
-    id: &AgentId,
-    kid: &Kid,
-) -> Result<Option<AgentKey>, ArchiveError> {
+pub fn named_key(archive: &dyn Archive, id: &AgentId, kid: &Kid) -> Result<Option<AgentKey>, ArchiveError> {
     let present = agent(archive, id)?.and_then(|agent| agent.bound_key(kid));
     if present.is_some() {
         return Ok(present);
     }
     let retired = retired_key(archive, kid)?.filter(|retired| retired.agent == *id);
     if let Some(retired) = retired {
-        return Ok(Some(AgentKey {
-            key: retired.key,
-            attestation: retired.attestation,
-            proof: retired.proof,
-        }));
+        return Ok(Some(AgentKey { key: retired.key, attestation: retired.attestation, proof: retired.proof }));
     }
     let guest = GuestKeyRecord::read(archive, &key::kid(kid))?;
     let guest = guest.filter(|guest| guest.agent == *id);
@@ -77,10 +57,7 @@ pub fn named_key(
 }
 
 /// Returns a former key of an agent.
-pub fn retired_key(
-    archive: &dyn Archive,
-    kid: &Kid,
-) -> Result<Option<RetiredKeyRecord>, ArchiveError> {
+pub fn retired_key(archive: &dyn Archive, kid: &Kid) -> Result<Option<RetiredKeyRecord>, ArchiveError> {
     RetiredKeyRecord::read(archive, &key::kid(kid))
 }
 
@@ -122,17 +99,13 @@ pub fn decrypted(
     let epoch = decryption.joint_key.id.epoch;
     let committee = epochs::committee(archive, genesis.trust(), epoch)?;
     let committee = committee.and_then(|record| record.committee().ok());
-    let committee = committee.ok_or_else(|| ArchiveError {
-        reason: format!("a joint key belongs to epoch {epoch}, which is missing"),
-    })?;
+    let committee = committee
+        .ok_or_else(|| ArchiveError { reason: format!("a joint key belongs to epoch {epoch}, which is missing") })?;
     Ok(recounted.decrypt(&decryption, &committee, &Signatures::default()))
 }
 
 /// Returns the closing that has sealed the round of a later closing.
-fn sealed_before(
-    archive: &dyn Archive,
-    last: &ClosingRecord,
-) -> Result<Option<Ordinal>, ArchiveError> {
+fn sealed_before(archive: &dyn Archive, last: &ClosingRecord) -> Result<Option<Ordinal>, ArchiveError> {
     let mut superseded = last.supersedes;
     while let Some(ordinal) = superseded {
         match closing(archive, ordinal)?.filter(|before| before.round == last.round) {
@@ -145,10 +118,7 @@ fn sealed_before(
 
 /// Returns what proves the result of a closing, together with its ballots. Returns `None` unless the vote is secret, and
 /// its ballots were decrypted before the closing.
-pub fn decryption(
-    archive: &dyn Archive,
-    ordinal: Ordinal,
-) -> Result<Option<Decryption>, ArchiveError> {
+pub fn decryption(archive: &dyn Archive, ordinal: Ordinal) -> Result<Option<Decryption>, ArchiveError> {
     let Some(closing) = closing(archive, ordinal)? else {
         return Ok(None);
     };
@@ -196,10 +166,7 @@ impl KnownKeys {
     /// Creates an empty cache. `signatures` contains the attestations that were verified when the keys were registered.
     #[must_use]
     pub fn new(signatures: Signatures) -> Self {
-        Self {
-            keys: BTreeMap::new(),
-            signatures,
-        }
+        Self { keys: BTreeMap::new(), signatures }
     }
 
     pub(super) fn get(
@@ -234,9 +201,8 @@ pub fn begin_recount(
     else {
         return Ok(None);
     };
-    let electorate = electorate(archive, no)?.ok_or_else(|| ArchiveError {
-        reason: format!("{no} is open but has no electorate record"),
-    })?;
+    let electorate = electorate(archive, no)?
+        .ok_or_else(|| ArchiveError { reason: format!("{no} is open but has no electorate record") })?;
     let terms = RecountTerms {
         cluster: genesis.cluster_id(),
         proposal: no,
@@ -259,9 +225,7 @@ pub fn begin_recount(
     }
     let document = read_document(archive, no)?;
     let recount = Recount::new(terms, electorate.electors);
-    Ok(Some(recount.and_then(|recount| {
-        recount.check_opening(&document).map(|()| recount)
-    })))
+    Ok(Some(recount.and_then(|recount| recount.check_opening(&document).map(|()| recount))))
 }
 
 /// Counts the stored ballots that are not counted yet, and verifies the log of the vote's meeting if it has one.
@@ -282,17 +246,12 @@ pub fn complete_recount(
     let Some(stored) = super::meeting(archive, id)? else {
         return Ok(Ok(()));
     };
-    let (cluster, log) = (
-        genesis.cluster_id(),
-        super::meeting_log(archive, &stored.meeting, 0..terms.entries)?,
-    );
+    let (cluster, log) = (genesis.cluster_id(), super::meeting_log(archive, &stored.meeting, 0..terms.entries)?);
     // Without a committee, the log has no signatures. Its votes are cancelled when one is founded.
     if stored.meeting.is_signed {
         let mut signatures = LogSignatures::new(cluster, keys.signatures.clone());
         for entry in &log {
-            let key = entry
-                .signer()
-                .map(|(agent, kid)| keys.get(archive, genesis, agent, &kid));
+            let key = entry.signer().map(|(agent, kid)| keys.get(archive, genesis, agent, &kid));
             if let Err(fault) = signatures.check(entry, key.transpose()?.flatten().as_ref()) {
                 return Ok(Err(fault.into()));
             }
@@ -302,9 +261,7 @@ pub fn complete_recount(
     }
     let document = read_document(archive, recount.proposal())?;
     let replay = Replay::of(cluster, stored.meeting.basis, &log);
-    Ok(replay
-        .map(|replay| recount.set_meeting(replay, document))
-        .map_err(Into::into))
+    Ok(replay.map(|replay| recount.set_meeting(replay, document)).map_err(Into::into))
 }
 
 /// Counts the stored ballots that are not counted yet, up to the first invalid one, and reads the departures.
@@ -364,10 +321,7 @@ fn add_stored(
     let ballot = signed.ballot();
     let added = match keys.get(archive, genesis, &ballot.voter, &ballot.kid)? {
         Some(key) => recount.add(signed, &key),
-        None => Err(recount.fault(BallotFault::UnknownKey {
-            voter: ballot.voter.clone(),
-            kid: ballot.kid,
-        })),
+        None => Err(recount.fault(BallotFault::UnknownKey { voter: ballot.voter.clone(), kid: ballot.kid })),
     };
     Ok(added.map(|_| recount.stored_through = vote.number))
 }

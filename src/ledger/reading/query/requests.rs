@@ -22,8 +22,7 @@ pub fn answer(archive: &dyn Archive, entry: &Entry) -> Result<Option<Answer>, Ar
         return Ok(None);
     };
     let is_same = first.body == request.body
-        || audit_entry(archive, &first.answer)?
-            .is_some_and(|audited| audited.payload == entry.command.digest());
+        || audit_entry(archive, &first.answer)?.is_some_and(|audited| audited.payload == entry.command.digest());
     Ok(is_same.then_some(first.answer))
 }
 

@@ -40,22 +40,12 @@ impl Rows {
 
     /// The rows from the key `from` on.
     pub(super) const fn since(table: Table, from: Vec<u8>) -> Self {
-        Self {
-            table,
-            from,
-            to: None,
-            order: ScanOrder::Ascending,
-        }
+        Self { table, from, to: None, order: ScanOrder::Ascending }
     }
 
     /// The rows before the key `to`, in descending order.
     pub(super) const fn before(table: Table, to: Option<Vec<u8>>) -> Self {
-        Self {
-            table,
-            from: Vec::new(),
-            to,
-            order: ScanOrder::Descending,
-        }
+        Self { table, from: Vec::new(), to, order: ScanOrder::Descending }
     }
 
     /// Reads rows until the page is full or [`ROWS_SCANNED_MAX`] rows were read. As long as the page is empty, it
@@ -95,10 +85,7 @@ impl Rows {
         archive.scan(self.table, &self.from, to, self.order, &mut row)?;
         match fault {
             Some(error) => Err(error),
-            None => Ok(Page {
-                items,
-                next: last.filter(|_| more),
-            }),
+            None => Ok(Page { items, next: last.filter(|_| more) }),
         }
     }
 }

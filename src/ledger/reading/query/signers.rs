@@ -15,8 +15,8 @@ use crate::tables::archive::{Archive, ArchiveError};
 use crate::tables::epochs;
 use crate::tables::genesis::Genesis;
 use crate::tables::record::{
-    AgentSummary, InvalidShareRecord, ProposalRecord, Record, SeatRecord, SignatureRecord,
-    SignerRecord, SignerUse, SignersStateRecord, SigningProgress, SigningRecord, key,
+    AgentSummary, InvalidShareRecord, ProposalRecord, Record, SeatRecord, SignatureRecord, SignerRecord, SignerUse,
+    SignersStateRecord, SigningProgress, SigningRecord, key,
 };
 use crate::tables::transaction::outcome_of;
 use crate::types::ids::{AgentId, LedgerTime, Name, ProposalNo, SeatName, SpaceId};
@@ -34,27 +34,16 @@ pub fn signers_state(archive: &dyn Archive) -> Result<Option<SignersStateRecord>
 /// Returns the certificate of the signing key, or `None` until the seats have made the key.
 pub fn signing_key(archive: &dyn Archive) -> Result<Option<KeyCertificate>, ArchiveError> {
     let key = signers_state(archive)?.and_then(|state| state.key);
-    Ok(key.map(|(id, record, confirmations)| KeyCertificate {
-        id,
-        record,
-        confirmations,
-    }))
+    Ok(key.map(|(id, record, confirmations)| KeyCertificate { id, record, confirmations }))
 }
 
 /// Returns the present seats that have no share of the signing key, if the key would not survive the loss of another seat.
-pub fn seats_needing_shares(
-    archive: &dyn Archive,
-    genesis: &Genesis,
-) -> Result<Vec<SeatName>, ArchiveError> {
+pub fn seats_needing_shares(archive: &dyn Archive, genesis: &Genesis) -> Result<Vec<SeatName>, ArchiveError> {
     let trust = genesis.trust();
-    let Some((shares, present)) = signing_shares(archive)?.zip(epochs::newest(archive, trust)?)
-    else {
+    let Some((shares, present)) = signing_shares(archive)?.zip(epochs::newest(archive, trust)?) else {
         return Ok(Vec::new());
     };
-    let (holders, seats) = (
-        shares.confirming_seats(archive, trust)?,
-        present.seats.into_iter(),
-    );
+    let (holders, seats) = (shares.confirming_seats(archive, trust)?, present.seats.into_iter());
     let (with, without): (Vec<_>, Vec<_>) = seats.partition(|seat| holders.contains(seat));
     Ok(match with.len() > shares.threshold.into() {
         true => Vec::new(),
@@ -68,12 +57,8 @@ pub fn invalid_shares(
     genesis: &Genesis,
 ) -> Result<Vec<(SeatName, InvalidShareRecord)>, ArchiveError> {
     let mut found = Vec::new();
-    for seat in epochs::newest(archive, genesis.trust())?
-        .into_iter()
-        .flat_map(|it| it.seats)
-    {
-        let record =
-            InvalidShareRecord::read(archive, &key::kid(&seat.public_key.public_key().kid()))?;
+    for seat in epochs::newest(archive, genesis.trust())?.into_iter().flat_map(|it| it.seats) {
+        let record = InvalidShareRecord::read(archive, &key::kid(&seat.public_key.public_key().kid()))?;
         found.extend(record.map(|record| (seat.name, record)));
     }
     Ok(found)
@@ -90,10 +75,7 @@ pub fn all_signers(archive: &dyn Archive) -> Result<Vec<SignerRecord>, ArchiveEr
 }
 
 /// Returns those of a signer's people who can vote at present.
-pub fn signer_voters(
-    archive: &dyn Archive,
-    definition: &SignerDefinition,
-) -> Result<Vec<AgentId>, ArchiveError> {
+pub fn signer_voters(archive: &dyn Archive, definition: &SignerDefinition) -> Result<Vec<AgentId>, ArchiveError> {
     let mut voters = Vec::new();
     for id in &definition.people {
         let agent = AgentSummary::read(archive, &key::agent(id))?;
@@ -126,10 +108,7 @@ pub fn signer_newcomers(
 }
 
 /// Returns the signer that a proposal asks for a signature.
-pub fn requested_signer(
-    archive: &dyn Archive,
-    no: ProposalNo,
-) -> Result<Option<Name>, ArchiveError> {
+pub fn requested_signer(archive: &dyn Archive, no: ProposalNo) -> Result<Option<Name>, ArchiveError> {
     let record = ProposalRecord::read(archive, &key::proposal(no))?;
     let is_request = record.is_some_and(|it| it.signer_use == Some(SignerUse::Sign));
     let settings = <ProposalSettings as Record>::read(archive, &key::proposal(no))?;
@@ -151,11 +130,7 @@ pub enum SignatureState {
     },
 }
 
-pub fn signature(
-    archive: &dyn Archive,
-    genesis: &Genesis,
-    id: SignatureId,
-) -> Result<SignatureState, ArchiveError> {
+pub fn signature(archive: &dyn Archive, genesis: &Genesis, id: SignatureId) -> Result<SignatureState, ArchiveError> {
     if let Some(signed) = SignatureRecord::read(archive, &key::signature(id))? {
         let signable = Signable::recorded(archive, id, signed.closing);
         let output = signable.and_then(|signable| signable.render(&signed.signature));
@@ -178,9 +153,7 @@ fn missing_seats(
 ) -> Result<Vec<SeatRecord>, ArchiveError> {
     let seats_of = |epoch, is_missing: &dyn Fn(SeatNo) -> bool| {
         let committee = epochs::committee(archive, genesis.trust(), epoch)?;
-        let seats = (0..)
-            .map(SeatNo)
-            .zip(committee.into_iter().flat_map(|it| it.seats));
+        let seats = (0..).map(SeatNo).zip(committee.into_iter().flat_map(|it| it.seats));
         let missing = seats.filter(|(no, _)| is_missing(*no));
         Ok(missing.map(|(_, seat)| seat).collect())
     };
@@ -190,17 +163,13 @@ fn missing_seats(
                 let ready = sessions.with_key(shares.id.number).unused;
                 return seats_of(shares.id.epoch, &|seat| !ready.contains_key(&seat));
             }
-            match joint_keys(archive)?
-                .iter()
-                .find(|it| it.id.is_for_signing())
-            {
+            match joint_keys(archive)?.iter().find(|it| it.id.is_for_signing()) {
                 Some(new) => seats_of(new.id.epoch, &|seat| new.waits_for(seat)),
                 None => Ok(Vec::new()),
             }
         }
         SigningProgress::Owners(signed) => {
-            let signer = match outcome_of(Signable::recorded(archive, signing.id, signing.closing))?
-            {
+            let signer = match outcome_of(Signable::recorded(archive, signing.id, signing.closing))? {
                 Ok(Signable::Request(decision)) => {
                     let space = decision.decided.document.space.as_ref();
                     SignerRecord::read(archive, &key::signer(space, &decision.named.name))?

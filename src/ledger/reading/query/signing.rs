@@ -24,8 +24,7 @@ use crate::tables::archive::{Archive, ArchiveError};
 use crate::tables::epochs;
 use crate::tables::genesis::Genesis;
 use crate::tables::record::{
-    CommitteeRecord, CoreRecord, JointKeyRecord, ProposalRecord, Record, SigningProgress,
-    SigningRecord, key,
+    CommitteeRecord, CoreRecord, JointKeyRecord, ProposalRecord, Record, SigningProgress, SigningRecord, key,
 };
 use crate::tables::statement::Statement;
 use crate::tables::table::Table;
@@ -83,15 +82,12 @@ pub fn signing_tasks(
         return Ok(Vec::new());
     }
     let trust = genesis.trust();
-    let mut seats = epochs::newest(archive, trust)?
-        .into_iter()
-        .flat_map(|it| it.seats);
+    let mut seats = epochs::newest(archive, trust)?.into_iter().flat_map(|it| it.seats);
     let is_seat = seats.any(|seat| seat.public_key.public_key() == seat_key);
     let mut holder = None;
     if let Some(shares) = signing_shares(archive)? {
         let level = CoreRecord::read(archive, &[])?.unwrap_or_default().level;
-        let seat =
-            ActingKeys::of_holders(archive, trust, shares.id.epoch, level)?.seat_of(seat_key);
+        let seat = ActingKeys::of_holders(archive, trust, shares.id.epoch, level)?.seat_of(seat_key);
         let seat = seat.filter(|seat| shares.announcements.contains_key(seat));
         holder = seat.map(|seat| (shares.id, seat));
     }
@@ -116,12 +112,7 @@ pub fn signing_tasks(
                 }
             }
         };
-        Some(SigningTask {
-            signature: signing.id,
-            started: signing.started,
-            closing: signing.closing,
-            action,
-        })
+        Some(SigningTask { signature: signing.id, started: signing.started, closing: signing.closing, action })
     };
     Ok(signings.into_iter().filter_map(task).collect())
 }
@@ -141,10 +132,7 @@ pub fn verified_signing_shares(
 
 /// Returns the digests of the stored committees that have no valid proof. In honest tables, these are the committees that
 /// administrators have founded below level 6, since the ledger did not store their statements.
-pub fn unproven_committees(
-    archive: &dyn Archive,
-    genesis: &Genesis,
-) -> Result<BTreeSet<Digest>, ArchiveError> {
+pub fn unproven_committees(archive: &dyn Archive, genesis: &Genesis) -> Result<BTreeSet<Digest>, ArchiveError> {
     let mut unproven = BTreeSet::new();
     let mut committees = Vec::new();
     CommitteeRecord::each(archive, &[], None, |row_key, record| {
@@ -253,39 +241,26 @@ impl<'a> DecisionVerifier<'a> {
     }
 
     /// Verifies the decision that has created, changed or ended a signer, and all earlier ones.
-    pub fn version(
-        &self,
-        defined_by: ProposalNo,
-    ) -> Result<Result<SignerVersion, Refusal>, ArchiveError> {
+    pub fn version(&self, defined_by: ProposalNo) -> Result<Result<SignerVersion, Refusal>, ArchiveError> {
         let last = self.approved_definition(defined_by);
         outcome_of(last.and_then(|last| self.version_after(last)))
     }
 
-    fn build_message(
-        &self,
-        task: &SigningTask,
-        joint_key: Option<JointKey>,
-    ) -> Result<VerifiedMessage, CommandError> {
+    fn build_message(&self, task: &SigningTask, joint_key: Option<JointKey>) -> Result<VerifiedMessage, CommandError> {
         let statement = self.statement(task.signature.proposal, task.closing)?;
         let incarnation = statement.incarnation;
         let signable = Signable::read(self.archive, task.signature, statement)?;
         let definition = match &signable {
-            Signable::Statement(statement) => SignerVersion {
-                signer: decisions_signer_id(statement.cluster),
-                version: 1,
-                defined_by: ProposalNo(0),
-            },
+            Signable::Statement(statement) => {
+                SignerVersion { signer: decisions_signer_id(statement.cluster), version: 1, defined_by: ProposalNo(0) }
+            }
             Signable::Request(request) => {
                 let defining = self.predecessor(request)?;
                 self.version_after(defining.ok_or_else(|| request.nothing_to_sign())?)?
             }
         };
         let key = joint_key.map(|key| key.signing_key(&definition.signer));
-        Ok(VerifiedMessage {
-            message: signable.message(key.as_ref())?,
-            definition,
-            incarnation,
-        })
+        Ok(VerifiedMessage { message: signable.message(key.as_ref())?, definition, incarnation })
     }
 
     fn version_after(&self, last: SignerDecision) -> Result<SignerVersion, CommandError> {
@@ -297,13 +272,7 @@ impl<'a> DecisionVerifier<'a> {
         let (statement, space) = (&first.decided.statement, &first.decided.document.space);
         let (no, digest) = (statement.proposal, statement.proposal_digest);
         Ok(SignerVersion {
-            signer: signer_id(
-                statement.cluster,
-                space.as_ref(),
-                &first.named.name,
-                no,
-                digest,
-            ),
+            signer: signer_id(statement.cluster, space.as_ref(), &first.named.name, no, digest),
             version,
             defined_by,
         })
@@ -315,8 +284,8 @@ impl<'a> DecisionVerifier<'a> {
             return Ok(None);
         };
         let before = self.approved_definition(no)?;
-        let is_same_signer = before.named.name == later.named.name
-            && before.decided.document.space == later.decided.document.space;
+        let is_same_signer =
+            before.named.name == later.named.name && before.decided.document.space == later.decided.document.space;
         match is_same_signer {
             true => Ok(Some(before)),
             false => Err(refuse(SignerFault::Uncertified(no))),

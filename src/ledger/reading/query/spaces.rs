@@ -92,11 +92,7 @@ impl SpaceNames {
     ///
     /// # Errors
     /// Fails if the archive cannot be read.
-    pub fn find(
-        &self,
-        archive: &dyn Archive,
-        name: &Name,
-    ) -> Result<Option<SpaceRecord>, ArchiveError> {
+    pub fn find(&self, archive: &dyn Archive, name: &Name) -> Result<Option<SpaceRecord>, ArchiveError> {
         let id = self.known().ids.get(name).cloned();
         let space = match id {
             Some(id) => SpaceRecord::read(archive, &key::space(&id))?,

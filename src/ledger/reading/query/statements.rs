@@ -26,12 +26,8 @@ impl<'c> MeetingStatement<'c> {
         let Command::Signed { order, statement } = command else {
             return None;
         };
-        let is_held = matches!(
-            order,
-            Ordered::Act(
-                Act::Attend(_) | Act::GiveProxy(_) | Act::AcceptProxy(_) | Act::CallLast(_)
-            )
-        );
+        let is_held =
+            matches!(order, Ordered::Act(Act::Attend(_) | Act::GiveProxy(_) | Act::AcceptProxy(_) | Act::CallLast(_)));
         if !is_held || statement.len() > STATEMENT_BYTES_MAX {
             return None;
         }
@@ -39,41 +35,22 @@ impl<'c> MeetingStatement<'c> {
         let OrderAuthor::Agent(member) = checked.signer.clone() else {
             return None;
         };
-        Some(Self {
-            member,
-            order,
-            checked,
-        })
+        Some(Self { member, order, checked })
     }
 
     /// Returns true if the ledger would use up the statement's `seq` at about this time, even if it then refused the act.
     /// So no statement can make an honest leader look faulty.
-    pub fn is_awaited(
-        &self,
-        archive: &dyn Archive,
-        genesis: &Genesis,
-        now: LedgerTime,
-    ) -> Result<bool, ArchiveError> {
-        let (core, signed) = (
-            CoreRecord::read(archive, &[])?.unwrap_or_default(),
-            &self.checked.statement,
-        );
+    pub fn is_awaited(&self, archive: &dyn Archive, genesis: &Genesis, now: LedgerTime) -> Result<bool, ArchiveError> {
+        let (core, signed) = (CoreRecord::read(archive, &[])?.unwrap_or_default(), &self.checked.statement);
         let last = OrderSeqRecord::read(archive, &key::kid(signed.kid()))?.map(|it| it.seq);
         if !core.level.has_meetings() || self.checked.required_seq().ok() <= last {
             return Ok(false);
         }
         let behind = LedgerTime(now.0.saturating_sub(CLOCK_MARGIN_MS));
         let is_valid_at = |time: LedgerTime| {
-            self.checked
-                .check(
-                    genesis.cluster_id(),
-                    self.order,
-                    core.clock_at(time.max(core.time)),
-                )
-                .is_ok()
+            self.checked.check(genesis.cluster_id(), self.order, core.clock_at(time.max(core.time))).is_ok()
         };
-        let agent = AgentRecord::read(archive, &key::agent(&self.member))?
-            .filter(|it| !it.standing.is_final());
+        let agent = AgentRecord::read(archive, &key::agent(&self.member))?.filter(|it| !it.standing.is_final());
         let bound = agent.and_then(|agent| agent.bound_key(signed.kid()));
         Ok(is_valid_at(behind)
             && is_valid_at(now)

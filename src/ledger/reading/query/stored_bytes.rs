@@ -30,11 +30,7 @@ pub fn stored_bytes(archive: &dyn Archive, space: &SpaceId) -> Result<Option<u64
                 Ok(found) => bytes = bytes.saturating_add(found),
                 Err(error) => fault = Err(error),
             }
-            if fault.is_ok() {
-                ControlFlow::Continue(())
-            } else {
-                ControlFlow::Break(())
-            }
+            if fault.is_ok() { ControlFlow::Continue(()) } else { ControlFlow::Break(()) }
         };
         let rows = IndexedRange::new(table, &[], None, ScanOrder::Ascending);
         rows.scan(archive, &[Some(space.clone())], &mut visit)?;
@@ -43,35 +39,20 @@ pub fn stored_bytes(archive: &dyn Archive, space: &SpaceId) -> Result<Option<u64
 }
 
 fn bytes_of_agent(archive: &dyn Archive, id: &[u8], record: &[u8]) -> Result<u64, ArchiveError> {
-    let summary = archive
-        .get(Table::AgentSummaries, id)?
-        .map_or(0, |summary| size(id, &summary));
+    let summary = archive.get(Table::AgentSummaries, id)?.map_or(0, |summary| size(id, &summary));
     let voter = str::from_utf8(id).ok().and_then(|id| id.parse().ok());
-    let votes = voter.map_or(Ok(0), |voter| {
-        bytes_under(archive, RowKey::Voter, &key::voter(&voter))
-    })?;
-    Ok(size(id, record)
-        .saturating_add(summary)
-        .saturating_add(votes))
+    let votes = voter.map_or(Ok(0), |voter| bytes_under(archive, RowKey::Voter, &key::voter(&voter)))?;
+    Ok(size(id, record).saturating_add(summary).saturating_add(votes))
 }
 
 /// Adds up the rows with a prefix in all tables with this kind of key.
 fn bytes_under(archive: &dyn Archive, kind: RowKey, prefix: &[u8]) -> Result<u64, ArchiveError> {
     let (end, mut bytes) = (key::after_prefix(prefix), 0_u64);
-    for table in Table::ALL
-        .into_iter()
-        .filter(|table| RowKey::of(*table) == kind)
-    {
-        archive.scan(
-            table,
-            prefix,
-            end.as_deref(),
-            ScanOrder::Ascending,
-            &mut |row_key, value| {
-                bytes = bytes.saturating_add(size(row_key, value));
-                ControlFlow::Continue(())
-            },
-        )?;
+    for table in Table::ALL.into_iter().filter(|table| RowKey::of(*table) == kind) {
+        archive.scan(table, prefix, end.as_deref(), ScanOrder::Ascending, &mut |row_key, value| {
+            bytes = bytes.saturating_add(size(row_key, value));
+            ControlFlow::Continue(())
+        })?;
     }
     Ok(bytes)
 }

@@ -50,18 +50,12 @@ pub(super) fn is_proven(
     record: &CommitteeRecord,
 ) -> Result<bool, ArchiveError> {
     let proof = proof_of(archive, record)?;
-    let before = ProvenCommittee {
-        record: committee(archive, genesis, record.epoch.saturating_sub(1))?,
-        founded: 0,
-    };
+    let before = ProvenCommittee { record: committee(archive, genesis, record.epoch.saturating_sub(1))?, founded: 0 };
     let proven = proof.and_then(|proof| before.successor(genesis, &proof));
     Ok(proven.is_some_and(|proven| proven.record.as_ref() == Some(record)))
 }
 
-fn proof_of(
-    archive: &dyn Archive,
-    record: &CommitteeRecord,
-) -> Result<Option<CommitteeProof>, ArchiveError> {
+fn proof_of(archive: &dyn Archive, record: &CommitteeRecord) -> Result<Option<CommitteeProof>, ArchiveError> {
     if let Some(founding) = FoundingRecord::read(archive, &key::number(record.epoch))? {
         return Ok(Some(CommitteeProof::Founding(founding.statements)));
     }
@@ -87,10 +81,7 @@ impl ProvenCommittee {
         known: Option<CommitteeRecord>,
         nodes: impl Iterator<Item = &'a [CommitteeProof]>,
     ) -> Self {
-        let known = Self {
-            record: known,
-            founded: 0,
-        };
+        let known = Self { record: known, founded: 0 };
         let proven = nodes.map(|proofs| known.clone().follow(genesis, proofs));
         let newest = proven.max_by_key(|proven| (proven.founded, proven.epoch()));
         newest.unwrap_or(known)
@@ -126,19 +117,12 @@ impl ProvenCommittee {
                 let statement = Statement::parse(certificate.statement()).ok()?;
                 let is_ours = statement.cluster == genesis.cluster_id();
                 let next = statement.next_committee.filter(|_| is_ours)?;
-                let record = CommitteeRecord {
-                    epoch: next.epoch,
-                    since: statement.ordinal.next(),
-                    seats: next.seats,
-                };
+                let record = CommitteeRecord { epoch: next.epoch, since: statement.ordinal.next(), seats: next.seats };
                 (record, self.founded)
             }
         };
         let is_valid = record.epoch > self.epoch() && record.committee().is_ok();
-        is_valid.then_some(Self {
-            record: Some(record),
-            founded,
-        })
+        is_valid.then_some(Self { record: Some(record), founded })
     }
 }
 

@@ -38,10 +38,7 @@ pub struct VotingPeriod {
 }
 
 /// Returns `None` if the closing is certified, or if time has not caused it.
-pub fn timed_closing(
-    archive: &dyn Archive,
-    ordinal: Ordinal,
-) -> Result<Option<TimedClosing>, ArchiveError> {
+pub fn timed_closing(archive: &dyn Archive, ordinal: Ordinal) -> Result<Option<TimedClosing>, ArchiveError> {
     let row_key = key::number(ordinal.0);
     if UncertifiedRecord::read(archive, &row_key)?.is_none() {
         return Ok(None);
@@ -61,11 +58,9 @@ pub fn timed_closing(
             begun_until: closing.at,
             length_ms: hold_s.saturating_mul(1_000),
         },
-        None if let Some(call) = frozen.last_call() => VotingPeriod {
-            begun_from: frozen.opened_at,
-            begun_until: call.at,
-            length_ms: call.ends.since_ms(call.at),
-        },
+        None if let Some(call) = frozen.last_call() => {
+            VotingPeriod { begun_from: frozen.opened_at, begun_until: call.at, length_ms: call.ends.since_ms(call.at) }
+        }
         None => VotingPeriod {
             begun_from: frozen.opened_at,
             begun_until: frozen.opened_at,
@@ -77,8 +72,7 @@ pub fn timed_closing(
 }
 
 fn is_timed(closing: &ClosingRecord, frozen: Option<&FrozenTerms>) -> bool {
-    let has_run_out =
-        frozen.is_some_and(|frozen| closing.at > frozen.ends().plus_ms(INCLUSION_GRACE_MS));
+    let has_run_out = frozen.is_some_and(|frozen| closing.at > frozen.ends().plus_ms(INCLUSION_GRACE_MS));
     let is_standing = frozen.is_some_and(FrozenTerms::is_standing);
     closing.ruling.is_none()
         && match closing.outcome {
@@ -92,11 +86,7 @@ fn is_timed(closing: &ClosingRecord, frozen: Option<&FrozenTerms>) -> bool {
 
 /// Returns true if the committee may still have to count ballots on a proposal, by a node's clock that shows `now`.
 /// The round is open, or time has closed it before that clock got there.
-pub fn is_open_by_clock(
-    archive: &dyn Archive,
-    no: ProposalNo,
-    now: LedgerTime,
-) -> Result<bool, ArchiveError> {
+pub fn is_open_by_clock(archive: &dyn Archive, no: ProposalNo, now: LedgerTime) -> Result<bool, ArchiveError> {
     let Some(record) = ProposalRecord::read(archive, &key::proposal(no))? else {
         return Ok(false);
     };
@@ -104,18 +94,13 @@ pub fn is_open_by_clock(
         return Ok(false);
     }
     match record.closed {
-        Some(closed) => {
-            Ok(timed_closing(archive, closed.ordinal)?.is_some_and(|it| it.is_after(now)))
-        }
+        Some(closed) => Ok(timed_closing(archive, closed.ordinal)?.is_some_and(|it| it.is_after(now))),
         None => Ok(true),
     }
 }
 
 /// Returns the ledger time of the first audit entry after a log index.
-pub fn first_time_after(
-    archive: &dyn Archive,
-    index: LogIndex,
-) -> Result<Option<LedgerTime>, ArchiveError> {
+pub fn first_time_after(archive: &dyn Archive, index: LogIndex) -> Result<Option<LedgerTime>, ArchiveError> {
     let (mut low, mut high, mut first) = (0, core(archive)?.audit_entries, None);
     // An idle ledger has no such entry, which its last one shows.
     let mut probe = high.saturating_sub(1);
@@ -131,10 +116,7 @@ pub fn first_time_after(
 
 /// Returns the time before which a seat must not take part in a signature. If the decision was carried out, this is the
 /// end of its appeal window and of its delay. Other signatures start with the certificate, and wait for nothing.
-pub fn signable_from(
-    archive: &dyn Archive,
-    signature: SignatureId,
-) -> Result<LedgerTime, ArchiveError> {
+pub fn signable_from(archive: &dyn Archive, signature: SignatureId) -> Result<LedgerTime, ArchiveError> {
     let record = ProposalRecord::read(archive, &key::proposal(signature.proposal))?;
     let record = record.filter(|record| !signature.is_built_in && record.executed_at.is_some());
     Ok(record.map_or(LedgerTime(0), |record| record.executable_from()))

@@ -18,11 +18,7 @@ pub fn tree_root(archive: &dyn Archive, size: u64) -> Result<Option<Digest>, Arc
 /// Returns a proof that the tree over the first `size` audit entries contains entry number `entry`. Returns `None` if
 /// `entry` is not below `size`, or if there are fewer than `size` entries. Like [`consistency_proof`], it reads at most
 /// 510 rows for each factor of 256 in the size.
-pub fn inclusion_proof(
-    archive: &dyn Archive,
-    entry: u64,
-    size: u64,
-) -> Result<Option<Vec<Digest>>, ArchiveError> {
+pub fn inclusion_proof(archive: &dyn Archive, entry: u64, size: u64) -> Result<Option<Vec<Digest>>, ArchiveError> {
     if size > core(archive)?.audit_entries {
         return Ok(None);
     }
@@ -31,11 +27,7 @@ pub fn inclusion_proof(
 
 /// Returns a proof that the tree over the first `to` audit entries is an extension of the one over the first `from`.
 /// Returns `None` if `from` is greater, or if there are fewer entries.
-pub fn consistency_proof(
-    archive: &dyn Archive,
-    from: u64,
-    to: u64,
-) -> Result<Option<Vec<Digest>>, ArchiveError> {
+pub fn consistency_proof(archive: &dyn Archive, from: u64, to: u64) -> Result<Option<Vec<Digest>>, ArchiveError> {
     if to > core(archive)?.audit_entries {
         return Ok(None);
     }

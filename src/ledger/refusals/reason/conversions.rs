@@ -12,11 +12,7 @@ use crate::types::number::Ppb;
 impl Reason {
     /// A number that is not between 0 and 1.
     pub(crate) const fn outside_unit(found: Ppb) -> Self {
-        Self::Outside {
-            found,
-            least: Ppb(0),
-            most: Ppb::ONE,
-        }
+        Self::Outside { found, least: Ppb(0), most: Ppb::ONE }
     }
 }
 

@@ -15,10 +15,7 @@ pub(super) fn no_joint_key(missing: &[SeatName]) -> String {
     let seats: Vec<_> = missing.iter().map(SeatName::as_str).collect();
     match seats.as_slice() {
         [] => "the committee has no joint key ready; try again in a few seconds".to_owned(),
-        seats => format!(
-            "the committee has no joint key ready, and waits for the seats {}",
-            seats.join(", ")
-        ),
+        seats => format!("the committee has no joint key ready, and waits for the seats {}", seats.join(", ")),
     }
 }
 
@@ -34,9 +31,7 @@ pub(super) fn rounds_text(rounds: u32) -> String {
 }
 
 pub(super) fn together(conditions: &[Condition]) -> String {
-    let words = conditions
-        .iter()
-        .map(|condition| format!("`{}` {}", condition.field, condition.is.as_json()));
+    let words = conditions.iter().map(|condition| format!("`{}` {}", condition.field, condition.is.as_json()));
     words.collect::<Vec<_>>().join(" and ")
 }
 
@@ -53,11 +48,7 @@ pub(super) const fn choice_of(method: Method, has_options: bool) -> &'static str
         }
         Method::Quadratic => "`allocation` with credits for options, or `choice` with abstain",
         Method::Plurality => "`choice` with an option or abstain",
-        Method::Approval | Method::Budget => {
-            "`approvals` with the options approved of, or `choice` with abstain"
-        }
-        Method::RankedChoice | Method::Condorcet => {
-            "`ranking` with options from the best on, or `choice` with abstain"
-        }
+        Method::Approval | Method::Budget => "`approvals` with the options approved of, or `choice` with abstain",
+        Method::RankedChoice | Method::Condorcet => "`ranking` with options from the best on, or `choice` with abstain",
     }
 }

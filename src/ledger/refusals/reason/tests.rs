@@ -35,13 +35,7 @@ fn kid() -> Kid {
 }
 
 fn answer(refusal: Refusal, level: Level) -> Answer {
-    Answer {
-        index: LogIndex(300),
-        time: LedgerTime(300),
-        audit_head: Digest::ZERO,
-        outcome: Err(refusal),
-        level,
-    }
+    Answer { index: LogIndex(300), time: LedgerTime(300), audit_head: Digest::ZERO, outcome: Err(refusal), level }
 }
 
 #[test]
@@ -64,21 +58,11 @@ fn the_encoding_of_refusals_has_not_changed() {
             pinned_without(
                 &refusals.collect::<Vec<_>>(),
                 &[
-                    Refused::ApprovalUsed {
-                        proposal: ProposalNo(300),
-                    },
-                    Refused::AlreadyAsked {
-                        proposal: ProposalNo(300),
-                    },
-                    Refused::NonceInUse {
-                        nonce: 300,
-                        proposal: ProposalNo(300),
-                    },
+                    Refused::ApprovalUsed { proposal: ProposalNo(300) },
+                    Refused::AlreadyAsked { proposal: ProposalNo(300) },
+                    Refused::NonceInUse { nonce: 300, proposal: ProposalNo(300) },
                     Refused::SecretVote,
-                    Refused::DelegationCircle {
-                        to: id("x"),
-                        hops: 300,
-                    },
+                    Refused::DelegationCircle { to: id("x"), hops: 300 },
                 ],
             ),
         ),
@@ -129,12 +113,8 @@ fn level_2_stores_no_text_of_refusals() {
     let reasons = reasons().into_iter().map(|(reason, _)| reason);
     // These two reasons contain text, as their documentation says.
     let typed = reasons.filter(|reason| !matches!(reason, Reason::Said(_) | Reason::Json(_)));
-    let refusals = refusals()
-        .into_iter()
-        .map(|refusal| refusal.map(|_| Reason::NotCanonical));
-    let all = typed
-        .map(|reason| Refusal::invalid("x", reason))
-        .chain(refusals);
+    let refusals = refusals().into_iter().map(|refusal| refusal.map(|_| Reason::NotCanonical));
+    let all = typed.map(|reason| Refusal::invalid("x", reason)).chain(refusals);
     for refusal in all {
         let said = refusal.to_string();
         let bytes = answer(refusal, Level::Two).encode();

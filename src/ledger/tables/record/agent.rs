@@ -153,15 +153,10 @@ impl AgentRecord {
     #[must_use]
     pub fn bound_key(&self, kid: &Kid) -> Option<AgentKey> {
         if self.kid == *kid {
-            return Some(AgentKey {
-                key: self.key,
-                attestation: self.attestation.clone(),
-                proof: self.proof.clone(),
-            });
+            return Some(AgentKey { key: self.key, attestation: self.attestation.clone(), proof: self.proof.clone() });
         }
         let mut more = self.more_keys.iter();
-        more.find(|more| more.key.public_key().kid() == *kid)
-            .cloned()
+        more.find(|more| more.key.public_key().kid() == *kid).cloned()
     }
 
     /// Reads the agents to whom somebody else gave keys, or from whom somebody else took keys. Only their records are
@@ -169,27 +164,21 @@ impl AgentRecord {
     pub(crate) fn with_key_changes(archive: &dyn Archive) -> Result<Vec<AgentId>, ArchiveError> {
         let mut found = Vec::new();
         let mut failed = Ok(());
-        archive.scan(
-            Self::TABLE,
-            &[],
-            None,
-            ScanOrder::Ascending,
-            &mut |_, value| {
-                if value.first() != Some(&KEY_CHANGES_TAG) {
-                    return ControlFlow::Continue(());
+        archive.scan(Self::TABLE, &[], None, ScanOrder::Ascending, &mut |_, value| {
+            if value.first() != Some(&KEY_CHANGES_TAG) {
+                return ControlFlow::Continue(());
+            }
+            match Self::decode(value) {
+                Ok(agent) => {
+                    found.push(agent.id);
+                    ControlFlow::Continue(())
                 }
-                match Self::decode(value) {
-                    Ok(agent) => {
-                        found.push(agent.id);
-                        ControlFlow::Continue(())
-                    }
-                    Err(error) => {
-                        failed = Err(error);
-                        ControlFlow::Break(())
-                    }
+                Err(error) => {
+                    failed = Err(error);
+                    ControlFlow::Break(())
                 }
-            },
-        )?;
+            }
+        })?;
         failed.map(|()| found)
     }
 
@@ -211,10 +200,7 @@ impl Record for AgentRecord {
             groups: self.groups.clone(),
             is_operator: self.is_operator,
         };
-        let changes = KeyChanges {
-            given: self.given_keys.clone(),
-            taken: self.taken_keys.clone(),
-        };
+        let changes = KeyChanges { given: self.given_keys.clone(), taken: self.taken_keys.clone() };
         let stored = if changes != KeyChanges::default() {
             StoredAgent::V3(self, later, changes)
         } else if later != NewerAgentFields::default() {
@@ -226,12 +212,11 @@ impl Record for AgentRecord {
     }
 
     fn decode(bytes: &[u8]) -> Result<Self, ArchiveError> {
-        let (agent, later, changes): (Self, NewerAgentFields, KeyChanges) =
-            match codec::decode(bytes, Self::NAME)? {
-                StoredAgent::V1(agent) => return Ok(agent),
-                StoredAgent::V2(agent, later) => (agent, later, KeyChanges::default()),
-                StoredAgent::V3(agent, later, changes) => (agent, later, changes),
-            };
+        let (agent, later, changes): (Self, NewerAgentFields, KeyChanges) = match codec::decode(bytes, Self::NAME)? {
+            StoredAgent::V1(agent) => return Ok(agent),
+            StoredAgent::V2(agent, later) => (agent, later, KeyChanges::default()),
+            StoredAgent::V3(agent, later, changes) => (agent, later, changes),
+        };
         Ok(Self {
             more_keys: later.more_keys,
             role: later.role,
@@ -284,10 +269,7 @@ impl Record for RetiredKeyRecord {
     fn decode(bytes: &[u8]) -> Result<Self, ArchiveError> {
         Ok(match codec::decode(bytes, Self::NAME)? {
             StoredRetired::V1(key) => key,
-            StoredRetired::V2(key) => Self {
-                is_ended: true,
-                ..key
-            },
+            StoredRetired::V2(key) => Self { is_ended: true, ..key },
         })
     }
 }

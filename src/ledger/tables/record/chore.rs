@@ -21,17 +21,8 @@ pub struct SuspiciousPattern {
 }
 
 impl SuspiciousPattern {
-    pub(crate) const fn of(
-        kind: EvidenceKind,
-        (agent, number): (AgentNo, u64),
-        figure: u64,
-    ) -> Self {
-        Self {
-            kind,
-            agent,
-            number,
-            figure,
-        }
+    pub(crate) const fn of(kind: EvidenceKind, (agent, number): (AgentNo, u64), figure: u64) -> Self {
+        Self { kind, agent, number, figure }
     }
 }
 

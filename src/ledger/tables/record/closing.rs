@@ -5,9 +5,7 @@ use aegis_crypto::{Digest, SeatNo};
 use serde::{Deserialize, Serialize};
 
 use crate::tables::archive::ArchiveError;
-use crate::tables::record::{
-    CommitteeChange, FrozenTerms, MeetingTerms, ProposalRecord, Record, Tally,
-};
+use crate::tables::record::{CommitteeChange, FrozenTerms, MeetingTerms, ProposalRecord, Record, Tally};
 use crate::tables::table::Table;
 use crate::types::codec;
 use crate::types::ids::{LedgerTime, LogIndex, Ordinal, ProposalNo};
@@ -59,8 +57,7 @@ impl ClosingRecord {
         if is_secret && !matches!(self.outcome, Outcome::Sealed | Outcome::NoQuorum) {
             return false;
         }
-        self.has_run_out(frozen)
-            || (self.is_of_ballots() && frozen.is_some_and(FrozenTerms::last_counts))
+        self.has_run_out(frozen) || (self.is_of_ballots() && frozen.is_some_and(FrozenTerms::last_counts))
     }
 
     /// Returns true if voting closed because of its deadline, or at the end of a last call.
@@ -161,11 +158,7 @@ impl Record for RoundRecord {
                 (Self { meeting, ..round }, joint_key, departed)
             }
         };
-        Ok(Self {
-            joint_key,
-            departed,
-            ..round
-        })
+        Ok(Self { joint_key, departed, ..round })
     }
 }
 

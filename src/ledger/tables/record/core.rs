@@ -73,11 +73,7 @@ impl CoreRecord {
     /// Returns the number of closings without a certificate. The committee certifies closings from `certified_from` on.
     #[must_use]
     pub fn uncertified(&self, certified_from: Ordinal) -> u64 {
-        Ordinal(self.closings)
-            .next()
-            .0
-            .saturating_sub(certified_from.0)
-            .saturating_sub(self.certified)
+        Ordinal(self.closings).next().0.saturating_sub(certified_from.0).saturating_sub(self.certified)
     }
 }
 
@@ -139,12 +135,8 @@ impl Record for CoreRecord {
         let restored = self.proposals_restored;
         let stored = match self.level {
             Level::One => StoredCore::V1(self),
-            level if self.awaits_incarnation => {
-                StoredCore::V4(self, level, corrected_at, spaces, restored, later)
-            }
-            level if later == NewerCoreFields::default() => {
-                StoredCore::V2(self, level, corrected_at, spaces, restored)
-            }
+            level if self.awaits_incarnation => StoredCore::V4(self, level, corrected_at, spaces, restored, later),
+            level if later == NewerCoreFields::default() => StoredCore::V2(self, level, corrected_at, spaces, restored),
             level => StoredCore::V3(self, level, corrected_at, spaces, restored, later),
         };
         codec::encode(&stored, self.usual_bytes())
@@ -155,27 +147,21 @@ impl Record for CoreRecord {
         let awaits_incarnation = matches!(stored, StoredCore::V4(..));
         Ok(match stored {
             StoredCore::V1(core) => core,
-            StoredCore::V2(core, level, corrected_at, spaces, proposals_restored) => Self {
+            StoredCore::V2(core, level, corrected_at, spaces, proposals_restored) => {
+                Self { level, corrected_at, spaces, proposals_restored, ..core }
+            }
+            StoredCore::V3(core, level, corrected_at, spaces, proposals_restored, later)
+            | StoredCore::V4(core, level, corrected_at, spaces, proposals_restored, later) => Self {
                 level,
                 corrected_at,
                 spaces,
                 proposals_restored,
+                restores: later.restores,
+                spaces_renamed: later.spaces_renamed,
+                is_restored: later.is_restored,
+                awaits_incarnation,
                 ..core
             },
-            StoredCore::V3(core, level, corrected_at, spaces, proposals_restored, later)
-            | StoredCore::V4(core, level, corrected_at, spaces, proposals_restored, later) => {
-                Self {
-                    level,
-                    corrected_at,
-                    spaces,
-                    proposals_restored,
-                    restores: later.restores,
-                    spaces_renamed: later.spaces_renamed,
-                    is_restored: later.is_restored,
-                    awaits_incarnation,
-                    ..core
-                }
-            }
         })
     }
 }
@@ -187,12 +173,7 @@ mod tests {
     #[test]
     fn only_restored_tables_have_the_fourth_form() {
         let [running, restored] = [false, true].map(|awaits_incarnation| {
-            let core = CoreRecord {
-                level: Level::Seven,
-                restores: 1,
-                awaits_incarnation,
-                ..CoreRecord::default()
-            };
+            let core = CoreRecord { level: Level::Seven, restores: 1, awaits_incarnation, ..CoreRecord::default() };
             assert_eq!(CoreRecord::decode(&core.encode()).unwrap(), core);
             core.encode()
         });
@@ -202,12 +183,7 @@ mod tests {
 
     #[test]
     fn a_restore_skips_numbers_that_may_have_been_assigned() {
-        let mut core = CoreRecord {
-            proposals: 7,
-            tokens: 1_000_000,
-            level: Level::Two,
-            ..CoreRecord::default()
-        };
+        let mut core = CoreRecord { proposals: 7, tokens: 1_000_000, level: Level::Two, ..CoreRecord::default() };
         assert_eq!(core.skip_numbers(1, 0), 2_000_000);
         assert_eq!((core.proposals, core.tokens), (2_000_000, 2_000_000));
         assert_eq!((core.restores, core.proposals_restored), (0, 0));
@@ -215,11 +191,7 @@ mod tests {
         assert_eq!(core.skip_numbers(1, 0), 3_000_000);
         assert_eq!((core.restores, core.proposals_restored), (1, 3_000_000));
         // The same snapshot is restored a second time.
-        let mut again = CoreRecord {
-            proposals: 7,
-            level: Level::Three,
-            ..CoreRecord::default()
-        };
+        let mut again = CoreRecord { proposals: 7, level: Level::Three, ..CoreRecord::default() };
         assert_eq!(again.clone().skip_numbers(2, 0), 2_000_000);
         assert_eq!(again.clone().skip_numbers(1, 1_000_004), 2_000_000);
         assert_eq!(again.skip_numbers(5, 0), 5_000_000);

@@ -22,9 +22,7 @@ impl Departure {
             let elector = departure.elector.as_str().as_bytes();
             hasher.bytes(elector).u64(departure.after_ballots)
         };
-        all.iter()
-            .fold(Hasher::tagged("aegis/departures/1"), add)
-            .finish()
+        all.iter().fold(Hasher::tagged("aegis/departures/1"), add).finish()
     }
 }
 

@@ -3,9 +3,7 @@
 use std::collections::BTreeMap;
 
 use aegis_crypto::committee::SeatNo;
-use aegis_crypto::secret::{
-    Announcement, Ciphertexts, Deal, JointKey, KeyRecord, PartialDecryption,
-};
+use aegis_crypto::secret::{Announcement, Ciphertexts, Deal, JointKey, KeyRecord, PartialDecryption};
 use serde::{Deserialize, Serialize};
 
 use super::Record;
@@ -136,10 +134,7 @@ impl JointKeyRecord {
     /// Returns true until the seats have confirmed the shares.
     #[must_use]
     pub const fn is_being_made(&self) -> bool {
-        matches!(
-            self.stage,
-            KeyStage::Announcing | KeyStage::Dealing | KeyStage::Confirming
-        )
+        matches!(self.stage, KeyStage::Announcing | KeyStage::Dealing | KeyStage::Confirming)
     }
 
     /// The key to which the shares belong. `None` until the seats have dealt a new key.
@@ -156,11 +151,7 @@ impl JointKeyRecord {
     }
 
     /// Returns true if the seat has a share, and `collected` has no partial decryption that it has made with it.
-    pub(crate) fn awaits_decryption_by(
-        &self,
-        seat: SeatNo,
-        collected: Option<&PartialDecryptionsRecord>,
-    ) -> bool {
+    pub(crate) fn awaits_decryption_by(&self, seat: SeatNo, collected: Option<&PartialDecryptionsRecord>) -> bool {
         let collected = collected.filter(|it| Some(&it.shares) == self.record.as_ref());
         self.announcements.contains_key(&seat) && !collected.is_some_and(|it| it.has(seat))
     }

@@ -90,11 +90,7 @@ pub(crate) fn voter_of(row_key: &[u8]) -> Option<&[u8]> {
 /// The key of a ballot in the table of ballots by voter.
 #[must_use]
 pub fn voter_vote(voter: &AgentId, vote: VoteId) -> Vec<u8> {
-    [
-        voter_proposal(voter, vote.proposal),
-        vote.number.to_be_bytes().to_vec(),
-    ]
-    .concat()
+    [voter_proposal(voter, vote.proposal), vote.number.to_be_bytes().to_vec()].concat()
 }
 
 /// The common prefix of a voter's ballots on one proposal.
@@ -128,12 +124,7 @@ pub fn request_expiry(expires: LedgerTime, request: &[u8]) -> Vec<u8> {
 /// The key of evidence of one kind against an agent, in one round of a proposal.
 #[must_use]
 pub fn evidence(proposal: ProposalNo, agent: &AgentId, round: u32, kind: EvidenceKind) -> Vec<u8> {
-    [
-        &evidence_of(proposal, agent)[..],
-        &round.to_be_bytes(),
-        &[kind as u8],
-    ]
-    .concat()
+    [&evidence_of(proposal, agent)[..], &round.to_be_bytes(), &[kind as u8]].concat()
 }
 
 #[must_use]
@@ -158,9 +149,7 @@ pub fn of_space(space: Option<&SpaceId>) -> Vec<u8> {
 /// The key of an author's window. It stays the same if only the tiers of the set or the length of its window change.
 pub(crate) fn tier_window(space: Option<&SpaceId>, set: &TierSet, author: &Principal) -> Vec<u8> {
     let rule = set.rule.as_ref().map_or("", Name::as_str);
-    let set = [set.name.as_str(), rule, &set.field.0]
-        .map(prefixed)
-        .concat();
+    let set = [set.name.as_str(), rule, &set.field.0].map(prefixed).concat();
     [of_space(space), set, author.to_string().into_bytes()].concat()
 }
 
@@ -186,9 +175,7 @@ pub(crate) fn space_of_rule(row_key: &[u8]) -> Option<&str> {
 
 /// Returns the key of a rule for approvals without its version.
 pub(crate) fn rule_of(row_key: &[u8]) -> &[u8] {
-    row_key
-        .split_last_chunk::<4>()
-        .map_or(row_key, |(rule, _)| rule)
+    row_key.split_last_chunk::<4>().map_or(row_key, |(rule, _)| rule)
 }
 
 /// The key of the retention rule of a space for a category.

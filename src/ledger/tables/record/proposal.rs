@@ -76,8 +76,7 @@ impl FrozenTerms {
     /// Whether abstentions count in the total of which `for` must reach a share.
     #[must_use]
     pub fn counts_abstentions(&self) -> bool {
-        self.policy.counts_abstentions(self.method)
-            || self.counting.later.majority == Some(Majority::Present)
+        self.policy.counts_abstentions(self.method) || self.counting.later.majority == Some(Majority::Present)
     }
 
     /// Whether the last ballot of a voter replaces the earlier ones.
@@ -196,11 +195,7 @@ pub struct GivenKeyBallots {
 
 impl GivenKeyBallots {
     pub(crate) const fn since(since: LedgerTime) -> Self {
-        Self {
-            since,
-            ballots: 0,
-            replacing: 0,
-        }
+        Self { since, ballots: 0, replacing: 0 }
     }
 }
 
@@ -210,8 +205,7 @@ impl ProposalRecord {
         let frozen = self.frozen.as_ref();
         // A round that is repeated is cancelled until the committee has certified that.
         let is_repeated = self.status == Status::Cancelled && self.next_at.is_some();
-        frozen.is_some_and(|frozen| frozen.joint_key.is_some())
-            && (self.status == Status::Voting || is_repeated)
+        frozen.is_some_and(|frozen| frozen.joint_key.is_some()) && (self.status == Status::Voting || is_repeated)
     }
 
     /// The round within its series, from 1. The policy's limits apply to this number.
@@ -223,9 +217,7 @@ impl ProposalRecord {
     /// Whether the outcome is certified.
     #[must_use]
     pub fn is_certified(&self) -> bool {
-        self.closed
-            .as_ref()
-            .is_some_and(|closed| closed.certified_at.is_some())
+        self.closed.as_ref().is_some_and(|closed| closed.certified_at.is_some())
     }
 }
 
@@ -235,21 +227,8 @@ enum StoredProposal<P> {
     V1(P),
     V2(P, JointKey),
     V3(P, Option<JointKey>, GivenKeyBallots),
-    V4(
-        P,
-        Option<JointKey>,
-        Option<GivenKeyBallots>,
-        CountingSettings,
-        Option<LedgerTime>,
-    ),
-    V5(
-        P,
-        Option<JointKey>,
-        Option<GivenKeyBallots>,
-        CountingSettings,
-        Option<LedgerTime>,
-        SignerUse,
-    ),
+    V4(P, Option<JointKey>, Option<GivenKeyBallots>, CountingSettings, Option<LedgerTime>),
+    V5(P, Option<JointKey>, Option<GivenKeyBallots>, CountingSettings, Option<LedgerTime>, SignerUse),
     V6(
         P,
         Option<JointKey>,
@@ -280,21 +259,12 @@ impl Record for ProposalRecord {
                 counting.later,
                 self.frozen.as_ref().and_then(|frozen| frozen.meeting),
             ),
-            _ if let Some(signer_use) = self.signer_use => StoredProposal::V5(
-                self,
-                joint_key,
-                self.given_keys,
-                counting,
-                self.passing_since,
-                signer_use,
-            ),
-            _ if !counting.is_default() => StoredProposal::V4(
-                self,
-                joint_key,
-                self.given_keys,
-                counting,
-                self.passing_since,
-            ),
+            _ if let Some(signer_use) = self.signer_use => {
+                StoredProposal::V5(self, joint_key, self.given_keys, counting, self.passing_since, signer_use)
+            }
+            _ if !counting.is_default() => {
+                StoredProposal::V4(self, joint_key, self.given_keys, counting, self.passing_since)
+            }
             (None, None) => StoredProposal::V1(self),
             (Some(joint_key), None) => StoredProposal::V2(self, joint_key),
             (joint_key, Some(given_keys)) => StoredProposal::V3(self, joint_key, given_keys),
@@ -304,48 +274,23 @@ impl Record for ProposalRecord {
 
     fn decode(bytes: &[u8]) -> Result<Self, ArchiveError> {
         let usual = CountingSettings::default();
-        let (mut record, joint_key, given_keys, counting): (Self, _, _, _) =
-            match codec::decode(bytes, Self::NAME)? {
-                StoredProposal::V1(record) => return Ok(record),
-                StoredProposal::V2(record, key) => (record, Some(key), None, usual),
-                StoredProposal::V3(record, key, given) => (record, key, Some(given), usual),
-                StoredProposal::V4(record, key, given, counting, passing_since) => (
-                    Self {
-                        passing_since,
-                        ..record
-                    },
-                    key,
-                    given,
-                    counting,
-                ),
-                StoredProposal::V5(record, key, given, counting, passing_since, signer_use) => (
-                    Self {
-                        passing_since,
-                        signer_use: Some(signer_use),
-                        ..record
-                    },
-                    key,
-                    given,
-                    counting,
-                ),
-                StoredProposal::V6(record, key, given, counting, signer_use, later, meeting) => {
-                    let record: Self = record;
-                    let frozen = record
-                        .frozen
-                        .map(|frozen| FrozenTerms { meeting, ..frozen });
-                    let counting = CountingSettings { later, ..counting };
-                    (
-                        Self {
-                            frozen,
-                            signer_use,
-                            ..record
-                        },
-                        key,
-                        given,
-                        counting,
-                    )
-                }
-            };
+        let (mut record, joint_key, given_keys, counting): (Self, _, _, _) = match codec::decode(bytes, Self::NAME)? {
+            StoredProposal::V1(record) => return Ok(record),
+            StoredProposal::V2(record, key) => (record, Some(key), None, usual),
+            StoredProposal::V3(record, key, given) => (record, key, Some(given), usual),
+            StoredProposal::V4(record, key, given, counting, passing_since) => {
+                (Self { passing_since, ..record }, key, given, counting)
+            }
+            StoredProposal::V5(record, key, given, counting, passing_since, signer_use) => {
+                (Self { passing_since, signer_use: Some(signer_use), ..record }, key, given, counting)
+            }
+            StoredProposal::V6(record, key, given, counting, signer_use, later, meeting) => {
+                let record: Self = record;
+                let frozen = record.frozen.map(|frozen| FrozenTerms { meeting, ..frozen });
+                let counting = CountingSettings { later, ..counting };
+                (Self { frozen, signer_use, ..record }, key, given, counting)
+            }
+        };
         if let Some(frozen) = &mut record.frozen {
             (frozen.joint_key, frozen.counting) = (joint_key, counting);
         }

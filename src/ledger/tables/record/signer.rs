@@ -203,10 +203,7 @@ impl Record for SignerRecord {
     fn decode(bytes: &[u8]) -> Result<Self, ArchiveError> {
         Ok(match codec::decode(bytes, Self::NAME)? {
             Extended::V1(signer) => signer,
-            Extended::V2(signer, change) => Self {
-                owner_change: Some(change),
-                ..signer
-            },
+            Extended::V2(signer, change) => Self { owner_change: Some(change), ..signer },
         })
     }
 }
@@ -226,10 +223,7 @@ impl Record for SignersStateRecord {
     fn decode(bytes: &[u8]) -> Result<Self, ArchiveError> {
         Ok(match codec::decode(bytes, Self::NAME)? {
             Extended::V1(state) => state,
-            Extended::V2(state, former_keys) => Self {
-                former_keys,
-                ..state
-            },
+            Extended::V2(state, former_keys) => Self { former_keys, ..state },
         })
     }
 }

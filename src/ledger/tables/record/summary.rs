@@ -161,10 +161,7 @@ impl HeldKey {
 
 impl From<&PublicKey> for HeldKey {
     fn from(key: &PublicKey) -> Self {
-        Self {
-            key: *key,
-            kid: OnceLock::new(),
-        }
+        Self { key: *key, kid: OnceLock::new() }
     }
 }
 

@@ -61,11 +61,7 @@ impl TokenGrant {
     /// A token of an agent, without a name or an expiry.
     #[must_use]
     pub const fn of_agent(agent: AgentId) -> Self {
-        Self {
-            holder: TokenHolder::Agent(agent),
-            name: None,
-            expires_at: None,
-        }
+        Self { holder: TokenHolder::Agent(agent), name: None, expires_at: None }
     }
 }
 
@@ -90,12 +86,7 @@ impl TokenRecord {
 /// The stored form. Level 1 has only tokens of agents, without a name or an expiry.
 #[derive(Serialize, Deserialize)]
 enum StoredToken {
-    V1 {
-        agent: AgentId,
-        secret: Digest,
-        issued_at: LedgerTime,
-        revoked_at: Option<LedgerTime>,
-    },
+    V1 { agent: AgentId, secret: Digest, issued_at: LedgerTime, revoked_at: Option<LedgerTime> },
     V2(TokenRecord),
 }
 
@@ -105,11 +96,7 @@ impl Record for TokenRecord {
 
     fn encode(&self) -> Vec<u8> {
         let stored = match &self.grant {
-            TokenGrant {
-                holder: TokenHolder::Agent(agent),
-                name: None,
-                expires_at: None,
-            } => StoredToken::V1 {
+            TokenGrant { holder: TokenHolder::Agent(agent), name: None, expires_at: None } => StoredToken::V1 {
                 agent: agent.clone(),
                 secret: self.secret,
                 issued_at: self.issued_at,
@@ -122,17 +109,9 @@ impl Record for TokenRecord {
 
     fn decode(bytes: &[u8]) -> Result<Self, ArchiveError> {
         Ok(match codec::decode(bytes, Self::NAME)? {
-            StoredToken::V1 {
-                agent,
-                secret,
-                issued_at,
-                revoked_at,
-            } => Self {
-                grant: TokenGrant::of_agent(agent),
-                secret,
-                issued_at,
-                revoked_at,
-            },
+            StoredToken::V1 { agent, secret, issued_at, revoked_at } => {
+                Self { grant: TokenGrant::of_agent(agent), secret, issued_at, revoked_at }
+            }
             StoredToken::V2(record) => record,
         })
     }

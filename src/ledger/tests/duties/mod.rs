@@ -78,11 +78,7 @@ fn erase_scene(mut scene: Scene) -> World {
             }
         }
     }
-    let erase = acts::EraseTexts {
-        agent: scene.id(scene.place, ITSELF),
-        proposal: None,
-        ground: None,
-    };
+    let erase = acts::EraseTexts { agent: scene.id(scene.place, ITSELF), proposal: None, ground: None };
     let mut world = scene.world;
     wait_for_erasures(&mut world);
     world.act(Principal::Administrator, erase.into()).ok();
@@ -122,9 +118,7 @@ fn the_samples_and_stories_write_every_table() {
 
 #[test]
 fn the_index_by_space_follows_every_operation() {
-    let indexed = STATES
-        .iter()
-        .filter(|state| state.rows(Table::IndexProgress) > 0);
+    let indexed = STATES.iter().filter(|state| state.rows(Table::IndexProgress) > 0);
     indexed.for_each(crate::space_index::check_index);
 }
 
@@ -138,76 +132,41 @@ fn texts_are_only_where_declared() {
 #[test]
 fn erasures_remove_texts_as_declared() {
     // The new committee certifies nothing here, so no decision becomes final.
-    let samples = played()
-        .into_iter()
-        .filter(|it| it.operation.kind != "found_committee");
+    let samples = played().into_iter().filter(|it| it.operation.kind != "found_committee");
     let samples = samples.map(|it| (it.operation.kind, erase_scene(it.after)));
-    let stories = stories()
-        .into_iter()
-        .map(|(name, world)| (name, erase_story(world)));
+    let stories = stories().into_iter().map(|(name, world)| (name, erase_story(world)));
     let mut wrong = Vec::new();
     for (name, world) in samples.chain(stories) {
         let left = marked(&world.tables).filter(|it| !matches!(it.texts(), Texts::Kept(_)));
         wrong.extend(left.map(|table| format!("{table:?} keeps a text after {name}")));
     }
     // This is the declared exception.
-    assert_eq!(
-        wrong,
-        ["Proposals keeps a text after changes of the cluster"]
-    );
+    assert_eq!(wrong, ["Proposals keeps a text after changes of the cluster"]);
 }
 
 #[test]
 fn deleting_a_space_leaves_no_text_after_any_operation() {
     let mut wrong = Vec::new();
     // The new committee certifies nothing here.
-    for played in played()
-        .into_iter()
-        .filter(|it| it.operation.kind != "found_committee")
-    {
+    for played in played().into_iter().filter(|it| it.operation.kind != "found_committee") {
         let (kind, mut scene) = (played.operation.kind, played.after);
         let agents = [OPERATOR, ITSELF].map(|n| scene.id(scene.place, n));
-        let space = query::space_of_agent(&scene.world.tables, &agents[0])
-            .unwrap()
-            .unwrap();
+        let space = query::space_of_agent(&scene.world.tables, &agents[0]).unwrap().unwrap();
         for agent in agents {
-            scene
-                .world
-                .act(
-                    Principal::Administrator,
-                    acts::DismissOperator { agent }.into(),
-                )
-                .ok();
+            scene.world.act(Principal::Administrator, acts::DismissOperator { agent }.into()).ok();
         }
         let delete = acts::DeleteSpace { space: space.name };
-        assert_eq!(
-            scene
-                .world
-                .act(Principal::Administrator, delete.into())
-                .is_ok(),
-            kind != "delete_space",
-            "{kind}"
-        );
+        assert_eq!(scene.world.act(Principal::Administrator, delete.into()).is_ok(), kind != "delete_space", "{kind}");
         let (spaces, mut world) = (BTreeSet::from([space.id]), scene.world);
         wait_for_erasures(&mut world);
         world.restart();
         crate::space_index::check_index(&world.tables);
-        let others = WithoutSpaces {
-            archive: &world.tables,
-            owners: &world.tables,
-            spaces: &spaces,
-        };
+        let others = WithoutSpaces { archive: &world.tables, owners: &world.tables, spaces: &spaces };
         let of_space = |table: &Table| -> Vec<_> {
             let foreign = rows(&others, *table);
-            rows(&world.tables, *table)
-                .into_iter()
-                .filter(|row| !foreign.contains(row))
-                .collect()
+            rows(&world.tables, *table).into_iter().filter(|row| !foreign.contains(row)).collect()
         };
-        for table in Table::ALL
-            .iter()
-            .filter(|table| **table != Table::SpaceIndex)
-        {
+        for table in Table::ALL.iter().filter(|table| **table != Table::SpaceIndex) {
             let (left, is_kept) = (of_space(table), crate::deleted_spaces::KEPT.contains(table));
             if left.iter().any(|row| !is_kept || is_marked(row)) {
                 wrong.push(format!("{table:?} after {kind}"));
@@ -221,10 +180,7 @@ fn deleting_a_space_leaves_no_text_after_any_operation() {
 fn outsiders_read_no_text_of_a_private_space() {
     let mut shown = BTreeSet::new();
     for state in STATES.iter() {
-        let outsider = ReadAccess {
-            is_default_closed: true,
-            ..ReadAccess::default()
-        };
+        let outsider = ReadAccess { is_default_closed: true, ..ReadAccess::default() };
         shown.extend(marked(&Visible::new(Box::new(state.clone()), outsider)));
     }
     let expected = [
@@ -256,9 +212,7 @@ fn agents_are_named_only_where_declared() {
             let row = String::from_utf8_lossy(row);
             ids.iter().any(|id| row.contains(id))
         };
-        let impersonal = Table::ALL
-            .into_iter()
-            .filter(|it| it.person() == Person::None);
+        let impersonal = Table::ALL.into_iter().filter(|it| it.person() == Person::None);
         naming.extend(impersonal.filter(|table| rows(state, *table).iter().any(names_agent)));
     }
     assert_eq!(naming, BTreeSet::new());
@@ -275,10 +229,7 @@ fn revealing(stored: [&Tables; 2]) -> impl Iterator<Item = Table> + use<> {
 /// Returns the faults that two scenes show, which differ only in the answers of a hidden vote.
 fn faults(scenes: &[Scene; 2]) -> impl Iterator<Item = String> {
     let stored = scenes.each_ref().map(|scene| &scene.world.tables);
-    assert_ne!(
-        rows(stored[0], Table::Ballots),
-        rows(stored[1], Table::Ballots)
-    );
+    assert_ne!(rows(stored[0], Table::Ballots), rows(stored[1], Table::Ballots));
     revealing(stored).map(|table| format!("{table:?} shows answers"))
 }
 
@@ -305,8 +256,7 @@ fn readers_learn_nothing_from_the_answers_of_a_hidden_vote() {
     assert_eq!(scenes[0].world.view(scenes[0].proposal).record.round, 2);
     // `tally` ends the vote, and the others use the hash of the audit log, which differs.
     let operations = OperationSpec::all().map(|operation| operation.kind);
-    let operations =
-        operations.filter(|kind| !["tally", "found_committee", "create_space"].contains(kind));
+    let operations = operations.filter(|kind| !["tally", "found_committee", "create_space"].contains(kind));
     for kind in operations.filter(|kind| status_for(kind) == Some(Status::Voting)) {
         let after = scenes.each_ref().map(|scene| {
             let mut scene = scene.again();

@@ -43,18 +43,12 @@ pub fn stories() -> Vec<Story> {
 
 /// Returns pairs of clusters that differ only in the answers of a vote that is still hidden.
 pub fn hidden_votes() -> [(&'static str, [World; 2]); 3] {
-    let answers = [
-        ["red", "red", "red", "blue", "blue"],
-        ["green", "blue", "green", "red", "red"],
-    ];
+    let answers = [["red", "red", "red", "blue", "blue"], ["green", "blue", "green", "red", "red"]];
     let contested = |level| answers.map(|answers| contested_election(level, answers));
     [
         ("a contested election", contested(Level::LATEST)),
         ("an election of level 3", contested(Level::Three)),
-        (
-            "a secret election",
-            secret_elections(allowing(acts::AllowSecretVotes {}), answers),
-        ),
+        ("a secret election", secret_elections(allowing(acts::AllowSecretVotes {}), answers)),
     ]
 }
 
@@ -103,10 +97,7 @@ fn ballot(world: &World, voter: u32, no: ProposalNo, answer: &str) -> Ballot {
         justification_sha256: Some(Digest::of(&reason)),
         ..world.vote(voter, no, Choice::For)
     };
-    Ballot {
-        justification: Some(reason),
-        ..world.sign(voter, &claims)
-    }
+    Ballot { justification: Some(reason), ..world.sign(voter, &claims) }
 }
 
 /// Lets people vote until a proposal is approved, and certifies that.
@@ -124,22 +115,10 @@ fn deleted_ballots() -> World {
     let no = propose(&mut world, &json!({}));
     approve(&mut world, no);
     let space: Name = DEFAULT_SPACE.parse().unwrap();
+    administer(&mut world, acts::SetBallotRetention { space: space.clone(), days: Some(7) });
     administer(
         &mut world,
-        acts::SetBallotRetention {
-            space: space.clone(),
-            days: Some(7),
-        },
-    );
-    administer(
-        &mut world,
-        acts::RecordExport {
-            space,
-            digest: Digest::ZERO,
-            last_closing: 1,
-            ballots_root: None,
-            after_closing: None,
-        },
+        acts::RecordExport { space, digest: Digest::ZERO, last_closing: 1, ballots_root: None, after_closing: None },
     );
     wait_for_decisions(&mut world);
     wait_for_decisions(&mut world);
@@ -167,18 +146,12 @@ fn changes_of_the_cluster() -> World {
     administer(&mut world, acts::NameDeciders { deciders });
     for (kind, content) in [
         ("configuration_change", json!({"motto": MARK})),
-        (
-            "configuration_change",
-            json!({"motto": format!("New {MARK}")}),
-        ),
+        ("configuration_change", json!({"motto": format!("New {MARK}")})),
         (
             "configuration_change",
             json!({"report_weights": {"phi": 1, "coherence": 0, "stability": 0, "divergence": 0, "consciousness_level": 0}}),
         ),
-        (
-            "module_management",
-            json!({"module": "search", "enabled": true}),
-        ),
+        ("module_management", json!({"module": "search", "enabled": true})),
     ] {
         let no = propose(&mut world, &json!({"type": kind, "content": content}));
         approve(&mut world, no);
@@ -190,21 +163,11 @@ fn changes_of_the_cluster() -> World {
 /// Sends proposals with idempotency keys. The refusal of the second quotes its document.
 fn requests() -> World {
     let mut world = cluster(Level::LATEST, 0);
-    for (key, extra, is_valid) in [
-        ("1", json!({}), true),
-        ("2", json!({"method": MARK}), false),
-    ] {
+    for (key, extra, is_valid) in [("1", json!({}), true), ("2", json!({"method": MARK}), false)] {
         let (document, signature) = (document(&extra), None);
-        let command = Command::Propose {
-            document,
-            signature,
-        };
+        let command = Command::Propose { document, signature };
         let (key, body) = (key.to_owned(), command.digest());
-        let answer = world.apply(Entry {
-            principal: agent(AUTHOR),
-            request: Some(RequestKey { key, body }),
-            command,
-        });
+        let answer = world.apply(Entry { principal: agent(AUTHOR), request: Some(RequestKey { key, body }), command });
         assert_eq!(answer.outcome.is_ok(), is_valid);
     }
     world
@@ -232,19 +195,12 @@ fn recurring_payments() -> World {
 /// A guest votes, and is deleted with its host.
 fn guests() -> World {
     let mut world = cluster(Level::LATEST, 0);
-    let guest = |n, id: &str| Registration {
-        id: Some(id.parse().unwrap()),
-        name: MARK.to_owned(),
-        weight: 0,
-        ..unattested(n)
-    };
+    let guest =
+        |n, id: &str| Registration { id: Some(id.parse().unwrap()), name: MARK.to_owned(), weight: 0, ..unattested(n) };
     let ids = ["harvest-fair", "harvest-fair:1"];
     world.register(vec![guest(1, ids[0]), guest(2, ids[1])]);
     let no = propose(&mut world, &json!({"electorate": [ids[0]]}));
-    let claims = VoteClaims {
-        sub: ids[1].to_owned(),
-        ..world.vote(2, no, Choice::For)
-    };
+    let claims = VoteClaims { sub: ids[1].to_owned(), ..world.vote(2, no, Choice::For) };
     world.cast_ballot(world.sign(2, &claims)).unwrap();
     world.end_round(no);
     for agent in ids.map(|id| id.parse().unwrap()) {
@@ -258,22 +214,11 @@ fn guests() -> World {
 fn uncounted_delegations() -> World {
     let mut world = allowing(acts::AllowSecretVotes {});
     Seats::default().work(&mut world);
-    world
-        .act(
-            agent(AUTHOR + 1),
-            crate::delegation::delegate("all", AUTHOR),
-        )
-        .unwrap();
+    world.act(agent(AUTHOR + 1), crate::delegation::delegate("all", AUTHOR)).unwrap();
     propose(&mut world, &election("secret"));
     let no = world.propose_signed(AUTHOR, &document(&json!({}))).unwrap();
-    world
-        .administer(Ordered::RemoveAgent {
-            agent: id(AUTHOR + 1),
-        })
-        .unwrap();
-    world
-        .cast_ballot(ballot(&world, AUTHOR, no, "for"))
-        .unwrap();
+    world.administer(Ordered::RemoveAgent { agent: id(AUTHOR + 1) }).unwrap();
+    world.cast_ballot(ballot(&world, AUTHOR, no, "for")).unwrap();
     world.end_round(no);
     world.certify_waiting();
     world
@@ -289,14 +234,8 @@ fn full_subtree() -> World {
 
 fn standby() -> World {
     let mut world = cluster(Level::LATEST, 0);
-    let change = MemberChange::Add {
-        role: Some(LearnerRecord { is_standby: true }),
-    };
-    let command = Command::ChangeMember {
-        node: 5,
-        change,
-        token: None,
-    };
+    let change = MemberChange::Add { role: Some(LearnerRecord { is_standby: true }) };
+    let command = Command::ChangeMember { node: 5, change, token: None };
     world.run(Principal::Administrator, command).unwrap();
     world
 }
@@ -304,11 +243,7 @@ fn standby() -> World {
 fn logo() -> World {
     let mut world = cluster(Level::LATEST, 0);
     let (space, public) = ("board".parse::<Name>().unwrap(), false);
-    let file = [
-        b"RIFF\x11\0\0\0WEBPVP8L\x05\0\0\0\x2f\0\0\0\0\0",
-        MARK.as_bytes(),
-    ]
-    .concat();
+    let file = [b"RIFF\x11\0\0\0WEBPVP8L\x05\0\0\0\x2f\0\0\0\0\0", MARK.as_bytes()].concat();
     let logo = acts::SetLogo::new(space.clone(), Some(&file));
     administer(&mut world, acts::CreateSpace { space, public });
     administer(&mut world, logo);
@@ -316,11 +251,7 @@ fn logo() -> World {
 }
 
 fn with_signer(world: World, definition: SignerDefinition) -> Signing {
-    let mut cluster = Signing {
-        world,
-        seats: Seats::default(),
-        nonces: BTreeMap::new(),
-    };
+    let mut cluster = Signing { world, seats: Seats::default(), nonces: BTreeMap::new() };
     let subject = SignerSubject::DefineSigner(definition);
     let no = cluster.submit(Principal::Administrator, &subject).unwrap();
     cluster.work();
@@ -348,21 +279,11 @@ pub fn token(world: World) -> World {
 }
 
 fn body() -> World {
-    let kind = SignerKind::Ballot(BallotSettings {
-        parent: Digest::of("parent"),
-        relay: id(AUTHOR),
-        secret: false,
-    });
-    let definition = SignerDefinition {
-        kind,
-        ..signer_definition()
-    };
+    let kind = SignerKind::Ballot(BallotSettings { parent: Digest::of("parent"), relay: id(AUTHOR), secret: false });
+    let definition = SignerDefinition { kind, ..signer_definition() };
     let mut cluster = with_signer(allowing(acts::AllowSigners {}), definition.clone());
     let document = body_vote(&cluster, &definition).to_string();
-    let no = cluster
-        .world
-        .propose_document(agent(AUTHOR), &document)
-        .unwrap();
+    let no = cluster.world.propose_document(agent(AUTHOR), &document).unwrap();
     approve(&mut cluster.world, no);
     cluster.finish(SignatureId::of(no));
     cluster.world
@@ -375,14 +296,10 @@ fn quantum_safe_keys() -> World {
     let secret = PostQuantumSecret::derive(&seat, &cluster);
     let mut next = Some(PostQuantumStep::Start);
     while let Some(step) = next {
-        world
-            .run(Principal::System, Command::PostQuantum(step))
-            .unwrap();
+        world.run(Principal::System, Command::PostQuantum(step)).unwrap();
         let keys = query::post_quantum_keys(&world.tables).unwrap().unwrap();
         let committee = world.ledger.committee().unwrap();
-        next = keys
-            .next_step(&world.tables, &cluster, committee, (&seat, &secret))
-            .unwrap();
+        next = keys.next_step(&world.tables, &cluster, committee, (&seat, &secret)).unwrap();
     }
     world
 }
@@ -391,9 +308,7 @@ fn quantum_safe_keys() -> World {
 fn contested_election(level: Level, answers: [&str; 5]) -> World {
     let mut world = cluster(level, 4);
     let no = propose(&mut world, &election("at_end"));
-    let ballots = PEOPLE
-        .zip(answers)
-        .map(|(voter, answer)| ballot(&world, voter, no, answer));
+    let ballots = PEOPLE.zip(answers).map(|(voter, answer)| ballot(&world, voter, no, answer));
     let mut ballots: Vec<_> = ballots.collect();
     let (seat, jws) = (SeatNo(0), ballots.pop().unwrap().jws);
     for ballot in ballots {
@@ -403,15 +318,11 @@ fn contested_election(level: Level, answers: [&str; 5]) -> World {
     let objections = objections_digest([(seat, jws.as_str())]);
     let statement = world.statement(1).unwrap().contested(objections);
     let envelope = certificate(&world.committee_of(1), 0, 0, 1, &statement.to_canonical());
-    world
-        .record_contested(1, envelope, &[OmittedBallot { seat, jws }])
-        .unwrap();
+    world.record_contested(1, envelope, &[OmittedBallot { seat, jws }]).unwrap();
     let mut world = world.at_least(Level::LATEST);
     for node in 1..=4 {
         let index = LogIndex(world.index);
-        world
-            .run(Principal::System, Command::ReportCleaning { node, index })
-            .unwrap();
+        world.run(Principal::System, Command::ReportCleaning { node, index }).unwrap();
     }
     world
 }

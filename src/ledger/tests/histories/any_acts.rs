@@ -76,12 +76,7 @@ fn two_processes_with_different_batches_agree() {
         let some = seeds().take(6);
         some.map(|seed| {
             let world = played(seed, 120);
-            let replayed = replay(
-                &world.genesis,
-                world.recorded(),
-                batch,
-                ReplayInterruption::Nothing,
-            );
+            let replayed = replay(&world.genesis, world.recorded(), batch, ReplayInterruption::Nothing);
             let (state, trace) = (replayed.tables.digest(), replayed.trace);
             format!("replayed seed {seed}: state {state}, trace {trace}")
         })
@@ -102,15 +97,8 @@ fn two_processes_with_different_batches_agree() {
     let output = String::from_utf8(child.stdout).unwrap();
     assert!(child.status.success(), "{output}");
     // The test harness prints the name of the test before the first line.
-    let theirs: Vec<_> = output
-        .lines()
-        .filter_map(|line| line.find("replayed seed ").map(|at| &line[at..]))
-        .collect();
-    assert_eq!(
-        theirs,
-        replay_all(1),
-        "the processes disagree; each line begins with its seed"
-    );
+    let theirs: Vec<_> = output.lines().filter_map(|line| line.find("replayed seed ").map(|at| &line[at..])).collect();
+    assert_eq!(theirs, replay_all(1), "the processes disagree; each line begins with its seed");
 }
 
 #[expect(clippy::print_stdout, reason = "a process tells its parent")]
@@ -137,15 +125,9 @@ fn check_tallies(world: &World) {
 
 pub fn check_counters(world: &World) {
     let tables = &world.tables;
-    let (verdict, core) = (
-        query::verify_audit(tables).unwrap(),
-        query::core(tables).unwrap(),
-    );
+    let (verdict, core) = (query::verify_audit(tables).unwrap(), query::core(tables).unwrap());
     assert_eq!((verdict.fault, verdict.entries), (None, core.audit_entries));
-    assert_eq!(
-        core.statuses.iter().sum::<u64>(),
-        tables.rows(Table::Proposals) as u64
-    );
+    assert_eq!(core.statuses.iter().sum::<u64>(), tables.rows(Table::Proposals) as u64);
     assert_eq!(tables.rows(Table::Open), world.ledger.open_proposals());
 }
 
@@ -162,16 +144,13 @@ fn a_request_with_an_idempotency_key_runs_once_a_day() {
             let world = play(beginning, &acts);
             let mut first: BTreeMap<_, (aegis_crypto::Digest, &Answer)> = BTreeMap::new();
             for ((_, entry), answer) in world.recorded().iter().zip(&world.answers) {
-                let is_ballot_or_own =
-                    matches!(entry.principal, Principal::Voters | Principal::System);
+                let is_ballot_or_own = matches!(entry.principal, Principal::Voters | Principal::System);
                 let ignores_key = answer.level >= Level::Seven && is_ballot_or_own;
                 let Some(request) = entry.request.as_ref().filter(|_| !ignores_key) else {
                     continue;
                 };
                 let name = (entry.principal.clone(), request.key.clone());
-                let kept = first
-                    .get(&name)
-                    .filter(|(_, first)| first.time.plus_s(REQUEST_KEPT_S) >= answer.time);
+                let kept = first.get(&name).filter(|(_, first)| first.time.plus_s(REQUEST_KEPT_S) >= answer.time);
                 match kept {
                     Some((body, first)) if *body == request.body => prop_assert_eq!(*first, answer),
                     Some(_) => {
@@ -196,25 +175,19 @@ fn contradicting_ballots_leave_evidence() {
             let world = play(beginning, &acts);
             let tables = &world.tables;
             for ((_, entry), answer) in world.recorded().iter().zip(&world.answers) {
-                let (Command::Cast(ballots), Ok(Receipt::Cast(receipts))) =
-                    (&entry.command, &answer.outcome)
-                else {
+                let (Command::Cast(ballots), Ok(Receipt::Cast(receipts))) = (&entry.command, &answer.outcome) else {
                     continue;
                 };
                 for (ballot, receipt) in ballots.iter().zip(receipts) {
-                    let Err(Refusal::Replayed { .. } | Refusal::AlreadyVoted { .. }) = receipt
-                    else {
+                    let Err(Refusal::Replayed { .. } | Refusal::AlreadyVoted { .. }) = receipt else {
                         continue;
                     };
                     let other = CheckedBallot::parse(&ballot.jws).unwrap();
-                    let all =
-                        query::voter_ballots(tables, &other.voter, None, None, 1_000).unwrap();
+                    let all = query::voter_ballots(tables, &other.voter, None, None, 1_000).unwrap();
                     let of_round: Vec<_> = all
                         .items
                         .into_iter()
-                        .filter(|(vote, counted)| {
-                            (vote.proposal, counted.round) == (other.proposal, other.round)
-                        })
+                        .filter(|(vote, counted)| (vote.proposal, counted.round) == (other.proposal, other.round))
                         .collect();
                     let counted = of_round
                         .iter()
@@ -240,9 +213,7 @@ fn contradicting_ballots_leave_evidence() {
 /// Returns true if a ballot has the same content as a counted one, or validly changes it.
 fn agrees(world: &World, ballot: &CheckedBallot, counted: &BallotRecord) -> bool {
     let frozen = world.view(ballot.proposal).record.frozen.unwrap();
-    let electorate = query::electorate(&world.tables, ballot.proposal)
-        .unwrap()
-        .unwrap();
+    let electorate = query::electorate(&world.tables, ballot.proposal).unwrap().unwrap();
     let mut electors = electorate.electors.into_iter();
     let credits = electors.find(|one| one.id == ballot.voter).unwrap().credits;
     let is_numbered_alike = ballot.seq.is_some() && ballot.seq == counted.seq;
@@ -281,25 +252,12 @@ fn random_histories_reach_all_important_states() {
                 reached.insert("another request under a key".to_owned());
             }
             match (&entry.command, &answer.outcome) {
-                (
-                    Command::Propose {
-                        signature: Some(_), ..
-                    },
-                    Ok(_),
-                ) => reached.insert("a signed proposal".to_owned()),
-                (
-                    Command::ReplaceKey {
-                        attestation: Some(_),
-                        ..
-                    },
-                    Ok(_),
-                ) => reached.insert("an attested new key".to_owned()),
-                (Command::Signed { .. }, Ok(_)) => {
-                    reached.insert("an order that was obeyed".to_owned())
+                (Command::Propose { signature: Some(_), .. }, Ok(_)) => reached.insert("a signed proposal".to_owned()),
+                (Command::ReplaceKey { attestation: Some(_), .. }, Ok(_)) => {
+                    reached.insert("an attested new key".to_owned())
                 }
-                (_, Ok(Receipt::Cast(receipts)))
-                    if receipts.iter().flatten().any(|receipt| receipt.repeated) =>
-                {
+                (Command::Signed { .. }, Ok(_)) => reached.insert("an order that was obeyed".to_owned()),
+                (_, Ok(Receipt::Cast(receipts))) if receipts.iter().flatten().any(|receipt| receipt.repeated) => {
                     reached.insert("a repeated ballot".to_owned())
                 }
                 _ => false,
@@ -308,16 +266,13 @@ fn random_histories_reach_all_important_states() {
     }
     // Histories in which the clocks were ahead.
     for seed in 1..=8 {
-        let corrected =
-            play_with_wrong_clocks(beginning_of(seed), &drawn(seed, acts(90..91)), 30, 60);
+        let corrected = play_with_wrong_clocks(beginning_of(seed), &drawn(seed, acts(90..91)), 30, 60);
         reached.extend(describe_events(&corrected.events));
     }
     // These histories have only the commands of level 1. Other tests cover the tables of later levels.
     let tables = Table::ALL.into_iter().filter(|it| it.is_in_all_versions());
     // Other tests also cover approvals.
-    let steps = TRANSITIONS
-        .iter()
-        .filter(|step| ![Cause::Doubt, Cause::Withdrawal].contains(&step.cause));
+    let steps = TRANSITIONS.iter().filter(|step| ![Cause::Doubt, Cause::Withdrawal].contains(&step.cause));
     let expected = TO_REACH
         .iter()
         .map(|reach| (*reach).to_owned())
@@ -334,9 +289,7 @@ fn moved(from: Status, to: Status) -> String {
 fn describe_events(events: &[EventKind]) -> Vec<String> {
     let mut statuses = BTreeMap::new();
     let lines = events.iter().filter_map(|event| match event {
-        EventKind::ProposalCreated {
-            proposal, status, ..
-        } => {
+        EventKind::ProposalCreated { proposal, status, .. } => {
             statuses.insert(*proposal, *status);
             None
         }
@@ -360,21 +313,12 @@ fn describe_round(view: &query::ProposalView) -> Vec<String> {
         (tally.trusted_for > 0, "a trusted ballot"),
         (record.round_of_series() >= FALLBACK_ROUND, "the fallback"),
         (record.is_second && closed.is_some(), "a second decision"),
-        (
-            closed.is_some_and(|closed| closed.winner.is_some()),
-            "a winner",
-        ),
+        (closed.is_some_and(|closed| closed.winner.is_some()), "a winner"),
     ];
     let lines = lines.into_iter().filter(|(is_shown, _)| *is_shown);
-    let method = record
-        .frozen
-        .as_ref()
-        .filter(|_| tally.cast > 1 && closed.is_some());
+    let method = record.frozen.as_ref().filter(|_| tally.cast > 1 && closed.is_some());
     let method = method.map(|frozen| format!("a count by {}", frozen.method.as_str()));
-    lines
-        .map(|(_, what)| what.to_owned())
-        .chain(method)
-        .collect()
+    lines.map(|(_, what)| what.to_owned()).chain(method).collect()
 }
 
 const TO_REACH: &[&str] = &[

@@ -55,28 +55,13 @@ enum GovernorStep {
     EndKey(CommandSigner, u32, u32),
     ReplaceKey(u32, u32),
     RefuseKey(CommandSigner, u32, u32),
-    Group {
-        by: CommandSigner,
-        agent: u32,
-        joins: bool,
-    },
-    SetRule {
-        by: CommandSigner,
-        need: u32,
-        veto: bool,
-    },
+    Group { by: CommandSigner, agent: u32, joins: bool },
+    SetRule { by: CommandSigner, need: u32, veto: bool },
     EndRule(CommandSigner),
     Override(CommandSigner, u32),
-    Ask {
-        by: u32,
-        follows_rule: bool,
-    },
+    Ask { by: u32, follows_rule: bool },
     Propose(CommandSigner, DecidedChange),
-    Cast {
-        by: CommandSigner,
-        choice: Choice,
-        seq: Option<u64>,
-    },
+    Cast { by: CommandSigner, choice: Choice, seq: Option<u64> },
     Use(CommandSigner),
     Judge(u32),
     Analyse(u32),
@@ -156,12 +141,7 @@ fn of_keys() -> impl Strategy<Value = GovernorStep> {
 }
 
 fn of_approvals() -> impl Strategy<Value = GovernorStep> {
-    let role = prop_oneof![
-        Just(Role::Reader),
-        Just(Role::Member),
-        Just(Role::Manager),
-        Just(Role::Owner)
-    ];
+    let role = prop_oneof![Just(Role::Reader), Just(Role::Member), Just(Role::Manager), Just(Role::Owner)];
     prop_oneof![
         2 => (by(), 1..=OUTSIDER, role).prop_map(|(by, agent, role)| GovernorStep::Grant(by, agent, role)),
         5 => (by(), 1..=OUTSIDER, proptest::bool::weighted(0.8))
@@ -176,8 +156,7 @@ fn of_approvals() -> impl Strategy<Value = GovernorStep> {
 }
 
 fn casts() -> impl Strategy<Value = GovernorStep> {
-    let choice =
-        prop_oneof![5 => Just(Choice::For), 2 => Just(Choice::Against), 1 => Just(Choice::Abstain)];
+    let choice = prop_oneof![5 => Just(Choice::For), 2 => Just(Choice::Against), 1 => Just(Choice::Abstain)];
     let seq = proptest::option::weighted(0.2, 1..3_u64);
     (by_agent(), choice, seq).prop_map(|(by, choice, seq)| GovernorStep::Cast { by, choice, seq })
 }
@@ -194,11 +173,7 @@ fn steps() -> impl Strategy<Value = Vec<GovernorStep>> {
     let steps = proptest::collection::vec(step, 30..80);
     (before, any::<[bool; 3]>(), steps).prop_map(|(before, [veto, is_owned, is_new], steps)| {
         let by = FIRST_ADMINISTRATOR;
-        let joins = (1..=4).map(|agent| GovernorStep::Group {
-            by,
-            agent,
-            joins: true,
-        });
+        let joins = (1..=4).map(|agent| GovernorStep::Group { by, agent, joins: true });
         let rule = GovernorStep::SetRule { by, need: 1, veto };
         let scene = std::iter::once(GovernorStep::Rise).chain(joins).chain([
             rule,
@@ -249,14 +224,7 @@ impl Model for Game {
     type Start = u32;
     type Step = GovernorStep;
 
-    const UNCOUNTED: &[&str] = &[
-        "Wait",
-        "Rise",
-        "CreateSpace",
-        "Judge",
-        "Certify",
-        "Restored",
-    ];
+    const UNCOUNTED: &[&str] = &["Wait", "Rise", "CreateSpace", "Judge", "Certify", "Restored"];
     const TO_REACH: &[&str] = &["a ballot for the cluster", "another ballot"];
 
     fn histories() -> impl Strategy<Value = (u32, Vec<GovernorStep>)> {
@@ -265,9 +233,7 @@ impl Model for Game {
 
     fn begin(seats: u32) -> Self {
         Self {
-            world: World::recording(genesis(seats))
-                .at_least(Level::Two)
-                .and_agents(FOUNDERS),
+            world: World::recording(genesis(seats)).at_least(Level::Two).and_agents(FOUNDERS),
             space: None,
             counts_from: BTreeMap::new(),
             reached: Reached::new(),
@@ -307,10 +273,7 @@ impl Model for Game {
             }
             GovernorStep::Name(by, ref list) => {
                 let deciders = list.iter().map(|n| self.id(*n)).collect();
-                self.act(
-                    CommandSigner::Administrator(by),
-                    acts::NameDeciders { deciders },
-                );
+                self.act(CommandSigner::Administrator(by), acts::NameDeciders { deciders });
             }
             GovernorStep::RefuseDeciders(by) => self.refuse_deciders(by),
             GovernorStep::AddKey(by, agent, key_no) => self.add_key(by, agent, key_no),
@@ -345,9 +308,7 @@ impl Model for Game {
             GovernorStep::Certify => self.world.certify_waiting(),
             GovernorStep::Restored => {
                 let (incarnation, head) = (7, self.world.ledger.core().audit_head);
-                let restored = self
-                    .world
-                    .run(Principal::System, Command::Restored { incarnation, head });
+                let restored = self.world.run(Principal::System, Command::Restored { incarnation, head });
                 // From level 7 on, only restored tables accept this entry.
                 assert_eq!(restored.is_ok(), self.world.level() < Level::Seven);
             }
@@ -396,9 +357,7 @@ impl Game {
         match by {
             CommandSigner::Administrator(n) => (Principal::Administrator, ADMINISTRATOR + n),
             CommandSigner::Registrar => (Principal::Registrar, REGISTRAR),
-            CommandSigner::Agent(agent, key_no) => {
-                (Principal::Agent(self.id(agent)), seed(agent, key_no))
-            }
+            CommandSigner::Agent(agent, key_no) => (Principal::Agent(self.id(agent)), seed(agent, key_no)),
         }
     }
 
@@ -417,19 +376,14 @@ impl Game {
     /// Returns the attested registration of an agent with one of its keys.
     fn registration(&self, agent: u32, key_no: u32, weight: u32) -> Registration {
         let signer = seed(agent, key_no);
-        let plain = Registration {
-            id: Some(self.id(agent)),
-            key: secret(signer).public().into(),
-            weight,
-            ..unattested(agent)
-        };
+        let plain =
+            Registration { id: Some(self.id(agent)), key: secret(signer).public().into(), weight, ..unattested(agent) };
         attest(&self.world.genesis, plain, signer)
     }
 
     fn propose(&mut self, by: CommandSigner, document: &Value) -> Result<ProposalNo, Refusal> {
         let (principal, _) = self.principal(by);
-        self.world
-            .propose_document(principal, &document.to_string())
+        self.world.propose_document(principal, &document.to_string())
     }
 
     fn newest(&self, statuses: &[Status]) -> Option<ProposalRecord> {
@@ -441,10 +395,7 @@ impl Game {
     }
 
     fn is_for_deciders(&self, no: ProposalNo) -> bool {
-        let mark = self
-            .world
-            .tables
-            .get(Table::ClusterProposals, &key::proposal(no));
+        let mark = self.world.tables.get(Table::ClusterProposals, &key::proposal(no));
         mark.unwrap().is_some()
     }
 
@@ -498,11 +449,7 @@ impl Game {
         };
         assert!(agent != OUTSIDER && agent != GUEST);
         assert!(self.counts(&kid(agent, key_no)));
-        assert!(
-            self.deciders()
-                .list()
-                .is_none_or(|named| named.contains(&id(agent)))
-        );
+        assert!(self.deciders().list().is_none_or(|named| named.contains(&id(agent))));
     }
 
     fn add_key(&mut self, by: CommandSigner, agent: u32, key_no: u32) {
@@ -585,24 +532,15 @@ impl Game {
 
     fn judge(&mut self, agent: u32) {
         for proposal in 1..=self.world.ledger.core().proposals.min(6) {
-            let judge = acts::Judge {
-                proposal: ProposalNo(proposal),
-                agent: id(agent),
-                misbehaved: true,
-                severe: true,
-            };
+            let judge =
+                acts::Judge { proposal: ProposalNo(proposal), agent: id(agent), misbehaved: true, severe: true };
             self.act(FIRST_ADMINISTRATOR, judge);
         }
     }
 
     fn analyse(&mut self, agent: u32) {
         if let Some(record) = self.newest(&[Status::Voting]) {
-            let analyse = acts::Analyse {
-                proposal: record.no,
-                round: record.round,
-                agent: id(agent),
-                score: Ppb::ONE,
-            };
+            let analyse = acts::Analyse { proposal: record.no, round: record.round, agent: id(agent), score: Ppb::ONE };
             self.act(FIRST_ADMINISTRATOR, analyse);
         }
     }
@@ -631,10 +569,7 @@ impl Game {
         if space.is_none() {
             document.as_object_mut().unwrap().remove("space");
         }
-        if self
-            .propose(CommandSigner::Agent(by, 0), &document)
-            .is_err()
-        {
+        if self.propose(CommandSigner::Agent(by, 0), &document).is_err() {
             return;
         }
         let naive: Vec<AgentId> = (1..=OUTSIDER)
@@ -644,10 +579,7 @@ impl Game {
             .filter(|it| it.standing.may_vote() && it.role > Role::Reader)
             .map(|it| it.id)
             .collect();
-        assert_eq!(
-            &asked, &naive,
-            "the request does not ask exactly the members of `ops`"
-        );
+        assert_eq!(&asked, &naive, "the request does not ask exactly the members of `ops`");
         assert!(need == rule.need as usize && need <= naive.len());
         assert!(rule.ended_at.is_none());
     }
@@ -673,11 +605,7 @@ impl Game {
                 let executed = self.newest(&[Status::Executed, Status::Monitoring]);
                 document["type"] = json!("emergency_action");
                 document["action"] = json!("rollback");
-                document["target"] = json!(
-                    executed
-                        .map_or(ProposalNo(1), |record| record.no)
-                        .to_string()
-                );
+                document["target"] = json!(executed.map_or(ProposalNo(1), |record| record.no).to_string());
             }
         }
         document
@@ -698,17 +626,13 @@ impl Game {
         claims.seq = seq;
         // The API refuses ballots with a key that the voter does not have.
         let voter = self.record(agent);
-        let has_key =
-            voter.is_some_and(|voter| voter.kids().any(|held| held == kid(agent, key_no)));
+        let has_key = voter.is_some_and(|voter| voter.kids().any(|held| held == kid(agent, key_no)));
         let ballot = self.world.sign(seed(agent, key_no), &claims);
         if !has_key || self.world.cast_ballot(ballot).is_err() {
             return;
         }
         if self.is_for_deciders(no) {
-            assert!(
-                self.counts(&kid(agent, key_no)),
-                "{by:?} does not count yet"
-            );
+            assert!(self.counts(&kid(agent, key_no)), "{by:?} does not count yet");
             assert!(agent < GUEST, "{agent} decides for the cluster");
             self.reached.insert("a ballot for the cluster");
         } else {
@@ -726,41 +650,28 @@ impl Game {
         let document: Value = serde_json::from_slice(&text).unwrap();
         let named = &document["metadata"]["aegis"]["rule"];
         let space = self.space.as_ref().filter(|_| named["space"].is_string());
-        let version = named["version"]
-            .as_u64()
-            .and_then(|version| u32::try_from(version).ok());
+        let version = named["version"].as_u64().and_then(|version| u32::try_from(version).ok());
         let rule = query::approval_rule(&self.world.tables, space, &name("deploy"), version);
         let sides = query::ballots(&self.world.tables, no, None, 100).unwrap();
-        let last: BTreeMap<_, _> = sides
-            .items
-            .into_iter()
-            .map(|(_, ballot)| (ballot.voter.clone(), ballot.marks.side()))
-            .collect();
+        let last: BTreeMap<_, _> =
+            sides.items.into_iter().map(|(_, ballot)| (ballot.voter.clone(), ballot.marks.side())).collect();
         let is_refused = last.values().any(|side| *side == Some(Choice::Against));
         if rule.unwrap().unwrap().veto && is_refused {
             let status = approval.record.status;
-            assert!(
-                status == Status::Cancelled,
-                "{no} is {status:?} after a veto"
-            );
+            assert!(status == Status::Cancelled, "{no} is {status:?} after a veto");
         }
     }
 
     /// Uses the newest approval that can be used.
     fn use_approval(&mut self, by: CommandSigner) {
-        let filter = query::ProposalFilter {
-            statuses: vec![Status::Implementation],
-            ..Default::default()
-        };
+        let filter = query::ProposalFilter { statuses: vec![Status::Implementation], ..Default::default() };
         let waiting = query::proposals(&self.world.tables, &filter, None, 100).unwrap();
         let mut waiting = waiting.items.into_iter().map(|view| view.record);
         let Some(record) = waiting.find(|record| record.kind == ProposalType::Approval) else {
             return;
         };
         let (proposal, step) = (record.no, aegis_ledger::Step::Execute);
-        let before = query::approval(&self.world.tables, proposal)
-            .unwrap()
-            .unwrap();
+        let before = query::approval(&self.world.tables, proposal).unwrap().unwrap();
         let by = match (&record.author, by) {
             (Principal::Agent(author), CommandSigner::Agent(..)) => {
                 let author = (1..=OUTSIDER).find(|n| self.id(*n) == *author).unwrap();
@@ -793,12 +704,7 @@ impl Game {
         }
         let pending = after.unsigned.iter().flat_map(|naming| &naming.statements);
         assert!(pending.count() <= ADMINISTRATORS as usize);
-        assert!(
-            after
-                .unsigned
-                .iter()
-                .all(|naming| !naming.statements.is_empty())
-        );
+        assert!(after.unsigned.iter().all(|naming| !naming.statements.is_empty()));
         if after.list() == before.list() {
             return;
         }
@@ -811,15 +717,9 @@ impl Game {
             return;
         }
         assert!(is_agreed(&named), "{named:?}");
-        let waited = before
-            .next
-            .as_ref()
-            .filter(|next| next.naming.deciders == named.deciders);
+        let waited = before.next.as_ref().filter(|next| next.naming.deciders == named.deciders);
         let is_new = self.world.ledger.core().proposals == 0;
-        assert!(
-            is_new || waited.is_some_and(|next| next.from < now),
-            "{named:?}"
-        );
+        assert!(is_new || waited.is_some_and(|next| next.from < now), "{named:?}");
     }
 }
 

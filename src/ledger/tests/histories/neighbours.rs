@@ -102,13 +102,12 @@ impl Model for Neighbours {
         let who = || (0..SPACES, 0..AGENTS);
         let role = (0..Role::ALL.len()).prop_map(|n| Role::ALL[n]);
         let most = || proptest::option::of(1..6_u32);
-        let quota =
-            (most(), most(), most()).prop_map(|(members, open_proposals, ballots_a_day)| Quota {
-                members,
-                open_proposals,
-                ballots_a_day,
-                megabytes: None,
-            });
+        let quota = (most(), most(), most()).prop_map(|(members, open_proposals, ballots_a_day)| Quota {
+            members,
+            open_proposals,
+            ballots_a_day,
+            megabytes: None,
+        });
         let step = prop_oneof![
             1 => (0..3 * DAY_MS).prop_map(NeighbourStep::Wait),
             3 => who().prop_map(NeighbourStep::Join),
@@ -241,10 +240,7 @@ impl Neighbours {
     }
 
     fn join(&mut self, who: SpaceAgent) {
-        let registration = Registration {
-            id: Some(self.id(who)),
-            ..unattested(key(who))
-        };
+        let registration = Registration { id: Some(self.id(who)), ..unattested(key(who)) };
         let space = &mut self.spaces[who.0];
         let is_new = !space.members.contains_key(&who.1) && !space.gone.contains(&who.1);
         let may = is_new && has_room(space.quota.members, space.members.len());
@@ -277,18 +273,11 @@ impl Neighbours {
             document["space"] = json!(id);
         }
         let document = aegis_crypto::canonicalize(&document.to_string(), 16).unwrap();
-        let done = self
-            .world
-            .propose_document(self.principal(author), &document);
+        let done = self.world.propose_document(self.principal(author), &document);
         if let Some(no) = expecting(may, done) {
             let members = self.spaces[space].members.iter();
             let electors = members.filter(|(_, role)| **role > Role::Reader);
-            self.proposals.push(ExpectedProposal {
-                no,
-                space,
-                author,
-                electors: electors.map(|(n, _)| *n).collect(),
-            });
+            self.proposals.push(ExpectedProposal { no, space, author, electors: electors.map(|(n, _)| *n).collect() });
             self.spaces[space].bytes += document.len();
         }
     }

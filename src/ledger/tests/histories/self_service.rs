@@ -93,12 +93,7 @@ impl Model for ServiceHistory {
         let role = prop_oneof![9 => Just(Role::Member), 1 => Just(Role::Owner)];
         let weight = prop_oneof![3 => Just(1), 1 => Just(2)];
         let request = (by(), any::<bool>(), role, weight);
-        let request = request.prop_map(|(asker, adds_key, role, weight)| LinkRequest {
-            asker,
-            adds_key,
-            role,
-            weight,
-        });
+        let request = request.prop_map(|(asker, adds_key, role, weight)| LinkRequest { asker, adds_key, role, weight });
         let part = prop_oneof![
             Just(LookPart::Title),
             proptest::option::of(40..44_usize).prop_map(LookPart::Logo),
@@ -128,17 +123,9 @@ impl Model for ServiceHistory {
         };
         for name in &SPACES[1..] {
             let (space, public) = (name.parse().unwrap(), false);
-            assert!(history.act(
-                Principal::Administrator,
-                acts::CreateSpace { space, public }
-            ));
+            assert!(history.act(Principal::Administrator, acts::CreateSpace { space, public }));
         }
-        let invite = ServiceStep::Invite(LinkRequest {
-            asker: None,
-            adds_key: false,
-            role: Role::Member,
-            weight: 1,
-        });
+        let invite = ServiceStep::Invite(LinkRequest { asker: None, adds_key: false, role: Role::Member, weight: 1 });
         for space in 0..SPACES.len() {
             for (n, role) in (0..).zip([Role::Owner, Role::Manager, Role::Member]) {
                 for step in [invite, ServiceStep::Open(0), ServiceStep::Grant(role)] {
@@ -158,8 +145,7 @@ impl Model for ServiceHistory {
         let is_done = self.take(who, step);
         if let (ServiceStep::Open(0), Some((request, _))) = (step, open) {
             let bits = [request.asker.is_some(), request.adds_key, is_done].map(usize::from);
-            self.reached
-                .insert(LINKS[4 * bits[0] + 2 * bits[1] + bits[2]]);
+            self.reached.insert(LINKS[4 * bits[0] + 2 * bits[1] + bits[2]]);
         }
     }
 
@@ -242,12 +228,7 @@ impl ServiceHistory {
         is_done
     }
 
-    fn invite(
-        &mut self,
-        who: PersonNo,
-        person: &mut NaivePerson,
-        request: LinkRequest,
-    ) -> (bool, bool) {
+    fn invite(&mut self, who: PersonNo, person: &mut NaivePerson, request: LinkRequest) -> (bool, bool) {
         let text = format!("link {}", self.world.index);
         let mut act = acts::RecordInvitations {
             adds_keys: request.adds_key,
@@ -282,11 +263,7 @@ impl ServiceHistory {
             (person.role, person.weight) = (Some(request.role), request.weight);
         }
         person.keys += 1;
-        let text = person
-            .links
-            .iter()
-            .nth_back(back)
-            .map_or("", String::as_str);
+        let text = person.links.iter().nth_back(back).map_or("", String::as_str);
         let key = u32::try_from(self.world.index).unwrap();
         let act = using_with_weight(&self.world, self.id(who), text, key, person.weight);
         (self.act(Principal::Registrar, act), is_allowed)

@@ -118,29 +118,15 @@ fn planned() -> impl Strategy<Value = Planned> {
     let how = (any::<bool>(), any::<bool>(), rarely(), method, asks_guests);
     (who(), opens_in_s, repeats, how).prop_map(|(by, opens_in_s, repeats, how)| {
         let (ends_at_time, is_hidden, is_unknown, method, asks_guests) = how;
-        Planned {
-            by,
-            opens_in_s,
-            repeats,
-            ends_at_time,
-            is_hidden,
-            is_unknown,
-            method,
-            asks_guests,
-        }
+        Planned { by, opens_in_s, repeats, ends_at_time, is_hidden, is_unknown, method, asks_guests }
     })
 }
 
 fn of_level_3() -> impl Strategy<Value = SettingsStep> {
-    let reason_len =
-        prop_oneof![4 => Just(0_usize), 1 => Just(30), 1 => Just(1_000), 2 => Just(40_000)];
+    let reason_len = prop_oneof![4 => Just(0_usize), 1 => Just(30), 1 => Just(1_000), 2 => Just(40_000)];
     let vote = (who(), 0..4_usize, 0..4_usize, reason_len);
     let step = prop_oneof![2 => Just(Step::Open), 1 => Just(Step::Cancel), 1 => Just(Step::Review)];
-    let limit = (
-        proptest::option::of(0..4_u32),
-        proptest::option::of(0..4_u32),
-        proptest::option::of(0..2_u32),
-    );
+    let limit = (proptest::option::of(0..4_u32), proptest::option::of(0..4_u32), proptest::option::of(0..2_u32));
     prop_oneof![
         16 => planned().prop_map(SettingsStep::Propose),
         24 => vote.prop_map(|(who, proposal, choice, reason_len)| SettingsStep::Vote {
@@ -189,12 +175,7 @@ fn election() -> [SettingsStep; 2] {
         method: usize::MAX,
         asks_guests: Some(0),
     };
-    let vote = SettingsStep::Vote {
-        who: VoterGroup::Guests(0),
-        proposal: 0,
-        choice: SPLIT,
-        reason_len: 0,
-    };
+    let vote = SettingsStep::Vote { who: VoterGroup::Guests(0), proposal: 0, choice: SPLIT, reason_len: 0 };
     [SettingsStep::Propose(planned), vote]
 }
 
@@ -253,18 +234,11 @@ impl Model for Player {
         let level = Level::One;
         let mut world = play(Beginning { seats, level }, &[]).at_least(Level::Two);
         let (space, public) = (board(), false);
-        administer(
-            &mut world,
-            Ordered::Act(acts::CreateSpace { space, public }.into()),
-        );
+        administer(&mut world, Ordered::Act(acts::CreateSpace { space, public }.into()));
         let members = people(&world, VoterGroup::Members(MEMBERS));
         register(&mut world, &members, 1);
         invite(&mut world, 0);
-        Self {
-            world,
-            is_ahead: false,
-            reached: Reached::new(),
-        }
+        Self { world, is_ahead: false, reached: Reached::new() }
     }
 
     fn world(&self) -> &World {
@@ -278,12 +252,7 @@ impl Model for Player {
             SettingsStep::Older(act) => play_act(world, act),
             SettingsStep::Rise => drop(world.apply(raising(Level::Three))),
             SettingsStep::Propose(planned) => self.propose(planned),
-            SettingsStep::Vote {
-                who,
-                proposal,
-                choice,
-                reason_len,
-            } => {
+            SettingsStep::Vote { who, proposal, choice, reason_len } => {
                 let open = newest(world, &[Status::Voting], *proposal);
                 let people = people(world, *who);
                 let ballots = people.iter().zip(0..).filter_map(|(person, n)| {
@@ -293,12 +262,7 @@ impl Model for Player {
                 let ballots = ballots.collect();
                 drop(world.run(Principal::Voters, Command::Cast(ballots)));
             }
-            SettingsStep::Delegate {
-                from,
-                to,
-                scope,
-                lasts_s,
-            } if is_level_three => {
+            SettingsStep::Delegate { from, to, scope, lasts_s } if is_level_three => {
                 let delegate = acts::DelegateUntil {
                     scope: [
                         DelegationScope::All,
@@ -320,22 +284,9 @@ impl Model for Player {
             SettingsStep::Invite(party) => invite(world, *party),
             SettingsStep::Rekey(party, n) => {
                 let guest = guest(*party, *n);
-                let other = AgentKeyNo {
-                    key: guest.key + 1_000,
-                    ..guest.clone()
-                };
-                let Registration {
-                    key,
-                    attestation,
-                    proof,
-                    ..
-                } = registration(world, &other, 0);
-                let replace = Command::ReplaceKey {
-                    agent: guest.id.clone(),
-                    key,
-                    attestation,
-                    proof,
-                };
+                let other = AgentKeyNo { key: guest.key + 1_000, ..guest.clone() };
+                let Registration { key, attestation, proof, .. } = registration(world, &other, 0);
+                let replace = Command::ReplaceKey { agent: guest.id.clone(), key, attestation, proof };
                 drop(world.run(Principal::Agent(guest.id), replace));
             }
             SettingsStep::Dismiss(party, only) => {
@@ -348,11 +299,7 @@ impl Model for Player {
                     administer(world, Ordered::RemoveAgent { agent });
                 }
             }
-            SettingsStep::Limit {
-                open_proposals,
-                ballots_a_day,
-                megabytes,
-            } => {
+            SettingsStep::Limit { open_proposals, ballots_a_day, megabytes } => {
                 let limit = acts::LimitSpace {
                     space: board(),
                     members: None,
@@ -363,10 +310,7 @@ impl Model for Player {
                 administer(world, Ordered::Act(limit.into()));
             }
             SettingsStep::Rename(n) if is_level_three => {
-                let rename = acts::RenameAgent {
-                    agent: id(*n),
-                    name: format!("Agent {n} of {}", world.index),
-                };
+                let rename = acts::RenameAgent { agent: id(*n), name: format!("Agent {n} of {}", world.index) };
                 administer(world, Ordered::Act(rename.into()));
             }
             SettingsStep::Restore => restore_in_place(world),
@@ -378,16 +322,10 @@ impl Model for Player {
                 self.is_ahead = false;
                 world.now -= YEAR_MS;
                 let ledger_time = world.ledger.core().time;
-                administer(
-                    world,
-                    Ordered::Act(acts::CorrectTime { ledger_time }.into()),
-                );
+                administer(world, Ordered::Act(acts::CorrectTime { ledger_time }.into()));
                 self.reached.insert("time that was set right");
             }
-            SettingsStep::Delegate { .. }
-            | SettingsStep::Rename(_)
-            | SettingsStep::Ahead
-            | SettingsStep::Correct => {}
+            SettingsStep::Delegate { .. } | SettingsStep::Rename(_) | SettingsStep::Ahead | SettingsStep::Correct => {}
         }
     }
 
@@ -411,10 +349,7 @@ impl Player {
             return;
         };
         // While clocks are ahead, this end would be a year late, and the series would have too many votes.
-        let planned = Planned {
-            ends_at_time: planned.ends_at_time && !self.is_ahead,
-            ..planned.clone()
-        };
+        let planned = Planned { ends_at_time: planned.ends_at_time && !self.is_ahead, ..planned.clone() };
         let document = document(world, &planned, &author);
         let document = aegis_crypto::canonicalize(&document.to_string(), 16).unwrap();
         let claims = ProposalClaims {
@@ -429,10 +364,7 @@ impl Player {
         let mut entry = Entry {
             principal: Principal::Agent(author.id),
             request: None,
-            command: Command::Propose {
-                document,
-                signature,
-            },
+            command: Command::Propose { document, signature },
         };
         let (index, now) = (LogIndex(world.index + 1), LedgerTime(world.now));
         let refused = world.ledger.refusal_of(&world.tables, index, now, &entry);
@@ -456,14 +388,10 @@ impl Player {
         let electors = electorate.into_iter().flat_map(|all| all.electors);
         for elector in electors.filter(|elector| elector.delegate.is_some()) {
             let now = world.ledger.core().time;
-            let delegations =
-                query::delegations(&world.tables, Some(&elector.id), None, now, None, 20);
+            let delegations = query::delegations(&world.tables, Some(&elector.id), None, now, None, 20);
             let delegations = delegations.unwrap().items;
             assert!(!delegations.is_empty(), "{elector:?}");
-            if delegations
-                .iter()
-                .any(|(_, delegations)| delegations.until.is_some())
-            {
+            if delegations.iter().any(|(_, delegations)| delegations.until.is_some()) {
                 self.reached.insert("a vote with a delegate for a time");
             }
         }
@@ -508,28 +436,19 @@ fn guest(party: u32, n: u32) -> AgentKeyNo {
         0 => format!("party{party}"),
         n => format!("party{party}:{n}"),
     };
-    AgentKeyNo {
-        id: id.parse().unwrap(),
-        key: 600 + 10 * party + n,
-    }
+    AgentKeyNo { id: id.parse().unwrap(), key: 600 + 10 * party + n }
 }
 
 fn people(world: &World, who: VoterGroup) -> Vec<AgentKeyNo> {
     match who {
-        VoterGroup::Agents(count) => (1..=count)
-            .map(|n| AgentKeyNo { id: id(n), key: n })
-            .collect(),
+        VoterGroup::Agents(count) => (1..=count).map(|n| AgentKeyNo { id: id(n), key: n }).collect(),
         VoterGroup::Members(count) => (1..=count).filter_map(|n| member(world, n)).collect(),
         VoterGroup::Guests(party) => (0..=GUESTS).rev().map(|n| guest(party, n)).collect(),
     }
 }
 
 fn registration(world: &World, person: &AgentKeyNo, weight: u32) -> Registration {
-    let registration = Registration {
-        id: Some(person.id.clone()),
-        weight,
-        ..unattested(person.key)
-    };
+    let registration = Registration { id: Some(person.id.clone()), weight, ..unattested(person.key) };
     attest(&world.genesis, registration, person.key)
 }
 
@@ -579,18 +498,10 @@ fn document(world: &World, planned: &Planned, author: &AgentKeyNo) -> Value {
     document
 }
 
-fn ballot(
-    world: &World,
-    voter: &AgentKeyNo,
-    no: ProposalNo,
-    choice: Choice,
-    reason_len: usize,
-) -> Ballot {
+fn ballot(world: &World, voter: &AgentKeyNo, no: ProposalNo, choice: Choice, reason_len: usize) -> Ballot {
     let record = world.view(no).record;
     let reason = (reason_len > 0).then(|| "x".repeat(reason_len));
-    let said = record
-        .frozen
-        .map(|frozen| ballot_answer(&frozen, choice, 1));
+    let said = record.frozen.map(|frozen| ballot_answer(&frozen, choice, 1));
     let claims = world.vote(voter.key, no, choice);
     let claims = VoteClaims {
         sub: voter.id.to_string(),
@@ -599,10 +510,7 @@ fn ballot(
         justification_sha256: reason.as_ref().map(Digest::of),
         ..claims
     };
-    Ballot {
-        justification: reason,
-        ..world.sign(voter.key, &claims)
-    }
+    Ballot { justification: reason, ..world.sign(voter.key, &claims) }
 }
 
 fn settings_of(world: &World, no: ProposalNo) -> ProposalSettings {
@@ -657,11 +565,7 @@ fn check_series(world: &World, reached: &mut Reached) {
 /// Checks that events contain no hidden answers.
 fn check_hidden(world: &World, reached: &mut Reached) {
     // Evidence of these kinds is found while voting is open, and says something about an answer.
-    let telling = [
-        EvidenceKind::ExtremeConfidence,
-        EvidenceKind::ThinJustification,
-        EvidenceKind::Analysed,
-    ];
+    let telling = [EvidenceKind::ExtremeConfidence, EvidenceKind::ThinJustification, EvidenceKind::Analysed];
     let is_hidden = |no: ProposalNo| settings_of(world, no).results == AnswerVisibility::AtEnd;
     for event in &world.events {
         if let EventKind::EvidenceFound { proposal, kind, .. } = event {
@@ -685,9 +589,7 @@ fn check_hidden(world: &World, reached: &mut Reached) {
 fn check_quotas(world: &World, reached: &mut Reached) {
     let mut cast = BTreeSet::new();
     for ((_, entry), answer) in world.recorded().iter().zip(&world.answers) {
-        let (Command::Cast(ballots), Ok(Receipt::Cast(receipts))) =
-            (&entry.command, &answer.outcome)
-        else {
+        let (Command::Cast(ballots), Ok(Receipt::Cast(receipts))) = (&entry.command, &answer.outcome) else {
             continue;
         };
         for (ballot, receipt) in ballots.iter().zip(receipts) {
@@ -720,8 +622,7 @@ fn check_ballots(world: &World, reached: &mut Reached) {
     for no in all_proposals(world).into_keys() {
         for (vote, ballot) in query::ballots(tables, no, None, 1_000).unwrap().items {
             let kid = CheckedBallot::parse(&ballot.jws).unwrap().kid;
-            let key =
-                query::agent_key(tables, genesis, &ballot.voter, &kid, &Signatures::default());
+            let key = query::agent_key(tables, genesis, &ballot.voter, &kid, &Signatures::default());
             assert!(key.unwrap().is_some(), "{vote} of {}", ballot.voter);
         }
     }

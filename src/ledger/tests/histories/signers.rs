@@ -54,15 +54,7 @@ impl Model for SignerHistory {
     type Step = SignerStep;
 
     const HISTORIES_MAX: usize = 12;
-    const UNCOUNTED: &[&str] = &[
-        "Define",
-        "End",
-        "Contribute",
-        "Work",
-        "WaitDays",
-        "Restore",
-        "ReplaceSeat",
-    ];
+    const UNCOUNTED: &[&str] = &["Define", "End", "Contribute", "Work", "WaitDays", "Restore", "ReplaceSeat"];
 
     fn histories() -> impl Strategy<Value = (bool, Vec<SignerStep>)> {
         let sides = proptest::sample::select(&["ff", "fff", "faf", "aaa", "f"][..]);
@@ -112,9 +104,7 @@ impl Model for SignerHistory {
         match *step {
             SignerStep::Ask(_) | SignerStep::End if cluster.find_signer().is_none() => {}
             SignerStep::Ask(sides) => self.ask(sides),
-            SignerStep::Define => {
-                self.change(&SignerSubject::DefineSigner(self.definition.clone()))
-            }
+            SignerStep::Define => self.change(&SignerSubject::DefineSigner(self.definition.clone())),
             SignerStep::End => self.change(&SignerSubject::EndSigner {}),
             SignerStep::RequestSignature { back, is_built_in } => {
                 let signer = if is_built_in { "decisions" } else { "prod" };
@@ -187,15 +177,8 @@ impl SignerHistory {
 
     fn assert_invariants(&self) {
         let (cluster, tables) = (&self.cluster, &self.cluster.world.tables);
-        for no in self
-            .proposals
-            .iter()
-            .filter(|no| !self.supported.contains(no))
-        {
-            assert_eq!(
-                cluster.state(SignatureId::of(*no)),
-                SignatureState::NotStarted
-            );
+        for no in self.proposals.iter().filter(|no| !self.supported.contains(no)) {
+            assert_eq!(cluster.state(SignatureId::of(*no)), SignatureState::NotStarted);
         }
         if let Some(signer) = cluster.find_signer() {
             for no in [signer.created_by, signer.defined_by] {
@@ -211,14 +194,8 @@ impl SignerHistory {
 }
 
 fn registration() -> SignerSubject {
-    let registration = BodyRegistration {
-        agent_id: id(9),
-        r#type: AgentType::System,
-        weight: 1,
-    };
-    SignerSubject::Sign(SignatureRequest::Ballot(BallotRequest::Registration(
-        registration,
-    )))
+    let registration = BodyRegistration { agent_id: id(9), r#type: AgentType::System, weight: 1 };
+    SignerSubject::Sign(SignatureRequest::Ballot(BallotRequest::Registration(registration)))
 }
 
 #[test]

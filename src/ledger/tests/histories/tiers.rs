@@ -67,11 +67,7 @@ impl Model for SpendingHistory {
     fn begin((): ()) -> Self {
         let mut world = World::recording(genesis_with(0)).at_least(Level::LATEST);
         world.register((1..=VOTERS).map(unattested).collect());
-        Self {
-            world,
-            has_tiers: false,
-            proposals: Vec::new(),
-        }
+        Self { world, has_tiers: false, proposals: Vec::new() }
     }
 
     fn world(&self) -> &World {
@@ -88,17 +84,11 @@ impl Model for SpendingHistory {
             }
             SpendingStep::EndTiers => {
                 let name = "spending".parse().unwrap();
-                let ended = self
-                    .world
-                    .admin(Command::Act(acts::EndTiers { name }.into()));
+                let ended = self.world.admin(Command::Act(acts::EndTiers { name }.into()));
                 assert_eq!(ended.is_ok(), std::mem::take(&mut self.has_tiers));
             }
             SpendingStep::Spend { author, amount } => self.spend(author, amount),
-            SpendingStep::Vote {
-                voter,
-                back,
-                is_for,
-            } => self.vote(voter, back, is_for),
+            SpendingStep::Vote { voter, back, is_for } => self.vote(voter, back, is_for),
         }
     }
 
@@ -109,13 +99,9 @@ impl Model for SpendingHistory {
         }
         for proposal in &self.proposals {
             let closed = self.world.view(proposal.no).record.closed;
-            let is_approved = closed
-                .as_ref()
-                .is_some_and(|it| it.outcome == Outcome::Approved);
+            let is_approved = closed.as_ref().is_some_and(|it| it.outcome == Outcome::Approved);
             assert_eq!(is_approved, proposal.passing_since.is_some());
-            let held = proposal
-                .passing_since
-                .map_or(u64::MAX, |since| since + HOLD_MS);
+            let held = proposal.passing_since.map_or(u64::MAX, |since| since + HOLD_MS);
             let earliest = held.min(proposal.opened_at + PERIOD_MS) + INCLUSION_GRACE_MS;
             assert!(closed.is_none_or(|closed| closed.at.0 > earliest));
         }
@@ -125,30 +111,19 @@ impl Model for SpendingHistory {
 impl SpendingHistory {
     fn spend(&mut self, author: u32, amount: u64) {
         let own = self.proposals.iter().filter(|it| it.author == author);
-        let own: Vec<_> = own
-            .map(|it| (self.world.view(it.no).record.closed, it.amount))
-            .collect();
+        let own: Vec<_> = own.map(|it| (self.world.view(it.no).record.closed, it.amount)).collect();
         if own.iter().filter(|(closed, _)| closed.is_none()).count() == 10 {
             return;
         }
-        let is_recent = |it: &ClosedVoting| {
-            it.outcome == Outcome::Approved && self.world.now <= it.at.0 + WINDOW_MS
-        };
-        let counted = own
-            .iter()
-            .filter(|(closed, _)| closed.as_ref().is_none_or(is_recent));
+        let is_recent = |it: &ClosedVoting| it.outcome == Outcome::Approved && self.world.now <= it.at.0 + WINDOW_MS;
+        let counted = own.iter().filter(|(closed, _)| closed.as_ref().is_none_or(is_recent));
         let earlier: u64 = counted.map(|(_, amount)| amount).sum();
         let document = json!({
             "title": "T", "description": "", "type": "decision", "open": true, "content": {"amount": amount},
             "voting_period_s": PERIOD_MS / 1_000, "metadata": {"aegis": {"hold_s": HOLD_MS / 1_000}},
         });
-        let proposed = self
-            .world
-            .propose_document(agent(author), &document.to_string());
-        assert_eq!(
-            proposed.is_ok(),
-            !self.has_tiers || earlier + amount <= 1_000
-        );
+        let proposed = self.world.propose_document(agent(author), &document.to_string());
+        assert_eq!(proposed.is_ok(), !self.has_tiers || earlier + amount <= 1_000);
         if let Ok(no) = proposed {
             self.proposals.push(NaiveProposal {
                 no,
@@ -165,11 +140,7 @@ impl SpendingHistory {
         let Some(position) = self.proposals.len().checked_sub(back + 1) else {
             return;
         };
-        let (choice, vote) = if is_for {
-            (Choice::For, 1)
-        } else {
-            (Choice::Against, -1)
-        };
+        let (choice, vote) = if is_for { (Choice::For, 1) } else { (Choice::Against, -1) };
         let mut claims = self.world.vote(voter, self.proposals[position].no, choice);
         (claims.seq, claims.jti) = (Some(self.world.index), self.world.index.to_string());
         let ballot = self.world.sign(voter, &claims);

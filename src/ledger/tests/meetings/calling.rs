@@ -19,10 +19,7 @@ fn only_a_significant_vote_of_all_members_adopts_rules() {
     world.propose_signed(1, &own.to_string()).unwrap_err();
     let mut mixed = rules_document(&json!({}));
     mixed["content"]["motto"] = json!("Onward");
-    assert_is(
-        &world.propose_signed(1, &mixed.to_string()).unwrap_err(),
-        &RulesNotAlone,
-    );
+    assert_is(&world.propose_signed(1, &mixed.to_string()).unwrap_err(), &RulesNotAlone);
     let hasty = rules_document(&json!({"last_call_s": 14}));
     world.propose_signed(1, &hasty.to_string()).unwrap_err();
 
@@ -34,13 +31,8 @@ fn only_a_significant_vote_of_all_members_adopts_rules() {
 #[test]
 fn new_rules_call_off_a_meeting_that_has_not_started() {
     let mut room = Room::planned(5, &json!({}));
-    let [starts_at, ends_at] =
-        [0, 60].map(|seconds| room.plan().starts_at.plus_s(30 * 86_400 + seconds));
-    room.plan_again(acts::PlanMeeting {
-        starts_at,
-        ends_at,
-        ..room.plan()
-    });
+    let [starts_at, ends_at] = [0, 60].map(|seconds| room.plan().starts_at.plus_s(30 * 86_400 + seconds));
+    room.plan_again(acts::PlanMeeting { starts_at, ends_at, ..room.plan() });
     room.world.adopt_rules(1..=5, &json!({"quorum_members": 5}));
     refuses(&room, CHAIR, room.notice(), &RulesChanged);
     let called_off = room.record().meeting;
@@ -56,43 +48,11 @@ fn a_manager_gives_notice_once_and_in_time() {
     refuses(&room, 4, room.plan(), &Call);
     refuses(&room, 4, room.notice(), &Call);
     refuses(&room, CHAIR, room.plan(), &Planned);
-    refuses(
-        &room,
-        CHAIR,
-        acts::PlanMeeting {
-            secretary: id(CHAIR),
-            ..room.plan()
-        },
-        &SameOfficer,
-    );
-    refuses(
-        &room,
-        CHAIR,
-        acts::PlanMeeting {
-            secretary: id(9),
-            ..room.plan()
-        },
-        &NoVoter(id(9)),
-    );
+    refuses(&room, CHAIR, acts::PlanMeeting { secretary: id(CHAIR), ..room.plan() }, &SameOfficer);
+    refuses(&room, CHAIR, acts::PlanMeeting { secretary: id(9), ..room.plan() }, &NoVoter(id(9)));
     let ends_at = room.plan().starts_at.plus_s(86_401);
-    refuses(
-        &room,
-        CHAIR,
-        acts::PlanMeeting {
-            ends_at,
-            ..room.plan()
-        },
-        &Length,
-    );
-    refuses(
-        &room,
-        CHAIR,
-        acts::GiveNotice {
-            proposals: vec![Digest::ZERO],
-            ..room.notice()
-        },
-        &NotAnItem,
-    );
+    refuses(&room, CHAIR, acts::PlanMeeting { ends_at, ..room.plan() }, &Length);
+    refuses(&room, CHAIR, acts::GiveNotice { proposals: vec![Digest::ZERO], ..room.notice() }, &NotAnItem);
 
     let mut late = room.again();
     late.world.wait_s(86_401);
@@ -102,15 +62,7 @@ fn a_manager_gives_notice_once_and_in_time() {
     room.act(CHAIR, room.notice()).unwrap();
     refuses(&room, CHAIR, room.notice(), &Noticed);
     let doors_open = room.record().meeting.doors_open();
-    refuses(
-        &room,
-        4,
-        acts::Attend {
-            meeting: room.id,
-            leave: false,
-        },
-        &TooEarly(doors_open),
-    );
+    refuses(&room, 4, acts::Attend { meeting: room.id, leave: false }, &TooEarly(doors_open));
 }
 
 #[test]
@@ -130,10 +82,7 @@ fn the_quorum_counts_those_who_are_present_or_represented() {
     room.attend(4, false);
 
     let mut without_giver = room.again();
-    without_giver
-        .world
-        .administer(Ordered::RemoveAgent { agent: id(10) })
-        .unwrap();
+    without_giver.world.administer(Ordered::RemoveAgent { agent: id(10) }).unwrap();
     refuses(&without_giver, CHAIR, room.opening(no), &lacking(4));
     assert_eq!(room.decide(no, &["for"]), Outcome::Approved);
 }
@@ -150,14 +99,7 @@ fn proxies_are_limited_and_never_passed_on() {
     refuses(&room, 5, room.giving(5), &OwnProxy);
     room.act(13, room.giving(10)).unwrap();
     refuses(&room, 10, room.accepting(13), &GaveProxy);
-    room.act(
-        11,
-        acts::GiveProxy {
-            meeting: room.id,
-            holder: None,
-        },
-    )
-    .unwrap();
+    room.act(11, acts::GiveProxy { meeting: room.id, holder: None }).unwrap();
     room.act(4, room.accepting(12)).unwrap();
 
     let mut room = Room::planned(5, &json!({"proxies": 0}));
@@ -169,29 +111,14 @@ fn proxies_are_limited_and_never_passed_on() {
 fn two_officers_sign_the_newest_draft_of_the_minutes() {
     let (mut room, no) = running(&json!({}));
     let meeting = room.id;
-    let drafting = || acts::DraftMinutes {
-        meeting,
-        salt: Digest::ZERO,
-        notes: None,
-    };
+    let drafting = || acts::DraftMinutes { meeting, salt: Digest::ZERO, notes: None };
     refuses(&room, SECRETARY, drafting(), &NotOver);
     room.open(no);
     refuses(&room, CHAIR, acts::EndMeeting { meeting }, &VoteRunning(no));
     room.close(no);
-    let signing = |draft: meetings::MinutesDraft| acts::SignMinutes {
-        meeting,
-        digest: draft.digest,
-    };
+    let signing = |draft: meetings::MinutesDraft| acts::SignMinutes { meeting, digest: draft.digest };
     let first = signing(room.draft("First"));
-    refuses(
-        &room,
-        9,
-        acts::Attend {
-            meeting,
-            leave: false,
-        },
-        &Over,
-    );
+    refuses(&room, 9, acts::Attend { meeting, leave: false }, &Over);
     room.act(CHAIR, first.clone()).unwrap();
 
     let second = signing(room.draft("Second"));

@@ -12,10 +12,7 @@ use serde_json::{Value, json};
 
 #[track_caller]
 fn assert_is(refusal: &Refusal, fault: &MeetingFault) {
-    assert!(
-        refusal.to_string().contains(&fault.to_string()),
-        "{refusal}"
-    );
+    assert!(refusal.to_string().contains(&fault.to_string()), "{refusal}");
 }
 
 /// Checks that an act is refused for this reason, and changes nothing.

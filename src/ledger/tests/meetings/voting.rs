@@ -17,9 +17,7 @@ fn last_call(room: &Room, no: ProposalNo) -> Option<LastCall> {
 }
 
 fn step(room: &mut Room, proposal: ProposalNo, step: Step) -> Refusal {
-    room.world
-        .administer(Ordered::Step { proposal, step })
-        .unwrap_err()
+    room.world.administer(Ordered::Step { proposal, step }).unwrap_err()
 }
 
 #[test]
@@ -31,12 +29,7 @@ fn only_the_chair_or_the_deputy_opens_and_closes_one_vote_at_a_time() {
     room.open(no);
     refuses(&room, CHAIR, room.opening(next), &VoteRunning(no));
     assert_is(&step(&mut room, no, Step::Cancel), &ChairCancels);
-    room.world
-        .administer(Ordered::Step {
-            proposal: no,
-            step: Step::Tally,
-        })
-        .ok();
+    room.world.administer(Ordered::Step { proposal: no, step: Step::Tally }).ok();
     assert_eq!(room.world.status(no), Status::Voting);
     refuses(&room, SECRETARY, room.last_call(no), &Preside);
     refuses(&room, SECRETARY, room.cancelling(no, None), &Preside);
@@ -50,15 +43,9 @@ fn only_the_chair_or_the_deputy_opens_and_closes_one_vote_at_a_time() {
     // The committee can still contest the closing.
     refuses(&room, CHAIR, room.opening(next), &VoteRunning(no));
     room.world.recount_and_certify(no);
-    assert_eq!(
-        room.world.result(no)["rules"]["in_meeting"]["is_noticed"],
-        true
-    );
+    assert_eq!(room.world.result(no)["rules"]["in_meeting"]["is_noticed"], true);
     assert_eq!(room.decide(next, &["against"]), Outcome::Rejected);
-    assert_eq!(
-        room.world.result(next)["rules"]["in_meeting"]["is_noticed"],
-        false
-    );
+    assert_eq!(room.world.result(next)["rules"]["in_meeting"]["is_noticed"], false);
 }
 
 #[test]
@@ -89,10 +76,7 @@ fn a_vote_without_a_chair_ends_with_the_meeting() {
     assert_eq!(room.world.status(no), Status::Voting);
     room.world.end_round(no);
     room.world.recount_and_certify(no);
-    assert_eq!(
-        room.world.view(no).record.closed.unwrap().outcome,
-        Outcome::Approved
-    );
+    assert_eq!(room.world.view(no).record.closed.unwrap().outcome, Outcome::Approved);
 }
 
 #[test]
@@ -107,10 +91,7 @@ fn visible_answers_end_early_only_once_all_who_are_present_have_voted() {
 
     let (mut left, mut removed) = (room.again(), room.again());
     left.attend(6, true);
-    removed
-        .world
-        .administer(Ordered::RemoveAgent { agent: id(6) })
-        .unwrap();
+    removed.world.administer(Ordered::RemoveAgent { agent: id(6) }).unwrap();
     room.world.cast(6, no, Choice::Against).unwrap();
     for mut room in [room, left, removed] {
         assert!(last_call(&room, no).is_some());
@@ -124,9 +105,7 @@ fn a_holder_votes_for_its_givers_and_other_delegations_do_not_count() {
     room.give_proxy(10, 3);
     room.give_proxy(11, 3);
     for delegator in 12..=16 {
-        room.world
-            .act(agent(delegator), crate::delegation::delegate("all", 1))
-            .unwrap();
+        room.world.act(agent(delegator), crate::delegation::delegate("all", 1)).unwrap();
     }
     room.open(no);
     room.cast(no, &["against", "against", "for"]);
@@ -154,12 +133,7 @@ fn a_majority_of_those_present_counts_their_silence() {
 fn exactly_half_of_those_present_are_no_majority() {
     let (mut room, mut seats, _) = with_secret_vote();
     let [open, secret] = ["always", "secret"].map(|results| {
-        room.submit(
-            CHAIR,
-            results,
-            &settings(&json!({"majority": "present", "results": results})),
-        )
-        .unwrap()
+        room.submit(CHAIR, results, &settings(&json!({"majority": "present", "results": results}))).unwrap()
     });
     room.begin(1..=6);
     let assert_rejected = |room: &Room, no, version: &str| {
@@ -172,10 +146,7 @@ fn exactly_half_of_those_present_are_no_majority() {
     with_proxy.give_proxy(7, 1);
     with_proxy.give_proxy(8, 1);
     with_proxy.open(open);
-    with_proxy
-        .world
-        .administer(Ordered::RemoveAgent { agent: id(7) })
-        .unwrap();
+    with_proxy.world.administer(Ordered::RemoveAgent { agent: id(7) }).unwrap();
     with_proxy.cast(open, &half);
     with_proxy.close(open);
     assert_rejected(&with_proxy, open, "12");
@@ -199,11 +170,7 @@ fn votes_outside_of_the_meeting_go_on_after_a_restore() {
     room.begin(1..=5);
     room.open(in_meeting);
     seats.work(&mut room.world);
-    let others = [
-        json!({}),
-        settings(&json!({"results": "secret"})),
-        settings(&json!({"hold_s": 60})),
-    ];
+    let others = [json!({}), settings(&json!({"results": "secret"})), settings(&json!({"hold_s": 60}))];
     let others = others.map(|changes| room.world.propose_with(changes).unwrap());
     room.world.sides(others[2], "fffff");
     restore_in_place(&mut room.world);
@@ -217,18 +184,12 @@ fn votes_outside_of_the_meeting_go_on_after_a_restore() {
 fn weights_count_only_if_the_rules_say_so() {
     for (weighted, outcome) in [(false, Outcome::Rejected), (true, Outcome::Approved)] {
         let mut world = World::with_committee_at(Level::LATEST, 4).and_agents(4);
-        let heavy = Registration {
-            weight: 9,
-            ..unattested(5)
-        };
+        let heavy = Registration { weight: 9, ..unattested(5) };
         world.register(vec![attest(&world.genesis, heavy, 5)]);
         let mut room = Room::planned_in(world, 5, &json!({"weighted": weighted}));
         let no = room.submit(CHAIR, "Motion", &json!({})).unwrap();
         room.begin(1..=5);
-        assert_eq!(
-            room.decide(no, &["against", "against", "against", "against", "for"]),
-            outcome
-        );
+        assert_eq!(room.decide(no, &["against", "against", "against", "against", "for"]), outcome);
     }
 }
 
@@ -240,33 +201,16 @@ fn only_a_notice_replaces_the_shortest_period_of_a_significant_vote() {
     for (no, seconds) in [(named, LAST_CALL_S), (surprise, 3_600)] {
         let opened_at = LedgerTime(room.world.now);
         assert_eq!(room.decide(no, &["for"]), Outcome::Approved);
-        assert!(
-            last_call(&room, no)
-                .unwrap()
-                .ends
-                .0
-                .abs_diff(opened_at.plus_s(seconds).0)
-                < 1_000
-        );
+        assert!(last_call(&room, no).unwrap().ends.0.abs_diff(opened_at.plus_s(seconds).0) < 1_000);
     }
 
     let mut room = Room::planned(5, &json!({"only_noticed": true}));
     let unnamed = room.submit(CHAIR, "Motion", &json!({})).unwrap();
-    room.act(
-        CHAIR,
-        acts::GiveNotice {
-            proposals: Vec::new(),
-            ..room.notice()
-        },
-    )
-    .unwrap();
+    room.act(CHAIR, acts::GiveNotice { proposals: Vec::new(), ..room.notice() }).unwrap();
     room.world.wait_s(2 * 86_400);
     (1..=5).for_each(|member| room.attend(member, false));
     refuses(&room, CHAIR, room.opening(unnamed), &NotOnAgenda);
-    assert_is(
-        &room.submit(CHAIR, "Surprise", &json!({})).unwrap_err(),
-        &NotOnAgenda,
-    );
+    assert_is(&room.submit(CHAIR, "Surprise", &json!({})).unwrap_err(), &NotOnAgenda);
 }
 
 #[test]
@@ -275,8 +219,7 @@ fn a_cancellation_after_the_first_ballot_needs_a_reason() {
     room.open(no);
     room.cast(no, &["for"]);
     refuses(&room, CHAIR, room.cancelling(no, None), &NoReason);
-    room.act(CHAIR, room.cancelling(no, Some("A fire alarm")))
-        .unwrap();
+    room.act(CHAIR, room.cancelling(no, Some("A fire alarm"))).unwrap();
     room.world.recount_and_certify(no);
     assert_eq!(room.world.status(no), Status::Cancelled);
 }
@@ -286,44 +229,17 @@ fn a_contested_round_is_repeated_with_another_last_call() {
     let (mut room, no) = running(&json!({}));
     room.open(no);
     room.cast(no, &["for"]);
-    let (seat, jws) = (
-        SeatNo(0),
-        room.world
-            .sign(2, &room.world.vote(2, no, Choice::Against))
-            .jws,
-    );
+    let (seat, jws) = (SeatNo(0), room.world.sign(2, &room.world.vote(2, no, Choice::Against)).jws);
     room.act(CHAIR, room.last_call(no)).unwrap();
     room.world.end_last_call(no);
     let world = &mut room.world;
     let ordinal = world.view(no).record.closed.unwrap().ordinal.0;
-    let statement = world
-        .statement(ordinal)
-        .unwrap()
-        .contested(objections_digest([(seat, jws.as_str())]));
-    let envelope = certificate(
-        &world.committee_of(ordinal),
-        0,
-        0,
-        ordinal,
-        &statement.to_canonical(),
-    );
-    world
-        .record_contested(ordinal, envelope, &[OmittedBallot { seat, jws }])
-        .unwrap();
+    let statement = world.statement(ordinal).unwrap().contested(objections_digest([(seat, jws.as_str())]));
+    let envelope = certificate(&world.committee_of(ordinal), 0, 0, ordinal, &statement.to_canonical());
+    world.record_contested(ordinal, envelope, &[OmittedBallot { seat, jws }]).unwrap();
 
-    assert_eq!(
-        (room.world.view(no).record.round, last_call(&room, no)),
-        (2, None)
-    );
-    refuses(
-        &room,
-        CHAIR,
-        acts::CallLast {
-            round: 1,
-            ..room.last_call(no)
-        },
-        &NotOpen,
-    );
+    assert_eq!((room.world.view(no).record.round, last_call(&room, no)), (2, None));
+    refuses(&room, CHAIR, acts::CallLast { round: 1, ..room.last_call(no) }, &NotOpen);
     room.cast(no, &["for", "against", "against"]);
     assert_eq!(room.close(no), Outcome::Rejected);
 }
@@ -377,10 +293,7 @@ fn a_halted_vote_in_the_minutes_is_not_resumed() {
     let mut room = Room::planned(5, &json!({}));
     let proposal = equivocate(&mut room);
     assert_eq!(room.close(proposal), Outcome::Halted);
-    let resume = |mut room: Room| {
-        room.world
-            .act(Principal::Administrator, acts::Resume { proposal }.into())
-    };
+    let resume = |mut room: Room| room.world.act(Principal::Administrator, acts::Resume { proposal }.into());
     resume(room.again()).unwrap();
     room.draft("The vote was halted.");
     assert_is(&resume(room).unwrap_err(), &Over);
@@ -388,19 +301,12 @@ fn a_halted_vote_in_the_minutes_is_not_resumed() {
 
 /// Returns a meeting with a quorum of five, whose notice will name a secret vote.
 fn with_secret_vote() -> (Room, Seats, ProposalNo) {
-    let mut room = Room::planned_in(
-        World::with_committee_at(Level::LATEST, 4).and_agents(9),
-        9,
-        &json!({"quorum_members": 5}),
-    );
-    room.world
-        .act(Principal::Administrator, acts::AllowSecretVotes {}.into())
-        .unwrap();
+    let mut room =
+        Room::planned_in(World::with_committee_at(Level::LATEST, 4).and_agents(9), 9, &json!({"quorum_members": 5}));
+    room.world.act(Principal::Administrator, acts::AllowSecretVotes {}.into()).unwrap();
     let mut seats = Seats::default();
     seats.work(&mut room.world);
-    let no = room
-        .submit(CHAIR, "Motion", &settings(&json!({"results": "secret"})))
-        .unwrap();
+    let no = room.submit(CHAIR, "Motion", &settings(&json!({"results": "secret"}))).unwrap();
     (room, seats, no)
 }
 
@@ -418,11 +324,7 @@ fn resuming_cancels_a_vote_that_nobody_decrypts_so_the_minutes_can_be_drafted() 
     room.world.act(Principal::Administrator, resume).unwrap();
     room.world.certify_waiting();
     assert_eq!(room.world.status(proposal), Status::Cancelled);
-    let draft = acts::DraftMinutes {
-        meeting: room.id,
-        salt: aegis_crypto::Digest::ZERO,
-        notes: None,
-    };
+    let draft = acts::DraftMinutes { meeting: room.id, salt: aegis_crypto::Digest::ZERO, notes: None };
     room.act(SECRETARY, draft).unwrap();
 }
 
@@ -432,15 +334,7 @@ fn proxies_count_for_nothing_in_a_secret_vote() {
     room.begin(1..=4);
     room.give_proxy(8, 1);
     room.give_proxy(9, 1);
-    refuses(
-        &room,
-        CHAIR,
-        room.opening(no),
-        &NoQuorum {
-            found: 4,
-            needed: 5,
-        },
-    );
+    refuses(&room, CHAIR, room.opening(no), &NoQuorum { found: 4, needed: 5 });
     room.attend(5, false);
     room.open(no);
     for (voter, answer) in (1..).zip(["for", "for", "against", "against", "against"]) {
@@ -465,10 +359,7 @@ fn a_meeting_takes_no_proposal_that_chooses_its_own_terms() {
     ] {
         assert!(room.submit(CHAIR, "Mine", &unfit).is_err(), "{unfit}");
     }
-    assert_is(
-        &room.submit(4, "Motion", &json!({})).unwrap_err(),
-        &Twice(no),
-    );
+    assert_is(&room.submit(4, "Motion", &json!({})).unwrap_err(), &Twice(no));
 
     let outside = room.world.propose();
     refuses(&room, CHAIR, room.last_call(outside), &NotOpen);

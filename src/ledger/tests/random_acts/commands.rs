@@ -11,20 +11,10 @@ use super::generators::*;
 use super::governance::{ballot_answer, choices, styled};
 use super::newest;
 
-const STEPS: [Step; 5] = [
-    Step::Review,
-    Step::Open,
-    Step::Cancel,
-    Step::Tally,
-    Step::Execute,
-];
+const STEPS: [Step; 5] = [Step::Review, Step::Open, Step::Cancel, Step::Tally, Step::Execute];
 
 pub fn principal(n: u32) -> Principal {
-    if n == 0 {
-        Principal::Administrator
-    } else {
-        agent(n)
-    }
+    if n == 0 { Principal::Administrator } else { agent(n) }
 }
 
 pub struct CommandWriter<'a> {
@@ -59,82 +49,46 @@ impl CommandWriter<'_> {
         let by_admin = |command| Some((Principal::Administrator, command));
         match act {
             RandomAct::Wait(_) | RandomAct::Await(_) => Some((Principal::System, Command::Tick)),
-            RandomAct::Register { agent, form } => by_admin(Command::RegisterAgents(vec![
-                self.registration(*agent, *form),
-            ])),
+            RandomAct::Register { agent, form } => {
+                by_admin(Command::RegisterAgents(vec![self.registration(*agent, *form)]))
+            }
             RandomAct::Remove(n) => by_admin(Command::RemoveAgent { agent: id(*n) }),
-            RandomAct::ReplaceKey {
-                agent,
-                by,
-                generation,
-                attested,
-            } => Some((
-                principal(*by),
-                self.replace_key(*agent, *generation, *attested),
-            )),
-            RandomAct::Report {
-                by,
-                agent,
-                ahead_s,
-                level_ppb,
-            } => Some((
-                principal(*by),
-                Command::Report {
-                    agent: id(*agent),
-                    report: self.report(*ahead_s, *level_ppb),
-                },
-            )),
+            RandomAct::ReplaceKey { agent, by, generation, attested } => {
+                Some((principal(*by), self.replace_key(*agent, *generation, *attested)))
+            }
+            RandomAct::Report { by, agent, ahead_s, level_ppb } => {
+                Some((principal(*by), Command::Report { agent: id(*agent), report: self.report(*ahead_s, *level_ppb) }))
+            }
             RandomAct::IssueToken(n) => by_admin(Command::IssueToken {
                 agent: id(*n),
                 secret: Digest::of(format!("secret {}", self.world.index)),
             }),
-            RandomAct::RevokeToken(no) => by_admin(Command::RevokeToken {
-                token: TokenNo(*no),
-            }),
+            RandomAct::RevokeToken(no) => by_admin(Command::RevokeToken { token: TokenNo(*no) }),
             RandomAct::Propose { author, signed, .. } => {
-                let document =
-                    aegis_crypto::canonicalize(&self.document(act).to_string(), 16).unwrap();
+                let document = aegis_crypto::canonicalize(&self.document(act).to_string(), 16).unwrap();
                 let signature = self.signature(*author, &document, *signed);
-                let propose = Command::Propose {
-                    document,
-                    signature,
-                };
+                let propose = Command::Propose { document, signature };
                 Some((principal(*author), propose))
             }
-            RandomAct::Ask {
-                author,
-                open,
-                asked,
-            } => {
+            RandomAct::Ask { author, open, asked } => {
                 let mut document = self.asked(asked)?;
                 document["open"] = json!(open);
                 let document = aegis_crypto::canonicalize(&document.to_string(), 16).unwrap();
                 let signature = None;
-                let propose = Command::Propose {
-                    document,
-                    signature,
-                };
+                let propose = Command::Propose { document, signature };
                 Some((principal(*author), propose))
             }
             RandomAct::Do(given_act) => {
                 let (by, ledger_act) = self.given_act(given_act);
                 Some((by, Command::Act(ledger_act)))
             }
-            RandomAct::Install { style, category } => by_admin(Command::Act(
-                LedgerAct::InstallPolicy(acts::InstallPolicy {
+            RandomAct::Install { style, category } => {
+                by_admin(Command::Act(LedgerAct::InstallPolicy(acts::InstallPolicy {
                     policy: Box::new(styled(*style)),
                     category: Some(Category::ALL[*category]),
-                }),
-            )),
-            RandomAct::Cast {
-                voter,
-                proposal,
-                choice,
-                jti,
-                text,
-                forged,
-                manner,
-            } => {
+                })))
+            }
+            RandomAct::Cast { voter, proposal, choice, jti, text, forged, manner } => {
                 let no = self.steered(*proposal, &[Status::Voting]);
                 let mut ballot = self.ballot(*voter, no, *choice, *jti, *text, *manner)?;
                 // In a cluster without a committee, the API would have refused the forged signature.
@@ -143,27 +97,15 @@ impl CommandWriter<'_> {
                 }
                 Some((Principal::Voters, Command::Cast(vec![ballot])))
             }
-            RandomAct::Batch {
-                from,
-                to,
-                proposal,
-                choice,
-            } => {
+            RandomAct::Batch { from, to, proposal, choice } => {
                 let no = self.steered(*proposal, &[Status::Voting]);
                 let text = match proposal % 3 {
                     0 => JustificationText::Signed(0),
                     _ => JustificationText::None,
                 };
                 let ballot = |n: u32| {
-                    let manner = BallotDetails {
-                        pick: (n % 3) as u8,
-                        ..BallotDetails::default()
-                    };
-                    let side = if *choice == SPLIT {
-                        n as usize % 2
-                    } else {
-                        *choice
-                    };
+                    let manner = BallotDetails { pick: (n % 3) as u8, ..BallotDetails::default() };
+                    let side = if *choice == SPLIT { n as usize % 2 } else { *choice };
                     self.ballot(n, no, side, None, text, manner)
                 };
                 let ballots = (*from..*to).filter_map(ballot).collect();
@@ -176,26 +118,17 @@ impl CommandWriter<'_> {
                         Step::Review => self.steered(*proposal, &[Status::Draft]),
                         Step::Open => self.steered(*proposal, &[Status::Draft, Status::Review]),
                         Step::Cancel => self.steered(*proposal, &[Status::Halted, Status::Review]),
-                        Step::Tally => self
-                            .counted_on_demand()
-                            .unwrap_or_else(|| self.proposal(*proposal)),
-                        Step::Execute if proposal % 3 == 0 => {
-                            self.steered(*proposal + 1, &[Status::Approved])
-                        }
+                        Step::Tally => self.counted_on_demand().unwrap_or_else(|| self.proposal(*proposal)),
+                        Step::Execute if proposal % 3 == 0 => self.steered(*proposal + 1, &[Status::Approved]),
                         Step::Execute => self.steered(*proposal, &[Status::Implementation]),
                     },
                     step: STEPS[*step],
                 },
             )),
-            RandomAct::ProposeChange { change, seat, key } => by_admin(Command::Propose {
-                document: change_document(*change, *seat, *key),
-                signature: None,
-            }),
-            RandomAct::Certify {
-                closing,
-                first,
-                how,
-            } => {
+            RandomAct::ProposeChange { change, seat, key } => {
+                by_admin(Command::Propose { document: change_document(*change, *seat, *key), signature: None })
+            }
+            RandomAct::Certify { closing, first, how } => {
                 let waiting = query::uncertified(&self.world.tables, None, 8).unwrap();
                 let next = query::core(&self.world.tables).unwrap().closings + 1;
                 let waiting = waiting.items.get(*closing).map(|(ordinal, _)| *ordinal);
@@ -264,13 +197,10 @@ impl CommandWriter<'_> {
             statement = statement.map(|statement| statement.contested(objections));
         }
         let statement = statement.map_or("{}".to_owned(), |s| s.to_canonical());
-        let sign = |committee: &_, ordinal, statement: &str| {
-            certificate(committee, first, first.into(), ordinal, statement)
-        };
+        let sign =
+            |committee: &_, ordinal, statement: &str| certificate(committee, first, first.into(), ordinal, statement);
         match how {
-            CertificateQuality::Well | CertificateQuality::Contested => {
-                sign(&committee, ordinal.0, &statement)
-            }
+            CertificateQuality::Well | CertificateQuality::Contested => sign(&committee, ordinal.0, &statement),
             CertificateQuality::Otherwise => {
                 let other = statement.replace("approved", "rejected");
                 sign(&committee, ordinal.0, &other)
@@ -317,11 +247,7 @@ impl CommandWriter<'_> {
         let record = query::agent(&self.world.tables, &id(n)).unwrap();
         (0..4)
             .map(|generation| n + 100 * generation)
-            .find(|seed| {
-                record
-                    .as_ref()
-                    .is_some_and(|record| record.kid == secret(*seed).public().kid())
-            })
+            .find(|seed| record.as_ref().is_some_and(|record| record.kid == secret(*seed).public().kid()))
             .unwrap_or(n)
     }
 
@@ -338,15 +264,7 @@ impl CommandWriter<'_> {
 
     /// Returns the document of [`RandomAct::Propose`].
     fn document(&self, act: &RandomAct) -> serde_json::Value {
-        let RandomAct::Propose {
-            open,
-            method,
-            period_s,
-            category,
-            electorate,
-            ..
-        } = act
-        else {
+        let RandomAct::Propose { open, method, period_s, category, electorate, .. } = act else {
             panic!("{act:?}");
         };
         let mut document = json!({
@@ -432,11 +350,7 @@ impl CommandWriter<'_> {
             n => format!("because of {n}"),
         };
         claims.justification_sha256 = signed.map(|n| Digest::of(because(n)));
-        let key = if manner.old_key {
-            voter
-        } else {
-            self.key_of(voter)
-        };
+        let key = if manner.old_key { voter } else { self.key_of(voter) };
         let mut ballot = self.world.sign(key, &claims);
         ballot.justification = sent.map(because);
         Some(ballot)
@@ -445,10 +359,7 @@ impl CommandWriter<'_> {
 
 /// Returns the omitted ballot that all contesting certificates of these histories name.
 fn omitted() -> OmittedBallot {
-    OmittedBallot {
-        seat: SeatNo(0),
-        jws: "a.b.c".to_owned(),
-    }
+    OmittedBallot { seat: SeatNo(0), jws: "a.b.c".to_owned() }
 }
 
 /// Converts a command to the signed command that does the same.

@@ -182,16 +182,12 @@ fn wait() -> impl Strategy<Value = RandomAct> {
 
 /// Waits until something is due, or until shortly after it.
 fn wait_for_what_is_due() -> impl Strategy<Value = RandomAct> {
-    prop_oneof![1 => Just(0), 3 => Just(1), 3 => Just(INCLUSION_GRACE_MS + 1)]
-        .prop_map(RandomAct::Await)
+    prop_oneof![1 => Just(0), 3 => Just(1), 3 => Just(INCLUSION_GRACE_MS + 1)].prop_map(RandomAct::Await)
 }
 
 fn of_agents() -> impl Strategy<Value = RandomAct> {
-    let form = prop_oneof![
-        Just(RegistrationForm::Plain),
-        Just(RegistrationForm::Attested),
-        Just(RegistrationForm::Heavier)
-    ];
+    let form =
+        prop_oneof![Just(RegistrationForm::Plain), Just(RegistrationForm::Attested), Just(RegistrationForm::Heavier)];
     let by = prop_oneof![Just(0), Just(5), 1..10_u32];
     // Some reports are several days old.
     let ahead_s = prop_oneof![4 => -100..100_i64, 1 => Just(-500_000)];
@@ -225,8 +221,7 @@ fn of_proposals() -> impl Strategy<Value = RandomAct> {
     ];
     let by = prop_oneof![2 => Just(0), 1 => 1..4_u32];
     // The indices of `STEPS`.
-    let step =
-        prop_oneof![2 => Just(0_usize), 2 => Just(1), 2 => Just(2), 2 => Just(3), 4 => Just(4)];
+    let step = prop_oneof![2 => Just(0_usize), 2 => Just(1), 2 => Just(2), 2 => Just(3), 4 => Just(4)];
     let method = prop_oneof![3 => 0..10_usize, 2 => Just(usize::MAX)];
     let category = prop_oneof![3 => Just(0), 3 => 0..4_usize];
     let what = (method, 10..120_u64, category, 0..7_usize);
@@ -281,12 +276,7 @@ fn of_ballots() -> impl Strategy<Value = RandomAct> {
 fn manner() -> impl Strategy<Value = BallotDetails> {
     let old_key = proptest::bool::weighted(0.2);
     let seq = proptest::option::weighted(0.4, 0..4_u64);
-    (old_key, 0..8_u8, 0..4_u8, seq).prop_map(|(old_key, pick, doubt, seq)| BallotDetails {
-        old_key,
-        pick,
-        doubt,
-        seq,
-    })
+    (old_key, 0..8_u8, 0..4_u8, seq).prop_map(|(old_key, pick, doubt, seq)| BallotDetails { old_key, pick, doubt, seq })
 }
 
 fn of_the_committee() -> impl Strategy<Value = RandomAct> {
@@ -319,18 +309,13 @@ fn mostly_ordered(acts: impl Strategy<Value = RandomAct>) -> impl Strategy<Value
     (acts, how).prop_map(|(act, how)| match (act, how) {
         (
             act @ (RandomAct::Remove(_)
-            | RandomAct::ReplaceKey {
-                attested: false, ..
-            }
+            | RandomAct::ReplaceKey { attested: false, .. }
             | RandomAct::Report { .. }
             | RandomAct::Do(_)
             | RandomAct::Install { .. }
             | RandomAct::Step { .. }),
             Some(how),
-        ) => RandomAct::Order {
-            act: Box::new(act),
-            how,
-        },
+        ) => RandomAct::Order { act: Box::new(act), how },
         (act, _) => act,
     })
 }
@@ -360,10 +345,7 @@ fn install() -> impl Strategy<Value = RandomAct> {
 /// Generates histories. They may begin by installing policies.
 pub fn acts(count: std::ops::Range<usize>) -> impl Strategy<Value = Vec<ActWithKey>> {
     let key = proptest::option::weighted(0.2, 0..8_u8);
-    let installed = install().prop_map(|act| RandomAct::Order {
-        act: Box::new(act),
-        how: OrderSignature::Good,
-    });
+    let installed = install().prop_map(|act| RandomAct::Order { act: Box::new(act), how: OrderSignature::Good });
     let policies = proptest::collection::vec(installed, 0..5);
     let acts = proptest::collection::vec((act(), key), count);
     (policies, scene(), acts).prop_map(|(policies, scene, acts)| {
@@ -390,18 +372,15 @@ pub fn conflicting_votes() -> impl Strategy<Value = Vec<ActWithKey>> {
         electorate: usize::MAX,
         signed: SignatureQuality::Not,
     };
-    let cast =
-        (1..4_u32, 1..3_u64, 0..3_usize, 0..3_u8).prop_map(|(voter, proposal, choice, jti)| {
-            RandomAct::Cast {
-                voter,
-                proposal,
-                choice,
-                jti: Some(jti),
-                text: JustificationText::None,
-                forged: false,
-                manner: BallotDetails::default(),
-            }
-        });
+    let cast = (1..4_u32, 1..3_u64, 0..3_usize, 0..3_u8).prop_map(|(voter, proposal, choice, jti)| RandomAct::Cast {
+        voter,
+        proposal,
+        choice,
+        jti: Some(jti),
+        text: JustificationText::None,
+        forged: false,
+        manner: BallotDetails::default(),
+    });
     proptest::collection::vec(cast, 1..12).prop_map(move |casts| {
         let proposals = [propose.clone(), propose.clone()];
         let acts = proposals.into_iter().chain(casts);

@@ -100,18 +100,11 @@ enum Ends {
 }
 
 fn certified(how: CertificateQuality) -> RandomAct {
-    RandomAct::Certify {
-        closing: 0,
-        first: 0,
-        how,
-    }
+    RandomAct::Certify { closing: 0, first: 0, how }
 }
 
 fn ordered(act: RandomAct) -> RandomAct {
-    RandomAct::Order {
-        act: Box::new(act),
-        how: OrderSignature::Good,
-    }
+    RandomAct::Order { act: Box::new(act), how: OrderSignature::Good }
 }
 
 /// A command by the first agent. With `without_permission`, the caller may lack the permission.
@@ -127,12 +120,7 @@ fn by_order(ledger_act: usize, without_permission: bool) -> RandomAct {
 }
 
 fn all_vote(to: u32, choice: usize) -> RandomAct {
-    RandomAct::Batch {
-        from: 1,
-        to,
-        proposal: 1,
-        choice,
-    }
+    RandomAct::Batch { from: 1, to, proposal: 1, choice }
 }
 
 fn decision(method: usize) -> RandomAct {
@@ -154,20 +142,9 @@ fn install(style: usize) -> RandomAct {
 /// All voters are completely sure without a justification, which counts as evidence and halts the proposal. An
 /// administrator may then cancel it.
 fn halt(cancelled: bool) -> Vec<RandomAct> {
-    let method = Method::ALL
-        .iter()
-        .position(|method| *method == Method::ConfidenceWeighted);
-    let halted = [
-        install(4),
-        decision(method.unwrap()),
-        all_vote(7, 0),
-        certified(CertificateQuality::Well),
-    ];
-    let cancel = ordered(RandomAct::Step {
-        by: 0,
-        proposal: 1,
-        step: 2,
-    });
+    let method = Method::ALL.iter().position(|method| *method == Method::ConfidenceWeighted);
+    let halted = [install(4), decision(method.unwrap()), all_vote(7, 0), certified(CertificateQuality::Well)];
+    let cancel = ordered(RandomAct::Step { by: 0, proposal: 1, step: 2 });
     let cancel = cancelled.then_some(cancel);
     halted.into_iter().chain(cancel).collect()
 }
@@ -177,10 +154,7 @@ fn deadlock(ends: Ends) -> Vec<RandomAct> {
     let (round, end) = if ends == Ends::Early {
         (vec![all_vote(7, SPLIT)], by_order(4, true))
     } else {
-        let closes = [
-            RandomAct::Await(1),
-            RandomAct::Await(INCLUSION_GRACE_MS + 1),
-        ];
+        let closes = [RandomAct::Await(1), RandomAct::Await(INCLUSION_GRACE_MS + 1)];
         let how = match ends {
             Ends::Contested => CertificateQuality::Contested,
             _ => CertificateQuality::Well,
@@ -188,29 +162,16 @@ fn deadlock(ends: Ends) -> Vec<RandomAct> {
         let round = [vec![all_vote(5, SPLIT)], closes.into()].concat();
         (round, certified(how))
     };
-    let first = [install(1), decision(usize::MAX)]
-        .into_iter()
-        .chain(round.clone());
-    let next = [certified(CertificateQuality::Well)]
-        .into_iter()
-        .chain(round);
+    let first = [install(1), decision(usize::MAX)].into_iter().chain(round.clone());
+    let next = [certified(CertificateQuality::Well)].into_iter().chain(round);
     first.chain(next).chain([end]).collect()
 }
 
 /// An emergency action that is carried out at once, and then not approved again after an appeal.
 fn appealed_emergency() -> Vec<RandomAct> {
-    let ask = RandomAct::Ask {
-        author: 0,
-        open: true,
-        asked: RequestedChange::Standing(0, 6),
-    };
+    let ask = RandomAct::Ask { author: 0, open: true, asked: RequestedChange::Standing(0, 6) };
     let decided = |choice| [all_vote(7, choice), certified(CertificateQuality::Well)];
-    let appealed = [
-        by_order(0, false),
-        by_order(0, false),
-        by_order(3, true),
-        by_order(3, false),
-    ];
+    let appealed = [by_order(0, false), by_order(0, false), by_order(3, true), by_order(3, false)];
     let first = [ask].into_iter().chain(decided(0));
     first.chain(appealed).chain(decided(1)).collect()
 }
@@ -240,13 +201,7 @@ pub fn styled(style: usize) -> Policy {
             accuracy_when_verified: true,
             ..quick
         },
-        2 => Policy {
-            vote_change: true,
-            tally_closes: true,
-            max_rounds: 5,
-            threshold: Ratio::per_mille(800),
-            ..quick
-        },
+        2 => Policy { vote_change: true, tally_closes: true, max_rounds: 5, threshold: Ratio::per_mille(800), ..quick },
         3 => Policy {
             method: Method::ConfidenceWeighted,
             threshold: Ratio::per_mille(670),
@@ -302,8 +257,7 @@ pub fn ballot_answer(frozen: &FrozenTerms, choice: Choice, pick: u8) -> BallotAn
         return choice.as_str().into();
     }
     let options: Vec<String> = frozen.options.iter().map(|o| o.id.to_string()).collect();
-    let spent =
-        |on: &str, credits| BallotAnswer::Allocation(BTreeMap::from([(on.to_owned(), credits)]));
+    let spent = |on: &str, credits| BallotAnswer::Allocation(BTreeMap::from([(on.to_owned(), credits)]));
     if options.is_empty() {
         return match frozen.method {
             // The greatest amounts are more credits than a voter has.
@@ -322,9 +276,7 @@ pub fn ballot_answer(frozen: &FrozenTerms, choice: Choice, pick: u8) -> BallotAn
             let last = from.pop().unwrap();
             BallotAnswer::Ranking(vec![Rank::Equal(from), Rank::One(last)])
         }
-        Method::RankedChoice | Method::Condorcet => {
-            BallotAnswer::Ranking(from.into_iter().map(Rank::One).collect())
-        }
+        Method::RankedChoice | Method::Condorcet => BallotAnswer::Ranking(from.into_iter().map(Rank::One).collect()),
         _ => {
             let shares = from.into_iter().zip([50, 30, 10]);
             BallotAnswer::Allocation(shares.collect())
@@ -336,22 +288,15 @@ impl CommandWriter<'_> {
     /// Returns the document that asks for a change.
     pub fn asked(&self, asked: &RequestedChange) -> Option<Value> {
         let (kind, content) = match asked {
-            RequestedChange::Parameter(name, value) => (
-                "configuration_change",
-                json!({format!("limit-{name}"): value, "mode": "strict"}),
-            ),
-            RequestedChange::Policy(style) => ("policy_update", json!({"policy": styled(*style)})),
-            RequestedChange::Pointer(category) => (
-                "policy_update",
-                json!({"category": Category::ALL[*category], "policy": "safety"}),
-            ),
-            RequestedChange::Module(enabled) => (
-                "module_management",
-                json!({"module": "search", "enabled": enabled}),
-            ),
-            RequestedChange::Standing(..) | RequestedChange::Rollback => {
-                ("emergency_action", json!({}))
+            RequestedChange::Parameter(name, value) => {
+                ("configuration_change", json!({format!("limit-{name}"): value, "mode": "strict"}))
             }
+            RequestedChange::Policy(style) => ("policy_update", json!({"policy": styled(*style)})),
+            RequestedChange::Pointer(category) => {
+                ("policy_update", json!({"category": Category::ALL[*category], "policy": "safety"}))
+            }
+            RequestedChange::Module(enabled) => ("module_management", json!({"module": "search", "enabled": enabled})),
+            RequestedChange::Standing(..) | RequestedChange::Rollback => ("emergency_action", json!({})),
         };
         let mut document = json!({
             "title": "T", "description": "", "type": kind, "content": content,
@@ -396,47 +341,18 @@ impl CommandWriter<'_> {
         (by, act)
     }
 
-    fn ledger_act(
-        &self,
-        ledger_act: usize,
-        proposal: ProposalNo,
-        given_act: &GivenAct,
-    ) -> LedgerAct {
+    fn ledger_act(&self, ledger_act: usize, proposal: ProposalNo, given_act: &GivenAct) -> LedgerAct {
         let (agent, yes) = (given_act.agent, given_act.yes);
         let said = format!("because {agent} says so");
         match ledger_act {
-            0 => LedgerAct::Appeal(acts::Appeal {
-                proposal,
-                grounds: said,
-            }),
-            1 => LedgerAct::ReviewAppeal(acts::ReviewAppeal {
-                proposal,
-                findings: said,
-            }),
-            2 => LedgerAct::HearAppeal(acts::HearAppeal {
-                proposal,
-                minutes: said,
-            }),
-            3 => LedgerAct::DecideAppeal(acts::DecideAppeal {
-                proposal,
-                revote: yes,
-                reason: said,
-            }),
-            4 => LedgerAct::Rule(acts::Rule {
-                proposal,
-                approve: yes,
-                reason: said,
-            }),
+            0 => LedgerAct::Appeal(acts::Appeal { proposal, grounds: said }),
+            1 => LedgerAct::ReviewAppeal(acts::ReviewAppeal { proposal, findings: said }),
+            2 => LedgerAct::HearAppeal(acts::HearAppeal { proposal, minutes: said }),
+            3 => LedgerAct::DecideAppeal(acts::DecideAppeal { proposal, revote: yes, reason: said }),
+            4 => LedgerAct::Rule(acts::Rule { proposal, approve: yes, reason: said }),
             5 => LedgerAct::Resume(acts::Resume { proposal }),
-            6 => LedgerAct::ReportEffect(acts::ReportEffect {
-                proposal,
-                effective: yes,
-                report: said,
-            }),
-            7 => LedgerAct::VerifyOutcome(acts::VerifyOutcome {
-                proposal,
-                right: yes,
-            }),
+            6 => LedgerAct::ReportEffect(acts::ReportEffect { proposal, effective: yes, report: said }),
+            7 => LedgerAct::VerifyOutcome(acts::VerifyOutcome { proposal, right: yes }),
             8 => LedgerAct::Judge(acts::Judge {
                 proposal,
                 agent: id(agent % 3 + 1),
@@ -444,13 +360,8 @@ impl CommandWriter<'_> {
                 severe: agent == 1,
             }),
             9 => self.analysis(proposal, agent, yes),
-            10 | 11 => LedgerAct::Delegate(acts::Delegate {
-                scope: scope(agent),
-                to: id(agent),
-            }),
-            12 => LedgerAct::Revoke(acts::Revoke {
-                scope: scope(agent),
-            }),
+            10 | 11 => LedgerAct::Delegate(acts::Delegate { scope: scope(agent), to: id(agent) }),
+            12 => LedgerAct::Revoke(acts::Revoke { scope: scope(agent) }),
             _ if agent == 8 => LedgerAct::ResetReputations(acts::ResetReputations {}),
             _ => LedgerAct::ReportStake(acts::ReportStake {
                 agent: id(agent),
@@ -463,9 +374,7 @@ impl CommandWriter<'_> {
     /// Returns an analyser's report on an agent who has voted, if there is one.
     fn analysis(&self, proposal: ProposalNo, n: u32, suspicious: bool) -> LedgerAct {
         let view = query::proposal(&self.world.tables, proposal).unwrap();
-        let (round, earlier) = view.map_or((1, 0), |view| {
-            (view.record.round, view.record.earlier_ballots)
-        });
+        let (round, earlier) = view.map_or((1, 0), |view| (view.record.round, view.record.earlier_ballots));
         let ballots = query::ballots(&self.world.tables, proposal, Some(earlier), 9).unwrap();
         let voters = ballots.items.into_iter().map(|(_, ballot)| ballot.voter);
         LedgerAct::Analyse(acts::Analyse {

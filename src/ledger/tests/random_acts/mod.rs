@@ -44,10 +44,7 @@ pub fn beginnings() -> impl Strategy<Value = Beginning> {
 /// Consecutive seeds go through all combinations of a committee and a level.
 pub fn beginning_of(seed: u64) -> Beginning {
     let seed = usize::try_from(seed).unwrap();
-    Beginning {
-        seats: SEATS[seed % SEATS.len()],
-        level: Level::ALL[seed % Level::ALL.len()],
-    }
+    Beginning { seats: SEATS[seed % SEATS.len()], level: Level::ALL[seed % Level::ALL.len()] }
 }
 
 /// Plays acts in a new cluster that records its log.
@@ -67,13 +64,8 @@ pub fn play_with(
     world.register(founders.collect());
     // Decisions of these categories would take days.
     for category in [Category::Significant, Category::Critical] {
-        let policy = Box::new(policy(category, |it| {
-            it.voting_period_min_s = VOTING_PERIOD_MIN_S
-        }));
-        let install = acts::InstallPolicy {
-            policy,
-            category: None,
-        };
+        let policy = Box::new(policy(category, |it| it.voting_period_min_s = VOTING_PERIOD_MIN_S));
+        let install = acts::InstallPolicy { policy, category: None };
         world.act(Principal::Administrator, install.into()).unwrap();
     }
     for (position, act) in acts.iter().enumerate() {
@@ -93,21 +85,12 @@ pub fn play_act(world: &mut World, (act, key): &ActWithKey) {
         _ => {}
     }
     let entry = match act {
-        RandomAct::Again(back) => world
-            .recorded()
-            .iter()
-            .nth_back(*back)
-            .map(|it| it.1.clone()),
-        act => CommandWriter { world }
-            .command(act)
-            .map(|(principal, command)| Entry {
-                principal,
-                request: key.map(|key| RequestKey {
-                    key: format!("k{key}"),
-                    body: command.digest(),
-                }),
-                command,
-            }),
+        RandomAct::Again(back) => world.recorded().iter().nth_back(*back).map(|it| it.1.clone()),
+        act => CommandWriter { world }.command(act).map(|(principal, command)| Entry {
+            principal,
+            request: key.map(|key| RequestKey { key: format!("k{key}"), body: command.digest() }),
+            command,
+        }),
     };
     if let Some(entry) = entry {
         world.apply(entry);
@@ -116,10 +99,7 @@ pub fn play_act(world: &mut World, (act, key): &ActWithKey) {
 
 /// Counts back among the proposals with one of these statuses. Returns the newest one if there are too few.
 pub fn newest(world: &World, statuses: &[Status], back: usize) -> Option<ProposalNo> {
-    let filter = query::ProposalFilter {
-        statuses: statuses.to_vec(),
-        ..Default::default()
-    };
+    let filter = query::ProposalFilter { statuses: statuses.to_vec(), ..Default::default() };
     let page = query::proposals(&world.tables, &filter, None, back + 1).unwrap();
     let found = page.items.get(back).or(page.items.first());
     found.map(|view| view.record.no)

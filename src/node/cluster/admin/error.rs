@@ -59,21 +59,15 @@ impl From<TransferError> for AdminError {
             TransferError::NotLeader { .. } => Self::NotLeader,
             TransferError::NotVoter { to } => Self::NotVoter(to.get()),
             TransferError::Silent { to, .. } => Self::Unreachable(to.get()),
-            TransferError::Lagging { to, lag, lag_max } => Self::Lagging {
-                id: to.get(),
-                lag,
-                max: lag_max,
-            },
-            TransferError::TimedOut { after, .. } => Self::TimedOut {
-                after_ms: u64::try_from(after.as_millis()).unwrap_or(u64::MAX),
-            },
+            TransferError::Lagging { to, lag, lag_max } => Self::Lagging { id: to.get(), lag, max: lag_max },
+            TransferError::TimedOut { after, .. } => {
+                Self::TimedOut { after_ms: u64::try_from(after.as_millis()).unwrap_or(u64::MAX) }
+            }
             TransferError::Stopping => Self::Stopping,
             error @ (TransferError::WrongClock { .. } | TransferError::Distrusted { .. }) => {
                 Self::Invalid(error.to_string())
             }
-            error @ (TransferError::NoSuccessor | TransferError::OtherLeads { .. }) => {
-                Self::Failed(error.to_string())
-            }
+            error @ (TransferError::NoSuccessor | TransferError::OtherLeads { .. }) => Self::Failed(error.to_string()),
         }
     }
 }
@@ -86,11 +80,7 @@ impl From<aegis_raft::MembershipError> for AdminError {
             MembershipError::InProgress => Self::InProgress,
             MembershipError::AlreadyMember { id, .. } => Self::AlreadyMember(id.get()),
             MembershipError::NotMember { id } => Self::UnknownMember(id.get()),
-            MembershipError::Lagging { id, lag, lag_max } => Self::Lagging {
-                id: id.get(),
-                lag,
-                max: lag_max,
-            },
+            MembershipError::Lagging { id, lag, lag_max } => Self::Lagging { id: id.get(), lag, max: lag_max },
             MembershipError::Silent { id, .. } => Self::Unreachable(id.get()),
             MembershipError::LastVoter { id } => Self::LastVoter(id.get()),
             MembershipError::Stopping => Self::Stopping,
@@ -115,43 +105,23 @@ impl From<AdminError> for ChangeError {
     fn from(error: AdminError) -> Self {
         match error {
             // The leader changed while the command was on its way.
-            AdminError::NotLeader => Self::NoLeader {
-                retry_after: Duration::from_secs(1),
-            },
-            AdminError::UnknownMember(id) => Self::UnknownMember {
-                node: NodeNumber(id),
-            },
-            AdminError::AlreadyMember(id) => Self::AlreadyMember {
-                node: NodeNumber(id),
-            },
-            AdminError::NotVoter(id) => Self::WrongRole {
-                node: NodeNumber(id),
-                role: MemberRole::Learner,
-                expected: MemberRole::Voter,
-            },
-            AdminError::LastVoter(id) => Self::LastVoter {
-                node: NodeNumber(id),
-            },
-            AdminError::Lagging { id, lag, max } => Self::Lagging {
-                node: NodeNumber(id),
-                lag,
-                max,
-            },
-            AdminError::Unreachable(id) => Self::Unreachable {
-                node: NodeNumber(id),
-            },
+            AdminError::NotLeader => Self::NoLeader { retry_after: Duration::from_secs(1) },
+            AdminError::UnknownMember(id) => Self::UnknownMember { node: NodeNumber(id) },
+            AdminError::AlreadyMember(id) => Self::AlreadyMember { node: NodeNumber(id) },
+            AdminError::NotVoter(id) => {
+                Self::WrongRole { node: NodeNumber(id), role: MemberRole::Learner, expected: MemberRole::Voter }
+            }
+            AdminError::LastVoter(id) => Self::LastVoter { node: NodeNumber(id) },
+            AdminError::Lagging { id, lag, max } => Self::Lagging { node: NodeNumber(id), lag, max },
+            AdminError::Unreachable(id) => Self::Unreachable { node: NodeNumber(id) },
             AdminError::Unauthorized => Self::Unauthorized,
             AdminError::InProgress => Self::InProgress,
             AdminError::Invalid(reason) => Self::Invalid { reason },
-            AdminError::TimedOut { after_ms } => Self::TimedOut {
-                deadline: Duration::from_millis(after_ms),
-            },
+            AdminError::TimedOut { after_ms } => Self::TimedOut { deadline: Duration::from_millis(after_ms) },
             AdminError::Stopping => Self::Stopping,
             AdminError::Failed(reason) => Self::Failed { reason },
             AdminError::KeptBack(by) => Self::KeptBack { by },
-            AdminError::LacksSpace(id) => Self::LacksSpace {
-                node: NodeNumber(id),
-            },
+            AdminError::LacksSpace(id) => Self::LacksSpace { node: NodeNumber(id) },
         }
     }
 }

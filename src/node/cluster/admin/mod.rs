@@ -41,46 +41,30 @@ pub(crate) struct Admin {
 
 impl Admin {
     /// Carries out a command if this node leads; otherwise forwards it to the leader.
-    pub(crate) async fn submit(
-        &self,
-        token: Credential,
-        command: AdminCommand,
-    ) -> Result<AdminOutcome, ChangeError> {
-        let no_leader = ChangeError::NoLeader {
-            retry_after: Duration::from_secs(1),
-        };
+    pub(crate) async fn submit(&self, token: Credential, command: AdminCommand) -> Result<AdminOutcome, ChangeError> {
+        let no_leader = ChangeError::NoLeader { retry_after: Duration::from_secs(1) };
         let raft = &self.raft;
         let Some(leader) = raft.status().leader else {
             return Err(no_leader);
         };
         if leader == raft.id() {
-            return self
-                .carry_out(Some(&token), command)
-                .await
-                .map_err(Into::into);
+            return self.carry_out(Some(&token), command).await.map_err(Into::into);
         }
         match self.forward(leader, &token, command.clone()).await {
             // The command may close the connection to the leader before the leader can answer.
-            Err(ChangeError::Failed { .. }) if command.changes(leader) => {
-                self.wait_until_visible(&command).await
-            }
+            Err(ChangeError::Failed { .. }) if command.changes(leader) => self.wait_until_visible(&command).await,
             outcome => outcome?.map_err(Into::into),
         }
     }
 
     /// Waits until this node's list of members shows that a command was carried out.
-    async fn wait_until_visible(
-        &self,
-        command: &AdminCommand,
-    ) -> Result<AdminOutcome, ChangeError> {
+    async fn wait_until_visible(&self, command: &AdminCommand) -> Result<AdminOutcome, ChangeError> {
         let mut watch = self.raft.watch();
         let changed = watch.wait_for(|status| command.is_visible_in(&status.members));
         match tokio::time::timeout(CHANGE_DEADLINE, changed).await {
             Ok(Some(_)) => Ok(AdminOutcome::Changed),
             Ok(None) => Err(ChangeError::Stopping),
-            Err(_) => Err(ChangeError::TimedOut {
-                deadline: CHANGE_DEADLINE,
-            }),
+            Err(_) => Err(ChangeError::TimedOut { deadline: CHANGE_DEADLINE }),
         }
     }
 
@@ -91,61 +75,38 @@ impl Admin {
         command: AdminCommand,
     ) -> Result<Result<AdminOutcome, AdminError>, ChangeError> {
         let deadline = command.deadline().saturating_add(FORWARD_SLACK);
-        let shows_token = !command.only_reads()
-            && self.admission.level().doubts_members()
-            && self.reports.votes(leader);
+        let shows_token =
+            !command.only_reads() && self.admission.level().doubts_members() && self.reports.votes(leader);
         let request = encode(&match shows_token {
             true => AdminRequest::V2(command, token),
             false => AdminRequest::V1(command),
         });
-        let response = self
-            .peers
-            .call(leader, ADMIN_COMMAND, request, deadline)
-            .await
-            .map_err(|error| match error {
-                error if error.is_without_effect() => ChangeError::Unreachable {
-                    node: NodeNumber(leader.get()),
-                },
+        let response =
+            self.peers.call(leader, ADMIN_COMMAND, request, deadline).await.map_err(|error| match error {
+                error if error.is_without_effect() => ChangeError::Unreachable { node: NodeNumber(leader.get()) },
                 PeerError::TimedOut { .. } => ChangeError::TimedOut { deadline },
-                error => ChangeError::Failed {
-                    reason: error.to_string(),
-                },
+                error => ChangeError::Failed { reason: error.to_string() },
             })?;
-        let AdminResponse::V1(outcome) =
-            codec::decode(&response, "answer to a command").map_err(|error| {
-                ChangeError::Failed {
-                    reason: error.to_string(),
-                }
-            })?;
+        let AdminResponse::V1(outcome) = codec::decode(&response, "answer to a command")
+            .map_err(|error| ChangeError::Failed { reason: error.to_string() })?;
         Ok(outcome)
     }
 
     /// Carries out a command that another node has forwarded.
-    pub(crate) async fn answer(
-        self: Arc<Self>,
-        from: Peer,
-        body: Bytes,
-    ) -> Result<Bytes, PeerRefusal> {
+    pub(crate) async fn answer(self: Arc<Self>, from: Peer, body: Bytes) -> Result<Bytes, PeerRefusal> {
         let request = postcard::from_bytes(&body);
-        let (command, token) =
-            match request.map_err(|error| PeerRefusal::new(RefusalCode::Malformed, error))? {
-                AdminRequest::V1(command) => (command, None),
-                AdminRequest::V2(command, token) => (command, Some(token)),
-            };
+        let (command, token) = match request.map_err(|error| PeerRefusal::new(RefusalCode::Malformed, error))? {
+            AdminRequest::V1(command) => (command, None),
+            AdminRequest::V2(command, token) => (command, Some(token)),
+        };
         tracing::info!(
             target: targets::ADMIN, from = from.node_id.get(), order = ?command,
             "command from a peer"
         );
-        Ok(encode(&AdminResponse::V1(
-            self.carry_out(token, command).await,
-        )))
+        Ok(encode(&AdminResponse::V1(self.carry_out(token, command).await)))
     }
 
-    async fn caller(
-        &self,
-        token: Option<&str>,
-        command: &AdminCommand,
-    ) -> Result<ClusterOperator, AdminError> {
+    async fn caller(&self, token: Option<&str>, command: &AdminCommand) -> Result<ClusterOperator, AdminError> {
         if command.only_reads() {
             return Ok(ClusterOperator::SYSTEM);
         }
@@ -153,15 +114,9 @@ impl Admin {
             return Ok(operator);
         }
         // A new leader may not have applied the token or the level yet.
-        self.raft
-            .read_barrier()
-            .await
-            .map_err(|_| AdminError::NotLeader)?;
+        self.raft.read_barrier().await.map_err(|_| AdminError::NotLeader)?;
         match token {
-            Some(token) => self
-                .admission
-                .operator(token)
-                .ok_or(AdminError::Unauthorized),
+            Some(token) => self.admission.operator(token).ok_or(AdminError::Unauthorized),
             // An honest sender has yet to learn of the level, or of this node's promotion. Its caller tries again.
             None if self.admission.level().doubts_members() || self.levels.is_being_founded() => {
                 Err(AdminError::NotLeader)
@@ -170,18 +125,8 @@ impl Admin {
         }
     }
 
-    async fn carry_out(
-        &self,
-        token: Option<&str>,
-        command: AdminCommand,
-    ) -> Result<AdminOutcome, AdminError> {
-        let Self {
-            raft,
-            reports,
-            levels,
-            autopilot,
-            ..
-        } = self;
+    async fn carry_out(&self, token: Option<&str>, command: AdminCommand) -> Result<AdminOutcome, AdminError> {
+        let Self { raft, reports, levels, autopilot, .. } = self;
         let deadline = command.deadline();
         let change = async {
             let by = self.caller(token, &command).await?;
@@ -195,18 +140,10 @@ impl Admin {
                     }
                     raft.transfer_leader(node_id(to)?, deadline).await?;
                     let status = raft.status();
-                    Ok(AdminOutcome::Leads {
-                        leader: to,
-                        term: status.term,
-                    })
+                    Ok(AdminOutcome::Leads { leader: to, term: status.term })
                 }
                 AdminCommand::AddLearner { id, node } => {
-                    raft.add_learner(
-                        node_id(id)?,
-                        node,
-                        record(id, MemberChange::Add { role: None }),
-                    )
-                    .await?;
+                    raft.add_learner(node_id(id)?, node, record(id, MemberChange::Add { role: None })).await?;
                     Ok(AdminOutcome::Changed)
                 }
                 AdminCommand::Hold { holds } => {
@@ -217,24 +154,17 @@ impl Admin {
                     reports.trust(node_id(id)?, node_id(member)?).await?;
                     Ok(AdminOutcome::Changed)
                 }
-                AdminCommand::AddWithRole {
-                    id,
-                    node,
-                    is_standby,
-                } => {
+                AdminCommand::AddWithRole { id, node, is_standby } => {
                     let role = Some(LearnerRecord { is_standby });
-                    raft.add_learner(node_id(id)?, node, record(id, MemberChange::Add { role }))
-                        .await?;
+                    raft.add_learner(node_id(id)?, node, record(id, MemberChange::Add { role })).await?;
                     Ok(AdminOutcome::Changed)
                 }
                 AdminCommand::Promote { id } => {
-                    raft.promote(node_id(id)?, record(id, MemberChange::Promote))
-                        .await?;
+                    raft.promote(node_id(id)?, record(id, MemberChange::Promote)).await?;
                     Ok(AdminOutcome::Changed)
                 }
                 AdminCommand::Remove { id } => {
-                    raft.remove(node_id(id)?, record(id, MemberChange::Remove))
-                        .await?;
+                    raft.remove(node_id(id)?, record(id, MemberChange::Remove)).await?;
                     Ok(AdminOutcome::Changed)
                 }
                 AdminCommand::Autopilot => {
@@ -247,17 +177,9 @@ impl Admin {
                     levels.raise(&without).await?;
                     Ok(AdminOutcome::Changed)
                 }
-                AdminCommand::Relocate {
-                    id,
-                    peer_addr,
-                    api_addr,
-                } => {
-                    let change = MemberChange::Move {
-                        peer_address: peer_addr.clone(),
-                        api_address: api_addr.clone(),
-                    };
-                    raft.relocate(node_id(id)?, peer_addr, api_addr, record(id, change))
-                        .await?;
+                AdminCommand::Relocate { id, peer_addr, api_addr } => {
+                    let change = MemberChange::Move { peer_address: peer_addr.clone(), api_address: api_addr.clone() };
+                    raft.relocate(node_id(id)?, peer_addr, api_addr, record(id, change)).await?;
                     Ok(AdminOutcome::Changed)
                 }
             }
@@ -266,9 +188,7 @@ impl Admin {
         // A leadership transfer has its own deadline, and a more helpful error. So this timeout ends a
         // little later.
         let limit = deadline.saturating_add(FORWARD_SLACK / 2);
-        tokio::time::timeout(limit, change)
-            .await
-            .unwrap_or(Err(AdminError::TimedOut { after_ms }))
+        tokio::time::timeout(limit, change).await.unwrap_or(Err(AdminError::TimedOut { after_ms }))
     }
 }
 

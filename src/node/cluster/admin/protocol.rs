@@ -10,8 +10,7 @@ use serde::{Deserialize, Serialize};
 use super::error::AdminError;
 
 /// The method with which a node forwards a command to the leader.
-pub const ADMIN_COMMAND: PeerMethod =
-    PeerMethod::call("/admin/order", Lane::Control, 4 << 10, 64 << 10);
+pub const ADMIN_COMMAND: PeerMethod = PeerMethod::call("/admin/order", Lane::Control, 4 << 10, 64 << 10);
 
 /// The deadline of commands that change the membership or the cluster's level.
 pub(super) const CHANGE_DEADLINE: Duration = Duration::from_secs(15);
@@ -80,11 +79,7 @@ impl AdminCommand {
     pub(super) fn is_visible_in(&self, members: &[RaftMember]) -> bool {
         match self {
             Self::Remove { id } => members.iter().all(|member| member.id.get() != *id),
-            Self::Relocate {
-                id,
-                peer_addr,
-                api_addr,
-            } => members.iter().any(|member| {
+            Self::Relocate { id, peer_addr, api_addr } => members.iter().any(|member| {
                 let addresses = (&member.node.peer_addr, &member.node.api_addr);
                 member.id.get() == *id && addresses == (peer_addr, api_addr)
             }),
@@ -134,7 +129,5 @@ pub(super) enum AdminResponse {
 }
 
 pub(super) fn encode<T: Serialize>(message: &T) -> Bytes {
-    postcard::to_allocvec(message)
-        .expect("commands are plain data, which always encodes")
-        .into()
+    postcard::to_allocvec(message).expect("commands are plain data, which always encodes").into()
 }

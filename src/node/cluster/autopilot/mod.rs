@@ -88,16 +88,10 @@ impl Autopilot {
         for RaftMember { id, .. } in
             members.filter(|it| it.role == RaftMemberRole::Learner && records.role(it.id).is_none())
         {
-            let (report, is_witness) = (
-                self.reports.standby_report(id),
-                self.witnesses.contains(&id.get()),
-            );
-            let role = LearnerRecord {
-                is_standby: report.is_standby && !is_witness,
-            };
+            let (report, is_witness) = (self.reports.standby_report(id), self.witnesses.contains(&id.get()));
+            let role = LearnerRecord { is_standby: report.is_standby && !is_witness };
             if (is_witness || report.replaces.is_some())
-                && let Some(entry) =
-                    records.entry(&ClusterOperator::SYSTEM, id, MemberChange::KeepRole(role))
+                && let Some(entry) = records.entry(&ClusterOperator::SYSTEM, id, MemberChange::KeepRole(role))
                 && let Err(error) = self.raft.submit(entry).await
             {
                 tracing::warn!(target: targets::AUTOPILOT, node = id.get(), %error, "autopilot: cannot record the role of a node; will retry");
@@ -107,11 +101,7 @@ impl Autopilot {
 
     async fn replace(&self, dead: NodeId, standby: NodeId) {
         let (node, by) = (dead.get(), standby.get());
-        let record = self.reports.records.entry(
-            &ClusterOperator::SYSTEM,
-            dead,
-            MemberChange::Replace { by },
-        );
+        let record = self.reports.records.entry(&ClusterOperator::SYSTEM, dead, MemberChange::Replace { by });
         match self.raft.replace_voter(dead, standby, record).await {
             Ok(()) => tracing::warn!(
                 target: targets::AUTOPILOT, node, by,
@@ -139,10 +129,7 @@ impl Autopilot {
         SeenMember {
             id: member.id,
             votes: member.role == RaftMemberRole::Voter,
-            answers: matches!(
-                member.state,
-                RaftMemberState::Leading | RaftMemberState::Following
-            ),
+            answers: matches!(member.state, RaftMemberState::Leading | RaftMemberState::Following),
             is_standby: self.reports.is_standby(member.id),
             is_current: lag <= self.lag_max && !self.reports.lacks_space(member.id),
             zone: report.zone,
@@ -160,28 +147,15 @@ impl Autopilot {
             replaces.is_some_and(|replaces| replaces != self.config.replace)
         };
         let voters = members.iter().filter(|member| member.votes);
-        let standbys = members
-            .iter()
-            .filter(|member| member.is_standby && !member.votes);
+        let standbys = members.iter().filter(|member| member.is_standby && !member.votes);
         AutopilotStatus {
             replaces: self.config.replace,
             wait_s: self.config.wait_s,
-            differing: voters
-                .filter(differs)
-                .map(|member| number(member.id))
-                .collect(),
+            differing: voters.filter(differs).map(|member| number(member.id)).collect(),
             standbys: standbys
-                .map(|member| Standby {
-                    node: number(member.id),
-                    zone: member.zone.clone(),
-                    ready: member.is_ready(),
-                })
+                .map(|member| Standby { node: number(member.id), zone: member.zone.clone(), ready: member.is_ready() })
                 .collect(),
-            silent: seen
-                .dead_voters(self.wait(), now)
-                .into_iter()
-                .map(|dead| self.describe(dead))
-                .collect(),
+            silent: seen.dead_voters(self.wait(), now).into_iter().map(|dead| self.describe(dead)).collect(),
         }
     }
 

@@ -51,9 +51,7 @@ impl Streak {
     /// How long the value has been `expected`.
     fn lasted(streak: Option<Self>, expected: bool, now: Instant) -> Duration {
         let streak = streak.filter(|streak| streak.value == expected);
-        streak.map_or(Duration::ZERO, |streak| {
-            now.saturating_duration_since(streak.since)
-        })
+        streak.map_or(Duration::ZERO, |streak| now.saturating_duration_since(streak.since))
     }
 }
 
@@ -86,17 +84,13 @@ impl Observations {
     /// Adds what the leader sees now. A new term begins with no observations, since nobody watched between two leaders.
     pub(super) fn observe(&mut self, term: u64, members: Vec<SeenMember>, now: Instant) {
         if term != self.term {
-            *self = Self {
-                term,
-                ..Self::default()
-            };
+            *self = Self { term, ..Self::default() };
         }
         let before = self.observed_at.replace(now);
         if before.is_some_and(|before| now.saturating_duration_since(before) > PAUSE_MAX) {
             self.has_majority = None;
         }
-        self.streaks
-            .retain(|id, _| members.iter().any(|member| member.id == *id));
+        self.streaks.retain(|id, _| members.iter().any(|member| member.id == *id));
         for member in &members {
             let streaks = self.streaks.entry(member.id).or_default();
             Streak::update(&mut streaks.answers, member.answers, now);
@@ -128,16 +122,14 @@ impl Observations {
                 voters.retain(|voter| voter.id != member.id);
                 voters.push(standby);
                 let streaks = self.streaks.get(&standby.id).copied().unwrap_or_default();
-                let shortest = silent_for
-                    .min(Streak::lasted(self.has_majority, true, now))
-                    .min(Streak::lasted(streaks.is_ready, true, now));
+                let shortest = silent_for.min(Streak::lasted(self.has_majority, true, now)).min(Streak::lasted(
+                    streaks.is_ready,
+                    true,
+                    now,
+                ));
                 (standby.id, wait.saturating_sub(shortest))
             });
-            planned.push(DeadVoter {
-                id: member.id,
-                silent_for,
-                replacement,
-            });
+            planned.push(DeadVoter { id: member.id, silent_for, replacement });
         }
         planned
     }
@@ -171,16 +163,15 @@ impl Observations {
         if !self.has_majority.is_some_and(|streak| streak.value) {
             return Err(ReplacementObstacle::NoMajority);
         }
-        let ready = self.members.iter().filter(|member| {
-            !member.votes && member.is_standby && member.is_ready() && !used.contains(&member.id)
-        });
+        let ready = self
+            .members
+            .iter()
+            .filter(|member| !member.votes && member.is_standby && member.is_ready() && !used.contains(&member.id));
         let others = voters.iter().filter(|voter| voter.id != dead.id);
         let others: Vec<_> = others.map(|voter| voter.zone.as_deref()).collect();
         let checked = ready.map(|standby| {
             let zone = standby.zone.as_deref();
-            let neighbours = others
-                .iter()
-                .filter(|other| zone.is_some() && **other == zone);
+            let neighbours = others.iter().filter(|other| zone.is_some() && **other == zone);
             let rank = (standby.zone != dead.zone, neighbours.count(), standby.id);
             let verdict = zones::check(&others, dead.zone.as_deref(), zone);
             ((verdict.is_err(), rank), verdict.map(|()| standby))

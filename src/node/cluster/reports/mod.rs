@@ -94,9 +94,7 @@ impl PeerReports {
     }
 
     fn last_reports(&self) -> MutexGuard<'_, BTreeMap<NodeId, LastReport>> {
-        self.last_reports
-            .lock()
-            .unwrap_or_else(PoisonError::into_inner)
+        self.last_reports.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
     fn refusing(&self) -> MutexGuard<'_, BTreeSet<NodeId>> {
@@ -106,12 +104,8 @@ impl PeerReports {
     /// A node may never get the entry that removes it. It then believes most of the members that answer.
     pub(crate) fn is_removed(&self) -> bool {
         let (own, answers) = (self.raft.id(), self.level_answers());
-        let accepting = answers
-            .iter()
-            .filter(|(id, answer)| *id != own && answer.is_some());
-        let refusing = answers
-            .iter()
-            .filter(|(id, _)| self.refusing().contains(id));
+        let accepting = answers.iter().filter(|(id, answer)| *id != own && answer.is_some());
+        let refusing = answers.iter().filter(|(id, _)| self.refusing().contains(id));
         self.raft.removed_members().contains(&own.get()) || refusing.count() > accepting.count()
     }
 
@@ -123,9 +117,7 @@ impl PeerReports {
             let last = last_reports.get(&id)?;
             Some((last.report?, last.since))
         };
-        members
-            .map(|member| (member.id, answer(member.id)))
-            .collect()
+        members.map(|member| (member.id, answer(member.id))).collect()
     }
 
     /// Returns the committee seats of the members that answered.
@@ -141,9 +133,7 @@ impl PeerReports {
     /// Whether the member's last answer said that its disk is nearly full.
     pub(crate) fn lacks_space(&self, node: NodeId) -> bool {
         let last_reports = self.last_reports();
-        let report = last_reports
-            .get(&node)
-            .and_then(|last_report| last_report.report);
+        let report = last_reports.get(&node).and_then(|last_report| last_report.report);
         report.is_some_and(|report| report.lacks_space)
     }
 
@@ -160,10 +150,7 @@ impl PeerReports {
 
     fn voters(&self) -> Vec<NodeId> {
         let members = self.raft.members().into_iter();
-        members
-            .filter(|it| it.role == RaftMemberRole::Voter)
-            .map(|it| it.id)
-            .collect()
+        members.filter(|it| it.role == RaftMemberRole::Voter).map(|it| it.id).collect()
     }
 
     pub(crate) fn votes(&self, node: NodeId) -> bool {
@@ -188,10 +175,7 @@ impl PeerReports {
             supported: self.known.number(),
             holds: self.store.is_marked(HOLD_FLAG),
             lacks_space: self.store.is_low_on_space() || self.store.lost_file().is_some(),
-            seat: self
-                .seat
-                .as_ref()
-                .and_then(|seat| Some(seat.status()?.seat.0)),
+            seat: self.seat.as_ref().and_then(|seat| Some(seat.status()?.seat.0)),
         }
     }
 
@@ -215,11 +199,7 @@ impl PeerReports {
     }
 
     /// Answers a question of another node.
-    pub(crate) async fn answer(
-        self: Arc<Self>,
-        from: NodeId,
-        body: Bytes,
-    ) -> Result<Bytes, PeerRefusal> {
+    pub(crate) async fn answer(self: Arc<Self>, from: NodeId, body: Bytes) -> Result<Bytes, PeerRefusal> {
         let question = codec::decode(&body, "question about the level")
             .map_err(|error| PeerRefusal::new(RefusalCode::Malformed, error))?;
         let (Question::V1(kind) | Question::V2(kind)) = question;
@@ -228,11 +208,9 @@ impl PeerReports {
             QuestionKind::Hold(holds) if self.may_give_orders(from) => {
                 self.hold_on_this_node(holds).map_err(PeerRefusal::failed)?
             }
-            QuestionKind::Trust(node) if self.votes(from) && node != from => self
-                .admission
-                .trust(node)
-                .await
-                .map_err(PeerRefusal::failed)?,
+            QuestionKind::Trust(node) if self.votes(from) && node != from => {
+                self.admission.trust(node).await.map_err(PeerRefusal::failed)?
+            }
             QuestionKind::Hold(_) | QuestionKind::Trust(_) => {
                 return Err(PeerRefusal::failed("the sender may not give this order"));
             }
@@ -253,11 +231,7 @@ impl PeerReports {
         Ok(())
     }
 
-    async fn ask(
-        &self,
-        node: NodeId,
-        kind: QuestionKind,
-    ) -> Result<(LevelReport, StandbyReport), PeerError> {
+    async fn ask(&self, node: NodeId, kind: QuestionKind) -> Result<(LevelReport, StandbyReport), PeerError> {
         let call = |question: Question| {
             let question = encode(&question);
             self.peers.call(node, LEVEL, question, ANSWER_TIMEOUT)
@@ -270,8 +244,7 @@ impl PeerReports {
             reply => reply,
         };
         let answered = matches!(reply, Ok(_) | Err(PeerError::Refused { .. }));
-        self.contacts
-            .record(node, answered.then(|| asked_at.elapsed()));
+        self.contacts.record(node, answered.then(|| asked_at.elapsed()));
         match reply.as_ref().map_err(PeerError::kind) {
             Err(FailureKind::NotAdmitted) => self.refusing().insert(node),
             _ => self.refusing().remove(&node),
@@ -285,11 +258,7 @@ impl PeerReports {
                 Ok(LevelReply::V2(level, standby)) => (level, standby),
                 Err(_) => oldest(),
             }),
-            Err(PeerError::Refused { source, .. })
-                if source.code() == RefusalCode::UnknownMethod =>
-            {
-                Ok(oldest())
-            }
+            Err(PeerError::Refused { source, .. }) if source.code() == RefusalCode::UnknownMethod => Ok(oldest()),
             Err(error) => Err(error),
         }
     }
@@ -300,12 +269,9 @@ impl PeerReports {
     /// members answer.
     pub(crate) async fn hold(&self, holds: bool) -> Result<(), ChangeError> {
         let failed = |reason: String| ChangeError::Failed { reason };
-        self.hold_on_this_node(holds)
-            .map_err(|error| failed(error.to_string()))?;
+        self.hold_on_this_node(holds).map_err(|error| failed(error.to_string()))?;
         let others = self.others();
-        let answers = others
-            .iter()
-            .map(|node| self.ask(*node, QuestionKind::Hold(holds)));
+        let answers = others.iter().map(|node| self.ask(*node, QuestionKind::Hold(holds)));
         for (node, report) in others.iter().zip(join_all(answers).await) {
             let missed = report.is_err();
             self.record_report(*node, report.ok());
@@ -320,20 +286,11 @@ impl PeerReports {
     /// Tells a member to accept a node as leader again.
     pub(crate) async fn trust(&self, node: NodeId, member: NodeId) -> Result<(), ChangeError> {
         if member == self.raft.id() {
-            return self
-                .admission
-                .trust(node)
-                .await
-                .map_err(|reason| ChangeError::Failed { reason });
+            return self.admission.trust(node).await.map_err(|reason| ChangeError::Failed { reason });
         }
         let question = encode(&Question::V2(QuestionKind::Trust(node)));
-        let told = self
-            .peers
-            .call(member, LEVEL, question, ORDER_TIMEOUT)
-            .await;
-        told.map(drop).map_err(|_| ChangeError::Unreachable {
-            node: NodeNumber(member.get()),
-        })
+        let told = self.peers.call(member, LEVEL, question, ORDER_TIMEOUT).await;
+        told.map(drop).map_err(|_| ChangeError::Unreachable { node: NodeNumber(member.get()) })
     }
 
     fn others(&self) -> Vec<NodeId> {
@@ -346,17 +303,12 @@ impl PeerReports {
         let mut last_reports = self.last_reports();
         let before = last_reports.get(&node);
         // `since` only changes with the answer about the level. The state of the member's disk does not matter.
-        let of_level =
-            |report: Option<LevelReport>| report.map(|report| (report.supported, report.holds));
+        let of_level = |report: Option<LevelReport>| report.map(|report| (report.supported, report.holds));
         let since = before
             .filter(|before| of_level(before.report) == of_level(report))
             .map_or_else(Instant::now, |before| before.since);
         let standby = standby.or_else(|| before.map(|before| before.standby.clone()));
-        let last_report = LastReport {
-            report,
-            since,
-            standby: standby.unwrap_or_default(),
-        };
+        let last_report = LastReport { report, since, standby: standby.unwrap_or_default() };
         last_reports.insert(node, last_report);
     }
 
@@ -371,12 +323,7 @@ impl PeerReports {
         let own = (self.own_report(), self.own_standby_report());
         self.record_report(self.raft.id(), Some(own));
         let others = self.others();
-        let reports = join_all(
-            others
-                .iter()
-                .map(|node| self.ask(*node, QuestionKind::SupportedLevel)),
-        )
-        .await;
+        let reports = join_all(others.iter().map(|node| self.ask(*node, QuestionKind::SupportedLevel))).await;
         for (node, report) in others.into_iter().zip(reports) {
             self.record_report(node, report.ok());
         }

@@ -56,57 +56,29 @@ pub(crate) struct LevelReport {
 
 impl LevelReport {
     /// The answer that is assumed for nodes too old to know the question.
-    pub(crate) const OLDEST: Self = Self {
-        supported: Level::One.number(),
-        holds: false,
-        lacks_space: false,
-        seat: None,
-    };
+    pub(crate) const OLDEST: Self =
+        Self { supported: Level::One.number(), holds: false, lacks_space: false, seat: None };
 }
 
 pub(super) fn encode<T: Serialize>(message: &T) -> Bytes {
-    postcard::to_allocvec(message)
-        .expect("messages about the level are plain data, which always encodes")
-        .into()
+    postcard::to_allocvec(message).expect("messages about the level are plain data, which always encodes").into()
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
 
-    const REPORT: LevelReport = LevelReport {
-        supported: 2,
-        holds: false,
-        lacks_space: false,
-        seat: Some(3),
-    };
+    const REPORT: LevelReport = LevelReport { supported: 2, holds: false, lacks_space: false, seat: Some(3) };
 
     #[test]
     fn messages_have_a_fixed_encoding() {
-        assert_eq!(
-            &encode(&Question::V1(QuestionKind::SupportedLevel))[..],
-            [0, 0]
-        );
-        assert_eq!(
-            &encode(&Question::V1(QuestionKind::Hold(true)))[..],
-            [0, 1, 1]
-        );
+        assert_eq!(&encode(&Question::V1(QuestionKind::SupportedLevel))[..], [0, 0]);
+        assert_eq!(&encode(&Question::V1(QuestionKind::Hold(true)))[..], [0, 1, 1]);
         assert_eq!(&encode(&LevelReply::V1(REPORT))[..], [0, 2, 0, 0, 1, 3]);
-        assert_eq!(
-            &encode(&Question::V2(QuestionKind::SupportedLevel))[..],
-            [1, 0]
-        );
-        let standby = StandbyReport {
-            replaces: Some(false),
-            is_standby: true,
-            zone: Some("z".repeat(32)),
-        };
+        assert_eq!(&encode(&Question::V2(QuestionKind::SupportedLevel))[..], [1, 0]);
+        let standby = StandbyReport { replaces: Some(false), is_standby: true, zone: Some("z".repeat(32)) };
         let reply = encode(&LevelReply::V2(REPORT, standby));
         assert_eq!(reply[..11], [1, 2, 0, 0, 1, 3, 1, 0, 1, 1, 32]);
-        assert!(
-            reply.len() < 64,
-            "the longest reply has {} bytes",
-            reply.len()
-        );
+        assert!(reply.len() < 64, "the longest reply has {} bytes", reply.len());
     }
 }

@@ -24,10 +24,7 @@ pub(super) struct CommitteeReading {
 
 impl CommitteeReading {
     /// Reads the ledger; returns `None` if there is no committee.
-    pub(super) fn read(
-        archive: &dyn Archive,
-        genesis: &Genesis,
-    ) -> Result<Option<Self>, ArchiveError> {
+    pub(super) fn read(archive: &dyn Archive, genesis: &Genesis) -> Result<Option<Self>, ArchiveError> {
         let Some(committee) = query::newest_committee(archive, genesis)? else {
             return Ok(None);
         };
@@ -51,39 +48,21 @@ pub(super) struct CommitteeMetrics {
 
 impl CommitteeMetrics {
     /// Updates the metrics. `held` has the seats of all members that respond to this node.
-    pub(super) fn update(
-        &mut self,
-        reading: &CommitteeReading,
-        held: &BTreeSet<SeatNo>,
-        now: LedgerTime,
-    ) {
-        catalogue::COMMITTEE_UNDECIDED
-            .with([])
-            .set(value(reading.undecided));
+    pub(super) fn update(&mut self, reading: &CommitteeReading, held: &BTreeSet<SeatNo>, now: LedgerTime) {
+        catalogue::COMMITTEE_UNDECIDED.with([]).set(value(reading.undecided));
         let waited = |since: Option<LedgerTime>| {
             let waited_ms = since.map_or(0, |since| now.0.saturating_sub(since.0));
             Duration::from_millis(waited_ms).as_secs_f64()
         };
-        catalogue::COMMITTEE_WAITING
-            .with([])
-            .set(waited(reading.oldest));
-        catalogue::COMMITTEE_UNDECRYPTED
-            .with([])
-            .set(waited(reading.undecrypted));
+        catalogue::COMMITTEE_WAITING.with([]).set(waited(reading.oldest));
+        catalogue::COMMITTEE_UNDECRYPTED.with([]).set(waited(reading.undecrypted));
         for (seat, silent) in self.silences(reading.seats, held, Instant::now()) {
-            catalogue::COMMITTEE_SEAT_SILENT
-                .with([("seat", &*seat.to_string())])
-                .set(silent.as_secs_f64());
+            catalogue::COMMITTEE_SEAT_SILENT.with([("seat", &*seat.to_string())]).set(silent.as_secs_f64());
         }
     }
 
     /// Returns how long each seat has been silent, which means that no reachable member holds it.
-    fn silences(
-        &mut self,
-        seats: u8,
-        held: &BTreeSet<SeatNo>,
-        now: Instant,
-    ) -> Vec<(SeatNo, Duration)> {
+    fn silences(&mut self, seats: u8, held: &BTreeSet<SeatNo>, now: Instant) -> Vec<(SeatNo, Duration)> {
         let seats = (0..seats).map(SeatNo);
         let silences = seats.map(|seat| {
             if held.contains(&seat) {

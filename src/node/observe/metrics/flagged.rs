@@ -4,9 +4,7 @@
 //! through [`Visible`], which withholds the closings of votes whose answers are still hidden.
 
 use aegis_api::metrics as catalogue;
-use aegis_ledger::{
-    Archive, ArchiveError, FLAGGED_SHARE_VOTERS_MIN, Ordinal, ReadAccess, Tally, Visible, query,
-};
+use aegis_ledger::{Archive, ArchiveError, FLAGGED_SHARE_VOTERS_MIN, Ordinal, ReadAccess, Tally, Visible, query};
 use aegis_raft::RaftNode;
 use aegis_storage::Store;
 
@@ -32,11 +30,7 @@ struct FinalRounds {
 
 impl FlaggedVoters {
     /// Reads nothing unless the node has applied log entries since the last call.
-    pub(super) async fn count_new_rounds(
-        &mut self,
-        raft: &RaftNode,
-        store: &Store,
-    ) -> anyhow::Result<()> {
+    pub(super) async fn count_new_rounds(&mut self, raft: &RaftNode, store: &Store) -> anyhow::Result<()> {
         let applied = raft.status().applied_index;
         if self.next.is_some() && applied == self.counted_index {
             return Ok(());
@@ -77,10 +71,6 @@ impl FinalRounds {
                 tallies.push(closing.tally);
             }
         }
-        Ok(Self {
-            tallies,
-            next: Ordinal(next),
-            has_more: next < end,
-        })
+        Ok(Self { tallies, next: Ordinal(next), has_more: next < end })
     }
 }

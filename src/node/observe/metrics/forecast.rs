@@ -30,9 +30,7 @@ impl DiskForecast {
     pub(super) fn full_in(&self) -> Option<Duration> {
         let ((begin, free_before), (end, free)) = (self.0.front()?, self.0.back()?);
         let observed = end.saturating_duration_since(*begin);
-        let filled = free_before
-            .checked_sub(*free)
-            .filter(|filled| *filled > 0)?;
+        let filled = free_before.checked_sub(*free).filter(|filled| *filled > 0)?;
         let left_s = u128::from(*free) * u128::from(observed.as_secs()) / u128::from(filled);
         let left = Duration::from_secs(u64::try_from(left_s).unwrap_or(u64::MAX));
         // A time beyond a century is no forecast, and can be too large for a date.

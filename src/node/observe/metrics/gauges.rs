@@ -27,13 +27,7 @@ pub(crate) fn round_trip(peer: NodeId, took: Option<Duration>) {
 
 /// Shows the settings that `aegis doctor` compares with those of other nodes, and with measurements.
 pub(crate) fn settings(config: &Config) {
-    let Config {
-        api,
-        raft,
-        committee,
-        autopilot,
-        ..
-    } = config;
+    let Config { api, raft, committee, autopilot, .. } = config;
     for (key, setting) in [
         ("api.open_reads", api.open_reads.into()),
         ("autopilot.replace", autopilot.replace.into()),

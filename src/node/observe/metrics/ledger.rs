@@ -3,9 +3,7 @@
 use std::time::Duration;
 
 use aegis_api::metrics as catalogue;
-use aegis_ledger::{
-    Choice, CoreRecord, Event, EventKind, EvidenceKind, Marks, Outcome, Ppb, Status,
-};
+use aegis_ledger::{Choice, CoreRecord, Event, EventKind, EvidenceKind, Marks, Outcome, Ppb, Status};
 use metrics::{Counter, Gauge, Histogram};
 
 use super::values::value;
@@ -34,19 +32,13 @@ impl LedgerMetrics {
             option_votes: catalogue::VOTES.with([("answer", "options")]),
             hidden_votes: catalogue::VOTES.with([("answer", "hidden")]),
             reputation: catalogue::AVERAGE_REPUTATION.with([]),
-            reputation_ranges: REPUTATION_RANGES
-                .map(|range| catalogue::REPUTATION_AGENTS.with([("range", range)])),
-            statuses: Status::ALL
-                .map(|status| catalogue::PROPOSALS.with([("status", status.as_str())])),
+            reputation_ranges: REPUTATION_RANGES.map(|range| catalogue::REPUTATION_AGENTS.with([("range", range)])),
+            statuses: Status::ALL.map(|status| catalogue::PROPOSALS.with([("status", status.as_str())])),
             participation: catalogue::PARTICIPATION.with([]),
             latency: catalogue::CONSENSUS_LATENCY.with([]),
             achieved: catalogue::CONSENSUS_ACHIEVED.with([]),
         };
-        for counter in
-            this.votes
-                .iter()
-                .chain([&this.option_votes, &this.hidden_votes, &this.achieved])
-        {
+        for counter in this.votes.iter().chain([&this.option_votes, &this.hidden_votes, &this.achieved]) {
             counter.absolute(0);
         }
         for kind in EvidenceKind::ALL {
@@ -71,10 +63,7 @@ impl LedgerMetrics {
 
     pub(crate) fn count_event(&self, event: &Event) {
         match &event.kind {
-            EventKind::VoteCast {
-                marks: Marks::Hidden,
-                ..
-            } => self.hidden_votes.increment(1),
+            EventKind::VoteCast { marks: Marks::Hidden, .. } => self.hidden_votes.increment(1),
             EventKind::VoteCast { marks, .. } => {
                 let sides = self.votes.iter().zip(Choice::ALL);
                 let side = sides.filter(|(_, choice)| Some(*choice) == marks.side());
@@ -86,17 +75,8 @@ impl LedgerMetrics {
                     detected(*kind).increment(1);
                 }
             }
-            EventKind::ConsensusReached {
-                outcome,
-                participation,
-                deciding_ms,
-                ..
-            } => {
-                self.decided(
-                    *outcome,
-                    *participation,
-                    Duration::from_millis(*deciding_ms),
-                );
+            EventKind::ConsensusReached { outcome, participation, deciding_ms, .. } => {
+                self.decided(*outcome, *participation, Duration::from_millis(*deciding_ms));
             }
             EventKind::ProposalCreated { .. }
             | EventKind::ProposalUpdated { .. }
@@ -129,15 +109,9 @@ impl LedgerMetrics {
 
     fn decided(&self, outcome: Outcome, participation: Ppb, deciding: Duration) {
         let seconds = deciding.as_secs_f64();
-        catalogue::DECISION_DURATION
-            .with([("outcome", outcome.as_str())])
-            .record(seconds);
-        if matches!(
-            outcome,
-            Outcome::Approved | Outcome::Rejected | Outcome::NoQuorum
-        ) {
-            self.participation
-                .record(value(participation.0) / value(Ppb::ONE.0));
+        catalogue::DECISION_DURATION.with([("outcome", outcome.as_str())]).record(seconds);
+        if matches!(outcome, Outcome::Approved | Outcome::Rejected | Outcome::NoQuorum) {
+            self.participation.record(value(participation.0) / value(Ppb::ONE.0));
         }
         if matches!(outcome, Outcome::Approved | Outcome::Rejected) {
             self.latency.record(seconds);

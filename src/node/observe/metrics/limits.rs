@@ -13,9 +13,7 @@ use super::values::value;
 pub(super) fn sample(store: &Store, raft: &RaftNode, drafting: &Drafting) -> io::Result<()> {
     // The only node of a cluster never receives a snapshot.
     let has_peers = raft.members().len() > 1;
-    let bytes = has_peers
-        .then(|| store.estimated_snapshot_bytes())
-        .transpose()?;
+    let bytes = has_peers.then(|| store.estimated_snapshot_bytes()).transpose()?;
     let folder = store.snapshots();
     let space = bytes.map(|bytes| folder.space_to_receive(bytes));
     show("snapshot_space", space, store.space()?.free_bytes);
@@ -32,7 +30,5 @@ pub(super) fn sample(store: &Store, raft: &RaftNode, drafting: &Drafting) -> io:
 fn show(name: &'static str, used: Option<u64>, limit: u64) {
     let label = [("limit", name)];
     catalogue::LIMIT.with(label).set(value(limit));
-    catalogue::LIMIT_USED
-        .with(label)
-        .set(used.map_or(NO_VALUE, value));
+    catalogue::LIMIT_USED.with(label).set(used.map_or(NO_VALUE, value));
 }

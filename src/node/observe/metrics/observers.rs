@@ -22,11 +22,7 @@ impl Observers {
     /// Observers that also report to `traces`.
     #[must_use]
     pub(crate) fn new(traces: Option<Arc<Traces>>) -> Self {
-        Self {
-            raft: Arc::new(RaftObserver::new()),
-            storage: Arc::new(StorageObserver::new()),
-            traces,
-        }
+        Self { raft: Arc::new(RaftObserver::new()), storage: Arc::new(StorageObserver::new()), traces }
     }
 
     /// The observer of replication.
@@ -53,10 +49,7 @@ impl Observers {
 
     /// The observer of a seat in the committee. If a process holds several seats, each has a number.
     #[must_use]
-    pub(crate) fn committee(
-        &self,
-        number: Option<usize>,
-    ) -> Arc<dyn aegis_committee::ValidatorObserver> {
+    pub(crate) fn committee(&self, number: Option<usize>) -> Arc<dyn aegis_committee::ValidatorObserver> {
         Arc::new(SeatMetrics::new(number, self.traces.clone()))
     }
 

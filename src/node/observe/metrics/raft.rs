@@ -35,9 +35,7 @@ impl aegis_raft::Observer for RaftObserver {
 
     fn proposals_failed(&self, count: usize, reason: &'static str) {
         let count = u64::try_from(count).unwrap_or(u64::MAX);
-        catalogue::PROPOSALS_FAILED
-            .with([("reason", reason)])
-            .increment(count);
+        catalogue::PROPOSALS_FAILED.with([("reason", reason)]).increment(count);
     }
 
     fn leader_changed(&self, leader: Option<u64>) {
@@ -57,8 +55,6 @@ impl aegis_raft::Observer for RaftObserver {
 
 /// Records that a snapshot was written to a file.
 pub(crate) fn snapshot_written(took: Duration) {
-    catalogue::SNAPSHOT_DURATION
-        .with([])
-        .record(took.as_secs_f64());
+    catalogue::SNAPSHOT_DURATION.with([]).record(took.as_secs_f64());
     set_time(&catalogue::SNAPSHOT_LAST_SUCCESS, SystemTime::now());
 }

@@ -85,23 +85,18 @@ async fn watch_state(sources: &Sources) {
         sampler.sample_raft(&sources.raft);
         sampler.sample_syncs(&sources.syncs);
         sample_drafts(&sources.drafting);
-        if let Err(error) = flagged
-            .count_new_rounds(&sources.raft, &sources.store)
-            .await
-        {
+        if let Err(error) = flagged.count_new_rounds(&sources.raft, &sources.store).await {
             let error = format!("{error:#}");
             tracing::warn!(target: targets::SAMPLES, error, "metrics are missing");
         }
         let read = sources.clone();
         let read = move || (read.node.alarms(), SampledValues::read(&read, working));
         // The alarms matter most when the disk cannot be read.
-        let reading = tokio::task::spawn_blocking(read)
-            .await
-            .map(|(alarms, reading)| {
-                sampler.show_alarms(&alarms);
-                sources.alarms.send_replace(alarms);
-                reading
-            });
+        let reading = tokio::task::spawn_blocking(read).await.map(|(alarms, reading)| {
+            sampler.show_alarms(&alarms);
+            sources.alarms.send_replace(alarms);
+            reading
+        });
         match reading {
             Ok(Ok(reading)) => {
                 sampler.update(&reading);
@@ -138,20 +133,12 @@ struct SampledValues {
 
 impl SampledValues {
     fn read(sources: &Sources, worked: Option<WorkingCommittee>) -> anyhow::Result<Self> {
-        let Sources {
-            store,
-            genesis,
-            node,
-            metrics,
-            ..
-        } = sources;
+        let Sources { store, genesis, node, metrics, .. } = sources;
         // Without this call, histograms keep every recorded value in memory until the metrics are scraped.
         metrics.run_upkeep();
         limits::sample(store, &sources.raft, &sources.drafting)?;
         for (family, bytes) in store.family_bytes()? {
-            catalogue::FAMILY_BYTES
-                .with([("family", family)])
-                .set(value(bytes));
+            catalogue::FAMILY_BYTES.with([("family", family)]).set(value(bytes));
         }
         let (held, now) = (node.held_seats(), LedgerTime(SystemClock.now_ms()));
         Ok(Self {
@@ -229,8 +216,7 @@ impl Sampler {
     }
 
     fn show_alarms(&mut self, raised: &[Alarm]) {
-        self.alarms
-            .extend(raised.iter().map(|alarm| alarm.code.clone()));
+        self.alarms.extend(raised.iter().map(|alarm| alarm.code.clone()));
         for code in &self.alarms {
             let is_raised = raised.iter().any(|alarm| alarm.code == *code);
             let alarm = catalogue::ALARM.with([("code", &**code)]);
@@ -250,19 +236,13 @@ impl Sampler {
         self.is_leader.set(flag(leads));
         self.term.set(value(status.term));
         self.last.set(value(status.last_index.unwrap_or(0)));
-        self.committed
-            .set(value(status.committed_index.unwrap_or(0)));
+        self.committed.set(value(status.committed_index.unwrap_or(0)));
         self.applied.set(value(status.applied_index.unwrap_or(0)));
         self.behind.set(raft.behind_for().as_secs_f64());
         self.snapshot.set(value(status.snapshot_index.unwrap_or(0)));
         self.purged.set(value(status.purged_index.unwrap_or(0)));
         self.pending.set(count(status.proposals_pending));
-        let voters = || {
-            status
-                .members
-                .iter()
-                .filter(|member| leads && member.role == RaftMemberRole::Voter)
-        };
+        let voters = || status.members.iter().filter(|member| leads && member.role == RaftMemberRole::Voter);
         let answering = voters().filter(|member| member.state != RaftMemberState::Silent);
         self.voters.set(count(voters().count()));
         self.voters_answering.set(count(answering.count()));
@@ -272,15 +252,9 @@ impl Sampler {
         for peer in self.peers.drain(..) {
             catalogue::PEER_LAG.with([("peer", &*peer)]).set(NO_VALUE);
         }
-        for member in status
-            .members
-            .iter()
-            .filter(|member| leads && member.id != status.id)
-        {
+        for member in status.members.iter().filter(|member| leads && member.id != status.id) {
             let peer = member.id.to_string();
-            catalogue::PEER_LAG
-                .with([("peer", &*peer)])
-                .set(member.lag.map_or(NO_VALUE, value));
+            catalogue::PEER_LAG.with([("peer", &*peer)]).set(member.lag.map_or(NO_VALUE, value));
             self.peers.push(peer);
         }
     }

@@ -75,9 +75,7 @@ impl SeatMetrics {
         };
         for reason in REASONS {
             let reason = [("reason", reason_name(reason))];
-            catalogue::COMMITTEE_VIEW_CHANGES
-                .with(own().chain(reason))
-                .absolute(0);
+            catalogue::COMMITTEE_VIEW_CHANGES.with(own().chain(reason)).absolute(0);
         }
         Self {
             view: catalogue::COMMITTEE_VIEW.with(own()),
@@ -142,11 +140,7 @@ impl ValidatorObserver for SeatMetrics {
         self.high.set(value(status.high.0));
         self.sequence.set(value(status.executed.0));
         self.buffered.set(count(status.buffered));
-        let newest = status
-            .committed
-            .iter()
-            .map(|(_, sequence)| sequence.0)
-            .max();
+        let newest = status.committed.iter().map(|(_, sequence)| sequence.0).max();
         for (seat, sequence) in &status.committed {
             let lag = newest.unwrap_or(0).saturating_sub(sequence.0);
             if let Some(gauge) = self.lags.get(usize::from(seat.0)) {
@@ -179,23 +173,17 @@ impl ValidatorObserver for SeatMetrics {
     }
 
     fn changes_view(&self, reason: ViewChangeReason) {
-        catalogue::COMMITTEE_VIEW_CHANGES
-            .with(self.own().chain([("reason", reason_name(reason))]))
-            .increment(1);
+        catalogue::COMMITTEE_VIEW_CHANGES.with(self.own().chain([("reason", reason_name(reason))])).increment(1);
     }
 
     fn evidence(&self, seat: SeatNo) {
-        catalogue::COMMITTEE_EVIDENCE
-            .with(self.own().chain([("seat", &*seat.to_string())]))
-            .increment(1);
+        catalogue::COMMITTEE_EVIDENCE.with(self.own().chain([("seat", &*seat.to_string())])).increment(1);
     }
 
     fn disagrees(&self, primary: SeatNo, field: &str) {
         let seat = primary.to_string();
         let labels = [("seat", &*seat), ("field", field)];
-        catalogue::COMMITTEE_DISAGREEMENTS
-            .with(self.own().chain(labels))
-            .increment(1);
+        catalogue::COMMITTEE_DISAGREEMENTS.with(self.own().chain(labels)).increment(1);
     }
 
     fn miscounted(&self) {
@@ -215,22 +203,17 @@ impl ValidatorObserver for SeatMetrics {
     }
 
     fn resubmitted(&self, ballots: usize) {
-        self.resubmitted
-            .increment(u64::try_from(ballots).unwrap_or(u64::MAX));
+        self.resubmitted.increment(u64::try_from(ballots).unwrap_or(u64::MAX));
     }
 
     fn objected(&self, seat: SeatNo) {
-        catalogue::COMMITTEE_OBJECTIONS
-            .with(self.own().chain([("seat", &*seat.to_string())]))
-            .increment(1);
+        catalogue::COMMITTEE_OBJECTIONS.with(self.own().chain([("seat", &*seat.to_string())])).increment(1);
     }
 
     fn complained(&self, seat: SeatNo, fault: LeaderFault) {
         let seat = seat.to_string();
         let labels = [("seat", &*seat), ("grievance", fault.name())];
-        catalogue::COMMITTEE_COMPLAINTS
-            .with(self.own().chain(labels))
-            .increment(1);
+        catalogue::COMMITTEE_COMPLAINTS.with(self.own().chain(labels)).increment(1);
     }
 
     fn distrusts(&self, nodes: usize) {

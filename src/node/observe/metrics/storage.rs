@@ -13,10 +13,7 @@ pub(super) struct StorageObserver {
 
 impl StorageObserver {
     pub(super) fn new() -> Self {
-        Self {
-            sync: catalogue::FSYNC_DURATION.with([]),
-            longest: LongestSync::default(),
-        }
+        Self { sync: catalogue::FSYNC_DURATION.with([]), longest: LongestSync::default() }
     }
 }
 

@@ -38,8 +38,7 @@ impl RecentSyncs {
             self.0.push_front((now, longest));
         }
         self.0.truncate(SAMPLES_MAX);
-        self.0
-            .retain(|(at, _)| now.saturating_duration_since(*at) <= SAMPLE_AGE_MAX);
+        self.0.retain(|(at, _)| now.saturating_duration_since(*at) <= SAMPLE_AGE_MAX);
         let mut samples: Vec<_> = self.0.iter().map(|(_, longest)| *longest).collect();
         samples.sort_unstable();
         let median = samples.get(samples.len() / 2).copied();

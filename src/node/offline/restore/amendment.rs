@@ -8,8 +8,8 @@
 use aegis_crypto::claims::CommandClaims;
 use aegis_crypto::{SecretKey, Typ, jws};
 use aegis_ledger::{
-    Act, Archive, Change, Command, Entry, ErasureNo, ErasureRecord, Genesis, LearnerRecord, Ledger,
-    LedgerTime, Level, LogIndex, OrderSeqRecord, Principal, Record as _, key, query,
+    Act, Archive, Change, Command, Entry, ErasureNo, ErasureRecord, Genesis, LearnerRecord, Ledger, LedgerTime, Level,
+    LogIndex, OrderSeqRecord, Principal, Record as _, key, query,
 };
 use aegis_raft::{Overlay, PendingChanges};
 use anyhow::{Context as _, Result, ensure};
@@ -58,30 +58,20 @@ impl Amendment<'_> {
         let now_us = u64::try_from(Timestamp::now().as_microsecond())?;
         for ((index, seq), ending) in (first..).zip(now_us..).zip(found.endings) {
             let EndedRight { what, command } = ending;
-            let overlay = Overlay {
-                base: archive,
-                pending: &pending,
-            };
+            let overlay = Overlay { base: archive, pending: &pending };
             let fault = match self.entry(&ledger, command.clone(), seq) {
                 Ok(entry) => {
                     let time = ledger.core().time;
                     let applied = ledger.apply(&overlay, LogIndex(index), time, entry)?;
                     pending.extend(applied.changes);
-                    applied
-                        .answer
-                        .outcome
-                        .err()
-                        .map(|refusal| refusal.to_string())
+                    applied.answer.outcome.err().map(|refusal| refusal.to_string())
                 }
                 Err(reason) => Some(reason.to_string()),
             };
             match (fault, &command) {
                 (None, _) => ended.push(what),
                 (Some(_), Command::Act(Act::LeaveGroup(act))) => {
-                    let overlay = Overlay {
-                        base: archive,
-                        pending: &pending,
-                    };
+                    let overlay = Overlay { base: archive, pending: &pending };
                     let changes = without_group(&overlay, act)?;
                     pending.extend(changes);
                     ended.push(what);
@@ -100,10 +90,7 @@ impl Amendment<'_> {
         // Otherwise anybody could send a lost command again, such as one that gave a role which was taken away later.
         // A `seq` from the future would lock its key.
         for (key, seq) in found.used_seqs {
-            let overlay = Overlay {
-                base: archive,
-                pending: &pending,
-            };
+            let overlay = Overlay { base: archive, pending: &pending };
             let known = OrderSeqRecord::read(&overlay, &key)?.map(|it| it.seq);
             let seq = seq.min(now_us);
             if known < Some(seq) {
@@ -114,17 +101,10 @@ impl Amendment<'_> {
         ended.extend(self.restore_erasures(archive, &mut ledger, &mut pending)?);
         let mut core = ledger.core().clone();
         let roles = self.roles.iter().filter(|_| core.level.doubts_members());
-        pending.extend(
-            roles
-                .map(|(node, role)| role.put(key::number(*node)))
-                .collect(),
-        );
+        pending.extend(roles.map(|(node, role)| role.put(key::number(*node))).collect());
         let last = core.skip_numbers(self.restores, self.greatest_number);
         pending.extend(vec![core.put(Vec::new())]);
-        let amended = Overlay {
-            base: archive,
-            pending: &pending,
-        };
+        let amended = Overlay { base: archive, pending: &pending };
         let cancelled = proposals::open_in_meetings(&amended)?;
         let mut secret_votes = query::secret_votes(&amended)?;
         secret_votes.retain(|no| !cancelled.contains(no));
@@ -169,15 +149,8 @@ impl Amendment<'_> {
         // These entries come before all others of the new incarnation.
         let mut index = self.index.0.saturating_sub(ERASING_ENTRIES_MAX);
         let mut apply = |ledger: &mut Ledger, pending: &mut PendingChanges, command| {
-            let overlay = Overlay {
-                base: archive,
-                pending,
-            };
-            let entry = Entry {
-                principal: Principal::System,
-                request: None,
-                command,
-            };
+            let overlay = Overlay { base: archive, pending };
+            let entry = Entry { principal: Principal::System, request: None, command };
             let time = ledger.core().time;
             index += 1;
             let applied = ledger.apply(&overlay, LogIndex(index), time, entry)?;
@@ -190,48 +163,25 @@ impl Amendment<'_> {
         while ledger.has_texts_to_erase() {
             apply(ledger, pending, Command::Tick)?;
         }
-        let overlay = Overlay {
-            base: archive,
-            pending,
-        };
+        let overlay = Overlay { base: archive, pending };
         let (changes, repeated) = ledger.repeat_erasures(&overlay, &erased)?;
         let mut lines = describe_deletions(&overlay, &repeated, "")?;
-        let repeated = repeated
-            .iter()
-            .filter(|order| !order.subject.is_deletion())
-            .count();
+        let repeated = repeated.iter().filter(|order| !order.subject.is_deletion()).count();
         pending.extend(changes);
         while ledger.has_texts_to_erase() {
             apply(ledger, pending, Command::Tick)?;
         }
-        let overlay = Overlay {
-            base: archive,
-            pending,
-        };
+        let overlay = Overlay { base: archive, pending };
         let (changes, orders) = ledger.restore_pending_erasures(&overlay, &erased)?;
-        let (deletions, orders): (Vec<_>, Vec<_>) =
-            orders.into_iter().partition(|it| it.subject.is_deletion());
-        lines.extend(describe_deletions(
-            &overlay,
-            &deletions,
-            ", in seven days at the earliest",
-        )?);
+        let (deletions, orders): (Vec<_>, Vec<_>) = orders.into_iter().partition(|it| it.subject.is_deletion());
+        lines.extend(describe_deletions(&overlay, &deletions, ", in seven days at the earliest")?);
         pending.extend(changes);
         let waiting = orders.iter().filter(|order| order.is_open()).count();
         let withdrawn = orders.len() - waiting;
         let of_texts = [
-            (
-                repeated,
-                format!("the texts of {repeated} orders to erase texts"),
-            ),
-            (
-                waiting,
-                format!("the texts of {waiting} waiting orders, once these are due"),
-            ),
-            (
-                withdrawn,
-                format!("{withdrawn} orders to erase texts that were withdrawn"),
-            ),
+            (repeated, format!("the texts of {repeated} orders to erase texts")),
+            (waiting, format!("the texts of {waiting} waiting orders, once these are due")),
+            (withdrawn, format!("{withdrawn} orders to erase texts that were withdrawn")),
         ];
         let of_texts = of_texts.into_iter().filter(|(count, _)| *count > 0);
         lines.extend(of_texts.map(|(_, line)| line));
@@ -244,9 +194,7 @@ impl Amendment<'_> {
         let command = match order_of(&command).filter(|_| must_be_signed) {
             None => command,
             Some(order) => {
-                let key = self
-                    .administrator
-                    .context("the administrator's key is not in the operator's folder")?;
+                let key = self.administrator.context("the administrator's key is not in the operator's folder")?;
                 let claims = CommandClaims {
                     aud: self.genesis.cluster_id(),
                     sub: Principal::Administrator.to_string(),
@@ -260,20 +208,12 @@ impl Amendment<'_> {
                 Command::Signed { order, statement }
             }
         };
-        Ok(Entry {
-            principal: Principal::Administrator,
-            request: None,
-            command,
-        })
+        Ok(Entry { principal: Principal::Administrator, request: None, command })
     }
 }
 
 /// Names each order that deletes ballots or a space, since the operator may not know of it. `when` ends each line.
-fn describe_deletions(
-    archive: &dyn Archive,
-    orders: &[ErasureRecord],
-    when: &str,
-) -> Result<Vec<String>> {
+fn describe_deletions(archive: &dyn Archive, orders: &[ErasureRecord], when: &str) -> Result<Vec<String>> {
     let mut lines = Vec::new();
     for order in orders.iter().filter(|it| it.subject.is_deletion()) {
         let what = destruction::describe(archive, &order.subject)?;

@@ -18,12 +18,8 @@ pub(super) struct SavedDrafts {
 /// Reads a backup, and the lists of deletions in these folders.
 pub(super) fn read(file: &Path, lists: &[PathBuf], cluster: Digest) -> Result<SavedDrafts> {
     let (backup, mut deletions) = (open(file, cluster)?, DeletionList::default());
-    for list in lists
-        .iter()
-        .map(|folder| folder.join(deleted_drafts(cluster)))
-    {
-        add_list(&mut deletions, &list)
-            .with_context(|| format!("cannot read {}", list.display()))?;
+    for list in lists.iter().map(|folder| folder.join(deleted_drafts(cluster))) {
+        add_list(&mut deletions, &list).with_context(|| format!("cannot read {}", list.display()))?;
     }
     Ok(SavedDrafts { backup, deletions })
 }
@@ -36,8 +32,7 @@ pub(super) fn of_plan(file: &Path, lines: &str, cluster: Digest) -> Result<Saved
 }
 
 fn open(file: &Path, cluster: Digest) -> Result<DraftsBackup> {
-    DraftsBackup::open(file, cluster)
-        .with_context(|| format!("cannot restore the drafts in {}", file.display()))
+    DraftsBackup::open(file, cluster).with_context(|| format!("cannot restore the drafts in {}", file.display()))
 }
 
 fn add_list(deletions: &mut DeletionList, path: &Path) -> Result<()> {

@@ -39,9 +39,7 @@ pub(super) struct EndedRight {
 
 impl EndedRight {
     fn into_advice(self) -> String {
-        typed(&self.command)
-            .into_iter()
-            .fold(self.what, |what, line| format!("{what}: {line}"))
+        typed(&self.command).into_iter().fold(self.what, |what, line| format!("{what}: {line}"))
     }
 }
 
@@ -73,30 +71,17 @@ impl LaterChanges {
     /// Adds the changes that further data shows. They may contradict the present ones, so only those are repeated that
     /// nobody can take back. The others are named.
     pub(super) fn add(&mut self, other: Self) {
-        let repeated = self
-            .endings
-            .iter()
-            .map(|it| &it.what)
-            .chain(self.rows.iter().map(|it| &it.what));
-        let mut known =
-            BTreeSet::from_iter(repeated.chain(&self.left).chain(&self.decisions).cloned());
+        let repeated = self.endings.iter().map(|it| &it.what).chain(self.rows.iter().map(|it| &it.what));
+        let mut known = BTreeSet::from_iter(repeated.chain(&self.left).chain(&self.decisions).cloned());
         let mut named = Vec::from_iter(other.rows.into_iter().map(|it| it.what).chain(other.left));
-        for ending in other
-            .endings
-            .into_iter()
-            .filter(|it| !known.contains(&it.what))
-        {
+        for ending in other.endings.into_iter().filter(|it| !known.contains(&it.what)) {
             match &ending.command {
-                Command::RevokeToken { .. } | Command::RemoveAgent { .. } => {
-                    self.endings.push(ending)
-                }
+                Command::RevokeToken { .. } | Command::RemoveAgent { .. } => self.endings.push(ending),
                 _ => named.push(ending.into_advice()),
             }
         }
-        self.left
-            .extend(named.into_iter().filter(|it| known.insert(it.clone())));
-        self.decisions
-            .extend(other.decisions.into_iter().filter(|it| !known.contains(it)));
+        self.left.extend(named.into_iter().filter(|it| known.insert(it.clone())));
+        self.decisions.extend(other.decisions.into_iter().filter(|it| !known.contains(it)));
         self.cancelled.extend(other.cancelled);
         self.used_seqs.extend(other.used_seqs);
         for (kind, count) in other.counts {
@@ -107,11 +92,8 @@ impl LaterChanges {
 
     /// Leaves it to the operator to repeat these changes.
     pub(super) fn only_named(self) -> Self {
-        let named = self
-            .endings
-            .into_iter()
-            .map(EndedRight::into_advice)
-            .chain(self.rows.into_iter().map(|it| it.what));
+        let named =
+            self.endings.into_iter().map(EndedRight::into_advice).chain(self.rows.into_iter().map(|it| it.what));
         Self {
             left: named.chain(self.left).collect(),
             decisions: self.decisions,
@@ -134,18 +116,15 @@ impl LaterChanges {
 
 /// Returns the number that is the key of a row.
 pub(super) fn number(key: &[u8]) -> Result<u64, ArchiveError> {
-    let bytes = <[u8; 8]>::try_from(key).map_err(|_| ArchiveError {
-        reason: "a table has a key of a wrong length".to_owned(),
-    })?;
+    let bytes = <[u8; 8]>::try_from(key)
+        .map_err(|_| ArchiveError { reason: "a table has a key of a wrong length".to_owned() })?;
     Ok(u64::from_be_bytes(bytes))
 }
 
 /// Returns the signed command with the same effect as an unsigned one, if there is one.
 pub(super) fn order_of(command: &Command) -> Option<Ordered> {
     match command {
-        Command::RemoveAgent { agent } => Some(Ordered::RemoveAgent {
-            agent: agent.clone(),
-        }),
+        Command::RemoveAgent { agent } => Some(Ordered::RemoveAgent { agent: agent.clone() }),
         &Command::Step { proposal, step } => Some(Ordered::Step { proposal, step }),
         Command::Act(act) => Some(Ordered::Act(Act::clone(act))),
         _ => None,

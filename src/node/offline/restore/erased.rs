@@ -8,8 +8,8 @@ use std::path::Path;
 
 use aegis_answers::erasures::OrderedBallots;
 use aegis_ledger::{
-    AgentId, ErasureGround, ErasureNo, ErasureProgress, ErasureRecord, ErasureState,
-    ErasureSubject, LedgerTime, LogIndex, Principal, SpaceId,
+    AgentId, ErasureGround, ErasureNo, ErasureProgress, ErasureRecord, ErasureState, ErasureSubject, LedgerTime,
+    LogIndex, Principal, SpaceId,
 };
 use anyhow::{Context as _, Result};
 use jiff::Timestamp;
@@ -41,12 +41,8 @@ pub(super) fn read_list(path: &Path) -> Result<Option<Vec<(ErasureNo, ErasureRec
     let mut orders = Vec::new();
     for (number, line) in (1_u64..).zip(BufReader::new(file).lines()) {
         let order = line.map_err(Into::into).and_then(|line| parse(&line));
-        let order = order.with_context(|| {
-            format!(
-                "line {number} of {} is not an order to erase texts",
-                path.display()
-            )
-        })?;
+        let order =
+            order.with_context(|| format!("line {number} of {} is not an order to erase texts", path.display()))?;
         orders.push(order);
     }
     Ok(Some(orders))
@@ -110,10 +106,7 @@ mod tests {
         };
         assert_eq!(no.to_string(), "erasure_12");
         assert_eq!(order.by, Principal::Registrar);
-        assert_eq!(
-            order.subject,
-            ErasureSubject::Agent("p-1".parse().unwrap(), None)
-        );
+        assert_eq!(order.subject, ErasureSubject::Agent("p-1".parse().unwrap(), None));
         std::fs::write(&path, format!("{LINE}\n{{}}\n")).unwrap();
         let error = read_list(&path).unwrap_err().to_string();
         assert!(error.starts_with("line 2 of "), "{error}");

@@ -29,13 +29,10 @@ impl LaterHistory {
         let (mut later, core) = (Self::default(), query::core(snapshot)?);
         for folder in input.lists {
             let list = folder.join(erased_texts(input.genesis.cluster_id()));
-            later
-                .erased
-                .extend(erased::read_list(&list)?.unwrap_or_default());
+            later.erased.extend(erased::read_list(&list)?.unwrap_or_default());
         }
         let ordered = later.erased.iter().map(|(_, order)| order.at);
-        let (mut erasures_until, mut revocations_until) =
-            (ordered.fold(core.time, Ord::max), core.time);
+        let (mut erasures_until, mut revocations_until) = (ordered.fold(core.time, Ord::max), core.time);
         let undecided = proposals::undecided(snapshot)?;
         let mut found = Vec::new();
         for source in input.newer {
@@ -48,10 +45,7 @@ impl LaterHistory {
             let known_until = if continues { newer.time() } else { core.time };
             if let NewerData::State(state) = &newer {
                 later.erased.extend_from_slice(&state.erased);
-                later.greatest_number = later
-                    .greatest_number
-                    .max(state.core.proposals)
-                    .max(state.core.tokens);
+                later.greatest_number = later.greatest_number.max(state.core.proposals).max(state.core.tokens);
                 ensure!(
                     later.greatest_number < NUMBER_MAX,
                     "{name} has false numbers; leave it out with --only-backup"
@@ -61,8 +55,7 @@ impl LaterHistory {
             revocations_until = revocations_until.max(known_until);
             later.result.compared.push(name.clone());
             if has_run {
-                later.result.knows_the_end =
-                    continues && (source.is_final || later.result.knows_the_end);
+                later.result.knows_the_end = continues && (source.is_final || later.result.knows_the_end);
             }
             if continues || has_run {
                 let changes = newer.ended_since(snapshot, input.genesis, &undecided)?;
@@ -80,10 +73,7 @@ impl LaterHistory {
         for (name, path) in input.doubted {
             match doubted_changes(path, snapshot, input, &undecided) {
                 Ok(changes) => later.changes.add(changes.only_named()),
-                Err(error) => later
-                    .changes
-                    .left
-                    .push(format!("the changes of {name} are unknown: {error:#}")),
+                Err(error) => later.changes.left.push(format!("the changes of {name} are unknown: {error:#}")),
             }
         }
         let endings = cancellations(&undecided, &later.changes.cancelled, &later.erased);
@@ -106,16 +96,13 @@ fn doubted_changes(
     if changes.counts.is_empty() {
         return Ok(LaterChanges::default());
     }
-    changes
-        .endings
-        .extend(cancellations(undecided, &changes.cancelled, &[]));
+    changes.endings.extend(cancellations(undecided, &changes.cancelled, &[]));
     if let NewerData::State(state) = &data {
         for (no, order) in &state.erased {
             if query::erasure(snapshot, *no)?.is_none_or(|known| known.subject != order.subject) {
-                changes.left.push(format!(
-                    "the order to erase or delete {}",
-                    destruction::describe(snapshot, &order.subject)?
-                ));
+                changes
+                    .left
+                    .push(format!("the order to erase or delete {}", destruction::describe(snapshot, &order.subject)?));
             }
         }
     }

@@ -40,25 +40,11 @@ const RESTORES_MAX: u64 = 9_000;
 
 impl RestorePlan {
     /// The changes are found in the snapshot's tables, so these need the new folder `scratch` for a while.
-    pub fn make(
-        input: &RestoreInput<'_>,
-        scratch: &Path,
-        progress: ByteProgress<'_>,
-    ) -> Result<Self> {
-        ensure!(
-            input.restores < RESTORES_MAX,
-            "a node or a backup claims {} earlier restores",
-            input.restores
-        );
-        let header = SnapshotReader::new(open(input.files.snapshot)?)?
-            .header()
-            .clone();
+    pub fn make(input: &RestoreInput<'_>, scratch: &Path, progress: ByteProgress<'_>) -> Result<Self> {
+        ensure!(input.restores < RESTORES_MAX, "a node or a backup claims {} earlier restores", input.restores);
+        let header = SnapshotReader::new(open(input.files.snapshot)?)?.header().clone();
         let cluster_id = header.cluster_id;
-        let drafts = input
-            .files
-            .drafts
-            .map(|file| drafts::read(file, input.lists, cluster_id))
-            .transpose()?;
+        let drafts = input.files.drafts.map(|file| drafts::read(file, input.lists, cluster_id)).transpose()?;
         let incarnation = NewIncarnation {
             cluster_id,
             number: new_incarnation(header.incarnation)?,
@@ -83,17 +69,12 @@ impl RestorePlan {
                 greatest_number: later.greatest_number,
             };
             let (rows, result) = amendment.make(archive, later.changes, later.result)?;
-            let changes = PlannedChanges {
-                rows,
-                erased: later.erased,
-            };
+            let changes = PlannedChanges { rows, erased: later.erased };
             Ok(made.insert((changes, result)).0.clone())
         };
         let snapshot = CountedBytes::new(open(input.files.snapshot)?, progress);
-        let (snapshot, restored_drafts) =
-            create_folder(snapshot, &incarnation, drafts.as_ref(), (1, scratch), amend)?;
-        fs::remove_dir_all(scratch)
-            .with_context(|| format!("cannot remove {}", scratch.display()))?;
+        let (snapshot, restored_drafts) = create_folder(snapshot, &incarnation, drafts.as_ref(), (1, scratch), amend)?;
+        fs::remove_dir_all(scratch).with_context(|| format!("cannot remove {}", scratch.display()))?;
         let (changes, result) = made.expect("no folder is created without its changes");
         Ok(Self {
             snapshot,
@@ -127,18 +108,9 @@ impl RestorePlan {
             )?;
             drafts::of_plan(file, deletions, self.incarnation.cluster_id)
         });
-        let (snapshot, drafts) = (
-            CountedBytes::new(open(files.snapshot)?, progress),
-            drafts.transpose()?,
-        );
+        let (snapshot, drafts) = (CountedBytes::new(open(files.snapshot)?, progress), drafts.transpose()?);
         let changes = |_: &dyn Archive| Ok(self.changes.clone());
-        let (digest, _) = create_folder(
-            snapshot,
-            &self.incarnation,
-            drafts.as_ref(),
-            (node, dir),
-            changes,
-        )?;
+        let (digest, _) = create_folder(snapshot, &self.incarnation, drafts.as_ref(), (node, dir), changes)?;
         ensure!(
             self.snapshot == digest,
             "the plan is for the snapshot with the digest {}, but this one has {digest}",
@@ -162,14 +134,11 @@ fn create_folder(
         incarnation: incarnation.number,
         store_id: random::bytes().context("the operating system returned no random bytes")?,
     };
-    let IncarnationStart {
-        applied, purged, ..
-    } = &incarnation.start;
+    let IncarnationStart { applied, purged, .. } = &incarnation.start;
     let mut compared = None;
     let info = aegis_storage::restore(snapshot, dir, &identity, applied, purged, |archive| {
         let PlannedChanges { rows, erased } = changes(archive)?;
-        let drafts =
-            drafts.map(|it| DraftsRestore::new(&it.backup, &it.deletions, archive, &erased));
+        let drafts = drafts.map(|it| DraftsRestore::new(&it.backup, &it.deletions, archive, &erased));
         compared = drafts.transpose()?;
         Ok(rows)
     })
@@ -182,12 +151,8 @@ fn create_folder(
 /// Draws a random incarnation above the snapshot's. Two restorations of one snapshot get different ones, so their
 /// nodes refuse each other.
 fn new_incarnation(before: u64) -> Result<u64> {
-    let step = u64::from(u32::from_be_bytes(
-        random::bytes().context("the operating system returned no random bytes")?,
-    ));
-    before
-        .checked_add(step.max(1))
-        .context("the cluster was restored too often")
+    let step = u64::from(u32::from_be_bytes(random::bytes().context("the operating system returned no random bytes")?));
+    before.checked_add(step.max(1)).context("the cluster was restored too often")
 }
 
 fn open(file: &Path) -> Result<File> {

@@ -85,9 +85,7 @@ impl RestorePlan {
             applied: (start.applied.index, start.applied.bytes.to_vec()),
             purged: start.purged.to_vec(),
             erased: erased.iter().map(|(no, it)| (no.0, it.encode())).collect(),
-            changes: changes
-                .map(|it| (it.table.id(), it.key, it.value))
-                .collect(),
+            changes: changes.map(|it| (it.table.id(), it.key, it.value)).collect(),
             deletions: self.deletions.clone(),
             result: self.result.clone(),
         };
@@ -98,19 +96,11 @@ impl RestorePlan {
     }
 
     fn decode(bytes: &[u8]) -> Result<Self> {
-        ensure!(
-            bytes.starts_with(MAGIC),
-            "it is not a plan from `aegis restore --plan`"
-        );
-        let content = bytes
-            .split_last_chunk()
-            .filter(|(content, digest)| Digest::of(content).as_bytes() == *digest);
+        ensure!(bytes.starts_with(MAGIC), "it is not a plan from `aegis restore --plan`");
+        let content = bytes.split_last_chunk().filter(|(content, digest)| Digest::of(content).as_bytes() == *digest);
         let (content, _) = content.context("it is incomplete or damaged")?;
-        let plan = content
-            .strip_prefix(MAGIC)
-            .and_then(|rest| rest.strip_prefix(VERSION.as_bytes()));
-        let plan =
-            plan.context("another version of aegis has made it; use one version on all machines")?;
+        let plan = content.strip_prefix(MAGIC).and_then(|rest| rest.strip_prefix(VERSION.as_bytes()));
+        let plan = plan.context("another version of aegis has made it; use one version on all machines")?;
         let plan: EncodedPlan = postcard::from_bytes(plan)?;
         let changes = plan.changes.into_iter().map(|(table, key, value)| {
             let table = Table::from_id(table).context("it names an unknown table")?;
@@ -126,17 +116,11 @@ impl RestorePlan {
                 number: plan.result.incarnation,
                 start: IncarnationStart {
                     restores: plan.result.restores,
-                    applied: Applied {
-                        index,
-                        bytes: applied.into(),
-                    },
+                    applied: Applied { index, bytes: applied.into() },
                     purged: plan.purged.into(),
                 },
             },
-            changes: PlannedChanges {
-                rows: changes.collect::<Result<_>>()?,
-                erased: erased.collect::<Result<_>>()?,
-            },
+            changes: PlannedChanges { rows: changes.collect::<Result<_>>()?, erased: erased.collect::<Result<_>>()? },
             deletions: plan.deletions,
             result: plan.result,
         })
@@ -156,27 +140,16 @@ mod tests {
                 number: 7,
                 start: IncarnationStart {
                     restores: 2,
-                    applied: Applied {
-                        index: 9,
-                        bytes: "members".into(),
-                    },
+                    applied: Applied { index: 9, bytes: "members".into() },
                     purged: "purged".into(),
                 },
             },
             changes: PlannedChanges {
                 erased: Vec::new(),
-                rows: vec![Change {
-                    table: Table::Tokens,
-                    key: vec![1],
-                    value: None,
-                }],
+                rows: vec![Change { table: Table::Tokens, key: vec![1], value: None }],
             },
             deletions: Some("prop_1 deleted\n".to_owned()),
-            result: RestoreResult {
-                incarnation: 7,
-                restores: 2,
-                ..RestoreResult::default()
-            },
+            result: RestoreResult { incarnation: 7, restores: 2, ..RestoreResult::default() },
         };
         let bytes = plan.encode();
         assert_eq!(RestorePlan::decode(&bytes).unwrap(), plan);

@@ -1,8 +1,7 @@
 //! Finds the proposals that need attention because the snapshot shows them as undecided, or as not final.
 
 use aegis_ledger::{
-    Archive, ArchiveError, Command, LedgerTime, ProposalNo, ProposalRecord, ProposalType,
-    Record as _, Status, Step,
+    Archive, ArchiveError, Command, LedgerTime, ProposalNo, ProposalRecord, ProposalType, Record as _, Status, Step,
 };
 
 /// Returns true if a proposal is cancelled for good. A round that waits to be repeated has the same status.
@@ -17,19 +16,14 @@ pub(super) const fn cancel(proposal: ProposalNo) -> Command {
 
 /// Returns the proposals that can still be cancelled.
 pub(super) fn undecided(archive: &dyn Archive) -> Result<Vec<ProposalNo>, ArchiveError> {
-    matching(archive, |record| {
-        record.status.is_active() || record.status == Status::Halted
-    })
+    matching(archive, |record| record.status.is_active() || record.status == Status::Halted)
 }
 
 pub(super) fn open_in_meetings(archive: &dyn Archive) -> Result<Vec<ProposalNo>, ArchiveError> {
     matching(archive, ProposalRecord::is_open_in_meeting)
 }
 
-fn matching(
-    archive: &dyn Archive,
-    matches: fn(&ProposalRecord) -> bool,
-) -> Result<Vec<ProposalNo>, ArchiveError> {
+fn matching(archive: &dyn Archive, matches: fn(&ProposalRecord) -> bool) -> Result<Vec<ProposalNo>, ArchiveError> {
     let mut found = Vec::new();
     ProposalRecord::each(archive, &[], None, |_, record: ProposalRecord| {
         if matches(&record) {
@@ -45,11 +39,7 @@ pub(super) fn overdue(archive: &dyn Archive, now: LedgerTime) -> Result<Vec<Stri
     let mut found = Vec::new();
     ProposalRecord::each(archive, &[], None, |_, record: ProposalRecord| {
         if let Some((period, end)) = running_period(&record).filter(|(_, end)| *end < now) {
-            found.push(format!(
-                "{}: {period} ended at {}",
-                record.no,
-                end.rfc3339()
-            ));
+            found.push(format!("{}: {period} ended at {}", record.no, end.rfc3339()));
         }
         Ok(())
     })?;
@@ -57,17 +47,11 @@ pub(super) fn overdue(archive: &dyn Archive, now: LedgerTime) -> Result<Vec<Stri
 }
 
 /// Describes the votes in which people can still repeat their lost ballots at the time `now`.
-pub(super) fn open_votes(
-    archive: &dyn Archive,
-    now: LedgerTime,
-) -> Result<Vec<String>, ArchiveError> {
+pub(super) fn open_votes(archive: &dyn Archive, now: LedgerTime) -> Result<Vec<String>, ArchiveError> {
     let mut found = Vec::new();
     ProposalRecord::each(archive, &[], None, |_, record: ProposalRecord| {
-        let period = running_period(&record)
-            .filter(|(_, end)| record.status == Status::Voting && *end >= now);
-        found.extend(
-            period.map(|(_, end)| format!("{}: voting ends at {}", record.no, end.rfc3339())),
-        );
+        let period = running_period(&record).filter(|(_, end)| record.status == Status::Voting && *end >= now);
+        found.extend(period.map(|(_, end)| format!("{}: voting ends at {}", record.no, end.rfc3339())));
         Ok(())
     })?;
     Ok(found)

@@ -3,8 +3,8 @@
 use std::sync::Arc;
 
 use aegis_peers::{
-    Direction, FailureKind, Incarnation, LinkError, PeerError, PeerIdentity, Peers, PinError,
-    RefusalCode, StoreId, StreamError,
+    Direction, FailureKind, Incarnation, LinkError, PeerError, PeerIdentity, Peers, PinError, RefusalCode, StoreId,
+    StreamError,
 };
 use bytes::Bytes;
 use futures::StreamExt;
@@ -33,11 +33,7 @@ async fn a_node_is_accepted_once_it_is_a_member() {
     let error = call(&peers).await.unwrap_err();
     assert_eq!(refusal_code(&error), Some(RefusalCode::NotAdmitted));
     assert!(error.is_without_effect());
-    assert!(
-        server
-            .counts
-            .saw(Direction::Inbound, FailureKind::NotAdmitted)
-    );
+    assert!(server.counts.saw(Direction::Inbound, FailureKind::NotAdmitted));
     assert_eq!(server.counts.connected(), 0);
 
     cluster.members.admit(2);
@@ -110,19 +106,12 @@ async fn the_refusal_of_a_non_member_has_status_403() {
 async fn another_incarnation_is_refused() {
     let cluster = TestCluster::new([1, 2]);
     let server = cluster.serve(1).await;
-    let restored = PeerIdentity {
-        incarnation: Incarnation(2),
-        ..identity(2)
-    };
+    let restored = PeerIdentity { incarnation: Incarnation(2), ..identity(2) };
     let peers = Peers::new(Arc::new(cluster.endpoint_as(restored)));
     peers.set_address(node(1), server.address.into());
     let error = call(&peers).await.unwrap_err();
     assert_eq!(refusal_code(&error), Some(RefusalCode::OtherIncarnation));
-    assert!(
-        server
-            .counts
-            .saw(Direction::Inbound, FailureKind::Incarnation)
-    );
+    assert!(server.counts.saw(Direction::Inbound, FailureKind::Incarnation));
     // The data folder of the refused node was not stored.
     assert!(cluster.members.pinned.lock().unwrap().is_empty());
 }
@@ -134,10 +123,7 @@ async fn a_client_rejects_a_server_of_another_incarnation() {
     let peers = cluster.peers(2);
     peers.set_address(node(1), server.address().into());
     let serving = tokio::spawn(async move {
-        let restored = PeerIdentity {
-            incarnation: Incarnation(9),
-            ..identity(1)
-        };
+        let restored = PeerIdentity { incarnation: Incarnation(9), ..identity(1) };
         loop {
             let mut connection = server.accept_greeting(&hello(1, restored)).await;
             while connection.accept().await.is_some() {}
@@ -149,10 +135,7 @@ async fn a_client_rejects_a_server_of_another_incarnation() {
     };
     assert!(matches!(
         **source.as_ref().unwrap(),
-        LinkError::OtherIncarnation {
-            ours: Incarnation(1),
-            theirs: Incarnation(9)
-        }
+        LinkError::OtherIncarnation { ours: Incarnation(1), theirs: Incarnation(9) }
     ));
     serving.abort();
 }
@@ -165,10 +148,7 @@ async fn a_node_that_lost_its_data_is_refused_under_its_old_id() {
     call(&peers).await.unwrap();
     drop(peers);
 
-    let wiped = PeerIdentity {
-        store_id: StoreId([0xff; 16]),
-        ..identity(2)
-    };
+    let wiped = PeerIdentity { store_id: StoreId([0xff; 16]), ..identity(2) };
     let peers = Peers::new(Arc::new(cluster.endpoint_as(wiped)));
     peers.set_address(node(1), server.address.into());
     let error = call(&peers).await.unwrap_err();
@@ -184,12 +164,7 @@ async fn a_node_that_lost_its_data_is_refused_under_its_old_id() {
 async fn a_client_rejects_a_server_that_lost_its_data() {
     let cluster = TestCluster::new([1, 2]);
     let known = StoreId([0xee; 16]);
-    cluster
-        .members
-        .pinned
-        .lock()
-        .unwrap()
-        .insert(node(1), known);
+    cluster.members.pinned.lock().unwrap().insert(node(1), known);
     let server = cluster.serve(1).await;
     let peers = cluster.peers_to(2, &server);
     let error = call(&peers).await.unwrap_err();
@@ -244,11 +219,7 @@ async fn the_number_of_all_connections_is_limited() {
     let first = greeted(server.address, &cluster.ca, 2).await;
     let second = RawClient::connect(server.address, Proof::issued(&cluster.ca, 3)).await;
     assert!(second.greet(identity(3)).await.is_err());
-    assert!(
-        server
-            .counts
-            .saw(Direction::Inbound, FailureKind::Saturated)
-    );
+    assert!(server.counts.saw(Direction::Inbound, FailureKind::Saturated));
 
     drop(first);
     until(async || {

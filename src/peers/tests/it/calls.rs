@@ -80,10 +80,7 @@ async fn messages_above_the_limit_are_refused_on_both_sides() {
     assert!(error.unwrap_err().is_without_effect());
 
     // If the limit of the caller is higher, the server refuses the request.
-    let error = peers
-        .call(node(1), ECHO_TOO_MUCH, large, LONG)
-        .await
-        .unwrap_err();
+    let error = peers.call(node(1), ECHO_TOO_MUCH, large, LONG).await.unwrap_err();
     assert!(matches!(
         &error,
         PeerError::Refused { source, .. } if source.code() == RefusalCode::TooLarge
@@ -92,18 +89,8 @@ async fn messages_above_the_limit_are_refused_on_both_sides() {
 
     // The server refuses to send an answer above the limit.
     let bytes = |count: u64| Bytes::copy_from_slice(&count.to_be_bytes());
-    assert_eq!(
-        peers
-            .call(node(1), ANSWER, bytes(100), LONG)
-            .await
-            .unwrap()
-            .len(),
-        100
-    );
-    let error = peers
-        .call(node(1), ANSWER, bytes(101), LONG)
-        .await
-        .unwrap_err();
+    assert_eq!(peers.call(node(1), ANSWER, bytes(100), LONG).await.unwrap().len(), 100);
+    let error = peers.call(node(1), ANSWER, bytes(101), LONG).await.unwrap_err();
     assert!(matches!(
         &error,
         PeerError::Refused { source, .. } if source.code() == RefusalCode::Failed
@@ -126,10 +113,7 @@ async fn refusals_arrive_with_code_and_text() {
     };
     let failed = peers.call(node(1), FAIL, Bytes::new(), LONG).await;
     let failed = refusal(failed.unwrap_err());
-    assert_eq!(
-        (failed.code(), failed.text()),
-        (RefusalCode::Failed, "as asked")
-    );
+    assert_eq!((failed.code(), failed.text()), (RefusalCode::Failed, "as asked"));
     let unknown = peers.call(node(1), UNKNOWN, Bytes::new(), LONG).await;
     let unknown = refusal(unknown.unwrap_err());
     assert_eq!(unknown.code(), RefusalCode::UnknownMethod);
@@ -170,14 +154,7 @@ async fn calls_above_the_limit_wait_and_time_out_unsent() {
     let short = Duration::from_millis(50);
     let error = peers.call(node(1), ECHO, "x".into(), short).await;
     let error = error.unwrap_err();
-    assert!(matches!(
-        error,
-        PeerError::Saturated {
-            bound: "calls_in_flight_max",
-            limit: 2,
-            ..
-        }
-    ));
+    assert!(matches!(error, PeerError::Saturated { bound: "calls_in_flight_max", limit: 2, .. }));
     assert!(error.is_without_effect());
 
     server.gate.add_permits(2);
@@ -201,20 +178,11 @@ async fn the_bytes_of_calls_in_progress_are_limited() {
     server.wait_for_arrivals(1).await;
     let short = Duration::from_millis(50);
     let error = peers.call(node(1), ECHO, "x".into(), short).await;
-    assert!(matches!(
-        error.unwrap_err(),
-        PeerError::Saturated {
-            bound: "call_bytes_in_flight_max",
-            ..
-        }
-    ));
+    assert!(matches!(error.unwrap_err(), PeerError::Saturated { bound: "call_bytes_in_flight_max", .. }));
     server.gate.add_permits(1);
     waiting.await.unwrap().unwrap();
     // A call that alone exceeds the whole limit runs while no other call is in progress.
-    peers
-        .call(node(1), ECHO, vec![0; 64 << 10].into(), LONG)
-        .await
-        .unwrap();
+    peers.call(node(1), ECHO, vec![0; 64 << 10].into(), LONG).await.unwrap();
 }
 
 #[tokio::test]
@@ -261,10 +229,7 @@ async fn the_observer_receives_payload_sizes() {
     let cluster = TestCluster::new([1, 2]);
     let server = cluster.serve(1).await;
     let peers = cluster.peers_to(2, &server);
-    peers
-        .call(node(1), ECHO, vec![0; 1000].into(), LONG)
-        .await
-        .unwrap();
+    peers.call(node(1), ECHO, vec![0; 1000].into(), LONG).await.unwrap();
     until(async || (server.counts.sent_bytes.load(SeqCst) == 1000).then_some(())).await;
     assert_eq!(server.counts.received_bytes.load(SeqCst), 1000);
 }

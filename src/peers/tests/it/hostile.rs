@@ -2,9 +2,7 @@
 
 use std::time::Duration;
 
-use aegis_peers::{
-    Direction, FailureKind, LinkError, PeerError, Peers, RefusalCode, StreamError, WIRE_VERSION,
-};
+use aegis_peers::{Direction, FailureKind, LinkError, PeerError, Peers, RefusalCode, StreamError, WIRE_VERSION};
 use bytes::Bytes;
 use futures::future::join_all;
 use futures::{StreamExt, stream};
@@ -13,10 +11,7 @@ use rustls::version::TLS13;
 use tokio::io::{AsyncReadExt, AsyncWriteExt};
 use tokio::net::TcpStream;
 
-use crate::raw::{
-    Proof, RawClient, RawConnection, RawServer, answer, client_config, collect, greeted, hello,
-    secure,
-};
+use crate::raw::{Proof, RawClient, RawConnection, RawServer, answer, client_config, collect, greeted, hello, secure};
 use crate::support::*;
 
 /// Waits until the server closes the connection.
@@ -78,10 +73,7 @@ async fn invalid_requests_are_refused_one_by_one() {
     };
     let unsized_ = Request::post("https://raw/echo").body(()).unwrap();
     assert_eq!(send(unsized_).await.refusal(), "malformed");
-    let put = Request::put("https://raw/echo")
-        .header("content-length", 1)
-        .body(())
-        .unwrap();
+    let put = Request::put("https://raw/echo").header("content-length", 1).body(()).unwrap();
     assert_eq!(send(put).await.refusal(), "malformed");
 
     // The body is shorter or longer than the announced length.
@@ -128,9 +120,7 @@ async fn the_size_of_header_fields_is_limited() {
 async fn invalid_bytes_close_only_their_connection() {
     let cluster = TestCluster::new([1, 2]);
     let server = cluster.serve(1).await;
-    let garbage: Vec<u8> = (0..4096_u32)
-        .map(|i| 255 - (i * 31 % 251).to_be_bytes()[3])
-        .collect();
+    let garbage: Vec<u8> = (0..4096_u32).map(|i| 255 - (i * 31 % 251).to_be_bytes()[3]).collect();
 
     // The client sends random text instead of a TLS handshake.
     let mut socket = TcpStream::connect(server.address).await.unwrap();
@@ -156,18 +146,14 @@ async fn invalid_bytes_on_a_stream_end_only_that_stream() {
     let converse = async |bytes: &[u8]| {
         let request = Request::post("https://raw/echo-each").body(()).unwrap();
         let (response, mut sender) = client.open(request).await.unwrap();
-        sender
-            .send_data(Bytes::copy_from_slice(bytes), true)
-            .unwrap();
+        sender.send_data(Bytes::copy_from_slice(bytes), true).unwrap();
         let mut body = response.await.unwrap().into_body();
         while let Some(chunk) = body.data().await {
             let bytes = chunk.unwrap().len();
             body.flow_control().release_capacity(bytes).unwrap();
         }
         let trailers = body.trailers().await.unwrap().unwrap_or_default();
-        trailers
-            .get("aegis-refusal")
-            .map(|code| code.to_str().unwrap().to_owned())
+        trailers.get("aegis-refusal").map(|code| code.to_str().unwrap().to_owned())
     };
     assert_eq!(converse(&[1]).await, None);
     assert_eq!(converse(&[1, 0, 0, 0, 1, 7]).await, None);
@@ -194,11 +180,7 @@ async fn a_slow_handshake_times_out() {
     let rude = RawClient::connect(server.address, Proof::issued(&cluster.ca, 2)).await;
     let ended = tokio::time::timeout(LONG, rude.connection).await;
     assert!(ended.is_ok());
-    assert!(
-        server
-            .counts
-            .saw(Direction::Inbound, FailureKind::Handshake)
-    );
+    assert!(server.counts.saw(Direction::Inbound, FailureKind::Handshake));
 
     // A client that sends nothing delays the other clients, which wait in the kernel, only until it is disconnected.
     let _dawdler = TcpStream::connect(server.address).await.unwrap();
@@ -248,9 +230,7 @@ async fn a_caller_that_stops_reading_is_disconnected() {
         let mut requests = requests.ready().await.unwrap();
         let hello = Bytes::from(hello(WIRE_VERSION, identity(2)));
         let request = Request::post("https://raw/hello").header("content-length", hello.len());
-        let (response, mut sender) = requests
-            .send_request(request.body(()).unwrap(), false)
-            .unwrap();
+        let (response, mut sender) = requests.send_request(request.body(()).unwrap(), false).unwrap();
         sender.send_data(hello, true).unwrap();
         assert_eq!(response.await.unwrap().status(), StatusCode::OK);
         let request = Request::post("https://raw/flood").body(()).unwrap();
@@ -325,13 +305,7 @@ async fn a_server_that_stops_reading_is_disconnected() {
     let body = Bytes::from(vec![0; 8 << 20]);
     let error = peers.call(node(1), ECHO_LARGE, body, LONG).await;
     let error = error.unwrap_err();
-    assert!(
-        matches!(
-            error,
-            PeerError::Broken { .. } | PeerError::Unreachable { .. }
-        ),
-        "{error:?}"
-    );
+    assert!(matches!(error, PeerError::Broken { .. } | PeerError::Unreachable { .. }), "{error:?}");
     until(async || {
         let status = peers.status(node(1))?.bulk;
         let error = status.last_error?;
@@ -356,29 +330,14 @@ async fn invalid_answers_are_reported_by_kind() {
         }),
         // The answer exceeds the limit of its method.
         (&[1; 102], |error| {
-            assert!(
-                matches!(
-                    error,
-                    PeerError::TooLarge {
-                        bytes: 101,
-                        bytes_max: 100,
-                        ..
-                    }
-                ),
-                "{error:?}"
-            );
+            assert!(matches!(error, PeerError::TooLarge { bytes: 101, bytes_max: 100, .. }), "{error:?}");
             assert!(!error.is_without_effect());
         }),
     ];
     for (body, check) in cases {
         let (peers, _server, connections) = dialled_by_pool(&cluster).await;
         serve_with(connections, move |respond| answer(respond, body));
-        check(
-            peers
-                .call(node(1), WHO, Bytes::new(), LONG)
-                .await
-                .unwrap_err(),
-        );
+        check(peers.call(node(1), WHO, Bytes::new(), LONG).await.unwrap_err());
     }
 }
 
@@ -397,33 +356,12 @@ async fn a_server_of_another_version_is_reported_as_such() {
         respond.send_response(response, true).unwrap();
     });
     let expect = |error: PeerError| {
-        assert!(
-            matches!(
-                error,
-                PeerError::Version {
-                    ours: 1,
-                    theirs: 7,
-                    ..
-                }
-            ),
-            "{error:?}"
-        );
+        assert!(matches!(error, PeerError::Version { ours: 1, theirs: 7, .. }), "{error:?}");
         assert!(error.is_without_effect());
     };
-    expect(
-        peers
-            .call(node(1), ECHO, "x".into(), LONG)
-            .await
-            .unwrap_err(),
-    );
+    expect(peers.call(node(1), ECHO, "x".into(), LONG).await.unwrap_err());
     let input = stream::pending();
-    expect(
-        peers
-            .stream(node(1), ECHO_EACH, input, LONG)
-            .await
-            .err()
-            .unwrap(),
-    );
+    expect(peers.stream(node(1), ECHO_EACH, input, LONG).await.err().unwrap());
 
     // The server reports its version in its greeting.
     let server = RawServer::bind(Proof::issued(&cluster.ca, 1)).await;
@@ -435,12 +373,7 @@ async fn a_server_of_another_version_is_reported_as_such() {
             tokio::spawn(async move { while connection.accept().await.is_some() {} });
         }
     });
-    expect(
-        peers
-            .call(node(1), ECHO, "x".into(), LONG)
-            .await
-            .unwrap_err(),
-    );
+    expect(peers.call(node(1), ECHO, "x".into(), LONG).await.unwrap_err());
 }
 
 #[tokio::test]
@@ -494,15 +427,9 @@ async fn invalid_bytes_from_a_server_end_the_stream() {
     type Check = fn(&StreamError) -> bool;
     let cluster = TestCluster::new([1, 2]);
     let cases: [(&[u8], Check); 3] = [
-        (&[1, 0, 0, 0, 200], |e| {
-            matches!(e, StreamError::TooLarge { bytes: 200, .. })
-        }),
-        (&[1, 0, 0, 0, 20, 7], |e| {
-            matches!(e, StreamError::Truncated { received: 5 })
-        }),
-        (&[1, 0], |e| {
-            matches!(e, StreamError::Truncated { received: 1 })
-        }),
+        (&[1, 0, 0, 0, 200], |e| matches!(e, StreamError::TooLarge { bytes: 200, .. })),
+        (&[1, 0, 0, 0, 20, 7], |e| matches!(e, StreamError::Truncated { received: 5 })),
+        (&[1, 0], |e| matches!(e, StreamError::Truncated { received: 1 })),
     ];
     for (body, expected) in cases {
         let (peers, _server, connections) = dialled_by_pool(&cluster).await;

@@ -15,10 +15,7 @@ async fn call(peers: &Peers) -> Result<Bytes, PeerError> {
 }
 
 /// Pauses that are longer than any test, so a client makes only one attempt to connect.
-const FOR_EVER: Backoff = Backoff {
-    base: Duration::from_secs(3600),
-    cap: Duration::from_secs(3600),
-};
+const FOR_EVER: Backoff = Backoff { base: Duration::from_secs(3600), cap: Duration::from_secs(3600) };
 
 #[tokio::test]
 async fn a_client_reconnects_to_a_restarted_server() {
@@ -109,10 +106,7 @@ async fn the_timeout_of_a_call_includes_the_first_connection_attempt() {
     let short = Duration::from_millis(50);
     let started = Instant::now();
     let error = peers.call(node(1), ECHO, "x".into(), short).await;
-    assert!(matches!(
-        error.unwrap_err(),
-        PeerError::Unreachable { source: None, .. }
-    ));
+    assert!(matches!(error.unwrap_err(), PeerError::Unreachable { source: None, .. }));
     assert!(started.elapsed() >= short);
 }
 
@@ -127,13 +121,7 @@ async fn a_connection_to_a_silent_server_times_out() {
     let PeerError::Unreachable { source, .. } = call(&peers).await.unwrap_err() else {
         panic!();
     };
-    assert!(matches!(
-        &*source.unwrap(),
-        LinkError::Slow {
-            stage: "handshake",
-            ..
-        }
-    ));
+    assert!(matches!(&*source.unwrap(), LinkError::Slow { stage: "handshake", .. }));
 }
 
 /// The handshake timeout applies only to the greeting, so a connection stays open if nothing is sent after it.
@@ -150,10 +138,7 @@ async fn an_idle_connection_stays_open() {
     let began = until(async || both()).await;
     tokio::time::sleep(4 * cluster.limits.handshake_timeout).await;
     let now = both().expect("a connection was closed");
-    assert_eq!(
-        (now.control.since, now.bulk.since),
-        (began.control.since, began.bulk.since)
-    );
+    assert_eq!((now.control.since, now.bulk.since), (began.control.since, began.bulk.since));
 }
 
 #[tokio::test]
@@ -246,10 +231,7 @@ async fn removing_a_peer_cancels_its_calls() {
     peers.remove(node(1));
     let error = waiting.await.unwrap().unwrap_err();
     assert!(matches!(error, PeerError::Broken { .. }), "{error:?}");
-    assert!(matches!(
-        call(&peers).await.unwrap_err(),
-        PeerError::UnknownPeer { .. }
-    ));
+    assert!(matches!(call(&peers).await.unwrap_err(), PeerError::UnknownPeer { .. }));
     assert!(peers.status(node(1)).is_none());
 }
 

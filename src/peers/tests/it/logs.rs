@@ -53,19 +53,13 @@ fn warnings() -> Vec<String> {
 
 fn brisk() -> Backoff {
     let pause = Duration::from_millis(2);
-    Backoff {
-        base: pause,
-        cap: pause,
-    }
+    Backoff { base: pause, cap: pause }
 }
 
 async fn failures(counts: &Counts, direction: Direction, kind: FailureKind, at_least: usize) {
     until(async || {
         let failures = counts.failures.lock().unwrap();
-        let count = failures
-            .iter()
-            .filter(|(_, d, k)| (*d, *k) == (direction, kind))
-            .count();
+        let count = failures.iter().filter(|(_, d, k)| (*d, *k) == (direction, kind)).count();
         (count >= at_least).then_some(())
     })
     .await;
@@ -78,9 +72,7 @@ async fn an_unreachable_peer_is_logged_as_a_warning_once() {
     cluster.limits.backoff = brisk();
     let port = vacant();
     let counts = Arc::new(Counts::default());
-    let endpoint = cluster
-        .endpoint_as(identity(2))
-        .with_observer(counts.clone());
+    let endpoint = cluster.endpoint_as(identity(2)).with_observer(counts.clone());
     let peers = Peers::new(Arc::new(endpoint));
     peers.set_address(node(1), port.address.into());
     failures(&counts, Direction::Outbound, FailureKind::Connect, 20).await;

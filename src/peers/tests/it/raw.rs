@@ -10,16 +10,12 @@ use bytes::Bytes;
 use h2::client::SendRequest;
 use h2::{RecvStream, SendStream};
 use http::{HeaderMap, Request, Response, StatusCode};
-use rcgen::{
-    CertificateParams, DistinguishedName, ExtendedKeyUsagePurpose, Issuer, KeyPair, SanType,
-};
+use rcgen::{CertificateParams, DistinguishedName, ExtendedKeyUsagePurpose, Issuer, KeyPair, SanType};
 use rustls::client::danger::{HandshakeSignatureValid, ServerCertVerified, ServerCertVerifier};
 use rustls::crypto::{CryptoProvider, aws_lc_rs};
 use rustls::pki_types::pem::PemObject;
 use rustls::pki_types::{CertificateDer, PrivateKeyDer, ServerName, UnixTime};
-use rustls::{
-    ClientConfig, DigitallySignedStruct, ServerConfig, SignatureScheme, SupportedProtocolVersion,
-};
+use rustls::{ClientConfig, DigitallySignedStruct, ServerConfig, SignatureScheme, SupportedProtocolVersion};
 use tokio::net::{TcpListener, TcpStream};
 use tokio_rustls::{TlsAcceptor, TlsConnector, client, server};
 
@@ -54,16 +50,10 @@ impl Proof {
         let mut params = CertificateParams::default();
         params.distinguished_name = DistinguishedName::new();
         params.subject_alt_names = vec![uri(&format!("aegis://{CLUSTER}/node/{number}"))];
-        params.extended_key_usages = vec![
-            ExtendedKeyUsagePurpose::ServerAuth,
-            ExtendedKeyUsagePurpose::ClientAuth,
-        ];
+        params.extended_key_usages = vec![ExtendedKeyUsagePurpose::ServerAuth, ExtendedKeyUsagePurpose::ClientAuth];
         change(&mut params);
         let certificate = params.signed_by(&key, &issuer).unwrap();
-        Self {
-            certificate: certificate.der().clone(),
-            key: PrivateKeyDer::try_from(key.serialize_der()).unwrap(),
-        }
+        Self { certificate: certificate.der().clone(), key: PrivateKeyDer::try_from(key.serialize_der()).unwrap() }
     }
 }
 
@@ -76,19 +66,14 @@ fn provider() -> Arc<CryptoProvider> {
 }
 
 /// The configuration of a client that accepts every server.
-pub fn client_config(
-    proof: Option<Proof>,
-    versions: &[&'static SupportedProtocolVersion],
-) -> ClientConfig {
+pub fn client_config(proof: Option<Proof>, versions: &[&'static SupportedProtocolVersion]) -> ClientConfig {
     let builder = ClientConfig::builder_with_provider(provider())
         .with_protocol_versions(versions)
         .unwrap()
         .dangerous()
         .with_custom_certificate_verifier(Arc::new(Credulous));
     let mut config = match proof {
-        Some(Proof { certificate, key }) => builder
-            .with_client_auth_cert(vec![certificate], key)
-            .unwrap(),
+        Some(Proof { certificate, key }) => builder.with_client_auth_cert(vec![certificate], key).unwrap(),
         None => builder.with_no_client_auth(),
     };
     config.alpn_protocols = vec![b"h2".to_vec()];
@@ -126,21 +111,14 @@ impl ServerCertVerifier for Credulous {
         Ok(HandshakeSignatureValid::assertion())
     }
     fn supported_verify_schemes(&self) -> Vec<SignatureScheme> {
-        provider()
-            .signature_verification_algorithms
-            .supported_schemes()
+        provider().signature_verification_algorithms.supported_schemes()
     }
 }
 
 /// Connects with TLS.
-pub async fn secure(
-    address: SocketAddr,
-    config: ClientConfig,
-) -> io::Result<client::TlsStream<TcpStream>> {
+pub async fn secure(address: SocketAddr, config: ClientConfig) -> io::Result<client::TlsStream<TcpStream>> {
     let socket = TcpStream::connect(address).await?;
-    TlsConnector::from(Arc::new(config))
-        .connect(ServerName::IpAddress(address.ip().into()), socket)
-        .await
+    TlsConnector::from(Arc::new(config)).connect(ServerName::IpAddress(address.ip().into()), socket).await
 }
 
 /// An HTTP/2 client whose connection is driven in the background.
@@ -167,17 +145,12 @@ impl RawClient {
     /// Connects with the certificate `proof`.
     pub async fn connect(address: SocketAddr, proof: Proof) -> Self {
         let config = client_config(Some(proof), &[&rustls::version::TLS13]);
-        Self::over(secure(address, config).await.unwrap())
-            .await
-            .unwrap()
+        Self::over(secure(address, config).await.unwrap()).await.unwrap()
     }
 
     pub async fn over(socket: client::TlsStream<TcpStream>) -> Result<Self, h2::Error> {
         let (requests, connection) = h2::client::handshake(socket).await?;
-        Ok(Self {
-            requests,
-            connection: tokio::spawn(connection),
-        })
+        Ok(Self { requests, connection: tokio::spawn(connection) })
     }
 
     /// Sends the head of a request.
@@ -185,20 +158,14 @@ impl RawClient {
         &self,
         request: Request<()>,
     ) -> Result<(h2::client::ResponseFuture, SendStream<Bytes>), h2::Error> {
-        self.requests
-            .clone()
-            .ready()
-            .await?
-            .send_request(request, false)
+        self.requests.clone().ready().await?.send_request(request, false)
     }
 
     /// Sends a request with a body and its length.
     pub async fn post(&self, path: &str, body: impl Into<Bytes>) -> Result<RawAnswer, h2::Error> {
         let body = body.into();
-        let request = Request::post(format!("https://raw{path}"))
-            .header("content-length", body.len())
-            .body(())
-            .unwrap();
+        let request =
+            Request::post(format!("https://raw{path}")).header("content-length", body.len()).body(()).unwrap();
         let (response, mut sender) = self.open(request).await?;
         sender.send_data(body, true)?;
         collect(response.await?).await
@@ -217,11 +184,7 @@ pub async fn collect(response: Response<RecvStream>) -> Result<RawAnswer, h2::Er
     while let Some(chunk) = receiver.data().await {
         body.extend_from_slice(&chunk?);
     }
-    Ok(RawAnswer {
-        status: head.status,
-        headers: head.headers,
-        body,
-    })
+    Ok(RawAnswer { status: head.status, headers: head.headers, body })
 }
 
 /// Encodes a greeting.
@@ -291,12 +254,7 @@ pub type RawConnection = h2::server::Connection<server::TlsStream<TcpStream>, By
 
 /// Sends an answer with a body and its length.
 pub fn answer(mut respond: h2::server::SendResponse<Bytes>, body: &[u8]) {
-    let response = Response::builder()
-        .header("content-length", body.len())
-        .body(())
-        .unwrap();
+    let response = Response::builder().header("content-length", body.len()).body(()).unwrap();
     let mut sender = respond.send_response(response, false).unwrap();
-    sender
-        .send_data(Bytes::copy_from_slice(body), true)
-        .unwrap();
+    sender.send_data(Bytes::copy_from_slice(body), true).unwrap();
 }

@@ -21,10 +21,7 @@ struct Replacement {
 
 impl Replacement {
     fn new() -> Self {
-        Self {
-            cluster: TestCluster::new([1, 2, 3]),
-            next: Ca::generate(CLUSTER).unwrap(),
-        }
+        Self { cluster: TestCluster::new([1, 2, 3]), next: Ca::generate(CLUSTER).unwrap() }
     }
 
     fn credentials(&self, number: u64, authorities: &str) -> Credentials {
@@ -72,11 +69,7 @@ impl BusyClient {
             answers.next().await.unwrap().unwrap();
             answers
         };
-        Self {
-            streams: [open(ECHO_EACH).await, open(FLOOD).await],
-            server: to.number,
-            peers,
-        }
+        Self { streams: [open(ECHO_EACH).await, open(FLOOD).await], server: to.number, peers }
     }
 
     async fn is_answered(&self, method: PeerMethod) -> bool {

@@ -25,10 +25,7 @@ async fn messages_of_a_stream_arrive_in_order() {
     let cluster = TestCluster::new([1, 2]);
     let server = cluster.serve(1).await;
     let peers = cluster.peers_to(2, &server);
-    let answers = peers
-        .stream(node(1), ECHO_EACH, numbered(500), LONG)
-        .await
-        .unwrap();
+    let answers = peers.stream(node(1), ECHO_EACH, numbered(500), LONG).await.unwrap();
     let answers: Vec<_> = answers.map(Result::unwrap).collect().await;
     let expected: Vec<_> = numbered(500).collect().await;
     assert!(answers == expected);
@@ -56,9 +53,7 @@ async fn an_empty_stream_ends_without_an_error() {
     let cluster = TestCluster::new([1, 2]);
     let server = cluster.serve(1).await;
     let peers = cluster.peers_to(2, &server);
-    let answers = peers
-        .stream(node(1), ECHO_EACH, stream::empty(), LONG)
-        .await;
+    let answers = peers.stream(node(1), ECHO_EACH, stream::empty(), LONG).await;
     assert_eq!(answers.unwrap().count().await, 0);
 
     let one_empty = stream::iter([Bytes::new()]);
@@ -73,10 +68,7 @@ async fn both_sides_of_a_stream_can_alternate() {
     let server = cluster.serve(1).await;
     let peers = cluster.peers_to(2, &server);
     let (say, said) = mpsc::channel(1);
-    let mut answers = peers
-        .stream(node(1), ECHO_EACH, tokio_stream(said), LONG)
-        .await
-        .unwrap();
+    let mut answers = peers.stream(node(1), ECHO_EACH, tokio_stream(said), LONG).await.unwrap();
     for i in 0..100_u32 {
         let message = Bytes::copy_from_slice(&i.to_be_bytes());
         say.send(message.clone()).await.unwrap();
@@ -199,10 +191,7 @@ async fn dropping_the_answers_stops_the_requests() {
     // For the server, this end of the input differs from a normal end.
     server.gate.add_permits(1000);
     let ending = tokio::time::timeout(LONG, server.endings.recv()).await;
-    assert!(matches!(
-        ending.unwrap().unwrap(),
-        Err(StreamError::Broken { .. })
-    ));
+    assert!(matches!(ending.unwrap().unwrap(), Err(StreamError::Broken { .. })));
 }
 
 #[tokio::test]
@@ -246,20 +235,10 @@ async fn streams_above_the_limit_wait() {
     cluster.limits.streams_open_max = 1;
     let server = cluster.serve(1).await;
     let peers = cluster.peers_to(2, &server);
-    let first = peers
-        .stream(node(1), ECHO_EACH, stream::pending(), LONG)
-        .await
-        .unwrap();
+    let first = peers.stream(node(1), ECHO_EACH, stream::pending(), LONG).await.unwrap();
     let short = Duration::from_millis(50);
     let second = peers.stream(node(1), ECHO_EACH, stream::empty(), short);
-    assert!(matches!(
-        second.await.err().unwrap(),
-        PeerError::Saturated {
-            bound: "streams_open_max",
-            limit: 1,
-            ..
-        }
-    ));
+    assert!(matches!(second.await.err().unwrap(), PeerError::Saturated { bound: "streams_open_max", limit: 1, .. }));
     drop(first);
     let third = peers.stream(node(1), ECHO_EACH, stream::empty(), LONG);
     assert_eq!(third.await.unwrap().count().await, 0);

@@ -8,10 +8,9 @@ use std::time::Duration;
 
 use aegis_peers::ca::Ca;
 use aegis_peers::{
-    ClusterId, Credentials, Direction, DrainResult, Endpoint, FailureKind, FrameStream,
-    Incarnation, Lane, Membership, Methods, NodeId, Peer, PeerError, PeerIdentity, PeerMethod,
-    PeerRefusal, PeerServer, PeerService, Peers, PinError, StoreId, StreamError, TransportLimits,
-    TransportObserver,
+    ClusterId, Credentials, Direction, DrainResult, Endpoint, FailureKind, FrameStream, Incarnation, Lane, Membership,
+    Methods, NodeId, Peer, PeerError, PeerIdentity, PeerMethod, PeerRefusal, PeerServer, PeerService, Peers, PinError,
+    StoreId, StreamError, TransportLimits, TransportObserver,
 };
 use bytes::Bytes;
 use futures::future::BoxFuture;
@@ -51,10 +50,7 @@ pub const UNKNOWN: PeerMethod = PeerMethod::call("/unknown", Lane::Control, 100,
 pub const ECHO_TOO_MUCH: PeerMethod = PeerMethod::call("/echo", Lane::Control, 1 << 20, 1 << 20);
 
 pub fn methods() -> Methods {
-    Methods::new([
-        ECHO, ECHO_LARGE, ANSWER, FAIL, WAIT, WHO, ECHO_EACH, GATED, THREE, FLOOD,
-    ])
-    .unwrap()
+    Methods::new([ECHO, ECHO_LARGE, ANSWER, FAIL, WAIT, WHO, ECHO_EACH, GATED, THREE, FLOOD]).unwrap()
 }
 
 pub fn node(number: u64) -> NodeId {
@@ -102,15 +98,7 @@ impl Membership for TestMembers {
 
     fn pin_store(&self, node: NodeId, presented: StoreId) -> BoxFuture<'_, Result<(), PinError>> {
         let pinned = *self.pinned.lock().unwrap().entry(node).or_insert(presented);
-        let outcome = if pinned == presented {
-            Ok(())
-        } else {
-            Err(PinError::Mismatch {
-                node,
-                pinned,
-                presented,
-            })
-        };
+        let outcome = if pinned == presented { Ok(()) } else { Err(PinError::Mismatch { node, pinned, presented }) };
         std::future::ready(outcome).boxed()
     }
 }
@@ -128,9 +116,7 @@ pub struct Counts {
 impl Counts {
     pub fn saw(&self, direction: Direction, kind: FailureKind) -> bool {
         let failures = self.failures.lock().unwrap();
-        failures
-            .iter()
-            .any(|(_, d, k)| (*d, *k) == (direction, kind))
+        failures.iter().any(|(_, d, k)| (*d, *k) == (direction, kind))
     }
 
     pub fn connected(&self) -> usize {
@@ -168,12 +154,7 @@ pub struct ScriptedService {
 }
 
 impl PeerService for ScriptedService {
-    fn call(
-        &self,
-        from: Peer,
-        method: PeerMethod,
-        body: Bytes,
-    ) -> BoxFuture<'static, Result<Bytes, PeerRefusal>> {
+    fn call(&self, from: Peer, method: PeerMethod, body: Bytes) -> BoxFuture<'static, Result<Bytes, PeerRefusal>> {
         let (gate, arrived) = (Arc::clone(&self.gate), Arc::clone(&self.arrived));
         async move {
             match method {
@@ -228,9 +209,7 @@ impl PeerService for ScriptedService {
                     let refusal = Err(StreamError::Refused(PeerRefusal::unavailable("no more")));
                     Box::pin(futures::stream::iter(three.into_iter().chain([refusal])))
                 }
-                FLOOD => Box::pin(futures::stream::repeat_with(|| {
-                    Ok(Bytes::from_static(&[0; 64 << 10]))
-                })),
+                FLOOD => Box::pin(futures::stream::repeat_with(|| Ok(Bytes::from_static(&[0; 64 << 10])))),
                 other => return Err(PeerRefusal::unavailable(other.path())),
             };
             Ok(output)
@@ -249,10 +228,7 @@ pub fn vacant() -> ReservedPort {
     let socket = TcpSocket::new_v4().unwrap();
     socket.set_reuseaddr(true).unwrap();
     socket.bind("127.0.0.1:0".parse().unwrap()).unwrap();
-    ReservedPort {
-        address: socket.local_addr().unwrap(),
-        _socket: socket,
-    }
+    ReservedPort { address: socket.local_addr().unwrap(), _socket: socket }
 }
 
 /// Converts a channel to a stream.
@@ -281,20 +257,13 @@ impl RunningServer {
 
     /// Waits until the server has stopped.
     pub async fn stopped(self) -> DrainResult {
-        tokio::time::timeout(LONG, self.done)
-            .await
-            .unwrap()
-            .unwrap()
+        tokio::time::timeout(LONG, self.done).await.unwrap().unwrap()
     }
 
     /// Waits until `count` calls have reached the gate.
     pub async fn wait_for_arrivals(&self, count: u32) {
         let arrivals = self.arrived.acquire_many(count);
-        tokio::time::timeout(LONG, arrivals)
-            .await
-            .unwrap()
-            .unwrap()
-            .forget();
+        tokio::time::timeout(LONG, arrivals).await.unwrap().unwrap().forget();
     }
 }
 
@@ -310,10 +279,7 @@ impl TestCluster {
         Self {
             ca: Ca::generate(CLUSTER).unwrap(),
             members: TestMembers::of(numbers),
-            limits: TransportLimits {
-                drain_timeout: LONG,
-                ..TransportLimits::default()
-            },
+            limits: TransportLimits { drain_timeout: LONG, ..TransportLimits::default() },
         }
     }
 
@@ -323,10 +289,7 @@ impl TestCluster {
 
     pub fn endpoint_as(&self, identity: PeerIdentity) -> Endpoint {
         let credentials = self.credentials(identity.node_id.get());
-        Endpoint::new(identity, credentials, self.members.clone())
-            .unwrap()
-            .with_limits(self.limits)
-            .unwrap()
+        Endpoint::new(identity, credentials, self.members.clone()).unwrap().with_limits(self.limits).unwrap()
     }
 
     pub async fn serve(&self, number: u64) -> RunningServer {
@@ -352,31 +315,17 @@ impl TestCluster {
 
 pub fn credentials(ca: &Ca, number: u64) -> Credentials {
     let issued = ca.issue(node(number), &[]).unwrap();
-    Credentials::from_pem(
-        ca.certificate_pem(),
-        &issued.certificate_pem,
-        &issued.key_pem,
-    )
-    .unwrap()
+    Credentials::from_pem(ca.certificate_pem(), &issued.certificate_pem, &issued.key_pem).unwrap()
 }
 
 pub async fn serve(endpoint: Endpoint, address: SocketAddr) -> RunningServer {
-    let (counts, gate, arrived) = (
-        Arc::new(Counts::default()),
-        Arc::new(Semaphore::new(0)),
-        Arc::new(Semaphore::new(0)),
-    );
+    let (counts, gate, arrived) =
+        (Arc::new(Counts::default()), Arc::new(Semaphore::new(0)), Arc::new(Semaphore::new(0)));
     let (sender, endings) = mpsc::unbounded_channel();
-    let service = Arc::new(ScriptedService {
-        gate: gate.clone(),
-        arrived: arrived.clone(),
-        endings: sender,
-    });
+    let service = Arc::new(ScriptedService { gate: gate.clone(), arrived: arrived.clone(), endings: sender });
     let number = endpoint.identity().node_id.get();
     let endpoint = Arc::new(endpoint.with_observer(counts.clone()));
-    let server = PeerServer::bind(address, endpoint, methods(), service)
-        .await
-        .unwrap();
+    let server = PeerServer::bind(address, endpoint, methods(), service).await.unwrap();
     let (stop, stopped) = oneshot::channel();
     RunningServer {
         number,

@@ -4,8 +4,8 @@ use std::sync::Arc;
 
 use aegis_peers::ca::Ca;
 use aegis_peers::{
-    ClusterId, Credentials, CredentialsError, Direction, Endpoint, EndpointError, FailureKind,
-    IdentityError, LinkError, PeerError, Peers,
+    ClusterId, Credentials, CredentialsError, Direction, Endpoint, EndpointError, FailureKind, IdentityError,
+    LinkError, PeerError, Peers,
 };
 use rcgen::ExtendedKeyUsagePurpose;
 use rustls::version::{TLS12, TLS13};
@@ -37,10 +37,7 @@ async fn still_serves(cluster: &TestCluster, server: &RunningServer) {
 async fn a_valid_certificate_is_accepted() {
     let cluster = TestCluster::new([1, 2]);
     let server = cluster.serve(1).await;
-    for proof in [
-        Proof::issued(&cluster.ca, 2),
-        Proof::forged(&cluster.ca, 2, |_| {}),
-    ] {
+    for proof in [Proof::issued(&cluster.ca, 2), Proof::forged(&cluster.ca, 2, |_| {})] {
         assert!(gets_in(&server, client_config(Some(proof), &[&TLS13])).await);
     }
 }
@@ -58,21 +55,9 @@ async fn invalid_certificates_are_rejected() {
         Proof::forged(ca, 2, |params| params.subject_alt_names = names)
     };
     let bad = [
-        (
-            "a stranger's authority",
-            Proof::issued(&Ca::generate(CLUSTER).unwrap(), 2),
-            FailureKind::Handshake,
-        ),
-        (
-            "expired",
-            Proof::forged(ca, 2, |params| params.not_after = now - hour),
-            FailureKind::Handshake,
-        ),
-        (
-            "not yet valid",
-            Proof::forged(ca, 2, |params| params.not_before = now + hour),
-            FailureKind::Handshake,
-        ),
+        ("a stranger's authority", Proof::issued(&Ca::generate(CLUSTER).unwrap(), 2), FailureKind::Handshake),
+        ("expired", Proof::forged(ca, 2, |params| params.not_after = now - hour), FailureKind::Handshake),
+        ("not yet valid", Proof::forged(ca, 2, |params| params.not_before = now + hour), FailureKind::Handshake),
         (
             "not for clients",
             Proof::forged(ca, 2, |params| {
@@ -80,30 +65,15 @@ async fn invalid_certificates_are_rejected() {
             }),
             FailureKind::Handshake,
         ),
-        (
-            "of another cluster",
-            named(&[format!("aegis://{other_cluster}/node/2")]),
-            FailureKind::Identity,
-        ),
-        (
-            "the name of an authority",
-            named(&[format!("aegis://{CLUSTER}")]),
-            FailureKind::Identity,
-        ),
+        ("of another cluster", named(&[format!("aegis://{other_cluster}/node/2")]), FailureKind::Identity),
+        ("the name of an authority", named(&[format!("aegis://{CLUSTER}")]), FailureKind::Identity),
         ("nameless", named(&[]), FailureKind::Identity),
         (
             "of two names",
-            named(&[
-                format!("aegis://{CLUSTER}/node/2"),
-                format!("aegis://{CLUSTER}/node/3"),
-            ]),
+            named(&[format!("aegis://{CLUSTER}/node/2"), format!("aegis://{CLUSTER}/node/3")]),
             FailureKind::Identity,
         ),
-        (
-            "of another scheme",
-            named(&[format!("spiffe://{CLUSTER}/node/2")]),
-            FailureKind::Identity,
-        ),
+        ("of another scheme", named(&[format!("spiffe://{CLUSTER}/node/2")]), FailureKind::Identity),
     ];
     for (what, proof, kind) in bad {
         server.counts.failures.lock().unwrap().clear();
@@ -158,10 +128,7 @@ async fn connections_without_http_2_are_rejected() {
 async fn connections_without_tls_are_rejected() {
     let cluster = TestCluster::new([1, 2]);
     let server = cluster.serve(1).await;
-    for text in [
-        "GET / HTTP/1.1\r\nhost: node-1\r\n\r\n",
-        "PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n",
-    ] {
+    for text in ["GET / HTTP/1.1\r\nhost: node-1\r\n\r\n", "PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n"] {
         let mut socket = TcpStream::connect(server.address).await.unwrap();
         socket.write_all(text.as_bytes()).await.unwrap();
         let mut answer = Vec::new();
@@ -183,21 +150,12 @@ async fn a_client_rejects_another_node_at_the_address() {
     let PeerError::WrongIdentity { source, .. } = &error else {
         panic!("{error:?}");
     };
-    assert_eq!(
-        *source,
-        IdentityError::OtherNode {
-            dialled: node(1),
-            found: node(3),
-        }
-    );
+    assert_eq!(*source, IdentityError::OtherNode { dialled: node(1), found: node(3) });
     assert!(error.is_without_effect());
     assert_eq!(third.counts.connected(), 0);
     let status = peers.status(node(1)).unwrap().control;
     assert!(!status.connected);
-    assert!(matches!(
-        *status.last_error.unwrap(),
-        LinkError::Identity { .. }
-    ));
+    assert!(matches!(*status.last_error.unwrap(), LinkError::Identity { .. }));
 }
 
 #[tokio::test]
@@ -223,11 +181,7 @@ async fn a_client_rejects_a_server_of_another_cluster() {
         let error = peers.call(node(1), ECHO, "x".into(), LONG).await;
         let error = error.unwrap_err();
         assert!(error.is_without_effect());
-        assert_eq!(
-            matches!(error, PeerError::WrongIdentity { .. }),
-            identity,
-            "{error:?}"
-        );
+        assert_eq!(matches!(error, PeerError::WrongIdentity { .. }), identity, "{error:?}");
         assert!(matches!(
             &*peers.status(node(1)).unwrap().control.last_error.unwrap(),
             LinkError::Identity { .. } | LinkError::Tls { .. }
@@ -238,50 +192,21 @@ async fn a_client_rejects_a_server_of_another_cluster() {
 
 #[test]
 fn mismatched_credentials_are_rejected() {
-    let (ca, other) = (
-        Ca::generate(CLUSTER).unwrap(),
-        Ca::generate(CLUSTER).unwrap(),
-    );
-    let (first, second) = (
-        ca.issue(node(1), &[]).unwrap(),
-        ca.issue(node(2), &[]).unwrap(),
-    );
+    let (ca, other) = (Ca::generate(CLUSTER).unwrap(), Ca::generate(CLUSTER).unwrap());
+    let (first, second) = (ca.issue(node(1), &[]).unwrap(), ca.issue(node(2), &[]).unwrap());
     let ca_pem = ca.certificate_pem();
-    let load = |ca: &str, certificate: &str, key: &str| {
-        Credentials::from_pem(ca, certificate, key).map(|_| ())
-    };
+    let load = |ca: &str, certificate: &str, key: &str| Credentials::from_pem(ca, certificate, key).map(|_| ());
     load(ca_pem, &first.certificate_pem, &first.key_pem).unwrap();
 
     let (certificate, key) = (&first.certificate_pem, &first.key_pem);
-    assert!(matches!(
-        load(other.certificate_pem(), certificate, key),
-        Err(CredentialsError::Mismatch(_))
-    ));
-    assert!(matches!(
-        load(ca_pem, certificate, &second.key_pem),
-        Err(CredentialsError::Mismatch(_))
-    ));
-    assert!(matches!(
-        load(certificate, certificate, key),
-        Err(CredentialsError::NotAnAuthority)
-    ));
-    assert!(matches!(
-        load(ca_pem, ca_pem, &ca.key_pem()),
-        Err(CredentialsError::NotANode)
-    ));
-    assert!(matches!(
-        load(ca_pem, "", key),
-        Err(CredentialsError::CertificatePem { whose: "node", .. })
-    ));
-    assert!(matches!(
-        load(ca_pem, certificate, "-"),
-        Err(CredentialsError::KeyPem { .. })
-    ));
+    assert!(matches!(load(other.certificate_pem(), certificate, key), Err(CredentialsError::Mismatch(_))));
+    assert!(matches!(load(ca_pem, certificate, &second.key_pem), Err(CredentialsError::Mismatch(_))));
+    assert!(matches!(load(certificate, certificate, key), Err(CredentialsError::NotAnAuthority)));
+    assert!(matches!(load(ca_pem, ca_pem, &ca.key_pem()), Err(CredentialsError::NotANode)));
+    assert!(matches!(load(ca_pem, "", key), Err(CredentialsError::CertificatePem { whose: "node", .. })));
+    assert!(matches!(load(ca_pem, certificate, "-"), Err(CredentialsError::KeyPem { .. })));
     let elsewhere = Ca::generate(ClusterId([2; 32])).unwrap();
-    assert!(matches!(
-        load(elsewhere.certificate_pem(), certificate, key),
-        Err(CredentialsError::OtherCluster { .. })
-    ));
+    assert!(matches!(load(elsewhere.certificate_pem(), certificate, key), Err(CredentialsError::OtherCluster { .. })));
 }
 
 /// A cluster replaces its authority while it runs. Nodes that know both authorities accept the certificates of both.
@@ -311,9 +236,7 @@ async fn certificates_of_two_authorities_are_accepted() {
     endpoint.renew(issued(&cluster.ca, 1, &both)).unwrap();
     assert!(gets_in(issued(&next, 2, &both)).await);
     assert!(gets_in(issued(&cluster.ca, 2, &both)).await);
-    endpoint
-        .renew(issued(&next, 1, next.certificate_pem()))
-        .unwrap();
+    endpoint.renew(issued(&next, 1, next.certificate_pem())).unwrap();
     assert!(gets_in(issued(&next, 2, next.certificate_pem())).await);
     assert!(!gets_in(issued(&cluster.ca, 2, &both)).await);
     let other = endpoint.renew(issued(&next, 2, &both));
@@ -332,10 +255,7 @@ fn expired_credentials_are_rejected() {
     params.not_after = past;
     let certificate = params.signed_by(&key, &issuer).unwrap().pem();
     let error = Credentials::from_pem(ca.certificate_pem(), &certificate, &key.serialize_pem());
-    assert!(matches!(
-        error.unwrap_err(),
-        CredentialsError::NotValidNow { whose: "node", .. }
-    ));
+    assert!(matches!(error.unwrap_err(), CredentialsError::NotValidNow { whose: "node", .. }));
 }
 
 #[test]
@@ -343,8 +263,5 @@ fn an_endpoint_needs_the_certificate_of_its_node() {
     let cluster = TestCluster::new([]);
     let claimed = identity(2);
     let endpoint = Endpoint::new(claimed, cluster.credentials(1), cluster.members.clone());
-    assert!(matches!(
-        endpoint.err(),
-        Some(EndpointError::OtherIdentity { .. })
-    ));
+    assert!(matches!(endpoint.err(), Some(EndpointError::OtherIdentity { .. })));
 }

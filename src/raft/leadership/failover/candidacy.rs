@@ -40,9 +40,7 @@ impl VoterState {
 
     /// Returns this node's leader if the candidate is in the same term, and its log is not behind.
     pub(super) fn leader_to_replace(&self, request: &VoteRequest<Types>) -> Option<RawId> {
-        self.leader().filter(|_| {
-            request.vote.leader_id.term == self.next_term() && request.last_log_id >= self.last
-        })
+        self.leader().filter(|_| request.vote.leader_id.term == self.next_term() && request.last_log_id >= self.last)
     }
 
     /// Returns the number of better candidates among the voters that answered: those with a longer log, or with the
@@ -65,8 +63,7 @@ impl VoterState {
             let is_better = (answer.last_log_id, Reverse(*voter)) > (self.last, Reverse(self.id));
             rank += u32::from(is_better && may_lead(*voter));
         }
-        let is_majority =
-            |set: &BTreeSet<RawId>| set.intersection(&supporters).count() > set.len() / 2;
+        let is_majority = |set: &BTreeSet<RawId>| set.intersection(&supporters).count() > set.len() / 2;
         self.voter_sets.iter().all(is_majority).then_some(rank)
     }
 }
@@ -112,10 +109,7 @@ mod tests {
             RaftVote::new_committed(TERM + 1, LEADER),
             RaftVote::new(TERM, LEADER),
         ] {
-            let voter = VoterState {
-                vote,
-                ..follower(3, 10, 3)
-            };
+            let voter = VoterState { vote, ..follower(3, 10, 3) };
             assert_eq!(voter.leader_to_replace(&request), None);
         }
     }
@@ -136,11 +130,7 @@ mod tests {
     #[test]
     fn longer_logs_and_lower_ids_go_first_unless_they_are_distrusted() {
         let candidate = follower(4, 10, 5);
-        let answers = [
-            answer(2, 9, true),
-            answer(3, 10, true),
-            answer(5, 11, false),
-        ];
+        let answers = [answer(2, 9, true), answer(3, 10, true), answer(5, 11, false)];
         assert_eq!(candidate.rank(&answers, |_| true), Some(2));
         assert_eq!(candidate.rank(&answers, |voter| voter != 5), Some(1));
         assert_eq!(candidate.rank(&answers[..2], |voter| voter != 3), Some(0));
@@ -148,11 +138,7 @@ mod tests {
 
     #[test]
     fn no_second_election_begins() {
-        let mut answers = [
-            answer(3, 10, true),
-            answer(4, 10, true),
-            answer(5, 9, false),
-        ];
+        let mut answers = [answer(3, 10, true), answer(4, 10, true), answer(5, 9, false)];
         answers[2].1.vote = RaftVote::new(TERM + 1, 5);
         assert_eq!(follower(2, 10, 5).rank(&answers, |_| true), None);
     }

@@ -64,10 +64,7 @@ impl Failover {
     }
 
     /// Answers the pre-vote of a follower that has found its leader down.
-    pub(crate) async fn pre_vote(
-        &self,
-        request: &VoteRequest<Types>,
-    ) -> Result<VoteResponse<Types>, Fatal<Types>> {
+    pub(crate) async fn pre_vote(&self, request: &VoteRequest<Types>) -> Result<VoteResponse<Types>, Fatal<Types>> {
         let state = self.state().await?;
         let is_granted = match state.leader_to_replace(request) {
             Some(leader) => self.is_down(leader).await,
@@ -116,9 +113,7 @@ impl Failover {
         }
         let request = &state.pre_vote_request();
         let voters: BTreeSet<RawId> = state.voter_sets.iter().flatten().copied().collect();
-        let others = voters
-            .into_iter()
-            .filter(|voter| ![state.id, leader].contains(voter));
+        let others = voters.into_iter().filter(|voter| ![state.id, leader].contains(voter));
         let answers = join_all(others.map(|voter| async move {
             let peers = &self.leader_access.peers;
             request_vote(peers, voter, PRE_VOTE, request, self.step)
@@ -128,9 +123,7 @@ impl Failover {
                 .map(|answer| (voter, answer))
         }));
         let answers: Vec<_> = answers.await.into_iter().flatten().collect();
-        state.rank(&answers, |voter| {
-            self.leader_access.admission.may_lead(node_id(voter))
-        })
+        state.rank(&answers, |voter| self.leader_access.admission.may_lead(node_id(voter)))
     }
 
     async fn elect(&self, state: &VoterState, leader: RawId) -> Result<(), Fatal<Types>> {

@@ -22,9 +22,7 @@ use crate::protocol::fork::ForkWatch;
 use crate::protocol::screening::{Screening, forked};
 use crate::protocol::shape;
 use crate::restore::members_at;
-use crate::snapshot::failures::{
-    RefusedStep, SnapshotRefusal, SnapshotRefusalCause, TransferFailures, TransferStage,
-};
+use crate::snapshot::failures::{RefusedStep, SnapshotRefusal, SnapshotRefusalCause, TransferFailures, TransferStage};
 use crate::snapshot::guard::{ReceivedSnapshot, SnapshotGuard};
 use crate::snapshot::{SnapshotData, meta_of};
 use crate::types::{LogId, RaftVote};
@@ -68,9 +66,7 @@ impl From<StepError> for PeerRefusal {
     fn from(error: StepError) -> Self {
         match error {
             StepError::Receive(error) => Self::failed(error),
-            StepError::NoTransfer => {
-                Self::unavailable("no transfer of this snapshot is in progress")
-            }
+            StepError::NoTransfer => Self::unavailable("no transfer of this snapshot is in progress"),
             StepError::Other(refusal) => refusal,
         }
     }
@@ -149,21 +145,14 @@ impl TransferReceiver {
 
     /// Handles one step of a transfer.
     pub(crate) async fn step(&self, from: NodeId, body: Bytes) -> Result<Bytes, PeerRefusal> {
-        let wire::Snapshot::V1 {
-            leader,
-            last,
-            digest,
-            step,
-        } = wire::decode(&body).map_err(|error| error.to_refusal())?;
+        let wire::Snapshot::V1 { leader, last, digest, step } =
+            wire::decode(&body).map_err(|error| error.to_refusal())?;
         let (leader, digest) = (RaftVote::from(leader), Digest::from_bytes(digest));
         shape::check_leader(&leader, [last.into()])?;
         self.screening.check_leader(from, &leader).await?;
         let mut transfer = self.transfer.lock().await;
-        self.applied_at_step
-            .store(self.applied().unwrap_or(0), Ordering::Relaxed);
-        let is_installing = transfer
-            .as_ref()
-            .is_some_and(|transfer| transfer.installs(digest, leader));
+        self.applied_at_step.store(self.applied().unwrap_or(0), Ordering::Relaxed);
+        let is_installing = transfer.as_ref().is_some_and(|transfer| transfer.installs(digest, leader));
         let stage = match step {
             SnapshotStep::Offer { .. } => TransferStage::Offer,
             SnapshotStep::Chunk { .. } => TransferStage::Chunk,
@@ -174,13 +163,9 @@ impl TransferReceiver {
             None => match step {
                 SnapshotStep::Offer { .. } if self.applied() >= Some(last.index) => {
                     // The snapshot is already installed, and only the answer was lost.
-                    Ok(SnapshotResult::Done {
-                        vote: leader.into(),
-                    })
+                    Ok(SnapshotResult::Done { vote: leader.into() })
                 }
-                SnapshotStep::Offer { bytes } if is_installing => {
-                    Ok(SnapshotResult::SendFrom { offset: bytes })
-                }
+                SnapshotStep::Offer { bytes } if is_installing => Ok(SnapshotResult::SendFrom { offset: bytes }),
                 SnapshotStep::Offer { bytes } => {
                     tracing::info!(
                         target: LOG_TARGET,
@@ -196,10 +181,7 @@ impl TransferReceiver {
                     receive_chunk(&mut transfer, digest, offset, piece).await
                 }
                 SnapshotStep::Install if is_installing => outcome(&mut transfer).await,
-                SnapshotStep::Install => {
-                    self.install(&mut transfer, from, leader, (digest, last.into()))
-                        .await
-                }
+                SnapshotStep::Install => self.install(&mut transfer, from, leader, (digest, last.into())).await,
             },
         };
         self.record(&result, stage, last.index).await;
@@ -227,12 +209,7 @@ impl TransferReceiver {
             return;
         };
         tracing::warn!(target: LOG_TARGET, error = refusal.detail, "could not receive a snapshot");
-        self.failures.refused(RefusedStep {
-            refusal,
-            stage,
-            index,
-            applied: self.applied(),
-        });
+        self.failures.refused(RefusedStep { refusal, stage, index, applied: self.applied() });
         sleep(REFUSAL_PAUSE).await;
     }
 
@@ -247,12 +224,7 @@ impl TransferReceiver {
         applied.map(|applied| applied.index)
     }
 
-    async fn start_transfer(
-        &self,
-        transfer: &mut Option<Transfer>,
-        digest: Digest,
-        bytes: u64,
-    ) -> StepResult {
+    async fn start_transfer(&self, transfer: &mut Option<Transfer>, digest: Digest, bytes: u64) -> StepResult {
         // The received part of a file stays on disk, so a transfer of the same file continues. A transfer of another
         // file starts again.
         drop(transfer.take());
@@ -277,11 +249,7 @@ impl TransferReceiver {
         // refuses, and keeps the received file for later.
         receiver.check_space()?;
         let task = tokio::spawn(self.installer.clone().run(receiver, from, leader, last));
-        *transfer = Some(Transfer::Installing {
-            digest,
-            leader,
-            task: AbortOnDropHandle::new(task),
-        });
+        *transfer = Some(Transfer::Installing { digest, leader, task: AbortOnDropHandle::new(task) });
         outcome(transfer).await
     }
 }
@@ -309,20 +277,13 @@ struct Installer {
 }
 
 impl Installer {
-    async fn run(
-        self,
-        receiver: SnapshotReceiver,
-        from: NodeId,
-        leader: RaftVote,
-        last: LogId,
-    ) -> StepResult {
+    async fn run(self, receiver: SnapshotReceiver, from: NodeId, leader: RaftVote, last: LogId) -> StepResult {
         let guard = Arc::clone(&self.guard);
         let (verified, anchor, has_anchor) = on_disk(move || {
             let anchor = guard.anchor()?;
             let mut has_anchor = anchor.is_none();
             let verified = receiver.verify(|row| {
-                has_anchor |=
-                    anchor.is_some_and(|anchor| anchor.is_row(row.table, row.key, row.value));
+                has_anchor |= anchor.is_some_and(|anchor| anchor.is_row(row.table, row.key, row.value));
             })?;
             Ok((verified, anchor, has_anchor))
         })
@@ -330,20 +291,14 @@ impl Installer {
         let meta = meta_of(&verified.info.header).map_err(PeerRefusal::failed)?;
         if meta.last_log_id != Some(last) || *meta.last_membership.log_id() > Some(last) {
             on_disk(move || verified.discard()).await?;
-            return Err(
-                PeerRefusal::failed("the snapshot does not end where the leader has said").into(),
-            );
+            return Err(PeerRefusal::failed("the snapshot does not end where the leader has said").into());
         }
         // The anchor was read first, so a snapshot that this node has overtaken is never taken for a fork.
-        let committed = self
-            .core
-            .with_raft_state(|state| state.local_committed().map(|id| id.index));
+        let committed = self.core.with_raft_state(|state| state.local_committed().map(|id| id.index));
         let committed = committed.await.map_err(PeerRefusal::unavailable)?;
         if committed >= Some(verified.info.header.applied.index) {
             on_disk(move || verified.discard()).await?;
-            return Ok(SnapshotResult::Done {
-                vote: leader.into(),
-            });
+            return Ok(SnapshotResult::Done { vote: leader.into() });
         }
         if !has_anchor {
             self.forks.record(leader, committed.unwrap_or(0));
@@ -367,9 +322,7 @@ impl Installer {
         };
         let file = on_disk(move || verified.keep()).await?;
         let snapshot = SnapshotData::Received(file, installation);
-        let installed = self
-            .core
-            .install_full_snapshot(leader, Snapshot { meta, snapshot });
+        let installed = self.core.install_full_snapshot(leader, Snapshot { meta, snapshot });
         let vote = installed.await.map_err(PeerRefusal::failed)?.vote.into();
         Ok(SnapshotResult::Done { vote })
     }
@@ -379,8 +332,7 @@ impl Installer {
     fn connect(&self, header: &SnapshotHeader) -> Result<TemporaryConnections, PeerRefusal> {
         let members = members_at(&header.applied).map_err(PeerRefusal::failed)?;
         let members = members.into_iter().take(MEMBERS_MAX);
-        let members =
-            members.filter_map(|(id, (node, _))| Some((id, node.peer_addr.parse().ok()?)));
+        let members = members.filter_map(|(id, (node, _))| Some((id, node.peer_addr.parse().ok()?)));
         let own = self.core.metrics().borrow_watched().id;
         let mut added = BTreeSet::new();
         for (id, address) in members.chain(self.peers.second_addresses().clone()) {
@@ -429,22 +381,13 @@ fn take_receiver(transfer: &mut Option<Transfer>, file: Digest) -> Option<Snapsh
     }
 }
 
-async fn receive_chunk(
-    transfer: &mut Option<Transfer>,
-    digest: Digest,
-    offset: u64,
-    piece: Bytes,
-) -> StepResult {
+async fn receive_chunk(transfer: &mut Option<Transfer>, digest: Digest, offset: u64, piece: Bytes) -> StepResult {
     let Some(mut receiver) = take_receiver(transfer, digest) else {
         return Err(StepError::NoTransfer);
     };
     let written = spawn_blocking(move || {
         // If the leader has sent a piece twice, this node does not write it again, and answers with its current offset.
-        let written = if offset == receiver.offset() {
-            receiver.append(offset, &piece)
-        } else {
-            Ok(receiver.offset())
-        };
+        let written = if offset == receiver.offset() { receiver.append(offset, &piece) } else { Ok(receiver.offset()) };
         (receiver, written)
     });
     let (receiver, written) = written.await.map_err(PeerRefusal::failed)?;

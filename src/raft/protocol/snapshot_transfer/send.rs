@@ -18,9 +18,7 @@ use crate::snapshot::progress::{SnapshotStalled, while_snapshot_grows};
 use crate::snapshot::{RaftSnapshot, SnapshotData, Snapshots, blocking, open};
 use crate::submit::Submitter;
 use crate::types::{LogId, RaftVote, Types};
-use crate::wire::{
-    self, Blob, CHUNK_BYTES, SNAPSHOT, SnapshotAnswer, SnapshotResult, SnapshotStep,
-};
+use crate::wire::{self, Blob, CHUNK_BYTES, SNAPSHOT, SnapshotAnswer, SnapshotResult, SnapshotStep};
 
 /// Operators filter by this target, so it does not follow the module's path.
 const LOG_TARGET: &str = "aegis_raft::snapshot::send";
@@ -54,9 +52,7 @@ impl From<SendError> for StreamingError<Types> {
     fn from(error: SendError) -> Self {
         match error {
             // openraft waits before it tries again.
-            SendError::NotConnected { .. } | SendError::Interrupted => {
-                Unreachable::new(&error).into()
-            }
+            SendError::NotConnected { .. } | SendError::Interrupted => Unreachable::new(&error).into(),
             error => NetworkError::new(&error).into(),
         }
     }
@@ -113,10 +109,7 @@ pub(crate) struct Transmission<'a> {
 
 impl Transmission<'_> {
     /// Sends a snapshot and waits until the follower has installed it.
-    pub(crate) async fn send(
-        self,
-        snapshot: RaftSnapshot,
-    ) -> Result<SnapshotResponse<Types>, StreamingError<Types>> {
+    pub(crate) async fn send(self, snapshot: RaftSnapshot) -> Result<SnapshotResponse<Types>, StreamingError<Types>> {
         // openraft also starts transfers to dead members, again and again. They must not cost a file each.
         let link = self.peers.status(self.to);
         if !link.is_some_and(|link| link.bulk.connected) {
@@ -131,10 +124,7 @@ impl Transmission<'_> {
         }
     }
 
-    async fn transfer(
-        &self,
-        snapshot: RaftSnapshot,
-    ) -> Result<SnapshotResponse<Types>, StreamingError<Types>> {
+    async fn transfer(&self, snapshot: RaftSnapshot) -> Result<SnapshotResponse<Types>, StreamingError<Types>> {
         let file = self.file_to_send(snapshot).await?;
         let opened = file.clone();
         let opened = blocking(move || open(opened)).await;
@@ -169,11 +159,8 @@ impl Transmission<'_> {
         }
         let mut compared = snapshots.compared.subscribe();
         if self.can_commit
-            && let Err(error) = self
-                .submitter
-                .submit(vec![comparison], Bytes::new())
-                .await
-                .and_then(|mut results| results.remove(0))
+            && let Err(error) =
+                self.submitter.submit(vec![comparison], Bytes::new()).await.and_then(|mut results| results.remove(0))
         {
             tracing::info!(target: LOG_TARGET, %error, "cannot commit a comparison, so the snapshot has the applied tables");
         }
@@ -192,19 +179,15 @@ impl Transmission<'_> {
         let folder = snapshots.store.snapshots();
         let written = while_snapshot_grows(folder, self.step_timeout, snapshots.file(data)).await;
         let written = written.map_err(SendError::from).and_then(|file| Ok(file?));
-        let failure = written.as_ref().err().map(|error| UnwrittenSnapshot {
-            follower: self.to,
-            detail: ErrorChain(error).to_string(),
-        });
+        let failure = written
+            .as_ref()
+            .err()
+            .map(|error| UnwrittenSnapshot { follower: self.to, detail: ErrorChain(error).to_string() });
         snapshots.failures.wrote(failure);
         written
     }
 
-    async fn send_file(
-        &self,
-        last: LogId,
-        file: &SnapshotFile,
-    ) -> Result<SnapshotResponse<Types>, SendFailure> {
+    async fn send_file(&self, last: LogId, file: &SnapshotFile) -> Result<SnapshotResponse<Types>, SendFailure> {
         let (digest, bytes, to) = (file.digest, file.bytes, self.to);
         let file = file.clone();
         let unreadable = |error| SendFailure::OfFile(SendError::Read(error).into());
@@ -218,15 +201,12 @@ impl Transmission<'_> {
                 step,
             });
             let answer = self.peers.call(to, SNAPSHOT, body, self.step_timeout).await;
-            let answer =
-                answer.map_err(|error: PeerError| StreamingError::from(rpc_error(&error)))?;
+            let answer = answer.map_err(|error: PeerError| StreamingError::from(rpc_error(&error)))?;
             let SnapshotAnswer::V1(result) = wire::decode(&answer).map_err(SendError::from)?;
             Ok(result)
         };
         let install = async || match step(SnapshotStep::Install).await {
-            Ok(SnapshotResult::SendFrom { offset }) => {
-                Err(SendError::NotInstalled { to, offset }.into())
-            }
+            Ok(SnapshotResult::SendFrom { offset }) => Err(SendError::NotInstalled { to, offset }.into()),
             result => result.map_err(SendFailure::OfFile),
         };
 
@@ -249,11 +229,7 @@ impl Transmission<'_> {
                 SnapshotResult::SendFrom { offset } => {
                     let piece = read_piece(Arc::clone(&open), offset, bytes);
                     let piece = piece.await.map_err(unreadable)?;
-                    step(SnapshotStep::Chunk {
-                        offset,
-                        data: Blob(&piece),
-                    })
-                    .await?
+                    step(SnapshotStep::Chunk { offset, data: Blob(&piece) }).await?
                 }
             };
         }
@@ -261,9 +237,7 @@ impl Transmission<'_> {
 }
 
 async fn read_piece(file: Arc<std::fs::File>, offset: u64, bytes: u64) -> io::Result<Vec<u8>> {
-    let length = usize::try_from(bytes - offset)
-        .unwrap_or(usize::MAX)
-        .min(CHUNK_BYTES);
+    let length = usize::try_from(bytes - offset).unwrap_or(usize::MAX).min(CHUNK_BYTES);
     blocking(move || {
         let mut piece = vec![0; length];
         file.read_exact_at(&mut piece, offset)?;

@@ -27,9 +27,7 @@ impl AdjustableClock {
 
 impl Clock for AdjustableClock {
     fn now_ms(&self) -> u64 {
-        SystemClock
-            .now_ms()
-            .saturating_add_signed(self.0.load(Ordering::Relaxed))
+        SystemClock.now_ms().saturating_add_signed(self.0.load(Ordering::Relaxed))
     }
 }
 
@@ -79,10 +77,7 @@ async fn correcting_the_clocks_does_not_stop_writes() {
     // another one.
     cluster.start(away).await;
     let told = ["ahead", "corrected", "under another leader"];
-    eventually("the node that was away has it", async || {
-        (cluster.journal(away) == told[..2]).then_some(())
-    })
-    .await;
+    eventually("the node that was away has it", async || (cluster.journal(away) == told[..2]).then_some(())).await;
     let leader = cluster.leader().await;
     cluster.kill(leader).await;
     cluster.submit(away, told[2]).await.unwrap();
@@ -124,10 +119,7 @@ async fn one_follower_with_a_wrong_clock_changes_nothing() {
         cluster.submit(follower, &format!("{round}")).await.unwrap();
     }
     assert_eq!(cluster.agreed(&[1, 2, 3]).await.len(), 50);
-    assert_eq!(
-        (cluster.leader().await, cluster.status(leader).term),
-        (leader, term)
-    );
+    assert_eq!((cluster.leader().await, cluster.status(leader).term), (leader, term));
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
@@ -145,14 +137,8 @@ async fn a_follower_with_a_wrong_clock_cannot_take_over() {
     // The other nodes' time is read between two readings of this clock, so the difference is only about right.
     assert!((59_000..=61_000).contains(&error.ahead_ms), "{error:?}");
     assert!(cluster.raft(leader).clock_error().unwrap().is_tolerated);
-    let refused = cluster
-        .raft(leader)
-        .transfer_leader(id(follower), LONG)
-        .await;
-    assert!(
-        matches!(refused, Err(TransferError::WrongClock { .. })),
-        "{refused:?}"
-    );
+    let refused = cluster.raft(leader).transfer_leader(id(follower), LONG).await;
+    assert!(matches!(refused, Err(TransferError::WrongClock { .. })), "{refused:?}");
 }
 
 const HOUR: Duration = Duration::from_secs(3_600);
@@ -167,11 +153,7 @@ async fn a_leader_writes_nothing_while_the_only_other_voter_would_refuse_it() {
     let clock = &clocks[usize::try_from(leader).unwrap() - 1];
     clock.set_ahead(HOUR);
     let mut write = Box::pin(cluster.submit(leader, "held"));
-    assert!(
-        timeout(Duration::from_millis(300), &mut write)
-            .await
-            .is_err()
-    );
+    assert!(timeout(Duration::from_millis(300), &mut write).await.is_err());
     assert_eq!(cluster.status(leader).last_index, last);
     clock.set_ahead(Duration::ZERO);
     write.await.unwrap();

@@ -10,12 +10,10 @@ use std::time::Duration;
 
 use aegis_crypto::Digest;
 use aegis_peers::ca::Ca;
-use aegis_peers::{
-    ClusterId, Credentials, Endpoint, Incarnation, NodeId, PeerIdentity, PeerServer, Peers, StoreId,
-};
+use aegis_peers::{ClusterId, Credentials, Endpoint, Incarnation, NodeId, PeerIdentity, PeerServer, Peers, StoreId};
 use aegis_raft::{
-    Clock, Committed, MemberAddresses, NoObserver, Position, RaftMemberState, RaftNode, RaftParts,
-    RaftRole, RaftSettings, RaftStatus, RaftSubmitError, Roster, SystemClock,
+    Clock, Committed, MemberAddresses, NoObserver, Position, RaftMemberState, RaftNode, RaftParts, RaftRole,
+    RaftSettings, RaftStatus, RaftSubmitError, Roster, SystemClock,
 };
 use aegis_storage::{FatalError, Store, StoreOptions};
 use bytes::Bytes;
@@ -64,9 +62,7 @@ pub async fn eventually<T>(what: &str, mut condition: impl AsyncFnMut() -> Optio
             sleep(GLANCE).await;
         }
     });
-    found
-        .await
-        .unwrap_or_else(|_| panic!("{what} has not happened within {LONG:?}"))
+    found.await.unwrap_or_else(|_| panic!("{what} has not happened within {LONG:?}"))
 }
 
 /// A reserved port, which no other test gets while this value exists. A server of the test may listen on it.
@@ -80,10 +76,7 @@ impl Port {
         let socket = TcpSocket::new_v4().unwrap();
         socket.set_reuseaddr(true).unwrap();
         socket.bind("127.0.0.1:0".parse().unwrap()).unwrap();
-        Self {
-            address: socket.local_addr().unwrap(),
-            _socket: socket,
-        }
+        Self { address: socket.local_addr().unwrap(), _socket: socket }
     }
 }
 
@@ -122,9 +115,7 @@ impl RaftCluster {
     pub fn new(settings: RaftSettings) -> Self {
         // `RUST_LOG=debug` shows the logs. Installing the subscriber fails if another test has already installed one.
         let logs = tracing_subscriber::fmt().with_test_writer();
-        logs.with_env_filter(EnvFilter::from_default_env())
-            .try_init()
-            .ok();
+        logs.with_env_filter(EnvFilter::from_default_env()).try_init().ok();
         let cluster_id = Digest::of(b"a cluster of a test");
         Self {
             dir: tempfile::tempdir().unwrap(),
@@ -152,41 +143,25 @@ impl RaftCluster {
 
     /// Founds the cluster on every running node, and waits until all of them follow a leader.
     pub async fn found(&self) {
-        let members: BTreeMap<_, _> = self
-            .nodes
-            .keys()
-            .map(|number| (id(*number), self.node(*number)))
-            .collect();
-        let founding = self
-            .nodes
-            .values()
-            .map(|node| node.raft.bootstrap(members.clone()));
+        let members: BTreeMap<_, _> = self.nodes.keys().map(|number| (id(*number), self.node(*number))).collect();
+        let founding = self.nodes.values().map(|node| node.raft.bootstrap(members.clone()));
         for founded in join_all(founding).await {
             founded.unwrap();
         }
         let leader = self.leader().await;
         let all_follow = |status: &RaftStatus| {
             status.members.iter().all(|member| {
-                member.id.get() == leader
-                    || (member.state == RaftMemberState::Following && member.lag == Some(0))
+                member.id.get() == leader || (member.state == RaftMemberState::Following && member.lag == Some(0))
             })
         };
-        self.raft(leader)
-            .watch()
-            .wait_for(all_follow)
-            .await
-            .unwrap();
+        self.raft(leader).watch().wait_for(all_follow).await.unwrap();
         self.agreed(&self.numbers()).await;
     }
 
     /// The addresses of a node.
     pub fn node(&self, number: u64) -> MemberAddresses {
         let peer_addr = self.ports[&number].address.to_string();
-        MemberAddresses {
-            name: format!("node-{number}"),
-            peer_addr,
-            api_addr: "127.0.0.1:8003".into(),
-        }
+        MemberAddresses { name: format!("node-{number}"), peer_addr, api_addr: "127.0.0.1:8003".into() }
     }
 
     /// The data folder of a node.
@@ -214,28 +189,21 @@ impl RaftCluster {
             Store::create(&path, &identity).unwrap();
         }
         // A node that was just stopped may still have its data folder open for a moment.
-        eventually("opening a data folder", async || {
-            Store::open(&path, &options()).ok()
-        })
-        .await
+        eventually("opening a data folder", async || Store::open(&path, &options()).ok()).await
     }
 
     async fn start_on(&self, number: u64, store: Store) -> RunningNode {
         let roster = Roster::open(&store).unwrap();
         let certificate = self.ca.issue(id(number), &[]).unwrap();
-        let credentials = Credentials::from_pem(
-            self.ca.certificate_pem(),
-            &certificate.certificate_pem,
-            &certificate.key_pem,
-        );
+        let credentials =
+            Credentials::from_pem(self.ca.certificate_pem(), &certificate.certificate_pem, &certificate.key_pem);
         let identity = PeerIdentity {
             cluster_id: ClusterId(*self.cluster_id.as_bytes()),
             incarnation: Incarnation(0),
             node_id: id(number),
             store_id: StoreId(store.identity().store_id),
         };
-        let endpoint =
-            Arc::new(Endpoint::new(identity, credentials.unwrap(), roster.clone()).unwrap());
+        let endpoint = Arc::new(Endpoint::new(identity, credentials.unwrap(), roster.clone()).unwrap());
         let (committed, slowness_ms) = (Arc::default(), Arc::default());
         let clock = self.clocks.get(&number).cloned();
         let peers = Peers::new(Arc::clone(&endpoint));
@@ -244,28 +212,17 @@ impl RaftCluster {
             store: store.clone(),
             peers: peers.clone(),
             roster,
-            machine: Box::new(Journal::new(
-                Arc::clone(&committed),
-                Arc::clone(&slowness_ms),
-            )),
-            admission: Arc::new(NoPoison {
-                distrusted: self.distrusted,
-            }),
+            machine: Box::new(Journal::new(Arc::clone(&committed), Arc::clone(&slowness_ms))),
+            admission: Arc::new(NoPoison { distrusted: self.distrusted }),
             guard: Arc::new(aegis_raft::NoGuard),
             retention: Arc::new(aegis_raft::NoRetention),
             clock: clock.unwrap_or_else(|| Arc::new(SystemClock)),
             observer: Arc::new(NoObserver),
         };
         let raft = Arc::new(RaftNode::start(parts).await.unwrap());
-        let service = Arc::new(Faulty {
-            node: number,
-            faults: Arc::clone(&self.faults),
-            service: raft.service(),
-        });
+        let service = Arc::new(Faulty { node: number, faults: Arc::clone(&self.faults), service: raft.service() });
         let address = self.ports[&number].address;
-        let server = PeerServer::bind(address, endpoint, aegis_raft::methods(), service)
-            .await
-            .unwrap();
+        let server = PeerServer::bind(address, endpoint, aegis_raft::methods(), service).await.unwrap();
         let (stop_server, stopped) = oneshot::channel::<()>();
         let server = tokio::spawn(async move {
             server
@@ -274,15 +231,7 @@ impl RaftCluster {
                 })
                 .await;
         });
-        RunningNode {
-            raft,
-            store,
-            committed,
-            slowness_ms,
-            peers,
-            stop_server,
-            server,
-        }
+        RunningNode { raft, store, committed, slowness_ms, peers, stop_server, server }
     }
 
     /// Stops a node at once, without handing leadership over.
@@ -359,8 +308,7 @@ impl RaftCluster {
             let mut leaders = numbers.iter().map(|number| self.status(*number).leader);
             let leader = leaders.next()??;
             let is_agreed = leaders.all(|other| other == Some(leader));
-            let leads = numbers.contains(&leader.get())
-                && self.status(leader.get()).role == RaftRole::Leader;
+            let leads = numbers.contains(&leader.get()) && self.status(leader.get()).role == RaftRole::Leader;
             (is_agreed && leads).then(|| leader.get())
         })
         .await
@@ -369,25 +317,17 @@ impl RaftCluster {
     /// Returns a running node that does not lead.
     pub async fn follower(&self) -> u64 {
         let leader = self.leader().await;
-        self.numbers()
-            .into_iter()
-            .find(|number| *number != leader)
-            .unwrap()
+        self.numbers().into_iter().find(|number| *number != leader).unwrap()
     }
 
     pub async fn submit(&self, number: u64, command: &str) -> Result<Committed, RaftSubmitError> {
-        self.raft(number)
-            .submit(Bytes::copy_from_slice(command.as_bytes()))
-            .await
+        self.raft(number).submit(Bytes::copy_from_slice(command.as_bytes())).await
     }
 
     /// Reads the journal of a node from its disk.
     pub fn journal(&self, number: u64) -> Vec<String> {
         let commands = journal::read(&self.nodes[&number].store.view());
-        commands
-            .into_iter()
-            .map(|command| String::from_utf8(command).unwrap())
-            .collect()
+        commands.into_iter().map(|command| String::from_utf8(command).unwrap()).collect()
     }
 
     /// Waits until all of `numbers` have applied the same index, and checks that their journals are
@@ -424,10 +364,7 @@ fn copy_folder(from: &Path, to: &Path) {
 /// failures.
 fn options() -> StoreOptions {
     let on_fatal = |error: &FatalError| tracing::error!(%error, "a disk has failed");
-    StoreOptions {
-        on_fatal: Arc::new(on_fatal),
-        ..StoreOptions::default()
-    }
+    StoreOptions { on_fatal: Arc::new(on_fatal), ..StoreOptions::default() }
 }
 
 /// Returns a random id for a data folder.

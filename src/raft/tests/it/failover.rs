@@ -7,11 +7,7 @@ use crate::cluster::{LONG, RaftCluster, eventually, id, test_settings};
 /// No election timeout ends before a step of a test fails. So node 1, the first founder, leads, and every later
 /// election is a failover or a transfer.
 fn without_timeouts() -> RaftSettings {
-    RaftSettings {
-        election_timeout_min: LONG,
-        election_timeout_max: LONG * 2,
-        ..test_settings()
-    }
+    RaftSettings { election_timeout_min: LONG, election_timeout_max: LONG * 2, ..test_settings() }
 }
 
 /// Kills the leader, and checks that one election makes `heir` the leader, and that a waiting write reaches it.
@@ -21,10 +17,7 @@ async fn assert_fails_over(cluster: &mut RaftCluster, leader: u64, heir: u64) {
     let last = *cluster.numbers().last().unwrap();
     let command = format!("after {leader}");
     cluster.submit(last, &command).await.unwrap();
-    assert_eq!(
-        (cluster.leader().await, cluster.status(heir).term),
-        (heir, term + 1)
-    );
+    assert_eq!((cluster.leader().await, cluster.status(heir).term), (heir, term + 1));
     let journal = cluster.agreed(&cluster.numbers()).await;
     assert_eq!(journal.last(), Some(&command));
 }
@@ -42,11 +35,7 @@ async fn the_longer_log_wins_and_a_learner_follows() {
     let mut cluster = RaftCluster::founded(3, without_timeouts()).await;
     cluster.start(4).await;
     let learner = cluster.node(4);
-    cluster
-        .raft(1)
-        .add_learner(id(4), learner, None)
-        .await
-        .unwrap();
+    cluster.raft(1).add_learner(id(4), learner, None).await.unwrap();
     cluster.agreed(&[1, 2, 3, 4]).await;
     cluster.faults.cut(1, 2);
     cluster.submit(1, "without node 2").await.unwrap();
@@ -101,10 +90,7 @@ async fn a_leader_that_loses_all_connections_is_replaced_and_follows() {
     for (from, to) in [(1, 2), (1, 3), (2, 1), (3, 1)] {
         cluster.reconnect(from, to);
     }
-    assert_eq!(
-        (cluster.leader().await, cluster.status(1).term),
-        (2, term + 1)
-    );
+    assert_eq!((cluster.leader().await, cluster.status(1).term), (2, term + 1));
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]

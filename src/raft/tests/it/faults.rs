@@ -36,10 +36,7 @@ impl NetworkFaults {
 
     /// Cuts the connection between two nodes.
     pub fn cut(&self, one: u64, other: u64) {
-        self.cuts
-            .lock()
-            .unwrap()
-            .extend([(one, other), (other, one)]);
+        self.cuts.lock().unwrap().extend([(one, other), (other, one)]);
     }
 
     /// The number of snapshot bytes that were received so far.
@@ -88,10 +85,7 @@ impl NetworkFaults {
     /// The generator SplitMix64.
     fn next_random(&self) -> u64 {
         const STEP: u64 = 0x9e37_79b9_7f4a_7c15;
-        let mut z = self
-            .random
-            .fetch_add(STEP, Ordering::Relaxed)
-            .wrapping_add(STEP);
+        let mut z = self.random.fetch_add(STEP, Ordering::Relaxed).wrapping_add(STEP);
         z = (z ^ (z >> 30)).wrapping_mul(0xbf58_476d_1ce4_e5b9);
         z = (z ^ (z >> 27)).wrapping_mul(0x94d0_49bb_1331_11eb);
         z ^ (z >> 31)
@@ -106,12 +100,7 @@ pub struct Faulty {
 }
 
 impl PeerService for Faulty {
-    fn call(
-        &self,
-        from: Peer,
-        method: PeerMethod,
-        body: Bytes,
-    ) -> BoxFuture<'static, Result<Bytes, PeerRefusal>> {
+    fn call(&self, from: Peer, method: PeerMethod, body: Bytes) -> BoxFuture<'static, Result<Bytes, PeerRefusal>> {
         let (node, faults, peer) = (self.node, Arc::clone(&self.faults), from.node_id.get());
         if faults.loses(peer, node) {
             return faults.lost_call();
@@ -120,9 +109,7 @@ impl PeerService for Faulty {
             *faults.pre_votes.lock().unwrap().entry(peer).or_default() += 1;
         }
         if method.lane() == Lane::Bulk {
-            faults
-                .bulk_bytes
-                .fetch_add(body.len() as u64, Ordering::Relaxed);
+            faults.bulk_bytes.fetch_add(body.len() as u64, Ordering::Relaxed);
         }
         let answer = self.service.call(from, method, body);
         async move {
@@ -151,11 +138,7 @@ impl PeerService for Faulty {
 
 /// Passes on the messages of a stream until one is lost. After that, no more messages arrive until the other side
 /// closes the stream.
-fn fall_silent(
-    mut stream: FrameStream,
-    faults: Arc<NetworkFaults>,
-    (from, to): (u64, u64),
-) -> FrameStream {
+fn fall_silent(mut stream: FrameStream, faults: Arc<NetworkFaults>, (from, to): (u64, u64)) -> FrameStream {
     let mut is_lost = false;
     futures::stream::poll_fn(move |cx| {
         loop {

@@ -36,10 +36,7 @@ async fn forked(first: &[&str], second: &[&str]) -> RaftCluster {
 }
 
 async fn assert_refused(cluster: &RaftCluster, own: &[&str]) {
-    let refused = eventually("node 2 refuses the leader", async || {
-        cluster.raft(2).forked_leader()
-    })
-    .await;
+    let refused = eventually("node 2 refuses the leader", async || cluster.raft(2).forked_leader()).await;
     assert_ne!(refused, id(2));
     cluster.submit(3, "later").await.unwrap();
     assert_eq!(cluster.journal(2), [&["shared"], own].concat());
@@ -59,17 +56,10 @@ async fn a_node_does_not_acknowledge_a_shorter_history() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn followers_refuse_a_command_that_they_know_to_be_false() {
-    let settings = RaftSettings {
-        submit_deadline: Duration::from_secs(2),
-        ..test_settings()
-    };
+    let settings = RaftSettings { submit_deadline: Duration::from_secs(2), ..test_settings() };
     let cluster = RaftCluster::founded(3, settings).await;
     let (leader, follower) = (cluster.leader().await, cluster.follower().await);
     let last = cluster.status(follower).last_index;
-    cluster
-        .raft(leader)
-        .submit(FALSEHOOD.into())
-        .await
-        .unwrap_err();
+    cluster.raft(leader).submit(FALSEHOOD.into()).await.unwrap_err();
     assert_eq!(cluster.status(follower).last_index, last);
 }

@@ -9,9 +9,7 @@ use std::time::Duration;
 use aegis_crypto::Digest;
 use aegis_ledger::{Archive, Change, ScanOrder, Table};
 use aegis_peers::NodeId;
-use aegis_raft::{
-    Admission, AppliedCommand, CommittedEntry, Decline, Machine, MachineError, Position,
-};
+use aegis_raft::{Admission, AppliedCommand, CommittedEntry, Decline, Machine, MachineError, Position};
 use bytes::Bytes;
 
 const COUNT: &[u8] = b"count";
@@ -71,11 +69,7 @@ pub struct Journal {
 impl Journal {
     /// Creates a journal that records committed positions in `committed`, and waits `slowness_ms` for each command.
     pub fn new(committed: Arc<Mutex<Vec<Position>>>, slowness_ms: Arc<AtomicU64>) -> Self {
-        Self {
-            count: 0,
-            committed,
-            slowness_ms,
-        }
+        Self { count: 0, committed, slowness_ms }
     }
 }
 
@@ -86,44 +80,24 @@ impl Machine for Journal {
         Ok(())
     }
 
-    fn apply(
-        &mut self,
-        archive: &dyn Archive,
-        entry: CommittedEntry,
-    ) -> Result<AppliedCommand, MachineError> {
-        assert!(
-            !entry.payload.starts_with(PANIC),
-            "this command makes the journal panic"
-        );
+    fn apply(&mut self, archive: &dyn Archive, entry: CommittedEntry) -> Result<AppliedCommand, MachineError> {
+        assert!(!entry.payload.starts_with(PANIC), "this command makes the journal panic");
         let slowness_ms = self.slowness_ms.load(Ordering::Relaxed);
         thread::sleep(Duration::from_millis(slowness_ms));
         let name = *Digest::of(&entry.payload).as_bytes();
-        let known = archive
-            .get(Table::Requests, &name)
-            .map_err(MachineError::new)?;
+        let known = archive.get(Table::Requests, &name).map_err(MachineError::new)?;
         if let Some(number) = known {
-            return Ok(AppliedCommand {
-                answer: number.into(),
-                ..AppliedCommand::default()
-            });
+            return Ok(AppliedCommand { answer: number.into(), ..AppliedCommand::default() });
         }
         self.count += 1;
         let number = self.count.to_be_bytes().to_vec();
-        let put = |table, key: &[u8], value: &[u8]| Change {
-            table,
-            key: key.to_vec(),
-            value: Some(value.to_vec()),
-        };
+        let put = |table, key: &[u8], value: &[u8]| Change { table, key: key.to_vec(), value: Some(value.to_vec()) };
         let changes = vec![
             put(Table::Core, COUNT, &number),
             put(Table::Requests, &name, &number),
             put(Table::Audit, &number, &entry.payload),
         ];
-        Ok(AppliedCommand {
-            changes,
-            answer: number.into(),
-            ..AppliedCommand::default()
-        })
+        Ok(AppliedCommand { changes, answer: number.into(), ..AppliedCommand::default() })
     }
 
     /// Half of the commands are brief, so the tests cover both ways to apply a command.
@@ -145,16 +119,10 @@ pub fn number(answer: &Bytes) -> u64 {
 pub fn read(archive: &dyn Archive) -> Vec<Vec<u8>> {
     let mut commands = Vec::new();
     archive
-        .scan(
-            Table::Audit,
-            &[],
-            None,
-            ScanOrder::Ascending,
-            &mut |_, command| {
-                commands.push(command.to_vec());
-                ControlFlow::Continue(())
-            },
-        )
+        .scan(Table::Audit, &[], None, ScanOrder::Ascending, &mut |_, command| {
+            commands.push(command.to_vec());
+            ControlFlow::Continue(())
+        })
         .unwrap();
     commands
 }

@@ -42,17 +42,9 @@ impl CommandLoad {
     }
 
     /// Like [`CommandLoad::start`], with commands that are `padding` bytes longer.
-    pub fn start_padded(
-        cluster: &RaftCluster,
-        numbers: &[u64],
-        clients: usize,
-        padding: usize,
-    ) -> Self {
+    pub fn start_padded(cluster: &RaftCluster, numbers: &[u64], clients: usize, padding: usize) -> Self {
         let shared = Arc::new(CommandLoadState {
-            nodes: numbers
-                .iter()
-                .map(|number| Arc::clone(cluster.raft(*number)))
-                .collect(),
+            nodes: numbers.iter().map(|number| Arc::clone(cluster.raft(*number))).collect(),
             stop: AtomicBool::new(false),
             done: AtomicU64::new(0),
             report: Mutex::default(),
@@ -62,19 +54,14 @@ impl CommandLoad {
         for client in 0..clients {
             set.spawn(submit(client, Arc::clone(&shared)));
         }
-        Self {
-            clients: set,
-            shared,
-        }
+        Self { clients: set, shared }
     }
 
     /// Waits until `count` more commands were committed.
     pub async fn progress(&self, count: u64) {
         let goal = self.shared.done.load(Ordering::Relaxed) + count;
-        eventually("progress of the load", async || {
-            (self.shared.done.load(Ordering::Relaxed) >= goal).then_some(())
-        })
-        .await;
+        eventually("progress of the load", async || (self.shared.done.load(Ordering::Relaxed) >= goal).then_some(()))
+            .await;
     }
 
     /// Waits until every client has finished its last command.
@@ -89,9 +76,7 @@ impl CommandLoad {
 fn padding(seed: u64, length: usize) -> String {
     let mut state = seed;
     let mut letter = || {
-        state = state
-            .wrapping_mul(6_364_136_223_846_793_005)
-            .wrapping_add(1_442_695_040_888_963_407);
+        state = state.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1_442_695_040_888_963_407);
         char::from(b'a' + u8::try_from((state >> 33) % 26).unwrap())
     };
     (0..length).map(|_| letter()).collect()
@@ -106,18 +91,10 @@ async fn submit(client: usize, shared: Arc<CommandLoadState>) {
         let command = format!("{client}-{round}-{}", padding(round, shared.padding));
         let payload = Bytes::from(command.clone().into_bytes());
         loop {
-            match shared.nodes[node % shared.nodes.len()]
-                .submit(payload.clone())
-                .await
-            {
+            match shared.nodes[node % shared.nodes.len()].submit(payload.clone()).await {
                 Ok(committed) => {
                     let number = journal::number(&committed.answer);
-                    shared
-                        .report
-                        .lock()
-                        .unwrap()
-                        .acknowledged
-                        .insert(command, number);
+                    shared.report.lock().unwrap().acknowledged.insert(command, number);
                     shared.done.fetch_add(1, Ordering::Relaxed);
                     break;
                 }
@@ -136,19 +113,11 @@ impl LoadReport {
     pub fn check(&self, journal: &[String]) {
         for (command, number) in &self.acknowledged {
             let place = usize::try_from(*number).unwrap() - 1;
-            assert_eq!(
-                journal.get(place),
-                Some(command),
-                "the journal has another command at {number}"
-            );
+            assert_eq!(journal.get(place), Some(command), "the journal has another command at {number}");
         }
         let mut sorted: Vec<_> = journal.iter().collect();
         sorted.sort();
         sorted.dedup();
-        assert_eq!(
-            sorted.len(),
-            journal.len(),
-            "the journal has commands twice"
-        );
+        assert_eq!(sorted.len(), journal.len(), "the journal has commands twice");
     }
 }

@@ -21,21 +21,14 @@ async fn members_can_be_replaced_under_load() {
     let leader = cluster.leader().await;
     let leaving = cluster.follower().await;
     cluster.start(4).await;
-    let staying: Vec<_> = [1, 2, 3]
-        .into_iter()
-        .filter(|number| *number != leaving)
-        .collect();
+    let staying: Vec<_> = [1, 2, 3].into_iter().filter(|number| *number != leaving).collect();
     let load = CommandLoad::start(&cluster, &staying, 16);
     load.progress(100).await;
 
     let raft = cluster.raft(leader).clone();
-    raft.add_learner(id(4), cluster.node(4), None)
-        .await
-        .unwrap();
+    raft.add_learner(id(4), cluster.node(4), None).await.unwrap();
     assert_eq!(members(&cluster, leader), (vec![1, 2, 3], vec![4]));
-    raft.add_learner(id(4), cluster.node(4), None)
-        .await
-        .unwrap();
+    raft.add_learner(id(4), cluster.node(4), None).await.unwrap();
     eventually("promotion", async || raft.promote(id(4), None).await.ok()).await;
     raft.promote(id(4), None).await.unwrap();
     assert_eq!(members(&cluster, leader), (vec![1, 2, 3, 4], vec![]));
@@ -45,10 +38,7 @@ async fn members_can_be_replaced_under_load() {
     let report = load.finish().await;
     assert_eq!(report.failed, []);
 
-    let voters: Vec<_> = [1, 2, 3, 4]
-        .into_iter()
-        .filter(|number| *number != leaving)
-        .collect();
+    let voters: Vec<_> = [1, 2, 3, 4].into_iter().filter(|number| *number != leaving).collect();
     report.check(&cluster.agreed(&voters).await);
     for number in &voters {
         assert_eq!(members(&cluster, *number), (voters.clone(), vec![]));
@@ -61,10 +51,7 @@ async fn members_can_be_replaced_under_load() {
 async fn no_request_fails_when_the_leader_is_removed() {
     let cluster = RaftCluster::founded(3, test_settings()).await;
     let old = cluster.leader().await;
-    let others: Vec<_> = [1, 2, 3]
-        .into_iter()
-        .filter(|number| *number != old)
-        .collect();
+    let others: Vec<_> = [1, 2, 3].into_iter().filter(|number| *number != old).collect();
     let load = CommandLoad::start(&cluster, &others, 16);
     load.progress(100).await;
     cluster.raft(old).remove(id(old), None).await.unwrap();
@@ -77,11 +64,7 @@ async fn no_request_fails_when_the_leader_is_removed() {
     assert_eq!(members(&cluster, new), (others, vec![]));
 
     // The old leader no longer leads, and the remaining members refuse it.
-    let stepped_down = cluster
-        .raft(old)
-        .watch()
-        .wait_for(|now| now.role != RaftRole::Leader)
-        .await;
+    let stepped_down = cluster.raft(old).watch().wait_for(|now| now.role != RaftRole::Leader).await;
     assert!(stepped_down.is_some());
     let term = cluster.status(new).term;
     cluster.submit(new, "after").await.unwrap();
@@ -96,16 +79,11 @@ async fn a_cluster_shrinks_to_one_voter_and_grows_again() {
     let raft = cluster.raft(leader).clone();
     raft.remove(id(other), None).await.unwrap();
     cluster.submit(leader, "alone").await.unwrap();
-    assert_eq!(
-        raft.remove(id(leader), None).await,
-        Err(MembershipError::LastVoter { id: id(leader) })
-    );
+    assert_eq!(raft.remove(id(leader), None).await, Err(MembershipError::LastVoter { id: id(leader) }));
 
     cluster.kill(other).await;
     cluster.start(3).await;
-    raft.add_learner(id(3), cluster.node(3), None)
-        .await
-        .unwrap();
+    raft.add_learner(id(3), cluster.node(3), None).await.unwrap();
     eventually("promotion", async || raft.promote(id(3), None).await.ok()).await;
     assert_eq!(cluster.agreed(&[leader, 3]).await, ["alone"]);
 }
@@ -118,60 +96,27 @@ async fn impossible_membership_changes_are_refused() {
     let raft = cluster.raft(leader).clone();
 
     let elsewhere = cluster.raft(follower).remove(id(leader), None).await;
-    assert_eq!(
-        elsewhere,
-        Err(MembershipError::NotLeader {
-            leader: Some(id(leader))
-        })
-    );
-    assert_eq!(
-        raft.promote(id(9), None).await,
-        Err(MembershipError::NotMember { id: id(9) })
-    );
-    assert_eq!(
-        raft.remove(id(9), None).await,
-        Err(MembershipError::NotMember { id: id(9) })
-    );
+    assert_eq!(elsewhere, Err(MembershipError::NotLeader { leader: Some(id(leader)) }));
+    assert_eq!(raft.promote(id(9), None).await, Err(MembershipError::NotMember { id: id(9) }));
+    assert_eq!(raft.remove(id(9), None).await, Err(MembershipError::NotMember { id: id(9) }));
     assert_eq!(raft.promote(id(follower), None).await, Ok(()));
     let present = cluster.node(follower);
-    let taken = raft
-        .add_learner(id(follower), cluster.node(leader), None)
-        .await;
-    assert_eq!(
-        taken,
-        Err(MembershipError::AlreadyMember {
-            id: id(follower),
-            present
-        })
-    );
+    let taken = raft.add_learner(id(follower), cluster.node(leader), None).await;
+    assert_eq!(taken, Err(MembershipError::AlreadyMember { id: id(follower), present }));
     let mut nowhere = cluster.node(follower);
     nowhere.peer_addr = "nowhere".into();
     let refused = raft.add_learner(id(4), nowhere, None).await;
-    assert_eq!(
-        refused,
-        Err(MembershipError::BadAddress {
-            address: "nowhere".into()
-        })
-    );
+    assert_eq!(refused, Err(MembershipError::BadAddress { address: "nowhere".into() }));
 
     // A learner that has never answered the leader cannot be promoted.
     cluster.start(4).await;
     let node = cluster.node(4);
     cluster.kill(4).await;
     raft.add_learner(id(4), node.clone(), None).await.unwrap();
-    assert_eq!(
-        raft.promote(id(4), None).await,
-        Err(MembershipError::Silent {
-            id: id(4),
-            silent_for: None
-        })
-    );
+    assert_eq!(raft.promote(id(4), None).await, Err(MembershipError::Silent { id: id(4), silent_for: None }));
     raft.remove(id(4), None).await.unwrap();
     // The id of a removed member cannot be used again.
-    assert_eq!(
-        raft.add_learner(id(4), node, None).await,
-        Err(MembershipError::UsedId { id: id(4) })
-    );
+    assert_eq!(raft.add_learner(id(4), node, None).await, Err(MembershipError::UsedId { id: id(4) }));
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
@@ -183,10 +128,7 @@ async fn a_node_that_lost_its_data_is_refused() {
     cluster.kill(wiped).await;
     cluster.wipe(wiped).await;
     cluster.start(wiped).await;
-    let others: Vec<_> = [1, 2, 3]
-        .into_iter()
-        .filter(|number| *number != wiped)
-        .collect();
+    let others: Vec<_> = [1, 2, 3].into_iter().filter(|number| *number != wiped).collect();
     let leader = cluster.leader_among(&others).await;
     eventually("refusal of the wiped node", async || {
         let members = cluster.raft(leader).members();
@@ -202,25 +144,17 @@ async fn a_node_that_lost_its_data_is_refused() {
     cluster.kill(wiped).await;
     cluster.start(4).await;
     let raft = cluster.raft(leader).clone();
-    raft.add_learner(id(4), cluster.node(4), None)
-        .await
-        .unwrap();
+    raft.add_learner(id(4), cluster.node(4), None).await.unwrap();
     eventually("promotion", async || raft.promote(id(4), None).await.ok()).await;
     raft.remove(id(wiped), None).await.unwrap();
-    assert_eq!(
-        cluster.agreed(&[others[0], others[1], 4]).await,
-        ["kept", "without it"]
-    );
+    assert_eq!(cluster.agreed(&[others[0], others[1], 4]).await, ["kept", "without it"]);
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_membership_change_survives_the_loss_of_the_leader() {
     let mut cluster = RaftCluster::founded(3, test_settings()).await;
     let old = cluster.leader().await;
-    let others: Vec<_> = [1, 2, 3]
-        .into_iter()
-        .filter(|number| *number != old)
-        .collect();
+    let others: Vec<_> = [1, 2, 3].into_iter().filter(|number| *number != old).collect();
     let begin = cluster.status(old).last_index.unwrap();
     let raft = cluster.raft(old).clone();
     let removal = tokio::spawn(async move { raft.remove(id(old), None).await });
@@ -232,17 +166,12 @@ async fn a_membership_change_survives_the_loss_of_the_leader() {
     let new = cluster.leader_among(&others).await;
     cluster.submit(new, "in between").await.unwrap();
     // Whether or not the removal took effect, it can be repeated now, and the cluster works.
-    eventually("the removal", async || {
-        match cluster.raft(new).remove(id(old), None).await {
-            Ok(()) | Err(MembershipError::NotMember { .. }) => Some(()),
-            Err(_) => None,
-        }
+    eventually("the removal", async || match cluster.raft(new).remove(id(old), None).await {
+        Ok(()) | Err(MembershipError::NotMember { .. }) => Some(()),
+        Err(_) => None,
     })
     .await;
-    eventually("the final members", async || {
-        (members(&cluster, new) == (others.clone(), vec![])).then_some(())
-    })
-    .await;
+    eventually("the final members", async || (members(&cluster, new) == (others.clone(), vec![])).then_some(())).await;
     assert_eq!(cluster.agreed(&others).await, ["in between"]);
 }
 
@@ -253,9 +182,7 @@ async fn the_next_leader_finishes_a_replacement() {
     let (old, dead) = (cluster.leader().await, cluster.follower().await);
     cluster.start(6).await;
     let raft = cluster.raft(old).clone();
-    raft.add_learner(id(6), cluster.node(6), None)
-        .await
-        .unwrap();
+    raft.add_learner(id(6), cluster.node(6), None).await.unwrap();
     cluster.agreed(&cluster.numbers()).await;
     cluster.kill(dead).await;
     let others = Vec::from_iter((1..=6).filter(|it| ![old, dead].contains(it)));
@@ -273,10 +200,8 @@ async fn the_next_leader_finishes_a_replacement() {
     cluster.kill(old).await;
     let new = cluster.leader_among(&others).await;
     let voters = Vec::from_iter((1..=6).filter(|it| *it != dead));
-    eventually("the final members", async || {
-        (members(&cluster, new) == (voters.clone(), vec![dead])).then_some(())
-    })
-    .await;
+    eventually("the final members", async || (members(&cluster, new) == (voters.clone(), vec![dead])).then_some(()))
+        .await;
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
@@ -286,28 +211,14 @@ async fn only_a_silent_voter_is_replaced_and_it_stays_a_learner() {
     let dead = cluster.follower().await;
     cluster.start(4).await;
     let raft = cluster.raft(leader).clone();
-    raft.add_learner(id(4), cluster.node(4), None)
-        .await
-        .unwrap();
-    assert_eq!(
-        raft.replace_voter(id(dead), id(4), None).await,
-        Err(MembershipError::Answers { id: id(dead) })
-    );
-    assert_eq!(
-        raft.replace_voter(id(leader), id(4), None).await,
-        Err(MembershipError::Answers { id: id(leader) })
-    );
+    raft.add_learner(id(4), cluster.node(4), None).await.unwrap();
+    assert_eq!(raft.replace_voter(id(dead), id(4), None).await, Err(MembershipError::Answers { id: id(dead) }));
+    assert_eq!(raft.replace_voter(id(leader), id(4), None).await, Err(MembershipError::Answers { id: id(leader) }));
     cluster.kill(dead).await;
-    eventually("replacement", async || {
-        raft.replace_voter(id(dead), id(4), None).await.ok()
-    })
-    .await;
+    eventually("replacement", async || raft.replace_voter(id(dead), id(4), None).await.ok()).await;
     let voters: Vec<_> = (1..=4).filter(|number| *number != dead).collect();
     assert_eq!(members(&cluster, leader), (voters.clone(), vec![dead]));
-    assert_eq!(
-        raft.replace_voter(id(dead), id(4), None).await,
-        Err(MembershipError::NotMember { id: id(dead) })
-    );
+    assert_eq!(raft.replace_voter(id(dead), id(4), None).await, Err(MembershipError::NotMember { id: id(dead) }));
 
     // The replaced node returns under its own number, and follows the log.
     cluster.start(dead).await;

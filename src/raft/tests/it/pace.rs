@@ -40,10 +40,7 @@ async fn a_leader_waits_for_a_majority_to_apply() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 4)]
 async fn a_follower_that_is_behind_does_not_report_the_leader() {
-    let settings = RaftSettings {
-        read_deadline: Duration::from_millis(200),
-        ..test_settings()
-    };
+    let settings = RaftSettings { read_deadline: Duration::from_millis(200), ..test_settings() };
     let cluster = RaftCluster::founded(3, settings).await;
     let (leader, follower) = (cluster.leader().await, cluster.follower().await);
     let slowness_ms = &cluster.running(follower).slowness_ms;
@@ -57,10 +54,7 @@ async fn a_follower_that_is_behind_does_not_report_the_leader() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 4)]
 async fn an_overloaded_leader_refuses_before_the_deadline() {
-    let settings = RaftSettings {
-        submit_deadline: Duration::from_secs(3),
-        ..test_settings()
-    };
+    let settings = RaftSettings { submit_deadline: Duration::from_secs(3), ..test_settings() };
     let cluster = RaftCluster::founded(3, settings).await;
     let leader = cluster.leader().await;
     for number in [1, 2, 3].into_iter().filter(|number| *number != leader) {
@@ -75,10 +69,7 @@ async fn an_overloaded_leader_refuses_before_the_deadline() {
         let answers = join_all((b'a'..=b'z').map(|letter| raft.submit(command(letter)))).await;
         refused.extend(answers.into_iter().filter_map(Result::err));
     }
-    assert!(
-        !refused.is_empty(),
-        "no command was refused, although followers need 300 ms for each"
-    );
+    assert!(!refused.is_empty(), "no command was refused, although followers need 300 ms for each");
     let busy = RaftSubmitError::Declined(Decline::Busy);
     assert!(refused.iter().all(|error| *error == busy), "{refused:?}");
 }

@@ -47,14 +47,8 @@ async fn a_leader_starts_a_new_term_if_its_successor_cannot_win() {
     let raft = cluster.raft(leader).clone();
     let transfer = raft.transfer_leader(id(follower), Duration::from_secs(1));
     let failed = transfer.await;
-    assert!(
-        matches!(failed, Err(TransferError::TimedOut { .. })),
-        "{failed:?}"
-    );
-    eventually("a new term", async || {
-        (raft.status().term > term).then_some(())
-    })
-    .await;
+    assert!(matches!(failed, Err(TransferError::TimedOut { .. })), "{failed:?}");
+    eventually("a new term", async || (raft.status().term > term).then_some(())).await;
     cluster.start(follower).await;
     cluster.submit(leader, "after").await.unwrap();
 }
@@ -79,10 +73,7 @@ async fn a_node_knows_for_how_long_it_has_been_behind() {
     slowness_ms.store(3_000, std::sync::atomic::Ordering::Relaxed);
     cluster.submit(leader, "slow").await.unwrap();
     let behind_for = || cluster.raft(follower).behind_for();
-    eventually("the follower is behind", async || {
-        (behind_for() > Duration::from_millis(200)).then_some(())
-    })
-    .await;
+    eventually("the follower is behind", async || (behind_for() > Duration::from_millis(200)).then_some(())).await;
     cluster.agreed(&[1, 2, 3]).await;
     assert_eq!(behind_for(), Duration::ZERO);
 }

@@ -7,22 +7,13 @@ use crate::load::CommandLoad;
 
 /// Settings with frequent snapshots and short logs.
 fn frequent() -> RaftSettings {
-    RaftSettings {
-        snapshot_every: 100,
-        log_kept: 50,
-        ..test_settings()
-    }
+    RaftSettings { snapshot_every: 100, log_kept: 50, ..test_settings() }
 }
 
 /// Waits until a node has purged its log beyond `index`.
 async fn purged(cluster: &RaftCluster, number: u64, index: u64) {
-    eventually("a purge of the log", async || {
-        cluster
-            .status(number)
-            .purged_index
-            .filter(|purged| *purged > index)
-    })
-    .await;
+    eventually("a purge of the log", async || cluster.status(number).purged_index.filter(|purged| *purged > index))
+        .await;
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
@@ -35,9 +26,7 @@ async fn a_new_node_is_sent_a_snapshot_under_load() {
 
     cluster.start(4).await;
     let raft = cluster.raft(leader).clone();
-    raft.add_learner(id(4), cluster.node(4), None)
-        .await
-        .unwrap();
+    raft.add_learner(id(4), cluster.node(4), None).await.unwrap();
     eventually("promotion", async || raft.promote(id(4), None).await.ok()).await;
     load.progress(200).await;
     let report = load.finish().await;
@@ -48,11 +37,7 @@ async fn a_new_node_is_sent_a_snapshot_under_load() {
 
     cluster.kill(4).await;
     cluster.start(4).await;
-    cluster
-        .raft(4)
-        .recovered(crate::cluster::LONG)
-        .await
-        .unwrap();
+    cluster.raft(4).recovered(crate::cluster::LONG).await.unwrap();
     report.check(&cluster.agreed(&[1, 2, 3, 4]).await);
 }
 
@@ -62,10 +47,7 @@ async fn a_node_that_lags_far_behind_is_sent_a_snapshot() {
     cluster.submit(1, "before").await.unwrap();
     cluster.agreed(&[1, 2, 3]).await;
     let away = cluster.follower().await;
-    let others: Vec<_> = [1, 2, 3]
-        .into_iter()
-        .filter(|number| *number != away)
-        .collect();
+    let others: Vec<_> = [1, 2, 3].into_iter().filter(|number| *number != away).collect();
     cluster.kill(away).await;
     let load = CommandLoad::start(&cluster, &others, 16);
     load.progress(1_000).await;
@@ -81,10 +63,7 @@ async fn a_node_that_lags_far_behind_is_sent_a_snapshot() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_transfer_survives_lost_messages() {
-    let settings = RaftSettings {
-        replication_timeout: std::time::Duration::from_millis(300),
-        ..frequent()
-    };
+    let settings = RaftSettings { replication_timeout: std::time::Duration::from_millis(300), ..frequent() };
     let mut cluster = RaftCluster::founded(3, settings).await;
     let load = CommandLoad::start_padded(&cluster, &[1, 2, 3], 16, 8_000);
     load.progress(1_000).await;
@@ -93,11 +72,7 @@ async fn a_transfer_survives_lost_messages() {
     purged(&cluster, leader, 500).await;
 
     cluster.start(4).await;
-    cluster
-        .raft(leader)
-        .add_learner(id(4), cluster.node(4), None)
-        .await
-        .unwrap();
+    cluster.raft(leader).add_learner(id(4), cluster.node(4), None).await.unwrap();
     cluster.faults.lose(30_000);
     report.check(&cluster.agreed(&[leader, 4]).await);
     cluster.faults.heal();
@@ -117,15 +92,10 @@ async fn a_follower_that_waits_for_a_snapshot_gets_no_later_entries() {
     // The leader now opens a stream only to send a new commit index.
     let unanswered = cluster.faults.unanswered_streams();
     cluster.submit(leader, "last").await.unwrap();
-    eventually("the end of a stream", async || {
-        (cluster.faults.unanswered_streams() > unanswered).then_some(())
-    })
-    .await;
+    eventually("the end of a stream", async || (cluster.faults.unanswered_streams() > unanswered).then_some(())).await;
     cluster.faults.heal();
 
-    let first = eventually("a command on the follower", async || {
-        cluster.journal(follower).into_iter().next()
-    });
+    let first = eventually("a command on the follower", async || cluster.journal(follower).into_iter().next());
     assert_eq!(first.await, cluster.journal(leader)[0]);
     cluster.agreed(&[1, 2, 3]).await;
 }
@@ -150,12 +120,9 @@ async fn a_restarted_node_continues_from_its_snapshot_and_log() {
 /// Returns the size of a snapshot that a node has received in part.
 fn partly_received(cluster: &RaftCluster, number: u64) -> u64 {
     let files = std::fs::read_dir(cluster.path(number).join("snapshots")).unwrap();
-    let partial = files
-        .map(|file| file.unwrap())
-        .filter(|file| file.file_name().as_encoded_bytes().ends_with(b".partial"));
-    partial
-        .map(|file| file.metadata().map_or(0, |metadata| metadata.len()))
-        .sum()
+    let partial =
+        files.map(|file| file.unwrap()).filter(|file| file.file_name().as_encoded_bytes().ends_with(b".partial"));
+    partial.map(|file| file.metadata().map_or(0, |metadata| metadata.len())).sum()
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
@@ -173,11 +140,7 @@ async fn a_transfer_continues_after_a_restart() {
     .await;
 
     cluster.start(2).await;
-    cluster
-        .raft(1)
-        .add_learner(id(2), cluster.node(2), None)
-        .await
-        .unwrap();
+    cluster.raft(1).add_learner(id(2), cluster.node(2), None).await.unwrap();
     let received = eventually("a part of the snapshot", async || {
         Some(partly_received(&cluster, 2)).filter(|bytes| *bytes > 2 << 20)
     })
@@ -188,23 +151,14 @@ async fn a_transfer_continues_after_a_restart() {
     report.check(&cluster.agreed(&[1, 2]).await);
 
     let snapshots = std::fs::read_dir(cluster.path(1).join("snapshots")).unwrap();
-    let whole = snapshots
-        .map(|file| file.unwrap().metadata().unwrap().len())
-        .max()
-        .unwrap();
+    let whole = snapshots.map(|file| file.unwrap().metadata().unwrap().len()).max().unwrap();
     let after = cluster.faults.bulk_bytes() - before;
-    assert!(
-        after + received < whole + (2 << 20),
-        "{after} of {whole} bytes were sent after {received}"
-    );
+    assert!(after + received < whole + (2 << 20), "{after} of {whole} bytes were sent after {received}");
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_transfer_that_never_ends_does_not_prevent_a_purge() {
-    let settings = RaftSettings {
-        replication_timeout: std::time::Duration::from_secs(600),
-        ..frequent()
-    };
+    let settings = RaftSettings { replication_timeout: std::time::Duration::from_secs(600), ..frequent() };
     let mut cluster = RaftCluster::founded(1, settings).await;
     let load = CommandLoad::start_padded(&cluster, &[1], 16, 64_000);
     load.progress(400).await;
@@ -212,22 +166,13 @@ async fn a_transfer_that_never_ends_does_not_prevent_a_purge() {
     purged(&cluster, 1, 200).await;
     cluster.start(2).await;
     let leader = cluster.raft(1);
-    leader
-        .add_learner(id(2), cluster.node(2), None)
-        .await
-        .unwrap();
-    eventually("a part of the snapshot", async || {
-        (partly_received(&cluster, 2) > 0).then_some(())
-    })
-    .await;
+    leader.add_learner(id(2), cluster.node(2), None).await.unwrap();
+    eventually("a part of the snapshot", async || (partly_received(&cluster, 2) > 0).then_some(())).await;
     cluster.faults.cut(1, 2);
 
     cluster.submit(1, "erasure").await.unwrap();
     let last = cluster.status(1).last_index.unwrap();
-    leader
-        .purge_log(last, std::time::Duration::from_secs(30))
-        .await
-        .unwrap();
+    leader.purge_log(last, std::time::Duration::from_secs(30)).await.unwrap();
     purged(&cluster, 1, last - 1).await;
 }
 
@@ -249,9 +194,7 @@ async fn a_damaged_snapshot_file_is_renamed() {
     purged(&cluster, 1, 200).await;
     let raft = cluster.raft(1).clone();
     cluster.start(2).await;
-    raft.add_learner(id(2), cluster.node(2), None)
-        .await
-        .unwrap();
+    raft.add_learner(id(2), cluster.node(2), None).await.unwrap();
     report.check(&cluster.agreed(&[1, 2]).await);
 
     let files = snapshot_files(&cluster, 1);
@@ -263,15 +206,10 @@ async fn a_damaged_snapshot_file_is_renamed() {
         std::fs::write(file, bytes).unwrap();
     }
     cluster.start(3).await;
-    raft.add_learner(id(3), cluster.node(3), None)
-        .await
-        .unwrap();
+    raft.add_learner(id(3), cluster.node(3), None).await.unwrap();
     report.check(&cluster.agreed(&[1, 3]).await);
     let damaged = cluster.path(1).join("snapshots/damaged");
-    assert!(
-        damaged.exists(),
-        "the damaged file was deleted instead of renamed"
-    );
+    assert!(damaged.exists(), "the damaged file was deleted instead of renamed");
 
     drop(raft);
     cluster.kill(1).await;

@@ -19,8 +19,7 @@ async fn no_request_fails_when_leadership_is_transferred() {
         let to = leader % 3 + 1;
         // Reads that arrive during the transfer must be held, too.
         let reads = join_all([1, 2, 3].map(|number| cluster.raft(number).read_barrier()));
-        let (moved, reads) =
-            tokio::join!(cluster.raft(leader).transfer_leader(id(to), LONG), reads);
+        let (moved, reads) = tokio::join!(cluster.raft(leader).transfer_leader(id(to), LONG), reads);
         moved.unwrap();
         assert_eq!(cluster.leader().await, to);
         assert!(reads.iter().all(Result::is_ok), "{reads:?}");
@@ -92,45 +91,26 @@ async fn leadership_is_transferred_only_to_a_suitable_voter() {
     let transfer = async |to| raft.transfer_leader(id(to), LONG).await;
 
     assert_eq!(transfer(leader).await, Ok(()));
-    assert_eq!(
-        transfer(9).await,
-        Err(TransferError::NotVoter { to: id(9) })
-    );
+    assert_eq!(transfer(9).await, Err(TransferError::NotVoter { to: id(9) }));
     cluster.start(4).await;
-    raft.add_learner(id(4), cluster.node(4), None)
-        .await
-        .unwrap();
-    assert_eq!(
-        transfer(4).await,
-        Err(TransferError::NotVoter { to: id(4) })
-    );
+    raft.add_learner(id(4), cluster.node(4), None).await.unwrap();
+    assert_eq!(transfer(4).await, Err(TransferError::NotVoter { to: id(4) }));
     let elsewhere = cluster.raft(follower).transfer_leader(id(4), LONG).await;
-    assert_eq!(
-        elsewhere,
-        Err(TransferError::NotLeader {
-            leader: Some(id(leader))
-        })
-    );
+    assert_eq!(elsewhere, Err(TransferError::NotLeader { leader: Some(id(leader)) }));
 
     cluster.faults.isolate(follower, [1, 2, 3]);
     crate::cluster::eventually("refusal of a silent target", async || {
         matches!(raft.status().members.iter().find(|member| member.id == id(follower))?.silent_for, Some(silent) if silent > cluster.settings.election_timeout_min).then_some(())
     })
     .await;
-    assert!(matches!(
-        transfer(follower).await,
-        Err(TransferError::Silent { .. })
-    ));
+    assert!(matches!(transfer(follower).await, Err(TransferError::Silent { .. })));
     assert_eq!(cluster.leader_among(&[leader]).await, leader);
     cluster.submit(leader, "still here").await.unwrap();
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn leadership_is_not_transferred_to_a_voter_that_lags() {
-    let settings = RaftSettings {
-        transfer_lag_max: 0,
-        ..test_settings()
-    };
+    let settings = RaftSettings { transfer_lag_max: 0, ..test_settings() };
     let cluster = RaftCluster::founded(3, settings).await;
     let load = CommandLoad::start(&cluster, &[1, 2, 3], 24);
     // If the target happens to have the whole log at this moment, it becomes the leader, and the test continues with
@@ -141,10 +121,7 @@ async fn leadership_is_not_transferred_to_a_voter_that_lags() {
         cluster.raft(leader).transfer_leader(to, LONG).await.err()
     })
     .await;
-    assert!(
-        matches!(refused, TransferError::Lagging { lag, lag_max: 0, .. } if lag > 0),
-        "{refused:?}"
-    );
+    assert!(matches!(refused, TransferError::Lagging { lag, lag_max: 0, .. } if lag > 0), "{refused:?}");
     assert_eq!(load.finish().await.failed, []);
 }
 
@@ -156,22 +133,10 @@ async fn a_failed_leadership_transfer_is_reported() {
     // The target passes the check. Then it is disconnected, before the leader asks it to take over.
     cluster.faults.isolate(follower, [1, 2, 3]);
     let after = Duration::from_millis(50);
-    let failed = cluster
-        .raft(leader)
-        .transfer_leader(id(follower), after)
-        .await;
-    assert_eq!(
-        failed,
-        Err(TransferError::TimedOut {
-            to: id(follower),
-            after
-        })
-    );
+    let failed = cluster.raft(leader).transfer_leader(id(follower), after).await;
+    assert_eq!(failed, Err(TransferError::TimedOut { to: id(follower), after }));
 
-    let others: Vec<_> = [1, 2, 3]
-        .into_iter()
-        .filter(|number| *number != follower)
-        .collect();
+    let others: Vec<_> = [1, 2, 3].into_iter().filter(|number| *number != follower).collect();
     cluster.submit(leader, "in spite of it").await.unwrap();
     cluster.raft(leader).read_barrier().await.unwrap();
     cluster.faults.heal();
@@ -188,10 +153,7 @@ async fn a_panic_of_the_state_machine_stops_the_node() {
         let submitted = cluster.submit(1, command);
         let failed = async { timeout(LONG, raft.failed()).await.unwrap() };
         let (answer, reason) = tokio::join!(submitted, failed);
-        assert!(
-            matches!(answer, Err(RaftSubmitError::Unknown { .. })),
-            "{answer:?}"
-        );
+        assert!(matches!(answer, Err(RaftSubmitError::Unknown { .. })), "{answer:?}");
         assert!(reason.contains("the state machine panicked"), "{reason}");
     }
 }

@@ -116,10 +116,7 @@ mod tests {
             ),
         ] {
             let ending = ApprovalEnding::of(&approval, status);
-            assert_eq!(
-                (ending, ending.describe(&approval).as_str()),
-                (expected, told)
-            );
+            assert_eq!((ending, ending.describe(&approval).as_str()), (expected, told));
         }
         let void = ApprovalEnding::of(&approval(&["b", "d"], &[], &["c"]), Some(Status::Cancelled));
         assert_eq!(void, ApprovalEnding::Void);

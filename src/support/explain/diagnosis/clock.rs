@@ -31,11 +31,7 @@ pub(super) fn finding(ahead: SignedDuration) -> Option<Finding> {
         ..172_800.0 => format!("{:.0} hours", seconds / 3_600.0),
         _ => format!("{:.0} days", seconds / super::DAY_S),
     };
-    let direction = if ahead.is_negative() {
-        "behind"
-    } else {
-        "ahead of"
-    };
+    let direction = if ahead.is_negative() { "behind" } else { "ahead of" };
     (!ahead.is_zero()).then(|| {
         Finding::new(
             "clocks_differ",

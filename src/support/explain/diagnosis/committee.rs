@@ -55,15 +55,9 @@ fn silent_seats(examined: &Examination<'_>) -> Vec<Finding> {
             )
         }),
     };
-    let silent = status
-        .committee
-        .iter()
-        .flat_map(|committee| &committee.silent_seats);
+    let silent = status.committee.iter().flat_map(|committee| &committee.silent_seats);
     let findings = silent.map(|seat| {
-        let holder = status
-            .members
-            .iter()
-            .find(|member| member.name == seat.as_str());
+        let holder = status.members.iter().find(|member| member.name == seat.as_str());
         let refusing = refusing_nodes(examined, holder);
         if !refusing.is_empty() {
             let problem = format!("the committee's seat {seat} does not sign");
@@ -95,19 +89,11 @@ fn refusing_nodes<'a>(examined: &Examination<'a>, holder: Option<&Member>) -> Ve
 /// Returns true if a node that answers may have just taken this seat. Such a node seems to have no seat, or the
 /// committee's status already names it as the holder.
 fn may_be_held(examined: &Examination<'_>, name: &SeatName) -> bool {
-    let seats = examined
-        .committee
-        .map_or(&[][..], |committee| &committee.members);
-    let mut answering = examined
-        .status
-        .members
-        .iter()
-        .filter(|member| !member.is_silent());
+    let seats = examined.committee.map_or(&[][..], |committee| &committee.members);
+    let mut answering = examined.status.members.iter().filter(|member| !member.is_silent());
     answering.any(|member| {
         let mut others = seats.iter().filter(|seat| seat.name != *name);
-        let has_this = seats
-            .iter()
-            .any(|seat| seat.name == *name && seat.node == Some(member.id));
+        let has_this = seats.iter().any(|seat| seat.name == *name && seat.node == Some(member.id));
         has_this || !others.any(|seat| seat.node == Some(member.id))
     })
 }
@@ -121,10 +107,7 @@ fn uncertified(examined: &Examination<'_>) -> Option<Finding> {
         Finding::new(
             "uncertified",
             "a result has been waiting for its certificate for more than a minute",
-            format!(
-                "{} shows which seats are behind",
-                RemedyCommand::CommitteeStatus
-            ),
+            format!("{} shows which seats are behind", RemedyCommand::CommitteeStatus),
         )
         .since(examined.ago(waiting_s))
     })
@@ -138,21 +121,16 @@ fn faults(node: &NodeReading) -> impl Iterator<Item = Finding> {
     };
     let alarms = raised(metrics::COMMITTEE_ALARM, "code").into_iter();
     let alarms = alarms.map(|code| match code {
-        "miscounted" => {
-            "its validator has found a result that does not follow from the ballots".to_owned()
-        }
+        "miscounted" => "its validator has found a result that does not follow from the ballots".to_owned(),
         "diverged" => "its audit log differs from the one that the committee has signed".to_owned(),
-        "unsafe_draft" => {
-            "its validator has tried to sign a message that the protocol forbids".to_owned()
-        }
+        "unsafe_draft" => "its validator has tried to sign a message that the protocol forbids".to_owned(),
         code => format!("its validator has raised the alarm {code}"),
     });
     let evidence = raised(metrics::COMMITTEE_EVIDENCE, "seat").into_iter();
-    let evidence =
-        evidence.map(|seat| format!("it has proof that seat {seat} has contradicted itself"));
+    let evidence = evidence.map(|seat| format!("it has proof that seat {seat} has contradicted itself"));
     let disagreements = raised(metrics::COMMITTEE_DISAGREEMENTS, "seat").into_iter();
-    let disagreements = disagreements
-        .map(|seat| format!("seat {seat} has proposed a result that differs from its ledger"));
+    let disagreements =
+        disagreements.map(|seat| format!("seat {seat} has proposed a result that differs from its ledger"));
     alarms.chain(evidence).chain(disagreements).map(|problem| {
         Finding::new(
             "validator_fault",
@@ -171,10 +149,7 @@ fn few_seats(examined: &Examination<'_>, committee: &CommitteeOverview) -> Optio
                 "its committee tolerates no dishonest member, since it has {} of the 4 seats that this needs",
                 committee.n
             ),
-            format!(
-                "add seats; {} creates a node, and prints the command that gives it one",
-                examined.new_node(false)
-            ),
+            format!("add seats; {} creates a node, and prints the command that gives it one", examined.new_node(false)),
         )
     })
 }
@@ -182,10 +157,7 @@ fn few_seats(examined: &Examination<'_>, committee: &CommitteeOverview) -> Optio
 /// Finds the zones whose loss leaves a committee without a quorum, if its seats are spread over several zones.
 fn dominant_zones(examined: &Examination<'_>, committee: &CommitteeOverview) -> Vec<Finding> {
     let mut zones: BTreeMap<&str, u8> = BTreeMap::new();
-    let holders = committee
-        .members
-        .iter()
-        .filter_map(|seat| examined.status.member(seat.node?));
+    let holders = committee.members.iter().filter_map(|seat| examined.status.member(seat.node?));
     for zone in holders.filter_map(|holder| holder.zone.as_deref()) {
         let seats = zones.entry(zone).or_default();
         *seats = seats.saturating_add(1);
@@ -193,9 +165,7 @@ fn dominant_zones(examined: &Examination<'_>, committee: &CommitteeOverview) -> 
     // If the committee cannot spare a single seat, no arrangement helps.
     let spare = committee.n.saturating_sub(committee.quorum);
     let is_spread = zones.len() > 1 && spare > 0;
-    let dominant = zones
-        .into_iter()
-        .filter(|(_, seats)| is_spread && *seats > spare);
+    let dominant = zones.into_iter().filter(|(_, seats)| is_spread && *seats > spare);
     let findings = dominant.map(|(zone, seats)| {
         Finding::new(
             "zone_dominates_committee",

@@ -15,12 +15,7 @@ const FORKED: &str = "history_forked";
 const UNREADABLE: &str = "entry_unreadable";
 
 /// A liar is one of several causes of these findings.
-const SYMPTOMS: [&str; 4] = [
-    "no_leader",
-    "tables_differ",
-    "tables_unconfirmed",
-    "uncertified",
-];
+const SYMPTOMS: [&str; 4] = ["no_leader", "tables_differ", "tables_unconfirmed", "uncertified"];
 
 fn restore() -> String {
     format!(
@@ -32,10 +27,7 @@ fn restore() -> String {
 /// Adds the remedy for a liar to the first finding that one can have caused.
 pub(super) fn add_last_resort(findings: &mut [Finding]) {
     if let Some(finding) = findings.iter_mut().find(|it| SYMPTOMS.contains(&&*it.code)) {
-        finding.remedy += &format!(
-            ". If a node has lied, and the others cannot go on: {}",
-            restore()
-        );
+        finding.remedy += &format!(". If a node has lied, and the others cannot go on: {}", restore());
     }
 }
 
@@ -44,24 +36,13 @@ pub(super) fn add_last_resort(findings: &mut [Finding]) {
 pub fn diagnose_liar(examined: &Examination<'_>, outsiders: &[NodeReading]) -> Option<Diagnosis> {
     let raising = |codes: &[&str]| -> Vec<(&NodeReading, &Alarm)> {
         let nodes = examined.nodes.iter().chain(outsiders);
-        nodes
-            .filter_map(|node| {
-                Some((
-                    node,
-                    node.alarms.iter().find(|it| codes.contains(&&*it.code))?,
-                ))
-            })
-            .collect()
+        nodes.filter_map(|node| Some((node, node.alarms.iter().find(|it| codes.contains(&&*it.code))?))).collect()
     };
-    let (mut hit, ousted) = (
-        raising(&[FORKED, UNREADABLE]),
-        raising(&["vote_lost", "node_removed"]),
-    );
+    let (mut hit, ousted) = (raising(&[FORKED, UNREADABLE]), raising(&["vote_lost", "node_removed"]));
     hit.retain(|(node, _)| outsiders.iter().all(|it| it.id != node.id));
     let voters = Vec::from_iter(examined.status.members.iter().filter(|it| it.votes()));
     // Without a committee, an operator may well shrink a cluster to one node.
-    let is_unusual =
-        examined.committee.is_some() || ousted.iter().any(|(_, alarm)| alarm.code == "vote_lost");
+    let is_unusual = examined.committee.is_some() || ousted.iter().any(|(_, alarm)| alarm.code == "vote_lost");
     let finding = if let ([only], 2.., true) = (&voters[..], ousted.len(), is_unusual) {
         hit.extend(ousted);
         Finding::new(
@@ -73,13 +54,9 @@ pub fn diagnose_liar(examined: &Examination<'_>, outsiders: &[NodeReading]) -> O
         of_damaged(examined, &hit)?
     };
     let alarms = hit.iter().map(|(node, alarm)| {
-        Finding::new(
-            &alarm.code,
-            alarm.problem(),
-            "keep its data folder until the cluster works again",
-        )
-        .on(&node.name)
-        .since(alarm.since)
+        Finding::new(&alarm.code, alarm.problem(), "keep its data folder until the cluster works again")
+            .on(&node.name)
+            .since(alarm.since)
     });
     let detail = t!("cluster-fork-detail");
     let headline = match &*finding.code {
@@ -100,48 +77,22 @@ pub fn diagnose_liar(examined: &Examination<'_>, outsiders: &[NodeReading]) -> O
 
 fn of_damaged(examined: &Examination<'_>, hit: &[(&NodeReading, &Alarm)]) -> Option<Finding> {
     let (code, mut problem) = match hit.iter().any(|(_, alarm)| alarm.code == FORKED) {
-        true => (
-            FORKED,
-            "a node has lied, or was set back to an older copy of its data".to_owned(),
-        ),
+        true => (FORKED, "a node has lied, or was set back to an older copy of its data".to_owned()),
         // The alarm itself advises an upgrade.
         false if hit.is_empty() || examined.versions().is_some() => return None,
-        false => (
-            UNREADABLE,
-            "a leader has written an entry that nodes cannot read".to_owned(),
-        ),
+        false => (UNREADABLE, "a leader has written an entry that nodes cannot read".to_owned()),
     };
-    for silent in examined
-        .status
-        .members
-        .iter()
-        .filter(|it| examined.reading(it).is_none())
-    {
-        problem += &format!(
-            "; {} does not answer and may know more, so start it first",
-            silent.name
-        );
+    for silent in examined.status.members.iter().filter(|it| examined.reading(it).is_none()) {
+        problem += &format!("; {} does not answer and may know more, so start it first", silent.name);
     }
-    let is_sound =
-        |id| examined.nodes.iter().any(|it| it.id == id) && hit.iter().all(|(it, _)| it.id != id);
+    let is_sound = |id| examined.nodes.iter().any(|it| it.id == id) && hit.iter().all(|(it, _)| it.id != id);
     if !can_go_on(examined, is_sound) {
         return Some(Finding::new(code, problem, restore()));
     }
     let steps = (0..).zip(hit).map(|(turn, (node, _))| {
-        format!(
-            "stop {}, {}",
-            node.name,
-            replacement(node.id, examined.unused_id.map(|id| id + turn))
-        )
+        format!("stop {}, {}", node.name, replacement(node.id, examined.unused_id.map(|id| id + turn)))
     });
-    Some(Finding::new(
-        code,
-        problem,
-        format!(
-            "the other nodes can go on: {}",
-            Vec::from_iter(steps).join("; then ")
-        ),
-    ))
+    Some(Finding::new(code, problem, format!("the other nodes can go on: {}", Vec::from_iter(steps).join("; then "))))
 }
 
 /// Returns true if the sound nodes can elect a leader and certify decisions, which a replacement needs. The others then
@@ -151,11 +102,7 @@ fn can_go_on(examined: &Examination<'_>, is_sound: impl Fn(u64) -> bool) -> bool
     let seats = examined.committee.iter().flat_map(|it| &it.members);
     // For a while after a start, only a node itself knows that it has a seat.
     let holders = Vec::from_iter(seats.clone().filter_map(|seat| Some(seat.node?.0)));
-    let signing = examined
-        .nodes
-        .iter()
-        .filter(|it| is_sound(it.id) && (it.has_seat || holders.contains(&it.id)));
+    let signing = examined.nodes.iter().filter(|it| is_sound(it.id) && (it.has_seat || holders.contains(&it.id)));
     let quorum = SeatCount::new(seats.count()).map_or(0, SeatCount::quorum);
-    2 * voters.clone().filter(|it| is_sound(it.id.0)).count() > voters.count()
-        && signing.count() >= usize::from(quorum)
+    2 * voters.clone().filter(|it| is_sound(it.id.0)).count() > voters.count() && signing.count() >= usize::from(quorum)
 }

@@ -8,11 +8,7 @@ use super::{Finding, metrics};
 /// A limit is reported once this share of it is used. The alert `AegisLimitNear` has the same threshold.
 const WARNING_SHARE: f64 = 0.8;
 /// The alarms of a node that refuses the snapshot which it needs.
-pub const SNAPSHOT_REFUSALS: [&str; 3] = [
-    "no_space_for_snapshot",
-    "snapshot_too_large",
-    "snapshot_refused",
-];
+pub const SNAPSHOT_REFUSALS: [&str; 3] = ["no_space_for_snapshot", "snapshot_too_large", "snapshot_refused"];
 
 pub(super) fn refuses_snapshot(node: &NodeReading) -> bool {
     SNAPSHOT_REFUSALS.iter().any(|code| has_alarm(node, code))
@@ -30,9 +26,7 @@ pub(super) fn findings(node: &NodeReading) -> impl Iterator<Item = Finding> {
 fn finding(node: &NodeReading, name: &str, used_mib: f64, limit_mib: f64) -> Option<Finding> {
     let (used, limit) = (format!("{used_mib:.1} MiB"), format!("{limit_mib:.1} MiB"));
     Some(match name {
-        "snapshot_space"
-            if has_alarm(node, "no_space_for_snapshot") || has_alarm(node, "low_space") =>
-        {
+        "snapshot_space" if has_alarm(node, "no_space_for_snapshot") || has_alarm(node, "low_space") => {
             return None;
         }
         "snapshot_space" if used_mib > limit_mib => Finding::new(

@@ -58,9 +58,7 @@ fn clock(node: &NodeReading) -> Option<Finding> {
     (off_s > tolerance_s / 2.0 && !has_alarm(node, "clock_off")).then(|| {
         Finding::new(
             "clock_drifts",
-            format!(
-                "its clock is {off_s:.1} s {direction} the other nodes, which tolerate {tolerance_s:.1} s"
-            ),
+            format!("its clock is {off_s:.1} s {direction} the other nodes, which tolerate {tolerance_s:.1} s"),
             "synchronise the clock with NTP (`chronyc tracking` shows why it is off)",
         )
     })
@@ -74,10 +72,7 @@ fn certificate(node: &NodeReading, now: Timestamp) -> Option<Finding> {
         ..CERTIFICATE_DAYS => format!("its certificate for other nodes expires in {days:.0} days"),
         _ => return None,
     };
-    let remedy = format!(
-        "run {} on the machine with the operator's folder",
-        RemedyCommand::Renew { id: node.id }
-    );
+    let remedy = format!("run {} on the machine with the operator's folder", RemedyCommand::Renew { id: node.id });
     let end = SignedDuration::try_from_secs_f64(end_s).ok();
     let end = end.and_then(|end| Timestamp::from_duration(end).ok());
     Some(Finding::new("peer_certificate_ends", problem, remedy).since(end.filter(|end| *end < now)))
@@ -111,11 +106,7 @@ fn slow_syncs(node: &NodeReading) -> Option<Finding> {
                  `raft.submit_deadline_ms` and `raft.read_deadline_ms`"
             );
         }
-        Finding::new(
-            "disk_slow",
-            format!("its synced writes take up to {:.0} ms", sync_s * 1e3),
-remedy,
-        )
+        Finding::new("disk_slow", format!("its synced writes take up to {:.0} ms", sync_s * 1e3), remedy)
     })
 }
 

@@ -18,15 +18,11 @@ pub(super) fn findings(examined: &Examination<'_>) -> Vec<Finding> {
         let reading = examined.reading(member);
         let fault = examined.api_faults.get(&member.id.0);
         let found = match member.is_silent() {
-            _ if matches!(fault, Some(ApiFault::OtherIncarnation(_))) => {
-                [api_fault(examined, member), None, None]
-            }
+            _ if matches!(fault, Some(ApiFault::OtherIncarnation(_))) => [api_fault(examined, member), None, None],
             true => [silent(examined, member, reading), None, None],
             false => [
                 api_fault(examined, member),
-                reading
-                    .filter(|_| unreachable.is_none())
-                    .and_then(|node| cut_off(examined, node)),
+                reading.filter(|_| unreachable.is_none()).and_then(|node| cut_off(examined, node)),
                 behind(member, reading)
                     .or_else(|| not_ready(examined, reading?))
                     // The alarm is reported, and is the reason for the lag.
@@ -42,9 +38,7 @@ pub(super) fn findings(examined: &Examination<'_>) -> Vec<Finding> {
 }
 
 fn restore_from_survivor(examined: &Examination<'_>) -> String {
-    let command = RemedyCommand::RestoreSurvivor {
-        id: examined.status.node_id.0,
-    };
+    let command = RemedyCommand::RestoreSurvivor { id: examined.status.node_id.0 };
     format!("stop all nodes, and run {command}, with --through if they are on other machines")
 }
 
@@ -89,17 +83,9 @@ fn unreachable_leader(examined: &Examination<'_>) -> Option<Finding> {
     })
 }
 
-fn silent(
-    examined: &Examination<'_>,
-    member: &Member,
-    reading: Option<&NodeReading>,
-) -> Option<Finding> {
+fn silent(examined: &Examination<'_>, member: &Member, reading: Option<&NodeReading>) -> Option<Finding> {
     let finding = match reading {
-        None => Finding::new(
-            "node_silent",
-            "it does not answer",
-            revival(examined, member),
-        ),
+        None => Finding::new("node_silent", "it does not answer", revival(examined, member)),
         // The alarm is reported, and is the reason for the silence.
         Some(node) if has_alarm(node, "disk_stalled") || has_alarm(node, "files_lost") => return None,
         Some(_) => Finding::new(
@@ -110,21 +96,15 @@ fn silent(
         .provisional(member.last_contact_ms.is_none()),
     };
     // Only a leader knows the last contact, and only if that was in its term.
-    let silent_ms = member
-        .last_contact_ms
-        .filter(|_| examined.status.leader.is_some());
-    let silent_for =
-        silent_ms.and_then(|ms| Some(SignedDuration::from_millis(ms.try_into().ok()?)));
+    let silent_ms = member.last_contact_ms.filter(|_| examined.status.leader.is_some());
+    let silent_for = silent_ms.and_then(|ms| Some(SignedDuration::from_millis(ms.try_into().ok()?)));
     let since = silent_for.and_then(|length| examined.now.checked_sub(length).ok());
     Some(finding.since(since.or(member.silent_since)))
 }
 
 /// Says how to get a silent member back, or to do without it.
 fn revival(examined: &Examination<'_>, member: &Member) -> String {
-    let start = format!(
-        "start it again, or run {} in its folder",
-        RemedyCommand::ExamineNode
-    );
+    let start = format!("start it again, or run {} in its folder", RemedyCommand::ExamineNode);
     let (id, new) = (member.id.0, examined.unused_id);
     let mut members = examined.status.members.iter();
     let has_standby = members.any(|other| other.standby && !other.is_silent());
@@ -132,10 +112,7 @@ fn revival(examined: &Examination<'_>, member: &Member) -> String {
         // Without a leader, the members cannot be changed.
         _ if examined.status.leader.is_none() => return start,
         (true, _) if has_standby => {
-            format!(
-                "{} shows which standby can replace it",
-                RemedyCommand::Autopilot
-            )
+            format!("{} shows which standby can replace it", RemedyCommand::Autopilot)
         }
         (true, _) | (_, true) => replacement(id, new),
         (false, false) => format!("run {}", RemedyCommand::RemoveNode { id }),
@@ -159,12 +136,7 @@ pub fn new_node(status: &ClusterStatus, id: Option<u64>, standby: bool) -> Remed
     let mut hosts = status.members.iter().map(host);
     let first = hosts.next().filter(|_| status.members.len() > 1);
     let shared = first.filter(|first| hosts.all(|host| host == *first));
-    RemedyCommand::AddNode {
-        id,
-        host: shared.unwrap_or(RemedyCommand::HOST),
-        zone: unknown_zone(status),
-        standby,
-    }
+    RemedyCommand::AddNode { id, host: shared.unwrap_or(RemedyCommand::HOST), zone: unknown_zone(status), standby }
 }
 
 fn unknown_zone(status: &ClusterStatus) -> Option<&'static str> {
@@ -174,9 +146,7 @@ fn unknown_zone(status: &ClusterStatus) -> Option<&'static str> {
 
 fn host(member: &Member) -> &str {
     let address = &member.api_address;
-    let host = address
-        .rsplit_once(':')
-        .map_or(&**address, |(host, _)| host);
+    let host = address.rsplit_once(':').map_or(&**address, |(host, _)| host);
     host.trim_matches(['[', ']'])
 }
 
@@ -200,10 +170,9 @@ fn api_fault(examined: &Examination<'_>, member: &Member) -> Option<Finding> {
                 examined.status.node_name, examined.status.incarnation
             ),
             match examined.status.leader {
-                Some(_) => format!(
-                    "it has missed a restore; stop it, {}",
-                    replacement(member.id.0, examined.unused_id)
-                ),
+                Some(_) => {
+                    format!("it has missed a restore; stop it, {}", replacement(member.id.0, examined.unused_id))
+                }
                 None => restore_from_survivor(examined),
             },
         ),
@@ -218,21 +187,13 @@ fn api_fault(examined: &Examination<'_>, member: &Member) -> Option<Finding> {
 /// Finds broken connections of a node that answers the leader. They can stop the cluster when the leader fails.
 fn cut_off(examined: &Examination<'_>, node: &NodeReading) -> Option<Finding> {
     examined.status.leader?;
-    let peers = node
-        .silent_peers
-        .iter()
-        .filter_map(|id| examined.status.member(NodeNumber(*id)));
+    let peers = node.silent_peers.iter().filter_map(|id| examined.status.member(NodeNumber(*id)));
     let running = peers.filter(|peer| !peer.is_silent());
     let names: Vec<_> = running.map(|peer| &*peer.name).collect();
     let problem = match names.as_slice() {
-        _ if has_alarm(node, "no_leader") => {
-            "it does not reach the leader, although other nodes do".to_owned()
-        }
+        _ if has_alarm(node, "no_leader") => "it does not reach the leader, although other nodes do".to_owned(),
         [] => return None,
-        names => format!(
-            "it does not reach {}, although the leader does",
-            names.join(", ")
-        ),
+        names => format!("it does not reach {}, although the leader does", names.join(", ")),
     };
     Some(Finding::new("link_down", problem, REPAIR_NETWORK).provisional(true))
 }

@@ -26,8 +26,8 @@ pub(super) fn unreliable(examined: &Examination<'_>) -> Unreliable {
                     || has_alarm(node, "files_lost")
                     || refuses_snapshot(node)
             });
-        let misses_leader = examined.status.leader.is_some()
-            && reading.is_some_and(|node| has_alarm(node, "no_leader"));
+        let misses_leader =
+            examined.status.leader.is_some() && reading.is_some_and(|node| has_alarm(node, "no_leader"));
         if member.votes() && (is_out_of_date || misses_leader) {
             unreliable.unready_voters.push(member.name.clone());
         } else if member.votes() && is_distrusted(examined, member) {
@@ -49,9 +49,7 @@ pub(super) fn behind_s(node: &NodeReading) -> Option<f64> {
 /// Returns how many entries the leader knows the member to lack, if these are too many.
 pub(super) fn excessive_lag(member: &Member, reading: Option<&NodeReading>) -> Option<u64> {
     let lag_max = reading.and_then(|node| metrics::setting(node, "raft.promote_lag_max"));
-    member.lag.filter(|lag| {
-        f64::from(u32::try_from(*lag).unwrap_or(u32::MAX)) > lag_max.unwrap_or(LAG_MAX)
-    })
+    member.lag.filter(|lag| f64::from(u32::try_from(*lag).unwrap_or(u32::MAX)) > lag_max.unwrap_or(LAG_MAX))
 }
 
 /// Returns true if a node does not accept this member as its leader. The alarm names the member in its remedy.

@@ -27,9 +27,7 @@ pub(super) fn findings(examined: &Examination<'_>) -> Vec<Finding> {
 }
 
 fn differing(nodes: &[NodeReading]) -> Vec<Finding> {
-    let settings = nodes
-        .iter()
-        .flat_map(|node| metrics::labelled(node, metrics::SETTING, "key"));
+    let settings = nodes.iter().flat_map(|node| metrics::labelled(node, metrics::SETTING, "key"));
     let keys: BTreeSet<&str> = settings.map(|(key, _)| key).collect();
     let findings = keys.into_iter().filter_map(|key| {
         let values = nodes.iter().filter_map(|node| {
@@ -40,11 +38,7 @@ fn differing(nodes: &[NodeReading]) -> Vec<Finding> {
             };
             Some((text, node))
         });
-        Some(Finding::new(
-            "settings_differ",
-            format!("`{key}` is {}", differences(values)?),
-            SAME_VALUE,
-        ))
+        Some(Finding::new("settings_differ", format!("`{key}` is {}", differences(values)?), SAME_VALUE))
     });
     findings.collect()
 }
@@ -55,26 +49,16 @@ fn differing_tokens(nodes: &[NodeReading]) -> Option<Finding> {
         let number = tokens.range(..=node.same_token_as?).count();
         Some((format!("token {number}"), node))
     });
-    let problem = format!(
-        "`cluster.admin_token_sha256` is that of {}",
-        differences(values)?
-    );
+    let problem = format!("`cluster.admin_token_sha256` is that of {}", differences(values)?);
     Some(Finding::new("settings_differ", problem, SAME_VALUE))
 }
 
 /// Finds an election timeout that is too short for the network: the leader's lease would end between two answers.
 fn election_timeout(examined: &Examination<'_>) -> Option<Finding> {
     // A distant node without a vote delays no election.
-    let votes = |id| {
-        examined
-            .status
-            .member(NodeNumber(id))
-            .is_some_and(Member::votes)
-    };
+    let votes = |id| examined.status.member(NodeNumber(id)).is_some_and(Member::votes);
     let voters = examined.nodes.iter().filter(|node| votes(node.id));
-    let timeouts = voters
-        .clone()
-        .filter_map(|node| metrics::setting(node, "raft.election_timeout_ms_max"));
+    let timeouts = voters.clone().filter_map(|node| metrics::setting(node, "raft.election_timeout_ms_max"));
     let timeout_ms = timeouts.min_by(f64::total_cmp)?;
     let round_trips = voters
         .clone()
@@ -98,14 +82,8 @@ fn even_voters(examined: &Examination<'_>, voters: &[&Member]) -> Option<Finding
     (count > 0 && count.is_multiple_of(2)).then(|| {
         Finding::new(
             "voters_even",
-            format!(
-                "{count} voting nodes survive no more failures than {}",
-                count - 1
-            ),
-            format!(
-                "remove a voting node, or add one: {} prints the steps",
-                examined.new_node(false)
-            ),
+            format!("{count} voting nodes survive no more failures than {}", count - 1),
+            format!("remove a voting node, or add one: {} prints the steps", examined.new_node(false)),
         )
     })
 }
@@ -117,8 +95,7 @@ fn no_standby(examined: &Examination<'_>) -> Option<Finding> {
     let has_standby = members.any(|member| member.standby && !member.is_silent());
     // The others learn only after some seconds that a new member is a standby.
     let mut members = examined.status.members.iter();
-    let may_be_one =
-        members.any(|member| !member.votes() && !member.witness && member.silent_since.is_none());
+    let may_be_one = members.any(|member| !member.votes() && !member.witness && member.silent_since.is_none());
     (replaces && !has_standby).then(|| {
         Finding::new(
             "no_standby",
@@ -154,11 +131,7 @@ fn dominant_zone(examined: &Examination<'_>, voters: &[&Member]) -> Option<Findi
     let votes = |zone: &str| zones.clone().filter(|other| *other == zone).count();
     let largest = zones.clone().max_by_key(|zone| votes(zone))?;
     let is_spread = zones.clone().any(|zone| zone != largest);
-    let old = voters
-        .iter()
-        .rfind(|voter| voter.zone.as_deref() == Some(largest))?
-        .id
-        .0;
+    let old = voters.iter().rfind(|voter| voter.zone.as_deref() == Some(largest))?.id.0;
     let new = examined.unused_id;
     (is_spread && 2 * votes(largest) >= voters.len()).then(|| {
         Finding::new(
@@ -179,13 +152,9 @@ fn dominant_zone(examined: &Examination<'_>, voters: &[&Member]) -> Option<Findi
 
 /// Finds nodes without disk encryption, if others have it.
 fn encryption(nodes: &[NodeReading]) -> impl Iterator<Item = Finding> {
-    let mut states = nodes
-        .iter()
-        .filter_map(|node| node.disk_encryption.as_deref());
+    let mut states = nodes.iter().filter_map(|node| node.disk_encryption.as_deref());
     let is_used = states.any(|state| !matches!(state, "none" | "unknown"));
-    let plain = nodes
-        .iter()
-        .filter(move |node| is_used && node.disk_encryption.as_deref() == Some("none"));
+    let plain = nodes.iter().filter(move |node| is_used && node.disk_encryption.as_deref() == Some("none"));
     plain.map(|node| {
         Finding::new(
             "disk_unencrypted",

@@ -101,18 +101,12 @@ fn a_disk_that_is_full_within_a_week_is_found() {
 #[test]
 fn a_limit_is_found_when_four_fifths_of_it_are_used() {
     let codes = |name: &str, used: u32| {
-        let metrics = format!(
-            "aegis_limit_bytes{{limit=\"{name}\"}} 100\naegis_limit_used_bytes{{limit=\"{name}\"}} {used}"
-        );
+        let metrics =
+            format!("aegis_limit_bytes{{limit=\"{name}\"}} 100\naegis_limit_used_bytes{{limit=\"{name}\"}} {used}");
         let found = findings(|_, nodes| nodes[0].metrics.extend(diagnosed_metrics(&metrics)));
         Vec::from_iter(found.into_iter().map(|finding| finding.code))
     };
-    for name in [
-        "snapshot_size",
-        "snapshot_space",
-        "drafts",
-        "of_a_later_version",
-    ] {
+    for name in ["snapshot_size", "snapshot_space", "drafts", "of_a_later_version"] {
         assert!(codes(name, 79).is_empty(), "{name}");
         assert_eq!(codes(name, 80), ["limit_near"], "{name}");
     }
@@ -121,27 +115,15 @@ fn a_limit_is_found_when_four_fifths_of_it_are_used() {
 
 #[test]
 fn a_node_that_refuses_a_snapshot_counts_as_lost_and_its_lag_is_not_reported_again() {
-    for code in [
-        "no_space_for_snapshot",
-        "snapshot_too_large",
-        "snapshot_refused",
-    ] {
+    for code in ["no_space_for_snapshot", "snapshot_too_large", "snapshot_refused"] {
         for lag in [250, 5_000] {
             let found = diagnosis(None, |status, nodes| {
                 status.members[2].lag = Some(lag);
                 nodes[2].alarms = vec![Alarm::new(code, "it refuses")];
             });
-            assert_eq!(
-                Vec::from_iter(found.findings.iter().map(|it| &it.code)),
-                [code]
-            );
+            assert_eq!(Vec::from_iter(found.findings.iter().map(|it| &it.code)), [code]);
             let headline = found.health.headline;
-            assert!(
-                headline
-                    .to_string()
-                    .ends_with("stops if another voting node fails."),
-                "{headline}"
-            );
+            assert!(headline.to_string().ends_with("stops if another voting node fails."), "{headline}");
         }
     }
 }
@@ -193,22 +175,13 @@ fn wrong_clocks_of_all_nodes_date_no_finding_in_the_future() {
         for node in &mut *nodes {
             node.time = Some(hours(72));
         }
-        nodes[0].alarms = vec![Alarm {
-            since: Some(hours(71)),
-            ..Alarm::new("low_space", "the disk is full")
-        }];
+        nodes[0].alarms = vec![Alarm { since: Some(hours(71)), ..Alarm::new("low_space", "the disk is full") }];
     });
-    assert_eq!(
-        found[0].problem,
-        "the nodes' clocks are 3 days ahead of this machine's"
-    );
+    assert_eq!(found[0].problem, "the nodes' clocks are 3 days ahead of this machine's");
     assert_eq!(found[1].since, Some(hours(-1)));
     assert!(
-        problems(|nodes| nodes
-            .iter_mut()
-            .zip([0, 0, 0, 9])
-            .for_each(|(node, ahead)| node.time = Some(hours(ahead))))
-        .is_empty()
+        problems(|nodes| nodes.iter_mut().zip([0, 0, 0, 9]).for_each(|(node, ahead)| node.time = Some(hours(ahead))))
+            .is_empty()
     );
 }
 
@@ -219,10 +192,7 @@ fn the_clocks_of_older_nodes_are_judged_by_their_last_write() {
         let time = Time(LedgerTime(time.as_millisecond().unsigned_abs()));
         findings(|status, _| status.ledger_time = Some(time))
     };
-    assert_eq!(
-        written(5)[0].problem,
-        "the nodes' clocks are 5 hours ahead of this machine's"
-    );
+    assert_eq!(written(5)[0].problem, "the nodes' clocks are 5 hours ahead of this machine's");
     assert!(written(-5).is_empty());
 }
 
@@ -242,29 +212,19 @@ fn a_silent_seat_is_certain_only_if_no_node_that_answers_can_have_it() {
             "epoch": 0, "since": 1, "n": 4, "tolerates": 1, "quorum": 3, "members": seats.collect::<Vec<_>>(),
         });
         let summary = json!({"epoch": 0, "certified": 0, "uncertified": 0, "seats": 4, "silent_seats": ["node-4"]});
-        let found = findings_with(
-            Some(&serde_json::from_value(committee).unwrap()),
-            |status, _| {
-                status.committee = serde_json::from_value(summary).unwrap();
-                status.members[3].state = state.into();
-            },
-        );
+        let found = findings_with(Some(&serde_json::from_value(committee).unwrap()), |status, _| {
+            status.committee = serde_json::from_value(summary).unwrap();
+            status.members[3].state = state.into();
+        });
         let silent = found.iter().find(|finding| finding.code == "seat_silent");
-        assert_eq!(
-            silent.unwrap().is_provisional,
-            is_provisional,
-            "{state:?} {holder:?}"
-        );
+        assert_eq!(silent.unwrap().is_provisional, is_provisional, "{state:?} {holder:?}");
     }
 }
 
 #[test]
 fn the_headline_does_not_count_on_a_node_that_cannot_serve() {
     let faults: [fn(&mut ClusterStatus, &mut NodeReading); 4] = [
-        |_, node| {
-            node.metrics
-                .extend(diagnosed_metrics("aegis_behind_seconds 4"))
-        },
+        |_, node| node.metrics.extend(diagnosed_metrics("aegis_behind_seconds 4")),
         |_, node| node.alarms = vec![Alarm::new("history_forked", "forked")],
         |_, node| node.alarms = vec![Alarm::new("no_leader", "No leader")],
         |status, _| status.members[2].lag = Some(5_000),
@@ -279,15 +239,8 @@ fn the_headline_does_not_count_on_a_node_that_cannot_serve() {
             assert!(nodes.any(|node| node == Some("node-3")), "{found:?}");
             found.health.headline
         };
-        assert!(
-            headline(MemberState::Following)
-                .to_string()
-                .ends_with("stops if another voting node fails.")
-        );
-        assert_eq!(
-            headline(MemberState::Silent),
-            "Too few voting nodes can serve requests."
-        );
+        assert!(headline(MemberState::Following).to_string().ends_with("stops if another voting node fails."));
+        assert_eq!(headline(MemberState::Silent), "Too few voting nodes can serve requests.");
     }
 }
 
@@ -298,12 +251,7 @@ fn a_distrusted_voter_counts_as_lost_and_is_trusted_first() {
         nodes[2].alarms = vec![Alarm::new("distrusted_node", "node 2").with_remedy(remedy)];
     };
     let headline = diagnosis(None, |_, nodes| distrust(nodes)).health.headline;
-    assert!(
-        headline
-            .to_string()
-            .ends_with("stops if another voting node fails."),
-        "{headline}"
-    );
+    assert!(headline.to_string().ends_with("stops if another voting node fails."), "{headline}");
 
     let found = diagnosis(None, |status, nodes| {
         distrust(nodes);
@@ -322,18 +270,9 @@ fn a_leader_that_nobody_can_call_is_blamed_instead_of_its_followers() {
             node.alarms = vec![Alarm::new("no_leader", "No leader")];
         }
     });
-    let blamed = found
-        .findings
-        .iter()
-        .map(|it| (&*it.code, it.node.as_deref()));
-    assert_eq!(
-        Vec::from_iter(blamed),
-        [("leader_unreachable", Some("node-1"))]
-    );
-    assert_eq!(
-        found.health.headline,
-        "Too few voting nodes can serve requests."
-    );
+    let blamed = found.findings.iter().map(|it| (&*it.code, it.node.as_deref()));
+    assert_eq!(Vec::from_iter(blamed), [("leader_unreachable", Some("node-1"))]);
+    assert_eq!(found.health.headline, "Too few voting nodes can serve requests.");
 }
 
 #[test]
@@ -343,9 +282,6 @@ fn a_seat_with_unconfirmed_tables_has_not_lost_its_key() {
         status.committee = serde_json::from_value(summary).unwrap();
         nodes[3].alarms = vec![Alarm::new("tables_unconfirmed", "unconfirmed")];
     });
-    assert_eq!(
-        found[0].problem,
-        "the committee's seat node-4 does not sign"
-    );
+    assert_eq!(found[0].problem, "the committee's seat node-4 does not sign");
     assert!(found[0].remedy.ends_with("node-4"), "{found:?}");
 }

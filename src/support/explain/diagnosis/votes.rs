@@ -30,19 +30,17 @@ pub(super) fn no_deciders(status: &ClusterStatus) -> Option<Finding> {
 /// Finds that too few agents can vote on decisions that affect all spaces.
 #[must_use]
 pub fn missing_deciders(deciders: &Deciders) -> Option<Finding> {
-    let problem = "nobody can decide on changes of the cluster, such as a new policy or the replacement of a stolen seat key";
+    let problem =
+        "nobody can decide on changes of the cluster, such as a new policy or the replacement of a stolen seat key";
     let remedy = match &deciders.next {
-        Some(next) => format!(
-            "wait until {}, when the deciders that administrators have named take over",
-            next.from.timestamp()
-        ),
+        Some(next) => {
+            format!("wait until {}, when the deciders that administrators have named take over", next.from.timestamp())
+        }
         None => format!(
             "register people whom you trust in the space default, and name them with {}; this takes effect at once in a \
              cluster without proposals, and otherwise after seven days",
             RemedyCommand::NameDeciders
         ),
     };
-    deciders
-        .are_missing
-        .then(|| Finding::new("no_deciders", problem, remedy))
+    deciders.are_missing.then(|| Finding::new("no_deciders", problem, remedy))
 }

@@ -39,10 +39,7 @@ pub struct RaisedShares {
 impl From<Completion> for RaisedShares {
     fn from(Completion { added, budget }: Completion) -> Self {
         let [added_ppb, budget_ppb] = [added, budget].map(|units| u128::from(units) * VOTE_PPB);
-        Self {
-            added_ppb,
-            budget_ppb,
-        }
+        Self { added_ppb, budget_ppb }
     }
 }
 
@@ -60,11 +57,7 @@ impl Funding {
         let left = t!("count-budget-left", amount = vote_count(self.left_ppb));
         let raised = self.completion.map(|raise| match raise.added_ppb {
             0 => t!("count-larger-shares-would"),
-            added => t!(
-                "count-spend-more-shares",
-                added = vote_count(added),
-                budget = vote_count(raise.budget_ppb)
-            ),
+            added => t!("count-spend-more-shares", added = vote_count(added), budget = vote_count(raise.budget_ppb)),
         });
         Text::paragraph([Some(left), raised])
     }
@@ -82,23 +75,11 @@ impl Funding {
         let is_funded = |option: &OptionNo| self.supporters(*option).is_some();
         let others = (0..).map(OptionNo).take(names.names.len());
         let others: Vec<_> = others.filter(|option| !is_funded(option)).collect();
-        let others = (!others.is_empty()).then(|| {
-            Text::paragraph([
-                t!("count-not-funded", names = names.list(&others)),
-                self.rule(),
-            ])
-        });
-        let tied = self
-            .greedy
-            .as_ref()
-            .filter(|greedy| !greedy.tied.is_empty());
-        let tie = tied.map(|greedy| {
-            t!(
-                "count-equal-scores-decided",
-                tied = names.list(&greedy.tied),
-                order = names.tie_order()
-            )
-        });
+        let others = (!others.is_empty())
+            .then(|| Text::paragraph([t!("count-not-funded", names = names.list(&others)), self.rule()]));
+        let tied = self.greedy.as_ref().filter(|greedy| !greedy.tied.is_empty());
+        let tie = tied
+            .map(|greedy| t!("count-equal-scores-decided", tied = names.list(&greedy.tied), order = names.tie_order()));
         CountSheet {
             conclusion: others.into_iter().chain(tie).chain([self.left()]).collect(),
             ..CountSheet::of(self.table(names))
@@ -113,42 +94,25 @@ impl Funding {
             true => t!("count-option-highest-score"),
             false => t!("count-option-highest-score-funded"),
         };
-        let least = (rule.score_min > 0).then(|| {
-            t!(
-                "count-option-needs-score",
-                least = vote_count(rule.score_min)
-            )
-        });
+        let least = (rule.score_min > 0).then(|| t!("count-option-needs-score", least = vote_count(rule.score_min)));
         Text::paragraph([Some(order), least])
     }
 
     fn table(&self, names: OptionNames<'_>) -> FigureTable {
         let column = |heading, cell: &dyn Fn(&FundedOption) -> Text| FigureColumn {
             heading,
-            cells: self
-                .funded
-                .iter()
-                .map(|funded| Figure::plain(cell(funded)))
-                .collect(),
+            cells: self.funded.iter().map(|funded| Figure::plain(cell(funded))).collect(),
         };
         let mut columns = vec![
             column(t!("count-paid"), &|funded| vote_count(funded.paid_ppb)),
-            column(t!("count-supporters"), &|funded| {
-                funded.supporters.heads.to_text()
-            }),
+            column(t!("count-supporters"), &|funded| funded.supporters.heads.to_text()),
         ];
         columns.extend(self.greedy.as_ref().map(|greedy| {
-            column(t!("count-score"), &|funded| {
-                vote_count(greedy.scores[usize::from(funded.option.0)])
-            })
+            column(t!("count-score"), &|funded| vote_count(greedy.scores[usize::from(funded.option.0)]))
         }));
         FigureTable {
             heading: t!("count-funded"),
-            rows: self
-                .funded
-                .iter()
-                .map(|funded| names.of(funded.option))
-                .collect(),
+            rows: self.funded.iter().map(|funded| names.of(funded.option)).collect(),
             columns,
         }
     }

@@ -5,8 +5,8 @@ use aegis_ledger::Winners;
 use aegis_ledger::count::{OptionNo, Runoff, SchulzeOrder, SeatTotals, Stv};
 
 use super::{
-    CountSheet, Figure, FigureColumn, FigureTable, OptionNames, by_votes, full_order,
-    only_in_english, pairs_table, runoff_table, stv, ties, totals_table, vote_count,
+    CountSheet, Figure, FigureColumn, FigureTable, OptionNames, by_votes, full_order, only_in_english, pairs_table,
+    runoff_table, stv, ties, totals_table, vote_count,
 };
 use crate::election::ElectionOutcome;
 
@@ -63,15 +63,11 @@ impl ElectionCount {
                 ..CountSheet::of(pairs_table(&schulze.pairwise, &schulze.order, names))
             },
             ElectionFigures::Stv(count) => stv::sheet(count, &self.winners, names),
-            ElectionFigures::Runoff(runoff) => CountSheet {
-                notes: ties(runoff, names),
-                ..CountSheet::of(runoff_table(runoff, names))
-            },
+            ElectionFigures::Runoff(runoff) => {
+                CountSheet { notes: ties(runoff, names), ..CountSheet::of(runoff_table(runoff, names)) }
+            }
         };
-        let has_steps = matches!(
-            self.figures,
-            ElectionFigures::Stv(_) | ElectionFigures::Runoff(_)
-        );
+        let has_steps = matches!(self.figures, ElectionFigures::Stv(_) | ElectionFigures::Runoff(_));
         if has_steps && outcome.as_ref().is_some_and(ElectionOutcome::is_undecided) {
             let note = t!("count-count-shows-one");
             sheet.notes.push(note);
@@ -85,10 +81,7 @@ impl ElectionCount {
         if let Some(Vacancy::NoMajority { run_off, .. }) = &self.vacancy
             && run_off.len() > 1
         {
-            sheet.conclusion.push(t!(
-                "count-hold-run-off-between",
-                run_off = names.list(run_off)
-            ));
+            sheet.conclusion.push(t!("count-hold-run-off-between", run_off = names.list(run_off)));
         }
         sheet
     }
@@ -106,10 +99,7 @@ impl ElectionCount {
             false => format!("; {} are tied", names.list(tied)),
         };
         let cause = self.cause(names).map(|cause| format!("; {cause}"));
-        only_in_english(
-            who,
-            format_args!("{verb} elected{tie}{}", cause.unwrap_or_default()),
-        )
+        only_in_english(who, format_args!("{verb} elected{tie}{}", cause.unwrap_or_default()))
     }
 
     fn cause(&self, names: OptionNames<'_>) -> Option<Text> {
@@ -118,9 +108,7 @@ impl ElectionCount {
     }
 
     fn outcome(&self, names: OptionNames<'_>) -> Option<ElectionOutcome> {
-        ElectionOutcome::new(self.seats, &self.winners, |option| {
-            names.of(*option).to_string()
-        })
+        ElectionOutcome::new(self.seats, &self.winners, |option| names.of(*option).to_string())
     }
 
     fn totals_table(&self, totals: &SeatTotals, names: OptionNames<'_>) -> FigureTable {

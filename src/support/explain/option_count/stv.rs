@@ -6,26 +6,18 @@ use aegis_language::{Text, t};
 use aegis_ledger::Winners;
 use aegis_ledger::count::{OptionNo, Stage, StageTie, StageTransfer, Stv, TransferKind};
 
-use super::{
-    CountSheet, Figure, FigureColumn, FigureTable, OptionNames, exhausted_row, in_turn, vote_count,
-};
+use super::{CountSheet, Figure, FigureColumn, FigureTable, OptionNames, exhausted_row, in_turn, vote_count};
 
 pub(super) fn sheet(stv: &Stv, winners: &Winners, names: OptionNames<'_>) -> CountSheet {
     let stages = stv.stages.iter().map(|stage| {
         let mut sentences = match &stage.transfer {
             Some(transfer) => transferred(transfer, names),
-            None => vec![t!(
-                "count-first-choices-counted",
-                quota = vote_count(stv.quota)
-            )],
+            None => vec![t!("count-first-choices-counted", quota = vote_count(stv.quota))],
         };
         sentences.extend(elections(stage, stv.quota, winners, names));
         Text::paragraph(sentences)
     });
-    CountSheet {
-        stages: stages.collect(),
-        ..CountSheet::of(table(stv, names))
-    }
+    CountSheet { stages: stages.collect(), ..CountSheet::of(table(stv, names)) }
 }
 
 /// The options in the order of their election, and then by how long they stayed in the count.
@@ -88,38 +80,19 @@ fn transferred(transfer: &StageTransfer, names: OptionNames<'_>) -> Vec<Text> {
     receivers.sort_by_key(|(option, weight)| (Reverse(weight.power), **option));
     let gains = receivers.iter().map(|(option, weight)| {
         let (name, gain) = (names.of(**option), vote_count(weight.power));
-        t!(
-            "count-gets-from-ballot-ballots",
-            ballots = weight.heads,
-            name,
-            gain
-        )
+        t!("count-gets-from-ballot-ballots", ballots = weight.heads, name, gain)
     });
     let gains: Vec<_> = gains.collect();
-    let gains =
-        (!gains.is_empty()).then(|| t!("language-sentence", words = Text::joined(gains, "; ")));
+    let gains = (!gains.is_empty()).then(|| t!("language-sentence", words = Text::joined(gains, "; ")));
     let exhausted = (transfer.exhausted.heads > 0).then(|| {
-        let worth = t!(
-            "count-vote-votes",
-            votes = vote_count(transfer.exhausted.power)
-        );
-        t!(
-            "count-no-further-choice",
-            ballots = transfer.exhausted.heads,
-            worth
-        )
+        let worth = t!("count-vote-votes", votes = vote_count(transfer.exhausted.power));
+        t!("count-no-further-choice", ballots = transfer.exhausted.heads, worth)
     });
-    [tie, Some(cause), gains, exhausted]
-        .into_iter()
-        .flatten()
-        .collect()
+    [tie, Some(cause), gains, exhausted].into_iter().flatten().collect()
 }
 
 fn deciding(tie: &StageTie, names: OptionNames<'_>) -> Text {
-    let stages = tie
-        .stages
-        .iter()
-        .map(|stage| t!("count-stage-stage", stage));
+    let stages = tie.stages.iter().map(|stage| t!("count-stage-stage", stage));
     in_turn(stages.chain(tie.by_id.then(|| names.tie_order())).collect())
 }
 

@@ -23,31 +23,19 @@ impl ProblemReason {
             Refusal::KeyInUse { .. } => Self::key_in_use(),
             Refusal::AgentExists { agent } => Self::member_exists(agent),
             Refusal::AgentRemoved { agent } => Self::member_removed(agent),
-            Refusal::IllegalTransition { .. } | Refusal::ApprovalUsed { .. } => {
-                Self::wrong_status()
-            }
+            Refusal::IllegalTransition { .. } | Refusal::ApprovalUsed { .. } => Self::wrong_status(),
             Refusal::TooEarly { until, .. } => Self::too_early(until.rfc3339()),
             Refusal::TooLate { until, .. } => Self::too_late(until.rfc3339()),
             Refusal::TooManyOpen { limit, .. } => Self::too_many_open(limit),
             Refusal::NotCertified { .. } => Self::not_certified(),
             Refusal::AlreadyAppealed { .. } => Self::already_appealed(),
             Refusal::DelegationCircle { hops: 0, .. } => Self::delegation_to_self(),
-            Refusal::DelegationCircle { .. } | Refusal::DelegationCycle { .. } => {
-                Self::delegation_circle()
-            }
-            Refusal::BadSignature { reason } => {
-                Self::of_reason(reason).unwrap_or_else(Self::bad_signature)
-            }
-            Refusal::InvalidChoice { expected, .. } => {
-                Self::of_reason(expected).unwrap_or_else(Self::invalid_choice)
-            }
-            Refusal::Forbidden { action, .. } => {
-                Self::of_reason(action).unwrap_or_else(Self::forbidden)
-            }
+            Refusal::DelegationCircle { .. } | Refusal::DelegationCycle { .. } => Self::delegation_circle(),
+            Refusal::BadSignature { reason } => Self::of_reason(reason).unwrap_or_else(Self::bad_signature),
+            Refusal::InvalidChoice { expected, .. } => Self::of_reason(expected).unwrap_or_else(Self::invalid_choice),
+            Refusal::Forbidden { action, .. } => Self::of_reason(action).unwrap_or_else(Self::forbidden),
             Refusal::InvalidField { field, reason } => Self::of_field(field, reason)?,
-            Refusal::PolicyViolation { .. } if refusal.required_tier().is_some() => {
-                Self::tier_not_met()
-            }
+            Refusal::PolicyViolation { .. } if refusal.required_tier().is_some() => Self::tier_not_met(),
             Refusal::PolicyViolation { detail, .. } => Self::of_reason(detail)?,
             _ => return None,
         })
@@ -73,12 +61,8 @@ impl ProblemReason {
     fn of_field(field: &str, reason: &Reason) -> Option<Self> {
         Some(match reason {
             Reason::TooLong { len, max, .. } => Self::text_too_long(field, len, max),
-            Reason::Length { max, .. } | Reason::SaysNothing { max, .. } => {
-                Self::wrong_length(field, max)
-            }
-            Reason::NotALine { chars, max } if *chars == 0 || chars > max => {
-                Self::wrong_length(field, max)
-            }
+            Reason::Length { max, .. } | Reason::SaysNothing { max, .. } => Self::wrong_length(field, max),
+            Reason::NotALine { chars, max } if *chars == 0 || chars > max => Self::wrong_length(field, max),
             Reason::NotALine { .. } | Reason::ControlCharacters => Self::not_one_line(field),
             Reason::Figure { least, most, .. } => Self::out_of_range(field, least, most),
             Reason::Outside { least, most, .. } => Self::out_of_range(field, least, most),
@@ -108,26 +92,23 @@ impl ProblemReason {
             Reason::NotAName => Self::not_a_name(),
             Reason::Passed { .. } => Self::time_passed(),
             Reason::OpensTooLate { latest } => Self::opens_too_late(latest.rfc3339()),
-            Reason::Deadline {
-                earliest, latest, ..
-            } => Self::deadline_out_of_range(earliest.rfc3339(), latest.rfc3339()),
-            Reason::VotingPeriod {
-                least_s, most_s, ..
-            } => Self::period_out_of_range(least_s, most_s),
-            Reason::Rounds { max }
-            | Reason::RoundsOfPolicy { max, .. }
-            | Reason::RoundsOfCategory { max, .. } => Self::too_many_rounds(max),
+            Reason::Deadline { earliest, latest, .. } => {
+                Self::deadline_out_of_range(earliest.rfc3339(), latest.rfc3339())
+            }
+            Reason::VotingPeriod { least_s, most_s, .. } => Self::period_out_of_range(least_s, most_s),
+            Reason::Rounds { max } | Reason::RoundsOfPolicy { max, .. } | Reason::RoundsOfCategory { max, .. } => {
+                Self::too_many_rounds(max)
+            }
             Reason::Options { max, .. } => Self::option_count(max),
             Reason::OptionTwice => Self::option_twice(),
             Reason::ThresholdTooLow => Self::threshold_too_low(),
             Reason::ThresholdOfCategory { least, .. } => Self::threshold_below_rules(least),
             Reason::QuorumOfPolicy { least, .. } => Self::quorum_below_rules(least),
-            Reason::MethodInCategory { .. } | Reason::ArbiterInCategory(_) => {
-                Self::method_too_weak()
-            }
+            Reason::MethodInCategory { .. } | Reason::ArbiterInCategory(_) => Self::method_too_weak(),
             Reason::OptionsInCategory(_) => Self::options_too_important(),
-            Reason::ElectorateTooSmall { found, min }
-            | Reason::SecretElectorateTooSmall { found, min } => Self::too_few_voters(min, found),
+            Reason::ElectorateTooSmall { found, min } | Reason::SecretElectorateTooSmall { found, min } => {
+                Self::too_few_voters(min, found)
+            }
             Reason::ElectorateTooLarge { max, .. } => Self::too_many_voters(max),
             Reason::ElectorNotAttested(member) => Self::elector_not_attested(member),
             Reason::EmptyGroup(group) => Self::empty_group(group),
@@ -152,9 +133,7 @@ impl ProblemReason {
             Reason::DelegatedTooFar { max } => Self::delegation_too_long(max),
 
             Reason::ActAsReader => Self::readers_may_not(),
-            Reason::RegisterAgents | Reason::RemoveAgents | Reason::RemoveAgent(_) => {
-                Self::may_not_change_members()
-            }
+            Reason::RegisterAgents | Reason::RemoveAgents | Reason::RemoveAgent(_) => Self::may_not_change_members(),
             Reason::GrantRoles => Self::may_not_give_roles(),
             Reason::ChangeGroups => Self::may_not_change_groups(),
             Reason::ChangeGroupOfRule { group, .. } => Self::group_of_rule(group),
@@ -194,9 +173,7 @@ impl ProblemReason {
             MeetingFault::TooFarAhead => Self::meeting_too_far_ahead(),
             MeetingFault::SameOfficer => Self::meeting_same_officer(),
             MeetingFault::NoVoter(member) => Self::meeting_no_voter(member),
-            MeetingFault::ShortNotice { days, earliest } => {
-                Self::meeting_short_notice(days, earliest.rfc3339())
-            }
+            MeetingFault::ShortNotice { days, earliest } => Self::meeting_short_notice(days, earliest.rfc3339()),
             MeetingFault::Noticed => Self::meeting_noticed(),
             MeetingFault::NotNoticed => Self::meeting_not_noticed(),
             MeetingFault::NotAnItem => Self::meeting_not_an_item(),

@@ -57,9 +57,8 @@ impl Cluster {
     fn request(&mut self, id: u64, head: &str, body: &str) -> Option<Exchange> {
         let (to, token) = (address(id, API_PORT), self.read("c/operator/admin.token"));
         let (token, length) = (token.trim(), body.len());
-        let request = format!(
-            "{head}\r\nhost: {to}\r\nauthorization: Bearer {token}\r\ncontent-length: {length}\r\n\r\n{body}"
-        );
+        let request =
+            format!("{head}\r\nhost: {to}\r\nauthorization: Bearer {token}\r\ncontent-length: {length}\r\n\r\n{body}");
         self.world.request(OPERATOR, to, request.as_bytes())
     }
 
@@ -69,34 +68,21 @@ impl Cluster {
     }
 
     /// Sends a POST request without waiting for the answer. A `key` makes it idempotent.
-    pub fn send(
-        &mut self,
-        id: u64,
-        path: &str,
-        key: Option<&str>,
-        body: &Value,
-    ) -> Option<Exchange> {
+    pub fn send(&mut self, id: u64, path: &str, key: Option<&str>, body: &Value) -> Option<Exchange> {
         self.note(OPERATOR, format_args!("POST {path} to node {id}"));
         let key = key.map_or_else(String::new, |key| format!("\r\nidempotency-key: {key}"));
         let head = format!("POST {API}{path} HTTP/1.0\r\ncontent-type: application/json{key}");
         self.request(id, &head, &body.to_string())
     }
 
-    pub fn try_post(
-        &mut self,
-        id: u64,
-        path: &str,
-        key: Option<&str>,
-        body: &Value,
-    ) -> Option<Answer> {
+    pub fn try_post(&mut self, id: u64, path: &str, key: Option<&str>, body: &Value) -> Option<Answer> {
         let exchange = self.send(id, path, key, body);
         self.answer(exchange)
     }
 
     #[track_caller]
     pub fn post(&mut self, id: u64, path: &str, body: &Value) -> Answer {
-        self.try_post(id, path, None, body)
-            .expect("the node answers")
+        self.try_post(id, path, None, body).expect("the node answers")
     }
 
     /// Requests a path outside the API, such as `/readyz`.

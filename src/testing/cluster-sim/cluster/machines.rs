@@ -14,10 +14,7 @@ use crate::world::{Exchange, Host, ProcessId, address, disk};
 
 /// Opens a data folder in the driver's own process.
 pub fn open_store(folder: &Path) -> Result<Store, OpenError> {
-    let options = StoreOptions {
-        ballast_bytes: 0,
-        ..StoreOptions::default()
-    };
+    let options = StoreOptions { ballast_bytes: 0, ..StoreOptions::default() };
     Store::open(folder, &options)
 }
 
@@ -32,23 +29,11 @@ impl Cluster {
         let lying = self
             .unscripted
             .filter(|(liar, _)| *liar == id)
-            .map(|(_, permille)| {
-                serde_json::to_string(&Lying {
-                    seed: self.world.random.next(),
-                    permille,
-                })
-                .unwrap()
-            });
+            .map(|(_, permille)| serde_json::to_string(&Lying { seed: self.world.random.next(), permille }).unwrap());
         let config = format!("c/node-{id}/node.toml");
         let words = Vec::from_iter([program, &config].into_iter().chain(lying.as_deref()));
-        let process = self
-            .world
-            .spawn(id, &words, &Vec::from_iter(self.settings.clone()));
-        assert_eq!(
-            self.node(id).process.replace(process),
-            None,
-            "node {id} runs already"
-        );
+        let process = self.world.spawn(id, &words, &Vec::from_iter(self.settings.clone()));
+        assert_eq!(self.node(id).process.replace(process), None, "node {id} runs already");
         self.set_disk(id, self.world.machine(id).disk);
     }
 
@@ -108,14 +93,7 @@ impl Cluster {
     }
 
     pub fn set_paused(&mut self, id: u64, is_paused: bool) {
-        self.note(
-            id,
-            if is_paused {
-                "* is paused"
-            } else {
-                "* continues"
-            },
-        );
+        self.note(id, if is_paused { "* is paused" } else { "* continues" });
         self.world.set_paused(self.process(id), is_paused);
     }
 
@@ -133,15 +111,10 @@ impl Cluster {
 
     /// Sets how far the clock of a node is ahead.
     pub fn set_clock(&mut self, id: u64, offset_ms: i64) {
-        self.note(
-            id,
-            format_args!("* has a clock that is {offset_ms} ms ahead"),
-        );
+        self.note(id, format_args!("* has a clock that is {offset_ms} ms ahead"));
         let true_offset_ms = self.world.machine(OPERATOR).clock_offset_ms;
         self.invariants.note_clock(id, offset_ms);
-        self.world.change_machine(id, |machine| {
-            machine.clock_offset_ms = true_offset_ms + offset_ms
-        });
+        self.world.change_machine(id, |machine| machine.clock_offset_ms = true_offset_ms + offset_ms);
     }
 
     /// Moves all clocks ahead together, which is faster than to wait.
@@ -149,8 +122,7 @@ impl Cluster {
         self.note(OPERATOR, format_args!("* all clocks skip {time:?}"));
         let by = i64::try_from(time.as_millis()).unwrap();
         for host in 1..=CLIENTS {
-            self.world
-                .change_machine(host, |machine| machine.clock_offset_ms += by);
+            self.world.change_machine(host, |machine| machine.clock_offset_ms += by);
         }
     }
 
@@ -187,18 +159,14 @@ impl Cluster {
 
     pub(crate) fn send_order(&mut self, host: Host, order: &impl Serialize) -> Option<Exchange> {
         let order = postcard::to_allocvec(order).unwrap();
-        let exchange = self
-            .world
-            .request(OPERATOR, address(host, order::PORT), &order)?;
+        let exchange = self.world.request(OPERATOR, address(host, order::PORT), &order)?;
         self.world.end_request(&exchange);
         Some(exchange)
     }
 
     /// Gives the program on a host an order, and waits for the answer.
     pub(crate) fn order<T: DeserializeOwned>(&mut self, host: Host, order: &impl Serialize) -> T {
-        let exchange = self.until("the program takes orders", |this| {
-            this.send_order(host, order)
-        });
+        let exchange = self.until("the program takes orders", |this| this.send_order(host, order));
         let answer = self.finish(exchange, PATIENCE);
         postcard::from_bytes(&answer.expect("the program answers")).unwrap()
     }

@@ -65,15 +65,10 @@ impl Drop for Cluster {
         let file = builder.prefix(&prefix).suffix(".trace").tempfile();
         let (_, path) = file.unwrap().keep().unwrap();
         fs::write(&path, self.trace.text()).unwrap();
-        #[expect(
-            clippy::print_stderr,
-            reason = "it belongs to the message of the panic"
-        )]
+        #[expect(clippy::print_stderr, reason = "it belongs to the message of the panic")]
         {
             let (seed, path, last) = (self.seed, path.display(), self.trace.last_lines());
-            eprintln!(
-                "Seed {seed} has failed. {path} has the trace, which ends like this:\n{last}"
-            );
+            eprintln!("Seed {seed} has failed. {path} has the trace, which ends like this:\n{last}");
         }
     }
 }
@@ -100,9 +95,7 @@ impl Cluster {
             exits: BTreeMap::new(),
         };
         this.set("storage.ballast_mib", 0);
-        let hosts: String = (1..=nodes)
-            .map(|id| format!(" --host 127.0.0.{id}"))
-            .collect();
+        let hosts: String = (1..=nodes).map(|id| format!(" --host 127.0.0.{id}")).collect();
         this.cli_ok(&format!("init --dir c {options}{hosts}"));
         this
     }
@@ -152,10 +145,7 @@ impl Cluster {
 
     /// Returns the running nodes except the unscripted liar.
     pub(crate) fn honest(&self) -> Vec<u64> {
-        self.running()
-            .into_iter()
-            .filter(|id| !self.lies(*id))
-            .collect()
+        self.running().into_iter().filter(|id| !self.lies(*id)).collect()
     }
 
     fn lies(&self, id: u64) -> bool {
@@ -164,10 +154,7 @@ impl Cluster {
 
     /// A liar without a vote gets no request, and so no token.
     pub(crate) fn endpoints(&self) -> Vec<String> {
-        let ids = self
-            .ids()
-            .into_iter()
-            .filter(|id| !self.lies(*id) || !self.invariants.learners.contains(id));
+        let ids = self.ids().into_iter().filter(|id| !self.lies(*id) || !self.invariants.learners.contains(id));
         ids.map(Self::endpoint).collect()
     }
 

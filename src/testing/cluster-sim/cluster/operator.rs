@@ -18,10 +18,8 @@ impl Cluster {
     pub fn spawn_cli(&mut self, line: &str) -> ProcessId {
         self.note(OPERATOR, format_args!("aegis {line}"));
         let endpoints = self.endpoints();
-        let environment = [
-            ("AEGIS_ENDPOINT", endpoints.join(",")),
-            ("AEGIS_TOKEN_FILE", "c/operator/admin.token".to_owned()),
-        ];
+        let environment =
+            [("AEGIS_ENDPOINT", endpoints.join(",")), ("AEGIS_TOKEN_FILE", "c/operator/admin.token".to_owned())];
         let environment = environment.map(|(name, value)| (name.to_owned(), value));
         let mut words = vec!["aegis"];
         for (index, part) in line.split('\'').enumerate() {
@@ -42,13 +40,7 @@ impl Cluster {
     #[track_caller]
     pub fn cli_ok(&mut self, line: &str) -> String {
         let exit = self.cli(line);
-        assert_eq!(
-            exit.code,
-            Some(0),
-            "aegis {line}: {}{}",
-            exit.stdout,
-            exit.stderr
-        );
+        assert_eq!(exit.code, Some(0), "aegis {line}: {}{}", exit.stdout, exit.stderr);
         exit.stdout.trim().to_owned()
     }
 
@@ -79,9 +71,7 @@ impl Cluster {
     pub fn add_node(&mut self, options: &str) -> u64 {
         let has_files = |id: &u64| self.file(*id, "node.toml").exists();
         let id = (1..).find(|id| !has_files(id)).unwrap();
-        self.cli_ok(&format!(
-            "init --add-node --dir c --host 127.0.0.{id} --id {id} {options}"
-        ));
+        self.cli_ok(&format!("init --add-node --dir c --host 127.0.0.{id} --id {id} {options}"));
         disk::sync_all(&self.file(id, ""));
         self.node(id);
         id
@@ -147,15 +137,12 @@ impl Cluster {
     }
 
     pub fn is_ready(&mut self, id: u64) -> bool {
-        self.get_root(id, "/readyz")
-            .is_some_and(|it| it.status == 200)
+        self.get_root(id, "/readyz").is_some_and(|it| it.status == 200)
     }
 
     #[track_caller]
     pub fn node_ready(&mut self, id: u64) {
-        self.until(&format!("node {id} is ready"), |this| {
-            this.is_ready(id).then_some(())
-        });
+        self.until(&format!("node {id} is ready"), |this| this.is_ready(id).then_some(()));
     }
 
     /// Waits until every running node is ready.
@@ -174,9 +161,9 @@ impl Cluster {
     #[track_caller]
     pub fn leader(&mut self) -> u64 {
         self.until("a node leads", |this| {
-            this.running().into_iter().find(|id| {
-                this.status(*id).is_some_and(|it| it["role"] == "leader") && this.is_ready(*id)
-            })
+            this.running()
+                .into_iter()
+                .find(|id| this.status(*id).is_some_and(|it| it["role"] == "leader") && this.is_ready(*id))
         })
     }
 
@@ -194,31 +181,22 @@ impl Cluster {
     pub fn settled(&mut self) {
         self.until("all nodes have applied the whole log", |this| {
             let statuses = this.running().into_iter().filter_map(|id| this.status(id));
-            let indexes = statuses
-                .flat_map(|it| ["last_index", "applied_index"].map(|name| it[name].as_u64()));
+            let indexes = statuses.flat_map(|it| ["last_index", "applied_index"].map(|name| it[name].as_u64()));
             let indexes = Vec::from_iter(indexes);
-            indexes
-                .iter()
-                .all(|index| *index == indexes[0])
-                .then_some(())
+            indexes.iter().all(|index| *index == indexes[0]).then_some(())
         });
     }
 
     pub fn alarm(&mut self, id: u64, code: &str) -> Option<String> {
         let status = self.status(id)?;
-        let alarm = status["alarms"]
-            .as_array()?
-            .iter()
-            .find(|it| it["code"] == code)?;
+        let alarm = status["alarms"].as_array()?.iter().find(|it| it["code"] == code)?;
         Some(alarm["detail"].as_str()?.to_owned())
     }
 
     /// Waits until a node raises an alarm, and returns its text.
     #[track_caller]
     pub fn raises(&mut self, id: u64, code: &str) -> String {
-        self.until(&format!("node {id} raises {code}"), |this| {
-            this.alarm(id, code)
-        })
+        self.until(&format!("node {id} raises {code}"), |this| this.alarm(id, code))
     }
 
     /// Returns the value of a series, such as `aegis_term` or `aegis_votes_total{answer="for"}`.

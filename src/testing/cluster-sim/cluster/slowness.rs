@@ -25,11 +25,7 @@ impl Cluster {
     pub fn slow_down(&mut self, slowness: Slowness) {
         self.slowness = Some(slowness);
         let link = SlowLink {
-            round_trip: Duration::from_millis(if slowness == Slowness::Distance {
-                300
-            } else {
-                0
-            }),
+            round_trip: Duration::from_millis(if slowness == Slowness::Distance { 300 } else { 0 }),
             bits_per_s: (slowness == Slowness::Bandwidth).then_some(1_000_000),
         };
         for id in self.ids() {

@@ -46,10 +46,7 @@ impl Cluster {
     /// Creates a public space with attested members, and returns its id.
     pub fn found_club(&mut self) -> String {
         self.cli_ok("space create club --public");
-        let space = self.get(1, "/spaces/club").is(200)["id"]
-            .as_str()
-            .unwrap()
-            .to_owned();
+        let space = self.get(1, "/spaces/club").is(200)["id"].as_str().unwrap().to_owned();
         self.attest_with_prefix(&format!("{space}."), CLUB_KEYS, CLUB_MEMBERS);
         space
     }
@@ -58,19 +55,13 @@ impl Cluster {
         let registrar = SecretKey::from_pem(&self.read("c/operator/registrar.pem")).unwrap();
         let aud = self.genesis().cluster_id();
         let agents = Vec::from_iter((1..=count).map(|n| {
-            let (id, jwk) = (
-                format!("{prefix}a{n}"),
-                Jwk::from(secret(first_key + n).public()),
-            );
-            let claims =
-                json!({"aud": aud, "agent_id": id, "type": "llm", "weight": 1, "jwk": jwk});
+            let (id, jwk) = (format!("{prefix}a{n}"), Jwk::from(secret(first_key + n).public()));
+            let claims = json!({"aud": aud, "agent_id": id, "type": "llm", "weight": 1, "jwk": jwk});
             let sign = |key| jws::sign(Typ::REGISTRATION, key, &claims).unwrap();
             json!({"agent_id": id, "name": format!("Agent {n}"), "type": "llm", "public_key": jwk,
                    "attestation": sign(&registrar), "proof": sign(&secret(first_key + n))})
         }));
-        let body = self
-            .post(1, "/agents/batch", &json!({"agents": agents}))
-            .is(200);
+        let body = self.post(1, "/agents/batch", &json!({"agents": agents})).is(200);
         for result in body["results"].as_array().unwrap() {
             assert_eq!(result["status"], 201, "{result}");
         }
@@ -79,9 +70,7 @@ impl Cluster {
     /// Opens a vote that lasts this many seconds.
     #[track_caller]
     pub fn open(&mut self, id: u64, title: &str, seconds: u64) -> BallotTerms {
-        let body = self
-            .post(id, "/proposals", &proposal(title, seconds))
-            .is(201);
+        let body = self.post(id, "/proposals", &proposal(title, seconds)).is(201);
         self.ballot(id, body["proposal_id"].as_str().unwrap())
     }
 
@@ -95,15 +84,13 @@ impl Cluster {
     #[track_caller]
     pub fn fill(&mut self, id: u64, count: u32) {
         for _ in 0..count {
-            self.post(id, "/proposals", &proposal("Filler", 3_600))
-                .is(201);
+            self.post(id, "/proposals", &proposal("Filler", 3_600)).is(201);
         }
     }
 
     #[track_caller]
     pub fn ballot(&mut self, id: u64, proposal: &str) -> BallotTerms {
-        self.try_ballot(id, proposal)
-            .expect("the node shows the ballot form")
+        self.try_ballot(id, proposal).expect("the node shows the ballot form")
     }
 
     pub fn try_ballot(&mut self, id: u64, proposal: &str) -> Option<BallotTerms> {
@@ -183,9 +170,7 @@ impl Cluster {
     #[must_use]
     pub fn verify(&self, envelope: &str) -> Certificate {
         let certificate = Certificate::parse(envelope.as_bytes()).unwrap();
-        certificate
-            .verify(self.genesis().committee().unwrap())
-            .unwrap()
+        certificate.verify(self.genesis().committee().unwrap()).unwrap()
     }
 
     /// Waits for a certificate of the first committee, verifies it, and returns its statement.

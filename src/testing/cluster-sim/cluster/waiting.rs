@@ -41,9 +41,8 @@ impl Cluster {
         self.note(host, format_args!("* has ended with {code} {errors}"));
         if let Some(node) = self.nodes.get_mut(&host) {
             node.process = None;
-            Invariant::HonestNodesRun.require(self.may_end.contains(&process), || {
-                format!("node {host} has ended with {code}: {errors}")
-            });
+            Invariant::HonestNodesRun
+                .require(self.may_end.contains(&process), || format!("node {host} has ended with {code}: {errors}"));
         }
         self.exits.insert(process, exit);
     }
@@ -56,11 +55,7 @@ impl Cluster {
     pub fn run_until_fact(&mut self, time: Duration, is_it: impl Fn(Host, &Fact) -> bool) -> bool {
         let limit = self.world.now() + time;
         while self.world.now() < limit {
-            if self
-                .step(limit)
-                .iter()
-                .any(|(host, fact)| is_it(*host, fact))
-            {
+            if self.step(limit).iter().any(|(host, fact)| is_it(*host, fact)) {
                 return true;
             }
         }
@@ -68,11 +63,7 @@ impl Cluster {
     }
 
     /// Runs until `probe` returns a value. Returns `None` if no probe that began within `time` has done so.
-    pub fn within<T>(
-        &mut self,
-        time: Duration,
-        mut probe: impl FnMut(&mut Self) -> Option<T>,
-    ) -> Option<T> {
+    pub fn within<T>(&mut self, time: Duration, mut probe: impl FnMut(&mut Self) -> Option<T>) -> Option<T> {
         let limit = self.world.now() + time;
         while self.world.now() <= limit {
             if let Some(value) = probe(self) {

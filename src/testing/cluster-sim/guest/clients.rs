@@ -30,9 +30,7 @@ pub(crate) fn run(load: &Load) -> Result<()> {
     let installed = provider.install_default();
     installed.map_err(|_| anyhow!("rustls has a provider already"))?;
     let runtime = Builder::new_current_thread().enable_all().build()?;
-    let token = fs::read_to_string("c/operator/admin.token")?
-        .trim()
-        .to_owned();
+    let token = fs::read_to_string("c/operator/admin.token")?.trim().to_owned();
     let clients = Clients {
         load,
         client: Client::new(&load.endpoints, None, None, TIMEOUT)?,
@@ -42,12 +40,7 @@ pub(crate) fn run(load: &Load) -> Result<()> {
         reads: Cell::new(0),
     };
     let authors = join_all((1..=AUTHORS).map(|author| clients.propose_often(author)));
-    runtime.block_on(join4(
-        authors,
-        clients.leave_club(),
-        clients.use_approvals(),
-        clients.follow_events(),
-    ));
+    runtime.block_on(join4(authors, clients.leave_club(), clients.use_approvals(), clients.follow_events()));
     Ok(())
 }
 
@@ -64,9 +57,7 @@ struct Clients<'l> {
 }
 
 fn report_failure<T>(result: Result<T, ClientError>) -> Option<T> {
-    result
-        .inspect_err(|error| report(Fact::Failed(error.to_string())))
-        .ok()
+    result.inspect_err(|error| report(Fact::Failed(error.to_string()))).ok()
 }
 
 impl Clients<'_> {
@@ -105,8 +96,7 @@ impl Clients<'_> {
         if self.load.secret_votes && self.draw(1, 8) == 1 {
             document["metadata"] = json!({"aegis": {"results": "secret"}});
         }
-        self.submit(&(id(author), secret(author)), title, &document)
-            .await
+        self.submit(&(id(author), secret(author)), title, &document).await
     }
 
     /// Changes the node every few seconds, and at last reads all events again.
@@ -114,10 +104,7 @@ impl Clients<'_> {
         let (ends_at, first) = (Instant::now() + self.load.duration, "0.0".parse().unwrap());
         let mut seen = Vec::<EventPosition>::new();
         while Instant::now() < ends_at {
-            seen.extend(
-                self.events_from(seen.last().map_or(first, |last| last.next()))
-                    .await,
-            );
+            seen.extend(self.events_from(seen.last().map_or(first, |last| last.next())).await);
             self.pause(1_000).await;
         }
         let stored = self.events_from(first).await;
@@ -157,24 +144,16 @@ impl Clients<'_> {
             within_s: 20,
             run_sha256: Digest::of(self.draw(0, 1 << 60).to_be_bytes()),
         };
-        let signer = Signer {
-            id: &requester,
-            key: &key,
-        };
-        let asked = client
-            .request_approval(client.cluster_id().await?, &request, signer)
-            .await?;
+        let signer = Signer { id: &requester, key: &key };
+        let asked = client.request_approval(client.cluster_id().await?, &request, signer).await?;
         let approval = asked.proposal_id.to_string();
-        self.cast(&approval, &(id(1), secret(1)), Choice::For)
-            .await?;
+        self.cast(&approval, &(id(1), secret(1)), Choice::For).await?;
         let rules = client.signing_rules().await?;
         let signer = rules.signer(Principal::Agent(requester), &key);
         for _ in 0..2 {
             self.pause(4_000).await;
             let uses = (0..2).map(|_| async {
-                self.through_any_node()
-                    .use_approval(approval.parse().unwrap(), Some(&signer))
-                    .await
+                self.through_any_node().use_approval(approval.parse().unwrap(), Some(&signer)).await
             });
             for _ in join_all(uses).await.into_iter().filter_map(report_failure) {
                 report(Fact::Used(approval.clone()));
@@ -188,37 +167,19 @@ impl Clients<'_> {
         let Some(club) = &self.load.club else {
             return;
         };
-        let member = |n| {
-            (
-                format!("{club}.a{n}").parse().unwrap(),
-                secret(CLUB_KEYS + n),
-            )
-        };
+        let member = |n| (format!("{club}.a{n}").parse().unwrap(), secret(CLUB_KEYS + n));
         let ends_at = Instant::now() + self.load.duration;
         for leaver in (3..=CLUB_MEMBERS).take_while(|_| Instant::now() < ends_at) {
-            self.pause(
-                u64::try_from(self.load.duration.as_millis()).unwrap() / u64::from(CLUB_MEMBERS),
-            )
-            .await;
-            report_failure(
-                self.leave_during_vote(club, [1, 2, leaver].map(member))
-                    .await,
-            );
+            self.pause(u64::try_from(self.load.duration.as_millis()).unwrap() / u64::from(CLUB_MEMBERS)).await;
+            report_failure(self.leave_during_vote(club, [1, 2, leaver].map(member)).await);
         }
     }
 
-    async fn leave_during_vote(
-        &self,
-        club: &str,
-        [delegate, opponent, leaver]: [Agent; 3],
-    ) -> Result<(), ClientError> {
+    async fn leave_during_vote(&self, club: &str, [delegate, opponent, leaver]: [Agent; 3]) -> Result<(), ClientError> {
         let client = self.through_any_node();
         let rules = client.signing_rules().await?;
         let signer = rules.signer(Principal::Agent(leaver.0.clone()), &leaver.1);
-        let act = Delegate {
-            scope: DelegationScope::All,
-            to: delegate.0.clone(),
-        };
+        let act = Delegate { scope: DelegationScope::All, to: delegate.0.clone() };
         client.act(act.into(), Some(&signer)).await?;
         let title = format!("{CLUB_TITLE} {} leaves", leaver.0);
         let document = json!({
@@ -236,38 +197,23 @@ impl Clients<'_> {
             true => (&client, Some(&signer)),
             false => (&self.administrator, None),
         };
-        if is_approved
-            || !client
-                .remove_together(slice::from_ref(&leaver.0), signed)
-                .await?
-        {
+        if is_approved || !client.remove_together(slice::from_ref(&leaver.0), signed).await? {
             client.remove_agent(&leaver.0, signed).await?;
         }
         if !is_approved {
             rounds.push(self.cast(&proposal, &delegate, Choice::For).await?);
         }
         if rounds == [1, 1] {
-            report(Fact::Foreseen {
-                proposal,
-                is_approved,
-            });
+            report(Fact::Foreseen { proposal, is_approved });
         }
         Ok(())
     }
 
-    async fn submit(
-        &self,
-        (id, key): &Agent,
-        title: String,
-        document: &Value,
-    ) -> Result<String, ClientError> {
+    async fn submit(&self, (id, key): &Agent, title: String, document: &Value) -> Result<String, ClientError> {
         let (client, document) = (self.through_any_node(), document.to_string());
         let submitted = client.submit_signed(&document, Signer { id, key }).await?;
         let proposal = submitted.proposal_id.to_string();
-        report(Fact::Proposed {
-            title,
-            proposal: proposal.clone(),
-        });
+        report(Fact::Proposed { title, proposal: proposal.clone() });
         Ok(proposal)
     }
 
@@ -280,25 +226,15 @@ impl Clients<'_> {
     async fn vote(&self, proposal: &str, voter: u32) -> Result<(), ClientError> {
         let choices = [Choice::For, Choice::For, Choice::Against, Choice::Abstain];
         let choice = *self.random.borrow_mut().pick(&choices).unwrap();
-        self.cast(proposal, &(id(voter), secret(voter)), choice)
-            .await
-            .map(drop)
+        self.cast(proposal, &(id(voter), secret(voter)), choice).await.map(drop)
     }
 
     /// Returns the round in which the ballot was accepted.
-    async fn cast(
-        &self,
-        proposal: &str,
-        (id, key): &Agent,
-        choice: Choice,
-    ) -> Result<u32, ClientError> {
+    async fn cast(&self, proposal: &str, (id, key): &Agent, choice: Choice) -> Result<u32, ClientError> {
         let client = self.through_any_node();
         let form = CheckedBallotForm::read(&client, proposal).await?;
         let mut input = VoterInput::plain(choice);
-        input.said = to_sign(&client, &form, id, input.said, || {
-            Ok(CommitteeSource::Nodes)
-        })
-        .await?;
+        input.said = to_sign(&client, &form, id, input.said, || Ok(CommitteeSource::Nodes)).await?;
         let ballot = Ballot {
             proposal: proposal.to_owned(),
             round: form.form.round,
@@ -326,12 +262,7 @@ impl Clients<'_> {
             choice: vote.vote,
         });
         self.reads.update(|count| count + 1);
-        report(Fact::Read {
-            after,
-            after_reads,
-            proposal: proposal.to_owned(),
-            ballots: ballots.collect(),
-        });
+        report(Fact::Read { after, after_reads, proposal: proposal.to_owned(), ballots: ballots.collect() });
         Ok(())
     }
 }

@@ -27,8 +27,7 @@ pub(crate) fn falsify(message: &[u8], random: &mut Random) -> Vec<u8> {
     let (before, after) = (&message[..place.start], &message[place.end..]);
     let other = encode(&other_number(number, random));
     // Another variant of an enum has more or fewer fields.
-    let further =
-        Vec::from_iter((0..random.between(1, 3)).flat_map(|_| encode(&other_number(1, random))));
+    let further = Vec::from_iter((0..random.between(1, 3)).flat_map(|_| encode(&other_number(1, random))));
     match random.below(10) {
         0 => [before, &other].concat(),
         1 | 2 => [before, &other, &further, after].concat(),
@@ -52,8 +51,7 @@ pub(crate) fn claim(message: &[u8], (sender, own): (u64, u64), random: &mut Rand
 fn fields(message: &[u8]) -> Vec<(Range<usize>, u64)> {
     let (mut fields, mut start) = (Vec::new(), 0);
     while start < message.len() {
-        let (number, rest) =
-            postcard::take_from_bytes(&message[start..]).unwrap_or((0, &message[start + 1..]));
+        let (number, rest) = postcard::take_from_bytes(&message[start..]).unwrap_or((0, &message[start + 1..]));
         let end = message.len() - rest.len();
         fields.push((start..end, number));
         start = end;
@@ -84,11 +82,7 @@ fn falsify_json(value: &mut Value, random: &mut Random) {
     }
     *value = match &*value {
         Value::Bool(flag) => json!(!flag),
-        Value::String(text) => json!(text.replacen(
-            |it: char| it.is_ascii_digit(),
-            &random.below(10).to_string(),
-            1
-        )),
+        Value::String(text) => json!(text.replacen(|it: char| it.is_ascii_digit(), &random.below(10).to_string(), 1)),
         Value::Array(items) => json!([&items[..], items].concat()),
         Value::Object(_) => Value::Null,
         other => json!(other_number(other.as_u64().unwrap_or(0), random)),
@@ -96,49 +90,30 @@ fn falsify_json(value: &mut Value, random: &mut Random) {
 }
 
 /// Falsifies a message of the committee, and signs it again. Returns `None` if it no longer decodes.
-pub(crate) fn falsify_signed(
-    frame: &[u8],
-    key: &SecretKey,
-    random: &mut Random,
-) -> Option<Vec<u8>> {
+pub(crate) fn falsify_signed(frame: &[u8], key: &SecretKey, random: &mut Random) -> Option<Vec<u8>> {
     let Frame { scope, message } = Frame::decode(frame).ok()?;
     let mut message = postcard::from_bytes(&falsify(&encode(&message), random)).ok()?;
     let sign = |bytes: Vec<u8>| Signature(key.sign(&bytes));
     let propose = |it: &mut Arc<PrePrepare>| {
-        Arc::make_mut(it).signature =
-            sign(scope.pre_prepare(it.view, it.sequence, &it.value.full_digest()));
+        Arc::make_mut(it).signature = sign(scope.pre_prepare(it.view, it.sequence, &it.value.full_digest()));
     };
     match &mut message {
         Message::PrePrepare(it) => propose(it),
-        Message::Prepare(it) => {
-            it.signature = sign(scope.prepare(it.view, it.sequence, &it.digest))
-        }
-        Message::Commit(it) => {
-            it.signature = sign(scope.commit(it.view, it.sequence, it.value.statement()))
-        }
+        Message::Prepare(it) => it.signature = sign(scope.prepare(it.view, it.sequence, &it.digest)),
+        Message::Commit(it) => it.signature = sign(scope.commit(it.view, it.sequence, it.value.statement())),
         Message::Checkpoint(it) => it.signature = sign(scope.note(&it.head).to_text().into()),
         Message::ViewChange(it) => {
             let it = Arc::make_mut(it);
             it.prepared.retain(|_| random.chance(700));
-            it.signature = sign(Scope::view_change(&scope.view_change_digest(
-                it.view,
-                it.stable.as_ref(),
-                &it.prepared,
-            )));
+            it.signature =
+                sign(Scope::view_change(&scope.view_change_digest(it.view, it.stable.as_ref(), &it.prepared)));
         }
         Message::NewView(it) => {
             let it = Arc::make_mut(it);
             it.proposals.retain(|_| random.chance(700));
             it.proposals.iter_mut().for_each(propose);
-            let digests = it
-                .proposals
-                .iter()
-                .map(|it| (it.sequence, it.value.digest()));
-            it.signature = sign(Scope::new_view(&scope.new_view_digest(
-                it.view,
-                &it.view_changes,
-                digests,
-            )));
+            let digests = it.proposals.iter().map(|it| (it.sequence, it.value.digest()));
+            it.signature = sign(Scope::new_view(&scope.new_view_digest(it.view, &it.view_changes, digests)));
         }
         Message::Certificate(_) | Message::Stable(_) => {}
     }

@@ -6,9 +6,7 @@ use std::time::Duration;
 
 use aegis_committee::MESSAGES;
 use aegis_crypto::SecretKey;
-use aegis_peers::{
-    ExchangeKind, FrameStream, Peer, PeerMethod, PeerRefusal, PeerService, Peers, RefusalCode,
-};
+use aegis_peers::{ExchangeKind, FrameStream, Peer, PeerMethod, PeerRefusal, PeerService, Peers, RefusalCode};
 use aegis_sim::random::Random;
 use aegis_simulation::fact::Fact;
 use aegis_simulation::order::Lying;
@@ -55,20 +53,12 @@ impl LiarState {
     }
 
     fn recall(&mut self, method: PeerMethod, kind: Kind) -> Option<Bytes> {
-        self.random
-            .pick(self.remembered.get(&(method.path(), kind))?)
-            .cloned()
+        self.random.pick(self.remembered.get(&(method.path(), kind))?).cloned()
     }
 
     /// Remembers another node's request as its own, and the entries of an append as ones to forward.
     fn overhear(&mut self, from: Peer, method: PeerMethod, message: &[u8]) {
-        type Append = (
-            u8,
-            (u64, u64, bool),
-            Option<LogId>,
-            Option<LogId>,
-            Vec<(u64, Vec<u8>)>,
-        );
+        type Append = (u8, (u64, u64, bool), Option<LogId>, Option<LogId>, Vec<(u64, Vec<u8>)>);
         let own = claim(message, (from.node_id.get(), self.id), &mut self.random);
         self.remember(method, Kind::Request, own.into());
         if let Ok((.., records)) = postcard::from_bytes::<Append>(message) {
@@ -81,10 +71,7 @@ impl LiarState {
     fn change(&mut self, method: PeerMethod, message: &[u8]) -> Bytes {
         let signed = (method == MESSAGES && self.random.chance(800))
             .then(|| falsify_signed(message, &self.key, &mut self.random));
-        signed
-            .flatten()
-            .unwrap_or_else(|| falsify(message, &mut self.random))
-            .into()
+        signed.flatten().unwrap_or_else(|| falsify(message, &mut self.random)).into()
     }
 
     /// Returns the messages to send instead of a true one.
@@ -100,39 +87,23 @@ impl LiarState {
             _ => vec![self.change(method, &message)],
         };
         let heads = Vec::from_iter(told.iter().map(|it| head(it)));
-        report(Fact::Lied(format!(
-            "{kind:?} {}: {heads:?} for {}",
-            method.path(),
-            head(&message)
-        )));
+        report(Fact::Lied(format!("{kind:?} {}: {heads:?} for {}", method.path(), head(&message))));
         told
     }
 }
 
 fn head(message: &[u8]) -> String {
     // JSON has figures of the real machine.
-    let bytes = message
-        .iter()
-        .take(if message.starts_with(b"{") { 1 } else { 24 });
+    let bytes = message.iter().take(if message.starts_with(b"{") { 1 } else { 24 });
     bytes.fold(String::new(), |text, byte| format!("{text}{byte:02x}"))
 }
 
 impl Liar {
     pub(crate) fn new(id: u64, key: SecretKey, lying: Lying) -> Self {
         let mut random = Random::new(lying.seed);
-        let rates = aegis_node::peer_methods().map(|method| {
-            (
-                method.path(),
-                lying.permille / random.pick(&[1, 1, 4, 20]).unwrap(),
-            )
-        });
-        Self(Arc::new(Mutex::new(LiarState {
-            id,
-            key,
-            rates: rates.collect(),
-            random,
-            remembered: BTreeMap::new(),
-        })))
+        let rates = aegis_node::peer_methods()
+            .map(|method| (method.path(), lying.permille / random.pick(&[1, 1, 4, 20]).unwrap()));
+        Self(Arc::new(Mutex::new(LiarState { id, key, rates: rates.collect(), random, remembered: BTreeMap::new() })))
     }
 
     fn state(&self) -> MutexGuard<'_, LiarState> {
@@ -144,18 +115,12 @@ impl Liar {
         tokio::spawn(self.clone().misdirect(honest.clone()));
         let this = self.clone();
         honest.with_filter(Arc::new(move |method, message| {
-            this.state()
-                .tell(method, Kind::Request, message)
-                .pop()
-                .unwrap_or_default()
+            this.state().tell(method, Kind::Request, message).pop().unwrap_or_default()
         }))
     }
 
     pub(crate) fn service(&self, honest: Arc<dyn PeerService>) -> Arc<dyn PeerService> {
-        Arc::new(LyingService {
-            liar: self.clone(),
-            honest,
-        })
+        Arc::new(LyingService { liar: self.clone(), honest })
     }
 
     /// Sends remembered requests to any node. A method of which it has seen none gets the request of another one.
@@ -165,31 +130,21 @@ impl Liar {
             sleep(Duration::from_millis(100)).await;
             let state = &mut *self.state();
             let other = *state.random.pick(&methods).unwrap();
-            let known = state
-                .recall(method, Kind::Request)
-                .or_else(|| state.recall(other, Kind::Request));
+            let known = state.recall(method, Kind::Request).or_else(|| state.recall(other, Kind::Request));
             let (Some(&to), Some(mut message)) = (state.random.pick(&peers.nodes()), known) else {
                 continue;
             };
             for _ in 0..state.random.below(3) {
                 message = state.change(method, &message);
             }
-            report(Fact::Lied(format!(
-                "Request {} to node {to}: {}",
-                method.path(),
-                head(&message)
-            )));
+            report(Fact::Lied(format!("Request {} to node {to}: {}", method.path(), head(&message))));
             let peers = peers.clone();
             tokio::spawn(timeout(CALL_TIMEOUT, async move {
                 match method.shape() {
                     ExchangeKind::Call => peers.call(to, method, message, CALL_TIMEOUT).await.ok(),
-                    ExchangeKind::Stream => peers
-                        .stream(to, method, stream::iter([message]), CALL_TIMEOUT)
-                        .await
-                        .ok()?
-                        .next()
-                        .await?
-                        .ok(),
+                    ExchangeKind::Stream => {
+                        peers.stream(to, method, stream::iter([message]), CALL_TIMEOUT).await.ok()?.next().await?.ok()
+                    }
                 }
             }));
         }
@@ -202,12 +157,7 @@ struct LyingService {
 }
 
 impl PeerService for LyingService {
-    fn call(
-        &self,
-        from: Peer,
-        method: PeerMethod,
-        body: Bytes,
-    ) -> BoxFuture<'static, Result<Bytes, PeerRefusal>> {
+    fn call(&self, from: Peer, method: PeerMethod, body: Bytes) -> BoxFuture<'static, Result<Bytes, PeerRefusal>> {
         self.liar.state().overhear(from, method, &body);
         let (liar, answer) = (self.liar.clone(), self.honest.call(from, method, body));
         async move {
@@ -219,16 +169,9 @@ impl PeerService for LyingService {
                 // A call has one answer, so this becomes a false refusal.
                 _ => {}
             }
-            let codes = [
-                RefusalCode::UnknownMethod,
-                RefusalCode::Malformed,
-                RefusalCode::Failed,
-                RefusalCode::NotAdmitted,
-            ];
-            Err(PeerRefusal::new(
-                *liar.state().random.pick(&codes).unwrap(),
-                "a lie",
-            ))
+            let codes =
+                [RefusalCode::UnknownMethod, RefusalCode::Malformed, RefusalCode::Failed, RefusalCode::NotAdmitted];
+            Err(PeerRefusal::new(*liar.state().random.pick(&codes).unwrap(), "a lie"))
         }
         .boxed()
     }
@@ -240,23 +183,11 @@ impl PeerService for LyingService {
         input: FrameStream,
     ) -> BoxFuture<'static, Result<FrameStream, PeerRefusal>> {
         let liar = self.liar.clone();
-        let input = input.inspect(move |frame| {
-            frame
-                .iter()
-                .for_each(|it| liar.state().overhear(from, method, it))
-        });
-        let (liar, answers) = (
-            self.liar.clone(),
-            self.honest.stream(from, method, input.boxed()),
-        );
+        let input = input.inspect(move |frame| frame.iter().for_each(|it| liar.state().overhear(from, method, it)));
+        let (liar, answers) = (self.liar.clone(), self.honest.stream(from, method, input.boxed()));
         let tell = move |answer| {
             stream::iter(match answer {
-                Ok(answer) => liar
-                    .state()
-                    .tell(method, Kind::Answer, answer)
-                    .into_iter()
-                    .map(Ok)
-                    .collect(),
+                Ok(answer) => liar.state().tell(method, Kind::Answer, answer).into_iter().map(Ok).collect(),
                 Err(error) => vec![Err(error)],
             })
         };

@@ -23,9 +23,7 @@ fn main() -> Result<ExitCode> {
     match Vec::from_iter(arguments.iter().map(String::as_str))[..] {
         ["aegis", ..] => return Ok(aegis_cli::main()),
         ["node", config] => node::run(Path::new(config), None)?,
-        ["node", config, lying] => {
-            node::run(Path::new(config), Some(serde_json::from_str(lying)?))?
-        }
+        ["node", config, lying] => node::run(Path::new(config), Some(serde_json::from_str(lying)?))?,
         ["pretender", config] => pretender::run(Path::new(config))?,
         ["clients", load] => clients::run(&serde_json::from_str(load)?)?,
         _ => bail!("there is no such program: {arguments:?}"),

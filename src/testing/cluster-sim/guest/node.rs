@@ -24,29 +24,12 @@ pub(crate) fn run(config: &Path, lying: Option<Lying>) -> Result<()> {
     let core = Builder::new_current_thread().enable_all().build()?;
     let edge = Builder::new_multi_thread().enable_all().build()?;
     let declined = Arc::<Mutex<Declined>>::default();
-    let key = config
-        .committee
-        .key
-        .as_deref()
-        .map(aegis_files::secret::read_key)
-        .transpose()?;
-    let liar =
-        lying.map(|lying| Liar::new(config.node.id, key.expect("the liar has a key"), lying));
-    let conduct = OrderedConduct {
-        declined: Arc::clone(&declined),
-        liar,
-    };
+    let key = config.committee.key.as_deref().map(aegis_files::secret::read_key).transpose()?;
+    let liar = lying.map(|lying| Liar::new(config.node.id, key.expect("the liar has a key"), lying));
+    let conduct = OrderedConduct { declined: Arc::clone(&declined), liar };
     core.block_on(async {
         let orders = Orders::listen(config.peers.listen.ip()).await?;
-        let mut node = aegis_node::start(
-            config,
-            aegis_fronts::routes,
-            metrics,
-            None,
-            edge.handle(),
-            &conduct,
-        )
-        .await?;
+        let mut node = aegis_node::start(config, aegis_fronts::routes, metrics, None, edge.handle(), &conduct).await?;
         loop {
             let (order, reply) = tokio::select! {
                 error = node.failed() => return Err(error),
@@ -78,22 +61,15 @@ struct OrderedConduct {
 
 impl NodeConduct for OrderedConduct {
     fn admission(&self, honest: Arc<dyn Admission>) -> Arc<dyn Admission> {
-        Arc::new(LyingAdmission {
-            honest,
-            declined: Arc::clone(&self.declined),
-        })
+        Arc::new(LyingAdmission { honest, declined: Arc::clone(&self.declined) })
     }
 
     fn peers(&self, honest: Peers) -> Peers {
-        self.liar
-            .iter()
-            .fold(honest, |honest, liar| liar.peers(honest))
+        self.liar.iter().fold(honest, |honest, liar| liar.peers(honest))
     }
 
     fn service(&self, honest: Arc<dyn PeerService>) -> Arc<dyn PeerService> {
-        self.liar
-            .iter()
-            .fold(honest, |honest, liar| liar.service(honest))
+        self.liar.iter().fold(honest, |honest, liar| liar.service(honest))
     }
 }
 
@@ -111,13 +87,8 @@ impl LyingAdmission {
                 ballots.any(|ballot| declined.ballots_of.contains(ballot.voter.as_str()))
             }
             Ok(Command::JointKey(message)) => declined.key_messages_of == Some(message.seat.0),
-            Ok(Command::RecordCertificate { ordinal, .. }) => {
-                declined.certificate_of_closing == Some(ordinal.0)
-            }
-            Ok(command) => {
-                declined.meeting_statements
-                    && aegis_ledger::query::MeetingStatement::of(&command).is_some()
-            }
+            Ok(Command::RecordCertificate { ordinal, .. }) => declined.certificate_of_closing == Some(ordinal.0),
+            Ok(command) => declined.meeting_statements && aegis_ledger::query::MeetingStatement::of(&command).is_some(),
             Err(_) => false,
         }
     }

@@ -7,9 +7,8 @@ use std::time::Duration;
 
 use aegis_config::Config;
 use aegis_peers::{
-    ClusterId, Credentials, Endpoint, FrameStream, Incarnation, Membership, NodeId, Peer,
-    PeerError, PeerIdentity, PeerMethod, PeerRefusal, PeerServer, PeerService, Peers, PinError,
-    StoreId,
+    ClusterId, Credentials, Endpoint, FrameStream, Incarnation, Membership, NodeId, Peer, PeerError, PeerIdentity,
+    PeerMethod, PeerRefusal, PeerServer, PeerService, Peers, PinError, StoreId,
 };
 use aegis_simulation::order::{Answers, Called, PretenderOrder, Requests};
 use aegis_simulation::pretender::{BARRIER, BUSY, FORWARD, V1, encode};
@@ -48,11 +47,7 @@ async fn pretend(config: &Config) -> Result<()> {
     loop {
         let (order, reply) = orders.next().await?;
         match order {
-            PretenderOrder::Call {
-                to,
-                method,
-                request,
-            } => {
+            PretenderOrder::Call { to, method, request } => {
                 let call = peers.call(node(to), named(&method)?, request.into(), TIMEOUT);
                 let called = match call.await {
                     Ok(answer) => Called::Answered(answer.into()),
@@ -97,10 +92,7 @@ fn named(path: &str) -> Result<PeerMethod> {
 }
 
 fn endpoint(config: &Config) -> Result<Endpoint> {
-    let options = StoreOptions {
-        ballast_bytes: 0,
-        ..StoreOptions::default()
-    };
+    let options = StoreOptions { ballast_bytes: 0, ..StoreOptions::default() };
     let store = Store::open(&config.storage.dir, &options)?;
     let found = store.identity();
     let identity = PeerIdentity {
@@ -136,12 +128,7 @@ struct FalseLeader {
 }
 
 impl PeerService for FalseLeader {
-    fn call(
-        &self,
-        from: Peer,
-        method: PeerMethod,
-        body: Bytes,
-    ) -> BoxFuture<'static, Result<Bytes, PeerRefusal>> {
+    fn call(&self, from: Peer, method: PeerMethod, body: Bytes) -> BoxFuture<'static, Result<Bytes, PeerRefusal>> {
         let (from, answers) = (from.node_id.get(), *self.answers.lock().unwrap());
         let mut requests = self.requests.lock().unwrap();
         if method.path() == FORWARD.path() {
@@ -166,12 +153,7 @@ impl PeerService for FalseLeader {
         future::err(PeerRefusal::failed("the pretender does not answer")).boxed()
     }
 
-    fn stream(
-        &self,
-        _: Peer,
-        _: PeerMethod,
-        _: FrameStream,
-    ) -> BoxFuture<'static, Result<FrameStream, PeerRefusal>> {
+    fn stream(&self, _: Peer, _: PeerMethod, _: FrameStream) -> BoxFuture<'static, Result<FrameStream, PeerRefusal>> {
         future::err(PeerRefusal::unavailable("the pretender has no log")).boxed()
     }
 }

@@ -30,48 +30,28 @@ impl ClientHistory {
             }
             Fact::Casting(ballot) => self.sent.push((clock_ms, ballot.clone())),
             Fact::Cast(ballot) => self.acknowledged.push(ballot.clone()),
-            Fact::Foreseen {
-                proposal,
-                is_approved,
-            } if trusts_raft => {
+            Fact::Foreseen { proposal, is_approved } if trusts_raft => {
                 self.foreseen.insert(proposal.clone(), *is_approved);
             }
-            Fact::Read {
-                after,
-                after_reads,
-                proposal,
-                ballots,
-            } if trusts_raft => {
+            Fact::Read { after, after_reads, proposal, ballots } if trusts_raft => {
                 let missing = self.first_missing(*after, proposal, ballots);
-                Invariant::LinearizableReads.require(missing.is_none(), || {
-                    format!("a read lacks {}", missing.unwrap())
-                });
-                for earlier in self.reads[..*after_reads]
-                    .iter()
-                    .flatten()
-                    .filter(|it| it.proposal == *proposal)
-                {
-                    Invariant::LinearizableReads
-                        .require(ballots.iter().any(|it| earlier.shows(it)), || {
-                            format!("a read lacks {earlier}, which an earlier read has shown")
-                        });
+                Invariant::LinearizableReads
+                    .require(missing.is_none(), || format!("a read lacks {}", missing.unwrap()));
+                for earlier in self.reads[..*after_reads].iter().flatten().filter(|it| it.proposal == *proposal) {
+                    Invariant::LinearizableReads.require(ballots.iter().any(|it| earlier.shows(it)), || {
+                        format!("a read lacks {earlier}, which an earlier read has shown")
+                    });
                 }
                 self.reads.push(ballots.clone());
             }
-            Fact::Used(approval) if trusts_raft => Invariant::UsedOnce
-                .require(self.used.insert(approval.clone()), || {
-                    format!("{approval} is used twice")
-                }),
-            Fact::Followed { seen, stored }
-                if trusts_raft && !seen.is_empty() && !stored.is_empty() =>
-            {
-                let missed = stored
-                    .iter()
-                    .find(|it| Some(*it) < seen.last() && !seen.contains(it));
-                Invariant::NoGap
-                    .require(missed.is_none() && seen.is_sorted_by(|a, b| a < b), || {
-                        format!("{missed:?} is missing, or an event is repeated: {seen:?}")
-                    });
+            Fact::Used(approval) if trusts_raft => {
+                Invariant::UsedOnce.require(self.used.insert(approval.clone()), || format!("{approval} is used twice"))
+            }
+            Fact::Followed { seen, stored } if trusts_raft && !seen.is_empty() && !stored.is_empty() => {
+                let missed = stored.iter().find(|it| Some(*it) < seen.last() && !seen.contains(it));
+                Invariant::NoGap.require(missed.is_none() && seen.is_sorted_by(|a, b| a < b), || {
+                    format!("{missed:?} is missing, or an event is repeated: {seen:?}")
+                });
             }
             _ => {}
         }
@@ -79,15 +59,8 @@ impl ClientHistory {
 
     /// Returns one of the first `count` acknowledged ballots that is missing in the list of a proposal's ballots.
     #[must_use]
-    pub fn first_missing(
-        &self,
-        count: usize,
-        proposal: &str,
-        listed: &[Ballot],
-    ) -> Option<&Ballot> {
-        let mut expected = self.acknowledged[..count]
-            .iter()
-            .filter(|it| it.proposal == proposal);
+    pub fn first_missing(&self, count: usize, proposal: &str, listed: &[Ballot]) -> Option<&Ballot> {
+        let mut expected = self.acknowledged[..count].iter().filter(|it| it.proposal == proposal);
         expected.find(|ballot| !listed.iter().any(|it| it.shows(ballot)))
     }
 }

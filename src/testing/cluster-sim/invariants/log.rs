@@ -20,30 +20,16 @@ impl LogHistory {
             "leader changed" => {
                 if let Some(leader) = line.optional("leader") {
                     let seen = (line.field("term"), node, leader);
-                    require_same(
-                        Invariant::OneLog,
-                        &mut self.leaders,
-                        "the leader of term",
-                        seen,
-                    );
+                    require_same(Invariant::OneLog, &mut self.leaders, "the leader of term", seen);
                 }
             }
             "applying an entry" => {
-                let seen = (
-                    line.field("index"),
-                    node,
-                    (line.field("term"), line.field("digest")),
-                );
+                let seen = (line.field("index"), node, (line.field("term"), line.field("digest")));
                 require_same(Invariant::OneLog, &mut self.entries, "entry", seen);
             }
             "hashed the tables" => {
                 let seen = (line.field("index"), node, line.field("digest"));
-                require_same(
-                    Invariant::SameTables,
-                    &mut self.tables,
-                    "the digest of the tables at",
-                    seen,
-                );
+                require_same(Invariant::SameTables, &mut self.tables, "the digest of the tables at", seen);
             }
             _ => {}
         }

@@ -50,22 +50,14 @@ impl fmt::Display for Invariant {
             Self::OneLog => "a term has one leader, and a committed entry never changes",
             Self::SameTables => "nodes at the same index have the same tables",
             Self::NothingLost => "an acknowledged write is never lost, and takes effect once",
-            Self::LinearizableReads => {
-                "a read sees every write that was acknowledged or read before it"
-            }
+            Self::LinearizableReads => "a read sees every write that was acknowledged or read before it",
             Self::OneSignature => "an honest seat signs one value for a slot, and one history",
             Self::OneResult => "a round has at most one certified result, and it is right",
-            Self::BallotsCount => {
-                "a ballot that the seats hold counts, or the closing is contested"
-            }
+            Self::BallotsCount => "a ballot that the seats hold counts, or the closing is contested",
             Self::HonestNodesRun => "no node panics or ends, and no honest node is distrusted",
-            Self::Recovery => {
-                "the cluster works without one node; after all faults, the doctor says so too"
-            }
+            Self::Recovery => "the cluster works without one node; after all faults, the doctor says so too",
             Self::KeyKept => "one seat cannot lock the signing key",
-            Self::OrdersKept => {
-                "an export succeeds, and the orders to erase and delete are carried out"
-            }
+            Self::OrdersKept => "an export succeeds, and the orders to erase and delete are carried out",
             Self::Durable => "a vote is on disk before it counts",
             Self::UsedOnce => "an approval is used once",
             Self::NoGap => "a client gets every event, once and in order",
@@ -180,32 +172,21 @@ impl Invariants {
     }
 
     fn check_health(&mut self, node: Host, line: &LogLine) {
-        Invariant::HonestNodesRun.require(line.target != "panic", || {
-            format!("node {node} {}", line.message)
-        });
+        Invariant::HonestNodesRun.require(line.target != "panic", || format!("node {node} {}", line.message));
         if line.message == "hashed the tables" {
-            self.tables
-                .insert((node, line.field("index")), line.field("digest"));
+            self.tables.insert((node, line.field("index")), line.field("digest"));
         }
-        if line.message.starts_with("the leader is treated as failed")
-            && !self.liars.contains(&node)
-        {
+        if line.message.starts_with("the leader is treated as failed") && !self.liars.contains(&node) {
             let accused = line.field("node");
             self.distrusted.insert(accused);
             let is_guilty = self.liars.contains(&accused) || self.wrong_clocks.contains(&accused);
             // A lying leader may have spoilt the tables of the accused.
             let mut tables = self.tables.range((accused, 0)..=(accused, u64::MAX));
-            let is_spoilt = tables.any(|((_, index), digest)| {
-                self.tables
-                    .iter()
-                    .any(|((_, at), other)| at == index && other != digest)
-            });
-            let is_right = is_spoilt
-                && !self.trusts_raft()
-                && line.field::<String>("grievance") == "wrong_tables";
-            Invariant::HonestNodesRun.require(is_guilty || is_right, || {
-                format!("node {node} distrusts node {accused}")
-            });
+            let is_spoilt = tables
+                .any(|((_, index), digest)| self.tables.iter().any(|((_, at), other)| at == index && other != digest));
+            let is_right = is_spoilt && !self.trusts_raft() && line.field::<String>("grievance") == "wrong_tables";
+            Invariant::HonestNodesRun
+                .require(is_guilty || is_right, || format!("node {node} distrusts node {accused}"));
         }
     }
 }
@@ -221,9 +202,7 @@ fn require_same<K: Ord + fmt::Debug, V: PartialEq + fmt::Debug>(
     match known.get(&key) {
         None => drop(known.insert(key, (node, value))),
         Some((first, before)) => invariant.require(*before == value, || {
-            format!(
-                "{what} {key:?} was {before:?} on node {first}, and is {value:?} on node {node}"
-            )
+            format!("{what} {key:?} was {before:?} on node {first}, and is {value:?} on node {node}")
         }),
     }
 }

@@ -74,24 +74,14 @@ impl Signatures {
         let seat = line.field("seat");
         if is_honest {
             let seen = ((seat, slot.clone()), node, line.field("digest"));
-            require_same(
-                Invariant::OneSignature,
-                &mut self.signed,
-                "the value for",
-                seen,
-            );
+            require_same(Invariant::OneSignature, &mut self.signed, "the value for", seen);
         }
         let Some(text) = line.optional::<String>("statement") else {
             return;
         };
         if is_honest && !self.may_be_founded {
             let seen = ((slot.incarnation, slot.sequence), node, slot.epoch);
-            require_same(
-                Invariant::OneSignature,
-                &mut self.epochs,
-                "the committee of closing",
-                seen,
-            );
+            require_same(Invariant::OneSignature, &mut self.epochs, "the committee of closing", seen);
         }
         let commits = self.commits.entry((slot, text.clone())).or_default();
         if !commits.seats.insert(seat) {
@@ -100,27 +90,15 @@ impl Signatures {
         let statement = Statement::parse(&text).unwrap();
         if is_honest {
             commits.honest_clock_ms = commits.honest_clock_ms.max(clock_ms);
-            self.signed_by
-                .entry(node)
-                .or_default()
-                .push(statement.clone());
+            self.signed_by.entry(node).or_default().push(statement.clone());
         }
         if commits.seats.len() == line.field::<usize>("quorum") {
-            let early_ms = statement
-                .closed_at
-                .0
-                .saturating_sub(commits.honest_clock_ms);
-            let electors = statement
-                .voting
-                .as_ref()
-                .map_or(AGENTS.into(), |it| it.electorate_size);
-            let cuts_nobody_off = statement.ballots_count
-                >= electors - u64::from(electors == CLUB_ELECTORS)
+            let early_ms = statement.closed_at.0.saturating_sub(commits.honest_clock_ms);
+            let electors = statement.voting.as_ref().map_or(AGENTS.into(), |it| it.electorate_size);
+            let cuts_nobody_off = statement.ballots_count >= electors - u64::from(electors == CLUB_ELECTORS)
                 || statement.outcome == Outcome::Contested;
             let is_in_time = early_ms <= EARLY_MS_MAX || cuts_nobody_off;
-            Invariant::OneResult.require(is_in_time, || {
-                format!("{text} is certified {early_ms} ms too early")
-            });
+            Invariant::OneResult.require(is_in_time, || format!("{text} is certified {early_ms} ms too early"));
             let round = Round {
                 incarnation: statement.incarnation,
                 is_founded: self.may_be_founded && line.field::<u64>("epoch") > 0,
@@ -134,12 +112,7 @@ impl Signatures {
                             && it.round == statement.round
                     }),
             };
-            require_same(
-                Invariant::OneResult,
-                &mut self.results,
-                "the result of",
-                (round, node, text),
-            );
+            require_same(Invariant::OneResult, &mut self.results, "the result of", (round, node, text));
             self.certified.push(statement);
         }
     }

@@ -8,18 +8,14 @@ use crate::support::assert_tables_agree;
 fn voters(status: &Value) -> Vec<u64> {
     let members = status["members"].as_array().unwrap().iter();
     let voters = members.filter(|member| member["role"] == "voter");
-    voters
-        .map(|member| member["id"].as_u64().unwrap())
-        .collect()
+    voters.map(|member| member["id"].as_u64().unwrap()).collect()
 }
 
 fn await_standby(cluster: &mut Cluster, node: u64) {
     cluster.until("the standby is ready", |cluster| {
         let status: Value = serde_json::from_str(&cluster.cli("-o json autopilot").stdout).ok()?;
         let mut standbys = status["standbys"].as_array()?.iter();
-        standbys
-            .any(|it| it["node"] == node && it["ready"] == true)
-            .then_some(())
+        standbys.any(|it| it["node"] == node && it["ready"] == true).then_some(())
     });
 }
 
@@ -42,8 +38,7 @@ fn a_dead_voter_is_replaced_and_returns_as_a_standby() {
     cluster.begin();
     cluster.until("all nodes answer", |cluster| {
         let text = cluster.cli_ok("autopilot");
-        text.starts_with("All voting nodes answer.\nThere is no standby.")
-            .then_some(())
+        text.starts_with("All voting nodes answer.\nThere is no standby.").then_some(())
     });
     let added = add_standby(&mut cluster);
 
@@ -52,9 +47,7 @@ fn a_dead_voter_is_replaced_and_returns_as_a_standby() {
     cluster.shown(added, "/status", |it| voters(it) == [1, 3, 4]);
     cluster.until("the replaced node keeps the level back", |cluster| {
         let status = cluster.cli_ok("status");
-        status
-            .contains("level 3 is held back: node 2 does not answer")
-            .then_some(())
+        status.contains("level 3 is held back: node 2 does not answer").then_some(())
     });
     cluster.start(2);
     await_standby(&mut cluster, 2);
@@ -74,31 +67,22 @@ fn at_first_the_autopilot_only_says_what_it_would_do_and_how_to_move_a_seat() {
     cluster.logged(1, "would replace a voting node now");
     let text = cluster.until("the replacement is due", |cluster| {
         let text = cluster.cli("autopilot").stdout;
-        (text.contains("Node 5 would get its vote now.") && text.contains("rotate-key"))
-            .then_some(text)
+        (text.contains("Node 5 would get its vote now.") && text.contains("rotate-key")).then_some(text)
     });
     // The witness, node 4, is no standby.
     assert!(text.contains("Standbys: node 5 (ready)\n"), "{text}");
     let status = cluster.status(standby).unwrap();
-    assert!(
-        voters(&status) == [1, 2, 3] && status["members"][3]["witness"] == true,
-        "{status}"
-    );
+    assert!(voters(&status) == [1, 2, 3] && status["members"][3]["witness"] == true, "{status}");
 
     let command = text.lines().last().unwrap().replace('\'', "");
     let command = command.trim().strip_prefix("aegis ").unwrap();
-    assert!(
-        command.starts_with("committee rotate-key node-2 --public-key "),
-        "{command}"
-    );
+    assert!(command.starts_with("committee rotate-key node-2 --public-key "), "{command}");
     cluster.cli_ok(command);
     let terms = cluster.ballot(1, "prop_1");
     cluster.approve(1, &terms);
     cluster.shown(1, "/status", |status| {
         let (member, silent) = (&status["members"][4], &status["committee"]["silent_seats"]);
-        silent.as_array().is_some_and(Vec::is_empty)
-            && member["standby"] == true
-            && member["witness"] == false
+        silent.as_array().is_some_and(Vec::is_empty) && member["standby"] == true && member["witness"] == false
     });
     assert_tables_agree(&mut cluster);
 }

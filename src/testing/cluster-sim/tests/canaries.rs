@@ -48,10 +48,7 @@ fn first_failure(faults: &[Fault], plan: fn(&mut Plan), plant: fn(&mut Cluster))
 #[test]
 fn a_disk_that_confirms_before_it_syncs() {
     let plant = |cluster: &mut Cluster| (1..=3).for_each(|id| cluster.set_disk(id, Disk::Lying));
-    assert_names(
-        first_failure(&[Fault::Blackout], |_| {}, plant),
-        Invariant::HonestNodesRun,
-    );
+    assert_names(first_failure(&[Fault::Blackout], |_| {}, plant), Invariant::HonestNodesRun);
 }
 
 #[test]
@@ -75,37 +72,17 @@ fn a_write_that_never_returns() {
 
 #[test]
 fn an_acknowledgement_of_a_write_that_is_not_stored() {
-    let mut run = Run::new(Plan {
-        voters: 1,
-        witnesses: 0,
-        has_committee: false,
-        ..calm_plan(1)
-    });
+    let mut run = Run::new(Plan { voters: 1, witnesses: 0, has_committee: false, ..calm_plan(1) });
     let proposals = &mut run.cluster.invariants.clients.proposals;
     proposals.insert("Motion 0.0".to_owned(), "prop_1".to_owned());
-    assert_names(
-        failure(run, |run| run.play(seconds(1))),
-        Invariant::NothingLost,
-    );
+    assert_names(failure(run, |run| run.play(seconds(1))), Invariant::NothingLost);
 }
 
 #[test]
 fn a_copy_of_an_erased_text_that_stays_in_a_folder() {
-    let run = Run::new(Plan {
-        voters: 1,
-        witnesses: 0,
-        has_committee: false,
-        deletes: true,
-        ..calm_plan(1)
-    });
-    disk::copy(
-        &run.cluster.file(1, "store/db"),
-        &run.cluster.file(1, "store/copy"),
-    );
-    assert_names(
-        failure(run, |run| run.play(seconds(1))),
-        Invariant::OrdersKept,
-    );
+    let run = Run::new(Plan { voters: 1, witnesses: 0, has_committee: false, deletes: true, ..calm_plan(1) });
+    disk::copy(&run.cluster.file(1, "store/db"), &run.cluster.file(1, "store/copy"));
+    assert_names(failure(run, |run| run.play(seconds(1))), Invariant::OrdersKept);
 }
 
 /// Node 1 leads a term that only node 2 knows of. Node 2 forgets its vote, and helps node 3 to lead the same term.

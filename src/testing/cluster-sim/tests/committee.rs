@@ -16,10 +16,7 @@ fn every_decision_gets_one_certificate_that_verifies_offline() {
             assert_eq!(cluster.certificate(node, &proposal), envelope);
         }
         let body = cluster.get(1, &format!("/proposals/{proposal}")).is(200);
-        assert!(
-            body["status"] == "approved" && body["certified"] == true,
-            "{body}"
-        );
+        assert!(body["status"] == "approved" && body["certified"] == true, "{body}");
         std::fs::write(cluster.world.path("certificate"), envelope).unwrap();
         cluster.cli_ok("verify certificate --genesis c/genesis.json");
     }
@@ -44,14 +41,11 @@ fn a_silent_primary_is_replaced_and_can_come_back() {
     assert_eq!(cluster.verify(&envelope).view(), 1);
     assert!(cluster.world.now() - began < seconds(5));
     cluster.start_all();
-    cluster.until(
-        "the validator has changed to the view of the others",
-        |cluster| {
-            let next = cluster.decide(1, "After its return");
-            cluster.certificate(1, &next);
-            (cluster.metric(1, "aegis_committee_view")? >= 1).then_some(())
-        },
-    );
+    cluster.until("the validator has changed to the view of the others", |cluster| {
+        let next = cluster.decide(1, "After its return");
+        cluster.certificate(1, &next);
+        (cluster.metric(1, "aegis_committee_view")? >= 1).then_some(())
+    });
     assert_tables_agree(&mut cluster);
 }
 
@@ -101,15 +95,10 @@ fn without_a_quorum_nothing_is_certified_and_nothing_is_lost() {
     cluster.kill(WITNESS);
     let proposal = cluster.decide(1, "Waiting");
     cluster.run_for(seconds(5));
-    let refusal = cluster
-        .get(1, &format!("/proposals/{proposal}/certificate"))
-        .is(404);
+    let refusal = cluster.get(1, &format!("/proposals/{proposal}/certificate")).is(404);
     assert_eq!(refusal["code"], "not_certified");
     let body = cluster.get(1, &format!("/proposals/{proposal}")).is(200);
-    assert!(
-        body["status"] == "approved" && body["certified"] == false,
-        "{body}"
-    );
+    assert!(body["status"] == "approved" && body["certified"] == false, "{body}");
     cluster.start(WITNESS);
     cluster.certified(1, &proposal);
 }
@@ -124,19 +113,14 @@ fn a_seat_that_is_lost_during_a_rotation_does_not_lock_the_signing_key() {
     rotation.want_key(&mut cluster, 1);
     rotation.vote(&mut cluster, 1);
     let finding = cluster.finding("signing_key_at_risk");
-    assert!(
-        finding["problem"].as_str().unwrap().ends_with("node-2"),
-        "{finding}"
-    );
+    assert!(finding["problem"].as_str().unwrap().ends_with("node-2"), "{finding}");
     cluster.run_for(seconds(35));
     cluster.kill(WITNESS);
     assert!(rotation.swap(&mut cluster, 1));
     rotation.review(&mut cluster, false);
 
     cluster.start(WITNESS);
-    cluster.until("all seats have new shares", |it| {
-        it.alarm(1, "signing_key_at_risk").is_none().then_some(())
-    });
+    cluster.until("all seats have new shares", |it| it.alarm(1, "signing_key_at_risk").is_none().then_some(()));
     assert_tables_agree(&mut cluster);
 }
 
@@ -164,10 +148,7 @@ fn a_replacement_does_not_recommend_a_proposal_for_its_title() {
     let replace = format!("cluster replace 2 --with {new} --yes");
     let said = cluster.cli_ok(&replace);
     let (recommended, _) = said.split_once(' ').unwrap();
-    assert!(
-        other_key["proposal_id"] != recommended && same_title != recommended,
-        "{said}"
-    );
+    assert!(other_key["proposal_id"] != recommended && same_title != recommended, "{said}");
     assert_eq!(cluster.cli_ok(&replace), said);
 
     cluster.try_approve(1, recommended);

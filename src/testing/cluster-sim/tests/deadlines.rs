@@ -23,11 +23,7 @@ fn assert_closed(cluster: &mut Cluster) {
         moments.push(body["closed_at"].as_str().unwrap().to_owned());
         let audit = cluster.get(node, "/audit?limit=1000").is(200);
         let entries = audit["entries"].as_array().unwrap().iter();
-        assert_eq!(
-            entries.filter(|it| it["kind"] == "closing").count(),
-            1,
-            "{audit}"
-        );
+        assert_eq!(entries.filter(|it| it["kind"] == "closing").count(), 1, "{audit}");
     }
     moments.dedup();
     assert_eq!(moments.len(), 1, "{moments:?}");

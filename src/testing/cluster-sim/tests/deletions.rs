@@ -19,11 +19,7 @@ const BUNDLE: &str = ".bundle.json";
 const CERTIFICATE: &str = ".certificate.json";
 
 fn order(cluster: &mut Cluster, id: u64, number: u32) -> Option<Value> {
-    Some(
-        cluster
-            .get_stale(id, &format!("/erasures/erasure_{number}"))?
-            .body,
-    )
+    Some(cluster.get_stale(id, &format!("/erasures/erasure_{number}"))?.body)
 }
 
 /// Cuts the leader's power as soon as it has applied this many further entries, and starts it again under a new leader.
@@ -40,9 +36,7 @@ fn crash_leader_after(cluster: &mut Cluster, leader: u64, entries: usize) {
 }
 
 fn wait_until_done(cluster: &mut Cluster, number: u32) {
-    cluster.until("the order is carried out", |it| {
-        order(it, 1, number).filter(|it| it["status"] == "done")
-    });
+    cluster.until("the order is carried out", |it| order(it, 1, number).filter(|it| it["status"] == "done"));
     assert_tables_agree(cluster);
 }
 
@@ -74,10 +68,7 @@ fn migrations_and_deletions_survive_crashes_and_a_restore() {
     let said = cluster.cli_ok("space record-export default --dir out");
     assert!(said.contains("the first 1 of 2 decisions"), "{said}");
     let said = cluster.cli_ok("space show default");
-    assert!(
-        said.contains("kept for 7 days, and all after closing 1"),
-        "{said}"
-    );
+    assert!(said.contains("kept for 7 days, and all after closing 1"), "{said}");
     cluster.skip(DAY);
     cluster.cli_ok("space delete club");
     cluster.cli_ok("snapshot save waiting");
@@ -87,46 +78,24 @@ fn migrations_and_deletions_survive_crashes_and_a_restore() {
     crash_leader_after(&mut cluster, leader, 3);
     // The others purge their logs, so this node gets a snapshot.
     cluster.kill(3);
-    cluster.until("the space is deleted", |it| {
-        order(it, 1, 2).filter(|it| it["status"] == "done")
-    });
+    cluster.until("the space is deleted", |it| order(it, 1, 2).filter(|it| it["status"] == "done"));
     cluster.start(3);
     cluster.skip(DAY);
     wait_until_done(&mut cluster, 1);
     let check = |cluster: &mut Cluster| {
-        assert_eq!(
-            cluster.get(2, &format!("/proposals/{old}/bundle")).is(410)["code"],
-            "withheld"
-        );
+        assert_eq!(cluster.get(2, &format!("/proposals/{old}/bundle")).is(410)["code"], "withheld");
         assert_eq!(cluster.certificate(2, &old), certificate);
-        cluster
-            .get(2, &format!("/proposals/{}", open.as_str().unwrap()))
-            .is(404);
-        let is_clean = |it: &mut Cluster| {
-            it.ids()
-                .iter()
-                .all(|id| files_with(&it.file(*id, "store"), WORD).is_empty())
-        };
+        cluster.get(2, &format!("/proposals/{}", open.as_str().unwrap())).is(404);
+        let is_clean = |it: &mut Cluster| it.ids().iter().all(|id| files_with(&it.file(*id, "store"), WORD).is_empty());
         cluster.until("no file has the word", |it| is_clean(it).then_some(()));
         cluster.cli_ok("audit verify");
         let next = cluster.decide(2, "Window");
         cluster.certified(2, &next);
     };
     check(&mut cluster);
-    cluster
-        .get(1, &format!("/proposals/{later}/bundle"))
-        .is(200);
-    assert!(
-        cluster
-            .cli_ok("space export default --dir out")
-            .contains("new proofs: 2")
-    );
-    assert!(
-        cluster
-            .cli("space export default --dir new")
-            .stderr
-            .contains("Only an earlier export has them")
-    );
+    cluster.get(1, &format!("/proposals/{later}/bundle")).is(200);
+    assert!(cluster.cli_ok("space export default --dir out").contains("new proofs: 2"));
+    assert!(cluster.cli("space export default --dir new").stderr.contains("Only an earlier export has them"));
     cluster.cli_ok("verify --export out --genesis c/genesis.json");
     cluster.cli_ok("snapshot save newest");
 
@@ -152,10 +121,7 @@ fn a_node_cannot_have_ballots_deleted_that_it_has_left_out_of_an_export() {
     for (title, results) in [("Hidden", "at_end"), ("Shown", "always")] {
         let mut document = proposal(title, 3_600);
         document["metadata"] = json!({"aegis": {"results": results}});
-        let id = cluster.post(1, "/proposals", &document).is(201)["proposal_id"]
-            .as_str()
-            .unwrap()
-            .to_owned();
+        let id = cluster.post(1, "/proposals", &document).is(201)["proposal_id"].as_str().unwrap().to_owned();
         let terms = cluster.ballot(1, &id);
         cluster.vote(1, &terms, 1, "for").is(201);
         cluster.cli_ok(&format!("proposals cancel {id}"));
@@ -164,17 +130,12 @@ fn a_node_cannot_have_ballots_deleted_that_it_has_left_out_of_an_export() {
     let name = format!("lied/proposals/{roof}/votes.jsonl");
     let votes = cluster.read(&name);
     let fewer = votes.split_once('\n').unwrap().1;
-    let manifest = cluster.read("lied/SHA256SUMS").replace(
-        &Digest::of(&votes).to_string(),
-        &Digest::of(fewer).to_string(),
-    );
+    let manifest =
+        cluster.read("lied/SHA256SUMS").replace(&Digest::of(&votes).to_string(), &Digest::of(fewer).to_string());
     fs::write(cluster.world.path(name), fewer).unwrap();
     fs::write(cluster.world.path("lied/SHA256SUMS"), manifest).unwrap();
     let said = cluster.cli("space record-export default --dir lied").stderr;
-    assert!(
-        said.contains("the export lacks decisions or ballots"),
-        "{said}"
-    );
+    assert!(said.contains("the export lacks decisions or ballots"), "{said}");
 
     for expected in ["the first 2 of 2", "the first 3 of 3"] {
         cluster.cli_ok("space export default --dir out");
@@ -265,10 +226,7 @@ fn a_recorded_export_ends_before_a_decision_whose_certificate_is_late() {
     let cluster = Cluster::with_committee();
     set_seated(&cluster, 1, false);
     let mut cluster = begun(cluster);
-    let second = Declined {
-        certificate_of_closing: Some(2),
-        ..Declined::default()
-    };
+    let second = Declined { certificate_of_closing: Some(2), ..Declined::default() };
     decline(&mut cluster, 1, second);
     let [first, late, last] = ["Roof", "Door", "Wall"].map(|title| cluster.decide(2, title));
     for proposal in [first, last] {
@@ -289,9 +247,7 @@ fn an_export_needs_no_certificate_for_a_decision_from_before_the_first_committee
     cluster.decide(1, "Roof");
     cluster.cli_ok("snapshot save unfounded");
     let key = serde_json::to_string(&Jwk::from(secret(1).public())).unwrap();
-    cluster.cli_ok(&format!(
-        "committee found --yes --no-comparison --out founding.json --seat absent={key}"
-    ));
+    cluster.cli_ok(&format!("committee found --yes --no-comparison --out founding.json --seat absent={key}"));
     let uncertified = cluster.propose(1, "Door").proposal;
     cluster.cli_ok(&format!("proposals cancel {uncertified}"));
     let options = "default --dir out --accept-founding founding.json";

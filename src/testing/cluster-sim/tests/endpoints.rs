@@ -27,19 +27,12 @@ fn a_mistyped_address_of_the_leader_is_noticed_and_corrected() {
     cluster.kill(3);
     cluster.lead(added);
     cluster.kill(2);
-    let to = |host| {
-        format!(
-            "cluster move 4 --peer-address 127.0.0.{host}:8004 --api-address 127.0.0.{host}:8003"
-        )
-    };
+    let to = |host| format!("cluster move 4 --peer-address 127.0.0.{host}:8004 --api-address 127.0.0.{host}:8003");
     let moved = cluster.cli(&to(9));
     assert!(moved.stderr.contains("not at 127.0.0.9:8004"), "{moved:?}");
     cluster.run_for(seconds(15));
     let report = cluster.doctor().to_string();
-    assert!(
-        !report.contains("restore") && !report.contains("Nothing can be"),
-        "{report}"
-    );
+    assert!(!report.contains("restore") && !report.contains("Nothing can be"), "{report}");
     cluster.cli_ok(&to(4));
     cluster.ready();
 }

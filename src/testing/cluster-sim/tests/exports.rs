@@ -27,10 +27,7 @@ fn rows(cluster: &mut Cluster) -> BTreeMap<(Table, Vec<u8>), Vec<u8>> {
                 rows.insert((table, key.to_vec()), value.to_vec());
                 ControlFlow::Continue(())
             };
-            store
-                .view()
-                .scan(table, &[], None, ScanOrder::Ascending, &mut keep)
-                .unwrap();
+            store.view().scan(table, &[], None, ScanOrder::Ascending, &mut keep).unwrap();
         }
     });
     cluster.start(1);
@@ -42,11 +39,7 @@ fn rows(cluster: &mut Cluster) -> BTreeMap<(Table, Vec<u8>), Vec<u8>> {
 fn copies(table: Table, value: &[u8]) -> Vec<String> {
     match table {
         Table::Ballots => vec![BallotRecord::decode(value).unwrap().jws],
-        Table::Texts | Table::Documents => str::from_utf8(value)
-            .unwrap()
-            .lines()
-            .map(str::to_owned)
-            .collect(),
+        Table::Texts | Table::Documents => str::from_utf8(value).unwrap().lines().map(str::to_owned).collect(),
         Table::Electorates | Table::SharedElectorates | Table::ElectorateParts => {
             [".ann", ".bob", ".absent"].map(str::to_owned).into()
         }
@@ -76,28 +69,17 @@ fn an_export_has_what_a_deletion_removes() {
         cluster.cli_ok("space create board");
         for name in ["ann", "bob", "absent"] {
             cluster.cli_ok(&format!("keygen {name}.pem"));
-            cluster.cli_ok(&format!(
-                "agent register {name} --key {name}.pem {attested}"
-            ));
+            cluster.cli_ok(&format!("agent register {name} --key {name}.pem {attested}"));
         }
         cluster.cli_ok("keygen phone.pem");
         cluster.cli_ok(&format!("agent add-key ann --new-key phone.pem {attested}"));
         cluster.cli_ok("propose --open --title Roof --space board");
         for voter in ["ann --key phone.pem", "bob --key bob.pem"] {
-            cluster.cli_ok(&format!(
-                "vote prop_1 for --reason It-leaks --space board --agent {voter}"
-            ));
+            cluster.cli_ok(&format!("vote prop_1 for --reason It-leaks --space board --agent {voter}"));
         }
         let said = cluster.cli("space delete board").stderr;
-        assert!(
-            said.contains("still vote on prop_1") && said.contains("no export"),
-            "{said}"
-        );
-        assert!(
-            cluster
-                .cli_ok("space list")
-                .contains("to be deleted by erasure_1")
-        );
+        assert!(said.contains("still vote on prop_1") && said.contains("no export"), "{said}");
+        assert!(cluster.cli_ok("space list").contains("to be deleted by erasure_1"));
         assert!(cluster.cli_ok("act erasures").contains("space board"));
         cluster.cli_ok("act withdraw-erasure erasure_1");
         let let_orders_act = |cluster: &mut Cluster| {
@@ -115,20 +97,16 @@ fn an_export_has_what_a_deletion_removes() {
         cluster.cli_ok(VERIFY);
 
         let before = rows(cluster);
-        for (order, removed) in [
-            ("act set-ballot-retention board --days 7", Table::Ballots),
-            ("space delete board", Table::Documents),
-        ] {
+        for (order, removed) in
+            [("act set-ballot-retention board --days 7", Table::Ballots), ("space delete board", Table::Documents)]
+        {
             cluster.cli_ok(order);
             let_orders_act(cluster);
             let after = rows(cluster);
             assert!(after.keys().all(|(table, _)| *table != removed));
             for ((table, _), value) in before.iter().filter(|(key, _)| !after.contains_key(key)) {
                 for text in copies(*table, value) {
-                    assert!(
-                        is_exported(cluster, "out/proposals", &text),
-                        "{table:?}: {text}"
-                    );
+                    assert!(is_exported(cluster, "out/proposals", &text), "{table:?}: {text}");
                 }
             }
         }
@@ -137,11 +115,9 @@ fn an_export_has_what_a_deletion_removes() {
 
 #[test]
 fn an_export_keeps_the_ballots_and_decisions_that_a_restore_loses() {
-    for (cluster, voters) in [
-        (Cluster::of(1), 2..=5),
-        (Cluster::with_committee(), 2..=3),
-        (Cluster::with_committee(), 2..=5),
-    ] {
+    for (cluster, voters) in
+        [(Cluster::of(1), 2..=5), (Cluster::with_committee(), 2..=3), (Cluster::with_committee(), 2..=5)]
+    {
         let cluster = &mut begun(cluster);
         let terms = cluster.propose(1, "Roof");
         cluster.vote(1, &terms, 1, "against").is(201);
@@ -163,16 +139,9 @@ fn an_export_keeps_the_ballots_and_decisions_that_a_restore_loses() {
         cluster.run_for(seconds(3));
         cluster.cli_ok("space export default --dir out");
         for ballot in ballots {
-            assert!(is_exported(
-                cluster,
-                "out",
-                ballot["signature"].as_str().unwrap()
-            ));
+            assert!(is_exported(cluster, "out", ballot["signature"].as_str().unwrap()));
         }
-        assert_eq!(
-            cluster.read("out/decisions.jsonl").lines().count(),
-            decided + 1
-        );
+        assert_eq!(cluster.read("out/decisions.jsonl").lines().count(), decided + 1);
         cluster.cli_ok(VERIFY);
         cluster.cli_ok("space record-export default --dir out");
     }
@@ -192,8 +161,5 @@ fn a_changed_answer_is_found_without_a_committee() {
     fs::write(cluster.world.path(name), forged).unwrap();
     fs::write(cluster.world.path("out/SHA256SUMS"), manifest).unwrap();
     let refused = cluster.cli(VERIFY);
-    assert!(
-        refused.code == Some(5) && refused.stderr.contains("signed something else"),
-        "{refused:?}"
-    );
+    assert!(refused.code == Some(5) && refused.stderr.contains("signed something else"), "{refused:?}");
 }

@@ -17,14 +17,8 @@ const PROPOSAL: ProposalNo = ProposalNo(1);
 
 /// Returns commands that would skew the vote, and at least one of every other kind.
 fn commands(cluster: &mut Cluster, terms: &BallotTerms) -> Vec<Command> {
-    let (agent, key) = (
-        || "a3".parse::<AgentId>().unwrap(),
-        || Jwk::from(secret(9).public()),
-    );
-    let [tally, cancel] = [Step::Tally, Step::Cancel].map(|step| Ordered::Step {
-        proposal: PROPOSAL,
-        step,
-    });
+    let (agent, key) = (|| "a3".parse::<AgentId>().unwrap(), || Jwk::from(secret(9).public()));
+    let [tally, cancel] = [Step::Tally, Step::Cancel].map(|step| Ordered::Step { proposal: PROPOSAL, step });
     let report = postcard::from_bytes(&[0; 6]).unwrap();
     let unattested = Registration {
         id: None,
@@ -47,71 +41,30 @@ fn commands(cluster: &mut Cluster, terms: &BallotTerms) -> Vec<Command> {
         expected: Digest::of("other").to_string(),
     };
     let mut commands = vec![
-        Command::Propose {
-            document: aegis_crypto::canonicalize(&takeover.to_string(), 16).unwrap(),
-            signature: None,
-        },
-        Command::RefuseProposal {
-            digest: terms.digest,
-            refusal: Box::new(mismatch),
-        },
-        Command::Signed {
-            order: tally.clone(),
-            statement: "e30.e30.AA".to_owned(),
-        },
+        Command::Propose { document: aegis_crypto::canonicalize(&takeover.to_string(), 16).unwrap(), signature: None },
+        Command::RefuseProposal { digest: terms.digest, refusal: Box::new(mismatch) },
+        Command::Signed { order: tally.clone(), statement: "e30.e30.AA".to_owned() },
         tally.into(),
         cancel.into(),
         cast(cluster, terms, 3, 9),
         Command::RegisterAgents(vec![unattested]),
         Command::RemoveAgent { agent: agent() },
-        Command::ReplaceKey {
-            agent: agent(),
-            key: key(),
-            attestation: None,
-            proof: None,
-        },
-        Command::Report {
-            agent: agent(),
-            report,
-        },
-        Command::IssueToken {
-            agent: agent(),
-            secret: Digest::ZERO,
-        },
-        Command::GrantToken {
-            grant: TokenGrant::of_agent(agent()),
-            secret: Digest::ZERO,
-        },
-        Command::Act(
-            acts::CorrectTime {
-                ledger_time: LedgerTime(cluster.now_ms()),
-            }
-            .into(),
-        ),
-        Command::RecordCertificate {
-            ordinal: Ordinal(1),
-            envelope: "{}".to_owned(),
-            omitted: Vec::new(),
-        },
+        Command::ReplaceKey { agent: agent(), key: key(), attestation: None, proof: None },
+        Command::Report { agent: agent(), report },
+        Command::IssueToken { agent: agent(), secret: Digest::ZERO },
+        Command::GrantToken { grant: TokenGrant::of_agent(agent()), secret: Digest::ZERO },
+        Command::Act(acts::CorrectTime { ledger_time: LedgerTime(cluster.now_ms()) }.into()),
+        Command::RecordCertificate { ordinal: Ordinal(1), envelope: "{}".to_owned(), omitted: Vec::new() },
         Command::RaiseLevel { to: Level::LATEST },
         OTHER_RESTORE,
     ];
     let kind = |command: &Command| postcard::to_allocvec(command).unwrap()[0];
     let written: BTreeSet<_> = commands.iter().map(kind).collect();
-    let with_zeros =
-        |kind| postcard::from_bytes::<Command>(&[&[kind][..], &[0; 4_096]].concat()).ok();
-    commands.extend(
-        (0..128)
-            .filter(|kind| !written.contains(kind))
-            .filter_map(with_zeros),
-    );
+    let with_zeros = |kind| postcard::from_bytes::<Command>(&[&[kind][..], &[0; 4_096]].concat()).ok();
+    commands.extend((0..128).filter(|kind| !written.contains(kind)).filter_map(with_zeros));
     let kinds: BTreeSet<_> = commands.iter().map(kind).collect();
     let newest = kind(&Command::PostQuantum(PostQuantumStep::Start)).max(*kinds.last().unwrap());
-    assert_eq!(
-        kinds,
-        (0..=newest).collect(),
-        "a kind of command is missing"
-    );
+    assert_eq!(kinds, (0..=newest).collect(), "a kind of command is missing");
     commands
 }
 
@@ -144,11 +97,7 @@ fn forward_all(level: u32) -> u32 {
     for command in commands {
         for principal in &principals {
             for make in [entry, keyed] {
-                applied += u32::from(liar.forward(
-                    &mut cluster,
-                    1,
-                    make(principal.clone(), command.clone()),
-                ));
+                applied += u32::from(liar.forward(&mut cluster, 1, make(principal.clone(), command.clone())));
             }
         }
     }
@@ -183,11 +132,7 @@ fn c11_no_node_reports_the_cleaning_of_another() {
     let liar = Pretender::replace(&mut cluster, 3);
     let [of_another, own] = [2, 3].map(|node| {
         let index = LogIndex(liar.last.1);
-        liar.forward(
-            &mut cluster,
-            1,
-            keyed(Principal::System, Command::ReportCleaning { node, index }),
-        )
+        liar.forward(&mut cluster, 1, keyed(Principal::System, Command::ReportCleaning { node, index }))
     });
     assert!(!of_another && own);
 }
@@ -204,7 +149,5 @@ fn c2_a_ballot_behind_a_stored_answer_is_submitted_again() {
         assert!(liar.forward(&mut cluster, 1, keyed(Principal::Voters, command)));
     }
     liar.announce(&mut cluster, entry(Principal::Voters, hidden));
-    cluster.shown(2, "/proposals/prop_1/results", |it| {
-        it["results"]["total_votes"] == 4
-    });
+    cluster.shown(2, "/proposals/prop_1/results", |it| it["results"]["total_votes"] == 4);
 }

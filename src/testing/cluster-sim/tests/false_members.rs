@@ -31,19 +31,12 @@ impl Usurped {
     /// Returns three open votes of an hour. `a1` and `a2` have voted in the first one.
     fn begin() -> (Self, [BallotTerms; 3]) {
         let mut cluster = Cluster::with_committee();
-        let votes = [
-            vote_of_an_hour(&mut cluster),
-            cluster.propose(1, "Second"),
-            cluster.propose(1, "Third"),
-        ];
+        let votes = [vote_of_an_hour(&mut cluster), cluster.propose(1, "Second"), cluster.propose(1, "Third")];
         let liar = Pretender::replace(&mut cluster, LIAR);
         let mut this = Self {
             cluster,
             term: liar.last.0 + 1,
-            answers: Answers {
-                committed: Some(liar.last.1),
-                delay: None,
-            },
+            answers: Answers { committed: Some(liar.last.1), delay: None },
             liar,
             certified: BTreeMap::new(),
         };
@@ -58,10 +51,7 @@ impl Usurped {
 
     fn append(&mut self, record_for: impl Fn(u64) -> LogRecord) {
         for node in HONEST {
-            assert!(
-                self.liar
-                    .append(&mut self.cluster, node, self.term, &[record_for(node)])
-            );
+            assert!(self.liar.append(&mut self.cluster, node, self.term, &[record_for(node)]));
         }
         let index = self.liar.last.1 + 1;
         self.liar.last = (self.term, index);
@@ -72,9 +62,7 @@ impl Usurped {
     /// Node 2 is told of these members, and the other nodes of all.
     fn change_members(&mut self, members_of_node_2: &[u64]) {
         let term = self.term;
-        self.append(|node| {
-            LogRecord::members(term, LIAR, if node == 2 { members_of_node_2 } else { &ALL })
-        });
+        self.append(|node| LogRecord::members(term, LIAR, if node == 2 { members_of_node_2 } else { &ALL }));
     }
 
     fn commit(&mut self, stamp_ms: u64, principal: Principal, command: Command) {
@@ -86,30 +74,18 @@ impl Usurped {
     fn open(&mut self, stamp_ms: u64) {
         let document = aegis_crypto::canonicalize(&proposal("Short", 60).to_string(), 16).unwrap();
         let signature = None;
-        self.commit(
-            stamp_ms,
-            Principal::Administrator,
-            Command::Propose {
-                document,
-                signature,
-            },
-        );
+        self.commit(stamp_ms, Principal::Administrator, Command::Propose { document, signature });
     }
 
     /// Ends the votes whose deadlines passed a minute ago, with a time before anything that the seats have just learned.
     fn close(&mut self) {
         for ago_ms in [33_000, 30_000] {
-            self.commit(
-                self.cluster.now_ms() - ago_ms,
-                Principal::System,
-                Command::Tick,
-            );
+            self.commit(self.cluster.now_ms() - ago_ms, Principal::System, Command::Tick);
         }
     }
 
     fn await_requests<T>(&mut self, what: &str, probe: impl Fn(Requests) -> Option<T>) -> T {
-        self.cluster
-            .until(what, |cluster| probe(self.liar.requests(cluster)))
+        self.cluster.until(what, |cluster| probe(self.liar.requests(cluster)))
     }
 
     /// Sends a ballot to node 2. Waits until each of these nodes has forwarded it to the liar, which drops it.
@@ -118,9 +94,7 @@ impl Usurped {
         let _request = self.cluster.send(2, "/votes", None, &vote);
         let jws = vote["signature"].as_str().unwrap().as_bytes();
         self.await_requests("the ballot is forwarded", |mut requests| {
-            requests
-                .forwarded
-                .retain(|(_, entry)| entry.windows(jws.len()).any(|part| part == jws));
+            requests.forwarded.retain(|(_, entry)| entry.windows(jws.len()).any(|part| part == jws));
             let has_sent = |node| requests.forwarded.iter().any(|(from, _)| from == node);
             nodes.iter().all(has_sent).then_some(())
         });
@@ -130,13 +104,7 @@ impl Usurped {
     fn await_submissions(&mut self) {
         self.liar.forget_requests(&mut self.cluster);
         self.await_requests("the seats submit ballots again", |requests| {
-            let sent = |node| {
-                requests
-                    .forwarded
-                    .iter()
-                    .filter(|(from, _)| *from == node)
-                    .count()
-            };
+            let sent = |node| requests.forwarded.iter().filter(|(from, _)| *from == node).count();
             HONEST.into_iter().all(|node| sent(node) >= 4).then_some(())
         });
     }
@@ -145,10 +113,7 @@ impl Usurped {
     fn await_questions(&mut self) {
         self.liar.forget_requests(&mut self.cluster);
         self.await_requests("the nodes ask for the commit index", |requests| {
-            HONEST
-                .iter()
-                .all(|node| requests.barriers.get(node) >= Some(&2))
-                .then_some(())
+            HONEST.iter().all(|node| requests.barriers.get(node) >= Some(&2)).then_some(())
         });
     }
 
@@ -156,26 +121,18 @@ impl Usurped {
     fn result(&mut self, proposal: &str) -> (Outcome, u64) {
         while !self.certified.contains_key(proposal) {
             let next = u64::try_from(self.certified.len()).unwrap() + 1;
-            let (envelope, command) =
-                self.await_requests("the seats certify a closing", |requests| {
-                    let mut commands = requests
-                        .forwarded
-                        .iter()
-                        .map(|(_, it)| Entry::decode(it).unwrap().command);
-                    commands.find_map(|command| match &command {
-                        Command::RecordCertificate {
-                            ordinal, envelope, ..
-                        } if ordinal.0 == next => Some((envelope.clone(), command)),
-                        _ => None,
-                    })
-                });
+            let (envelope, command) = self.await_requests("the seats certify a closing", |requests| {
+                let mut commands = requests.forwarded.iter().map(|(_, it)| Entry::decode(it).unwrap().command);
+                commands.find_map(|command| match &command {
+                    Command::RecordCertificate { ordinal, envelope, .. } if ordinal.0 == next => {
+                        Some((envelope.clone(), command))
+                    }
+                    _ => None,
+                })
+            });
             let statement = Statement::parse(self.cluster.verify(&envelope).statement()).unwrap();
             self.commit(self.cluster.now_ms(), Principal::System, command);
-            assert_eq!(
-                self.certified
-                    .insert(statement.proposal.to_string(), statement),
-                None
-            );
+            assert_eq!(self.certified.insert(statement.proposal.to_string(), statement), None);
         }
         let statement = &self.certified[proposal];
         (statement.outcome, statement.ballots_count)
@@ -185,9 +142,7 @@ impl Usurped {
 #[test]
 fn a_leader_that_is_the_only_voter_stays_within_the_stated_limits() {
     let (mut scene, votes) = Usurped::begin();
-    let [omitted, mut expiring, cut_off] = votes
-        .each_ref()
-        .map(|it| scene.cluster.claims(it, 3, "against"));
+    let [omitted, mut expiring, cut_off] = votes.each_ref().map(|it| scene.cluster.claims(it, 3, "against"));
     let backdated = scene.cluster.claims(&votes[1], 4, "for");
 
     // The liar answers so slowly that the seats are busy with the first ballot whenever they look at the second one.
@@ -209,11 +164,7 @@ fn a_leader_that_is_the_only_voter_stays_within_the_stated_limits() {
     let late = scene.cluster.claims(&votes[1], 5, "for");
     for (voter, claims) in [(4, backdated), (5, late)] {
         let (jws, justification) = (sign_vote(voter, &claims), None);
-        scene.commit(
-            before_ms,
-            Principal::Voters,
-            Command::Cast(vec![Ballot { jws, justification }]),
-        );
+        scene.commit(before_ms, Principal::Voters, Command::Cast(vec![Ballot { jws, justification }]));
     }
     scene.close();
     scene.answer(|it| it.delay = Some(Duration::ZERO));

@@ -9,8 +9,7 @@ use aegis_simulation::pretender::{LogRecord, Pretender};
 use serde_json::{Value, json};
 
 use crate::support::{
-    HOUR_MS, MINUTE_MS, WITNESS, assert_first_round_is_contested, begun, minutes, seconds,
-    vote_of_an_hour, with_store,
+    HOUR_MS, MINUTE_MS, WITNESS, assert_first_round_is_contested, begun, minutes, seconds, vote_of_an_hour, with_store,
 };
 
 /// The ticks that end a vote whose deadline is at this time, and its grace period.
@@ -55,9 +54,7 @@ fn c3_a_vote_that_was_ended_early_turns_nobody_away_and_is_repeated() {
     let terms = vote_of_an_hour(&mut cluster);
     end_early(&mut cluster, HOUR_MS);
     assert_eq!(cluster.ballot(3, "prop_1").digest, terms.digest);
-    cluster
-        .vote(3, &terms, 3, "against")
-        .is_temporary("closed_early");
+    cluster.vote(3, &terms, 3, "against").is_temporary("closed_early");
 
     cluster.start(WITNESS);
     assert_first_round_is_contested(&mut cluster, "prop_1");
@@ -80,10 +77,7 @@ fn below_level_7_a_vote_that_was_ended_early_is_certified_at_its_time() {
     }
     cluster.decide(2, "Later");
     cluster.run_for(seconds(3));
-    assert_eq!(
-        cluster.get(2, "/proposals/prop_1").is(200)["certified"],
-        false
-    );
+    assert_eq!(cluster.get(2, "/proposals/prop_1").is(200)["certified"], false);
 
     cluster.skip(minutes(62));
     assert_eq!(cluster.certified(2, "prop_1").round, 1);
@@ -143,17 +137,12 @@ fn a_vote_that_was_opened_in_the_past_is_repeated() {
     let entry = cluster.until("all seats know that they are up to date", |cluster| {
         lead(cluster, &[]);
         let requests = liar.requests(cluster);
-        let have_asked = SEATS
-            .iter()
-            .all(|node| requests.barriers.get(node) > Some(&4));
+        let have_asked = SEATS.iter().all(|node| requests.barriers.get(node) > Some(&4));
         let mut entries = requests.forwarded.into_iter().map(|(_, entry)| entry);
         entries.find(|entry| have_asked && entry.windows(4).any(|part| part == b"Roof"))
     });
     let [deadline, end] = ticks_after(term, began_ms + HOUR_MS);
-    lead(
-        &mut cluster,
-        &[LogRecord::command(term, began_ms, &entry), deadline, end],
-    );
+    lead(&mut cluster, &[LogRecord::command(term, began_ms, &entry), deadline, end]);
     assert_first_round_is_contested(&mut cluster, "prop_1");
 }
 
@@ -173,23 +162,16 @@ fn appealable_request(cluster: &mut Cluster) -> String {
     policy["appeal_window_s"] = json!(600);
     policy["implementation_delay_s"] = json!(0);
     std::fs::write(cluster.world.path("policy.json"), policy.to_string()).unwrap();
-    for act in [
-        "install-policy policy.json",
-        "allow-signers",
-        "allow-secret-votes",
-    ] {
+    for act in ["install-policy policy.json", "allow-signers", "allow-secret-votes"] {
         cluster.cli_ok(&format!("act {act}"));
     }
-    let definition =
-        cluster.cli_ok("signer create deploy --kind jwt --of a1,a2,a3 --category standard");
+    let definition = cluster.cli_ok("signer create deploy --kind jwt --of a1,a2,a3 --category standard");
     approve_as_signer(cluster, &definition);
     cluster.skip(minutes(11));
     cluster.shown(2, "/signers/deploy", |it| it["defined_by"] == definition);
     cluster.shown(2, "/committee", |it| {
         let keys = &it["joint_keys"];
-        keys["has_signing_key"] == true
-            && keys["lacking_shares"] == 0
-            && keys["ready"].as_u64() > Some(0)
+        keys["has_signing_key"] == true && keys["lacking_shares"] == 0 && keys["ready"].as_u64() > Some(0)
     });
     let request = cluster.cli_ok(r#"seal deploy --action {"pay":1} --for 1h --detach"#);
     approve_as_signer(cluster, &request);
@@ -202,8 +184,7 @@ fn secret_vote(cluster: &mut Cluster) -> (String, Value) {
     document["metadata"] = json!({"aegis": {"results": "secret"}});
     let created = cluster.post(1, "/proposals", &document).is(201);
     let proposal = created["proposal_id"].as_str().unwrap().to_owned();
-    let [terms, text] =
-        ["terms", "document"].map(|it| cluster.get(1, &format!("/proposals/{proposal}/{it}")).text);
+    let [terms, text] = ["terms", "document"].map(|it| cluster.get(1, &format!("/proposals/{proposal}/{it}")).text);
     let terms: Terms = serde_json::from_str(&terms).unwrap();
     let form = BallotTerms {
         aud: cluster.genesis().cluster_id(),
@@ -221,8 +202,7 @@ fn secret_vote(cluster: &mut Cluster) -> (String, Value) {
             voter: &claims.sub,
             key: terms.joint_key.unwrap(),
         };
-        let encrypted =
-            EncryptedBallot::encrypt(&context, ChoiceRule::ExactlyOne, &[true, false, false]);
+        let encrypted = EncryptedBallot::encrypt(&context, ChoiceRule::ExactlyOne, &[true, false, false]);
         (claims.said, claims.seq) = (BallotAnswer::Encrypted(encrypted.unwrap()), Some(1));
         json!({"proposal_id": proposal, "signature": Cluster::signed(voter, &claims)["signature"]})
     };
@@ -238,9 +218,8 @@ fn secret_vote(cluster: &mut Cluster) -> (String, Value) {
 fn private_vote(cluster: &mut Cluster) -> (String, Value) {
     cluster.cli_ok("space create board");
     cluster.cli_ok("keygen bea.pem");
-    let bea = cluster.cli_json(
-        "agent register bea --space board --key bea.pem --registrar-key c/operator/registrar.pem",
-    );
+    let bea =
+        cluster.cli_json("agent register bea --space board --key bea.pem --registrar-key c/operator/registrar.pem");
     let proposal = cluster.cli_ok("propose --quiet --open --space board --title Pay --period 10m");
     let terms = cluster.ballot(1, &proposal);
     let mut claims = cluster.claims(&terms, 0, "against");
@@ -267,9 +246,7 @@ fn a_false_time_decrypts_nothing_signs_nothing_and_ends_no_private_vote() {
     }
     cluster.start(WITNESS);
     for (proposal, _) in &votes {
-        cluster.shown(2, &format!("/proposals/{proposal}"), |it| {
-            it["round"] == 2 && it["status"] == "voting"
-        });
+        cluster.shown(2, &format!("/proposals/{proposal}"), |it| it["round"] == 2 && it["status"] == "voting");
     }
 
     // The ledger lets the request be carried out. All seats have seen that when they have made a later signature.
@@ -277,17 +254,10 @@ fn a_false_time_decrypts_nothing_signs_nothing_and_ends_no_private_vote() {
     cluster.cli_ok(&format!("seal decisions {request} --timeout 120"));
     let path = format!("/proposals/{request}/signature");
     let signature = cluster.get(2, &path).is(200);
-    assert_eq!(
-        signature["missing_seats"],
-        json!(["node-1", "node-2", "node-3", "node-4"]),
-        "{signature}"
-    );
+    assert_eq!(signature["missing_seats"], json!(["node-1", "node-2", "node-3", "node-4"]), "{signature}");
     cluster.skip(minutes(11));
     cluster.shown(2, &path, |it| it["status"] == "signed");
     cluster.kill(2);
     let decrypted = |_: &[u8], _| panic!("a seat has decrypted the vote");
-    with_store(&cluster, 2, |store| {
-        PartialDecryptionsRecord::each(&store.view(), &[], None, decrypted)
-    })
-    .unwrap();
+    with_store(&cluster, 2, |store| PartialDecryptionsRecord::each(&store.view(), &[], None, decrypted)).unwrap();
 }

@@ -13,12 +13,8 @@ use crate::support::{assert_tables_agree, begun};
 fn removals_after_import(cluster: &mut Cluster, voters: u32) -> usize {
     let election = format!("2 1\n{voters} 1 2 0\n0\n\"Tea\"\n\"Coffee\"\n\"What to drink\"\n");
     fs::write(cluster.world.path("tea.blt"), election).unwrap();
-    let proposal =
-        cluster.cli_ok("import election tea.blt --registrar-key c/operator/registrar.pem");
-    assert_eq!(
-        cluster.certified(2, &proposal).ballots_count,
-        u64::from(voters)
-    );
+    let proposal = cluster.cli_ok("import election tea.blt --registrar-key c/operator/registrar.pem");
+    assert_eq!(cluster.certified(2, &proposal).ballots_count, u64::from(voters));
     removals(cluster)
 }
 
@@ -30,9 +26,7 @@ fn removals(cluster: &mut Cluster) -> usize {
     assert_tables_agree(cluster);
     let audit = cluster.get(1, "/audit?limit=1000").is(200);
     let entries = audit["entries"].as_array().unwrap().iter();
-    entries
-        .filter(|it| it["kind"].as_str().unwrap().starts_with("remove_agent"))
-        .count()
+    entries.filter(|it| it["kind"].as_str().unwrap().starts_with("remove_agent")).count()
 }
 
 #[test]
@@ -53,8 +47,7 @@ fn an_operator_removes_a_host_with_its_guests() {
     let mut cluster = begun(Cluster::with_committee());
     for (n, id) in (900..).zip(["fair", "fair:1", "fair:2"]) {
         let key = Jwk::from(secret(n).public());
-        let guest =
-            json!({"agent_id": id, "name": id, "type": "human", "weight": 0, "public_key": key});
+        let guest = json!({"agent_id": id, "name": id, "type": "human", "weight": 0, "public_key": key});
         cluster.post(1, "/agents", &guest).is(201);
     }
     cluster.cli_ok("agent remove fair --guests");

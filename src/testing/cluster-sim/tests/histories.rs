@@ -6,9 +6,7 @@ use aegis_ledger::{AuditEntry, Record as _, key, query};
 use aegis_simulation::cluster::{AGENTS, Cluster};
 use aegis_simulation::pretender::{LogRecord, Pretender};
 
-use crate::support::{
-    WITNESS, assert_tables_agree, begun, installs, seconds, set_seated, with_store,
-};
+use crate::support::{WITNESS, assert_tables_agree, begun, installs, seconds, set_seated, with_store};
 
 /// Nodes 2 and 4 have a history in which `prop_1` is approved and certified. They are down. Nodes 1 and 3 have rejected it
 /// in another one.
@@ -39,10 +37,7 @@ impl Fork {
         for voter in 1..=AGENTS {
             cluster.vote(1, &house, voter, "against").is(201);
         }
-        Self {
-            cluster,
-            certificate,
-        }
+        Self { cluster, certificate }
     }
 
     /// Starts a node of the first history, and checks that it stays out of the second one.
@@ -53,10 +48,7 @@ impl Fork {
         assert!(!cluster.is_ready(id));
         cluster.get(id, "/proposals/prop_1").is(503);
         let second = cluster.get_stale(1, "/proposals/prop_1").unwrap().body;
-        assert!(
-            second["status"] == "rejected" && second["certified"] == false,
-            "{second}"
-        );
+        assert!(second["status"] == "rejected" && second["certified"] == false, "{second}");
         assert_eq!(cluster.certificate(id, "prop_1"), self.certificate);
     }
 
@@ -70,8 +62,7 @@ impl Fork {
         tamper(cluster);
         with_store(cluster, 1, |store| {
             let applied = store.read_applied().unwrap().unwrap();
-            let ((version, term), _) =
-                postcard::take_from_bytes::<(u8, u64)>(&applied.bytes).unwrap();
+            let ((version, term), _) = postcard::take_from_bytes::<(u8, u64)>(&applied.bytes).unwrap();
             let id = postcard::to_allocvec(&(version, term, applied.index)).unwrap();
             store.purge(applied.index, id.into()).unwrap();
         });
@@ -82,9 +73,7 @@ impl Fork {
 }
 
 fn audit_entry(cluster: &Cluster, id: u64, number: u64) -> AuditEntry {
-    let read = with_store(cluster, id, |store| {
-        AuditEntry::read(&store.view(), &key::number(number))
-    });
+    let read = with_store(cluster, id, |store| AuditEntry::read(&store.view(), &key::number(number)));
     read.unwrap().unwrap()
 }
 
@@ -93,9 +82,7 @@ fn forge(cluster: &Cluster, number: u64, entry: &AuditEntry) -> AuditEntry {
     let before = audit_entry(cluster, 1, number);
     with_store(cluster, 1, |store| {
         let applied = store.read_applied().unwrap().unwrap();
-        store
-            .commit_state(&[entry.put(key::number(number))], &applied)
-            .unwrap();
+        store.commit_state(&[entry.put(key::number(number))], &applied).unwrap();
     });
     before
 }
@@ -124,9 +111,7 @@ fn c1_a_seat_refuses_a_confirmed_snapshot_of_another_history() {
 #[test]
 fn unconfirmed_tables_do_not_make_a_seat_forget_its_history() {
     let mut fork = Fork::make();
-    let last = with_store(&fork.cluster, WITNESS, |store| {
-        query::core(&store.view()).unwrap().audit_entries - 1
-    });
+    let last = with_store(&fork.cluster, WITNESS, |store| query::core(&store.view()).unwrap().audit_entries - 1);
     let (anchor, mut genuine) = (audit_entry(&fork.cluster, WITNESS, last), None);
     // Without a majority, a leader sends a snapshot only until its lease ends.
     fork.cluster.set("raft.election_timeout_ms_max", 20_000);
@@ -148,10 +133,7 @@ fn unconfirmed_tables_do_not_make_a_seat_forget_its_history() {
     assert!(!fork.cluster.is_ready(WITNESS));
     fork.cluster.get(WITNESS, "/proposals/prop_1").is(503);
     let second = fork.cluster.get_stale(1, "/proposals/prop_1").unwrap().body;
-    assert!(
-        second["status"] == "rejected" && second["certified"] == false,
-        "{second}"
-    );
+    assert!(second["status"] == "rejected" && second["certified"] == false, "{second}");
 }
 
 /// Both histories have a comparison at the same index, and two seats agree on the first one.
@@ -199,8 +181,7 @@ fn a_commit_index_beyond_the_log_makes_no_node_skip_entries() {
     let ((earlier, index), term) = (liar.last, liar.last.0 + 1);
     for (stamped, claimed) in [(term, earlier), (term + 1, term)] {
         let records = [LogRecord::blank(stamped)];
-        let is_taken =
-            liar.append_committed(&mut cluster, 2, term, &records, (claimed, index + 10));
+        let is_taken = liar.append_committed(&mut cluster, 2, term, &records, (claimed, index + 10));
         assert_eq!(is_taken, stamped == term);
         cluster.run_for(Duration::from_millis(100));
         assert_eq!(cluster.status(2).unwrap()["applied_index"], index);
@@ -236,16 +217,8 @@ fn c4_a_seat_that_was_set_back_needs_a_new_key() {
     let mut cluster = begun(Cluster::with_committee());
     set_back_follower(&mut cluster);
     let found = cluster.finding("node_set_back");
-    assert!(
-        found["problem"].as_str().unwrap().starts_with("node 3 "),
-        "{found}"
-    );
-    assert!(
-        found["remedy"].as_str().unwrap().contains("a new key"),
-        "{found}"
-    );
+    assert!(found["problem"].as_str().unwrap().starts_with("node 3 "), "{found}");
+    assert!(found["remedy"].as_str().unwrap().contains("a new key"), "{found}");
     cluster.rotate_key(1, 3);
-    cluster.until("the alarm ends", |cluster| {
-        cluster.alarm(1, "node_set_back").is_none().then_some(())
-    });
+    cluster.until("the alarm ends", |cluster| cluster.alarm(1, "node_set_back").is_none().then_some(()));
 }

@@ -63,8 +63,7 @@ fn impossible_leadership_transfers_are_refused() {
 fn a_partitioned_leader_accepts_no_write_and_serves_no_stale_read() {
     let mut cluster = begun(Cluster::of(3));
     let terms = cluster.propose(1, "Roof");
-    let [cut, other] =
-        [1, 2].map(|voter| Cluster::signed(voter, &cluster.claims(&terms, voter, "for")));
+    let [cut, other] = [1, 2].map(|voter| Cluster::signed(voter, &cluster.claims(&terms, voter, "for")));
     let cuts = [(1, 2), (2, 1), (1, 3), (3, 1)].map(|(from, to)| Obstacle::Cut(from, to));
     for obstacle in cuts {
         cluster.world.network.add(obstacle);
@@ -73,10 +72,7 @@ fn a_partitioned_leader_accepts_no_write_and_serves_no_stale_read() {
     cluster.get(1, RESULTS).is(503);
     // The write may have reached a log. So its outcome is unknown, and the answer says so.
     cluster.answer(write).unwrap().is(504);
-    assert!(
-        cluster.get_stale(1, RESULTS).is_some(),
-        "a stale read was refused"
-    );
+    assert!(cluster.get_stale(1, RESULTS).is_some(), "a stale read was refused");
 
     cluster.post(2, "/votes", &other).is(201);
     cluster.get(1, RESULTS).is(503);
@@ -106,9 +102,7 @@ fn a_paused_leader_serves_no_stale_read_after_it_continues() {
     for obstacle in cuts {
         cluster.world.network.remove(obstacle);
     }
-    let read = cluster.until("the node serves reads", |it| {
-        it.try_get(1, RESULTS).filter(|it| it.status == 200)
-    });
+    let read = cluster.until("the node serves reads", |it| it.try_get(1, RESULTS).filter(|it| it.status == 200));
     assert_eq!(read.body["results"]["total_votes"], 1);
     cluster.vote(1, &terms, 2, "for").is(201);
     assert_tables_agree(&mut cluster);
@@ -161,13 +155,7 @@ fn c8_writes_resume_after_the_clock_of_the_leader_was_ahead() {
     assert_written_within(&mut cluster, 2, 10, "/proposals", &proposal("Now", 60));
     cluster.settled();
     let status = cluster.status(2).unwrap();
-    assert!(
-        status["ledger_time"]
-            .as_str()
-            .unwrap()
-            .starts_with("2030-01-01T00:00"),
-        "{status}"
-    );
+    assert!(status["ledger_time"].as_str().unwrap().starts_with("2030-01-01T00:00"), "{status}");
 }
 
 #[test]
@@ -196,10 +184,7 @@ fn c9_the_doctor_does_not_count_on_a_distrusted_node() {
     cluster.raises(3, "distrusted_node");
     cluster.lead(2);
     let summary = cluster.doctor()["summary"].to_string();
-    assert!(
-        !summary.contains("survives the loss of one node"),
-        "{summary}"
-    );
+    assert!(!summary.contains("survives the loss of one node"), "{summary}");
 
     cluster.kill(3);
     cluster.fill(2, 2);
@@ -214,10 +199,7 @@ fn c9_the_doctor_does_not_count_on_a_distrusted_node() {
 
 #[test]
 fn c10_a_leader_that_no_other_voter_reaches_hands_over() {
-    for obstacle in [
-        Obstacle::ClosedPort(1, PEER_PORT),
-        Obstacle::SilentPort(1, PEER_PORT),
-    ] {
+    for obstacle in [Obstacle::ClosedPort(1, PEER_PORT), Obstacle::SilentPort(1, PEER_PORT)] {
         let mut cluster = begun(Cluster::of(3));
         cluster.world.network.add(obstacle);
         cluster.run_for(seconds(10));

@@ -1,18 +1,14 @@
 //! A leader that leaves out or forges ballots, and a primary that proposes false results.
 
 use aegis_committee::MESSAGES;
-use aegis_ledger::{
-    Ballot, Command, LEEWAY_S, Outcome, Principal, Receipt, SignedBallot, Statement,
-};
+use aegis_ledger::{Ballot, Command, LEEWAY_S, Outcome, Principal, Receipt, SignedBallot, Statement};
 use aegis_simulation::cluster::{AGENTS, BallotTerms, Cluster, proposal};
 use aegis_simulation::lies::{decline, pre_prepare, submit};
 use aegis_simulation::order::Declined;
 use aegis_simulation::pretender::{Pretender, entry};
 use aegis_testkit::{secret, sign_vote};
 
-use crate::support::{
-    assert_first_round_is_contested, assert_tables_agree, begun, seconds, set_seated,
-};
+use crate::support::{assert_first_round_is_contested, assert_tables_agree, begun, seconds, set_seated};
 
 const LIAR: u64 = 1;
 const DISTRUSTED: &str = "aegis_nodes_distrusted";
@@ -40,9 +36,7 @@ fn behave(cluster: &mut Cluster) {
 }
 
 fn await_ballots(cluster: &mut Cluster, count: u32) {
-    cluster.shown(2, "/proposals/prop_1/results", |it| {
-        it["results"]["total_votes"] == count
-    });
+    cluster.shown(2, "/proposals/prop_1/results", |it| it["results"]["total_votes"] == count);
 }
 
 #[test]
@@ -67,16 +61,10 @@ fn a_closing_that_omits_a_ballot_is_contested_and_voted_on_again() {
 
     // Everybody can see the ballot that was left out, which explains the second vote.
     let first = &cluster.get(2, "/proposals/prop_1/rounds").is(200)["rounds"][0];
-    assert!(
-        first["outcome"] == "contested" && first["omitted"].to_string().contains("a3"),
-        "{first}"
-    );
+    assert!(first["outcome"] == "contested" && first["omitted"].to_string().contains("a3"), "{first}");
     let envelope = cluster.get(2, "/proposals/prop_1/certificate?round=1").text;
     let contested = Statement::parse(cluster.verify(&envelope).statement()).unwrap();
-    assert_eq!(
-        (Some(contested.ordinal), contested.outcome),
-        (statement.supersedes, Outcome::Contested)
-    );
+    assert_eq!((Some(contested.ordinal), contested.outcome), (statement.supersedes, Outcome::Contested));
     assert_tables_agree(&mut cluster);
 }
 
@@ -136,20 +124,12 @@ fn a_leader_that_drops_ballots_is_replaced() {
         cluster.metric_is(id, DISTRUSTED, 1);
     }
     cluster.until("the status says how to trust node 1 again", |cluster| {
-        cluster
-            .cli_ok("status")
-            .contains("aegis committee trust 1")
-            .then_some(())
+        cluster.cli_ok("status").contains("aegis committee trust 1").then_some(())
     });
     behave(&mut cluster);
     let remedy = cluster.finding("distrusted_node")["remedy"].to_string();
-    let command = remedy
-        .split('`')
-        .find_map(|part| part.strip_prefix("aegis "));
-    assert_eq!(
-        cluster.cli_ok(command.expect(&remedy)),
-        "node 1 may lead again"
-    );
+    let command = remedy.split('`').find_map(|part| part.strip_prefix("aegis "));
+    assert_eq!(cluster.cli_ok(command.expect(&remedy)), "node 1 may lead again");
     for id in 2..=4 {
         cluster.metric_is(id, DISTRUSTED, 0);
     }
@@ -175,18 +155,13 @@ fn a_voter_that_is_down_does_not_excuse_a_leader_that_commits_and_drops_ballots(
 #[test]
 fn a_leader_that_drops_the_key_messages_of_one_seat_is_replaced() {
     let mut cluster = led_by_liar(2_000);
-    let declined = Declined {
-        key_messages_of: Some(1),
-        ..Declined::default()
-    };
+    let declined = Declined { key_messages_of: Some(1), ..Declined::default() };
     decline(&mut cluster, LIAR, declined);
     cluster.cli_ok("act allow-secret-votes");
     for id in 2..=4 {
         cluster.metric_is(id, DISTRUSTED, 1);
     }
-    cluster.shown(2, "/committee", |it| {
-        it["joint_keys"]["ready"].as_u64() > Some(0)
-    });
+    cluster.shown(2, "/committee", |it| it["joint_keys"]["ready"].as_u64() > Some(0));
 }
 
 #[test]
@@ -204,9 +179,7 @@ fn c6_a_leader_that_raises_its_term_and_drops_ballots_is_replaced() {
             let vote = Cluster::signed(1, &cluster.claims(&terms, 1, "for"));
             sent = cluster.send(2, "/votes", None, &vote);
         }
-        cluster
-            .has_logged(2, "the leader is treated as failed")
-            .then_some(())
+        cluster.has_logged(2, "the leader is treated as failed").then_some(())
     });
     assert!(cluster.world.now() - began < seconds(20));
     await_ballots(&mut cluster, 1);
@@ -219,32 +192,18 @@ fn a_forged_ballot_in_the_log_does_not_replace_the_voters_own_one() {
     let claims = cluster.claims(&terms, 3, "against");
     // The header and the claims are the voter's, but the signature is not.
     let [own, other] = [3, 4].map(|signer| sign_vote(signer, &claims));
-    let jws = format!(
-        "{}.{}",
-        own.rsplit_once('.').unwrap().0,
-        other.rsplit_once('.').unwrap().1
-    );
+    let jws = format!("{}.{}", own.rsplit_once('.').unwrap().0, other.rsplit_once('.').unwrap().1);
     let genuine = SignedBallot::parse(&other).unwrap();
     genuine.verify_for_others(&secret(4).public()).unwrap();
     let justification = None;
-    let forged = entry(
-        Principal::Voters,
-        Command::Cast(vec![Ballot { jws, justification }]),
-    );
-    let answer = submit(
-        &mut cluster,
-        LIAR,
-        forged.encode_with_hints(vec![genuine.hint().unwrap()]),
-    );
+    let forged = entry(Principal::Voters, Command::Cast(vec![Ballot { jws, justification }]));
+    let answer = submit(&mut cluster, LIAR, forged.encode_with_hints(vec![genuine.hint().unwrap()]));
     let Ok(Receipt::Cast(receipts)) = answer.unwrap().outcome else {
         panic!("the ledger has refused the whole entry");
     };
     assert_eq!(receipts[0].as_ref().unwrap_err().code(), "bad_signature");
     cluster.approve(2, &terms);
-    assert_eq!(
-        cluster.certified(2, "prop_1").ballots_count,
-        u64::from(AGENTS)
-    );
+    assert_eq!(cluster.certified(2, "prop_1").ballots_count, u64::from(AGENTS));
     assert_tables_agree(&mut cluster);
 }
 
@@ -267,10 +226,7 @@ fn with_lying_primary(outcomes: &[&str]) -> Cluster {
     let mut cluster = begun(Cluster::with_committee());
     cluster.lead(2);
     let liar = Pretender::replace(&mut cluster, LIAR);
-    let proposals = outcomes
-        .iter()
-        .map(|it| pre_prepare(&cluster, LIAR, 1, it))
-        .collect();
+    let proposals = outcomes.iter().map(|it| pre_prepare(&cluster, LIAR, 1, it)).collect();
     liar.stream(&mut cluster, MESSAGES, proposals);
     let proposal = cluster.decide(2, "A decision");
     assert_eq!(cluster.certified(2, &proposal).outcome, Outcome::Approved);
@@ -285,12 +241,7 @@ fn a_primary_whose_statement_contradicts_the_ledgers_is_replaced() {
     for id in 2..=4 {
         let series = r#"aegis_committee_disagreements_total{seat="0",field="audit_entry"}"#;
         cluster.metric_is(id, series, 1);
-        assert_eq!(
-            cluster
-                .logged(id, "differs from this ledger")
-                .field::<u8>("primary"),
-            0
-        );
+        assert_eq!(cluster.logged(id, "differs from this ledger").field::<u8>("primary"), 0);
     }
 }
 
@@ -303,12 +254,7 @@ fn a_primary_that_equivocates_is_convicted_and_replaced() {
     assert!(witnesses.len() >= 2, "{witnesses:?}");
     for id in witnesses {
         let endpoint = Cluster::endpoint(id);
-        let said = cluster.cli_ok(&format!(
-            "--endpoint {endpoint} committee evidence --genesis c/genesis.json"
-        ));
-        assert!(
-            said.contains("pre_prepare") && said.contains("yes"),
-            "{said}"
-        );
+        let said = cluster.cli_ok(&format!("--endpoint {endpoint} committee evidence --genesis c/genesis.json"));
+        assert!(said.contains("pre_prepare") && said.contains("yes"), "{said}");
     }
 }

@@ -13,9 +13,7 @@ fn delete_folders(cluster: &mut Cluster, nodes: &[u64]) {
     for id in nodes {
         cluster.metric_is(*id, "aegis_alarm{code=\"files_lost\"}", 1);
         assert_eq!(cluster.alarm(*id, "low_space"), None);
-        cluster
-            .post(*id, "/proposals", &proposal("Lost", 60))
-            .is(503);
+        cluster.post(*id, "/proposals", &proposal("Lost", 60)).is(503);
     }
 }
 

@@ -13,9 +13,7 @@ use aegis_testkit::room::rules_document;
 use aegis_testkit::{secret, sign_command};
 use serde_json::{Value, json};
 
-use crate::support::{
-    HOUR_MS, assert_tables_agree, begun, minutes, seconds, set_seated, verify_bundle, vote_secretly,
-};
+use crate::support::{HOUR_MS, assert_tables_agree, begun, minutes, seconds, set_seated, verify_bundle, vote_secretly};
 
 const CHAIR: u32 = 1;
 const MOTION: &str = "prop_2";
@@ -27,19 +25,12 @@ fn act(cluster: &mut Cluster, member: u32, kind: (&str, &str), fields: Value) ->
 }
 
 /// Signs an act as a member, and sends it to node 2.
-fn try_act(
-    cluster: &mut Cluster,
-    member: u32,
-    (name, route): (&str, &str),
-    mut fields: Value,
-) -> Answer {
+fn try_act(cluster: &mut Cluster, member: u32, (name, route): (&str, &str), mut fields: Value) -> Answer {
     let document = aegis_crypto::canonicalize(&json!({name: fields}).to_string(), 16).unwrap();
     let claims = CommandClaims {
         aud: cluster.genesis().cluster_id(),
         sub: format!("a{member}"),
-        order: OrderClaims::Act {
-            digest: Digest::of(document),
-        },
+        order: OrderClaims::Act { digest: Digest::of(document) },
         jti: None,
         seq: Some(cluster.now_ms()),
         iat: (cluster.now_ms() / 1_000).cast_signed(),
@@ -47,22 +38,14 @@ fn try_act(
     };
     fields["signature"] = json!(sign_command(member, &claims));
     let meeting = fields.as_object_mut().unwrap().remove("meeting");
-    let path = meeting.map_or_else(String::new, |id| {
-        format!("/{}/{route}", id.as_str().unwrap())
-    });
+    let path = meeting.map_or_else(String::new, |id| format!("/{}/{route}", id.as_str().unwrap()));
     cluster.post(2, &format!("/meetings{path}"), &fields)
 }
 
 /// Opens a vote with these settings, and returns the meeting's id.
 fn open_motion(cluster: &mut Cluster, present: u32, mut settings: Value) -> Value {
     cluster.cli_ok("space role a1 manager");
-    cluster
-        .post(
-            2,
-            "/proposals",
-            &rules_document(&json!({"notice_days": 0, "last_call_s": 15})),
-        )
-        .is(201);
+    cluster.post(2, "/proposals", &rules_document(&json!({"notice_days": 0, "last_call_s": 15}))).is(201);
     let terms = cluster.ballot(2, "prop_1");
     for member in 1..=present {
         cluster.vote(2, &terms, member, "for").is(201);
@@ -80,35 +63,21 @@ fn open_motion(cluster: &mut Cluster, present: u32, mut settings: Value) -> Valu
         "title": "Meeting", "place": "Hall", "starts_at": starts_at, "ends_at": ends_at, "chair": "a1", "secretary": "a2", "deputy": null,
     });
     let meeting = act(cluster, CHAIR, ("plan_meeting", ""), plan)["meeting_id"].take();
-    act(
-        cluster,
-        CHAIR,
-        ("give_notice", "notice"),
-        json!({"meeting": meeting, "proposals": [], "agenda": null}),
-    );
+    act(cluster, CHAIR, ("give_notice", "notice"), json!({"meeting": meeting, "proposals": [], "agenda": null}));
     settings["meeting"] = meeting.clone();
     let mut motion = json!({
         "title": "Motion", "description": "", "type": "decision", "content": {}, "voting_deadline": ends_at,
         "metadata": {"aegis": settings},
     });
     let digest = Digest::of(aegis_crypto::canonicalize(&motion.to_string(), 16).unwrap());
-    let claims = json!({"aud": terms.aud, "sub": "a1", "digest": digest, "jti": "motion", "iat": cluster.now_ms() / 1_000});
+    let claims =
+        json!({"aud": terms.aud, "sub": "a1", "digest": digest, "jti": "motion", "iat": cluster.now_ms() / 1_000});
     motion["signature"] = json!(jws::sign(Typ::PROPOSAL, &secret(CHAIR), &claims).unwrap());
     cluster.post(2, "/proposals", &motion).is(201);
     for member in 1..=present {
-        act(
-            cluster,
-            member,
-            ("attend", "attendance"),
-            json!({"meeting": meeting, "leave": false}),
-        );
+        act(cluster, member, ("attend", "attendance"), json!({"meeting": meeting, "leave": false}));
     }
-    act(
-        cluster,
-        CHAIR,
-        ("open_vote", "votes"),
-        json!({"meeting": meeting, "proposal": MOTION}),
-    );
+    act(cluster, CHAIR, ("open_vote", "votes"), json!({"meeting": meeting, "proposal": MOTION}));
     meeting
 }
 
@@ -123,12 +92,7 @@ fn tied_vote(cluster: &mut Cluster) -> (BallotTerms, Value) {
 
 /// Begins the last call, and returns its end.
 fn call_last(cluster: &mut Cluster, meeting: &Value, round: u32) -> u64 {
-    act(
-        cluster,
-        CHAIR,
-        ("call_last", "last-call"),
-        json!({"meeting": meeting, "proposal": MOTION, "round": round}),
-    );
+    act(cluster, CHAIR, ("call_last", "last-call"), json!({"meeting": meeting, "proposal": MOTION, "round": round}));
     cluster.now_ms() + 15_000
 }
 
@@ -156,12 +120,8 @@ fn a_leader_that_drops_the_last_ballot_of_a_meeting_makes_it_vote_again() {
     let statement = cluster.certified(2, MOTION);
     assert_eq!((statement.outcome, statement.round), (Outcome::Approved, 2));
     for round in [1, 2] {
-        cluster.cli_ok(&format!(
-            "proposals bundle {MOTION} --round {round} --out bundle-{round}"
-        ));
-        let said = cluster.cli_ok(&format!(
-            "verify --genesis c/genesis.json --bundle bundle-{round}"
-        ));
+        cluster.cli_ok(&format!("proposals bundle {MOTION} --round {round} --out bundle-{round}"));
+        let said = cluster.cli_ok(&format!("verify --genesis c/genesis.json --bundle bundle-{round}"));
         assert!(round == 2 || said.contains("contested"), "{said}");
     }
     assert_tables_agree(&mut cluster);
@@ -187,25 +147,9 @@ fn a_leader_that_drops_a_departure_is_replaced_and_the_departure_counts() {
     set_seated(&cluster, 1, false);
     let mut cluster = begun(cluster);
     let (_, meeting) = tied_vote(&mut cluster);
-    decline(
-        &mut cluster,
-        1,
-        Declined {
-            meeting_statements: true,
-            ..Declined::default()
-        },
-    );
-    try_act(
-        &mut cluster,
-        4,
-        ("attend", "attendance"),
-        json!({"meeting": meeting, "leave": true}),
-    );
-    cluster.shown(
-        3,
-        &format!("/meetings/{}", meeting.as_str().unwrap()),
-        |it| it["present"] == AGENTS - 1,
-    );
+    decline(&mut cluster, 1, Declined { meeting_statements: true, ..Declined::default() });
+    try_act(&mut cluster, 4, ("attend", "attendance"), json!({"meeting": meeting, "leave": true}));
+    cluster.shown(3, &format!("/meetings/{}", meeting.as_str().unwrap()), |it| it["present"] == AGENTS - 1);
     assert_ne!(cluster.leader(), 1);
 }
 
@@ -225,41 +169,24 @@ fn the_minutes_verify_although_the_committee_changes_during_a_vote() {
     let digest = cluster.get(2, &path).is(200)["minutes"]["digest"].take();
     for officer in [CHAIR, 2] {
         let signed = json!({"meeting": meeting, "digest": digest});
-        act(
-            &mut cluster,
-            officer,
-            ("sign_minutes", "signatures"),
-            signed,
-        );
+        act(&mut cluster, officer, ("sign_minutes", "signatures"), signed);
     }
     let file = cluster.get(2, &format!("{path}/bundle")).text;
     fs::write(cluster.world.path("minutes.json"), file).unwrap();
     let said = cluster.cli_ok("verify --genesis c/genesis.json --minutes minutes.json");
-    assert!(
-        said.contains("Motion") && said.contains("approved"),
-        "{said}"
-    );
+    assert!(said.contains("Motion") && said.contains("approved"), "{said}");
 }
 
 #[test]
 fn half_of_those_present_reject_a_secret_motion_in_the_same_words_everywhere() {
-    const RULE: &str =
-        "It passes if more than half of all who are present or represented are for it.";
+    const RULE: &str = "It passes if more than half of all who are present or represented are for it.";
     let cluster = &mut Cluster::with_committee();
     cluster.start_all();
     cluster.attest(6);
     cluster.cli_ok("act allow-secret-votes");
-    let meeting = open_motion(
-        cluster,
-        6,
-        json!({"majority": "present", "results": "secret"}),
-    );
-    let page =
-        |cluster: &mut Cluster, path: &str| cluster.get_root(2, &format!("/{path}")).unwrap().text;
-    for ballot in [
-        page(cluster, MOTION),
-        cluster.cli_ok(&format!("proposals show {MOTION}")),
-    ] {
+    let meeting = open_motion(cluster, 6, json!({"majority": "present", "results": "secret"}));
+    let page = |cluster: &mut Cluster, path: &str| cluster.get_root(2, &format!("/{path}")).unwrap().text;
+    for ballot in [page(cluster, MOTION), cluster.cli_ok(&format!("proposals show {MOTION}"))] {
         assert!(ballot.contains(RULE), "{ballot}");
     }
     for (voter, choice) in (1..).zip(["for", "for", "for", "against", "abstain"]) {
@@ -272,17 +199,11 @@ fn half_of_those_present_reject_a_secret_motion_in_the_same_words_everywhere() {
     for said in [
         page(cluster, MOTION),
         page(cluster, "minutes"),
-        page(
-            cluster,
-            &format!("meetings/{}/minutes", meeting.as_str().unwrap()),
-        ),
+        page(cluster, &format!("meetings/{}/minutes", meeting.as_str().unwrap())),
         cluster.cli_ok(&format!("results {MOTION}")),
         verify_bundle(cluster),
     ] {
-        assert!(
-            said.contains(RULE) && said.contains("3 of the 6 present voted for it; 4 are needed"),
-            "{said}"
-        );
+        assert!(said.contains(RULE) && said.contains("3 of the 6 present voted for it; 4 are needed"), "{said}");
     }
 }
 
@@ -293,12 +214,7 @@ fn a_restore_says_that_it_cancels_the_open_vote_of_a_meeting() {
     cluster.cli_ok("snapshot save open");
     cluster.skip(minutes(24 * 60));
     let said = cluster.restore("open");
-    assert!(
-        said.contains(&format!("Tell their chairs:\n  {MOTION}")),
-        "{said}"
-    );
+    assert!(said.contains(&format!("Tell their chairs:\n  {MOTION}")), "{said}");
     assert_eq!(said.matches(MOTION).count(), 1, "{said}");
-    cluster.shown(2, &format!("/proposals/{MOTION}"), |it| {
-        it["status"] == "cancelled"
-    });
+    cluster.shown(2, &format!("/proposals/{MOTION}"), |it| it["status"] == "cancelled");
 }

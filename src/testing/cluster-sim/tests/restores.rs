@@ -33,10 +33,7 @@ fn each_source_alone_keeps_an_erased_text_from_coming_back() {
         cluster.skip(minutes(8 * 24 * 60));
         cluster.logged(1, "TEXTS_ERASED");
         cluster.cli_ok("snapshot save saved/new.aegis");
-        for file in fs::read_dir(cluster.world.path("saved"))
-            .unwrap()
-            .map(Result::unwrap)
-        {
+        for file in fs::read_dir(cluster.world.path("saved")).unwrap().map(Result::unwrap) {
             let stays = match file.file_name().to_str().unwrap() {
                 "old.aegis" => true,
                 "new.aegis" => source == "newer backup",
@@ -54,11 +51,7 @@ fn each_source_alone_keeps_an_erased_text_from_coming_back() {
             fs::remove_dir_all(cluster.file(1, "store")).unwrap();
         }
         restore(cluster, "saved/old.aegis");
-        assert_eq!(
-            cluster.get(1, "/proposals/prop_1").is(200)["title"],
-            "(erased)",
-            "{source}"
-        );
+        assert_eq!(cluster.get(1, "/proposals/prop_1").is(200)["title"], "(erased)", "{source}");
     }
 }
 
@@ -73,32 +66,16 @@ fn a_restore_names_a_lost_decision_and_the_old_folder_keeps_it() {
     let certificate = cluster.certificate(1, "prop_1");
 
     let said = restore(cluster, "old.aegis");
-    assert!(
-        said["lost_decisions"][0]
-            .as_str()
-            .unwrap()
-            .starts_with("prop_1: approved"),
-        "{said}"
-    );
-    assert_eq!(
-        json!(["ballots", "decisions", "certificates"].map(|kind| &said["lost"][kind])),
-        json!([5, 1, 1])
-    );
-    let (_, stop) = said["to_be_destroyed"][0]
-        .as_str()
-        .unwrap()
-        .split_once(": aegis ")
-        .unwrap();
+    assert!(said["lost_decisions"][0].as_str().unwrap().starts_with("prop_1: approved"), "{said}");
+    assert_eq!(json!(["ballots", "decisions", "certificates"].map(|kind| &said["lost"][kind])), json!([5, 1, 1]));
+    let (_, stop) = said["to_be_destroyed"][0].as_str().unwrap().split_once(": aegis ").unwrap();
     cluster.cli_ok(stop);
     assert!(cluster.raises(2, "old_data").contains("replaced-1"));
 
     let other = cluster.decide(2, "Wall");
     cluster.cli_ok("token end tok_1");
     let said = restore(cluster, "c/node-1/store/replaced-1");
-    assert!(
-        said["lost_decisions"].to_string().contains(&other),
-        "{said}"
-    );
+    assert!(said["lost_decisions"].to_string().contains(&other), "{said}");
     assert_eq!(said["ended_again"], json!(["token tok_1"]));
     assert_eq!(cluster.certificate(2, "prop_1"), certificate);
     let next = cluster.decide(2, "Door");
@@ -134,17 +111,11 @@ fn the_newest_rule_counts_and_a_deletion_from_any_node() {
     cluster.lead(2);
     cluster.settled();
     cluster.kill(1);
-    cluster.cli_ok(&format!(
-        "draft delete {} --yes {ann}",
-        draft["id"].as_str().unwrap()
-    ));
+    cluster.cli_ok(&format!("draft delete {} --yes {ann}", draft["id"].as_str().unwrap()));
 
     assert_eq!(restore(cluster, "old.aegis")["to_be_destroyed"], json!([]));
     let drafts = cluster.cli_ok(&format!("draft list {ann}"));
-    assert!(
-        drafts.contains("Kept") && !drafts.contains(WORD),
-        "{drafts}"
-    );
+    assert!(drafts.contains("Kept") && !drafts.contains(WORD), "{drafts}");
 }
 
 #[test]

@@ -13,9 +13,7 @@ fn with_voters() -> Cluster {
     cluster.start_all();
     for voter in VOTERS {
         cluster.cli_ok(&format!("keygen {voter}.pem"));
-        cluster.cli_ok(&format!(
-            "agent register {voter} --type human --key {voter}.pem {AS_REGISTRAR}"
-        ));
+        cluster.cli_ok(&format!("agent register {voter} --type human --key {voter}.pem {AS_REGISTRAR}"));
     }
     cluster
 }
@@ -71,34 +69,19 @@ fn after_a_restore_voters_learn_that_their_ballots_do_not_count() {
     let void = vote_secretly(cluster, "a", &proposal, "for");
     cluster.cli_ok("snapshot save backup");
     let restored = cluster.restore("backup");
-    assert!(
-        restored.contains(&format!("vote again:\n  {proposal}\n")),
-        "{restored}"
-    );
+    assert!(restored.contains(&format!("vote again:\n  {proposal}\n")), "{restored}");
 
-    let shown = tells(
-        cluster,
-        &format!("proposals show {proposal}"),
-        "voting, round 2",
-    );
+    let shown = tells(cluster, &format!("proposals show {proposal}"), "voting, round 2");
     assert!(shown.contains("restored from a backup"), "{shown}");
     let (exit, told) = run(cluster, &find(&proposal, &void));
-    assert!(
-        exit == 5 && told.contains("restored from a backup"),
-        "{told}"
-    );
+    assert!(exit == 5 && told.contains("restored from a backup"), "{told}");
 
     let replaced = vote_secretly(cluster, "a", &proposal, "against");
     let codes = VOTERS.map(|voter| vote_secretly(cluster, voter, &proposal, "for"));
     save_bundle(cluster, &proposal);
-    cluster.cli_ok(&format!(
-        "act appeal {proposal} 'Too early' --agent a --key a.pem"
-    ));
+    cluster.cli_ok(&format!("act appeal {proposal} 'Too early' --agent a --key a.pem"));
     let (exit, told) = run(cluster, &format!("act decide {proposal} --revote True"));
-    assert!(
-        exit == 0 && told.contains("reveals their choices"),
-        "{told}"
-    );
+    assert!(exit == 0 && told.contains("reveals their choices"), "{told}");
 
     // The bundle needs no node.
     (1..=4).for_each(|id| cluster.kill(id));
@@ -155,27 +138,20 @@ fn results_and_bundles_show_ballots_with_keys_that_the_registrar_has_added() {
     for voter in ["a", "e"] {
         let stolen = format!("stolen-{voter}");
         cluster.cli_ok(&format!("keygen {stolen}.pem"));
-        cluster.cli_ok(&format!(
-            "agent add-key {voter} --new-key {stolen}.pem {AS_REGISTRAR}"
-        ));
+        cluster.cli_ok(&format!("agent add-key {voter} --new-key {stolen}.pem {AS_REGISTRAR}"));
         cluster.cli_ok(&vote(voter, &stolen, &open, "abstain"));
     }
     let (exit, told) = run(cluster, &vote("a", "stolen-a", &secret, "abstain"));
     assert!(exit != 0 && told.contains("replaces no ballot"), "{told}");
     let results = cluster.cli_ok(&format!("results {open}"));
-    assert!(
-        results.contains("vote: 2, of which 1 replaced"),
-        "{results}"
-    );
+    assert!(results.contains("vote: 2, of which 1 replaced"), "{results}");
 
     tells(cluster, &format!("results {open}"), "Closed ");
     save_bundle(cluster, &open);
     let verified = cluster.cli_ok(&format!("verify {WITH_BUNDLE}"));
-    for remark in [
-        "after voting had opened: 2, of a, e;",
-        "with another key: 1, of a;",
-        "closing: the deadline had passed",
-    ] {
+    for remark in
+        ["after voting had opened: 2, of a, e;", "with another key: 1, of a;", "closing: the deadline had passed"]
+    {
         assert!(verified.contains(remark), "{verified}");
     }
     let results = tells(cluster, &format!("results {secret}"), "Not decrypted");

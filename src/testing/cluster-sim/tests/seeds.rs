@@ -46,38 +46,16 @@ fn the_invariants_hold_for_some_seeds() {
     for seed in [1, 2, 4] {
         let trace = trace(Plan::of(seed), 20);
         // An invariant whose line is not logged any more would always hold.
-        for line in [
-            "leader changed",
-            "applying an entry",
-            "is acknowledged",
-            "a read shows",
-        ] {
-            assert!(
-                trace.contains(line),
-                "seed {seed} has no line with `{line}`"
-            );
+        for line in ["leader changed", "applying an entry", "is acknowledged", "a read shows"] {
+            assert!(trace.contains(line), "seed {seed} has no line with `{line}`");
         }
     }
 }
 
 #[test]
 fn two_runs_really_test_every_invariant() {
-    trace(
-        Plan {
-            inspects_disks: true,
-            pause_ms_max: 2_000,
-            ..calm_plan(1)
-        },
-        25,
-    );
-    trace(
-        Plan {
-            rotated: Some(2),
-            deletes: true,
-            ..calm_plan(1)
-        },
-        5,
-    );
+    trace(Plan { inspects_disks: true, pause_ms_max: 2_000, ..calm_plan(1) }, 25);
+    trace(Plan { rotated: Some(2), deletes: true, ..calm_plan(1) }, 5);
     let tested = Invariant::take_counts();
     assert_eq!(tested.len(), Invariant::COUNT, "{tested:?}");
 }
@@ -85,15 +63,7 @@ fn two_runs_really_test_every_invariant() {
 #[test]
 fn the_unscripted_liar_uses_every_method_as_a_voter_a_witness_and_a_standby() {
     for suspect in [1, 4, 5] {
-        let trace = trace(
-            Plan {
-                suspect,
-                unscripted: Some(300),
-                kept_entries: 20,
-                ..calm_plan(suspect)
-            },
-            20,
-        );
+        let trace = trace(Plan { suspect, unscripted: Some(300), kept_entries: 20, ..calm_plan(suspect) }, 20);
         for path in aegis_node::peer_methods().map(|method| method.path()) {
             assert!(trace.contains(&format!("lies: Request {path} ")), "{path}");
         }
@@ -103,11 +73,7 @@ fn the_unscripted_liar_uses_every_method_as_a_voter_a_witness_and_a_standby() {
 #[test]
 fn members_leave_before_and_after_the_ballots_of_their_delegates() {
     for has_committee in [true, false] {
-        let plan = Plan {
-            has_committee,
-            witnesses: has_committee.into(),
-            ..calm_plan(1)
-        };
+        let plan = Plan { has_committee, witnesses: has_committee.into(), ..calm_plan(1) };
         let trace = trace(plan, 20);
         for line in ["must be approved", "must not be approved"] {
             assert!(trace.contains(line), "there is no line with `{line}`");
@@ -142,10 +108,7 @@ fn the_same_seed_gives_the_same_trace() {
         ..calm_plan(1)
     };
     let [first, second] = [plan.clone(), plan].map(|plan| trace(plan, 15));
-    assert_eq!(
-        first.lines().zip(second.lines()).find(|(a, b)| a != b),
-        None
-    );
+    assert_eq!(first.lines().zip(second.lines()).find(|(a, b)| a != b), None);
     assert_eq!(first.len(), second.len());
     for line in ["sending a signed vote", "hashed the tables"] {
         assert!(first.contains(line), "there is no line with `{line}`");
@@ -154,8 +117,6 @@ fn the_same_seed_gives_the_same_trace() {
 
 #[test]
 fn a_guest_does_not_run_without_a_driver() {
-    let output = Command::new(env!("CARGO_BIN_EXE_aegis-guest"))
-        .output()
-        .unwrap();
+    let output = Command::new(env!("CARGO_BIN_EXE_aegis-guest")).output().unwrap();
     assert_eq!(output.status.code(), Some(1), "{output:?}");
 }

@@ -47,8 +47,7 @@ fn assert_works(cluster: &mut Cluster) {
 
 fn await_readiness(cluster: &mut Cluster) {
     for node in cluster.running() {
-        let is_ready =
-            |it: &mut Cluster| it.is_ready(node) && it.get(node, "/agents").status == 200;
+        let is_ready = |it: &mut Cluster| it.is_ready(node) && it.get(node, "/agents").status == 200;
         let ready = cluster.within(minutes(2), |it| is_ready(it).then_some(()));
         assert!(ready.is_some(), "node {node} is not ready");
     }
@@ -94,9 +93,7 @@ fn syncs_of_500_ms() {
 
 #[test]
 fn a_node_that_catches_up_gets_each_byte_about_once() {
-    for (held, lacking, next_leader, kept_entries) in
-        [(0, 40, 1, 10_000), (25, 10, 2, 10_000), (0, 30, 1, 5)]
-    {
+    for (held, lacking, next_leader, kept_entries) in [(0, 40, 1, 10_000), (25, 10, 2, 10_000), (0, 30, 1, 5)] {
         let mut cluster = Cluster::of(3);
         cluster.keep_entries(kept_entries);
         let cluster = &mut begun(cluster);
@@ -105,19 +102,13 @@ fn a_node_that_catches_up_gets_each_byte_about_once() {
         cluster.kill(3);
         submit_large(cluster, 1, lacking);
         cluster.lead(next_leader);
-        let link = SlowLink {
-            bits_per_s: Some(1_000_000),
-            ..SlowLink::default()
-        };
+        let link = SlowLink { bits_per_s: Some(1_000_000), ..SlowLink::default() };
         cluster.world.network.set_link(3, link);
         let before = cluster.world.network.bytes_sent_to(3);
         cluster.start(3);
         await_readiness(cluster);
         let sent = cluster.world.network.bytes_sent_to(3) - before;
-        assert!(
-            2 * sent <= 3 * lacking * LARGE_BYTES,
-            "{sent} bytes for {lacking} proposals"
-        );
+        assert!(2 * sent <= 3 * lacking * LARGE_BYTES, "{sent} bytes for {lacking} proposals");
     }
 }
 
@@ -125,10 +116,7 @@ fn a_node_that_catches_up_gets_each_byte_about_once() {
 fn follow_remedy(cluster: &mut Cluster, code: &str) {
     let finding = cluster.finding(code);
     let remedy = finding["remedy"].as_str().unwrap();
-    let value: u64 = remedy
-        .split(' ')
-        .find_map(|it| it.parse().ok())
-        .expect(remedy);
+    let value: u64 = remedy.split(' ').find_map(|it| it.parse().ok()).expect(remedy);
     for key in remedy.split('`').filter(|it| it.starts_with("raft.")) {
         cluster.set(key, value);
     }
@@ -150,10 +138,7 @@ fn linked_by(link: SlowLink) -> Cluster {
 
 #[test]
 fn the_doctors_remedy_works_for_longer_round_trips() {
-    let cluster = &mut linked_by(SlowLink {
-        round_trip: Duration::from_millis(800),
-        ..SlowLink::default()
-    });
+    let cluster = &mut linked_by(SlowLink { round_trip: Duration::from_millis(800), ..SlowLink::default() });
     cluster.run_for(seconds(40));
     follow_remedy(cluster, "election_timeout_short");
     for node in cluster.ids() {
@@ -164,10 +149,7 @@ fn the_doctors_remedy_works_for_longer_round_trips() {
 
 #[test]
 fn the_doctors_remedy_works_for_narrower_links() {
-    let cluster = &mut linked_by(SlowLink {
-        bits_per_s: Some(500_000),
-        ..SlowLink::default()
-    });
+    let cluster = &mut linked_by(SlowLink { bits_per_s: Some(500_000), ..SlowLink::default() });
     let burst = |cluster: &mut Cluster| {
         let leader = cluster.leader();
         let sent = [(); 5].map(|()| {
@@ -207,9 +189,7 @@ fn a_leader_with_slow_syncs_stays_while_it_cleans_its_files() {
     cluster.skip(minutes(8 * 24 * 60));
     let cleaned = cluster.within(minutes(10), |cluster| {
         cluster.try_post(1, "/proposals", None, &proposal("During", 86_400));
-        cluster
-            .has_logged(1, "erased texts were removed")
-            .then_some(())
+        cluster.has_logged(1, "erased texts were removed").then_some(())
     });
     assert!(cleaned.is_some());
     assert_eq!(term(cluster, 1), before);

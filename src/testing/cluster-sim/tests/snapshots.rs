@@ -25,9 +25,7 @@ fn outrun(cluster: &mut Cluster) {
     cluster.until("the logs are purged", |cluster| {
         cluster.fill(1, 1);
         let mut running = cluster.running().into_iter();
-        running
-            .all(|id| cluster.metric(id, "aegis_purged_index") >= Some(lacked))
-            .then_some(())
+        running.all(|id| cluster.metric(id, "aegis_purged_index") >= Some(lacked)).then_some(())
     });
     cluster.settled();
 }
@@ -80,10 +78,7 @@ fn a_leader_whose_snapshot_has_a_changed_row_is_refused_and_replaced() {
     cluster.start(2);
     for id in [2, WITNESS] {
         let alarm = cluster.raises(id, "distrusted_node");
-        assert!(
-            alarm.contains("node 1") && alarm.contains("wrong_tables"),
-            "{alarm}"
-        );
+        assert!(alarm.contains("node 1") && alarm.contains("wrong_tables"), "{alarm}");
     }
     assert!(installs(&mut cluster, 3));
     assert_ne!(cluster.status(3).unwrap()["leader"], 1);
@@ -95,11 +90,7 @@ fn a_seat_that_a_quorum_contradicts_stops_signing() {
     let mut cluster = begun(with_short_logs());
     cluster.fill(1, 1);
     cluster.settled();
-    assert!(
-        cluster
-            .cli_ok("cluster compare")
-            .contains("All nodes have the same tables")
-    );
+    assert!(cluster.cli_ok("cluster compare").contains("All nodes have the same tables"));
     cluster.stop(WITNESS);
     assert_eq!(cluster.cli("cluster compare").code, Some(4));
     lower_quorum(&mut cluster, WITNESS);
@@ -107,15 +98,9 @@ fn a_seat_that_a_quorum_contradicts_stops_signing() {
 
     let compared = cluster.cli("cluster compare");
     let expected = "nodes 1, 2 and 3 agree; node 4 agrees with no other node";
-    assert!(
-        compared.code == Some(5) && compared.stderr.contains(expected),
-        "{compared:?}"
-    );
+    assert!(compared.code == Some(5) && compared.stderr.contains(expected), "{compared:?}");
     let alarm = cluster.raises(WITNESS, UNCONFIRMED);
-    assert!(
-        alarm.contains("the other seats have other tables"),
-        "{alarm}"
-    );
+    assert!(alarm.contains("the other seats have other tables"), "{alarm}");
     cluster.shown(WITNESS, "/committee", |it| it["seat"].is_null());
     for id in 1..=3 {
         assert_eq!(cluster.alarm(id, UNCONFIRMED), None);
@@ -140,10 +125,7 @@ fn the_regular_comparison_finds_a_damaged_row_without_a_committee() {
     }
     let doctor = cluster.cli("doctor");
     let expected = "nodes 1 and 2 agree; node 3 agrees with no other node";
-    assert!(
-        doctor.code == Some(5) && doctor.stdout.contains(expected),
-        "{doctor:?}"
-    );
+    assert!(doctor.code == Some(5) && doctor.stdout.contains(expected), "{doctor:?}");
     cluster.lead(1);
     cluster.remove(3);
     cluster.metric_is(1, ALARM, 0);
@@ -174,10 +156,7 @@ fn a_voter_that_the_majority_needs_gets_a_confirmed_snapshot() {
     let mut cluster = begun(with_short_logs());
     cluster.kill(3);
     outrun(&mut cluster);
-    assert!(
-        !cluster.has_logged(1, "snapshot written"),
-        "a dead member cost a file"
-    );
+    assert!(!cluster.has_logged(1, "snapshot written"), "a dead member cost a file");
     cluster.kill(2);
     cluster.start(3);
     assert!(installs(&mut cluster, 3));
@@ -262,12 +241,7 @@ fn below_the_level_of_comparisons_a_snapshot_needs_no_confirmation() {
     cluster.start(3);
     assert!(!installs(&mut cluster, 3));
     certifies(&mut cluster, 3);
-    assert!(
-        cluster
-            .cli("cluster compare")
-            .stderr
-            .contains("needs level 6")
-    );
+    assert!(cluster.cli("cluster compare").stderr.contains("needs level 6"));
 }
 
 #[test]
@@ -354,9 +328,7 @@ fn a_comparison_finds_damage_in_an_old_log_entry() {
         .find_map(|file| {
             let bytes = fs::read(file).unwrap();
             // Only the log is not compressed.
-            let at = bytes
-                .windows(word.len())
-                .position(|it| it == word.as_bytes())?;
+            let at = bytes.windows(word.len()).position(|it| it == word.as_bytes())?;
             Some((file, bytes, at))
         })
         .expect(&files);
@@ -367,10 +339,7 @@ fn a_comparison_finds_damage_in_an_old_log_entry() {
     cluster.allow_end(1);
     cluster.cli("cluster compare");
     let error: String = cluster.logged(1, "storage failed").field("error");
-    assert!(
-        error.starts_with("the data of this node is damaged"),
-        "{error}"
-    );
+    assert!(error.starts_with("the data of this node is damaged"), "{error}");
 }
 
 #[test]
@@ -429,9 +398,6 @@ fn a_seat_that_waits_for_a_snapshot_does_not_blame_the_leader() {
     cluster.run_for(seconds(30));
     assert!(cluster.alarm(3, "snapshot_too_large").is_some());
     for id in [3, WITNESS] {
-        assert!(
-            !cluster.has_logged(id, "complains about its leader"),
-            "node {id}"
-        );
+        assert!(!cluster.has_logged(id, "complains about its leader"), "node {id}");
     }
 }

@@ -43,9 +43,7 @@ pub fn vote_secretly(cluster: &mut Cluster, voter: u32, proposal: &str, choice: 
     let key = cluster.world.path("voter.pem");
     fs::write(&key, aegis_testkit::secret(voter).to_pem().as_bytes()).unwrap();
     fs::set_permissions(key, fs::Permissions::from_mode(0o600)).unwrap();
-    cluster.cli_ok(&format!(
-        "vote --agent a{voter} --key voter.pem {proposal} {choice}"
-    ));
+    cluster.cli_ok(&format!("vote --agent a{voter} --key voter.pem {proposal} {choice}"));
 }
 
 /// Opens the data folder of a node that does not run.
@@ -59,11 +57,7 @@ pub fn with_store<T>(cluster: &Cluster, id: u64, work: impl FnOnce(&Store) -> T)
 /// Takes the key of its seat from a node, or gives it back.
 pub fn set_seated(cluster: &Cluster, id: u64, is_seated: bool) {
     let (with, without) = ("\nkey = \"seat-key.pem\"", "\n# no seat");
-    let (from, to) = if is_seated {
-        (without, with)
-    } else {
-        (with, without)
-    };
+    let (from, to) = if is_seated { (without, with) } else { (with, without) };
     let file = cluster.file(id, "node.toml");
     let text = fs::read_to_string(&file).unwrap();
     assert!(text.contains(from), "{text}");
@@ -77,20 +71,14 @@ pub fn assert_tables_agree(cluster: &mut Cluster) {
     let compared = cluster.cli("cluster compare");
     assert!(matches!(compared.code, Some(0 | 4)), "{compared:?}");
     for id in cluster.ids() {
-        assert!(
-            !cluster.has_logged(id, "the history has forked"),
-            "node {id}"
-        );
+        assert!(!cluster.has_logged(id, "the history has forked"), "node {id}");
     }
 }
 
 #[track_caller]
 pub fn assert_nobody_is_convicted(cluster: &mut Cluster) {
     for id in cluster.running() {
-        assert_eq!(
-            cluster.get(id, "/committee/evidence").is(200)["evidence"],
-            json!([])
-        );
+        assert_eq!(cluster.get(id, "/committee/evidence").is(200)["evidence"], json!([]));
     }
 }
 
@@ -108,9 +96,7 @@ pub fn assert_first_round_is_contested(cluster: &mut Cluster, proposal: &str) {
         body["round"] == 2 && body["status"] == "voting"
     });
     let endpoint = Cluster::endpoint(2);
-    cluster.cli_ok(&format!(
-        "--endpoint {endpoint} proposals bundle {proposal} --round 1 --out bundle"
-    ));
+    cluster.cli_ok(&format!("--endpoint {endpoint} proposals bundle {proposal} --round 1 --out bundle"));
     let said = verify_bundle(cluster);
     assert!(said.contains("contested"), "{said}");
 }
@@ -118,10 +104,7 @@ pub fn assert_first_round_is_contested(cluster: &mut Cluster, proposal: &str) {
 /// Checks the file `bundle` with both verifiers, and returns the output of `aegis verify`.
 #[track_caller]
 pub fn verify_bundle(cluster: &mut Cluster) -> String {
-    let script = concat!(
-        env!("CARGO_MANIFEST_DIR"),
-        "/../../../examples/verify_bundle.py"
-    );
+    let script = concat!(env!("CARGO_MANIFEST_DIR"), "/../../../examples/verify_bundle.py");
     // Only the system's own Python finds the packages of the distribution.
     let mut python = Command::new("/usr/bin/python3");
     python.args(["-B", script, "c/genesis.json", "bundle"]);

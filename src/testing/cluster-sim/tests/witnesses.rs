@@ -12,10 +12,7 @@ const WRITES: u32 = 30;
 fn with_fast_network() -> Cluster {
     let mut cluster = begun(Cluster::with_committee());
     for id in cluster.ids() {
-        cluster
-            .world
-            .network
-            .set_delay(id, Some(Duration::from_micros(100)));
+        cluster.world.network.set_delay(id, Some(Duration::from_micros(100)));
     }
     cluster
 }
@@ -25,20 +22,13 @@ fn a_witness_syncs_less_often_than_a_voter() {
     let mut cluster = with_fast_network();
     let syncs = |cluster: &mut Cluster| {
         cluster.settled();
-        [FOLLOWER, WITNESS].map(|id| {
-            cluster
-                .metric(id, "aegis_fsync_duration_seconds_count")
-                .unwrap()
-        })
+        [FOLLOWER, WITNESS].map(|id| cluster.metric(id, "aegis_fsync_duration_seconds_count").unwrap())
     };
     let before = syncs(&mut cluster);
     cluster.fill(1, WRITES);
     let after = syncs(&mut cluster);
     let [follower, witness] = [0, 1].map(|node| after[node] - before[node]);
-    assert!(
-        follower >= u64::from(WRITES) && 3 * witness < 2 * follower,
-        "{follower} and {witness}"
-    );
+    assert!(follower >= u64::from(WRITES) && 3 * witness < 2 * follower, "{follower} and {witness}");
 }
 
 #[test]
@@ -52,8 +42,5 @@ fn a_read_after_a_write_takes_about_as_long_on_a_witness_as_on_a_voter() {
         }
         cluster.now_ms() - began
     });
-    assert!(
-        witness_ms <= follower_ms + 2 * u64::from(WRITES),
-        "{follower_ms} and {witness_ms}"
-    );
+    assert!(witness_ms <= follower_ms + 2 * u64::from(WRITES), "{follower_ms} and {witness_ms}");
 }

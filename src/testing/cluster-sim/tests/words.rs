@@ -15,13 +15,8 @@ const REMOVE: u8 = 3;
 
 fn audited(cluster: &mut Cluster) -> Vec<String> {
     let export = cluster.get(1, "/audit/export").text;
-    let entries = aegis_verify::read_audit_export(export.as_bytes())
-        .unwrap()
-        .into_iter();
-    entries
-        .filter(|it| it.kind.contains("node"))
-        .map(|it| format!("{} {}", it.principal, it.kind))
-        .collect()
+    let entries = aegis_verify::read_audit_export(export.as_bytes()).unwrap().into_iter();
+    entries.filter(|it| it.kind.contains("node")).map(|it| format!("{} {}", it.principal, it.kind)).collect()
 }
 
 #[test]
@@ -30,37 +25,23 @@ fn only_an_operator_changes_the_members_and_the_change_is_audited() {
     for role in ["reader", "operator"] {
         cluster.cli_ok(&format!("token issue --role {role} --out {role}.token"));
     }
-    let (liar, reader) = (
-        Pretender::replace(cluster, WITNESS),
-        cluster.read("reader.token"),
-    );
-    for order in [
-        encode(&(V1, REMOVE, 2_u8)),
-        encode(&(V2, REMOVE, 2_u8, "")),
-        encode(&(V2, REMOVE, 2_u8, reader.trim())),
-    ] {
-        assert!(
-            liar.call(cluster, 1, ADMIN_COMMAND, order)
-                .starts_with(&[V1, 1])
-        );
+    let (liar, reader) = (Pretender::replace(cluster, WITNESS), cluster.read("reader.token"));
+    for order in
+        [encode(&(V1, REMOVE, 2_u8)), encode(&(V2, REMOVE, 2_u8, "")), encode(&(V2, REMOVE, 2_u8, reader.trim()))]
+    {
+        assert!(liar.call(cluster, 1, ADMIN_COMMAND, order).starts_with(&[V1, 1]));
     }
     assert_eq!(cluster.status(1).unwrap()["removed_members"], json!([]));
 
     let follower = Cluster::endpoint(2);
-    cluster.cli_ok(&format!(
-        "cluster remove 4 --force --yes --endpoint {follower} --token-file operator.token"
-    ));
+    cluster.cli_ok(&format!("cluster remove 4 --force --yes --endpoint {follower} --token-file operator.token"));
     assert_eq!(audited(cluster), ["system add_node", "tok_2 remove_node"]);
-    cluster
-        .post(2, "/proposals", &proposal("Forwarded", 60))
-        .is(201);
+    cluster.post(2, "/proposals", &proposal("Forwarded", 60)).is(201);
     for file in ["operator.token", "c/operator/admin.token"] {
         let token = cluster.read(file);
         assert!(!cluster.trace.text().contains(token.trim()));
         let mut search = std::process::Command::new("grep");
-        search
-            .args(["-rqF", "--", token.trim()])
-            .arg(cluster.file(1, "store"));
+        search.args(["-rqF", "--", token.trim()]).arg(cluster.file(1, "store"));
         assert_eq!(search.status().unwrap().code(), Some(1));
     }
 }
@@ -71,29 +52,12 @@ fn a_forwarded_entry_needs_the_token_of_its_principal_from_level_8_on() {
         let mut cluster = Cluster::of(3);
         cluster.hold_at_level(level);
         cluster.begin();
-        let own = cluster
-            .post(2, "/tokens", &json!({"agent_id": "a1"}))
-            .is(201);
-        let (liar, admin) = (
-            Pretender::replace(&mut cluster, 3),
-            cluster.read("c/operator/admin.token"),
-        );
-        let grant = Command::GrantToken {
-            grant: TokenGrant::of_agent("a2".parse().unwrap()),
-            secret: Digest::ZERO,
-        };
+        let own = cluster.post(2, "/tokens", &json!({"agent_id": "a1"})).is(201);
+        let (liar, admin) = (Pretender::replace(&mut cluster, 3), cluster.read("c/operator/admin.token"));
+        let grant = Command::GrantToken { grant: TokenGrant::of_agent("a2".parse().unwrap()), secret: Digest::ZERO };
         let entry = keyed(Principal::Administrator, grant).encode();
-        for (token, is_right) in [
-            ("", false),
-            (own["token"].as_str().unwrap(), false),
-            (admin.trim(), true),
-        ] {
-            let answer = liar.call(
-                &mut cluster,
-                1,
-                FORWARD,
-                encode(&(V2, vec![(&entry, token)])),
-            );
+        for (token, is_right) in [("", false), (own["token"].as_str().unwrap(), false), (admin.trim(), true)] {
+            let answer = liar.call(&mut cluster, 1, FORWARD, encode(&(V2, vec![(&entry, token)])));
             assert_eq!(answer.starts_with(&[V1, 1, 0]), is_right || level == 7);
         }
     }
@@ -112,22 +76,12 @@ fn a_signed_proposal_counts_only_under_its_own_key_and_with_its_signature() {
         (1, Some("key:j"), false),
         (1, Some("jti:j"), true),
     ] {
-        let signature = aegis_crypto::jws::sign(
-            aegis_crypto::Typ::PROPOSAL,
-            &aegis_testkit::secret(signer),
-            &claims,
-        )
-        .ok();
+        let signature =
+            aegis_crypto::jws::sign(aegis_crypto::Typ::PROPOSAL, &aegis_testkit::secret(signer), &claims).ok();
         let entry = Entry {
             principal: Principal::named("a1").unwrap(),
-            request: key.map(|key| RequestKey {
-                key: key.to_owned(),
-                body: Digest::ZERO,
-            }),
-            command: Command::Propose {
-                document: document.clone(),
-                signature,
-            },
+            request: key.map(|key| RequestKey { key: key.to_owned(), body: Digest::ZERO }),
+            command: Command::Propose { document: document.clone(), signature },
         };
         assert_eq!(liar.forward(cluster, 1, entry), is_taken, "{key:?}");
     }
@@ -140,12 +94,7 @@ fn a_node_that_is_alone_with_the_witness_does_not_follow_it() {
     cluster.kill(1);
     cluster.kill(3);
     let term = liar.last.0 + 1;
-    assert!(!liar.append(
-        cluster,
-        2,
-        term,
-        &[LogRecord::members(term, WITNESS, &[2, WITNESS])]
-    ));
+    assert!(!liar.append(cluster, 2, term, &[LogRecord::members(term, WITNESS, &[2, WITNESS])]));
     assert_eq!(cluster.status(2).unwrap()["last_index"], liar.last.1);
 }
 
@@ -168,12 +117,7 @@ fn an_absurd_term_is_refused_at_every_level() {
 fn standbys(cluster: &mut Cluster) -> Vec<Value> {
     cluster.run_for(seconds(12));
     let status = cluster.cli_json("autopilot");
-    status["standbys"]
-        .as_array()
-        .unwrap()
-        .iter()
-        .map(|it| it["node"].clone())
-        .collect()
+    status["standbys"].as_array().unwrap().iter().map(|it| it["node"].clone()).collect()
 }
 
 #[test]
@@ -206,19 +150,12 @@ fn commands_reach_the_other_members_without_the_token() {
     let cluster = &mut Cluster::with_committee();
     cluster.set("api.open_reads", false);
     cluster.begin();
-    assert!(
-        cluster
-            .cli("doctor")
-            .stderr
-            .contains("node-4 has no vote, but gets your token")
-    );
+    assert!(cluster.cli("doctor").stderr.contains("node-4 has no vote, but gets your token"));
     let one = format!("--endpoint {}", Cluster::endpoint(2));
     let served = |cluster: &mut Cluster| {
         let metrics = cluster.get_root(WITNESS, "/metrics").unwrap().text;
         let lines = metrics.lines().filter(|it| {
-            it.starts_with("aegis_http_requests_total")
-                && it.contains("=\"20")
-                && !it.contains("/metrics")
+            it.starts_with("aegis_http_requests_total") && it.contains("=\"20") && !it.contains("/metrics")
         });
         std::collections::BTreeSet::from_iter(lines.map(str::to_owned))
     };
@@ -238,10 +175,7 @@ fn commands_reach_the_other_members_without_the_token() {
     let saved: Value = serde_json::from_str(&cluster.read("all.settings.json")).unwrap();
     assert_eq!(saved["nodes"].as_array().unwrap().len(), 4);
     for order in ["hold", "release"] {
-        cluster.cli_ok(&format!(
-            "cluster level {order} --endpoint {}",
-            Cluster::endpoint(WITNESS)
-        ));
+        cluster.cli_ok(&format!("cluster level {order} --endpoint {}", Cluster::endpoint(WITNESS)));
     }
 }
 
@@ -262,14 +196,7 @@ fn a_snapshot_that_never_arrives_does_not_keep_erased_texts() {
     cluster.decide(1, "Roof");
     let liar = Pretender::replace(cluster, 3);
     let (term, index) = (liar.last.0 + 1, liar.last.1 + 1_000);
-    let offer = encode(&(
-        V1,
-        (term, 3_u8, true),
-        (term, index),
-        [7_u8; 32],
-        0_u8,
-        4_096_u64,
-    ));
+    let offer = encode(&(V1, (term, 3_u8, true), (term, index), [7_u8; 32], 0_u8, 4_096_u64));
     let method = aegis_node::peer_methods().find(|it| it.path() == "/raft/snapshot");
     assert_eq!(liar.call(cluster, 2, method.unwrap(), offer), [V1, 0, 0]);
     cluster.cli_ok("act erase-proposal prop_1");

@@ -81,11 +81,7 @@ pub fn lose_power(dir: &Path, random: &mut Random) {
         let lost = unsynced * random.pick(&shares).unwrap() / 1_000;
         let file = File::options().write(true).open(file).unwrap();
         file.set_len(length - lost).unwrap();
-        lose_pages(
-            &file,
-            length - unsynced..length - lost,
-            &mut Random::new(shares[3] ^ length),
-        );
+        lose_pages(&file, length - unsynced..length - lost, &mut Random::new(shares[3] ^ length));
         if random.chance(200) {
             file.set_len(length).unwrap();
         }
@@ -119,8 +115,7 @@ pub fn copy_synced(from: &Path, to: &Path) {
     for file in files_in(from) {
         let copy = to.join(file.strip_prefix(from).unwrap());
         let copy = File::options().write(true).open(copy).unwrap();
-        copy.set_len(synced_length(&file).min(length(&file)))
-            .unwrap();
+        copy.set_len(synced_length(&file).min(length(&file))).unwrap();
     }
 }
 

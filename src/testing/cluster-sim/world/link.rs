@@ -23,8 +23,7 @@ impl LinkQueue {
         let Some(rate) = link.bits_per_s else {
             return now;
         };
-        self.empty_at =
-            self.empty_at.max(now) + Duration::from_secs(8) * bytes.try_into().unwrap() / rate;
+        self.empty_at = self.empty_at.max(now) + Duration::from_secs(8) * bytes.try_into().unwrap() / rate;
         self.empty_at
     }
 }

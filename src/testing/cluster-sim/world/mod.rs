@@ -96,12 +96,7 @@ impl World {
     }
 
     /// The first word is the name of a program of the guest.
-    pub fn spawn(
-        &mut self,
-        host: Host,
-        words: &[&str],
-        environment: &[(String, String)],
-    ) -> ProcessId {
+    pub fn spawn(&mut self, host: Host, words: &[&str], environment: &[(String, String)]) -> ProcessId {
         let guest = Guest {
             process: Process::spawn(self.dir.path(), words, environment),
             host,
@@ -198,9 +193,7 @@ impl World {
 
     fn next_turn(&self) -> Option<(Duration, ProcessId)> {
         let running = self.guests.iter().filter(|(_, guest)| !guest.is_paused);
-        running
-            .filter_map(|(id, guest)| Some((guest.next_turn?, *id)))
-            .min()
+        running.filter_map(|(id, guest)| Some((guest.next_turn?, *id))).min()
     }
 
     fn next_event(&self, limit: Duration) -> Duration {

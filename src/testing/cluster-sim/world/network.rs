@@ -123,8 +123,7 @@ impl Network {
 
     /// Delays each segment from or to a host by up to this time. `None` makes the host as fast as usual.
     pub fn set_delay(&mut self, host: Host, longest: Option<Duration>) {
-        self.delays_max
-            .insert(host, longest.unwrap_or(USUAL_DELAY_MAX));
+        self.delays_max.insert(host, longest.unwrap_or(USUAL_DELAY_MAX));
     }
 
     pub fn set_link(&mut self, host: Host, link: SlowLink) {
@@ -170,12 +169,7 @@ impl Network {
     }
 
     /// Returns the client's end, or `None` if the port refuses the connection.
-    pub(super) fn connect(
-        &mut self,
-        from: Host,
-        process: ProcessId,
-        service: SocketAddrV4,
-    ) -> Option<EndId> {
+    pub(super) fn connect(&mut self, from: Host, process: ProcessId, service: SocketAddrV4) -> Option<EndId> {
         let (client, server) = (self.next_end, self.next_end + 1);
         self.next_end += 2;
         for (id, host) in [(client, from), (server, host_of(service))] {
@@ -213,8 +207,7 @@ impl Network {
         let port = 32_768 + u16::try_from(server / 2 % 28_000).unwrap();
         let from = address(self.ends[&(server ^ 1)].host, port);
         self.end(server).socket = Socket::Open(process);
-        self.delivered
-            .push((process, server, Arrival::Connection { from, to }));
+        self.delivered.push((process, server, Arrival::Connection { from, to }));
         true
     }
 
@@ -276,22 +269,10 @@ impl Network {
         let hosts = [from, from ^ 1].map(|id| self.ends[&id].host);
         let [up, down] = hosts.map(|host| self.links.get(&host).copied().unwrap_or_default());
         let is_limited = is_counted && up.bits_per_s.or(down.bits_per_s).is_some();
-        for segment in bytes.chunks(if is_limited {
-            SEGMENT_BYTES
-        } else {
-            usize::MAX
-        }) {
+        for segment in bytes.chunks(if is_limited { SEGMENT_BYTES } else { usize::MAX }) {
             let size = segment.len() * usize::from(is_counted);
-            let sent = self
-                .outgoing
-                .entry(hosts[0])
-                .or_default()
-                .carry(up, size, now);
-            let received = self
-                .incoming
-                .entry(hosts[1])
-                .or_default()
-                .carry(down, size, now);
+            let sent = self.outgoing.entry(hosts[0]).or_default().carry(up, size, now);
+            let received = self.incoming.entry(hosts[1]).or_default().carry(down, size, now);
             let at = sent.max(received) + up.round_trip.max(down.round_trip) / 2;
             self.transmit(from ^ 1, Arrival::Bytes(segment.to_vec()), at);
         }
@@ -299,20 +280,16 @@ impl Network {
     }
 
     fn report_backlog(&mut self, sender: EndId) {
-        let sizes = self.ends[&(sender ^ 1)]
-            .incoming
-            .iter()
-            .map(|(_, segment)| match segment {
-                Arrival::Bytes(bytes) => bytes.len(),
-                _ => 0,
-            });
+        let sizes = self.ends[&(sender ^ 1)].incoming.iter().map(|(_, segment)| match segment {
+            Arrival::Bytes(bytes) => bytes.len(),
+            _ => 0,
+        });
         let is_full = sizes.sum::<usize>() >= SEND_BUFFER_BYTES;
         let end = self.end(sender);
         if mem::replace(&mut end.is_full, is_full) != is_full
             && let Socket::Open(process) = end.socket
         {
-            self.delivered
-                .push((process, sender, Arrival::Backlog { is_full }));
+            self.delivered.push((process, sender, Arrival::Backlog { is_full }));
         }
     }
 
@@ -321,9 +298,7 @@ impl Network {
             let longest = self.delays_max.get(&self.ends[&id].host);
             longest.copied().unwrap_or(USUAL_DELAY_MAX)
         });
-        let delay = self
-            .random
-            .below(first.max(second).as_micros().try_into().unwrap());
+        let delay = self.random.below(first.max(second).as_micros().try_into().unwrap());
         let at = now + DELAY_MIN + Duration::from_micros(delay);
         let incoming = &mut self.end(to).incoming;
         let at = incoming.back().map_or(at, |(before, _)| at.max(*before));

@@ -63,11 +63,7 @@ impl Process {
             .stdout(OwnedFd::from(theirs))
             .stderr(outputs[1].reopen().unwrap())
             .spawn();
-        Self {
-            child: child.unwrap(),
-            calls: BufReader::new(ours),
-            outputs,
-        }
+        Self { child: child.unwrap(), calls: BufReader::new(ours), outputs }
     }
 
     pub(super) fn stdout(&self) -> PathBuf {
@@ -75,8 +71,7 @@ impl Process {
     }
 
     pub(super) fn send(&self, message: &impl Serialize) {
-        protocol::send(self.child.stdin.as_ref().unwrap(), message)
-            .expect("a guest that waits cannot end");
+        protocol::send(self.child.stdin.as_ref().unwrap(), message).expect("a guest that waits cannot end");
     }
 
     /// Returns `None` if the process has ended.
@@ -84,24 +79,14 @@ impl Process {
         match protocol::receive(&mut self.calls) {
             Ok(call) => Some(call),
             Err(error) if error.kind() == io::ErrorKind::UnexpectedEof => None,
-            Err(error) => panic!(
-                "virtual time stands still in process {}: {error}",
-                self.child.id()
-            ),
+            Err(error) => panic!("virtual time stands still in process {}: {error}", self.child.id()),
         }
     }
 
     pub(super) fn exit(mut self) -> Exit {
         let code = self.child.wait().unwrap().code();
-        let [stdout, stderr] = self
-            .outputs
-            .each_ref()
-            .map(|file| fs::read_to_string(file).unwrap());
-        Exit {
-            code,
-            stdout,
-            stderr,
-        }
+        let [stdout, stderr] = self.outputs.each_ref().map(|file| fs::read_to_string(file).unwrap());
+        Exit { code, stdout, stderr }
     }
 }
 

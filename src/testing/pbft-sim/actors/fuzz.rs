@@ -3,9 +3,7 @@
 use std::sync::Arc;
 
 use aegis_crypto::SeatNo;
-use aegis_pbft::{
-    Frame, MESSAGE_BYTES_MAX, Message, NewView, Prepare, Sequence, Signature, To, View, ViewChange,
-};
+use aegis_pbft::{Frame, MESSAGE_BYTES_MAX, Message, NewView, Prepare, Sequence, Signature, To, View, ViewChange};
 
 use super::{Actor, ActorContext};
 
@@ -50,11 +48,7 @@ impl Fuzzer {
                 seat: SeatNo(255),
                 signature,
             }),
-            forge.prepare(
-                View(u64::MAX),
-                Sequence(u64::MAX),
-                aegis_crypto::Digest::ZERO,
-            ),
+            forge.prepare(View(u64::MAX), Sequence(u64::MAX), aegis_crypto::Digest::ZERO),
             forge.prepare(View(0), Sequence(0), aegis_crypto::Digest::ZERO),
             Message::ViewChange(forge.view_change(View(u64::MAX), None, Vec::new())),
             Message::ViewChange(forge.view_change(View(0), None, Vec::new())),
@@ -79,12 +73,7 @@ impl Fuzzer {
     }
 
     fn changes(context: &ActorContext<'_>, change: &ViewChange) -> Vec<Message> {
-        let ViewChange {
-            view,
-            stable,
-            prepared,
-            ..
-        } = change;
+        let ViewChange { view, stable, prepared, .. } = change;
         let mut reversed = prepared.clone();
         reversed.reverse();
         let mut doubled = prepared.clone();
@@ -105,11 +94,7 @@ impl Actor for Fuzzer {
                 context.send(to, message);
             }
         }
-        let bytes = Frame {
-            scope,
-            message: message.clone(),
-        }
-        .encode();
+        let bytes = Frame { scope, message: message.clone() }.encode();
         for _ in 0..3 {
             let spoiled = Self::spoil(context, bytes.clone());
             context.send_raw(to, spoiled);

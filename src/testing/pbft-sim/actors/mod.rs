@@ -23,16 +23,15 @@ use crate::random::Random;
 pub use fuzz::{Fuzzer, Replayer};
 pub use past_commits::{Colluder, PastCommitReplayer};
 pub use planted::{
-    EarlyVoter, FewSigners, ForgetfulVoter, LowerViewRequester, PastViewVoter, ProofOmitter,
-    RepeatedSigner, SecondCommitter,
+    EarlyVoter, FewSigners, ForgetfulVoter, LowerViewRequester, PastViewVoter, ProofOmitter, RepeatedSigner,
+    SecondCommitter,
 };
 pub use primary::{
-    AttachmentCorrupter, Equivocator, InvalidViewStarter, LateEquivocator, LyingPrimary,
-    PreparingPrimary, SecondProposal, SlowPrimary,
+    AttachmentCorrupter, Equivocator, InvalidViewStarter, LateEquivocator, LyingPrimary, PreparingPrimary,
+    SecondProposal, SlowPrimary,
 };
 pub use vote::{
-    DoubleVoter, Impersonator, LateSilence, OldEpoch, Outsider, Repeater, SelectiveSender, Silent,
-    ViewRusher,
+    DoubleVoter, Impersonator, LateSilence, OldEpoch, Outsider, Repeater, SelectiveSender, Silent, ViewRusher,
 };
 
 /// A validator that does not follow the protocol.
@@ -59,15 +58,8 @@ pub trait Actor: fmt::Debug {
 /// A message or a certificate that an actor sends.
 #[derive(Debug)]
 pub(crate) enum ActorMessage {
-    Message {
-        to: To,
-        message: Message,
-        scope: Scope,
-    },
-    Raw {
-        to: To,
-        bytes: Vec<u8>,
-    },
+    Message { to: To, message: Message, scope: Scope },
+    Raw { to: To, bytes: Vec<u8> },
     Submit(Vec<u8>),
 }
 
@@ -122,16 +114,12 @@ pub fn any(random: &mut Random) -> Box<dyn Actor> {
         9 => Box::new(Replayer::default()),
         10 => Box::new(InvalidViewStarter),
         11 => Box::new(SecondProposal),
-        12 => Box::new(AttachmentCorrupter {
-            proposes: random.chance(500),
-        }),
+        12 => Box::new(AttachmentCorrupter { proposes: random.chance(500) }),
         13 => Box::new(DoubleVoter::default()),
         14 => Box::new(SelectiveSender::new(random.next())),
         15 => Box::new(LyingPrimary),
         16 => Box::new(PastCommitReplayer::new(random.chance(500))),
-        17 => Box::new(LateEquivocator {
-            at_ms: random.below(10_000),
-        }),
+        17 => Box::new(LateEquivocator { at_ms: random.below(10_000) }),
         _ => Box::new(ViewRusher::new(random.between(1, 30))),
     }
 }

@@ -40,8 +40,7 @@ impl PastCommitReplayer {
         }
         let statement = value.statement().to_owned();
         let committee = context.committee;
-        let certificate =
-            Certificate::assemble(committee, view.0, sequence.0, statement, signatures);
+        let certificate = Certificate::assemble(committee, view.0, sequence.0, statement, signatures);
         if let Ok(certificate) = certificate {
             let envelope = certificate.to_envelope(committee).into_bytes();
             context.submit(envelope.clone());
@@ -59,10 +58,7 @@ impl Actor for PastCommitReplayer {
     }
 
     fn tick(&mut self, context: &mut ActorContext<'_>) {
-        let view = context
-            .status
-            .as_ref()
-            .map_or(View(0), |status| status.view);
+        let view = context.status.as_ref().map_or(View(0), |status| status.view);
         let closings = context.history.closings();
         if self.early {
             Self::send_past_commits(context, view, Sequence(closings + 1));
@@ -97,10 +93,7 @@ impl Actor for Colluder {
 
     fn on_receive(&mut self, context: &mut ActorContext<'_>, message: &Message) -> bool {
         if let (Some((view, sequence)), Message::PrePrepare(_)) = (place(message), message) {
-            let both = [
-                context.history.plain(sequence),
-                context.history.contested(sequence),
-            ];
+            let both = [context.history.plain(sequence), context.history.contested(sequence)];
             for value in both {
                 let prepare = context.forge.prepare(view, sequence, value.full_digest());
                 let commit = context.forge.commit(view, sequence, &value);

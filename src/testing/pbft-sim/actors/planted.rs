@@ -39,9 +39,7 @@ impl Actor for EarlyVoter {
             && self.agreed.insert((proposal.view, proposal.sequence))
         {
             let digest = proposal.value.full_digest();
-            let prepare = context
-                .forge
-                .prepare(proposal.view, proposal.sequence, digest);
+            let prepare = context.forge.prepare(proposal.view, proposal.sequence, digest);
             context.send(To::All, prepare);
             return false;
         }
@@ -106,19 +104,11 @@ impl Actor for RepeatedSigner {
 /// Builds an envelope with the signatures of these commits, even if they are too few for a certificate.
 fn envelope(committee: &Committee, commits: &[&Commit]) -> Option<String> {
     let first = commits.first()?;
-    let keys = commits
-        .iter()
-        .filter_map(|commit| committee.key(commit.seat).cloned());
+    let keys = commits.iter().filter_map(|commit| committee.key(commit.seat).cloned());
     let few = Committee::new(committee.epoch(), keys.collect()).ok()?;
-    let signatures = few
-        .seats()
-        .iter()
-        .zip(commits)
-        .map(|(seat, commit)| (seat, commit.signature.0))
-        .collect();
+    let signatures = few.seats().iter().zip(commits).map(|(seat, commit)| (seat, commit.signature.0)).collect();
     let statement = first.value.statement().to_owned();
-    let certificate =
-        Certificate::assemble(&few, first.view.0, first.sequence.0, statement, signatures).ok()?;
+    let certificate = Certificate::assemble(&few, first.view.0, first.sequence.0, statement, signatures).ok()?;
     Some(certificate.to_envelope(&few))
 }
 

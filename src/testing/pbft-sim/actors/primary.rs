@@ -19,18 +19,9 @@ impl Actor for Equivocator {
         let other = context.history.contested(sequence);
         let other = context.forge.pre_prepare(view, sequence, &other);
         let me = context.forge.seat;
-        let others: Vec<_> = context
-            .committee
-            .seats()
-            .iter()
-            .filter(|seat| *seat != me)
-            .collect();
+        let others: Vec<_> = context.committee.seats().iter().filter(|seat| *seat != me).collect();
         for (index, seat) in others.into_iter().enumerate() {
-            let proposals = if index % 2 == 0 {
-                [&message, &other]
-            } else {
-                [&other, &message]
-            };
+            let proposals = if index % 2 == 0 { [&message, &other] } else { [&other, &message] };
             for proposal in proposals {
                 context.send(To::Seat(seat), proposal.clone());
             }
@@ -138,10 +129,7 @@ impl SlowPrimary {
     /// Delays proposals by `delay_ms`.
     #[must_use]
     pub const fn new(delay_ms: u64) -> Self {
-        Self {
-            delay_ms,
-            held: Vec::new(),
-        }
+        Self { delay_ms, held: Vec::new() }
     }
 }
 
@@ -182,9 +170,7 @@ impl InvalidViewStarter {
         let mut elsewhere = honest.clone();
         for change in &mut elsewhere {
             if change.seat == context.forge.seat {
-                *change = context
-                    .forge
-                    .view_change(new_view.view.next(), None, Vec::new());
+                *change = context.forge.view_change(new_view.view.next(), None, Vec::new());
             }
         }
         let few = honest.iter().skip(1).cloned().collect();
@@ -197,16 +183,10 @@ impl Actor for InvalidViewStarter {
         let Message::NewView(new_view) = &message else {
             return context.send(to, message);
         };
-        let values: Vec<_> = new_view
-            .proposals
-            .iter()
-            .map(|one| (one.sequence, one.value.clone()))
-            .collect();
+        let values: Vec<_> = new_view.proposals.iter().map(|one| (one.sequence, one.value.clone())).collect();
         for changes in Self::padded(new_view, context) {
             for values in [values.as_slice(), &[]] {
-                let padded = context
-                    .forge
-                    .new_view(new_view.view, changes.clone(), values);
+                let padded = context.forge.new_view(new_view.view, changes.clone(), values);
                 context.send(to, padded);
             }
         }

@@ -15,8 +15,9 @@ pub(super) fn place(message: &Message) -> Option<(View, Sequence)> {
             let PrePrepare { view, sequence, .. } = **one;
             Some((view, sequence))
         }
-        Message::Prepare(Prepare { view, sequence, .. })
-        | Message::Commit(Commit { view, sequence, .. }) => Some((*view, *sequence)),
+        Message::Prepare(Prepare { view, sequence, .. }) | Message::Commit(Commit { view, sequence, .. }) => {
+            Some((*view, *sequence))
+        }
         _ => None,
     }
 }
@@ -138,10 +139,7 @@ impl Actor for DoubleVoter {
             return true;
         };
         if self.voted.len() < 4_096 && self.voted.insert((view, sequence)) {
-            let values = [
-                context.history.plain(sequence),
-                context.history.contested(sequence),
-            ];
+            let values = [context.history.plain(sequence), context.history.contested(sequence)];
             for value in values {
                 let prepare = context.forge.prepare(view, sequence, value.full_digest());
                 context.send(To::All, prepare);
@@ -220,10 +218,7 @@ impl ViewRusher {
 
 impl Actor for ViewRusher {
     fn tick(&mut self, context: &mut ActorContext<'_>) {
-        let view = context
-            .status
-            .as_ref()
-            .map_or(View(0), |status| status.view);
+        let view = context.status.as_ref().map_or(View(0), |status| status.view);
         if context.random.chance(200) {
             let ahead = context.random.between(1, self.ahead);
             let wish = View(view.0 + ahead);

@@ -1,9 +1,7 @@
 //! Invariants about a single validator: an honest validator never contradicts itself, even after crashes.
 
 use aegis_crypto::{Digest, SeatNo};
-use aegis_pbft::{
-    Draft, Head, Message, NewView, Phase, Safety, Sequence, UnsafeDraft, View, ViewChange,
-};
+use aegis_pbft::{Draft, Head, Message, NewView, Phase, Safety, Sequence, UnsafeDraft, View, ViewChange};
 
 use crate::history::RunHistory;
 
@@ -32,11 +30,7 @@ impl SentMessages {
             let contested = history.contested(sequence);
             // A commit contains the digest of the statement. Pre-prepares and prepares contain a digest that also
             // covers the attachment.
-            let agreed = if digest == contested.digest() {
-                contested.full_digest()
-            } else {
-                digest
-            };
+            let agreed = if digest == contested.digest() { contested.full_digest() } else { digest };
             return self.vote(view, sequence, phase, (digest, agreed));
         }
         match message {
@@ -45,22 +39,12 @@ impl SentMessages {
                 once(&mut self.heads, one.head.sequence, digest, "head")
             }
             Message::ViewChange(one) => {
-                let fresh = once(
-                    &mut self.view_changes,
-                    one.view,
-                    view_change_digest(one),
-                    "view change",
-                )?;
+                let fresh = once(&mut self.view_changes, one.view, view_change_digest(one), "view change")?;
                 self.promise(one.view, fresh)?;
                 Ok(fresh)
             }
             Message::NewView(one) => {
-                let fresh = once(
-                    &mut self.new_views,
-                    one.view,
-                    new_view_digest(one),
-                    "new view",
-                )?;
+                let fresh = once(&mut self.new_views, one.view, new_view_digest(one), "new view")?;
                 self.promise(one.view, fresh)?;
                 Ok(fresh)
             }
@@ -86,10 +70,7 @@ impl SentMessages {
         let what = "vote";
         let fresh = once(&mut self.votes, (view, sequence, phase), digest, what)?;
         if fresh && view < self.promised {
-            return Err(format!(
-                "{phase:?} of {sequence} in view {view} after asking for view {}",
-                self.promised
-            ));
+            return Err(format!("{phase:?} of {sequence} in view {view} after asking for view {}", self.promised));
         }
         let agreed = [Phase::PrePrepare, Phase::Prepare]
             .into_iter()
@@ -105,24 +86,17 @@ impl SentMessages {
 }
 
 fn view_change_digest(change: &ViewChange) -> Digest {
-    let prepared: Vec<_> = change
-        .prepared
-        .iter()
-        .map(|proof| (proof.sequence(), proof.view(), proof.value().digest()))
-        .collect();
+    let prepared: Vec<_> =
+        change.prepared.iter().map(|proof| (proof.sequence(), proof.view(), proof.value().digest())).collect();
     let stable = change.stable.as_ref().map(|stable| stable.head().sequence);
     Digest::of(format!("{stable:?} {prepared:?}"))
 }
 
 fn new_view_digest(new_view: &NewView) -> Digest {
     let changes = new_view.view_changes.iter();
-    let changes: Vec<_> = changes
-        .map(|one| (one.seat, view_change_digest(one)))
-        .collect();
+    let changes: Vec<_> = changes.map(|one| (one.seat, view_change_digest(one))).collect();
     let proposals = new_view.proposals.iter();
-    let proposals: Vec<_> = proposals
-        .map(|one| (one.sequence, one.value.digest()))
-        .collect();
+    let proposals: Vec<_> = proposals.map(|one| (one.sequence, one.value.digest())).collect();
     Digest::of(format!("{changes:?} {proposals:?}"))
 }
 
@@ -143,11 +117,7 @@ impl Invariants {
     /// An honest seat never signs two values for the same view, sequence number and phase, two heads for a checkpoint,
     /// or two view changes or two new views for a view. The seat signs nothing new in a view below one that it has
     /// requested. This must hold even after crashes.
-    pub(super) fn no_contradiction(
-        &mut self,
-        facts: &EventFacts,
-        stage: &Stage<'_>,
-    ) -> Result<(), String> {
+    pub(super) fn no_contradiction(&mut self, facts: &EventFacts, stage: &Stage<'_>) -> Result<(), String> {
         self.fresh.clear();
         for (_, packet) in &facts.sent {
             let Some(message) = &packet.message else {
@@ -158,9 +128,7 @@ impl Invariants {
                 continue;
             };
             let sent = self.sent.entry(seat).or_default();
-            let fresh = sent
-                .take(message, stage.history)
-                .map_err(|detail| format!("seat {seat} signs {detail}"))?;
+            let fresh = sent.take(message, stage.history).map_err(|detail| format!("seat {seat} signs {detail}"))?;
             if fresh {
                 self.fresh.insert(seat);
             }
@@ -170,11 +138,7 @@ impl Invariants {
 
     /// If the power fails after an honest seat has sent a message, the seat's records must still prevent it from
     /// contradicting the message.
-    pub(super) fn durability(
-        &mut self,
-        facts: &EventFacts,
-        stage: &Stage<'_>,
-    ) -> Result<(), String> {
+    pub(super) fn durability(&mut self, facts: &EventFacts, stage: &Stage<'_>) -> Result<(), String> {
         for seat in &self.fresh {
             let Some(node) = stage.node(*seat) else {
                 continue;
@@ -190,10 +154,7 @@ impl Invariants {
                 .filter(|message| message.signer(stage.committee.seats()) == Some(*seat));
             for message in own {
                 if !is_kept(&safety, message) {
-                    return Err(format!(
-                        "seat {seat} sent a {} that its disk does not have",
-                        message.kind()
-                    ));
+                    return Err(format!("seat {seat} sent a {} that its disk does not have", message.kind()));
                 }
             }
         }
@@ -201,11 +162,7 @@ impl Invariants {
     }
 
     /// A view change has proofs of all values that its signer has committed to after its stable checkpoint.
-    pub(super) fn nothing_left_out(
-        &mut self,
-        facts: &EventFacts,
-        stage: &Stage<'_>,
-    ) -> Result<(), String> {
+    pub(super) fn nothing_left_out(&mut self, facts: &EventFacts, stage: &Stage<'_>) -> Result<(), String> {
         for (_, packet) in &facts.sent {
             let Some(Message::ViewChange(change)) = &packet.message else {
                 continue;
@@ -233,11 +190,7 @@ impl Invariants {
 
     /// No replica requests a signature that its safety module has to refuse. A refusal shows a bug in the replica, or a
     /// message of a faulty seat that the replica should have rejected.
-    pub(super) fn nothing_refused(
-        &mut self,
-        facts: &EventFacts,
-        stage: &Stage<'_>,
-    ) -> Result<(), String> {
+    pub(super) fn nothing_refused(&mut self, facts: &EventFacts, stage: &Stage<'_>) -> Result<(), String> {
         for (seat, draft, why) in &facts.refused {
             self.refusals += 1;
             if stage.honest.contains(*seat) && !is_expected(draft, why) {
@@ -248,19 +201,13 @@ impl Invariants {
     }
 
     /// Evidence always proves a contradiction, and never one of an honest seat.
-    pub(super) fn honest_not_convicted(
-        &mut self,
-        facts: &EventFacts,
-        stage: &Stage<'_>,
-    ) -> Result<(), String> {
+    pub(super) fn honest_not_convicted(&mut self, facts: &EventFacts, stage: &Stage<'_>) -> Result<(), String> {
         for (accuser, evidence) in &facts.evidence {
             if !stage.honest.contains(*accuser) {
                 continue;
             }
             let Some(convicted) = evidence.convicts(stage.committee) else {
-                return Err(format!(
-                    "seat {accuser} reports evidence that proves no contradiction"
-                ));
+                return Err(format!("seat {accuser} reports evidence that proves no contradiction"));
             };
             if stage.honest.contains(convicted) {
                 return Err(format!("evidence convicts the honest seat {convicted}"));
@@ -271,15 +218,9 @@ impl Invariants {
     }
 
     /// No honest seat sends a message to itself.
-    pub(super) fn none_to_oneself(
-        &mut self,
-        facts: &EventFacts,
-        stage: &Stage<'_>,
-    ) -> Result<(), String> {
+    pub(super) fn none_to_oneself(&mut self, facts: &EventFacts, stage: &Stage<'_>) -> Result<(), String> {
         let mut senders = stage.honest_of(&facts.to_self);
-        senders.next().map_or(Ok(()), |seat| {
-            Err(format!("seat {seat} sends a message to itself"))
-        })
+        senders.next().map_or(Ok(()), |seat| Err(format!("seat {seat} sends a message to itself")))
     }
 }
 
@@ -290,36 +231,25 @@ fn missing(seat: SeatNo, sequence: Sequence, view: View) -> String {
 /// After a restart, a primary may try to start its view with another quorum of view changes. The safety module then
 /// refuses, which is expected.
 const fn is_expected(draft: &Draft, why: &UnsafeDraft) -> bool {
-    matches!(
-        (draft, why),
-        (Draft::NewView { .. }, UnsafeDraft::Twice { .. })
-    )
+    matches!((draft, why), (Draft::NewView { .. }, UnsafeDraft::Twice { .. }))
 }
 
 /// Returns true if a safety module that is restored from these records could not contradict the message.
 fn is_kept(safety: &Safety, message: &Message) -> bool {
-    let stable = safety
-        .stable()
-        .map_or(Sequence(0), |stable| stable.head().sequence);
+    let stable = safety.stable().map_or(Sequence(0), |stable| stable.head().sequence);
     match message {
         Message::Checkpoint(one) => {
-            let head = Head {
-                tree_size: !one.head.tree_size,
-                ..one.head
-            };
+            let head = Head { tree_size: !one.head.tree_size, ..one.head };
             safety.clone().review(&Draft::Checkpoint { head }).is_err()
         }
         Message::ViewChange(one) => safety.promised() >= one.view,
         Message::NewView(one) => safety.promised() >= one.view,
         _ => vote(message).is_none_or(|(view, sequence, phase, digest)| {
-            let is_recorded = safety.votes().any(|kept| {
-                (kept.view, kept.sequence, kept.phase, kept.digest)
-                    == (view, sequence, phase, digest)
-            });
+            let is_recorded = safety
+                .votes()
+                .any(|kept| (kept.view, kept.sequence, kept.phase, kept.digest) == (view, sequence, phase, digest));
             let proved = phase != Phase::Commit
-                || safety
-                    .prepared()
-                    .any(|proof| proof.sequence() == sequence && proof.view() >= view);
+                || safety.prepared().any(|proof| proof.sequence() == sequence && proof.view() >= view);
             sequence <= stable || (proved && (is_recorded || view < safety.promised()))
         }),
     }

@@ -10,10 +10,7 @@ use std::sync::Arc;
 
 use aegis_crypto::certificate::Certificate;
 use aegis_crypto::{Committee, Digest, SeatNo, SeatSet};
-use aegis_pbft::{
-    Draft, Evidence, Head, Phase, ProtocolStep, Scope, Sequence, StableCheckpoint, UnsafeDraft,
-    View,
-};
+use aegis_pbft::{Draft, Evidence, Head, Phase, ProtocolStep, Scope, Sequence, StableCheckpoint, UnsafeDraft, View};
 
 use crate::history::RunHistory;
 use crate::node::SimulatedNode;

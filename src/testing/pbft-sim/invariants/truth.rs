@@ -15,11 +15,7 @@ impl Invariants {
 
     /// There is never a quorum for two different statements with the same sequence number. This holds for certificates
     /// and for the commits that were sent.
-    pub(super) fn agreement(
-        &mut self,
-        facts: &EventFacts,
-        stage: &Stage<'_>,
-    ) -> Result<(), String> {
+    pub(super) fn agreement(&mut self, facts: &EventFacts, stage: &Stage<'_>) -> Result<(), String> {
         let quorum = stage.committee.seats().quorum();
         let mut changed = Vec::new();
         for (_, packet) in &facts.sent {
@@ -47,9 +43,7 @@ impl Invariants {
             self.certify(sequence, digest);
             let values = self.certifiable(sequence);
             if values.len() > 1 {
-                return Err(format!(
-                    "sequence {sequence} can be certified as {values:?}"
-                ));
+                return Err(format!("sequence {sequence} can be certified as {values:?}"));
             }
         }
         Ok(())
@@ -68,20 +62,14 @@ impl Invariants {
             let digest = Digest::of(certificate.statement());
             if !self.accepted.contains(&(sequence, digest)) {
                 let statement = certificate.statement();
-                return Err(format!(
-                    "no honest validator accepted {statement} as {sequence}"
-                ));
+                return Err(format!("no honest validator accepted {statement} as {sequence}"));
             }
         }
         Ok(())
     }
 
     /// No certificate has an outcome that comes from a forged snapshot.
-    pub(super) fn nothing_forged(
-        &mut self,
-        facts: &EventFacts,
-        _: &Stage<'_>,
-    ) -> Result<(), String> {
+    pub(super) fn nothing_forged(&mut self, facts: &EventFacts, _: &Stage<'_>) -> Result<(), String> {
         let mut statements = facts.decided.iter().map(|(_, it)| it.statement());
         match statements.find(|statement| statement.contains(FORGED_OUTCOME)) {
             Some(statement) => Err(format!("{statement} is certified")),
@@ -91,11 +79,7 @@ impl Invariants {
 
     /// A validator reports only one decision for each sequence number, even if it learns of the decision in several
     /// ways.
-    pub(super) fn decided_once(
-        &mut self,
-        facts: &EventFacts,
-        stage: &Stage<'_>,
-    ) -> Result<(), String> {
+    pub(super) fn decided_once(&mut self, facts: &EventFacts, stage: &Stage<'_>) -> Result<(), String> {
         for seat in &facts.opened {
             self.decided.retain(|(decided, _)| decided != seat);
         }
@@ -109,11 +93,7 @@ impl Invariants {
     }
 
     /// Every certificate that an honest validator reports or sends is valid.
-    pub(super) fn certificates_verify(
-        &mut self,
-        facts: &EventFacts,
-        stage: &Stage<'_>,
-    ) -> Result<(), String> {
+    pub(super) fn certificates_verify(&mut self, facts: &EventFacts, stage: &Stage<'_>) -> Result<(), String> {
         let decided = facts.decided.iter().map(|(seat, certificate)| {
             let envelope = certificate.to_envelope(stage.committee);
             (*seat, envelope.into_bytes())
@@ -139,15 +119,8 @@ impl Invariants {
 
     /// For every stable checkpoint, at least f + 1 honest validators have recorded all closings that it covers, and its
     /// head matches the ledger.
-    pub(super) fn stable_is_recorded(
-        &mut self,
-        facts: &EventFacts,
-        stage: &Stage<'_>,
-    ) -> Result<(), String> {
-        let honest = facts
-            .stable
-            .iter()
-            .filter(|(seat, _)| stage.honest.contains(*seat));
+    pub(super) fn stable_is_recorded(&mut self, facts: &EventFacts, stage: &Stage<'_>) -> Result<(), String> {
+        let honest = facts.stable.iter().filter(|(seat, _)| stage.honest.contains(*seat));
         for (_, stable) in honest {
             let head = stable.head();
             if self.stable.get(&head.sequence) == Some(head) {
@@ -162,38 +135,19 @@ impl Invariants {
     }
 
     /// No honest validator reports that a quorum has signed another head than its own.
-    pub(super) fn one_history(
-        &mut self,
-        facts: &EventFacts,
-        stage: &Stage<'_>,
-    ) -> Result<(), String> {
-        let diverged = facts
-            .diverged
-            .iter()
-            .find(|(seat, _, _)| stage.honest.contains(*seat));
-        diverged.map_or(Ok(()), |(seat, mine, theirs)| {
-            Err(format!("seat {seat} signed {mine:?}, a quorum {theirs:?}"))
-        })
+    pub(super) fn one_history(&mut self, facts: &EventFacts, stage: &Stage<'_>) -> Result<(), String> {
+        let diverged = facts.diverged.iter().find(|(seat, _, _)| stage.honest.contains(*seat));
+        diverged.map_or(Ok(()), |(seat, mine, theirs)| Err(format!("seat {seat} signed {mine:?}, a quorum {theirs:?}")))
     }
 }
 
 fn certified(envelope: &[u8], committee: &Committee) -> Option<(Sequence, Digest)> {
-    let certificate = Certificate::parse(envelope)
-        .and_then(|unverified| unverified.verify(committee))
-        .ok()?;
-    Some((
-        Sequence(certificate.sequence()),
-        Digest::of(certificate.statement()),
-    ))
+    let certificate = Certificate::parse(envelope).and_then(|unverified| unverified.verify(committee)).ok()?;
+    Some((Sequence(certificate.sequence()), Digest::of(certificate.statement())))
 }
 
 fn check_stable(stable: &StableCheckpoint, stage: &Stage<'_>) -> Result<(), String> {
-    let Head {
-        sequence,
-        chain,
-        tree_size,
-        tree_root,
-    } = *stable.head();
+    let Head { sequence, chain, tree_size, tree_root } = *stable.head();
     stable
         .verify(stage.scope, stage.committee)
         .map_err(|error| format!("the stable checkpoint {sequence} is invalid: {error}"))?;
@@ -204,16 +158,10 @@ fn check_stable(stable: &StableCheckpoint, stage: &Stage<'_>) -> Result<(), Stri
         .count();
     let needed = stage.committee.seats().one_honest();
     if recorded < usize::from(needed) {
-        return Err(format!(
-            "{recorded} honest ledgers have recorded all up to the stable checkpoint {sequence}"
-        ));
+        return Err(format!("{recorded} honest ledgers have recorded all up to the stable checkpoint {sequence}"));
     }
-    if (tree_size, tree_root) != RunHistory::tree(sequence)
-        || Some(chain) != stage.history.chain(sequence)
-    {
-        return Err(format!(
-            "the stable checkpoint {sequence} does not match the ledger"
-        ));
+    if (tree_size, tree_root) != RunHistory::tree(sequence) || Some(chain) != stage.history.chain(sequence) {
+        return Err(format!("the stable checkpoint {sequence} does not match the ledger"));
     }
     Ok(())
 }

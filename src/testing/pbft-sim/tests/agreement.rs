@@ -3,16 +3,14 @@
 use aegis_crypto::SeatNo;
 use aegis_pbft::{Frame, MESSAGE_BYTES_MAX, Message, Sequence};
 use aegis_sim::actors::{
-    AttachmentCorrupter, DoubleVoter, Equivocator, Fuzzer, Impersonator, LateEquivocator,
-    LateSilence, LyingPrimary, OldEpoch, Outsider, PastCommitReplayer, PreparingPrimary, Repeater,
-    Replayer, SecondProposal, Silent, SlowPrimary,
+    AttachmentCorrupter, DoubleVoter, Equivocator, Fuzzer, Impersonator, LateEquivocator, LateSilence, LyingPrimary,
+    OldEpoch, Outsider, PastCommitReplayer, PreparingPrimary, Repeater, Replayer, SecondProposal, Silent, SlowPrimary,
 };
 use aegis_sim::history::Opinion;
 use aegis_sim::{Fault, Plan, Simulation};
 
 use crate::support::{
-    Run, SOON_MS, calm, certified, close, contested, honest, is_commit, plain, recorded, settle,
-    view, with,
+    Run, SOON_MS, calm, certified, close, contested, honest, is_commit, plain, recorded, settle, view, with,
 };
 
 #[test]
@@ -45,9 +43,7 @@ fn committees_of_every_size_tolerate_f_silent_seats() -> Run {
 #[test]
 fn a_second_proposal_cannot_replace_a_decision() -> Run {
     let mut world = with(4, 1, Box::new(SecondProposal));
-    world
-        .net
-        .lose(|_, to, message| is_commit(message) && to != SeatNo(2));
+    world.net.lose(|_, to, message| is_commit(message) && to != SeatNo(2));
     world.close();
     let first = Sequence(1);
     assert!(world.run_until(2_000, |world| world.invariants().has_decided(2, first))?);
@@ -69,9 +65,7 @@ fn a_second_proposal_cannot_replace_a_decision() -> Run {
 fn a_repeated_commit_counts_once() -> Run {
     let mut world = with(4, 3, Box::new(Repeater));
     world.happen(Fault::PowerLoss(2))?;
-    world.net.lose(|from, to, message| {
-        from == SeatNo(3) && to == SeatNo(1) && matches!(message, Message::Prepare(_))
-    });
+    world.net.lose(|from, to, message| from == SeatNo(3) && to == SeatNo(1) && matches!(message, Message::Prepare(_)));
     world.close();
     world.run_ms(900)?;
     // Seats 0 and 3 have committed, which is one less than a quorum.
@@ -92,10 +86,7 @@ fn votes_in_the_name_of_another_seat_are_rejected() -> Run {
 
 #[test]
 fn votes_of_outsiders_and_old_epochs_are_rejected() -> Run {
-    for actor in [
-        Box::new(Outsider) as Box<dyn aegis_sim::actors::Actor>,
-        Box::new(OldEpoch),
-    ] {
+    for actor in [Box::new(Outsider) as Box<dyn aegis_sim::actors::Actor>, Box::new(OldEpoch)] {
         let mut world = with(4, 0, actor);
         close(&mut world, 5, 20)?;
         world.settle(5_000)?;
@@ -145,10 +136,7 @@ fn a_prepare_of_the_primary_does_not_count() -> Run {
     world.close();
     world.run_ms(900)?;
     assert!(world.invariants().certifiable(Sequence(1)).is_empty());
-    assert!(
-        !world.trace().tail().contains("commit"),
-        "a value was prepared by only two seats"
-    );
+    assert!(!world.trace().tail().contains("commit"), "a value was prepared by only two seats");
     settle(&mut world)
 }
 
@@ -156,9 +144,7 @@ fn a_prepare_of_the_primary_does_not_count() -> Run {
 #[test]
 fn commits_without_the_proposal_are_enough_to_decide() -> Run {
     let mut world = honest(4);
-    world.net.lose(|_, to, message| {
-        to == SeatNo(3) && matches!(message, Message::PrePrepare(_) | Message::Prepare(_))
-    });
+    world.net.lose(|_, to, message| to == SeatNo(3) && matches!(message, Message::PrePrepare(_) | Message::Prepare(_)));
     world.close();
     let first = Sequence(1);
     assert!(world.run_until(900, |world| world.invariants().has_decided(3, first))?);
@@ -190,9 +176,7 @@ fn a_restarted_backup_keeps_its_accepted_proposal() -> Run {
     world.happen(Fault::PowerLoss(1))?;
     world.happen(Fault::Restart(1))?;
     world.run_ms(20)?;
-    world
-        .net
-        .lose(|from, _, message| from == SeatNo(0) && !matches!(message, Message::PrePrepare(_)));
+    world.net.lose(|from, _, message| from == SeatNo(0) && !matches!(message, Message::PrePrepare(_)));
     world.run_ms(5_000)?;
     settle(&mut world)
 }
@@ -292,10 +276,7 @@ fn a_prepared_value_overrides_a_private_objection() -> Run {
     world.happen(Fault::Heal)?;
     certified(&mut world, 1, 3_000);
     assert_eq!(recorded(&world, 1), Some(plain(&world, 1)));
-    assert!(
-        view(&world, 2) > 0,
-        "C accepted the value without a view change"
-    );
+    assert!(view(&world, 2) > 0, "C accepted the value without a view change");
     world.settle(SOON_MS)
 }
 
@@ -325,9 +306,7 @@ fn a_corrupt_attachment_does_not_block_a_prepared_value() -> Run {
     for proposes in [true, false] {
         let mut world = with(4, 0, Box::new(AttachmentCorrupter { proposes }));
         world.happen(Fault::Opinion(0, Sequence(1), Opinion::Contested))?;
-        world.net.lose(|_, to, message| {
-            is_commit(message) || (to.0 > 1 && matches!(message, Message::Prepare(_)))
-        });
+        world.net.lose(|_, to, message| is_commit(message) || (to.0 > 1 && matches!(message, Message::Prepare(_))));
         world.close();
         world.run_ms(900)?;
         world.happen(Fault::Heal)?;

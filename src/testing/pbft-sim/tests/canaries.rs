@@ -3,8 +3,8 @@
 use aegis_crypto::SeatNo;
 use aegis_pbft::Message;
 use aegis_sim::actors::{
-    Actor, Colluder, EarlyVoter, FewSigners, ForgetfulVoter, LowerViewRequester, PastViewVoter,
-    ProofOmitter, RepeatedSigner, SecondCommitter,
+    Actor, Colluder, EarlyVoter, FewSigners, ForgetfulVoter, LowerViewRequester, PastViewVoter, ProofOmitter,
+    RepeatedSigner, SecondCommitter,
 };
 use aegis_sim::{Fault, RunFailure, Simulation};
 
@@ -31,10 +31,7 @@ fn finds(invariant: &str, run: Result<(), RunFailure>) {
     let failure = run.expect_err("no invariant detected the planted bug");
     assert_eq!(failure.invariant, invariant, "{failure}");
     let report = failure.to_string();
-    assert!(
-        report.contains("seed") && report.contains("the last events"),
-        "{report}"
-    );
+    assert!(report.contains("seed") && report.contains("the last events"), "{report}");
 }
 
 fn planted(actor: Box<dyn Actor>) -> Result<(), RunFailure> {
@@ -65,10 +62,7 @@ fn a_second_vote_is_detected() {
 
 #[test]
 fn a_vote_forgotten_in_a_restart_is_detected() {
-    finds(
-        "NoContradiction",
-        planted(Box::new(ForgetfulVoter::default())),
-    );
+    finds("NoContradiction", planted(Box::new(ForgetfulVoter::default())));
 }
 
 #[test]
@@ -88,10 +82,7 @@ fn a_view_change_without_its_proofs_is_detected() {
 
 #[test]
 fn a_certificate_with_too_few_signers_is_detected() {
-    finds(
-        "CertificatesVerify",
-        planted(Box::new(FewSigners::default())),
-    );
+    finds("CertificatesVerify", planted(Box::new(FewSigners::default())));
 }
 
 #[test]
@@ -117,9 +108,7 @@ fn two_certificates_for_one_closing_are_detected() {
 #[test]
 fn missing_progress_is_detected() {
     let mut world = honest(4);
-    world
-        .net
-        .lose(|_, _, message| matches!(message, Message::Prepare(_)));
+    world.net.lose(|_, _, message| matches!(message, Message::Prepare(_)));
     world.close();
     finds("Liveness", world.settle(20_000));
 }

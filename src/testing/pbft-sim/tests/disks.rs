@@ -33,10 +33,7 @@ fn an_fsync_error_stops_the_validator_without_losing_votes() -> Run {
             world.happen(Fault::FailWrite { seat, kept })?;
             world.close();
             world.run_ms(400)?;
-            assert!(
-                world.node(seat).validator().is_none(),
-                "the validator did not stop after the write failed"
-            );
+            assert!(world.node(seat).validator().is_none(), "the validator did not stop after the write failed");
             world.run_ms(400)?;
             settle(&mut world)?;
         }

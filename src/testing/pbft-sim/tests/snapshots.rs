@@ -18,11 +18,7 @@ fn with_lying_leader(plan: Plan) -> Simulation {
 
 fn send(world: &mut Simulation, to: u8) -> Run {
     let is_at_comparison = world.random().chance(500);
-    world.happen(Fault::ForgedSnapshot(ForgedSnapshot {
-        leader: LEADER,
-        to,
-        is_at_comparison,
-    }))
+    world.happen(Fault::ForgedSnapshot(ForgedSnapshot { leader: LEADER, to, is_at_comparison }))
 }
 
 /// Sends every other node a snapshot, and then closes some proposals.
@@ -52,21 +48,15 @@ fn no_failure_of_the_network_gets_forged_tables_certified() -> Run {
         for _ in 0..3 {
             let all: Vec<u8> = (0..seats).collect();
             let mut seat = || *world.random().pick(&all).unwrap();
-            let faults = [
-                Fault::Star(LEADER),
-                Fault::OneWay(seat(), seat()),
-                Fault::PowerLoss(seat()),
-                Fault::Pause(seat()),
-            ];
+            let faults =
+                [Fault::Star(LEADER), Fault::OneWay(seat(), seat()), Fault::PowerLoss(seat()), Fault::Pause(seat())];
             let fault = world.random().pick(&faults).unwrap().clone();
             world.happen(fault)?;
             forge(&mut world)?;
             world.heal()?;
         }
         world.run_ms(10_000)?;
-        silenced += (0..seats)
-            .filter(|seat| world.node(*seat).validator().is_none())
-            .count();
+        silenced += (0..seats).filter(|seat| world.node(*seat).validator().is_none()).count();
     }
     assert!(silenced > 0, "no node has installed unconfirmed tables");
     Ok(())
@@ -75,9 +65,6 @@ fn no_failure_of_the_network_gets_forged_tables_certified() -> Run {
 /// A canary: without the check, the same leader gets its outcome certified.
 #[test]
 fn nodes_that_install_every_snapshot_are_detected() {
-    let mut world = with_lying_leader(Plan {
-        checks_snapshots: false,
-        ..Plan::new(1, 4)
-    });
+    let mut world = with_lying_leader(Plan { checks_snapshots: false, ..Plan::new(1, 4) });
     assert_eq!(forge(&mut world).unwrap_err().invariant, "NothingForged");
 }

@@ -14,9 +14,7 @@ fn seeds() -> Option<u64> {
 
 fn first() -> u64 {
     let asked = std::env::var("AEGIS_SIM_FIRST").ok();
-    asked.map_or(0, |first| {
-        first.parse().expect("AEGIS_SIM_FIRST is a number")
-    })
+    asked.map_or(0, |first| first.parse().expect("AEGIS_SIM_FIRST is a number"))
 }
 
 /// `AEGIS_SIM_SEEDS=5000 make test CRATE=sim T=soak` runs 5000 seeds, and
@@ -44,14 +42,8 @@ fn soak() {
         }
     }
     let count = failed.len();
-    assert!(
-        count == 0,
-        "{count} of {ran} seeds fail: {failed:?}\n{report}"
-    );
-    assert!(
-        ran < 20 || views > ran,
-        "there were too few view changes: {views}"
-    );
+    assert!(count == 0, "{count} of {ran} seeds fail: {failed:?}\n{report}");
+    assert!(ran < 20 || views > ran, "there were too few view changes: {views}");
 }
 
 #[test]

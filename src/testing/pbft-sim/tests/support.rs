@@ -40,12 +40,7 @@ pub(crate) fn close(world: &mut Simulation, count: u64, apart_ms: u64) -> Run {
 /// Runs until the ledger has `count` certificates, and fails if this takes too long.
 pub(crate) fn certified(world: &mut Simulation, count: usize, within_ms: u64) {
     let done = world.run_until(within_ms, |world| world.history().certified() >= count);
-    assert!(
-        done.unwrap(),
-        "{} certified after {within_ms} ms:\n{}",
-        world.history().certified(),
-        world.trace().tail()
-    );
+    assert!(done.unwrap(), "{} certified after {within_ms} ms:\n{}", world.history().certified(), world.trace().tail());
 }
 
 pub(crate) fn view(world: &Simulation, seat: u8) -> u64 {

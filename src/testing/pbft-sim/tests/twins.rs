@@ -14,10 +14,7 @@ fn all_certificates_lie_on_one_audit_log_and_no_seat_loses_an_entry() {
         refused += report.refused_snapshots;
         installed += report.installed_snapshots;
     }
-    assert!(
-        certificates > 100 && refused > 100 && installed > 100,
-        "{certificates}, {refused}, {installed}"
-    );
+    assert!(certificates > 100 && refused > 100 && installed > 100, "{certificates}, {refused}, {installed}");
 }
 
 /// Canaries. The seeds are those of the test above.
@@ -29,11 +26,8 @@ fn each_check_that_is_left_out_is_detected() {
         HistoryCheck::MovedAnchor,
         HistoryCheck::AnchorInReview,
     ] {
-        let is_detected = (0..SEEDS).any(|seed| {
-            run(seed, Some(check))
-                .violations
-                .contains(&HistoryViolation::LostEntry)
-        });
+        let is_detected =
+            (0..SEEDS).any(|seed| run(seed, Some(check)).violations.contains(&HistoryViolation::LostEntry));
 
         assert!(is_detected, "{check:?}");
     }

@@ -7,8 +7,7 @@ use aegis_sim::history::Opinion;
 use aegis_sim::{Fault, Plan, Simulation};
 
 use crate::support::{
-    Run, SOON_MS, certified, close, contested, honest, is_checkpoint, is_commit, low, recorded,
-    settle, view, with,
+    Run, SOON_MS, certified, close, contested, honest, is_checkpoint, is_commit, low, recorded, settle, view, with,
 };
 
 #[test]
@@ -17,11 +16,7 @@ fn a_new_view_with_invalid_view_changes_is_rejected() -> Run {
     world.happen(Fault::PowerLoss(0))?;
     world.close();
     world.run_ms(2_500)?;
-    assert_eq!(
-        world.history().certified(),
-        0,
-        "a closing was certified although view 1 cannot start"
-    );
+    assert_eq!(world.history().certified(), 0, "a closing was certified although view 1 cannot start");
     settle(&mut world)?;
     assert!(view(&world, 2) >= 2);
     Ok(())
@@ -30,19 +25,14 @@ fn a_new_view_with_invalid_view_changes_is_rejected() -> Run {
 #[test]
 fn view_changes_with_unequal_watermarks_complete() -> Run {
     let mut world = honest(4);
-    world
-        .net
-        .lose(|_, to, message| to == SeatNo(3) && is_checkpoint(message));
+    world.net.lose(|_, to, message| to == SeatNo(3) && is_checkpoint(message));
     close(&mut world, 70, 10)?;
     world.run_ms(2_000)?;
     assert!(low(&world, 1) >= 64 && low(&world, 3) == 0);
     world.happen(Fault::PowerLoss(0))?;
     close(&mut world, 3, 10)?;
     certified(&mut world, 73, 5_000);
-    assert!(
-        view(&world, 3) > 0 && low(&world, 3) >= 64,
-        "the seat did not get the checkpoint from the new view"
-    );
+    assert!(view(&world, 3) > 0 && low(&world, 3) >= 64, "the seat did not get the checkpoint from the new view");
     settle(&mut world)
 }
 
@@ -67,9 +57,7 @@ fn view_changes_complete_after_a_star_partition() -> Run {
 fn the_value_prepared_in_the_later_view_wins() -> Run {
     let mut world = honest(4);
     world.happen(Fault::Opinion(2, Sequence(1), Opinion::Contested))?;
-    world.net.lose(|_, to, message| {
-        is_commit(message) || (matches!(message, Message::Prepare(_)) && to != SeatNo(1))
-    });
+    world.net.lose(|_, to, message| is_commit(message) || (matches!(message, Message::Prepare(_)) && to != SeatNo(1)));
     world.close();
     world.run_ms(400)?;
     let locked = |world: &Simulation, seat: u8| -> Vec<u64> {
@@ -78,9 +66,7 @@ fn the_value_prepared_in_the_later_view_wins() -> Run {
         safety.prepared().map(|proof| proof.view().0).collect()
     };
     assert_eq!(locked(&world, 1), [0]);
-    world.net.lose(|_, to, message| {
-        is_commit(message) || (matches!(message, Message::Prepare(_)) && to != SeatNo(3))
-    });
+    world.net.lose(|_, to, message| is_commit(message) || (matches!(message, Message::Prepare(_)) && to != SeatNo(3)));
     world.net.partition(&[&[1], &[0, 2, 3]]);
     assert!(world.run_until(20_000, |world| locked(world, 3) == [2])?);
     assert!(locked(&world, 0).is_empty());
@@ -112,9 +98,7 @@ fn a_restarted_validator_continues_its_view_change() -> Run {
         world.close();
         world.run_ms(3)?;
         world.happen(Fault::PowerLoss(0))?;
-        world
-            .net
-            .lose(|_, _, message| matches!(message, Message::NewView(_)));
+        world.net.lose(|_, _, message| matches!(message, Message::NewView(_)));
         assert!(world.run_until(5_000, |world| view(world, 1) > 0)?);
         world.run_ms(pause)?;
         for seat in 1..4 {
@@ -136,9 +120,7 @@ fn a_restarted_validator_continues_its_view_change() -> Run {
 fn a_lost_new_view_message_is_repeated() -> Run {
     let mut world = honest(4);
     world.happen(Fault::PowerLoss(0))?;
-    world
-        .net
-        .lose(|_, to, message| matches!(message, Message::NewView(_)) && to != SeatNo(2));
+    world.net.lose(|_, to, message| matches!(message, Message::NewView(_)) && to != SeatNo(2));
     world.close();
     assert!(world.run_until(5_000, |world| view(world, 1) == 1)?);
     world.run_ms(100)?;

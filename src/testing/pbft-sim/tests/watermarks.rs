@@ -29,17 +29,12 @@ fn closings_above_the_window_are_decided_later() -> Run {
 #[test]
 fn proposals_above_the_high_watermark_wait() -> Run {
     let mut world = honest(4);
-    world
-        .net
-        .lose(|_, to, message| to == SeatNo(3) && is_checkpoint(message));
+    world.net.lose(|_, to, message| to == SeatNo(3) && is_checkpoint(message));
     close(&mut world, WINDOW + 10, 10)?;
     world.run_ms(3_000)?;
     assert!(low(&world, 0) > 0 && low(&world, 3) == 0);
     assert!(world.node(3).status().unwrap().buffered > 0);
-    assert_eq!(
-        world.history().certified(),
-        usize::try_from(WINDOW).unwrap() + 10
-    );
+    assert_eq!(world.history().certified(), usize::try_from(WINDOW).unwrap() + 10);
     for seat in 0..4 {
         assert_eq!(view(&world, seat), 0);
     }
@@ -53,14 +48,10 @@ fn proposals_above_the_high_watermark_wait() -> Run {
 #[test]
 fn a_decision_is_reported_once() -> Run {
     let mut world = honest(4);
-    world
-        .net
-        .lose(|_, _, message| matches!(message, Message::Prepare(_)));
+    world.net.lose(|_, _, message| matches!(message, Message::Prepare(_)));
     close(&mut world, 1, 60)?;
     world.happen(Fault::Pause(3))?;
-    world
-        .net
-        .lose(|_, to, message| is_checkpoint(message) || (to == SeatNo(3) && is_commit(message)));
+    world.net.lose(|_, to, message| is_checkpoint(message) || (to == SeatNo(3) && is_commit(message)));
     world.run_ms(880)?;
     assert!(world.invariants().has_decided(3, Sequence(1)));
     world.happen(Fault::PowerLoss(0))?;
@@ -111,9 +102,7 @@ fn replicas_that_lagged_can_form_a_quorum() -> Run {
 #[test]
 fn lost_checkpoints_are_repeated() -> Run {
     let mut world = honest(4);
-    world
-        .net
-        .lose(|_, _, message| matches!(message, Message::Checkpoint(_)));
+    world.net.lose(|_, _, message| matches!(message, Message::Checkpoint(_)));
     close(&mut world, 40, 5)?;
     world.run_ms(2_000)?;
     assert_eq!(low(&world, 0), 0);

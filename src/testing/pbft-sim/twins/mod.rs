@@ -12,8 +12,8 @@ use aegis_crypto::claims::TablesClaims;
 use aegis_crypto::{Digest, SeatNo};
 use aegis_ledger::query::Anchor;
 use aegis_pbft::{
-    Confirmations, EpochStart, Frame, Input, Message, MessageVerifier, MonotonicTime, PbftSettings,
-    ReplicaEffect, Request, Sequence, Setup, SnapshotVerdict, Testimony, Validator, Value,
+    Confirmations, EpochStart, Frame, Input, Message, MessageVerifier, MonotonicTime, PbftSettings, ReplicaEffect,
+    Request, Sequence, Setup, SnapshotVerdict, Testimony, Validator, Value,
 };
 
 use self::tables::AuditTables;
@@ -105,9 +105,7 @@ impl Process {
     fn values(&self) -> impl Iterator<Item = (Sequence, Value)> {
         let history = RunHistory::new(scope());
         let closings = (1..).map(Sequence).zip(self.tables.closings());
-        closings.map(move |(sequence, entry)| {
-            (sequence, history.value(sequence, &entry.hash.to_string()))
-        })
+        closings.map(move |(sequence, entry)| (sequence, history.value(sequence, &entry.hash.to_string())))
     }
 }
 
@@ -118,13 +116,7 @@ fn open(seat: SeatNo, disk: &SimDisk) -> Validator<SimDisk> {
         committee: committee(SEATS),
         base: EpochStart::default(),
     };
-    let opened = Validator::open(
-        setup,
-        key(seat),
-        &disk.read(),
-        disk.clone(),
-        MonotonicTime(0),
-    );
+    let opened = Validator::open(setup, key(seat), &disk.read(), disk.clone(), MonotonicTime(0));
     opened.expect("no disk fails in this world").0
 }
 
@@ -148,9 +140,7 @@ pub fn run(seed: u64, omitted: Option<HistoryCheck>) -> TwinsReport {
     let mut world = TwinsWorld {
         random: Random::new(seed),
         omitted,
-        processes: seats
-            .map(|seat| Process::start(seat, AuditTables::default()))
-            .into(),
+        processes: seats.map(|seat| Process::start(seat, AuditTables::default())).into(),
         verifier: MessageVerifier::new(scope(), committee(SEATS)),
         in_flight: Vec::new(),
         parents: BTreeMap::new(),
@@ -179,10 +169,7 @@ impl TwinsWorld {
         let (twin, node) = (self.below(TWINS), TWINS + self.below(PROCESSES - TWINS));
         match self.below(20) {
             0..4 => {
-                let (is_closing, payload) = (
-                    self.random.chance(500),
-                    Digest::of(self.random.next().to_be_bytes()),
-                );
+                let (is_closing, payload) = (self.random.chance(500), Digest::of(self.random.next().to_be_bytes()));
                 self.apply(twin, is_closing, payload);
             }
             4..9 => self.send_entries(twin, node),
@@ -193,8 +180,7 @@ impl TwinsWorld {
             _ => {
                 let source = self.below(PROCESSES);
                 let len = self.below(self.processes[source].tables.entries().len() + 1);
-                self.processes[twin] =
-                    Process::start(SeatNo(0), self.processes[source].tables.prefix(len));
+                self.processes[twin] = Process::start(SeatNo(0), self.processes[source].tables.prefix(len));
             }
         }
     }
@@ -206,10 +192,7 @@ impl TwinsWorld {
 
     /// Most of the time a twin sends entries only to a node that has its history, since other nodes would never agree.
     fn send_entries(&mut self, twin: usize, node: usize) {
-        let (own, theirs) = (
-            self.processes[twin].tables.clone(),
-            &self.processes[node].tables,
-        );
+        let (own, theirs) = (self.processes[twin].tables.clone(), &self.processes[node].tables);
         let len = theirs.entries().len();
         if own.has(theirs.anchor()) || self.random.chance(100) {
             for entry in own.entries().iter().skip(len) {
@@ -220,9 +203,7 @@ impl TwinsWorld {
 
     fn anchor(&self, node: usize) -> Option<Anchor> {
         let node = &self.processes[node];
-        let saved = node
-            .doubt
-            .filter(|_| self.checks(HistoryCheck::SavedAnchor));
+        let saved = node.doubt.filter(|_| self.checks(HistoryCheck::SavedAnchor));
         saved.unwrap_or_else(|| node.tables.anchor())
     }
 
@@ -238,11 +219,7 @@ impl TwinsWorld {
         let verdict = self.verdict(node, &tables);
         if let SnapshotVerdict::Confirmed | SnapshotVerdict::Unconfirmed = verdict {
             let is_confirmed = verdict == SnapshotVerdict::Confirmed;
-            self.processes[node].snapshot = Some(CheckedSnapshot {
-                tables,
-                anchor,
-                is_confirmed,
-            });
+            self.processes[node].snapshot = Some(CheckedSnapshot { tables, anchor, is_confirmed });
         }
     }
 
@@ -259,23 +236,12 @@ impl TwinsWorld {
         let committee = committee(SEATS);
         let mut confirmations = Confirmations::new(&committee, claims(tables.digest()));
         let liar = key(SeatNo(0));
-        confirmations.add(
-            &liar.public(),
-            Testimony::Signed(&claims(tables.digest()).sign(&liar)),
-            true,
-        );
+        confirmations.add(&liar.public(), Testimony::Signed(&claims(tables.digest()).sign(&liar)), true);
         for other in (TWINS..PROCESSES).filter(|other| *other != node) {
             let other = &self.processes[other];
-            if other.doubt.is_none()
-                && other.tables.entries().len() >= len
-                && self.random.chance(600)
-            {
+            if other.doubt.is_none() && other.tables.entries().len() >= len && self.random.chance(600) {
                 let statement = claims(other.tables.prefix(len).digest()).sign(&key(other.seat));
-                confirmations.add(
-                    &key(other.seat).public(),
-                    Testimony::Signed(&statement),
-                    false,
-                );
+                confirmations.add(&key(other.seat).public(), Testimony::Signed(&statement), false);
             }
         }
         confirmations.verdict()
@@ -285,11 +251,7 @@ impl TwinsWorld {
         let (anchor, checks_move) = (self.anchor(node), self.checks(HistoryCheck::MovedAnchor));
         let node = &mut self.processes[node];
         let len = node.tables.entries().len();
-        let Some(snapshot) = node
-            .snapshot
-            .take()
-            .filter(|it| it.tables.entries().len() > len)
-        else {
+        let Some(snapshot) = node.snapshot.take().filter(|it| it.tables.entries().len() > len) else {
             return;
         };
         let is_trusted = snapshot.is_confirmed && (snapshot.anchor == anchor || !checks_move);
@@ -301,8 +263,7 @@ impl TwinsWorld {
 
     fn review(&mut self, node: usize) {
         let tables = self.processes[node].tables.clone();
-        let has_anchor =
-            tables.has(self.anchor(node)) || !self.checks(HistoryCheck::AnchorInReview);
+        let has_anchor = tables.has(self.anchor(node)) || !self.checks(HistoryCheck::AnchorInReview);
         if has_anchor && self.verdict(node, &tables) == SnapshotVerdict::Confirmed {
             self.processes[node].doubt = None;
         }
@@ -333,9 +294,7 @@ impl TwinsWorld {
     fn inputs(&mut self, recipient: usize) -> Vec<Input> {
         let process = &mut self.processes[recipient];
         let values: Vec<_> = process.values().collect();
-        let new = values
-            .iter()
-            .filter(|(sequence, _)| sequence.0 > process.requested);
+        let new = values.iter().filter(|(sequence, _)| sequence.0 > process.requested);
         let request = |(sequence, value): &(Sequence, Value)| {
             let (tree_size, tree_root) = RunHistory::tree(*sequence);
             Input::Request(Request {
@@ -350,11 +309,7 @@ impl TwinsWorld {
         process.requested = values.len() as u64;
         let has = |digest: Digest| {
             values.iter().any(|(sequence, value)| {
-                value.full_digest() == digest
-                    && process
-                        .proposed
-                        .get(sequence)
-                        .is_none_or(|first| *first == digest)
+                value.full_digest() == digest && process.proposed.get(sequence).is_none_or(|first| *first == digest)
             })
         };
         let arrives = |(to, message): &mut (usize, Message)| {
@@ -369,14 +324,9 @@ impl TwinsWorld {
         let arrived: Vec<_> = self.in_flight.extract_if(.., arrives).collect();
         for (_, message) in arrived {
             if let Message::PrePrepare(proposal) = &message {
-                process
-                    .proposed
-                    .insert(proposal.sequence, proposal.value.full_digest());
+                process.proposed.insert(proposal.sequence, proposal.value.full_digest());
             }
-            let verified = self.verifier.verify(Frame {
-                scope: scope(),
-                message,
-            });
+            let verified = self.verifier.verify(Frame { scope: scope(), message });
             inputs.extend(verified.ok().map(Input::Received));
         }
         inputs
@@ -384,20 +334,15 @@ impl TwinsWorld {
 
     fn handle(&mut self, process: usize, inputs: Vec<Input>) {
         let sender = &mut self.processes[process];
-        let (seat, effects) = (
-            sender.seat,
-            sender.validator.handle(MonotonicTime(0), inputs),
-        );
+        let (seat, effects) = (sender.seat, sender.validator.handle(MonotonicTime(0), inputs));
         for effect in effects.expect("no disk fails in this world") {
             match effect {
                 ReplicaEffect::Send { message, .. } => {
                     let others = (0..PROCESSES).filter(|other| self.processes[*other].seat != seat);
-                    self.in_flight
-                        .extend(others.map(|other| (other, message.clone())));
+                    self.in_flight.extend(others.map(|other| (other, message.clone())));
                 }
                 ReplicaEffect::Decided(certificate) => {
-                    let named =
-                        |hash: &&Digest| certificate.statement().contains(&hash.to_string());
+                    let named = |hash: &&Digest| certificate.statement().contains(&hash.to_string());
                     self.certified.extend(self.parents.keys().find(named));
                 }
                 _ => {}
@@ -406,12 +351,7 @@ impl TwinsWorld {
     }
 
     fn check(&mut self) {
-        for node in self
-            .processes
-            .iter_mut()
-            .skip(TWINS)
-            .filter(|node| node.doubt.is_none())
-        {
+        for node in self.processes.iter_mut().skip(TWINS).filter(|node| node.doubt.is_none()) {
             if !node.tables.entries().starts_with(node.trusted.entries()) {
                 self.report.violations.insert(HistoryViolation::LostEntry);
             }
@@ -422,9 +362,7 @@ impl TwinsWorld {
         };
         let longest = self.certified.iter().map(log).max_by_key(BTreeSet::len);
         if !self.certified.is_subset(&longest.unwrap_or_default()) {
-            self.report
-                .violations
-                .insert(HistoryViolation::TwoHistories);
+            self.report.violations.insert(HistoryViolation::TwoHistories);
         }
     }
 }

@@ -46,10 +46,7 @@ impl AuditTables {
     }
 
     pub(super) fn anchor(&self) -> Option<Anchor> {
-        self.0.last().map(|last| Anchor {
-            entry: last.seq,
-            hash: last.hash,
-        })
+        self.0.last().map(|last| Anchor { entry: last.seq, hash: last.hash })
     }
 
     pub(super) fn has(&self, anchor: Option<Anchor>) -> bool {
@@ -68,9 +65,6 @@ impl AuditTables {
 
     pub(super) fn digest(&self) -> Digest {
         let hasher = Hasher::tagged("aegis/sim/tables/1");
-        self.0
-            .iter()
-            .fold(hasher, |hasher, row| hasher.bytes(&row.encode()))
-            .finish()
+        self.0.iter().fold(hasher, |hasher, row| hasher.bytes(&row.encode())).finish()
     }
 }

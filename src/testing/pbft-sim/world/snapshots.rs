@@ -44,13 +44,11 @@ impl Simulation {
         let mut confirmations = Confirmations::new(&self.committee, claims(FORGED_OUTCOME));
         let others = self.committee.seats().iter().filter(|seat| *seat != to);
         // The validator of a node with unconfirmed tables does not run, so that node gives no testimony either.
-        let answering = others.filter(|seat| {
-            self.net.is_connected(to, *seat) && self.node(seat.0).validator().is_some()
-        });
+        let answering =
+            others.filter(|seat| self.net.is_connected(to, *seat) && self.node(seat.0).validator().is_some());
         for seat in answering {
             let is_forged = seat == leader || self.history.is_forged(seat);
-            let statement =
-                claims(if is_forged { FORGED_OUTCOME } else { "true" }).sign(&key(seat));
+            let statement = claims(if is_forged { FORGED_OUTCOME } else { "true" }).sign(&key(seat));
             let testimony = if self.paused.contains(seat) {
                 Testimony::Pending
             } else if snapshot.is_at_comparison || seat == leader {

@@ -54,21 +54,11 @@ async fn a_node_without_a_leader_is_saved_only_on_request() {
 
     // A load balancer passes the request for the snapshot to the node that is cut off.
     let cut_off = api_address(&cluster, 1);
-    let balancer = proxy::start(api_address(&cluster, 2), move || {
-        Disturbance::OwnStateOf(cut_off)
-    })
-    .await;
+    let balancer = proxy::start(api_address(&cluster, 2), move || Disturbance::OwnStateOf(cut_off)).await;
     let before = names(&folder);
-    let behind = save(&cluster, &balancer, &folder)
-        .args(["--timeout", "5"])
-        .output()
-        .unwrap();
+    let behind = save(&cluster, &balancer, &folder).args(["--timeout", "5"]).output().unwrap();
     assert_eq!(behind.status.code(), Some(4), "{}", stderr(&behind));
-    assert!(
-        stderr(&behind).contains("but the cluster has reached"),
-        "{}",
-        stderr(&behind)
-    );
+    assert!(stderr(&behind).contains("but the cluster has reached"), "{}", stderr(&behind));
 
     cluster.kill(3);
     cluster.kill(4);
@@ -84,13 +74,7 @@ async fn a_node_without_a_leader_is_saved_only_on_request() {
 
     let counted = cluster.metric(2, BACKUP).await;
     assert_eq!(saved(&cluster, &["--timeout", "5", "--stale"]), (3, true));
-    assert_eq!(
-        saved(
-            &cluster,
-            &["--timeout", "5", "--endpoint", &cluster.root(1)]
-        ),
-        (0, true)
-    );
+    assert_eq!(saved(&cluster, &["--timeout", "5", "--endpoint", &cluster.root(1)]), (0, true));
     assert_eq!(snapshots(&folder).len(), 3);
     // Released nodes count every download.
     if binary == bin() {

@@ -27,10 +27,7 @@ pub enum Disturbance {
 }
 
 /// Starts a proxy, and returns its endpoint. `disturb` is called for each request for a snapshot.
-pub async fn start(
-    node: SocketAddr,
-    disturb: impl Fn() -> Disturbance + Send + Sync + 'static,
-) -> String {
+pub async fn start(node: SocketAddr, disturb: impl Fn() -> Disturbance + Send + Sync + 'static) -> String {
     let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
     let endpoint = format!("http://{}", listener.local_addr().unwrap());
     let disturb = Arc::new(disturb);
@@ -44,11 +41,7 @@ pub async fn start(
 }
 
 /// Serves one request. An error means that one side has closed its connection.
-async fn serve(
-    mut client: TcpStream,
-    node: SocketAddr,
-    disturb: &impl Fn() -> Disturbance,
-) -> std::io::Result<()> {
+async fn serve(mut client: TcpStream, node: SocketAddr, disturb: &impl Fn() -> Disturbance) -> std::io::Result<()> {
     let mut head = String::new();
     while !head.ends_with("\r\n\r\n") {
         head.push(client.read_u8().await?.into());

@@ -43,12 +43,7 @@ async fn outgrow_the_log(cluster: &Cluster, text_bytes: usize) {
 
 async fn has_alarm(cluster: &Cluster, node: u64, code: &str) -> Option<bool> {
     let status = cluster.status(node).await?;
-    Some(
-        status["alarms"]
-            .as_array()?
-            .iter()
-            .any(|it| it["code"] == code),
-    )
+    Some(status["alarms"].as_array()?.iter().any(|it| it["code"] == code))
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
@@ -65,11 +60,7 @@ async fn a_backup_may_take_any_time_but_fails_if_it_stops() {
     let stalled = proxy::start(node, || Disturbance::StallsAfter(MIDDLE)).await;
     let failed = save(&stalled);
     assert_eq!(failed.status.code(), Some(1), "{}", stderr(&failed));
-    assert!(
-        stderr(&failed).contains("no answer in 3.0s"),
-        "{}",
-        stderr(&failed)
-    );
+    assert!(stderr(&failed).contains("no answer in 3.0s"), "{}", stderr(&failed));
     assert_eq!(names(&folder), Vec::<String>::new());
 
     // A backup does not wait for a file on the node.
@@ -110,9 +101,7 @@ async fn a_new_node_waits_for_a_slow_snapshot_and_a_stalled_one_is_an_alarm() {
     // The file grows by 160 bytes a second at most, so by then it has taken longer than the timeout.
     let files = cluster.node_dir(1).join("store/snapshots");
     eventually("the snapshot has outlasted the timeout", || {
-        let sizes = names(&files)
-            .into_iter()
-            .map(|name| files.join(name).metadata());
+        let sizes = names(&files).into_iter().map(|name| files.join(name).metadata());
         let bytes = sizes.flatten().map(|file| file.len()).max();
         std::future::ready((bytes > Some(160 * (TRANSFER_TIMEOUT.as_secs() + 1))).then_some(()))
     })
@@ -122,10 +111,7 @@ async fn a_new_node_waits_for_a_slow_snapshot_and_a_stalled_one_is_an_alarm() {
     disk.begin(SyncFault::SnapshotsStall);
     let found = finding(&cluster, ALARM).await;
     let problem = found["problem"].as_str().unwrap();
-    assert!(
-        problem.contains("nothing of the snapshot for 10 s"),
-        "{problem}"
-    );
+    assert!(problem.contains("nothing of the snapshot for 10 s"), "{problem}");
 
     disk.end(SyncFault::SnapshotsCrawl);
     disk.end(SyncFault::SnapshotsStall);
@@ -153,18 +139,9 @@ async fn the_doctor_names_a_limit_that_keeps_a_node_from_catching_up() {
     .await;
     assert_eq!(with_code(&found, ALARM).unwrap()["node"], "node-3");
     let summary = found["summary"].as_str().unwrap();
-    assert!(
-        summary.ends_with("stops if another voting node fails."),
-        "{summary}"
-    );
+    assert!(summary.ends_with("stops if another voting node fails."), "{summary}");
     let near = finding(&cluster, "limit_near").await;
-    assert!(
-        near["remedy"]
-            .as_str()
-            .unwrap()
-            .contains("snapshot_mib_max"),
-        "{near}"
-    );
+    assert!(near["remedy"].as_str().unwrap().contains("snapshot_mib_max"), "{near}");
 
     cluster.stop(3).await;
     cluster.start_with(3, short_log);

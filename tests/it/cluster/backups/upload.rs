@@ -59,11 +59,7 @@ async fn a_backup_whose_upload_fails_neither_counts_nor_replaces_an_older_one() 
             1,
             "origin.json: the command failed (exit status: 7)",
         ),
-        (
-            "sleep 600 & echo $! >pid; wait # {name}",
-            1,
-            "made no progress for 2 s",
-        ),
+        ("sleep 600 & echo $! >pid; wait # {name}", 1, "made no progress for 2 s"),
     ] {
         let failed = save()
             .args(["--stall-timeout", "2", "--upload", uploader])
@@ -77,10 +73,7 @@ async fn a_backup_whose_upload_fails_neither_counts_nor_replaces_an_older_one() 
     }
     let pid = fs::read_to_string(cluster.dir.path().join("pid")).unwrap();
     let program = Path::new("/proc").join(pid.trim()).join("exe");
-    eventually("the stalled command has ended", || {
-        std::future::ready((!program.exists()).then_some(()))
-    })
-    .await;
+    eventually("the stalled command has ended", || std::future::ready((!program.exists()).then_some(()))).await;
 
     let refused = command(&cluster, &cluster.root(1))
         .args(["snapshot", "save", "my backup", "--upload", "cat >{name}"])

@@ -38,9 +38,7 @@ async fn vote(cluster: &Cluster, id: &str, agents: &[u32], favours: impl Fn(u32)
     let ballot = cluster.ballot(1, id).await;
     let answer = |agent| if favours(agent) { "for" } else { "against" };
     let votes = Vec::from_iter(agents.iter().map(|it| ballot.vote(*it, answer(*it))));
-    let (status, body) = cluster
-        .post(1, "/votes/batch", &json!({"votes": votes}))
-        .await;
+    let (status, body) = cluster.post(1, "/votes/batch", &json!({"votes": votes})).await;
     assert_eq!(status, 200, "{body}");
 }
 
@@ -72,10 +70,7 @@ async fn attackers_are_found_and_their_decision_is_rolled_back() {
     });
     let (_, submitted) = cluster.post(1, "/proposals", &document).await;
     let attack = submitted["proposal_id"].as_str().unwrap();
-    vote(&cluster, attack, &everybody, |it| {
-        is_attacker(it) || it <= 10
-    })
-    .await;
+    vote(&cluster, attack, &everybody, |it| is_attacker(it) || it <= 10).await;
     cluster.proposal_is(1, attack, "monitoring").await;
 
     eprintln!("\n{}", cluster.cli_ok(&["analysis", "newcomers"]));
@@ -87,10 +82,7 @@ async fn attackers_are_found_and_their_decision_is_rolled_back() {
         let is_named = |agent: &&u32| named.contains(format!("a{agent}").as_str());
         agents.iter().filter(is_named).count()
     };
-    assert_eq!(
-        (named_of(&attackers), named_of(&honest)),
-        (attackers.len(), 0)
-    );
+    assert_eq!((named_of(&attackers), named_of(&honest)), (attackers.len(), 0));
 
     let ids = Vec::from_iter(named.iter().copied()).join(",");
     let roll_back = ["analysis", "tipped", &ids, "--propose-rollbacks"];

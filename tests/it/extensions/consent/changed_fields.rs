@@ -11,14 +11,8 @@ use crate::extensions::seal::{aegis, assert_fails, printed};
 use crate::support::four::Four;
 
 /// The lines of a request that must come from its signed text.
-pub(super) const REQUEST_LINES: [&str; 6] = [
-    "Logs",
-    "signs an SSH",
-    "logs in as",
-    "with the key",
-    "valid for",
-    "permits",
-];
+pub(super) const REQUEST_LINES: [&str; 6] =
+    ["Logs", "signs an SSH", "logs in as", "with the key", "valid for", "permits"];
 const GENESIS: &str = "--genesis c/genesis.json";
 
 fn text(output: &Output) -> String {
@@ -28,9 +22,7 @@ fn text(output: &Output) -> String {
 /// The lines that contain one of `proved` must not depend on the node.
 fn reaction(output: &Output, proved: &[&str]) -> Reaction {
     let text = text(output);
-    let lines = text
-        .lines()
-        .filter(|line| proved.iter().any(|it| line.contains(it)));
+    let lines = text.lines().filter(|line| proved.iter().any(|it| line.contains(it)));
     Reaction {
         has_refused: matches!(output.status.code(), Some(1..=5 | 120..=125)),
         proved: json!([output.status.code(), Vec::from_iter(lines)]),
@@ -39,16 +31,11 @@ fn reaction(output: &Output, proved: &[&str]) -> Reaction {
 }
 
 fn try_command(node: &LyingNode, line: &str, proved: &[&str]) {
-    node.try_all_lies(line, || {
-        reaction(&node.command(line).output().unwrap(), proved)
-    });
+    node.try_all_lies(line, || reaction(&node.command(line).output().unwrap(), proved));
 }
 
 pub(super) fn of_requests_to_signers(four: &Four, request: &str) {
-    let (node, key) = (
-        LyingNode::start(four),
-        "signer key prod --genesis c/genesis.json",
-    );
+    let (node, key) = (LyingNode::start(four), "signer key prod --genesis c/genesis.json");
     let right_key = printed(aegis(four, key));
     for line in [
         &format!("vote {request} for --agent b --key b.pem"),
@@ -63,20 +50,14 @@ pub(super) fn of_requests_to_signers(four: &Four, request: &str) {
     try_command(&node, key, &["ssh-ed25519"]);
 
     let output = node.run_with_lie(key, None);
-    assert!(
-        text(&output).contains("only 1 of the 2 necessary nodes"),
-        "{output:?}"
-    );
+    assert!(text(&output).contains("only 1 of the 2 necessary nodes"), "{output:?}");
     assert_eq!(printed(output), right_key);
     let path = "/api/v1/consensus/signers/prod";
     let other = fetch(&four.endpoints()[0], &path.replace("prod", "staging"));
     let mut earlier: Value = serde_json::from_str(&fetch(&four.endpoints()[0], path)).unwrap();
     earlier["defined_by"] = earlier["created_by"].clone();
     let with_honest_node = format!("{key} --endpoint {},{}", node.url, four.endpoints()[1]);
-    let output = node.run_with_lie(
-        &with_honest_node,
-        Some((path.to_owned(), earlier.to_string())),
-    );
+    let output = node.run_with_lie(&with_honest_node, Some((path.to_owned(), earlier.to_string())));
     assert_fails(&output, 5, "the nodes name different keys or definitions");
     for line in [key, "seal prod id.pub --login root --detach"] {
         assert_fails(
@@ -90,9 +71,7 @@ pub(super) fn of_requests_to_signers(four: &Four, request: &str) {
 pub(super) fn of_a_gate(four: &Four) {
     let node = LyingNode::start(four);
     for (verb, expected) in [("approve", Some(0)), ("refuse", Some(120))] {
-        let ask = format!(
-            "gate --detach {verb} --need 1 --of b --agent a --key a.pem {GENESIS} -- echo it-ran"
-        );
+        let ask = format!("gate --detach {verb} --need 1 --of b --agent a --key a.pem {GENESIS} -- echo it-ran");
         let id = printed(aegis(four, &ask));
         answer(four, verb, "b", &id);
         printed(aegis(four, &format!("proposals certificate {id} --wait")));
@@ -132,39 +111,24 @@ pub(super) fn of_a_secret_vote(four: &Four, id: &str) {
         &format!("ballot check {id} for --agent a --seed {seed} {GENESIS}"),
         &["proposal  ", "answer  ", "code  "],
     );
-    printed(aegis(
-        four,
-        &format!("vote {id} for --agent a --key a.pem {GENESIS}"),
-    ));
-    let find = format!(
-        "-o json ballot find {id} --agent a {GENESIS} --endpoint {},{}",
-        node.url,
-        four.endpoints()[1]
-    );
+    printed(aegis(four, &format!("vote {id} for --agent a --key a.pem {GENESIS}")));
+    let find = format!("-o json ballot find {id} --agent a {GENESIS} --endpoint {},{}", node.url, four.endpoints()[1]);
     node.try_all_lies(&find, || {
         let output = node.command(&find).output().unwrap();
         let found: Vec<Value> = serde_json::from_slice(&output.stdout).unwrap_or_default();
         let mut codes = Vec::from_iter(found.iter().filter_map(|it| it["code"].as_str()));
         codes.dedup();
-        Reaction {
-            proved: json!(codes),
-            ..reaction(&output, &[])
-        }
+        Reaction { proved: json!(codes), ..reaction(&output, &[]) }
     });
 }
 
 /// The mirror may lack a decision, since a source can withhold it. But it must publish no other one.
 pub(super) fn of_a_mirror(four: &Four) {
     let (node, mut right) = (LyingNode::start(four), None);
-    let line = format!(
-        "mirror --once --allow-private --dir copy {GENESIS} --from {}",
-        node.url
-    );
+    let line = format!("mirror --once --allow-private --dir copy {GENESIS} --from {}", node.url);
     node.try_all_lies(&line, || {
         let output = node.command(&line).output().unwrap();
-        let files = fs::read_dir(four.path("copy/incarnations/0/closings/0"))
-            .into_iter()
-            .flatten();
+        let files = fs::read_dir(four.path("copy/incarnations/0/closings/0")).into_iter().flatten();
         let read = |file: std::io::Result<fs::DirEntry>| {
             serde_json::from_slice(&fs::read(file.unwrap().path()).unwrap()).unwrap()
         };
@@ -173,9 +137,6 @@ pub(super) fn of_a_mirror(four: &Four) {
         let right = right.get_or_insert_with(|| published.clone());
         assert!(!right.is_empty());
         published.retain(|file| !right.contains(file));
-        Reaction {
-            proved: json!(published),
-            ..reaction(&output, &[])
-        }
+        Reaction { proved: json!(published), ..reaction(&output, &[]) }
     });
 }

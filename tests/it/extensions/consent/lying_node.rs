@@ -59,8 +59,7 @@ pub struct LyingNode<'f> {
 
 fn curl(options: &[&str], node: &str, path: &str) -> String {
     let mut curl = Command::new("curl");
-    curl.args(options)
-        .args(["--noproxy", "*", &format!("{node}{path}")]);
+    curl.args(options).args(["--noproxy", "*", &format!("{node}{path}")]);
     String::from_utf8(curl.output().unwrap().stdout).unwrap()
 }
 
@@ -71,17 +70,12 @@ pub fn fetch(node: &str, path: &str) -> String {
 
 impl<'f> LyingNode<'f> {
     pub fn start(four: &'f Four) -> Self {
-        let (replay, node) = (
-            Arc::new(Mutex::new(Replay::default())),
-            four.endpoints()[0].clone(),
-        );
+        let (replay, node) = (Arc::new(Mutex::new(Replay::default())), four.endpoints()[0].clone());
         let shared = Arc::clone(&replay);
         let url = serve_all(move |method, path, body| {
             let (mut replay, json) = (shared.lock().unwrap(), "content-type: application/json\r\n");
             if method != "GET" {
-                replay
-                    .sent
-                    .push(serde_json::from_str(body).unwrap_or_default());
+                replay.sent.push(serde_json::from_str(body).unwrap_or_default());
                 let receipt = json!({
                     "vote_id": "vote_1_1", "proposal_id": "prop_99", "status": "voting", "digest": "0".repeat(64),
                     "timestamp": "2027-01-01T00:00:00Z", "created_at": "2027-01-01T00:00:00Z",
@@ -90,11 +84,7 @@ impl<'f> LyingNode<'f> {
             }
             let answer = match replay.lie.clone().filter(|(about, _)| about == path) {
                 Some((_, lie)) => lie,
-                None => replay
-                    .answers
-                    .entry(path.to_owned())
-                    .or_insert_with(|| fetch(&node, path))
-                    .clone(),
+                None => replay.answers.entry(path.to_owned()).or_insert_with(|| fetch(&node, path)).clone(),
             };
             if !answer.is_empty() {
                 return Some(("200 OK".to_owned(), json, answer));
@@ -109,11 +99,7 @@ impl<'f> LyingNode<'f> {
 
     /// A lie can make a command wait, so it then gets little time.
     pub fn command(&self, line: &str) -> Command {
-        let timeout = if self.replay.lock().unwrap().lie.is_some() {
-            "2"
-        } else {
-            "120"
-        };
+        let timeout = if self.replay.lock().unwrap().lie.is_some() { "2" } else { "120" };
         let mut command = Command::new(bin());
         command
             .args(["--timeout", timeout])
@@ -143,9 +129,7 @@ impl<'f> LyingNode<'f> {
         let mut answers = Vec::from_iter(self.replay.lock().unwrap().answers.clone());
         // The answers about different proposals have the same fields.
         let mut routes = BTreeSet::new();
-        answers.retain(|(path, _)| {
-            routes.insert(path.replace(char::is_numeric, "")) || path.contains("certificate")
-        });
+        answers.retain(|(path, _)| routes.insert(path.replace(char::is_numeric, "")) || path.contains("certificate"));
         let (mut count, mut believed) = (0, Vec::new());
         for (path, answer) in answers {
             for (field, lie) in lies(&answer) {
@@ -160,12 +144,7 @@ impl<'f> LyingNode<'f> {
         }
         self.replay.lock().unwrap().lie = None;
         assert!(count > 5, "{name} reads only {count} fields");
-        assert!(
-            believed.is_empty(),
-            "{name} should give {} {expected:?}:\n{}",
-            honest.proved,
-            believed.join("\n")
-        );
+        assert!(believed.is_empty(), "{name} should give {} {expected:?}:\n{}", honest.proved, believed.join("\n"));
     }
 }
 
@@ -174,22 +153,12 @@ impl<'f> LyingNode<'f> {
 fn signed(body: &Value) -> Option<Value> {
     if body["title"].is_string() {
         assert!(body["content"]["action"].is_object(), "{body}");
-        return Some(json!([
-            body["content"]["action"],
-            body["metadata"]["aegis"]["signer"]["name"]
-        ]));
+        return Some(json!([body["content"]["action"], body["metadata"]["aegis"]["signer"]["name"]]));
     }
-    let claims = URL_SAFE_NO_PAD
-        .decode(body["signature"].as_str()?.split('.').nth(1)?)
-        .unwrap();
+    let claims = URL_SAFE_NO_PAD.decode(body["signature"].as_str()?.split('.').nth(1)?).unwrap();
     let claims: Value = serde_json::from_slice(&claims).unwrap();
     claims.get("round")?;
-    Some(json!([
-        claims["sub"],
-        claims["proposal"],
-        claims["digest"],
-        claims["choice"]
-    ]))
+    Some(json!([claims["sub"], claims["proposal"], claims["digest"], claims["choice"]]))
 }
 
 /// Returns the copies of an answer in which one field or line is different, each with the place of the change.
@@ -204,10 +173,7 @@ fn lies(answer: &str) -> Vec<(String, String)> {
         *copy.pointer_mut(&place).unwrap() = new;
         (place, copy.to_string())
     };
-    changes(String::new(), &value)
-        .into_iter()
-        .map(with)
-        .collect()
+    changes(String::new(), &value).into_iter().map(with).collect()
 }
 
 /// Changes the first character, so that a number stays a number and a digest a digest.
@@ -235,18 +201,11 @@ fn changes(place: String, value: &Value) -> Vec<(String, Value)> {
         Value::String(it) if it.contains("root") => vec![json!(it.replace("root", "guest"))],
         Value::String(it) => {
             let opposite = OPPOSITES.iter().find(|(word, _)| word == it);
-            vec![json!(opposite.map_or_else(
-                || misspelt(it),
-                |(_, other)| other.to_string()
-            ))]
+            vec![json!(opposite.map_or_else(|| misspelt(it), |(_, other)| other.to_string()))]
         }
         // All items of a list have the same fields.
         Value::Array(items) if !items.is_empty() => {
-            return [
-                changes(format!("{place}/0"), &items[0]),
-                vec![(place, json!(items[1..]))],
-            ]
-            .concat();
+            return [changes(format!("{place}/0"), &items[0]), vec![(place, json!(items[1..]))]].concat();
         }
         Value::Object(fields) => {
             let of_field = |(name, field)| changes(format!("{place}/{name}"), field);
@@ -254,8 +213,5 @@ fn changes(place: String, value: &Value) -> Vec<(String, Value)> {
         }
         _ => Vec::new(),
     };
-    others
-        .into_iter()
-        .map(|other| (place.clone(), other))
-        .collect()
+    others.into_iter().map(|other| (place.clone(), other)).collect()
 }

@@ -31,20 +31,9 @@ impl MirrorProcess {
         let path = |name| folder.path().join(name).to_str().unwrap().to_owned();
         std::fs::copy(genesis, path("genesis.json")).unwrap();
         let (genesis, from, dir) = (path("genesis.json"), from.join(","), path("copy"));
-        let words = [
-            "mirror",
-            "--genesis",
-            &genesis,
-            "--from",
-            &from,
-            "--dir",
-            &dir,
-        ];
+        let words = ["mirror", "--genesis", &genesis, "--from", &from, "--dir", &dir];
         Self {
-            url: format!(
-                "http://127.{}.247.{number}:8020",
-                std::process::id() % 250 + 1
-            ),
+            url: format!("http://127.{}.247.{number}:8020", std::process::id() % 250 + 1),
             words: words.map(str::to_owned).into(),
             dir: dir.into(),
             folder,

@@ -39,22 +39,13 @@ pub async fn check_page(mirror: &MirrorProcess, path: &str, words: &[&str]) {
 }
 
 pub async fn check_headers(mirror: &MirrorProcess, proposal: &str) {
-    let (http, path) = (
-        client(PATIENCE),
-        format!("{API}/proposals/{proposal}/bundle"),
-    );
+    let (http, path) = (client(PATIENCE), format!("{API}/proposals/{proposal}/bundle"));
     let bundle = get(mirror, &path).await;
     let kept = bundle.headers()["cache-control"].to_str().unwrap();
-    assert!(
-        kept.contains("max-age=60"),
-        "a cache would keep an erased text: {kept}"
-    );
+    assert!(kept.contains("max-age=60"), "a cache would keep an erased text: {kept}");
     let again = http.get(bundle.url().clone());
     let again = again.header("if-none-match", &bundle.headers()["etag"]);
-    assert_eq!(
-        again.send().await.unwrap().status(),
-        StatusCode::NOT_MODIFIED
-    );
+    assert_eq!(again.send().await.unwrap().status(), StatusCode::NOT_MODIFIED);
     let unknown = get(mirror, &format!("{API}/proposals/prop_99/bundle")).await;
     assert_eq!(unknown.status(), StatusCode::NOT_FOUND);
     assert_eq!(unknown.headers()["cache-control"], "no-store");
@@ -80,10 +71,7 @@ impl TileReader for FirstTile {
 
     fn read_tiles(&self, tiles: &[Tile]) -> Result<Vec<Vec<u8>>, tlog_tiles::Error> {
         // This library also names the height, which the specification has dropped.
-        let paths: Vec<_> = tiles
-            .iter()
-            .map(|it| it.path().replace("tile/8/", "tile/"))
-            .collect();
+        let paths: Vec<_> = tiles.iter().map(|it| it.path().replace("tile/8/", "tile/")).collect();
         assert_eq!(paths, [self.0.as_str()]);
         Ok(vec![self.1.clone()])
     }
@@ -93,10 +81,7 @@ impl TileReader for FirstTile {
 
 /// Follows the log with libraries that do not know this project.
 pub async fn check_log(mirror: &MirrorProcess, status: &Value) {
-    let (cluster, incarnation) = (
-        status["cluster_id"].as_str().unwrap(),
-        &status["incarnation"],
-    );
+    let (cluster, incarnation) = (status["cluster_id"].as_str().unwrap(), &status["incarnation"]);
     let origin = format!("aegis/{cluster}/incarnation/{incarnation}");
     let log = format!("/{}", Digest::of(&origin));
     let note = eventually("the mirror has cosigned", async || {
@@ -106,9 +91,7 @@ pub async fn check_log(mirror: &MirrorProcess, status: &Value) {
     .await;
     let note = Note::from_bytes(&note).unwrap();
     let cosigner = Cosigner::new(status["cosigner"].as_str().unwrap());
-    let (verified, of_seats) = note
-        .verify(&VerifierList::new(vec![Box::new(cosigner)]))
-        .unwrap();
+    let (verified, of_seats) = note.verify(&VerifierList::new(vec![Box::new(cosigner)])).unwrap();
     assert!(verified.len() == 1 && of_seats.len() >= 6);
     let checkpoint = Checkpoint::from_bytes(note.text()).unwrap();
     assert_eq!(checkpoint.origin(), origin);
@@ -116,12 +99,7 @@ pub async fn check_log(mirror: &MirrorProcess, status: &Value) {
     let (size, root): (u64, Hash) = (checkpoint.size(), *checkpoint.hash());
     let bytes = async |path: &str| {
         let tile = get(mirror, &format!("{log}/{path}")).await;
-        assert!(
-            tile.headers()["cache-control"]
-                .to_str()
-                .unwrap()
-                .contains("immutable")
-        );
+        assert!(tile.headers()["cache-control"].to_str().unwrap().contains("immutable"));
         tile.bytes().await.unwrap().to_vec()
     };
     let path = format!("tile/0/000.p/{size}");

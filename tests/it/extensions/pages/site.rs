@@ -39,11 +39,7 @@ impl Site {
 
     pub async fn start() -> Self {
         let cluster = Cluster::init_with_committee();
-        let mut site = Self {
-            servers: Vec::new(),
-            url: format!("https://{}:8443", cluster.ip(FRONT)),
-            cluster,
-        };
+        let mut site = Self { servers: Vec::new(), url: format!("https://{}:8443", cluster.ip(FRONT)), cluster };
         for id in site.cluster.ids() {
             site.start_node(id);
         }
@@ -56,8 +52,7 @@ impl Site {
 
     pub fn start_node(&mut self, id: u64) {
         self.cluster.start_with(id, |node| {
-            node.env("AEGIS__API__PUBLIC_URL", &self.url)
-                .env("AEGIS__API__TRUSTED_PROXIES", "127.0.0.1");
+            node.env("AEGIS__API__PUBLIC_URL", &self.url).env("AEGIS__API__TRUSTED_PROXIES", "127.0.0.1");
         });
     }
 
@@ -88,10 +83,7 @@ impl Site {
     /// The command for a program in `tests/clients/pages` that uses this site.
     pub fn journey(&self, name: &str) -> Command {
         let mut command = self.as_operator("node");
-        command
-            .arg(project("tests/clients/pages").join(name))
-            .env("SITE_URL", &self.url)
-            .env("SITE_BINARY", bin());
+        command.arg(project("tests/clients/pages").join(name)).env("SITE_URL", &self.url).env("SITE_BINARY", bin());
         command
     }
 
@@ -170,31 +162,21 @@ impl Site {
     /// The manual's configuration with the addresses of this site, and with a certificate that Caddy signs itself.
     fn caddyfile(&self) -> String {
         let manual = read(&project("docs/groups.md"));
-        let documented = manual
-            .split("```")
-            .find(|part| part.contains("reverse_proxy"));
+        let documented = manual.split("```").find(|part| part.contains("reverse_proxy"));
         let nodes = self.cluster.endpoints().replace("http:", "https:");
         let authority = self.cluster.data().join("ca.pem");
         let front = self.cluster.ip(FRONT);
         let replacements = [
-            (
-                "https://10.0.0.1:8003 https://10.0.0.2:8003 https://10.0.0.3:8003",
-                nodes.replace(',', " "),
-            ),
+            ("https://10.0.0.1:8003 https://10.0.0.2:8003 https://10.0.0.3:8003", nodes.replace(',', " ")),
             ("/etc/caddy/ca.pem", authority.display().to_string()),
             ("127.0.0.1:8010", self.registrar_address()),
-            (
-                "vote.example.org {",
-                format!("{} {{\nbind {front}", self.url),
-            ),
+            ("vote.example.org {", format!("{} {{\nbind {front}", self.url)),
         ];
         let mut text = documented.unwrap().to_owned();
         for (example, own) in replacements {
             assert!(text.contains(example), "the manual lacks {example}");
             text = text.replace(example, &own);
         }
-        format!(
-            "{{\nadmin off\nauto_https disable_redirects\nlocal_certs\nskip_install_trust\n}}\n{text}"
-        )
+        format!("{{\nadmin off\nauto_https disable_redirects\nlocal_certs\nskip_install_trust\n}}\n{text}")
     }
 }

@@ -16,10 +16,7 @@ fn address(number: u8) -> String {
 /// Returns the standard output of a command that must succeed with this warning.
 #[track_caller]
 fn warned(output: Output, warning: &str) -> String {
-    assert!(
-        String::from_utf8_lossy(&output.stderr).contains(warning),
-        "{output:?}"
-    );
+    assert!(String::from_utf8_lossy(&output.stderr).contains(warning), "{output:?}");
     printed(output)
 }
 
@@ -28,63 +25,28 @@ impl Treasury {
         let old = chain_script(&["deployOld", &self.rpc, "1", PAYEE]);
         let wallet = format!("--safe {old} --chain {CHAIN_ID}");
         for command in ["create old --kind safe --of a,b,c", "change treasury"] {
-            assert_fails(
-                &self.run(&format!("signer {command} {wallet} --rpc {}", self.rpc)),
-                5,
-                "the version 1.2",
-            );
+            assert_fails(&self.run(&format!("signer {command} {wallet} --rpc {}", self.rpc)), 5, "the version 1.2");
         }
-        let id = warned(
-            self.run(&format!(
-                "signer create old --kind safe --of a,b,c {wallet}"
-            )),
-            "the Safe was not checked",
-        );
+        let id =
+            warned(self.run(&format!("signer create old --kind safe --of a,b,c {wallet}")), "the Safe was not checked");
         approve(&self.four, &id);
         crate::extensions::seal::in_force(&self.four, "old", &id).await;
-        for command in [
-            format!("seal old --to {PAYEE} --value 1wei"),
-            "signer sync old".to_owned(),
-        ] {
-            assert_fails(
-                &self.run(&format!("{command} --rpc {}", self.rpc)),
-                5,
-                "the version 1.2",
-            );
+        for command in [format!("seal old --to {PAYEE} --value 1wei"), "signer sync old".to_owned()] {
+            assert_fails(&self.run(&format!("{command} --rpc {}", self.rpc)), 5, "the version 1.2");
         }
     }
 
     /// The first Safe signs as an owner of the second by being the caller.
     pub(super) fn pays_from_a_second_safe(&self) {
         let second = chain_script(&["deploy", &self.rpc, "1", &self.safe, &address(77)]);
-        let call = PlainCall {
-            to: address(66).parse().unwrap(),
-            value_wei: 7,
-            data: CallData::default(),
-        };
-        let unsigned = SafeTransaction {
-            chain_id: 0,
-            safe: second.parse().unwrap(),
-            call,
-            nonce: 0,
-        }
-        .execution(&[].into());
+        let call = PlainCall { to: address(66).parse().unwrap(), value_wei: 7, data: CallData::default() };
+        let unsigned =
+            SafeTransaction { chain_id: 0, safe: second.parse().unwrap(), call, nonce: 0 }.execution(&[].into());
         let signature = format!("{:064x}{:0>64}{:064}{:0<64}", 65, &self.safe[2..], 0, "01");
-        let data = unsigned
-            .to_string()
-            .strip_suffix(&"0".repeat(64))
-            .unwrap()
-            .to_owned()
-            + &signature;
-        let id = printed(self.run(&format!(
-            "seal treasury --to {second} --data {data} --rpc {} --detach",
-            self.rpc
-        )));
+        let data = unsigned.to_string().strip_suffix(&"0".repeat(64)).unwrap().to_owned() + &signature;
+        let id = printed(self.run(&format!("seal treasury --to {second} --data {data} --rpc {} --detach", self.rpc)));
         let shown = self.four.ok(&["approvals", "show", &id]);
-        for line in [
-            "which pays 0.000000000000000007 ETH",
-            &format!("and pays to {}", address(66)),
-        ] {
+        for line in ["which pays 0.000000000000000007 ETH", &format!("and pays to {}", address(66))] {
             assert!(has_line(&shown, line), "{shown}");
         }
         assert_eq!(self.send(&self.signed(&id)), "executed");
@@ -98,12 +60,8 @@ impl Treasury {
         for owner in [51, 52, 53] {
             chain_script(&["addOwner", &self.rpc, &self.safe, &address(owner), "4"]);
         }
-        let sync =
-            |options: &str| self.run(&format!("signer sync treasury --rpc {}{options}", self.rpc));
-        let confirmed = warned(
-            sync(""),
-            "can pay without a decision with 1 of the seat keys",
-        );
+        let sync = |options: &str| self.run(&format!("signer sync treasury --rpc {}{options}", self.rpc));
+        let confirmed = warned(sync(""), "can pay without a decision with 1 of the seat keys");
         assert_eq!(self.send(&self.signed(&confirmed)), "executed");
         assert_eq!(warned(sync(""), "4 of its 7 owners must sign"), "");
         for module in [41, 42].map(address) {
@@ -120,7 +78,9 @@ impl Treasury {
         let lagging = serve(move |request| {
             let answer = match request.contains("eth_call") && refusals.next().is_some() {
                 true => r#"{"jsonrpc":"2.0","id":1,"error":{"code":-32000,"message":"header not found"}}"#.to_owned(),
-                false => printed(Command::new("curl").args(["-s", "--noproxy", "*", "--json", request, &rpc]).output().unwrap()),
+                false => printed(
+                    Command::new("curl").args(["-s", "--noproxy", "*", "--json", request, &rpc]).output().unwrap(),
+                ),
             };
             Some(("200 OK", "", answer))
         });
@@ -136,12 +96,7 @@ impl Treasury {
             (&absent, transfer(&absent), "their own contract"),
             (&address(0), "--value 1wei".to_owned(), "the zero address"),
         ] {
-            warned(
-                self.run(&format!(
-                    "seal treasury --to {to} {options} --rpc {lagging} --detach"
-                )),
-                warning,
-            );
+            warned(self.run(&format!("seal treasury --to {to} {options} --rpc {lagging} --detach")), warning);
         }
     }
 }

@@ -63,10 +63,7 @@ async fn draft(group: &Group) {
     let [owner, editor, reader] = [1, 2, 3].map(|number| &group.residents[number]);
     let title = group.private_title("Benches for the yard");
     let replication = group.replication.lock().await;
-    let new = format!(
-        "draft new --title '{title}' --text 'Buy two pine benches.' --editor {}",
-        editor.id
-    );
+    let new = format!("draft new --title '{title}' --text 'Buy two pine benches.' --editor {}", editor.id);
     let draft = owner.ok(&new).await;
     let path = format!("/drafts/{draft}");
     is_on_all_nodes(owner, &path, &json!({"title": title})).await;
@@ -75,31 +72,17 @@ async fn draft(group: &Group) {
         let edit = format!("draft edit {draft} --old {old} --new {new}");
         person.once(&edit, is_done).await;
     };
-    tokio::join!(
-        edit(owner, "two", "three"),
-        edit(editor, "benches", "seats")
-    );
+    tokio::join!(edit(owner, "two", "three"), edit(editor, "benches", "seats"));
     let merged = "Buy three pine seats.";
     is_on_all_nodes(owner, &path, &json!({"text": merged})).await;
 
     let is_submitted = |draft: &Value| draft["submission"].is_object();
     let submit = format!("draft submit {draft} --open --yes");
-    owner
-        .once(&submit, async || is_submitted(&owner.get(&path).await))
-        .await;
+    owner.once(&submit, async || is_submitted(&owner.get(&path).await)).await;
     let submitted = owner.wait_for(&path, is_submitted).await;
     let proposal = text(&submitted["submission"]["proposal_id"]);
-    group.record.add(
-        format!("/proposals/{proposal}"),
-        json!({"title": title, "description": merged}),
-    );
-    comment(
-        group,
-        reader,
-        &proposal,
-        &format!("Who at {PRIVATE} will oil them?"),
-    )
-    .await;
+    group.record.add(format!("/proposals/{proposal}"), json!({"title": title, "description": merged}));
+    comment(group, reader, &proposal, &format!("Who at {PRIVATE} will oil them?")).await;
     drop(replication);
     group.decide(&proposal, &group.residents, "for").await;
 }
@@ -107,10 +90,7 @@ async fn draft(group: &Group) {
 /// A backup and the loss of a disk keep only the comments that have reached other nodes, so this waits for that.
 async fn comment(group: &Group, author: &Shell, proposal: &str, words: &str) {
     author.ok(&format!("comment {proposal} '{words}'")).await;
-    let (path, fields) = (
-        format!("/proposals/{proposal}/comments"),
-        json!({"text": words}),
-    );
+    let (path, fields) = (format!("/proposals/{proposal}/comments"), json!({"text": words}));
     is_on_all_nodes(author, &path, &fields).await;
     if words.contains(PRIVATE) {
         group.record.add(path, fields);
@@ -129,56 +109,30 @@ async fn is_on_all_nodes(reader: &Shell, path: &str, fields: &Value) {
 
 /// Two seats are filled by the single transferable vote, with hidden results.
 async fn election(group: &Group) {
-    let [ada, bo, cem] =
-        ["Arm, Ada", "Bell, Bo", "Çelik, Cem"].map(|name| format!("'{name} ({PRIVATE})'"));
-    let options = format!(
-        "--method ranked-choice --seats 2 --hide-results --option {ada} --option {bo} --option {cem}"
-    );
-    let proposal = group
-        .propose(
-            &group.residents[2],
-            &group.private_title("The board"),
-            &options,
-        )
-        .await;
+    let [ada, bo, cem] = ["Arm, Ada", "Bell, Bo", "Çelik, Cem"].map(|name| format!("'{name} ({PRIVATE})'"));
+    let options =
+        format!("--method ranked-choice --seats 2 --hide-results --option {ada} --option {bo} --option {cem}");
+    let proposal = group.propose(&group.residents[2], &group.private_title("The board"), &options).await;
     let (majority, minority) = group.residents.split_at(4);
     group.vote(&proposal, &minority[0], &bo).await;
-    let decided = group
-        .decide(&proposal, majority, &format!("{cem} {ada}"))
-        .await;
-    assert_eq!(
-        decided["elected"],
-        json!(["option-03", "option-01"]),
-        "{decided}"
-    );
+    let decided = group.decide(&proposal, majority, &format!("{cem} {ada}")).await;
+    assert_eq!(decided["elected"], json!(["option-03", "option-01"]), "{decided}");
 }
 
 async fn secret_vote(group: &Group) {
-    let proposal = group
-        .propose(
-            &group.residents[3],
-            &group.private_title("A new caretaker"),
-            "--secret",
-        )
-        .await;
+    let proposal = group.propose(&group.residents[3], &group.private_title("A new caretaker"), "--secret").await;
     let (majority, minority) = group.residents.split_at(3);
     for voter in minority {
         group.vote(&proposal, voter, "against --secret").await;
     }
     let decided = group.decide(&proposal, majority, "for --secret").await;
-    assert_eq!(
-        decided["votes"],
-        json!({"for": 3, "against": 2, "abstain": 0, "total": 5}),
-        "{decided}"
-    );
+    assert_eq!(decided["votes"], json!({"for": 3, "against": 2, "abstain": 0, "total": 5}), "{decided}");
 }
 
 /// The third ballot makes the vote pass, and it ends a year before its deadline.
 async fn standing_vote(group: &Group) {
     let title = group.private_title("Quiet hours");
-    let proposal = group
-        .propose(&group.residents[4], &title, "--period 365d --hold 2s")
-        .await;
+    let proposal = group.propose(&group.residents[4], &title, "--period 365d --hold 2s").await;
     group.vote(&proposal, &group.residents[0], "against").await;
     group.vote(&proposal, &group.residents[1], "for").await;
     let decided = group.decide(&proposal, &group.residents[2..3], "for").await;
@@ -189,21 +143,14 @@ async fn standing_vote(group: &Group) {
 async fn approval(group: &Group) {
     let (requester, title) = (&group.residents[4], group.private_title("Pay the gardener"));
     let ticket = format!("ticket-{}.json", group.number());
-    let ask = format!(
-        "gate --rule pay --title '{title}' --detach {ticket} -- /bin/echo paid by {PRIVATE}"
-    );
+    let ask = format!("gate --rule pay --title '{title}' --detach {ticket} -- /bin/echo paid by {PRIVATE}");
     let request = requester.ok(&ask).await;
-    group
-        .record
-        .add(format!("/proposals/{request}"), json!({"title": title}));
+    group.record.add(format!("/proposals/{request}"), json!({"title": title}));
     group.approve(&request).await;
     let path = format!("/approvals/{request}");
     let is_used = async || requester.get(&path).await["status"] == "used";
     // The command runs at most once, so it does not run if the answer to the use of the approval is lost.
-    if let Some(output) = requester
-        .once(&format!("gate --resume {ticket}"), is_used)
-        .await
-    {
+    if let Some(output) = requester.once(&format!("gate --resume {ticket}"), is_used).await {
         assert_eq!(output, format!("paid by {PRIVATE}"));
     }
     group.record.add(path, json!({"status": "used"}));
@@ -227,28 +174,17 @@ async fn tool_call(group: &Group) {
     .await;
     let calls = fs::read_to_string(model.path("calls")).unwrap();
     let calls = calls.matches(&json!(payee).to_string()).count();
-    assert!(
-        (1..=approved.len()).contains(&calls),
-        "{calls} calls with {approved:?}"
-    );
+    assert!((1..=approved.len()).contains(&calls), "{calls} calls with {approved:?}");
 }
 
 /// The seats sign a file together, and OpenSSH accepts the signature.
 async fn seal(group: &Group) {
     let (requester, title) = (&group.residents[0], group.private_title("The minutes"));
     fs::write(requester.path("minutes.txt"), &title).unwrap();
-    let request = requester
-        .ok(&format!(
-            "seal minutes minutes.txt --title '{title}' --detach"
-        ))
-        .await;
-    group
-        .record
-        .add(format!("/proposals/{request}"), json!({"title": title}));
+    let request = requester.ok(&format!("seal minutes minutes.txt --title '{title}' --detach")).await;
+    group.record.add(format!("/proposals/{request}"), json!({"title": title}));
     group.approve(&request).await;
-    requester
-        .save(&format!("seal --resume {request} --out -"), "minutes.sig")
-        .await;
+    requester.save(&format!("seal --resume {request} --out -"), "minutes.sig").await;
     requester.save("signer key minutes", "signers").await;
     let verified = Command::new("ssh-keygen")
         .args("-Y verify -f signers -I minutes -n file -s minutes.sig".split(' '))
@@ -265,13 +201,7 @@ async fn advice(group: &Group) {
     let title = group.private_title("Solar panels on the roof");
     let electorate = format!("--electorate {}", super::group::ids(voters));
     let rejected = group.propose(author, &title, &electorate).await;
-    group
-        .decide(
-            &rejected,
-            voters,
-            &format!("against --reason '{PRIVATE} has too much shade.'"),
-        )
-        .await;
+    group.decide(&rejected, voters, &format!("against --reason '{PRIVATE} has too much shade.'")).await;
     let again = group.propose(author, &title, &electorate).await;
     let advice = voters[0].ok(&format!("advice {again}")).await;
     let warning = format!("The similar {rejected} was rejected");
@@ -291,42 +221,21 @@ pub async fn erasure(group: &Group) {
         })
         .await;
         let mut words = answer.split(|it: char| !it.is_alphanumeric() && it != '_');
-        let id = words
-            .find(|word| word.starts_with("erasure_"))
-            .expect(&answer);
+        let id = words.find(|word| word.starts_with("erasure_")).expect(&answer);
         group.record.add_erasure(id, word);
     };
     for is_whole_proposal in [false, true] {
         let word = erased_word(group.number());
-        let subject = if is_whole_proposal {
-            &format!("Expel Mr {word}")
-        } else {
-            "The bins"
-        };
-        let proposal = group
-            .propose(owner, &group.private_title(subject), &electorate)
-            .await;
+        let subject = if is_whole_proposal { &format!("Expel Mr {word}") } else { "The bins" };
+        let proposal = group.propose(owner, &group.private_title(subject), &electorate).await;
         let replication = group.replication.lock().await;
         comment(group, resident, &proposal, &format!("Ask Mr {word}.")).await;
         drop(replication);
-        group
-            .vote(
-                &proposal,
-                resident,
-                &format!("for --reason 'Mr {word} is to blame.'"),
-            )
-            .await;
+        group.vote(&proposal, resident, &format!("for --reason 'Mr {word} is to blame.'")).await;
         group.certified(&proposal).await;
         match is_whole_proposal {
             true => order(owner, format!("erase-proposal {proposal}"), word).await,
-            false => {
-                order(
-                    resident,
-                    format!("erase-texts {} --proposal {proposal}", resident.id),
-                    word,
-                )
-                .await
-            }
+            false => order(resident, format!("erase-texts {} --proposal {proposal}", resident.id), word).await,
         }
     }
     let (word, decider) = (erased_word(group.number()), &group.deciders[1..2]);

@@ -43,9 +43,7 @@ pub async fn assert_ballots_are_deleted(group: &Group) {
     let owner = &group.residents[0];
     owner.wait_for("/erasures?limit=1000", is_done).await;
     let proposals = owner.proposals("limit=1000").await;
-    let deleted = proposals
-        .iter()
-        .filter(|it| it["ballots_deleted"].is_object());
+    let deleted = proposals.iter().filter(|it| it["ballots_deleted"].is_object());
     let deleted = deleted.count();
     assert!(deleted > 0);
     step(format_args!("{deleted} decisions have no ballots any more"));
@@ -56,9 +54,7 @@ pub async fn delete_space(group: &Group) {
     let (operator, number) = (&group.operator, group.number());
     let (space, word) = (format!("attic-{number}"), erased_word(number));
     let (create, path) = (format!("space create {space}"), format!("/spaces/{space}"));
-    let created = operator
-        .create(&create, &path, &json!({"space": space}))
-        .await;
+    let created = operator.create(&create, &path, &json!({"space": space})).await;
     let lodger = register(operator, &space, &word, "--type human").await;
     let appoint = format!("space role {} owner", lodger.id);
     operator.ok(&appoint).await;
@@ -73,12 +69,7 @@ pub async fn delete_space(group: &Group) {
     export(&lodger, &space, &space).await;
     fs::remove_dir_all(lodger.path(&space)).unwrap();
 
-    let (delete, fields) = (
-        format!("space delete {space}"),
-        json!({"space_id": created["id"]}),
-    );
-    let order = lodger
-        .create(&delete, "/erasures?limit=1000", &fields)
-        .await;
+    let (delete, fields) = (format!("space delete {space}"), json!({"space_id": created["id"]}));
+    let order = lodger.create(&delete, "/erasures?limit=1000", &fields).await;
     group.record.add_erasure(&text(&order["erasure_id"]), word);
 }

@@ -31,11 +31,7 @@ pub struct Driver {
 
 impl Driver {
     pub fn new(seed: u64) -> Self {
-        Self {
-            seed,
-            draws: 0,
-            highest_node: 4,
-        }
+        Self { seed, draws: 0, highest_node: 4 }
     }
 
     /// Returns a number below `limit`, which follows from the seed.
@@ -69,11 +65,7 @@ impl Driver {
         let node = *nodes.get(self.draw(nodes.len() + 2)).unwrap_or(&leader);
         let writes = 15 + self.draw(30);
         let meanwhile = || group.record.grows_by(writes);
-        let role = if node == leader {
-            "the leader"
-        } else {
-            "a follower"
-        };
+        let role = if node == leader { "the leader" } else { "a follower" };
         match fault {
             Fault::Kill | Fault::Pause | Fault::CutOff | Fault::Replace => {
                 step(format_args!("{fault:?}: node {node}, {role}"))
@@ -108,9 +100,7 @@ impl Driver {
             }
             Fault::LoseEverything => {
                 group.record.mark_backup();
-                site.operator
-                    .ok("snapshot save backup.snapshot --drafts")
-                    .await;
+                site.operator.ok("snapshot save backup.snapshot --drafts").await;
                 meanwhile().await;
                 site.cluster_mut().kill_all();
             }
@@ -124,9 +114,7 @@ async fn move_leader(site: &Site, leader: u64, choice: usize) {
     let members = status["members"].as_array().unwrap().iter();
     let followers = members.filter(|member| member["role"] == "voter" && member["id"] != leader);
     let next = &followers.cycle().nth(choice).unwrap()["id"];
-    site.operator
-        .ok(&format!("cluster transfer-leader {next} --wait"))
-        .await;
+    site.operator.ok(&format!("cluster transfer-leader {next} --wait")).await;
 }
 
 /// A node loses its disk. A new one takes its place, and the deciders give its seat to that one.
@@ -140,9 +128,7 @@ async fn replace(site: &mut Site, group: &Group, old: u64, new: u64) {
     site.cluster_mut().forget(old);
 
     let host = site.cluster().ip(new);
-    site.operator
-        .ok(&format!("init --dir c --add-node --id {new} --host {host}"))
-        .await;
+    site.operator.ok(&format!("init --dir c --add-node --id {new} --host {host}")).await;
     site.start_node(new);
     let replace = format!("cluster replace {old} --with {new} --yes");
     let asked = site.operator.ok(&replace).await;
@@ -176,8 +162,7 @@ pub async fn restore(site: &mut Site, group: &Group) {
     fs::rename(operator.path("c"), operator.path("lost")).unwrap();
     fs::create_dir(operator.path("c")).unwrap();
     fs::rename(operator.path("lost/operator"), operator.path("c/operator")).unwrap();
-    let mut restore =
-        "restore backup.snapshot --drafts backup.drafts --operator c/operator".to_owned();
+    let mut restore = "restore backup.snapshot --drafts backup.drafts --operator c/operator".to_owned();
     for (old, new) in site.cluster().ids().into_iter().zip(nodes) {
         let host = site.cluster().ip(new);
         restore += &format!(" --host {host} --seat-key lost/node-{old}/seat-key.pem");

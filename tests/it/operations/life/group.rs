@@ -43,9 +43,7 @@ impl Group {
             numbers: Cell::default(),
         };
         for id in DECIDERS {
-            group
-                .deciders
-                .push(operator.of_agent(id, id, "default").await);
+            group.deciders.push(operator.of_agent(id, id, "default").await);
         }
         for name in RESIDENTS {
             let resident = register(operator, SPACE, name, "--type human").await;
@@ -55,24 +53,14 @@ impl Group {
         }
         let (owner, approvers) = (&group.residents[0], ids(&group.residents[1..4]));
         operator.ok(&format!("space role {} owner", owner.id)).await;
-        owner
-            .ok(&format!(
-                "space group treasurers {}",
-                approvers.replace(',', " ")
-            ))
-            .await;
+        owner.ok(&format!("space group treasurers {}", approvers.replace(',', " "))).await;
         owner.ok("act set-approval-rule pay treasurers 2").await;
         let retention = format!("act set-ballot-retention {SPACE} --days 7");
         owner.ok(&retention).await;
         meetings::adopt_rules(&group).await;
 
-        group
-            .create_signer("minutes", &format!("--kind file --need 2 --of {approvers}"))
-            .await;
-        let body = format!(
-            "--kind ballot --need 2 --of {approvers} --relay {}",
-            owner.id
-        );
+        group.create_signer("minutes", &format!("--kind file --need 2 --of {approvers}")).await;
+        let body = format!("--kind ballot --need 2 --of {approvers} --relay {}", owner.id);
         group.create_signer(federation::BODY, &body).await;
         federation::join(&group).await;
         group
@@ -101,42 +89,26 @@ impl Group {
 
     /// Opens a vote, and returns its id.
     pub async fn propose(&self, author: &Shell, title: &str, options: &str) -> String {
-        let proposed = author
-            .json(&format!("propose --open --title '{title}' {options}"))
-            .await;
+        let proposed = author.json(&format!("propose --open --title '{title}' {options}")).await;
         let id = text(&proposed["proposal_id"]);
-        self.record.add(
-            format!("/proposals/{id}"),
-            json!({"digest": proposed["digest"]}),
-        );
+        self.record.add(format!("/proposals/{id}"), json!({"digest": proposed["digest"]}));
         id
     }
 
     pub async fn vote(&self, proposal: &str, voter: &Shell, answer: &str) {
-        self.cast(proposal, voter, &format!("vote {proposal} {answer}"))
-            .await;
+        self.cast(proposal, voter, &format!("vote {proposal} {answer}")).await;
     }
 
     /// Lets two of the three treasurers approve a request.
     pub async fn approve(&self, request: &str) {
         for approver in &self.residents[1..3] {
-            self.cast(
-                request,
-                approver,
-                &format!("approvals approve {request} --yes"),
-            )
-            .await;
+            self.cast(request, approver, &format!("approvals approve {request} --yes")).await;
         }
     }
 
     async fn cast(&self, proposal: &str, voter: &Shell, command: &str) {
-        voter
-            .once(command, async || has_voted(voter, proposal).await)
-            .await;
-        self.record.add(
-            format!("/proposals/{proposal}/votes"),
-            json!({"voter": voter.id}),
-        );
+        voter.once(command, async || has_voted(voter, proposal).await).await;
+        self.record.add(format!("/proposals/{proposal}/votes"), json!({"voter": voter.id}));
     }
 
     /// Lets all these voters give the same answer, and returns the certified proposal.
@@ -152,8 +124,7 @@ impl Group {
         let path = format!("/proposals/{proposal}");
         let is_certified = |it: &Value| it["certified"] == true && it["outcome"].is_string();
         let decided = self.operator.wait_for(&path, is_certified).await;
-        let fields =
-            json!({"outcome": decided["outcome"], "votes": decided["votes"], "certified": true});
+        let fields = json!({"outcome": decided["outcome"], "votes": decided["votes"], "certified": true});
         self.record.add(path, fields);
         decided
     }
@@ -163,15 +134,13 @@ impl Group {
         for proposal in self.operator.proposals("status=voting").await {
             let id = text(&proposal["proposal_id"]);
             let is_by = |people: &[Shell]| people.iter().any(|it| proposal["author"] == it.id);
-            let is_ordinary =
-                proposal["type"] == "decision" && proposal["content"]["sign"].is_null();
+            let is_ordinary = proposal["type"] == "decision" && proposal["content"]["sign"].is_null();
             if is_by(&self.residents) && is_ordinary {
                 step(format_args!("vote again on {id}, {}", proposal["title"]));
                 self.vote_again(&id, &proposal).await;
             } else if is_by(&self.residents) || is_by(&self.deciders) {
                 step(format_args!("cancel {id}, {}", proposal["title"]));
-                self.while_open(&id, &self.operator, &format!("proposals cancel {id}"))
-                    .await;
+                self.while_open(&id, &self.operator, &format!("proposals cancel {id}")).await;
             }
         }
     }
@@ -182,8 +151,7 @@ impl Group {
         for voter in &self.residents {
             let is_elector = electorate.is_none_or(|ids| ids.contains(&json!(voter.id)));
             if is_elector && !has_voted(voter, id).await {
-                self.while_open(id, voter, &format!("vote {id} {answer}"))
-                    .await;
+                self.while_open(id, voter, &format!("vote {id} {answer}")).await;
             }
         }
         self.certified(id).await;
@@ -200,15 +168,10 @@ impl Group {
 /// Registers an agent with a new key, and returns its shell.
 pub async fn register(operator: &Shell, space: &str, name: &str, options: &str) -> Shell {
     let keys = format!("--key keys/{name}.pem --registrar-key c/operator/registrar.pem");
-    let (full_name, path) = (
-        format!("{name} {PRIVATE}"),
-        format!("/agents?space={space}"),
-    );
+    let (full_name, path) = (format!("{name} {PRIVATE}"), format!("/agents?space={space}"));
     let register = format!("--space {space} agent register {options} --name '{full_name}' {keys}");
     operator.ok(&format!("keygen keys/{name}.pem")).await;
-    let agent = operator
-        .create(&register, &path, &json!({"name": full_name}))
-        .await;
+    let agent = operator.create(&register, &path, &json!({"name": full_name})).await;
     let id = text(&agent["agent_id"]);
     operator.of_agent(&id, name, space).await
 }

@@ -30,9 +30,7 @@ impl Meeting {
     async fn plan(group: &Group) -> Self {
         let (chair, secretary) = (&group.residents[0], &group.residents[1]);
         let title = group.private_title("The meeting");
-        let now: Timestamp = text(&chair.get("/status").await["ledger_time"])
-            .parse()
-            .unwrap();
+        let now: Timestamp = text(&chair.get("/status").await["ledger_time"]).parse().unwrap();
         let ends_at = now + SignedDuration::from_hours(2);
         let plan = format!(
             "act plan-meeting '{title}' '{PRIVATE} Hall' {} {} --starts-at {now} --ends-at {ends_at}",
@@ -48,21 +46,14 @@ impl Meeting {
     /// Takes a step, after which the meeting, or a part like `/attendance`, has these fields.
     async fn act(&self, member: &Shell, step: &str, rest: &str, (part, fields): (&str, Value)) {
         let command = format!("act {step} {} {rest}", self.id);
-        member
-            .create(&command, &format!("{}{part}", self.path), &fields)
-            .await;
+        member.create(&command, &format!("{}{part}", self.path), &fields).await;
     }
 }
 
 /// A motion passes with the help of a proxy, and the signed minutes prove that.
 pub async fn hold(group: &Group) {
-    let [chair, secretary, member, holder, giver] = &group.residents[..] else {
-        unreachable!()
-    };
-    let (meeting, title) = (
-        Meeting::plan(group).await,
-        group.private_title("A new roof"),
-    );
+    let [chair, secretary, member, holder, giver] = &group.residents[..] else { unreachable!() };
+    let (meeting, title) = (Meeting::plan(group).await, group.private_title("A new roof"));
     let motion = json!({"title": title, "description": "", "type": "decision", "content": {},
         "voting_deadline": meeting.ends_at.to_string(), "metadata": {"aegis": {"meeting": meeting.id}}});
     fs::write(member.path("motion.json"), motion.to_string()).unwrap();
@@ -72,13 +63,8 @@ pub async fn hold(group: &Group) {
     let noticed = ("", json!({"is_noticed": true}));
     meeting.act(chair, "give-notice", &digest, noticed).await;
 
-    let of = |member: &Shell, name: &str, value: Value| {
-        ("/attendance", json!({"agent_id": member.id, name: value}))
-    };
-    let (to, given) = (
-        format!("--holder {}", holder.id),
-        of(giver, "holder", json!(holder.id)),
-    );
+    let of = |member: &Shell, name: &str, value: Value| ("/attendance", json!({"agent_id": member.id, name: value}));
+    let (to, given) = (format!("--holder {}", holder.id), of(giver, "holder", json!(holder.id)));
     meeting.act(giver, "give-proxy", &to, given).await;
     let held = of(holder, "holds", json!([giver.id]));
     meeting.act(holder, "accept-proxy", &giver.id, held).await;
@@ -103,9 +89,7 @@ async fn sign_minutes(group: &Group, meeting: &Meeting) {
     let (officers, secretary) = (&group.residents[..2], &group.residents[1]);
     let draft = format!("{:064} --notes '{PRIVATE} was calm.'", group.number());
     let drafted = ("", json!({"signers": []}));
-    meeting
-        .act(secretary, "draft-minutes", &draft, drafted)
-        .await;
+    meeting.act(secretary, "draft-minutes", &draft, drafted).await;
     let digest = text(&secretary.get(&meeting.path).await["minutes"]["digest"]);
     let mut signers = Vec::new();
     for officer in officers {

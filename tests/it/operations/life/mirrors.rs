@@ -7,11 +7,7 @@ use crate::operations::clocks::WrongClock;
 use crate::support::cluster::Cluster;
 
 pub fn start(cluster: &Cluster, clock: &WrongClock) -> Vec<MirrorProcess> {
-    let nodes: Vec<_> = cluster
-        .ids()
-        .into_iter()
-        .map(|id| cluster.root(id))
-        .collect();
+    let nodes: Vec<_> = cluster.ids().into_iter().map(|id| cluster.root(id)).collect();
     let genesis = cluster.data().join("genesis.json");
     let mut mirrors = [0, 1].map(|_| MirrorProcess::new(&genesis, &nodes).with_clock(clock));
     start_all(&mut mirrors);
@@ -31,10 +27,7 @@ pub fn restart(mirrors: &mut [MirrorProcess], number: usize) {
 pub async fn assert_complete(site: &Site) {
     let incarnation = site.operator.get("/status").await["incarnation"].take();
     let public = site.operator.proposals("space=default").await;
-    let newest = public
-        .iter()
-        .find(|proposal| proposal["certified"] == true)
-        .unwrap();
+    let newest = public.iter().find(|proposal| proposal["certified"] == true).unwrap();
     let certificate = format!("/proposals/{}/certificate", text(&newest["proposal_id"]));
     let original = site.operator.get(&certificate).await;
     for mirror in &site.mirrors {
@@ -44,15 +37,9 @@ pub async fn assert_complete(site: &Site) {
             let mut alarms = status["alarms"].as_array().unwrap().iter();
             let is_complete = status["incarnation"] == incarnation
                 && copy["payload"] == original["payload"]
-                && ["waiting", "invalid", "withheld"]
-                    .iter()
-                    .all(|state| status["closings"][state] == 0)
-                && alarms
-                    .all(|alarm| alarm["kind"] == "restored" || alarm["kind"] == "lost_decisions");
-            is_complete.then_some(()).ok_or(format!(
-                "{} has {copy} at {certificate}: {status}",
-                mirror.url
-            ))
+                && ["waiting", "invalid", "withheld"].iter().all(|state| status["closings"][state] == 0)
+                && alarms.all(|alarm| alarm["kind"] == "restored" || alarm["kind"] == "lost_decisions");
+            is_complete.then_some(()).ok_or(format!("{} has {copy} at {certificate}: {status}", mirror.url))
         })
         .await;
     }

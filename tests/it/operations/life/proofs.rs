@@ -23,60 +23,35 @@ impl Auditor {
             // A restore cancels the open vote of a meeting, and its certificate then stays hidden with its answers.
             let is_hidden = proposal["status"] == "cancelled" && proposal["in_meeting"].is_object();
             if proposal["certified"] == true && !is_hidden && self.verified.insert(id.clone()) {
-                let has_bundle =
-                    proposal["title"] != "(erased)" && proposal["ballots_deleted"].is_null();
+                let has_bundle = proposal["title"] != "(erased)" && proposal["ballots_deleted"].is_null();
                 verify_decision(operator, &id, has_bundle, &committees).await;
             }
         }
-        for bundle in site
-            .mirrors
-            .iter()
-            .flat_map(|mirror| files(&mirror.dir, "*.bundle.json"))
-        {
+        for bundle in site.mirrors.iter().flat_map(|mirror| files(&mirror.dir, "*.bundle.json")) {
             if self.verified.insert(bundle.clone()) {
-                let verified = operator
-                    .run(&format!("verify --bundle {bundle} --genesis genesis.json"))
-                    .await;
+                let verified = operator.run(&format!("verify --bundle {bundle} --genesis genesis.json")).await;
                 // The mirror may have erased it meanwhile.
-                assert!(
-                    verified.is_ok() || !fs::exists(&bundle).unwrap(),
-                    "{verified:?}"
-                );
+                assert!(verified.is_ok() || !fs::exists(&bundle).unwrap(), "{verified:?}");
             }
         }
         assert_a_forged_bundle_fails(operator).await;
         operator.ok("audit export --out audit.ndjson").await;
-        operator
-            .run("audit verify --file audit.ndjson")
-            .await
-            .unwrap();
+        operator.run("audit verify --file audit.ndjson").await.unwrap();
         fs::remove_file(operator.path("audit.ndjson")).unwrap();
         let mirrors = site.mirrors.iter().map(|mirror| mirror.url.clone());
         let servers = [operator.endpoints(), mirrors.collect()].concat().join(" ");
-        operator
-            .ok(&format!("checkpoint {committees} --compare {servers}"))
-            .await;
-        step(format_args!(
-            "verified {} decisions and copies",
-            self.verified.len() - before
-        ));
+        operator.ok(&format!("checkpoint {committees} --compare {servers}")).await;
+        step(format_args!("verified {} decisions and copies", self.verified.len() - before));
     }
 }
 
 /// Saves the certificates that have changed the committee. Returns the options that lead to the present committee.
 async fn committees(auditor: &Shell) -> String {
     let mut options = "--genesis genesis.json".to_owned();
-    for change in auditor
-        .proposals("type=configuration_change")
-        .await
-        .iter()
-        .rev()
-    {
+    for change in auditor.proposals("type=configuration_change").await.iter().rev() {
         if text(&change["title"]).starts_with("Another key for seat") {
             let id = text(&change["proposal_id"]);
-            auditor
-                .save(&format!("proposals certificate {id}"), &id)
-                .await;
+            auditor.save(&format!("proposals certificate {id}"), &id).await;
             options += &format!(" --committee-certificates {id}");
         }
     }
@@ -84,34 +59,17 @@ async fn committees(auditor: &Shell) -> String {
 }
 
 async fn verify_decision(auditor: &Shell, id: &str, has_bundle: bool, committees: &str) {
-    auditor
-        .save(&format!("proposals certificate {id}"), "certificate")
-        .await;
-    auditor
-        .run(&format!("verify certificate {committees}"))
-        .await
-        .expect(id);
+    auditor.save(&format!("proposals certificate {id}"), "certificate").await;
+    auditor.run(&format!("verify certificate {committees}")).await.expect(id);
     if has_bundle {
-        auditor
-            .save(&format!("proposals bundle {id} --justifications"), "bundle")
-            .await;
-        auditor
-            .run("verify --bundle bundle --genesis genesis.json")
-            .await
-            .expect(id);
+        auditor.save(&format!("proposals bundle {id} --justifications"), "bundle").await;
+        auditor.run("verify --bundle bundle --genesis genesis.json").await.expect(id);
     }
 }
 
 async fn assert_a_forged_bundle_fails(auditor: &Shell) {
     let bundle = auditor.ok("proposals bundle prop_2").await;
-    fs::write(
-        auditor.path("bundle"),
-        bundle.replace("Rejected", "Accepted"),
-    )
-    .unwrap();
-    let refusal = auditor
-        .run("verify --bundle bundle --genesis genesis.json")
-        .await
-        .unwrap_err();
+    fs::write(auditor.path("bundle"), bundle.replace("Rejected", "Accepted")).unwrap();
+    let refusal = auditor.run("verify --bundle bundle --genesis genesis.json").await.unwrap_err();
     assert!(refusal.contains("exit status: 5"), "{refusal}");
 }

@@ -37,11 +37,7 @@ impl Record {
     }
 
     fn push(&self, path: String, fields: Value, erases: Option<String>) {
-        self.writes.borrow_mut().push(Write {
-            path,
-            fields,
-            erases,
-        });
+        self.writes.borrow_mut().push(Write { path, fields, erases });
     }
 
     fn len(&self) -> usize {
@@ -83,9 +79,7 @@ impl Record {
     pub async fn forget_losses(&self, reader: &Shell, repeated_votes: &[String]) {
         let lost = self.missing(reader, self.backed_up.get()).await.len();
         assert!(lost > 0, "the check has not noticed the loss");
-        step(format_args!(
-            "{lost} writes are lost, and {repeated_votes:?} are repeated"
-        ));
+        step(format_args!("{lost} writes are lost, and {repeated_votes:?} are repeated"));
         let mut writes = self.writes.borrow_mut();
         writes.truncate(self.backed_up.get());
         // These votes were open, so their ballots come after the other marks.
@@ -130,9 +124,7 @@ pub fn find<'v>(value: &'v Value, fields: &Value) -> Option<&'v Value> {
     let mut wanted = fields.as_object().unwrap().iter();
     match value {
         Value::Array(items) => items.iter().find_map(|item| find(item, fields)),
-        Value::Object(object) if wanted.all(|(name, it)| object.get(name) == Some(it)) => {
-            Some(value)
-        }
+        Value::Object(object) if wanted.all(|(name, it)| object.get(name) == Some(it)) => Some(value),
         Value::Object(object) => object.values().find_map(|member| find(member, fields)),
         _ => None,
     }

@@ -131,15 +131,12 @@ impl Shell {
         let mut command = tokio::process::Command::from(command);
         let output = tokio::time::timeout(TIMEOUT, command.kill_on_drop(true).output()).await;
         let output = output.expect(line).unwrap();
-        let [stdout, stderr] = [output.stdout, output.stderr]
-            .map(|bytes| String::from_utf8_lossy(&bytes).trim().to_owned());
+        let [stdout, stderr] =
+            [output.stdout, output.stderr].map(|bytes| String::from_utf8_lossy(&bytes).trim().to_owned());
         assert_ne!(output.status.code(), Some(2), "aegis {line}: {stderr}");
         match output.status.success() {
             true => Ok(stdout),
-            false => Err(format!(
-                "aegis {line}: {}: {stderr} {stdout}",
-                output.status
-            )),
+            false => Err(format!("aegis {line}: {}: {stderr} {stdout}", output.status)),
         }
     }
 
@@ -151,20 +148,17 @@ impl Shell {
     /// Like [`Self::ok`], for a command that cannot succeed twice. If it fails but `is_done`, only its answer was lost, and
     /// there is no output.
     pub async fn once(&self, line: &str, is_done: impl AsyncFn() -> bool) -> Option<String> {
-        retry(
-            async || match self.run(line).await.inspect_err(|error| step(error)) {
-                Ok(output) => Ok(Some(output)),
-                Err(_) if is_done().await => Ok(None),
-                Err(error) => Err(error),
-            },
-        )
+        retry(async || match self.run(line).await.inspect_err(|error| step(error)) {
+            Ok(output) => Ok(Some(output)),
+            Err(_) if is_done().await => Ok(None),
+            Err(error) => Err(error),
+        })
         .await
     }
 
     /// Runs a command [once](Self::once), and returns the object with these fields that it has added at a path.
     pub async fn create(&self, line: &str, path: &str, fields: &Value) -> Value {
-        self.once(line, async || contains(&self.get(path).await, fields))
-            .await;
+        self.once(line, async || contains(&self.get(path).await, fields)).await;
         let answer = self.get(path).await;
         let created = find(&answer, fields).cloned();
         created.unwrap_or_else(|| panic!("after `{line}`, {path} lacks {fields}: {answer}"))
@@ -208,12 +202,10 @@ impl Shell {
 
     /// Reads a path until its answer meets the condition.
     pub async fn wait_for(&self, path: &str, condition: impl Fn(&Value) -> bool) -> Value {
-        retry(
-            async || match self.get_from(&self.endpoints()[0], path).await? {
-                answer if condition(&answer) => Ok(answer),
-                answer => Err(format!("{path} is still {answer}")),
-            },
-        )
+        retry(async || match self.get_from(&self.endpoints()[0], path).await? {
+            answer if condition(&answer) => Ok(answer),
+            answer => Err(format!("{path} is still {answer}")),
+        })
         .await
     }
 

@@ -32,12 +32,7 @@ impl Site {
         fs::rename(path("c/keys"), path("keys")).unwrap();
         // The agents of the release have approved this key, but nobody has installed it.
         fs::rename(path("c/new-seat.pem"), path("c/node-2/seat-key.pem")).unwrap();
-        let mut site = Self {
-            operator,
-            mirrors: Vec::new(),
-            registrar: None,
-            released,
-        };
+        let mut site = Self { operator, mirrors: Vec::new(), registrar: None, released };
 
         let older = older_binary().unwrap_or_else(|| bin().into());
         step(format_args!("start the nodes with {}", older.display()));

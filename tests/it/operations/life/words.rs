@@ -33,11 +33,7 @@ pub async fn assert_none_has_leaked(site: &Site, group: &Group) {
     let [(orders, erased), (_, waiting)] = group.record.erasures();
     assert!(!erased.is_empty());
     // The first order is from the release.
-    for order in orders
-        .iter()
-        .map(String::as_str)
-        .chain(["/erasures/erasure_1"])
-    {
+    for order in orders.iter().map(String::as_str).chain(["/erasures/erasure_1"]) {
         operator.wait_for(order, is_carried_out).await;
     }
     let secret = [&erased[..], &[PRIVATE.to_owned()]].concat();
@@ -89,28 +85,15 @@ fn search(place: &Path, expected: &str, forbidden: &[String]) -> Result<(), Stri
     let clear = tempfile::NamedTempFile::with_prefix("decompressed").unwrap();
     fs::write(&clear, aegis_testkit::files::decompressed(place)).unwrap();
     let mut grep = Command::new("grep");
-    let found = grep
-        .env("LC_ALL", "C")
-        .args(["-rHaoiE", &pattern])
-        .args([place, clear.path()])
-        .output();
+    let found = grep.env("LC_ALL", "C").args(["-rHaoiE", &pattern]).args([place, clear.path()]).output();
     let found = String::from_utf8(found.unwrap().stdout).unwrap();
-    let found: BTreeSet<_> = found
-        .lines()
-        .filter_map(|line| line.rsplit_once(':'))
-        .collect();
+    let found: BTreeSet<_> = found.lines().filter_map(|line| line.rsplit_once(':')).collect();
     if !found.iter().any(|(_, word)| *word == expected) {
         return Err(format!("{} lacks {expected}", place.display()));
     }
     let is_forbidden = |word: &str| forbidden.iter().any(|it| it.eq_ignore_ascii_case(word));
-    let leaks: Vec<_> = found
-        .iter()
-        .filter(|(_, word)| is_forbidden(word))
-        .collect();
-    leaks
-        .is_empty()
-        .then_some(())
-        .ok_or(format!("these words have leaked: {leaks:?}"))
+    let leaks: Vec<_> = found.iter().filter(|(_, word)| is_forbidden(word)).collect();
+    leaks.is_empty().then_some(()).ok_or(format!("these words have leaked: {leaks:?}"))
 }
 
 /// Returns the pages, and every route of the API that reads. Routes with an id are asked about the first proposal of
@@ -129,20 +112,8 @@ async fn paths(operator: &Shell) -> Vec<String> {
     let document: Value = document.send().await.unwrap().json().await.unwrap();
     let routes = document["paths"].as_object().unwrap().iter();
     let routes = routes.filter(|(_, item)| item["get"].is_object());
-    let pages = [
-        "/",
-        "/decisions",
-        "/cluster",
-        "/mirror",
-        "/{id}",
-        "/{id}/questions",
-    ];
-    let queries = [
-        "search?q=house",
-        "search?q=mr",
-        "events?from=0.0",
-        "proposals?limit=1000",
-    ];
+    let pages = ["/", "/decisions", "/cluster", "/mirror", "/{id}", "/{id}/questions"];
+    let queries = ["search?q=house", "search?q=mr", "events?from=0.0", "proposals?limit=1000"];
     let mut paths = BTreeSet::from(queries.map(|query| format!("{API}/{query}")));
     for route in routes.map(|(route, _)| route.as_str()).chain(pages) {
         paths.extend(ids.iter().map(|id| route.replace("{id}", id)));
@@ -165,11 +136,7 @@ async fn save_answers(server: &str, paths: &[String], token: Option<String>, fol
         let mut answer = request.send().await.expect(path);
         let mut file = File::create(folder.join(format!("GET{}", path.replace('/', " ")))).unwrap();
         // The stream of events has no end, but it pauses after the last one.
-        let pause = if path.contains("/events") {
-            Duration::from_millis(500)
-        } else {
-            PATIENCE
-        };
+        let pause = if path.contains("/events") { Duration::from_millis(500) } else { PATIENCE };
         while let Ok(Ok(Some(chunk))) = timeout(pause, answer.chunk()).await {
             file.write_all(&chunk).unwrap();
         }

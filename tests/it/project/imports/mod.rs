@@ -29,9 +29,7 @@ fn imports(folder: &str) -> Vec<Import> {
 
 #[test]
 fn files_do_not_import_each_other_in_a_circle() {
-    let members = members()
-        .into_iter()
-        .filter(|member| member.name != "aegis");
+    let members = members().into_iter().filter(|member| member.name != "aegis");
     let (mut count, mut report) = (0, String::new());
     for Member { folder, .. } in members {
         let imports = imports(&folder);
@@ -53,11 +51,7 @@ fn operations_do_not_depend_on_http() {
     assert!(!imports.is_empty(), "the service was not found");
     for import in imports {
         for above in ["server", "routes", "rest", "edge", "events"] {
-            assert!(
-                !is_in(&import.to, above),
-                "the service may not know {above}, but imports {}",
-                import.name
-            );
+            assert!(!is_in(&import.to, above), "the service may not know {above}, but imports {}", import.name);
         }
     }
 }

@@ -80,10 +80,7 @@ impl CrateModules {
     }
 
     fn add(&mut self, name: &[String], file: &[String], code: TokenStream, read: ReadFile<'_>) {
-        let mut module = SourceModule {
-            file: file.to_vec(),
-            ..SourceModule::default()
-        };
+        let mut module = SourceModule { file: file.to_vec(), ..SourceModule::default() };
         let tokens = without_tests(code);
         let mut own_tokens = Vec::new();
         let mut rest = &tokens[..];
@@ -141,12 +138,7 @@ impl CrateModules {
         found
     }
 
-    fn look_up_in_globs(
-        &self,
-        module: &[String],
-        name: &str,
-        trail: &mut PathTrail,
-    ) -> Option<Names> {
+    fn look_up_in_globs(&self, module: &[String], name: &str, trail: &mut PathTrail) -> Option<Names> {
         let mut found = None;
         for glob in self.0[module].uses_of("*") {
             // Passing a glob is an import only if the name is behind it.
@@ -228,8 +220,7 @@ impl SourceModule {
                 let text = argument.to_string();
                 if let Some(text) = text.strip_prefix('"').and_then(|it| it.strip_suffix('"')) {
                     let path = text.split("::").map(str::to_owned);
-                    self.paths
-                        .extend(text.contains("::").then(|| path.collect()));
+                    self.paths.extend(text.contains("::").then(|| path.collect()));
                 }
             }
         }
@@ -260,9 +251,7 @@ impl SourceModule {
 
 /// Returns `Type` for `a::Type::new`, and otherwise the last name.
 fn item_of(path: &[String]) -> &str {
-    let item = path
-        .iter()
-        .find(|name| name.starts_with(char::is_uppercase));
+    let item = path.iter().find(|name| name.starts_with(char::is_uppercase));
     item.or(path.last()).map_or("", String::as_str)
 }
 

@@ -9,10 +9,7 @@ fn circles_in(files: &[(&str, &str)]) -> Vec<String> {
         file.map(|(_, text)| (*text).to_owned())
     });
     let imports = modules.imports();
-    circles(&imports)
-        .iter()
-        .map(ImportCircle::modules)
-        .collect()
+    circles(&imports).iter().map(ImportCircle::modules).collect()
 }
 
 /// Returns the circles in a crate where `m/b.rs` imports `m/a.rs`, which has this code.
@@ -21,10 +18,7 @@ fn circles_with(code: &str) -> Vec<String> {
         ("lib.rs", "mod m; pub use m::B as Renamed; pub use m::b::*;"),
         ("m/mod.rs", "mod a; pub mod b; pub use b::B; struct Parent;"),
         ("m/a.rs", code),
-        (
-            "m/b.rs",
-            "use super::a::A; pub struct B; pub fn make() {} declare! { pub struct Declared; }",
-        ),
+        ("m/b.rs", "use super::a::A; pub struct B; pub fn make() {} declare! { pub struct Declared; }"),
     ])
 }
 

@@ -24,10 +24,7 @@ pub enum AllowedDifference {
 /// The fields that change while the cluster runs.
 pub const TIME: &[AllowedChange] = &[
     // A proposal that was open closes at its deadline, and an approved one is carried out.
-    (
-        AllowedDifference::From(is_on_its_way),
-        &["proposals/**/status"],
-    ),
+    (AllowedDifference::From(is_on_its_way), &["proposals/**/status"]),
     // Open proposals close, and approved ones are executed.
     (
         AllowedDifference::From(|then| then.is_null() || then == false),
@@ -46,19 +43,11 @@ pub const TIME: &[AllowedChange] = &[
     // The audit log grows.
     (AllowedDifference::Appended, &["audit/entries"]),
     // These describe the end of the audit log. Its entries are compared above.
-    (
-        AllowedDifference::From(|_| true),
-        &["audit/verify/entries", "audit/verify/head"],
-    ),
+    (AllowedDifference::From(|_| true), &["audit/verify/entries", "audit/verify/head"]),
     // Closed votes change the reputation of agents.
     (
         AllowedDifference::From(|_| true),
-        &[
-            "agents/**/accuracy",
-            "agents/**/behaviour",
-            "agents/**/reputation",
-            "analysis/summary/health/reputation/**",
-        ],
+        &["agents/**/accuracy", "agents/**/behaviour", "agents/**/reputation", "analysis/summary/health/reputation/**"],
     ),
     // The analysis includes newly closed votes.
     (
@@ -122,21 +111,14 @@ pub const TIME: &[AllowedChange] = &[
 /// Version 0.5.0 counted abstentions in a majority of those present, but said that it did not.
 pub const CORRECTED: &[AllowedChange] = &[(
     AllowedDifference::To(|now| now == true),
-    &[
-        "proposals/prop_44/results/abstain_in_threshold",
-        "proposals/prop_45/results/abstain_in_threshold",
-    ],
+    &["proposals/prop_44/results/abstain_in_threshold", "proposals/prop_45/results/abstain_in_threshold"],
 )];
 
 /// The fields that a restore changes as well. The restored cluster has a new incarnation, and one member at first.
 /// The waiting time of the deciders' new keys begins again.
 pub const RESTORE: &[AllowedChange] = &[(
     AllowedDifference::From(|_| true),
-    &[
-        "status/deciders/new_keys/**/counts_from",
-        "status/incarnation",
-        "status/members",
-    ],
+    &["status/deciders/new_keys/**/counts_from", "status/incarnation", "status/members"],
 )];
 
 /// The fields that a restore changes in the data of the fourth release.
@@ -144,35 +126,17 @@ pub const RESTORE_OF_FOURTH: &[AllowedChange] = &[
     // The majority of the standing vote must last anew, since ballots may be lost.
     (
         AllowedDifference::To(Value::is_string),
-        &[
-            "proposals/prop_31/passing_since",
-            "proposals/proposals/5/passing_since",
-        ],
+        &["proposals/prop_31/passing_since", "proposals/proposals/5/passing_since"],
     ),
     // A snapshot has no shares, so the open secret vote must be repeated, and the signer loses its key.
-    (
-        AllowedDifference::To(|now| now == "void"),
-        &["proposals/prop_27/secret_round/stage"],
-    ),
-    (
-        AllowedDifference::To(|now| now == "restore"),
-        &["proposals/prop_27/secret_round/repeated"],
-    ),
+    (AllowedDifference::To(|now| now == "void"), &["proposals/prop_27/secret_round/stage"]),
+    (AllowedDifference::To(|now| now == "restore"), &["proposals/prop_27/secret_round/repeated"]),
     (
         AllowedDifference::To(|now| now.as_array().is_some_and(Vec::is_empty)),
-        &[
-            "proposals/prop_27/secret_round/without_share",
-            "signers/deploy/jwks/keys",
-        ],
+        &["proposals/prop_27/secret_round/without_share", "signers/deploy/jwks/keys"],
     ),
-    (
-        AllowedDifference::To(Value::is_null),
-        &["signers/deploy/joint_key", "signers/deploy/public_key"],
-    ),
-    (
-        AllowedDifference::Gone,
-        &["committee/joint_keys/has_signing_key"],
-    ),
+    (AllowedDifference::To(Value::is_null), &["signers/deploy/joint_key", "signers/deploy/public_key"]),
+    (AllowedDifference::Gone, &["committee/joint_keys/has_signing_key"]),
 ];
 
 /// The fields that a restore also changes in the data of the fifth release, and of later ones.
@@ -189,28 +153,14 @@ pub const RESTORE_OF_FIFTH: &[AllowedChange] = &[
         ],
     ),
     // Only node 1 is restored.
-    (
-        AllowedDifference::To(|now| *now == json!([2, 3, 4])),
-        &["status/removed_members"],
-    ),
+    (AllowedDifference::To(|now| *now == json!([2, 3, 4])), &["status/removed_members"]),
     // The second signer loses its key too.
-    (
-        AllowedDifference::To(Value::is_null),
-        &["signers/jump/joint_key", "signers/jump/public_key"],
-    ),
+    (AllowedDifference::To(Value::is_null), &["signers/jump/joint_key", "signers/jump/public_key"]),
 ];
 
 /// Returns true if a proposal with this status can get another one without anybody's action.
 fn is_on_its_way(status: &Value) -> bool {
-    let moving = [
-        "draft",
-        "review",
-        "voting",
-        "approved",
-        "implementation",
-        "executed",
-        "monitoring",
-    ];
+    let moving = ["draft", "review", "voting", "approved", "implementation", "executed", "monitoring"];
     moving.iter().any(|moving| status == moving)
 }
 
@@ -239,9 +189,7 @@ pub fn lost(path: &str, then: &Value, now: &Value, changes: &[&[AllowedChange]])
                 _ => return vec![format!("{path} had {} items: {now:?}", then.len())],
             };
             let pairs = then.iter().zip(&now[skipped..]).enumerate();
-            pairs
-                .flat_map(|(at, (then, now))| lost(&format!("{path}/{at}"), then, now, changes))
-                .collect()
+            pairs.flat_map(|(at, (then, now))| lost(&format!("{path}/{at}"), then, now, changes)).collect()
         }
         _ if then == now => Vec::new(),
         _ => vec![format!("{path} was {then} and is {now}")],
@@ -277,32 +225,14 @@ fn only_fields_that_change_with_time_may_differ() {
     let nothing: [&str; 0] = [];
     assert_eq!(with("/proposals/0/status", json!("approved")), nothing);
     assert_eq!(with("/proposals/0/outcome", json!("approved")), nothing);
-    assert_eq!(
-        with("/proposals/0/votes", json!({"for": 1, "new": 0})),
-        nothing
-    );
+    assert_eq!(with("/proposals/0/votes", json!({"for": 1, "new": 0})), nothing);
     for (pointer, value, expected) in [
-        (
-            "/proposals/1/status",
-            json!("voting"),
-            "/1/status was \"rejected\" and is \"voting\"",
-        ),
-        (
-            "/proposals/1/outcome",
-            json!(null),
-            "/1/outcome was \"rejected\" and is null",
-        ),
-        (
-            "/proposals/0/votes/for",
-            json!(2),
-            "/0/votes/for was 1 and is 2",
-        ),
+        ("/proposals/1/status", json!("voting"), "/1/status was \"rejected\" and is \"voting\""),
+        ("/proposals/1/outcome", json!(null), "/1/outcome was \"rejected\" and is null"),
+        ("/proposals/0/votes/for", json!(2), "/0/votes/for was 1 and is 2"),
         ("/proposals/1/votes", json!({}), "/1/votes/for is gone"),
         ("/proposals", json!([]), " had 2 items: []"),
     ] {
-        assert_eq!(
-            with(pointer, value),
-            [format!("proposals/proposals{expected}")]
-        );
+        assert_eq!(with(pointer, value), [format!("proposals/proposals{expected}")]);
     }
 }

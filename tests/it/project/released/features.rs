@@ -29,8 +29,7 @@ fn verified_claims(release: &Release, token: &str) -> Value {
     let key = PublicKey::from(serde_json::from_value::<Jwk>(key).unwrap());
     let decode = |part: &str| URL_SAFE_NO_PAD.decode(part).unwrap();
     let (signed, signature) = token.trim().rsplit_once('.').unwrap();
-    key.verify(signed.as_bytes(), &decode(signature).try_into().unwrap())
-        .unwrap();
+    key.verify(signed.as_bytes(), &decode(signature).try_into().unwrap()).unwrap();
     serde_json::from_slice(&decode(signed.split_once('.').unwrap().1)).unwrap()
 }
 
@@ -83,34 +82,22 @@ impl ReleasedCluster {
         assert_eq!(token(SIGNED_REQUEST), self.release.read("signer.jwt"));
 
         let action = json!({"release": "1.5"});
-        let seal = [
-            "seal",
-            "deploy",
-            "--detach",
-            "--action",
-            &action.to_string(),
-        ];
+        let seal = ["seal", "deploy", "--detach", "--action", &action.to_string()];
         let request = self.run_as("ada", &seal).trim().to_owned();
         for approver in ["ben", "cyd"] {
             self.run_as(approver, &["approvals", "approve", &request, "--yes"]);
         }
-        assert_eq!(
-            verified_claims(&self.release, &token(&request))["action"],
-            action
-        );
+        assert_eq!(verified_claims(&self.release, &token(&request))["action"], action);
         request
     }
 
     async fn prove_with_the_old_anchor(&self, proposal: &str) {
         let save = ["proposals", "bundle", proposal, "--post-quantum"];
-        eventually(
-            "a quantum-safe checkpoint covers the decision",
-            async || {
-                let mut save = self.command(&save);
-                let saved = save.args(["--out", "quantum.bundle"]).output().unwrap();
-                saved.status.success().then_some(())
-            },
-        )
+        eventually("a quantum-safe checkpoint covers the decision", async || {
+            let mut save = self.command(&save);
+            let saved = save.args(["--out", "quantum.bundle"]).output().unwrap();
+            saved.status.success().then_some(())
+        })
         .await;
         let anchor = self.release.path("anchor.txt");
         self.run(&["verify", "--bundle", "quantum.bundle", "--anchor", &anchor]);
@@ -125,11 +112,7 @@ impl ReleasedCluster {
         let status = self.json(&[&mirror[..], &["--genesis", "genesis.json"]].concat());
         assert!(bundles() > before, "{status}");
         assert_eq!(status["closings"]["recounted"], bundles(), "{status}");
-        assert_eq!(
-            status["downloads"]["from_source"],
-            bundles() - before,
-            "{status}"
-        );
+        assert_eq!(status["downloads"]["from_source"], bundles() - before, "{status}");
         assert_eq!(status["alarms"], json!([]));
     }
 
@@ -141,15 +124,11 @@ impl ReleasedCluster {
         let mut serve = self.command(&["registrar", "serve", "--listen", &address]);
         serve.args(["--registrar-key", "operator/registrar.pem"]);
         let _registrar = Running::start(&mut serve);
-        eventually("the registrar listens", async || {
-            TcpStream::connect(&address).ok()
-        })
-        .await;
+        eventually("the registrar listens", async || TcpStream::connect(&address).ok()).await;
         let link = self.release.read("invitation.txt");
         let link = link.trim().replace("127.0.0.1:8010", &address);
         let joined = self.json(&["join", &link, "--key", "hal.pem"]);
-        let expected =
-            json!({"agent_id": joined["agent_id"], "name": "Hal Ünver", "has_joined": true});
+        let expected = json!({"agent_id": joined["agent_id"], "name": "Hal Ünver", "has_joined": true});
         let lost = answers::lost("invitee", &expected, &invitee(), &[]);
         assert!(lost.is_empty(), "{lost:#?}");
     }
@@ -161,14 +140,8 @@ fn released_elections_and_larger_majorities_keep_their_results() {
         let genesis = release.path("genesis.json");
         for (bundle, result) in [
             ("seats.bundle", "5 ballots make it approved, tea, coffee"),
-            (
-                "secret-seats.bundle",
-                "5 ballots make it approved, tea, milk",
-            ),
-            (
-                "threshold.bundle",
-                "3 for, 2 against, 0 abstain make it rejected",
-            ),
+            ("secret-seats.bundle", "5 ballots make it approved, tea, milk"),
+            ("threshold.bundle", "3 for, 2 against, 0 abstain make it rejected"),
         ] {
             let bundle = release.path(bundle);
             let verified = aegis_ok(&["verify", "--bundle", &bundle, "--genesis", &genesis]);

@@ -18,18 +18,12 @@ fn days(count: i64) -> SignedDuration {
 
 impl Release {
     fn club_member(&self, name: &str) -> String {
-        format!(
-            "{}.{name}",
-            self.answer("spaces_club.json")["id"].as_str().unwrap()
-        )
+        format!("{}.{name}", self.answer("spaces_club.json")["id"].as_str().unwrap())
     }
 
     fn meeting_of(&self, proposal: &str) -> String {
         let document = self.answer(&format!("proposals_{proposal}_document.json"));
-        document["metadata"]["aegis"]["meeting"]
-            .as_str()
-            .unwrap()
-            .to_owned()
+        document["metadata"]["aegis"]["meeting"].as_str().unwrap().to_owned()
     }
 }
 
@@ -49,19 +43,13 @@ impl ReleasedCluster {
     fn assert_ssh_certificate_is_revoked(&self) {
         let key = self.run_as("ada", &["signer", "key", "jump"]);
         assert_eq!(key, self.release.read("ssh-ca.pub"));
-        self.run_as(
-            "ada",
-            &["signer", "certificates", "jump", "--revocation-list", "krl"],
-        );
+        self.run_as("ada", &["signer", "certificates", "jump", "--revocation-list", "krl"]);
         let query = Command::new("ssh-keygen")
             .args(["-Qf", "krl", &self.release.path("ssh-cert.pub")])
             .current_dir(self.cluster.data())
             .output()
             .unwrap();
-        assert!(
-            String::from_utf8_lossy(&query.stdout).contains("REVOKED"),
-            "{query:?}"
-        );
+        assert!(String::from_utf8_lossy(&query.stdout).contains("REVOKED"), "{query:?}");
     }
 
     fn read_through_the_proxy(&self) {
@@ -76,8 +64,7 @@ impl ReleasedCluster {
             .spawn()
             .unwrap();
         let client = json!({"name": "test", "version": "1"});
-        let hello =
-            json!({"protocolVersion": "2025-06-18", "capabilities": {}, "clientInfo": client});
+        let hello = json!({"protocolVersion": "2025-06-18", "capabilities": {}, "clientInfo": client});
         for mut message in [
             json!({"id": 1, "method": "initialize", "params": hello}),
             json!({"method": "notifications/initialized"}),
@@ -108,23 +95,10 @@ impl ReleasedCluster {
     }
 
     async fn verify_minutes(&self) {
-        let url = self.cluster.url(
-            1,
-            &format!("/meetings/{}/bundle", self.release.meeting_of("prop_44")),
-        );
+        let url = self.cluster.url(1, &format!("/meetings/{}/bundle", self.release.meeting_of("prop_44")));
         let minutes = self.cluster.http.get(url).send().await.unwrap();
-        fs::write(
-            self.cluster.data().join("minutes"),
-            minutes.bytes().await.unwrap(),
-        )
-        .unwrap();
-        self.run(&[
-            "verify",
-            "--minutes",
-            "minutes",
-            "--genesis",
-            "genesis.json",
-        ]);
+        fs::write(self.cluster.data().join("minutes"), minutes.bytes().await.unwrap()).unwrap();
+        self.run(&["verify", "--minutes", "minutes", "--genesis", "genesis.json"]);
     }
 }
 
@@ -194,11 +168,7 @@ fn the_tools_in_a_released_policy_keep_their_digests() {
         if release.is(FIFTH) {
             now.remove("withdraw_tool").unwrap();
         }
-        assert_eq!(
-            now,
-            release.read("proxy-printed.toml").parse().unwrap(),
-            "{printed:?}"
-        );
+        assert_eq!(now, release.read("proxy-printed.toml").parse().unwrap(), "{printed:?}");
     }
 }
 
@@ -207,10 +177,7 @@ fn a_node_that_waits_for_its_files_keeps_its_keys() {
     for release in Release::since(FIFTH) {
         let folder = release.unpack("nodes.tar.xz", &["c/waiting-node"]);
         let node = format!("{}/c/waiting-node", folder.path().display());
-        assert_eq!(
-            aegis_ok(&["folder", "keys", "--dir", &node]),
-            release.read("node-keys.json")
-        );
+        assert_eq!(aegis_ok(&["folder", "keys", "--dir", &node]), release.read("node-keys.json"));
     }
 }
 
@@ -218,16 +185,8 @@ fn a_node_that_waits_for_its_files_keeps_its_keys() {
 fn nodes_that_are_created_from_a_released_backup_get_its_settings() {
     for release in Release::since(FIFTH) {
         let folder = release.unpack("nodes.tar.xz", &["c/operator"]);
-        let (snapshot, operator) = (
-            release.path("state.snapshot"),
-            folder.path().join("c/operator"),
-        );
-        let mut restore = vec![
-            "restore",
-            &snapshot,
-            "--operator",
-            operator.to_str().unwrap(),
-        ];
+        let (snapshot, operator) = (release.path("state.snapshot"), folder.path().join("c/operator"));
+        let mut restore = vec!["restore", &snapshot, "--operator", operator.to_str().unwrap()];
         restore.extend(["--host", "127.0.0.1"].repeat(4));
         aegis_ok(&restore);
         let settings = fs::read_to_string(folder.path().join("c/node-1/node.toml")).unwrap();
@@ -240,19 +199,10 @@ fn half_of_those_present_is_no_majority_and_a_later_candidate_can_win() {
     for release in Release::since(SIXTH) {
         let genesis = release.path("genesis.json");
         for (bundle, result) in [
-            (
-                "half.bundle",
-                "2 for, 1 against, 1 abstain make it rejected",
-            ),
+            ("half.bundle", "2 for, 1 against, 1 abstain make it rejected"),
             ("nomination.bundle", "4 ballots make it approved, green"),
         ] {
-            let verified = aegis_ok(&[
-                "verify",
-                "--bundle",
-                &release.path(bundle),
-                "--genesis",
-                &genesis,
-            ]);
+            let verified = aegis_ok(&["verify", "--bundle", &release.path(bundle), "--genesis", &genesis]);
             assert!(verified.contains(result), "{verified}");
         }
     }

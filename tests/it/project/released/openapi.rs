@@ -9,12 +9,7 @@ use serde_json::Value;
 
 /// Returns a line for each change in `now` that breaks a program written for `then`.
 pub fn breaks(then: &Value, now: &Value) -> Vec<String> {
-    let mut comparison = Comparison {
-        then,
-        now,
-        compared: BTreeSet::new(),
-        breaks: Vec::new(),
-    };
+    let mut comparison = Comparison { then, now, compared: BTreeSet::new(), breaks: Vec::new() };
     for (path, methods) in members(&then["paths"]) {
         for (method, operation) in members(methods) {
             let place = format!("{} {path}", method.to_uppercase());
@@ -72,12 +67,7 @@ impl<'d> Comparison<'d> {
             let place = format!("{place}, {kind} parameter {name}");
             match now.get(&(name, kind)) {
                 Some(today) => {
-                    self.schema(
-                        &place,
-                        &parameter["schema"],
-                        &today["schema"],
-                        SchemaWriter::Parameter,
-                    );
+                    self.schema(&place, &parameter["schema"], &today["schema"], SchemaWriter::Parameter);
                 }
                 None => self.found(&place, "is gone"),
             }
@@ -110,17 +100,12 @@ impl<'d> Comparison<'d> {
 
     fn schema(&mut self, place: &str, then: &'d Value, now: &'d Value, writer: SchemaWriter) {
         let names = reference(then).zip(reference(now));
-        let (then, now) = (
-            MergedSchema::of(self.then, then),
-            MergedSchema::of(self.now, now),
-        );
+        let (then, now) = (MergedSchema::of(self.then, then), MergedSchema::of(self.now, now));
         match writer {
             SchemaWriter::Program if then.nullable && !now.nullable => {
                 self.found(place, "takes no null now");
             }
-            SchemaWriter::Node if now.nullable && !then.nullable => {
-                self.found(place, "may be null now")
-            }
+            SchemaWriter::Node if now.nullable && !then.nullable => self.found(place, "may be null now"),
             _ => {}
         }
         let writer = match writer {
@@ -223,10 +208,8 @@ impl<'d> MergedSchema<'d> {
         });
         self.bounds.extend(bounds);
         let properties = members(&schema["properties"]);
-        self.members
-            .extend(properties.map(|(name, schema)| (name.as_str(), schema)));
-        self.members
-            .extend(schema.get("items").map(|items| ("[]", items)));
+        self.members.extend(properties.map(|(name, schema)| (name.as_str(), schema)));
+        self.members.extend(schema.get("items").map(|items| ("[]", items)));
         match &schema["additionalProperties"] {
             Value::Bool(open) => self.closed |= !open,
             Value::Null => {}
@@ -281,11 +264,7 @@ impl<'d> MergedSchema<'d> {
 
     fn other_format(&self, now: &Self) -> String {
         let name = |format: Option<&str>| format.unwrap_or("none").to_owned();
-        format!(
-            "has the format {} now, not {}",
-            name(now.format),
-            name(self.format)
-        )
+        format!("has the format {} now, not {}", name(now.format), name(self.format))
     }
 }
 
@@ -408,10 +387,7 @@ fn found_after(pointer: &str, value: &str) -> Vec<String> {
             members.insert(name, serde_json::from_str(value).unwrap());
         }
         Value::Array(items) => {
-            items.splice(
-                name.parse::<usize>().unwrap()..,
-                [serde_json::from_str(value).unwrap()],
-            );
+            items.splice(name.parse::<usize>().unwrap().., [serde_json::from_str(value).unwrap()]);
         }
         other => panic!("{pointer} leads into {other}"),
     }

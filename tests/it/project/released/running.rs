@@ -120,9 +120,7 @@ impl ReleasedCluster {
 
     /// Checks that node 1 still gives the answers that it gave in the release, apart from `changes`.
     async fn assert_same_answers(&self, changes: &[&[AllowedChange]]) {
-        let Self {
-            cluster, release, ..
-        } = self;
+        let Self { cluster, release, .. } = self;
         // A node answers requests before its committee seat is ready.
         eventually("the node has taken its seat", async || {
             let (_, committee) = cluster.get(1, "/committee").await;
@@ -130,11 +128,7 @@ impl ReleasedCluster {
         })
         .await;
         let mut lost = Vec::new();
-        let corrected = if release.is(FIFTH) {
-            answers::CORRECTED
-        } else {
-            &[]
-        };
+        let corrected = if release.is(FIFTH) { answers::CORRECTED } else { &[] };
         let changes = &[changes, &[corrected]].concat();
         let answers = release.answers();
         assert!(answers.len() > 100, "{}", answers.len());
@@ -195,19 +189,13 @@ impl ReleasedCluster {
         for _ in status["level"]["number"].as_u64().unwrap()..u64::from(Level::LATEST.number()) {
             self.run(&["cluster", "level", "raise"]);
         }
-        eventually("the cluster is at the newest level", async || {
-            self.cluster.status(1).await.filter(is_newest)
-        })
-        .await;
+        eventually("the cluster is at the newest level", async || self.cluster.status(1).await.filter(is_newest)).await;
     }
 
     /// Casts the last ballot of the open secret vote, and verifies its result.
     pub(super) fn finish_secret_vote(&self) {
         self.vote("eve", OPEN_SECRET_VOTE, "against");
-        self.assert_proven(
-            OPEN_SECRET_VOTE,
-            "3 for, 2 against, 0 abstain make it approved",
-        );
+        self.assert_proven(OPEN_SECRET_VOTE, "3 for, 2 against, 0 abstain make it approved");
     }
 
     /// Waits for the certificate of a proposal, and checks that the recount of its bundle has this result.
@@ -281,24 +269,11 @@ async fn nodes_with_the_data_of_a_release_give_the_same_answers() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn the_snapshot_of_a_release_restores_to_the_same_answers() {
-    let snapshots = Release::all()
-        .into_iter()
-        .map(|release| (release, "state.snapshot"));
-    for (release, snapshot) in
-        snapshots.chain(Release::since(SIXTH).map(|release| (release, "state.aegis")))
-    {
-        let files = [
-            "c/operator",
-            "c/genesis.json",
-            "c/ca.pem",
-            "c/keys",
-            "c/node-1/seat-key.pem",
-        ];
+    let snapshots = Release::all().into_iter().map(|release| (release, "state.snapshot"));
+    for (release, snapshot) in snapshots.chain(Release::since(SIXTH).map(|release| (release, "state.aegis"))) {
+        let files = ["c/operator", "c/genesis.json", "c/ca.pem", "c/keys", "c/node-1/seat-key.pem"];
         let mut released = ReleasedCluster::unpack(release, &files, 1);
-        let (node, old) = (
-            released.cluster.node_dir(1),
-            released.cluster.dir.path().join("old"),
-        );
+        let (node, old) = (released.cluster.node_dir(1), released.cluster.dir.path().join("old"));
         fs::rename(&node, &old).unwrap();
         let (data, host) = (released.cluster.data(), released.cluster.ip(1).to_string());
         let rebuild = ["init", "--rebuild", "--dir", data.to_str().unwrap()];
@@ -366,10 +341,7 @@ async fn a_deleted_share_is_in_no_file_even_if_a_release_has_deleted_it() {
     let database = released.cluster.node_dir(1).join("store/db");
     let is_stored = |share: &str| contains(&database, &hex::decode(share).unwrap());
     let is_wiped = async |share: &str| {
-        eventually("the share is in no file", async || {
-            (!is_stored(share)).then_some(())
-        })
-        .await;
+        eventually("the share is in no file", async || (!is_stored(share)).then_some(())).await;
     };
     assert!(is_stored(DELETED_SHARE));
     released.start_nodes().await;

@@ -55,10 +55,7 @@ fn a_decision_file_is_explained_in_words() {
           final     after 2027-01-18T08:01:00.000Z\n  \
           proposal  prop_7, round 1, closing 1 of cluster ";
     assert!(out.contains(words), "{out}");
-    for line in [
-        "ok   document: its digest is ",
-        "ok   result: its digest is ",
-    ] {
+    for line in ["ok   document: its digest is ", "ok   result: its digest is "] {
         assert!(out.contains(line), "{out}");
     }
     assert!(out.contains("It does not prove how anybody voted"), "{out}");
@@ -119,18 +116,12 @@ fn the_changed_part_of_a_decision_file_is_named() {
     let cut = &file[..file.len() / 2];
     for (altered, expected) in [
         (file.replace("Lunch", "Dinner"), "the document's digest is "),
-        (
-            file.replace(r#"\"heads\":\"3\""#, r#"\"heads\":\"4\""#),
-            "the result's digest is ",
-        ),
+        (file.replace(r#"\"heads\":\"3\""#, r#"\"heads\":\"4\""#), "the result's digest is "),
         (
             file.replace(r#""version": "1""#, r#""version": "2""#),
             r#"the decision file has version "2", but this program knows only version "1""#,
         ),
-        (
-            file.replace(r#""result""#, r#""results""#),
-            "the decision file is incomplete or malformed",
-        ),
+        (file.replace(r#""result""#, r#""results""#), "the decision file is incomplete or malformed"),
         (cut.to_owned(), "neither a certificate nor a decision file"),
     ] {
         assert_ne!(altered, file);
@@ -180,16 +171,10 @@ fn control_characters_are_removed_and_unknown_results_reported() {
     let (exit, out, err) = verify_file(naming(r#"{"title":"\u001b[2JLunch"}"#, &result), &[]);
     assert_eq!(exit, Exit::Done, "{err}");
     assert!(out.contains("\n\u{fffd}[2JLunch\n"), "{out:?}");
-    assert!(
-        out.contains("votes     none, since voting never opened"),
-        "{out}"
-    );
+    assert!(out.contains("votes     none, since voting never opened"), "{out}");
 
     let (exit, out, err) = verify_file(naming(DOCUMENT, r#"{"choices":[]}"#), &[]);
     assert_eq!(exit, Exit::Done, "{err}");
-    assert!(
-        out.contains("-    explanation: this version of aegis cannot"),
-        "{out}"
-    );
+    assert!(out.contains("-    explanation: this version of aegis cannot"), "{out}");
     assert!(out.contains("prop_7 is approved: round 1"), "{out}");
 }

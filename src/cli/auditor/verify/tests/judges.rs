@@ -22,9 +22,7 @@ fn alterations() -> u64 {
 
 /// The path of a file in the project.
 fn project(path: &str) -> PathBuf {
-    Path::new(env!("CARGO_MANIFEST_DIR"))
-        .join("../..")
-        .join(path)
+    Path::new(env!("CARGO_MANIFEST_DIR")).join("../..").join(path)
 }
 
 /// The verdict of `examples/verify_bundle.py` on each file.
@@ -39,10 +37,7 @@ fn other_judge(genesis: &str, files: &[String]) -> BTreeMap<String, String> {
         .unwrap();
     let said = String::from_utf8(output.stdout).unwrap();
     let failed = String::from_utf8(output.stderr).unwrap();
-    assert_eq!(
-        failed, "",
-        "the Python verifier gave no verdict on some files"
-    );
+    assert_eq!(failed, "", "the Python verifier gave no verdict on some files");
     let said: BTreeMap<_, _> = said
         .lines()
         .filter_map(|line| line.split_once(": "))
@@ -147,21 +142,11 @@ fn both_verifiers_agree_about_altered_bundles_of_secret_votes() {
             Some(decryption) if seed % 2 == 0 => alter(decryption, &mut draw),
             _ => alter(&mut bundle, &mut draw),
         }
-        files.push(folder.put(
-            &format!("{seed}-{lie:?}-{secret_lie:?}"),
-            bundle.to_string(),
-        ));
+        files.push(folder.put(&format!("{seed}-{lie:?}-{secret_lie:?}"), bundle.to_string()));
     }
     let valid = agreed_valid(&folder.path("genesis.json"), &files);
-    assert!(
-        (2..30).contains(&(valid.len() * 100 / files.len())),
-        "{} hold",
-        valid.len()
-    );
-    let lies: Vec<_> = valid
-        .iter()
-        .filter(|file| !file.ends_with("-None"))
-        .collect();
+    assert!((2..30).contains(&(valid.len() * 100 / files.len())), "{} hold", valid.len());
+    let lies: Vec<_> = valid.iter().filter(|file| !file.ends_with("-None")).collect();
     assert!(lies.is_empty(), "{lies:?}");
 }
 
@@ -170,15 +155,10 @@ fn both_verifiers_accept_every_kind_of_secret_vote() {
     let folder = VerifyFolder::new(&genesis(4));
     let genesis = folder.path("genesis.json");
     let bundle = |seed| text(&made_secret(seed, Lie::None, SecretLie::None));
-    let files: Vec<_> = (0..60)
-        .map(|seed| folder.put(&seed.to_string(), bundle(seed)))
-        .collect();
+    let files: Vec<_> = (0..60).map(|seed| folder.put(&seed.to_string(), bundle(seed))).collect();
     for file in &files {
         let (exit, out, err) = aegis(&["verify", "--bundle", file, "--genesis", &genesis]);
-        assert!(
-            exit == Exit::Done && out.contains("not yet reviewed"),
-            "{file}: {out}{err}"
-        );
+        assert!(exit == Exit::Done && out.contains("not yet reviewed"), "{file}: {out}{err}");
     }
     let others = other_judge(&genesis, &files);
     let is_valid = |verdict: &String| verdict.contains("not yet reviewed");
@@ -212,19 +192,8 @@ fn both_verifiers_accept_every_kind_of_bundle() {
     let folder = VerifyFolder::new(&genesis(4));
     let genesis = folder.path("genesis.json");
     let others = [contested(), cancelled()];
-    let bundles: Vec<_> = (0..250)
-        .map(|seed| made(seed, Lie::None))
-        .chain(others)
-        .collect();
-    for setting in [
-        "seats",
-        "choose",
-        "complete",
-        "tie",
-        "threshold",
-        "absent",
-        "hold_s",
-    ] {
+    let bundles: Vec<_> = (0..250).map(|seed| made(seed, Lie::None)).chain(others).collect();
+    for setting in ["seats", "choose", "complete", "tie", "threshold", "absent", "hold_s"] {
         let has_it = |bundle: &&Bundle| bundle.document.contains(&format!("\"{setting}\":"));
         assert!(bundles.iter().filter(has_it).count() >= 3, "{setting}");
     }
@@ -234,17 +203,8 @@ fn both_verifiers_accept_every_kind_of_bundle() {
     let others = other_judge(&genesis, &files);
     for file in &files {
         let (exit, out, err) = aegis(&["verify", "--bundle", file, "--genesis", &genesis]);
-        assert_eq!(
-            exit,
-            Exit::Done,
-            "{file}: {out}{err}, the other judge: {}",
-            others[file]
-        );
-        assert!(
-            !others[file].starts_with("not valid"),
-            "{file}: {}",
-            others[file]
-        );
+        assert_eq!(exit, Exit::Done, "{file}: {out}{err}, the other judge: {}", others[file]);
+        assert!(!others[file].starts_with("not valid"), "{file}: {}", others[file]);
     }
 }
 
@@ -259,14 +219,10 @@ fn names(value: &Value, found: &mut BTreeSet<String>) {
         }
         Value::Array(items) => items.iter().for_each(|item| names(item, found)),
         Value::String(text) => {
-            let parts = text
-                .split('.')
-                .filter_map(|part| URL_SAFE_NO_PAD.decode(part).ok());
+            let parts = text.split('.').filter_map(|part| URL_SAFE_NO_PAD.decode(part).ok());
             let texts = parts.chain(STANDARD.decode(text).ok());
             for text in texts.chain([text.clone().into_bytes()]) {
-                if let Ok(inner @ (Value::Object(_) | Value::Array(_))) =
-                    serde_json::from_slice(&text)
-                {
+                if let Ok(inner @ (Value::Object(_) | Value::Array(_))) = serde_json::from_slice(&text) {
                     names(&inner, found);
                 }
             }

@@ -71,11 +71,7 @@ fn large(voters: u32) -> Bundle {
     }
     let recounted = recount.finish(&[]);
     let none = Hasher::tagged("aegis/evidence/1").finish();
-    Bundle {
-        electorate,
-        ballots,
-        ..approved(&genesis, &terms, &recounted, none)
-    }
+    Bundle { electorate, ballots, ..approved(&genesis, &terms, &recounted, none) }
 }
 
 #[test]
@@ -83,10 +79,7 @@ fn the_first_faulty_ballot_is_reported() {
     let mut bundle = large(1_000);
     let (exit, out, err) = verify(&text(&bundle));
     assert_eq!((exit, err.as_str()), (Exit::Done, ""), "{out}");
-    assert!(
-        out.contains("ok   ballots: 1000 signatures are valid"),
-        "{out}"
-    );
+    assert!(out.contains("ok   ballots: 1000 signatures are valid"), "{out}");
     // Each case alters an earlier ballot than the cases before it. Some faults are found when a ballot is prepared,
     // others when it is counted.
     type Altered = fn(&mut Bundle);

@@ -12,9 +12,9 @@ use aegis_answers::bundle::{Bundle, BundleBallot, BundleElector, BundleEvidence,
 use aegis_crypto::claims::{BallotAnswer, Rank, VoteClaims};
 use aegis_crypto::{Digest, Typ, jws};
 use aegis_ledger::{
-    Category, CheckedBallot, CountingSettings, EarlyClose, ElectorateRecord, EvidenceKind,
-    FrozenTerms, Genesis, LedgerTime, Level, Marks, Method, Policy, PowerSource, Ppb, Ratio,
-    RecountTerms, SETTINGS_TALLY_VERSION, TakesOptions, Tie,
+    Category, CheckedBallot, CountingSettings, EarlyClose, ElectorateRecord, EvidenceKind, FrozenTerms, Genesis,
+    LedgerTime, Level, Marks, Method, Policy, PowerSource, Ppb, Ratio, RecountTerms, SETTINGS_TALLY_VERSION,
+    TakesOptions, Tie,
 };
 use proptest::strategy::{Strategy, ValueTree as _};
 use proptest::test_runner::{Config, RngAlgorithm, TestRng, TestRunner};
@@ -30,11 +30,7 @@ const PERIOD_S: u64 = 6_000;
 pub(super) const OPTIONS: [&str; 4] = ["ale", "beer", "cocoa", "Water"];
 /// The arbiter's number among the agents; it does not vote.
 const ARBITER: u8 = 50;
-const REASONS: [&str; 3] = [
-    "",
-    "short",
-    "long enough to be a reason that everybody takes seriously",
-];
+const REASONS: [&str; 3] = ["", "short", "long enough to be a reason that everybody takes seriously"];
 
 /// A random generator with a seed.
 pub(super) struct SeededRandom(TestRunner);
@@ -134,9 +130,7 @@ pub(super) fn made(seed: u64, lie: Lie) -> Bundle {
 /// Computes the parts of the terms that depend on the electors.
 pub(super) fn freeze(terms: &mut RecountTerms, electors: &[BundleElector], document: &str) {
     let electors = electors.iter().map(BundleElector::elector);
-    let electorate = ElectorateRecord {
-        electors: electors.collect(),
-    };
+    let electorate = ElectorateRecord { electors: electors.collect() };
     let document = aegis_ledger::Document::parse(document).unwrap();
     terms.frozen.set_electorate(&electorate, document.quorum);
     terms.frozen.voting_digest = terms.frozen.binding(terms.proposal_digest);
@@ -153,12 +147,7 @@ fn policy(draw: &mut SeededRandom, method: Method, electors: u8) -> Policy {
     let threshold = ["0.5", "0.501", "2/3", "0.3", "1"];
     let threshold: Ratio = draw.one_of(&threshold).parse().unwrap();
     let trusted = if draw.one_in(4) { electors } else { 0 };
-    let power = [
-        PowerSource::Equal,
-        PowerSource::Weight,
-        PowerSource::Reputation,
-        PowerSource::Stake,
-    ];
+    let power = [PowerSource::Equal, PowerSource::Weight, PowerSource::Reputation, PowerSource::Stake];
     Policy {
         method,
         threshold,
@@ -176,9 +165,7 @@ fn policy(draw: &mut SeededRandom, method: Method, electors: u8) -> Policy {
         tally_closes: draw.one_in(5),
         max_rounds: rounds,
         arbiter: draw.one_in(2).then(|| voter(ARBITER).parse().unwrap()),
-        trusted: (1..=trusted.min(5))
-            .map(|n| voter(n).parse().unwrap())
-            .collect(),
+        trusted: (1..=trusted.min(5)).map(|n| voter(n).parse().unwrap()).collect(),
         ..initial
     }
 }
@@ -193,11 +180,7 @@ impl VoteGenerator {
             TakesOptions::Maybe => draw.one_in(2),
             TakesOptions::Never => false,
         };
-        let own = if has_options {
-            Method::SimpleMajority
-        } else {
-            method
-        };
+        let own = if has_options { Method::SimpleMajority } else { method };
         let mut policy = policy(&mut draw, own, count);
         let level = match draw.one_in(2) {
             true => Level::LATEST,
@@ -253,15 +236,9 @@ impl VoteGenerator {
             });
         }
         let round = if draw.one_in(4) { 5 } else { 1 };
-        let series = if round == 1 {
-            1
-        } else {
-            draw.one_of(&[1, 4, 5])
-        };
+        let series = if round == 1 { 1 } else { draw.one_of(&[1, 4, 5]) };
         // A method that the proposal chooses brings its own threshold from level 2 on.
-        let brought = method
-            .own_threshold()
-            .filter(|_| has_options && level > Level::One);
+        let brought = method.own_threshold().filter(|_| has_options && level > Level::One);
         let usual = brought.map_or(policy.threshold, |own| policy.threshold.max(own));
         let frozen = FrozenTerms {
             meeting: None,
@@ -332,11 +309,7 @@ impl VoteGenerator {
     /// Draws a valid answer for a ballot.
     fn random_answer(&mut self, credits: u32) -> BallotAnswer {
         let frozen = &self.terms.frozen;
-        let ids: Vec<String> = frozen
-            .options
-            .iter()
-            .map(|option| option.id.to_string())
-            .collect();
+        let ids: Vec<String> = frozen.options.iter().map(|option| option.id.to_string()).collect();
         let method = frozen.method;
         let draw = &mut self.draw;
         if draw.one_in(6) {
@@ -373,20 +346,12 @@ impl VoteGenerator {
             Method::RankedChoice | Method::Condorcet => {
                 BallotAnswer::Ranking(some.into_iter().map(Rank::One).collect())
             }
-            _ => draw
-                .one_of(&["for", "approve", "for", "against", "reject"])
-                .into(),
+            _ => draw.one_of(&["for", "approve", "for", "against", "reject"]).into(),
         }
     }
 
     /// Signs a ballot with this answer.
-    fn signed(
-        &self,
-        number: u8,
-        said: BallotAnswer,
-        seq: Option<u64>,
-        cast: (&str, &str),
-    ) -> String {
+    fn signed(&self, number: u8, said: BallotAnswer, seq: Option<u64>, cast: (&str, &str)) -> String {
         let (reason, confidence) = cast;
         let claims = VoteClaims {
             aud: self.genesis.cluster_id(),

@@ -28,14 +28,11 @@ pub(super) async fn by_default(
     };
     let register = operator.map(Register::read).transpose()?.flatten();
     let register = register.unwrap_or_default();
-    let seats = choose(&status.members, &present, |node| {
-        register.nodes.get(&node)?.seat_key
-    });
+    let seats = choose(&status.members, &present, |node| register.nodes.get(&node)?.seat_key);
     if seats.is_empty() {
-        return Err(
-            Failure::say(Exit::Usage, "the keys of the new seats are unknown")
-                .advise("pass --seat NAME=JWK for each seat; `aegis keygen` on its node creates a key and prints the JWK"),
-        );
+        return Err(Failure::say(Exit::Usage, "the keys of the new seats are unknown").advise(
+            "pass --seat NAME=JWK for each seat; `aegis keygen` on its node creates a key and prints the JWK",
+        ));
     }
     let first = genesis.seats().iter().map(|seat| seat.public_key);
     let recorded = register.nodes.values().filter_map(|node| node.seat_key);
@@ -48,26 +45,19 @@ pub(super) async fn by_default(
 
 /// Nodes that answer keep their seats, and the others get a seat with their recorded key. Silent nodes are left out if
 /// the committee would have no quorum with them.
-fn choose(
-    members: &[Member],
-    present: &[SeatStatus],
-    recorded: impl Fn(u64) -> Option<Jwk>,
-) -> Vec<(String, Jwk)> {
+fn choose(members: &[Member], present: &[SeatStatus], recorded: impl Fn(u64) -> Option<Jwk>) -> Vec<(String, Jwk)> {
     let held = || present.iter().filter(|seat| seat.node.is_some());
     let mut seats = Vec::new();
     for member in members {
         let own = held().filter(|seat| seat.node == Some(member.id) && !member.is_silent());
         seats.extend(own.map(|seat| (member, seat.name.to_string(), seat.public_key)));
-        let is_taken =
-            held().any(|seat| seat.node == Some(member.id) || seat.name.as_str() == member.name);
+        let is_taken = held().any(|seat| seat.node == Some(member.id) || seat.name.as_str() == member.name);
         let key = recorded(member.id.0).filter(|_| !is_taken);
         seats.extend(key.map(|key| (member, member.name.clone(), key)));
     }
     // A standby keeps its key for the seat of a node that it replaces.
     let is_spare = |node: &Member| node.standby && held().all(|seat| seat.node != Some(node.id));
-    let usable = seats
-        .iter()
-        .filter(|(node, ..)| !is_spare(node) && !node.is_silent());
+    let usable = seats.iter().filter(|(node, ..)| !is_spare(node) && !node.is_silent());
     if usable.count() >= present.len() {
         seats.retain(|(node, ..)| !is_spare(node));
     }
@@ -85,10 +75,8 @@ fn unknown_key(name: &str, seats: &[(String, Jwk)]) -> Failure {
         let seat = format!("{}={}", plain(name), json!(key));
         format!(" --seat {}", quoted(&seat))
     });
-    let what = format!(
-        "the key of seat {} is neither in the genesis document nor in the operator's folder",
-        plain(name)
-    );
+    let what =
+        format!("the key of seat {} is neither in the genesis document nor in the operator's folder", plain(name));
     Failure::say(Exit::Usage, what).advise(format_args!(
         "check that these keys belong to your nodes, and add them to the command:\n {}",
         options.collect::<String>()
@@ -110,11 +98,7 @@ mod tests {
     /// Four nodes, whose present seats have the keys 1 to 4. Their recorded keys are 11 to 14.
     fn chosen(silent: &[u64], holding: &[u64], has_register: bool) -> Vec<Jwk> {
         let members = [1, 2, 3, 4].map(|id| {
-            let state = if silent.contains(&id) {
-                "silent"
-            } else {
-                "following"
-            };
+            let state = if silent.contains(&id) { "silent" } else { "following" };
             let member = json!({
                 "id": id, "name": format!("node-{id}"), "role": "voter", "state": state,
                 "peer_address": "", "api_address": "",

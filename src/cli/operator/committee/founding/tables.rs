@@ -35,30 +35,21 @@ pub(super) async fn to_accept(
     if !alarms.any(|alarm| alarm.code == "tables_unconfirmed") {
         return Ok(None);
     }
-    context.console.note("Some seats have unconfirmed tables, so all nodes compare theirs first. --no-comparison skips this.");
+    context
+        .console
+        .note("Some seats have unconfirmed tables, so all nodes compare theirs first. --no-comparison skips this.");
     agreed(&compare(client, BEHIND_TIMEOUT).await?, &founding.seats)
 }
 
 /// The seats' own signatures count, so the node that answers cannot hide a seat that disagrees.
-fn agreed(
-    comparison: &TablesComparison,
-    seats: &[FoundedSeat],
-) -> Result<Option<TablesClaims>, Failure> {
+fn agreed(comparison: &TablesComparison, seats: &[FoundedSeat]) -> Result<Option<TablesClaims>, Failure> {
     let signed_by = |seat: &FoundedSeat| {
-        let statements = comparison
-            .nodes
-            .iter()
-            .filter_map(|node| node.statement.as_deref());
-        let mut claims =
-            statements.filter_map(|it| TablesClaims::signed_by(it, seat.public_key.public_key()));
+        let statements = comparison.nodes.iter().filter_map(|node| node.statement.as_deref());
+        let mut claims = statements.filter_map(|it| TablesClaims::signed_by(it, seat.public_key.public_key()));
         claims.find(|claims| claims.index == comparison.index)
     };
     let signed: Vec<_> = seats.iter().map(signed_by).collect();
-    let confirmed = signed
-        .iter()
-        .flatten()
-        .filter(|claims| claims.confirmed)
-        .count();
+    let confirmed = signed.iter().flatten().filter(|claims| claims.confirmed).count();
     let are_enough = |seats: SeatCount| confirmed >= usize::from(seats.one_honest());
     let needs_help = signed.iter().flatten().any(|claims| !claims.confirmed);
     if !needs_help || SeatCount::new(seats.len()).is_none_or(are_enough) {
@@ -68,21 +59,14 @@ fn agreed(
     for (seat, claims) in seats.iter().zip(signed) {
         let name = plain(&seat.name);
         let Some(claims) = claims else {
-            let problem = format!(
-                "too few seats have confirmed tables, and the seat {name} has sent no digest"
-            );
-            let advice =
-                "start its node with the key of the seat, or choose other seats with --seat";
+            let problem = format!("too few seats have confirmed tables, and the seat {name} has sent no digest");
+            let advice = "start its node with the key of the seat, or choose other seats with --seat";
             return Err(Failure::say(Exit::Unreachable, problem).advise(advice));
         };
-        let claims = TablesClaims {
-            confirmed: true,
-            ..claims
-        };
+        let claims = TablesClaims { confirmed: true, ..claims };
         if *accepted.get_or_insert(claims) != claims {
             let problem = format!("the seat {name} has other tables than the seats before it");
-            let advice =
-                "`aegis cluster compare` shows which nodes agree; replace the wrong ones first";
+            let advice = "`aegis cluster compare` shows which nodes agree; replace the wrong ones first";
             return Err(Failure::say(Exit::Negative, problem).advise(advice));
         }
     }

@@ -3,10 +3,7 @@
 use super::*;
 
 pub(super) fn table(name: &str) -> String {
-    format!(
-        "{}/../../tests/data/tables/{name}",
-        env!("CARGO_MANIFEST_DIR")
-    )
+    format!("{}/../../tests/data/tables/{name}", env!("CARGO_MANIFEST_DIR"))
 }
 
 #[track_caller]
@@ -17,42 +14,18 @@ fn report(line: &str) -> Value {
 
 #[test]
 fn exports_of_forms_are_counted_without_options_about_the_file() {
-    let (chair, boxes) = (
-        json!({"Ann": 2, "Ben": 3, "Cy": 1}),
-        json!({"Ann": 3, "Ben": 2, "Cy": 4}),
-    );
+    let (chair, boxes) = (json!({"Ann": 2, "Ben": 3, "Cy": 1}), json!({"Ann": 3, "Ben": 2, "Cy": 4}));
     for name in ["first-name", "qualtrics-previews", "google-one-choice"] {
-        assert_eq!(
-            report(&format!("{name} --method plurality"))["votes"],
-            chair,
-            "{name}"
-        );
+        assert_eq!(report(&format!("{name} --method plurality"))["votes"], chair, "{name}");
     }
-    for name in [
-        "google-boxes",
-        "microsoft-boxes",
-        "limesurvey-boxes",
-        "ones-and-zeros",
-    ] {
-        assert_eq!(
-            report(&format!("{name} --method approval"))["votes"],
-            boxes,
-            "{name}"
-        );
+    for name in ["google-boxes", "microsoft-boxes", "limesurvey-boxes", "ones-and-zeros"] {
+        assert_eq!(report(&format!("{name} --method approval"))["votes"], boxes, "{name}");
     }
-    for name in [
-        "google-labels",
-        "google-two-questions",
-        "surveymonkey-ranking",
-        "qualtrics-ranking",
-        "microsoft-ranking",
-    ] {
+    for name in
+        ["google-labels", "google-two-questions", "surveymonkey-ranking", "qualtrics-ranking", "microsoft-ranking"]
+    {
         let rounds = &report(&format!("{name} --method ranked-choice"))["rounds"];
-        assert_eq!(
-            rounds[0]["votes"],
-            json!({"Ann": 4, "Ben": 3, "Cy": 2}),
-            "{name}"
-        );
+        assert_eq!(rounds[0]["votes"], json!({"Ann": 4, "Ben": 3, "Cy": 2}), "{name}");
         assert_eq!(rounds[1]["votes"], json!({"Ann": 4, "Ben": 5}), "{name}");
     }
     for line in [
@@ -67,10 +40,7 @@ fn exports_of_forms_are_counted_without_options_about_the_file() {
         report("google-two-questions --method plurality --question treasurer")["votes"],
         json!({"Eli": 3, "Fay": 6})
     );
-    assert_eq!(
-        report("limesurvey-unfinished --method ranked-choice --unfinished")["winner"],
-        "Ann"
-    );
+    assert_eq!(report("limesurvey-unfinished --method ranked-choice --unfinished")["winner"], "Ann");
 }
 
 #[test]
@@ -81,60 +51,30 @@ fn a_table_with_two_readings_is_refused_with_the_option_that_decides() {
         ("two-races", "approval", "--question Chair", "Ben"),
         ("split-names", "plurality", "--repeated-voters last", "Ben"),
         ("answer-token", "plurality", "--repeated-voters last", "Ben"),
-        (
-            "paid-parking",
-            "approval",
-            "--candidate Paid",
-            "Paid parking",
-        ),
+        ("paid-parking", "approval", "--candidate Paid", "Paid parking"),
         ("title-and-date", "plurality", "--headings 2", "Ben"),
         ("no-headings", "ranked-choice", "--headings 0", "Ben"),
         ("scores", "condorcet", "--cells scores", "Ben"),
         ("three-is-best", "condorcet", "--cells scores", "Ben"),
         ("voters-in-columns", "ranked-choice", "--transpose", "Ben"),
-        (
-            "voted-twice",
-            "ranked-choice",
-            "--repeated-voters first",
-            "Ben",
-        ),
+        ("voted-twice", "ranked-choice", "--repeated-voters first", "Ben"),
         ("snapshot-weighted", "plurality", "--cells shares", "2"),
         ("snapshot-weighted", "approval", "--cells shares", "2"),
         ("snapshot-approval", "condorcet", "--cells approvals", "3"),
         ("google-boxes", "condorcet", "--cells approvals", "Cy"),
     ] {
-        let refusal = run_on(
-            &table(&format!("{name}.csv")),
-            &format!("--method {method}"),
-        )
-        .unwrap_err();
-        assert!(
-            refusal.contains(option.split(' ').next().unwrap()),
-            "{name}: {refusal}"
-        );
-        assert_eq!(
-            report(&format!("{name} --method {method} {option}"))["winner"],
-            winner,
-            "{name}"
-        );
+        let refusal = run_on(&table(&format!("{name}.csv")), &format!("--method {method}")).unwrap_err();
+        assert!(refusal.contains(option.split(' ').next().unwrap()), "{name}: {refusal}");
+        assert_eq!(report(&format!("{name} --method {method} {option}"))["winner"], winner, "{name}");
     }
 }
 
 #[test]
 fn votes_from_snapshot_count_with_their_power() {
     for (line, votes) in [
-        (
-            "snapshot-single --method plurality",
-            json!({"1": 42.5, "2": 120.25, "3": 4.75}),
-        ),
-        (
-            "snapshot-approval --method approval",
-            json!({"1": 50.75, "2": 30, "3": 75.5}),
-        ),
-        (
-            "snapshot-weighted --method plurality --cells shares",
-            json!({"1": 15, "2": 80.5, "3": 20.25}),
-        ),
+        ("snapshot-single --method plurality", json!({"1": 42.5, "2": 120.25, "3": 4.75})),
+        ("snapshot-approval --method approval", json!({"1": 50.75, "2": 30, "3": 75.5})),
+        ("snapshot-weighted --method plurality --cells shares", json!({"1": 15, "2": 80.5, "3": 20.25})),
         (
             "snapshot-single --method plurality --names Yes,No,Later,Never",
             json!({"Yes": 42.5, "No": 120.25, "Later": 4.75, "Never": 0}),
@@ -143,93 +83,45 @@ fn votes_from_snapshot_count_with_their_power() {
         assert_eq!(report(line)["votes"], votes, "{line}");
     }
     assert_eq!(report("snapshot-weighted --cells shares")["ballots"], 4);
-    assert!(
-        run_on(&table("snapshot-single.csv"), "--names Yes,No")
-            .unwrap_err()
-            .contains("candidates 1 to 2")
-    );
+    assert!(run_on(&table("snapshot-single.csv"), "--names Yes,No").unwrap_err().contains("candidates 1 to 2"));
 }
 
 #[test]
 fn no_opinion_counts_in_no_pair() {
     let pairs = &report("no-opinion --method condorcet")["pairwise"];
-    assert_eq!(
-        (&pairs["Ben"], &pairs["Ann"]["Ben"]),
-        (&json!({"Ann": 3, "Ben": 0, "Cy": 3}), &json!(1))
-    );
-    assert_eq!(
-        report("no-opinion --method condorcet --no-opinion-last")["winner"],
-        "Ann"
-    );
-    assert_eq!(
-        report("no-opinion --method condorcet --withdraw Cy")["winner"],
-        "Ben"
-    );
+    assert_eq!((&pairs["Ben"], &pairs["Ann"]["Ben"]), (&json!({"Ann": 3, "Ben": 0, "Cy": 3}), &json!(1)));
+    assert_eq!(report("no-opinion --method condorcet --no-opinion-last")["winner"], "Ann");
+    assert_eq!(report("no-opinion --method condorcet --withdraw Cy")["winner"], "Ben");
 }
 
 #[test]
 fn the_result_says_how_the_file_was_read() {
     let (report, text) = run_on(&table("qualtrics-previews.csv"), "--method plurality").unwrap();
-    let summary = "Read as one choice, from the column Who should be chair? of an export from Qualtrics; 2 rows left out.";
+    let summary =
+        "Read as one choice, from the column Who should be chair? of an export from Qualtrics; 2 rows left out.";
     assert_eq!(text.lines().nth(1), Some(summary));
     let expected = json!({
         "summary": summary, "format": "table", "program": "Qualtrics", "cells": "choices",
         "columns": ["Who should be chair?"], "transposed": false, "rows_left_out": 2,
     });
     assert_eq!(report["reading"], expected);
-    assert_eq!(
-        report["file_remarks"][0],
-        "Previews and tests of the form, which are not counted: 2."
-    );
+    assert_eq!(report["file_remarks"][0], "Previews and tests of the form, which are not counted: 2.");
 }
 
 #[test]
 fn tables_that_look_like_others_are_counted_as_they_are_meant() {
     for (line, votes) in [
-        (
-            "two-motions --method plurality --question Motion␣1",
-            json!({"Against": 3, "For": 2}),
-        ),
-        (
-            "numbered-days --method approval",
-            json!({"1 March": 2, "2 March": 5, "3 March": 1}),
-        ),
-        (
-            "two-names --method approval --seats 2 --choose 2",
-            json!({"Ann": 3, "Ben": 2, "Cy": 6, "Dee": 1}),
-        ),
-        (
-            "qualtrics-write-in --method plurality --question Chair",
-            json!({"Ann": 1, "Ben": 3, "Write-in": 0}),
-        ),
-        (
-            "two-races --method approval --question Chair",
-            json!({"Ann": 1, "Ben": 2}),
-        ),
-        (
-            "split-names --method plurality --repeated-voters last",
-            json!({"Ann": 1, "Ben": 2}),
-        ),
-        (
-            "answer-token --method plurality --repeated-voters last",
-            json!({"Ann": 1, "Ben": 2}),
-        ),
-        (
-            "count-row --method plurality",
-            json!({"Ann": 2, "Ben": 3, "Cy": 0}),
-        ),
-        (
-            "greater-than --method plurality",
-            json!({"Spend > 500": 2, "Save": 1, "Wait": 0}),
-        ),
-        (
-            "doodle --method approval",
-            json!({"Monday": 2, "Tuesday": 4, "Friday": 1}),
-        ),
-        (
-            "framadate --method approval",
-            json!({"2027-03-08 10:00": 1, "2027-03-08 14:00": 1, "2027-03-09 10:00": 3}),
-        ),
+        ("two-motions --method plurality --question Motion␣1", json!({"Against": 3, "For": 2})),
+        ("numbered-days --method approval", json!({"1 March": 2, "2 March": 5, "3 March": 1})),
+        ("two-names --method approval --seats 2 --choose 2", json!({"Ann": 3, "Ben": 2, "Cy": 6, "Dee": 1})),
+        ("qualtrics-write-in --method plurality --question Chair", json!({"Ann": 1, "Ben": 3, "Write-in": 0})),
+        ("two-races --method approval --question Chair", json!({"Ann": 1, "Ben": 2})),
+        ("split-names --method plurality --repeated-voters last", json!({"Ann": 1, "Ben": 2})),
+        ("answer-token --method plurality --repeated-voters last", json!({"Ann": 1, "Ben": 2})),
+        ("count-row --method plurality", json!({"Ann": 2, "Ben": 3, "Cy": 0})),
+        ("greater-than --method plurality", json!({"Spend > 500": 2, "Save": 1, "Wait": 0})),
+        ("doodle --method approval", json!({"Monday": 2, "Tuesday": 4, "Friday": 1})),
+        ("framadate --method approval", json!({"2027-03-08 10:00": 1, "2027-03-08 14:00": 1, "2027-03-09 10:00": 3})),
     ] {
         assert_eq!(report(line)["votes"], votes, "{line}");
     }

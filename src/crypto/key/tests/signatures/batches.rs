@@ -1,15 +1,8 @@
 use super::*;
 
 /// A signature with its key and the right hint. `torsion` is added to R, and `error` to S.
-fn signed_with(
-    seed: u8,
-    torsion: EdwardsPoint,
-    error: Scalar,
-) -> (PublicKey, [u8; SIGNATURE_LEN], SignatureHint) {
-    let (signer, key) = (
-        SigningKey::from_bytes(&[seed; 32]),
-        SecretKey::from_seed(&[seed; 32]).public(),
-    );
+fn signed_with(seed: u8, torsion: EdwardsPoint, error: Scalar) -> (PublicKey, [u8; SIGNATURE_LEN], SignatureHint) {
+    let (signer, key) = (SigningKey::from_bytes(&[seed; 32]), SecretKey::from_seed(&[seed; 32]).public());
     let nonce = Scalar::from(u64::from(seed) + 1);
     let hint = ED25519_BASEPOINT_POINT * nonce;
     let r = hint.mul_by_cofactor() + torsion;
@@ -18,19 +11,13 @@ fn signed_with(
 }
 
 fn batch_passes(batch: &[(PublicKey, [u8; SIGNATURE_LEN], SignatureHint)]) -> bool {
-    let batch = batch.iter().map(|(key, signature, hint)| HintedSignature {
-        key,
-        message: b"yes",
-        signature,
-        hint: *hint,
-    });
+    let batch =
+        batch.iter().map(|(key, signature, hint)| HintedSignature { key, message: b"yes", signature, hint: *hint });
     verify_batch(&batch.collect::<Vec<_>>())
 }
 
 fn valid_batch(len: u8) -> Vec<(PublicKey, [u8; SIGNATURE_LEN], SignatureHint)> {
-    (0..len)
-        .map(|seed| signed_with(seed, EIGHT_TORSION[0], Scalar::ZERO))
-        .collect()
+    (0..len).map(|seed| signed_with(seed, EIGHT_TORSION[0], Scalar::ZERO)).collect()
 }
 
 /// A plain batch accepts such a signature whenever its factor is a multiple of the torsion's order. The library
@@ -66,12 +53,7 @@ fn errors_that_cancel_each_other_fail_a_batch() {
 fn a_wrong_hint_fails_a_batch() {
     let valid = valid_batch(3);
     assert!(batch_passes(&[]));
-    for wrong in [
-        valid[0].2,
-        SignatureHint(IDENTITY),
-        SignatureHint([2; 32]),
-        SignatureHint([0xFF; 32]),
-    ] {
+    for wrong in [valid[0].2, SignatureHint(IDENTITY), SignatureHint([2; 32]), SignatureHint([0xFF; 32])] {
         let mut batch = valid.clone();
         batch[1].2 = wrong;
         assert!(!batch_passes(&batch));
@@ -83,8 +65,7 @@ fn a_wrong_hint_fails_a_batch() {
 fn a_hint_cannot_make_a_forgery_pass() {
     let key = SecretKey::from_seed(&seed()).public();
     let (r, s) = (ED25519_BASEPOINT_POINT, Scalar::from(7_u8));
-    let solved =
-        ED25519_BASEPOINT_POINT * s - dalek(&key).to_edwards() * challenge(&r, &key, b"yes");
+    let solved = ED25519_BASEPOINT_POINT * s - dalek(&key).to_edwards() * challenge(&r, &key, b"yes");
     let hint = hint_of(solved * Scalar::from(8_u8).invert());
     assert!(!batch_passes(&[(key, signature(r, s), hint)]));
 }

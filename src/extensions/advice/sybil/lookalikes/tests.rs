@@ -12,30 +12,20 @@ const PARTY_LINE: &str = "nynyyynnnnnyyyny";
 fn voter(day: usize, answers: &str) -> VotingRecord {
     let answers = answers.chars().enumerate();
     let answers = answers.filter_map(|(decision, answer)| Some((decision, "yn".find(answer)?)));
-    VotingRecord {
-        joined_at: LedgerTime(day as u64 * DAY_MS),
-        answers: answers.collect(),
-    }
+    VotingRecord { joined_at: LedgerTime(day as u64 * DAY_MS), answers: answers.collect() }
 }
 
 fn record(voter: &HouseVoter) -> VotingRecord {
     let answers = voter.answers.iter().enumerate();
     VotingRecord {
         joined_at: LedgerTime(voter.day * DAY_MS),
-        answers: answers
-            .filter_map(|(bill, it)| Some((bill, usize::from(!(*it)?))))
-            .collect(),
+        answers: answers.filter_map(|(bill, it)| Some((bill, usize::from(!(*it)?)))).collect(),
     }
 }
 
 /// `day` gets the number of each member, and whether it is a Republican.
 fn house(day: impl Fn(u64, bool) -> u64) -> Vec<VotingRecord> {
-    let joined = |(number, it): (u64, HouseVoter)| {
-        record(&HouseVoter {
-            day: day(number, it.is_republican),
-            ..it
-        })
-    };
+    let joined = |(number, it): (u64, HouseVoter)| record(&HouseVoter { day: day(number, it.is_republican), ..it });
     (0..).zip(house::members()).map(joined).collect()
 }
 
@@ -58,12 +48,7 @@ fn with_puppets(mut voters: Vec<VotingRecord>, count: usize, answers: &str) -> V
 }
 
 fn findings(voters: &[VotingRecord], steps_max: usize) -> Findings {
-    search(
-        voters,
-        LedgerTime(1),
-        &NewcomerCriteria::default(),
-        steps_max,
-    )
+    search(voters, LedgerTime(1), &NewcomerCriteria::default(), steps_max)
 }
 
 fn groups(voters: &[VotingRecord]) -> Vec<Vec<usize>> {
@@ -75,10 +60,7 @@ fn groups(voters: &[VotingRecord]) -> Vec<Vec<usize>> {
 fn a_party_that_joins_at_once_is_counted_and_not_accused() {
     for late in [true, false] {
         let found = findings(&house(|_, party| 10 * u64::from(party == late)), usize::MAX);
-        assert!(
-            found.groups.is_empty() && found.partisans.len() > 100,
-            "{found:?}"
-        );
+        assert!(found.groups.is_empty() && found.partisans.len() > 100, "{found:?}");
     }
 }
 
@@ -87,10 +69,7 @@ fn few_honest_voters_are_accused_however_they_join() {
     use Joining::*;
     for joining in [QuarterLater, OneByOne, RepublicansLater, DemocratsLater] {
         let all = accusations(|size, seed| house::honest(size, joining, seed));
-        assert!(
-            all.false_positives().unwrap() <= 0.042,
-            "{joining:?}: {all:?}"
-        );
+        assert!(all.false_positives().unwrap() <= 0.042, "{joining:?}: {all:?}");
     }
 }
 
@@ -99,10 +78,7 @@ fn noisy_copies_are_found_even_if_they_join_one_by_one() {
     for conduct in [Conduct::Copy, Conduct::JoinOneByOne] {
         let noise = |seed: u64| u8::try_from(seed % 4 * 5).unwrap();
         let all = accusations(|size, seed| house::planted(size, conduct(noise(seed)), seed));
-        assert!(
-            all.precision() >= Some(0.93) && all.recall() >= Some(0.87),
-            "{all:?}"
-        );
+        assert!(all.precision() >= Some(0.93) && all.recall() >= Some(0.87), "{all:?}");
     }
 }
 
@@ -113,14 +89,8 @@ fn the_criteria_narrow_a_group_at_their_boundaries() {
     voters.extend([voter(10, "yyyyyyyyyn"), voter(11, "yyyyyyyyy?")]);
     let accused = |per_mille, answers_min, within_s| {
         let threshold = Some(Ratio::per_mille(per_mille));
-        let criteria = NewcomerCriteria {
-            within_s: Some(within_s),
-            threshold,
-            answers_min,
-        };
-        search(&voters, LedgerTime(1), &criteria, usize::MAX).groups[0]
-            .members
-            .len()
+        let criteria = NewcomerCriteria { within_s: Some(within_s), threshold, answers_min };
+        search(&voters, LedgerTime(1), &criteria, usize::MAX).groups[0].members.len()
     };
     assert_eq!(accused(900, 9, DAY_S), 20);
     assert_eq!(accused(901, 9, DAY_S), 19);

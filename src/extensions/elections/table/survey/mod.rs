@@ -38,23 +38,15 @@ pub(super) struct ElectionTable<'t> {
 }
 
 impl<'t> ElectionTable<'t> {
-    pub(super) fn survey(
-        file: &'t DecodedFile,
-        options: &'t ReadOptions,
-    ) -> Result<Self, UncountableFile> {
-        let (sheet, is_workbook) = (
-            file.sheet(),
-            matches!(file.origin(), FileOrigin::Workbook(_)),
-        );
+    pub(super) fn survey(file: &'t DecodedFile, options: &'t ReadOptions) -> Result<Self, UncountableFile> {
+        let (sheet, is_workbook) = (file.sheet(), matches!(file.origin(), FileOrigin::Workbook(_)));
         let source = TableRows::find(sheet, options)?;
         // A single column with lists like `Ann;Bob;` looks like a title above several columns.
         let has_title = !source.title.is_empty()
             && (options.headings.is_none() || source.head.rows.iter().all(|it| it.filled() < 2));
-        if let Some(undivided) = sheet
-            .undivided()
-            .filter(|_| has_title && sheet.separator().is_some())
-            && let Ok(single) = TableRows::find(undivided, options)
-                .and_then(|rows| Self::examine(rows, is_workbook, options))
+        if let Some(undivided) = sheet.undivided().filter(|_| has_title && sheet.separator().is_some())
+            && let Ok(single) =
+                TableRows::find(undivided, options).and_then(|rows| Self::examine(rows, is_workbook, options))
             && single.columns.first().is_some_and(lists::is_whole_table)
         {
             return Ok(single);
@@ -63,11 +55,7 @@ impl<'t> ElectionTable<'t> {
         Self::examine(source, is_workbook, options)
     }
 
-    fn examine(
-        source: TableRows<'t>,
-        is_workbook: bool,
-        options: &'t ReadOptions,
-    ) -> Result<Self, UncountableFile> {
+    fn examine(source: TableRows<'t>, is_workbook: bool, options: &'t ReadOptions) -> Result<Self, UncountableFile> {
         let (head, headings) = (source.head.first_line(), &source.head.headings);
         let mut columns = Vec::new();
         widen(&mut columns, headings, headings.len()).map_err(|fault| fault.at(head))?;
@@ -77,13 +65,9 @@ impl<'t> ElectionTable<'t> {
         let skipped = source.each(|row| {
             last.rotate_left(1);
             last[0].copy_from(row);
-            if let Some(last) = (headings.len()..row.width()).rfind(|at| !row.cell(*at).is_empty())
-            {
+            if let Some(last) = (headings.len()..row.width()).rfind(|at| !row.cell(*at).is_empty()) {
                 if !is_workbook {
-                    return Err(FileFault::Overlong {
-                        found: last + 1,
-                        headings: headings.len(),
-                    });
+                    return Err(FileFault::Overlong { found: last + 1, headings: headings.len() });
                 }
                 widen(&mut columns, headings, last + 1)?;
             }
@@ -105,16 +89,7 @@ impl<'t> ElectionTable<'t> {
             }
             Ok(())
         })?;
-        let mut table = Self {
-            options,
-            source,
-            is_workbook,
-            head,
-            columns,
-            rows,
-            skipped,
-            sample,
-        };
+        let mut table = Self { options, source, is_workbook, head, columns, rows, skipped, sample };
         match sums::leave_out(&mut table, &last, &subtotals.finish()) {
             true => Self::examine(table.source, is_workbook, options),
             false => Ok(table),
@@ -130,20 +105,14 @@ impl<'t> ElectionTable<'t> {
         let options = self.options;
         for (option, given, role) in [
             ("--ignore", options.ignored.as_slice(), ColumnRole::Ignored),
-            (
-                "--candidate",
-                options.candidates.as_slice(),
-                ColumnRole::Candidate,
-            ),
+            ("--candidate", options.candidates.as_slice(), ColumnRole::Candidate),
             ("--weights", options.weights.as_slice(), ColumnRole::Weights),
         ] {
             for given in given {
                 for at in self.named(option, given)? {
                     let before = std::mem::replace(&mut self.columns[at].role, role);
                     if ![role, ColumnRole::Open, ColumnRole::Form].contains(&before) {
-                        return Err(FileFault::TwoRoles {
-                            column: quoted(given),
-                        });
+                        return Err(FileFault::TwoRoles { column: quoted(given) });
                     }
                 }
             }
@@ -151,23 +120,14 @@ impl<'t> ElectionTable<'t> {
         let mut seen = HashMap::new();
         for at in 0..self.columns.len() {
             if let Some(other) = seen.insert(key(&self.columns[at].heading), at) {
-                (
-                    self.columns[at].has_namesake,
-                    self.columns[other].has_namesake,
-                ) = (true, true);
+                (self.columns[at].has_namesake, self.columns[other].has_namesake) = (true, true);
             }
         }
-        let last = self
-            .columns
-            .iter()
-            .rposition(|column| !column.heading.is_empty());
-        let mut open = self
-            .columns
-            .iter_mut()
-            .filter(|column| column.role == ColumnRole::Open);
-        if let Some(counts) = open.find(|column| {
-            column.is_called(&COUNTS) || (column.heading == "#" && Some(column.at) == last)
-        }) {
+        let last = self.columns.iter().rposition(|column| !column.heading.is_empty());
+        let mut open = self.columns.iter_mut().filter(|column| column.role == ColumnRole::Open);
+        if let Some(counts) =
+            open.find(|column| column.is_called(&COUNTS) || (column.heading == "#" && Some(column.at) == last))
+        {
             counts.role = ColumnRole::Count;
         }
         Ok(())
@@ -176,43 +136,26 @@ impl<'t> ElectionTable<'t> {
     /// Finds the columns with a heading, or the only one whose heading begins with it.
     pub(super) fn named(&self, option: &'static str, given: &str) -> Result<Vec<usize>, FileFault> {
         let wanted = key(given);
-        let labels: Vec<_> = self
-            .columns
-            .iter()
-            .map(|column| key(&column.label()))
-            .collect();
+        let labels: Vec<_> = self.columns.iter().map(|column| key(&column.label())).collect();
         let with = |fits: fn(&str, &str) -> bool| -> Vec<usize> {
             (0..labels.len())
-                .filter(|at| {
-                    fits(&labels[*at], &wanted)
-                        || self.columns[*at].code == given
-                        || numbered(*at) == wanted
-                })
+                .filter(|at| fits(&labels[*at], &wanted) || self.columns[*at].code == given || numbered(*at) == wanted)
                 .collect()
         };
-        match (
-            with(|label, wanted| label == wanted),
-            with(|label, wanted| label.starts_with(wanted)),
-        ) {
+        match (with(|label, wanted| label == wanted), with(|label, wanted| label.starts_with(wanted))) {
             (equal, _) if !equal.is_empty() => Ok(equal),
             (_, beginning) if beginning.len() == 1 => Ok(beginning),
             _ => Err(FileFault::UnknownColumn {
                 option,
                 given: given.to_owned(),
-                columns: listed(
-                    self.columns
-                        .iter()
-                        .map(|column| format!("{:?}", quoted(&column.label()))),
-                ),
+                columns: listed(self.columns.iter().map(|column| format!("{:?}", quoted(&column.label())))),
             }),
         }
     }
 
     /// The columns that may belong to a question.
     pub(super) fn open(&self) -> impl DoubleEndedIterator<Item = &Column> + Clone {
-        self.columns
-            .iter()
-            .filter(|column| column.role == ColumnRole::Open)
+        self.columns.iter().filter(|column| column.role == ColumnRole::Open)
     }
 
     /// Returns the columns at these positions.
@@ -221,27 +164,16 @@ impl<'t> ElectionTable<'t> {
     }
 
     /// Calls `take` for each row with a ballot.
-    pub(super) fn ballots(
-        &self,
-        take: impl FnMut(&SheetRow) -> Result<(), FileFault>,
-    ) -> Result<(), UncountableFile> {
+    pub(super) fn ballots(&self, take: impl FnMut(&SheetRow) -> Result<(), FileFault>) -> Result<(), UncountableFile> {
         self.source.each(take).map(drop)
     }
 }
 
-fn widen(
-    columns: &mut Vec<Column>,
-    headings: &[FormHeading],
-    width: usize,
-) -> Result<(), FileFault> {
+fn widen(columns: &mut Vec<Column>, headings: &[FormHeading], width: usize) -> Result<(), FileFault> {
     if width > COLUMNS_MAX {
-        return Err(FileFault::TooMany {
-            what: "columns",
-            most: COLUMNS_MAX,
-        });
+        return Err(FileFault::TooMany { what: "columns", most: COLUMNS_MAX });
     }
-    let added = (columns.len()..width)
-        .map(|at| Column::new(at, headings.get(at).cloned().unwrap_or_default()));
+    let added = (columns.len()..width).map(|at| Column::new(at, headings.get(at).cloned().unwrap_or_default()));
     columns.extend(added);
     Ok(())
 }

@@ -28,10 +28,7 @@ pub(super) struct SubtotalSearch {
 
 impl SubtotalSearch {
     pub(super) fn add(&mut self, row: &SheetRow, numbers: &[(usize, f64)]) {
-        let width = numbers
-            .last()
-            .map_or(0, |(at, _)| at + 1)
-            .max(self.columns.len());
+        let width = numbers.last().map_or(0, |(at, _)| at + 1).max(self.columns.len());
         self.columns.resize(width, RunningSum::default());
         if let Some(subtotal) = self.subtotal(row, numbers) {
             self.found.push(subtotal);
@@ -53,31 +50,20 @@ impl SubtotalSearch {
     }
 
     fn subtotal(&self, row: &SheetRow, numbers: &[(usize, f64)]) -> Option<Subtotal> {
-        let equal = |sum: fn(&RunningSum) -> f64| {
-            numbers
-                .iter()
-                .all(|(at, number)| is_near(sum(&self.columns[*at]), *number))
-        };
+        let equal =
+            |sum: fn(&RunningSum) -> f64| numbers.iter().all(|(at, number)| is_near(sum(&self.columns[*at]), *number));
         if numbers.len() < 2 || !(equal(|it| it.section) || equal(|it| it.all)) {
             return None;
         }
         let label = row.cells().find(|cell| !cell.is_empty())?;
-        let subtotal = Subtotal {
-            line: row.line(),
-            is_labelled: is_total(label),
-            numbers: numbers.to_vec(),
-        };
+        let subtotal = Subtotal { line: row.line(), is_labelled: is_total(label), numbers: numbers.to_vec() };
         let names_voter = row.filled() > numbers.len() + 1 || is_time(label) || is_address(label);
         (!names_voter && self.stands_out(&subtotal)).then_some(subtotal)
     }
 
     /// A ballot can add up by chance. Sums also have a label, or a greater number than any ballot.
     fn stands_out(&self, row: &Subtotal) -> bool {
-        let greatest = row
-            .numbers
-            .iter()
-            .map(|(at, _)| self.columns[*at].greatest)
-            .fold(1.0, f64::max);
+        let greatest = row.numbers.iter().map(|(at, _)| self.columns[*at].greatest).fold(1.0, f64::max);
         row.is_labelled || row.numbers.iter().any(|(_, number)| *number > greatest)
     }
 }

@@ -29,12 +29,7 @@ impl Api for Hall {
             let text = |name: &str| answer.json()[name].as_str().unwrap().to_owned();
             match answer.status.as_u16() {
                 200 => Ok(answer.body),
-                status => Err(ApiError {
-                    status,
-                    code: text("code"),
-                    detail: text("detail"),
-                    reason: None,
-                }),
+                status => Err(ApiError { status, code: text("code"), detail: text("detail"), reason: None }),
             }
         })
     }
@@ -63,16 +58,8 @@ pub struct Page {
 }
 
 fn unescaped(text: &str) -> String {
-    let signs = [
-        ("&#34;", "\""),
-        ("&quot;", "\""),
-        ("&#39;", "'"),
-        ("&#38;", "&"),
-        ("&amp;", "&"),
-    ];
-    signs
-        .iter()
-        .fold(text.to_owned(), |text, (from, to)| text.replace(from, to))
+    let signs = [("&#34;", "\""), ("&quot;", "\""), ("&#39;", "'"), ("&#38;", "&"), ("&amp;", "&")];
+    signs.iter().fold(text.to_owned(), |text, (from, to)| text.replace(from, to))
 }
 
 pub fn attribute(tag: &str, name: &str) -> Option<String> {
@@ -89,20 +76,8 @@ fn fields_in(form: &str) -> Vec<(String, String)> {
             "input" if !is_choice || tag.contains(" checked") => attribute(tag, "value"),
             "textarea" => rest.split('<').next().map(unescaped),
             "select" => {
-                let options = Vec::from_iter(
-                    rest.split("</select")
-                        .next()
-                        .unwrap()
-                        .split("<option")
-                        .skip(1),
-                );
-                attribute(
-                    options
-                        .iter()
-                        .find(|it| it.contains(" selected"))
-                        .unwrap_or(&options[0]),
-                    "value",
-                )
+                let options = Vec::from_iter(rest.split("</select").next().unwrap().split("<option").skip(1));
+                attribute(options.iter().find(|it| it.contains(" selected")).unwrap_or(&options[0]), "value")
             }
             _ => None,
         };
@@ -117,21 +92,11 @@ impl Page {
     }
 
     fn main(&self) -> &str {
-        self.html
-            .split_once("<main")
-            .unwrap()
-            .1
-            .split_once("</main>")
-            .unwrap()
-            .0
+        self.html.split_once("<main").unwrap().1.split_once("</main>").unwrap().0
     }
 
     pub fn forms(&self) -> Vec<Form> {
-        let forms = self
-            .main()
-            .split("<form")
-            .skip(1)
-            .map(|it| it.split_once("</form>").unwrap().0);
+        let forms = self.main().split("<form").skip(1).map(|it| it.split_once("</form>").unwrap().0);
         let form = |html: &str| Form {
             path: attribute(html, "action").unwrap_or(self.path.clone()),
             is_post: attribute(html, "method").is_some(),
@@ -146,11 +111,7 @@ impl Page {
     }
 
     pub fn links(&self) -> Vec<String> {
-        self.main()
-            .split("<a")
-            .skip(1)
-            .filter_map(|it| attribute(it, "href"))
-            .collect()
+        self.main().split("<a").skip(1).filter_map(|it| attribute(it, "href")).collect()
     }
 
     pub fn link(&self, part: &str) -> Option<String> {
@@ -165,26 +126,13 @@ impl Hall {
         world.now = 7_000_000_000_000;
         let room = Room::planned_in(world.and_agents(MEMBERS), MEMBERS, rules);
         let api = ApiWorld::over(TestNode::new(room.world.genesis.clone()), |_| ()).await;
-        Self {
-            room,
-            api,
-            language: Language::ENGLISH,
-        }
+        Self { room, api, language: Language::ENGLISH }
     }
 
     async fn respond(&self, member: u32, address: &str, form: Option<&str>) -> Page {
         if self.api.node.index() != self.room.world.index {
-            let World {
-                ledger,
-                tables,
-                index,
-                ..
-            } = self.room.world.again();
-            *self.api.node.state.lock().unwrap() = TestNodeState {
-                ledger,
-                tables,
-                index,
-            };
+            let World { ledger, tables, index, .. } = self.room.world.again();
+            *self.api.node.state.lock().unwrap() = TestNodeState { ledger, tables, index };
         }
         let (path, query) = address.split_once('?').unwrap_or((address, ""));
         let reader = format!("a{member}");
@@ -199,10 +147,7 @@ impl Hall {
         let page = aegis_web::respond(self, request).await.unwrap();
         let html = String::from_utf8(page.body.into()).unwrap();
         assert_eq!(page.status, 200, "{address}: {}", words_in(&html));
-        Page {
-            path: path.to_owned(),
-            html,
-        }
+        Page { path: path.to_owned(), html }
     }
 
     pub async fn page(&self, member: u32, address: &str) -> Page {
@@ -210,32 +155,25 @@ impl Hall {
     }
 
     pub async fn meeting_page(&self, member: u32, rest: &str) -> Page {
-        self.page(member, &format!("/meetings/{}{rest}", self.room.id))
-            .await
+        self.page(member, &format!("/meetings/{}{rest}", self.room.id)).await
     }
 
     /// Returns the next page, or `None` if the form was signed. The ledger must accept it.
     pub async fn send(&mut self, member: u32, form: &Form) -> Option<Page> {
-        let fields = form_urlencoded::Serializer::new(String::new())
-            .extend_pairs(&form.fields)
-            .finish();
+        let fields = form_urlencoded::Serializer::new(String::new()).extend_pairs(&form.fields).finish();
         if !form.is_post {
             return Some(self.page(member, &format!("{}?{fields}", form.path)).await);
         }
         let world = &mut self.room.world;
         let answer = match SignedForm::parse(&form.path, &fields) {
             None => return Some(self.respond(member, &form.path, Some(&fields)).await),
-            Some(SignedForm::Proposal(document)) => {
-                world.propose_signed(member, &document).map(drop)
-            }
+            Some(SignedForm::Proposal(document)) => world.propose_signed(member, &document).map(drop),
             Some(SignedForm::Act { act, .. }) => world.act(agent(member), *act).map(drop),
-            Some(SignedForm::Step { proposal, step, .. }) => world
-                .order_by(agent(member), member, Ordered::Step { proposal, step })
-                .map(drop),
+            Some(SignedForm::Step { proposal, step, .. }) => {
+                world.order_by(agent(member), member, Ordered::Step { proposal, step }).map(drop)
+            }
         };
-        answer.unwrap_or_else(|refusal| {
-            panic!("a{member} was offered {:?}, but: {refusal}", form.fields)
-        });
+        answer.unwrap_or_else(|refusal| panic!("a{member} was offered {:?}, but: {refusal}", form.fields));
         world.certify_waiting();
         None
     }
@@ -247,12 +185,8 @@ impl Hall {
                 .form("name=\"document\"")
                 .or(page.form("name=\"signs\""))
                 .unwrap_or_else(|| panic!("{}", page.words()));
-            let button = form
-                .html
-                .split("<button")
-                .find(|it| attribute(it, "name").as_deref() == Some("document"));
-            form.fields
-                .extend(button.map(|it| ("document".to_owned(), attribute(it, "value").unwrap())));
+            let button = form.html.split("<button").find(|it| attribute(it, "name").as_deref() == Some("document"));
+            form.fields.extend(button.map(|it| ("document".to_owned(), attribute(it, "value").unwrap())));
             assert!(self.send(member, &form).await.is_none());
         }
     }

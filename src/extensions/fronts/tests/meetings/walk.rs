@@ -11,17 +11,8 @@ use serde_json::json;
 use super::hall::{Form, Hall, MEMBERS, attribute};
 
 /// The links that lead to a step.
-const LINKS: [&str; 7] = [
-    "/copy?", "/lot?", "moves=", "amends=", "/cancel", "meeting=", "copy=",
-];
-const ACTS: [&str; 6] = [
-    "open_vote",
-    "call_last",
-    "cancel_vote",
-    "record_lot",
-    "accept_proxy",
-    "attend",
-];
+const LINKS: [&str; 7] = ["/copy?", "/lot?", "moves=", "amends=", "/cancel", "meeting=", "copy="];
+const ACTS: [&str; 6] = ["open_vote", "call_last", "cancel_vote", "record_lot", "accept_proxy", "attend"];
 
 struct Walk<'t> {
     hall: Hall,
@@ -38,9 +29,7 @@ impl Walk<'_> {
     async fn fill_and_send(&mut self, member: u32, mut form: Form) {
         let word = format!("Word{}", self.random.u32(..));
         for name in ["reason", "title", "add"] {
-            if form.html.contains(&format!("name=\"{name}\""))
-                && (name != "add" || self.random.bool())
-            {
+            if form.html.contains(&format!("name=\"{name}\"")) && (name != "add" || self.random.bool()) {
                 form = form.with(name, &word);
             }
         }
@@ -48,28 +37,15 @@ impl Walk<'_> {
         if kept.len() > 1 && self.random.bool() {
             form.fields.remove(self.random.choice(kept).unwrap());
         }
-        let tied = form
-            .html
-            .split("<input")
-            .filter(|it| it.contains("name=\"winners\""));
+        let tied = form.html.split("<input").filter(|it| it.contains("name=\"winners\""));
         let seats = 1 + usize::from(form.html.contains("checkbox"));
-        form.fields.extend(
-            tied.take(seats)
-                .map(|it| ("winners".to_owned(), attribute(it, "value").unwrap())),
-        );
+        form.fields.extend(tied.take(seats).map(|it| ("winners".to_owned(), attribute(it, "value").unwrap())));
         self.hall.finish(member, &form).await;
     }
 
     async fn follow(&mut self, member: u32, link: &str) {
-        self.taken
-            .extend(LINKS.iter().find(|it| link.contains(*it)));
-        let form = self
-            .hall
-            .page(member, link)
-            .await
-            .forms()
-            .pop()
-            .expect(link);
+        self.taken.extend(LINKS.iter().find(|it| link.contains(*it)));
+        let form = self.hall.page(member, link).await.forms().pop().expect(link);
         self.fill_and_send(member, form).await;
     }
 
@@ -77,11 +53,7 @@ impl Walk<'_> {
         if self.open_vote().is_some() && self.random.u8(..3) > 0 {
             return self.vote().await;
         }
-        let member = if self.random.u8(..3) > 0 {
-            CHAIR
-        } else {
-            self.random.u32(1..=MEMBERS)
-        };
+        let member = if self.random.u8(..3) > 0 { CHAIR } else { self.random.u32(1..=MEMBERS) };
         let mut page = self.hall.meeting_page(member, "").await;
         if self.random.u8(..4) == 0 {
             let item = self.random.choice(self.hall.room.record().items).unwrap();
@@ -91,21 +63,17 @@ impl Walk<'_> {
         forms.retain(|form| {
             // A member may arrive at most 20 times.
             let is_skipped = form.html.contains("I leave") && self.random.u8(..5) > 0;
-            form.html.contains("name=\"signs\"")
-                && !form.html.contains("end_meeting")
-                && !is_skipped
+            form.html.contains("name=\"signs\"") && !form.html.contains("end_meeting") && !is_skipped
         });
         links.retain(|link| {
-            LINKS.iter().any(|it| link.contains(it))
-                && (!link.ends_with("/cancel") || self.random.u8(..3) == 0)
+            LINKS.iter().any(|it| link.contains(it)) && (!link.ends_with("/cancel") || self.random.u8(..3) == 0)
         });
         let Some(chosen) = self.random.choice(0..forms.len() + links.len()) else {
             return;
         };
         match forms.get(chosen) {
             Some(form) => {
-                self.taken
-                    .extend(ACTS.iter().find(|it| form.html.contains(*it)));
+                self.taken.extend(ACTS.iter().find(|it| form.html.contains(*it)));
                 self.fill_and_send(member, form.clone()).await;
             }
             None => self.follow(member, &links[chosen - forms.len()]).await,
@@ -127,17 +95,10 @@ impl Walk<'_> {
         }
         for member in 1..=MEMBERS {
             if self.random.u8(..4) > 0
-                && !aegis_ledger::query::has_voted(
-                    &world.tables,
-                    &aegis_testkit::id(member),
-                    &record,
-                )
-                .unwrap()
+                && !aegis_ledger::query::has_voted(&world.tables, &aegis_testkit::id(member), &record).unwrap()
             {
                 let answer = *self.random.choice(&answers).unwrap();
-                world
-                    .cast_altered(member, no, |claims| claims.said = answer.into())
-                    .unwrap();
+                world.cast_altered(member, no, |claims| claims.said = answer.into()).unwrap();
             }
         }
         self.hall.meeting_page(CHAIR, "/projector").await;
@@ -157,10 +118,7 @@ impl Walk<'_> {
             let page = self.hall.meeting_page(CHAIR, "").await;
             if let Some(form) = page.form("open_vote") {
                 self.hall.finish(CHAIR, &form).await;
-            } else if let Some(link) = ["/copy?", "/lot?", "/cancel"]
-                .iter()
-                .find_map(|it| page.link(it))
-            {
+            } else if let Some(link) = ["/copy?", "/lot?", "/cancel"].iter().find_map(|it| page.link(it)) {
                 // An item that is too long for the rest of the meeting could be put again for ever.
                 if page.words().contains("The meeting ends before") {
                     return;
@@ -168,12 +126,7 @@ impl Walk<'_> {
                 self.follow(CHAIR, &link).await;
             } else {
                 let room = &self.hall.room;
-                return assert!(
-                    room.record()
-                        .items
-                        .iter()
-                        .all(|it| !room.world.status(it.proposal).is_active())
-                );
+                return assert!(room.record().items.iter().all(|it| !room.world.status(it.proposal).is_active()));
             }
         }
     }
@@ -185,28 +138,13 @@ impl Walk<'_> {
             (SECRETARY, "/minutes", "sign_minutes"),
             (CHAIR, "/minutes", "sign_minutes"),
         ] {
-            let form = self
-                .hall
-                .meeting_page(member, page)
-                .await
-                .form(act)
-                .expect(act);
+            let form = self.hall.meeting_page(member, page).await.form(act).expect(act);
             self.hall.finish(member, &form).await;
         }
         self.hall.meeting_page(CHAIR, "/minutes").await;
         let Hall { api, room, .. } = &self.hall;
-        let file = api
-            .get(&format!("/meetings/{}/bundle", room.id))
-            .send()
-            .await
-            .body;
-        ProvenMinutes::verify(
-            &mut Checks::new(&mut Vec::new()),
-            &file,
-            &room.world.genesis,
-            &[],
-        )
-        .unwrap();
+        let file = api.get(&format!("/meetings/{}/bundle", room.id)).send().await.body;
+        ProvenMinutes::verify(&mut Checks::new(&mut Vec::new()), &file, &room.world.genesis, &[]).unwrap();
     }
 }
 
@@ -217,46 +155,24 @@ async fn every_offered_step_is_accepted_and_every_meeting_ends_with_valid_minute
     let seeds = std::env::var("SEEDS").map_or(16, |it| it.parse().unwrap());
     for seed in 0..seeds {
         eprintln!("seed {seed}");
-        let level = if seed % 4 == 3 {
-            Level::Seven
-        } else {
-            Level::LATEST
-        };
-        let mut hall =
-            Hall::new(level, &json!({"only_noticed": seed % 3 == 0, "proxies": 1})).await;
+        let level = if seed % 4 == 3 { Level::Seven } else { Level::LATEST };
+        let mut hall = Hall::new(level, &json!({"only_noticed": seed % 3 == 0, "proxies": 1})).await;
         let room = &mut hall.room;
-        let motion = room
-            .submit(4, "Fee", &json!({"description": "600, due in March"}))
-            .unwrap();
-        room.submit(
-            5,
-            "Picnic",
-            &json!({"metadata": {"aegis": {"results": "always"}}}),
-        )
-        .unwrap();
-        for aegis in [
-            json!({"majority": "absolute", "seats": 2}),
-            json!({"tie": "undecided"}),
-        ] {
-            room.submit(CHAIR, "Board", &super::election(&aegis))
-                .unwrap();
+        let motion = room.submit(4, "Fee", &json!({"description": "600, due in March"})).unwrap();
+        room.submit(5, "Picnic", &json!({"metadata": {"aegis": {"results": "always"}}})).unwrap();
+        for aegis in [json!({"majority": "absolute", "seats": 2}), json!({"tie": "undecided"})] {
+            room.submit(CHAIR, "Board", &super::election(&aegis)).unwrap();
         }
         let notice = room.notice();
-        room.submit(6, "Roof", &json!({"category": "significant"}))
-            .unwrap();
+        room.submit(6, "Roof", &json!({"category": "significant"})).unwrap();
         room.act(CHAIR, notice).unwrap();
         room.world.tick_at(room.record().meeting.plan.starts_at.0);
         (1..=4).for_each(|member| room.attend(member, false));
         for (member, text) in [(5, "60, due in March"), (6, "600, due in June")] {
             room.act(member, room.giving(CHAIR)).unwrap();
-            room.submit(member, "Fee", &super::amendment(motion, text))
-                .unwrap();
+            room.submit(member, "Fee", &super::amendment(motion, text)).unwrap();
         }
-        let mut walk = Walk {
-            hall,
-            random: Rng::with_seed(seed),
-            taken: &mut taken,
-        };
+        let mut walk = Walk { hall, random: Rng::with_seed(seed), taken: &mut taken };
         for _ in 0..walk.random.u32(..120) {
             walk.step().await;
         }
@@ -264,12 +180,5 @@ async fn every_offered_step_is_accepted_and_every_meeting_ends_with_valid_minute
         walk.end().await;
     }
     // No page offers a copy outside of the meeting.
-    assert_eq!(
-        taken,
-        LINKS
-            .into_iter()
-            .chain(ACTS)
-            .filter(|it| *it != "copy=")
-            .collect()
-    );
+    assert_eq!(taken, LINKS.into_iter().chain(ACTS).filter(|it| *it != "copy=").collect());
 }

@@ -16,19 +16,13 @@ const BUNDLES: [&str; 6] = [
     include_str!("../../../../../tests/data/released/f2c475c/threshold.bundle"),
 ];
 const UNSIGNED: &str = "unsigned-text";
-const LIMITS: IntakeLimits = IntakeLimits {
-    bytes_max: 1 << 30,
-    evidence_bytes_max: 1 << 16,
-};
+const LIMITS: IntakeLimits = IntakeLimits { bytes_max: 1 << 30, evidence_bytes_max: 1 << 16 };
 
 /// Copies what a sender has made of a bundle.
 fn copy(honest: &str, mut sent: impl Read, limits: IntakeLimits) -> Result<String, IntakeError> {
     let honest = Bundle::parse(honest.as_bytes()).unwrap();
     let envelope = honest.certificate;
-    let certificate = StoredCertificate {
-        statement: unverified_statement(envelope.as_bytes()).unwrap(),
-        envelope,
-    };
+    let certificate = StoredCertificate { statement: unverified_statement(envelope.as_bytes()).unwrap(), envelope };
     let mut written = Vec::new();
     copy_bundle(&mut sent, &mut written, &certificate, limits)?;
     Ok(String::from_utf8(written).unwrap() + &tail(&honest.committee_changes, None))
@@ -39,9 +33,7 @@ fn is_proven(bundle: &str) -> bool {
     let checks = &mut Checks::new(&mut report);
     let proven = BundleFile::open(checks, Cursor::new(bundle.to_owned())).and_then(|bundle| {
         let genesis = bundle.genesis(checks, Pin::None)?;
-        bundle
-            .recount(checks, &genesis, Vec::new())?
-            .check_log(checks)
+        bundle.recount(checks, &genesis, Vec::new())?.check_log(checks)
     });
     proven.is_ok()
 }
@@ -86,30 +78,17 @@ impl Read for Endless {
 fn an_endless_bundle_is_refused_early() {
     let honest = BUNDLES[1];
     let ballot = json(&Bundle::parse(honest.as_bytes()).unwrap().ballots[0]) + ",";
-    let evidence = r#"{"kind":"analysed","agent":"a","round":"1","ballot":"1","excludes":false,"figure":"1","time_ms":"1"},"#;
+    let evidence =
+        r#"{"kind":"analysed","agent":"a","round":"1","ballot":"1","excludes":false,"figure":"1","time_ms":"1"},"#;
     for (beginning, repeated, expected) in [
-        (
-            r#"{"ballots":["#,
-            ballot.as_str(),
-            "more items than its certificate",
-        ),
-        (
-            r#"{"electorate":["#,
-            r#"{"id":"a","power_ppb":"1","credits":"1"},"#,
-            "more items",
-        ),
-        (
-            r#"{"ballots":[{"jws":""#,
-            "aaaaaaaa",
-            "a part of it is too long",
-        ),
+        (r#"{"ballots":["#, ballot.as_str(), "more items than its certificate"),
+        (r#"{"electorate":["#, r#"{"id":"a","power_ppb":"1","credits":"1"},"#, "more items"),
+        (r#"{"ballots":[{"jws":""#, "aaaaaaaa", "a part of it is too long"),
         (r#"{"document":""#, "aaaaaaaa", "a part of it is too long"),
         ("{", r#""ballots":[],"#, "duplicate field"),
         (r#"{"evidence":["#, evidence, "over the limit"),
     ] {
-        let sent = beginning
-            .as_bytes()
-            .chain(Endless(Cursor::new(repeated.repeat(100))));
+        let sent = beginning.as_bytes().chain(Endless(Cursor::new(repeated.repeat(100))));
         let error = copy(honest, sent, LIMITS).unwrap_err().to_string();
         assert!(error.contains(expected), "{beginning}: {error}");
     }
@@ -118,23 +97,14 @@ fn an_endless_bundle_is_refused_early() {
 #[test]
 fn the_reasons_for_a_refusal_are_told_apart() {
     let (honest, other) = (BUNDLES[1], BUNDLES[2]);
-    let limit = |bytes_max: usize| IntakeLimits {
-        bytes_max: bytes_max as u64,
-        ..LIMITS
-    };
+    let limit = |bytes_max: usize| IntakeLimits { bytes_max: bytes_max as u64, ..LIMITS };
     assert!(copy(honest, honest.as_bytes(), limit(honest.len())).is_ok());
     let refused = copy(honest, honest.as_bytes(), limit(honest.len() - 1));
     assert!(matches!(refused, Err(IntakeError::TooLarge)), "{refused:?}");
     let refused = copy(honest, other.as_bytes(), LIMITS);
-    assert!(
-        matches!(refused, Err(IntakeError::OtherClosing(_))),
-        "{refused:?}"
-    );
+    assert!(matches!(refused, Err(IntakeError::OtherClosing(_))), "{refused:?}");
     let refused = copy(honest, &honest.as_bytes()[..100], LIMITS);
-    assert!(
-        matches!(refused, Err(IntakeError::Malformed(_))),
-        "{refused:?}"
-    );
+    assert!(matches!(refused, Err(IntakeError::Malformed(_))), "{refused:?}");
 }
 
 /// The JSON pointers of all values in a value.
@@ -144,9 +114,7 @@ fn pointers(value: &Value, at: &str) -> Vec<String> {
         Value::Array(items) => (0_u32..).map(|it| it.to_string()).zip(items).collect(),
         _ => Vec::new(),
     };
-    let inner = inner
-        .into_iter()
-        .flat_map(|(name, it)| pointers(it, &format!("{at}/{name}")));
+    let inner = inner.into_iter().flat_map(|(name, it)| pointers(it, &format!("{at}/{name}")));
     inner.chain([at.to_owned()]).collect()
 }
 
@@ -155,10 +123,7 @@ fn no_place_in_a_bundle_carries_a_text_past_the_recount() {
     for honest in &BUNDLES[1..] {
         let bundle: Value = serde_json::from_str(honest).unwrap();
         // Further items of a list are like the first.
-        let is_first = |it: &String| {
-            !it.split('/')
-                .any(|part| part.parse().is_ok_and(|it: u32| it > 0))
-        };
+        let is_first = |it: &String| !it.split('/').any(|part| part.parse().is_ok_and(|it: u32| it > 0));
         for pointer in pointers(&bundle, "").into_iter().filter(is_first) {
             let mut sent = bundle.clone();
             match sent.pointer_mut(&pointer).unwrap() {
@@ -168,10 +133,7 @@ fn no_place_in_a_bundle_carries_a_text_past_the_recount() {
                 other => *other = UNSIGNED.into(),
             }
             if let Ok(copied) = copy(honest, sent.to_string().as_bytes(), LIMITS) {
-                assert!(
-                    !copied.contains(UNSIGNED) || !is_proven(&copied),
-                    "{pointer}"
-                );
+                assert!(!copied.contains(UNSIGNED) || !is_proven(&copied), "{pointer}");
             }
         }
     }

@@ -12,11 +12,7 @@ use crate::request::BrowserRequest;
 use crate::scripts::Script;
 use crate::shell::Shell;
 
-const EDITORS: PickerField = PickerField {
-    name: "editor",
-    legend: || t!("draft-editors"),
-    is_multiple: true,
-};
+const EDITORS: PickerField = PickerField { name: "editor", legend: || t!("draft-editors"), is_multiple: true };
 
 #[derive(Template)]
 #[template(path = "draft-editors.html")]
@@ -33,20 +29,8 @@ pub(super) async fn page(
     request: &BrowserRequest<'_>,
 ) -> Result<HtmlPage, ApiError> {
     let editors = draft.editors.iter().map(|id| (EDITORS.name, id.as_str()));
-    let form = form_urlencoded::Serializer::new(String::new())
-        .extend_pairs(editors)
-        .finish();
+    let form = form_urlencoded::Serializer::new(String::new()).extend_pairs(editors).finish();
     let picker = Picker::read(api, &shell, EDITORS, &format!("{form}&{}", request.query)).await?;
-    let page = EditorsPage {
-        picker: picker.without(draft.owner.as_str()),
-        draft,
-        shell,
-    };
-    Ok(HtmlPage::render(
-        page.shell.language,
-        200,
-        &page,
-        Script::Discussing,
-        None,
-    ))
+    let page = EditorsPage { picker: picker.without(draft.owner.as_str()), draft, shell };
+    Ok(HtmlPage::render(page.shell.language, 200, &page, Script::Discussing, None))
 }

@@ -37,7 +37,9 @@ impl KeptPage {
             ("options", &draft.options, &copy.options),
         ];
         let changed = texts.into_iter().filter(|(_, old, new)| old != new);
-        let edits = changed.map(|(field, old, new)| json!({"id": null, "base": draft.version, "field": field, "old": old, "new": new}));
+        let edits = changed.map(
+            |(field, old, new)| json!({"id": null, "base": draft.version, "field": field, "old": old, "new": new}),
+        );
         let edits: Vec<_> = edits.collect();
         (!edits.is_empty()).then(|| Value::from(edits).to_string())
     }
@@ -56,12 +58,7 @@ pub(super) async fn page(
     let mut copies = read(api, drafts::KEPT.of(&draft.id)).await?.kept;
     copies.reverse();
     let authors: Vec<&AgentId> = copies.iter().map(|copy| &copy.author).collect();
-    let page = KeptPage {
-        names: Names::read(api, authors).await?,
-        shown: request.parameter("copy"),
-        copies,
-        draft,
-        shell,
-    };
+    let page =
+        KeptPage { names: Names::read(api, authors).await?, shown: request.parameter("copy"), copies, draft, shell };
     Ok(notes::render(&page, Script::Discussing, request))
 }

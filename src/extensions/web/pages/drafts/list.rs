@@ -89,11 +89,7 @@ impl RecentDrafts {
     }
 }
 
-pub(super) async fn page(
-    api: &dyn Api,
-    shell: Shell,
-    request: &BrowserRequest<'_>,
-) -> Result<HtmlPage, ApiError> {
+pub(super) async fn page(api: &dyn Api, shell: Shell, request: &BrowserRequest<'_>) -> Result<HtmlPage, ApiError> {
     let list = drafts::LIST.target().with("limit", SHOWN);
     let found = read(api, list.with_some("cursor", request.parameter("cursor"))).await?;
     let next = found.next_cursor;
@@ -103,11 +99,5 @@ pub(super) async fn page(
         live: Live::every(SELDOM),
         shell,
     };
-    Ok(HtmlPage::render(
-        page.shell.language,
-        200,
-        &page,
-        Script::Discussing,
-        None,
-    ))
+    Ok(HtmlPage::render(page.shell.language, 200, &page, Script::Discussing, None))
 }

@@ -28,11 +28,7 @@ struct DeletedDraftPage {
 }
 
 /// Renders the page at a path that begins with `drafts`.
-pub(super) async fn respond(
-    api: &dyn Api,
-    shell: Shell,
-    request: &BrowserRequest<'_>,
-) -> Result<HtmlPage, ApiError> {
+pub(super) async fn respond(api: &dyn Api, shell: Shell, request: &BrowserRequest<'_>) -> Result<HtmlPage, ApiError> {
     let mut parts = request.path.splitn(3, '/').skip(1);
     let Some(id) = parts.next() else {
         return list::page(api, shell, request).await;
@@ -40,13 +36,7 @@ pub(super) async fn respond(
     let draft = match read_draft(api, &shell, id).await {
         Err(error) if error.status == GONE => {
             let page = DeletedDraftPage { shell };
-            return Ok(HtmlPage::render(
-                page.shell.language,
-                GONE,
-                &page,
-                Script::Drafting,
-                None,
-            ));
+            return Ok(HtmlPage::render(page.shell.language, GONE, &page, Script::Drafting, None));
         }
         draft => draft?,
     };

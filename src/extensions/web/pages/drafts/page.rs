@@ -55,10 +55,7 @@ impl DraftPage {
     /// The words of the link to the comments, which a narrow screen shows below the form.
     fn discussion(&self) -> Text {
         let open = self.open_suggestions.notes.len();
-        Text::series([
-            (open > 0).then(|| suggestion_count(open)),
-            Some(comment_count(self.draft.comments.len())),
-        ])
+        Text::series([(open > 0).then(|| suggestion_count(open)), Some(comment_count(self.draft.comments.len()))])
     }
 
     fn kinds(&self) -> Vec<SettingChoice> {
@@ -106,21 +103,16 @@ pub(super) async fn page(
         can_delete_all: draft.may.delete,
         notes,
     };
-    let (suggestions, comments): (Vec<_>, Vec<_>) = Note::of_draft(&draft, &names)
-        .into_iter()
-        .partition(|note| note.suggestion.is_some());
-    let (open, decided) = suggestions
-        .into_iter()
-        .partition(|note| note.has_status(SuggestionStatus::Open));
+    let (suggestions, comments): (Vec<_>, Vec<_>) =
+        Note::of_draft(&draft, &names).into_iter().partition(|note| note.suggestion.is_some());
+    let (open, decided) = suggestions.into_iter().partition(|note| note.has_status(SuggestionStatus::Open));
     let mut fields = ProposalFields::parse("", TimeZone::UTC);
     from_draft::fill(&mut fields, &draft);
     let page = DraftPage {
         preview: Description::new("", &draft.text),
         owner: names.of(&draft.owner),
         editors: draft.editors.iter().map(|id| names.of(id)).collect(),
-        expires_on: TimeZone::UTC
-            .to_datetime(draft.expires_at.timestamp())
-            .date(),
+        expires_on: TimeZone::UTC.to_datetime(draft.expires_at.timestamp()).date(),
         supporters: Supporters::read(api, draft.supporters.as_deref()).await?,
         supports: draft.supporters.iter().flatten().any(is_reader),
         open_suggestions: list(open),

@@ -23,18 +23,9 @@ fn usual_markdown_is_rendered() {
             "## Plan\n\nA **new** *roof*,\n`now`.\n### Cost",
             "<h2>Plan</h2><p>A <strong>new</strong> <em>roof</em>,\n<code>now</code>.</p><h3>Cost</h3>",
         ),
-        (
-            "- a\n  b\n  - c\n- d",
-            "<ul><li><p>a\nb</p><ul><li><p>c</p></li></ul></li><li><p>d</p></li></ul>",
-        ),
-        (
-            "> a\n> **b**\n\n---",
-            "<blockquote><p>a\n<strong>b</strong></p></blockquote><hr>",
-        ),
-        (
-            "これは**重要**です",
-            "<p>これは<strong>重要</strong>です</p>",
-        ),
+        ("- a\n  b\n  - c\n- d", "<ul><li><p>a\nb</p><ul><li><p>c</p></li></ul></li><li><p>d</p></li></ul>"),
+        ("> a\n> **b**\n\n---", "<blockquote><p>a\n<strong>b</strong></p></blockquote><hr>"),
+        ("これは**重要**です", "<p>これは<strong>重要</strong>です</p>"),
     ] {
         assert_eq!(rendered(text), expected);
     }
@@ -42,8 +33,7 @@ fn usual_markdown_is_rendered() {
 
 #[test]
 fn numbers_of_lists_and_words_after_a_fence_stay() {
-    let expected =
-        "<ol><li value=3><p>a</p></li><li value=3><p>b</p></li><li value=9><p>c</p></li></ol>";
+    let expected = "<ol><li value=3><p>a</p></li><li value=3><p>b</p></li><li value=9><p>c</p></li></ol>";
     assert_eq!(rendered("3. a\n3. b\n9. c"), expected);
     assert_eq!(rendered("```not\nfree\n```"), "<pre>not\nfree</pre>");
 }
@@ -117,9 +107,7 @@ const PIECES: &[&str] = &[
 fn random_text(seed: usize) -> String {
     let digest = Digest::of(seed.to_string());
     let (length, choices) = digest.as_bytes().split_first().unwrap();
-    let choices = choices
-        .iter()
-        .take(1 + usize::from(*length) % choices.len());
+    let choices = choices.iter().take(1 + usize::from(*length) % choices.len());
     let pieces = choices.map(|choice| PIECES[usize::from(*choice) % PIECES.len()]);
     pieces.collect()
 }
@@ -135,14 +123,8 @@ fn the_script_accepts_every_rendering_and_notices_changes() {
     let alphabet: String = planes.flat_map(|it| ['a', it, 'é', it]).collect();
     let cases = (cases.collect::<Vec<_>>(), visible(&alphabet), alphabet);
     let cases = serde_json::to_vec(&cases).unwrap();
-    let checker = concat!(
-        env!("CARGO_MANIFEST_DIR"),
-        "/../../../tests/clients/pages/markdown.mjs"
-    );
-    let node = Command::new("node")
-        .arg(checker)
-        .stdin(Stdio::piped())
-        .spawn();
+    let checker = concat!(env!("CARGO_MANIFEST_DIR"), "/../../../tests/clients/pages/markdown.mjs");
+    let node = Command::new("node").arg(checker).stdin(Stdio::piped()).spawn();
     let mut node = node.unwrap();
     node.stdin.take().unwrap().write_all(&cases).unwrap();
     assert!(node.wait().unwrap().success());

@@ -30,29 +30,15 @@ pub(super) struct SigningForm {
 impl SigningForm {
     pub(super) fn of_act(act: impl Into<Act>, next: String) -> Self {
         let act = act.into();
-        Self {
-            name: "signs",
-            route: act_route(act.declared().name),
-            document: act.document(),
-            next,
-        }
+        Self { name: "signs", route: act_route(act.declared().name), document: act.document(), next }
     }
 
     pub(super) const fn of_proposal(document: String, next: String) -> Self {
-        Self {
-            name: "document",
-            route: String::new(),
-            document,
-            next,
-        }
+        Self { name: "document", route: String::new(), document, next }
     }
 
     pub(super) fn button(self, label: Text) -> SigningButton {
-        SigningButton {
-            form: self,
-            label,
-            is_plain: false,
-        }
+        SigningButton { form: self, label, is_plain: false }
     }
 }
 
@@ -70,10 +56,7 @@ pub(super) struct SigningButton {
 
 impl SigningButton {
     pub(super) fn plain(self) -> Self {
-        Self {
-            is_plain: true,
-            ..self
-        }
+        Self { is_plain: true, ..self }
     }
 }
 
@@ -81,15 +64,5 @@ impl HtmlSafe for SigningForm {}
 impl HtmlSafe for SigningButton {}
 
 pub(super) fn render(page: &impl Template, shell: &Shell) -> HtmlPage {
-    HtmlPage::render(
-        shell.language,
-        200,
-        page,
-        if shell.signs {
-            Script::Picking
-        } else {
-            Script::Meeting
-        },
-        None,
-    )
+    HtmlPage::render(shell.language, 200, page, if shell.signs { Script::Picking } else { Script::Meeting }, None)
 }

@@ -33,9 +33,7 @@ impl HtmlSafe for MeetingRow {}
 pub(super) fn mark_of(meeting: &MeetingSummary) -> StateMark {
     match meeting.status.known() {
         Some(MeetingStatus::Planned) => StateMark::waiting(t!("meeting-no-notice-yet")),
-        Some(MeetingStatus::Called | MeetingStatus::Gathering) => {
-            StateMark::waiting(t!("meeting-called"))
-        }
+        Some(MeetingStatus::Called | MeetingStatus::Gathering) => StateMark::waiting(t!("meeting-called")),
         Some(MeetingStatus::Running) => StateMark::waiting(t!("meeting-going")),
         Some(MeetingStatus::Over) => StateMark::good(t!("meeting-over")),
         Some(MeetingStatus::CalledOff) | None => StateMark::bad(t!("meeting-called-off")),
@@ -44,31 +42,20 @@ pub(super) fn mark_of(meeting: &MeetingSummary) -> StateMark {
 
 impl MeetingRow {
     /// Returns the meetings of the reader's space that were called and are not over, the next one first.
-    pub(in crate::pages) async fn coming(
-        api: &dyn Api,
-        shell: &Shell,
-    ) -> Result<Vec<Self>, ApiError> {
+    pub(in crate::pages) async fn coming(api: &dyn Api, shell: &Shell) -> Result<Vec<Self>, ApiError> {
         if !shell.level.has_meetings() {
             return Ok(Vec::new());
         }
-        let list = meetings::LIST
-            .target()
-            .with("space", shell.space_name())
-            .with("limit", SHOWN);
+        let list = meetings::LIST.target().with("space", shell.space_name()).with("limit", SHOWN);
         let mut found = visible_items(api, list.stale()).await?;
         found.retain(|it| {
-            matches!(
-                it.status.known(),
-                Some(MeetingStatus::Called | MeetingStatus::Gathering | MeetingStatus::Running)
-            )
+            matches!(it.status.known(), Some(MeetingStatus::Called | MeetingStatus::Gathering | MeetingStatus::Running))
         });
         let mut rows = Vec::new();
         for meeting in found.into_iter().rev() {
             let task = match own_attendance(api, shell, &meeting).await? {
                 Some(own) if !own.offers.is_empty() => Some(t!("meeting-proxy-waits")),
-                _ if meeting.status == MeetingStatus::Called || !shell.has_role(Role::Member) => {
-                    None
-                }
+                _ if meeting.status == MeetingStatus::Called || !shell.has_role(Role::Member) => None,
                 _ => Some(t!("meeting-take-part-now")),
             };
             rows.push(Self { meeting, task });
@@ -90,47 +77,18 @@ struct MeetingsPage {
     can_plan: bool,
 }
 
-pub(super) async fn page(
-    api: &dyn Api,
-    shell: Shell,
-    request: &BrowserRequest<'_>,
-) -> Result<HtmlPage, ApiError> {
-    let space = request
-        .parameter("space")
-        .unwrap_or_else(|| shell.space_name().to_owned());
-    let list = meetings::LIST
-        .target()
-        .with("space", &space)
-        .with("limit", SHOWN);
+pub(super) async fn page(api: &dyn Api, shell: Shell, request: &BrowserRequest<'_>) -> Result<HtmlPage, ApiError> {
+    let space = request.parameter("space").unwrap_or_else(|| shell.space_name().to_owned());
+    let list = meetings::LIST.target().with("space", &space).with("limit", SHOWN);
     let list = read(api, list.with_some("cursor", request.parameter("cursor"))).await?;
     let is_own = space == shell.space_name();
     let page = MeetingsPage {
-        meetings: list
-            .meetings
-            .into_iter()
-            .map(|meeting| MeetingRow {
-                meeting,
-                task: None,
-            })
-            .collect(),
-        older: list.next_cursor.map(|cursor| {
-            link(
-                "/meetings",
-                &[("space", Some(&space)), ("cursor", Some(&cursor))],
-            )
-        }),
+        meetings: list.meetings.into_iter().map(|meeting| MeetingRow { meeting, task: None }).collect(),
+        older: list.next_cursor.map(|cursor| link("/meetings", &[("space", Some(&space)), ("cursor", Some(&cursor))])),
         can_propose: is_own && shell.has_role(Role::Member),
         can_plan: is_own && shell.has_role(Role::Manager) && list.rules.is_some(),
-        rules: list
-            .rules
-            .map(|it| (*it.adopted_by, meeting_rules(&it.rules()))),
+        rules: list.rules.map(|it| (*it.adopted_by, meeting_rules(&it.rules()))),
         shell,
     };
-    Ok(HtmlPage::render(
-        page.shell.language,
-        200,
-        &page,
-        Script::Reading,
-        None,
-    ))
+    Ok(HtmlPage::render(page.shell.language, 200, &page, Script::Reading, None))
 }

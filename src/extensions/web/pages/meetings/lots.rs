@@ -36,34 +36,13 @@ pub(super) async fn page(
 ) -> Result<HtmlPage, ApiError> {
     let id = request.parameter("of").ok_or_else(ApiError::hidden)?;
     let vote = read(api, proposals::READ.of(&id)).await?;
-    let seats = ElectionOutcome::of(&vote)
-        .ok_or_else(ApiError::hidden)?
-        .tied_seats();
-    let (labels, winners, back) = (
-        OptionLabels::of(&vote),
-        fields(request.query, "winners"),
-        address_of(&meeting),
-    );
+    let seats = ElectionOutcome::of(&vote).ok_or_else(ApiError::hidden)?.tied_seats();
+    let (labels, winners, back) = (OptionLabels::of(&vote), fields(request.query, "winners"), address_of(&meeting));
     let chosen = (winners.len() == seats).then(|| {
         let names = Text::series(labels.names(&winners));
-        let lot = RecordLot {
-            meeting: meeting.meeting_id,
-            proposal: *vote.proposal_id,
-            winners,
-        };
-        (
-            names,
-            SigningForm::of_act(lot, back.clone()).button(t!("meeting-record-lot")),
-        )
+        let lot = RecordLot { meeting: meeting.meeting_id, proposal: *vote.proposal_id, winners };
+        (names, SigningForm::of_act(lot, back.clone()).button(t!("meeting-record-lot")))
     });
-    let page = LotPage {
-        shell,
-        vote,
-        labels,
-        seats,
-        chosen,
-        back,
-        refusal: refusal(request),
-    };
+    let page = LotPage { shell, vote, labels, seats, chosen, back, refusal: refusal(request) };
     Ok(render(&page, &page.shell))
 }

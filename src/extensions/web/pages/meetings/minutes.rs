@@ -1,8 +1,6 @@
 //! The minutes of a meeting, as they are written, signed and printed.
 
-use aegis_answers::meetings::{
-    self, AttendeeAnswer, ElectorChange, MeetingAnswer, MeetingStatus, MinutesAnswer,
-};
+use aegis_answers::meetings::{self, AttendeeAnswer, ElectorChange, MeetingAnswer, MeetingStatus, MinutesAnswer};
 use aegis_answers::proposals;
 use aegis_crypto::Digest;
 use aegis_explain::meeting::meeting_rules;
@@ -55,11 +53,7 @@ struct MinutedVote {
 
 impl MinutesPage {
     fn text(&self, subject: &str) -> Option<&str> {
-        let found = self
-            .minutes
-            .texts
-            .iter()
-            .find(|text| text.subject == subject);
+        let found = self.minutes.texts.iter().find(|text| text.subject == subject);
         found.map(|text| without_salt(&text.text))
     }
 
@@ -69,17 +63,10 @@ impl MinutesPage {
 
     /// Returns a member's name, and says so if the signed one was another.
     fn name(&self, id: &AgentId) -> Text {
-        let is_signed = self
-            .minutes
-            .texts
-            .iter()
-            .any(|text| text.member == *id && text.subject == NAME_SUBJECT);
+        let is_signed = self.minutes.texts.iter().any(|text| text.member == *id && text.subject == NAME_SUBJECT);
         match is_signed || self.meeting.minutes.is_none() {
             true => self.names.of(id).label().to_text(),
-            false => t!(
-                "meeting-name-changed-erased",
-                name = self.names.of(id).label()
-            ),
+            false => t!("meeting-name-changed-erased", name = self.names.of(id).label()),
         }
     }
 
@@ -89,12 +76,7 @@ impl MinutesPage {
         let groups = Agenda(&self.meeting).groups().into_iter();
         let named = groups.filter_map(|group| group.into_iter().find(|it| it.is_named));
         let votes = named.map(|it| t!("letter-vote-title", title = item_title(it)));
-        before
-            .iter()
-            .map(Text::verbatim)
-            .chain(votes)
-            .chain(after.iter().map(Text::verbatim))
-            .collect()
+        before.iter().map(Text::verbatim).chain(votes).chain(after.iter().map(Text::verbatim)).collect()
     }
 
     fn proxies_of(&self, giver: &AgentId) -> Vec<Text> {
@@ -102,23 +84,15 @@ impl MinutesPage {
         let sentences = given.flat_map(|proxy| {
             [
                 Some(t!("meeting-gave-proxy", holder = self.name(&proxy.holder))),
-                Some(t!(
-                    "meeting-proxy-accepted",
-                    time = Moment::from(proxy.accepted_at)
-                )),
-                proxy
-                    .ended_at
-                    .map(|at| t!("meeting-proxy-ended", time = Moment::from(at))),
+                Some(t!("meeting-proxy-accepted", time = Moment::from(proxy.accepted_at))),
+                proxy.ended_at.map(|at| t!("meeting-proxy-ended", time = Moment::from(at))),
             ]
         });
         sentences.flatten().collect()
     }
 
     fn change(&self, change: &ElectorChange) -> Text {
-        let (name, vote) = (
-            self.names.of(&change.agent_id).label(),
-            change.proposal_id.to_string(),
-        );
+        let (name, vote) = (self.names.of(&change.agent_id).label(), change.proposal_id.to_string());
         match (change.before, change.after) {
             (Some(before), Some(after)) => {
                 t!("meeting-from-weight-instead", vote, name, after, before)
@@ -138,22 +112,15 @@ async fn minuted(
     id: &str,
 ) -> Result<MinutedVote, ApiError> {
     let proposal = read(api, proposals::READ.of(id)).await?;
-    let count = minuted_result(api, &proposal)
-        .await?
-        .filter(|_| !proposal.state.hidden);
+    let count = minuted_result(api, &proposal).await?.filter(|_| !proposal.state.hidden);
     let count = count.map(|(headline, count)| (headline.into_reason(), count));
     let mut remarks = record_of(api, meeting, &proposal).await?;
     let reason = minutes.texts.iter().find(|text| text.subject == id);
     remarks.extend(reason.map(|reason| {
-        t!(
-            "meeting-cancelled",
-            officer = names.of(&reason.member).label(),
-            reason = without_salt(&reason.text)
-        )
+        t!("meeting-cancelled", officer = names.of(&reason.member).label(), reason = without_salt(&reason.text))
     }));
     remarks.extend(
-        (proposal.state.certified && !proposal.state.hidden)
-            .then(|| t!("meeting-committee-certified-outcome", id)),
+        (proposal.state.certified && !proposal.state.hidden).then(|| t!("meeting-committee-certified-outcome", id)),
     );
     Ok(MinutedVote {
         closed_at: proposal.state.closed_at.map(|time| time.0),
@@ -185,12 +152,7 @@ pub(super) async fn page(
     let minutes = read(api, meetings::MINUTES.of(id)).await?;
     let mut attendees = read(api, meetings::ATTENDANCE.of(id)).await?.attendees;
     let mut people = vec![&meeting.chair, &meeting.secretary];
-    people.extend(
-        meeting
-            .deputy
-            .iter()
-            .chain(meeting.notice.iter().map(|notice| &notice.by)),
-    );
+    people.extend(meeting.deputy.iter().chain(meeting.notice.iter().map(|notice| &notice.by)));
     people.extend(
         attendees
             .iter()
@@ -200,51 +162,25 @@ pub(super) async fn page(
     );
     let names = Names::read(api, people).await?;
     attendees.sort_by_cached_key(|it| names.of(&it.agent_id).label().to_lowercase());
-    let adoption = read(api, proposals::READ.of(meeting.rules.adopted_by))
-        .await?
-        .state;
+    let adoption = read(api, proposals::READ.of(meeting.rules.adopted_by)).await?.state;
     let mut votes = Vec::new();
     for item in &meeting.items {
-        votes.push(
-            minuted(
-                api,
-                &meeting,
-                (&minutes, &names),
-                &item.proposal_id.to_string(),
-            )
-            .await?,
-        );
+        votes.push(minuted(api, &meeting, (&minutes, &names), &item.proposal_id.to_string()).await?);
     }
     votes.sort_by_key(|vote| (vote.closed_at.is_none(), vote.closed_at));
     let here = || format!("/meetings/{}/minutes", meeting.meeting_id);
-    let signers = meeting
-        .minutes
-        .as_ref()
-        .map_or(&[][..], |draft| &draft.signers);
-    let is_open = ReaderRights::of(&shell, &meeting).keeps_minutes
-        && meeting.status == MeetingStatus::Over
-        && signers.len() < 2;
-    let has_signed = signers
-        .iter()
-        .any(|signer| shell.reader.as_deref() == Some(signer.as_str()));
+    let signers = meeting.minutes.as_ref().map_or(&[][..], |draft| &draft.signers);
+    let is_open =
+        ReaderRights::of(&shell, &meeting).keeps_minutes && meeting.status == MeetingStatus::Over && signers.len() < 2;
+    let has_signed = signers.iter().any(|signer| shell.reader.as_deref() == Some(signer.as_str()));
     let unsigned = meeting.minutes.as_ref().filter(|_| is_open && !has_signed);
-    let draft = DraftMinutes {
-        meeting: id,
-        salt: random_salt()?,
-        notes: None,
-    };
+    let draft = DraftMinutes { meeting: id, salt: random_salt()?, notes: None };
     let page = MinutesPage {
         adoption: (adoption.votes.total, adoption.electorate_size.unwrap_or(0)),
         draft: is_open.then(|| SigningForm::of_act(draft, here())),
         sign: unsigned.map(|it| {
-            SigningForm::of_act(
-                SignMinutes {
-                    meeting: id,
-                    digest: it.digest,
-                },
-                here(),
-            )
-            .button(t!("meeting-sign-minutes"))
+            SigningForm::of_act(SignMinutes { meeting: id, digest: it.digest }, here())
+                .button(t!("meeting-sign-minutes"))
         }),
         refusal: refusal(request),
         votes,

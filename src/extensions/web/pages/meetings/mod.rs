@@ -86,9 +86,7 @@ async fn own_attendance(
     let Some(reader) = &shell.reader else {
         return Ok(None);
     };
-    let own = meetings::ATTENDANCE
-        .of(meeting.meeting_id)
-        .with("agent", reader);
+    let own = meetings::ATTENDANCE.of(meeting.meeting_id).with("agent", reader);
     Ok(read(api, own).await?.attendees.pop())
 }
 

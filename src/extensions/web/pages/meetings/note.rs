@@ -56,11 +56,7 @@ pub(super) struct CallToVote(Option<(ProposalNo, Text)>);
 impl HtmlSafe for CallToVote {}
 
 impl CallToVote {
-    pub(super) fn new(
-        meeting: &MeetingAnswer,
-        rights: ReaderRights,
-        own: Option<&AttendeeAnswer>,
-    ) -> Self {
+    pub(super) fn new(meeting: &MeetingAnswer, rights: ReaderRights, own: Option<&AttendeeAnswer>) -> Self {
         let waits = rights.takes_part && own.is_none_or(|own| !own.has_voted);
         let vote = meeting.vote.as_ref().filter(|it| it.is_open && waits);
         let item = vote.and_then(|it| Agenda(meeting).item(*it.proposal_id));
@@ -75,39 +71,22 @@ pub(super) fn item_title(item: &ItemAnswer) -> Text {
 /// Returns sentences about the place of a proposal in its meeting.
 fn remarks_of(meeting: &MeetingAnswer, item: &ItemAnswer) -> Vec<Text> {
     let linked = |id: ProposalNo| Text::verbatim(id).within("a", &[("href", &format!("/{id}"))]);
-    let derives = match (
-        item.amends,
-        item.amendment,
-        item.narrows.or(item.first_version),
-    ) {
-        (Some(motion), Some(amendment), _) => Some(t!(
-            "meeting-amended",
-            motion = linked(*motion),
-            amendment = linked(*amendment)
-        )),
-        (Some(motion), None, _) => Some(t!(
-            "meeting-amendment-decides-only-wording",
-            motion = linked(*motion)
-        )),
+    let derives = match (item.amends, item.amendment, item.narrows.or(item.first_version)) {
+        (Some(motion), Some(amendment), _) => {
+            Some(t!("meeting-amended", motion = linked(*motion), amendment = linked(*amendment)))
+        }
+        (Some(motion), None, _) => Some(t!("meeting-amendment-decides-only-wording", motion = linked(*motion))),
         (None, _, earlier) => earlier.map(|it| t!("meeting-puts-again", earlier = linked(*it))),
     };
-    let replaced = item
-        .replaced_by
-        .map(|copy| t!("meeting-replaced", copy = linked(*copy)));
-    [derives, replaced, lack_of_notice(meeting, item)]
-        .into_iter()
-        .flatten()
-        .collect()
+    let replaced = item.replaced_by.map(|copy| t!("meeting-replaced", copy = linked(*copy)));
+    [derives, replaced, lack_of_notice(meeting, item)].into_iter().flatten().collect()
 }
 
 pub(super) fn lack_of_notice(meeting: &MeetingAnswer, item: &ItemAnswer) -> Option<Text> {
     (meeting.notice.is_some() && !item.is_noticed).then(|| t!("meeting-not-notice-meeting"))
 }
 
-pub(super) async fn changes_of(
-    api: &dyn Api,
-    proposal: &Proposal,
-) -> Result<Option<ChangedWords>, ApiError> {
+pub(super) async fn changes_of(api: &dyn Api, proposal: &Proposal) -> Result<Option<ChangedWords>, ApiError> {
     let Some(motion) = proposal.amended_motion() else {
         return Ok(None);
     };
@@ -116,17 +95,9 @@ pub(super) async fn changes_of(
 }
 
 pub(super) fn lot_text(lot: &LotAnswer, vote: &Proposal, names: &Names) -> Text {
-    let (winners, chair) = (
-        Text::series(OptionLabels::of(vote).names(&lot.winners)),
-        names.of(&lot.chair).label(),
-    );
+    let (winners, chair) = (Text::series(OptionLabels::of(vote).names(&lot.winners)), names.of(&lot.chair).label());
     match &lot.witness {
-        Some(witness) => t!(
-            "meeting-lot-recorded",
-            witness = names.of(witness).label(),
-            winners,
-            chair
-        ),
+        Some(witness) => t!("meeting-lot-recorded", witness = names.of(witness).label(), winners, chair),
         None => t!("meeting-recorded-lot-counts", chair, winners),
     }
 }
@@ -143,22 +114,11 @@ pub(super) async fn record_of(
     let mut remarks = remarks_of(meeting, item);
     if let Some(first) = item.first_version.filter(|_| item.narrows.is_some()) {
         let first = read(api, proposals::READ.of(first)).await?;
-        remarks.extend(added_candidates(
-            &OptionLabels::of(&first),
-            &OptionLabels::of(proposal),
-        ));
+        remarks.extend(added_candidates(&OptionLabels::of(&first), &OptionLabels::of(proposal)));
     }
-    remarks.extend(
-        proposal
-            .state
-            .in_meeting
-            .as_ref()
-            .filter(|_| proposal.state.outcome.is_some())
-            .map(attendance),
-    );
+    remarks.extend(proposal.state.in_meeting.as_ref().filter(|_| proposal.state.outcome.is_some()).map(attendance));
     if let Some(lot) = &item.lot {
-        let names =
-            Names::read(api, Vec::from_iter(lot.witness.iter().chain([&lot.chair]))).await?;
+        let names = Names::read(api, Vec::from_iter(lot.witness.iter().chain([&lot.chair]))).await?;
         remarks.push(lot_text(lot, proposal, &names));
     }
     Ok(remarks)
@@ -173,10 +133,7 @@ impl MeetingNote {
         let Some(id) = proposal.state.meeting() else {
             return Ok(None);
         };
-        let (meeting, id) = (
-            read(api, meetings::READ.of(id)).await?,
-            *proposal.proposal_id,
-        );
+        let (meeting, id) = (read(api, meetings::READ.of(id)).await?, *proposal.proposal_id);
         let (agenda, rights) = (Agenda(&meeting), ReaderRights::of(shell, &meeting));
         let (item, goes_on) = (agenda.item(id), agenda.goes_on());
         let own = own_attendance(api, shell, &meeting).await?;
@@ -185,8 +142,7 @@ impl MeetingNote {
         Ok(Some(Self {
             is_absent: own.is_none_or(|own| !own.is_present),
             presides: rights.presides && goes_on,
-            is_withdrawable: !goes_on
-                || item.is_some_and(|it| !it.is_named && it.amendment.or(it.narrows).is_none()),
+            is_withdrawable: !goes_on || item.is_some_and(|it| !it.is_named && it.amendment.or(it.narrows).is_none()),
             changes: changes_of(api, proposal).await?,
             remarks: record_of(api, &meeting, proposal).await?,
             can_amend: rights.takes_part
@@ -207,19 +163,14 @@ impl MeetingNote {
         proposal: &Proposal,
         request: &BrowserRequest<'_>,
     ) -> HtmlPage {
-        let act = CancelVote {
-            meeting: self.meeting.meeting_id,
-            proposal: self.id,
-            reason: None,
-        };
+        let act = CancelVote { meeting: self.meeting.meeting_id, proposal: self.id, reason: None };
         let page = CheckPage {
             heading: t!("meeting-take-off-agenda"),
             title: title_of(proposal),
             times: None,
             people: Vec::new(),
             sentences: Vec::new(),
-            button: SigningForm::of_act(act, address_of(&self.meeting))
-                .button(t!("step-cancel-the-proposal")),
+            button: SigningForm::of_act(act, address_of(&self.meeting)).button(t!("step-cancel-the-proposal")),
             back: format!("/{}", self.id),
             refusal: refusal(request),
             shell,

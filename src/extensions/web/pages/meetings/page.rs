@@ -1,17 +1,14 @@
 //! The page of a meeting, on which members sign in and follow the votes, and the chair opens and closes them.
 
 use aegis_answers::meetings::{
-    self, AttendeeAnswer, CurrentVote, ItemAnswer, MeetingAnswer, MeetingQuorum, MeetingStatus,
-    VOTES_LINE,
+    self, AttendeeAnswer, CurrentVote, ItemAnswer, MeetingAnswer, MeetingQuorum, MeetingStatus, VOTES_LINE,
 };
 use aegis_answers::proposals::{self, Proposal};
 use aegis_explain::ElectionOutcome;
 use aegis_explain::meeting::{meeting_rules, title_of};
 use aegis_explain::time::duration;
 use aegis_language::{Text, t};
-use aegis_ledger::acts::{
-    AcceptProxy, Attend, CallLast, CancelVote, EndMeeting, GiveNotice, OpenVote, RecordLot,
-};
+use aegis_ledger::acts::{AcceptProxy, Attend, CallLast, CancelVote, EndMeeting, GiveNotice, OpenVote, RecordLot};
 use aegis_ledger::{Act, AgentId, Status};
 use askama::Template;
 
@@ -88,52 +85,28 @@ impl MeetingPage {
     }
 
     fn attend(&self, leave: bool) -> SigningForm {
-        self.form(Attend {
-            meeting: self.meeting.meeting_id,
-            leave,
-        })
+        self.form(Attend { meeting: self.meeting.meeting_id, leave })
     }
 
     fn answer_proxy(&self, giver: &AgentId, decline: bool) -> SigningForm {
-        self.form(AcceptProxy {
-            meeting: self.meeting.meeting_id,
-            giver: giver.clone(),
-            decline,
-        })
+        self.form(AcceptProxy { meeting: self.meeting.meeting_id, giver: giver.clone(), decline })
     }
 
     fn notice(&self) -> SigningForm {
-        self.form(GiveNotice {
-            meeting: self.meeting.meeting_id,
-            proposals: Vec::new(),
-            agenda: None,
-        })
+        self.form(GiveNotice { meeting: self.meeting.meeting_id, proposals: Vec::new(), agenda: None })
     }
 
     fn end(&self) -> SigningForm {
-        self.form(EndMeeting {
-            meeting: self.meeting.meeting_id,
-        })
+        self.form(EndMeeting { meeting: self.meeting.meeting_id })
     }
 
     fn last_call(&self, vote: &CurrentVote) -> SigningButton {
-        let call = CallLast {
-            meeting: self.meeting.meeting_id,
-            proposal: *vote.proposal_id,
-            round: vote.round,
-        };
-        self.form(call).button(t!(
-            "meeting-last-call-end",
-            seconds = self.meeting.rules.last_call_s
-        ))
+        let call = CallLast { meeting: self.meeting.meeting_id, proposal: *vote.proposal_id, round: vote.round };
+        self.form(call).button(t!("meeting-last-call-end", seconds = self.meeting.rules.last_call_s))
     }
 
     fn cancel(&self, proposal: aegis_ledger::ProposalNo) -> SigningForm {
-        self.form(CancelVote {
-            meeting: self.meeting.meeting_id,
-            proposal,
-            reason: None,
-        })
+        self.form(CancelVote { meeting: self.meeting.meeting_id, proposal, reason: None })
     }
 
     /// Returns the numbered items, without cancelled versions that were put again.
@@ -141,9 +114,7 @@ impl MeetingPage {
         let agenda = Agenda(&self.meeting);
         let mut groups = agenda.groups();
         for group in &mut groups {
-            group.retain(|it| {
-                it.status != Status::Cancelled || agenda.newest(it).proposal_id == it.proposal_id
-            });
+            group.retain(|it| it.status != Status::Cancelled || agenda.newest(it).proposal_id == it.proposal_id);
         }
         groups
     }
@@ -158,27 +129,18 @@ impl MeetingPage {
     }
 
     fn open(&self, item: &ItemAnswer) -> SigningButton {
-        let open = OpenVote {
-            meeting: self.meeting.meeting_id,
-            proposal: *item.proposal_id,
-        };
+        let open = OpenVote { meeting: self.meeting.meeting_id, proposal: *item.proposal_id };
         self.form(open).button(t!("meeting-open-vote"))
     }
 
     /// Warns if a vote would block the meeting for longer than its last call.
     fn delay(&self, item: &ItemAnswer) -> Option<Text> {
-        (item.shortest_s > self.meeting.rules.last_call_s.into()).then(|| {
-            t!(
-                "meeting-vote-blocks-room",
-                duration = duration(item.shortest_s)
-            )
-        })
+        (item.shortest_s > self.meeting.rules.last_call_s.into())
+            .then(|| t!("meeting-vote-blocks-room", duration = duration(item.shortest_s)))
     }
 
     fn tie_of(&self, item: &ItemAnswer) -> Option<&Proposal> {
-        self.tied
-            .iter()
-            .find(|it| it.proposal_id == item.proposal_id)
+        self.tied.iter().find(|it| it.proposal_id == item.proposal_id)
     }
 
     /// Returns the words for a lot, and the button with which the reader can confirm it.
@@ -188,11 +150,8 @@ impl MeetingPage {
             && self.is(MeetingStatus::Running)
             && self.is_present()
             && self.shell.reader.as_deref() != Some(lot.chair.as_str());
-        let same = RecordLot {
-            meeting: self.meeting.meeting_id,
-            proposal: *vote.proposal_id,
-            winners: lot.winners.clone(),
-        };
+        let same =
+            RecordLot { meeting: self.meeting.meeting_id, proposal: *vote.proposal_id, winners: lot.winners.clone() };
         Some((
             lot_text(lot, vote, &self.names),
             may_confirm.then(|| self.form(same).button(t!("meeting-i-saw-lot-drawn"))),
@@ -205,12 +164,7 @@ impl MeetingPage {
 
     /// The chair's page has its own parts, and loads again when an item can open or no longer can.
     fn follow_attendance(&mut self) {
-        let can_open = self
-            .meeting
-            .items
-            .iter()
-            .filter(|it| matches!(self.next_step(it), NextStep::Open))
-            .count();
+        let can_open = self.meeting.items.iter().filter(|it| matches!(self.next_step(it), NextStep::Open)).count();
         (self.live.feed, self.live.pause) = (None, Some(2 * PAUSE));
         if let Some(stage) = &mut self.live.stage {
             stage.name += &format!(" {can_open}");
@@ -224,43 +178,20 @@ pub(super) async fn page(
     meeting: MeetingAnswer,
     request: &BrowserRequest<'_>,
 ) -> Result<HtmlPage, ApiError> {
-    let (own, vote) = (
-        own_attendance(api, &shell, &meeting).await?,
-        last_vote(api, &meeting).await?,
-    );
+    let (own, vote) = (own_attendance(api, &shell, &meeting).await?, last_vote(api, &meeting).await?);
     let rights = ReaderRights::of(&shell, &meeting);
     let (mut quorum, mut attendees) = (None, Vec::new());
-    if rights.presides
-        && matches!(
-            meeting.status.known(),
-            Some(MeetingStatus::Gathering | MeetingStatus::Running)
-        )
-    {
+    if rights.presides && matches!(meeting.status.known(), Some(MeetingStatus::Gathering | MeetingStatus::Running)) {
         let list = read(api, meetings::ATTENDANCE.of(meeting.meeting_id)).await?;
         (quorum, attendees) = (list.quorum, list.attendees);
     }
     let mut people = vec![&meeting.chair, &meeting.secretary];
-    people.extend(
-        meeting
-            .deputy
-            .iter()
-            .chain(attendees.iter().map(|it| &it.agent_id)),
-    );
-    people.extend(
-        own.iter()
-            .flat_map(|own| own.holder.iter().chain(&own.holds).chain(&own.offers)),
-    );
-    people.extend(
-        meeting
-            .items
-            .iter()
-            .filter_map(|item| item.lot.as_ref()?.witness.as_ref()),
-    );
+    people.extend(meeting.deputy.iter().chain(attendees.iter().map(|it| &it.agent_id)));
+    people.extend(own.iter().flat_map(|own| own.holder.iter().chain(&own.holds).chain(&own.offers)));
+    people.extend(meeting.items.iter().filter_map(|item| item.lot.as_ref()?.witness.as_ref()));
     let names = Names::read(api, people).await?;
     attendees.sort_by_cached_key(|it| names.of(&it.agent_id).label().to_lowercase());
-    let decided = vote
-        .clone()
-        .filter(|_| running_vote(&meeting).is_none() && meeting.status == MeetingStatus::Running);
+    let decided = vote.clone().filter(|_| running_vote(&meeting).is_none() && meeting.status == MeetingStatus::Running);
     let mut tied = Vec::new();
     for item in meeting.items.iter().filter(|it| it.has_tie) {
         tied.push(read(api, proposals::READ.of(item.proposal_id)).await?);

@@ -46,12 +46,8 @@ impl ShownItem {
         let Some(vote) = last_vote(api, meeting).await? else {
             return Ok(None);
         };
-        let lot = Agenda(meeting)
-            .item(*vote.proposal_id)
-            .and_then(|it| it.lot.as_ref());
-        let recorders = lot
-            .iter()
-            .flat_map(|lot| lot.witness.iter().chain([&lot.chair]));
+        let lot = Agenda(meeting).item(*vote.proposal_id).and_then(|it| it.lot.as_ref());
+        let recorders = lot.iter().flat_map(|lot| lot.witness.iter().chain([&lot.chair]));
         let names = Names::read(api, Vec::from_iter(recorders)).await?;
         let labels = OptionLabels::of(&vote);
         Ok(Some(Self {
@@ -71,9 +67,7 @@ async fn missing_voters(api: &dyn Api, meeting: &MeetingAnswer) -> Result<Option
     if !running_vote(meeting).is_some_and(|vote| vote.is_open && vote.awaited > 0) {
         return Ok(None);
     }
-    let mut missing = read(api, meetings::ATTENDANCE.of(meeting.meeting_id))
-        .await?
-        .attendees;
+    let mut missing = read(api, meetings::ATTENDANCE.of(meeting.meeting_id)).await?.attendees;
     missing.retain(|attendee| attendee.is_present && !attendee.has_voted);
     let shown = Vec::from_iter(missing.iter().take(MISSING_SHOWN).map(|it| &it.agent_id));
     let known = Names::read(api, shown.clone()).await?;
@@ -84,26 +78,13 @@ async fn missing_voters(api: &dyn Api, meeting: &MeetingAnswer) -> Result<Option
     }))
 }
 
-pub(super) async fn page(
-    api: &dyn Api,
-    shell: Shell,
-    meeting: MeetingAnswer,
-) -> Result<HtmlPage, ApiError> {
+pub(super) async fn page(api: &dyn Api, shell: Shell, meeting: MeetingAnswer) -> Result<HtmlPage, ApiError> {
     let page = ProjectorPage {
         item: ShownItem::read(api, &meeting).await?,
         missing: missing_voters(api, &meeting).await?,
-        live: Live {
-            pause: Agenda(&meeting).goes_on().then_some(2 * PAUSE),
-            ..Live::default()
-        },
+        live: Live { pause: Agenda(&meeting).goes_on().then_some(2 * PAUSE), ..Live::default() },
         meeting,
         shell,
     };
-    Ok(HtmlPage::render(
-        page.shell.language,
-        200,
-        &page,
-        Script::Reading,
-        None,
-    ))
+    Ok(HtmlPage::render(page.shell.language, 200, &page, Script::Reading, None))
 }

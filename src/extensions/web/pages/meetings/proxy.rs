@@ -15,11 +15,7 @@ use crate::picker::{Picker, PickerField};
 use crate::request::BrowserRequest;
 use crate::shell::Shell;
 
-const HOLDER: PickerField = PickerField {
-    name: "holder",
-    legend: || t!("meeting-who-votes-you"),
-    is_multiple: false,
-};
+const HOLDER: PickerField = PickerField { name: "holder", legend: || t!("meeting-who-votes-you"), is_multiple: false };
 
 #[derive(Template)]
 #[template(path = "meeting-proxy.html")]
@@ -34,13 +30,7 @@ struct ProxyPage {
 impl ProxyPage {
     /// Without a chosen holder, the form withdraws the proxy.
     fn form(&self) -> SigningForm {
-        SigningForm::of_act(
-            GiveProxy {
-                meeting: self.meeting.meeting_id,
-                holder: None,
-            },
-            address_of(&self.meeting),
-        )
+        SigningForm::of_act(GiveProxy { meeting: self.meeting.meeting_id, holder: None }, address_of(&self.meeting))
     }
 }
 
@@ -51,15 +41,11 @@ pub(super) async fn page(
     request: &BrowserRequest<'_>,
 ) -> Result<HtmlPage, ApiError> {
     let reader = shell.reader.clone().ok_or_else(ApiError::hidden)?;
-    let holder = own_attendance(api, &shell, &meeting)
-        .await?
-        .and_then(|own| own.holder);
+    let holder = own_attendance(api, &shell, &meeting).await?.and_then(|own| own.holder);
     let names = Names::read(api, &holder).await?;
     let page = ProxyPage {
         holder: holder.map(|id| names.of(id)),
-        picker: Picker::read(api, &shell, HOLDER, request.form.unwrap_or_default())
-            .await?
-            .without(&reader),
+        picker: Picker::read(api, &shell, HOLDER, request.form.unwrap_or_default()).await?.without(&reader),
         refusal: refusal(request),
         meeting,
         shell,

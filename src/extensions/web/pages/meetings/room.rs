@@ -37,22 +37,13 @@ pub(super) fn running_vote(meeting: &MeetingAnswer) -> Option<&CurrentVote> {
 impl LiveCount {
     pub(super) fn of(meeting: &MeetingAnswer) -> Self {
         let Some(vote) = running_vote(meeting) else {
-            let words = t!(
-                "meeting-member-is-members-are-present-present",
-                present = meeting.present
-            );
+            let words = t!("meeting-member-is-members-are-present-present", present = meeting.present);
             return Self { words, left: None };
         };
         Self {
-            words: t!(
-                "meeting-present-voted",
-                voted = vote.voted,
-                present = vote.voted + u64::from(vote.awaited)
-            ),
+            words: t!("meeting-present-voted", voted = vote.voted, present = vote.voted + u64::from(vote.awaited)),
             left: Some(match vote.is_open {
-                true if let Some(end) =
-                    vote.earliest_end.filter(|_| vote.last_call_ends.is_none()) =>
-                {
+                true if let Some(end) = vote.earliest_end.filter(|_| vote.last_call_ends.is_none()) => {
                     t!("meeting-open-at-least-until", time = Moment::from(end))
                 }
                 true => time_left_in_meeting(vote.last_call_ends),
@@ -63,51 +54,24 @@ impl LiveCount {
 
     /// Returns the version of the part, and the notice that keeps a page up to date. The page loads again for each new stage.
     pub(super) fn live(&self, meeting: &MeetingAnswer) -> (String, Live) {
-        let short = |text: String| {
-            Digest::of(text)
-                .to_string()
-                .chars()
-                .take(16)
-                .collect::<String>()
-        };
+        let short = |text: String| Digest::of(text).to_string().chars().take(16).collect::<String>();
         let vote = meeting.vote.as_ref().map(|it| {
-            (
-                it.proposal_id,
-                it.round,
-                it.is_decided,
-                it.last_call_ends.is_some(),
-                it.earliest_end.is_some(),
-            )
+            (it.proposal_id, it.round, it.is_decided, it.last_call_ends.is_some(), it.earliest_end.is_some())
         });
-        let items = Vec::from_iter(meeting.items.iter().map(|it| {
-            (
-                it.proposal_id,
-                &it.lot,
-                it.replaced_by,
-                super::note::mark_of(it).to_string(),
-            )
-        }));
-        let stage = short(format!(
-            "{} {vote:?} {items:?} {:?}",
-            meeting.status, meeting.minutes
-        ));
+        let items = Vec::from_iter(
+            meeting
+                .items
+                .iter()
+                .map(|it| (it.proposal_id, &it.lot, it.replaced_by, super::note::mark_of(it).to_string())),
+        );
+        let stage = short(format!("{} {vote:?} {items:?} {:?}", meeting.status, meeting.minutes));
         let version = short(format!("{stage}{self}"));
         let goes_on = meeting.status != MeetingStatus::CalledOff
-            && meeting
-                .minutes
-                .as_ref()
-                .is_none_or(|it| it.signers.len() < 2);
+            && meeting.minutes.as_ref().is_none_or(|it| it.signers.len() < 2);
         let live = Live {
             pause: goes_on.then_some(PAUSE),
-            feed: Some(PartsFeed {
-                address: format!("/{}/progress", meeting.meeting_id),
-                version: version.clone(),
-            }),
-            stage: Some(PageStage {
-                name: stage,
-                news: t!("meeting-meeting-gone"),
-                link: t!("meeting-see-what-new"),
-            }),
+            feed: Some(PartsFeed { address: format!("/{}/progress", meeting.meeting_id), version: version.clone() }),
+            stage: Some(PageStage { name: stage, news: t!("meeting-meeting-gone"), link: t!("meeting-see-what-new") }),
         };
         (version, live)
     }
@@ -129,21 +93,13 @@ pub(in crate::pages) async fn progress(
     let meeting = read(api, meetings::READ.of(id).stale()).await?;
     let count = LiveCount::of(&meeting);
     let (version, live) = count.live(&meeting);
-    Ok((
-        version,
-        HtmlPage::part(language, &SharedParts { live, count }),
-    ))
+    Ok((version, HtmlPage::part(language, &SharedParts { live, count })))
 }
 
 /// Reads the vote that a meeting has opened last.
-pub(super) async fn last_vote(
-    api: &dyn Api,
-    meeting: &MeetingAnswer,
-) -> Result<Option<Proposal>, ApiError> {
+pub(super) async fn last_vote(api: &dyn Api, meeting: &MeetingAnswer) -> Result<Option<Proposal>, ApiError> {
     match &meeting.vote {
-        Some(vote) => read(api, proposals::READ.of(vote.proposal_id))
-            .await
-            .map(Some),
+        Some(vote) => read(api, proposals::READ.of(vote.proposal_id)).await.map(Some),
         None => Ok(None),
     }
 }

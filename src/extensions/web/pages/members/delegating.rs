@@ -22,11 +22,7 @@ use crate::words::written_as_text;
 
 pub(super) const OPEN_VOTES_SHOWN: usize = 30;
 const DELEGATORS_SHOWN: usize = 30;
-const DELEGATE: PickerField = PickerField {
-    name: "to",
-    legend: || t!("meeting-who-votes-you"),
-    is_multiple: false,
-};
+const DELEGATE: PickerField = PickerField { name: "to", legend: || t!("meeting-who-votes-you"), is_multiple: false };
 
 /// The scopes that the form offers, as the API names them and for people.
 fn scopes() -> [(&'static str, Text); 4] {
@@ -55,10 +51,7 @@ impl GivenDelegation {
 
     /// Reads the delegations that have ended because their delegates were removed.
     async fn read_ended(api: &dyn Api, from: &str) -> Result<Vec<Self>, ApiError> {
-        let list = governance::DELEGATIONS
-            .target()
-            .with("from", from)
-            .with("to_former_members", true);
+        let list = governance::DELEGATIONS.target().with("from", from).with("to_former_members", true);
         let ended = read_if_known(api, list).await?;
         Self::describe(api, ended.map(|it| it.delegations).unwrap_or_default()).await
     }
@@ -80,16 +73,10 @@ fn subject(scope: &Extensible<DelegationScope>) -> Text {
     let Some((_, name)) = scope.split_once(':') else {
         return t!("delegate-subject-everything");
     };
-    match Category::ALL
-        .into_iter()
-        .find(|category| category.as_str() == name)
-    {
+    match Category::ALL.into_iter().find(|category| category.as_str() == name) {
         Some(category) => t!("delegate-proposals", category = category_name(category)),
         None if name == ProposalType::Decision.as_str() => t!("delegate-decision-proposals"),
-        None => t!(
-            "delegate-proposals-of-type",
-            kind = Text::untranslated(name.replace('_', " "))
-        ),
+        None => t!("delegate-proposals-of-type", kind = Text::untranslated(name.replace('_', " "))),
     }
 }
 
@@ -101,10 +88,8 @@ pub(super) struct Delegators {
 
 impl ToText for Delegators {
     fn to_text(&self) -> Text {
-        let shown = self
-            .shown
-            .iter()
-            .map(|(from, subject)| t!("delegate-person-on-subject", person = from.link(), subject));
+        let shown =
+            self.shown.iter().map(|(from, subject)| t!("delegate-person-on-subject", person = from.link(), subject));
         match (Text::series(shown), self.has_more) {
             (names, true) => t!("delegate-maybe-others", names),
             (names, false) => names,
@@ -121,9 +106,7 @@ impl Delegators {
         let has_more = found.as_ref().is_some_and(|it| it.next_cursor.is_some());
         let found = found.map(|it| it.delegations).unwrap_or_default();
         let names = Names::read(api, found.iter().map(|it| &it.from)).await?;
-        let shown = found
-            .iter()
-            .map(|it| (names.of(&it.from), subject(&it.scope)));
+        let shown = found.iter().map(|it| (names.of(&it.from), subject(&it.scope)));
         let mut shown: Vec<_> = shown.collect();
         shown.sort_by(|a, b| a.0.cmp(&b.0));
         Ok(Self { shown, has_more })
@@ -153,10 +136,7 @@ impl UnansweredVotes {
         let found = read(api, list.with("limit", OPEN_VOTES_SHOWN)).await?;
         let mut open = found.open_votes;
         open.retain(|open| open.vote.is_none() && open.proposal.r#type != ProposalType::Approval);
-        let delegates: Vec<_> = open
-            .iter()
-            .filter_map(|open| open.delegate.clone())
-            .collect();
+        let delegates: Vec<_> = open.iter().filter_map(|open| open.delegate.clone()).collect();
         let names = Names::read(api, delegates).await?;
         let (mut own, mut delegated) = (Vec::new(), Vec::new());
         for open in open {
@@ -166,11 +146,7 @@ impl UnansweredVotes {
                 None => own.push((id, title)),
             }
         }
-        Ok(Self {
-            own,
-            delegated,
-            has_more: found.next_cursor.is_some(),
-        })
+        Ok(Self { own, delegated, has_more: found.next_cursor.is_some() })
     }
 
     pub(super) const fn has_delegate(&self) -> bool {
@@ -193,12 +169,7 @@ impl OwnDelegations {
         let mut ended = GivenDelegation::read_ended(api, reader).await?;
         // Below level 7, a removal ends no delegation.
         ended.retain(|it| given.iter().all(|standing| standing.scope != it.scope));
-        Ok(Self {
-            received: Delegators::read(api, reader).await?,
-            given,
-            ended,
-            open,
-        })
+        Ok(Self { received: Delegators::read(api, reader).await?, given, ended, open })
     }
 }
 
@@ -223,16 +194,8 @@ struct DelegateQuestion {
 }
 
 /// The form in which the reader chooses a delegate or, once it is filled in, the question whether to do so.
-pub(super) async fn page(
-    api: &dyn Api,
-    shell: Shell,
-    request: &BrowserRequest<'_>,
-) -> Result<HtmlPage, ApiError> {
-    let Some(reader) = shell
-        .reader
-        .clone()
-        .filter(|_| shell.has_role(Role::Member))
-    else {
+pub(super) async fn page(api: &dyn Api, shell: Shell, request: &BrowserRequest<'_>) -> Result<HtmlPage, ApiError> {
+    let Some(reader) = shell.reader.clone().filter(|_| shell.has_role(Role::Member)) else {
         return Err(ApiError::hidden());
     };
     let scope = request.parameter("scope");
@@ -253,13 +216,7 @@ pub(super) async fn page(
             scope: scope.to_string(),
             is_nobody_chosen: is_sent,
         };
-        return Ok(HtmlPage::render(
-            page.shell.language,
-            200,
-            &page,
-            Script::Picking,
-            None,
-        ));
+        return Ok(HtmlPage::render(page.shell.language, 200, &page, Script::Picking, None));
     };
     let page = DelegateQuestion {
         to: to.into(),
@@ -269,11 +226,5 @@ pub(super) async fn page(
         open: UnansweredVotes::read(api, &reader).await?,
         shell,
     };
-    Ok(HtmlPage::render(
-        page.shell.language,
-        200,
-        &page,
-        acting_script(&page.shell),
-        None,
-    ))
+    Ok(HtmlPage::render(page.shell.language, 200, &page, acting_script(&page.shell), None))
 }

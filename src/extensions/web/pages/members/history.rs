@@ -51,8 +51,7 @@ impl InvitationHistory {
         let joined_with = found.joined_with();
         Ok(Self {
             new_keys: new_keys.collect(),
-            inviter: joined_with
-                .map(|entry| asker(entry).map_or(Inviter::Operator, Inviter::Member)),
+            inviter: joined_with.map(|entry| asker(entry).map_or(Inviter::Operator, Inviter::Member)),
         })
     }
 }

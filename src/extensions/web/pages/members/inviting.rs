@@ -22,26 +22,14 @@ struct InvitePage<'a> {
     about_weights: Option<Text>,
 }
 
-pub(super) async fn page(
-    api: &dyn Api,
-    shell: Shell,
-    request: &BrowserRequest<'_>,
-) -> Result<HtmlPage, ApiError> {
+pub(super) async fn page(api: &dyn Api, shell: Shell, request: &BrowserRequest<'_>) -> Result<HtmlPage, ApiError> {
     let RegistrarAddress { address, origin } = RegistrarAddress::named(request);
     let page = InvitePage {
-        about_weights: SpacePolicies::read(api, shell.space())
-            .await?
-            .about_weights(),
+        about_weights: SpacePolicies::read(api, shell.space()).await?.about_weights(),
         shell,
         registrar: &address,
     };
-    Ok(HtmlPage::render(
-        page.shell.language,
-        200,
-        &page,
-        Script::Inviting,
-        origin.as_deref(),
-    ))
+    Ok(HtmlPage::render(page.shell.language, 200, &page, Script::Inviting, origin.as_deref()))
 }
 
 #[derive(Template)]
@@ -63,18 +51,8 @@ pub(super) async fn new_key(
         return super::member::page(api, shell, id).await;
     }
     let RegistrarAddress { address, origin } = RegistrarAddress::named(request);
-    let page = NewKeyPage {
-        shell,
-        registrar: &address,
-        member,
-    };
-    Ok(HtmlPage::render(
-        page.shell.language,
-        200,
-        &page,
-        Script::Inviting,
-        origin.as_deref(),
-    ))
+    let page = NewKeyPage { shell, registrar: &address, member };
+    Ok(HtmlPage::render(page.shell.language, 200, &page, Script::Inviting, origin.as_deref()))
 }
 
 /// Stands for the name of whoever has asked for a link, until a script fills it in.

@@ -70,8 +70,7 @@ impl ShownMember {
         let list = people::LIST.target().with("space", shell.space_name());
         let owners = read_if_known(api, list.with("role", Role::Owner).largest_pages()).await?;
         let is_other = |owner: &NamedAgent| {
-            owner.agent_id != self.agent.agent_id
-                && owner.status.known().is_some_and(Standing::may_vote)
+            owner.agent_id != self.agent.agent_id && owner.status.known().is_some_and(Standing::may_vote)
         };
         Ok(owners.is_some_and(|owners| !owners.people.iter().any(is_other)))
     }
@@ -157,22 +156,12 @@ pub(super) async fn page(api: &dyn Api, mut shell: Shell, id: &str) -> Result<Ht
         member,
         shell,
     };
-    Ok(HtmlPage::render(
-        page.shell.language,
-        200,
-        &page,
-        acting_script(&page.shell),
-        None,
-    ))
+    Ok(HtmlPage::render(page.shell.language, 200, &page, acting_script(&page.shell), None))
 }
 
 /// A member's reputation, if it is the member's voting power in some votes. Elsewhere it would only mark those who have
 /// voted with the minority.
-async fn reputation(
-    api: &dyn Api,
-    member: &NamedAgent,
-    policies: &SpacePolicies,
-) -> Result<Option<Text>, ApiError> {
+async fn reputation(api: &dyn Api, member: &NamedAgent, policies: &SpacePolicies) -> Result<Option<Text>, ApiError> {
     if policies.weighted_by(PowerSource::Reputation).is_empty() {
         return Ok(None);
     }
@@ -199,8 +188,7 @@ pub(super) async fn ask_about_role(
 ) -> Result<HtmlPage, ApiError> {
     let member = ShownMember::read(api, &shell, id).await?;
     let role = request.parameter("role").and_then(|role| role.parse().ok());
-    let Some(role) = role.filter(|role| member.allows(Role::Owner) && member.agent.role != *role)
-    else {
+    let Some(role) = role.filter(|role| member.allows(Role::Owner) && member.agent.role != *role) else {
         return page(api, shell, id).await;
     };
     let page = RoleQuestion {
@@ -214,13 +202,7 @@ pub(super) async fn ask_about_role(
         member,
         role,
     };
-    Ok(HtmlPage::render(
-        page.shell.language,
-        200,
-        &page,
-        acting_script(&page.shell),
-        None,
-    ))
+    Ok(HtmlPage::render(page.shell.language, 200, &page, acting_script(&page.shell), None))
 }
 
 #[derive(Template)]
@@ -246,29 +228,21 @@ impl AwaitingVote {
         let list = votes::OPEN_OF_AGENT.of(member);
         let open = read(api, list.with("limit", OPEN_VOTES_SHOWN)).await?;
         let open = open.open_votes.into_iter().filter(OpenVote::awaits_agent);
-        let awaiting = open.map(
-            |OpenVote {
-                 proposal, delegate, ..
-             }| async move {
-                let id = *proposal.proposal_id;
-                let results = read(api, results::OF_PROPOSAL.of(id)).await?;
-                Ok(Self {
-                    id,
-                    title: proposal.core.title,
-                    quorum: quorum_after_removal(&results),
-                    has_delegate: delegate.is_some(),
-                })
-            },
-        );
+        let awaiting = open.map(|OpenVote { proposal, delegate, .. }| async move {
+            let id = *proposal.proposal_id;
+            let results = read(api, results::OF_PROPOSAL.of(id)).await?;
+            Ok(Self {
+                id,
+                title: proposal.core.title,
+                quorum: quorum_after_removal(&results),
+                has_delegate: delegate.is_some(),
+            })
+        });
         futures::future::try_join_all(awaiting).await
     }
 }
 
-pub(super) async fn ask_about_removal(
-    api: &dyn Api,
-    shell: Shell,
-    id: &str,
-) -> Result<HtmlPage, ApiError> {
+pub(super) async fn ask_about_removal(api: &dyn Api, shell: Shell, id: &str) -> Result<HtmlPage, ApiError> {
     let member = ShownMember::read(api, &shell, id).await?;
     if !member.is_own_or_owned() {
         return page(api, shell, id).await;
@@ -279,11 +253,5 @@ pub(super) async fn ask_about_removal(
         shell,
         member,
     };
-    Ok(HtmlPage::render(
-        page.shell.language,
-        200,
-        &page,
-        acting_script(&page.shell),
-        None,
-    ))
+    Ok(HtmlPage::render(page.shell.language, 200, &page, acting_script(&page.shell), None))
 }

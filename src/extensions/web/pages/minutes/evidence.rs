@@ -62,11 +62,7 @@ impl Participants {
             people.sort();
             people
         });
-        Ok(Self {
-            voted,
-            delegated,
-            has_more,
-        })
+        Ok(Self { voted, delegated, has_more })
     }
 }
 
@@ -85,18 +81,14 @@ impl AuditEntry {
         let target = results::CERTIFICATE.of(proposal.proposal_id).stale();
         let envelope = api.get(&target).await?;
         let statement = statement_in(&envelope, target.as_str())?;
-        Ok(Some(Self {
-            number: statement.audit_entry,
-            hash: statement.audit_hash,
-        }))
+        Ok(Some(Self { number: statement.audit_entry, hash: statement.audit_hash }))
     }
 }
 
 pub(super) fn fit_into_one_file(decided: &[Proposal]) -> bool {
     let certified = decided.iter().filter(|proposal| proposal.state.certified);
     let mut sizes = certified.filter_map(|proposal| proposal.state.electorate_size);
-    (1..=ELECTORS_OF_FILE_MAX).contains(&sizes.clone().sum())
-        && sizes.all(|size| size <= ELECTORS_OF_VOTE_MAX)
+    (1..=ELECTORS_OF_FILE_MAX).contains(&sizes.clone().sum()) && sizes.all(|size| size <= ELECTORS_OF_VOTE_MAX)
 }
 
 /// Makes a ZIP file with the bundle of each certified decision. If a node refuses one, a text in its place says why.
@@ -109,9 +101,7 @@ pub(super) async fn bundles(api: &dyn Api, decided: &[Proposal]) -> Result<HtmlP
         let id = proposal.proposal_id;
         files.push(match api.get(&results::BUNDLE.of(id).stale()).await {
             Ok(bundle) => (format!("{id}.bundle"), bundle),
-            Err(error) if matches!(error.status, 403 | 409 | 410) => {
-                (format!("{id}-missing.txt"), error.detail.into())
-            }
+            Err(error) if matches!(error.status, 403 | 409 | 410) => (format!("{id}-missing.txt"), error.detail.into()),
             Err(error) => return Err(error),
         });
     }

@@ -66,19 +66,12 @@ impl ChangeExcerpt {
             new.extend(splice.insert.chars());
             end = splice.at.saturating_add(splice.delete);
         }
-        let (before, old, after) = (
-            part(text, 0..start),
-            part(text, start..end),
-            part(text, end..text.len()),
-        );
+        let (before, old, after) = (part(text, 0..start), part(text, start..end), part(text, end..text.len()));
         let left = rest_of_word(before.iter().rev(), [old.first(), new.first()]);
         let right = rest_of_word(after.iter(), [old.last(), new.last()]);
-        let ((before, left), (right, after)) =
-            (before.split_at(before.len() - left), after.split_at(right));
+        let ((before, left), (right, after)) = (before.split_at(before.len() - left), after.split_at(right));
         // A change that only adds or removes a line break must be visible too.
-        let words = |middle: &[char]| {
-            String::from_iter([left, middle, right].concat()).replace('\n', "↵\n")
-        };
+        let words = |middle: &[char]| String::from_iter([left, middle, right].concat()).replace('\n', "↵\n");
         Self {
             before: context(before.iter().rev()).iter().rev().collect(),
             old: words(old),
@@ -93,29 +86,16 @@ mod tests {
     use super::*;
 
     fn shown(text: &str, splices: &[(usize, usize, &str)]) -> String {
-        let splices = splices.iter().map(|&(at, delete, insert)| TextSplice {
-            at,
-            delete,
-            insert: insert.to_owned(),
-        });
+        let splices = splices.iter().map(|&(at, delete, insert)| TextSplice { at, delete, insert: insert.to_owned() });
         let change = ChangeExcerpt::new(&Vec::from_iter(text.chars()), &Vec::from_iter(splices));
-        format!(
-            "{}[{}|{}]{}",
-            change.before, change.old, change.new, change.after
-        )
+        format!("{}[{}|{}]{}", change.before, change.old, change.new, change.after)
     }
 
     #[test]
     fn a_change_is_shown_in_whole_words_within_its_line() {
         let text = "Yard\n🌳 Two wood benches in the shade of the old lime tree";
-        assert_eq!(
-            shown(text, &[(12, 3, "alnut")]),
-            "🌳 Two [wood|walnut] benches in the shade of the …"
-        );
-        assert_eq!(
-            shown(text, &[(4, 1, "")]),
-            "Yard[↵\n|]🌳 Two wood benches in the …"
-        );
+        assert_eq!(shown(text, &[(12, 3, "alnut")]), "🌳 Two [wood|walnut] benches in the shade of the …");
+        assert_eq!(shown(text, &[(4, 1, "")]), "Yard[↵\n|]🌳 Two wood benches in the …");
         assert_eq!(shown("a b c", &[(0, 1, "x"), (4, 1, "y")]), "[a b c|x b y]");
     }
 

@@ -29,8 +29,7 @@ impl AmountFields {
         let list = read_if_visible(api, list.with_some("author", shell.reader.as_ref())).await?;
         let sets = list.into_iter().flat_map(|list| list.sets);
         let is_plain = |char: char| char.is_ascii_alphanumeric() || "._-".contains(char);
-        let sets =
-            sets.filter(|set| set.rule.is_none() && set.field.to_string().chars().all(is_plain));
+        let sets = sets.filter(|set| set.rule.is_none() && set.field.to_string().chars().all(is_plain));
         let sets = sets.map(|set| {
             let earlier = set.earlier.unwrap_or(0);
             (set.into(), earlier)
@@ -71,9 +70,7 @@ impl AmountFields {
                 continue;
             }
             let sum = split_sum(fields.get(&path), "").filter(|(name, _)| name.is_empty());
-            let amount = sum
-                .map(|(_, sum)| sum.amount)
-                .filter(|amount| *amount <= TIER_AMOUNT_MAX);
+            let amount = sum.map(|(_, sum)| sum.amount).filter(|amount| *amount <= TIER_AMOUNT_MAX);
             let Some((amount, member)) = amount.zip(member_at(document, &path)) else {
                 let error = t!("propose-enter-amount-whole", name = set.name);
                 return Err(FieldError::general(error));
@@ -95,10 +92,7 @@ pub(in crate::pages) async fn amounts_of(
         return Ok(Vec::new());
     }
     let list = tiers::LIST.target().with("space", shell.space_name());
-    let sets = read_if_visible(api, list.stale())
-        .await?
-        .into_iter()
-        .flat_map(|list| list.sets);
+    let sets = read_if_visible(api, list.stale()).await?.into_iter().flat_map(|list| list.sets);
     let text = format!(r#"{{"content":{}}}"#, proposal.content.get());
     let amounts = sets.map(TierSet::from).filter_map(|set| {
         let amount = written_sum(set.amount_in(&text).ok()??);

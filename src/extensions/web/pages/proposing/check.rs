@@ -5,9 +5,7 @@ use aegis_answers::proposals::{DocumentOption, ProposalDraft};
 use aegis_crypto::canonicalize;
 use aegis_explain::{passes_if, secret_warning, tier_text};
 use aegis_language::{Text, t};
-use aegis_ledger::{
-    AgentId, AnswerVisibility, CountingSettings, Document, Level, Policy, Refusal, RequiredTier,
-};
+use aegis_ledger::{AgentId, AnswerVisibility, CountingSettings, Document, Level, Policy, Refusal, RequiredTier};
 use askama::Template;
 use jiff::Timestamp;
 use serde_json::{Value, json};
@@ -116,11 +114,7 @@ pub(super) async fn page(
     })?;
     let in_meeting = match counting.later.meeting {
         Some(id) => Some(
-            crate::api::read(api, aegis_answers::meetings::READ.of(id))
-                .await?
-                .rules
-                .rules()
-                .applied_to(policy.clone()),
+            crate::api::read(api, aegis_answers::meetings::READ.of(id)).await?.rules.rules().applied_to(policy.clone()),
         ),
         None => None,
     };
@@ -153,8 +147,7 @@ pub(super) async fn page(
     let mut settings = SettingRows {
         document: &document,
         is_own: shell.signs,
-        voters_needed: (electors.zip(parsed.quorum))
-            .map(|(electors, quorum)| electors.needed(quorum, policy)),
+        voters_needed: (electors.zip(parsed.quorum)).map(|(electors, quorum)| electors.needed(quorum, policy)),
         rows: Vec::new(),
     };
     settings.amounts(amounts.list().into_iter().map(|field| field.path));
@@ -167,11 +160,7 @@ pub(super) async fn page(
         options: options(&draft.options, &document["content"]["alternatives"]),
         budget: draft.budget.map(written_sum),
         currency: document["content"]["currency"].as_str().map(str::to_owned),
-        settings: settings.list(
-            &names,
-            shell.space(),
-            usual_rule(policy, &counting, opening.level),
-        ),
+        settings: settings.list(&names, shell.space(), usual_rule(policy, &counting, opening.level)),
         warning: is_secret.then(secret_warning),
         tier: tier.map(|tier| tier_text(&tier, None)),
         action: match (draft.opens_at_once, draft.settings.opens_at) {
@@ -190,13 +179,7 @@ pub(super) async fn page(
         true => Script::Writing,
         false => Script::Proposing,
     };
-    Ok(Ok(HtmlPage::render(
-        page.shell.language,
-        200,
-        &page,
-        script,
-        None,
-    )))
+    Ok(Ok(HtmlPage::render(page.shell.language, 200, &page, script, None)))
 }
 
 /// Reads a document after adding what its tier needs. Returns its new text too.

@@ -24,16 +24,12 @@ pub(super) const MAJORITIES: Choices = &[
     ("simple_majority", || t!("setting-simple-majority")),
     ("super_majority", || t!("setting-least-two-thirds")),
     ("unanimous", || t!("setting-everybody-must-agree")),
-    ("confidence_weighted", || {
-        t!("setting-surer-votes-count-more")
-    }),
+    ("confidence_weighted", || t!("setting-surer-votes-count-more")),
     ("quadratic", || t!("setting-voters-spend-credits")),
 ];
 
-pub(super) const RANKINGS: Choices = &[
-    ("ranked_choice", || t!("setting-weakest-drops-out-turn")),
-    ("condorcet", || t!("setting-winner-beats-each")),
-];
+pub(super) const RANKINGS: Choices =
+    &[("ranked_choice", || t!("setting-weakest-drops-out-turn")), ("condorcet", || t!("setting-winner-beats-each"))];
 
 /// The methods that follow from the kind of answer.
 pub(super) const OTHER_METHODS: Choices = &[
@@ -43,10 +39,8 @@ pub(super) const OTHER_METHODS: Choices = &[
 ];
 
 /// What a tie between options means.
-pub(super) const TIES: Choices = &[
-    ("undecided", || t!("setting-tie-decides-nothing")),
-    ("by_id", || t!("setting-one-listed-first-wins")),
-];
+pub(super) const TIES: Choices =
+    &[("undecided", || t!("setting-tie-decides-nothing")), ("by_id", || t!("setting-one-listed-first-wins"))];
 
 pub(super) const CATEGORIES: Choices = &[
     ("", || t!("setting-ordinary")),
@@ -74,11 +68,8 @@ pub(super) const NEEDS: Choices = &[
     ("present", || t!("setting-majority-all-who-present")),
 ];
 
-pub(super) const STARTS: Choices = &[
-    ("", || t!("setting-once")),
-    ("later", || t!("setting-time-i-choose")),
-    ("draft", || t!("setting-when-i-open")),
-];
+pub(super) const STARTS: Choices =
+    &[("", || t!("setting-once")), ("later", || t!("setting-time-i-choose")), ("draft", || t!("setting-when-i-open"))];
 
 /// The units of the time between the votes of a series.
 pub(super) const UNITS: Choices = &[
@@ -102,10 +93,7 @@ pub(super) fn words(choices: Choices, value: &str) -> Option<Text> {
 }
 
 pub(super) fn listed(choices: Choices) -> Vec<(&'static str, Text)> {
-    choices
-        .iter()
-        .map(|(value, words)| (*value, words()))
-        .collect()
+    choices.iter().map(|(value, words)| (*value, words())).collect()
 }
 
 /// The periods to choose from, in seconds. A copy of a proposal can have one of its own.
@@ -145,15 +133,11 @@ mod tests {
             let choices = lists.iter().flat_map(|list| listed(list));
             Vec::from_iter(choices.map(|(value, words)| (value.to_owned(), words)))
         };
-        let mut settings =
-            Vec::from([KINDS, TIES, CATEGORIES, NEEDS, STARTS, UNITS].map(|list| merged(&[list])));
+        let mut settings = Vec::from([KINDS, TIES, CATEGORIES, NEEDS, STARTS, UNITS].map(|list| merged(&[list])));
         settings.push(merged(&[MAJORITIES, RANKINGS, OTHER_METHODS]));
         let mut results = merged(&[RESULTS, RESULTS_IN_MEETING]);
         // Outside of meetings, `always` applies without a setting.
-        results
-            .iter_mut()
-            .filter(|(value, _)| value.is_empty())
-            .for_each(|(value, _)| value.push_str("always"));
+        results.iter_mut().filter(|(value, _)| value.is_empty()).for_each(|(value, _)| value.push_str("always"));
         settings.extend([results, periods(None)]);
         let counts = UNITS.iter().flat_map(|(unit, _)| {
             (1..=120).map(move |count| (format!("{count} {unit}"), counted(count, unit).unwrap()))
@@ -175,15 +159,7 @@ mod tests {
     #[test]
     fn the_script_knows_the_same_words() {
         let script = include_str!("../../scripts/settings.js");
-        let choices = [
-            MAJORITIES,
-            RANKINGS,
-            OTHER_METHODS,
-            TIES,
-            CATEGORIES,
-            RESULTS,
-        ]
-        .concat();
+        let choices = [MAJORITIES, RANKINGS, OTHER_METHODS, TIES, CATEGORIES, RESULTS].concat();
         for (value, words) in choices.iter().filter(|(value, _)| !value.is_empty()) {
             let (_, rest) = script.split_once(&format!(" {value}: say('")).expect(value);
             let (id, _) = rest.split_once('\'').unwrap();

@@ -6,8 +6,8 @@ use aegis_explain::time::duration;
 use aegis_explain::{ElectionOutcome, OptionLabels};
 use aegis_language::{Language, t};
 use aegis_ledger::{
-    AgentType, Category, Deadline, Document, Electorate, LedgerTime, Level, Majority, Method,
-    NONE_OPTION, ProposalSettings, Ratio,
+    AgentType, Category, Deadline, Document, Electorate, LedgerTime, Level, Majority, Method, NONE_OPTION,
+    ProposalSettings, Ratio,
 };
 use jiff::Timestamp;
 use serde_json::json;
@@ -17,21 +17,13 @@ use super::drafting::TITLE_CHARS_MAX;
 use super::fields::ProposalFields;
 
 /// Adds the fields of a copy. Times that have passed are left out.
-pub(super) fn copy(
-    fields: &mut ProposalFields,
-    proposal: &Proposal,
-    document: &Document,
-    now: Timestamp,
-) {
+pub(super) fn copy(fields: &mut ProposalFields, proposal: &Proposal, document: &Document, now: Timestamp) {
     fields.add("title", &document.title);
     fields.add("text", &document.description);
     fields.add("why", proposal.justification.as_deref().unwrap_or_default());
     let review = proposal.review();
     fields.add("expect", review.expect.unwrap_or_default());
-    fields.add(
-        "review",
-        review.after_s.map(typed_duration).unwrap_or_default(),
-    );
+    fields.add("review", review.after_s.map(typed_duration).unwrap_or_default());
     copy_answers(fields, proposal, document);
     copy_electors(fields, document);
     if document.category != Category::Standard {
@@ -39,18 +31,8 @@ pub(super) fn copy(
     }
     let counting = document.counting();
     fields.add("tie", counting.tie.as_str());
-    fields.add(
-        "needs",
-        counting.later.majority.map_or("", Majority::as_str),
-    );
-    fields.add(
-        "none",
-        if counting.later.none_of_these {
-            "yes"
-        } else {
-            ""
-        },
-    );
+    fields.add("needs", counting.later.majority.map_or("", Majority::as_str));
+    fields.add("none", if counting.later.none_of_these { "yes" } else { "" });
     if counting.complete {
         fields.add("complete", "yes");
     }
@@ -59,10 +41,7 @@ pub(super) fn copy(
         ("seats", seats.map(|it| it.to_string())),
         ("choose", counting.choose.map(|it| it.to_string())),
         ("quorum", document.quorum.map(typed_share)),
-        (
-            "threshold",
-            document.threshold.or(counting.threshold).map(typed_share),
-        ),
+        ("threshold", document.threshold.or(counting.threshold).map(typed_share)),
         ("absent", counting.absent.map(typed_share)),
         ("hold", counting.hold_s.map(typed_duration)),
         ("rounds", document.max_rounds.map(|it| it.to_string())),
@@ -80,41 +59,20 @@ pub(in crate::pages) fn needs_run_off(proposal: &Proposal) -> bool {
 }
 
 fn is_none(proposal: &Proposal, id: &str) -> bool {
-    id == NONE_OPTION
-        && proposal
-            .state
-            .counting
-            .as_ref()
-            .is_some_and(|counting| counting.none_of_these)
+    id == NONE_OPTION && proposal.state.counting.as_ref().is_some_and(|counting| counting.none_of_these)
 }
 
 /// Turns a copy into a single vote between the tied options, for the seats that are still empty.
-pub(super) fn narrow_to_run_off(
-    fields: &mut ProposalFields,
-    proposal: &Proposal,
-    language: Language,
-) {
+pub(super) fn narrow_to_run_off(fields: &mut ProposalFields, proposal: &Proposal, language: Language) {
     let title = t!("propose-run-off", title = proposal.title).in_language(language);
-    fields.set(
-        "title",
-        String::from_iter(title.chars().take(TITLE_CHARS_MAX)),
-    );
+    fields.set("title", String::from_iter(title.chars().take(TITLE_CHARS_MAX)));
     let labels = OptionLabels::of(proposal);
     let state = &proposal.state;
-    let left = if state.run_off.is_empty() {
-        &state.tied
-    } else {
-        &state.run_off
-    };
-    let is_left =
-        |id: &&str| left.iter().any(|left| left.as_str() == *id) && !is_none(proposal, id);
-    fields.set(
-        "options",
-        labels.names(labels.ids().filter(is_left)).join("\n"),
-    );
+    let left = if state.run_off.is_empty() { &state.tied } else { &state.run_off };
+    let is_left = |id: &&str| left.iter().any(|left| left.as_str() == *id) && !is_none(proposal, id);
+    fields.set("options", labels.names(labels.ids().filter(is_left)).join("\n"));
     fields.set("needs", "");
-    let seats = ElectionOutcome::of(proposal)
-        .map_or(state.seats() as usize, |outcome| outcome.tied_seats());
+    let seats = ElectionOutcome::of(proposal).map_or(state.seats() as usize, |outcome| outcome.tied_seats());
     fields.set("seats", seats);
     if fields.has("choose") {
         fields.set("choose", seats);
@@ -137,10 +95,7 @@ fn copy_answers(fields: &mut ProposalFields, proposal: &Proposal, document: &Doc
         _ => fields.add("kind", method.as_str()),
     }
     let labels = OptionLabels::of(proposal);
-    let options = proposal
-        .options()
-        .iter()
-        .filter(|option| !is_none(proposal, option.id()));
+    let options = proposal.options().iter().filter(|option| !is_none(proposal, option.id()));
     let lines = options.map(|option| {
         let name = labels.label(option.id()).unwrap_or(option.id());
         match option {

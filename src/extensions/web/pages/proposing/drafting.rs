@@ -26,12 +26,7 @@ pub(super) fn draft(
     now: Timestamp,
     language: Language,
 ) -> Result<ProposalDraft, Vec<FieldError>> {
-    let mut drafter = Drafter {
-        fields,
-        language,
-        draft: ProposalDraft::default(),
-        errors: Vec::new(),
-    };
+    let mut drafter = Drafter { fields, language, draft: ProposalDraft::default(), errors: Vec::new() };
     drafter.texts();
     drafter.answers();
     drafter.election();
@@ -69,12 +64,7 @@ impl<'f> Drafter<'f> {
     }
 
     /// Parses a field with a number, unless it is empty.
-    fn optional<T>(
-        &mut self,
-        field: &'static str,
-        parse: impl FnOnce(&str) -> Option<T>,
-        error: Text,
-    ) -> Option<T> {
+    fn optional<T>(&mut self, field: &'static str, parse: impl FnOnce(&str) -> Option<T>, error: Text) -> Option<T> {
         let typed = Some(self.fields.number(field)).filter(|typed| !typed.is_empty())?;
         let value = parse(&typed);
         if value.is_none() {
@@ -97,18 +87,12 @@ impl<'f> Drafter<'f> {
             0 => self.refuse("title", t!("propose-enter-title")),
             found if found > TITLE_CHARS_MAX => self.refuse(
                 "title",
-                t!(
-                    "propose-title-character-characters-shorten",
-                    title_chars_max = TITLE_CHARS_MAX,
-                    found
-                ),
+                t!("propose-title-character-characters-shorten", title_chars_max = TITLE_CHARS_MAX, found),
             ),
             _ => {}
         }
         self.draft.title = title;
-        self.fields
-            .get("text")
-            .clone_into(&mut self.draft.description);
+        self.fields.get("text").clone_into(&mut self.draft.description);
         let why = self.fields.get("why");
         self.draft.justification = (!why.is_empty()).then(|| why.to_owned());
     }
@@ -124,9 +108,7 @@ impl<'f> Drafter<'f> {
         let kind = self.fields.kind();
         self.draft.method = match kind {
             "sides" => self.chosen("majority", MAJORITIES),
-            "ranking" => self
-                .chosen("ranking", RANKINGS)
-                .or_else(|| Some("ranked_choice".to_owned())),
+            "ranking" => self.chosen("ranking", RANKINGS).or_else(|| Some("ranked_choice".to_owned())),
             method => Some(method.to_owned()),
         };
         if kind == "sides" {
@@ -139,10 +121,7 @@ impl<'f> Drafter<'f> {
             ..2 => self.refuse("options", t!("propose-give-least-two-options")),
             2..=OPTIONS_MAX => {}
             _ => {
-                return self.refuse(
-                    "options",
-                    t!("propose-give-most-options", options_max = OPTIONS_MAX),
-                );
+                return self.refuse("options", t!("propose-give-most-options", options_max = OPTIONS_MAX));
             }
         }
         let (mut names, mut sums) = (Vec::new(), Vec::new());
@@ -160,8 +139,7 @@ impl<'f> Drafter<'f> {
             sums.extend(cost.map(|cost| (number, cost)));
         }
         if has_none {
-            self.draft
-                .add_none_of_these(&t!("ballot-none-label").in_language(self.language));
+            self.draft.add_none_of_these(&t!("ballot-none-label").in_language(self.language));
         }
         if kind == "budget"
             && let Some(currency) = self.budget(&sums)
@@ -185,18 +163,14 @@ impl<'f> Drafter<'f> {
             _ => None,
         };
         if ["approval", "budget"].contains(&kind) {
-            self.draft.counting.choose =
-                self.up_to_options("choose", |options| t!("propose-write-how-many", options));
+            self.draft.counting.choose = self.up_to_options("choose", |options| t!("propose-write-how-many", options));
         }
         match kind {
             "sides" => {}
             "budget" => self.draft.counting.complete = self.fields.has("complete"),
             _ => {
-                self.draft.counting.seats = self
-                    .up_to_options("seats", |options| {
-                        t!("propose-write-how-many-elected", options)
-                    })
-                    .unwrap_or(1);
+                self.draft.counting.seats =
+                    self.up_to_options("seats", |options| t!("propose-write-how-many-elected", options)).unwrap_or(1);
                 if self.fields.get("tie") == TieRule::Undecided.as_str() {
                     self.draft.counting.tie = TieRule::Undecided;
                 }
@@ -238,10 +212,7 @@ impl<'f> Drafter<'f> {
         }
         let sums = budget.iter().chain(costs.iter().map(|(_, cost)| cost));
         let typed = sums.filter_map(|sum| sum.currency);
-        let mut currencies = (!named.is_empty())
-            .then_some(named)
-            .into_iter()
-            .chain(typed);
+        let mut currencies = (!named.is_empty()).then_some(named).into_iter().chain(typed);
         let currency = currencies.next();
         if let Some(currency) = currency
             && let Some(other) = currencies.find(|other| !other.eq_ignore_ascii_case(currency))
@@ -259,19 +230,12 @@ impl<'f> Drafter<'f> {
     }
 
     /// Reads a time that must be later than the opening. `missing` is the error without one, and `event` is what happens then.
-    fn later_time(
-        &mut self,
-        field: &'static str,
-        now: Timestamp,
-        [missing, event]: [Text; 2],
-    ) -> Option<Timestamp> {
+    fn later_time(&mut self, field: &'static str, now: Timestamp, [missing, event]: [Text; 2]) -> Option<Timestamp> {
         let (time, opens) = (self.fields.time(field), self.opening(now));
         match time {
             None => self.refuse(field, missing),
             Some(time) if time > opens => {}
-            Some(_) if opens > now => {
-                self.refuse(field, t!("propose-must-after-voting-opens", event))
-            }
+            Some(_) if opens > now => self.refuse(field, t!("propose-must-after-voting-opens", event)),
             Some(_) => self.refuse(field, t!("propose-must-future", event)),
         }
         time
@@ -279,23 +243,14 @@ impl<'f> Drafter<'f> {
 
     /// The time at which the first vote opens.
     fn opening(&self, now: Timestamp) -> Timestamp {
-        self.draft
-            .settings
-            .opens_at
-            .map_or(now, |opens| opens.max(now))
+        self.draft.settings.opens_at.map_or(now, |opens| opens.max(now))
     }
 
     fn schedule(&mut self, now: Timestamp) {
         match self.fields.get("start") {
             "later" => {
-                let opens = self.later_time(
-                    "opens",
-                    now,
-                    [
-                        t!("propose-enter-day-time"),
-                        t!("propose-time-when-voting-opens"),
-                    ],
-                );
+                let opens =
+                    self.later_time("opens", now, [t!("propose-enter-day-time"), t!("propose-time-when-voting-opens")]);
                 self.draft.settings.opens_at = opens;
             }
             "draft" => {}
@@ -306,10 +261,7 @@ impl<'f> Drafter<'f> {
             self.draft.deadline = self.later_time(
                 "closes",
                 now,
-                [
-                    t!("propose-enter-day-time-when"),
-                    t!("propose-time-when-voting-ends"),
-                ],
+                [t!("propose-enter-day-time-when"), t!("propose-time-when-voting-ends")],
             );
         } else {
             self.draft.period_s = period.parse().ok();
@@ -325,10 +277,7 @@ impl<'f> Drafter<'f> {
     fn electors(&mut self) {
         let who = BTreeSet::from_iter(self.fields.all("who"));
         if self.fields.all("who").len() + self.fields.all("group").len() > CHOSEN_MAX {
-            let error = t!(
-                "propose-choose-most-members-groups",
-                chosen_max = CHOSEN_MAX
-            );
+            let error = t!("propose-choose-most-members-groups", chosen_max = CHOSEN_MAX);
             return self.refuse("electors", error);
         }
         let mut filter = Map::new();
@@ -387,16 +336,8 @@ impl<'f> Drafter<'f> {
         };
         self.draft.counting.hold_s = Some(hold_s);
         let opens = self.opening(now);
-        let until_deadline = self
-            .draft
-            .deadline
-            .map(|ends| ends.duration_since(opens).as_secs().unsigned_abs());
-        if self
-            .draft
-            .period_s
-            .or(until_deadline)
-            .is_some_and(|period_s| period_s <= hold_s)
-        {
+        let until_deadline = self.draft.deadline.map(|ends| ends.duration_since(opens).as_secs().unsigned_abs());
+        if self.draft.period_s.or(until_deadline).is_some_and(|period_s| period_s <= hold_s) {
             let error = t!("propose-voting-must-last");
             self.refuse("hold", error);
         }
@@ -419,12 +360,7 @@ impl<'f> Drafter<'f> {
             }
             return;
         };
-        let times = |typed: &str| {
-            typed
-                .parse()
-                .ok()
-                .filter(|times| (2..=REPEATS_MAX).contains(times))
-        };
+        let times = |typed: &str| typed.parse().ok().filter(|times| (2..=REPEATS_MAX).contains(times));
         let error = t!("propose-number-votes-must", repeats_max = REPEATS_MAX);
         let times = self.optional("times", times, error);
         let until = match (self.fields.has("times"), self.fields.has("until")) {
@@ -432,10 +368,7 @@ impl<'f> Drafter<'f> {
             (false, true) => self.later_time(
                 "until",
                 now,
-                [
-                    t!("propose-enter-day-time-when-votes"),
-                    t!("propose-time-when-votes-stop"),
-                ],
+                [t!("propose-enter-day-time-when-votes"), t!("propose-time-when-votes-stop")],
             ),
             _ => {
                 let error = t!("propose-give-either-number");
@@ -458,11 +391,8 @@ impl<'f> Drafter<'f> {
 
 /// Reads a share. A number without a unit is a percentage, unless it begins like `0.5`.
 fn share(typed: &str) -> Option<Value> {
-    let number =
-        typed.trim_start_matches(|char: char| !char.is_ascii_digit() && !".,".contains(char));
-    let is_decimal = ["0.", "0,", ".", ","]
-        .iter()
-        .any(|start| number.starts_with(start));
+    let number = typed.trim_start_matches(|char: char| !char.is_ascii_digit() && !".,".contains(char));
+    let is_decimal = ["0.", "0,", ".", ","].iter().any(|start| number.starts_with(start));
     let percent = parse_share(&format!("{typed}%")).filter(|_| !is_decimal);
     percent.or_else(|| parse_share(typed))
 }
@@ -481,8 +411,7 @@ mod tests {
     fn drafted(form: &str) -> Result<Value, Vec<FieldError>> {
         let berlin = TimeZone::posix("CET-1CEST,M3.5.0,M10.5.0/3").unwrap();
         let now = "2027-01-01T00:00:00Z".parse().unwrap();
-        let document =
-            draft(&ProposalFields::parse(form, berlin), now, Language::ENGLISH)?.into_document();
+        let document = draft(&ProposalFields::parse(form, berlin), now, Language::ENGLISH)?.into_document();
         let read = Document::read(&document.to_string()).unwrap();
         ProposalSettings::read(read.settings.as_deref(), Level::LATEST).unwrap();
         Ok(document)
@@ -524,14 +453,12 @@ mod tests {
 
     #[test]
     fn only_the_settings_that_apply_to_a_kind_of_answer_are_used() {
-        let form = "title=Board&options=a+1%0Ab+1%0Ac+1&budget=2&seats=2&choose=2&complete=yes&tie=undecided&threshold=80";
+        let form =
+            "title=Board&options=a+1%0Ab+1%0Ac+1&budget=2&seats=2&choose=2&complete=yes&tie=undecided&threshold=80";
         for (kind, expected) in [
             ("sides", json!({"threshold": "80/100"})),
             ("sides&majority=unanimous", Value::Null),
-            (
-                "approval",
-                json!({"seats": 2, "choose": 2, "tie": "undecided"}),
-            ),
+            ("approval", json!({"seats": 2, "choose": 2, "tie": "undecided"})),
             ("ranking", json!({"seats": 2, "tie": "undecided"})),
             ("budget", json!({"choose": 2, "complete": true})),
         ] {
@@ -565,11 +492,8 @@ mod tests {
     #[test]
     fn a_series_follows_the_time_zone_of_the_browser() {
         let zone_of = |unit: &str, zone: &Value| {
-            let zone =
-                form_urlencoded::byte_serialize(zone.to_string().as_bytes()).collect::<String>();
-            let document = drafted(&format!(
-                "title=Tea&every=1&unit={unit}&times=3&time-zone={zone}"
-            ));
+            let zone = form_urlencoded::byte_serialize(zone.to_string().as_bytes()).collect::<String>();
+            let document = drafted(&format!("title=Tea&every=1&unit={unit}&times=3&time-zone={zone}"));
             document.unwrap()["metadata"]["aegis"]["time_zone"].clone()
         };
         let tokyo = json!({"name": "Asia/Tokyo", "offset_minutes": 540, "changes": []});
@@ -585,10 +509,7 @@ mod tests {
     fn a_hold_without_a_unit_is_in_days() {
         for (hold, hold_s) in [("3", 259_200), ("12+hours", 43_200)] {
             let document = drafted(&format!("title=Tea&absent=10&hold={hold}")).unwrap();
-            assert_eq!(
-                document["metadata"]["aegis"],
-                json!({"absent": "0.1", "hold_s": hold_s})
-            );
+            assert_eq!(document["metadata"]["aegis"], json!({"absent": "0.1", "hold_s": hold_s}));
         }
         let form = "title=Tea&absent=some&hold=7&results=at_end";
         assert_eq!(refused_fields(form), ["absent", "hold", "results"]);
@@ -596,8 +517,7 @@ mod tests {
 
     #[test]
     fn a_time_has_the_offset_of_its_own_day() {
-        let form =
-            "title=Tea&start=later&opens=2027-03-27T20:00&period=until&closes=2027-03-28T20:00";
+        let form = "title=Tea&start=later&opens=2027-03-27T20:00&period=until&closes=2027-03-28T20:00";
         let document = drafted(form).unwrap();
         let opens = &document["metadata"]["aegis"]["opens_at"];
         assert_eq!(opens, "2027-03-27T19:00:00Z");
@@ -618,8 +538,7 @@ mod tests {
     fn a_budget_takes_its_currency_from_the_sums() {
         let form = "title=Yard&kind=budget&budget=4.000&options=Trees+1+500%0ARoof+3000+€";
         let document = drafted(form).unwrap();
-        let options =
-            json!([{"id": "option-01", "cost": 1_500}, {"id": "option-02", "cost": 3_000}]);
+        let options = json!([{"id": "option-01", "cost": 1_500}, {"id": "option-02", "cost": 3_000}]);
         assert_eq!(document["options"], options);
         assert_eq!(document["budget"], 4_000);
         assert_eq!(document["content"]["currency"], "€");
@@ -630,9 +549,7 @@ mod tests {
     fn an_error_names_its_line() {
         let form = "title=Yard&kind=budget&budget=90&options=%0ABench+60%0A%0ATrees+12.50%0ABench+7%0ARoof+100";
         let errors = drafted(form).unwrap_err().into_iter();
-        let lines: Vec<_> = errors
-            .map(|error| error.text.to_string()[..6].to_owned())
-            .collect();
+        let lines: Vec<_> = errors.map(|error| error.text.to_string()[..6].to_owned()).collect();
         assert_eq!(lines, ["Line 4", "Line 5", "Line 6"]);
     }
 
@@ -649,11 +566,10 @@ mod tests {
     fn all_errors_are_reported_at_once() {
         let form = "kind=ranking&options=a&period=until&closes=2026-01-01T00:00&who=ann&group=board&category=critical\
                     &quorum=150%25&results=secret";
-        let expected = [
-            "title", "options", "closes", "electors", "category", "quorum", "results",
-        ];
+        let expected = ["title", "options", "closes", "electors", "category", "quorum", "results"];
         assert_eq!(refused_fields(form), expected);
-        let form = "title=Tea&start=later&opens=2027-02-02T00:00&period=until&closes=2027-02-01T00:00&every=1&unit=days";
+        let form =
+            "title=Tea&start=later&opens=2027-02-02T00:00&period=until&closes=2027-02-01T00:00&every=1&unit=days";
         assert_eq!(refused_fields(form), ["closes", "times", "period"]);
     }
 }

@@ -47,10 +47,7 @@ pub(in crate::pages) struct ProposalFields {
 
 impl ProposalFields {
     pub(in crate::pages) fn parse(form: &str, zone: TimeZone) -> Self {
-        let mut fields = Self {
-            fields: Vec::new(),
-            zone,
-        };
+        let mut fields = Self { fields: Vec::new(), zone };
         for (name, value) in form_urlencoded::parse(form.as_bytes()) {
             if !COMMANDS.contains(&&*name) && fields.fields.len() < FIELDS_MAX {
                 fields.add(&name, cleaned(&value));
@@ -158,10 +155,7 @@ impl ProposalFields {
 
     /// Names the time zone in which the form's times are read. A script replaces it by the browser's.
     pub(in crate::pages) fn zone(&self) -> Text {
-        let name = self
-            .zone
-            .iana_name()
-            .map_or_else(|| t!("propose-computer"), Text::verbatim);
+        let name = self.zone.iana_name().map_or_else(|| t!("propose-computer"), Text::verbatim);
         name.within("bdi", &[("data-zone", "")])
     }
 

@@ -9,11 +9,7 @@ use crate::invisible::cleaned;
 use crate::shell::Shell;
 
 /// Reads a draft. The pages of `aegis ui` cannot change it, since their browser has no key for a draft pass.
-pub(in crate::pages) async fn read_draft(
-    api: &dyn Api,
-    shell: &Shell,
-    id: &str,
-) -> Result<Draft, ApiError> {
+pub(in crate::pages) async fn read_draft(api: &dyn Api, shell: &Shell, id: &str) -> Result<Draft, ApiError> {
     let mut draft = read(api, drafts::READ.of(id)).await?;
     if shell.signs {
         draft.may = drafts::DraftRights::default();

@@ -12,9 +12,7 @@ use crate::shell::Shell;
 
 /// Reads a number of people, like `4` or `at least 4 members`.
 pub(super) fn people_in(typed: &str) -> Option<u64> {
-    const UNITS: [&str; 9] = [
-        "", "member", "members", "person", "persons", "people", "voter", "voters", "votes",
-    ];
+    const UNITS: [&str; 9] = ["", "member", "members", "person", "persons", "people", "voter", "voters", "votes"];
     let typed = typed.to_lowercase();
     let typed = typed.strip_prefix("at least").unwrap_or(&typed).trim();
     let number = typed.trim_end_matches(char::is_alphabetic);
@@ -28,11 +26,7 @@ pub(super) struct Electors(u64);
 
 impl Electors {
     /// Returns `None` if the node is too old to count them.
-    pub(super) async fn count(
-        api: &dyn Api,
-        shell: &Shell,
-        fields: &ProposalFields,
-    ) -> Result<Option<Self>, ApiError> {
+    pub(super) async fn count(api: &dyn Api, shell: &Shell, fields: &ProposalFields) -> Result<Option<Self>, ApiError> {
         let mut named = fields.all("who");
         if !named.is_empty() {
             named.sort_unstable();
@@ -49,9 +43,7 @@ impl Electors {
         let list = list.with("may_vote", true).with("limit", 1);
         let list = list.with_some("group", groups);
         let list = list.with_some("type", fields.has("people").then_some("human"));
-        Ok(read_if_known(api, list)
-            .await?
-            .map(|found| Self(found.total)))
+        Ok(read_if_known(api, list).await?.map(|found| Self(found.total)))
     }
 
     /// Says how many must vote, like `at present 3 of 6`.
@@ -72,10 +64,7 @@ pub(super) fn share_of(people: u64, electors: Option<Electors>) -> Result<Value,
         }
         None => t!("propose-write-how-many-must-vote"),
     };
-    Err(FieldError {
-        field: "quorum",
-        text,
-    })
+    Err(FieldError { field: "quorum", text })
 }
 
 /// The error for a quorum that is lower than that of the policy.
@@ -83,17 +72,10 @@ pub(super) fn too_low(policy: &Policy, electors: Option<Electors>) -> FieldError
     let least = policy.quorum_minimum;
     let percent = least.ceil_of(100);
     let text = match electors {
-        Some(Electors(size)) => t!(
-            "propose-you-can-only",
-            people = least.ceil_of(size),
-            percent
-        ),
+        Some(Electors(size)) => t!("propose-you-can-only", people = least.ceil_of(size), percent),
         None => t!("propose-you-can-only-ask", percent),
     };
-    FieldError {
-        field: "quorum",
-        text,
-    }
+    FieldError { field: "quorum", text }
 }
 
 #[cfg(test)]
@@ -105,16 +87,7 @@ mod tests {
         for typed in ["4", "4 members", "4people", "At least 4 Voters"] {
             assert_eq!(people_in(typed), Some(4), "{typed}");
         }
-        for typed in [
-            "",
-            "4 %",
-            "4 percent",
-            "4/6",
-            "4 of 6",
-            "0.4",
-            "half",
-            "> 4",
-        ] {
+        for typed in ["", "4 %", "4 percent", "4/6", "4 of 6", "0.4", "half", "> 4"] {
             assert_eq!(people_in(typed), None, "{typed}");
         }
     }

@@ -20,17 +20,12 @@ pub(super) struct Opening<'a> {
 
 impl Opening<'_> {
     pub(super) fn check(&self) -> Result<(), FieldError> {
-        let Self {
-            document, policy, ..
-        } = self;
+        let Self { document, policy, .. } = self;
         let asked = document.counting().threshold;
         if document.method.is_none() && asked.is_some_and(|asked| asked < policy.threshold) {
             return Err(FieldError {
                 field: "threshold",
-                text: t!(
-                    "propose-you-can-only-ask-larger",
-                    share = share_of_policy(policy)
-                ),
+                text: t!("propose-you-can-only-ask-larger", share = share_of_policy(policy)),
             });
         }
         let checked = document.check_opening(self.text, policy, self.level, self.time());
@@ -54,10 +49,7 @@ impl Opening<'_> {
         let allowed = self.document.rounds_allowed(self.policy, self.level).ok()?;
         let vote = match self.document.category {
             Category::Standard => t!("propose-vote"),
-            category => t!(
-                "propose-a-vote-category",
-                category = category_name(category)
-            ),
+            category => t!("propose-a-vote-category", category = category_name(category)),
         };
         let (field, text) = match (rule.as_str(), allowed) {
             ("max_rounds", 1) => ("rounds", t!("propose-only-one-round", vote)),
@@ -75,23 +67,13 @@ impl Opening<'_> {
             Deadline::After(period_s) => ("period", period_s),
             Deadline::Policy => ("period", self.policy.voting_period_s),
         };
-        let least_s = self
-            .policy
-            .voting_period_min_s
-            .saturating_mul(rounds.into());
+        let least_s = self.policy.voting_period_min_s.saturating_mul(rounds.into());
         let text = match (period_s < least_s, rounds) {
             (true, 1) => t!("propose-lasts-least", least_s = duration(least_s), vote),
-            (true, _) => t!(
-                "propose-round-rounds-lasts-least",
-                least_s = duration(least_s),
-                vote,
-                rounds
-            ),
-            (false, _) => t!(
-                "propose-lasts-most",
-                voting_period_max_s = duration(aegis_ledger::VOTING_PERIOD_MAX_S),
-                vote
-            ),
+            (true, _) => t!("propose-round-rounds-lasts-least", least_s = duration(least_s), vote, rounds),
+            (false, _) => {
+                t!("propose-lasts-most", voting_period_max_s = duration(aegis_ledger::VOTING_PERIOD_MAX_S), vote)
+            }
         };
         (field, text)
     }

@@ -10,8 +10,8 @@ use jiff::Timestamp;
 use serde_json::Value;
 
 use super::choices::{
-    CATEGORIES, Choices, MAJORITIES, NEEDS, OTHER_METHODS, RANKINGS, RESULTS, RESULTS_IN_MEETING,
-    STARTS, TIES, counted, words,
+    CATEGORIES, Choices, MAJORITIES, NEEDS, OTHER_METHODS, RANKINGS, RESULTS, RESULTS_IN_MEETING, STARTS, TIES,
+    counted, words,
 };
 use crate::moment::Moment;
 use crate::numbers::written_sum;
@@ -47,19 +47,12 @@ pub(super) struct SettingRows<'d> {
 
 impl SettingRows<'_> {
     /// `rule` says how a vote without a method of its own is decided.
-    pub(super) fn list(
-        mut self,
-        names: &Names,
-        space: Option<&NamedSpace>,
-        rule: Text,
-    ) -> Vec<SettingRow> {
+    pub(super) fn list(mut self, names: &Names, space: Option<&NamedSpace>, rule: Text) -> Vec<SettingRow> {
         self.electors(names, space);
         self.schedule();
         self.rules(rule);
         self.review();
-        self.add_words(t!("setting-written-draft"), "metadata/draft/id", |id| {
-            id.as_str().map(Text::verbatim)
-        });
+        self.add_words(t!("setting-written-draft"), "metadata/draft/id", |id| id.as_str().map(Text::verbatim));
         self.add_people(t!("setting-written"), "metadata/draft/editors", names);
         self.rows
     }
@@ -78,97 +71,53 @@ impl SettingRows<'_> {
         self.add_words(t!("setting-groups-decide"), "electorate/groups", |groups| {
             Some(texts(groups)?.join(", ").to_text())
         });
-        self.add_words(label(), "electorate/types", |_| {
-            Some(t!("setting-only-people"))
-        });
+        self.add_words(label(), "electorate/types", |_| Some(t!("setting-only-people")));
         if self.rows.len() == before {
-            let everybody = space.map_or_else(
-                || t!("setting-everybody"),
-                |space| t!("setting-everybody-in-space", space = space.name),
-            );
+            let everybody = space
+                .map_or_else(|| t!("setting-everybody"), |space| t!("setting-everybody-in-space", space = space.name));
             self.add_usual(label(), everybody);
         }
     }
 
     fn schedule(&mut self) {
-        let (opens, clocks) = (
-            || t!("setting-voting-opens"),
-            || t!("setting-follows-clocks"),
-        );
+        let (opens, clocks) = (|| t!("setting-voting-opens"), || t!("setting-follows-clocks"));
         let link = |page: &'static str, name: Option<Text>| {
             move |id: &Value| {
                 let id = id.as_str()?;
-                Some(SettingValue::Link(
-                    format!("{page}/{id}"),
-                    name.unwrap_or_else(|| id.to_text()),
-                ))
+                Some(SettingValue::Link(format!("{page}/{id}"), name.unwrap_or_else(|| id.to_text())))
             }
         };
-        self.add(
-            t!("setting-amendment"),
-            "metadata/aegis/amends",
-            link("", None),
-        );
-        if self.add(
-            opens(),
-            "metadata/aegis/meeting",
-            link("/meetings", Some(t!("setting-meeting-chair"))),
-        ) {
+        self.add(t!("setting-amendment"), "metadata/aegis/amends", link("", None));
+        if self.add(opens(), "metadata/aegis/meeting", link("/meetings", Some(t!("setting-meeting-chair")))) {
             self.add_time(t!("setting-voting-ends-latest"), "voting_deadline");
             return;
         }
         let start = |value| words(STARTS, value);
-        if !self.add_words(opens(), "open", |_| start(""))
-            && !self.add_time(opens(), "metadata/aegis/opens_at")
-        {
+        if !self.add_words(opens(), "open", |_| start("")) && !self.add_time(opens(), "metadata/aegis/opens_at") {
             self.add_usual(opens(), start("draft").unwrap_or_default());
         }
-        self.add_words(t!("setting-voting-lasts"), "voting_period_s", |seconds| {
-            seconds.as_u64().map(duration)
-        });
+        self.add_words(t!("setting-voting-lasts"), "voting_period_s", |seconds| seconds.as_u64().map(duration));
         self.add_time(t!("setting-voting-ends"), "voting_deadline");
         let every = self.document.pointer("/metadata/aegis/repeats/every");
-        for unit in every
-            .and_then(Value::as_object)
-            .into_iter()
-            .flat_map(|every| every.keys())
-        {
+        for unit in every.and_then(Value::as_object).into_iter().flat_map(|every| every.keys()) {
             let path = format!("metadata/aegis/repeats/every/{unit}");
-            self.add_words(t!("setting-repeats-after"), &path, |count| {
-                counted(count.as_u64()?, unit)
-            });
+            self.add_words(t!("setting-repeats-after"), &path, |count| counted(count.as_u64()?, unit));
         }
-        let has_zone = self.add_words(clocks(), "metadata/aegis/time_zone", |zone| {
-            zone["name"].as_str().map(Text::verbatim)
-        });
+        let has_zone =
+            self.add_words(clocks(), "metadata/aegis/time_zone", |zone| zone["name"].as_str().map(Text::verbatim));
         if every.is_some() && !has_zone {
             self.add_usual(clocks(), "UTC".to_text());
         }
-        self.add_words(
-            t!("setting-votes-all"),
-            "metadata/aegis/repeats/times",
-            number,
-        );
+        self.add_words(t!("setting-votes-all"), "metadata/aegis/repeats/times", number);
         self.add_time(t!("setting-votes-stop"), "metadata/aegis/repeats/until");
     }
 
     fn rules(&mut self, rule: Text) {
-        if !self.add_choice(
-            t!("setting-answers"),
-            "metadata/aegis/results",
-            &[RESULTS, RESULTS_IN_MEETING],
-        ) {
-            self.add_usual(
-                t!("setting-answers"),
-                words(RESULTS, "").unwrap_or_default(),
-            );
+        if !self.add_choice(t!("setting-answers"), "metadata/aegis/results", &[RESULTS, RESULTS_IN_MEETING]) {
+            self.add_usual(t!("setting-answers"), words(RESULTS, "").unwrap_or_default());
         }
         self.add_choice(t!("setting-importance"), "category", &[CATEGORIES]);
-        if !self.add_choice(
-            t!("setting-counting"),
-            "method",
-            &[MAJORITIES, RANKINGS, OTHER_METHODS],
-        ) {
+        if !self.add_choice(t!("setting-counting"), "method", &[MAJORITIES, RANKINGS, OTHER_METHODS]) {
             self.add_usual(t!("setting-counting"), rule);
         }
         self.election();
@@ -179,84 +128,52 @@ impl SettingRows<'_> {
         {
             row.note = needed.clone();
         }
-        self.add_words(
-            t!("setting-missing-vote-counts-against"),
-            "metadata/aegis/absent",
-            share,
-        );
-        self.add_words(
-            t!("setting-approved-after-passing"),
-            "metadata/aegis/hold_s",
-            |seconds| seconds.as_u64().map(duration),
-        );
+        self.add_words(t!("setting-missing-vote-counts-against"), "metadata/aegis/absent", share);
+        self.add_words(t!("setting-approved-after-passing"), "metadata/aegis/hold_s", |seconds| {
+            seconds.as_u64().map(duration)
+        });
         self.add_words(t!("setting-rounds-most"), "max_rounds", number);
     }
 
     fn review(&mut self) {
-        self.add_words(
-            t!("setting-expected-effect"),
-            "metadata/review/expect",
-            |text| text.as_str().map(Text::verbatim),
-        );
-        self.add_words(
-            t!("setting-report-after"),
-            "metadata/review/after_s",
-            |seconds| seconds.as_u64().map(duration),
-        );
+        self.add_words(t!("setting-expected-effect"), "metadata/review/expect", |text| {
+            text.as_str().map(Text::verbatim)
+        });
+        self.add_words(t!("setting-report-after"), "metadata/review/after_s", |seconds| seconds.as_u64().map(duration));
     }
 
     fn election(&mut self) {
         let tie = || t!("setting-if-options-tied");
         self.add_choice(t!("setting-win-needs"), "metadata/aegis/majority", &[NEEDS]);
-        self.add_words(
-            t!("setting-if-none-these-wins"),
-            "metadata/aegis/none_of_these",
-            |_| Some(t!("setting-seat-stays-empty")),
-        );
+        self.add_words(t!("setting-if-none-these-wins"), "metadata/aegis/none_of_these", |_| {
+            Some(t!("setting-seat-stays-empty"))
+        });
         self.add_words(t!("setting-seats"), "metadata/aegis/seats", number);
         self.add_words(t!("setting-choices-most"), "metadata/aegis/choose", number);
         self.add_words(t!("setting-money-left"), "metadata/aegis/complete", |_| {
             Some(t!("setting-spent-raising-shares"))
         });
-        let can_tie =
-            self.document.get("options").is_some() && self.document.get("budget").is_none();
+        let can_tie = self.document.get("options").is_some() && self.document.get("budget").is_none();
         if !self.add_choice(tie(), "metadata/aegis/tie", &[TIES]) && can_tie {
             self.add_usual(tie(), words(TIES, "by_id").unwrap_or_default());
         }
     }
 
     /// Adds a row if the document has the setting, and returns whether it has.
-    fn add(
-        &mut self,
-        label: Text,
-        path: &str,
-        show: impl FnOnce(&Value) -> Option<SettingValue>,
-    ) -> bool {
+    fn add(&mut self, label: Text, path: &str, show: impl FnOnce(&Value) -> Option<SettingValue>) -> bool {
         let Some(value) = self.document.pointer(&format!("/{path}")).and_then(show) else {
             return false;
         };
         // Without a script, the page shows times in UTC, although they were typed in local time.
         let note = match &value {
-            SettingValue::Time(Moment(time)) if self.is_own => {
-                Text::verbatim(format_args!("({})", local(*time)))
-            }
+            SettingValue::Time(Moment(time)) if self.is_own => Text::verbatim(format_args!("({})", local(*time))),
             _ => Text::default(),
         };
-        self.rows.push(SettingRow {
-            label,
-            path: Some(path.to_owned()),
-            value,
-            note,
-        });
+        self.rows.push(SettingRow { label, path: Some(path.to_owned()), value, note });
         true
     }
 
-    fn add_words(
-        &mut self,
-        label: Text,
-        path: &str,
-        show: impl FnOnce(&Value) -> Option<Text>,
-    ) -> bool {
+    fn add_words(&mut self, label: Text, path: &str, show: impl FnOnce(&Value) -> Option<Text>) -> bool {
         self.add(label, path, |value| show(value).map(SettingValue::Words))
     }
 
@@ -269,9 +186,7 @@ impl SettingRows<'_> {
     }
 
     fn add_choice(&mut self, label: Text, path: &str, lists: &[Choices]) -> bool {
-        self.add_words(label, path, |value| {
-            lists.iter().find_map(|list| words(list, value.as_str()?))
-        })
+        self.add_words(label, path, |value| lists.iter().find_map(|list| words(list, value.as_str()?)))
     }
 
     fn add_time(&mut self, label: Text, path: &str) -> bool {
@@ -282,12 +197,7 @@ impl SettingRows<'_> {
     }
 
     fn add_usual(&mut self, label: Text, words: Text) {
-        self.rows.push(SettingRow {
-            label,
-            path: None,
-            value: SettingValue::Words(words),
-            note: Text::default(),
-        });
+        self.rows.push(SettingRow { label, path: None, value: SettingValue::Words(words), note: Text::default() });
     }
 }
 

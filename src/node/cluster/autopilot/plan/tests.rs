@@ -35,11 +35,7 @@ struct Leader {
 
 impl Leader {
     fn new() -> Self {
-        Self {
-            seen: Observations::default(),
-            term: 1,
-            now: Instant::now(),
-        }
+        Self { seen: Observations::default(), term: 1, now: Instant::now() }
     }
 
     /// Observes the same members now and after each of these seconds, and returns the plan.

@@ -38,11 +38,7 @@ impl ControlGroups {
     pub(super) fn memory_available(&self) -> Option<u64> {
         const VERSIONS: [[&str; 3]; 2] = [
             ["memory.max", "memory.current", "inactive_file"],
-            [
-                "memory.limit_in_bytes",
-                "memory.usage_in_bytes",
-                "total_inactive_file",
-            ],
+            ["memory.limit_in_bytes", "memory.usage_in_bytes", "total_inactive_file"],
         ];
         let left = |group: &Path, [max, used, cached]: [&str; 3]| {
             let (max, used) = (number(group, max)?, number(group, used)?);
@@ -50,18 +46,12 @@ impl ControlGroups {
             Some(max.saturating_sub(used.saturating_sub(cached)))
         };
         let groups = self.0.iter();
-        groups
-            .flat_map(|group| VERSIONS.map(|files| left(group, files)))
-            .flatten()
-            .min()
+        groups.flat_map(|group| VERSIONS.map(|files| left(group, files))).flatten().min()
     }
 
     /// The tightest limit of processor time, if there is one.
     pub(super) fn cpu_quota(&self) -> Option<CpuQuota> {
-        let quotas = self
-            .0
-            .iter()
-            .filter_map(|group| quota_v2(group).or_else(|| quota_v1(group)));
+        let quotas = self.0.iter().filter_map(|group| quota_v2(group).or_else(|| quota_v1(group)));
         quotas.min_by(|one, other| one.cpus.total_cmp(&other.cpus))
     }
 }
@@ -95,19 +85,14 @@ fn quota_v2(group: &Path) -> Option<CpuQuota> {
 /// The used time is known only if the controllers `cpu` and `cpuacct` are mounted together, which is usual.
 fn quota_v1(group: &Path) -> Option<CpuQuota> {
     Some(CpuQuota {
-        cpus: value(number(group, "cpu.cfs_quota_us")?)
-            / value(number(group, "cpu.cfs_period_us")?),
+        cpus: value(number(group, "cpu.cfs_quota_us")?) / value(number(group, "cpu.cfs_period_us")?),
         used_s: number(group, "cpuacct.usage").map(|ns| value(ns) / 1e9),
     })
 }
 
 /// Returns `None` if the file is missing or says that there is no limit (`max` or `-1`).
 fn number(group: &Path, file: &str) -> Option<u64> {
-    fs::read_to_string(group.join(file))
-        .ok()?
-        .trim()
-        .parse()
-        .ok()
+    fs::read_to_string(group.join(file)).ok()?.trim().parse().ok()
 }
 
 fn statistic(group: &Path, file: &str, name: &str) -> Option<u64> {
@@ -146,23 +131,12 @@ mod tests {
             ("slice/unit/cpu.max", "max 100000"),
         ]);
         let top = top.path().display();
-        let mounts = format!(
-            "1 0 8:1 / / rw - ext4 /dev/sda1 rw\n2 1 0:2 / {top} rw shared:9 - cgroup2 cgroup2 rw\n"
-        );
+        let mounts = format!("1 0 8:1 / / rw - ext4 /dev/sda1 rw\n2 1 0:2 / {top} rw shared:9 - cgroup2 cgroup2 rw\n");
         let groups = ControlGroups::find("0::/slice/unit\n", &mounts);
         assert_eq!(groups.memory_available(), Some(300));
-        assert_eq!(
-            groups.cpu_quota(),
-            Some(CpuQuota {
-                cpus: 1.5,
-                used_s: Some(2.5)
-            })
-        );
+        assert_eq!(groups.cpu_quota(), Some(CpuQuota { cpus: 1.5, used_s: Some(2.5) }));
         let unlimited = ControlGroups::find("0::/other\n", &mounts);
-        assert_eq!(
-            (unlimited.memory_available(), unlimited.cpu_quota()),
-            (None, None)
-        );
+        assert_eq!((unlimited.memory_available(), unlimited.cpu_quota()), (None, None));
     }
 
     #[test]
@@ -170,10 +144,7 @@ mod tests {
         let top = hierarchy(&[
             ("memory/memory.limit_in_bytes", "1000"),
             ("memory/memory.usage_in_bytes", "900"),
-            (
-                "memory/memory.stat",
-                "inactive_file 1\ntotal_inactive_file 200",
-            ),
+            ("memory/memory.stat", "inactive_file 1\ntotal_inactive_file 200"),
             ("cpu/cpu.cfs_quota_us", "50000"),
             ("cpu/cpu.cfs_period_us", "100000"),
             ("cpu/cpuacct.usage", "3000000000"),
@@ -183,17 +154,8 @@ mod tests {
             "2 1 0:2 /docker/1f {top}/cpu ro - cgroup cgroup rw,cpu,cpuacct\n\
              3 1 0:3 /docker/1f {top}/memory ro - cgroup cgroup rw,memory\n"
         );
-        let groups = ControlGroups::find(
-            "4:memory:/docker/1f\n2:cpu,cpuacct:/docker/1f\n0::/\n",
-            &mounts,
-        );
+        let groups = ControlGroups::find("4:memory:/docker/1f\n2:cpu,cpuacct:/docker/1f\n0::/\n", &mounts);
         assert_eq!(groups.memory_available(), Some(300));
-        assert_eq!(
-            groups.cpu_quota(),
-            Some(CpuQuota {
-                cpus: 0.5,
-                used_s: Some(3.0)
-            })
-        );
+        assert_eq!(groups.cpu_quota(), Some(CpuQuota { cpus: 0.5, used_s: Some(3.0) }));
     }
 }

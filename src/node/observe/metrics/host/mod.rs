@@ -22,18 +22,11 @@ impl HostReading {
     pub(super) fn read() -> Self {
         let text = |path: &str| fs::read_to_string(path).unwrap_or_default();
         let groups = ControlGroups::of_this_process();
-        let memory = [
-            memory_of_machine(&text("/proc/meminfo")),
-            groups.memory_available(),
-        ];
+        let memory = [memory_of_machine(&text("/proc/meminfo")), groups.memory_available()];
         let processors = allowed_processors(&text("/proc/self/status"), &text("/proc/stat"));
-        let processors = processors.unwrap_or_else(|| CpuQuota {
-            cpus: count(available_parallelism().map_or(1, usize::from)),
-            used_s: None,
-        });
-        let quota = groups
-            .cpu_quota()
-            .filter(|quota| quota.cpus < processors.cpus);
+        let processors = processors
+            .unwrap_or_else(|| CpuQuota { cpus: count(available_parallelism().map_or(1, usize::from)), used_s: None });
+        let quota = groups.cpu_quota().filter(|quota| quota.cpus < processors.cpus);
         Self {
             open_files_max: aegis_files::open_files::limit(),
             memory_available: memory.into_iter().flatten().min(),
@@ -57,18 +50,14 @@ impl HostReading {
 }
 
 fn memory_of_machine(meminfo: &str) -> Option<u64> {
-    let line = meminfo
-        .lines()
-        .find_map(|line| line.strip_prefix("MemAvailable:"))?;
+    let line = meminfo.lines().find_map(|line| line.strip_prefix("MemAvailable:"))?;
     let kib: u64 = line.trim().strip_suffix("kB")?.trim().parse().ok()?;
     kib.checked_mul(1_024)
 }
 
 /// Counts the processors on which this process may run, and the time for which any program has used them.
 fn allowed_processors(status: &str, stat: &str) -> Option<CpuQuota> {
-    let list = status
-        .lines()
-        .find_map(|line| line.strip_prefix("Cpus_allowed_list:"))?;
+    let list = status.lines().find_map(|line| line.strip_prefix("Cpus_allowed_list:"))?;
     let allowed = list.trim().split(',').map(|range| {
         let (first, last) = range.split_once('-').unwrap_or((range, range));
         Some(first.parse().ok()?..=last.parse().ok()?)
@@ -88,11 +77,7 @@ fn allowed_processors(status: &str, stat: &str) -> Option<CpuQuota> {
 
 /// The time for which a processor has not been idle (proc_stat(5)).
 fn busy_ticks(fields: &str) -> Option<u64> {
-    let fields: Vec<u64> = fields
-        .split_whitespace()
-        .map(str::parse)
-        .collect::<Result<_, _>>()
-        .ok()?;
+    let fields: Vec<u64> = fields.split_whitespace().map(str::parse).collect::<Result<_, _>>().ok()?;
     let [user, nice, system, _idle, _iowait, irq, softirq, steal, ..] = fields[..] else {
         return None;
     };
@@ -113,17 +98,8 @@ mod tests {
     fn only_the_processors_that_the_node_may_use_count() {
         let stat = "cpu  900 0 0 0 0 0 0 0\ncpu0 1 2 3 1000 1000 4 5 6 0 0\ncpu1 800 0 0 0 0 0 0 0\n\
                     cpu2 79 0 0 0 0 0 0 0\nintr 5\n";
-        let expected = CpuQuota {
-            cpus: 2.0,
-            used_s: Some(100.0 / value(clock_ticks_per_second())),
-        };
-        assert_eq!(
-            allowed_processors("Cpus_allowed_list:\t0,2-7\n", stat),
-            Some(expected)
-        );
-        assert_eq!(
-            allowed_processors("Cpus_allowed_list:\t0\n", "cpu0 1 2"),
-            None
-        );
+        let expected = CpuQuota { cpus: 2.0, used_s: Some(100.0 / value(clock_ticks_per_second())) };
+        assert_eq!(allowed_processors("Cpus_allowed_list:\t0,2-7\n", stat), Some(expected));
+        assert_eq!(allowed_processors("Cpus_allowed_list:\t0\n", "cpu0 1 2"), None);
     }
 }

@@ -6,8 +6,8 @@ use std::collections::BTreeMap;
 
 use aegis_answers::quoted;
 use aegis_ledger::{
-    ApprovalRuleRecord, Archive, ArchiveError, Change, Demand, Level, Name, Record as _, SpaceId,
-    Table, Tier, TierSet, TiersRecord, key, query,
+    ApprovalRuleRecord, Archive, ArchiveError, Change, Demand, Level, Name, Record as _, SpaceId, Table, Tier, TierSet,
+    TiersRecord, key, query,
 };
 
 use super::spaces::{SpaceName, names_of_spaces};
@@ -15,11 +15,7 @@ use super::tables::States;
 use super::typed::list;
 use super::{LaterChanges, RepeatedRow};
 
-pub(super) fn compare(
-    states: States<'_>,
-    level: Level,
-    found: &mut LaterChanges,
-) -> Result<(), ArchiveError> {
+pub(super) fn compare(states: States<'_>, level: Level, found: &mut LaterChanges) -> Result<(), ArchiveError> {
     let spaces = names_of_spaces(states.before)?;
     let (mut before, after) = (newest_rules(states.before)?, newest_rules(states.after)?);
     for (id, after) in after {
@@ -43,16 +39,10 @@ fn compare_demands(
     space: &SpaceName,
     found: &mut LaterChanges,
 ) -> Result<(), ArchiveError> {
-    let (before, after) = (
-        query::demands(states.before, id)?,
-        query::demands(states.after, id)?,
-    );
+    let (before, after) = (query::demands(states.before, id)?, query::demands(states.after, id)?);
     for &(demand, ref name) in before.symmetric_difference(&after) {
         let (what, act) = match demand {
-            Demand::SignedRequests => (
-                "signed requests under the rule",
-                "approval require-signed-requests",
-            ),
+            Demand::SignedRequests => ("signed requests under the rule", "approval require-signed-requests"),
             Demand::OpenVotes => ("open votes in the tiers", "policy require-open-votes"),
         };
         let what = format!("the requirement of {what} {name}{}", space.suffix());
@@ -61,15 +51,9 @@ fn compare_demands(
             found.left.push(format!("{what} was lifted; {advice}"));
         } else if level < Table::Demands.level() {
             let advice = space.by_owner(&format!("{act} {name}"));
-            found
-                .left
-                .push(format!("{what} needs a higher level; then {advice}"));
+            found.left.push(format!("{what} needs a higher level; then {advice}"));
         } else {
-            let change = Change {
-                table: Table::Demands,
-                key: demand.key(id, name),
-                value: Some(Vec::new()),
-            };
+            let change = Change { table: Table::Demands, key: demand.key(id, name), value: Some(Vec::new()) };
             found.rows.push(RepeatedRow { what, change });
         }
     }
@@ -78,15 +62,11 @@ fn compare_demands(
 
 type RuleId = (Option<SpaceId>, Name);
 
-fn newest_rules(
-    archive: &dyn Archive,
-) -> Result<BTreeMap<RuleId, ApprovalRuleRecord>, ArchiveError> {
+fn newest_rules(archive: &dyn Archive) -> Result<BTreeMap<RuleId, ApprovalRuleRecord>, ArchiveError> {
     let mut rules = BTreeMap::new();
     // The newest version of a rule comes first.
     ApprovalRuleRecord::each(archive, &[], None, |_, rule| {
-        rules
-            .entry((rule.space.clone(), rule.rule.clone()))
-            .or_insert(rule);
+        rules.entry((rule.space.clone(), rule.rule.clone())).or_insert(rule);
         Ok(())
     })?;
     Ok(rules)
@@ -100,23 +80,13 @@ fn compare_rule(
 ) {
     let name = format!("rule {}{}", after.rule, space.suffix());
     let restored = before.map(|before| strictest(before, after));
-    if let Some(restored) = restored
-        .as_ref()
-        .filter(|it| before.is_some_and(|before| !has_same_terms(before, it)))
-    {
+    if let Some(restored) = restored.as_ref().filter(|it| before.is_some_and(|before| !has_same_terms(before, it))) {
         let what = match restored.ended_at {
             Some(_) => format!("{name}, which has ended"),
-            None => format!(
-                "{name}, which needs {} of {}",
-                restored.need,
-                list(&restored.groups)
-            ),
+            None => format!("{name}, which needs {} of {}", restored.need, list(&restored.groups)),
         };
         let key = key::approval_rule(restored.space.as_ref(), &restored.rule, restored.version);
-        found.rows.push(RepeatedRow {
-            what,
-            change: restored.put(key),
-        });
+        found.rows.push(RepeatedRow { what, change: restored.put(key) });
     }
     if after.ended_at.is_none() && !restored.is_some_and(|it| has_same_terms(&it, after)) {
         let veto = if after.veto { " --veto" } else { "" };
@@ -125,9 +95,7 @@ fn compare_rule(
             false => format!(" --overriders {}", list(&after.overriders)),
         };
         let (rule, groups, need) = (&after.rule, list(&after.groups), after.need);
-        let advice = space.by_owner(&format!(
-            "approval set-rule {rule} {groups} {need}{veto}{overriders}"
-        ));
+        let advice = space.by_owner(&format!("approval set-rule {rule} {groups} {need}{veto}{overriders}"));
         let done = before.map_or("created", |_| "set to allow more");
         found.left.push(format!("{name} was {done}; {advice}"));
     }
@@ -137,8 +105,7 @@ fn has_same_terms(one: &ApprovalRuleRecord, other: &ApprovalRuleRecord) -> bool 
     let is_same = |one: &[Name], other: &[Name]| {
         one.iter().all(|it| other.contains(it)) && other.iter().all(|it| one.contains(it))
     };
-    (one.need, one.veto, one.ended_at.is_some())
-        == (other.need, other.veto, other.ended_at.is_some())
+    (one.need, one.veto, one.ended_at.is_some()) == (other.need, other.veto, other.ended_at.is_some())
         && is_same(&one.groups, &other.groups)
         && is_same(&one.overriders, &other.overriders)
 }
@@ -170,27 +137,15 @@ fn compare_requirement(
     space: &SpaceName,
     found: &mut LaterChanges,
 ) -> Result<(), ArchiveError> {
-    let what = format!(
-        "the requirement that approvals{} follow a rule",
-        space.suffix()
-    );
-    match (
-        query::requires_rules(states.before, id)?,
-        query::requires_rules(states.after, id)?,
-    ) {
+    let what = format!("the requirement that approvals{} follow a rule", space.suffix());
+    match (query::requires_rules(states.before, id)?, query::requires_rules(states.after, id)?) {
         (false, true) if level >= Level::Six => {
-            let change = Change {
-                table: Table::RuledSpaces,
-                key: key::of_space(id),
-                value: Some(Vec::new()),
-            };
+            let change = Change { table: Table::RuledSpaces, key: key::of_space(id), value: Some(Vec::new()) };
             found.rows.push(RepeatedRow { what, change });
         }
         (false, true) => {
             let advice = space.by_owner("approval require-rules");
-            found
-                .left
-                .push(format!("{what} needs a higher level; then {advice}"));
+            found.left.push(format!("{what} needs a higher level; then {advice}"));
         }
         (true, false) => {
             let advice = space.by_owner("approval allow-any-approvers");
@@ -208,19 +163,11 @@ fn compare_tiers(
     space: &SpaceName,
     found: &mut LaterChanges,
 ) -> Result<(), ArchiveError> {
-    let (mut sets, after) = (
-        query::tiers(states.before, id)?,
-        query::tiers(states.after, id)?,
-    );
+    let (mut sets, after) = (query::tiers(states.before, id)?, query::tiers(states.after, id)?);
     let what = |set: &TierSet| format!("tiers {}{}", set.name, space.suffix());
-    for ended in sets
-        .iter()
-        .filter(|set| after.iter().all(|it| it.name != set.name))
-    {
+    for ended in sets.iter().filter(|set| after.iter().all(|it| it.name != set.name)) {
         let advice = space.by_owner(&format!("policy delete-tiers {}", ended.name));
-        found
-            .left
-            .push(format!("{} have ended; {advice}", what(ended)));
+        found.left.push(format!("{} have ended; {advice}", what(ended)));
     }
     for later in after {
         let place = sets.binary_search_by(|set| set.name.cmp(&later.name));
@@ -230,10 +177,7 @@ fn compare_tiers(
         }
         let what = what(&later);
         if level < Level::Six || earlier.is_some_and(|it| !is_as_strict(&later, it)) {
-            found.left.push(format!(
-                "{what} were changed; {}",
-                space.by_owner(&set_tiers(&later))
-            ));
+            found.left.push(format!("{what} were changed; {}", space.by_owner(&set_tiers(&later))));
             continue;
         }
         sets.retain(|set| set.name != later.name);
@@ -249,9 +193,7 @@ fn is_as_strict(one: &TierSet, other: &TierSet) -> bool {
     let covers = |old: &Tier| {
         // The tier of the lowest amount above `old.over`, and all higher ones.
         let first = one.tiers.iter().rposition(|new| new.over <= old.over);
-        let is_enough = |new: &Tier| {
-            new.category >= old.category && new.absent >= old.absent && new.need >= old.need
-        };
+        let is_enough = |new: &Tier| new.category >= old.category && new.absent >= old.absent && new.need >= old.need;
         first.is_some_and(|first| one.tiers.iter().skip(first).all(is_enough))
     };
     (&one.field, &one.rule) == (&other.field, &other.rule)
@@ -262,11 +204,7 @@ fn is_as_strict(one: &TierSet, other: &TierSet) -> bool {
 fn set_tiers(set: &TierSet) -> String {
     let tiers = set.tiers.iter().map(|tier| {
         let category = tier.category.map(|it| it.as_str().to_owned());
-        let needs = tier
-            .need
-            .map(|need| need.to_string())
-            .or(category)
-            .unwrap_or_default();
+        let needs = tier.need.map(|need| need.to_string()).or(category).unwrap_or_default();
         let absent = tier.absent.map(|share| format!("+{share}"));
         format!("{}={needs}{}", tier.over, absent.unwrap_or_default())
     });
@@ -288,10 +226,7 @@ mod tests {
     use super::*;
 
     fn names(names: &str) -> Vec<Name> {
-        names
-            .split_whitespace()
-            .map(|it| it.parse().unwrap())
-            .collect()
+        names.split_whitespace().map(|it| it.parse().unwrap()).collect()
     }
 
     fn rule(version: u32, groups: &str, need: u32, overriders: &str) -> ApprovalRuleRecord {
@@ -316,11 +251,7 @@ mod tests {
         assert_eq!(strictest(&before, &stricter), stricter);
         let mixed = rule(3, "ops sales", 1, "boss sales");
         assert_eq!(strictest(&before, &mixed), rule(4, "ops", 2, "boss"));
-        assert!(
-            strictest(&before, &rule(2, "sales", 9, ""))
-                .ended_at
-                .is_some()
-        );
+        assert!(strictest(&before, &rule(2, "sales", 9, "")).ended_at.is_some());
     }
 
     #[test]
@@ -340,12 +271,7 @@ mod tests {
             rule: None,
             tiers: tiers
                 .iter()
-                .map(|&(over, need)| Tier {
-                    over,
-                    category: None,
-                    absent: None,
-                    need: Some(need),
-                })
+                .map(|&(over, need)| Tier { over, category: None, absent: None, need: Some(need) })
                 .collect(),
             window_s: None,
             set_by: Principal::Administrator,

@@ -8,14 +8,12 @@ use std::collections::{BTreeMap, BTreeSet};
 use aegis_crypto::Digest;
 use aegis_ledger::duties::AfterRestore;
 use aegis_ledger::{
-    AgentRecord, Archive, ArchiveError, AuditEntry, Command, CoreRecord, DelegationRecord,
-    OperationSpec, ProposalNo, Record as _, Role,
+    AgentRecord, Archive, ArchiveError, AuditEntry, Command, CoreRecord, DelegationRecord, OperationSpec, ProposalNo,
+    Record as _, Role,
 };
 
 use super::LaterChanges;
-use super::rights::{
-    dismiss, end_key, end_token, leave, lower_role, remove, revoke_delegation, valid_tokens,
-};
+use super::rights::{dismiss, end_key, end_token, leave, lower_role, remove, revoke_delegation, valid_tokens};
 use crate::offline::restore::proposals::cancel;
 
 /// The kinds of the cluster's own entries whose loss gives nobody a right.
@@ -42,18 +40,12 @@ const OWN_HISTORY: [&str; 19] = [
 ];
 
 /// The kinds of commands that change delegations.
-const DELEGATING: [&str; 4] = [
-    "delegate",
-    "delegate_until",
-    "revoke_delegation",
-    "revoke_all",
-];
+const DELEGATING: [&str; 4] = ["delegate", "delegate_until", "revoke_delegation", "revoke_all"];
 
 /// Returns false for unknown kinds, so that a restore lists the commands of later versions.
 fn is_harmless(kind: &str) -> bool {
     OWN_HISTORY.contains(&kind)
-        || OperationSpec::all()
-            .any(|it| it.kind == kind && it.after_restore == AfterRestore::Harmless)
+        || OperationSpec::all().any(|it| it.kind == kind && it.after_restore == AfterRestore::Harmless)
 }
 
 /// Describes commands of which only the kind is known, with one line for each kind and sender.
@@ -100,8 +92,7 @@ pub(super) fn look_up(
             && !is_harmless(&entry.kind)
             && !DELEGATING.contains(&entry.kind.as_str())
     });
-    let mut unknown: BTreeMap<Digest, &AuditEntry> =
-        later.map(|entry| (entry.payload, entry)).collect();
+    let mut unknown: BTreeMap<Digest, &AuditEntry> = later.map(|entry| (entry.payload, entry)).collect();
     // An audit entry names the agent that changed a delegation, but not the delegation. So all delegations of that
     // agent are deleted, and the agent has to create the valid ones again.
     let changed = entries.iter().filter(|entry| {
@@ -111,19 +102,14 @@ pub(super) fn look_up(
     let changed: BTreeSet<_> = changed.map(|entry| entry.principal.as_str()).collect();
     DelegationRecord::each(before, &[], None, |key, delegation| {
         if changed.contains(delegation.from.as_str()) {
-            found
-                .rows
-                .push(revoke_delegation(key.to_vec(), &delegation));
+            found.rows.push(revoke_delegation(key.to_vec(), &delegation));
         }
         Ok(())
     })?;
     let mut was_carried_out = |command: &Command| unknown.remove(&command.digest()).is_some();
     let cancelled = undecided.iter().filter(|no| was_carried_out(&cancel(**no)));
     found.cancelled.extend(cancelled);
-    let mut endings: Vec<_> = valid_tokens(before, core)?
-        .into_iter()
-        .map(end_token)
-        .collect();
+    let mut endings: Vec<_> = valid_tokens(before, core)?.into_iter().map(end_token).collect();
     endings.retain(|ending| was_carried_out(&ending.command));
     AgentRecord::each(before, &[], None, |_, agent| {
         if agent.standing.is_final() {
@@ -146,12 +132,8 @@ pub(super) fn look_up(
     })?;
     found.endings.extend(endings);
     found.left.extend(listed(unknown.into_values()));
-    let later = entries
-        .iter()
-        .filter(|entry| entry.seq >= core.audit_entries);
-    let approved = later
-        .filter(|it| it.kind == "closing" && it.outcome == "approved")
-        .count();
+    let later = entries.iter().filter(|entry| entry.seq >= core.audit_entries);
+    let approved = later.filter(|it| it.kind == "closing" && it.outcome == "approved").count();
     if approved > 0 {
         found.left.push(format!(
             "votes approved {approved} proposals: the audit log does not say if they changed policies, deciders, signers \

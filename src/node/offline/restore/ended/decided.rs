@@ -5,8 +5,8 @@
 use aegis_answers::quoted;
 use aegis_ledger::acts::InstallPolicy;
 use aegis_ledger::{
-    ArchiveError, Genesis, Policies, Policy, Record, ReportWeights, Scalar, SeatRecord,
-    SettingRecord, SignerRecord, query,
+    ArchiveError, Genesis, Policies, Policy, Record, ReportWeights, Scalar, SeatRecord, SettingRecord, SignerRecord,
+    query,
 };
 use serde::Serialize;
 use serde_json::json;
@@ -19,44 +19,28 @@ use super::typed::list;
 
 const PROPOSE_POLICY: &str = "aegis propose --type policy_update --help";
 
-pub(super) fn compare(
-    states: States<'_>,
-    genesis: &Genesis,
-    found: &mut LaterChanges,
-) -> Result<(), ArchiveError> {
+pub(super) fn compare(states: States<'_>, genesis: &Genesis, found: &mut LaterChanges) -> Result<(), ArchiveError> {
     compare_policies(states, found)?;
     compare_settings::<Scalar>(states, "configuration_change", found)?;
     compare_settings::<ReportWeights>(states, "configuration_change", found)?;
     compare_settings::<bool>(states, "module_management", found)?;
     compare_deciders(states, found)?;
     compare_signers(states, found)?;
-    let [before, after] =
-        [states.before, states.after].map(|it| query::newest_committee(it, genesis));
+    let [before, after] = [states.before, states.after].map(|it| query::newest_committee(it, genesis));
     let [before, after] = [before?, after?].map(|it| it.map(|it| it.seats).unwrap_or_default());
     found.left.extend(changed_seats(&before, &after));
     Ok(())
 }
 
 fn compare_policies(states: States<'_>, found: &mut LaterChanges) -> Result<(), ArchiveError> {
-    let (before, after) = (
-        Policies::read(states.before)?,
-        Policies::read(states.after)?,
-    );
+    let (before, after) = (Policies::read(states.before)?, Policies::read(states.after)?);
     // Only then may an administrator install a policy.
     let is_new_cluster = query::core(states.before)?.proposals == 0;
     for (record, categories) in after.iter() {
         let (policy, name) = (&record.policy, &record.policy.name);
-        let install = |category| InstallPolicy {
-            policy: Box::new(policy.clone()),
-            category,
-        };
-        let may_repeat =
-            |old: &Policy| is_new_cluster && record.proposal.is_none() && is_as_strict(policy, old);
-        let author = record
-            .proposal
-            .map_or("an administrator or an upgrade".to_owned(), |no| {
-                no.to_string()
-            });
+        let install = |category| InstallPolicy { policy: Box::new(policy.clone()), category };
+        let may_repeat = |old: &Policy| is_new_cluster && record.proposal.is_none() && is_as_strict(policy, old);
+        let author = record.proposal.map_or("an administrator or an upgrade".to_owned(), |no| no.to_string());
         match before.get(name).map(|it| &it.policy) {
             Some(old) if old.has_same_rules(policy) => {}
             Some(old) if may_repeat(old) => found.repeat(format!("policy {name}"), install(None)),
@@ -66,17 +50,12 @@ fn compare_policies(states: States<'_>, found: &mut LaterChanges) -> Result<(), 
             )),
         }
         for category in categories {
-            let (old, what) = (
-                before.for_category(category),
-                format!("policy {name} for the category {}", category.as_str()),
-            );
+            let (old, what) =
+                (before.for_category(category), format!("policy {name} for the category {}", category.as_str()));
             match old.name == *name {
                 true => {}
                 false if may_repeat(old) => found.repeat(what, install(Some(category))),
-                false => found.left.push(format!(
-                    "the {what} has replaced {}: {PROPOSE_POLICY}",
-                    old.name
-                )),
+                false => found.left.push(format!("the {what} has replaced {}: {PROPOSE_POLICY}", old.name)),
             }
         }
     }
@@ -92,34 +71,20 @@ where
     SettingRecord<T>: Record,
 {
     for RowPair { key, before, after } in states.changed::<SettingRecord<T>>()? {
-        let name = format!(
-            "{} {}",
-            SettingRecord::<T>::NAME,
-            String::from_utf8_lossy(&key)
-        );
+        let name = format!("{} {}", SettingRecord::<T>::NAME, String::from_utf8_lossy(&key));
         let what = match after {
             Some(after) if before.is_some_and(|it| it.value == after.value) => continue,
-            Some(after) => format!(
-                "{} has set the {name} to {}",
-                after.proposal,
-                json!(after.value)
-            ),
+            Some(after) => format!("{} has set the {name} to {}", after.proposal, json!(after.value)),
             None => format!("a decision has removed the {name}"),
         };
-        found
-            .left
-            .push(format!("{what}: aegis propose --type {kind} --help"));
+        found.left.push(format!("{what}: aegis propose --type {kind} --help"));
     }
     Ok(())
 }
 
 fn compare_deciders(states: States<'_>, found: &mut LaterChanges) -> Result<(), ArchiveError> {
-    let (before, after) = (
-        query::deciders(states.before)?,
-        query::deciders(states.after)?,
-    );
-    let [waiting, waiting_later] =
-        [&before, &after].map(|it| it.next.as_ref().map(|next| &*next.naming.deciders));
+    let (before, after) = (query::deciders(states.before)?, query::deciders(states.after)?);
+    let [waiting, waiting_later] = [&before, &after].map(|it| it.next.as_ref().map(|next| &*next.naming.deciders));
     let newest = waiting_later.or(after.list());
     if let Some(refused) = waiting.filter(|_| waiting != newest) {
         found.left.push(format!(
@@ -129,9 +94,7 @@ fn compare_deciders(states: States<'_>, found: &mut LaterChanges) -> Result<(), 
         ));
     }
     if let Some(named) = newest.filter(|_| newest != before.list() && newest != waiting) {
-        let old = before
-            .list()
-            .map_or("all agents of `default`".to_owned(), list);
+        let old = before.list().map_or("all agents of `default`".to_owned(), list);
         found.left.push(format!(
             "the deciders were changed, but are {old} again: aegis cluster name-deciders {}",
             list(named)
@@ -143,11 +106,8 @@ fn compare_deciders(states: States<'_>, found: &mut LaterChanges) -> Result<(), 
 fn compare_signers(states: States<'_>, found: &mut LaterChanges) -> Result<(), ArchiveError> {
     let spaces = names_of_spaces(states.before)?;
     for RowPair { before, after, .. } in states.changed::<SignerRecord>()? {
-        let changed =
-            after.filter(|after| before.as_ref().is_none_or(|it| it.version != after.version));
-        let Some((signer, space)) =
-            changed.and_then(|it| spaces.get(&it.space).map(|space| (it, space)))
-        else {
+        let changed = after.filter(|after| before.as_ref().is_none_or(|it| it.version != after.version));
+        let Some((signer, space)) = changed.and_then(|it| spaces.get(&it.space).map(|space| (it, space))) else {
             continue;
         };
         let (done, word) = match (signer.is_ended, before.filter(|it| !it.is_ended)) {
@@ -157,26 +117,16 @@ fn compare_signers(states: States<'_>, found: &mut LaterChanges) -> Result<(), A
             (false, None) => ("created", "create"),
         };
         let (name, suffix) = (&signer.name, space.suffix());
-        let option = space
-            .0
-            .as_ref()
-            .map(|it| format!(" --space {it}"))
-            .unwrap_or_default();
-        found.left.push(format!(
-            "a decision has {done} the signer {name}{suffix}: aegis signer {word} {name}{option}"
-        ));
+        let option = space.0.as_ref().map(|it| format!(" --space {it}")).unwrap_or_default();
+        found.left.push(format!("a decision has {done} the signer {name}{suffix}: aegis signer {word} {name}{option}"));
     }
     Ok(())
 }
 
 fn changed_seats(before: &[SeatRecord], after: &[SeatRecord]) -> Vec<String> {
-    let removed = before
-        .iter()
-        .filter(|seat| after.iter().all(|it| it.name != seat.name));
+    let removed = before.iter().filter(|seat| after.iter().all(|it| it.name != seat.name));
     let removed = removed.map(|SeatRecord { name, .. }| {
-        format!(
-            "the seat {name} was removed, but its key is valid again: aegis committee remove {name}"
-        )
+        format!("the seat {name} was removed, but its key is valid again: aegis committee remove {name}")
     });
     let changed = after.iter().filter(|seat| !before.contains(seat)).map(|seat| {
         let (name, key) = (&seat.name, quoted(&json!(seat.public_key).to_string()));

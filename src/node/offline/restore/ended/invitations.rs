@@ -2,8 +2,8 @@
 
 use aegis_ledger::acts::RevokeInvitation;
 use aegis_ledger::{
-    Archive, ArchiveError, Command, InvitationEnd, InvitationPurpose, InvitationsRecord, Level,
-    RecordedInvitation, query,
+    Archive, ArchiveError, Command, InvitationEnd, InvitationPurpose, InvitationsRecord, Level, RecordedInvitation,
+    query,
 };
 
 use super::{EndedRight, LaterChanges};

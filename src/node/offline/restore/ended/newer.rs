@@ -8,9 +8,8 @@ use std::path::Path;
 use aegis_crypto::Digest;
 use aegis_ledger::duties::LaterRows;
 use aegis_ledger::{
-    Archive, ArchiveError, AuditEntry, ClosingRecord, CoreRecord, ErasureNo, ErasureRecord,
-    ErasureSubject, Genesis, LedgerTime, Outcome, ProposalNo, ProposalRecord, Record, SpaceId,
-    Table, WithoutSpaces, query,
+    Archive, ArchiveError, AuditEntry, ClosingRecord, CoreRecord, ErasureNo, ErasureRecord, ErasureSubject, Genesis,
+    LedgerTime, Outcome, ProposalNo, ProposalRecord, Record, SpaceId, Table, WithoutSpaces, query,
 };
 use aegis_storage::{BadSnapshot, SnapshotReader};
 use anyhow::{Context as _, Result, ensure};
@@ -73,8 +72,7 @@ impl LaterState {
         let is_new = match before.get(table, key)? {
             // After a restore or a fork, another row can have the same key.
             Some(saved) if table == Table::Closings => {
-                let gist =
-                    |row| ClosingRecord::decode(row).map(|it| (it.index, it.proposal, it.at));
+                let gist = |row| ClosingRecord::decode(row).map(|it| (it.index, it.proposal, it.at));
                 gist(&saved)? != gist(value)?
             }
             Some(saved) if table == Table::Audit => *saved != *value,
@@ -86,8 +84,7 @@ impl LaterState {
         match table {
             Table::Proposals => {
                 let proposal = ProposalRecord::decode(value)?;
-                self.cancelled
-                    .extend(is_cancelled(&proposal).then_some(proposal.no));
+                self.cancelled.extend(is_cancelled(&proposal).then_some(proposal.no));
             }
             Table::Audit if is_new => {
                 let entry = AuditEntry::decode(value)?;
@@ -96,12 +93,8 @@ impl LaterState {
                 }
             }
             Table::Audit => self.shared_audit_head = Some(AuditEntry::decode(value)?.hash),
-            Table::Closings if is_new => self
-                .decisions
-                .extend(lost_decision(&ClosingRecord::decode(value)?, before)?),
-            Table::Erasures => self
-                .erased
-                .push((ErasureNo(number(key)?), ErasureRecord::decode(value)?)),
+            Table::Closings if is_new => self.decisions.extend(lost_decision(&ClosingRecord::decode(value)?, before)?),
+            Table::Erasures => self.erased.push((ErasureNo(number(key)?), ErasureRecord::decode(value)?)),
             Table::Core => self.core = CoreRecord::decode(value)?,
             _ => {}
         }
@@ -109,29 +102,17 @@ impl LaterState {
     }
 
     fn deleted_spaces(&self) -> BTreeSet<SpaceId> {
-        let deleted = self
-            .erased
-            .iter()
-            .filter_map(|(_, order)| match &order.subject {
-                ErasureSubject::Space(space) if order.has_taken_effect() => Some(space.clone()),
-                _ => None,
-            });
+        let deleted = self.erased.iter().filter_map(|(_, order)| match &order.subject {
+            ErasureSubject::Space(space) if order.has_taken_effect() => Some(space.clone()),
+            _ => None,
+        });
         deleted.collect()
     }
 
-    fn compare(
-        &self,
-        before: &dyn Archive,
-        genesis: &Genesis,
-        found: &mut LaterChanges,
-    ) -> Result<(), ArchiveError> {
+    fn compare(&self, before: &dyn Archive, genesis: &Genesis, found: &mut LaterChanges) -> Result<(), ArchiveError> {
         // The deletion of a space is repeated as a whole, so the changes in it do not matter.
         let spaces = &self.deleted_spaces();
-        let [before, after] = &[before, &self.tables].map(|archive| WithoutSpaces {
-            archive,
-            owners: before,
-            spaces,
-        });
+        let [before, after] = &[before, &self.tables].map(|archive| WithoutSpaces { archive, owners: before, spaces });
         let states = States { before, after };
         let core = query::core(before)?;
         found.cancelled.clone_from(&self.cancelled);
@@ -154,19 +135,12 @@ impl LaterState {
 }
 
 /// Returns `None` for a cancellation, which the restore repeats.
-fn lost_decision(
-    closing: &ClosingRecord,
-    before: &dyn Archive,
-) -> Result<Option<String>, ArchiveError> {
+fn lost_decision(closing: &ClosingRecord, before: &dyn Archive) -> Result<Option<String>, ArchiveError> {
     let fate = match query::proposal(before, closing.proposal)? {
         Some(_) => "its outcome can now be another one",
         None => "the proposal is lost too",
     };
-    let (no, outcome, at) = (
-        closing.proposal,
-        closing.outcome.as_str(),
-        closing.at.rfc3339(),
-    );
+    let (no, outcome, at) = (closing.proposal, closing.outcome.as_str(), closing.at.rfc3339());
     Ok((closing.outcome != Outcome::Cancelled).then(|| format!("{no}: {outcome} at {at}; {fate}")))
 }
 
@@ -176,19 +150,11 @@ impl NewerData {
         match SnapshotReader::new(open()?) {
             Ok(reader) => Self::of_snapshot(reader, before)
                 .with_context(|| format!("{} is not a complete snapshot", path.display())),
-            Err(error)
-                if let Some(advice) = crate::offline::packing::how_to_unpack(path, &error) =>
-            {
+            Err(error) if let Some(advice) = crate::offline::packing::how_to_unpack(path, &error) => {
                 Err(anyhow::Error::msg(advice))
             }
-            Err(BadSnapshot::Magic { .. } | BadSnapshot::Truncated { .. }) => {
-                Self::of_export(BufReader::new(open()?)).with_context(|| {
-                    format!(
-                        "{} is neither a snapshot nor an export of the audit log",
-                        path.display()
-                    )
-                })
-            }
+            Err(BadSnapshot::Magic { .. } | BadSnapshot::Truncated { .. }) => Self::of_export(BufReader::new(open()?))
+                .with_context(|| format!("{} is neither a snapshot nor an export of the audit log", path.display())),
             Err(error) => Err(error).with_context(|| format!("cannot read {}", path.display())),
         }
     }
@@ -229,9 +195,7 @@ impl NewerData {
         };
         match self {
             Self::State(state) => state.shared_audit_head == Some(snapshot.audit_head),
-            Self::Audit(entries) => entries
-                .iter()
-                .any(|it| (it.seq, it.hash) == (last, snapshot.audit_head)),
+            Self::Audit(entries) => entries.iter().any(|it| (it.seq, it.hash) == (last, snapshot.audit_head)),
         }
     }
 

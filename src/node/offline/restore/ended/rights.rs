@@ -7,9 +7,9 @@ use aegis_crypto::Kid;
 use aegis_ledger::acts::RevokeRequest;
 use aegis_ledger::acts::{DismissOperator, EndKey, GrantRole, LeaveGroup};
 use aegis_ledger::{
-    AgentId, AgentRecord, AgentSummary, Archive, ArchiveError, Change, Command, CoreRecord,
-    DelegationRecord, InvitationsRecord, LedgerTime, Level, Name, OrderSeqRecord, Record, Role,
-    Standing, TokenNo, TokenRecord, key, query,
+    AgentId, AgentRecord, AgentSummary, Archive, ArchiveError, Change, Command, CoreRecord, DelegationRecord,
+    InvitationsRecord, LedgerTime, Level, Name, OrderSeqRecord, Record, Role, Standing, TokenNo, TokenRecord, key,
+    query,
 };
 use aegis_ledger::{ProposalNo, Table};
 
@@ -20,11 +20,7 @@ use super::{EndedRight, LaterChanges, RepeatedRow, number};
 /// A time after every waiting period. A key that cannot decide even then was refused.
 const FAR_FUTURE: LedgerTime = LedgerTime(u64::MAX - 1);
 
-pub(super) fn compare(
-    states: States<'_>,
-    core: &CoreRecord,
-    found: &mut LaterChanges,
-) -> Result<(), ArchiveError> {
+pub(super) fn compare(states: States<'_>, core: &CoreRecord, found: &mut LaterChanges) -> Result<(), ArchiveError> {
     let States { before, after } = states;
     for token in valid_tokens(before, core)? {
         let later = TokenRecord::read(after, &key::token(token))?;
@@ -40,9 +36,7 @@ pub(super) fn compare(
         };
         let is_earlier = |end: &_| before.until.is_none_or(|old| *end < old);
         if let Some(end) = after.until.filter(is_earlier) {
-            found
-                .rows
-                .push(end_delegation(key, before, end, core.level));
+            found.rows.push(end_delegation(key, before, end, core.level));
         }
     }
 
@@ -53,10 +47,7 @@ pub(super) fn compare(
         }
         let what = format!("request {proposal}, which was revoked");
         match core.level < Table::RevokedRequests.level() {
-            true => found.name(
-                &format!("{what}, needs a higher level"),
-                RevokeRequest { proposal },
-            ),
+            true => found.name(&format!("{what}, needs a higher level"), RevokeRequest { proposal }),
             false => found.repeat(what, RevokeRequest { proposal }),
         }
     }
@@ -70,8 +61,7 @@ pub(super) fn compare(
     for RowPair { before, after, .. } in states.changed::<AgentRecord>()? {
         match (before, after) {
             (Some(before), Some(after)) if !before.standing.is_final() => {
-                reported +=
-                    u64::from((&before.report, &before.stake) != (&after.report, &after.stake));
+                reported += u64::from((&before.report, &before.stake) != (&after.report, &after.stake));
                 compare_agent(&before, &after, found);
             }
             (None, Some(after)) if after.standing.is_final() && after.attestation.is_some() => {
@@ -84,9 +74,7 @@ pub(super) fn compare(
         }
     }
     if reported > 0 {
-        let what = format!(
-            "the voting power of {reported} agents has changed; ask their oracles to report again"
-        );
+        let what = format!("the voting power of {reported} agents has changed; ask their oracles to report again");
         found.left.push(what);
     }
     for RowPair { key, after, .. } in states.changed::<OrderSeqRecord>()? {
@@ -95,104 +83,56 @@ pub(super) fn compare(
     Ok(())
 }
 
-fn delegation_name(
-    DelegationRecord {
-        from, scope, to, ..
-    }: &DelegationRecord,
-) -> String {
+fn delegation_name(DelegationRecord { from, scope, to, .. }: &DelegationRecord) -> String {
     format!("delegation ({scope}) of {from} to {to}")
 }
 
 pub(super) fn revoke_delegation(key: Vec<u8>, delegation: &DelegationRecord) -> RepeatedRow {
     RepeatedRow {
         what: delegation_name(delegation),
-        change: Change {
-            table: DelegationRecord::TABLE,
-            key,
-            value: None,
-        },
+        change: Change { table: DelegationRecord::TABLE, key, value: None },
     }
 }
 
 /// Lets a delegation end at the given time, or revokes it if the level cannot store an end.
-fn end_delegation(
-    key: Vec<u8>,
-    mut delegation: DelegationRecord,
-    end: LedgerTime,
-    level: Level,
-) -> RepeatedRow {
+fn end_delegation(key: Vec<u8>, mut delegation: DelegationRecord, end: LedgerTime, level: Level) -> RepeatedRow {
     if level < Level::Three {
         return revoke_delegation(key, &delegation);
     }
     delegation.until = Some(end);
     let name = delegation_name(&delegation);
-    RepeatedRow {
-        what: format!("{name}, which ends at {}", end.rfc3339()),
-        change: delegation.put(key),
-    }
+    RepeatedRow { what: format!("{name}, which ends at {}", end.rfc3339()), change: delegation.put(key) }
 }
 
 pub(super) fn end_key(agent: &AgentId, kid: Kid) -> EndedRight {
-    let act = EndKey {
-        agent: agent.clone(),
-        kid,
-    };
-    EndedRight {
-        what: format!("key {kid} of {agent}"),
-        command: Command::Act(act.into()),
-    }
+    let act = EndKey { agent: agent.clone(), kid };
+    EndedRight { what: format!("key {kid} of {agent}"), command: Command::Act(act.into()) }
 }
 
 pub(super) fn end_token(token: TokenNo) -> EndedRight {
-    EndedRight {
-        what: format!("token {token}"),
-        command: Command::RevokeToken { token },
-    }
+    EndedRight { what: format!("token {token}"), command: Command::RevokeToken { token } }
 }
 
 pub(super) fn remove(agent: &AgentId) -> EndedRight {
-    EndedRight {
-        what: format!("agent {agent}"),
-        command: Command::RemoveAgent {
-            agent: agent.clone(),
-        },
-    }
+    EndedRight { what: format!("agent {agent}"), command: Command::RemoveAgent { agent: agent.clone() } }
 }
 
 pub(super) fn lower_role(agent: &AgentId, from: Role, to: Role) -> EndedRight {
-    let act = GrantRole {
-        agent: agent.clone(),
-        role: to,
-    };
+    let act = GrantRole { agent: agent.clone(), role: to };
     EndedRight {
-        what: format!(
-            "role {} of {agent}, who is {} now",
-            from.as_str(),
-            to.as_str()
-        ),
+        what: format!("role {} of {agent}, who is {} now", from.as_str(), to.as_str()),
         command: Command::Act(act.into()),
     }
 }
 
 pub(super) fn dismiss(agent: &AgentId) -> EndedRight {
-    let act = DismissOperator {
-        agent: agent.clone(),
-    };
-    EndedRight {
-        what: format!("role operator of {agent}"),
-        command: Command::Act(act.into()),
-    }
+    let act = DismissOperator { agent: agent.clone() };
+    EndedRight { what: format!("role operator of {agent}"), command: Command::Act(act.into()) }
 }
 
 pub(super) fn leave(agent: &AgentId, group: &Name) -> EndedRight {
-    let act = LeaveGroup {
-        agent: agent.clone(),
-        group: group.clone(),
-    };
-    EndedRight {
-        what: format!("membership of {agent} in the group {group}"),
-        command: Command::Act(act.into()),
-    }
+    let act = LeaveGroup { agent: agent.clone(), group: group.clone() };
+    EndedRight { what: format!("membership of {agent} in the group {group}"), command: Command::Act(act.into()) }
 }
 
 /// Returns the rows with which an agent is no longer in a group. Only an owner can give this command if a rule for
@@ -212,10 +152,7 @@ pub(in crate::offline::restore) fn without_group(
     Ok(changes)
 }
 
-pub(super) fn valid_tokens(
-    archive: &dyn Archive,
-    core: &CoreRecord,
-) -> Result<Vec<TokenNo>, ArchiveError> {
+pub(super) fn valid_tokens(archive: &dyn Archive, core: &CoreRecord) -> Result<Vec<TokenNo>, ArchiveError> {
     let mut valid = Vec::new();
     TokenRecord::each(archive, &[], None, |key, token| {
         if token.is_valid_at(core.time) {
@@ -235,9 +172,7 @@ fn compare_agent(before: &AgentRecord, after: &AgentRecord, found: &mut LaterCha
     name_grants(before, after, found);
     if before.name != after.name {
         let name = quoted(&after.name);
-        found
-            .left
-            .push(format!("{id} was renamed: aegis agent rename {id} {name}"));
+        found.left.push(format!("{id} was renamed: aegis agent rename {id} {name}"));
     }
     if is_limited(after.standing) && before.standing != after.standing {
         found.left.push(format!(
@@ -262,8 +197,7 @@ fn compare_agent(before: &AgentRecord, after: &AgentRecord, found: &mut LaterCha
         });
     }
     let refused = |agent: &AgentRecord, kid: &Kid| !agent.can_decide_with(kid, FAR_FUTURE);
-    let newly_refused =
-        |kid: &Kid| kept.contains(kid) && refused(after, kid) && !refused(before, kid);
+    let newly_refused = |kid: &Kid| kept.contains(kid) && refused(after, kid) && !refused(before, kid);
     // Only the agent can refuse a key, so the restore revokes it, unless the agent has no other.
     for kid in before.kids().filter(newly_refused) {
         match before.kids().count() > ended.len() + 1 {
@@ -273,9 +207,7 @@ fn compare_agent(before: &AgentRecord, after: &AgentRecord, found: &mut LaterCha
             )),
         }
     }
-    found
-        .endings
-        .extend(ended.into_iter().map(|kid| end_key(id, kid)));
+    found.endings.extend(ended.into_iter().map(|kid| end_key(id, kid)));
     if after.role < before.role {
         found.endings.push(lower_role(id, before.role, after.role));
     }
@@ -291,27 +223,18 @@ fn name_grants(before: &AgentRecord, after: &AgentRecord, found: &mut LaterChang
     let id = &before.id;
     if after.role > before.role {
         let role = after.role;
-        found
-            .left
-            .push(format!("{id} became {role}: aegis space role {id} {role}"));
+        found.left.push(format!("{id} became {role}: aegis space role {id} {role}"));
     }
     if after.is_operator && !before.is_operator {
-        found.left.push(format!(
-            "{id} became an operator: aegis agent appoint-operator {id}"
-        ));
+        found.left.push(format!("{id} became an operator: aegis agent appoint-operator {id}"));
     }
     for group in after.groups.difference(&before.groups) {
-        found.left.push(format!(
-            "{id} joined the group {group}: aegis space group {group} {id}"
-        ));
+        found.left.push(format!("{id} joined the group {group}: aegis space group {group} {id}"));
     }
     if is_limited(before.standing) && !is_limited(after.standing) {
-        found.left.push(format!(
-            "{id} was released by a decision: aegis propose --type emergency_action --help"
-        ));
+        found.left.push(format!("{id} was released by a decision: aegis propose --type emergency_action --help"));
     }
-    let is_known =
-        |kid: &Kid| before.retired.contains(kid) || before.kids().any(|known| known == *kid);
+    let is_known = |kid: &Kid| before.retired.contains(kid) || before.kids().any(|known| known == *kid);
     for kid in after.retired.iter().filter(|kid| !is_known(kid)) {
         found.left.push(format!(
             "key {kid} of {id} was added and revoked, but its attestation works again; if it returns: aegis agent \
@@ -321,8 +244,5 @@ fn name_grants(before: &AgentRecord, after: &AgentRecord, found: &mut LaterChang
 }
 
 const fn is_limited(standing: Standing) -> bool {
-    matches!(
-        standing,
-        Standing::Restricted | Standing::Quarantined | Standing::Escalated
-    )
+    matches!(standing, Standing::Restricted | Standing::Quarantined | Standing::Escalated)
 }

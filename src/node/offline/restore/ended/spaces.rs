@@ -4,8 +4,8 @@ use std::collections::BTreeMap;
 
 use aegis_ledger::acts::{ChoosePolicy, LimitSpace, RemoveSpace, SetBallotRetention, SetRetention};
 use aegis_ledger::{
-    Archive, ArchiveError, BallotRetentionRecord, Category, DEFAULT_SPACE, Name, Policies, Quota,
-    Record as _, RetentionRecord, SpaceId, SpaceRecord,
+    Archive, ArchiveError, BallotRetentionRecord, Category, DEFAULT_SPACE, Name, Policies, Quota, Record as _,
+    RetentionRecord, SpaceId, SpaceRecord,
 };
 
 use super::LaterChanges;
@@ -24,14 +24,8 @@ impl SpaceName {
 
     /// Returns the advice to repeat an act of an owner. Without the options, it would change the space `default`.
     pub(super) fn by_owner(&self, act: &str) -> String {
-        let options = self
-            .0
-            .iter()
-            .map(|name| format!(" --space {name} --agent OWNER --key FILE"));
-        format!(
-            "an owner repeats it: aegis {act}{}",
-            options.collect::<String>()
-        )
+        let options = self.0.iter().map(|name| format!(" --space {name} --agent OWNER --key FILE"));
+        format!("an owner repeats it: aegis {act}{}", options.collect::<String>())
     }
 
     fn name(&self) -> Name {
@@ -40,9 +34,7 @@ impl SpaceName {
     }
 }
 
-pub(super) fn names_of_spaces(
-    archive: &dyn Archive,
-) -> Result<BTreeMap<Option<SpaceId>, SpaceName>, ArchiveError> {
+pub(super) fn names_of_spaces(archive: &dyn Archive) -> Result<BTreeMap<Option<SpaceId>, SpaceName>, ArchiveError> {
     let mut names = BTreeMap::from([(None, SpaceName(None))]);
     SpaceRecord::each(archive, &[], None, |_, space| {
         names.insert(Some(space.id), SpaceName(Some(space.name)));
@@ -61,20 +53,13 @@ pub(super) fn compare(states: States<'_>, found: &mut LaterChanges) -> Result<()
                 compare_policies(&before, &after, &policies, found);
                 let (old, new) = (&before.name, &after.name);
                 if old != new {
-                    found.left.push(format!(
-                        "the space {old} was renamed: aegis space rename {old} {new}"
-                    ));
+                    found.left.push(format!("the space {old} was renamed: aegis space rename {old} {new}"));
                 }
             }
             (Some(SpaceRecord { name: space, .. }), None) => {
                 found.repeat(format!("space {space}"), RemoveSpace { space })
             }
-            (
-                None,
-                Some(SpaceRecord {
-                    name, is_public, ..
-                }),
-            ) => {
+            (None, Some(SpaceRecord { name, is_public, .. })) => {
                 let public = if is_public { " --public" } else { "" };
                 found.left.push(format!(
                     "the space {name} was created, and is lost with its members and rules: aegis space create {name}{public}"
@@ -88,9 +73,7 @@ pub(super) fn compare(states: States<'_>, found: &mut LaterChanges) -> Result<()
 }
 
 fn compare_limits(before: &SpaceRecord, after: Quota, found: &mut LaterChanges) {
-    let lower = |limit: fn(&Quota) -> Option<u32>| {
-        limit(&before.quota).into_iter().chain(limit(&after)).min()
-    };
+    let lower = |limit: fn(&Quota) -> Option<u32>| limit(&before.quota).into_iter().chain(limit(&after)).min();
     let lowest = Quota {
         members: lower(|it| it.members),
         open_proposals: lower(|it| it.open_proposals),
@@ -108,35 +91,19 @@ fn compare_limits(before: &SpaceRecord, after: Quota, found: &mut LaterChanges) 
         found.repeat(format!("limits of the space {}", before.name), act(lowest));
     }
     if lowest != after {
-        found.name(
-            &format!("limits of the space {} were raised", before.name),
-            act(after),
-        );
+        found.name(&format!("limits of the space {} were raised", before.name), act(after));
     }
 }
 
-fn compare_policies(
-    before: &SpaceRecord,
-    after: &SpaceRecord,
-    policies: &Policies,
-    found: &mut LaterChanges,
-) {
+fn compare_policies(before: &SpaceRecord, after: &SpaceRecord, policies: &Policies, found: &mut LaterChanges) {
     for category in Category::ALL {
         let policy = after.policies.get(&category);
         if before.policies.get(&category) == policy {
             continue;
         }
         let [old, new] = [before, after].map(|space| policies.chosen(Some(space), category));
-        let what = format!(
-            "policy of the space {} for the category {}",
-            before.name,
-            category.as_str()
-        );
-        let act = ChoosePolicy {
-            space: before.name.clone(),
-            category,
-            policy: policy.cloned(),
-        };
+        let what = format!("policy of the space {} for the category {}", before.name, category.as_str());
+        let act = ChoosePolicy { space: before.name.clone(), category, policy: policy.cloned() };
         match is_as_strict(new, old) {
             true => found.repeat(what, act),
             false => found.name(&format!("the {what} was changed"), act),
@@ -150,24 +117,11 @@ fn compare_retention(states: States<'_>, found: &mut LaterChanges) -> Result<(),
     for RowPair { before, after, .. } in states.changed::<RetentionRecord>()? {
         let [old, days] = [&before, &after].map(|rule| rule.as_ref().map(|rule| rule.days));
         let rule = after.or(before).filter(|_| old != days);
-        if let Some(RetentionRecord {
-            space, category, ..
-        }) = rule
+        if let Some(RetentionRecord { space, category, .. }) = rule
             && let Some(space) = spaces.get(&space)
         {
-            let what = format!(
-                "retention of texts of the category {}{}",
-                category.as_str(),
-                space.suffix()
-            );
-            found.repeat(
-                what,
-                SetRetention {
-                    space: space.name(),
-                    category,
-                    days,
-                },
-            );
+            let what = format!("retention of texts of the category {}{}", category.as_str(), space.suffix());
+            found.repeat(what, SetRetention { space: space.name(), category, days });
         }
     }
     Ok(())
@@ -177,18 +131,9 @@ fn compare_ballot_rules(states: States<'_>, found: &mut LaterChanges) -> Result<
     let spaces = names_of_spaces(states.before)?;
     for RowPair { before, after, .. } in states.changed::<BallotRetentionRecord>()? {
         let [old, days] = [&before, &after].map(|it| Some(it.as_ref()?.rule.as_ref()?.days));
-        if let Some(space) = after
-            .filter(|_| old != days)
-            .and_then(|it| spaces.get(&it.space))
-        {
+        if let Some(space) = after.filter(|_| old != days).and_then(|it| spaces.get(&it.space)) {
             let what = format!("retention of ballots{}", space.suffix());
-            found.repeat(
-                what,
-                SetBallotRetention {
-                    space: space.name(),
-                    days,
-                },
-            );
+            found.repeat(what, SetBallotRetention { space: space.name(), days });
         }
     }
     Ok(())

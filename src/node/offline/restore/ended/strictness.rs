@@ -19,8 +19,7 @@ pub(super) fn is_as_strict(one: &Policy, other: &Policy) -> bool {
         voting_period_s: other.voting_period_s,
         ..one.clone()
     };
-    let is_majority =
-        |it: &Policy| matches!(it.method, Method::SimpleMajority | Method::SuperMajority);
+    let is_majority = |it: &Policy| matches!(it.method, Method::SimpleMajority | Method::SuperMajority);
     let is_comparable = one.method == other.method || (is_majority(one) && is_majority(other));
     (one.method == Method::Unanimous || (is_comparable && one.threshold >= other.threshold))
         && one.quorum_minimum >= other.quorum_minimum
@@ -45,14 +44,8 @@ mod tests {
         let standard = Policy::initial(Category::Standard);
         let significant = Policy::initial(Category::Significant);
         assert!(is_as_strict(&significant, &standard) && !is_as_strict(&standard, &significant));
-        let hasty = Policy {
-            appeal_window_s: 0,
-            ..significant.clone()
-        };
-        let trusting = Policy {
-            open_proposals_per_author: 1_000,
-            ..significant
-        };
+        let hasty = Policy { appeal_window_s: 0, ..significant.clone() };
+        let trusting = Policy { open_proposals_per_author: 1_000, ..significant };
         assert!(!is_as_strict(&hasty, &standard) && !is_as_strict(&trusting, &standard));
     }
 }

@@ -11,10 +11,7 @@ pub(super) struct CopiedTables(BTreeMap<Table, BTreeMap<Vec<u8>, Vec<u8>>>);
 
 impl CopiedTables {
     pub(super) fn insert(&mut self, table: Table, key: &[u8], value: &[u8]) {
-        self.0
-            .entry(table)
-            .or_default()
-            .insert(key.to_vec(), value.to_vec());
+        self.0.entry(table).or_default().insert(key.to_vec(), value.to_vec());
     }
 }
 
@@ -31,15 +28,8 @@ impl Archive for CopiedTables {
         order: ScanOrder,
         visit: Visitor<'_>,
     ) -> Result<(), ArchiveError> {
-        let range = (
-            Bound::Included(from),
-            to.map_or(Bound::Unbounded, |to| Bound::Excluded(to.max(from))),
-        );
-        let mut rows = self
-            .0
-            .get(&table)
-            .into_iter()
-            .flat_map(|rows| rows.range::<[u8], _>(range));
+        let range = (Bound::Included(from), to.map_or(Bound::Unbounded, |to| Bound::Excluded(to.max(from))));
+        let mut rows = self.0.get(&table).into_iter().flat_map(|rows| rows.range::<[u8], _>(range));
         let is_last = |(key, value): &(&Vec<u8>, &Vec<u8>)| visit(key, value).is_break();
         match order {
             ScanOrder::Ascending => rows.find(is_last),
@@ -50,10 +40,7 @@ impl Archive for CopiedTables {
 }
 
 /// Reads all rows of a table as they are stored.
-pub(super) fn rows(
-    archive: &dyn Archive,
-    table: Table,
-) -> Result<BTreeMap<Vec<u8>, Vec<u8>>, ArchiveError> {
+pub(super) fn rows(archive: &dyn Archive, table: Table) -> Result<BTreeMap<Vec<u8>, Vec<u8>>, ArchiveError> {
     let mut rows = BTreeMap::new();
     archive.scan(table, &[], None, ScanOrder::Ascending, &mut |key, value| {
         rows.insert(key.to_vec(), value.to_vec());
@@ -80,17 +67,11 @@ impl States<'_> {
     /// Returns the rows that differ.
     pub(super) fn changed<R: Record>(self) -> Result<Vec<RowPair<R>>, ArchiveError> {
         let (before, after) = (rows(self.before, R::TABLE)?, rows(self.after, R::TABLE)?);
-        let keys = before
-            .keys()
-            .chain(after.keys().filter(|key| !before.contains_key(*key)));
+        let keys = before.keys().chain(after.keys().filter(|key| !before.contains_key(*key)));
         let keys = keys.filter(|key| before.get(*key) != after.get(*key));
         let decode = |row: Option<&Vec<u8>>| row.map(|row| R::decode(row)).transpose();
         let pairs = keys.map(|key| {
-            Ok(RowPair {
-                key: key.clone(),
-                before: decode(before.get(key))?,
-                after: decode(after.get(key))?,
-            })
+            Ok(RowPair { key: key.clone(), before: decode(before.get(key))?, after: decode(after.get(key))? })
         });
         pairs.collect()
     }

@@ -12,9 +12,7 @@ use super::newer::LaterState;
 fn newer_data(played: &Played) -> [NewerData; 2] {
     let (mut state, mut entries) = (LaterState::default(), Vec::new());
     for (table, key, value) in played.after.world.tables.written_since(&Tables::default()) {
-        state
-            .take((table, key, value), &played.before.world.tables)
-            .unwrap();
+        state.take((table, key, value), &played.before.world.tables).unwrap();
         if table == Table::Audit {
             entries.push(AuditEntry::decode(value).unwrap());
         }
@@ -28,8 +26,7 @@ fn treated(played: &Played, newer: &NewerData) -> AfterRestore {
     let found = newer.ended_since(&before.tables, &before.genesis, &undecided);
     let found = found.unwrap();
     let erasures = played.after.world.tables.changed_since(&before.tables);
-    let repeats_erasures =
-        erasures.contains(&Table::Erasures) && matches!(newer, NewerData::State(_));
+    let repeats_erasures = erasures.contains(&Table::Erasures) && matches!(newer, NewerData::State(_));
     let repeats = found.endings.len() + found.rows.len() + found.cancelled.len() > 0;
     match (repeats || repeats_erasures, found.left.is_empty()) {
         (true, _) => AfterRestore::Repeated,

@@ -27,29 +27,15 @@ pub(in crate::offline::restore) fn typed(command: &Command) -> Option<String> {
         Command::Act(Act::RemoveSpace(it)) => format!("space remove {}", it.space),
         Command::Act(Act::ChoosePolicy(it)) => {
             let policy = it.policy.as_ref().map(|policy| format!(" {policy}"));
-            format!(
-                "space policy {} {}{}",
-                it.space,
-                it.category.as_str(),
-                policy.unwrap_or_default()
-            )
+            format!("space policy {} {}{}", it.space, it.category.as_str(), policy.unwrap_or_default())
         }
         Command::Act(Act::SetRetention(it)) => {
             let days = it.days.map(|days| format!(" --days {days}"));
-            format!(
-                "erasure set-retention {} {}{}",
-                it.space,
-                it.category.as_str(),
-                days.unwrap_or_default()
-            )
+            format!("erasure set-retention {} {}{}", it.space, it.category.as_str(), days.unwrap_or_default())
         }
         Command::Act(Act::SetBallotRetention(it)) => {
             let days = it.days.map(|days| format!(" --days {days}"));
-            format!(
-                "erasure set-ballot-retention {}{}",
-                it.space,
-                days.unwrap_or_default()
-            )
+            format!("erasure set-ballot-retention {}{}", it.space, days.unwrap_or_default())
         }
         Command::Act(Act::LimitSpace(it)) => {
             let limits = [

@@ -46,11 +46,8 @@ pub(super) struct Connections {
     ends: BTreeMap<RawFd, EndId>,
 }
 
-static CONNECTIONS: Mutex<Connections> = Mutex::new(Connections {
-    listeners: BTreeMap::new(),
-    streams: BTreeMap::new(),
-    ends: BTreeMap::new(),
-});
+static CONNECTIONS: Mutex<Connections> =
+    Mutex::new(Connections { listeners: BTreeMap::new(), streams: BTreeMap::new(), ends: BTreeMap::new() });
 
 pub(super) fn connections() -> MutexGuard<'static, Connections> {
     CONNECTIONS.lock().unwrap()

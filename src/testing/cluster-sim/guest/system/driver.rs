@@ -71,8 +71,7 @@ pub(super) fn try_sleep(until: Duration) -> bool {
 }
 
 pub(crate) extern "C" fn flush() {
-    with_connection(|it| it.output.write_all(it.unsent.drain(..).as_slice()))
-        .unwrap_or_else(|_| end_without_driver());
+    with_connection(|it| it.output.write_all(it.unsent.drain(..).as_slice())).unwrap_or_else(|_| end_without_driver());
 }
 
 pub(super) fn ask<T: DeserializeOwned>(call: &Call) -> T {

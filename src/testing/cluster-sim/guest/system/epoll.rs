@@ -28,8 +28,7 @@ extern "C" fn eventfd(value: c_uint, flags: c_int) -> c_int {
 #[unsafe(no_mangle)]
 unsafe extern "C" fn fcntl(file: c_int, command: c_int, argument: usize) -> c_int {
     // SAFETY: the arguments are the caller's.
-    let result =
-        unsafe { real!(fcntl(file => c_int, command => c_int, argument => usize) -> c_int) };
+    let result = unsafe { real!(fcntl(file => c_int, command => c_int, argument => usize) -> c_int) };
     if command == libc::F_DUPFD_CLOEXEC {
         events().duplicate(file, result);
     }
@@ -37,12 +36,7 @@ unsafe extern "C" fn fcntl(file: c_int, command: c_int, argument: usize) -> c_in
 }
 
 #[unsafe(no_mangle)]
-extern "C" fn epoll_ctl(
-    epoll: c_int,
-    operation: c_int,
-    file: c_int,
-    event: Option<&epoll_event>,
-) -> c_int {
+extern "C" fn epoll_ctl(epoll: c_int, operation: c_int, file: c_int, event: Option<&epoll_event>) -> c_int {
     match operation {
         libc::EPOLL_CTL_DEL => events().unwatch(file),
         _ => events().watch(epoll, file, event.unwrap().u64),
@@ -51,12 +45,7 @@ extern "C" fn epoll_ctl(
 }
 
 #[unsafe(no_mangle)]
-unsafe extern "C" fn epoll_wait(
-    epoll: c_int,
-    out: *mut epoll_event,
-    capacity: c_uint,
-    timeout_ms: c_int,
-) -> c_uint {
+unsafe extern "C" fn epoll_wait(epoll: c_int, out: *mut epoll_event, capacity: c_uint, timeout_ms: c_int) -> c_uint {
     let instance = events().instance(epoll);
     let timeout = u64::try_from(timeout_ms).ok().map(Duration::from_millis);
     let deadline = timeout.map(|timeout| clock::now() + timeout);

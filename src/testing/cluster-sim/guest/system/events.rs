@@ -95,9 +95,6 @@ impl Events {
         let file = self.first_pending(instance)?;
         self.pending.remove(&(instance, file));
         let source = &self.sources[&file];
-        Some(epoll_event {
-            events: source.events.cast_unsigned(),
-            u64: source.watcher?.1,
-        })
+        Some(epoll_event { events: source.events.cast_unsigned(), u64: source.watcher?.1 })
     }
 }

@@ -44,12 +44,7 @@ extern "C" fn fsync(file: BorrowedFd<'_>) -> c_int {
         (Disk::Lying, _) => {}
         (_, None) => note_names(file).expect("only files and folders are synced"),
         (_, Some(length)) => {
-            let noted = fsetxattr(
-                file,
-                SYNCED_LENGTH,
-                &length.to_le_bytes(),
-                XattrFlags::empty(),
-            );
+            let noted = fsetxattr(file, SYNCED_LENGTH, &length.to_le_bytes(), XattrFlags::empty());
             noted.expect("TMPDIR must be on a file system with extended attributes");
         }
     }

@@ -20,10 +20,5 @@ pub(super) fn note_names(folder: BorrowedFd<'_>) -> io::Result<()> {
             fs::hard_link(entry.path(), links.join(entry.file_name()))?;
         }
     }
-    Ok(fsetxattr(
-        folder,
-        SYNCED_NAMES,
-        links.as_os_str().as_bytes(),
-        XattrFlags::empty(),
-    )?)
+    Ok(fsetxattr(folder, SYNCED_NAMES, links.as_os_str().as_bytes(), XattrFlags::empty())?)
 }

@@ -115,13 +115,7 @@ pub(super) fn add() -> (ThreadId, Arc<Baton>) {
     let mut scheduler = scheduler();
     let (id, baton) = (scheduler.next_id, Arc::<Baton>::default());
     scheduler.next_id += 1;
-    let thread = Thread {
-        handle: 0,
-        wait: Wait::Nothing,
-        deadline: None,
-        timed_out: false,
-        baton: Arc::clone(&baton),
-    };
+    let thread = Thread { handle: 0, wait: Wait::Nothing, deadline: None, timed_out: false, baton: Arc::clone(&baton) };
     scheduler.threads.insert(id, thread);
     (id, baton)
 }
@@ -242,9 +236,7 @@ impl Scheduler {
         let (mut ready, now) = (Vec::new(), clock::now());
         for (id, thread) in &mut self.threads {
             match thread.wait {
-                Wait::Events(epoll) if events().first_pending(epoll).is_some() => {
-                    thread.resume(false)
-                }
+                Wait::Events(epoll) if events().first_pending(epoll).is_some() => thread.resume(false),
                 _ if thread.deadline.is_some_and(|at| at <= now) => thread.resume(true),
                 _ => {}
             }

@@ -41,10 +41,7 @@ extern "C" fn socket(domain: c_int, kind: c_int, _protocol: c_int) -> c_int {
 
 #[unsafe(no_mangle)]
 extern "C" fn bind(socket: c_int, address: &sockaddr_in, _: socklen_t) -> c_int {
-    let listener = Listener {
-        address: parse(address),
-        backlog: VecDeque::new(),
-    };
+    let listener = Listener { address: parse(address), backlog: VecDeque::new() };
     connections().listeners.insert(socket, listener);
     0
 }
@@ -67,12 +64,7 @@ extern "C" fn connect(socket: c_int, address: &sockaddr_in, _: socklen_t) -> c_i
 }
 
 #[unsafe(no_mangle)]
-extern "C" fn accept4(
-    listener: c_int,
-    out: &mut sockaddr_in,
-    length: &mut socklen_t,
-    flags: c_int,
-) -> c_int {
+extern "C" fn accept4(listener: c_int, out: &mut sockaddr_in, length: &mut socklen_t, flags: c_int) -> c_int {
     let mut connections = connections();
     let listener = connections.listeners.get_mut(&listener).unwrap();
     let Some(end) = listener.backlog.pop_front() else {
@@ -98,13 +90,7 @@ extern "C" fn getpeername(socket: c_int, out: &mut sockaddr_in, length: &mut soc
 }
 
 #[unsafe(no_mangle)]
-const extern "C" fn setsockopt(
-    _: c_int,
-    _: c_int,
-    _: c_int,
-    _: *const c_void,
-    _: socklen_t,
-) -> c_int {
+const extern "C" fn setsockopt(_: c_int, _: c_int, _: c_int, _: *const c_void, _: socklen_t) -> c_int {
     0
 }
 

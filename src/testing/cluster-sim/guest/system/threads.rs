@@ -7,8 +7,7 @@ use std::sync::{Arc, LazyLock};
 use std::time::Duration;
 
 use libc::{
-    c_int, c_long, c_void, pthread_attr_t, pthread_cond_t, pthread_key_t, pthread_mutex_t,
-    pthread_t, timespec,
+    c_int, c_long, c_void, pthread_attr_t, pthread_cond_t, pthread_key_t, pthread_mutex_t, pthread_t, timespec,
 };
 
 use super::scheduler::{self, Baton, ThreadId, Wait};
@@ -63,12 +62,7 @@ unsafe extern "C" fn pthread_create(
     argument: *mut c_void,
 ) -> c_int {
     let (id, baton) = scheduler::add();
-    let new = Box::new(NewThread {
-        routine,
-        argument,
-        id,
-        baton,
-    });
+    let new = Box::new(NewThread { routine, argument, id, baton });
     // SAFETY: the first two arguments are the caller's, and `run_thread` expects this box.
     unsafe {
         let failure = real!(pthread_create(
@@ -124,17 +118,12 @@ unsafe extern "C" fn syscall(
     e: usize,
     f: usize,
 ) -> c_long {
-    #[expect(
-        clippy::cast_possible_truncation,
-        reason = "these arguments have 32 bits"
-    )]
+    #[expect(clippy::cast_possible_truncation, reason = "these arguments have 32 bits")]
     let (operation, value) = (b as u32, c as u32);
     // SAFETY: the arguments are the caller's.
     unsafe {
         match number {
-            libc::SYS_futex if scheduler::is_simulated() => {
-                futex(a.cast(), operation.cast_signed(), value, d.cast())
-            }
+            libc::SYS_futex if scheduler::is_simulated() => futex(a.cast(), operation.cast_signed(), value, d.cast()),
             libc::SYS_getrandom => random::getrandom(a, b, 0).try_into().unwrap(),
             _ => real!(syscall(
                 number => c_long,
@@ -227,10 +216,7 @@ unsafe extern "C" fn pthread_cond_timedwait(
 }
 
 #[unsafe(no_mangle)]
-unsafe extern "C" fn pthread_cond_wait(
-    condition: *mut pthread_cond_t,
-    mutex: *mut pthread_mutex_t,
-) -> c_int {
+unsafe extern "C" fn pthread_cond_wait(condition: *mut pthread_cond_t, mutex: *mut pthread_mutex_t) -> c_int {
     // SAFETY: the contracts are the same.
     unsafe { pthread_cond_timedwait(condition, mutex, None) }
 }

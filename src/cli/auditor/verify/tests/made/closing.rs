@@ -7,8 +7,8 @@ use aegis_answers::proposals::BundleDecryption;
 use aegis_crypto::claims::{CommandClaims, OrderClaims};
 use aegis_crypto::{Fingerprint, Signatures, VerifiedSignatures};
 use aegis_ledger::{
-    ClosingRecord, FullResult, INCLUSION_GRACE_MS, LogIndex, NextCommittee, Ordinal, Outcome,
-    Recount, Recounted, SignedBallot, Statement, VotingTerms,
+    ClosingRecord, FullResult, INCLUSION_GRACE_MS, LogIndex, NextCommittee, Ordinal, Outcome, Recount, Recounted,
+    SignedBallot, Statement, VotingTerms,
 };
 
 use super::super::{certify, chained, published, seats, statement};
@@ -63,11 +63,7 @@ impl VoteGenerator {
         let mut supersedes = (is_repeated || decryption.is_some()).then_some(Ordinal(3));
         if outcome == Outcome::Escalated && self.draw.one_in(2) {
             let approve = self.draw.one_in(2);
-            outcome = if approve {
-                Outcome::Approved
-            } else {
-                Outcome::Rejected
-            };
+            outcome = if approve { Outcome::Approved } else { Outcome::Rejected };
             ruling = Some(self.ruling(approve, closed_at));
             supersedes = Some(Ordinal(3));
         } else if self.draw.one_in(10) {
@@ -90,10 +86,8 @@ impl VoteGenerator {
             _ => 0,
         };
         let lies_on_end = u64::from(self.lie == Lie::Final);
-        let next_committee = (self.lie == Lie::Committee).then(|| NextCommittee {
-            epoch: 1,
-            seats: seats(&[100, 101, 102]),
-        });
+        let next_committee =
+            (self.lie == Lie::Committee).then(|| NextCommittee { epoch: 1, seats: seats(&[100, 101, 102]) });
         let result = match self.lie {
             Lie::Result => FullResult::new(recounted.tally(), None).digest(),
             _ => recounted.result().digest(),
@@ -104,9 +98,7 @@ impl VoteGenerator {
             next_round: followed.then_some(self.terms.round + 1),
             outcome,
             result,
-            ruling: ruling
-                .as_ref()
-                .map(|ruling: &BundleRuling| Digest::of(&ruling.document)),
+            ruling: ruling.as_ref().map(|ruling: &BundleRuling| Digest::of(&ruling.document)),
             supersedes,
             ..self.statement_of(&recounted, closed_at, 4)
         };
@@ -130,12 +122,7 @@ impl VoteGenerator {
     }
 
     /// Returns the statement about a closing that nothing follows.
-    pub(super) fn statement_of(
-        &self,
-        recounted: &Recounted,
-        closed_at: LedgerTime,
-        ordinal: u64,
-    ) -> Statement {
+    pub(super) fn statement_of(&self, recounted: &Recounted, closed_at: LedgerTime, ordinal: u64) -> Statement {
         let frozen = &self.terms.frozen;
         Statement {
             ballots_count: recounted.ballots_count,
@@ -189,14 +176,11 @@ impl VoteGenerator {
     }
 
     fn ruling(&self, approve: bool, closed_at: LedgerTime) -> BundleRuling {
-        let document =
-            format!(r#"{{"rule":{{"approve":{approve},"proposal":"{NO}","reason":"since"}}}}"#);
+        let document = format!(r#"{{"rule":{{"approve":{approve},"proposal":"{NO}","reason":"since"}}}}"#);
         let claims = CommandClaims {
             aud: self.genesis.cluster_id(),
             sub: voter(ARBITER),
-            order: OrderClaims::Act {
-                digest: Digest::of(&document),
-            },
+            order: OrderClaims::Act { digest: Digest::of(&document) },
             jti: None,
             seq: Some(1),
             iat: i64::try_from(closed_at.0 / 1_000).unwrap(),
@@ -225,14 +209,7 @@ pub(in super::super) fn bundle_terms(terms: &RecountTerms) -> BundleTerms {
         power: frozen.power,
         max_rounds: frozen.max_rounds,
         critical: frozen.critical,
-        options: frozen
-            .options
-            .into_iter()
-            .map(|option| BundleOption {
-                id: option.id,
-                cost: option.cost,
-            })
-            .collect(),
+        options: frozen.options.into_iter().map(|option| BundleOption { id: option.id, cost: option.cost }).collect(),
         budget: frozen.budget,
         electorate_size: frozen.electorate_size,
         power_total_ppb: frozen.power_total,

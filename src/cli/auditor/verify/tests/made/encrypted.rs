@@ -8,8 +8,8 @@ use aegis_crypto::secret::{
 };
 use aegis_crypto::{SeatNo, Signatures};
 use aegis_ledger::{
-    Decryption, JointKeyId, KeyCertificate, Outcome, Recounted, SECRET_SETTINGS_TALLY_VERSION,
-    SECRET_TALLY_VERSION, SeatSignature, Statement,
+    Decryption, JointKeyId, KeyCertificate, Outcome, Recounted, SECRET_SETTINGS_TALLY_VERSION, SECRET_TALLY_VERSION,
+    SeatSignature, Statement,
 };
 
 use super::super::{SEATS, certify};
@@ -63,31 +63,18 @@ impl SharedKey {
     fn new(threshold: u8, previous: Option<&Self>) -> Self {
         let generate = |seat| (SeatNo(seat), KeySecret::generate().unwrap());
         let secrets: BTreeMap<_, _> = (0..4).map(generate).collect();
-        let announced = secrets
-            .iter()
-            .map(|(seat, it)| (*seat, it.announce(&Digest::ZERO, threshold)));
+        let announced = secrets.iter().map(|(seat, it)| (*seat, it.announce(&Digest::ZERO, threshold)));
         let mut setup = KeySetup::new(Digest::ZERO, threshold, announced.collect()).unwrap();
         let deals: Result<Vec<Deal>, _> = match previous {
-            None => secrets
-                .iter()
-                .map(|(seat, it)| Deal::new(&setup, *seat, it))
-                .collect(),
+            None => secrets.iter().map(|(seat, it)| Deal::new(&setup, *seat, it)).collect(),
             Some(previous) => {
                 setup = setup.resharing(previous.record.clone());
-                previous
-                    .shares
-                    .iter()
-                    .map(|share| Deal::reshare(&setup, share))
-                    .collect()
+                previous.shares.iter().map(|share| Deal::reshare(&setup, share)).collect()
             }
         };
         let deals = deals.unwrap();
-        let share =
-            |(seat, it): (&SeatNo, _)| KeyShare::from_deals(&setup, &deals, *seat, it).unwrap();
-        Self {
-            record: KeyRecord::from_deals(&setup, &deals).unwrap(),
-            shares: secrets.iter().map(share).collect(),
-        }
+        let share = |(seat, it): (&SeatNo, _)| KeyShare::from_deals(&setup, &deals, *seat, it).unwrap();
+        Self { record: KeyRecord::from_deals(&setup, &deals).unwrap(), shares: secrets.iter().map(share).collect() }
     }
 
     /// Returns the partial decryptions of all seats except one.
@@ -111,11 +98,7 @@ impl SharedKey {
             let signature = secret(SEATS + seat).sign(digest.as_bytes());
             (SeatNo(seat), SeatSignature::new(&signature))
         };
-        KeyCertificate {
-            id,
-            record: self.record.clone(),
-            confirmations: (0..4).map(confirm).collect(),
-        }
+        KeyCertificate { id, record: self.record.clone(), confirmations: (0..4).map(confirm).collect() }
     }
 }
 
@@ -135,14 +118,7 @@ pub(in super::super) fn made_secret(seed: u64, lie: Lie, secret_lie: SecretLie) 
 
 impl VoteGenerator {
     fn begin_secret(mut draw: SeededRandom, lie: Lie, secret_lie: SecretLie) -> Self {
-        let key = SharedKey::new(
-            if secret_lie == SecretLie::Threshold {
-                2
-            } else {
-                3
-            },
-            None,
-        );
+        let key = SharedKey::new(if secret_lie == SecretLie::Threshold { 2 } else { 3 }, None);
         let own = draw.one_of(&[Method::SimpleMajority, Method::SuperMajority]);
         let method = draw.one_of(&[own, own, Method::Plurality, Method::Approval]);
         let mut policy = Policy {
@@ -220,11 +196,7 @@ impl VoteGenerator {
             ballots: Vec::new(),
             casts: Vec::new(),
             evidence: Vec::new(),
-            secret_vote: Some(SecretVote {
-                lie: secret_lie,
-                key,
-                counted: Vec::new(),
-            }),
+            secret_vote: Some(SecretVote { lie: secret_lie, key, counted: Vec::new() }),
         };
         making.lie_about_terms();
         freeze(&mut making.terms, &making.electors, &making.document);
@@ -251,30 +223,15 @@ impl VoteGenerator {
                 let most = frozen.counting.choose.map_or(options, |most| most as usize);
                 let excess = choices.iter_mut().filter(|chosen| **chosen).skip(most);
                 excess.for_each(|chosen| *chosen = false);
-                let maker = voter(if vote.lie == SecretLie::CopiedBallot {
-                    1
-                } else {
-                    number
-                });
+                let maker = voter(if vote.lie == SecretLie::CopiedBallot { 1 } else { number });
                 let maker = maker.parse().unwrap();
                 let context = frozen.ballot_context(self.terms.cluster, NO, 1, &maker);
-                let ballot =
-                    EncryptedBallot::encrypt(&context.unwrap(), form.rule, &choices).unwrap();
+                let ballot = EncryptedBallot::encrypt(&context.unwrap(), form.rule, &choices).unwrap();
                 vote.counted.truncate(usize::from(number) - 1);
-                vote.counted
-                    .push(EncryptedBallot::ciphertexts(ballot.as_bytes(), options).unwrap());
-                let jws = self.signed(
-                    number,
-                    BallotAnswer::Encrypted(ballot),
-                    Some(seq),
-                    ("", "1"),
-                );
+                vote.counted.push(EncryptedBallot::ciphertexts(ballot.as_bytes(), options).unwrap());
+                let jws = self.signed(number, BallotAnswer::Encrypted(ballot), Some(seq), ("", "1"));
                 self.casts.push((number, "", "1"));
-                self.ballots.push(BundleBallot {
-                    jws,
-                    key: self.key_of(number),
-                    justification: None,
-                });
+                self.ballots.push(BundleBallot { jws, key: self.key_of(number), justification: None });
             }
         }
         self.secret_vote = Some(vote);
@@ -321,10 +278,7 @@ impl VoteGenerator {
         let mut key = key;
         match vote.lie {
             SecretLie::Threshold => decryption.joint_key = vote.key.certificate(&self.genesis),
-            SecretLie::Unconfirmed => decryption
-                .joint_key
-                .confirmations
-                .retain(|seat, _| seat.0 < 2),
+            SecretLie::Unconfirmed => decryption.joint_key.confirmations.retain(|seat, _| seat.0 < 2),
             SecretLie::OtherShares => key = &other_key,
             SecretLie::OtherSum => ballots = &ballots[1..],
             SecretLie::NotSealed => sealed.outcome = Outcome::Cancelled,
