@@ -28,6 +28,13 @@ fn the_command_line_is_consistent() {
     help::command().debug_assert();
 }
 
+/// clap checks a command only if it is compiled with debug assertions.
+#[test]
+#[should_panic(expected = "Long option names must be unique")]
+fn a_doubled_option_is_inconsistent() {
+    help::command().arg(clap::Arg::new("doubled").long("endpoint")).debug_assert();
+}
+
 #[test]
 fn each_command_is_in_one_group_of_the_help() {
     let command = Args::command();

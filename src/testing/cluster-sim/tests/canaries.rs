@@ -131,3 +131,11 @@ fn a_lost_safety_record() {
     });
     assert_names(found, Invariant::OneSignature);
 }
+
+#[test]
+fn the_simulated_nodes_have_the_assertions_of_openraft() {
+    let assertion = "committed log should never be truncated";
+    let search =
+        std::process::Command::new("grep").args(["-qF", assertion, env!("CARGO_BIN_EXE_aegis-guest")]).status();
+    assert!(search.unwrap().success(), "the profile has no debug assertions");
+}
