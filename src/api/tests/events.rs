@@ -329,6 +329,9 @@ async fn a_slow_subscriber_is_closed_with_1013() {
         settings.events.close_timeout = SOON;
     })
     .await;
+    // Other tests close subscribers with the same code, so this thread counts for itself.
+    let recorder = metrics_exporter_prometheus::PrometheusBuilder::new().build_recorder();
+    let _counting = ::metrics::set_default_local_recorder(&recorder);
     let mut slow = TestSubscriber::new(&world, "").await;
     let mut quick = TestSubscriber::new(&world, "").await;
     let text = "x".repeat(60_000);
@@ -345,7 +348,7 @@ async fn a_slow_subscriber_is_closed_with_1013() {
     }
     // The client only reads again after the server has given up.
     let given_up = async {
-        while !METRICS.render().contains("subscribers_closed_total{code=\"1013\"}") {
+        while !recorder.handle().render().contains("subscribers_closed_total{code=\"1013\"}") {
             tokio::task::yield_now().await;
         }
     };
