@@ -76,7 +76,7 @@ frameworks-test: build ## Run the recipes for OpenAI Agents, pydantic-ai and Lan
 
 .PHONY: drill
 drill: deps ## Show how test clusters detect dishonest agents, and a Sybil attack
-	scripts/cargo test $(DEV) --test cluster -- drill:: --nocapture --test-threads 1
+	scripts/cargo test $(DEV) --test rest -- drill:: --nocapture --test-threads 1
 
 .PHONY: upgrade-test
 upgrade-test: test-deps ## Upgrade a cluster from the version FROM=<commit> under load, downgrade it, and upgrade it again
@@ -92,6 +92,7 @@ build: deps ## Build the binary, mostly without optimisation
 .PHONY: build-tests
 build-tests: deps ## Build the binary and all tests
 	scripts/cargo test $(DEV) --no-run
+	scripts/cargo test $(DEV) --no-run --test rest
 
 .PHONY: release
 release: deps ## Build the optimised binary that the benchmarks measure
@@ -111,7 +112,7 @@ types: ## Write clients/js/types from the JavaScript client
 	tests/clients/node_modules/.bin/tsc --project clients/js
 
 .PHONY: reference
-reference: deps ## Write the reference of commands, events and errors in docs/reference
+reference: deps ## Write the reference of commands, events, errors and levels in docs
 	scripts/cargo test $(DEV) --lib -- --ignored write_the_reference
 
 .PHONY: histories
@@ -139,6 +140,7 @@ lint: check lint-scripts chart-check workflow-check ## Run all linters; changes 
 check: deps ## Check the formatting, and run clippy
 	cargo fmt --all --check
 	scripts/cargo clippy $(DEV) --all-targets -- -D warnings
+	scripts/cargo clippy $(DEV) --test rest -- -D warnings
 
 .PHONY: lint-scripts
 lint-scripts: ## Lint Python, JavaScript and shell scripts, and check their types
@@ -188,6 +190,7 @@ simulate: deps ## Run a whole cluster in virtual time with the faults of SEED (d
 	@"$(CARGO_TARGET_DIR)/debug/aegis-simulate" $(if $(LIAR),--liar) $(or $(SEED),1)
 
 .PHONY: soak
+soak model-check: export CARGO_PROFILE_RELEASE_DEBUG_ASSERTIONS := true
 soak: deps ## Simulate 2000 committees and 1000 whole clusters, or SEEDS of each; the clusters begin at SEED
 	AEGIS_SIM_SEEDS=$(or $(SEEDS),2000) scripts/cargo test --release -p aegis-sim --test sim -- soak
 	AEGIS_SIM_SEEDS=$(or $(SEEDS),1000) scripts/cargo test $(DEV) --lib -- both_verifiers_agree
@@ -200,7 +203,7 @@ life: release ## As root, run a cluster with all features and faults for MINUTES
 	@scripts/deps faketime iptables kill ssh xz
 	older=$$(scripts/older-binary bd287e7); AEGIS_OLDER_BINARY=$$older AEGIS_TEST_BINARY="$(RELEASE)" \
 	    AEGIS_LIFE_MINUTES=$(or $(MINUTES),60) AEGIS_LIFE_SEED=$(or $(SEED),$$RANDOM) \
-	    scripts/cargo test $(DEV) --test cluster -- life:: --nocapture
+	    scripts/cargo test $(DEV) --test rest -- life:: --nocapture
 
 .PHONY: count-beside
 count-beside: deps ## Count random elections with Aegis and with public libraries from PyPI
@@ -229,7 +232,7 @@ rocksdb: deps ## Compile RocksDB; from then on, development builds use it instea
 
 .PHONY: test-tools
 test-tools: test-deps ## As root, install the tools of all tests, otherwise print the command
-	@scripts/deps $$(cd tests && /usr/bin/python3 -Bc 'import suite; print(*suite.TOOLS)')
+	@scripts/deps $$(tests/run.py tools)
 
 .PHONY: test-deps
 test-deps: deps

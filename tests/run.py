@@ -1,5 +1,5 @@
 #!/usr/bin/python3 -B
-"""Builds and runs tests for `make test`, and prints where their time goes. suite.py says which tests need what."""
+"""Builds and runs tests for `make test`, and prints where their time goes."""
 
 import argparse
 import json
@@ -19,6 +19,12 @@ import suite
 
 IS_CI = os.environ.get("CI") == "true"
 CARGO_TEST = ["scripts/cargo", "test", "--no-default-features"]
+TESTKIT = Path("src/testing/testkit")
+# `make test` and `cargo test` leave out this test target of the root package, and tests that are ignored for this reason.
+REST_TARGET = "rest"
+REST_REASON = "`make test-rest` runs it"
+# Without this variable, the harness of stable Rust reports neither times nor the reasons why tests are ignored.
+HARNESS_ENV = os.environ | {"RUSTC_BOOTSTRAP": "1"}
 
 
 @dataclass(frozen=True)
@@ -28,6 +34,7 @@ class Binary:
     path: str
     folder: Path
     tests: frozenset[str]
+    rest: frozenset[str]
 
     def only(self, tests: set[str]) -> "Binary":
         return replace(self, tests=self.tests & tests)
@@ -41,8 +48,8 @@ class Result:
     output: str
 
 
-def output_of(*command: str) -> str:
-    done = subprocess.run(command, stdout=subprocess.PIPE, text=True)
+def output_of(*command: str, env: dict[str, str] | None = None) -> str:
+    done = subprocess.run(command, stdout=subprocess.PIPE, text=True, env=env)
     if done.returncode:
         sys.exit(done.returncode)
     return done.stdout
@@ -68,26 +75,36 @@ def selecting(package: Any) -> list[str]:
     return ["--package=aegis", f"--package={package['name']}"]
 
 
-def build(chosen: list[Any], is_incremental: bool) -> list[Binary]:
-    options = ["--workspace"]
+def listed(crate: str, built: Any) -> Binary:
+    path, target = built["executable"], built["target"]
+    lines = output_of(path, "--list", "-Zunstable-options", "--format=json", env=HARNESS_ENV).splitlines()
+    found = {f"{crate}::{it['name']}": it for it in map(json.loads, lines) if it["type"] == "test"}
+    marked = frozenset(name for name, it in found.items() if it["ignore_message"] == REST_REASON)
+    tests = marked | {name for name, it in found.items() if not it["ignore"]}
+    kind = "integration" if target["kind"] == ["test"] else "unit"
+    rest = tests if target["name"] == REST_TARGET else marked
+    return Binary(crate, kind, path, Path(built["manifest_path"]).parent, tests, rest)
+
+
+def build(chosen: list[Any], has_rest: bool, is_incremental: bool) -> list[Binary]:
+    # Cargo builds a target with `test = false` only if it is named, and then only the named ones.
+    builds = [["--workspace"], ["--workspace", f"--test={REST_TARGET}"]][:1 + has_rest]
     if len(chosen) == 1:
-        targets = [it for it in chosen[0]["targets"] if it["test"]]
+        targets = [it for it in chosen[0]["targets"] if it["test"] or has_rest and it["name"] == REST_TARGET]
         if not targets:
             return []
         options = selecting(chosen[0])
         options += ["--lib" if it["kind"] == ["lib"] else f"--{it['kind'][0]}={it['name']}" for it in targets]
         if is_incremental:
             options.append(f"--config=profile.dev.package.{chosen[0]['name']}.incremental=true")
+        builds = [options]
     crates = {it["id"]: short_name(it) for it in chosen}
-    messages = output_of(*CARGO_TEST, *options, "--no-run", "--message-format=json-render-diagnostics")
     binaries = []
-    for built in map(json.loads, messages.splitlines()):
-        if built.get("executable") and built["profile"]["test"]:
-            crate, path = crates[built["package_id"]], built["executable"]
-            names = re.findall(r"(?m)^(\S+): test$", output_of(path, "--list"))
-            kind = "integration" if built["target"]["kind"] == ["test"] else "unit"
-            tests = frozenset(f"{crate}::{name}" for name in names)
-            binaries.append(Binary(crate, kind, path, Path(built["manifest_path"]).parent, tests))
+    for options in builds:
+        messages = output_of(*CARGO_TEST, *options, "--no-run", "--message-format=json-render-diagnostics")
+        for built in map(json.loads, messages.splitlines()):
+            if built.get("executable") and built["profile"]["test"]:
+                binaries.append(listed(crates[built["package_id"]], built))
     # Fast tests come first.
     return sorted(binaries, key=lambda it: (it.crate == "aegis", it.kind != "unit", it.crate))
 
@@ -98,14 +115,21 @@ def matching(tests: set[str], patterns: str) -> set[str]:
 
 
 def check_patterns(tests: set[str]) -> None:
-    for pattern in " ".join([suite.REST, suite.COMPUTING, *suite.TOOLS.values()]).split():
+    for pattern in " ".join([suite.COMPUTING, *suite.TOOLS.values()]).split():
         if not matching(tests, pattern):
             sys.exit(f"tests/suite.py names `{pattern}`, but there is no such test.")
 
 
-def lacking_tools(tests: set[str]) -> tuple[set[str], str]:
-    """Installs the tools of these tests if it can. Returns the tests that still lack one, and the remedy."""
-    users = {tool: found for tool, patterns in suite.TOOLS.items() if (found := matching(tests, patterns))}
+def needed_by_sources(folders: list[Path]) -> set[str]:
+    """Returns the tools that the testkit and the Rust files in these folders name with `needs!`."""
+    sources = "".join(file.read_text() for folder in {TESTKIT, *folders} for file in folder.rglob("*.rs"))
+    return {tool for named in re.findall(r'needs!\(("[^)]*)', sources) for tool in re.findall('"(.+?)"', named)}
+
+
+def lacking_tools(tests: set[str], needed: set[str]) -> tuple[set[str], str]:
+    """Installs the tools of these tests if it can. Returns the tests that cannot skip themselves, and the remedy."""
+    users: dict[str, set[str]] = {tool: set() for tool in needed}
+    users |= {tool: found for tool, patterns in suite.TOOLS.items() if (found := matching(tests, patterns))}
     checked = subprocess.run(["scripts/deps", "python3", *users], stdout=subprocess.PIPE, text=True)
     missing = checked.stdout.partition("\n")[0].split()[1:]
     if checked.returncode and (IS_CI or not missing):
@@ -134,11 +158,11 @@ class Runner:
                 self.run(binary, niceness)
 
     def run(self, binary: Binary, niceness: int) -> None:
-        # Without this variable, the harness of stable Rust does not report times.
-        env = os.environ | {"RUSTC_BOOTSTRAP": "1"}
+        env = dict(HARNESS_ENV)
         if binary.crate == "simulation":
             env.setdefault("TMPDIR", folder_for_simulations())
-        command = ["nice", f"-n{niceness}", binary.path, "-Zunstable-options", "--report-time", "--exact"]
+        command = ["nice", f"-n{niceness}", binary.path, "-Zunstable-options", "--report-time"]
+        command += ["--include-ignored", "--exact"]
         command += [test.partition("::")[2] for test in binary.tests]
         began, lines = time.monotonic(), []
         with subprocess.Popen(
@@ -182,21 +206,25 @@ def report(results: list[Result]) -> None:
 
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("part", choices=["core", "rest", "all"])
+    parser.add_argument("part", choices=["core", "rest", "all", "tools"], help="`tools` lists the tools of all tests")
     parser.add_argument("--crate", default="")
     parser.add_argument("--names", default="", help="run the tests whose names contain one of these words")
     args = parser.parse_args()
 
+    if args.part == "tools":
+        print(*sorted(needed_by_sources([Path("src"), Path("storage"), Path("tests/it")]) | set(suite.TOOLS)))
+        return
     chosen = packages(args.crate)
     # Incremental code builds faster after an edit, but runs more slowly. Cargo keeps it beside the other.
-    binaries = build(chosen, is_incremental=bool(args.names))
+    binaries = build(chosen, has_rest=args.part != "core", is_incremental=bool(args.names))
     tests = {test for binary in binaries for test in binary.tests}
-    if not args.crate:
+    if not args.crate and args.part != "core":
         check_patterns(tests)
-    rest = matching(tests, suite.REST)
+    rest = {test for binary in binaries for test in binary.rest}
     tests = {"core": tests - rest, "rest": rest, "all": tests}[args.part]
     tests = {test for test in tests if any(word in test for word in args.names.split() or [""])}
-    skipped, remedy = lacking_tools(tests)
+    folders = [Path("tests/it") if it.crate == "aegis" else it.folder for it in binaries if it.tests & tests]
+    skipped, remedy = lacking_tools(tests, needed_by_sources(folders))
     tests -= skipped
     if not tests:
         sys.exit(remedy or "No test matches. Check CRATE and T.")

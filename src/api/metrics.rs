@@ -459,18 +459,16 @@ mod tests {
         assert_eq!(distinct.len(), NAMES.len());
     }
 
-    /// Runs Prometheus' own linter, if it is installed.
     #[test]
     fn promtool_accepts_the_metrics() {
-        let Ok(mut child) = Command::new("promtool")
+        aegis_testkit::needs!("promtool");
+        let mut child = Command::new("promtool")
             .args(["check", "metrics"])
             .stdin(Stdio::piped())
             .stdout(Stdio::piped())
             .stderr(Stdio::piped())
             .spawn()
-        else {
-            return;
-        };
+            .unwrap();
         child.stdin.take().unwrap().write_all(rendered().as_bytes()).unwrap();
         let output = child.wait_with_output().unwrap();
         let messages = String::from_utf8_lossy(&output.stderr).into_owned();

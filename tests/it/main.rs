@@ -1,10 +1,7 @@
-//! The tests of the whole program: one binary, with a module for each property.
+//! The tests of the whole program that `cargo test` and `make test` run. `rest.rs` has the others.
 
 #![allow(unreachable_pub, clippy::unwrap_used, clippy::panic, clippy::print_stderr)]
 
 mod cluster;
-mod committee;
-mod extensions;
-mod operations;
 mod project;
 mod support;

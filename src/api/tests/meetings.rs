@@ -35,6 +35,12 @@ async fn verify_bundle(room: &Room, no: ProposalNo, name: &str) -> Result<(), St
         let file = BundleFile::open(checks, Cursor::new(bundle.clone()))?;
         file.recount(checks, genesis, Vec::new()).map(drop)
     });
+    assert_python_agrees(genesis, name, &bundle, &own);
+    own
+}
+
+fn assert_python_agrees(genesis: &Genesis, name: &str, bundle: &str, own: &Result<(), String>) {
+    aegis_testkit::needs!("python3-cryptography");
     let folder = tempfile::tempdir().unwrap();
     let files = [("genesis.json", genesis.bytes()), (name, bundle.as_bytes())].map(|(name, bytes)| {
         std::fs::write(folder.path().join(name), bytes).unwrap();
@@ -43,7 +49,6 @@ async fn verify_bundle(room: &Room, no: ProposalNo, name: &str) -> Result<(), St
     let script = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../examples/verify_bundle.py");
     let other = std::process::Command::new("/usr/bin/python3").arg("-B").arg(script).args(files).output().unwrap();
     assert!(other.stderr.is_empty() && other.status.success() == own.is_ok(), "{name}: {own:?}, {other:?}");
-    own
 }
 
 fn election(aegis: &Value) -> Value {

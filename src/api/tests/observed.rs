@@ -116,17 +116,18 @@ async fn requests_and_refusals_are_counted() {
     assert!(after.contains("aegis_build_info{version="));
 }
 
-/// Runs Prometheus' own linter on the metrics, if it is installed.
 #[tokio::test]
 async fn promtool_accepts_the_served_metrics() {
+    aegis_testkit::needs!("promtool");
     let world = ApiWorld::new().await;
     world.get("/status").send().await.ok(200);
     let served = world.get("//metrics").send().await;
-    let Ok(mut child) =
-        Command::new("promtool").args(["check", "metrics"]).stdin(Stdio::piped()).stderr(Stdio::piped()).spawn()
-    else {
-        return;
-    };
+    let mut child = Command::new("promtool")
+        .args(["check", "metrics"])
+        .stdin(Stdio::piped())
+        .stderr(Stdio::piped())
+        .spawn()
+        .unwrap();
     child.stdin.take().unwrap().write_all(&served.body).unwrap();
     let output = child.wait_with_output().unwrap();
     let messages = String::from_utf8_lossy(&output.stderr).into_owned();

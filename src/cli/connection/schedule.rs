@@ -139,6 +139,7 @@ mod tests {
 
     #[test]
     fn a_named_zone_brings_its_offsets_into_the_document() {
+        aegis_testkit::needs!("tzdata");
         let changes = json!([{"at": "2027-03-28T01:00:00.000Z", "offset_minutes": 120}]);
         let expected = json!({"name": "Europe/Berlin", "offset_minutes": 60, "changes": changes});
         for words in [
@@ -158,6 +159,7 @@ mod tests {
 
     #[test]
     fn only_days_weeks_and_months_follow_a_zone() {
+        aegis_testkit::needs!("tzdata");
         for more in ["", " --every 12h --times 3"] {
             let settings = typed(&format!("--opens 2027-03-22T09:00[Europe/Berlin]{more}"));
             assert_eq!(settings.unwrap().time_zone, None);
@@ -173,6 +175,7 @@ mod tests {
 
     #[test]
     fn an_author_is_warned_if_the_votes_will_move() {
+        aegis_testkit::needs!("tzdata");
         let berlin = parse_zone("Europe/Berlin").unwrap();
         let warning = |words| utc_warning(&typed(words).unwrap(), &berlin, now());
         let told = warning("--every 1w --times 20").unwrap();
@@ -183,6 +186,7 @@ mod tests {
 
     #[test]
     fn an_interval_has_a_single_unit() {
+        aegis_testkit::needs!("tzdata");
         for (text, expected) in [
             ("1w", Interval::Weeks(1)),
             ("14d", Interval::Days(14)),

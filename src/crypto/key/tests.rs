@@ -722,26 +722,23 @@ mod private_files {
         assert_eq!(format!("{secret:?}"), format!("SecretKey({})", secret.public().kid()));
     }
 
-    /// Runs openssl with `input`. Returns `None` if openssl is not installed.
-    fn openssl(arguments: &[&str], input: &str) -> Option<Vec<u8>> {
+    fn openssl(arguments: &[&str], input: &str) -> Vec<u8> {
         let mut child =
-            Command::new("openssl").args(arguments).stdin(Stdio::piped()).stdout(Stdio::piped()).spawn().ok()?;
-        child.stdin.take()?.write_all(input.as_bytes()).ok()?;
+            Command::new("openssl").args(arguments).stdin(Stdio::piped()).stdout(Stdio::piped()).spawn().unwrap();
+        child.stdin.take().unwrap().write_all(input.as_bytes()).unwrap();
         let output = child.wait_with_output().unwrap();
         assert!(output.status.success(), "openssl {arguments:?}");
-        Some(output.stdout)
+        output.stdout
     }
 
-    /// Compares keys and signatures with those of openssl, if openssl is installed.
     #[test]
     fn openssl_creates_the_same_keys_and_signatures() {
-        let Some(generated) = openssl(&["genpkey", "-algorithm", "ed25519"], "") else {
-            return;
-        };
+        aegis_testkit::needs!("openssl");
+        let generated = openssl(&["genpkey", "-algorithm", "ed25519"], "");
         let generated = String::from_utf8(generated).unwrap();
         let secret = SecretKey::from_pem(&generated).unwrap();
         assert_eq!(*secret.to_pem(), generated);
-        let public = openssl(&["pkey", "-pubout", "-outform", "DER"], &secret.to_pem()).unwrap();
+        let public = openssl(&["pkey", "-pubout", "-outform", "DER"], &secret.to_pem());
         assert!(public.ends_with(&secret.public().to_bytes()));
 
         let folder = tempfile::tempdir().unwrap();
@@ -750,7 +747,7 @@ mod private_files {
         std::fs::write(&key, &*secret.to_pem()).unwrap();
         std::fs::write(&message, "header.payload").unwrap();
         let arguments = ["pkeyutl", "-sign", "-rawin", "-inkey", &key, "-in", &message];
-        let signature = openssl(&arguments, "").unwrap();
+        let signature = openssl(&arguments, "");
         assert_eq!(signature, secret.sign(b"header.payload"));
     }
 }

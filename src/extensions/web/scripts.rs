@@ -87,6 +87,7 @@ pub(crate) fn hash(text: &str) -> String {
 mod tests {
     #[test]
     fn browsers_that_type_at_the_same_time_lose_nothing() {
+        aegis_testkit::needs!("node");
         let test = concat!(env!("CARGO_MANIFEST_DIR"), "/../../../tests/clients/pages/typing.mjs");
         let status = std::process::Command::new("node").arg(test).status();
         assert!(status.unwrap().success());

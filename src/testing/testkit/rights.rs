@@ -37,14 +37,19 @@ pub fn skip(reason: &str) {
 /// Returns false inside the namespaces. Returns true outside, when the test has passed or was skipped.
 #[must_use]
 pub fn ran_in_namespaces() -> bool {
-    if env::var_os(INSIDE).is_some() {
-        return false;
+    let is_outside = env::var_os(INSIDE).is_none();
+    if is_outside {
+        run_in_namespaces();
     }
+    is_outside
+}
+
+fn run_in_namespaces() {
+    crate::needs!("ip");
     let probe = in_namespaces().arg("true").output().unwrap();
     if !probe.status.success() {
         let error = String::from_utf8_lossy(&probe.stderr);
-        skip(&format!("it needs root or user namespaces ({})", error.trim()));
-        return true;
+        return skip(&format!("it needs root or user namespaces ({})", error.trim()));
     }
     let output = in_namespaces()
         .arg(env::current_exe().unwrap())
@@ -54,7 +59,6 @@ pub fn ran_in_namespaces() -> bool {
         .unwrap();
     let [stdout, stderr] = [&output.stdout, &output.stderr].map(|text| String::from_utf8_lossy(text));
     assert!(stdout.contains("test result: ok. 1 passed"), "{stdout}\n{stderr}");
-    true
 }
 
 fn in_namespaces() -> Command {

@@ -16,17 +16,20 @@ use aegis_testkit::rights;
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use reqwest::StatusCode;
+use rustix::process::Signal;
 use serde_json::json;
 use tokio::io::{AsyncReadExt as _, AsyncWriteExt as _};
 use tokio::net::TcpSocket;
 
 use self::proxy::Disturbance;
 use crate::support::cluster::{Cluster, bin, eventually, metric};
+use crate::support::running::send;
 
 const BACKUP: &str = "aegis_backup_last_success_timestamp_seconds";
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_backup_is_recorded_over_http_1_1_and_http_2() {
+    aegis_testkit::needs!("curl");
     let cluster = Cluster::start(1).await;
     let url = cluster.url(1, "/cluster/snapshot");
     let token = format!("authorization: Bearer {}", cluster.token);
@@ -92,6 +95,7 @@ async fn an_interrupted_backup_is_not_recorded() {
 /// Since version 254, systemd lets root own a credential, and gives the service access with an access control list. In
 /// the file's mode, this looks as if root's group had access.
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "`make test-rest` runs it"]
 async fn a_backup_accepts_a_token_from_systemd() {
     if !rights::is_root() {
         return rights::skip("it needs root to give a file to another owner");
@@ -152,6 +156,7 @@ async fn a_snapshot_goes_through_a_program_on_its_way_to_the_file() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_packed_snapshot_says_how_to_unpack_it() {
+    aegis_testkit::needs!("xz");
     let cluster = Cluster::start(1).await;
     let path = |name: &str| cluster.dir.path().join(name).to_str().unwrap().to_owned();
     let (plain, operator) = (path("plain"), path("restored/operator"));
@@ -298,7 +303,7 @@ async fn interrupted_backups_do_not_fill_the_disk() {
     cluster.register(1, 200).await;
     let (node, folder) = (api_address(&cluster, 1), folder(&cluster));
     let stalled = proxy::start(node, || Disturbance::StallsAfter(MIDDLE)).await;
-    for (signal, left) in [("-INT", 0), ("-TERM", 0), ("-KILL", 1)] {
+    for (signal, left) in [(Signal::INT, 0), (Signal::TERM, 0), (Signal::KILL, 1)] {
         let mut saving = save(&cluster, &stalled, &folder);
         let mut saving = saving.stderr(Stdio::null()).spawn().unwrap();
         eventually("the snapshot has begun", || {
@@ -307,11 +312,10 @@ async fn interrupted_backups_do_not_fill_the_disk() {
             std::future::ready(begun.then_some(()))
         })
         .await;
-        let process = saving.id().to_string();
-        assert!(Command::new("kill").args([signal, &process]).status().unwrap().success());
+        send(signal, &saving);
         let ended = saving.wait().unwrap();
         assert!(!ended.success());
-        assert_eq!(names(&folder).len(), left, "{signal}: {:?}", names(&folder));
+        assert_eq!(names(&folder).len(), left, "{signal:?}: {:?}", names(&folder));
     }
     let saved = save(&cluster, &cluster.root(1), &folder).output().unwrap();
     assert!(saved.status.success(), "{}", stderr(&saved));

@@ -8,6 +8,7 @@ use std::process::{Command, Output};
 use serde_json::{Value, json};
 
 use crate::support::cluster::{Cluster, aegis, aegis_ok, bin, client, eventually};
+use crate::support::files::write_secret;
 use crate::support::running::Running;
 
 /// Returns the exit code of a command, and everything that it printed.
@@ -122,13 +123,6 @@ async fn proposals_are_made_voted_on_and_listed() {
     assert!(text.starts_with(&format!("{decided}  approved\n")), "{text}");
     let (code, said) = ended(&cluster.cli(&["results", "prop_99"]));
     assert_eq!(code, Some(3), "{said}");
-}
-
-pub fn write_secret(path: &Path, text: &str) {
-    use std::io::Write as _;
-    use std::os::unix::fs::OpenOptionsExt as _;
-    let mut file = std::fs::OpenOptions::new().write(true).create_new(true).mode(0o600).open(path).unwrap();
-    file.write_all(text.as_bytes()).unwrap();
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]

@@ -10,6 +10,7 @@ use std::time::{Duration, SystemTime};
 
 use rcgen::{CertificateParams, KeyPair};
 use reqwest::Certificate;
+use rustix::process::Signal;
 use rustls::pki_types::pem::PemObject as _;
 use rustls::pki_types::{CertificateDer, ServerName};
 use rustls::{ClientConfig, ClientConnection, NamedGroup, ProtocolVersion, RootCertStore};
@@ -150,6 +151,7 @@ const PEERS: &str = "aegis_certificate_end_timestamp_seconds";
 
 #[tokio::test(flavor = "multi_thread")]
 async fn an_expired_certificate_is_refused_and_the_old_ones_stay() {
+    aegis_testkit::needs!("openssl");
     let mut cluster = Cluster::init(1);
     let public = Public(&cluster);
     public.renew(1);
@@ -180,14 +182,14 @@ async fn an_expired_certificate_is_refused_and_the_old_ones_stay() {
     }
     let served = public.served();
     public.renew(40);
-    cluster.signal(1, "-HUP");
+    cluster.signal(1, Signal::HUP);
     let log = cluster.logged(1, "cannot use the certificates").await;
     assert!(log.contains("front.pem is valid only from"), "{log}");
     assert_eq!(public.served(), served);
     assert_eq!(metrics().await, before);
 
     public.renew(2);
-    cluster.signal(1, "-HUP");
+    cluster.signal(1, Signal::HUP);
     cluster.logged(1, "reloaded the certificates").await;
     assert!(public.is_served());
     let after = metrics().await;
@@ -196,6 +198,7 @@ async fn an_expired_certificate_is_refused_and_the_old_ones_stay() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn the_log_reports_clients_that_do_not_support_tls_1_3() {
+    aegis_testkit::needs!("openssl");
     let cluster = Cluster::start(1).await;
     let address = format!("{}:8003", cluster.ip(1));
     let refused = Command::new("openssl")

@@ -1,7 +1,7 @@
 //! The plain cluster: votes, failovers, metrics, backups and restores.
 
 mod backups;
-pub mod cli;
+mod cli;
 mod crowd;
 mod events;
 mod https;
@@ -9,7 +9,6 @@ mod leadership;
 mod logs;
 mod metrics;
 mod operations;
-mod partitions;
 mod pipes;
 mod reading;
 mod refused;

@@ -6,9 +6,9 @@ use std::process::Output;
 use aegis_testkit::secret;
 use serde_json::Value;
 
-use crate::cluster::cli::write_secret;
 use crate::support::ballot::BallotTerms;
 use crate::support::cluster::{Cluster, aegis, eventually};
+use crate::support::files::write_secret;
 
 /// Starts a cluster with three agents, whose keys are in files.
 async fn with_voters() -> Cluster {

@@ -1,6 +1,7 @@
 //! Requests that cannot be accepted now: the refusal tells the client what to do, and they are accepted later.
 
 use reqwest::{Method, StatusCode};
+use rustix::process::Signal;
 use serde_json::Value;
 
 use crate::support::cluster::{Cluster, HttpAnswer, PATIENCE, aegis_ok, client, eventually, metric};
@@ -66,7 +67,7 @@ async fn a_ballot_that_a_full_queue_refuses_at_once_is_accepted_later() {
     // Nobody confirms the first ballot, so it fills the queue until somebody does.
     let followers: Vec<_> = cluster.ids().into_iter().filter(|id| *id != leader).collect();
     for follower in &followers {
-        cluster.signal(*follower, "-STOP");
+        cluster.signal(*follower, Signal::STOP);
     }
     let first = tokio::spawn(cluster.request(Method::POST, leader, "/votes").json(&held).send());
     cluster.metric_is(leader, "aegis_proposals_pending", 1.0).await;
@@ -76,7 +77,7 @@ async fn a_ballot_that_a_full_queue_refuses_at_once_is_accepted_later() {
     assert_eq!(cluster.metric(leader, failed).await, Some(1.0));
 
     for follower in &followers {
-        cluster.signal(*follower, "-CONT");
+        cluster.signal(*follower, Signal::CONT);
     }
     // Either the ballot was held until now and is counted, or its outcome is unknown. In the second case, sending the
     // same bytes again shows whether it counts.

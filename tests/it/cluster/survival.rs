@@ -5,6 +5,7 @@ use std::process::Command;
 use std::time::{Duration, Instant};
 
 use aegis_testkit::rights;
+use rustix::process::Signal;
 use tempfile::TempDir;
 
 use crate::support::authors::Authors;
@@ -114,6 +115,7 @@ impl Drop for LoopDisk {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "`make test-rest` runs it"]
 async fn a_power_loss_loses_no_acknowledged_vote() {
     if !rights::is_root() {
         return rights::skip("it needs root to mount a disk image");
@@ -129,7 +131,7 @@ async fn a_power_loss_loses_no_acknowledged_vote() {
     let load = VoteLoad::start(&cluster, &ballots, 200, 16, OnFailure::Repeat);
     load.reached(700).await;
     // The process is stopped. The content of the disk at this moment is what a power loss leaves.
-    cluster.signal(1, "-STOP");
+    cluster.signal(1, Signal::STOP);
     let copy = place.path().join("copy.img");
     std::fs::copy(&disk.image, &copy).unwrap();
     cluster.kill(1);

@@ -189,7 +189,7 @@ fn the_documentation_is_enough_to_recount_released_bundles() {
         if !folder.join("genesis.json").exists() {
             continue;
         }
-        let bundles = crate::project::released::bundles_in(&folder);
+        let bundles = crate::support::released::bundles_in(&folder);
         other_verifier(&path("genesis.json"), &bundles);
     }
 }

@@ -24,9 +24,9 @@ use futures::{FutureExt as _, StreamExt as _};
 use reqwest::StatusCode;
 use serde_json::Value;
 
-use crate::operations::doctor::finding;
 use crate::support::cluster::{Cluster, PATIENCE, eventually};
 use crate::support::committee::{AGENTS, certificate, decide, verify};
+use crate::support::doctor::finding;
 
 /// The name of an agent, and the name that the deceived nodes see instead.
 const NAME: &[u8; 7] = b"Agent 3";

@@ -5,11 +5,12 @@ use std::fs::{self, File};
 use std::path::{Path, PathBuf};
 use std::process::{Command, Output, Stdio};
 
+use rustix::process::Signal;
 use serde_json::{Value, json};
 use tempfile::TempDir;
 
 use crate::support::cluster::{PATIENCE, aegis, aegis_ok, bin, client, eventually, metric, read};
-use crate::support::running::Running;
+use crate::support::running::{Running, send};
 
 /// A running `aegis dev`. Its folder is removed after the test, even if the process does not remove
 /// it.
@@ -262,8 +263,7 @@ async fn an_interrupted_measurement_removes_its_agents() {
         std::future::ready(err.contains("\nproposals ").then_some(()))
     })
     .await;
-    let pid = bench.0.id().to_string();
-    assert!(Command::new("kill").arg(&pid).status().unwrap().success());
+    send(Signal::TERM, &bench.0);
     eventually("the measurement has ended", || std::future::ready(bench.0.try_wait().unwrap())).await;
     let agents = aegis_ok(&[&["-o", "json"][..], &place, &["agent", "list"]].concat());
     let agents: Value = serde_json::from_str(&agents).unwrap();

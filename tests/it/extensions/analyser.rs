@@ -8,9 +8,9 @@ use aegis_testkit::secret;
 use reqwest::StatusCode;
 use serde_json::{Value, json};
 
-use crate::cluster::cli::write_secret;
 use crate::support::ballot::BallotTerms;
 use crate::support::cluster::{Cluster, eventually};
+use crate::support::files::write_secret;
 use crate::support::server::{PreparedAnswer, serve};
 
 /// The recorded answers of SmolLM2-360M-Instruct under llama.cpp to the analyser's test.

@@ -5,9 +5,11 @@ use std::io::{BufRead as _, BufReader, Read as _, Write as _};
 use std::os::unix::fs::PermissionsExt as _;
 use std::process::{ChildStderr, Command, Stdio};
 
+use rustix::process::Signal;
+
 use crate::support::cluster::{bin, eventually};
 use crate::support::four::Four;
-use crate::support::running::Running;
+use crate::support::running::{Running, send};
 
 /// Agent `a` asks `b` and `c`, both of whom must approve, whether it may run `./deploy.sh`.
 pub fn gate(four: &Four, words: &[&str]) -> Command {
@@ -68,9 +70,7 @@ impl Gate {
 
     /// Sends SIGTERM, as a pipeline does to a step that it cancels.
     pub fn terminate(&self) {
-        let id = self.process.0.id().to_string();
-        let sent = Command::new("kill").args(["-TERM", &id]).status();
-        assert!(sent.unwrap().success());
+        send(Signal::TERM, &self.process.0);
     }
 
     /// Waits for the process to end. Returns its exit code and what it wrote to standard error.

@@ -7,7 +7,7 @@ use serde_json::{Value, json};
 
 use crate::committee::auditors::other_verifier;
 use crate::extensions::approvals::has_line;
-use crate::operations::clocks::WrongClock;
+use crate::support::clock::WrongClock;
 use crate::support::cluster::eventually;
 use crate::support::four::Four;
 

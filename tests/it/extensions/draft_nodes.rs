@@ -9,7 +9,7 @@ use aegis_testkit::secret;
 use reqwest::{Client, Method};
 use serde_json::{Value, json};
 
-use crate::operations::clocks::WrongClock;
+use crate::support::clock::WrongClock;
 use crate::support::cluster::{Cluster, PATIENCE, client, eventually, read};
 use crate::support::four::Four;
 

@@ -9,11 +9,12 @@ use std::io::BufRead as _;
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 
+use rustix::process::Signal;
 use serde_json::Value;
 
 use crate::support::cluster::{aegis_ok, bin, eventually, read};
 use crate::support::files::project;
-use crate::support::running::Running;
+use crate::support::running::{Running, send};
 
 fn example(name: &str) -> PathBuf {
     project("examples").join(name)
@@ -127,8 +128,7 @@ async fn the_examples_in_three_languages_decide_a_proposal() {
     );
 
     // Ctrl-C ends the process successfully, and nothing is left behind.
-    let interrupted = Command::new("kill").args(["-INT", &dev.process.0.id().to_string()]).status();
-    assert!(interrupted.unwrap().success());
+    send(Signal::INT, &dev.process.0);
     let child = &mut dev.process.0;
     let status = eventually("the process has ended", || std::future::ready(child.try_wait().unwrap())).await;
     assert!(status.success(), "{status}");

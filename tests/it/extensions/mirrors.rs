@@ -6,14 +6,15 @@ mod served;
 
 use std::collections::BTreeMap;
 use std::path::Path;
-use std::process::{Command, Output};
+use std::process::Output;
 
 use aegis_testkit::files::files_with;
 use reqwest::StatusCode;
 use serde_json::{Value, json};
 
-use crate::operations::clocks::WrongClock;
+use crate::support::clock::WrongClock;
 use crate::support::cluster::{PATIENCE, aegis_ok, client, eventually};
+use crate::support::files::files;
 use crate::support::four::Four;
 use crate::support::server::serve_all;
 use process::MirrorProcess;
@@ -110,12 +111,6 @@ async fn recounted(mirror: &MirrorProcess, count: u64) -> Value {
         (status["closings"]["recounted"] == count).then_some(status)
     })
     .await
-}
-
-pub fn files(dir: &Path, name: &str) -> Vec<String> {
-    let found = Command::new("find").arg(dir).args(["-type", "f", "-name", name]).output();
-    let found = String::from_utf8(found.unwrap().stdout).unwrap();
-    found.lines().map(str::to_owned).collect()
 }
 
 /// Verifies every bundle in the folder of a mirror, down to its place in the log.

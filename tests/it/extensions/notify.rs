@@ -12,11 +12,11 @@ use aegis_mailing::{MailFolder, MailSubscription};
 use aegis_testkit::secret;
 use serde_json::{Value, json};
 
-use crate::cluster::cli::write_secret;
 use crate::extensions::approvals::{Gate, ended};
-use crate::operations::clocks::WrongClock;
+use crate::support::clock::WrongClock;
 use crate::support::cluster::{Cluster, bin, eventually};
 use crate::support::files::project;
+use crate::support::files::write_secret;
 use crate::support::probes::{ON_A_FREE_PORT, Probes};
 use crate::support::running::Running;
 

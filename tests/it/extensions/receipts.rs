@@ -11,7 +11,7 @@ use serde_json::{Value, json};
 use tokio::runtime::Handle;
 
 use crate::extensions::approvals::{Gate, answer, gate, script};
-use crate::operations::clocks::WrongClock;
+use crate::support::clock::WrongClock;
 use crate::support::cluster::{bin, client, eventually};
 use crate::support::four::Four;
 use crate::support::server::serve_all;

@@ -7,12 +7,12 @@ use std::process::{Command, Stdio};
 use aegis_testkit::secret;
 use serde_json::json;
 
-use crate::cluster::cli::write_secret;
 use crate::extensions::pages::journey;
 use crate::extensions::secret::VOTERS;
-use crate::project::packages::run;
+use crate::shipping::packages::run;
 use crate::support::cluster::{Cluster, bin, eventually};
 use crate::support::files::project;
+use crate::support::files::write_secret;
 
 /// What every output about a secret vote says.
 const UNREVIEWED: &str = "the proofs are not yet reviewed";

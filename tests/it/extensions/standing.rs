@@ -4,7 +4,7 @@ use std::process::Command;
 
 use crate::committee::auditors::other_verifier;
 use crate::extensions::approvals::{Gate, answer, has_line, script};
-use crate::operations::clocks::WrongClock;
+use crate::support::clock::WrongClock;
 use crate::support::cluster::bin;
 use crate::support::four::Four;
 

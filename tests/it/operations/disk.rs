@@ -8,12 +8,13 @@ use std::time::Duration;
 use aegis_storage::{LogRecord, Store, StoreOptions};
 use aegis_testkit::rights;
 use reqwest::{Method, StatusCode};
+use rustix::process::Signal;
 use serde_json::{Value, json};
 use tempfile::TempDir;
 
-use crate::operations::doctor::finding;
 use crate::support::ballot::BallotTerms;
 use crate::support::cluster::{Cluster, HttpAnswer, eventually, read};
+use crate::support::doctor::finding;
 use crate::support::faults::{FaultyDisk, SyncFault};
 use crate::support::load::{OnFailure, VoteLoad, assert_nothing_lost};
 
@@ -263,7 +264,7 @@ async fn a_node_whose_disk_hangs_still_stops() {
     let write = json!({"title": "Never stored", "description": "", "type": "decision", "content": {}});
     tokio::spawn(cluster.request(Method::POST, 1, "/proposals").json(&write).send());
     cluster.raises(1, "disk_stalled").await;
-    cluster.signal(1, "-TERM");
+    cluster.signal(1, Signal::TERM);
     assert_eq!(cluster.ended(1).await.code(), Some(1));
     cluster.logged(1, "did not stop in time").await;
 }
@@ -280,7 +281,7 @@ async fn after_a_failed_sync_the_process_ends_and_its_data_is_refused() {
     assert!(answer.is_err() || !answer.unwrap().status().is_success(), "a ballot was acknowledged without a sync");
     ended_by_its_disk(&mut cluster, 1, "a sync of the log failed").await;
     disk.end(SyncFault::Fails);
-    let examined = crate::operations::doctor::examine_node(&cluster, 1, &[]);
+    let examined = crate::support::doctor::examine_node(&cluster, 1, &[]);
     let stderr = String::from_utf8(examined.stderr).unwrap();
     assert!(stderr.contains("must not be used any more"), "{stderr}");
     // The disk works again, but it is unknown which data it has kept.

@@ -2,46 +2,17 @@
 
 use std::fs;
 use std::net::TcpListener;
-use std::process::{Command, Output};
+use std::process::Command;
 
 use aegis_testkit::rights;
+use rustix::process::Signal;
 use serde_json::Value;
 
-use crate::operations::clocks::WrongClock;
 use crate::operations::disk::SmallDisk;
-use crate::support::cluster::{Cluster, aegis, bin, eventually, read};
+use crate::support::clock::WrongClock;
+use crate::support::cluster::{Cluster, eventually, read};
+use crate::support::doctor::{diagnosis, examine_node, finding, with_code};
 use crate::support::faults::{FaultyDisk, SyncFault, wrapped_binary};
-
-/// Runs the doctor, after `alter` has changed its command. Checks that the exit code fits the diagnosis.
-pub fn diagnosis(cluster: &Cluster, alter: impl Fn(&mut Command)) -> Option<Value> {
-    let mut command = Command::new(bin());
-    command
-        .args(["-o", "json", "doctor"])
-        .env("AEGIS_ENDPOINT", cluster.endpoints())
-        .env("AEGIS_TOKEN_FILE", cluster.token_file());
-    alter(&mut command);
-    let output = command.output().unwrap();
-    let found: Value = serde_json::from_slice(&output.stdout).ok()?;
-    let expected = if found["healthy"] == true { 0 } else { 5 };
-    assert_eq!(output.status.code(), Some(expected), "{found}");
-    Some(found)
-}
-
-pub fn with_code<'a>(diagnosis: &'a Value, code: &str) -> Option<&'a Value> {
-    let mut findings = diagnosis["findings"].as_array()?.iter();
-    findings.find(|finding| finding["code"] == code)
-}
-
-/// Waits until the doctor finds a problem.
-pub async fn finding(cluster: &Cluster, code: &str) -> Value {
-    eventually(&format!("the doctor finds {code}"), async || with_code(&diagnosis(cluster, |_| {})?, code).cloned())
-        .await
-}
-
-pub fn examine_node(cluster: &Cluster, node: u64, more: &[&str]) -> Output {
-    let config = cluster.node_dir(node).join("node.toml");
-    aegis(&[&["doctor", "--config", config.to_str().unwrap()], more].concat())
-}
 
 /// Checks that a bundle contains neither the administrator's token, nor its digest, nor a key of a node.
 fn assert_no_secrets(cluster: &Cluster, node: u64, bundle: &str) {
@@ -68,7 +39,7 @@ async fn the_doctor_finds_dead_nodes_and_says_how_many_more_may_fail() {
     let leader = cluster.leader().await;
     let (first, second) = (leader % 3 + 1, (leader + 1) % 3 + 1);
     // A process that hangs accepts connections, and never answers.
-    cluster.signal(first, "-STOP");
+    cluster.signal(first, Signal::STOP);
     let silent = finding(&cluster, "node_silent").await;
     assert_eq!(silent["node"], format!("node-{first}"));
     assert!(silent["since"].is_string(), "{silent}");
@@ -111,9 +82,9 @@ async fn the_doctor_says_why_a_node_does_not_start() {
         bundle
     };
     examine(&cluster, 0, "the node is running");
-    cluster.signal(1, "-STOP");
+    cluster.signal(1, Signal::STOP);
     examine(&cluster, 5, "runs, but does not answer");
-    cluster.signal(1, "-CONT");
+    cluster.signal(1, Signal::CONT);
     cluster.stop(1).await;
     let bundle = examine(&cluster, 0, "ports are in order");
     assert!(bundle.contains("node started") && bundle.contains("[node]"), "{bundle}");

@@ -10,8 +10,8 @@ use aegis_testkit::rights;
 use serde_json::{Value, json};
 
 use crate::extensions::approvals::script;
-use crate::operations::clocks::WrongClock;
 use crate::operations::disk::SmallDisk;
+use crate::support::clock::WrongClock;
 use crate::support::cluster::{Cluster, bin, eventually};
 use crate::support::files::project;
 use crate::support::four::Four;

@@ -4,9 +4,10 @@ use std::fs;
 use std::time::Duration;
 
 use aegis_testkit::rights;
+use rustix::process::Signal;
 
-use crate::operations::clocks::WrongClock;
 use crate::operations::disk::SmallDisk;
+use crate::support::clock::WrongClock;
 use crate::support::cluster::{Cluster, aegis_ok, eventually};
 use crate::support::load::{OnFailure, VoteLoad, assert_nothing_lost};
 
@@ -25,7 +26,7 @@ fn exchange_certificates(cluster: &Cluster) {
     init(&["--renew-authority"]);
     for id in cluster.ids() {
         fs::copy(data.join("ca.pem"), cluster.node_dir(id).join("ca.pem")).unwrap();
-        cluster.signal(id, "-HUP");
+        cluster.signal(id, Signal::HUP);
     }
     for id in cluster.ids() {
         let (number, host) = (id.to_string(), cluster.ip(id).to_string());
@@ -34,7 +35,7 @@ fn exchange_certificates(cluster: &Cluster) {
             let file = file.unwrap();
             fs::rename(file.path(), cluster.node_dir(id).join(file.file_name())).unwrap();
         }
-        cluster.signal(id, "-HUP");
+        cluster.signal(id, Signal::HUP);
     }
 }
 

@@ -9,7 +9,7 @@ use serde_json::{Value, json};
 
 use crate::extensions::consent::lying_node::{LyingNode, fetch};
 use crate::extensions::seal::{aegis, assert_fails, printed};
-use crate::operations::clocks::WrongClock;
+use crate::support::clock::WrongClock;
 use crate::support::cluster::eventually;
 use crate::support::four::Four;
 

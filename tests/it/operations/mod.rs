@@ -1,10 +1,10 @@
 //! The work of operators, and faults of disks, clocks and networks.
 
 mod autopilot;
-pub mod clocks;
+mod clocks;
 mod disasters;
 mod disk;
-pub mod doctor;
+mod doctor;
 mod emergencies;
 mod erasures;
 mod everything;
@@ -15,6 +15,7 @@ mod life;
 mod observed;
 mod outputs;
 mod own_keys;
+mod partitions;
 mod proxy;
 mod recovery;
 mod remedies;

@@ -10,10 +10,10 @@ use reqwest::{Client, StatusCode};
 use serde_json::{Value, json};
 use tempfile::TempDir;
 
-use crate::project::monitoring::panel_queries;
 use crate::support::ballot::BallotTerms;
 use crate::support::cluster::{Cluster, eventually};
 use crate::support::files::{project, read};
+use crate::support::monitoring::panel_queries;
 
 /// The number of voters. With three, a proposal is decided as soon as all of them have voted.
 const VOTERS: u32 = 3;

@@ -3,6 +3,7 @@
 use std::fs;
 use std::process::Output;
 
+use rustix::process::Signal;
 use serde_json::Value;
 
 use crate::support::cluster::{Cluster, aegis_ok, eventually};
@@ -192,7 +193,7 @@ async fn other_signals_do_not_stop_a_node() {
     cluster.ready().await;
     let log = cluster.node_dir(1).join("node.log");
     fs::rename(&log, log.with_extension("1")).unwrap();
-    for signal in ["-USR1", "-USR2", "-HUP"] {
+    for signal in [Signal::USR1, Signal::USR2, Signal::HUP] {
         cluster.signal(1, signal);
     }
     eventually("the node writes to a new log file under the old name", || async {
@@ -208,7 +209,7 @@ async fn other_signals_do_not_stop_a_node() {
     let examine = ["doctor", "--config", config.to_str().unwrap()];
     let said = String::from_utf8(cluster.cli(&examine).stderr).unwrap();
     assert!(said.contains("changes of `api.open_reads` in"), "{said}");
-    cluster.signal(1, "-HUP");
+    cluster.signal(1, Signal::HUP);
     eventually("the log names the key", async || {
         fs::read_to_string(&log).ok()?.contains("`api.open_reads`").then_some(())
     })

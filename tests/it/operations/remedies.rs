@@ -11,11 +11,11 @@ use aegis_testkit::secret;
 use serde_json::{Value, json};
 
 use crate::operations::autopilot::add_learner;
-use crate::operations::clocks::WrongClock;
-use crate::operations::doctor::{diagnosis, examine_node, finding, with_code};
 use crate::support::ballot::BallotTerms;
+use crate::support::clock::WrongClock;
 use crate::support::cluster::{Cluster, bin, eventually, read};
 use crate::support::committee::certificate;
+use crate::support::doctor::{diagnosis, examine_node, finding, with_code};
 use crate::support::files::project;
 use crate::support::histories::Fork;
 

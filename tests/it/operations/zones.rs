@@ -7,7 +7,7 @@ use std::time::Duration;
 use aegis_testkit::rights;
 
 use crate::operations::autopilot::{add_learner, autopilot, standby_is_ready, voters};
-use crate::operations::clocks::WrongClock;
+use crate::support::clock::WrongClock;
 use crate::support::cluster::{Cluster, eventually, read};
 use crate::support::faults::{FaultyDisk, SyncFault, wrapped_binary};
 use crate::support::load::{OnFailure, VoteLoad, assert_nothing_lost};

@@ -84,9 +84,12 @@ fn cargo(arguments: &[&str]) -> String {
     String::from_utf8(output.stdout).expect("cargo writes UTF-8")
 }
 
+fn metadata() -> Value {
+    serde_json::from_str(&cargo(&["metadata", "--format-version=1", "--no-deps", "--offline"])).unwrap()
+}
+
 pub fn members() -> Vec<Member> {
-    let metadata = cargo(&["metadata", "--format-version=1", "--no-deps", "--offline"]);
-    let metadata: Value = serde_json::from_str(&metadata).unwrap();
+    let metadata = metadata();
     let text = |value: &Value| value.as_str().unwrap().to_owned();
     let member = |package: &Value| {
         let names = |is_dev| {
@@ -118,6 +121,13 @@ fn crates_name_only_the_layers_below_them() {
             assert!(user.may_use(named(&members, used)), "{} may not depend on {used}", user.name);
         }
     }
+}
+
+#[test]
+fn a_plain_cargo_test_selects_every_crate() {
+    let metadata = metadata();
+    let count = |list: &str| metadata[list].as_array().unwrap().len();
+    assert_eq!(count("workspace_default_members"), count("workspace_members"), "add the crate to `default-members`");
 }
 
 #[test]

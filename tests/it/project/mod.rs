@@ -1,12 +1,8 @@
-//! The project's own files: its structure, manual, packages, and the promises to released versions.
+//! The project's own files: its structure, its manual, and the promises to released versions.
 
 mod architecture;
-mod demo;
 mod documentation;
 mod imports;
-mod installer;
-pub mod monitoring;
-pub mod packages;
-mod packaging;
+mod monitoring;
 mod paths;
-pub mod released;
+mod released;

@@ -6,11 +6,10 @@ use std::fs;
 use std::process::Command;
 
 use aegis_api::metrics::NAMES;
-use saphyr::{LoadableYamlNode, Yaml};
-use serde_json::Value;
 
 use crate::project::paths::sources;
 use crate::support::files::{project, read};
+use crate::support::monitoring::{PanelQuery, array, dashboards, items, panel_queries, yaml};
 
 /// The suffixes that Prometheus adds to the name of a histogram.
 const HISTOGRAM_SERIES: [&str; 3] = ["_bucket", "_sum", "_count"];
@@ -22,60 +21,6 @@ const ALERT_FILES: [(&str, &str); 2] = [
 ];
 const ALERT_TESTS: [&str; 2] = ["alerts_test.yml", "alerts_days_test.yml"];
 
-/// Parses a YAML file with a single document.
-pub(crate) fn yaml(text: &str) -> Yaml<'_> {
-    let mut documents = Yaml::load_from_str(text).expect("YAML that parses");
-    assert_eq!(documents.len(), 1);
-    documents.remove(0)
-}
-
-/// Returns the items of a list.
-pub(crate) fn items<'y, 'i>(yaml: &'y Yaml<'i>) -> &'y [Yaml<'i>] {
-    yaml.as_sequence().map(Vec::as_slice).unwrap_or_else(|| panic!("not a list: {yaml:?}"))
-}
-
-/// The query of a panel, and its location.
-#[derive(Debug)]
-pub(crate) struct PanelQuery {
-    pub(crate) place: String,
-    pub(crate) expr: String,
-}
-
-/// The dashboards, by file name.
-fn dashboards() -> Vec<(String, Value)> {
-    let folder = project("config/grafana/dashboards");
-    let mut found: Vec<_> = fs::read_dir(&folder)
-        .expect("the dashboards' folder")
-        .map(|entry| entry.expect("a readable folder").file_name().into_string().unwrap())
-        .map(|name| {
-            let text = read(&format!("config/grafana/dashboards/{name}"));
-            let dashboard = serde_json::from_str(&text).unwrap_or_else(|error| panic!("{name}: {error}"));
-            (name, dashboard)
-        })
-        .collect();
-    found.sort_by(|(a, _), (b, _)| a.cmp(b));
-    found
-}
-
-fn array(value: &Value) -> &[Value] {
-    value.as_array().unwrap_or_else(|| panic!("not a list: {value}"))
-}
-
-/// Returns every query of every panel.
-pub(crate) fn panel_queries() -> Vec<PanelQuery> {
-    dashboards()
-        .iter()
-        .flat_map(|(file, dashboard)| {
-            array(&dashboard["panels"]).iter().flat_map(move |panel| {
-                array(&panel["targets"]).iter().map(move |target| PanelQuery {
-                    place: format!("{file}: {}", panel["title"].as_str().unwrap()),
-                    expr: target["expr"].as_str().unwrap().to_owned(),
-                })
-            })
-        })
-        .collect()
-}
-
 /// Returns this project's metrics in a query.
 fn metrics_in(expr: &str) -> impl Iterator<Item = &str> {
     expr.split(|c: char| !(c.is_ascii_alphanumeric() || c == '_')).filter(|word| is_ours(word)).map(|word| {
@@ -85,11 +30,7 @@ fn metrics_in(expr: &str) -> impl Iterator<Item = &str> {
 }
 
 fn promtool(arguments: &[&str]) {
-    let output = Command::new("promtool")
-        .args(arguments)
-        .current_dir(project("config/prometheus"))
-        .output()
-        .expect("promtool runs; `scripts/deps` installs it");
+    let output = Command::new("promtool").args(arguments).current_dir(project("config/prometheus")).output().unwrap();
     assert!(
         output.status.success(),
         "promtool {arguments:?}:\n{}{}",
@@ -100,11 +41,13 @@ fn promtool(arguments: &[&str]) {
 
 #[test]
 fn prometheus_accepts_its_configurations() {
+    aegis_testkit::needs!("promtool");
     promtool(&["check", "config", "prometheus.yml", "compose.yml", "local.yml"]);
 }
 
 #[test]
 fn alerts_fire_when_they_should_and_are_silent_when_not() {
+    aegis_testkit::needs!("promtool");
     promtool(&[["test", "rules"], ALERT_TESTS].concat());
 }
 

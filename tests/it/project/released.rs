@@ -8,84 +8,21 @@ mod answers;
 mod features;
 mod fifth;
 mod openapi;
-pub mod running;
+mod running;
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
-use std::path::{Path, PathBuf};
-use std::process::Command;
+use std::path::Path;
 
 use serde_json::Value;
-use tempfile::TempDir;
 
 use crate::support::cluster::aegis_ok;
+use crate::support::released::{FIRST, Release, SECOND, bundles_in};
 
 /// The known mistakes in released API documents, by release. A `*` matches any text.
 const CORRECTED: &str = include_str!("released/corrected.txt");
-/// The first release.
-const FIRST: &str = "7496736";
-/// The second release, which renamed most operations of the first one. Since then, operations keep their names.
-const SECOND: &str = "7534562";
-/// The first release with secret votes and with orders to erase texts.
-const THIRD: &str = "9009866";
-/// The first release with elections of several seats, drafts, signers, quantum-safe proofs and mirrors.
-const FOURTH: &str = "f2c475c";
-/// The first release with meetings, departures, exports, deletions and the MCP proxy.
-const FIFTH: &str = "8fd6057";
-/// The first release with backups in one file, and in which a majority of those present is more than half.
-const SIXTH: &str = "bd287e7";
-const COMMITS: [&str; 6] = [FIRST, SECOND, THIRD, FOURTH, FIFTH, SIXTH];
-
-/// The folder with the data of a released version.
-struct Release(PathBuf);
 
 impl Release {
-    fn all() -> Vec<Self> {
-        let folder = crate::support::files::project("tests/data/released");
-        let entries = fs::read_dir(folder).unwrap();
-        let paths = entries.map(|entry| entry.unwrap().path());
-        let releases: Vec<_> = paths.filter(|path| path.is_dir()).map(Self).collect();
-        assert_eq!(releases.len(), COMMITS.len());
-        releases
-    }
-
-    fn of(commit: &str) -> Self {
-        Self(crate::support::files::project("tests/data/released").join(commit))
-    }
-
-    /// The release of this commit, and all later ones.
-    fn since(commit: &str) -> impl Iterator<Item = Self> {
-        let all = Self::all().into_iter();
-        all.filter(move |release| release.is_at_least(commit))
-    }
-
-    fn is(&self, commit: &str) -> bool {
-        self.0.ends_with(commit)
-    }
-
-    /// Returns true if this is the release of that commit, or a later one.
-    fn is_at_least(&self, commit: &str) -> bool {
-        let mut later = COMMITS.iter().skip_while(|earlier| **earlier != commit);
-        later.any(|commit| self.is(commit))
-    }
-
-    fn path(&self, name: &str) -> String {
-        self.0.join(name).to_str().unwrap().to_owned()
-    }
-
-    fn read(&self, name: &str) -> String {
-        fs::read_to_string(self.path(name)).unwrap()
-    }
-
-    /// Unpacks these files of an archive, or all if none are named.
-    fn unpack(&self, archive: &str, files: &[&str]) -> TempDir {
-        let folder = TempDir::new().unwrap();
-        let mut tar = Command::new("tar");
-        tar.args(["--no-same-owner", "-xJf", &self.path(archive), "-C"]);
-        assert!(tar.arg(folder.path()).args(files).status().unwrap().success());
-        folder
-    }
-
     /// The known mistakes in this release's API document.
     fn corrected(&self) -> impl Iterator<Item = &'static str> {
         let commit = self.0.file_name().unwrap().to_str().unwrap();
@@ -95,10 +32,6 @@ impl Release {
             (heading.starts_with('[') && heading.contains(commit)).then_some(lines)
         });
         own.flatten()
-    }
-
-    fn answer(&self, file: &str) -> Value {
-        serde_json::from_str(&self.read(&format!("answers/{file}"))).unwrap()
     }
 
     /// The release's answers, each with its path below `/api/v1/consensus/`.
@@ -125,15 +58,6 @@ fn is_like(line: &str, pattern: &str) -> bool {
         }
         None => line == pattern,
     }
-}
-
-/// Returns the paths of the bundles in the folder of a release.
-pub fn bundles_in(folder: &Path) -> Vec<String> {
-    let paths = fs::read_dir(folder).unwrap();
-    let paths = paths.map(|entry| entry.unwrap().path().to_str().unwrap().to_owned());
-    let bundles: Vec<_> = paths.filter(|path| path.ends_with(".bundle")).collect();
-    assert!(bundles.len() >= 2, "{bundles:?}");
-    bundles
 }
 
 /// Saves the certificates in a bundle that have changed the committee, and returns their paths.

@@ -14,10 +14,12 @@ use aegis_crypto::{Digest, Jwk, SecretKey, Typ, jws};
 use aegis_testkit::{rights, secret};
 use reqwest::header::HeaderMap;
 use reqwest::{Client, Method, RequestBuilder, StatusCode};
+use rustix::process::Signal;
 use serde_json::{Value, json};
 use tempfile::TempDir;
 
 use crate::support::ballot::BallotTerms;
+use crate::support::running::send;
 
 /// Returns the path of the binary under test. `AEGIS_TEST_BINARY` can name another one than cargo has built.
 pub fn bin() -> &'static str {
@@ -307,9 +309,8 @@ impl Cluster {
         self.nodes[&id].as_ref().expect("the node runs").id()
     }
 
-    pub fn signal(&self, id: u64, signal: &str) {
-        let status = Command::new("kill").args([signal, &self.pid(id).to_string()]).status().unwrap();
-        assert!(status.success());
+    pub fn signal(&self, id: u64, signal: Signal) {
+        send(signal, self.nodes[&id].as_ref().expect("the node runs"));
     }
 
     /// Kills a node with `kill -9`, and waits for the end of its process.
@@ -322,7 +323,7 @@ impl Cluster {
     /// Kills every node with `kill -9`, before it waits for any of them.
     pub fn kill_all(&mut self) {
         for id in self.running() {
-            self.signal(id, "-KILL");
+            self.signal(id, Signal::KILL);
         }
         for id in self.running() {
             self.kill(id);
@@ -343,7 +344,7 @@ impl Cluster {
 
     /// Stops a node with SIGTERM. It must end successfully.
     pub async fn stop(&mut self, id: u64) {
-        self.signal(id, "-TERM");
+        self.signal(id, Signal::TERM);
         let status = self.ended(id).await;
         assert!(status.success(), "node {id} did not stop successfully: {status}");
     }

@@ -1,7 +1,10 @@
-//! The files of the project.
+//! Files of the project and of tests.
 
 use std::fs;
-use std::path::PathBuf;
+use std::io::Write as _;
+use std::os::unix::fs::OpenOptionsExt as _;
+use std::path::{Path, PathBuf};
+use std::process::Command;
 
 /// Returns a file of the project. The tests run in the project's folder, but may have been compiled
 /// in another copy of it.
@@ -11,4 +14,15 @@ pub(crate) fn project(path: &str) -> PathBuf {
 
 pub(crate) fn read(path: &str) -> String {
     fs::read_to_string(project(path)).unwrap_or_else(|error| panic!("{path}: {error}"))
+}
+
+pub fn write_secret(path: &Path, text: &str) {
+    let mut file = fs::OpenOptions::new().write(true).create_new(true).mode(0o600).open(path).unwrap();
+    file.write_all(text.as_bytes()).unwrap();
+}
+
+pub fn files(dir: &Path, name: &str) -> Vec<String> {
+    let found = Command::new("find").arg(dir).args(["-type", "f", "-name", name]).output();
+    let found = String::from_utf8(found.unwrap().stdout).unwrap();
+    found.lines().map(str::to_owned).collect()
 }

@@ -4,6 +4,7 @@ use std::fs;
 use std::process::Command;
 
 use reqwest::StatusCode;
+use rustix::process::Signal;
 
 use crate::support::cluster::Cluster;
 use crate::support::committee::certificate;
@@ -26,9 +27,9 @@ impl Fork {
         cluster.settled().await;
         cluster.kill(3);
         let (store, old) = (cluster.node_dir(1).join("store"), cluster.dir.path().join("old"));
-        cluster.signal(1, "-STOP");
+        cluster.signal(1, Signal::STOP);
         assert!(Command::new("cp").arg("-a").args([&store, &old]).status().unwrap().success());
-        cluster.signal(1, "-CONT");
+        cluster.signal(1, Signal::CONT);
         cluster.lead(1).await;
         let (status, body) = cluster.post(1, "/votes", &house.vote(1, "for")).await;
         assert_eq!(status, StatusCode::CREATED, "{body}");

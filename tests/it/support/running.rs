@@ -3,7 +3,13 @@
 use std::io::BufReader;
 use std::process::{Child, ChildStdout, Command, Stdio};
 
+use rustix::process::{Pid, Signal, kill_process};
+
 use crate::support::cluster::eventually;
+
+pub fn send(signal: Signal, process: &Child) {
+    kill_process(Pid::from_child(process), signal).unwrap();
+}
 
 pub struct Running(pub Child);
 
@@ -25,8 +31,7 @@ impl Running {
 
     /// Sends Ctrl-C, after which the process must end successfully.
     pub async fn interrupt(mut self) {
-        let interrupted = Command::new("kill").args(["-INT", &self.0.id().to_string()]).status();
-        assert!(interrupted.unwrap().success());
+        send(Signal::INT, &self.0);
         let status = eventually("the command ends", || std::future::ready(self.0.try_wait().unwrap())).await;
         assert!(status.success(), "{status}");
     }

@@ -120,6 +120,7 @@ fn every_catalogue_has_all_messages_with_their_arguments_and_plural_forms() {
 
 #[test]
 fn plural_forms_are_those_of_browsers() {
+    aegis_testkit::needs!("node");
     let forms = ["zero", "one", "two", "few", "many"].map(|it| format!(" [{it}] {it}\n"));
     let source = format!("m = {{ $n ->\n{} *[other] other\n }}", forms.concat());
     for language in SOURCES.iter().filter_map(|(tag, _)| Language::all().find(|it| it.tag() == *tag)) {

@@ -42,6 +42,7 @@ pub fn calm_plan(seed: u64) -> Plan {
 }
 
 #[test]
+#[ignore = "`make test-rest` runs it"]
 fn the_invariants_hold_for_some_seeds() {
     for seed in [1, 2, 4] {
         let trace = trace(Plan::of(seed), 20);
@@ -53,6 +54,7 @@ fn the_invariants_hold_for_some_seeds() {
 }
 
 #[test]
+#[ignore = "`make test-rest` runs it"]
 fn two_runs_really_test_every_invariant() {
     trace(Plan { inspects_disks: true, pause_ms_max: 2_000, ..calm_plan(1) }, 25);
     trace(Plan { rotated: Some(2), deletes: true, ..calm_plan(1) }, 5);
@@ -61,6 +63,7 @@ fn two_runs_really_test_every_invariant() {
 }
 
 #[test]
+#[ignore = "`make test-rest` runs it"]
 fn the_unscripted_liar_uses_every_method_as_a_voter_a_witness_and_a_standby() {
     for suspect in [1, 4, 5] {
         let trace = trace(Plan { suspect, unscripted: Some(300), kept_entries: 20, ..calm_plan(suspect) }, 20);
@@ -71,6 +74,7 @@ fn the_unscripted_liar_uses_every_method_as_a_voter_a_witness_and_a_standby() {
 }
 
 #[test]
+#[ignore = "`make test-rest` runs it"]
 fn members_leave_before_and_after_the_ballots_of_their_delegates() {
     for has_committee in [true, false] {
         let plan = Plan { has_committee, witnesses: has_committee.into(), ..calm_plan(1) };
@@ -82,6 +86,7 @@ fn members_leave_before_and_after_the_ballots_of_their_delegates() {
 }
 
 #[test]
+#[ignore = "`make test-rest` runs it"]
 fn ballots_and_a_space_are_deleted_during_crashes_and_again_after_a_restore() {
     let plan = Plan {
         deletes: true,
@@ -97,6 +102,7 @@ fn ballots_and_a_space_are_deleted_during_crashes_and_again_after_a_restore() {
 }
 
 #[test]
+#[ignore = "`make test-rest` runs it"]
 fn the_same_seed_gives_the_same_trace() {
     let plan = Plan {
         kept_entries: 5,
@@ -116,6 +122,7 @@ fn the_same_seed_gives_the_same_trace() {
 }
 
 #[test]
+#[ignore = "`make test-rest` runs it"]
 fn a_guest_does_not_run_without_a_driver() {
     let output = Command::new(env!("CARGO_BIN_EXE_aegis-guest")).output().unwrap();
     assert_eq!(output.status.code(), Some(1), "{output:?}");

@@ -104,11 +104,17 @@ pub fn assert_first_round_is_contested(cluster: &mut Cluster, proposal: &str) {
 /// Checks the file `bundle` with both verifiers, and returns the output of `aegis verify`.
 #[track_caller]
 pub fn verify_bundle(cluster: &mut Cluster) -> String {
+    verify_bundle_in_python(cluster);
+    cluster.cli_ok("verify --genesis c/genesis.json --bundle bundle")
+}
+
+#[track_caller]
+fn verify_bundle_in_python(cluster: &Cluster) {
+    aegis_testkit::needs!("python3-cryptography");
     let script = concat!(env!("CARGO_MANIFEST_DIR"), "/../../../examples/verify_bundle.py");
     // Only the system's own Python finds the packages of the distribution.
     let mut python = Command::new("/usr/bin/python3");
     python.args(["-B", script, "c/genesis.json", "bundle"]);
     let output = python.current_dir(cluster.world.path("")).output().unwrap();
     assert!(output.status.success(), "{output:?}");
-    cluster.cli_ok("verify --genesis c/genesis.json --bundle bundle")
 }

@@ -8,8 +8,8 @@ use serde_json::json;
 
 use super::proxy::{self, Disturbance};
 use super::{MIDDLE, api_address, folder, names, save, snapshots, stderr};
-use crate::operations::doctor::{diagnosis, finding, with_code};
 use crate::support::cluster::{Cluster, eventually};
+use crate::support::doctor::{diagnosis, finding, with_code};
 use crate::support::faults::{FaultyDisk, SyncFault};
 
 /// The least value of `raft.snapshot_timeout_ms`.

@@ -8,7 +8,7 @@ use std::sync::atomic::{AtomicU8, Ordering};
 use serde_json::Value;
 use tempfile::TempDir;
 
-use crate::operations::clocks::WrongClock;
+use crate::support::clock::WrongClock;
 use crate::support::cluster::{PATIENCE, bin, client};
 
 pub struct MirrorProcess {

@@ -3,8 +3,8 @@
 use super::{Steps, journey};
 use aegis_testkit::secret;
 
-use crate::cluster::cli::write_secret;
 use crate::support::cluster::Cluster;
+use crate::support::files::write_secret;
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_browser_and_an_agent_edit_on_nodes_that_cannot_reach_each_other() {

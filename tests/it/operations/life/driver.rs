@@ -9,6 +9,8 @@ use super::group::Group;
 use super::shell::{retry, text};
 use super::site::Site;
 use super::{federation, mirrors, step};
+use rustix::process::Signal;
+
 use crate::support::faults::Partition;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -79,9 +81,9 @@ impl Driver {
                 site.start_node(node);
             }
             Fault::Pause => {
-                site.cluster().signal(node, "-STOP");
+                site.cluster().signal(node, Signal::STOP);
                 meanwhile().await;
-                site.cluster().signal(node, "-CONT");
+                site.cluster().signal(node, Signal::CONT);
             }
             Fault::CutOff => {
                 let _partition = Partition::around(site.cluster(), node);

@@ -3,7 +3,7 @@
 use super::shell::{retry, text};
 use super::site::Site;
 use crate::extensions::mirrors::process::MirrorProcess;
-use crate::operations::clocks::WrongClock;
+use crate::support::clock::WrongClock;
 use crate::support::cluster::Cluster;
 
 pub fn start(cluster: &Cluster, clock: &WrongClock) -> Vec<MirrorProcess> {

@@ -6,7 +6,7 @@ use std::fs;
 use super::shell::{Shell, text};
 use super::site::Site;
 use super::step;
-use crate::extensions::mirrors::files;
+use crate::support::files::files;
 
 #[derive(Default)]
 pub struct Auditor {

@@ -10,8 +10,8 @@ use super::shell::Shell;
 use super::step;
 use crate::extensions::mirrors::process::MirrorProcess;
 use crate::operations::upgrade::older_binary;
-use crate::project::released::running::ReleasedCluster;
 use crate::support::cluster::{Cluster, bin};
+use crate::support::released::ReleasedCluster;
 use crate::support::running::Running;
 
 pub struct Site {

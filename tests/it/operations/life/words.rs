@@ -17,8 +17,8 @@ use tokio::time::timeout;
 use super::group::Group;
 use super::shell::{API, Shell, retry, text};
 use super::site::Site;
-use crate::extensions::mirrors::files;
 use crate::support::cluster::{PATIENCE, client};
+use crate::support::files::files;
 
 pub const PRIVATE: &str = "Thistlewick";
 pub const PUBLIC: &str = "Riverside";

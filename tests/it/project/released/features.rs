@@ -9,10 +9,9 @@ use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use serde_json::{Value, json};
 
 use super::answers;
-use super::running::ReleasedCluster;
-use super::{FOURTH, Release};
-use crate::extensions::mirrors::files;
 use crate::support::cluster::{aegis_ok, eventually};
+use crate::support::files::files;
+use crate::support::released::{FOURTH, Release, ReleasedCluster};
 use crate::support::running::Running;
 
 /// The approved request for which the signer has made `signer.jwt`.

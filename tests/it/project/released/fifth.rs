@@ -8,9 +8,8 @@ use std::process::{Command, Stdio};
 use jiff::SignedDuration;
 use serde_json::{Value, json};
 
-use super::running::ReleasedCluster;
-use super::{FIFTH, Release, SIXTH};
 use crate::support::cluster::{aegis_ok, bin, eventually};
+use crate::support::released::{FIFTH, Release, ReleasedCluster, SIXTH};
 
 fn days(count: i64) -> SignedDuration {
     SignedDuration::from_hours(count * 24)
@@ -104,6 +103,7 @@ impl ReleasedCluster {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn everything_that_falls_due_happens_at_the_newest_level() {
+    aegis_testkit::needs!("faketime", "jq", "ssh", "xz");
     for release in Release::since(FIFTH) {
         let_everything_fall_due(release).await;
     }
@@ -144,6 +144,7 @@ async fn let_everything_fall_due(release: Release) {
 
 #[test]
 fn released_minutes_and_exports_are_valid_offline() {
+    aegis_testkit::needs!("xz");
     for release in Release::since(FIFTH) {
         let (minutes, genesis) = (release.path("minutes.json"), release.path("genesis.json"));
         aegis_ok(&["verify", "--minutes", &minutes, "--genesis", &genesis]);
@@ -157,6 +158,7 @@ fn released_minutes_and_exports_are_valid_offline() {
 
 #[test]
 fn the_tools_in_a_released_policy_keep_their_digests() {
+    aegis_testkit::needs!("jq");
     for release in Release::since(FIFTH) {
         let printed = Command::new(bin())
             .args(["mcp", "proxy", "--print-policy", "--of", "ben", "--"])
@@ -165,15 +167,17 @@ fn the_tools_in_a_released_policy_keep_their_digests() {
             .output()
             .unwrap();
         let mut now: toml::Table = toml::from_slice(&printed.stdout).unwrap();
-        if release.is(FIFTH) {
-            now.remove("withdraw_tool").unwrap();
-        }
-        assert_eq!(now, release.read("proxy-printed.toml").parse().unwrap(), "{printed:?}");
+        let mut then: toml::Table = release.read("proxy-printed.toml").parse().unwrap();
+        // This name is random.
+        now.remove("withdraw_tool").unwrap();
+        then.remove("withdraw_tool");
+        assert_eq!(now, then, "{printed:?}");
     }
 }
 
 #[test]
 fn a_node_that_waits_for_its_files_keeps_its_keys() {
+    aegis_testkit::needs!("xz");
     for release in Release::since(FIFTH) {
         let folder = release.unpack("nodes.tar.xz", &["c/waiting-node"]);
         let node = format!("{}/c/waiting-node", folder.path().display());
@@ -183,6 +187,7 @@ fn a_node_that_waits_for_its_files_keeps_its_keys() {
 
 #[test]
 fn nodes_that_are_created_from_a_released_backup_get_its_settings() {
+    aegis_testkit::needs!("xz");
     for release in Release::since(FIFTH) {
         let folder = release.unpack("nodes.tar.xz", &["c/operator"]);
         let (snapshot, operator) = (release.path("state.snapshot"), folder.path().join("c/operator"));

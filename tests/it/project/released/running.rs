@@ -1,23 +1,16 @@
 //! Runs this version on the data folders and the snapshot of a release.
-//!
-//! The clock of the nodes begins at the time at which the release was stopped, so the tests do not depend on today's
-//! date.
 
 use std::collections::BTreeSet;
-use std::fmt::Write as _;
 use std::fs;
 use std::io::ErrorKind;
 use std::path::Path;
-use std::process::Command;
 
-use aegis_ledger::Level;
 use jiff::{SignedDuration, Timestamp};
 use serde_json::{Value, json};
 
 use super::answers::{self, AllowedChange, RESTORE, RESTORE_OF_FIFTH, RESTORE_OF_FOURTH, TIME};
-use super::{FIFTH, FOURTH, Release, SIXTH, THIRD};
-use crate::operations::clocks::WrongClock;
-use crate::support::cluster::{Cluster, bin, eventually};
+use crate::support::cluster::eventually;
+use crate::support::released::{FIFTH, FOURTH, Release, ReleasedCluster, SIXTH, THIRD, output_of};
 
 /// A time after which all deadlines, schedules and orders in the data of a release have passed.
 const MUCH_LATER: SignedDuration = SignedDuration::from_hours(400 * 24);
@@ -28,82 +21,7 @@ const DELETED_SHARE: &str = "4cbe3049ee43b6346f942a6df194fd75c81fb52f691c87fc2c5
 /// The secret of node 1 for [`OPEN_SECRET_VOTE`] of the third release.
 const OPEN_SHARE: &str = "b2b5dacebe3b5817b2d6876fc4a58cb3262ee4ad42254e7255861526c0953c10";
 
-/// The cluster of a release.
-pub struct ReleasedCluster {
-    pub cluster: Cluster,
-    pub(super) release: Release,
-    pub clock: WrongClock,
-    /// The offset by which the cluster's clock is ahead of this machine's.
-    ahead: SignedDuration,
-}
-
 impl ReleasedCluster {
-    /// Unpacks these files of the stopped cluster, or all if none are named.
-    fn unpack(release: Release, files: &[&str], nodes: u8) -> Self {
-        let folder = release.unpack("nodes.tar.xz", files);
-        let audit = release.answer("audit_limit_1000.json");
-        let last = audit["entries"].as_array().unwrap().last().unwrap();
-        let stopped: Timestamp = last["time"].as_str().unwrap().parse().unwrap();
-        let mut unpacked = Self {
-            cluster: Cluster::found_in(folder, nodes),
-            release,
-            clock: WrongClock::new(),
-            ahead: stopped.duration_since(Timestamp::now()),
-        };
-        unpacked.advance(SignedDuration::from_mins(1));
-        unpacked
-    }
-
-    fn stopped(release: Release) -> Self {
-        let released = Self::unpack(release, &[], 4);
-        move_to_free_addresses(&released.cluster);
-        released
-    }
-
-    /// Unpacks the four nodes of the newest release, without starting them.
-    pub fn newest() -> Self {
-        Self::stopped(Release::of(SIXTH))
-    }
-
-    /// Starts the four nodes from their data folders.
-    pub(super) async fn start(release: Release) -> Self {
-        let mut released = Self::stopped(release);
-        released.start_nodes().await;
-        released
-    }
-
-    pub(super) async fn restart_after(&mut self, time: SignedDuration) {
-        self.cluster.kill_all();
-        self.advance(time);
-        self.start_nodes().await;
-    }
-
-    async fn start_nodes(&mut self) {
-        self.cluster.start_all_with(self.clock.rule());
-        self.cluster.ready().await;
-    }
-
-    pub fn advance(&mut self, time: SignedDuration) {
-        self.ahead += time;
-        self.clock.set(&format!("{:+}", self.ahead.as_secs()));
-    }
-
-    /// Returns a command with the administrator's token, in the cluster's folder and with its clock.
-    pub(super) fn command(&self, words: &[&str]) -> Command {
-        let mut command = Command::new(bin());
-        command
-            .args(words)
-            .current_dir(self.cluster.data())
-            .env("AEGIS_ENDPOINT", self.cluster.endpoints())
-            .env("AEGIS_TOKEN_FILE", self.cluster.token_file());
-        self.clock.rule()(&mut command);
-        command
-    }
-
-    pub(super) fn run(&self, words: &[&str]) -> String {
-        output_of(&mut self.command(words))
-    }
-
     pub(super) fn run_as(&self, agent: &str, words: &[&str]) -> String {
         let name = agent.rsplit('.').next().unwrap();
         let mut command = self.command(words);
@@ -179,19 +97,6 @@ impl ReleasedCluster {
         .await;
     }
 
-    pub async fn raise_to_the_newest_level(&self) {
-        let is_newest = |status: &Value| status["level"]["number"] == Level::LATEST.number();
-        let status = eventually("all nodes know the newest level", async || {
-            let status = self.cluster.status(1).await?;
-            (is_newest(&status) || status["level"]["rises_in_s"].is_u64()).then_some(status)
-        })
-        .await;
-        for _ in status["level"]["number"].as_u64().unwrap()..u64::from(Level::LATEST.number()) {
-            self.run(&["cluster", "level", "raise"]);
-        }
-        eventually("the cluster is at the newest level", async || self.cluster.status(1).await.filter(is_newest)).await;
-    }
-
     /// Casts the last ballot of the open secret vote, and verifies its result.
     pub(super) fn finish_secret_vote(&self) {
         self.vote("eve", OPEN_SECRET_VOTE, "against");
@@ -225,31 +130,9 @@ impl ReleasedCluster {
     }
 }
 
-fn output_of(command: &mut Command) -> String {
-    let output = command.output().unwrap();
-    assert!(output.status.success(), "{command:?}: {output:?}");
-    String::from_utf8(output.stdout).unwrap()
-}
-
-/// Gives each node a loopback address of its own and the usual ports in all configurations. At 127.0.0.1, any other
-/// connection of this machine may use their ports.
-fn move_to_free_addresses(cluster: &Cluster) {
-    for id in cluster.ids() {
-        let file = cluster.node_dir(id).join("node.toml");
-        let text = fs::read_to_string(&file).unwrap();
-        let mut parts = text.split("127.0.0.1:");
-        let mut moved = parts.next().unwrap().to_owned();
-        for part in parts {
-            // The ports of the nodes are ten apart.
-            let node = part.as_bytes()[3] - b'0' + 1;
-            write!(moved, "{}:800{}", cluster.ip(node.into()), &part[4..]).unwrap();
-        }
-        fs::write(file, moved).unwrap();
-    }
-}
-
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn nodes_with_the_data_of_a_release_give_the_same_answers() {
+    aegis_testkit::needs!("faketime", "xz");
     for release in Release::all() {
         let mut released = ReleasedCluster::start(release).await;
         released.caught_up().await;
@@ -269,6 +152,7 @@ async fn nodes_with_the_data_of_a_release_give_the_same_answers() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn the_snapshot_of_a_release_restores_to_the_same_answers() {
+    aegis_testkit::needs!("faketime", "xz");
     let snapshots = Release::all().into_iter().map(|release| (release, "state.snapshot"));
     for (release, snapshot) in snapshots.chain(Release::since(SIXTH).map(|release| (release, "state.aegis"))) {
         let files = ["c/operator", "c/genesis.json", "c/ca.pem", "c/keys", "c/node-1/seat-key.pem"];
@@ -301,6 +185,7 @@ async fn the_snapshot_of_a_release_restores_to_the_same_answers() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn the_features_of_a_release_work_at_the_newest_level() {
+    aegis_testkit::needs!("faketime", "xz");
     let mut released = ReleasedCluster::start(Release::of(FOURTH)).await;
     released.raise_to_the_newest_level().await;
     released.use_features_of_the_fourth_release().await;
@@ -310,6 +195,7 @@ async fn the_features_of_a_release_work_at_the_newest_level() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_secret_vote_that_a_release_has_opened_gets_its_result_at_the_newest_level() {
+    aegis_testkit::needs!("faketime", "xz");
     let released = ReleasedCluster::start(Release::of(THIRD)).await;
     released.raise_to_the_newest_level().await;
     released.finish_secret_vote();
@@ -317,6 +203,7 @@ async fn a_secret_vote_that_a_release_has_opened_gets_its_result_at_the_newest_l
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn orders_to_erase_texts_that_a_release_has_taken_are_carried_out() {
+    aegis_testkit::needs!("faketime", "xz");
     let mut released = ReleasedCluster::start(Release::of(THIRD)).await;
     released.carry_out_erasures().await;
 }
@@ -337,6 +224,7 @@ fn contains(path: &Path, bytes: &[u8]) -> bool {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_deleted_share_is_in_no_file_even_if_a_release_has_deleted_it() {
+    aegis_testkit::needs!("faketime", "xz");
     let mut released = ReleasedCluster::stopped(Release::of(THIRD));
     let database = released.cluster.node_dir(1).join("store/db");
     let is_stored = |share: &str| contains(&database, &hex::decode(share).unwrap());

@@ -127,6 +127,7 @@ fn agreed_valid<'f>(genesis: &str, files: &'f [String]) -> Vec<&'f String> {
 
 #[test]
 fn both_verifiers_agree_about_altered_bundles_of_secret_votes() {
+    aegis_testkit::needs!("python3-cryptography");
     let folder = VerifyFolder::new(&genesis(4));
     let mut files = Vec::new();
     for seed in 0..alterations() {
@@ -152,6 +153,7 @@ fn both_verifiers_agree_about_altered_bundles_of_secret_votes() {
 
 #[test]
 fn both_verifiers_accept_every_kind_of_secret_vote() {
+    aegis_testkit::needs!("python3-cryptography");
     let folder = VerifyFolder::new(&genesis(4));
     let genesis = folder.path("genesis.json");
     let bundle = |seed| text(&made_secret(seed, Lie::None, SecretLie::None));
@@ -167,6 +169,7 @@ fn both_verifiers_accept_every_kind_of_secret_vote() {
 
 #[test]
 fn both_verifiers_agree_about_altered_bundles() {
+    aegis_testkit::needs!("python3-cryptography");
     let folder = VerifyFolder::new(&genesis(4));
     let genesis = folder.path("genesis.json");
     let mut files = Vec::new();
@@ -189,6 +192,7 @@ fn both_verifiers_agree_about_altered_bundles() {
 
 #[test]
 fn both_verifiers_accept_every_kind_of_bundle() {
+    aegis_testkit::needs!("python3-cryptography");
     let folder = VerifyFolder::new(&genesis(4));
     let genesis = folder.path("genesis.json");
     let others = [contested(), cancelled()];

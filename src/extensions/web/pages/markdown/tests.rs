@@ -114,6 +114,7 @@ fn random_text(seed: usize) -> String {
 
 /// A browser parses each rendering. The script must accept it, and must refuse it after any of several changes.
 #[test]
+#[ignore = "`make test-rest` runs it"]
 fn the_script_accepts_every_rendering_and_notices_changes() {
     let deep = ["> ", "- ", "**a *b ", "[", "> a\nb\n"].map(|piece| piece.repeat(500));
     let texts = (0..RANDOM_TEXTS).map(random_text).chain(deep);

@@ -4,8 +4,11 @@ use std::fs::File;
 use std::path::Path;
 use std::process::{Child, Command, Output, Stdio};
 
+use rustix::process::Signal;
+
 use crate::support::cluster::{aegis, bin, eventually, read};
 use crate::support::files::project;
+use crate::support::running::send;
 
 const VOTES: &str = "tests/data/house-votes-84.csv";
 
@@ -57,8 +60,7 @@ impl RunningDemo {
     }
 
     async fn interrupt(&mut self) {
-        let interrupted = Command::new("kill").args(["-INT", &self.0.id().to_string()]).status();
-        assert!(interrupted.unwrap().success());
+        send(Signal::INT, &self.0);
         let status =
             eventually("the demonstration has stopped", || std::future::ready(self.0.try_wait().unwrap())).await;
         assert!(status.success(), "{status}");

@@ -3,8 +3,8 @@
 use aegis_testkit::rights;
 use reqwest::StatusCode;
 
-use crate::operations::doctor::finding;
 use crate::support::cluster::{Cluster, eventually};
+use crate::support::doctor::finding;
 use crate::support::faults::Partition;
 
 /// Waits until `aegis status`, with only this node as its endpoint, prints all these texts.

@@ -69,7 +69,7 @@ def install(binary: Path, report: Path) -> None:
         (UNITS / unit.name).write_text(unit.read_text())
     (UNITS / "check.service").write_text(
         f"[Unit]\nDefaultDependencies=no\n"
-        f"[Service]\nType=oneshot\nExecStart={PROJECT}/tests/it/project/systemd.py check\n"
+        f"[Service]\nType=oneshot\nExecStart={PROJECT}/tests/it/shipping/systemd.py check\n"
         f"StandardOutput=file:{REPORT}\nStandardError=file:{REPORT}\nExecStopPost=systemctl --force exit\n"
     )
 

@@ -6,10 +6,10 @@ use std::process::Command;
 
 use aegis_testkit::rights;
 
-use crate::project::monitoring::{items, yaml};
-use crate::project::packages::run;
+use crate::shipping::packages::run;
 use crate::support::cluster::bin;
 use crate::support::files::{project, read};
+use crate::support::monitoring::{items, yaml};
 
 #[test]
 fn the_tarball_has_the_configuration_and_the_files_that_it_links_to() {
@@ -107,7 +107,7 @@ fn the_units_work_under_systemd() {
     if !rights::is_root() {
         return rights::skip("it needs root to run systemd");
     }
-    let output = Command::new(project("tests/it/project/systemd.py")).arg(bin()).output().unwrap();
+    let output = Command::new(project("tests/it/shipping/systemd.py")).arg(bin()).output().unwrap();
     let stdout = String::from_utf8_lossy(&output.stdout);
     let stderr = String::from_utf8_lossy(&output.stderr);
     assert!(stdout.ends_with("units work\n"), "{stdout}\n{stderr}");

@@ -1,0 +1,6 @@
+//! What users install and start: the demo, the packages and the client libraries.
+
+mod demo;
+mod installer;
+pub mod packages;
+mod packaging;
