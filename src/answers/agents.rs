@@ -345,7 +345,7 @@ impl Deciders {
                 .map(|(agent_id, kid, from)| NewKeyOfDecider { agent_id, kid, counts_from: Time(from) })
                 .collect(),
             are_missing: query::deciders_are_missing(archive, &record)?,
-            restricted_from_level: is_restricted_later.then_some(Level::Three.number()),
+            restricted_from_level: is_restricted_later.then_some(Level::first(Level::has_deciders).number()),
             next: record.next.map(AnnouncedDeciders::from),
         })
     }

@@ -212,7 +212,7 @@ impl Problem {
     }
 
     pub(crate) fn level_too_low(needed: Level, level: Level) -> Self {
-        let detail = match needed > Level::OFFERED {
+        let detail = match !Level::OFFERED.reaches(needed) {
             true => format!(
                 "this needs level {needed}, which is in preparation. Only test clusters that are configured for it have it"
             ),

@@ -224,13 +224,13 @@ impl Service {
         let mut level = Level::One;
         // A level never falls, so the state of this node is enough if it has reached the level.
         for consistency in [Consistency::Stale, Consistency::Linearizable] {
-            if level >= needed {
+            if level.reaches(needed) {
                 return Ok(());
             }
             let view = self.backend.view(consistency).await?;
             level = query::core(&*view.archive)?.level;
         }
-        if level >= needed {
+        if level.reaches(needed) {
             return Ok(());
         }
         Err(Problem::level_too_low(needed, level))

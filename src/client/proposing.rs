@@ -91,8 +91,9 @@ async fn check_level(client: &Client, document: &str) -> Result<(), ClientError>
     if names.is_empty() {
         return Ok(());
     }
-    let (level, needed) = (client.status().await?.value.level()?.number, Level::Six.number());
-    if level >= needed {
+    let (level, needed) =
+        (client.status().await?.value.level()?.number, Level::first(Level::has_counting_settings).number());
+    if Level::reported(level).has_counting_settings() {
         return Ok(());
     }
     Err(ProposingError::LevelTooLow { level, needed, settings: names }.into())

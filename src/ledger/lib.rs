@@ -25,7 +25,9 @@
         clippy::float_arithmetic,
         clippy::indexing_slicing,
         clippy::string_slice,
-        clippy::disallowed_types
+        clippy::disallowed_types,
+        clippy::wildcard_enum_match_arm,
+        clippy::match_wildcard_for_single_variants
     )
 )]
 #![cfg_attr(test, allow(clippy::unwrap_used, clippy::panic))]
@@ -212,14 +214,15 @@ pub use types::kinds::{
     Category, DelegationScope, EarlyClose, ErasureGround, EvidenceKind, Method, Outcome, PowerSource, ProposalType,
     Role, RoleError, ScopeError, Standing, TakesOptions, Tie,
 };
-pub use types::level::{
-    ELECTORATE_MAX, Level, MEETING_TALLY_VERSION, SECRET_MEETING_TALLY_VERSION, SECRET_SETTINGS_TALLY_VERSION,
-    SECRET_TALLY_VERSION, SETTINGS_TALLY_VERSION, is_secret_tally_version, opening_tally_version,
-};
+pub use types::level::{ELECTORATE_MAX, Level};
 pub use types::lifecycle::{Cause, Status, TRANSITIONS, Transition, to_markdown as life_cycle};
 pub use types::number::{NumberError, Ppb, Ratio};
 pub use types::numbers::position_in_round;
 pub use types::principal::{AuthorizedGroup, Principal};
 pub use types::salted::{salted, without_salt};
 pub use types::signing::{AddressClaim, SignatureId, SigningMessage, SigningStep, SigningTurn};
+pub use types::tally_version::{
+    MEETING_TALLY_VERSION, SECRET_MEETING_TALLY_VERSION, SECRET_SETTINGS_TALLY_VERSION, SECRET_TALLY_VERSION,
+    SETTINGS_TALLY_VERSION, is_secret_tally_version, opening_tally_version,
+};
 pub use types::tier::{RequiredTier, TIER_AMOUNT_MAX, TIER_SETS_MAX, TIERS_MAX, Tier, WINDOW_PROPOSALS_MAX};

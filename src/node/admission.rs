@@ -76,7 +76,7 @@ impl AdmissionControl {
     fn check_sender(&self, from: NodeId, entry: &Entry, credential: &[u8]) -> Result<(), Decline> {
         let needed = entry.command.level();
         // Nodes with an older version would stop at a command above the cluster's level.
-        if needed > Level::One && needed > self.level() {
+        if !Level::One.reaches(needed) && !self.level().reaches(needed) {
             return Err(Decline::Unreadable);
         }
         let proves = |credential| self.callers.proves(&self.store.view(), entry, credential);

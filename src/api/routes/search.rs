@@ -54,7 +54,7 @@ pub(crate) async fn search(call: &Call) -> HandlerResult {
         // Reasons have rows of their own only from this level on.
         if !level.erases_texts() && search.kinds.reasons {
             if has_chosen_kinds {
-                return Err(Problem::level_too_low(Level::Four, level));
+                return Err(Problem::level_too_low(Level::first(Level::erases_texts), level));
             }
             search.kinds.reasons = false;
         }

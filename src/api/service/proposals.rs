@@ -88,7 +88,7 @@ impl Service {
             Ok(claims) => claims,
             Err(_) => {
                 let claims = statement.claims().map_err(bad_signature)?;
-                self.check_level(Level::Two).await?;
+                self.check_level(Level::first(Level::accepts_common_claims)).await?;
                 claims
             }
         };
@@ -118,8 +118,10 @@ impl Service {
 fn needed_level(document: &Document) -> Level {
     let settings = ProposalSettings::read(document.settings.as_deref(), Level::LATEST);
     match settings {
-        Ok(settings) if !settings.counting.is_default() || settings.time_zone.is_some() => Level::Six,
-        Ok(settings) if settings.results == AnswerVisibility::Secret => Level::Five,
+        Ok(settings) if !settings.counting.is_default() || settings.time_zone.is_some() => {
+            Level::first(Level::has_counting_settings)
+        }
+        Ok(settings) if settings.results == AnswerVisibility::Secret => Level::first(Level::has_secret_votes),
         _ => document.level(),
     }
 }

@@ -66,11 +66,13 @@ pub(super) async fn check(console: &mut Console, client: &Client, document: &str
             let is_emergency = serde_json::from_str(document)
                 .is_ok_and(|it: Value| it["type"] == ProposalType::EmergencyAction.as_str());
             let level = client.status().await?.value.level()?.number;
-            if (is_emergency || content.contains_key(KEEP_OLD_KEY_PARAMETER)) && level < Level::Seven.number() {
+            if (is_emergency || content.contains_key(KEEP_OLD_KEY_PARAMETER))
+                && !Level::reported(level).tells_key_changes_apart()
+            {
                 let what = format!(
                     "the cluster is at level {level}; below level {}, only a configuration_change replaces the signing key, and \
                      it never keeps the old one",
-                    Level::Seven
+                    Level::first(Level::tells_key_changes_apart)
                 );
                 return Err(Failure::say(Exit::Failed, what));
             }

@@ -7,11 +7,6 @@ use clap::Args;
 
 use crate::terminal::failure::{Exit, Failure};
 
-/// The first cluster level that supports these settings.
-const LEVEL: u32 = 3;
-/// The first cluster level that supports secret votes.
-const SECRET_LEVEL: u32 = 5;
-
 /// The flags of `aegis propose` that become `metadata.aegis` of the proposal's document.
 #[derive(Debug, Default, Args)]
 pub(crate) struct SettingFlags {
@@ -44,33 +39,35 @@ impl SettingFlags {
         }
         let status = client.status().await?.value;
         let level = status.level()?.number;
-        if self.secret && level < SECRET_LEVEL {
+        if self.secret && !Level::reported(level).has_secret_votes() {
             return Err(Failure::say(
                 Exit::Failed,
                 format_args!(
-                    "the cluster is at level {level}, but --secret needs level {SECRET_LEVEL} or later \
-                     (`aegis status` shows the level)"
+                    "the cluster is at level {level}, but --secret needs level {} or later \
+                     (`aegis status` shows the level)",
+                    Level::first(Level::has_secret_votes)
                 ),
             ));
         }
-        if settings.time_zone.is_some() && level < Level::Six.number() {
+        if settings.time_zone.is_some() && !Level::reported(level).has_counting_settings() {
             return Err(Failure::say(
                 Exit::Failed,
                 format_args!(
                     "the cluster is at level {level}, but votes keep their local time only from level {} on; leave the \
                      time zone out, and give --opens with an offset like +01:00",
-                    Level::Six
+                    Level::first(Level::has_counting_settings)
                 ),
             ));
         }
-        if level >= LEVEL {
+        if Level::reported(level).reads_settings() {
             return Ok(());
         }
         Err(Failure::say(
             Exit::Failed,
             format_args!(
                 "the cluster is at level {level} and would ignore --opens, --hide-results and --every, which need \
-                 level {LEVEL} or later (`aegis status` shows the level)"
+                 level {} or later (`aegis status` shows the level)",
+                Level::first(Level::reads_settings)
             ),
         ))
     }

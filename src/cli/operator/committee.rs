@@ -164,8 +164,7 @@ pub(crate) async fn run(context: &mut Context<'_>, command: &CommitteeCommand) -
 async fn trust(context: &mut Context<'_>, client: &Client, node: NodeNumber) -> Result<(), Failure> {
     let (status, timeout) = (client.status().await?, Duration::from_secs(context.global.timeout));
     let relay = client.only(&status.raw.endpoint, timeout)?;
-    let can_relay =
-        status.level.as_ref().is_some_and(|it| Level::from_number(it.known).is_none_or(Level::doubts_members));
+    let can_relay = status.level.as_ref().is_some_and(|it| Level::reported(it.known).doubts_members());
     let mut silent = Vec::new();
     for member in status.members.iter().filter(|member| member.id != node) {
         let endpoint = client.endpoint_of(&member.api_address);

@@ -5,7 +5,7 @@ use aegis_answers::looks::{self, Looks};
 use aegis_answers::node::ClusterStatus;
 use aegis_answers::people::NamedSpace;
 use aegis_language::{Language, Text, t};
-use aegis_ledger::{DEFAULT_SPACE, Level, Name, Role, SpaceId};
+use aegis_ledger::{DEFAULT_SPACE, Level, Name, Role, SpaceId, Table};
 
 use crate::api::{Api, ApiError, read_if_visible};
 use crate::look::PageLook;
@@ -53,7 +53,7 @@ impl Shell {
     /// Builds the shell of a page. `status` is `None` if the reader may not see it.
     pub(crate) fn new(status: Option<&ClusterStatus>, request: &BrowserRequest<'_>, place: MenuPlace) -> Self {
         let level = status.and_then(|status| status.level.as_ref());
-        let level = level.map_or(Level::One, |it| Level::from_number(it.number).unwrap_or(Level::LATEST));
+        let level = level.map_or(Level::One, |it| Level::reported(it.number));
         Self {
             level,
             cluster: status.map_or_else(|| "Aegis".to_owned(), |status| status.cluster_name.clone()),
@@ -70,24 +70,8 @@ impl Shell {
         }
     }
 
-    /// Whether the cluster's level allows to erase texts.
-    pub(crate) fn erases_texts(&self) -> bool {
-        self.level >= Level::Four
-    }
-
-    /// Whether recurring votes can keep their local time at the cluster's level.
-    pub(crate) fn has_time_zones(&self) -> bool {
-        self.level >= Level::Six
-    }
-
-    /// Whether the cluster's level allows looks.
-    pub(crate) fn has_looks(&self) -> bool {
-        self.level >= Level::Six
-    }
-
-    /// Whether, at the cluster's level, a member who cannot vote is not counted through a delegate either.
-    pub(crate) fn counts_departures(&self) -> bool {
-        self.level >= Level::Seven
+    pub(crate) const fn has_looks(&self) -> bool {
+        Table::Looks.exists_at(self.level)
     }
 
     /// The links of the header: address, name, and whether the page is this place.

@@ -288,10 +288,7 @@ pub(crate) struct Caller<'a> {
 impl<'a> Caller<'a> {
     /// Returns the calling agent. Fails for other callers.
     pub(crate) fn agent(self, refused: Reason) -> Result<&'a AgentId, Refusal> {
-        match self.by {
-            Principal::Agent(id) => Ok(id),
-            _ => Err(forbidden(self.by, refused)),
-        }
+        self.by.agent().ok_or_else(|| forbidden(self.by, refused))
     }
 }
 
@@ -327,39 +324,32 @@ impl OperationSpec {
         &found.expect("every step is declared").1
     }
 
-    /// Describes an operation that all levels know. Its name is the same in documents and in the audit log.
+    /// Describes an operation. Its name is the same in documents and in the audit log.
     pub(crate) const fn new<I: OperationInput>(
+        level: Level,
         name: &'static str,
         route: &'static str,
         by: AuthorizedGroup,
         after_restore: AfterRestore,
     ) -> Self {
-        Self {
-            name,
-            kind: name,
-            about: I::ABOUT,
-            route,
-            by,
-            role: None,
-            level: Level::One,
-            after_restore,
-            arguments: I::ARGUMENTS,
-        }
+        Self { name, kind: name, about: I::ABOUT, route, by, role: None, level, after_restore, arguments: I::ARGUMENTS }
     }
 
     /// Describes an operation whose input is not declared with [`input!`].
     pub(crate) const fn without_input(
+        level: Level,
         kind: &'static str,
         route: &'static str,
         by: AuthorizedGroup,
         after_restore: AfterRestore,
         about: &'static [&'static str],
     ) -> Self {
-        Self { name: kind, kind, about, route, by, role: None, level: Level::One, after_restore, arguments: &[] }
+        Self { name: kind, kind, about, route, by, role: None, level, after_restore, arguments: &[] }
     }
 
     /// Returns a text that says who may call the operation.
     #[must_use]
+    #[expect(clippy::wildcard_enum_match_arm, reason = "only help texts use it")]
     pub fn who(&self) -> String {
         // The texts of `AuthorizedGroup` are part of older refusals, so they cannot be changed.
         let by = match self.by {

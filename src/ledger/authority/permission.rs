@@ -87,16 +87,13 @@ impl Ledger {
     ) -> Result<bool, CommandError> {
         let record = match about {
             PermissionSubject::Proposal(record) => Some(record),
-            _ => None,
+            PermissionSubject::Nothing | PermissionSubject::Agent(_) | PermissionSubject::Space(_) => None,
         };
         let frozen = record.and_then(|record| record.frozen.as_ref());
         let policy = frozen.map(|frozen| &frozen.policy);
         let is_administrator = *by == Principal::Administrator;
         let is_author = record.is_some_and(|record| record.author == *by);
-        let id = match by {
-            Principal::Agent(id) => Some(id),
-            _ => None,
-        };
+        let id = by.agent();
         Ok(match who {
             AuthorizedGroup::Administrator => is_administrator,
             AuthorizedGroup::Voter => *by == Principal::Voters,
@@ -105,10 +102,7 @@ impl Ledger {
                 let agent = id.map(|id| self.present_agent(id)).transpose()?;
                 is_administrator || agent.is_some_and(|agent| agent.is_operator)
             }
-            AuthorizedGroup::Owner => match about {
-                PermissionSubject::Space(space) => self.owns(by, space),
-                _ => false,
-            },
+            AuthorizedGroup::Owner => matches!(about, PermissionSubject::Space(space) if self.owns(by, space)),
             AuthorizedGroup::Author => is_administrator || is_author,
             AuthorizedGroup::Delegator => id.is_some(),
             AuthorizedGroup::Member | AuthorizedGroup::Manager | AuthorizedGroup::Chair | AuthorizedGroup::Officer => {

@@ -29,6 +29,7 @@ use crate::tables::transaction::{CommandError, CommandResult, Transaction, outco
 use crate::types::choice::Choice;
 use crate::types::ids::{LedgerTime, Ordinal, ProposalNo};
 use crate::types::kinds::{Category, Outcome, ProposalType, RoundCause, right_side};
+use crate::types::level::Level;
 use crate::types::lifecycle::Status;
 use crate::types::principal::{AuthorizedGroup, Principal};
 
@@ -111,6 +112,7 @@ input! {
 
 impl Operation for Rule {
     const DECLARED: OperationSpec = OperationSpec::new::<Self>(
+        Level::One,
         "rule",
         "POST /proposals/{id}/ruling",
         AuthorizedGroup::Arbiter,
@@ -150,6 +152,7 @@ input! {
 
 impl Operation for Resume {
     const DECLARED: OperationSpec = OperationSpec::new::<Self>(
+        Level::One,
         "resume",
         "POST /proposals/{id}/resume",
         AuthorizedGroup::Administrator,
@@ -187,6 +190,7 @@ input! {
 
 impl Operation for ReportEffect {
     const DECLARED: OperationSpec = OperationSpec::new::<Self>(
+        Level::One,
         "report_effect",
         "POST /proposals/{id}/effectiveness",
         AuthorizedGroup::AuthorOrOracle,
@@ -222,6 +226,7 @@ input! {
 
 impl Operation for VerifyOutcome {
     const DECLARED: OperationSpec = OperationSpec::new::<Self>(
+        Level::One,
         "verify_outcome",
         "POST /proposals/{id}/verification",
         AuthorizedGroup::Oracle,
@@ -298,7 +303,14 @@ impl Ledger {
                 record.next_at = Some(tx.time.plus_s(review_s));
                 return self.store_pending(tx, record);
             }
-            _ => {}
+            Outcome::Approved
+            | Outcome::Rejected
+            | Outcome::NoQuorum
+            | Outcome::Expired
+            | Outcome::Cancelled
+            | Outcome::Contested
+            | Outcome::NoConsensus
+            | Outcome::Sealed => {}
         }
         self.add_consensus_event(tx, closing, record.frozen.as_ref(), certified);
         self.sign_with_certificate(tx, &record)?;
@@ -306,7 +318,15 @@ impl Ledger {
             // An approval can be used at once.
             Outcome::Approved if record.kind == ProposalType::Approval => self.implement(tx, record, tx.time),
             Outcome::Approved => self.begin_implementation(tx, record),
-            _ => self.undo_emergency_action(tx, record),
+            Outcome::Rejected
+            | Outcome::NoQuorum
+            | Outcome::Expired
+            | Outcome::Cancelled
+            | Outcome::Contested
+            | Outcome::NoConsensus
+            | Outcome::Escalated
+            | Outcome::Halted
+            | Outcome::Sealed => self.undo_emergency_action(tx, record),
         }
     }
 
@@ -409,7 +429,19 @@ impl Ledger {
                 Ok(())
             }
             Status::Escalated => self.close_again(tx, record, Outcome::NoConsensus, None),
-            status => Err(ArchiveError { reason: format!("{no} is {} and has no automatic step", status.as_str()) }),
+            status @ (Status::Draft
+            | Status::Review
+            | Status::Voting
+            | Status::Halted
+            | Status::Rejected
+            | Status::NoQuorum
+            | Status::NoConsensus
+            | Status::Expired
+            | Status::Cancelled
+            | Status::Monitoring
+            | Status::Closed) => {
+                Err(ArchiveError { reason: format!("{no} is {} and has no automatic step", status.as_str()) })
+            }
         }
     }
 

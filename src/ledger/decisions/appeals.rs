@@ -17,6 +17,7 @@ use crate::tables::record::{AppealDecision, AppealRecord, Appellant, ProposalRec
 use crate::tables::transaction::{CommandError, CommandResult, Transaction};
 use crate::types::ids::{LedgerTime, Ordinal, ProposalNo};
 use crate::types::kinds::RoundCause;
+use crate::types::level::Level;
 use crate::types::lifecycle::Status;
 use crate::types::principal::AuthorizedGroup;
 
@@ -39,6 +40,7 @@ input! {
 
 impl Operation for Appeal {
     const DECLARED: OperationSpec = OperationSpec::new::<Self>(
+        Level::One,
         "appeal",
         "POST /proposals/{id}/appeals",
         AuthorizedGroup::Elector,
@@ -97,6 +99,7 @@ input! {
 
 impl Operation for ReviewAppeal {
     const DECLARED: OperationSpec = OperationSpec::new::<Self>(
+        Level::One,
         "review_appeal",
         "POST /appeals/{id}/review",
         AuthorizedGroup::Reviewer,
@@ -125,6 +128,7 @@ input! {
 
 impl Operation for HearAppeal {
     const DECLARED: OperationSpec = OperationSpec::new::<Self>(
+        Level::One,
         "hear_appeal",
         "POST /appeals/{id}/hearing",
         AuthorizedGroup::Reviewer,
@@ -155,6 +159,7 @@ input! {
 
 impl Operation for DecideAppeal {
     const DECLARED: OperationSpec = OperationSpec::new::<Self>(
+        Level::One,
         "decide_appeal",
         "POST /appeals/{id}/decision",
         AuthorizedGroup::Reviewer,

@@ -52,15 +52,13 @@ input! {
 }
 
 impl Operation for SetApprovalRule {
-    const DECLARED: OperationSpec = OperationSpec {
-        level: Level::Three,
-        ..OperationSpec::new::<Self>(
-            "set_approval_rule",
-            "POST /approval-rules",
-            AuthorizedGroup::Owner,
-            AfterRestore::Repeated,
-        )
-    };
+    const DECLARED: OperationSpec = OperationSpec::new::<Self>(
+        Level::Three,
+        "set_approval_rule",
+        "POST /approval-rules",
+        AuthorizedGroup::Owner,
+        AfterRestore::Repeated,
+    );
 
     fn carry_out(self, ledger: &mut Ledger, tx: &mut Transaction<'_>, caller: Caller<'_>) -> CommandResult {
         let space = ledger.own_space(caller.by);
@@ -105,15 +103,13 @@ input! {
 }
 
 impl Operation for EndApprovalRule {
-    const DECLARED: OperationSpec = OperationSpec {
-        level: Level::Three,
-        ..OperationSpec::new::<Self>(
-            "end_approval_rule",
-            "POST /approval-rules/end",
-            AuthorizedGroup::Owner,
-            AfterRestore::Repeated,
-        )
-    };
+    const DECLARED: OperationSpec = OperationSpec::new::<Self>(
+        Level::Three,
+        "end_approval_rule",
+        "POST /approval-rules/end",
+        AuthorizedGroup::Owner,
+        AfterRestore::Repeated,
+    );
 
     fn carry_out(self, ledger: &mut Ledger, tx: &mut Transaction<'_>, caller: Caller<'_>) -> CommandResult {
         let space = ledger.own_space(caller.by);
@@ -129,10 +125,7 @@ impl Operation for EndApprovalRule {
 impl Ledger {
     /// Returns the principal's space, or `None` for `default`.
     pub(crate) fn own_space(&self, by: &Principal) -> Option<SpaceId> {
-        match by {
-            Principal::Agent(id) => self.spaces.space_of(id).map(|space| space.id.clone()),
-            _ => None,
-        }
+        self.spaces.space_of(by.agent()?).map(|space| space.id.clone())
     }
 
     /// Returns true if the principal owns the space. While `default` has no owner, administrators own it.
@@ -148,7 +141,7 @@ impl Ledger {
                 let mut members = self.members_of(space);
                 space.is_none() && !members.any(|it| owns(it.role, it.standing.is_final()))
             }
-            _ => false,
+            Principal::System | Principal::Voters | Principal::Registrar => false,
         }
     }
 

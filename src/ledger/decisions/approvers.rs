@@ -204,10 +204,8 @@ impl Ledger {
         let need = voting.frozen.quorum_required;
         let groups = RuleGroups::of(tx, no, self.core.level)?;
         let approvals = self.approvals_in(no, &groups, voting);
-        let outcome = match counted.outcome {
-            Outcome::Approved if Self::count_valid(tx, &approvals, need)? < need => Outcome::Cancelled,
-            outcome => outcome,
-        };
+        let has_lapsed = counted.outcome == Outcome::Approved && Self::count_valid(tx, &approvals, need)? < need;
+        let outcome = if has_lapsed { Outcome::Cancelled } else { counted.outcome };
         Ok(RoundResult { outcome, ..counted })
     }
 

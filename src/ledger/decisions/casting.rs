@@ -30,10 +30,12 @@ use crate::types::choice::Marks;
 use crate::types::event::EventKind;
 use crate::types::ids::{AgentNo, LedgerTime, ProposalNo, VoteId};
 use crate::types::kinds::EvidenceKind;
+use crate::types::level::Level;
 use crate::types::lifecycle::Status;
 use crate::types::principal::{AuthorizedGroup, Principal};
 
 pub(crate) const CAST: OperationSpec = OperationSpec::without_input(
+    Level::One,
     "cast",
     "POST /votes",
     AuthorizedGroup::Voter,
@@ -108,7 +110,7 @@ impl Ledger {
         sums: &mut ChangedSums,
     ) -> Result<CastReceipt, CommandError> {
         let level = self.core.level;
-        let signed = match prepared.filter(|it| it.level() <= level) {
+        let signed = match prepared.filter(|it| level.reaches(it.level())) {
             Some(prepared) => prepared,
             None => &SignedBallot::at(level, &ballot.jws)?,
         };

@@ -36,15 +36,13 @@ input! {
 }
 
 impl Operation for CorrectTime {
-    const DECLARED: OperationSpec = OperationSpec {
-        level: Level::Two,
-        ..OperationSpec::new::<Self>(
-            "correct_time",
-            "POST /cluster/time",
-            AuthorizedGroup::Administrator,
-            AfterRestore::Reported,
-        )
-    };
+    const DECLARED: OperationSpec = OperationSpec::new::<Self>(
+        Level::Two,
+        "correct_time",
+        "POST /cluster/time",
+        AuthorizedGroup::Administrator,
+        AfterRestore::Reported,
+    );
 
     fn carry_out(self, ledger: &mut Ledger, tx: &mut Transaction<'_>, caller: Caller<'_>) -> CommandResult {
         let Self { ledger_time: wrong_time } = self;
@@ -163,7 +161,19 @@ impl ProposalRecord {
             Status::Approved | Status::Executed if !self.is_second => policy.appeal_window_s,
             Status::Escalated | Status::Appealed => policy.review_period_s,
             Status::Implementation => policy.implementation_delay_s,
-            _ => 0,
+            Status::Draft
+            | Status::Review
+            | Status::Voting
+            | Status::Halted
+            | Status::Approved
+            | Status::Rejected
+            | Status::NoQuorum
+            | Status::NoConsensus
+            | Status::Expired
+            | Status::Cancelled
+            | Status::Executed
+            | Status::Monitoring
+            | Status::Closed => 0,
         }
     }
 }

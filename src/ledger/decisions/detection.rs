@@ -216,8 +216,13 @@ input! {
 }
 
 impl Operation for Judge {
-    const DECLARED: OperationSpec =
-        OperationSpec::new::<Self>("judge", "POST /judgements", AuthorizedGroup::Administrator, AfterRestore::Reported);
+    const DECLARED: OperationSpec = OperationSpec::new::<Self>(
+        Level::One,
+        "judge",
+        "POST /judgements",
+        AuthorizedGroup::Administrator,
+        AfterRestore::Reported,
+    );
 
     fn carry_out(self, ledger: &mut Ledger, tx: &mut Transaction<'_>, caller: Caller<'_>) -> CommandResult {
         let Self { proposal: no, agent, misbehaved, severe } = self;
@@ -260,8 +265,13 @@ input! {
 }
 
 impl Operation for Analyse {
-    const DECLARED: OperationSpec =
-        OperationSpec::new::<Self>("analyse", "POST /detections", AuthorizedGroup::Analyser, AfterRestore::Harmless);
+    const DECLARED: OperationSpec = OperationSpec::new::<Self>(
+        Level::One,
+        "analyse",
+        "POST /detections",
+        AuthorizedGroup::Analyser,
+        AfterRestore::Harmless,
+    );
 
     fn carry_out(self, ledger: &mut Ledger, tx: &mut Transaction<'_>, caller: Caller<'_>) -> CommandResult {
         let Self { proposal: no, round, agent, score } = self;
@@ -357,7 +367,9 @@ impl Ledger {
                     || self.conduct.reputation(cast.agent, tx.time) > SHIELDING_REPUTATION
                     || self.is_trusted(no, cast.voter)
             }
-            kind => kind.is_for_review(),
+            kind @ (EvidenceKind::AlwaysTheSame | EvidenceKind::SharedJustification | EvidenceKind::Lockstep) => {
+                kind.is_for_review()
+            }
         };
         let evidence =
             EvidenceRecord { kind, round, ballot: cast.vote, excludes: !shielded, figure, other, time: tx.time };

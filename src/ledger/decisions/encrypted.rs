@@ -38,7 +38,10 @@ impl FrozenTerms {
         let Some((form, context)) = form.zip(context) else {
             return match &ballot.said {
                 BallotAnswer::Encrypted(_) => Marks::read(&ballot.said, self, 0).map(|_| None),
-                _ => Ok(None),
+                BallotAnswer::Choice(_)
+                | BallotAnswer::Approvals(_)
+                | BallotAnswer::Ranking(_)
+                | BallotAnswer::Allocation(_) => Ok(None),
             };
         };
         let BallotAnswer::Encrypted(encrypted) = &ballot.said else {

@@ -80,17 +80,23 @@ fn has_ended(archive: &dyn Archive, ordinal: Ordinal) -> Result<bool, ArchiveErr
     if archive.get(Table::Uncertified, &row_key)?.is_some() {
         return Ok(false);
     }
-    match (closing.outcome, closing.supersedes) {
-        (Outcome::Contested | Outcome::Sealed, _) => Ok(false),
+    match closing.outcome {
+        Outcome::Contested | Outcome::Sealed => Ok(false),
         // The ballots of a halted or approved proposal are public, even after the proposal was cancelled.
-        (Outcome::Cancelled, Some(Ordinal(before))) => {
+        Outcome::Cancelled if let Some(Ordinal(before)) = closing.supersedes => {
             let before = ClosingRecord::read(archive, &key::number(before))?;
             Ok(before.is_some_and(|before| {
                 before.round == closing.round && matches!(before.outcome, Outcome::Halted | Outcome::Approved)
             }))
         }
-        (Outcome::Cancelled, None) => Ok(false),
-        _ => Ok(!closing.followed),
+        Outcome::Cancelled => Ok(false),
+        Outcome::Approved
+        | Outcome::Rejected
+        | Outcome::NoQuorum
+        | Outcome::Expired
+        | Outcome::NoConsensus
+        | Outcome::Escalated
+        | Outcome::Halted => Ok(!closing.followed),
     }
 }
 
@@ -149,6 +155,7 @@ impl<'a> HiddenAnswerFilter<'a> {
     }
 
     /// Returns the visible part of a row that belongs to a proposal with hidden rounds.
+    #[expect(clippy::wildcard_enum_match_arm, reason = "only readers see the result, and it hides a new table")]
     fn show_part<'v>(
         &self,
         hidden: HiddenRounds,

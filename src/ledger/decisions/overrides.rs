@@ -123,15 +123,13 @@ input! {
 }
 
 impl Operation for RecordOverride {
-    const DECLARED: OperationSpec = OperationSpec {
-        level: Level::Three,
-        ..OperationSpec::new::<Self>(
-            "record_override",
-            "POST /approval-overrides",
-            AuthorizedGroup::Proposer,
-            AfterRestore::Reported,
-        )
-    };
+    const DECLARED: OperationSpec = OperationSpec::new::<Self>(
+        Level::Three,
+        "record_override",
+        "POST /approval-overrides",
+        AuthorizedGroup::Proposer,
+        AfterRestore::Reported,
+    );
 
     fn carry_out(self, ledger: &mut Ledger, tx: &mut Transaction<'_>, caller: Caller<'_>) -> CommandResult {
         Self::admit(ledger, tx, caller, PermissionSubject::Nothing, Reason::RecordOverrides)?;

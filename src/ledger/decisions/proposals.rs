@@ -48,6 +48,7 @@ const CONFIDENCE_ROUNDS: u32 = 5;
 const CONFIDENCE_PARTICIPANTS: u64 = 3;
 
 pub(crate) const PROPOSE: OperationSpec = OperationSpec::without_input(
+    Level::One,
     "propose",
     "POST /proposals",
     AuthorizedGroup::Proposer,

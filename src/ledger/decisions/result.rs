@@ -48,11 +48,10 @@ use crate::tables::record::{Departure, FrozenTerms, MeetingTerms, Tally};
 use crate::types::choice::{Alternative, Choice, Marks};
 use crate::types::ids::{Name, OptionId};
 use crate::types::kinds::Outcome;
-use crate::types::level::{Level, released_tally_version, tally_version_with_departures};
+use crate::types::level::Level;
+use crate::types::tally_version::{released_tally_version, tally_version_with_departures};
 use method::{CountedOptions, MethodResult};
 
-/// The first tally version whose results name the winner.
-const NAMES_WINNER: u32 = Level::Two.tally_version();
 /// The deepest nesting of a result.
 const DEPTH_MAX: u8 = 16;
 
@@ -189,7 +188,7 @@ pub(crate) fn count_tally(
         None => (counted.outcome, NamedWinners::of(&counted, frozen)),
     };
     let winner = winners.winner.cloned();
-    winners.winner.take_if(|_| frozen.tally_version < NAMES_WINNER);
+    winners.winner.take_if(|_| !Level::of_tally(frozen.tally_version).has_second_tally_version());
     RoundResult { tally, outcome, result: FullResult::of(&tally, Some(frozen), Some(&counted.count), winners), winner }
 }
 
@@ -199,9 +198,10 @@ pub(crate) fn chosen_options(poll: &Poll, frozen: &FrozenTerms) -> BTreeSet<Opti
         return BTreeSet::new();
     }
     let counted = CountedOptions::of(frozen, &poll.tally(), poll.profile());
-    let chosen = match counted.count {
-        MethodResult::Shares(shares) => shares.funded.iter().map(|it| it.option).collect(),
-        _ => counted.winners.elected,
+    let chosen = if let MethodResult::Shares(shares) = counted.count {
+        shares.funded.iter().map(|it| it.option).collect()
+    } else {
+        counted.winners.elected
     };
     let id = |option: OptionNo| Some(frozen.options.get(option.index())?.id.clone());
     chosen.into_iter().filter_map(id).collect()

@@ -67,10 +67,13 @@ input! {
 }
 
 impl Operation for SetTiers {
-    const DECLARED: OperationSpec = OperationSpec {
-        level: Level::Six,
-        ..OperationSpec::new::<Self>("set_tiers", "POST /tiers", AuthorizedGroup::Owner, AfterRestore::Repeated)
-    };
+    const DECLARED: OperationSpec = OperationSpec::new::<Self>(
+        Level::Six,
+        "set_tiers",
+        "POST /tiers",
+        AuthorizedGroup::Owner,
+        AfterRestore::Repeated,
+    );
 
     fn carry_out(self, ledger: &mut Ledger, tx: &mut Transaction<'_>, caller: Caller<'_>) -> CommandResult {
         let space = ledger.own_space(caller.by);
@@ -111,10 +114,13 @@ input! {
 }
 
 impl Operation for EndTiers {
-    const DECLARED: OperationSpec = OperationSpec {
-        level: Level::Six,
-        ..OperationSpec::new::<Self>("end_tiers", "POST /tiers/end", AuthorizedGroup::Owner, AfterRestore::Reported)
-    };
+    const DECLARED: OperationSpec = OperationSpec::new::<Self>(
+        Level::Six,
+        "end_tiers",
+        "POST /tiers/end",
+        AuthorizedGroup::Owner,
+        AfterRestore::Reported,
+    );
 
     fn carry_out(self, ledger: &mut Ledger, tx: &mut Transaction<'_>, caller: Caller<'_>) -> CommandResult {
         let space = ledger.own_space(caller.by);
@@ -144,15 +150,13 @@ input! {
 }
 
 impl Operation for RequireOpenVotes {
-    const DECLARED: OperationSpec = OperationSpec {
-        level: Level::Seven,
-        ..OperationSpec::new::<Self>(
-            "require_open_votes",
-            "POST /tiers/open-votes",
-            AuthorizedGroup::Owner,
-            AfterRestore::Repeated,
-        )
-    };
+    const DECLARED: OperationSpec = OperationSpec::new::<Self>(
+        Level::Seven,
+        "require_open_votes",
+        "POST /tiers/open-votes",
+        AuthorizedGroup::Owner,
+        AfterRestore::Repeated,
+    );
 
     fn carry_out(self, ledger: &mut Ledger, tx: &mut Transaction<'_>, caller: Caller<'_>) -> CommandResult {
         let space = ledger.own_space(caller.by);

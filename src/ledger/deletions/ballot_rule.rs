@@ -34,9 +34,9 @@ input! {
 
 impl Operation for SetBallotRetention {
     const DECLARED: OperationSpec = OperationSpec {
-        level: Level::Seven,
         role: Some(Role::Owner),
         ..OperationSpec::new::<Self>(
+            Level::Seven,
             "set_ballot_retention",
             "POST /spaces/{id}/ballot-retention",
             AuthorizedGroup::Administrator,

@@ -45,9 +45,9 @@ input! {
 
 impl Operation for RecordExport {
     const DECLARED: OperationSpec = OperationSpec {
-        level: Level::Seven,
         role: Some(Role::Owner),
         ..OperationSpec::new::<Self>(
+            Level::Seven,
             "record_export",
             "POST /spaces/{id}/exports",
             AuthorizedGroup::Administrator,

@@ -151,7 +151,13 @@ impl Ledger {
                 }
             },
             SpaceStage::Rules => delete_rows(tx, RowKey::Space, &key::of_space(Some(space)), &mut { ROWS_PER_ENTRY })?,
-            _ => self.delete_next_rows(tx, space, &mut at, ballots)?,
+            SpaceStage::Closings
+            | SpaceStage::Proposals
+            | SpaceStage::Members
+            | SpaceStage::Tokens
+            | SpaceStage::Overrides
+            | SpaceStage::Invitations
+            | SpaceStage::Events => self.delete_next_rows(tx, space, &mut at, ballots)?,
         };
         if is_finished {
             let Some(stage) = at.stage.next() else {

@@ -39,9 +39,9 @@ input! {
 
 impl Operation for DeleteSpace {
     const DECLARED: OperationSpec = OperationSpec {
-        level: Level::Seven,
         role: Some(Role::Owner),
         ..OperationSpec::new::<Self>(
+            Level::Seven,
             "delete_space",
             "POST /spaces/{id}/deletion",
             AuthorizedGroup::Administrator,

@@ -276,7 +276,7 @@ impl Document {
         if canonical != text {
             return Err(Refusal::invalid("document", Reason::NotCanonical));
         }
-        if level == Level::One {
+        if !level.has_documents_of_spaces() {
             let known = from_slice_strict::<WireOfLevelOne<'_>>(text.as_bytes(), JsonLimits::default());
             known.map_err(unreadable)?;
         }
@@ -391,13 +391,11 @@ impl Document {
 
     /// Returns the first level at which all nodes accept the document.
     #[must_use]
-    pub const fn level(&self) -> Level {
+    pub fn level(&self) -> Level {
         let asks_groups =
             matches!(&self.electorate, Some(Electorate::Filter(ElectorateFilter { groups: Some(_), .. })));
-        match (&self.quorum, &self.space) {
-            (None, None) if !asks_groups && !self.is_approval() => Level::One,
-            _ => Level::Two,
-        }
+        let is_plain = self.quorum.is_none() && self.space.is_none() && !asks_groups && !self.is_approval();
+        if is_plain { Level::One } else { Level::first(Level::has_documents_of_spaces) }
     }
 }
 

@@ -141,7 +141,11 @@ impl Document {
             ProposalType::PolicyUpdate if has("category") => LedgerChange::Category,
             ProposalType::PolicyUpdate if has("policy") || has("policies") => LedgerChange::Policies,
             ProposalType::ModuleManagement => LedgerChange::Module,
-            _ => return None,
+            ProposalType::ConfigurationChange
+            | ProposalType::PolicyUpdate
+            | ProposalType::EmergencyAction
+            | ProposalType::Decision
+            | ProposalType::Approval => return None,
         })
     }
 }

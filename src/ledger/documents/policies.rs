@@ -13,6 +13,7 @@ use crate::tables::record::key;
 use crate::tables::transaction::{CommandResult, Transaction};
 use crate::types::ids::{AgentId, Name, ProposalNo};
 use crate::types::kinds::Category;
+use crate::types::level::Level;
 use crate::types::principal::AuthorizedGroup;
 
 input! {
@@ -29,6 +30,7 @@ input! {
 
 impl Operation for InstallPolicy {
     const DECLARED: OperationSpec = OperationSpec::new::<Self>(
+        Level::One,
         "install_policy",
         "POST /policies",
         AuthorizedGroup::Administrator,

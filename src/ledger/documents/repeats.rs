@@ -72,7 +72,10 @@ impl Interval {
     /// Returns true for days, weeks and months, which end at the same time of day as they begin.
     #[must_use]
     pub const fn is_of_calendar(self) -> bool {
-        !matches!(self, Self::Minutes(_) | Self::Hours(_))
+        match self {
+            Self::Minutes(_) | Self::Hours(_) => false,
+            Self::Days(_) | Self::Weeks(_) | Self::Months(_) => true,
+        }
     }
 
     /// The time that is `intervals` intervals after the first vote. `None` if the calendar does not have it.
@@ -82,7 +85,7 @@ impl Interval {
         let LocalTime(first_ms) = zone.local_time(first);
         let then_ms = match self {
             Self::Months(count) => months_later(first_ms, count.checked_mul(intervals)?)?,
-            _ => {
+            Self::Minutes(_) | Self::Hours(_) | Self::Days(_) | Self::Weeks(_) => {
                 let length_s = self.least_s().checked_mul(intervals.into())?;
                 first_ms.checked_add_unsigned(length_s.checked_mul(1_000)?)?
             }

@@ -168,16 +168,22 @@ fn read_at(level: Level, statement: &Jws<'_>) -> Result<CheckedBallot, Refusal> 
 
 fn read_at_lowest_level(statement: &Jws<'_>) -> Result<(CheckedBallot, Level), Refusal> {
     let at = |level| read_at(level, statement).map(|ballot| (ballot, level));
-    let strictly =
-        || at(Level::One).or_else(|_| at(Level::Two)).or_else(|refusal| at(Level::Five).map_err(|_| refusal));
+    let strictly = || {
+        at(Level::One)
+            .or_else(|_| at(Level::first(Level::accepts_common_claims)))
+            .or_else(|refusal| at(Level::first(Level::has_secret_votes)).map_err(|_| refusal))
+    };
     read_usual(statement).map_or_else(strictly, Ok)
 }
 
 fn read_usual(statement: &Jws<'_>) -> Option<(CheckedBallot, Level)> {
     let claims = VoteClaims::read_usual(statement.payload())?;
     let level = match claims.said {
-        BallotAnswer::Encrypted(_) => Level::Five,
-        _ => Level::One,
+        BallotAnswer::Encrypted(_) => Level::first(Level::has_secret_votes),
+        BallotAnswer::Choice(_)
+        | BallotAnswer::Approvals(_)
+        | BallotAnswer::Ranking(_)
+        | BallotAnswer::Allocation(_) => Level::One,
     };
     let ballot = CheckedBallot::check(level, claims, *statement.kid());
     Some((ballot.ok()?, level))

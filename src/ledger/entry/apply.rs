@@ -134,13 +134,17 @@ impl Ledger {
     ) -> Result<Answer, ArchiveError> {
         let Entry { principal, request, command } = entry;
         let kind = command.kind();
-        let author = match &command {
-            Command::ChangeMember { token: Some(token), .. } => token.to_string(),
-            _ => principal.to_string(),
+        let author = if let Command::ChangeMember { token: Some(token), .. } = &command {
+            token.to_string()
+        } else {
+            principal.to_string()
         };
-        let payload = match &command {
-            Command::Cast(ballots) if self.core.level.combines_votes() => leaves_digest(ballots, prepared),
-            _ => command.digest(),
+        let payload = if let Command::Cast(ballots) = &command
+            && self.core.level.combines_votes()
+        {
+            leaves_digest(ballots, prepared)
+        } else {
+            command.digest()
         };
         let outcome = match check_bounds(request.as_ref(), &command) {
             Ok(()) => outcome_of(self.dispatch(tx, &principal, command, prepared))?,
@@ -274,7 +278,7 @@ impl Ledger {
             return Err(forbidden(principal, Reason::RaiseLevel).into());
         }
         let before = self.core.level;
-        if to > before {
+        if !before.reaches(to) {
             self.core.level = to;
             if to.supports_large_electorates() && !before.supports_large_electorates() {
                 for agent in self.agents.iter() {
@@ -406,7 +410,14 @@ fn audit_code(outcome: &Result<Receipt, Refusal>) -> &'static str {
         Err(refusal) => refusal.code(),
         Ok(Receipt::Cast(items)) => batch(items),
         Ok(Receipt::Agents(items)) => batch(items),
-        Ok(_) => "ok",
+        Ok(
+            Receipt::Done
+            | Receipt::Token(_)
+            | Receipt::Proposed { .. }
+            | Receipt::Stepped { .. }
+            | Receipt::ErasureOrdered { .. }
+            | Receipt::MeetingPlanned(_),
+        ) => "ok",
     }
 }
 
@@ -444,7 +455,31 @@ fn check_bounds(request: Option<&RequestKey>, command: &Command) -> Result<(), R
             let (len, max) = (omitted.len(), usize::from(SEATS_MAX));
             Err(too_long("omitted", len, Unit::Items, max))
         }
-        _ => Ok(()),
+        Command::Tick
+        | Command::RegisterAgents(_)
+        | Command::RemoveAgent { .. }
+        | Command::ReplaceKey { .. }
+        | Command::Report { .. }
+        | Command::IssueToken { .. }
+        | Command::RevokeToken { .. }
+        | Command::Propose { .. }
+        | Command::Step { .. }
+        | Command::Cast(_)
+        | Command::Restored { .. }
+        | Command::RecordCertificate { .. }
+        | Command::Signed { .. }
+        | Command::Act(_)
+        | Command::RaiseLevel { .. }
+        | Command::FoundCommittee { .. }
+        | Command::GrantToken { .. }
+        | Command::RefuseProposal { .. }
+        | Command::ReportCleaning { .. }
+        | Command::JointKey(_)
+        | Command::Decrypt { .. }
+        | Command::CompareTables
+        | Command::Sign(_)
+        | Command::PostQuantum(_)
+        | Command::ChangeMember { .. } => Ok(()),
     }
 }
 

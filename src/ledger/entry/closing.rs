@@ -19,9 +19,9 @@ use crate::tables::transaction::Transaction;
 use crate::types::event::EventKind;
 use crate::types::ids::{LedgerTime, Ordinal, ProposalNo};
 use crate::types::kinds::{EarlyClose, Outcome};
-use crate::types::level::released_tally_version;
 use crate::types::lifecycle::Status;
 use crate::types::number::Ppb;
+use crate::types::tally_version::released_tally_version;
 
 impl Ledger {
     /// Carries out the automatic steps that are due, in the order of their time and proposal number.
@@ -47,7 +47,19 @@ impl Ledger {
                     let record = ProposalRecord { closing_since: Some(tx.time), ..record.clone() };
                     self.agenda.update_record(tx, record);
                 }
-                _ => self.advance(tx, no)?,
+                Status::Halted
+                | Status::Escalated
+                | Status::Approved
+                | Status::Rejected
+                | Status::NoQuorum
+                | Status::NoConsensus
+                | Status::Expired
+                | Status::Cancelled
+                | Status::Appealed
+                | Status::Implementation
+                | Status::Executed
+                | Status::Monitoring
+                | Status::Closed => self.advance(tx, no)?,
             }
         }
         Ok(())
@@ -241,10 +253,11 @@ impl Ledger {
             certified_at: None,
             winner: counted.winner,
         });
-        match outcome {
+        if outcome == Outcome::Sealed {
             // The proposal has the status `voting` until its ballots are decrypted.
-            Outcome::Sealed => tx.put(key::proposal(no), &record),
-            _ => self.move_to(tx, &mut record, outcome.status()),
+            tx.put(key::proposal(no), &record);
+        } else {
+            self.move_to(tx, &mut record, outcome.status());
         }
         if self.committee.is_none() {
             return self.follow(tx, record, ordinal, &closing, false);

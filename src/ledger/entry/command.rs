@@ -182,12 +182,12 @@ pub enum Command {
         /// The new level, which applies from the next entry on.
         to: Level,
     },
-    /// Appoints a committee on behalf of the administrators. Known from level 2 on.
+    /// Appoints a committee on behalf of the administrators.
     FoundCommittee {
         /// The administrators' signed statements (compact JWS). Every replica verifies them.
         statements: Vec<String>,
     },
-    /// Issues a bearer token for a role, or one with a name or an expiry. Known from level 2 on.
+    /// Issues a bearer token for a role, or one with a name or an expiry.
     GrantToken {
         /// The token's owner and limits.
         grant: TokenGrant,
@@ -195,25 +195,25 @@ pub enum Command {
         secret: Digest,
     },
     /// Records that a proposal was refused, without storing its document. The leader's ledger had already refused it
-    /// when a node submitted it. Known from level 3 on.
+    /// when a node submitted it.
     RefuseProposal {
         /// The [digest](Command::digest) of the refused command.
         digest: Digest,
         refusal: Box<Refusal>,
     },
-    /// Reports that a node's files contain no text that was erased up to a log entry. Known from level 4 on.
+    /// Reports that a node's files contain no text that was erased up to a log entry.
     ReportCleaning { node: u64, index: LogIndex },
-    /// A seat's message about a joint key. Known from level 5 on.
+    /// A seat's message about a joint key.
     JointKey(Box<JointKeyMessage>),
-    /// A seat's partial decryption of a secret vote. Known from level 5 on.
+    /// A seat's partial decryption of a secret vote.
     Decrypt { proposal: ProposalNo, partial_decryption: Box<PartialDecryption> },
-    /// Does nothing in the ledger. Every node hashes its tables after this entry. Known from level 6 on.
+    /// Does nothing in the ledger. Every node hashes its tables after this entry.
     CompareTables,
-    /// A seat's contribution to a threshold signature. Known from level 6 on.
+    /// A seat's contribution to a threshold signature.
     Sign(Box<SigningMessage>),
-    /// Starts quantum-safe checkpoints, or adds a seat's key or signature. Known from level 6 on.
+    /// Starts quantum-safe checkpoints, or adds a seat's key or signature.
     PostQuantum(PostQuantumStep),
-    /// Records an order to change a node, before Raft carries it out. Known from level 8 on.
+    /// Records an order to change a node, before Raft carries it out.
     ChangeMember {
         node: u64,
         change: MemberChange,
@@ -255,18 +255,35 @@ impl Command {
 
     /// The first level at which all nodes can decode the command.
     #[must_use]
-    pub const fn level(&self) -> Level {
+    pub fn level(&self) -> Level {
         match self {
-            Self::FoundCommittee { .. } => founding::FOUND.level,
-            Self::ChangeMember { .. } => Level::Eight,
-            Self::GrantToken { .. } => Level::Two,
-            Self::RefuseProposal { .. } => Level::Three,
-            Self::ReportCleaning { .. } => Level::Four,
-            Self::JointKey(_) | Self::Decrypt { .. } => Level::Five,
-            Self::PostQuantum(PostQuantumStep::Prove(..)) => Level::Seven,
-            Self::CompareTables | Self::Sign(_) | Self::PostQuantum(_) => Level::Six,
+            Self::Tick | Self::Restored { .. } | Self::RecordCertificate { .. } | Self::RaiseLevel { .. } => Level::One,
+            Self::RegisterAgents(_) => agents::REGISTER.level,
+            Self::RemoveAgent { .. } | Self::Signed { order: Ordered::RemoveAgent { .. }, .. } => removal::REMOVE.level,
+            Self::ReplaceKey { .. } | Self::Signed { order: Ordered::ReplaceKey { .. }, .. } => {
+                agents::REPLACE_KEY.level
+            }
+            Self::Report { .. } | Self::Signed { order: Ordered::Report { .. }, .. } => agents::REPORT.level,
+            Self::Step { step, .. } | Self::Signed { order: Ordered::Step { step, .. }, .. } => {
+                OperationSpec::of_step(*step).level
+            }
             Self::Act(act) | Self::Signed { order: Ordered::Act(act), .. } => act.declared().level,
-            _ => Level::One,
+            Self::IssueToken { .. } => tokens::ISSUE.level,
+            Self::RevokeToken { .. } => tokens::REVOKE.level,
+            Self::Propose { .. } => proposals::PROPOSE.level,
+            Self::Cast(_) => casting::CAST.level,
+            Self::FoundCommittee { .. } => founding::FOUND.level,
+            Self::GrantToken { .. } => Level::first(Level::has_named_tokens),
+            Self::RefuseProposal { .. } => Level::first(Level::shortens_refused_proposals),
+            Self::ReportCleaning { .. } => Level::first(Level::erases_texts),
+            Self::JointKey(_) | Self::Decrypt { .. } => Level::first(Level::has_secret_votes),
+            Self::CompareTables => Level::first(Level::compares_tables),
+            Self::Sign(_) => Level::first(Level::has_signers),
+            Self::PostQuantum(PostQuantumStep::Start | PostQuantumStep::Announce(_) | PostQuantumStep::SignList(_)) => {
+                Level::first(Level::has_post_quantum_checkpoints)
+            }
+            Self::PostQuantum(PostQuantumStep::Prove(..)) => Level::first(Level::proves_post_quantum_keys),
+            Self::ChangeMember { .. } => Level::first(Level::doubts_members),
         }
     }
 
@@ -279,15 +296,10 @@ impl Command {
             return *digest;
         }
         let hasher = Hasher::tagged("aegis/command/1").bytes(self.kind().as_bytes());
-        match self {
-            Self::Cast(ballots) => {
-                ballots.iter().fold(hasher, |hasher, ballot| hasher.bytes(ballot.jws.as_bytes())).finish()
-            }
-            other => {
-                let bytes = postcard::to_allocvec(other).expect("a command has only encodable fields");
-                hasher.bytes(&bytes).finish()
-            }
+        if let Self::Cast(ballots) = self {
+            return ballots.iter().fold(hasher, |hasher, ballot| hasher.bytes(ballot.jws.as_bytes())).finish();
         }
+        hasher.bytes(&postcard::to_allocvec(self).expect("a command has only encodable fields")).finish()
     }
 }
 

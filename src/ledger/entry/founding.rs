@@ -177,16 +177,14 @@ pub(crate) fn first_uncertified(archive: &dyn Archive) -> Result<Ordinal, Archiv
     Ok(first.map_or(Ordinal(closings).next(), Ordinal))
 }
 
-pub(crate) const FOUND: OperationSpec = OperationSpec {
-    level: Level::Two,
-    ..OperationSpec::without_input(
-        "found_committee",
-        "POST /committee/founding",
-        AuthorizedGroup::Administrator,
-        AfterRestore::Reported,
-        &["Appoint a committee"],
-    )
-};
+pub(crate) const FOUND: OperationSpec = OperationSpec::without_input(
+    Level::Two,
+    "found_committee",
+    "POST /committee/founding",
+    AuthorizedGroup::Administrator,
+    AfterRestore::Reported,
+    &["Appoint a committee"],
+);
 
 impl Ledger {
     /// Appoints the committee that administrators have founded, if their statements match the present state.

@@ -83,10 +83,7 @@ impl Ordered {
     /// clock if the command corrects ledger time.
     #[must_use]
     pub const fn judged_at(&self, ledger: LedgerTime, clock: LedgerTime) -> LedgerTime {
-        match self {
-            Self::Act(Act::CorrectTime(_)) => clock,
-            _ => ledger,
-        }
+        if matches!(self, Self::Act(Act::CorrectTime(_))) { clock } else { ledger }
     }
 
     /// Returns the claims of a statement that contains this command.
@@ -253,7 +250,7 @@ impl<'a> CheckedOrder<'a> {
     /// # Errors
     /// Returns the refusal for the client.
     pub fn parse(jws: &'a str) -> Result<Self, Refusal> {
-        Self::at(Level::One, jws).or_else(|_| Self::at(Level::Two, jws))
+        Self::at(Level::One, jws).or_else(|_| Self::at(Level::first(Level::accepts_common_claims), jws))
     }
 
     /// Like [`Self::parse`], but with the rules of one level.

@@ -213,7 +213,14 @@ impl Ledger {
             (PostQuantumStep::SignList(note), Some(keys), Some(committee)) => {
                 add_signatures(tx, cluster, committee, &keys, &note)?;
             }
-            _ => {}
+            (
+                PostQuantumStep::Start
+                | PostQuantumStep::Announce(_)
+                | PostQuantumStep::Prove(..)
+                | PostQuantumStep::SignList(_),
+                _,
+                _,
+            ) => {}
         }
         Ok(Receipt::Done)
     }

@@ -69,10 +69,7 @@ impl Command {
     /// Returns the command's description if a cluster with a committee carries it out only when it is signed.
     #[must_use]
     pub fn must_be_signed(&self) -> Option<OperationSpec> {
-        match self.proof() {
-            EntryProof::Missing(declared) => Some(declared),
-            _ => None,
-        }
+        if let EntryProof::Missing(declared) = self.proof() { Some(declared) } else { None }
     }
 }
 

@@ -192,7 +192,7 @@ impl BodyVote {
         let expected_s = self.period_s(now);
         match local.deadline {
             Deadline::After(period_s) if period_s.abs_diff(expected_s) <= PERIOD_LEEWAY_S => Ok(()),
-            _ => Err(FederationFault::Period { expected_s }),
+            Deadline::At(_) | Deadline::After(_) | Deadline::Policy => Err(FederationFault::Period { expected_s }),
         }
     }
 
@@ -255,7 +255,13 @@ fn choice_of(outcome: Outcome, result: &FullResult, has_options: bool) -> Option
         Outcome::Approved => Choice::For,
         Outcome::Rejected => Choice::Against,
         Outcome::NoConsensus => Choice::Abstain,
-        _ => return None,
+        Outcome::NoQuorum
+        | Outcome::Expired
+        | Outcome::Cancelled
+        | Outcome::Contested
+        | Outcome::Escalated
+        | Outcome::Halted
+        | Outcome::Sealed => return None,
     };
     Some(side.as_str().to_owned())
 }

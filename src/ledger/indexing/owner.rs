@@ -34,7 +34,14 @@ impl RowOwner {
                 let order = ErasureRecord::read(archive, &key::number(erasure.0))?;
                 order.map_or(Self::Default, |order| order.subject.into())
             }
-            event => event.proposal().map_or(Self::Default, Self::Proposal),
+            event @ (EventKind::ProposalCreated { .. }
+            | EventKind::VoteCast { .. }
+            | EventKind::ProposalUpdated { .. }
+            | EventKind::ConsensusReached { .. }
+            | EventKind::EvidenceFound { .. }
+            | EventKind::HabitsFound { .. }
+            | EventKind::CommitteeFounded { .. }
+            | EventKind::SignatureMade { .. }) => event.proposal().map_or(Self::Default, Self::Proposal),
         })
     }
 

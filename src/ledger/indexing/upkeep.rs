@@ -106,20 +106,20 @@ impl Ledger {
             key: index_key(space.as_ref(), table, row_key),
             value: Some(Vec::new()),
         };
-        let mut owners = match table {
-            Table::Spaces => {
-                let space = SpaceRecord::decode(value)?;
-                let public = space.is_public.then(|| row(None));
-                return Ok(public.into_iter().chain([row(Some(space.id))]).collect());
-            }
-            _ if self.spaces.is_empty() => return Ok(vec![row(None)]),
-            // The votes of several spaces can share a row.
-            Table::Events => {
-                let events = EventRecord::decode(value)?.into_events().into_iter();
-                let owners = events.map(|event| RowOwner::of_event(archive, &event.kind));
-                owners.collect::<Result<_, _>>()?
-            }
-            _ => vec![owner(table, row_key, value)?],
+        if table == Table::Spaces {
+            let space = SpaceRecord::decode(value)?;
+            let public = space.is_public.then(|| row(None));
+            return Ok(public.into_iter().chain([row(Some(space.id))]).collect());
+        }
+        if self.spaces.is_empty() {
+            return Ok(vec![row(None)]);
+        }
+        // The votes of several spaces can share a row.
+        let mut owners = if table == Table::Events {
+            let events = EventRecord::decode(value)?.into_events().into_iter();
+            events.map(|event| RowOwner::of_event(archive, &event.kind)).collect::<Result<_, _>>()?
+        } else {
+            vec![owner(table, row_key, value)?]
         };
         owners.dedup();
         let mut spaces = BTreeSet::new();

@@ -33,15 +33,13 @@ input! {
 }
 
 impl Operation for SetHostName {
-    const DECLARED: OperationSpec = OperationSpec {
-        level: Level::Six,
-        ..OperationSpec::new::<Self>(
-            "set_host_name",
-            "POST /spaces/{id}/host-name",
-            AuthorizedGroup::Operator,
-            AfterRestore::Reported,
-        )
-    };
+    const DECLARED: OperationSpec = OperationSpec::new::<Self>(
+        Level::Six,
+        "set_host_name",
+        "POST /spaces/{id}/host-name",
+        AuthorizedGroup::Operator,
+        AfterRestore::Reported,
+    );
 
     fn carry_out(self, ledger: &mut Ledger, tx: &mut Transaction<'_>, caller: Caller<'_>) -> CommandResult {
         let about = PermissionSubject::Nothing;

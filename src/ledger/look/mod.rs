@@ -52,9 +52,9 @@ input! {
 
 impl Operation for SetLook {
     const DECLARED: OperationSpec = OperationSpec {
-        level: Level::Six,
         role: Some(Role::Owner),
         ..OperationSpec::new::<Self>(
+            Level::Six,
             "set_look",
             "POST /spaces/{id}/look",
             AuthorizedGroup::Operator,
@@ -118,9 +118,9 @@ impl SetLogo {
 
 impl Operation for SetLogo {
     const DECLARED: OperationSpec = OperationSpec {
-        level: Level::Six,
         role: Some(Role::Owner),
         ..OperationSpec::new::<Self>(
+            Level::Six,
             "set_logo",
             "POST /spaces/{id}/logo",
             AuthorizedGroup::Operator,

@@ -42,7 +42,19 @@ impl AppliedEntry {
         let named = match &entry.event {
             MeetingEvent::GiveProxy(act) => act.holder.as_ref(),
             MeetingEvent::AcceptProxy(act) => Some(&act.giver),
-            _ => None,
+            MeetingEvent::PlanMeeting(_)
+            | MeetingEvent::GiveNotice(_)
+            | MeetingEvent::Attend(_)
+            | MeetingEvent::OpenVote(_)
+            | MeetingEvent::CallLast(_)
+            | MeetingEvent::RecordLot(_)
+            | MeetingEvent::EndMeeting(_)
+            | MeetingEvent::SignMinutes(_)
+            | MeetingEvent::AllVoted(_)
+            | MeetingEvent::Repeated(_)
+            | MeetingEvent::Removed { .. }
+            | MeetingEvent::Cancelled(_)
+            | MeetingEvent::Drafted(_) => None,
         };
         let read = |id: &AgentId| tx.read::<Attendee>(&record.meeting.attendee_key(id));
         let own = entry.by.as_ref().map(read).transpose()?.flatten();
@@ -73,10 +85,7 @@ impl Ledger {
     }
 
     fn voter<'c>(&self, by: &'c Principal) -> Result<&'c AgentId, Refusal> {
-        match by {
-            Principal::Agent(id) if self.is_voter(id) => Ok(id),
-            _ => Err(MeetingFault::TakePart.refuse(by)),
-        }
+        by.agent().filter(|id| self.is_voter(id)).ok_or_else(|| MeetingFault::TakePart.refuse(by))
     }
 
     /// Returns a meeting of the caller's space, and the caller, who must be able to vote.

@@ -91,10 +91,19 @@ impl MeetingEvent {
     /// Returns true if the event is an act whose signature the log keeps.
     #[must_use]
     pub const fn is_act(&self) -> bool {
-        !matches!(
-            self,
-            Self::AllVoted(_) | Self::Repeated(_) | Self::Removed {} | Self::Cancelled(_) | Self::Drafted(_)
-        )
+        match self {
+            Self::AllVoted(_) | Self::Repeated(_) | Self::Removed {} | Self::Cancelled(_) | Self::Drafted(_) => false,
+            Self::PlanMeeting(_)
+            | Self::GiveNotice(_)
+            | Self::Attend(_)
+            | Self::GiveProxy(_)
+            | Self::AcceptProxy(_)
+            | Self::OpenVote(_)
+            | Self::CallLast(_)
+            | Self::RecordLot(_)
+            | Self::EndMeeting(_)
+            | Self::SignMinutes(_) => true,
+        }
     }
 }
 

@@ -223,7 +223,18 @@ impl Meeting {
                 signers.push(by.clone());
                 Ok(())
             }
-            _ => Err(MeetingFault::Misplaced),
+            MeetingEvent::PlanMeeting(_)
+            | MeetingEvent::GiveNotice(_)
+            | MeetingEvent::Attend(_)
+            | MeetingEvent::GiveProxy(_)
+            | MeetingEvent::AcceptProxy(_)
+            | MeetingEvent::OpenVote(_)
+            | MeetingEvent::CallLast(_)
+            | MeetingEvent::RecordLot(_)
+            | MeetingEvent::EndMeeting(_)
+            | MeetingEvent::SignMinutes(_)
+            | MeetingEvent::AllVoted(_)
+            | MeetingEvent::Repeated(_) => Err(MeetingFault::Misplaced),
         }
     }
 

@@ -14,7 +14,7 @@ pub(super) const fn declare<I: OperationInput>(
     by: AuthorizedGroup,
     after_restore: AfterRestore,
 ) -> OperationSpec {
-    OperationSpec { level: Level::Seven, ..OperationSpec::new::<I>(name, route, by, after_restore) }
+    OperationSpec::new::<I>(Level::Seven, name, route, by, after_restore)
 }
 
 input! {

@@ -46,7 +46,9 @@ impl Marks {
                 let shares = spent.iter().map(|(option, spent)| (*option, share(*spent)));
                 Self::Allocated(shares.filter(|(_, spent)| *spent > 0).collect())
             }
-            other => other.clone(),
+            other @ (Self::Side(_) | Self::Approved(_) | Self::Ranked(_) | Self::Hidden | Self::Encrypted) => {
+                other.clone()
+            }
         }
     }
 
@@ -58,7 +60,10 @@ impl Marks {
         if frozen.joint_key.is_some() {
             return match said {
                 BallotAnswer::Encrypted(_) => Ok(Self::Encrypted),
-                _ => Err(Refusal::SecretVote),
+                BallotAnswer::Choice(_)
+                | BallotAnswer::Approvals(_)
+                | BallotAnswer::Ranking(_)
+                | BallotAnswer::Allocation(_) => Err(Refusal::SecretVote),
             };
         }
         if let BallotAnswer::Choice(choice) = said

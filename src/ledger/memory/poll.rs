@@ -16,8 +16,8 @@ use crate::tables::record::{Departure, Elector, ElectorIndex, EvidenceRecord, Fr
 use crate::types::choice::{Choice, Marks};
 use crate::types::ids::AgentId;
 use crate::types::kinds::Method;
-use crate::types::level::tally_version_with_departures;
 use crate::types::number::Ppb;
+use crate::types::tally_version::tally_version_with_departures;
 
 /// The greatest number of delegations between an elector and the delegate who votes for it.
 pub const HOPS_MAX: usize = 16;
@@ -359,10 +359,19 @@ impl Poll {
         let credits = |index| self.voting_rights.credits(index);
         let marks = if by == index { own.marks.clone() } else { own.marks.with_credits(credits(by), credits(index)) };
         let power = self.voting_rights.power(index);
-        let power = match (self.method, &marks) {
-            (Method::ConfidenceWeighted, _) => power.times(own.confidence),
-            (Method::Quadratic, Marks::Credits(_, spent)) => Ppb::sqrt_of(*spent),
-            _ => power,
+        let power = match self.method {
+            Method::ConfidenceWeighted => power.times(own.confidence),
+            Method::Quadratic if let Marks::Credits(_, spent) = &marks => Ppb::sqrt_of(*spent),
+            Method::SimpleMajority
+            | Method::SuperMajority
+            | Method::Unanimous
+            | Method::Quadratic
+            | Method::Plurality
+            | Method::Approval
+            | Method::RankedChoice
+            | Method::Condorcet
+            | Method::Budget
+            | Method::KOfN => power,
         };
         Some(Contribution {
             marks,

@@ -378,7 +378,13 @@ impl Outcome {
         match self {
             Self::Contested => true,
             Self::NoQuorum | Self::NoConsensus => rules.round < rules.max_rounds,
-            _ => false,
+            Self::Approved
+            | Self::Rejected
+            | Self::Expired
+            | Self::Cancelled
+            | Self::Escalated
+            | Self::Halted
+            | Self::Sealed => false,
         }
     }
 }

@@ -22,6 +22,7 @@ use crate::tables::record::{AgentRecord, AgentSummary, Report, RetiredKeyRecord,
 use crate::tables::transaction::{CommandError, CommandResult, Transaction, outcome_of};
 use crate::types::ids::{AgentId, AgentNo, LedgerTime};
 use crate::types::kinds::{Role, Standing};
+use crate::types::level::Level;
 use crate::types::number::Ppb;
 use crate::types::principal::{AuthorizedGroup, Principal};
 
@@ -39,6 +40,7 @@ const NAME_CHARS_MAX: usize = 200;
 pub(crate) const REGISTER: OperationSpec = OperationSpec {
     role: Some(Role::Manager),
     ..OperationSpec::without_input(
+        Level::One,
         "register_agents",
         "POST /agents",
         AuthorizedGroup::Administrator,
@@ -47,6 +49,7 @@ pub(crate) const REGISTER: OperationSpec = OperationSpec {
     )
 };
 pub(crate) const REPLACE_KEY: OperationSpec = OperationSpec::without_input(
+    Level::One,
     "replace_key",
     "POST /agents/{id}/keys",
     AuthorizedGroup::PresentKey,
@@ -54,6 +57,7 @@ pub(crate) const REPLACE_KEY: OperationSpec = OperationSpec::without_input(
     &["Replace an agent's key"],
 );
 pub(crate) const REPORT: OperationSpec = OperationSpec::without_input(
+    Level::One,
     "report",
     "POST /agents/{id}/reports",
     AuthorizedGroup::Oracle,
@@ -93,6 +97,7 @@ input! {
 
 impl Operation for ReportStake {
     const DECLARED: OperationSpec = OperationSpec::new::<Self>(
+        Level::One,
         "report_stake",
         "POST /agents/{id}/stake",
         AuthorizedGroup::Oracle,
@@ -413,7 +418,9 @@ impl Ledger {
 pub(crate) fn check_retired(principal: &Principal, retired: usize) -> Result<(), Refusal> {
     let (max, by_agent) = match principal {
         Principal::Agent(_) => (RETIRED_KEYS_BY_AGENT_MAX, true),
-        _ => (RETIRED_KEYS_MAX, false),
+        Principal::System | Principal::Administrator | Principal::Voters | Principal::Registrar => {
+            (RETIRED_KEYS_MAX, false)
+        }
     };
     if retired < max {
         return Ok(());

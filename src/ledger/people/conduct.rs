@@ -8,6 +8,7 @@ use crate::refusals::reason::Reason;
 use crate::tables::duties::AfterRestore;
 use crate::tables::transaction::{CommandError, CommandResult, Transaction};
 use crate::types::ids::{AgentId, AgentNo};
+use crate::types::level::Level;
 use crate::types::number::Ppb;
 use crate::types::principal::AuthorizedGroup;
 
@@ -21,6 +22,7 @@ input! {
 
 impl Operation for ResetReputations {
     const DECLARED: OperationSpec = OperationSpec::new::<Self>(
+        Level::One,
         "reset_reputations",
         "POST /reputations/reset",
         AuthorizedGroup::Administrator,

@@ -36,15 +36,13 @@ input! {
 }
 
 impl Operation for RefuseKey {
-    const DECLARED: OperationSpec = OperationSpec {
-        level: Level::Three,
-        ..OperationSpec::new::<Self>(
-            "refuse_key",
-            "POST /agents/{id}/keys/refuse",
-            AuthorizedGroup::Itself,
-            AfterRestore::Repeated,
-        )
-    };
+    const DECLARED: OperationSpec = OperationSpec::new::<Self>(
+        Level::Three,
+        "refuse_key",
+        "POST /agents/{id}/keys/refuse",
+        AuthorizedGroup::Itself,
+        AfterRestore::Repeated,
+    );
 
     fn carry_out(self, ledger: &mut Ledger, tx: &mut Transaction<'_>, caller: Caller<'_>) -> CommandResult {
         let Self { agent: id, kid } = self;

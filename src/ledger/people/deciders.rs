@@ -60,15 +60,13 @@ input! {
 }
 
 impl Operation for NameDeciders {
-    const DECLARED: OperationSpec = OperationSpec {
-        level: Level::Three,
-        ..OperationSpec::new::<Self>(
-            "name_deciders",
-            "POST /deciders",
-            AuthorizedGroup::Administrator,
-            AfterRestore::Reported,
-        )
-    };
+    const DECLARED: OperationSpec = OperationSpec::new::<Self>(
+        Level::Three,
+        "name_deciders",
+        "POST /deciders",
+        AuthorizedGroup::Administrator,
+        AfterRestore::Reported,
+    );
 
     fn carry_out(self, ledger: &mut Ledger, tx: &mut Transaction<'_>, caller: Caller<'_>) -> CommandResult {
         Self::admit(ledger, tx, caller, PermissionSubject::Nothing, Reason::NameDeciders)?;
@@ -114,15 +112,13 @@ input! {
 }
 
 impl Operation for RefuseDeciders {
-    const DECLARED: OperationSpec = OperationSpec {
-        level: Level::Three,
-        ..OperationSpec::new::<Self>(
-            "refuse_deciders",
-            "POST /deciders/refusal",
-            AuthorizedGroup::Decider,
-            AfterRestore::Reported,
-        )
-    };
+    const DECLARED: OperationSpec = OperationSpec::new::<Self>(
+        Level::Three,
+        "refuse_deciders",
+        "POST /deciders/refusal",
+        AuthorizedGroup::Decider,
+        AfterRestore::Reported,
+    );
 
     fn carry_out(self, ledger: &mut Ledger, tx: &mut Transaction<'_>, caller: Caller<'_>) -> CommandResult {
         Self::admit(ledger, tx, caller, PermissionSubject::Nothing, Reason::RefuseDeciders)?;

@@ -42,8 +42,13 @@ input! {
 }
 
 impl Operation for Delegate {
-    const DECLARED: OperationSpec =
-        OperationSpec::new::<Self>("delegate", "POST /delegations", AuthorizedGroup::Delegator, AfterRestore::Repeated);
+    const DECLARED: OperationSpec = OperationSpec::new::<Self>(
+        Level::One,
+        "delegate",
+        "POST /delegations",
+        AuthorizedGroup::Delegator,
+        AfterRestore::Repeated,
+    );
 
     fn carry_out(self, ledger: &mut Ledger, tx: &mut Transaction<'_>, caller: Caller<'_>) -> CommandResult {
         let Self { scope, to } = self;
@@ -69,15 +74,13 @@ input! {
 }
 
 impl Operation for DelegateUntil {
-    const DECLARED: OperationSpec = OperationSpec {
-        level: Level::Three,
-        ..OperationSpec::new::<Self>(
-            "delegate_until",
-            "POST /delegations/until",
-            AuthorizedGroup::Delegator,
-            AfterRestore::Repeated,
-        )
-    };
+    const DECLARED: OperationSpec = OperationSpec::new::<Self>(
+        Level::Three,
+        "delegate_until",
+        "POST /delegations/until",
+        AuthorizedGroup::Delegator,
+        AfterRestore::Repeated,
+    );
 
     fn carry_out(self, ledger: &mut Ledger, tx: &mut Transaction<'_>, caller: Caller<'_>) -> CommandResult {
         let Self { scope, to, until } = self;
@@ -103,6 +106,7 @@ impl Operation for Revoke {
     const DECLARED: OperationSpec = OperationSpec {
         kind: "revoke_delegation",
         ..OperationSpec::new::<Self>(
+            Level::One,
             "revoke",
             "DELETE /delegations",
             AuthorizedGroup::Delegator,
@@ -126,15 +130,13 @@ input! {
 }
 
 impl Operation for RevokeAll {
-    const DECLARED: OperationSpec = OperationSpec {
-        level: Level::Two,
-        ..OperationSpec::new::<Self>(
-            "revoke_all",
-            "DELETE /delegations/all",
-            AuthorizedGroup::Delegator,
-            AfterRestore::Repeated,
-        )
-    };
+    const DECLARED: OperationSpec = OperationSpec::new::<Self>(
+        Level::Two,
+        "revoke_all",
+        "DELETE /delegations/all",
+        AuthorizedGroup::Delegator,
+        AfterRestore::Repeated,
+    );
 
     fn carry_out(self, ledger: &mut Ledger, tx: &mut Transaction<'_>, caller: Caller<'_>) -> CommandResult {
         for scope in DelegationScope::every() {

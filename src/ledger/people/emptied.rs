@@ -33,15 +33,13 @@ input! {
 }
 
 impl Operation for RemoveSpace {
-    const DECLARED: OperationSpec = OperationSpec {
-        level: Level::Four,
-        ..OperationSpec::new::<Self>(
-            "remove_space",
-            "DELETE /spaces/{id}",
-            AuthorizedGroup::Operator,
-            AfterRestore::Repeated,
-        )
-    };
+    const DECLARED: OperationSpec = OperationSpec::new::<Self>(
+        Level::Four,
+        "remove_space",
+        "DELETE /spaces/{id}",
+        AuthorizedGroup::Operator,
+        AfterRestore::Repeated,
+    );
 
     fn carry_out(self, ledger: &mut Ledger, tx: &mut Transaction<'_>, caller: Caller<'_>) -> CommandResult {
         let about = PermissionSubject::Nothing;

@@ -32,9 +32,9 @@ input! {
 
 impl Operation for JoinGroup {
     const DECLARED: OperationSpec = OperationSpec {
-        level: Level::Two,
         role: Some(Role::Manager),
         ..OperationSpec::new::<Self>(
+            Level::Two,
             "join_group",
             "POST /agents/{id}/groups",
             AuthorizedGroup::Administrator,
@@ -71,9 +71,9 @@ input! {
 
 impl Operation for LeaveGroup {
     const DECLARED: OperationSpec = OperationSpec {
-        level: Level::Two,
         role: Some(Role::Manager),
         ..OperationSpec::new::<Self>(
+            Level::Two,
             "leave_group",
             "POST /agents/{id}/groups/leave",
             AuthorizedGroup::Administrator,

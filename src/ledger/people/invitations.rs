@@ -84,15 +84,13 @@ input! {
 }
 
 impl Operation for RecordInvitations {
-    const DECLARED: OperationSpec = OperationSpec {
-        level: Level::Six,
-        ..OperationSpec::new::<Self>(
-            "record_invitations",
-            "POST /invitations",
-            AuthorizedGroup::Registrar,
-            AfterRestore::Harmless,
-        )
-    };
+    const DECLARED: OperationSpec = OperationSpec::new::<Self>(
+        Level::Six,
+        "record_invitations",
+        "POST /invitations",
+        AuthorizedGroup::Registrar,
+        AfterRestore::Harmless,
+    );
 
     fn carry_out(self, ledger: &mut Ledger, tx: &mut Transaction<'_>, caller: Caller<'_>) -> CommandResult {
         let about = PermissionSubject::Nothing;
@@ -163,15 +161,13 @@ input! {
 }
 
 impl Operation for RevokeInvitation {
-    const DECLARED: OperationSpec = OperationSpec {
-        level: Level::Six,
-        ..OperationSpec::new::<Self>(
-            "revoke_invitation",
-            "POST /invitations/{id}/revoke",
-            AuthorizedGroup::RegistrarOrAgent,
-            AfterRestore::Repeated,
-        )
-    };
+    const DECLARED: OperationSpec = OperationSpec::new::<Self>(
+        Level::Six,
+        "revoke_invitation",
+        "POST /invitations/{id}/revoke",
+        AuthorizedGroup::RegistrarOrAgent,
+        AfterRestore::Repeated,
+    );
 
     fn carry_out(self, ledger: &mut Ledger, tx: &mut Transaction<'_>, caller: Caller<'_>) -> CommandResult {
         let id = &self.agent;
@@ -193,7 +189,9 @@ impl Operation for RevokeInvitation {
         }
         let end = match caller.by {
             Principal::Agent(_) => InvitationEnd::Refused,
-            _ => InvitationEnd::Revoked,
+            Principal::System | Principal::Administrator | Principal::Voters | Principal::Registrar => {
+                InvitationEnd::Revoked
+            }
         };
         record.open().ok_or(InvitationFault::NotOpen)?.end = Some((end, tx.time));
         tx.put(key::agent(id), &record);
@@ -220,15 +218,13 @@ input! {
 }
 
 impl Operation for UseInvitation {
-    const DECLARED: OperationSpec = OperationSpec {
-        level: Level::Six,
-        ..OperationSpec::new::<Self>(
-            "use_invitation",
-            "POST /invitations/{id}/use",
-            AuthorizedGroup::Registrar,
-            AfterRestore::Harmless,
-        )
-    };
+    const DECLARED: OperationSpec = OperationSpec::new::<Self>(
+        Level::Six,
+        "use_invitation",
+        "POST /invitations/{id}/use",
+        AuthorizedGroup::Registrar,
+        AfterRestore::Harmless,
+    );
 
     fn carry_out(self, ledger: &mut Ledger, tx: &mut Transaction<'_>, caller: Caller<'_>) -> CommandResult {
         let (id, about) = (self.agent.clone(), PermissionSubject::Nothing);

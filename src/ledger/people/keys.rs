@@ -38,15 +38,13 @@ input! {
 }
 
 impl Operation for AddKey {
-    const DECLARED: OperationSpec = OperationSpec {
-        level: Level::Two,
-        ..OperationSpec::new::<Self>(
-            "add_key",
-            "POST /agents/{id}/keys/more",
-            AuthorizedGroup::RegistrarOrAgent,
-            AfterRestore::Harmless,
-        )
-    };
+    const DECLARED: OperationSpec = OperationSpec::new::<Self>(
+        Level::Two,
+        "add_key",
+        "POST /agents/{id}/keys/more",
+        AuthorizedGroup::RegistrarOrAgent,
+        AfterRestore::Harmless,
+    );
 
     fn carry_out(self, ledger: &mut Ledger, tx: &mut Transaction<'_>, caller: Caller<'_>) -> CommandResult {
         let Self { agent: id, key, attestation, proof } = self;
@@ -86,15 +84,13 @@ input! {
 }
 
 impl Operation for EndKey {
-    const DECLARED: OperationSpec = OperationSpec {
-        level: Level::Two,
-        ..OperationSpec::new::<Self>(
-            "end_key",
-            "POST /agents/{id}/keys/end",
-            AuthorizedGroup::RegistrarOrAgent,
-            AfterRestore::Repeated,
-        )
-    };
+    const DECLARED: OperationSpec = OperationSpec::new::<Self>(
+        Level::Two,
+        "end_key",
+        "POST /agents/{id}/keys/end",
+        AuthorizedGroup::RegistrarOrAgent,
+        AfterRestore::Repeated,
+    );
 
     fn carry_out(self, ledger: &mut Ledger, tx: &mut Transaction<'_>, caller: Caller<'_>) -> CommandResult {
         let Self { agent: id, kid } = self;

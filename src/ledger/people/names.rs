@@ -29,9 +29,9 @@ input! {
 
 impl Operation for RenameAgent {
     const DECLARED: OperationSpec = OperationSpec {
-        level: Level::Three,
         role: Some(Role::Owner),
         ..OperationSpec::new::<Self>(
+            Level::Three,
             "rename_agent",
             "POST /agents/{id}/name",
             AuthorizedGroup::RegistrarOrAgent,
@@ -65,9 +65,9 @@ input! {
 
 impl Operation for RenameSpace {
     const DECLARED: OperationSpec = OperationSpec {
-        level: Level::Three,
         role: Some(Role::Owner),
         ..OperationSpec::new::<Self>(
+            Level::Three,
             "rename_space",
             "POST /spaces/{id}/name",
             AuthorizedGroup::Operator,

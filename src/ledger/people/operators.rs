@@ -25,15 +25,13 @@ input! {
 }
 
 impl Operation for AppointOperator {
-    const DECLARED: OperationSpec = OperationSpec {
-        level: Level::Two,
-        ..OperationSpec::new::<Self>(
-            "appoint_operator",
-            "POST /agents/{id}/operator",
-            AuthorizedGroup::Administrator,
-            AfterRestore::Reported,
-        )
-    };
+    const DECLARED: OperationSpec = OperationSpec::new::<Self>(
+        Level::Two,
+        "appoint_operator",
+        "POST /agents/{id}/operator",
+        AuthorizedGroup::Administrator,
+        AfterRestore::Reported,
+    );
 
     fn carry_out(self, ledger: &mut Ledger, tx: &mut Transaction<'_>, caller: Caller<'_>) -> CommandResult {
         Self::admit(ledger, tx, caller, PermissionSubject::Nothing, Reason::AppointOperators)?;
@@ -50,15 +48,13 @@ input! {
 }
 
 impl Operation for DismissOperator {
-    const DECLARED: OperationSpec = OperationSpec {
-        level: Level::Two,
-        ..OperationSpec::new::<Self>(
-            "dismiss_operator",
-            "DELETE /agents/{id}/operator",
-            AuthorizedGroup::Administrator,
-            AfterRestore::Repeated,
-        )
-    };
+    const DECLARED: OperationSpec = OperationSpec::new::<Self>(
+        Level::Two,
+        "dismiss_operator",
+        "DELETE /agents/{id}/operator",
+        AuthorizedGroup::Administrator,
+        AfterRestore::Repeated,
+    );
 
     fn carry_out(self, ledger: &mut Ledger, tx: &mut Transaction<'_>, caller: Caller<'_>) -> CommandResult {
         Self::admit(ledger, tx, caller, PermissionSubject::Nothing, Reason::AppointOperators)?;

@@ -16,6 +16,7 @@ use crate::types::principal::AuthorizedGroup;
 pub(crate) const REMOVE: OperationSpec = OperationSpec {
     role: Some(Role::Owner),
     ..OperationSpec::without_input(
+        Level::One,
         "remove_agent",
         "DELETE /agents/{id}",
         AuthorizedGroup::RegistrarOrAgent,
@@ -37,8 +38,13 @@ input! {
 impl Operation for RemoveAgents {
     const DECLARED: OperationSpec = OperationSpec {
         role: REMOVE.role,
-        level: Level::Seven,
-        ..OperationSpec::new::<Self>("remove_agents", "POST /agent-removals", REMOVE.by, REMOVE.after_restore)
+        ..OperationSpec::new::<Self>(
+            Level::Seven,
+            "remove_agents",
+            "POST /agent-removals",
+            REMOVE.by,
+            REMOVE.after_restore,
+        )
     };
 
     fn carry_out(self, ledger: &mut Ledger, tx: &mut Transaction<'_>, caller: Caller<'_>) -> CommandResult {

@@ -52,10 +52,13 @@ input! {
 }
 
 impl Operation for CreateSpace {
-    const DECLARED: OperationSpec = OperationSpec {
-        level: Level::Two,
-        ..OperationSpec::new::<Self>("create_space", "POST /spaces", AuthorizedGroup::Operator, AfterRestore::Reported)
-    };
+    const DECLARED: OperationSpec = OperationSpec::new::<Self>(
+        Level::Two,
+        "create_space",
+        "POST /spaces",
+        AuthorizedGroup::Operator,
+        AfterRestore::Reported,
+    );
 
     fn carry_out(self, ledger: &mut Ledger, tx: &mut Transaction<'_>, caller: Caller<'_>) -> CommandResult {
         Self::admit(ledger, tx, caller, PermissionSubject::Nothing, Reason::CreateSpaces)?;
@@ -99,15 +102,13 @@ input! {
 }
 
 impl Operation for LimitSpace {
-    const DECLARED: OperationSpec = OperationSpec {
-        level: Level::Two,
-        ..OperationSpec::new::<Self>(
-            "limit_space",
-            "POST /spaces/{id}/quota",
-            AuthorizedGroup::Operator,
-            AfterRestore::Repeated,
-        )
-    };
+    const DECLARED: OperationSpec = OperationSpec::new::<Self>(
+        Level::Two,
+        "limit_space",
+        "POST /spaces/{id}/quota",
+        AuthorizedGroup::Operator,
+        AfterRestore::Repeated,
+    );
 
     fn carry_out(self, ledger: &mut Ledger, tx: &mut Transaction<'_>, caller: Caller<'_>) -> CommandResult {
         Self::admit(ledger, tx, caller, PermissionSubject::Nothing, Reason::LimitSpaces)?;
@@ -140,9 +141,9 @@ input! {
 
 impl Operation for ChoosePolicy {
     const DECLARED: OperationSpec = OperationSpec {
-        level: Level::Two,
         role: Some(Role::Owner),
         ..OperationSpec::new::<Self>(
+            Level::Two,
             "choose_policy",
             "POST /spaces/{id}/policies",
             AuthorizedGroup::Administrator,
@@ -186,9 +187,9 @@ input! {
 
 impl Operation for GrantRole {
     const DECLARED: OperationSpec = OperationSpec {
-        level: Level::Two,
         role: Some(Role::Owner),
         ..OperationSpec::new::<Self>(
+            Level::Two,
             "grant_role",
             "POST /agents/{id}/role",
             AuthorizedGroup::Administrator,
@@ -252,10 +253,7 @@ impl Ledger {
         if self.spaces.is_empty() {
             return Ok(());
         }
-        let caller = match by {
-            Principal::Agent(id) => self.agents.get(id),
-            _ => None,
-        };
+        let caller = by.agent().and_then(|id| self.agents.get(id));
         let own = caller.map(|caller| self.spaces.space_of(&caller.id).map(|space| &space.id));
         if let (Some(Some(space)), Some(caller)) = (own, caller) {
             tx.record_space(space);
@@ -295,7 +293,7 @@ impl Ledger {
                 }
                 Ok(own)
             }
-            _ => named
+            Principal::System | Principal::Administrator | Principal::Voters | Principal::Registrar => named
                 .map(|id| {
                     let space = self.spaces.get(id);
                     space.ok_or_else(|| Refusal::invalid("space", Reason::NoSuchSpaceId))

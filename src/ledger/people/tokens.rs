@@ -14,11 +14,13 @@ use crate::tables::record::{Record, TokenGrant, TokenHolder, TokenRecord, key};
 use crate::tables::transaction::{CommandResult, Transaction};
 use crate::types::ids::TokenNo;
 use crate::types::kinds::Role;
+use crate::types::level::Level;
 use crate::types::principal::{AuthorizedGroup, Principal};
 
 pub(crate) const ISSUE: OperationSpec = OperationSpec {
     role: Some(Role::Owner),
     ..OperationSpec::without_input(
+        Level::One,
         "issue_token",
         "POST /tokens",
         AuthorizedGroup::Administrator,
@@ -29,6 +31,7 @@ pub(crate) const ISSUE: OperationSpec = OperationSpec {
 pub(crate) const REVOKE: OperationSpec = OperationSpec {
     role: Some(Role::Owner),
     ..OperationSpec::without_input(
+        Level::One,
         "revoke_token",
         "DELETE /tokens/{id}",
         AuthorizedGroup::Administrator,

@@ -128,6 +128,7 @@ impl Visible {
 
 /// The common prefix of the keys that belong to one space, in a table that is ordered by agent ids. `None` for other
 /// tables and for agents of `default`, whose keys have no common prefix.
+#[expect(clippy::wildcard_enum_match_arm, reason = "it only lets readers skip rows")]
 fn space_prefix(table: Table, owner: &RowOwner, key: &[u8]) -> Option<Vec<u8>> {
     let RowOwner::Agent(id) = owner else {
         return None;

@@ -17,6 +17,7 @@ pub struct WithoutSpaces<'a> {
 }
 
 impl WithoutSpaces<'_> {
+    #[expect(clippy::wildcard_enum_match_arm, reason = "`owner` knows every table")]
     fn shows(&self, table: Table, key: &[u8], value: &[u8]) -> Result<bool, ArchiveError> {
         let space = match table {
             _ if self.spaces.is_empty() => None,

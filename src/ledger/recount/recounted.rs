@@ -93,7 +93,13 @@ impl Recounted {
         let is_ruled = match statement.outcome {
             Outcome::Approved | Outcome::Rejected => statement.ruling.is_some(),
             Outcome::NoConsensus => statement.ruling.is_none(),
-            _ => false,
+            Outcome::NoQuorum
+            | Outcome::Expired
+            | Outcome::Cancelled
+            | Outcome::Contested
+            | Outcome::Escalated
+            | Outcome::Halted
+            | Outcome::Sealed => false,
         };
         self.outcome() == Outcome::Escalated && statement.supersedes.is_some() && is_ruled
     }
@@ -167,10 +173,8 @@ impl Recounted {
         let voting = statement.voting.as_ref();
         let stated = |of: fn(&VotingTerms) -> String| voting.map_or_else(absent, of);
         let outcome = self.expected(statement);
-        let appeal_window_s = match outcome {
-            Outcome::Approved if !terms.is_second => frozen.policy.appeal_window_s,
-            _ => 0,
-        };
+        let can_be_appealed = outcome == Outcome::Approved && !terms.is_second;
+        let appeal_window_s = if can_be_appealed { frozen.policy.appeal_window_s } else { 0 };
         let final_after = statement.closed_at.plus_s(appeal_window_s);
         let follows = outcome != Outcome::Contested && self.is_followed(outcome);
         let next_round = follows.then(|| terms.round.saturating_add(1));

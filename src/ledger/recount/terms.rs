@@ -15,8 +15,9 @@ use crate::types::choice::Alternative;
 use crate::types::counting::CountingSettings;
 use crate::types::ids::AgentId;
 use crate::types::kinds::{Category, PowerSource};
-use crate::types::level::{Level, SETTINGS_TALLY_VERSION, TALLY_VERSION_MAX};
+use crate::types::level::Level;
 use crate::types::number::Ppb;
+use crate::types::tally_version::{SETTINGS_TALLY_VERSION, TALLY_VERSION_MAX};
 
 /// Checks that the terms agree with each other and with the electors.
 pub(super) fn check(terms: &RecountTerms, size: usize, power: u128, root: Digest) -> Result<(), RecountError> {

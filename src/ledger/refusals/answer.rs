@@ -38,9 +38,10 @@ enum StoredAnswer<H, A> {
 impl Answer {
     /// Converts the answer to the form that is stored, so the first answer equals all repetitions.
     pub(crate) fn into_stored(self) -> Self {
-        match self.level {
-            Level::One => self.map(|refusal| refusal.map(|reason| Reason::Said(reason.to_string()))),
-            _ => self,
+        if self.level.stores_typed_refusals() {
+            self
+        } else {
+            self.map(|refusal| refusal.map(|reason| Reason::Said(reason.to_string())))
         }
     }
 
@@ -60,12 +61,11 @@ impl Answer {
     }
 
     pub(crate) fn encode_behind<H: Serialize>(&self, head: H) -> Vec<u8> {
-        let stored = match self.level {
-            Level::One => {
-                let said = |refusal: Refusal| refusal.map(|reason| reason.to_string());
-                StoredAnswer::V1(head, self.clone().map(said))
-            }
-            level => StoredAnswer::V2(head, self, level),
+        let stored = if self.level.stores_typed_refusals() {
+            StoredAnswer::V2(head, self, self.level)
+        } else {
+            let said = |refusal: Refusal| refusal.map(|reason| reason.to_string());
+            StoredAnswer::V1(head, self.clone().map(said))
         };
         codec::encode(&stored, codec::USUAL_BYTES)
     }

@@ -54,10 +54,7 @@ pub enum Ineligibility {
 
 /// A proposal keeps the status `voting` until its round has a result.
 const fn after_voting(status: Status) -> &'static str {
-    match status {
-        Status::Voting => "no result yet",
-        status => status.as_str(),
-    }
+    if matches!(status, Status::Voting) { "no result yet" } else { status.as_str() }
 }
 
 impl Ineligibility {
@@ -408,10 +405,7 @@ impl Refusal {
         let Self::PolicyViolation { detail: Reason::Tier(fault), .. } = self else {
             return None;
         };
-        match &**fault {
-            TierFault::Unmet { required, .. } => Some(required),
-            _ => None,
-        }
+        if let TierFault::Unmet { required, .. } = &**fault { Some(required) } else { None }
     }
 
     /// Creates the refusal of a choice of the author that a rule of the policy forbids.
@@ -513,12 +507,12 @@ impl<T> Refused<T> {
 impl MeetingFault {
     /// Returns the refusal of a command by `who`.
     pub(crate) fn refuse(self, who: &impl ToString) -> Refusal {
-        match self {
-            Self::TakePart | Self::Call | Self::Preside | Self::KeepMinutes => {
-                Refusal::Forbidden { who: who.to_string(), action: self.into() }
-            }
-            Self::Unknown => Refusal::invalid("meeting", self),
-            fault => fault.violation(),
+        if matches!(self, Self::TakePart | Self::Call | Self::Preside | Self::KeepMinutes) {
+            Refusal::Forbidden { who: who.to_string(), action: self.into() }
+        } else if self == Self::Unknown {
+            Refusal::invalid("meeting", self)
+        } else {
+            self.violation()
         }
     }
 

@@ -69,7 +69,15 @@ impl MeetingRules {
         Policy {
             method: match policy.method {
                 Method::ConfidenceWeighted | Method::Quadratic => Method::SimpleMajority,
-                method => method,
+                method @ (Method::SimpleMajority
+                | Method::SuperMajority
+                | Method::Unanimous
+                | Method::Plurality
+                | Method::Approval
+                | Method::RankedChoice
+                | Method::Condorcet
+                | Method::Budget
+                | Method::KOfN) => method,
             },
             quorum_minimum: Ratio::per_mille(0),
             quorum_heads_min: 0,

@@ -108,10 +108,8 @@ fn method_of_policy<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Method
         Method::Condorcet.as_str(),
         Method::Budget.as_str(),
     ];
-    match Method::deserialize(deserializer)? {
-        other @ Method::KOfN => Err(D::Error::unknown_variant(other.as_str(), &KNOWN)),
-        method => Ok(method),
-    }
+    let method = Method::deserialize(deserializer)?;
+    if method == Method::KOfN { Err(D::Error::unknown_variant(method.as_str(), &KNOWN)) } else { Ok(method) }
 }
 
 impl Policy {
@@ -144,10 +142,7 @@ impl Policy {
 
     /// Returns the share of the votes that the policy's own method needs.
     pub(crate) const fn share_needed(&self) -> Ratio {
-        match self.method {
-            Method::Unanimous => Ratio::per_mille(1_000),
-            _ => self.threshold,
-        }
+        if matches!(self.method, Method::Unanimous) { Ratio::per_mille(1_000) } else { self.threshold }
     }
 
     /// The policy that a category points to when a cluster begins.
@@ -231,16 +226,17 @@ impl Policy {
     /// of level 1, since released verifiers know no other policies. Newer policies are installed through the log.
     #[must_use]
     pub fn all_first(level: Level) -> Vec<Self> {
+        if !level.has_second_policies() {
+            return Self::all_initial();
+        }
         // Votes stay final in emergencies, which close as soon as they are settled, and under the two safety presets.
         let changes = [Category::Standard, Category::Significant, Category::Critical];
         let changes = changes.map(Category::first_policy);
-        let changing =
-            |policy: Self| Self { vote_change: level >= Level::Two && changes.contains(&policy.name), ..policy };
-        let exact = |policy: Self| match (level, policy.threshold) {
-            (Level::One, _) => policy,
+        let changing = |policy: Self| Self { vote_change: changes.contains(&policy.name), ..policy };
+        let exact = |policy: Self| match policy.threshold {
             // A threshold of one half means more than half, since a tie rejects. 251 of 501 votes then suffice.
-            (_, threshold) if threshold == Ratio::per_mille(501) => Self { threshold: Ratio::per_mille(500), ..policy },
-            (_, threshold) if threshold == Ratio::per_mille(667) => {
+            threshold if threshold == Ratio::per_mille(501) => Self { threshold: Ratio::per_mille(500), ..policy },
+            threshold if threshold == Ratio::per_mille(667) => {
                 Self { threshold: Ratio::new(2, 3).expect("two thirds are less than one"), ..policy }
             }
             _ => policy,

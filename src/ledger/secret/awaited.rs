@@ -25,7 +25,9 @@ pub(crate) fn awaits_message(
     };
     let is_wanted = match message.step {
         JointKeyStep::AskForShare => joint_key.lacks_share_of(message.seat),
-        _ => joint_key.waits_for(message.seat),
+        JointKeyStep::Announce(_) | JointKeyStep::Deal(_) | JointKeyStep::Complain(_) | JointKeyStep::Confirm(_) => {
+            joint_key.waits_for(message.seat)
+        }
     };
     let now = joint_key.since;
     let rules = (genesis.trust(), CoreRecord::read(archive, &[])?.unwrap_or_default().level);

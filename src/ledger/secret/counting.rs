@@ -33,11 +33,8 @@ pub(crate) fn count_decrypted(turnout: &Tally, frozen: &FrozenTerms, round: u32,
     } else {
         let (options, others) = votes.split_at(frozen.options.len().min(votes.len()));
         let given = options.iter().fold(0_u64, |sum, heads| sum.saturating_add(*heads));
-        tally.options = match frozen.method {
-            // A ballot can approve several options or none.
-            Method::Approval => turnout.options,
-            _ => weight(given),
-        };
+        // An approval ballot can approve several options or none.
+        tally.options = if frozen.method == Method::Approval { turnout.options } else { weight(given) };
         tally.add_many(Choice::Abstain, others.first().copied().unwrap_or(0));
         let marks = OptionNo::all(options.len()).zip(options);
         profile.extend(marks.map(|(option, heads)| (Marks::Approved(vec![option]), weight(*heads))));

@@ -219,7 +219,7 @@ impl JointKeyRecord {
         let can_do_without = match self.stage {
             KeyStage::Announcing => false,
             KeyStage::Dealing => self.previous.is_none(),
-            _ => true,
+            KeyStage::Confirming | KeyStage::Ready | KeyStage::Used(_) | KeyStage::Signing => true,
         };
         (taken >= needed || can_do_without).then(|| self.since.plus_ms(KEY_STEP_MS))
     }
@@ -243,7 +243,9 @@ impl JointKeyRecord {
         match self.stage {
             KeyStage::Announcing => self.enter(KeyStage::Dealing, now),
             KeyStage::Dealing => self.add_up_deals(now),
-            _ => self.enter(KeyStage::Ready, now),
+            KeyStage::Confirming | KeyStage::Ready | KeyStage::Used(_) | KeyStage::Signing => {
+                self.enter(KeyStage::Ready, now)
+            }
         }
         self.advance(seats, level, now)
     }

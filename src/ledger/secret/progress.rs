@@ -154,6 +154,12 @@ fn repeat_cause(
         Outcome::Contested => RepeatCause::Omission,
         Outcome::Sealed | Outcome::Cancelled if is_restored => RepeatCause::Restore,
         Outcome::Sealed | Outcome::Cancelled => RepeatCause::Administrator,
-        _ => RepeatCause::Appeal,
+        Outcome::Approved
+        | Outcome::Rejected
+        | Outcome::NoQuorum
+        | Outcome::Expired
+        | Outcome::NoConsensus
+        | Outcome::Escalated
+        | Outcome::Halted => RepeatCause::Appeal,
     }))
 }

@@ -33,15 +33,13 @@ input! {
 }
 
 impl Operation for AllowSecretVotes {
-    const DECLARED: OperationSpec = OperationSpec {
-        level: Level::Five,
-        ..OperationSpec::new::<Self>(
-            "allow_secret_votes",
-            "POST /experiments/secret-ballots",
-            AuthorizedGroup::Administrator,
-            AfterRestore::Reported,
-        )
-    };
+    const DECLARED: OperationSpec = OperationSpec::new::<Self>(
+        Level::Five,
+        "allow_secret_votes",
+        "POST /experiments/secret-ballots",
+        AuthorizedGroup::Administrator,
+        AfterRestore::Reported,
+    );
 
     fn carry_out(self, ledger: &mut Ledger, tx: &mut Transaction<'_>, caller: Caller<'_>) -> CommandResult {
         Self::admit(ledger, tx, caller, PermissionSubject::Nothing, Reason::AllowSecretVotes)?;

@@ -92,9 +92,10 @@ impl Ledger {
 
     /// Stores a proposal that is voted on again. A secret vote may have the status `voting` already.
     pub(crate) fn keep_voting(&mut self, tx: &mut Transaction<'_>, record: &mut ProposalRecord) {
-        match record.status {
-            Status::Voting => tx.put(key::proposal(record.no), record),
-            _ => self.move_to(tx, record, Status::Voting),
+        if record.status == Status::Voting {
+            tx.put(key::proposal(record.no), record);
+        } else {
+            self.move_to(tx, record, Status::Voting);
         }
     }
 

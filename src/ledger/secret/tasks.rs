@@ -125,6 +125,7 @@ pub fn seat_tasks(
 impl Ledger {
     /// Returns true if the seats may have new tasks after these changes.
     #[must_use]
+    #[expect(clippy::wildcard_enum_match_arm, reason = "it only wakes this node's seat")]
     pub fn gives_seat_tasks(&self, changes: &[Change]) -> bool {
         changes.iter().any(|change| match change.table {
             Table::JointKeys | Table::Signings | Table::SignersState | Table::Committees => true,

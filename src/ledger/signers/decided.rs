@@ -161,7 +161,7 @@ impl SignerDecision {
     fn request(&self) -> Option<(&SignerDefinition, &SignatureRequest)> {
         match &self.subject {
             SignerSubject::Sign(request) => Some((self.definition.as_ref()?, request)),
-            _ => None,
+            SignerSubject::DefineSigner(_) | SignerSubject::EndSigner { .. } => None,
         }
     }
 }

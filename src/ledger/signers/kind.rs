@@ -48,7 +48,10 @@ impl SignerKind {
     /// Returns true if each seat signs with a key of its own, and not with a share of the signing key.
     #[must_use]
     pub const fn has_owner_keys(&self) -> bool {
-        matches!(self, Self::Safe(_))
+        match self {
+            Self::Safe(_) => true,
+            Self::Jwt(_) | Self::Ballot(_) | Self::Ssh(_) | Self::File(_) => false,
+        }
     }
 
     pub(super) fn check(&self) -> Result<(), Refusal> {

@@ -47,15 +47,13 @@ input! {
 }
 
 impl Operation for RequestSignature {
-    const DECLARED: OperationSpec = OperationSpec {
-        level: Level::Six,
-        ..OperationSpec::new::<Self>(
-            "request_signature",
-            "POST /proposals/{id}/signature",
-            AuthorizedGroup::Proposer,
-            AfterRestore::Harmless,
-        )
-    };
+    const DECLARED: OperationSpec = OperationSpec::new::<Self>(
+        Level::Six,
+        "request_signature",
+        "POST /proposals/{id}/signature",
+        AuthorizedGroup::Proposer,
+        AfterRestore::Harmless,
+    );
 
     fn carry_out(self, ledger: &mut Ledger, tx: &mut Transaction<'_>, caller: Caller<'_>) -> CommandResult {
         let record = ledger.stored_proposal(tx, self.proposal)?;

@@ -36,9 +36,9 @@ input! {
 
 impl Operation for RevokeRequest {
     const DECLARED: OperationSpec = OperationSpec {
-        level: Level::Seven,
         role: Some(Role::Manager),
         ..OperationSpec::new::<Self>(
+            Level::Seven,
             "revoke_request",
             "POST /proposals/{id}/revocation",
             AuthorizedGroup::Author,
@@ -95,10 +95,12 @@ impl Ledger {
         if is_revoked(&tx.with_changes(), no)? {
             return Err(refuse(SignerFault::Revoked(no)));
         }
-        match self.stored_proposal(tx, no)?.author {
-            Principal::Agent(id) if self.present_agent(&id).is_err() => Err(refuse(SignerFault::RequesterRemoved(id))),
-            _ => Ok(()),
+        if let Principal::Agent(id) = self.stored_proposal(tx, no)?.author
+            && self.present_agent(&id).is_err()
+        {
+            return Err(refuse(SignerFault::RequesterRemoved(id)));
         }
+        Ok(())
     }
 
     /// Gives up the unfinished signatures of requests that must no longer be signed.

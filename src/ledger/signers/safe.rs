@@ -126,7 +126,9 @@ impl SafeRequest {
             SafeAction::ChangeOwners(_) if self.changed_owners().is_none() => {
                 ("change_owners", FormatFault::OwnerChange)
             }
-            _ => return Ok(()),
+            SafeAction::Call { .. } | SafeAction::ChangeOwners(_) | SafeAction::Empty | SafeAction::RemoveModule(_) => {
+                return Ok(());
+            }
         };
         Err(Refusal::invalid(field, fault))
     }

@@ -39,15 +39,13 @@ input! {
 }
 
 impl Operation for AllowSigners {
-    const DECLARED: OperationSpec = OperationSpec {
-        level: Level::Six,
-        ..OperationSpec::new::<Self>(
-            "allow_signers",
-            "POST /experiments/signers",
-            AuthorizedGroup::Administrator,
-            AfterRestore::Reported,
-        )
-    };
+    const DECLARED: OperationSpec = OperationSpec::new::<Self>(
+        Level::Six,
+        "allow_signers",
+        "POST /experiments/signers",
+        AuthorizedGroup::Administrator,
+        AfterRestore::Reported,
+    );
 
     fn carry_out(self, ledger: &mut Ledger, tx: &mut Transaction<'_>, caller: Caller<'_>) -> CommandResult {
         let (about, refused) = (PermissionSubject::Nothing, SignerFault::Allow.into());
@@ -134,7 +132,7 @@ impl Ledger {
         let asked = subject.check(document, definition)?.asked;
         let new = match &subject {
             SignerSubject::DefineSigner(new) => Some(new),
-            _ => None,
+            SignerSubject::EndSigner { .. } | SignerSubject::Sign(_) => None,
         };
         if let Some(new) = new {
             self.check_new_people(document.space.as_ref(), new, definition)?;

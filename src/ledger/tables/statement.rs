@@ -305,10 +305,7 @@ pub(crate) fn statement(
         closed_at: closing.at,
         cluster: trust.cluster_id,
         evidence: closing.evidence,
-        final_after: match closing.outcome {
-            Outcome::Approved => proposal.final_after(closing.at),
-            _ => closing.at,
-        },
+        final_after: if closing.outcome == Outcome::Approved { proposal.final_after(closing.at) } else { closing.at },
         incarnation: CoreRecord::read(archive, &[])?.unwrap_or_default().incarnation,
         index: closing.index,
         next_committee,

@@ -309,7 +309,12 @@ impl Table {
     /// records, so older nodes can load snapshots without such records.
     #[must_use]
     pub const fn is_in_all_versions(self) -> bool {
-        matches!(self.level(), Level::One)
+        self.exists_at(Level::One)
+    }
+
+    #[must_use]
+    pub const fn exists_at(self, level: Level) -> bool {
+        level.reaches(self.level())
     }
 
     /// The byte that identifies the table on disk.

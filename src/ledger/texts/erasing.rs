@@ -94,10 +94,7 @@ impl Ledger {
         progress: &mut ErasureProgress,
     ) -> Result<bool, ArchiveError> {
         let (table, prefix) = rows_of(&order.subject, progress.stage);
-        let limit = match progress.stage {
-            ErasureStage::OverrideEvents => EVENTS_PER_ENTRY,
-            _ => ROWS_PER_ENTRY,
-        };
+        let limit = if progress.stage == ErasureStage::OverrideEvents { EVENTS_PER_ENTRY } else { ROWS_PER_ENTRY };
         let rows = match table {
             Some(table) => rows_after(tx.archive, table, &prefix, &progress.after, limit)?,
             None => Vec::new(),
@@ -296,17 +293,24 @@ impl Ledger {
 
 /// Returns true if voting on a proposal with this status can still begin, continue or be repeated.
 pub(crate) const fn can_be_voted_on_again(status: Status) -> bool {
-    matches!(
-        status,
+    match status {
         Status::Draft
-            | Status::Review
-            | Status::Voting
-            | Status::Halted
-            | Status::Escalated
-            | Status::Approved
-            | Status::Appealed
-            | Status::Executed
-    )
+        | Status::Review
+        | Status::Voting
+        | Status::Halted
+        | Status::Escalated
+        | Status::Approved
+        | Status::Appealed
+        | Status::Executed => true,
+        Status::Rejected
+        | Status::NoQuorum
+        | Status::NoConsensus
+        | Status::Expired
+        | Status::Cancelled
+        | Status::Implementation
+        | Status::Monitoring
+        | Status::Closed => false,
+    }
 }
 
 /// Returns true if the text of a proposal was erased. Its digest then no longer matches.

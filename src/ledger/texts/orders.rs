@@ -46,9 +46,9 @@ input! {
 
 impl Operation for EraseTexts {
     const DECLARED: OperationSpec = OperationSpec {
-        level: Level::Four,
         role: Some(Role::Owner),
         ..OperationSpec::new::<Self>(
+            Level::Four,
             "erase_texts",
             "POST /agents/{id}/erasures",
             AuthorizedGroup::RegistrarOrAgent,
@@ -88,9 +88,9 @@ input! {
 
 impl Operation for EraseProposal {
     const DECLARED: OperationSpec = OperationSpec {
-        level: Level::Four,
         role: Some(Role::Owner),
         ..OperationSpec::new::<Self>(
+            Level::Four,
             "erase_proposal",
             "POST /proposals/{id}/erasures",
             AuthorizedGroup::Administrator,
@@ -123,9 +123,9 @@ input! {
 
 impl Operation for SuspendErasure {
     const DECLARED: OperationSpec = OperationSpec {
-        level: Level::Four,
         role: Some(Role::Owner),
         ..OperationSpec::new::<Self>(
+            Level::Four,
             "suspend_erasure",
             "POST /erasures/{id}/suspend",
             AuthorizedGroup::Administrator,
@@ -162,9 +162,9 @@ input! {
 
 impl Operation for ResumeErasure {
     const DECLARED: OperationSpec = OperationSpec {
-        level: Level::Four,
         role: Some(Role::Owner),
         ..OperationSpec::new::<Self>(
+            Level::Four,
             "resume_erasure",
             "POST /erasures/{id}/resume",
             AuthorizedGroup::Administrator,
@@ -195,9 +195,9 @@ input! {
 
 impl Operation for WithdrawErasure {
     const DECLARED: OperationSpec = OperationSpec {
-        level: Level::Four,
         role: Some(Role::Owner),
         ..OperationSpec::new::<Self>(
+            Level::Four,
             "withdraw_erasure",
             "POST /erasures/{id}/withdraw",
             AuthorizedGroup::RegistrarOrAgent,
@@ -209,7 +209,9 @@ impl Operation for WithdrawErasure {
         let (mut order, space) = ledger.open_erasure(tx, caller.by, self.erasure)?;
         let about = match &order.subject {
             ErasureSubject::Agent(agent, _) => PermissionSubject::Agent(agent),
-            _ => PermissionSubject::Space(space.as_ref()),
+            ErasureSubject::Proposal(_) | ErasureSubject::Ballots(_) | ErasureSubject::Space(_) => {
+                PermissionSubject::Space(space.as_ref())
+            }
         };
         Self::admit(ledger, tx, caller, about, Reason::WithdrawErasure)?;
         order.state = ErasureState::Withdrawn(tx.time);

@@ -51,12 +51,13 @@ pub(super) fn erase_override_event(
     let Some(EventRecord::One(mut event)) = tx.read(row_key)? else {
         return Ok(false);
     };
-    match &mut event.kind {
-        EventKind::ApprovalOverridden { agent, reason, .. } if order.covers_override(agent, event.time) => {
-            ERASED.clone_into(reason);
-        }
-        _ => return Ok(false),
+    let EventKind::ApprovalOverridden { agent, reason, .. } = &mut event.kind else {
+        return Ok(false);
+    };
+    if !order.covers_override(agent, event.time) {
+        return Ok(false);
     }
+    ERASED.clone_into(reason);
     tx.put(row_key.to_vec(), &EventRecord::One(event));
     Ok(true)
 }

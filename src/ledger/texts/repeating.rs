@@ -72,8 +72,9 @@ impl Ledger {
     ) -> Result<(Level, Vec<(ErasureNo, ErasureRecord)>), ArchiveError> {
         let (tx, mut level, mut kept) = (Transaction::reading(archive), Level::One, Vec::new());
         for (no, order) in latest(orders, self.core.closings) {
-            let needed = if order.subject.is_deletion() { Level::Seven } else { Level::Four };
-            let is_void = matches!(order.state, ErasureState::Withdrawn(_)) && self.core.level < needed;
+            let needed =
+                Level::first(if order.subject.is_deletion() { Level::deletes_ballots } else { Level::erases_texts });
+            let is_void = matches!(order.state, ErasureState::Withdrawn(_)) && !self.core.level.reaches(needed);
             if !order.subject.is_deletion() || (!is_void && self.has_subject(&tx, &order.subject)?) {
                 level = level.max(needed);
                 kept.push((no, order));
@@ -145,7 +146,7 @@ impl Ledger {
                 None => ErasureRecord {
                     state: match later.state {
                         ErasureState::Running(_) => ErasureState::Waiting,
-                        state => state,
+                        state @ (ErasureState::Waiting | ErasureState::Done(_) | ErasureState::Withdrawn(_)) => state,
                     },
                     texts: 0,
                     last_index: LogIndex(0),

@@ -42,9 +42,9 @@ input! {
 
 impl Operation for SetRetention {
     const DECLARED: OperationSpec = OperationSpec {
-        level: Level::Four,
         role: Some(Role::Owner),
         ..OperationSpec::new::<Self>(
+            Level::Four,
             "set_retention",
             "POST /spaces/{id}/retention",
             AuthorizedGroup::Administrator,

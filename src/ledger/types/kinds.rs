@@ -74,7 +74,14 @@ impl Method {
             // Because a tie rejects, a threshold of one half means more than half.
             Self::SimpleMajority | Self::Quadratic => Some(Ratio::per_mille(500)),
             Self::SuperMajority => Ratio::new(2, 3).ok(),
-            _ => None,
+            Self::Unanimous
+            | Self::ConfidenceWeighted
+            | Self::Plurality
+            | Self::Approval
+            | Self::RankedChoice
+            | Self::Condorcet
+            | Self::Budget
+            | Self::KOfN => None,
         }
     }
 
@@ -350,18 +357,27 @@ impl Standing {
 
     #[must_use]
     pub const fn may_vote(self) -> bool {
-        matches!(self, Self::Active | Self::Restricted)
+        match self {
+            Self::Active | Self::Restricted => true,
+            Self::Removed | Self::Quarantined | Self::Escalated | Self::Terminated => false,
+        }
     }
 
     #[must_use]
     pub const fn may_propose(self) -> bool {
-        matches!(self, Self::Active)
+        match self {
+            Self::Active => true,
+            Self::Removed | Self::Restricted | Self::Quarantined | Self::Escalated | Self::Terminated => false,
+        }
     }
 
     /// Returns true if no decision can make the agent active again.
     #[must_use]
     pub const fn is_final(self) -> bool {
-        matches!(self, Self::Removed | Self::Terminated)
+        match self {
+            Self::Removed | Self::Terminated => true,
+            Self::Active | Self::Restricted | Self::Quarantined | Self::Escalated => false,
+        }
     }
 }
 
@@ -418,18 +434,38 @@ impl EvidenceKind {
     /// Returns true if this evidence lowers the agent's reputation.
     #[must_use]
     pub const fn penalises(self) -> bool {
-        matches!(self, Self::Equivocation | Self::ExtremeConfidence | Self::ThinJustification)
+        match self {
+            Self::Equivocation | Self::ExtremeConfidence | Self::ThinJustification => true,
+            Self::LowReputation | Self::Analysed | Self::AlwaysTheSame | Self::SharedJustification | Self::Lockstep => {
+                false
+            }
+        }
     }
 
     /// Returns true if this evidence says something about the voter's answer, confidence or justification.
     pub(crate) const fn is_about_answer(self) -> bool {
-        !matches!(self, Self::Equivocation | Self::LowReputation)
+        match self {
+            Self::Equivocation | Self::LowReputation => false,
+            Self::ExtremeConfidence
+            | Self::ThinJustification
+            | Self::Analysed
+            | Self::AlwaysTheSame
+            | Self::SharedJustification
+            | Self::Lockstep => true,
+        }
     }
 
     /// Returns true if this evidence is only shown to people and has no automatic effect.
     #[must_use]
     pub const fn is_for_review(self) -> bool {
-        matches!(self, Self::AlwaysTheSame | Self::SharedJustification | Self::Lockstep)
+        match self {
+            Self::AlwaysTheSame | Self::SharedJustification | Self::Lockstep => true,
+            Self::Equivocation
+            | Self::ExtremeConfidence
+            | Self::ThinJustification
+            | Self::LowReputation
+            | Self::Analysed => false,
+        }
     }
 }
 
@@ -494,7 +530,14 @@ impl Outcome {
         match self {
             Self::Contested => "contested",
             Self::Sealed => "sealed",
-            other => other.status().as_str(),
+            other @ (Self::Approved
+            | Self::Rejected
+            | Self::NoQuorum
+            | Self::Expired
+            | Self::Cancelled
+            | Self::NoConsensus
+            | Self::Escalated
+            | Self::Halted) => other.status().as_str(),
         }
     }
 }
@@ -560,7 +603,14 @@ pub(crate) const fn right_side(outcome: Outcome) -> Option<Choice> {
     match outcome {
         Outcome::Approved => Some(Choice::For),
         Outcome::Rejected => Some(Choice::Against),
-        _ => None,
+        Outcome::NoQuorum
+        | Outcome::Expired
+        | Outcome::Cancelled
+        | Outcome::Contested
+        | Outcome::NoConsensus
+        | Outcome::Escalated
+        | Outcome::Halted
+        | Outcome::Sealed => None,
     }
 }
 

@@ -89,7 +89,22 @@ impl Status {
     /// Returns true until voting has closed or the proposal was cancelled.
     #[must_use]
     pub const fn is_active(self) -> bool {
-        matches!(self, Self::Draft | Self::Review | Self::Voting)
+        match self {
+            Self::Draft | Self::Review | Self::Voting => true,
+            Self::Halted
+            | Self::Escalated
+            | Self::Approved
+            | Self::Rejected
+            | Self::NoQuorum
+            | Self::NoConsensus
+            | Self::Expired
+            | Self::Cancelled
+            | Self::Appealed
+            | Self::Implementation
+            | Self::Executed
+            | Self::Monitoring
+            | Self::Closed => false,
+        }
     }
 
     /// Returns true if [`TRANSITIONS`] has a transition from this status to `to`.

@@ -18,4 +18,5 @@ pub(crate) mod numbers;
 pub(crate) mod principal;
 pub(crate) mod salted;
 pub(crate) mod signing;
+pub(crate) mod tally_version;
 pub(crate) mod tier;

@@ -29,6 +29,13 @@ pub enum Principal {
 }
 
 impl Principal {
+    pub(crate) const fn agent(&self) -> Option<&AgentId> {
+        match self {
+            Self::Agent(id) => Some(id),
+            Self::System | Self::Administrator | Self::Voters | Self::Registrar => None,
+        }
+    }
+
     /// The names of the principals that are not agents. No agent can have such an id, since the audit log and
     /// idempotency keys identify a principal by its name only.
     pub const RESERVED: [&'static str; 4] = [SYSTEM, ADMINISTRATOR, VOTERS, REGISTRAR];

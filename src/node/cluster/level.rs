@@ -63,8 +63,7 @@ impl Levels {
     }
 
     fn after(&self, current: Level) -> Option<Level> {
-        let mut later = Level::ALL.into_iter().filter(|level| *level > current);
-        later.next().filter(|next| *next <= self.known)
+        Level::from_number(current.number() + 1).filter(|next| self.known.reaches(*next))
     }
 
     /// Describes the level for operators.
@@ -151,7 +150,7 @@ impl Levels {
 
     fn founding_level(&self) -> Option<Level> {
         let core = query::core(&self.store.view()).ok()?;
-        self.founding.filter(|founding| core.level < *founding && core.proposals == 0)
+        self.founding.filter(|founding| !core.level.reaches(*founding) && core.proposals == 0)
     }
 
     /// Raises a new cluster to the level at which it is founded. Then keeps asking the members, and raises the level

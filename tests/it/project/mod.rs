@@ -3,6 +3,7 @@
 mod architecture;
 mod documentation;
 mod imports;
+mod levels;
 mod monitoring;
 mod paths;
 mod released;

@@ -127,7 +127,7 @@ fn learn(sources: &mut RestoreSources, site: &NodeSite, state: &FolderState) -> 
         );
         return Err(Failure::say(Exit::Failed, what));
     }
-    let level_max = Level::from_number(node.level_max).unwrap_or(Level::LATEST);
+    let level_max = Level::reported(node.level_max);
     sources.level_max = sources.level_max.min(level_max);
     if node.is_running {
         old.warnings.push(format!("node {} runs, so its data was not compared. Stop it before a restore.", node.id));

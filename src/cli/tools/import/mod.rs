@@ -9,7 +9,7 @@ mod booth;
 use std::path::PathBuf;
 
 use aegis_answers::results::ProposalResults;
-use aegis_client::temporary::{self, LEVEL_OF_GUESTS, STILL_REGISTERED};
+use aegis_client::temporary::{self, STILL_REGISTERED};
 use aegis_client::{Client, Registrar};
 use aegis_elections::Election;
 use aegis_explain::OptionCount;
@@ -139,9 +139,9 @@ fn check_space(client: &Client) -> Result<(), Failure> {
 /// Fails if the cluster's level supports no guests, or not so many seats.
 async fn check_level(client: &Client, seats: u32) -> Result<(), Failure> {
     let level = temporary::level(client).await?;
-    let text = if level < LEVEL_OF_GUESTS.number() {
+    let text = if !Level::reported(level).admits_guests() {
         format!("the cluster is at level {level}, where imported voters could also vote on other proposals")
-    } else if seats > 1 && level < Level::Six.number() {
+    } else if seats > 1 && !Level::reported(level).has_counting_settings() {
         format!("the cluster is at level {level}, where a vote has one winner; only --seats 1 can be imported")
     } else {
         return Ok(());

@@ -137,7 +137,7 @@ impl AppealRules {
 
 async fn owners_review(api: &dyn Api) -> Result<bool, ApiError> {
     let level = read(api, node::STATUS.target()).await?.level;
-    Ok(level.is_some_and(|level| level.number >= Level::Six.number()))
+    Ok(level.is_some_and(|level| Level::reported(level.number).lets_owners_review()))
 }
 
 impl Reviewers {

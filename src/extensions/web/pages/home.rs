@@ -6,7 +6,6 @@ use aegis_answers::votes::{self, OpenVote};
 use aegis_answers::{Time, results};
 use aegis_explain::meeting::title_of;
 use aegis_language::{Text, t};
-use aegis_ledger::Level;
 use aegis_ledger::{Approval, Principal, ProposalNo, ProposalType, Status};
 use askama::Template;
 use futures::future::try_join_all;
@@ -89,7 +88,7 @@ async fn decided(api: &dyn Api, shell: &Shell) -> Result<Vec<ProposalRow>, ApiEr
 }
 
 async fn deletion(api: &dyn Api, shell: &Shell) -> Result<Option<Moment>, ApiError> {
-    let Some(space) = shell.space().filter(|_| shell.level >= Level::Seven) else {
+    let Some(space) = shell.space().filter(|_| shell.level.deletes_ballots()) else {
         return Ok(None);
     };
     let space = read_if_visible(api, spaces::READ.of(&space.name).stale()).await?;

@@ -18,7 +18,7 @@ use aegis_answers::proposals::Proposal;
 use aegis_answers::{committee, meetings, proposals};
 use aegis_language::{Text, t};
 
-use aegis_ledger::{Document, Level, Role};
+use aegis_ledger::{Document, Role};
 use askama::Template;
 use jiff::Timestamp;
 use jiff::tz::TimeZone;
@@ -96,7 +96,7 @@ impl ProposePage {
         self.groups.extend(groups.map(|it| it.name.to_string()));
         self.groups.sort();
         self.groups.dedup();
-        self.offers_seats = self.shell.level >= Level::Six;
+        self.offers_seats = self.shell.level.has_counting_settings();
         self.offers_rounds |= SpacePolicies::read(api, self.shell.space()).await?.has_rounds();
         self.amounts = AmountFields::read(api, &self.shell).await?.list();
         if self.shell.has_committee {
@@ -238,7 +238,7 @@ pub(super) async fn page(api: &dyn Api, shell: Shell, request: &BrowserRequest<'
                 Err(errors) => page.errors = errors,
                 Ok(_) if page.shell.member.is_none() => page.resumes = "check",
                 Ok(mut draft) => {
-                    draft.settings.time_zone.take_if(|_| !page.shell.has_time_zones());
+                    draft.settings.time_zone.take_if(|_| !page.shell.level.has_counting_settings());
                     match check::page(api, &page.shell, &page.fields, draft, written_in.as_ref()).await? {
                         Ok(checked) => return Ok(checked),
                         Err(error) => page.errors.push(error),

@@ -102,7 +102,8 @@ impl Purses {
         let (asked, rest) = (&bound.owed * &self.parts).div_rem(&bound.divisor);
         let exceeds = |left: &BigUint| match asked.cmp(left) {
             Ordering::Equal => rest > BigUint::ZERO,
-            other => other.is_gt(),
+            Ordering::Greater => true,
+            Ordering::Less => false,
         };
         let (mut given, mut power) = (BigUint::ZERO, 0_u128);
         for purse in self.all.iter().filter(|p| p.approved.contains(option)) {

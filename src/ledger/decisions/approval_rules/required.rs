@@ -27,15 +27,13 @@ input! {
 }
 
 impl Operation for RequireApprovalRules {
-    const DECLARED: OperationSpec = OperationSpec {
-        level: Level::Six,
-        ..OperationSpec::new::<Self>(
-            "require_approval_rules",
-            "POST /approval-rules/require",
-            AuthorizedGroup::Owner,
-            AfterRestore::Repeated,
-        )
-    };
+    const DECLARED: OperationSpec = OperationSpec::new::<Self>(
+        Level::Six,
+        "require_approval_rules",
+        "POST /approval-rules/require",
+        AuthorizedGroup::Owner,
+        AfterRestore::Repeated,
+    );
 
     fn carry_out(self, ledger: &mut Ledger, tx: &mut Transaction<'_>, caller: Caller<'_>) -> CommandResult {
         let space = ledger.own_space(caller.by);
@@ -54,15 +52,13 @@ input! {
 }
 
 impl Operation for AllowAnyApprovers {
-    const DECLARED: OperationSpec = OperationSpec {
-        level: Level::Six,
-        ..OperationSpec::new::<Self>(
-            "allow_any_approvers",
-            "POST /approval-rules/allow-any",
-            AuthorizedGroup::Owner,
-            AfterRestore::Reported,
-        )
-    };
+    const DECLARED: OperationSpec = OperationSpec::new::<Self>(
+        Level::Six,
+        "allow_any_approvers",
+        "POST /approval-rules/allow-any",
+        AuthorizedGroup::Owner,
+        AfterRestore::Reported,
+    );
 
     fn carry_out(self, ledger: &mut Ledger, tx: &mut Transaction<'_>, caller: Caller<'_>) -> CommandResult {
         let space = ledger.own_space(caller.by);
@@ -87,15 +83,13 @@ input! {
 }
 
 impl Operation for RequireSignedRequests {
-    const DECLARED: OperationSpec = OperationSpec {
-        level: Level::Seven,
-        ..OperationSpec::new::<Self>(
-            "require_signed_requests",
-            "POST /approval-rules/signed-requests",
-            AuthorizedGroup::Owner,
-            AfterRestore::Repeated,
-        )
-    };
+    const DECLARED: OperationSpec = OperationSpec::new::<Self>(
+        Level::Seven,
+        "require_signed_requests",
+        "POST /approval-rules/signed-requests",
+        AuthorizedGroup::Owner,
+        AfterRestore::Repeated,
+    );
 
     fn carry_out(self, ledger: &mut Ledger, tx: &mut Transaction<'_>, caller: Caller<'_>) -> CommandResult {
         let space = ledger.own_space(caller.by);

@@ -49,16 +49,27 @@ impl CountedOptions {
             Method::RankedChoice => (election.ranked_choice(), None),
             Method::Condorcet => (election.condorcet(), None),
             Method::Budget => ((MethodResult::Shares(election.budget()), Winners::default()), None),
-            _ => election.totals(tally),
+            Method::SimpleMajority
+            | Method::SuperMajority
+            | Method::Unanimous
+            | Method::ConfidenceWeighted
+            | Method::Quadratic
+            | Method::Plurality
+            | Method::Approval
+            | Method::KOfN => election.totals(tally),
         };
         let mut winners = winners.under(frozen.counting.tie);
         winners.stop_at(|option| election.is_none(option));
-        let outcome = match &count {
-            MethodResult::Shares(shares) if !shares.funded.is_empty() => Outcome::Approved,
-            _ if election.is_undecided(&winners) => Outcome::NoConsensus,
-            _ if !winners.elected.is_empty() => Outcome::Approved,
-            _ if run_off.is_some() => Outcome::NoConsensus,
-            _ => Outcome::Rejected,
+        let outcome = if matches!(&count, MethodResult::Shares(shares) if !shares.funded.is_empty()) {
+            Outcome::Approved
+        } else if election.is_undecided(&winners) {
+            Outcome::NoConsensus
+        } else if !winners.elected.is_empty() {
+            Outcome::Approved
+        } else if run_off.is_some() {
+            Outcome::NoConsensus
+        } else {
+            Outcome::Rejected
         };
         Self { count, winners, run_off: run_off.unwrap_or_default(), outcome }
     }
@@ -110,26 +121,26 @@ impl OptionVote<'_> {
 
     fn approvals(&self) -> impl Iterator<Item = (&[OptionNo], Weight)> {
         let profile = self.profile.iter();
-        profile.filter_map(|(marks, weight)| match marks {
-            Marks::Approved(options) => Some((options.as_slice(), *weight)),
-            _ => None,
+        profile.filter_map(|(marks, weight)| {
+            let Marks::Approved(options) = marks else { return None };
+            Some((options.as_slice(), *weight))
         })
     }
 
     fn rankings(&self) -> impl Iterator<Item = (&Ranking, Weight)> {
         let profile = self.profile.iter();
-        profile.filter_map(|(marks, weight)| match marks {
-            Marks::Ranked(ranking) => Some((ranking, *weight)),
-            _ => None,
+        profile.filter_map(|(marks, weight)| {
+            let Marks::Ranked(ranking) = marks else { return None };
+            Some((ranking, *weight))
         })
     }
 
     fn totals(&self, tally: &Tally) -> ((MethodResult, Winners), Option<Vec<OptionNo>>) {
         let totals = if self.frozen.method == Method::Quadratic {
             let profile = self.profile.iter();
-            let spent = profile.filter_map(|(marks, weight)| match marks {
-                Marks::Allocated(spent) => Some((spent.as_slice(), weight.heads)),
-                _ => None,
+            let spent = profile.filter_map(|(marks, weight)| {
+                let Marks::Allocated(spent) = marks else { return None };
+                Some((spent.as_slice(), weight.heads))
             });
             count::quadratic(self.options(), spent)
         } else {

@@ -5,10 +5,11 @@ use std::collections::BTreeMap;
 use serde::de::{DeserializeOwned, IgnoredAny};
 use serde::{Deserialize, Deserializer};
 
-use super::{FullResult, NAMES_WINNER};
+use super::FullResult;
 use crate::count::{Schulze, Winners};
 use crate::types::ids::OptionId;
-use crate::types::level::{SETTINGS_TALLY_VERSION, opening_tally_version};
+use crate::types::level::Level;
+use crate::types::tally_version::{SETTINGS_TALLY_VERSION, opening_tally_version};
 
 /// A number, which a full result contains as a string.
 #[derive(Clone, Copy)]
@@ -132,7 +133,7 @@ impl FullResult {
         if let Some((count, rules)) = result.count.zip(result.rules) {
             let QuotedNumber(version) = rules.tally_version;
             let version = opening_tally_version(u32::try_from(version).unwrap_or(u32::MAX));
-            let may_have_winner = !elected.is_empty() || version < NAMES_WINNER;
+            let may_have_winner = !elected.is_empty() || !Level::of_tally(version).has_second_tally_version();
             if may_have_winner && version < SETTINGS_TALLY_VERSION {
                 tied = count.tied(&rules, elected.first());
             }

@@ -88,7 +88,14 @@ fn counts(tx: &Transaction<'_>, no: ProposalNo, window_s: u32, now: LedgerTime) 
             let waiting = tx.read::<UncertifiedRecord>(&key::number(closed.ordinal.0))?;
             is_recent && waiting.is_some() && record.kind != ProposalType::Approval
         }
-        _ => is_recent && closed.outcome == Outcome::Approved,
+        Status::Draft
+        | Status::Review
+        | Status::Approved
+        | Status::Expired
+        | Status::Implementation
+        | Status::Executed
+        | Status::Monitoring
+        | Status::Closed => is_recent && closed.outcome == Outcome::Approved,
     })
 }
 

@@ -63,7 +63,10 @@ impl ErasureSubject {
     /// Returns true if the order deletes more than texts.
     #[must_use]
     pub const fn is_deletion(&self) -> bool {
-        matches!(self, Self::Ballots(_) | Self::Space(_))
+        match self {
+            Self::Ballots(_) | Self::Space(_) => true,
+            Self::Agent(..) | Self::Proposal(_) => false,
+        }
     }
 
     /// The only proposal whose texts are erased.
@@ -71,7 +74,7 @@ impl ErasureSubject {
     pub const fn proposal(&self) -> Option<ProposalNo> {
         match self {
             Self::Agent(_, Some(no)) | Self::Proposal(no) => Some(*no),
-            _ => None,
+            Self::Agent(..) | Self::Ballots(_) | Self::Space(_) => None,
         }
     }
 
@@ -80,7 +83,7 @@ impl ErasureSubject {
     pub const fn agent(&self) -> Option<&AgentId> {
         match self {
             Self::Agent(id, _) => Some(id),
-            _ => None,
+            Self::Proposal(_) | Self::Ballots(_) | Self::Space(_) => None,
         }
     }
 }
@@ -137,7 +140,7 @@ impl ErasureRecord {
     pub(crate) fn progress(&self) -> ErasureProgress {
         match &self.state {
             ErasureState::Running(progress) => progress.clone(),
-            _ => ErasureProgress::default(),
+            ErasureState::Waiting | ErasureState::Done(_) | ErasureState::Withdrawn(_) => ErasureProgress::default(),
         }
     }
 
@@ -263,7 +266,10 @@ impl Erasures {
         let lowest = ErasureSubject::Ballots(OldBallots { space: space.clone(), first, last, export });
         let subjects = self.by_subject.range(lowest..).map_while(|(subject, _)| match subject {
             ErasureSubject::Ballots(old) if old.space == *space => Some(old.clone()),
-            _ => None,
+            ErasureSubject::Agent(..)
+            | ErasureSubject::Proposal(_)
+            | ErasureSubject::Ballots(_)
+            | ErasureSubject::Space(_) => None,
         });
         subjects.collect()
     }

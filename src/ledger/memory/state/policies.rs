@@ -104,7 +104,7 @@ impl Policies {
     /// changed are replaced.
     #[must_use]
     pub fn upgrade(&self, level: Level) -> Vec<Policy> {
-        let earlier = Level::ALL.into_iter().filter(|earlier| *earlier < level);
+        let earlier = Level::ALL.into_iter().filter(|earlier| !earlier.reaches(level));
         let earlier: Vec<Policy> = earlier.flat_map(Policy::all_first).collect();
         let mut newer = Policy::all_first(level);
         newer.retain(|policy| {

@@ -13,8 +13,8 @@ use crate::rules::secret::SECRET_REPLACEMENTS_MAX;
 use crate::tables::record::{ElectorIndex, ElectorateRecord, EvidenceRecord, FrozenTerms};
 use crate::types::choice::Marks;
 use crate::types::ids::AgentNo;
-use crate::types::level::tally_version_with_departures;
 use crate::types::number::Ppb;
+use crate::types::tally_version::tally_version_with_departures;
 
 /// A vote in progress.
 #[derive(Debug, PartialEq, Eq)]

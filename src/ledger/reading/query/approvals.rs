@@ -42,7 +42,16 @@ impl ApprovalStatus {
             Status::Voting | Status::Approved => Self::Pending,
             Status::Implementation => Self::Approved,
             Status::Executed | Status::Monitoring | Status::Closed => Self::Used,
-            _ => Self::Refused,
+            Status::Draft
+            | Status::Review
+            | Status::Halted
+            | Status::Escalated
+            | Status::Rejected
+            | Status::NoQuorum
+            | Status::NoConsensus
+            | Status::Expired
+            | Status::Cancelled
+            | Status::Appealed => Self::Refused,
         }
     }
 }

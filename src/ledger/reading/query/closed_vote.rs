@@ -148,10 +148,7 @@ impl ClosedVote {
         let outcome = count_poll(&poll, &frozen, self.round_of_series).outcome;
         CountResult {
             outcome,
-            chosen: match outcome {
-                Outcome::Approved => chosen_options(&poll, &frozen),
-                _ => BTreeSet::new(),
-            },
+            chosen: if outcome == Outcome::Approved { chosen_options(&poll, &frozen) } else { BTreeSet::new() },
         }
     }
 

@@ -12,6 +12,7 @@ use crate::tables::transaction::outcome_of;
 
 /// Returns true if the command is a valid contribution that the ledger waits for. It is false for everything that an
 /// honest leader cannot get into the tables, so nobody can make such a leader look faulty.
+#[expect(clippy::wildcard_enum_match_arm, reason = "it changes no table, and blames no leader for a new command")]
 pub fn awaits_contribution(archive: &dyn Archive, genesis: &Genesis, command: &Command) -> Result<bool, ArchiveError> {
     match command {
         Command::JointKey(message) => awaits_message(archive, genesis, message),

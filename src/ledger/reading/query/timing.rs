@@ -80,7 +80,14 @@ fn is_timed(closing: &ClosingRecord, frozen: Option<&FrozenTerms>) -> bool {
             // The arbiter has not ruled in time.
             Outcome::NoConsensus if closing.supersedes.is_some() => true,
             Outcome::Cancelled => has_run_out && closing.supersedes.is_none(),
-            _ => has_run_out || is_standing,
+            Outcome::Approved
+            | Outcome::Rejected
+            | Outcome::NoQuorum
+            | Outcome::Contested
+            | Outcome::NoConsensus
+            | Outcome::Escalated
+            | Outcome::Halted
+            | Outcome::Sealed => has_run_out || is_standing,
         }
 }
 

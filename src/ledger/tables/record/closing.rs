@@ -69,16 +69,16 @@ impl ClosingRecord {
 
     /// Returns true if the outcome follows from the ballots.
     fn is_of_ballots(&self) -> bool {
-        matches!(
-            self.outcome,
+        match self.outcome {
             Outcome::Sealed
-                | Outcome::Approved
-                | Outcome::Rejected
-                | Outcome::NoQuorum
-                | Outcome::NoConsensus
-                | Outcome::Escalated
-                | Outcome::Halted
-        ) && self.ruling.is_none()
+            | Outcome::Approved
+            | Outcome::Rejected
+            | Outcome::NoQuorum
+            | Outcome::NoConsensus
+            | Outcome::Escalated
+            | Outcome::Halted => self.ruling.is_none(),
+            Outcome::Expired | Outcome::Cancelled | Outcome::Contested => false,
+        }
     }
 }
 

@@ -134,7 +134,7 @@ impl Record for CoreRecord {
         let (corrected_at, spaces) = (self.corrected_at, self.spaces);
         let restored = self.proposals_restored;
         let stored = match self.level {
-            Level::One => StoredCore::V1(self),
+            level if !level.stores_its_number() => StoredCore::V1(self),
             level if self.awaits_incarnation => StoredCore::V4(self, level, corrected_at, spaces, restored, later),
             level if later == NewerCoreFields::default() => StoredCore::V2(self, level, corrected_at, spaces, restored),
             level => StoredCore::V3(self, level, corrected_at, spaces, restored, later),

@@ -125,10 +125,7 @@ impl JointKeyRecord {
 
     /// The proposal whose present round has this key.
     pub(crate) const fn used_by(&self) -> Option<ProposalNo> {
-        match self.stage {
-            KeyStage::Used(no) => Some(no),
-            _ => None,
-        }
+        if let KeyStage::Used(no) = self.stage { Some(no) } else { None }
     }
 
     /// Returns true until the seats have confirmed the shares.

@@ -157,7 +157,7 @@ impl Amendment<'_> {
             pending.extend(applied.changes);
             anyhow::Ok(())
         };
-        if ledger.core().level < needed {
+        if !ledger.core().level.reaches(needed) {
             apply(ledger, pending, Command::RaiseLevel { to: needed })?;
         }
         while ledger.has_texts_to_erase() {

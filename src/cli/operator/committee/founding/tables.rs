@@ -27,7 +27,7 @@ pub(super) async fn to_accept(
 ) -> Result<Option<TablesClaims>, Failure> {
     let status = client.status().await?.value;
     let level = status.level().map_or(1, |level| level.number);
-    if Level::from_number(level).is_some_and(|level| !level.compares_tables()) {
+    if !Level::reported(level).compares_tables() {
         return Ok(None);
     }
     let readings = client.readings().await?;

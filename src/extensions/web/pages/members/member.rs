@@ -136,7 +136,7 @@ pub(super) async fn page(api: &dyn Api, mut shell: Shell, id: &str) -> Result<Ht
     other_groups.truncate(GROUPS_SUGGESTED);
     // Owners can also erase the texts of former members.
     let is_owner = shell.has_role(Role::Owner) && shell.space() == member.agent.space.as_ref();
-    let erasures = match shell.erases_texts() && (is_owner || member.is_reader) {
+    let erasures = match shell.level.erases_texts() && (is_owner || member.is_reader) {
         true => {
             let list = erasures::LIST.target().largest_pages().with("agent", id);
             Some(read(api, list).await?.erasures)

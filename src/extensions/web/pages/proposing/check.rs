@@ -70,7 +70,7 @@ pub(super) async fn page(
     mut draft: ProposalDraft,
     written_in: Option<&Draft>,
 ) -> Result<Result<HtmlPage, FieldError>, ApiError> {
-    if draft.settings.metadata().is_some() && shell.level < Level::Three {
+    if draft.settings.metadata().is_some() && !shell.level.reads_settings() {
         let error = t!("check-later-start-hidden");
         return Ok(Err(FieldError::general(error)));
     }
@@ -101,7 +101,7 @@ pub(super) async fn page(
         Err(refusal) => return Ok(Err(FieldError::of_refusal(&refusal))),
     };
     let counting = parsed.counting();
-    if !counting.is_default() && shell.level < Level::Six {
+    if !counting.is_default() && !shell.level.has_counting_settings() {
         let error = t!("check-these-settings-count");
         return Ok(Err(FieldError::general(error)));
     }

@@ -49,7 +49,7 @@ fn compare_demands(
         if !after.contains(&(demand, name.clone())) {
             let advice = space.by_owner(&format!("{act} {name} --lift"));
             found.left.push(format!("{what} was lifted; {advice}"));
-        } else if level < Table::Demands.level() {
+        } else if !Table::Demands.exists_at(level) {
             let advice = space.by_owner(&format!("{act} {name}"));
             found.left.push(format!("{what} needs a higher level; then {advice}"));
         } else {
@@ -139,7 +139,7 @@ fn compare_requirement(
 ) -> Result<(), ArchiveError> {
     let what = format!("the requirement that approvals{} follow a rule", space.suffix());
     match (query::requires_rules(states.before, id)?, query::requires_rules(states.after, id)?) {
-        (false, true) if level >= Level::Six => {
+        (false, true) if Table::RuledSpaces.exists_at(level) => {
             let change = Change { table: Table::RuledSpaces, key: key::of_space(id), value: Some(Vec::new()) };
             found.rows.push(RepeatedRow { what, change });
         }
@@ -176,7 +176,7 @@ fn compare_tiers(
             continue;
         }
         let what = what(&later);
-        if level < Level::Six || earlier.is_some_and(|it| !is_as_strict(&later, it)) {
+        if !Table::Tiers.exists_at(level) || earlier.is_some_and(|it| !is_as_strict(&later, it)) {
             found.left.push(format!("{what} were changed; {}", space.by_owner(&set_tiers(&later))));
             continue;
         }

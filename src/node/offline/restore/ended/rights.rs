@@ -46,7 +46,7 @@ pub(super) fn compare(states: States<'_>, core: &CoreRecord, found: &mut LaterCh
             continue;
         }
         let what = format!("request {proposal}, which was revoked");
-        match core.level < Table::RevokedRequests.level() {
+        match !Table::RevokedRequests.exists_at(core.level) {
             true => found.name(&format!("{what}, needs a higher level"), RevokeRequest { proposal }),
             false => found.repeat(what, RevokeRequest { proposal }),
         }
@@ -96,7 +96,7 @@ pub(super) fn revoke_delegation(key: Vec<u8>, delegation: &DelegationRecord) -> 
 
 /// Lets a delegation end at the given time, or revokes it if the level cannot store an end.
 fn end_delegation(key: Vec<u8>, mut delegation: DelegationRecord, end: LedgerTime, level: Level) -> RepeatedRow {
-    if level < Level::Three {
+    if !level.ends_delegations() {
         return revoke_delegation(key, &delegation);
     }
     delegation.until = Some(end);
