@@ -1,0 +1,93 @@
+//! A search for ways in which fewer than a third of the members decide for the group.
+//!
+//! A [coalition](moves) makes random moves with every command, and with [documents] of every kind. It follows no
+//! script. The other members are [honest](group). After each log entry, the search checks the [promise].
+
+mod documents;
+mod group;
+mod moves;
+mod promise;
+
+use std::collections::BTreeSet;
+
+use aegis_ledger::Level;
+use fastrand::Rng;
+use serde_json::Value;
+
+use self::group::Group;
+use self::promise::{Breach, Harm};
+
+const MOVES: usize = 12;
+
+/// Plays the history of a seed until it ends, or until the promise is broken.
+fn search(level: Level, seed: u64) -> Group {
+    let mut random = Rng::with_seed(seed);
+    let mut group = Group::draw(level, &mut random);
+    let mut moves = Vec::new();
+    while moves.len() < MOVES {
+        moves.push(random.u64(..));
+        // Repetitions find harm that adds up slowly.
+        let (block, times) = if random.u8(..200) == 0 { (3, random.choice([5, 60]).unwrap()) } else { (1, 1) };
+        for next in moves[moves.len().saturating_sub(block)..].repeat(times) {
+            moves::play(&mut group, &mut Rng::with_seed(next));
+            if !group.breaches.is_empty() {
+                return group;
+            }
+        }
+    }
+    group.finish();
+    group
+}
+
+/// Returns the name of the attack on level 8 to which a breach belongs, if it is a known one.
+fn known_attack(breach: &Breach) -> Option<&'static str> {
+    let document = &breach.document;
+    let is_given = |field: &Value| !field.is_null();
+    let lasts_a_day =
+        document["voting_deadline"].is_null() && document["voting_period_s"].as_u64().is_none_or(|it| it >= 86_400);
+    Some(match breach.harm {
+        Harm::AccuracyLost if document["method"] == "unanimous" => "a veto lowers the accuracy of the majority",
+        Harm::StandingLost if document["action"] == "terminate" && document["type"] == "emergency_action" => {
+            "a short emergency removes a member"
+        }
+        Harm::BadProposalApproved if is_given(&document["metadata"]["aegis"]["hold_s"]) && lasts_a_day => {
+            "a short hold approves"
+        }
+        Harm::BadProposalApproved if is_given(&document["options"]) && breach.has_everybody_voted => {
+            "an option wins although most abstain"
+        }
+        Harm::GoodProposalHalted => "two ballots with one seq halt a vote",
+        _ => return None,
+    })
+}
+
+#[test]
+#[ignore = "`make test-rest` runs it"]
+fn the_search_finds_the_known_attacks_on_level_8() {
+    let mut found = BTreeSet::new();
+    let mut seeds = 0..10_000;
+    while found.len() < 5 {
+        let seed = seeds.next().unwrap_or_else(|| panic!("the search has found only {found:#?}"));
+        let group = search(Level::Eight, seed);
+        for attack in group.breaches.iter().filter_map(known_attack) {
+            if found.insert(attack) {
+                println!("Seed {seed}: {attack}.\n{}\n", group.story.join("\n"));
+            }
+        }
+    }
+}
+
+/// Otherwise the search could blame the coalition for what honest members do to themselves.
+#[test]
+fn the_promise_holds_while_the_coalition_is_silent() {
+    for seed in 0..20 {
+        let mut random = Rng::with_seed(seed);
+        let mut group = Group::draw(Level::Eight, &mut random);
+        for _ in 0..3 {
+            moves::propose_honestly(&mut group, &mut random);
+            group.wait_for_next_event();
+        }
+        group.finish();
+        assert!(group.breaches.is_empty(), "seed {seed}: {:?}\n{}", group.breaches, group.story.join("\n"));
+    }
+}
