@@ -20,7 +20,7 @@ import suite
 IS_CI = os.environ.get("CI") == "true"
 CARGO_TEST = ["scripts/cargo", "test", "--no-default-features"]
 TESTKIT = Path("src/testing/testkit")
-# `make test` and `cargo test` leave out this test target of the root package, and tests that are ignored for this reason.
+# `make test` and `cargo test` leave out this target of the root package, and tests ignored for this reason.
 REST_TARGET = "rest"
 REST_REASON = "`make test-rest` runs it"
 # Without this variable, the harness of stable Rust reports neither times nor the reasons why tests are ignored.
@@ -127,7 +127,7 @@ def needed_by_sources(folders: list[Path]) -> set[str]:
 
 
 def lacking_tools(tests: set[str], needed: set[str]) -> tuple[set[str], str]:
-    """Installs the tools of these tests if it can. Returns the tests that cannot skip themselves, and the remedy."""
+    """Installs the tools of these tests if it can. Returns the tests to leave out, and the remedy."""
     users: dict[str, set[str]] = {tool: set() for tool in needed}
     users |= {tool: found for tool, patterns in suite.TOOLS.items() if (found := matching(tests, patterns))}
     checked = subprocess.run(["scripts/deps", "python3", *users], stdout=subprocess.PIPE, text=True)
@@ -206,7 +206,7 @@ def report(results: list[Result]) -> None:
 
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("part", choices=["core", "rest", "all", "tools"], help="`tools` lists the tools of all tests")
+    parser.add_argument("part", choices=["core", "rest", "all", "tools"], help="`tools` lists what all tests need")
     parser.add_argument("--crate", default="")
     parser.add_argument("--names", default="", help="run the tests whose names contain one of these words")
     args = parser.parse_args()

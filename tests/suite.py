@@ -21,8 +21,8 @@ SHELL_EXAMPLES = """
     operations::help:: operations::outputs:: committee::trial:: shipping::demo::
 """
 
-# These are the tools of scripts/deps, each with the tests of `make test-rest` that are skipped without it. The other
-# tests name their tools with `needs!`, since a plain `cargo test` runs them too.
+# These are the tools of scripts/deps, each with the tests of `make test-rest` that are skipped without it.
+# The other tests name their tools with `needs!`, since a plain `cargo test` runs them too.
 TOOLS = {
     "caddy": "extensions::pages::",
     "chromium": """

@@ -53,7 +53,7 @@ fn run_in_namespaces() {
     }
     let output = in_namespaces()
         .arg(env::current_exe().unwrap())
-        .args(["--exact", &test_name()])
+        .args(["--include-ignored", "--exact", &test_name()])
         .env(INSIDE, "1")
         .output()
         .unwrap();
