@@ -13,6 +13,7 @@ use aegis_peers::{NodeId, PeerService, Peers};
 use aegis_storage::Store;
 use bytes::Bytes;
 use futures::future::BoxFuture;
+use openraft::RaftLogReader as _;
 use openraft::async_runtime::watch::WatchReceiver as _;
 use openraft::errors::{Fatal, RaftError};
 use tokio::sync::watch;
@@ -189,12 +190,14 @@ impl RaftNode {
         };
         let unfinished = UnfinishedWrites::default();
         let election_pause = ElectionPause::default();
-        let log = LogStore {
+        let mut log = LogStore {
             election_pause: election_pause.clone(),
             unfinished: unfinished.clone(),
             store: store.clone(),
             observer: Arc::clone(&observer),
         };
+        let vote = log.read_vote().await.map_err(|error| StartError::Core { reason: error.to_string() })?;
+        let won_term = vote.filter(|it| it.committed && it.leader_id.voted_for == id.get()).map(|it| it.leader_id.term);
         let core = Core::new(id.get(), config, network, log, machine)
             .await
             .map_err(|fatal| StartError::Core { reason: fatal.to_string() })?;
@@ -236,6 +239,7 @@ impl RaftNode {
         );
         let screening = Screening {
             id: id.get(),
+            won_term,
             core: core.clone(),
             peers: peers.clone(),
             clock: Arc::clone(&clock),

@@ -49,6 +49,8 @@ impl From<PeerRefusal> for Rejection {
 #[derive(Clone)]
 pub(crate) struct Screening {
     pub(crate) id: RawId,
+    /// The term in which this node led when it stopped.
+    pub(crate) won_term: Option<u64>,
     pub(crate) core: Core,
     pub(crate) peers: Peers,
     pub(crate) clock: Arc<dyn Clock>,
@@ -72,6 +74,20 @@ enum Reply {
 impl Screening {
     /// Refuses a leader or candidate that may not lead.
     pub(crate) async fn check_leader(&self, from: NodeId, vote: &RaftVote) -> Result<(), PeerRefusal> {
+        self.check_node(from, vote).await?;
+        self.check_term(vote)
+    }
+
+    /// After a restart, openraft takes a leader for a candidate, and would follow a second leader of its term.
+    fn check_term(&self, vote: &RaftVote) -> Result<(), PeerRefusal> {
+        let term = vote.leader_id.term;
+        if vote.committed && self.won_term == Some(term) {
+            return Err(PeerRefusal::unavailable(format_args!("node {} was the leader of term {term}", self.id)));
+        }
+        Ok(())
+    }
+
+    async fn check_node(&self, from: NodeId, vote: &RaftVote) -> Result<(), PeerRefusal> {
         check_sender(from, vote)?;
         let why = if !self.admission.may_lead(from) {
             "validators reported it"
@@ -130,12 +146,14 @@ impl Screening {
     ) -> Result<AppendEntriesRequest<Types>, Rejection> {
         let mut request = wire::append_to_core(frame).map_err(|error| error.to_refusal())?;
         shape::check_append(&mut request)?;
-        self.check_leader(from, &request.vote).await?;
+        self.check_node(from, &request.vote).await?;
         self.contacts.record(from);
         self.check_history(from, &mut request).await?;
         if opens_stream {
             self.compare_hashes(from, request.vote).await?;
         }
+        // This comes after the comparison of the histories, so that a fork still raises its alarm.
+        self.check_term(&request.vote)?;
         self.check_timestamps(&request).await?;
         self.check_commands(&request).await?;
         Ok(request)

@@ -98,6 +98,27 @@ fn a_node_that_is_alone_with_the_witness_does_not_follow_it() {
     assert_eq!(cluster.status(2).unwrap()["last_index"], liar.last.1);
 }
 
+/// After a restart, openraft no longer knows that it has won its term.
+#[test]
+fn a_restarted_leader_follows_nobody_else_in_its_own_term() {
+    let mut cluster = Cluster::of(3);
+    cluster.begin();
+    cluster.lead(2);
+    let liar = Pretender::replace(&mut cluster, 3);
+    let (term, _) = liar.last;
+    cluster.kill(1);
+    cluster.kill(2);
+    cluster.start(2);
+    cluster.run_for(seconds(5));
+    assert_eq!(cluster.status(2).unwrap()["term"], term);
+    let tick = [LogRecord::tick(term, cluster.now_ms())];
+    assert!(!liar.append(&mut cluster, 2, term, &tick));
+    assert!(liar.append(&mut cluster, 2, term + 1, &[]));
+    cluster.start(1);
+    cluster.run_for(seconds(5));
+    cluster.fill(2, 1);
+}
+
 #[test]
 fn an_absurd_term_is_refused_at_every_level() {
     for level in [1, 8] {
