@@ -63,6 +63,7 @@ fn known_attack(breach: &Breach) -> Option<&'static str> {
 
 #[test]
 #[ignore = "`make test-rest` runs it"]
+#[expect(clippy::print_stdout, reason = "`--nocapture` shows the attacks")]
 fn the_search_finds_the_known_attacks_on_level_8() {
     let mut found = BTreeSet::new();
     let mut seeds = 0..10_000;
