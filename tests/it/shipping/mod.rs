@@ -1,4 +1,4 @@
-//! What users install and start: the demo, the packages and the client libraries.
+//! These tests install and start the demo, the packages and the client libraries.
 
 mod demo;
 mod installer;

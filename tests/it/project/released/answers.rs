@@ -141,22 +141,22 @@ pub const RESTORE_OF_FOURTH: &[AllowedChange] = &[
 
 /// The fields that a restore also changes in the data of the fifth release, and of later ones.
 pub const RESTORE_OF_FIFTH: &[AllowedChange] = &[
-    // The standing vote has another place in the list. Deletions wait for seven days again.
+    // Deletions wait for seven days again.
     (
         AllowedDifference::To(Value::is_string),
-        &[
-            "proposals/proposals/26/passing_since",
-            "proposals/proposals/31/passing_since",
-            "erasures/erasures/0/due_at",
-            "erasures/erasures/1/due_at",
-            "spaces/cellar/deletion/due_at",
-        ],
+        &["erasures/erasures/0/due_at", "erasures/erasures/1/due_at", "spaces/cellar/deletion/due_at"],
     ),
     // Only node 1 is restored.
     (AllowedDifference::To(|now| *now == json!([2, 3, 4])), &["status/removed_members"]),
     // The second signer loses its key too.
     (AllowedDifference::To(Value::is_null), &["signers/jump/joint_key", "signers/jump/public_key"]),
 ];
+
+/// The standing vote has another place in the list of each of these releases.
+pub const STANDING_VOTE_OF_FIFTH: &[AllowedChange] =
+    &[(AllowedDifference::To(Value::is_string), &["proposals/proposals/26/passing_since"])];
+pub const STANDING_VOTE_OF_SIXTH: &[AllowedChange] =
+    &[(AllowedDifference::To(Value::is_string), &["proposals/proposals/31/passing_since"])];
 
 /// Returns true if a proposal with this status can get another one without anybody's action.
 fn is_on_its_way(status: &Value) -> bool {

@@ -173,7 +173,12 @@ async fn the_snapshot_of_a_release_restores_to_the_same_answers() {
         if released.release.is_at_least(FOURTH) {
             let mut changes = vec![RESTORE_OF_FOURTH, RESTORE, TIME];
             if released.release.is_at_least(FIFTH) {
-                changes.insert(0, RESTORE_OF_FIFTH);
+                let standing = if released.release.is(FIFTH) {
+                    answers::STANDING_VOTE_OF_FIFTH
+                } else {
+                    answers::STANDING_VOTE_OF_SIXTH
+                };
+                changes.splice(0..0, [standing, RESTORE_OF_FIFTH]);
             }
             released.assert_same_answers(&changes).await;
             released.continue_draft_and_shared_state();
