@@ -75,8 +75,12 @@ frameworks-test: build ## Run the recipes for OpenAI Agents, pydantic-ai and Lan
 	PYTHONPATH="$(CURDIR)/clients/python:$(CURDIR)/examples/frameworks" "$(TOOLS)/frameworks/bin/python" -B tests/frameworks/run.py "$(AEGIS)"
 
 .PHONY: drill
-drill: deps ## Show how test clusters detect dishonest agents, and a Sybil attack
+drill: deps ## Show on test clusters how a dishonest minority fails, and how dishonest agents are detected
 	scripts/cargo test $(DEV) --test rest -- drill:: --nocapture --test-threads 1
+
+.PHONY: coalitions
+coalitions: deps ## Search 5,000 histories for a way in which a dishonest minority decides for the group
+	scripts/cargo test $(DEV) --test ledger -- --ignored no_coalition
 
 .PHONY: upgrade-test
 upgrade-test: test-deps ## Upgrade a cluster from the version FROM=<commit> under load, downgrade it, and upgrade it again

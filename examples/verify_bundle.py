@@ -11,7 +11,7 @@ cluster's id.
 import copy
 import hashlib
 import sys
-from typing import Any, Optional
+from typing import Any, Callable, Optional
 
 from verify_certificate import (
     Committee, Refused, advance, as_canonical, first_committee, number, plain_key, read, read_json,
@@ -24,6 +24,7 @@ from verify_round import GRACE_MS, Round, instant, result_of
 from verify_secret import DECRYPTION, SecretRound
 from verify_settings import settings_of
 from verify_signed import KEY, Cluster, Written, checkpoint, digest, included, root_of, signed_act, tagged, unhex
+from verify_support import LEDGER_ACTIONS
 
 SEATS_MAX = 31
 # In the order of their numbers in the record of a closing.
@@ -75,6 +76,7 @@ class Closing:
         require(digest(bundle["document"]) == named, "the document is not the one that was voted on")
         document = bundle["document"].encode()
         self.document = read_json(document, parse_int=Written, parse_float=Written)
+        self.lacks_support = False
 
     def same(self, member: str, value: Any) -> None:
         """Checks a member of the statement; None means that it must be absent."""
@@ -102,6 +104,8 @@ class Closing:
             proved = ", ".join([proved, *counted.elected])
             proved += f" (a tie between {' and '.join(counted.tied)})" if counted.tied else ""
             proved += f" (a run-off between {' and '.join(counted.run_off)})" if counted.run_off else ""
+        if self.lacks_support and statement["outcome"] == "approved":
+            proved += " (with too few supporters for a vote that opens at level 9)"
         if vote is not None and not vote.settings and settings_of(self.document):
             proved += " (counted without the settings in its metadata)"
         if isinstance(vote, SecretRound):
@@ -146,8 +150,7 @@ class Closing:
         if isinstance(vote, SecretRound) and "decryption" in self.bundle:
             counted = self.check_decryption(vote)
         else:
-            counted = vote.count()
-            self.check_result(vote, counted)
+            counted = self.check_result(vote, vote.count)
             by_hand = self.check_outcome(vote, counted)
             self.check_time(vote, by_hand)
             self.check_hold(vote, counted)
@@ -167,8 +170,19 @@ class Closing:
         self.same("ballots_count", str(len(jws)))
         self.same("ballots_root", root_of(jws).hex())
 
-    def check_result(self, vote: Round, counted: Counted) -> None:
-        self.same("result", digest(as_canonical(vote.full_result(counted)).decode()))
+    def check_result(self, vote: Round, count: Callable[[bool], Counted], is_last: bool = True) -> Counted:
+        """`count` counts the round with safeguards, or without them."""
+        usual, safeguarded = count(False), count(True)
+        self.lacks_support = usual.outcome != safeguarded.outcome and not vote.is_safeguarded
+        counted = safeguarded if vote.is_safeguarded else usual
+        result = vote.full_result(counted, counted.outcome != usual.outcome)
+        is_counted = self.statement["result"] == digest(as_canonical(result).decode())
+        if self.statement["outcome"] == "cancelled" and not is_counted:
+            result = vote.full_result(usual, False)
+        self.same("result", digest(as_canonical(result).decode()))
+        version = result["rules"]["tally_version"]
+        require(version == vote.terms["tally_version"] or not is_last, "its result has another tally version")
+        return counted
 
     def check_what_follows(self, vote: Round, closed: str) -> bool:
         """Checks the next round and the time for appeals. Returns true if the outcome leads to another round."""
@@ -237,7 +251,8 @@ class Closing:
         closed_at = number(self.statement["closed_at"])
         is_held = "hold_s" in vote.settings and closed_at <= vote.deadline_ms + GRACE_MS
         if is_held and self.statement["outcome"] != "cancelled":
-            held_at = number(vote.terms["opened_at_ms"]) + int(vote.settings["hold_s"]) * 1_000
+            held_at = number(vote.terms["opened_at_ms"])
+            held_at += max(int(vote.settings["hold_s"]) * 1_000, vote.least_time_ms())
             require(counted.outcome == "approved" and closed_at > held_at + GRACE_MS, "it closed before its hold")
 
     # The decryption of a secret vote
@@ -246,8 +261,8 @@ class Closing:
         decryption = self.bundle["decryption"]
         check_key(decryption["key_certificate"], vote.key, self.cluster.id, self.committees)
         sealed = self.sealed_closing(vote)
-        counted = vote.count_decrypted(decryption, sealed.statement)
-        self.check_result(vote, counted)
+        votes = vote.decrypt(decryption, sealed.statement)
+        counted = self.check_result(vote, lambda has_safeguards: vote.count_decrypted(votes, has_safeguards))
         self.same("ruling", None)
         if self.statement["outcome"] != "cancelled":
             self.same("outcome", counted.outcome)
@@ -257,7 +272,7 @@ class Closing:
 
     def sealed_closing(self, vote: SecretRound) -> "Closing":
         """Verifies and returns the first closing of the round, which says which ballots count."""
-        sealed, counted = copy.copy(self), vote.count()
+        sealed = copy.copy(self)
         envelope = self.bundle["decryption"]["sealed"].encode()
         sealed.epoch, sealed.statement = verify(envelope, self.cluster.id, self.committees)
         require(sealed.statement["outcome"] == "sealed", "the first certificate is not sealed")
@@ -265,8 +280,7 @@ class Closing:
             sealed.same(member, self.statement[member])
         sealed.check_round(vote)
         sealed.check_ballots(vote)
-        sealed.check_result(vote, counted)
-        sealed.check_outcome(vote, counted)
+        sealed.check_outcome(vote, sealed.check_result(vote, vote.count, is_last=False))
         sealed.check_omitted(vote)
         sealed.check_what_follows(vote, "sealed")
         sealed.check_successors()
@@ -335,8 +349,7 @@ def successors(
     document: dict[str, Any], committee: Committee, genesis: dict[str, Any]
 ) -> Optional[list[dict[str, Any]]]:
     """Returns the seats after a change of the committee, or None if there is no possible change."""
-    actions = ("quarantine", "restrict", "escalate", "terminate", "release", "rollback")
-    is_change = document["type"] == "configuration_change" and document.get("action") not in actions
+    is_change = document["type"] == "configuration_change" and document.get("action") not in LEDGER_ACTIONS
     if not is_change or "committee" not in document["content"]:
         return None
     ((change, asked),) = document["content"]["committee"].items()

@@ -3,7 +3,7 @@
 `verify_bundle.py` reads bundles, verifies their signatures, and uses this module to count the ballots.
 """
 
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from math import ceil
 from typing import Any, Callable, NamedTuple, Optional
 
@@ -11,6 +11,7 @@ from verify_budget import budget
 from verify_options import (
     ONE, Found, Marks, Profile, Rules, Weight, approval, by_majority, condorcet, quadratic, sqrt_of,
 )  # fmt: skip
+from verify_support import Support
 from verify_transfers import ranked_choice
 
 HOPS_MAX = 16
@@ -60,6 +61,8 @@ class Counted(NamedTuple):
     elected: tuple[str, ...] = ()
     tied: tuple[str, ...] = ()
     run_off: tuple[str, ...] = ()
+    # These are the figures of a proposal that has failed for lack of supporters.
+    support: Optional[dict[str, int]] = None
 
 
 def caster_of(electors: list[Elector], place: int) -> Optional[Elector]:
@@ -106,6 +109,27 @@ def tally_of(electors: list[Elector], rules: Rules) -> Tally:
     return tally
 
 
+def support_of(electors: list[Elector], rules: Rules) -> Support:
+    def supporters(tally: Tally) -> int:
+        return tally.sides["for"].heads + tally.options.heads
+
+    alone = [replace(elector, delegate=None, at_departure=None) for elector in electors]
+    opposed = list(alone)
+    for place, elector in enumerate(alone):
+        if elector.marks is None:
+            marks = Marks(side="against", credits=elector.credits if rules.method == "quadratic" else None)
+            opposed[place] = replace(elector, marks=marks, excluded=False)
+    opposition = "abstain" if rules.options else "against"
+    casters = [caster_of(electors, place) for place in range(len(electors))]
+    return Support(
+        supporters=supporters(tally_of(electors, rules)),
+        own_supporters=supporters(tally_of(alone, rules)),
+        opponents=sum(it is not None and it.marks is not None and it.marks.side == opposition for it in casters),
+        missing=sum(elector.marks is None for elector in electors),
+        is_safe=two_sided(tally_of(opposed, rules), opposed, rules) == "approved",
+    )
+
+
 def count(electors: list[Elector], rules: Rules) -> Counted:
     """Counts a round."""
     return decide(tally_of(electors, rules), electors, rules)
@@ -121,7 +145,7 @@ def decide(tally: Tally, electors: list[Elector], rules: Rules) -> Counted:
         others = tally.sides["abstain"].power + rules.silent if rules.majority == "present" else 0
         found, run_off = by_majority(found, rules, tally.profile, tally.options.power + others)
     details = None if found is None else found.details
-    if tally.cast >= 5 and tally.flagged * 100 > tally.cast * 40:
+    if tally.cast >= 5 and tally.flagged * 100 > tally.cast * 40 and tally.flagged >= rules.halting_min:
         return Counted(tally, "halted", details)
     if voted(tally, rules) < rules.quorum_required:
         return Counted(tally, "no_quorum", details)
@@ -137,8 +161,9 @@ def decide(tally: Tally, electors: list[Elector], rules: Rules) -> Counted:
     outcome = "approved" if found.elected else "rejected"
     if found.is_undecided(rules) or (run_off and not found.elected):
         outcome = "no_consensus"
-    ids = [tuple(rules.options[option] for option in options) for options in (found.elected, found.tied, run_off)]
-    return Counted(tally, outcome, details, *ids)
+    lists = (found.elected, found.tied, run_off)
+    elected, tied, second = (tuple(rules.options[option] for option in options) for options in lists)
+    return Counted(tally, outcome, details, elected, tied, second)
 
 
 def voted(tally: Tally, rules: Rules) -> int:

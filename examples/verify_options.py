@@ -73,6 +73,8 @@ class Rules:
     none_of_these: bool = False
     # This is the power of those who attend a meeting, and for whom no ballot counts.
     silent: int = 0
+    # With safeguards, this is the number of flagged electors that can halt the vote.
+    halting_min: int = 0
 
     def is_none(self, option: int) -> bool:
         return self.none_of_these and self.options[option] == NONE_OPTION

@@ -8,6 +8,7 @@ from typing import Any, Iterable, Optional
 
 import verify_count as counting
 import verify_settings
+import verify_support
 from verify_certificate import key_of, number, read_json, refuse, require
 from verify_options import Marks, Rules
 from verify_signed import (
@@ -60,6 +61,9 @@ class Round:
         self.round, self.series = number(self.terms["round"]), number(self.terms["round_of_series"])
         self.deadline_ms = number(self.terms["deadline_ms"])
         version = number(self.terms["tally_version"])
+        self.is_safeguarded = version > verify_support.SAFEGUARDED + 1
+        version -= verify_support.SAFEGUARDED * self.is_safeguarded
+        self.usual_version, self.is_lengthened = version, False
         self.has_departures = version in REPLACED_VERSIONS
         self.tally_version = REPLACED_VERSIONS.get(version, version)
         require(self.tally_version in self.tally_versions, "its tally version is not known here")
@@ -179,7 +183,13 @@ class Round:
         else:
             return
         expected = opened + time // int(self.terms["max_rounds"])
+        self.is_lengthened = expected < opened + self.least_time_ms()
+        expected = max(expected, opened + self.least_time_ms())
         require(time >= 0 and self.deadline_ms == expected, "the round has another deadline")
+
+    def least_time_ms(self) -> int:
+        is_second = self.is_safeguarded and self.terms["is_second"] and self.document["type"] != "approval"
+        return verify_support.fair_time_ms(self.policy, is_change=False) if is_second else 0
 
     def may_close_early(self) -> bool:
         return self.policy["early_close"] != "never" or self.policy["tally_closes"]
@@ -439,15 +449,26 @@ class Round:
         verify_settings.apply(self.settings, rules)
         return rules
 
-    def count(self) -> counting.Counted:
-        return counting.count(self.electors, self.rules())
+    def count(self, has_safeguards: bool) -> counting.Counted:
+        rules = self.rules()
+        rules.halting_min = (len(self.electors) // 3 + 1) * has_safeguards
+        counted = counting.count(self.electors, rules)
+        return self.supported(counted, counting.support_of(self.electors, rules)) if has_safeguards else counted
 
-    def full_result(self, counted: counting.Counted) -> dict[str, Any]:
+    def supported(self, counted: counting.Counted, support: verify_support.Support) -> counting.Counted:
+        rule = verify_support.rule_of(self.terms, self.document, self.rules().hold_s)
+        lacking = verify_support.lacking(rule, support) if rule and counted.outcome == "approved" else None
+        if lacking is None:
+            return counted
+        return counting.Counted(counted.tally, lacking[0], counted.details, support=lacking[1])
+
+    def full_result(self, counted: counting.Counted, is_changed: bool) -> dict[str, Any]:
+        """`is_changed` is true if the safeguards have changed the outcome."""
         terms, policy = self.terms, self.policy
-        same = ("budget", "electorate_size", "max_rounds", "method", "options", "quorum_required")
-        rules = {term: terms[term] for term in same + ("tally_version", "threshold")}
-        if self.tally_version == 13 and counted.outcome == "sealed":
-            rules["tally_version"] = "10"
+        same = ("budget", "electorate_size", "max_rounds", "method", "options", "quorum_required", "threshold")
+        rules = {term: terms[term] for term in same}
+        version = 10 if self.tally_version == 13 and counted.outcome == "sealed" else self.usual_version
+        rules["tally_version"] = str(version + verify_support.SAFEGUARDED * (is_changed or self.is_lengthened))
         rules["policy"] = {"name": policy["name"], "version": str(policy["version"])}
         rules["power_total"] = terms["power_total_ppb"]
         rules |= verify_settings.told(self.settings, self.rules())
@@ -462,6 +483,8 @@ class Round:
             result["winner"] = counted.elected[0]
         if counted.tied and self.tally_version >= 4:
             result["tied"] = list(counted.tied)
+        if counted.support:
+            result["support"] = with_texts(counted.support)
         if counted.run_off:
             result["run_off"] = list(counted.run_off)
         if self.has_departures:

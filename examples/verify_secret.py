@@ -108,17 +108,21 @@ class SecretRound(Round):
 
     # The outcome
 
-    def count(self) -> counting.Counted:
+    def count(self, has_safeguards: bool) -> counting.Counted:
         """Returns the result before the decryption."""
         tally = counting.tally_of(self.electors, self.rules())
         has_quorum = tally.cast >= int(self.terms["quorum_required"])
         return counting.Counted(tally, "sealed" if has_quorum else "no_quorum")
 
-    def count_decrypted(self, decryption: dict[str, Any], sealed: dict[str, Any]) -> counting.Counted:
-        """Verifies the decryption of the ballots that the sealed statement names, and counts the votes."""
-        shares, voters = read_shares(decryption["shares"], self.key), len(self.last)
+    def decrypt(self, decryption: dict[str, Any], sealed: dict[str, Any]) -> list[int]:
+        """Verifies the decryption of the ballots that the sealed statement names, and returns the votes."""
+        shares = read_shares(decryption["shares"], self.key)
         sums = sums_of([claims["ballot"] for claims in self.last.values()])
-        votes = decrypt(sums, decryption["partial_decryptions"], shares, sha256(as_canonical(sealed)), voters)
+        context = sha256(as_canonical(sealed))
+        return decrypt(sums, decryption["partial_decryptions"], shares, context, len(self.last))
+
+    def count_decrypted(self, votes: list[int], has_safeguards: bool) -> counting.Counted:
+        voters = len(self.last)
         # Each vote counts as the ballot of an elector without a name.
         marks = [answer for answer, times in zip(self.answers, votes) for _ in range(times)]
         rules = self.rules()
@@ -128,4 +132,8 @@ class SecretRound(Round):
         tally.cast = voters
         if not self.exactly_one:
             tally.options = Weight(voters, voters * ONE)
-        return counting.decide(tally, electors, rules)
+        counted, missing = counting.decide(tally, electors, rules), len(self.electors) - voters
+        support = counting.support_of(electors + [counting.Elector("", ONE, 1, None)] * missing, rules)
+        if not self.exactly_one:
+            support.supporters, support.opponents = max(votes), max(voters - sum(votes), 0)
+        return self.supported(counted, support) if has_safeguards else counted

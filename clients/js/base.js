@@ -3,7 +3,7 @@
 import { Invalid, Mismatch, Refused, Unanswered, Undecided, Unserved } from './errors.js';
 import { checkJointKey, encryptAnswer } from './secret.js';
 import { canonical, readUnverified, sha256, toHex, votingDigest } from './signing.js';
-import { agreed, isCounted, verify, walk } from './verifying.js';
+import { agreed, decisionOf, isCounted, verify, walk } from './verifying.js';
 import { withZoneOffsets } from './zones.js';
 
 const BASE = '/api/v1/consensus';
@@ -548,27 +548,33 @@ export class BaseClient {
   }
 
   /**
-   * Adds the threshold and the number of rounds that the document's category needs.
+   * Adds the threshold that the category needs, and leaves out the rounds without a threshold.
    * @param {Members} document
    */
   async #withThreshold(document) {
     const category = document.category ?? 'standard';
-    if (document.method !== 'confidence_weighted' || category === 'standard') {
+    const isProtected = category !== 'standard';
+    const hasThreshold = Boolean(document.consensus_threshold ?? document.metadata?.aegis?.threshold);
+    if (document.method !== 'confidence_weighted' || !(isProtected || hasThreshold)) {
       return document;
     }
     const chosen = (await this._space())?.policies[category];
     /** @type {Members[]} */
     const policies = (await this.get('/policies')).policies;
     const policy = policies.find(({ name, categories }) => (chosen ? name === chosen : categories.includes(category)));
-    if (!policy || policy.method === 'confidence_weighted') {
+    if (!policy) {
       return document;
     }
     const needed = { ...document };
+    const isOtherMethod = policy.method !== 'confidence_weighted';
     const [numerator, denominator = 1] = String(policy.threshold).split('/');
-    if (Number(numerator) / Number(denominator) > CONFIDENCE_THRESHOLD && !document.metadata?.aegis?.threshold) {
-      needed.consensus_threshold ??= policy.threshold;
+    if (isOtherMethod && !hasThreshold && Number(numerator) / Number(denominator) > CONFIDENCE_THRESHOLD) {
+      needed.consensus_threshold = policy.threshold;
     }
-    if (policy.max_rounds <= THRESHOLD_ROUNDS_MAX) {
+    const hasManyRounds = policy.max_rounds > THRESHOLD_ROUNDS_MAX;
+    const keepsOwn = hasThreshold && !(isProtected && policy.arbiter);
+    const keepsPolicys = isProtected && isOtherMethod && !hasManyRounds;
+    if (keepsPolicys || (keepsOwn && (isOtherMethod || hasManyRounds))) {
       needed.max_rounds ??= THRESHOLD_ROUNDS_MAX;
     }
     return needed;
@@ -684,12 +690,12 @@ export class BaseClient {
       throw new Undecided(NO_COMMITTEE);
     }
     const found = await this.get(`/proposals/${encodeURIComponent(proposal)}`);
-    return UNDECIDED.includes(found.status) ? undefined : {
+    return UNDECIDED.includes(found.status) ? undefined : decisionOf({
       certificate: '',
       statement: { proposal, outcome: found.outcome ?? found.status, unproved: true },
       document: await this.get(pathOf(proposal, 'document')),
       result: found.voting_opened_at ? (await this.get(pathOf(proposal, 'results'))).full_result : undefined,
-    };
+    });
   }
 
   /**

@@ -11,9 +11,22 @@ const PAYLOAD_TYPE = 'application/vnd.aegis.decision.v1+json';
 /** @typedef {Record<string, any>} Members */
 
 /**
- * A certified decision. `document` and `result` are present if they were in the decision file.
- * @typedef {{ certificate: string, statement: Members, document?: Members, result?: Members }} Decision
+ * A certified decision. `document` and `result` are present if they were in the decision file. `carried` is true if the
+ * group has said yes: the outcome is `approved`, there are no options, and the author has not chosen the electors. It is false
+ * without the `document`, since only that shows it.
+ * @typedef {{ certificate: string, statement: Members, document?: Members, result?: Members, carried: boolean }} Decision
  */
+
+/**
+ * @param {Omit<Decision, 'carried'>} parts
+ * @returns {Decision}
+ */
+export function decisionOf(parts) {
+  const { statement, document } = parts;
+  const hasRule = document?.type === 'approval' && Boolean(document.metadata?.aegis?.rule);
+  const isOfGroup = document !== undefined && !document.options && (!document.electorate || hasRule);
+  return { ...parts, carried: statement.outcome === 'approved' && isOfGroup };
+}
 
 /**
  * The committee of an epoch. `since` is the first closing that it certifies.
@@ -46,7 +59,7 @@ export async function verify(proof, genesis, committeeChanges = []) {
       }
     }
     const [document, result] = [file.document, file.result].map((text) => text && JSON.parse(text));
-    return { certificate: file.certificate, statement, document, result };
+    return decisionOf({ certificate: file.certificate, statement, document, result });
   } catch (error) {
     if (error instanceof AegisError) {
       throw error;

@@ -159,7 +159,7 @@ pub struct Agent {
     /// The agent's score for behaviour. Evidence against the agent lowers it.
     #[schema(value_type = f64)]
     pub behaviour: Decimal,
-    /// The agent's score for accuracy: how well its votes agree with the decisions.
+    /// The agent's score for accuracy: how well its votes agree with the larger side.
     #[schema(value_type = f64)]
     pub accuracy: Decimal,
     /// An oracle's last report on the agent, or null if there is none.

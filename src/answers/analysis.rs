@@ -356,8 +356,13 @@ pub struct NetworkHealth {
     pub reputation: Option<Reputations>,
     /// The number of active agents that can be faulty while the others can still agree: less than a third.
     pub faulty_max: u64,
-    /// The number of active agents that must agree so that any two such majorities share an honest agent.
+    /// The number of active agents that must agree so that any two such majorities share an honest agent. No vote uses
+    /// this number.
     pub quorum: u64,
+    /// The number of active agents that are a quorum under the policy of the category `standard`.
+    #[serde(default)]
+    #[schema(required = true)]
+    pub policy_quorum: u64,
     pub detection: DetectionQuality,
 }
 
@@ -421,6 +426,7 @@ impl NetworkHealth {
             reputation: health.reputation.map(brief),
             faulty_max: health.faulty_max,
             quorum: health.quorum,
+            policy_quorum: health.policy_quorum,
             detection: detected.into(),
         }
     }

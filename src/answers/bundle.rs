@@ -71,7 +71,7 @@ use aegis_crypto::{Digest, Jwk};
 use aegis_ledger::{
     AgentId, Alternative, AuditEntry, BoundKey, Departure, Document, Elector, EvidenceKind, EvidenceRecord,
     FrozenTerms, LedgerTime, LogIndex, Method, OptionId, Policy, PowerSource, Ppb, ProposalNo, ProposalRecord, Ratio,
-    RecountTerms, VoteId, opening_tally_version,
+    RecountTerms, Safeguards, VoteId, is_safeguarded_tally_version, opening_tally_version,
 };
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
@@ -383,7 +383,7 @@ impl BundleTerms {
     #[must_use]
     pub fn frozen(&self, document: &Document) -> FrozenTerms {
         let tally_version = opening_tally_version(self.tally_version);
-        FrozenTerms {
+        let frozen = FrozenTerms {
             opened_at: LedgerTime(self.opened_at_ms),
             deadline: LedgerTime(self.deadline_ms),
             policy: self.policy.clone(),
@@ -407,6 +407,11 @@ impl BundleTerms {
             joint_key: self.joint_key,
             meeting: self.meeting.map(Into::into),
             counting: document.counting_in(tally_version),
+            safeguards: None,
+        };
+        match is_safeguarded_tally_version(self.tally_version) {
+            true => FrozenTerms { safeguards: Safeguards::of(document, &frozen), ..frozen },
+            false => frozen,
         }
     }
 }

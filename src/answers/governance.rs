@@ -250,9 +250,17 @@ impl ProposalElector {
 /// An appeal against a decision.
 #[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
 pub struct Appeal {
-    /// The agents that appeal, with their grounds.
+    /// The first 100 agents that appeal, with their grounds.
     pub appellants: Vec<AppealingAgent>,
-    /// When the review ends. If nobody has decided the appeal by then, the decision stands.
+    /// The number of all agents that appeal.
+    #[serde(default)]
+    #[schema(required = true)]
+    pub appellants_total: u64,
+    /// The number of appellants with which the electors vote again if nobody decides the appeal. Absent after the review,
+    /// and if voting opened below level 9.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub appellants_needed: Option<u64>,
+    /// When the review ends. If nobody has decided the appeal by then, the decision stands unless it has `appellants_needed`.
     #[schema(value_type = String, format = DateTime)]
     pub until: Time,
     /// The reviewer's findings, or null if there are none yet.
@@ -285,7 +293,7 @@ pub struct DecidedAppeal {
     pub revote: bool,
     /// The reason for the decision.
     pub reason: String,
-    /// The id of the agent that decided the appeal, or `administrator`.
+    /// The id of the agent that decided the appeal, `administrator`, or `system` if the number of appellants has decided it.
     #[schema(value_type = String)]
     pub by: Text<Principal>,
     /// When the appeal was decided.
@@ -293,10 +301,13 @@ pub struct DecidedAppeal {
     pub time: Time,
 }
 
-impl From<AppealRecord> for Appeal {
-    fn from(record: AppealRecord) -> Self {
+impl Appeal {
+    #[must_use]
+    pub fn new(record: AppealRecord, (appellants_total, appellants_needed): (u64, Option<u64>)) -> Self {
         let appellants = record.appellants.into_iter();
         Self {
+            appellants_total,
+            appellants_needed,
             appellants: appellants
                 .map(|appellant| AppealingAgent {
                     agent: appellant.agent,

@@ -24,7 +24,7 @@ pub use self::share::{parse_share, ratio_of};
 use crate::erasures::BallotDeletion;
 use crate::path::{ApiPath, Raw, Target};
 pub use crate::results::SECRET_VOTE;
-use crate::results::{Counting, VoteCounts, VoteRequirement};
+use crate::results::{Counting, LackingSupport, VoteCounts, VoteRequirement, VoteRule};
 use crate::values::{Extensible, Text, Time};
 use crate::{page, schema};
 
@@ -150,7 +150,7 @@ pub struct ProposalCore {
     /// The maximum total cost of the winning options, for the method `budget`.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub budget: Option<u64>,
-    /// The share that a side must reach, for the method `confidence_weighted`.
+    /// The share that a side must reach in the first three rounds, for the method `confidence_weighted`.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(value_type = Option<schema::RatioSchema>)]
     pub consensus_threshold: Option<Box<RawValue>>,
@@ -334,6 +334,14 @@ pub struct ProposalState {
     /// `cancelled`. Null until it has ended, and while a further round is open.
     #[schema(value_type = Option<String>)]
     pub outcome: Option<Extensible<Outcome>>,
+    /// Whether the group has said yes: the outcome is `approved`, there are no options, and the author has not chosen the
+    /// electors.
+    #[serde(default)]
+    #[schema(required = true)]
+    pub carried: bool,
+    /// Absent unless the proposal has failed for lack of supporters.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub lacking_support: Option<LackingSupport>,
     /// The winning option, for voting methods with options. Null if there is none, or if there are several seats.
     #[schema(value_type = Option<String>)]
     pub winner: Option<OptionId>,
@@ -357,7 +365,10 @@ pub struct ProposalState {
     /// The settings that change how the ballots are counted. Absent if there are none.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub counting: Option<Counting>,
-    /// The share that `for` needs. Absent until voting opens, in approvals, and in votes on options.
+    /// Absent until voting opens.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub rule: Option<VoteRule>,
+    /// The share that `for` needs in this round. Absent until voting opens, in approvals, and in votes on options.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub requirement: Option<VoteRequirement>,
     /// Since when a standing vote has been passing. It is approved `counting.hold_s` after this time, unless it stops
@@ -392,8 +403,9 @@ impl ProposalState {
     }
 }
 
-impl From<&ProposalView> for ProposalState {
-    fn from(view: &ProposalView) -> Self {
+impl ProposalState {
+    #[must_use]
+    pub fn new(view: &ProposalView, carried: bool) -> Self {
         let record = &view.record;
         let frozen = record.frozen.as_ref();
         let repeats = view.repeats.as_ref();
@@ -417,6 +429,9 @@ impl From<&ProposalView> for ProposalState {
             secret_round: None,
             ignored_delegations: None,
             outcome: record.closed.as_ref().map(|closed| closed.outcome.into()),
+            carried,
+            lacking_support: view.lacking_support.map(Into::into),
+            rule: frozen.map(Into::into),
             winner: view.winner().cloned(),
             elected: view.winners.elected.clone(),
             tied: view.winners.tied.clone(),
@@ -467,7 +482,8 @@ pub struct ProposalSubmitted {
     /// SHA-256 of the exact bytes of the proposal's document.
     #[schema(value_type = String)]
     pub digest: Digest,
-    /// Present if the proposal looks like a change of the cluster but changes nothing, such as the action `QUARANTINE`.
+    /// Present if the proposal looks like a change of the cluster but changes nothing, such as the action `QUARANTINE`,
+    /// or if its `consensus_threshold` does not hold in all rounds.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub warning: Option<String>,
 }
@@ -602,7 +618,7 @@ mod tests {
             "round":1,"electorate_size":3,"voting_deadline":null,"voting_opened_at":null,"opens_at":null,
             "unopened":null,"series":null,"closed_at":null,"executed_at":null,
             "votes":{{"for":1,"against":0,"abstain":0,"total":1}},"hidden":false,"secret":false,"outcome":null,
-            "winner":null,"certified":false}}"#,
+            "carried":false,"winner":null,"certified":false}}"#,
             Digest::ZERO
         );
         let proposal: Proposal = serde_json::from_str(&json).unwrap();

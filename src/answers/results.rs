@@ -1,17 +1,19 @@
 //! The results of votes: counts, rounds and decisions.
 
 mod requirement;
+mod rule;
 
 use aegis_ledger::query::ProposalView;
 use aegis_ledger::{
     AgentId, ClosingRecord, CountingSettings, Document, FrozenTerms, FullResult, Method, OmittedBallot, OptionId,
-    Ordinal, Outcome, OutstandingVotes, Ppb, ProposalNo, RoundRecord, Status, Tally, TieRule,
+    Ordinal, Outcome, OutstandingVotes, Ppb, ProposalNo, RoundRecord, ShareBase, Status, Tally, TieRule,
 };
 use serde::{Deserialize, Serialize};
 use serde_json::value::RawValue;
 use utoipa::ToSchema;
 
 pub use self::requirement::{PresentElectors, VoteRequirement};
+pub use self::rule::{LackingSupport, NeededSupport, VoteRule};
 use crate::page;
 use crate::path::{ApiPath, Raw};
 use crate::values::{Decimal, Extensible, Text, Time};
@@ -36,11 +38,27 @@ pub struct ProposalResults {
     /// on, also during an appeal. Null until voting has ended, and while a further round is open.
     #[schema(value_type = Option<String>)]
     pub outcome: Option<Extensible<Outcome>>,
+    /// Whether the group has said yes: the outcome is `approved`, there are no options, and the author has not chosen the
+    /// electors.
+    #[serde(default)]
+    #[schema(required = true)]
+    pub carried: bool,
+    /// Whether the decision is still to come, even if there is an `outcome`: voting is open, another round follows, or the
+    /// proposal waits for its arbiter or for an administrator who resumes it.
+    #[serde(default)]
+    #[schema(required = true)]
+    pub pending: bool,
     pub results: ResultFigures,
-    /// The share that `for` needs. Absent in approvals and in votes on options.
+    /// Absent in answers of older nodes.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub rule: Option<VoteRule>,
+    /// Absent unless the proposal has failed for lack of supporters.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub lacking_support: Option<LackingSupport>,
+    /// The share that `for` needs in this round. Absent in approvals and in votes on options.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub requirement: Option<VoteRequirement>,
-    /// Whether the votes meet the `requirement`. An arbiter or the trusted agents can give another outcome. Absent unless the
+    /// Whether the votes meet the `requirement`. An arbiter, the trusted agents or a lack of supporters can give another outcome. Absent unless the
     /// proposal is approved or rejected.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub requirement_met: Option<bool>,
@@ -69,7 +87,7 @@ pub struct ProposalResults {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(value_type = Option<f64>)]
     pub lowest_threshold: Option<Decimal>,
-    /// Whether abstentions count in the total of which `for` must reach a share. If not, only votes for and against
+    /// Whether abstentions count in the total of which `for` must reach a share in this round. If not, only votes for and against
     /// count.
     #[serde(default)]
     #[schema(required = true)]
@@ -149,6 +167,10 @@ impl ProposalResults {
         Self {
             proposal_id: Text(view.record.no),
             outcome: outcome.map(Into::into),
+            carried: outcome.is_some_and(|outcome| document.is_carried_by(outcome)),
+            pending: view.is_pending(),
+            rule: Some(frozen.into()),
+            lacking_support: view.lacking_support.map(Into::into),
             requirement: requirement.map(Into::into),
             requirement_met: (is_counted && requirement.is_some())
                 .then(|| view.tally.approves(&rules, OutstandingVotes::default())),
@@ -173,7 +195,8 @@ impl ProposalResults {
                 None => frozen.threshold.ppb(),
             }),
             lowest_threshold: frozen.counting.absent.and(requirement).map(|it| Decimal(it.share.ppb())),
-            abstain_in_threshold: frozen.counts_abstentions(),
+            abstain_in_threshold: frozen.counts_abstentions()
+                && requirement.is_none_or(|it| it.of != ShareBase::ForAndAgainst),
             method: frozen.method.into(),
             electorate_size: frozen.electorate_size,
             departed: None,

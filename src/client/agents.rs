@@ -1,10 +1,14 @@
 //! Registers and reads agents.
 
+use std::collections::BTreeSet;
+
 use aegis_answers::agents::{self, Agent, AgentRegistered, AgentRegistration, AgentResults};
+use aegis_answers::people::{self, IDS_MAX};
 use aegis_ledger::AgentId;
 use serde_json::json;
 
 use crate::answer::Answer;
+use crate::ballot::NOT_FOUND;
 use crate::error::ClientError;
 use crate::nodes::Client;
 
@@ -28,5 +32,19 @@ impl Client {
     /// Lists all agents, including removed ones.
     pub async fn agents(&self) -> Result<Vec<Agent>, ClientError> {
         self.read_all(&agents::LIST.target().largest_pages()).await
+    }
+
+    /// Returns those of these agents whose names look like that of another member of their space. Older nodes name none.
+    pub async fn namesakes(&self, agents: &[Agent]) -> Result<BTreeSet<AgentId>, ClientError> {
+        let mut namesakes = BTreeSet::new();
+        for agents in agents.chunks(IDS_MAX) {
+            let ids = Vec::from_iter(agents.iter().map(|agent| agent.agent_id.as_str())).join(",");
+            let named = match self.read(&people::NAMES.target().with("ids", ids)).await {
+                Err(error) if error.refusal() == Some(NOT_FOUND) => break,
+                answer => answer?.value.people,
+            };
+            namesakes.extend(named.into_iter().filter(|it| it.distinction.is_some()).map(|it| it.agent_id));
+        }
+        Ok(namesakes)
     }
 }

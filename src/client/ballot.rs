@@ -22,7 +22,7 @@ use crate::secret::{EncryptionError, certificate_of, encrypt};
 use crate::statements::{Signer, VoterInput};
 
 /// The API's error code for a path that a node does not know.
-const NOT_FOUND: &str = "not_found";
+pub(crate) const NOT_FOUND: &str = "not_found";
 /// The API's error code if the ballots of a vote have to be encrypted.
 const SECRET_VOTE: &str = "secret_vote";
 /// The API's error code if voting has ended.

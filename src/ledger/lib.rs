@@ -115,6 +115,7 @@ pub use memory::state::erasures::{
 };
 pub use memory::state::policies::{CategoryRecord, Policies, PolicyRecord};
 pub use memory::state::spaces::{EntrySpace, ProposalSpace, Quota, SpaceRecord};
+pub use memory::support::SupportFigures;
 pub use memory::tally::{FLAGGED_SHARE_VOTERS_MIN, OutstandingVotes, TallyRules};
 pub use people::agents::{RETIRED_KEYS_BY_AGENT_MAX, RETIRED_KEYS_MAX, Registration, WEIGHT_MAX};
 pub use people::custody::refusing_key;
@@ -148,6 +149,7 @@ pub use rules::policy::{
 };
 pub use rules::report_weights::{REPORT_WEIGHTS_FIELD, ReportWeights};
 pub use rules::requirement::{FALLBACK_ROUND, LeadRule, Requirement, ShareBase, ShareComparison};
+pub use rules::safeguards::SupportRule;
 pub use rules::secret::{KEY_SEATS_MIN, SECRET_BALLOTS_MIN, SECRET_REPLACEMENTS_MAX};
 pub use rules::tiers::TierSet;
 pub use secret::certificate::{KeyCertificate, KeyCertificateError};
@@ -180,8 +182,8 @@ pub use tables::record::{
     ElectorateRecord, EncryptedSum, EventRecord, EvidenceRecord, FoundingRecord, FrozenTerms, GivenKeyBallots, HeldKey,
     INCLUSION_GRACE_MS, JointKeyRecord, Justification, KeyQueueRecord, KeyStage, NoPower, OmissionsRecord,
     OmittedBallot, OrderSeqRecord, PartialDecryptionsRecord, PreviousShares, ProposalRecord, Record, Report,
-    RequestRecord, RetiredKeyRecord, RoundRecord, SeatRecord, SettingRecord, Stake, SuspiciousPattern, Tally, TimedKey,
-    TokenGrant, TokenHolder, TokenRecord, TokenRole, UncertifiedRecord, WaitingRound, key,
+    RequestRecord, RetiredKeyRecord, RoundRecord, Safeguards, SeatRecord, SettingRecord, Stake, SuspiciousPattern,
+    Tally, TimedKey, TokenGrant, TokenHolder, TokenRecord, TokenRole, UncertifiedRecord, WaitingRound, key,
 };
 pub use tables::record::{
     AuthorSignature, Departure, DepartureCause, DepartureRecord, FormerSigningKey, IgnoredDelegations,
@@ -223,6 +225,6 @@ pub use types::salted::{salted, without_salt};
 pub use types::signing::{AddressClaim, SignatureId, SigningMessage, SigningStep, SigningTurn};
 pub use types::tally_version::{
     MEETING_TALLY_VERSION, SECRET_MEETING_TALLY_VERSION, SECRET_SETTINGS_TALLY_VERSION, SECRET_TALLY_VERSION,
-    SETTINGS_TALLY_VERSION, is_secret_tally_version, opening_tally_version,
+    SETTINGS_TALLY_VERSION, is_safeguarded_tally_version, is_secret_tally_version, opening_tally_version,
 };
 pub use types::tier::{RequiredTier, TIER_AMOUNT_MAX, TIER_SETS_MAX, TIERS_MAX, Tier, WINDOW_PROPOSALS_MAX};

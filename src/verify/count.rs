@@ -24,6 +24,8 @@ use crate::presented::PreparedBallot;
 pub(crate) struct RecountResult {
     pub(crate) tally: Tally,
     pub(crate) result: FullResult,
+    /// Whether the outcome would differ with safeguards, which the vote does not have.
+    pub(crate) lacks_support: bool,
     /// `None` if nothing was counted.
     pub(crate) outcome: Option<Outcome>,
     pub(crate) winner: Option<OptionId>,
@@ -80,13 +82,19 @@ impl Recounting<'_> {
         let recounted =
             decryption::check(checks, self.head, self.epochs, statement.outcome, recount.finish(&evidence))?;
         let agrees = recounted.check(statement).map_err(CheckFault::from).and_then(|()| {
-            let (result, stated) = (recounted.result(), terms.tally_version);
-            let version = result.tally_version().map_or(0, opening_tally_version);
-            same("tally version", opening_tally_version(stated), version)?;
+            let result = recounted.result_for(statement);
+            same("tally version", terms.tally_version, result.tally_version().unwrap_or(0))?;
             same("result", result.digest(), statement.result)
         });
         checks.check("count", agrees, |()| describe_count(&recounted, statement.outcome))?;
-        self.check_departures(checks, terms, &recounted)?;
+        let lacks_support = recounted.lacks_support(self.document);
+        if lacks_support && statement.outcome == Outcome::Approved {
+            checks.lacks(
+                "support: too few electors supported this for its period or method; it would not be approved if voting \
+                 had opened at level 9 or later, and only the committee vouches that it opened earlier",
+            )?;
+        }
+        self.check_departures(checks, &recounted)?;
         check_timing(checks, &recounted, statement)?;
         let ruling = self.head.ruling.as_ref();
         let ruled = check_ruling(self.genesis, terms, ruling, statement);
@@ -101,7 +109,8 @@ impl Recounting<'_> {
         };
         Ok(RecountResult {
             tally: *recounted.tally(),
-            result: recounted.result().clone(),
+            result: recounted.result_for(statement),
+            lacks_support,
             outcome: Some(closed),
             winner: recounted.winner().cloned(),
             followed: recounted.is_followed(closed),
@@ -110,18 +119,10 @@ impl Recounting<'_> {
         })
     }
 
-    /// Checks that the bundle has departures, and their tally version, only if the certified result names them.
-    fn check_departures(
-        &self,
-        checks: &mut Checks<'_>,
-        terms: &BundleTerms,
-        recounted: &Recounted,
-    ) -> Result<(), VerifyError> {
+    /// Checks that the bundle has departures only if the certified result names them.
+    fn check_departures(&self, checks: &mut Checks<'_>, recounted: &Recounted) -> Result<(), VerifyError> {
         let (count, is_certified) = (self.head.departures.len(), recounted.result().has_departures());
-        let has_version = opening_tally_version(terms.tally_version) != terms.tally_version;
-        let agrees = same("presence of departures", count > 0, is_certified)
-            .and_then(|()| same("use of a tally version for departures", has_version, is_certified));
-        agrees.map_err(|fault| checks.fails("departures", fault))?;
+        same("presence of departures", count > 0, is_certified).map_err(|fault| checks.fails("departures", fault))?;
         match is_certified {
             true => checks.lacks(format_args!(
                 "departures: only the committee vouches for when {count} of the electors lost the right to vote"
@@ -145,6 +146,7 @@ impl Recounting<'_> {
         Ok(RecountResult {
             tally,
             result,
+            lacks_support: false,
             outcome: Some(statement.outcome),
             winner: None,
             followed: false,

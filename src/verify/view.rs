@@ -3,7 +3,8 @@
 use aegis_answers::bundle::Bundle;
 use aegis_ledger::query::ProposalView;
 use aegis_ledger::{
-    ClosedVoting, Document, Level, Outcome, Policy, Principal, ProposalRecord, ScheduleRecord, Statement, Winners,
+    ClosedVoting, Document, FullResult, Level, Outcome, Policy, Principal, ProposalRecord, Safeguards, ScheduleRecord,
+    Statement, Winners,
 };
 
 use crate::count::RecountResult;
@@ -23,6 +24,10 @@ pub(crate) fn at_closing(
         && !(statement.outcome == Outcome::Approved && counted.tally.depends_on_present_rule(&frozen.rules(1)))
     {
         frozen.tally_version = Level::LATEST.tally_version_of(frozen.joint_key.is_some(), &frozen.counting);
+    }
+    // The same holds for the safeguards.
+    if let Some(frozen) = frozen.as_mut().filter(|_| !counted.lacks_support) {
+        frozen.safeguards = Safeguards::of(document, frozen);
     }
     let counting = frozen.as_ref().map(|it| it.counting).unwrap_or_default();
     let has_options = frozen.as_ref().is_some_and(|it| !it.options.is_empty());
@@ -70,6 +75,7 @@ pub(crate) fn at_closing(
         signer_use: None,
     };
     ProposalView {
+        lacking_support: FullResult::lacking_support_in(counted.result.as_canonical()),
         deleted_ballots: None,
         record,
         tally: counted.tally,

@@ -17,6 +17,9 @@ for (const category of ['standard', 'significant', 'critical']) {
   const proposal = await client.get(`/proposals/${await client.propose({ ...weighted, category })}`);
   told[category] = [proposal.consensus_threshold ?? null, proposal.max_rounds ?? null];
 }
+const own = await client.propose({ ...weighted, consensus_threshold: 0.9 });
+told.own = (await client.get(`/proposals/${own}`)).max_rounds;
+await client.step(own, 'cancel');
 const lower = { ...weighted, category: 'critical', consensus_threshold: 0.6 };
 told.lower = await client.propose(lower).catch((error) => error.code);
 const misled = new Client(liar, 'demo-1', key, { genesis });

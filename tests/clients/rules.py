@@ -23,6 +23,9 @@ told: dict[str, Any] = {}
 for category in ("standard", "significant", "critical"):
     proposal = client.get("/proposals/" + client.propose({**weighted, "category": category}))
     told[category] = [proposal.get("consensus_threshold"), proposal.get("max_rounds")]
+own = client.propose({**weighted, "consensus_threshold": 0.9})
+told["own"] = client.get(f"/proposals/{own}")["max_rounds"]
+client.step(own, "cancel")
 try:
     client.propose({**weighted, "category": "critical", "consensus_threshold": 0.6})
 except Refused as refused:

@@ -1,8 +1,15 @@
 /** @typedef {Record<string, any>} Members */
 /**
- * A certified decision. `document` and `result` are present if they were in the decision file.
- * @typedef {{ certificate: string, statement: Members, document?: Members, result?: Members }} Decision
+ * A certified decision. `document` and `result` are present if they were in the decision file. `carried` is true if the
+ * group has said yes: the outcome is `approved`, there are no options, and the author has not chosen the electors. It is false
+ * without the `document`, since only that shows it.
+ * @typedef {{ certificate: string, statement: Members, document?: Members, result?: Members, carried: boolean }} Decision
  */
+/**
+ * @param {Omit<Decision, 'carried'>} parts
+ * @returns {Decision}
+ */
+export function decisionOf(parts: Omit<Decision, "carried">): Decision;
 /**
  * The committee of an epoch. `since` is the first closing that it certifies.
  * @typedef {{ since: number, seats: Members[] }} Committee
@@ -47,13 +54,16 @@ export function approvers(ballots: Members[], digest: string, genesis: string): 
 export function quorumOf(seats: Members[]): number;
 export type Members = Record<string, any>;
 /**
- * A certified decision. `document` and `result` are present if they were in the decision file.
+ * A certified decision. `document` and `result` are present if they were in the decision file. `carried` is true if the
+ * group has said yes: the outcome is `approved`, there are no options, and the author has not chosen the electors. It is false
+ * without the `document`, since only that shows it.
  */
 export type Decision = {
     certificate: string;
     statement: Members;
     document?: Members;
     result?: Members;
+    carried: boolean;
 };
 /**
  * The committee of an epoch. `since` is the first closing that it certifies.

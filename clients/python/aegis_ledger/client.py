@@ -597,21 +597,27 @@ class Client:
         return next((found for found in spaces if found["id"] == space), None)
 
     def _with_threshold(self, document: Mapping[str, Any]) -> Mapping[str, Any]:
-        """Adds the threshold and the number of rounds that the document's category needs."""
+        """Adds the threshold that the category needs, and leaves out the rounds without a threshold."""
         category = document.get("category") or "standard"
-        if document.get("method") != "confidence_weighted" or category == "standard":
+        is_protected = category != "standard"
+        has_threshold = document.get("consensus_threshold") is not None or _setting(document, "threshold")
+        if document.get("method") != "confidence_weighted" or not (is_protected or has_threshold):
             return document
         chosen = (self._space() or {}).get("policies", {}).get(category)
         policies = self.get("/policies")["policies"]
         used = (it for it in policies if (it["name"] == chosen if chosen else category in it["categories"]))
         policy = next(used, None)
-        if policy is None or policy["method"] == "confidence_weighted":
+        if policy is None:
             return document
         needed = dict(document)
-        has_threshold = needed.get("consensus_threshold") is not None or _setting(document, "threshold")
-        if not has_threshold and Fraction(str(policy["threshold"])) > CONFIDENCE_THRESHOLD:
+        is_other_method = policy["method"] != "confidence_weighted"
+        if is_other_method and not has_threshold and Fraction(str(policy["threshold"])) > CONFIDENCE_THRESHOLD:
             needed["consensus_threshold"] = policy["threshold"]
-        if needed.get("max_rounds") is None and policy["max_rounds"] <= THRESHOLD_ROUNDS_MAX:
+        has_many_rounds = policy["max_rounds"] > THRESHOLD_ROUNDS_MAX
+        keeps_own = has_threshold and not (is_protected and policy.get("arbiter"))
+        keeps_policys = is_protected and is_other_method and not has_many_rounds
+        has_majority_round = is_other_method or has_many_rounds
+        if needed.get("max_rounds") is None and (keeps_policys or (keeps_own and has_majority_round)):
             needed["max_rounds"] = THRESHOLD_ROUNDS_MAX
         return needed
 

@@ -28,6 +28,16 @@ class Decision(NamedTuple):
     document: dict[str, Any] | None = None
     result: dict[str, Any] | None = None
 
+    @property
+    def carried(self) -> bool:
+        """Whether the group has said yes: the outcome is `approved`, there are no options, and the author has not
+        chosen the electors. It is false without the `document`, since only that shows it."""
+        if self.document is None or self.statement["outcome"] != "approved" or self.document.get("options"):
+            return False
+        settings = (self.document.get("metadata") or {}).get("aegis")
+        has_rule = isinstance(settings, dict) and bool(settings.get("rule"))
+        return self.document.get("electorate") is None or (self.document["type"] == "approval" and has_rule)
+
 
 class Committee(NamedTuple):
     """The committee of an epoch. `since` is the first closing that it certifies."""

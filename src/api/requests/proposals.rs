@@ -56,6 +56,7 @@ pub(crate) struct ProposalRequest<'a> {
     /// The maximum total cost of the winning options, for the method `budget`.
     budget: Option<u64>,
     /// The share that a side must reach, for the method `confidence_weighted`: more than one half, and 0.67 by default.
+    /// From round 4 on, more votes for than against are enough; set `max_rounds` to 3 to prevent that.
     /// Above the category `standard` it must reach the policy's threshold, and `max_rounds` must be at most 3 unless the
     /// policy has more rounds.
     #[serde(borrow)]

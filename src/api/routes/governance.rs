@@ -277,7 +277,7 @@ pub(crate) async fn appeal(call: &Call) -> HandlerResult {
     let view = call.read(call.query()?.finish()?).await?;
     let appeal = query::appeal(&*view.archive, no)?;
     let appeal = appeal.ok_or_else(|| Problem::not_found(format!("nobody has appealed against {no}")))?;
-    Ok(Reply::json(&Appeal::from(appeal)).at(view.index))
+    Ok(Reply::json(&Appeal::new(appeal, query::appellants(&*view.archive, no)?)).at(view.index))
 }
 
 /// Read the report on a decision's effect

@@ -2,7 +2,8 @@
 
 use aegis_answers::bundle::AuthorSignatureAnswer;
 use aegis_answers::proposals::{
-    BallotForm, ChoiceRule, Proposal, ProposalList, ProposalSubmitted, SECRET_VOTE, SecretRound, SecretVoting, Voting,
+    BallotForm, ChoiceRule, Proposal, ProposalList, ProposalState, ProposalSubmitted, SECRET_VOTE, SecretRound,
+    SecretVoting, Voting,
 };
 use aegis_answers::{ProblemDocument, Text, schema};
 use aegis_ledger::query::{ProposalFilter, ProposalView};
@@ -47,7 +48,8 @@ pub(crate) async fn submit(call: &Call) -> HandlerResult {
 /// Submit a proposal and open voting at once
 ///
 /// Like `POST /proposals` with `open` set to `true` and the method `confidence_weighted`. Both are added to the
-/// document if they are absent. With this method, ballots need a `justification`.
+/// document if they are absent. With this method, ballots need a `justification`. There are up to five rounds, and from round 4 on,
+/// more votes for than against are enough, whatever the `consensus_threshold` is. Set `max_rounds` to 3 to prevent that.
 ///
 /// May be called by an agent or an administrator.
 #[utoipa::path(
@@ -132,7 +134,11 @@ pub(super) fn author_of(text: &str) -> Option<Principal> {
 }
 
 pub(super) fn proposal_of(archive: &dyn Archive, view: &ProposalView) -> Result<Proposal, ArchiveError> {
-    Ok(Proposal { core: proposal_core(archive, view, view.record.status)?, state: view.into() })
+    let carried = match view.record.closed.as_ref().filter(|closed| closed.outcome == Outcome::Approved) {
+        Some(closed) => query::parsed_document(archive, view.record.no)?.is_carried_by(closed.outcome),
+        None => false,
+    };
+    Ok(Proposal { core: proposal_core(archive, view, view.record.status)?, state: ProposalState::new(view, carried) })
 }
 
 /// Read a proposal

@@ -7,7 +7,7 @@ use aegis_answers::proposals::{self, ProposalSubmitted};
 use aegis_answers::{Text, Time};
 use aegis_crypto::canonicalize;
 use aegis_explain::DocumentEffect;
-use aegis_ledger::{LogIndex, ProblemCode, Receipt};
+use aegis_ledger::{Document, LogIndex, ProblemCode, Receipt};
 use serde_json::value::{RawValue, to_raw_value};
 
 use crate::problem::Problem;
@@ -42,7 +42,15 @@ impl ProposalBody {
     }
 
     pub(super) fn warning(&self) -> Option<String> {
-        DocumentEffect::warning(&self.document).map(|warning| warning.to_string())
+        let effect = DocumentEffect::warning(&self.document).map(|warning| warning.to_string());
+        effect.or_else(|| {
+            let document = Some(&self.document).filter(|text| text.contains("consensus_threshold"))?;
+            let round = Document::read(document).ok()?.round_without_threshold()?;
+            Some(format!(
+                "if the vote reaches round {round}, more votes for than against are enough, whatever the \
+                 `consensus_threshold` is; a lower `max_rounds` prevents that"
+            ))
+        })
     }
 }
 

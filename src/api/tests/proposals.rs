@@ -113,11 +113,13 @@ async fn results_show_how_a_vote_was_decided() {
     assert_eq!(ballot["digest"], digest.to_string());
 
     world.cast(1, proposal, "for").await;
-    let running = world.read(&format!("/proposals/{proposal}/results")).await;
+    let mut running = world.read(&format!("/proposals/{proposal}/results")).await;
+    let rule = running.as_object_mut().unwrap().remove("rule").unwrap();
+    assert_eq!((&rule["requirement"], &rule["quorum"]), (&running["requirement"], &json!(1)));
     assert_eq!(
         running,
         json!({
-            "outcome": null,
+            "outcome": null, "carried": false, "pending": true,
             "requirement": {"comparison": "more_than", "share": "0.5", "of": "for_and_against"},
             "proposal_id": proposal,
             "results": {

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use aegis_answers::results::{Counting, ProposalResults};
+use aegis_answers::results::{Counting, ProposalResults, VoteRule};
 use aegis_explain::meeting::meeting_rules;
 use aegis_explain::results::support;
 use aegis_ledger::*;
@@ -74,13 +74,14 @@ struct RuleInWords {
     rounds_absent: bool,
     quorum: u128,
     quorum_needs_sides: bool,
+    /// The number of supporters, and whether everybody must vote if there are fewer.
+    short: Option<(u128, bool)>,
+    outnumbered_below: u128,
 }
 
 impl RuleInWords {
     fn on_ballot(frozen: &FrozenTerms) -> Self {
-        let (counting, present) =
-            (Counting::of(&frozen.counting), Level::of_tally(frozen.tally_version).present_rule());
-        let ballot = aegis_explain::rules(&frozen.terms(), counting.as_ref(), present, frozen.quorum_required);
+        let ballot = aegis_explain::rules(&VoteRule::from(frozen), Counting::of(&frozen.counting).as_ref());
         let mut rule = Self::default();
         for paragraph in ballot {
             format!("{paragraph} ").split_terminator(". ").for_each(|sentence| rule.read(sentence));
@@ -99,6 +100,7 @@ impl RuleInWords {
             "Abstentions do not count for this quorum" => self.quorum_needs_sides = true,
             "The surer you are, the more your vote counts"
             | "You spend credits on a side"
+            | "Only those who vote themselves count as supporters"
             | "Four times as many credits count twice as much"
             | "If there is no decision, everybody votes again, in up to 5 rounds"
             | "That includes all who were there when voting opened, even if they abstain or do not vote, and all others who vote" =>
@@ -115,6 +117,15 @@ impl RuleInWords {
             _ if let Some(share) = between(sentence, "Everybody who does not vote counts as ", " against") => {
                 self.absent = Some(fraction(share));
             }
+            _ if let Some(rule) = sentence.strip_prefix("Voting is short, so it also needs ") => {
+                let (supporters, unless) = rule.split_once(" supporters, unless ").unwrap();
+                assert!(["everybody votes", "the missing votes could not change the outcome"].contains(&unless));
+                self.short = Some((supporters.parse().unwrap(), unless == "everybody votes"));
+            }
+            _ if let Some(rule) = sentence.strip_prefix("With fewer than ") => {
+                let supporters = rule.strip_suffix(" supporters, it fails if more people are against it than for it");
+                self.outnumbered_below = supporters.unwrap().parse().unwrap();
+            }
             _ => self.quorum = between(sentence, "At least ", " people must vote").expect(sentence).parse().unwrap(),
         }
     }
@@ -123,8 +134,18 @@ impl RuleInWords {
         heads.favour + heads.against + heads.abstain * u128::from(!self.quorum_needs_sides) >= self.quorum
     }
 
-    /// There are five trusted members, and they are the first to vote for it.
     fn passes(&self, heads: Heads, round: u32) -> bool {
+        let missing = heads.silent + heads.away;
+        let all_against = Heads { against: heads.against + missing, silent: 0, away: 0, ..heads };
+        let had_time = self.short.is_none_or(|(supporters, needs_all)| {
+            heads.favour >= supporters || missing == 0 || (!needs_all && self.has_votes(all_against, round))
+        });
+        let is_outnumbered = heads.favour < self.outnumbered_below && heads.against > heads.favour;
+        self.has_votes(heads, round) && had_time && !is_outnumbered
+    }
+
+    /// There are five trusted members, and they are the first to vote for it.
+    fn has_votes(&self, heads: Heads, round: u32) -> bool {
         let (part, whole) = self.absent.unwrap_or((0, 1));
         let vote = if self.rounds_absent { VOTE } else { whole };
         let absent = ((heads.silent + heads.away) * vote * part).div_ceil(whole);
@@ -264,6 +285,41 @@ fn every_vote_of_up_to_seven_electors_ends_as_its_ballot_says() {
             }
         }
     }
+}
+
+#[test]
+fn every_short_vote_and_every_method_of_an_author_ends_as_its_ballot_says() {
+    let (mut world, mut lacking) = (World::at(Level::LATEST).and_agents(7), 0);
+    let change = json!({"action": "restrict", "target": "a7", "voting_period_s": 60});
+    for document in [json!({}), json!({"voting_period_s": 60}), change] {
+        let no = world.propose_with(document).unwrap();
+        let all = all_rules(&world.view(no).record.frozen.unwrap());
+        for mut terms in all.into_iter().filter(|it| it.counting.later.majority.is_none()) {
+            for (electors, policys_method) in [(6, terms.method), (7, terms.method), (7, Method::SimpleMajority)] {
+                terms.policy.method = policys_method;
+                (terms.electorate_size, terms.power_total) = (electors.try_into().unwrap(), electors * VOTE);
+                let words = RuleInWords::on_ballot(&terms);
+                for groups in splits(electors, 4) {
+                    let [favour, against, abstain, away] = groups[..] else { unreachable!() };
+                    let (heads, sides) =
+                        (Heads { favour, against, abstain, silent: 0, away }, [favour, against, abstain]);
+                    let (power, trusted_for) = (sides.map(|it| it * VOTE), favour.min(5) as _);
+                    let tally =
+                        Tally { heads: sides.map(|it| it.try_into().unwrap()), power, trusted_for, ..Tally::default() };
+                    for round in 1..=terms.max_rounds {
+                        let (rules, passes) = (terms.rules(round), words.passes(heads, round));
+                        let outcome = tally.supported_outcome(&rules);
+                        lacking += u32::from(outcome != tally.outcome(&rules));
+                        assert!(
+                            (outcome == Outcome::Approved) == passes,
+                            "{outcome:?} in round {round} with {heads:?}\n{words:?}\n{terms:?}"
+                        );
+                    }
+                }
+            }
+        }
+    }
+    assert!(lacking > 0);
 }
 
 #[test]

@@ -11,7 +11,7 @@ use aegis_crypto::json::digits;
 use aegis_explain::SECRET_VOTE;
 use aegis_explain::time::{parse_moment, parse_seconds};
 use aegis_files::secret;
-use aegis_ledger::{AgentId, Category, Document, Method, Name, ProposalType, Refusal};
+use aegis_ledger::{AgentId, Category, Document, Method, Name, ProposalType, Refusal, Status};
 use clap::builder::{PossibleValue, PossibleValuesParser, TypedValueParser};
 use clap::{Arg, Args, Command};
 use jiff::Timestamp;
@@ -186,7 +186,7 @@ struct Flags {
     method: Option<String>,
     /// The share of the votes that `for` must reach, like 4/5, 75% or '>2/3'; it cannot be smaller than the share in the
     /// policy. With --method confidence_weighted: the share that a side must reach, by default 0.67 or what the category
-    /// needs
+    /// needs. That vote then has at most 3 rounds; with a higher --rounds, more for than against is enough from round 4 on
     #[arg(long, value_name = "SHARE", value_parser = parse_share, hide_short_help = true)]
     threshold: Option<Value>,
     /// The share of electors that must vote, like 2/3, 50.1%, '>1/2' or 1 for all
@@ -301,9 +301,10 @@ pub(crate) async fn run(context: &mut Context<'_>, mut args: ProposeArgs) -> Res
         context.console.note(warning);
     }
     if args.settings.is_secret() {
-        let console = &mut context.console;
-        console.note(format_args!("the vote is {SECRET_VOTE}"));
-        steps::warn_about_secret_vote(console, &client, &id).await;
+        context.console.note(format_args!("the vote is {SECRET_VOTE}"));
+    }
+    if args.settings.is_secret() || (receipt.status == Status::Voting && !args.quiet) {
+        steps::tell_opening(&mut context.console, &client, &id).await;
     }
     if args.quiet {
         return context.console.show_answer(&receipt.raw, id);

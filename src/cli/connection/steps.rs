@@ -1,9 +1,12 @@
 //! The steps of a proposal's life cycle, such as `aegis proposal open`.
 
+use aegis_answers::proposals::Proposal;
 use aegis_client::Client;
 use aegis_explain::ignored_delegations;
 use aegis_explain::missing_shares;
-use aegis_ledger::{ProposalNo, Step};
+use aegis_explain::rules_of;
+use aegis_language::Text;
+use aegis_ledger::{ProposalNo, Status, Step};
 use clap::Args;
 
 use crate::connection::context::Context;
@@ -26,7 +29,7 @@ impl StepArgs {
         let answer = keys.step(client, self.proposal, step).await?;
         if step == Step::Open {
             let proposal = self.proposal.to_string();
-            warn_about_secret_vote(&mut context.console, client, &proposal).await;
+            tell_opening(&mut context.console, client, &proposal).await;
         }
         context
             .console
@@ -34,12 +37,24 @@ impl StepArgs {
     }
 }
 
-/// Warns if a secret vote has opened with a key of which some seats have no share, or ignores delegations.
-/// The vote is open already, so the command does not fail if the proposal cannot be read.
-pub(crate) async fn warn_about_secret_vote(console: &mut Console, client: &Client, proposal: &str) {
-    let Ok(proposal) = client.proposal(proposal).await else {
+/// Says how a vote is decided. The command does not depend on that, so it goes on if the proposal cannot be read.
+pub(crate) async fn tell_rules(console: &mut Console, client: &Client, proposal: &str) -> Option<Proposal> {
+    let proposal = client.proposal(proposal).await.ok()?.value;
+    if proposal.status == Status::Voting {
+        console.note(plain(&Text::paragraph(rules_of(&proposal)).to_string()));
+    }
+    Some(proposal)
+}
+
+/// Tells an author the rules of a vote that has opened, or why it has not. Warns if some seats have no share of the key of a
+/// secret vote, or if it ignores delegations.
+pub(crate) async fn tell_opening(console: &mut Console, client: &Client, proposal: &str) {
+    let Some(proposal) = tell_rules(console, client, proposal).await else {
         return;
     };
+    if let Some(reason) = &proposal.state.unopened {
+        console.warn(format_args!("voting could not open: {}", plain(reason)));
+    }
     let shares = proposal.state.secret_round.as_ref().and_then(missing_shares);
     let delegations = proposal.state.ignored_delegations.map(ignored_delegations);
     shares

@@ -326,14 +326,27 @@ pub(crate) async fn list(context: &mut Context<'_>, client: &Client) -> Result<(
         return show_list(context, client, &agents::LIST.target().largest_pages()).await;
     }
     let mut table = TextTable::new(&["AGENT", "TYPE", ">WEIGHT", "STATUS", "ATTESTED", "NAME"]);
-    let agents = client.agents().await?.into_iter();
     let is_gone = |agent: &Agent| agent.status == Standing::Removed && agent.weight == 0;
-    for agent in agents.filter(|agent| !is_gone(agent)) {
+    for agent in with_marked_names(client, |agent| !is_gone(agent)).await? {
         let attested = if agent.attested { "yes" } else { "no" };
         table.row(&[&agent.agent_id, &agent.r#type, &agent.weight, &agent.status, &attested, &agent.name]);
     }
     context.console.line(table);
     Ok(())
+}
+
+/// Reads the agents for a table. A member can take another's name, so such names get a remark.
+pub(crate) async fn with_marked_names(
+    client: &Client,
+    is_shown: impl Fn(&Agent) -> bool,
+) -> Result<Vec<Agent>, Failure> {
+    let mut agents = client.agents().await?;
+    agents.retain(is_shown);
+    let namesakes = client.namesakes(&agents).await?;
+    for agent in agents.iter_mut().filter(|agent| namesakes.contains(&agent.agent_id)) {
+        agent.name.push_str(" (looks like another member's name)");
+    }
+    Ok(agents)
 }
 
 async fn show(context: &mut Context<'_>, client: &Client, id: &AgentId) -> Result<(), Failure> {

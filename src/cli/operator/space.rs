@@ -346,8 +346,7 @@ async fn members(context: &mut Context<'_>, client: &Client) -> Result<(), Failu
         return agent::list(context, client).await;
     }
     let mut table = TextTable::new(&["AGENT", "ROLE", "GROUPS", "TYPE", "STATUS", "NAME"]);
-    let members = client.agents().await?.into_iter();
-    for member in members.filter(|member| member.status != Standing::Removed) {
+    for member in agent::with_marked_names(client, |member| member.status != Standing::Removed).await? {
         let groups: Vec<_> = member.groups.iter().map(Name::as_str).collect();
         table.row(&[
             &member.agent_id,

@@ -12,7 +12,8 @@ use aegis_answers::votes::VoteEntry;
 use aegis_client::{Client, await_decision};
 use aegis_explain::meeting::title_of;
 use aegis_explain::results::{
-    further_rules, given_keys, later_round, percent, quorum, support, tie, void_count, why_left_out, withheld,
+    given_keys, later_round, overruled, percent, quorum, rules_of_results, support, tie, void_count, why_left_out,
+    withheld,
 };
 use aegis_explain::standing::HoldProgress;
 use aegis_explain::time::{left, local};
@@ -125,7 +126,8 @@ impl ResultSheetData {
             self.told_left_out(),
             given_keys(results).map(|text| text.to_string()),
             Some(self.rules()),
-            further_rules(results).map(|text| text.to_string()),
+            overruled(results).map(|text| text.to_string()),
+            Some(plain(&Text::paragraph(rules_of_results(results)).to_string())).filter(|rules| !rules.is_empty()),
             DocumentEffect::warning_of(text).map(|warning| warning.sentence().to_string()),
             HoldProgress::of(text, now).map(|hold| hold.in_local_time()),
             results.secret.then(|| format!("The vote is {SECRET_VOTE}.")),

@@ -11,11 +11,11 @@ use aegis_explain::meeting::title_of;
 use aegis_explain::results::{hidden, later_round};
 use aegis_explain::review::report_due;
 use aegis_explain::series::series_text;
-use aegis_explain::standing::{self, HoldProgress};
+use aegis_explain::standing::HoldProgress;
 use aegis_explain::time::{left, local};
 use aegis_explain::{
-    DocumentEffect, ElectionOutcome, OptionLabels, SECRET_VOTE, closed_round, ignored_delegations, missing_shares,
-    passes_if, tie_rule,
+    DocumentEffect, ElectionOutcome, OptionLabels, SECRET_VOTE, closed_round, ignored_delegations, lacking_support,
+    missing_shares, rules_of, tie_rule,
 };
 use aegis_language::Text;
 use aegis_ledger::{AgentId, Method, ProposalNo, ProposalType, Status};
@@ -156,6 +156,9 @@ fn render(
         let winner = text.state.winner.as_ref();
         let winner = winner.map_or_else(String::new, |id| format!(": {}", plain(&labels.name(id.as_str()))));
         put("outcome", &format!("{outcome}{winner}{closed}"));
+        if let Some(lacking) = text.state.lacking_support {
+            put("reason", &lacking_support(lacking, text.status == Status::Rejected).to_string());
+        }
         let rows = ElectionOutcome::of(text).into_iter().flat_map(|it| it.rows());
         for (name, value) in rows.filter(|(name, _)| *name != "winner") {
             put(name, &plain(&value));
@@ -250,9 +253,7 @@ fn settings(text: &Proposal) -> Vec<(&'static str, String)> {
     let counting = text.state.counting.as_ref();
     let seats = Some(text.state.seats()).filter(|seats| *seats > 1);
     let completes = counting.is_some_and(|counting| counting.complete);
-    let requirement = text.state.requirement.as_ref().and_then(|it| it.known());
-    let threshold = counting.and_then(|it| it.threshold.as_deref()).filter(|_| requirement.is_none());
-    let rules = requirement.map(passes_if).into_iter().chain(standing::rules(counting));
+    let threshold = counting.and_then(|it| it.threshold.as_deref()).filter(|_| text.state.requirement.is_none());
     let ties = tie_rule(text).filter(|_| text.state.outcome.is_none());
     let budget = text.budget.map(|budget| match completes {
         true => format!("{budget}; the shares are raised to spend what is left"),
@@ -263,7 +264,7 @@ fn settings(text: &Proposal) -> Vec<(&'static str, String)> {
         ("seats", seats.map(|seats| seats.to_string())),
         ("choose", text.state.choose().map(|limit| format!("at most {limit}"))),
         ("threshold", threshold.map(plain)),
-        ("rules", Some(Text::joined(rules, "\n").to_string()).filter(|rules| !rules.is_empty())),
+        ("rules", Some(Text::joined(rules_of(text), "\n").to_string()).filter(|rules| !rules.is_empty())),
         ("ties", ties.map(|rule| plain(&rule.to_string()))),
     ];
     rows.into_iter().filter_map(|(name, value)| Some((name, value?))).collect()

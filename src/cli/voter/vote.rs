@@ -14,6 +14,7 @@ use aegis_ledger::{AgentId, BallotAnswer, EXTREME_CONFIDENCE_CHARS_MIN, JUSTIFIC
 use clap::Args;
 
 use crate::connection::context::Context;
+use crate::connection::steps;
 use crate::terminal::console::{Console, plain};
 use crate::terminal::failure::{Exit, Failure};
 use crate::terminal::shell::quoted;
@@ -79,6 +80,7 @@ pub(crate) async fn run(context: &mut Context<'_>, mut args: VoteArgs) -> Result
         context.console.note(effect.trim_end());
     }
     described.doubts.iter().for_each(|doubt| context.console.warn(plain(doubt)));
+    steps::tell_rules(&mut context.console, &client, &args.proposal).await;
     let labels = OptionLabels::of_document(&ballot.document.body);
     let said = answer::read(&args.said, &ballot.terms.method, &labels);
     let said = said.map_err(|error| Failure::say(Exit::Usage, error))?;

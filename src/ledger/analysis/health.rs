@@ -3,6 +3,7 @@
 use serde::Serialize;
 
 use super::figures::{count, mean};
+use crate::rules::policy::Policy;
 use crate::types::number::Ppb;
 
 /// Totals since the cluster began.
@@ -42,12 +43,14 @@ pub struct Health {
     /// How many of the agents that can vote must agree so that two such majorities always have an honest agent in
     /// common: the least `q` with `2q > n + f`.
     pub quorum: u64,
+    /// How many of the agents that can vote are a quorum under the policy of the category `standard`.
+    pub policy_quorum: u64,
 }
 
 impl Health {
     /// Computes the figures. `reputations` has one entry for each agent that can vote.
     #[must_use]
-    pub fn new(totals: ClusterTotals, reputations: &[Ppb]) -> Self {
+    pub fn new(totals: ClusterTotals, reputations: &[Ppb], standard: &Policy) -> Self {
         let active = count(reputations.iter());
         let faulty_max = active.saturating_sub(1) / 3;
         Self {
@@ -56,6 +59,7 @@ impl Health {
             reputation: Reputation::of(reputations),
             faulty_max,
             quorum: active.saturating_add(faulty_max).saturating_add(1).div_ceil(2),
+            policy_quorum: standard.quorum_of(active, None),
         }
     }
 }
@@ -82,7 +86,8 @@ mod tests {
     #[test]
     fn reputations_are_summarized() {
         let reputations = [500_000_000, 300_000_001, 800_000_000, 1_000_000_000].map(Ppb);
-        let health = Health::new(ClusterTotals::default(), &reputations);
+        let health =
+            Health::new(ClusterTotals::default(), &reputations, &crate::Policy::initial(crate::Category::Standard));
         let expected = Reputation {
             average: Ppb(650_000_000),
             minimum: Ppb(300_000_001),
@@ -91,17 +96,28 @@ mod tests {
             high: 1,
         };
         assert_eq!((health.active, health.reputation), (4, Some(expected)));
-        assert_eq!(Health::new(ClusterTotals::default(), &[]).reputation, None);
+        assert_eq!(
+            Health::new(ClusterTotals::default(), &[], &crate::Policy::initial(crate::Category::Standard)).reputation,
+            None
+        );
     }
 
     #[test]
     fn two_quorums_always_have_an_honest_agent_in_common() {
         for (agents, faulty_max, quorum) in [(1, 0, 1), (3, 0, 2), (4, 1, 3), (7, 2, 5), (435, 144, 290)] {
-            let health = Health::new(ClusterTotals::default(), &vec![Ppb::ONE; agents]);
+            let health = Health::new(
+                ClusterTotals::default(),
+                &vec![Ppb::ONE; agents],
+                &crate::Policy::initial(crate::Category::Standard),
+            );
             assert_eq!((health.faulty_max, health.quorum), (faulty_max, quorum), "{agents}");
         }
         for agents in 1..100 {
-            let health = Health::new(ClusterTotals::default(), &vec![Ppb::ONE; agents]);
+            let health = Health::new(
+                ClusterTotals::default(),
+                &vec![Ppb::ONE; agents],
+                &crate::Policy::initial(crate::Category::Standard),
+            );
             let (n, f, q) = (health.active, health.faulty_max, health.quorum);
             assert!(3 * f < n && 3 * (f + 1) >= n);
             assert!(2 * q > n + f && 2 * (q - 1) <= n + f);

@@ -110,8 +110,8 @@ impl Summary {
     fn agents(&self) -> String {
         let health = &self.health;
         format!(
-            "{} of {} active, a quorum of {}, up to {} faulty",
-            health.active, health.totals.agents, health.quorum, health.faulty_max
+            "{} of {} active, a quorum of {} under the standard policy",
+            health.active, health.totals.agents, health.policy_quorum
         )
     }
 
@@ -217,11 +217,11 @@ mod tests {
         let history = history_of(calls);
         let totals = ClusterTotals { agents: 6, proposals: 7, ballots: 26 };
         let reputations = [1_000_000_000, 900_000_000, 450_000_000, 800_000_000].map(Ppb);
-        let health = Health::new(totals, &reputations);
+        let health = Health::new(totals, &reputations, &crate::Policy::initial(crate::Category::Standard));
         let terms = SummaryThresholds { answers_min: 3, ..SummaryThresholds::default() };
         let summary = history.summary(&everyone(&history), &terms, health);
         let expected = "\
-agents      4 of 6 active, a quorum of 3, up to 1 faulty
+agents      4 of 6 active, a quorum of 2 under the standard policy
 reputation  0.7875 on average, from 0.45 to 1; 1 under 0.5, 2 over 0.8
 proposals   7, with 26 ballots
 turnout     96.2 %, 26 of 27 ballots
@@ -238,10 +238,10 @@ groups      3 + 2 voters, 1 left out";
     #[test]
     fn an_empty_history_has_a_summary() {
         let history = History::default();
-        let health = Health::new(ClusterTotals::default(), &[]);
+        let health = Health::new(ClusterTotals::default(), &[], &crate::Policy::initial(crate::Category::Standard));
         let summary = history.summary(&everyone(&history), &SummaryThresholds::default(), health);
         let expected = "\
-agents      0 of 0 active, a quorum of 1, up to 0 faulty
+agents      0 of 0 active, a quorum of 1 under the standard policy
 proposals   0, with 0 ballots
 turnout     0.0 %, 0 of 0 ballots
 conflicts   0.0 %, 0 of 0 decisions

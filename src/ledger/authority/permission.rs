@@ -161,8 +161,7 @@ impl Ledger {
             return Ok(false);
         }
         let appeal = tx.read::<AppealRecord>(&key::proposal(record.no))?;
-        let mut appellants = appeal.iter().flat_map(|appeal| &appeal.appellants);
-        Ok(!appellants.any(|appellant| appellant.agent == *id))
+        Ok(!appeal.map_or(Ok(false), |appeal| tx.has_appealed(record.no, &appeal, id))?)
     }
 
     /// Returns true if the agent has one of these types. In a cluster with a committee it must also be attested.

@@ -22,7 +22,7 @@ use crate::refusals::refusal::Refusal;
 use crate::tables::archive::ArchiveError;
 use crate::tables::duties::AfterRestore;
 use crate::tables::record::{
-    ClosingRecord, CommitteeChange, Effect, GivenKeyBallots, ProposalRecord, Record, SignerUse, key,
+    ClosingRecord, CommitteeChange, Effect, GivenKeyBallots, ProposalRecord, Record, SignerUse, Tally, key,
 };
 use crate::tables::table::Table;
 use crate::tables::transaction::{CommandError, CommandResult, Transaction, outcome_of};
@@ -317,7 +317,7 @@ impl Ledger {
         match closing.outcome {
             // An approval can be used at once.
             Outcome::Approved if record.kind == ProposalType::Approval => self.implement(tx, record, tx.time),
-            Outcome::Approved => self.begin_implementation(tx, record),
+            Outcome::Approved => self.begin_implementation(tx, record, &closing.tally),
             Outcome::Rejected
             | Outcome::NoQuorum
             | Outcome::Expired
@@ -340,16 +340,17 @@ impl Ledger {
         Ok(())
     }
 
-    /// Starts to carry out an approved decision. Emergency actions are carried out at once. If the decision was already
-    /// carried out, only monitoring follows. All other decisions wait until the appeal window ends.
+    /// Starts to carry out an approved decision. Emergency actions that are backed are carried out at once. If the decision
+    /// was already carried out, only monitoring follows. All other decisions wait until the appeal window ends.
     fn begin_implementation(
         &mut self,
         tx: &mut Transaction<'_>,
         mut record: ProposalRecord,
+        tally: &Tally,
     ) -> Result<(), ArchiveError> {
         let final_after = record.closed.as_ref().map(|closed| record.final_after(closed.at.min(tx.time)));
-        let is_emergency = record.category == Category::Emergency;
-        if is_emergency || record.executed_at.is_some() {
+        let is_urgent = record.category == Category::Emergency && tx.is_backed(&record, tally)?;
+        if is_urgent || record.executed_at.is_some() {
             if record.executed_at.is_none() {
                 self.carry_out_effect(tx, &mut record)?;
             }
@@ -415,6 +416,7 @@ impl Ledger {
         let mut record = open.record;
         let due = record.next_at.take().unwrap_or(tx.time);
         match record.status {
+            Status::Appealed if tx.appeal_outnumbers_supporters(&record)? => self.grant_appeal(tx, record),
             Status::Approved | Status::Appealed => self.implement(tx, record, due),
             Status::Implementation => match outcome_of(self.signer_effect(tx, &record))? {
                 Ok(for_signer) => self.execute(tx, record, for_signer),
@@ -513,8 +515,8 @@ impl Ledger {
         Ok(Status::Monitoring)
     }
 
-    /// Opens another round of the same length, for the same electors with the same voting power. If the previous round
-    /// took place before the cluster had a committee, only attested electors remain.
+    /// Opens another round for the same electors with the same voting power. It has the same length, unless that is too short
+    /// for a second vote. If the previous round took place before the cluster had a committee, only attested electors remain.
     pub(crate) fn begin_round(
         &mut self,
         tx: &mut Transaction<'_>,
@@ -533,7 +535,7 @@ impl Ledger {
         let closing = tx.read::<ClosingRecord>(&key::number(ordinal.0))?.ok_or_else(|| missing("closing"))?;
         let mut electorate = tx.electorate(no)?.ok_or_else(|| missing("electorate"))?;
         let frozen = record.frozen.as_mut().ok_or_else(|| missing("record of its opening"))?;
-        let period_ms = frozen.deadline.since_ms(frozen.opened_at);
+        let period_ms = frozen.round_ms().max(frozen.round_ms_min(begins == RoundCause::Appeal));
         frozen.opened_at = tx.time;
         if frozen.meeting.is_none() {
             frozen.deadline = tx.time.plus_ms(period_ms);

@@ -3,7 +3,8 @@
 //! An elector can appeal once, within the appeal window, and must give reasons. Further electors join the same appeal.
 //! The decision is not carried out until the appeal is decided. The policy's reviewers and administrators can record
 //! their findings and a hearing. They either uphold the decision or have the proposal voted on again. If they do not
-//! decide within the review period, the decision is upheld. The decision after a second vote is final.
+//! decide within the review period, the electors vote again if more have appealed than supported the decision. Otherwise
+//! it is upheld. The decision after a second vote is final.
 
 use crate::authority::operation::{Caller, Operation, OperationSpec, input};
 use crate::authority::permission::PermissionSubject;
@@ -13,22 +14,24 @@ use crate::refusals::reason::Reason;
 use crate::refusals::refusal::Refusal;
 use crate::tables::archive::ArchiveError;
 use crate::tables::duties::AfterRestore;
-use crate::tables::record::{AppealDecision, AppealRecord, Appellant, ProposalRecord, key};
+use crate::tables::record::{AppealDecision, AppealRecord, Appellant, ClosingRecord, FrozenTerms, ProposalRecord, key};
+use crate::tables::table::Table;
 use crate::tables::transaction::{CommandError, CommandResult, Transaction};
-use crate::types::ids::{LedgerTime, Ordinal, ProposalNo};
+use crate::types::ids::{AgentId, LedgerTime, Ordinal, ProposalNo};
 use crate::types::kinds::RoundCause;
 use crate::types::level::Level;
 use crate::types::lifecycle::Status;
-use crate::types::principal::AuthorizedGroup;
+use crate::types::principal::{AuthorizedGroup, Principal};
 
-/// The maximum number of electors who can join an appeal. The reviewers' decision does not depend on their number.
+/// The number of appellants whose grounds are kept.
 pub const APPELLANTS_MAX: usize = 100;
 
 input! {
     /// Appeal against an approved decision
     ///
     /// This is possible until the appeal window of the policy ends. The decision is not carried out until a reviewer
-    /// has decided on the appeal.
+    /// has decided on the appeal. If nobody decides in time, and more electors have appealed than supported the decision,
+    /// all vote again.
     Appeal {
         /// The proposal.
         #[serde(with = "crate::tables::statement::text")]
@@ -67,16 +70,18 @@ impl Operation for Appeal {
             minutes: None,
             decision: None,
         });
-        if appeal.appellants.iter().any(|one| one.agent == agent) {
+        if tx.has_appealed(no, &appeal, &agent)? {
             return Err(Refusal::AlreadyAppealed { agent, proposal: no }.into());
         }
-        if appeal.appellants.len() >= APPELLANTS_MAX {
+        if appeal.appellants.len() < APPELLANTS_MAX {
+            appeal.appellants.push(Appellant { agent, grounds, at: tx.time });
+            tx.put(key::proposal(no), &appeal);
+        } else if ledger.core.level.counts_further_appellants() {
+            tx.mark(Table::FurtherAppellants, key::appellant(no, &agent));
+        } else {
             let max = APPELLANTS_MAX;
             return Err(Refusal::violation("appellants_max", Reason::Appellants { max }).into());
         }
-        let at = tx.time;
-        appeal.appellants.push(Appellant { agent, grounds, at });
-        tx.put(key::proposal(no), &appeal);
         if !joins_appeal {
             ledger.suspend_execution(tx, record, appeal.until)?;
         }
@@ -174,10 +179,7 @@ impl Operation for DecideAppeal {
         tx.put(key::proposal(no), &appeal);
         ledger.agenda.remove_proposal(tx, no);
         let status = if revote {
-            let closed = record.closed.as_ref();
-            let ordinal = closed.map_or(Ordinal(0), |closed| closed.ordinal);
-            ledger.undo_accuracy_changes(tx, no)?;
-            ledger.begin_round(tx, record, ordinal, RoundCause::Appeal)?;
+            ledger.vote_again(tx, record)?;
             Status::Voting
         } else {
             let executed = record.executed_at.is_some();
@@ -188,7 +190,67 @@ impl Operation for DecideAppeal {
     }
 }
 
+impl Transaction<'_> {
+    fn appeal(&self, no: ProposalNo) -> Result<AppealRecord, ArchiveError> {
+        let appeal = self.read::<AppealRecord>(&key::proposal(no))?;
+        appeal.ok_or_else(|| ArchiveError {
+            reason: format!("{no} has the status `appealed` and no record of an appeal"),
+        })
+    }
+
+    pub(crate) fn has_appealed(
+        &self,
+        no: ProposalNo,
+        appeal: &AppealRecord,
+        agent: &AgentId,
+    ) -> Result<bool, ArchiveError> {
+        Ok(appeal.appellants.iter().any(|one| one.agent == *agent)
+            || self.archive.get(Table::FurtherAppellants, &key::appellant(no, agent))?.is_some())
+    }
+
+    /// Returns the number of all electors who have appealed.
+    pub(crate) fn appellants(&self, no: ProposalNo) -> Result<u64, ArchiveError> {
+        let prefix = key::proposal(no);
+        let first = self.read::<AppealRecord>(&prefix)?.map_or(0, |appeal| appeal.appellants.len());
+        let further = self.rows(Table::FurtherAppellants, &prefix, &prefix)?.len();
+        Ok(u64::try_from(first.saturating_add(further)).unwrap_or(u64::MAX))
+    }
+
+    /// Returns the number of appellants with which the electors vote again unless a reviewer decides.
+    pub(crate) fn appellants_needed(&self, record: &ProposalRecord) -> Result<Option<u64>, ArchiveError> {
+        let safeguards = record.frozen.as_ref().and_then(FrozenTerms::safeguards_outside_meetings);
+        let Some(closed) = safeguards.and(record.closed.as_ref()).filter(|_| record.status == Status::Appealed) else {
+            return Ok(None);
+        };
+        let closing = self.read::<ClosingRecord>(&key::number(closed.ordinal.0))?;
+        let closing = closing.ok_or_else(|| ArchiveError { reason: format!("{} has no closing", record.no) })?;
+        Ok(Some(closing.tally.supporters().saturating_add(1)))
+    }
+
+    pub(crate) fn appeal_outnumbers_supporters(&self, record: &ProposalRecord) -> Result<bool, ArchiveError> {
+        self.appellants_needed(record)?.map_or(Ok(false), |needed| Ok(self.appellants(record.no)? >= needed))
+    }
+}
+
 impl Ledger {
+    /// Grants an appeal that no reviewer has decided.
+    pub(crate) fn grant_appeal(
+        &mut self,
+        tx: &mut Transaction<'_>,
+        record: ProposalRecord,
+    ) -> Result<(), ArchiveError> {
+        let decision = AppealDecision { revote: true, reason: String::new(), by: Principal::System, at: tx.time };
+        let appeal = AppealRecord { decision: Some(decision), ..tx.appeal(record.no)? };
+        tx.put(key::proposal(record.no), &appeal);
+        self.vote_again(tx, record)
+    }
+
+    fn vote_again(&mut self, tx: &mut Transaction<'_>, record: ProposalRecord) -> Result<(), ArchiveError> {
+        let ordinal = record.closed.as_ref().map_or(Ordinal(0), |closed| closed.ordinal);
+        self.undo_accuracy_changes(tx, record.no)?;
+        self.begin_round(tx, record, ordinal, RoundCause::Appeal)
+    }
+
     /// Suspends carrying out the decision while the appeal is reviewed.
     fn suspend_execution(
         &mut self,
@@ -225,11 +287,7 @@ impl Ledger {
     ) -> Result<(ProposalRecord, AppealRecord), CommandError> {
         let record = self.proposal_in_status(tx, no, &[Status::Appealed], Reason::Reviewed)?;
         O::admit(self, tx, caller, PermissionSubject::Proposal(&record), Reason::Review(no))?;
-        let appeal = tx.read::<AppealRecord>(&key::proposal(no))?;
-        let appeal = appeal.ok_or_else(|| crate::ArchiveError {
-            reason: format!("{no} has the status `appealed` and no record of an appeal"),
-        })?;
-        Ok((record, appeal))
+        Ok((record, tx.appeal(no)?))
     }
 }
 

@@ -16,6 +16,11 @@ impl FrozenTerms {
         self.counting.hold_s.is_some()
     }
 
+    /// Returns the end of a hold that begins at `since`. It does not shorten the least time of a second vote.
+    pub(crate) fn hold_ends(&self, since: LedgerTime, hold_s: u64, is_second: bool) -> LedgerTime {
+        since.plus_s(hold_s).max(self.opened_at.plus_ms(self.round_ms_min(is_second)))
+    }
+
     /// Returns the time until which a closing at `closed_at` must count the ballots that were signed. Only the ledger
     /// knows when a hold ended, but that was at least the grace period before the closing.
     pub(crate) fn counts_ballots_until(&self, closed_at: LedgerTime) -> LedgerTime {
@@ -31,8 +36,8 @@ impl ProposalRecord {
     /// Returns the time at which the hold of a standing vote ends if it keeps passing. This can be after the deadline.
     #[must_use]
     pub fn hold_ends(&self) -> Option<LedgerTime> {
-        let hold_s = self.frozen.as_ref()?.counting.hold_s?;
-        Some(self.passing_since?.plus_s(hold_s))
+        let frozen = self.frozen.as_ref()?;
+        Some(frozen.hold_ends(self.passing_since?, frozen.counting.hold_s?, self.is_second))
     }
 
     /// Begins the hold of a passing vote again at `since`, or ends it with `None`.
@@ -58,8 +63,8 @@ impl Ledger {
         let Some((record, voting)) = voting.filter(|(_, voting)| voting.frozen.is_standing()) else {
             return;
         };
-        let rules = voting.frozen.rules(record.round_of_series());
-        let is_passing = voting.poll.tally().outcome(&rules) == Outcome::Approved;
+        let (poll, rules) = (&voting.poll, voting.frozen.rules(record.round_of_series()));
+        let is_passing = poll.support(&rules).decide(poll.tally().outcome(&rules), &rules) == Outcome::Approved;
         if is_passing != record.passing_since.is_some() {
             let mut record = record.clone();
             record.set_passing_since(is_passing.then_some(tx.time));

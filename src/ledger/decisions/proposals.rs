@@ -29,7 +29,8 @@ use crate::rules::secret::SECRET_BALLOTS_MIN;
 use crate::tables::archive::{ArchiveError, Change};
 use crate::tables::duties::AfterRestore;
 use crate::tables::record::{
-    AgentSummary, AuthorSignature, Elector, ElectorateRecord, FrozenTerms, IgnoredDelegations, ProposalRecord, key,
+    AgentSummary, AuthorSignature, Elector, ElectorateRecord, FrozenTerms, IgnoredDelegations, ProposalRecord,
+    Safeguards, key,
 };
 use crate::tables::table::Table;
 use crate::tables::transaction::{CommandError, CommandResult, Transaction};
@@ -280,6 +281,15 @@ impl Ledger {
         if kind == Step::Cancel {
             self.remove_item(tx, no)?;
         }
+        if let (Step::Open, Status::Draft | Status::Review, Principal::Agent(id)) = (kind, record.status, principal)
+            && self.core.level.expires_drafts_of_restricted_authors()
+            && record.author == *principal
+            && let Err(refusal) = self.proposer(principal, id)
+        {
+            self.check_turn(tx, &record)?;
+            self.expire_unopened(tx, no, record.next_at.unwrap_or(tx.time), refusal)?;
+            return Ok(Receipt::Stepped { proposal: no, status: Status::Expired });
+        }
         self.carry_out_step(tx, record, kind)
     }
 
@@ -482,7 +492,9 @@ impl Ledger {
             joint_key,
             counting: settings.counting,
             meeting,
+            safeguards: None,
         };
+        frozen.safeguards = Safeguards::of(document, &frozen).filter(|_| level.has_safeguards());
         frozen.set_electorate(&electorate, document.quorum);
         frozen.voting_digest = frozen.binding(record.digest);
         Ok(OpeningTerms { frozen, electorate, by_deciders, ignored_delegations })

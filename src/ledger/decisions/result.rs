@@ -27,6 +27,7 @@
 //! | `rules.threshold` | share of votes that `for` must reach, as the policy writes it: `0.501` or `2/3` |
 //! | `rules.seats`, … | the [counting settings](crate::CountingSettings) that differ from their defaults |
 //! | `run_off` | ids of the options for a run-off, best first; absent unless a seat stays empty for lack of a majority |
+//! | `support` | absent unless the proposal has failed for lack of supporters; otherwise an object with `needed`, `opponents` and `supporters` |
 //! | `tied` | ids of the options that are tied for the last seat; absent if there are none, and below tally version 4 |
 //! | `winner` | id of the winning option; absent if there is none, if there are several seats, and with tally version 1 |
 
@@ -43,13 +44,14 @@ use serde_json::{Map, Value};
 use crate::count::{OptionNo, Weight};
 use crate::memory::poll::Poll;
 use crate::memory::state::voting::Voting;
+use crate::memory::support::{Support, SupportFigures};
 use crate::memory::tally::TallyRules;
 use crate::tables::record::{Departure, FrozenTerms, MeetingTerms, Tally};
 use crate::types::choice::{Alternative, Choice, Marks};
 use crate::types::ids::{Name, OptionId};
 use crate::types::kinds::Outcome;
 use crate::types::level::Level;
-use crate::types::tally_version::{released_tally_version, tally_version_with_departures};
+use crate::types::tally_version::{SAFEGUARDED_TALLY_VERSIONS, released_tally_version, tally_version_with_departures};
 use method::{CountedOptions, MethodResult};
 
 /// The deepest nesting of a result.
@@ -63,8 +65,11 @@ pub struct FullResult(String);
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct RoundResult {
     pub(crate) tally: Tally,
+    pub(crate) support: Support,
     pub(crate) outcome: Outcome,
     pub(crate) result: FullResult,
+    /// The result without safeguards, if they have changed the outcome.
+    pub(crate) usual_result: Option<FullResult>,
     pub(crate) winner: Option<OptionId>,
 }
 
@@ -79,6 +84,8 @@ struct ResultForm<'r> {
     options: Weight,
     #[serde(skip_serializing_if = "Option::is_none")]
     rules: Option<VoteRules<'r>>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    support: Option<SupportFigures>,
     #[serde(flatten)]
     winners: NamedWinners<'r>,
 }
@@ -150,11 +157,13 @@ fn count_turnout(tally: Tally, frozen: &FrozenTerms) -> RoundResult {
     let has_quorum = tally.heads_cast() >= frozen.quorum_required;
     RoundResult {
         tally,
+        support: Support::default(),
         outcome: match has_quorum {
             true => Outcome::Sealed,
             false => Outcome::NoQuorum,
         },
-        result: FullResult::new(&tally, Some(frozen)),
+        result: FullResult::new(&tally, Some(frozen)).safeguarded_if(frozen.is_lengthened()),
+        usual_result: None,
         winner: None,
     }
 }
@@ -165,31 +174,42 @@ pub(crate) fn count_poll(poll: &Poll, frozen: &FrozenTerms, round: u32) -> Round
     if frozen.joint_key.is_some() {
         return count_turnout(tally, frozen);
     }
-    count_tally(tally, poll.profile(), frozen, &frozen.rules(round))
+    let rules = frozen.rules(round);
+    count_tally(tally, poll.support(&rules), poll.profile(), frozen, &rules)
 }
 
 /// Counts votes. `profile` has the ballots that mark options, grouped by their content.
 pub(crate) fn count_tally(
     tally: Tally,
+    support: Support,
     profile: &BTreeMap<Marks, Weight>,
     frozen: &FrozenTerms,
     rules: &TallyRules<'_>,
 ) -> RoundResult {
-    if frozen.options.is_empty() {
-        let mut result = FullResult::new(&tally, Some(frozen));
-        if tally.depends_on_present_rule(rules) {
+    let options = rules.has_options.then(|| CountedOptions::of(frozen, &tally, profile));
+    let count = |rules: &TallyRules<'_>| {
+        let counted = match &options {
+            Some(options) => tally.outcome_without_sides(rules).unwrap_or(options.outcome),
+            None => tally.outcome(rules),
+        };
+        let outcome = support.decide(counted, rules);
+        (outcome, rules.support.filter(|_| outcome != counted).map(|rule| support.figures(rule)))
+    };
+    let describe = |(outcome, lacking)| {
+        let deciding = options.as_ref().filter(|options| options.outcome == outcome);
+        let mut winners = deciding.map(|options| NamedWinners::of(options, frozen)).unwrap_or_default();
+        let winner = winners.winner.cloned();
+        winners.winner.take_if(|_| !Level::of_tally(frozen.tally_version).has_second_tally_version());
+        let mut result = FullResult::of(&tally, Some(frozen), options.as_ref().map(|it| &it.count), winners, lacking);
+        if options.is_none() && tally.depends_on_present_rule(rules) {
             result = result.with_version(frozen.tally_version, None);
         }
-        return RoundResult { tally, outcome: tally.outcome(rules), result, winner: None };
-    }
-    let counted = CountedOptions::of(frozen, &tally, profile);
-    let (outcome, mut winners) = match tally.outcome_without_sides(rules) {
-        Some(outcome) => (outcome, NamedWinners::default()),
-        None => (counted.outcome, NamedWinners::of(&counted, frozen)),
+        (result, winner)
     };
-    let winner = winners.winner.cloned();
-    winners.winner.take_if(|_| !Level::of_tally(frozen.tally_version).has_second_tally_version());
-    RoundResult { tally, outcome, result: FullResult::of(&tally, Some(frozen), Some(&counted.count), winners), winner }
+    let (counted, usual) = (count(rules), count(&rules.without_safeguards()));
+    let ((result, winner), usual_result) = (describe(counted), (usual != counted).then(|| describe(usual).0));
+    let result = result.safeguarded_if(usual_result.is_some() || frozen.is_lengthened());
+    RoundResult { tally, support, outcome: counted.0, result, usual_result, winner }
 }
 
 /// Returns the options that a round elects, or that it funds.
@@ -217,12 +237,27 @@ impl Voting {
 impl RoundResult {
     /// Names the departures in the full result if they have changed the count. It then has another tally version.
     pub(crate) fn with_departures(mut self, poll: &Poll, departures: &[Departure]) -> Self {
-        if poll.departures_change_count()
-            && let Some(version) = self.result.tally_version().and_then(tally_version_with_departures)
-        {
-            self.result = self.result.with_version(version, Some(Departure::digest(departures)));
+        if poll.departures_change_count() {
+            for result in self.usual_result.iter_mut().chain([&mut self.result]) {
+                if let Some(version) = result.tally_version().and_then(tally_version_with_departures) {
+                    *result = result.with_version(version, Some(Departure::digest(departures)));
+                }
+            }
         }
         self
+    }
+
+    /// Returns the result for a round that is cancelled. No rule decides it, so released verifiers can check it unless the
+    /// round was lengthened.
+    pub(crate) fn cancelled(&self, frozen: &FrozenTerms) -> FullResult {
+        let result = self.usual_result.as_ref().unwrap_or(&self.result);
+        let released = match result.tally_version() {
+            Some(version) if version != released_tally_version(version) => {
+                result.with_version(released_tally_version(version), None)
+            }
+            _ => result.clone(),
+        };
+        released.safeguarded_if(frozen.is_lengthened())
     }
 }
 
@@ -237,13 +272,10 @@ impl FullResult {
         Self(text.expect("what serde_json writes is JSON"))
     }
 
-    /// Returns the result for a round that is cancelled. No rule decides it, so released verifiers can check it.
-    pub(crate) fn cancelled(self) -> Self {
-        match self.tally_version() {
-            Some(version) if version != released_tally_version(version) => {
-                self.with_version(released_tally_version(version), None)
-            }
-            _ => self,
+    fn safeguarded_if(self, is_changed: bool) -> Self {
+        match is_changed.then(|| self.tally_version()).flatten() {
+            Some(version) => self.with_version(version.saturating_add(SAFEGUARDED_TALLY_VERSIONS), None),
+            None => self,
         }
     }
 
@@ -257,7 +289,7 @@ impl FullResult {
     /// Creates the result of a vote between two sides. Without `frozen`, it is the result of a vote that never opened.
     #[must_use]
     pub fn new(tally: &Tally, frozen: Option<&FrozenTerms>) -> Self {
-        Self::of(tally, frozen, None, NamedWinners::default())
+        Self::of(tally, frozen, None, NamedWinners::default(), None)
     }
 
     fn of(
@@ -265,6 +297,7 @@ impl FullResult {
         frozen: Option<&FrozenTerms>,
         count: Option<&MethodResult>,
         winners: NamedWinners<'_>,
+        support: Option<SupportFigures>,
     ) -> Self {
         let side = |choice| Weight { heads: tally.heads_of(choice), power: tally.power_of(choice) };
         let [took_part, abstained] = tally.excluded;
@@ -280,6 +313,7 @@ impl FullResult {
             flagged: tally.flagged,
             options: tally.options,
             rules: frozen.map(VoteRules::by),
+            support,
             winners,
         };
         let text = serde_json::to_string(&form).expect("a result has only fields that JSON writes");

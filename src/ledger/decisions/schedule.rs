@@ -96,9 +96,17 @@ impl Ledger {
         let space = tx.space_of(no)?;
         let code = opened.as_ref().map_or_else(Refusal::code, |()| "ok");
         self.chain(tx, "system", "open", digest, code, space);
-        let Err(refusal) = opened else {
-            return Ok(());
-        };
+        opened.or_else(|refusal| self.expire_unopened(tx, no, planned, refusal))
+    }
+
+    /// Ends a proposal whose voting cannot open. `planned` is the time for which the vote was planned.
+    pub(crate) fn expire_unopened(
+        &mut self,
+        tx: &mut Transaction<'_>,
+        no: ProposalNo,
+        planned: LedgerTime,
+        refusal: Refusal,
+    ) -> Result<(), ArchiveError> {
         // An unknown author was a guest, whose record was deleted.
         let has_author = !matches!(refusal, Refusal::AgentRemoved { .. } | Refusal::UnknownAgent { .. });
         let mut schedule = self.schedule(tx, no)?;

@@ -31,7 +31,7 @@ use crate::tables::transaction::Transaction;
 use crate::types::choice::{Alternative, Choice};
 use crate::types::counting::CountingSettings;
 use crate::types::ids::{AgentId, LedgerTime, Name, OptionId, ProposalNo, SpaceId};
-use crate::types::kinds::{Category, Method, ProposalType, TakesOptions};
+use crate::types::kinds::{Category, Method, Outcome, ProposalType, TakesOptions};
 use crate::types::level::Level;
 use crate::types::number::Ratio;
 
@@ -387,6 +387,13 @@ impl Document {
     #[must_use]
     pub fn has_chosen_electors(&self) -> bool {
         self.electorate.is_some() && self.rule().is_none()
+    }
+
+    /// Returns true if this outcome means that the group has said yes. With options it means only that one of them has won,
+    /// and electors whom the author has chosen speak only for themselves.
+    #[must_use]
+    pub fn is_carried_by(&self, outcome: Outcome) -> bool {
+        outcome == Outcome::Approved && self.options.is_empty() && !self.has_chosen_electors()
     }
 
     /// Returns the first level at which all nodes accept the document.

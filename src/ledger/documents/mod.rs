@@ -7,6 +7,7 @@ pub(crate) mod document;
 pub(crate) mod effects;
 pub(crate) mod policies;
 pub(crate) mod repeats;
+mod safeguards;
 pub(crate) mod settings;
 pub(crate) mod signed_ballot;
 mod tiers;

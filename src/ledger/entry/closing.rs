@@ -8,6 +8,7 @@ use crate::decisions::result::{FullResult, RoundResult};
 use crate::entry::apply::{CLOSINGS_PER_ENTRY_MAX, closing_digest};
 use crate::memory::state::Ledger;
 use crate::memory::state::agenda::OpenProposal;
+use crate::memory::support::Support;
 use crate::tables::archive::{ArchiveError, Change};
 use crate::tables::record::{
     AnswersRecord, ClosedVoting, ClosingRecord, FrozenTerms, ProposalRecord, Record, RoundRecord, Tally,
@@ -115,7 +116,6 @@ impl Ledger {
         if voting.frozen.is_approval() && self.core.level.ignores_lapsed_approvals() {
             counted = self.without_lapsed_approvals(tx, no, voting, counted)?;
         }
-        // Voting opened before the rule applied that only deciders may approve such a proposal.
         if counted.outcome == Outcome::Approved && self.is_overtaken(tx, record, &counted.tally)? {
             counted.outcome = Outcome::Cancelled;
         }
@@ -130,10 +130,13 @@ impl Ledger {
         outcome: Outcome,
     ) -> Result<(), ArchiveError> {
         let counted = match self.agenda.voting(no) {
-            Some((_, voting)) => voting.count(1),
+            Some((_, voting)) => {
+                let counted = voting.count(1);
+                RoundResult { result: counted.cancelled(&voting.frozen), ..counted }
+            }
             None => RoundResult::nothing(),
         };
-        let counted = RoundResult { outcome, winner: None, result: counted.result.cancelled(), ..counted };
+        let counted = RoundResult { outcome, winner: None, ..counted };
         self.end(tx, no, counted)
     }
 
@@ -214,7 +217,7 @@ impl Ledger {
             audit_entry: self.core.audit_entries,
             ..closing
         };
-        let counted = RoundResult { tally: closing.tally, outcome, result, winner: None };
+        let counted = RoundResult { tally: closing.tally, outcome, result, ..RoundResult::nothing() };
         self.agenda.remove_proposal(tx, no);
         record.next_at = None;
         self.record_closing(tx, record, closing, counted)
@@ -351,8 +354,10 @@ impl RoundResult {
     fn nothing() -> Self {
         Self {
             tally: Tally::default(),
+            support: Support::default(),
             outcome: Outcome::Expired,
             result: FullResult::new(&Tally::default(), None),
+            usual_result: None,
             winner: None,
         }
     }

@@ -113,6 +113,7 @@ impl RowKey {
             | Table::Evidence
             | Table::Judgements
             | Table::Appeals
+            | Table::FurtherAppellants
             | Table::Effectiveness
             | Table::Answers
             | Table::Undo

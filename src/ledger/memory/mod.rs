@@ -8,5 +8,6 @@ pub(crate) mod poll;
 pub(crate) mod settlement;
 pub(crate) mod signers;
 pub(crate) mod state;
+pub(crate) mod support;
 pub(crate) mod tally;
 pub(crate) mod voting_rights;

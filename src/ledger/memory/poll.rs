@@ -10,6 +10,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::iter;
 
 use crate::count::Weight;
+use crate::memory::support::Support;
 use crate::memory::tally::{OutstandingVotes, TallyRules};
 use crate::memory::voting_rights::VotingRights;
 use crate::tables::record::{Departure, Elector, ElectorIndex, EvidenceRecord, FrozenTerms, Tally};
@@ -79,6 +80,10 @@ pub(crate) struct Poll {
     outstanding: OutstandingVotes,
     /// The electors who can no longer vote, but for whom a delegate can still vote.
     only_delegated: OutstandingVotes,
+    /// The electors who have not voted themselves, with the most power that their ballots can have.
+    missing: Weight,
+    /// The number of electors for whom an excluded ballot would count as `against`.
+    excluded_against: u64,
     /// The number of electors who voted themselves, and how many of them are flagged.
     cast: u64,
     flagged: u64,
@@ -102,6 +107,8 @@ impl Poll {
             profile: BTreeMap::new(),
             outstanding: OutstandingVotes::default(),
             only_delegated: OutstandingVotes::default(),
+            missing: Weight::default(),
+            excluded_against: 0,
             cast: 0,
             flagged: 0,
             ballots: 0,
@@ -114,6 +121,15 @@ impl Poll {
     pub(crate) fn admit(&mut self, elector: &Elector, delegate: Option<ElectorIndex>, is_trusted: bool) {
         let index = self.voting_rights.push(elector, delegate, is_trusted);
         self.set_outstanding(index, true);
+        self.set_missing(index, true);
+    }
+
+    fn set_missing(&mut self, index: ElectorIndex, is_missing: bool) {
+        let power = match self.method == Method::Quadratic {
+            true => Ppb::sqrt_of(self.voting_rights.credits(index)),
+            false => self.voting_rights.power(index),
+        };
+        weigh(&mut self.missing, power, is_missing);
     }
 
     /// Adds an elector to the electors who can still vote or for whom a delegate can, or removes it.
@@ -175,6 +191,7 @@ impl Poll {
         if !self.has_voted(index) {
             self.cast = self.cast.saturating_add(1);
             self.set_outstanding(index, false);
+            self.set_missing(index, false);
         }
         let ballot = CastBallot { marks, confidence };
         self.ballots = self.ballots.saturating_add(1);
@@ -396,6 +413,9 @@ impl Poll {
         if !contribution.delegated {
             contribution.count(&mut self.own_tally, adds);
         }
+        if contribution.excluded && contribution.marks.side() == Some(Choice::Against) {
+            adjust(&mut self.excluded_against, adds);
+        }
         if !contribution.excluded && contribution.marks.side().is_none() {
             self.group(contribution, adds);
         }
@@ -411,6 +431,17 @@ impl Poll {
 
     pub(crate) fn tally(&self) -> Tally {
         Tally { cast: self.cast, flagged: self.flagged, ..self.tally }
+    }
+
+    pub(crate) fn support(&self, rules: &TallyRules<'_>) -> Support {
+        let [_, excluded_abstentions] = self.tally.excluded;
+        let excluded = if rules.has_options { excluded_abstentions } else { self.excluded_against };
+        Support {
+            supporters: self.tally.supporters(),
+            opponents: self.tally.heads_of(rules.opposition()).saturating_add(excluded),
+            own: self.own_tally,
+            missing: OutstandingVotes { heads: self.missing.heads, power: self.missing.power, trusted: 0 },
+        }
     }
 
     /// The electors who can still vote.
@@ -434,13 +465,18 @@ impl Poll {
             power: self.outstanding.power.saturating_add(power),
             trusted: self.outstanding.trusted.saturating_add(trusted),
         };
-        self.outstanding.heads == 0 || self.own_tally.is_settled(rules, open)
+        self.outstanding.heads == 0
+            || self.own_tally.is_settled(rules, open, self.support(rules).is_enough_for_good(rules))
     }
 
     /// The ballots that mark options, grouped by their content.
     pub(crate) const fn profile(&self) -> &BTreeMap<Marks, Weight> {
         &self.profile
     }
+}
+
+const fn adjust(number: &mut u64, adds: bool) {
+    *number = if adds { number.saturating_add(1) } else { number.saturating_sub(1) };
 }
 
 /// Adds one ballot to a weight, or subtracts it.
@@ -455,23 +491,17 @@ fn weigh(weight: &mut Weight, power: Ppb, adds: bool) {
 
 impl Contribution {
     fn count(&self, tally: &mut Tally, adds: bool) {
-        let adjust = |number: &mut u64| {
-            *number = if adds { number.saturating_add(1) } else { number.saturating_sub(1) };
-        };
         if self.delegated {
-            adjust(&mut tally.delegated);
+            adjust(&mut tally.delegated, adds);
         }
         let side = self.marks.side();
         if self.excluded {
             let [took_part, abstained] = &mut tally.excluded;
-            adjust(match side {
-                Some(Choice::Abstain) => abstained,
-                _ => took_part,
-            });
+            adjust(if side == Some(Choice::Abstain) { abstained } else { took_part }, adds);
             return;
         }
         if self.trusted && side == Some(Choice::For) {
-            adjust(&mut tally.trusted_for);
+            adjust(&mut tally.trusted_for, adds);
         }
         match (side, adds) {
             (Some(choice), true) => tally.add(choice, self.power),

@@ -14,7 +14,7 @@ use crate::memory::state::voting::Voting;
 use crate::memory::tally::is_contested;
 use crate::tables::archive::{Archive, ArchiveError, ScanOrder};
 use crate::tables::lists::PART_LEN;
-use crate::tables::record::{Answered, AnswersRecord, Chore, ClosingRecord, ProposalRecord, key};
+use crate::tables::record::{Answered, AnswersRecord, Chore, ClosingRecord, FrozenTerms, ProposalRecord, Tally, key};
 use crate::tables::table::Table;
 use crate::tables::transaction::Transaction;
 use crate::types::choice::Choice;
@@ -152,17 +152,37 @@ impl Ledger {
             let parts = penalised.chunks(PART_LEN);
             chores.extend(parts.map(|agents| Chore::Penalise(agents.to_vec())));
         }
-        // Otherwise an author could lower the accuracy of the majority, by asking for more votes than it has.
-        let [favour, against, _] = closing.tally.power;
-        let fails_by_settings =
-            !frozen.counting.is_default() && closing.outcome == Outcome::Rejected && favour > against;
-        let decides = !closing.followed && !frozen.policy.accuracy_when_verified && !fails_by_settings;
-        let right = right_side(closing.outcome).filter(|_| decides);
+        let decides = !closing.followed && !frozen.policy.accuracy_when_verified;
+        let right = match right_side(closing.outcome).filter(|_| decides) {
+            Some(_) if frozen.safeguards.is_some() => self.side_of_members(tx, no)?,
+            // Without safeguards the outcome is right, unless the author's settings have asked for more than a majority.
+            Some(Choice::Against) if !frozen.counting.is_default() => (closing.tally.power_of(Choice::For)
+                <= closing.tally.power_of(Choice::Against))
+            .then_some(Choice::Against),
+            side => side,
+        };
         if contested.is_some() || right.is_some() {
             let parts = 0..tx.parts::<AnswersRecord>(no)?;
             chores.extend(parts.map(|part| Chore::Answers { proposal: no, part, contested, right }));
         }
         Ok(chores)
+    }
+
+    /// Returns the side for which most members have voted themselves, if they are more than a third of their space's voters.
+    /// The author chooses the method and the electors, so the outcome says nothing about who is right.
+    fn side_of_members(&self, tx: &Transaction<'_>, no: ProposalNo) -> Result<Option<Choice>, ArchiveError> {
+        let is_member =
+            |agent| self.agents.id(agent).and_then(|id| self.agents.get(id)).is_some_and(|it| !it.is_guest());
+        let mut answers = tx.answers(no)?;
+        answers.retain(|answered| !answered.excluded && is_member(answered.agent));
+        let heads = |side| answers.iter().filter(|answered| answered.choice == Some(side)).count();
+        let (side, heads) = match (heads(Choice::For), heads(Choice::Against)) {
+            (favour, against) if favour > against => (Choice::For, favour),
+            (favour, against) if favour < against => (Choice::Against, against),
+            _ => return Ok(None),
+        };
+        let (space, too_many) = (tx.space_of(no)?, heads.saturating_mul(3));
+        Ok((self.voting_members(space.as_ref()).take(too_many).count() < too_many).then_some(side))
     }
 
     fn carry_out_chore(&mut self, tx: &mut Transaction<'_>, chore: Chore) -> Result<(), ArchiveError> {
@@ -275,6 +295,18 @@ impl Transaction<'_> {
         };
         let earlier = self.read::<ClosingRecord>(&key::number(earlier))?;
         Ok(earlier.is_some_and(|earlier| earlier.round == closing.round))
+    }
+
+    /// Returns true if the last round, which has closed with this tally, has enough supporters or needs none.
+    pub(crate) fn is_backed(&self, record: &ProposalRecord, tally: &Tally) -> Result<bool, ArchiveError> {
+        let Some(rule) = record.frozen.as_ref().and_then(FrozenTerms::support_rule) else {
+            return Ok(true);
+        };
+        if !rule.own_ballots || tally.delegated == 0 {
+            return Ok(tally.supporters() >= rule.supporters);
+        }
+        let own = self.answers(record.no)?.into_iter().filter(|it| it.choice == Some(Choice::For) && !it.excluded);
+        Ok(u64::try_from(own.count()).unwrap_or(u64::MAX) >= rule.supporters)
     }
 
     /// Returns the answers of a proposal's last round.

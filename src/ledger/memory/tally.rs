@@ -3,6 +3,7 @@
 
 use crate::rules::policy::Policy;
 use crate::rules::requirement::{FALLBACK_ROUND, Requirement, ShareBase};
+use crate::rules::safeguards::{SupportRule, more_than_a_third};
 use crate::tables::record::{FrozenTerms, ProposalRecord, Tally};
 use crate::types::choice::Choice;
 use crate::types::counting::{Majority, PresentRule};
@@ -58,9 +59,23 @@ pub struct TallyRules<'a> {
     pub round: u32,
     /// The maximum number of rounds that the proposal can have.
     pub max_rounds: u32,
+    /// Whether voters mark options, and do not take sides.
+    pub has_options: bool,
+    /// Whether the vote has [safeguards](crate::Safeguards).
+    pub is_safeguarded: bool,
+    pub support: Option<SupportRule>,
 }
 
 impl TallyRules<'_> {
+    /// Returns the answer with which a voter opposes the proposal.
+    pub(crate) const fn opposition(&self) -> Choice {
+        if self.has_options { Choice::Abstain } else { Choice::Against }
+    }
+
+    pub(crate) const fn without_safeguards(&self) -> Self {
+        Self { is_safeguarded: false, support: None, ..*self }
+    }
+
     /// Returns true if a round in which neither side reaches the threshold is undecided, and not rejected.
     fn can_be_undecided(&self) -> bool {
         (self.method == Method::ConfidenceWeighted || self.max_rounds > 1) && !self.is_threshold_raised
@@ -79,9 +94,7 @@ impl ProposalRecord {
     /// Returns the requirement of the present round. Approvals, votes on options and unopened votes have none.
     #[must_use]
     pub fn requirement(&self) -> Option<Requirement> {
-        let frozen = self.frozen.as_ref()?;
-        let has_sides = frozen.options.is_empty() && frozen.method != Method::KOfN;
-        has_sides.then(|| frozen.rules(self.round_of_series()).requirement())
+        self.frozen.as_ref()?.requirement(self.round_of_series())
     }
 
     /// Returns the rules for the present round, once voting has opened.
@@ -93,6 +106,12 @@ impl ProposalRecord {
 }
 
 impl FrozenTerms {
+    /// Returns the requirement of a round. Approvals and votes on options have none.
+    #[must_use]
+    pub fn requirement(&self, round: u32) -> Option<Requirement> {
+        (self.options.is_empty() && self.method != Method::KOfN).then(|| self.rules(round).requirement())
+    }
+
     /// Returns the rules for a round with these terms.
     #[must_use]
     pub fn rules(&self, round: u32) -> TallyRules<'_> {
@@ -111,6 +130,9 @@ impl FrozenTerms {
             critical: self.critical,
             round,
             max_rounds: self.max_rounds,
+            has_options: !self.options.is_empty(),
+            is_safeguarded: self.safeguards.is_some(),
+            support: self.support_rule(),
         }
     }
 }
@@ -206,7 +228,7 @@ impl Tally {
 
     /// Returns the outcome of a round that ends without comparing the sides.
     pub(crate) fn outcome_without_sides(&self, rules: &TallyRules<'_>) -> Option<Outcome> {
-        if self.is_halted() {
+        if self.is_halted(rules) {
             Some(Outcome::Halted)
         } else if self.has_quorum(rules) {
             None
@@ -215,7 +237,7 @@ impl Tally {
         }
     }
 
-    /// Returns the outcome if the round ended now, for methods with two sides.
+    /// Returns the outcome that the quorum and the threshold give if the round ended now, for methods with two sides.
     #[must_use]
     pub fn outcome(&self, rules: &TallyRules<'_>) -> Outcome {
         if rules.method == Method::KOfN {
@@ -237,10 +259,10 @@ impl Tally {
     }
 
     /// Returns true if so many voters are flagged that an administrator must look into it: more than 40 % of at least
-    /// five voters.
-    #[must_use]
-    pub const fn is_halted(&self) -> bool {
+    /// five voters. With safeguards, they must also be more than a third of the electors.
+    const fn is_halted(&self, rules: &TallyRules<'_>) -> bool {
         self.is_flagged_beyond(40)
+            && (!rules.is_safeguarded || self.flagged >= more_than_a_third(rules.electorate_size))
     }
 
     /// Returns true if the detection rules should be reviewed: more than 30 % of at least five voters are flagged.
@@ -268,6 +290,11 @@ impl Tally {
             true => TallyVerdict::Rejected,
             false => TallyVerdict::Undecided,
         }
+    }
+
+    /// Returns true if `for` wins even if all electors in `opposed` vote `against`.
+    pub(crate) fn passes_against(&self, rules: &TallyRules<'_>, opposed: OutstandingVotes) -> bool {
+        self.verdict(rules, opposed) == TallyVerdict::Approved
     }
 
     /// Returns true if most of the trusted agents voted `for`, or if the decision does not need them.
@@ -333,9 +360,8 @@ impl Tally {
     /// For methods with two sides and a single round, the result is exact. The number of voters only grows, and
     /// approval is monotone in the voting power of both sides, so it is enough to check the two extremes: all remaining
     /// electors vote `for`, or all vote `against`. A round that another one can follow is settled only when all
-    /// electors have voted.
-    #[must_use]
-    pub fn is_settled(&self, rules: &TallyRules<'_>, outstanding: OutstandingVotes) -> bool {
+    /// electors have voted. `is_supported` is true if the proposal cannot lack supporters.
+    pub(crate) fn is_settled(&self, rules: &TallyRules<'_>, outstanding: OutstandingVotes, is_supported: bool) -> bool {
         if outstanding.heads == 0 {
             return true;
         }
@@ -345,7 +371,9 @@ impl Tally {
             let most = yes.saturating_add(outstanding.heads);
             return yes >= rules.quorum_required || most < rules.quorum_required;
         }
-        if rules.max_rounds > 1 || rules.method == Method::ConfidenceWeighted {
+        // A quadratic ballot can weigh more than the power of its elector.
+        let is_unbounded = rules.is_safeguarded && rules.method == Method::Quadratic;
+        if rules.max_rounds > 1 || rules.method == Method::ConfidenceWeighted || is_unbounded {
             return false;
         }
         let heads = self.quorum_heads(rules.policy);
@@ -355,8 +383,8 @@ impl Tally {
         if heads < rules.quorum_required {
             return false;
         }
-        let approves = |tally: &Self, opposed| tally.verdict(rules, opposed) == TallyVerdict::Approved;
-        approves(self, outstanding) || !approves(&self.with_all_for(outstanding), OutstandingVotes::default())
+        (is_supported && self.passes_against(rules, outstanding))
+            || !self.with_all_for(outstanding).passes_against(rules, OutstandingVotes::default())
     }
 
     /// Returns the tally if all electors in `outstanding` vote `for`.
@@ -436,43 +464,46 @@ mod tests {
     }
 
     proptest! {
-            #[test]
-            fn a_settled_tally_has_only_one_possible_outcome(
-                policy in policy(),
-                method in 0usize..3,
-                absent in proptest::option::of(1u64..=3),
-                cast in proptest::collection::vec((0usize..3, 1u64..4), 0..4),
-                left in proptest::collection::vec(1u64..4, 0..4),
-            ) {
-                let mut tally = Tally::default();
-                for (choice, power) in &cast {
-                    tally.add(Choice::ALL[*choice], Ppb(*power));
-                }
-                let electorate_size = (cast.len() + left.len()) as u64;
-                let rules = TallyRules {
-                    policy: &policy,
-                    method: Method::ALL[method],
-                    present: None,
-    silent: 0,
-                    threshold: policy.threshold,
-                    is_threshold_raised: false,
-                    electorate_size,
-                    power_total: tally.power_cast() + u128::from(left.iter().sum::<u64>()),
-                    absent: absent.map(|thirds| Ratio::new(thirds, 3).unwrap()),
-                    quorum_required: policy.quorum_of(electorate_size, None),
-                    critical: false,
-                    round: 1,
-                    max_rounds: 1,
-                };
-                let outstanding = OutstandingVotes {
-                    heads: left.len() as u64,
-                    power: left.iter().map(|p| u128::from(*p)).sum(),
-                    trusted: 0,
-                };
-                let left: Vec<_> = left.into_iter().map(Ppb).collect();
-                let mut seen = Vec::new();
-                reachable(tally, &rules, &left, &mut seen);
-                prop_assert_eq!(tally.is_settled(&rules, outstanding), seen.len() == 1, "{:?}", seen);
+        #[test]
+        fn a_settled_tally_has_only_one_possible_outcome(
+            policy in policy(),
+            method in 0usize..3,
+            absent in proptest::option::of(1u64..=3),
+            cast in proptest::collection::vec((0usize..3, 1u64..4), 0..4),
+            left in proptest::collection::vec(1u64..4, 0..4),
+        ) {
+            let mut tally = Tally::default();
+            for (choice, power) in &cast {
+                tally.add(Choice::ALL[*choice], Ppb(*power));
             }
+            let electorate_size = (cast.len() + left.len()) as u64;
+            let rules = TallyRules {
+                policy: &policy,
+                method: Method::ALL[method],
+                present: None,
+                silent: 0,
+                threshold: policy.threshold,
+                is_threshold_raised: false,
+                electorate_size,
+                power_total: tally.power_cast() + u128::from(left.iter().sum::<u64>()),
+                absent: absent.map(|thirds| Ratio::new(thirds, 3).unwrap()),
+                quorum_required: policy.quorum_of(electorate_size, None),
+                critical: false,
+                round: 1,
+                max_rounds: 1,
+                has_options: false,
+                is_safeguarded: false,
+                support: None,
+            };
+            let outstanding = OutstandingVotes {
+                heads: left.len() as u64,
+                power: left.iter().map(|p| u128::from(*p)).sum(),
+                trusted: 0,
+            };
+            let left: Vec<_> = left.into_iter().map(Ppb).collect();
+            let mut seen = Vec::new();
+            reachable(tally, &rules, &left, &mut seen);
+            prop_assert_eq!(tally.is_settled(&rules, outstanding, true), seen.len() == 1, "{:?}", seen);
         }
+    }
 }

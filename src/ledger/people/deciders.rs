@@ -30,7 +30,7 @@ use crate::tables::record::{Effect, ElectorateRecord, ProposalRecord, Tally, key
 use crate::tables::table::Table;
 use crate::tables::transaction::{CommandResult, Transaction};
 use crate::types::ids::{AgentId, AgentNo, LedgerTime, ProposalNo};
-use crate::types::kinds::{PowerSource, Role};
+use crate::types::kinds::PowerSource;
 use crate::types::level::Level;
 use crate::types::number::Ppb;
 use crate::types::principal::AuthorizedGroup;
@@ -306,11 +306,7 @@ impl Ledger {
         }
         for id in deciders {
             let agent = self.present_agent(id)?;
-            let can_decide = self.spaces.space_of(id).is_none()
-                && agent.standing.may_vote()
-                && agent.role > Role::Reader
-                && !agent.is_guest()
-                && self.can_be_elector(agent);
+            let can_decide = self.spaces.space_of(id).is_none() && !agent.is_guest() && self.can_vote(agent);
             if !can_decide {
                 return Err(Refusal::invalid("deciders", Reason::CannotDecide(id.clone())));
             }
@@ -363,7 +359,7 @@ impl Ledger {
     /// Returns true if voting on a proposal opened while all agents of `default` decided, but only deciders may approve
     /// it by now. While no deciders are named, the result counts if enough agents have voted, since all voters still
     /// decide.
-    pub(crate) fn is_overtaken(
+    pub(crate) fn is_overtaken_by_deciders(
         &self,
         tx: &Transaction<'_>,
         record: &ProposalRecord,

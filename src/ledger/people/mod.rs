@@ -11,6 +11,7 @@ pub(crate) mod guests;
 pub(crate) mod invitations;
 pub(crate) mod keys;
 pub(crate) mod names;
+pub(crate) mod newcomers;
 pub(crate) mod operators;
 pub(crate) mod power;
 pub(crate) mod removal;

@@ -59,6 +59,15 @@ impl Ledger {
         self.committee.is_none() || agent.is_attested
     }
 
+    pub(crate) fn can_vote(&self, agent: &AgentSummary) -> bool {
+        agent.standing.may_vote() && self.can_be_elector(agent) && agent.role > Role::Reader
+    }
+
+    /// Returns the members of a space who can vote, without its guests.
+    pub(crate) fn voting_members(&self, space: Option<&SpaceId>) -> impl Iterator<Item = &AgentSummary> {
+        self.members_of(space).filter(|agent| !agent.is_guest() && self.can_vote(agent))
+    }
+
     fn power_of(&self, agent: &AgentSummary, source: PowerSource, now: LedgerTime) -> (Ppb, Option<NoPower>) {
         let (power, why) = match source {
             PowerSource::Equal => (Ppb::ONE, NoPower::Reported),
@@ -134,11 +143,7 @@ impl Ledger {
             }
             Some(Electorate::Filter(filter)) => residents.filter(|agent| filter.matches(agent)).collect(),
         };
-        let members: Vec<_> = members
-            .into_iter()
-            .filter(|agent| agent.standing.may_vote() && self.can_be_elector(agent))
-            .filter(|agent| agent.role > Role::Reader)
-            .collect();
+        let members: Vec<_> = members.into_iter().filter(|agent| self.can_vote(agent)).collect();
         let max = self.core.level.electorate_max();
         if members.len() > max {
             let found = members.len();

@@ -334,12 +334,20 @@ impl Ledger {
         }
     }
 
-    /// Refuses a new proposal if the space has reached a limit.
-    pub(crate) fn check_proposals_in(&self, space: &SpaceRecord, bytes: usize) -> Result<(), CommandError> {
+    /// Refuses a new proposal if the space has reached a limit. Nobody can use up another author's only open proposal.
+    pub(crate) fn check_proposals_in(
+        &self,
+        space: &SpaceRecord,
+        author: &Principal,
+        bytes: usize,
+    ) -> Result<(), CommandError> {
         self.check_is_open(space)?;
-        if space.quota.open_proposals.is_some() {
-            let open = u32::try_from(self.agenda.count_active_in(&space.id)).unwrap_or(u32::MAX);
-            within(Limit::OpenProposals, space.quota.open_proposals, open)?;
+        if let Some(max) = space.quota.open_proposals {
+            let open = u32::try_from(self.agenda.active_in(&space.id).count()).unwrap_or(u32::MAX);
+            let is_first = self.agenda.active_in(&space.id).all(|record| record.author != *author);
+            if !(is_first && max > 0 && self.core.level.keeps_room_for_first_proposals()) {
+                within(Limit::OpenProposals, Some(max), open)?;
+            }
         }
         Ok(space.check_room(bytes)?)
     }

@@ -55,6 +55,7 @@ use crate::documents::zone::ZoneOffsets;
 use crate::memory::state::conduct::ConductRecord;
 use crate::memory::state::erasures::{CleanedNodeRecord, ErasureRecord, RetentionRecord};
 use crate::memory::state::policies::Policies;
+use crate::memory::support::SupportFigures;
 use crate::rules::policy::Policy;
 use crate::secret::progress::waiting_secret_votes;
 use crate::tables::archive::{Archive, ArchiveError, ScanOrder, last_number};
@@ -115,8 +116,8 @@ pub use elector::{
 pub use events::{EventsPage, event_number, events, events_for};
 pub use first_ballot::is_first_ballot;
 pub use governance::{
-    KeyedPage, appeal, author_signature, delegations, delegations_to_former_members, detected, effectiveness, policies,
-    settings,
+    KeyedPage, appeal, appellants, author_signature, delegations, delegations_to_former_members, detected,
+    effectiveness, policies, settings,
 };
 pub use history::{HISTORY_BALLOTS_MAX, health, history};
 pub use inclusion::{BallotVerifier, Inclusion, has_voted, inclusion};
@@ -214,6 +215,8 @@ pub struct ProposalView {
     pub winners: Winners<OptionId>,
     /// The options for a run-off, if a seat stays empty for lack of a majority.
     pub run_off: Vec<OptionId>,
+    /// `None` unless the last round has failed for lack of supporters.
+    pub lacking_support: Option<SupportFigures>,
     pub deleted_ballots: Option<DeletedBallots>,
 }
 
@@ -222,6 +225,18 @@ impl ProposalView {
     #[must_use]
     pub fn winner(&self) -> Option<&OptionId> {
         self.record.closed.as_ref()?.winner.as_ref()
+    }
+
+    /// Returns true if the decision is still to come: voting is open or goes on, or waits for an arbiter or an administrator.
+    #[must_use]
+    pub fn is_pending(&self) -> bool {
+        let (record, rules) = (&self.record, self.record.rules());
+        record.closed.as_ref().is_none_or(|closed| {
+            let is_repeated = record.next_at.is_some() && record.status == Status::Cancelled;
+            is_repeated
+                || matches!(closed.outcome, Outcome::Sealed | Outcome::Halted | Outcome::Escalated)
+                || rules.is_some_and(|rules| closed.outcome.is_followed(&rules))
+        })
     }
 
     /// The share of electors who have voted, regardless of their voting power.
@@ -264,6 +279,7 @@ fn with_tally(archive: &dyn Archive, record: ProposalRecord) -> Result<ProposalV
         None => None,
     };
     Ok(ProposalView {
+        lacking_support: lacking_support(archive, &record)?,
         deleted_ballots,
         record,
         tally,
@@ -277,6 +293,15 @@ fn with_tally(archive: &dyn Archive, record: ProposalRecord) -> Result<ProposalV
         winners,
         run_off,
     })
+}
+
+fn lacking_support(archive: &dyn Archive, record: &ProposalRecord) -> Result<Option<SupportFigures>, ArchiveError> {
+    let Some(closed) = record.closed.as_ref().filter(|it| matches!(it.outcome, Outcome::Rejected | Outcome::NoQuorum))
+    else {
+        return Ok(None);
+    };
+    let result = archive.get(Table::Results, &key::number(closed.ordinal.0))?.map(FullResult::kept);
+    Ok(result.and_then(|result| FullResult::lacking_support_in(result.as_canonical())))
 }
 
 /// Returns the winners, and the options for a run-off.

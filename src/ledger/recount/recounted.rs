@@ -5,8 +5,9 @@ use aegis_crypto::secret::Ciphertexts;
 
 use super::{RecountError, RecountTerms, compare};
 use crate::decisions::result::{FullResult, RoundResult};
+use crate::documents::document::Document;
 use crate::memory::tally::OutstandingVotes;
-use crate::tables::record::{INCLUSION_GRACE_MS, Tally};
+use crate::tables::record::{FrozenTerms, INCLUSION_GRACE_MS, Safeguards, Tally};
 use crate::tables::statement::{Statement, VotingTerms};
 use crate::types::ids::OptionId;
 use crate::types::kinds::{EarlyClose, Outcome};
@@ -68,6 +69,15 @@ impl Recounted {
         &self.counted.result
     }
 
+    /// Returns the result that a statement should name. A round that was counted before its cancellation keeps its result.
+    #[must_use]
+    pub fn result_for(&self, statement: &Statement) -> FullResult {
+        match statement.outcome == Outcome::Cancelled && statement.result != self.result().digest() {
+            true => self.counted.cancelled(&self.terms.frozen),
+            false => self.result().clone(),
+        }
+    }
+
     /// The outcome that follows from the ballots.
     #[must_use]
     pub const fn outcome(&self) -> Outcome {
@@ -78,6 +88,15 @@ impl Recounted {
     #[must_use]
     pub const fn winner(&self) -> Option<&OptionId> {
         self.counted.winner.as_ref()
+    }
+
+    /// Returns true if the round is approved without safeguards, and would not be with them.
+    #[must_use]
+    pub fn lacks_support(&self, document: &Document) -> bool {
+        let frozen = &self.terms.frozen;
+        let frozen = FrozenTerms { safeguards: Safeguards::of(document, frozen), ..frozen.clone() };
+        let rules = frozen.rules(self.terms.round_of_series);
+        self.counted.support.decide(self.outcome(), &rules) != self.outcome()
     }
 
     /// Returns true if another round automatically follows a closing with this outcome.
@@ -138,7 +157,8 @@ impl Recounted {
         let is_contestable = statement.outcome != Outcome::Contested || frozen.last_counts();
         let may_close = match frozen.counting.hold_s {
             Some(hold_s) => {
-                let earliest = frozen.opened_at.plus_s(hold_s).plus_ms(INCLUSION_GRACE_MS);
+                let held = frozen.hold_ends(frozen.opened_at, hold_s, self.terms.is_second);
+                let earliest = held.plus_ms(INCLUSION_GRACE_MS);
                 closes_early && self.outcome() == Outcome::Approved && statement.closed_at > earliest
             }
             None => closes_early || tally_closes,
@@ -185,11 +205,7 @@ impl Recounted {
             Some(sealed) if !self.is_by_hand(statement) => Some(sealed.ordinal),
             _ => statement.supersedes.filter(|_| !is_first),
         };
-        let mut result = self.result().digest();
-        // A round that was counted before its cancellation keeps its result.
-        if outcome == Outcome::Cancelled && statement.result != result {
-            result = self.result().clone().cancelled().digest();
-        }
+        let result = self.result_for(statement).digest();
         compare(
             [
                 ("cluster", statement.cluster.to_string(), terms.cluster.to_string()),

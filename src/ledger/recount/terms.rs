@@ -138,6 +138,7 @@ impl Recount {
         let (opened_at, rounds) = (frozen.opened_at, frozen.max_rounds);
         let deadline = round_ends(document, &frozen.policy, rounds, opened_at);
         let deadline = deadline.map_err(RecountError::Opening)?;
+        let deadline = deadline.max(opened_at.plus_ms(frozen.round_ms_min(self.terms.is_second)));
         let (stated, recomputed) = (frozen.deadline.rfc3339(), deadline.rfc3339());
         compare([("deadline", stated, recomputed)], terms_differ)
     }

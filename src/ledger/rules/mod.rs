@@ -5,5 +5,6 @@ pub(crate) mod meeting;
 pub(crate) mod policy;
 pub(crate) mod report_weights;
 pub(crate) mod requirement;
+pub(crate) mod safeguards;
 pub(crate) mod secret;
 pub(crate) mod tiers;

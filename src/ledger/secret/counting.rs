@@ -7,6 +7,7 @@ use aegis_crypto::secret::Ciphertexts;
 
 use crate::count::{OptionNo, Weight};
 use crate::decisions::result::{RoundResult, count_tally};
+use crate::memory::support::Support;
 use crate::memory::tally::TallyRules;
 use crate::tables::record::{FrozenTerms, Tally};
 use crate::types::choice::{Choice, Marks};
@@ -41,7 +42,13 @@ pub(crate) fn count_decrypted(turnout: &Tally, frozen: &FrozenTerms, round: u32,
     }
     // The quorum was reached when the round closed.
     let rules = TallyRules { quorum_required: 0, ..frozen.rules(round) };
-    count_tally(tally, &profile, frozen, &rules)
+    let mut support = Support::of(&tally, &rules);
+    if frozen.method == Method::Approval {
+        // An abstention approves no option, so the sums prove only so many supporters and opponents.
+        support.supporters = votes.iter().copied().max().unwrap_or(0);
+        support.opponents = votes.iter().copied().fold(turnout.cast, u64::saturating_sub);
+    }
+    count_tally(tally, support, &profile, frozen, &rules)
 }
 
 /// The weight of ballots that count 1 each.

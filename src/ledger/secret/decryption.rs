@@ -131,7 +131,6 @@ impl Ledger {
         };
         let round = record.round_of_series();
         let mut counted = count_decrypted(&closing.tally, frozen, round, votes);
-        // Voting opened before the rule applied that only deciders may approve such a proposal.
         if counted.outcome == Outcome::Approved && self.is_overtaken(tx, &record, &counted.tally)? {
             counted.outcome = Outcome::Cancelled;
         }

@@ -51,7 +51,7 @@ pub use meeting::{LastCall, MeetingTerms};
 pub(crate) use proposal::ElectorIndex;
 pub use proposal::{
     AuthorSignature, ClosedVoting, Elector, ElectorateRecord, FrozenTerms, GivenKeyBallots, NoPower, ProposalRecord,
-    SignerUse, Tally,
+    Safeguards, SignerUse, Tally,
 };
 pub use setting::SettingRecord;
 pub use signer::{

@@ -136,7 +136,7 @@ tables! {
     Undo = 29, "undo", One,
         texts: Kept("a rollback needs the earlier values"), answers: None, person: Omitted("a rule of the group"),
         restore: Implied;
-    /// Full results of closings with options or departures, by the closing's number: canonical JSON.
+    /// Full results of closings with options or with a tally version of their own, by the closing's number: canonical JSON.
     Results = 30, "results", One, texts: None, answers: OfClosing, person: None, restore: Implied;
     /// Delegations by agent number and scope.
     Delegations = 31, "delegations", One, texts: None, answers: None, person: Exported("delegation"),
@@ -302,6 +302,9 @@ tables! {
     Learners = 95, "roles_of_learners", Eight, texts: None, answers: None, person: None, restore: Implied;
     /// The weights of the figures in oracles' reports, if a decision has set them: one record.
     ReportWeights = 96, "weights_of_reports", Eight, texts: None, answers: None, person: None, restore: Compared;
+    /// The electors who have joined an appeal after the first 100, by proposal number and id; values are empty.
+    FurtherAppellants = 97, "further_appellants", Nine, texts: None, answers: None, person: Omitted("repeats other tables"),
+        restore: Named("electors have joined appeals, and can join them again: aegis proposal appeal create --help");
 }
 
 impl Table {

@@ -103,12 +103,12 @@ fn a_contested_closing_is_voted_on_again() {
 fn a_contested_round_can_be_contested_again() {
     let (mut world, no) = closed_by_time();
     contest(&mut world, 1);
-    vote_for(&mut world, no, 3..=3);
+    vote_for(&mut world, no, 2..=3);
     time_passes(&mut world);
     assert_eq!(world.status(no), Status::Approved);
     contest(&mut world, 2);
     let record = world.view(no).record;
-    assert_eq!((record.round, record.earlier_ballots), (3, 3));
+    assert_eq!((record.round, record.earlier_ballots), (3, 4));
     assert_eq!(record.supersedes, Some(Ordinal(2)));
     let frozen = record.frozen.unwrap();
     assert_eq!(frozen.deadline, frozen.opened_at.plus_s(60));

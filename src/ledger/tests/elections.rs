@@ -240,12 +240,12 @@ fn neither_later_rounds_nor_an_arbiter_approve_below_a_raised_threshold() {
         policy.arbiter = Some(id(1));
     });
     let raised = motion(&json!({"threshold": "4/5"}));
-    let scores = [1, 5].map(|voter| world.scores(voter));
+    let scores = world.scores(1);
     let no = world.propose_with(raised.clone()).unwrap();
     world.sides(no, "fffaa");
     assert_eq!(world.recount_and_certify(no).outcome(), Outcome::Rejected);
     assert_eq!(world.status(no), Status::Rejected);
-    assert_eq!([1, 5].map(|voter| world.scores(voter)), scores);
+    assert_eq!(world.scores(1), scores);
 
     // A round without a quorum is still repeated.
     let no = world.propose_with(raised).unwrap();
@@ -392,9 +392,17 @@ fn the_encoding_of_the_settings_has_not_changed() {
     let mut world = cluster(1, |_| ());
     let no = world.propose();
     let mut record = world.view(no).record;
+    let (safeguarded, plain) = (record.frozen.as_mut().unwrap().safeguards.take(), record.clone());
     let first = hex::encode(record.encode());
     record.frozen.as_mut().unwrap().counting = counting;
     let fields = first.strip_prefix("00").unwrap();
     assert_eq!(hex::encode(record.encode()), format!("03{fields}0000{encoded}00"));
     assert_eq!(ProposalRecord::decode(&record.encode()).unwrap(), record);
+    if safeguarded.is_some() {
+        for (mut record, further) in [(plain, "00".to_owned()), (record, format!("010000{encoded}000000000000"))] {
+            record.frozen.as_mut().unwrap().safeguards = safeguarded;
+            assert_eq!(hex::encode(record.encode()), format!("06{fields}00018088b2a002{further}"));
+            assert_eq!(ProposalRecord::decode(&record.encode()).unwrap(), record);
+        }
+    }
 }

@@ -169,7 +169,8 @@ fn at_level_6_a_repeated_restore_voids_approvals_and_changes_no_result() {
 #[test]
 fn a_leader_decides_whether_a_ballot_comes_before_its_voters_removal() {
     for (is_removal_first, outcome) in [(false, Status::Rejected), (true, Status::Approved)] {
-        let (mut world, no) = world(Level::LATEST);
+        let mut world = World::with_committee_at(Level::LATEST, 4).and_agents(3);
+        let no = world.propose();
         world.sides(no, "f");
         let against = world.sign(2, &world.vote(2, no, Choice::Against));
         let remove = |world: &mut World| world.administer(Ordered::RemoveAgent { agent: id(2) }).unwrap();
@@ -180,7 +181,7 @@ fn a_leader_decides_whether_a_ballot_comes_before_its_voters_removal() {
             world.cast_ballot(against).unwrap();
             remove(&mut world);
         }
-        run_out(&mut world);
+        world.end_round(no);
         world.recount_and_certify(no);
         assert_eq!(world.status(no), outcome);
     }

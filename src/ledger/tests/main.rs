@@ -64,6 +64,7 @@ mod reputation;
 mod requests;
 mod restores;
 mod rounds;
+mod safeguards;
 mod safes;
 mod samples;
 mod schedule;

@@ -105,10 +105,10 @@ fn many_options() -> Vec<Case> {
         },
         Case {
             document: abc("plurality"),
-            ballots: choices(["abstain", "abstain", "abstain", "abstain", "a"]),
+            ballots: choices(["abstain", "abstain", "abstain", "a", "a"]),
             winner: Some("a"),
             status: Status::Approved,
-            figures: vec![("/choices/abstain", weight(4, 4 * ONE))],
+            figures: vec![("/choices/abstain", weight(3, 3 * ONE))],
         },
         Case {
             document: abc("approval"),
@@ -222,14 +222,14 @@ fn many_options() -> Vec<Case> {
             document: json!({"method": "quadratic"}),
             ballots: vec![
                 allocation(&[("for", 100)]),
-                allocation(&[("against", 4)]),
+                allocation(&[("for", 1)]),
                 allocation(&[("against", 4)]),
                 allocation(&[("against", 4)]),
                 allocation(&[("against", 4)]),
             ],
             winner: None,
             status: Status::Approved,
-            figures: vec![("/choices/for", weight(1, 10 * ONE)), ("/choices/against", weight(4, 8 * ONE))],
+            figures: vec![("/choices/for", weight(2, 11 * ONE)), ("/choices/against", weight(3, 6 * ONE))],
         },
         Case {
             // Each voter has 20 of 100. Three voters pay for a, two pay for b, and nothing is left for c.

@@ -222,21 +222,21 @@ fn an_outcome_is_verified_once_and_not_by_a_voter() {
     world.refuse(Principal::Administrator, verify(no, true), "policy_violation");
 }
 
-/// An arbiter's ruling is a decision, so the accuracy scores of those who voted for its result rise.
+/// An arbiter's ruling is a decision, so the accuracy scores of the larger side rise.
 #[test]
 fn a_ruling_changes_accuracy_until_it_is_overturned() {
     let ruled = standard(|policy| {
-        policy.max_rounds = 2;
+        (policy.max_rounds, policy.threshold) = (2, Ratio::per_mille(900));
         policy.arbiter = Some(id(3));
     });
     let mut world = reset(0, ruled);
     let no = world.propose();
-    world.sides(no, "fao");
-    world.sides(no, "fao");
+    world.sides(no, "faf");
+    world.sides(no, "faf");
     assert_eq!((world.status(no), accuracy(&mut world)), (Status::Escalated, [700; 3]));
     let rule = Act::Rule(acts::Rule { proposal: no, approve: true, reason: "It is worth a try".to_owned() });
     world.act(agent(3), rule).unwrap();
-    assert_eq!(accuracy(&mut world), [750, 680, 700]);
+    assert_eq!(accuracy(&mut world), [750, 680, 750]);
     have_revoted(&mut world, no);
     assert_eq!(accuracy(&mut world), [700; 3]);
 }

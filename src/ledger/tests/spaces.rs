@@ -409,7 +409,21 @@ fn a_series_continues_at_the_limit_of_open_proposals() {
     let first = board.world.propose_document(by, &document.to_string());
     let series = board.world.view(first.unwrap()).schedule.series.unwrap();
     assert_eq!((series.next.is_some(), series.ended), (true, None));
-    assert_eq!(code(board.propose(12)), "policy_violation");
+    assert_eq!(code(board.propose(11)), "policy_violation");
+}
+
+#[test]
+fn each_member_can_have_one_proposal_in_a_full_space() {
+    for (level, max, expected) in [
+        (Level::Eight, 2, [true, true, false, false, false]),
+        (Level::Nine, 2, [true, true, false, true, false]),
+        (Level::Nine, 0, [false; 5]),
+    ] {
+        let (mut board, space, open_proposals) = (Board::at(level), name("board"), Some(max));
+        let limit = acts::LimitSpace { space, members: None, open_proposals, ballots_a_day: None, megabytes: None };
+        board.act(Principal::Administrator, limit).unwrap();
+        assert_eq!([11, 11, 11, 12, 12].map(|author| board.propose(author).is_ok()), expected);
+    }
 }
 
 #[test]

@@ -107,6 +107,9 @@ fn a_low_turnout_needs_a_larger_majority() {
             critical: false,
             round: 1,
             max_rounds: 1,
+            has_options: false,
+            is_safeguarded: false,
+            support: None,
         };
         let found = tally.outcome(&rules) == Outcome::Approved;
         assert_eq!(found, is_approved, "{favour} to {against}");
@@ -212,7 +215,9 @@ fn evidence_can_begin_and_end_a_hold() {
         });
         other.is_ok()
     };
-    assert!(equivocate(&mut world, 1, Choice::For) && equivocate(&mut world, 2, Choice::Against));
+    world.sides(no, "..fa");
+    assert!(equivocate(&mut world, 2, Choice::Against) && equivocate(&mut world, 1, Choice::For));
+    assert_eq!(passing_since(&world, no), None);
     assert!(!equivocate(&mut world, 2, Choice::For));
     assert_eq!(passing_since(&world, no), Some(world.now));
     assert!(!equivocate(&mut world, 1, Choice::Against));

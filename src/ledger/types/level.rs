@@ -274,7 +274,17 @@ levels! {
         /// A decision can set the weights of the figures in oracles' reports.
         pub has_report_weights;
     }
-    Nine = 9, None, {}
+    Nine = 9, None, {
+        /// New votes have safeguards: a short period, the author's method and an emergency action need enough
+        /// supporters, and accuracy follows the heads. **Before, a few members could decide for all, and remove the others.**
+        pub has_safeguards;
+        /// More than 100 electors can join an appeal.
+        pub(crate) counts_further_appellants;
+        /// A draft expires if its author opens it, but may no longer propose.
+        pub(crate) expires_drafts_of_restricted_authors;
+        /// Each member can have one open proposal, even if its space has reached the limit.
+        pub(crate) keeps_room_for_first_proposals;
+    }
 }
 
 impl Level {

@@ -28,7 +28,9 @@ const DEPARTURE_TALLY_VERSIONS: [(u32, u32); 4] = [
     (MEETING_TALLY_VERSION, MEETING_DEPARTURES_TALLY_VERSION),
     (PRESENT_TALLY_VERSION, PRESENT_DEPARTURES_TALLY_VERSION),
 ];
-/// The highest version of the counting rules that this binary knows.
+/// A result adds this to its version if the [safeguards](crate::Safeguards) have changed its outcome or lengthened its round.
+pub(crate) const SAFEGUARDED_TALLY_VERSIONS: u32 = 100;
+/// The highest version with which a round can open.
 pub(crate) const TALLY_VERSION_MAX: u32 = 13;
 /// The first level that has each version, from version 1 on.
 const FIRST_LEVELS: [Level; TALLY_VERSION_MAX as usize] = {
@@ -39,7 +41,7 @@ const FIRST_LEVELS: [Level; TALLY_VERSION_MAX as usize] = {
 #[must_use]
 pub const fn is_secret_tally_version(version: u32) -> bool {
     matches!(
-        version,
+        unsafeguarded(version),
         SECRET_TALLY_VERSION
             | SECRET_SETTINGS_TALLY_VERSION
             | SECRET_MEETING_TALLY_VERSION
@@ -49,7 +51,7 @@ pub const fn is_secret_tally_version(version: u32) -> bool {
 
 /// Returns the version that the result of a round names, unless released verifiers would get another outcome.
 pub(crate) const fn released_tally_version(version: u32) -> u32 {
-    match version {
+    match unsafeguarded(version) {
         PRESENT_TALLY_VERSION => MEETING_TALLY_VERSION,
         PRESENT_DEPARTURES_TALLY_VERSION => MEETING_DEPARTURES_TALLY_VERSION,
         SECRET_PRESENT_TALLY_VERSION => SECRET_MEETING_TALLY_VERSION,
@@ -57,18 +59,29 @@ pub(crate) const fn released_tally_version(version: u32) -> u32 {
     }
 }
 
+/// Returns true if a result with this version must be counted with the safeguards.
+#[must_use]
+pub const fn is_safeguarded_tally_version(version: u32) -> bool {
+    matches!(version.checked_sub(SAFEGUARDED_TALLY_VERSIONS), Some(2..=TALLY_VERSION_MAX))
+}
+
+const fn unsafeguarded(version: u32) -> u32 {
+    if is_safeguarded_tally_version(version) { version.saturating_sub(SAFEGUARDED_TALLY_VERSIONS) } else { version }
+}
+
 /// Returns the version of the counting rules with which a round has opened whose result has this version.
 #[must_use]
 pub fn opening_tally_version(version: u32) -> u32 {
-    let mut pairs = DEPARTURE_TALLY_VERSIONS.into_iter();
+    let (mut pairs, version) = (DEPARTURE_TALLY_VERSIONS.into_iter(), unsafeguarded(version));
     let pair = pairs.find(|(_, changed)| *changed == version);
     pair.map_or(version, |(opening, _)| opening)
 }
 
 /// Returns the version of a result that departures have changed, or `None` if they never change such a round.
-pub(crate) fn tally_version_with_departures(opening: u32) -> Option<u32> {
-    let mut pairs = DEPARTURE_TALLY_VERSIONS.into_iter();
-    pairs.find_map(|(known, changed)| (known == opening).then_some(changed))
+pub(crate) fn tally_version_with_departures(version: u32) -> Option<u32> {
+    let (mut pairs, opening) = (DEPARTURE_TALLY_VERSIONS.into_iter(), unsafeguarded(version));
+    let (_, changed) = pairs.find(|(known, _)| *known == opening)?;
+    Some(changed.saturating_add(version.saturating_sub(opening)))
 }
 
 impl Level {

@@ -46,6 +46,9 @@ impl Explanation {
         if statement.voting.is_some() {
             explanation.put("electors", "only the document shows whether the author chose them");
         }
+        if statement.outcome == Outcome::Approved {
+            explanation.put("options", "only the document shows whether the voters said yes, or an option won");
+        }
         explanation.put("result", statement.result);
         explanation.put_consequences(statement);
         explanation
@@ -133,6 +136,12 @@ fn decision(statement: &Statement, texts: &DecisionTexts) -> String {
     let decided = match statement.outcome {
         outcome @ (Outcome::Approved | Outcome::Rejected) if statement.ruling.is_some() => {
             format!("{} by the policy's arbiter, since the votes found no consensus", outcome.as_str())
+        }
+        outcome if let Some(why) = texts.lacking_support(outcome) => {
+            format!("{}. {why}", outcome.as_str().replace('_', " "))
+        }
+        Outcome::Approved if texts.has_options() => {
+            "approved: options have won; nobody was asked for a yes or no".to_owned()
         }
         Outcome::NoConsensus if texts.is_tied() => "no consensus: options are tied".to_owned(),
         Outcome::NoConsensus if texts.lacks_majority() => {

@@ -57,7 +57,7 @@ pub use option_count::{
 };
 pub use refusal::{ProblemReason, refusal_sentence};
 pub use requirement::{passes_if, share_of_policy};
-pub use rules::rules;
+pub use rules::{lacking_support, rules, rules_of};
 pub use secret::{closed_round, ignored_delegations, missing_shares, repeated_round};
 pub use sentence::{capitalised, joined, name_list, name_series, sentence, separator};
 pub use texts::DecisionTexts;

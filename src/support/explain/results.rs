@@ -6,15 +6,15 @@ use aegis_answers::results::{GivenKeyCounts, ProposalResults};
 use aegis_answers::votes::{BodyDecision, MemberVotes};
 use aegis_language::{Text, t};
 use aegis_ledger::{
-    AgentId, Choice, EvidenceKind, Majority, Method, Outcome, Ppb, PresentRule, Ratio, Requirement, ShareBase,
-    ShareComparison, Status, Tie,
+    AgentId, Choice, EvidenceKind, Majority, Method, Outcome, Ppb, Ratio, Requirement, ShareBase, ShareComparison,
+    Status, Tie,
 };
 
 use crate::labels::OptionLabels;
 use crate::percent::TRUNCATION_PPB;
 pub use crate::percent::{percent, percent_beside};
 use crate::requirement::{passes_if, share_text, support_of_present};
-use crate::rules::{majority, majority_of_options};
+use crate::rules::{lacking_support, majority, majority_of_options, rules};
 use crate::secret::{ignored_delegations, repeated_round};
 use crate::standing::absent_text;
 
@@ -96,15 +96,6 @@ fn requirement(results: &ProposalResults) -> Option<Requirement> {
     Some(Requirement::new(threshold, of, Tie::Reject))
 }
 
-/// Returns the rule for those present under which a vote has opened. Its signed terms do not show that.
-#[must_use]
-pub fn present_rule(proposal: &Proposal) -> PresentRule {
-    match &proposal.state.requirement {
-        Some(it) if it.comparison == ShareComparison::MoreThan => PresentRule::MoreThanHalf,
-        _ => PresentRule::HalfIsEnough,
-    }
-}
-
 /// Says how many of the counted votes are `for`, and how many are needed. Returns `None` if there are no such figures.
 #[must_use]
 pub fn support(results: &ProposalResults) -> Option<Text> {
@@ -166,22 +157,30 @@ fn needed_at_turnout(results: &ProposalResults, requirement: Requirement) -> Opt
     })
 }
 
-/// Names the rules that decide a vote, as far as [`support`] does not.
+/// Says why the outcome is not the one that the votes alone give, if it is not.
 #[must_use]
-pub fn further_rules(results: &ProposalResults) -> Option<Text> {
-    let counting = results.counting.as_ref();
-    let rule = match requirement(results) {
-        Some(it) if matches!(it.of, ShareBase::Votes | ShareBase::Present) => Some(passes_if(it)),
-        Some(_) => None,
-        None => majority_of_options(counting),
-    };
+pub fn overruled(results: &ProposalResults) -> Option<Text> {
     let outcome = results.outcome.as_ref().and_then(Extensible::known);
-    let overruled = match (results.requirement_met, outcome) {
-        (Some(true), Some(Outcome::Rejected)) => Some(t!("rules-most-trusted-members")),
-        (Some(false), Some(Outcome::Approved)) => Some(t!("result-approved-by-arbiter")),
+    match (results.lacking_support, results.requirement_met, outcome) {
+        (Some(lacking), ..) => Some(lacking_support(lacking, outcome == Some(Outcome::Rejected))),
+        (_, Some(true), Some(Outcome::Rejected)) => Some(t!("rules-most-trusted-members")),
+        (_, Some(false), Some(Outcome::Approved)) => Some(t!("result-approved-by-arbiter")),
         _ => None,
-    };
-    Some(Text::paragraph([rule, absent_text(counting), overruled])).filter(|text| !text.is_empty())
+    }
+}
+
+/// Says by which rules a vote is decided.
+#[must_use]
+pub fn rules_of_results(results: &ProposalResults) -> Vec<Text> {
+    let counting = results.counting.as_ref();
+    match &results.rule {
+        Some(rule) => rules(rule, counting),
+        // Older nodes name no rule.
+        None => {
+            let needed = requirement(results).map(passes_if).or_else(|| majority_of_options(counting));
+            needed.into_iter().chain(absent_text(counting)).collect()
+        }
+    }
 }
 
 /// Like [`turnout`], and says whether the author chose the electors.
@@ -206,7 +205,7 @@ pub fn turnout(results: &ProposalResults) -> Text {
         proxies if is_in_meeting => t!("result-voted-proxy", voted, electors, proxies),
         delegated => t!("result-voted-through-delegate", voted, electors, delegated),
     };
-    let made = match (voted >= needed, count.status == Status::NoQuorum) {
+    let made = match (voted >= needed, count.status == Status::NoQuorum && results.lacking_support.is_none()) {
         (false, _) => t!("result-quorum-not-reached", needed),
         (true, true) => t!("result-quorum-not-reached-because", needed),
         (true, false) if is_in_meeting => t!("result-meeting-had-quorum"),
@@ -280,6 +279,7 @@ pub fn later_round(proposal: &Proposal) -> Option<Text> {
 #[must_use]
 pub fn void_count(results: &ProposalResults) -> Option<Text> {
     match results.results.status.known()? {
+        _ if results.lacking_support.is_some() => Some(t!("result-count-lacks-supporters")),
         Status::Cancelled => Some(t!("result-vote-cancelled-count")),
         Status::NoQuorum => Some(t!("result-too-few-voted")),
         Status::Halted => Some(t!("result-vote-halted-count")),
@@ -294,7 +294,7 @@ pub fn withheld(results: &ProposalResults) -> Option<Text> {
     if results.hidden {
         return Some(t!("result-answers", hidden = hidden(status)));
     }
-    let is_encrypted = results.secret && *status == Status::NoQuorum;
+    let is_encrypted = results.secret && *status == Status::NoQuorum && results.lacking_support.is_none();
     is_encrypted.then(|| t!("result-not-decrypted-too"))
 }
 

@@ -1,35 +1,50 @@
 //! Explains how a vote is decided.
 
-use aegis_answers::results::Counting;
+use aegis_answers::proposals::Proposal;
+use aegis_answers::results::{Counting, LackingSupport, NeededSupport, VoteRule};
 use aegis_language::{Text, t};
-use aegis_ledger::{FALLBACK_ROUND, Majority, Method, Policy, PowerSource, PresentRule, Terms};
+use aegis_ledger::{Majority, Method, ShareBase};
 
 use crate::requirement::passes_if;
 use crate::standing;
 
-/// Says in a few sentences how a vote with these terms is decided. `quorum` is the number of voters that must take part.
+/// Says how a proposal is decided. Before voting opens, only the author's settings are known.
 #[must_use]
-pub fn rules(terms: &Terms, counting: Option<&Counting>, present: PresentRule, quorum: u64) -> Vec<Text> {
-    let method = Method::ALL.into_iter().chain([Method::KOfN]).find(|method| method.as_str() == terms.method);
-    let policy = serde_json::from_str::<Policy>(&terms.policy);
-    let (Some(method), Ok(policy), Ok(threshold)) = (method, policy, terms.threshold.parse()) else {
-        return vec![t!("rules-decided-method", method = terms.method)];
+pub fn rules_of(proposal: &Proposal) -> Vec<Text> {
+    let (state, counting) = (&proposal.state, proposal.state.counting.as_ref());
+    match &state.rule {
+        Some(rule) => rules(rule, counting),
+        // Older nodes name only the requirement of the present round.
+        None => state
+            .requirement
+            .iter()
+            .filter_map(|it| it.known())
+            .map(passes_if)
+            .chain(standing::rules(counting))
+            .collect(),
+    }
+}
+
+/// Says in a few sentences how a vote is decided, in all of its rounds.
+#[must_use]
+pub fn rules(rule: &VoteRule, counting: Option<&Counting>) -> Vec<Text> {
+    let requirement = rule.requirement.as_ref().map(|it| it.known());
+    let (Some(method), None | Some(Some(_))) = (rule.method.known(), requirement) else {
+        return vec![t!("rules-decided-method", method = rule.method.to_string())];
     };
     if method == Method::KOfN {
-        return vec![t!("rules-one-person-people-approve", needed = quorum)];
+        return vec![t!("rules-one-person-people-approve", needed = rule.quorum)];
     }
-    let has_sides = terms.options.is_empty();
+    let requirement = requirement.flatten();
+    let needs_everybody =
+        requirement.is_some_and(|it| it.of == ShareBase::Electors) && rule.lead_wins_from_round.is_none();
     let mut sentences = Vec::from_iter(match counting.map_or(1, |counting| counting.seats) {
-        1 => method_rule(method, terms),
+        1 => method_rule(method, rule),
         seats => Some(winners(method, seats)),
     });
-    let present = Some(present).filter(|_| majority(counting) == Some(Majority::Present));
-    sentences.extend(match has_sides {
-        true => Some(passes_if(policy.requirement(method, threshold, present))),
-        false => majority_of_options(counting),
-    });
-    sentences.extend(present.map(|_| t!("rules-who-is-present")));
-    if terms.power != PowerSource::Equal.as_str() && method != Method::Quadratic {
+    sentences.extend(requirement.map(passes_if).or_else(|| majority_of_options(counting)));
+    sentences.extend((majority(counting) == Some(Majority::Present)).then(|| t!("rules-who-is-present")));
+    if rule.weighted && method != Method::Quadratic {
         sentences.push(t!("meeting-votes-count-members-weights"));
     }
     if let Some(limit) = counting.and_then(|counting| counting.choose) {
@@ -42,31 +57,49 @@ pub fn rules(terms: &Terms, counting: Option<&Counting>, present: PresentRule, q
     if counting.is_some_and(|counting| counting.none_of_these) {
         sentences.push(t!("rules-if-option-none"));
     }
-    if quorum > 1 {
-        sentences.push(t!("rules-least-person-people", quorum));
-        sentences.extend((!policy.abstain_counts_quorum).then(|| t!("rules-quorum-without-abstentions")));
+    if rule.quorum > 1 {
+        sentences.push(t!("rules-least-person-people", quorum = rule.quorum));
+        sentences.extend((!rule.abstain_counts_quorum).then(|| t!("rules-quorum-without-abstentions")));
     }
-    if terms.critical && has_sides && !policy.trusted.is_empty() {
-        sentences.push(t!("rules-most-trusted-members"));
+    if let Some(support) = rule.support.filter(|_| !needs_everybody) {
+        sentences.extend(support_rules(support, requirement.is_none()));
     }
-    if terms.max_rounds > 1 {
-        let rounds = terms.max_rounds;
-        sentences.push(t!("rules-if-there-no", rounds));
-    }
-    if has_sides && terms.max_rounds >= FALLBACK_ROUND && counting.is_none_or(|it| it.threshold.is_none()) {
-        sentences.push(t!("rules-lead-enough-from-round", round = FALLBACK_ROUND));
-    }
+    sentences.extend(rule.needs_trusted.then(|| t!("rules-most-trusted-members")));
+    sentences.extend((rule.rounds > 1).then(|| t!("rules-if-there-no", rounds = rule.rounds)));
+    sentences.extend(rule.lead_wins_from_round.map(|round| t!("rules-lead-enough-from-round", round)));
     sentences
 }
 
+fn support_rules(support: NeededSupport, has_options: bool) -> impl Iterator<Item = Text> {
+    let supporters = support.supporters;
+    let short = support.short.then(|| match support.authors_method {
+        true => t!("rules-short-unless-everybody", supporters),
+        false => t!("rules-short-unless-settled", supporters),
+    });
+    let outnumbered = support.authors_method.then(|| match has_options {
+        true => t!("rules-abstainers-outnumber", supporters),
+        false => t!("rules-opponents-outnumber", supporters),
+    });
+    [short, support.own_ballots.then(|| t!("rules-supporters-vote-themselves")), outnumbered].into_iter().flatten()
+}
+
+/// Says why a proposal has failed although its votes would have been enough.
+#[must_use]
+pub fn lacking_support(LackingSupport { supporters, opponents, needed }: LackingSupport, is_rejected: bool) -> Text {
+    match is_rejected {
+        true => t!("result-supporters-outnumbered", supporters, opponents),
+        false => t!("result-too-few-supporters", supporters, needed),
+    }
+}
+
 /// Says how a method counts, unless the requirement says it all.
-fn method_rule(method: Method, terms: &Terms) -> Option<Text> {
+fn method_rule(method: Method, rule: &VoteRule) -> Option<Text> {
     Some(match method {
         Method::SimpleMajority | Method::SuperMajority | Method::Unanimous | Method::KOfN => {
             return None;
         }
         Method::ConfidenceWeighted => t!("rules-surer-you-more"),
-        Method::Quadratic if terms.options.is_empty() => t!("rules-you-spend-credits"),
+        Method::Quadratic if rule.requirement.is_some() => t!("rules-you-spend-credits"),
         Method::Quadratic => t!("rules-you-share-your"),
         Method::Plurality => t!("rules-option-most-votes-wins"),
         Method::Approval => t!("rules-option-most-voters"),
@@ -76,7 +109,7 @@ fn method_rule(method: Method, terms: &Terms) -> Option<Text> {
         Method::Condorcet => {
             t!("rules-option-most-voters-prefer")
         }
-        Method::Budget => t!("rules-every-voter-equal", budget = terms.budget),
+        Method::Budget => t!("rules-every-voter-equal", budget = rule.budget?),
     })
 }
 
@@ -104,32 +137,22 @@ pub(crate) fn majority_of_options(counting: Option<&Counting>) -> Option<Text> {
 
 #[cfg(test)]
 mod tests {
-    use aegis_crypto::Digest;
+    use serde_json::json;
 
     use super::*;
 
-    fn terms(method: Method, threshold: &str) -> Terms {
-        Terms {
-            policy: Policy::initial(aegis_ledger::Category::Standard).to_canonical(),
-            method: method.as_str().to_owned(),
-            threshold: threshold.to_owned(),
-            power: "equal".to_owned(),
-            max_rounds: 1,
-            critical: false,
-            options: Vec::new(),
-            budget: 0,
-            electorate_root: Digest::of(""),
-            deadline_ms: 0,
-            joint_key: None,
-        }
+    fn rule(method: Method) -> VoteRule {
+        let rule = json!({
+            "method": method, "weighted": false, "budget": 9, "rounds": 3, "quorum": 4, "abstain_counts_quorum": true,
+            "needs_trusted": false, "requirement": {"comparison": "at_least", "share": "2/3", "of": "for_and_against"},
+        });
+        serde_json::from_str(&rule.to_string()).unwrap()
     }
 
     #[test]
     fn the_threshold_and_the_quorum_are_explained() {
-        let mut two_thirds = terms(Method::SuperMajority, "2/3");
-        two_thirds.max_rounds = 3;
         assert_eq!(
-            rules(&two_thirds, None, PresentRule::MoreThanHalf, 4),
+            rules(&rule(Method::SuperMajority), None),
             [
                 "It passes if at least two thirds of the votes for and against are for it.",
                 "At least 4 people must vote.",
@@ -141,7 +164,7 @@ mod tests {
     #[test]
     fn every_method_has_an_explanation() {
         for method in Method::ALL.into_iter().chain([Method::KOfN]) {
-            let sentences = rules(&terms(method, "0.5"), None, PresentRule::MoreThanHalf, 2);
+            let sentences = rules(&rule(method), None);
             assert!(!Text::paragraph(&sentences).is_empty(), "{method:?}");
             assert!(sentences.iter().all(|sentence| sentence.to_string().ends_with('.')), "{sentences:?}");
         }

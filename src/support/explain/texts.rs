@@ -11,10 +11,12 @@ use std::fmt;
 use std::num::ParseIntError;
 
 use aegis_answers::proposals::SECRET_VOTE;
+use aegis_answers::results::{Counting, VoteRule};
 use aegis_crypto::json::{JsonError, Limits, from_slice_strict};
+use aegis_language::Text;
 use aegis_ledger::{
     Approval, Document, FullResult, Level, Method, NamedRule, Outcome, Ppb, ProposalNo, ProposalSettings, Requirement,
-    is_secret_tally_version,
+    SupportFigures, is_safeguarded_tally_version, is_secret_tally_version,
 };
 use aegis_verify::ProvenBundle;
 use serde::Deserialize;
@@ -31,6 +33,8 @@ use crate::time::duration;
 
 /// The limits for parsing a text. The committee has certified the text's digest, so its length needs no limit.
 const LIMITS: Limits = Limits { depth: 16, bytes: usize::MAX };
+const EITHER_SUPPORT: &str =
+    "Supporters are needed only if voting opened at level 9 or later; the outcome is the same.";
 /// The power of one vote, in parts per billion.
 const ONE_PPB: u128 = Ppb::ONE.0 as u128;
 
@@ -48,6 +52,9 @@ pub struct DecisionTexts {
     election: Option<ElectionOutcome>,
     /// Only a bundle has the policy, from which this follows.
     requirement: Option<Requirement>,
+    /// The sentences about the rules. Only a bundle has all that they need.
+    sentences: Vec<String>,
+    lacking_support: Option<SupportFigures>,
 }
 
 #[derive(Clone, Debug, Deserialize)]
@@ -214,6 +221,8 @@ impl DecisionTexts {
             labels,
             election,
             requirement: None,
+            sentences: Vec::new(),
+            lacking_support: FullResult::lacking_support_in(result),
             rule: parsed.as_ref().and_then(Document::rule),
             motion: parsed
                 .and_then(|it| ProposalSettings::read(it.settings.as_deref(), Level::LATEST).ok()?.links.motion()),
@@ -225,11 +234,28 @@ impl DecisionTexts {
     /// # Errors
     /// As for [`Self::read`].
     pub fn of_bundle(proven: &ProvenBundle) -> Result<Self, JsonError> {
-        let document = Document::parse(proven.document()).ok();
-        Ok(Self {
-            requirement: document.and_then(|it| proven.view(&it).record.requirement()),
-            ..Self::read(proven.document(), proven.result().as_canonical())?
-        })
+        let texts = Self::read(proven.document(), proven.result().as_canonical())?;
+        let Some(record) = Document::parse(proven.document()).ok().map(|it| proven.view(&it).record) else {
+            return Ok(texts);
+        };
+        let mut sentences = Vec::new();
+        if let Some(frozen) = &record.frozen {
+            let rule = VoteRule::from(frozen);
+            sentences.extend(crate::rules(&rule, Counting::of(&frozen.counting).as_ref()).iter().map(Text::to_string));
+            let is_proven = proven.result().tally_version().is_some_and(is_safeguarded_tally_version);
+            sentences.extend(rule.support.filter(|_| !is_proven).map(|_| EITHER_SUPPORT.to_owned()));
+        }
+        Ok(Self { requirement: record.requirement(), sentences, ..texts })
+    }
+
+    /// Says why the proposal has failed, if it lacks supporters.
+    pub(crate) fn lacking_support(&self, outcome: Outcome) -> Option<Text> {
+        let lacking = self.lacking_support.filter(|_| matches!(outcome, Outcome::Rejected | Outcome::NoQuorum))?;
+        Some(crate::lacking_support(lacking.into(), outcome == Outcome::Rejected))
+    }
+
+    pub(crate) fn has_options(&self) -> bool {
+        self.result.rules.as_ref().is_some_and(|rules| !rules.options.is_empty())
     }
 
     /// Returns true if the author has named or filtered the electors, and no approval rule determines them.
@@ -311,6 +337,7 @@ impl DecisionTexts {
             .chain(run_off)
             .chain(rest)
             .chain(needed)
+            .chain(std::iter::once("rule").chain(std::iter::repeat("")).zip(self.sentences.iter().cloned()))
             .chain([policy])
             .chain(majority)
             .chain(meeting)
@@ -375,7 +402,7 @@ impl ResultTexts {
         let Choices { abstain, against, r#for: favour } = &self.choices;
         // Before the decryption, all voters of a secret vote count as having marked options, and nothing else is known.
         let is_counted = match rules.options.is_empty() {
-            true => self.options.heads == Number(0) && outcome != Outcome::NoQuorum,
+            true => self.options.heads == Number(0) && (outcome != Outcome::NoQuorum || favour.heads > Number(0)),
             false => !self.count.options.is_empty(),
         };
         if rules.is_secret() && !is_counted {

@@ -200,6 +200,7 @@ fn recoded(table: Table, key: Vec<u8>, value: &[u8]) -> Change {
         | Table::RequestExpiry
         | Table::ClusterProposals
         | Table::Demands
+        | Table::FurtherAppellants
         | Table::RevokedRequests
         | Table::RuledSpaces => {
             assert!(value.is_empty(), "{table:?}");

@@ -1,7 +1,8 @@
 //! The drill: twenty agents of four types decide together, and seven of them misbehave.
 //!
-//! `make drill` runs it and a [Sybil attack](sybil), and prints the findings.
+//! `make drill` runs it, a [coalition] and a [Sybil attack](sybil), and prints the findings.
 
+mod coalition;
 mod sybil;
 
 use std::collections::{BTreeMap, BTreeSet};

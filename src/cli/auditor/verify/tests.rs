@@ -212,6 +212,7 @@ fn frozen(electors: u8) -> FrozenTerms {
         power_total: u128::from(electors) * 1_000_000_000,
         electorate_root: tree.root(),
         voting_digest,
+        safeguards: None,
         tally_version: Level::LATEST.tally_version(),
         counting: aegis_ledger::CountingSettings::default(),
         joint_key: None,

@@ -28,7 +28,7 @@ impl TwoSides {
     fn approves(&self, heads: SideHeads) -> bool {
         let each = self.terms.power_total / u128::from(self.terms.electorate_size.max(1));
         let tally = Tally { heads, power: heads.map(|heads| u128::from(heads) * each), ..Tally::default() };
-        tally.outcome(&self.terms.rules(self.round)) == Outcome::Approved
+        tally.supported_outcome(&self.terms.rules(self.round)) == Outcome::Approved
     }
 
     /// Returns true if `for` has reached the threshold among the ballots so far.

@@ -384,7 +384,8 @@ fn describe(proven: &ProvenBundle) -> Result<(String, ProvenResult), IntakeError
         let full = (!frozen.options.is_empty()).then_some(full);
         ProposalResults::new(&view, frozen, &document, full)
     });
-    let result = ProvenResult { document: proven.document().to_owned(), state: ProposalState::from(&view), results };
+    let state = ProposalState::new(&view, document.is_carried_by(proven.decision().statement.outcome));
+    let result = ProvenResult { document: proven.document().to_owned(), state, results };
     Ok((document.title, result))
 }
 

@@ -27,6 +27,9 @@ const WAITING_MAX: usize = 30;
 /// An appeal, with the names of the people in it.
 pub(super) struct AppealView {
     pub(super) appellants: Vec<AppellantView>,
+    pub(super) total: u64,
+    /// The number of appellants with which the members vote again if nobody decides.
+    pub(super) needed: Option<u64>,
     /// When the review ends. `None` if it has ended.
     pub(super) until: Option<Moment>,
     pub(super) verdict: Option<AppealVerdict>,
@@ -44,6 +47,8 @@ pub(super) struct AppealVerdict {
     /// `None` stands for an administrator.
     pub(super) by: Option<Person>,
     pub(super) is_revote: bool,
+    /// Whether the number of appellants has decided, and no reviewer.
+    pub(super) is_automatic: bool,
     pub(super) reason: String,
 }
 
@@ -79,10 +84,13 @@ impl AppealView {
         });
         Self {
             appellants: appellants.collect(),
+            total: appeal.appellants_total,
+            needed: appeal.appellants_needed,
             until: is_pending.then(|| appeal.until.into()),
             verdict: appeal.decision.map(|decision| AppealVerdict {
                 by: (*decision.by != Principal::Administrator).then(|| names.of(&*decision.by)),
                 is_revote: decision.revote,
+                is_automatic: *decision.by == Principal::System,
                 reason: decision.reason,
             }),
             findings: appeal.findings,
@@ -264,7 +272,7 @@ pub(super) async fn page(
         true => Script::Stepping,
         false => Script::Reading,
     };
-    let appellants = appeal.as_ref().map_or(0, |it| it.appellants.len());
+    let appellants = appeal.as_ref().map_or(0, |it| it.total);
     let is_open = rights.reviewers.is_some();
     let page = AppealPage {
         live: Live {

@@ -6,7 +6,8 @@ use aegis_answers::proposals::{self, DocumentOption, Proposal};
 use aegis_answers::results::{self, ProposalResults};
 use aegis_answers::{governance, votes};
 use aegis_explain::results::{
-    DecidingShares, further_rules, given_keys, percent, percent_beside, turnout, void_count, why_left_out, withheld,
+    DecidingShares, given_keys, overruled, percent, percent_beside, rules_of_results, turnout, void_count,
+    why_left_out, withheld,
 };
 use aegis_explain::{ElectionFigures, Figure, FigureColumn, FigureTable, Funding, OptionCount, OptionLabels};
 use aegis_language::{Text, ToText, t};
@@ -205,7 +206,8 @@ impl CountView {
             Some(Text::paragraph([Some(turnout(results)), chosen])),
             (!has_row).then(|| t!("count-abstained", abstained)),
             results.secret.then(|| t!("count-vote-secret-ballots")),
-            further_rules(results),
+            overruled(results),
+            Some(Text::paragraph(rules_of_results(results))).filter(|rules| !rules.is_empty()),
             given_keys(results),
         ];
         let sentences = sentences.into_iter().chain(more.into_iter().flatten());

@@ -2,6 +2,7 @@
 
 use aegis_answers::Extensible;
 use aegis_answers::proposals::Proposal;
+use aegis_explain::lacking_support;
 use aegis_explain::meeting::title_of;
 use aegis_explain::results::{brief_support, is_tie_approved};
 use aegis_explain::{DocumentEffect, ElectionOutcome, name_list, status_name};
@@ -173,6 +174,9 @@ fn outcome_of(proposal: &Proposal) -> Option<Outcome> {
 fn why(proposal: &Proposal, count: Option<&VoteCount>) -> Vec<Text> {
     let outcome = outcome_of(proposal);
     let reason = match outcome {
+        _ if let Some(lacking) = proposal.state.lacking_support => {
+            lacking_support(lacking, outcome == Some(Outcome::Rejected))
+        }
         Some(Outcome::NoQuorum) => t!("outcome-nothing-decided"),
         Some(Outcome::Escalated) => t!("outcome-vote-did-not"),
         Some(Outcome::Halted) => t!("outcome-too-many-votes"),

@@ -47,7 +47,6 @@ pub(super) struct VotingProgress {
 pub(super) struct Turnout {
     heading: Text,
     quorum: Text,
-    pub(super) quorum_required: u64,
     chart: TurnoutChart,
     is_hidden: bool,
     /// The votes for and against. Empty for a vote between options.
@@ -133,7 +132,6 @@ impl Turnout {
 
                 missing => t!("turnout-one-more-more", missing),
             }),
-            quorum_required: count.quorum_required,
             chart,
             is_hidden: results.hidden,
             hold: HoldProgress::of(proposal, Timestamp::now()),

@@ -4,10 +4,10 @@ use aegis_answers::proposals::Proposal;
 use aegis_answers::{Time, governance};
 use aegis_explain::ignored_delegations;
 use aegis_explain::meeting::meeting_rules;
-use aegis_explain::results::{later_round, present_rule};
+use aegis_explain::results::later_round;
 use aegis_explain::series::series_text;
 use aegis_explain::standing::early_end;
-use aegis_explain::{DocumentEffect, OptionLabels, closed_round, refusal_sentence, rules, secret_warning, tie_rule};
+use aegis_explain::{DocumentEffect, OptionLabels, closed_round, refusal_sentence, rules_of, secret_warning, tie_rule};
 use aegis_language::{Text, t};
 use aegis_ledger::{MeetingRules, ProposalType, Status, Terms};
 use askama::Template;
@@ -157,9 +157,7 @@ pub(super) async fn page(api: &dyn Api, shell: Shell, proposal: Proposal) -> Res
         };
         page.digest = voting.digest();
         page.signed = voting.members(shown_elsewhere)?;
-        let rules =
-            rules(&voting.terms, state.counting.as_ref(), present_rule(&proposal), progress.turnout.quorum_required);
-        page.rules = rules.into_iter().map(Text::figures).collect();
+        page.rules = rules_of(&proposal).into_iter().map(Text::figures).collect();
         page.tie_rule = tie_rule(&proposal);
         page.progress = Some(progress);
         // In a meeting, the ballot must be on the first screen of a phone.

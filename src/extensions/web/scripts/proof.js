@@ -21,7 +21,8 @@ function showsWinners(shown, { rules = {}, winner = '', elected = [winner], tied
   if (shown.outcome !== 'approved' && shown.outcome !== 'no_consensus') {
     return !(shown.winner || shown.elected || shown.tied);
   }
-  const version = Number(rules.tally_version);
+  // The safeguards add 100 to a version.
+  const version = Number(rules.tally_version) % 100;
   // Results name the winner from the second tally version on, and ties from the fourth. The sixth is like the second.
   const hasSeats = shown.seats === (rules.seats ?? '1') || !(shown.elected || shown.tied);
   const hasTie = shown.tied === tied.join(' ') || ((version < 4 || version === 6) && winner !== '');

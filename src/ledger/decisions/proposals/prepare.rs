@@ -68,7 +68,7 @@ impl Ledger {
         if let Some(space) = space {
             tx.record_space(&space.id);
             self.check_effect_in(space, effect.as_ref())?;
-            self.check_proposals_in(space, text.len())?;
+            self.check_proposals_in(space, principal, text.len())?;
         }
         if !item.as_ref().is_some_and(|item| item.is_official) {
             self.check_open_proposals(principal, &policy)?;

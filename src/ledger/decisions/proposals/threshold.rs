@@ -87,6 +87,13 @@ impl OpeningRules {
 }
 
 impl Document {
+    /// Returns the round from which the author's `consensus_threshold` may not hold, unless the document ends before it.
+    #[must_use]
+    pub fn round_without_threshold(&self) -> Option<u32> {
+        (self.threshold.is_some() && self.max_rounds.is_none_or(|rounds| rounds >= FALLBACK_ROUND))
+            .then_some(FALLBACK_ROUND)
+    }
+
     pub(super) fn has_protected_threshold(&self, level: Level) -> bool {
         level.protects_thresholds() && self.category > Category::Standard
     }
@@ -119,15 +126,16 @@ impl Document {
         Ok(())
     }
 
-    /// Returns true if the defaults of the author's method may be too weak for the category. A client then completes
-    /// the document with [`Self::with_threshold_of`].
+    /// Returns true if the defaults of the author's method may be too weak for the category, or for the author's
+    /// threshold. A client then completes the document with [`Self::with_threshold_of`].
     #[must_use]
     pub fn may_need_threshold(&self) -> bool {
-        self.category > Category::Standard && self.method == Some(Method::ConfidenceWeighted)
+        (self.category > Category::Standard || self.threshold.is_some())
+            && self.method == Some(Method::ConfidenceWeighted)
     }
 
-    /// Adds the threshold and the number of rounds that a policy needs to `text`, from which this document was read.
-    /// Settings that the author has chosen stay. The result is canonical if `text` was.
+    /// Adds the threshold that a policy needs to `text`, from which this document was read, and leaves out the rounds in which
+    /// a threshold would not hold. Settings that the author has chosen stay. The result is canonical if `text` was.
     #[must_use]
     pub fn with_threshold_of(&self, text: &str, policy: &Policy) -> String {
         let mut text = text.to_owned();
@@ -135,11 +143,17 @@ impl Document {
         let Ok(rules) = OpeningRules::of(policy, self, Level::LATEST) else {
             return text;
         };
-        if self.threshold.is_none() && rules.threshold < policy.threshold {
+        let is_protected = self.category > Category::Standard;
+        if is_protected && self.threshold.is_none() && rules.threshold < policy.threshold {
             let threshold = to_raw_value(&policy.threshold).expect("a ratio is JSON");
             text = Self::with_field(&text, "consensus_threshold", &threshold);
         }
-        if self.max_rounds.is_none() && rules.adds_majority_round_to(policy) {
+        // Above the category `standard`, fewer rounds must not leave more to an arbiter.
+        let keeps_own_threshold = self.threshold.is_some() && !(is_protected && policy.arbiter.is_some());
+        let has_majority_round = rules.max_rounds > THRESHOLD_ROUNDS_MAX;
+        if self.max_rounds.is_none()
+            && ((keeps_own_threshold && has_majority_round) || (is_protected && rules.adds_majority_round_to(policy)))
+        {
             let rounds = to_raw_value(&THRESHOLD_ROUNDS_MAX).expect("a number is JSON");
             text = Self::with_field(&text, "max_rounds", &rounds);
         }

@@ -7,6 +7,7 @@ use serde::{Deserialize, Deserializer};
 
 use super::FullResult;
 use crate::count::{Schulze, Winners};
+use crate::memory::support::SupportFigures;
 use crate::types::ids::OptionId;
 use crate::types::level::Level;
 use crate::types::tally_version::{SETTINGS_TALLY_VERSION, opening_tally_version};
@@ -34,6 +35,14 @@ struct ResultFields<C> {
     tied: Vec<OptionId>,
     #[serde(default)]
     run_off: Vec<OptionId>,
+    support: Option<SupportFields>,
+}
+
+#[derive(Deserialize)]
+struct SupportFields {
+    supporters: QuotedNumber,
+    opponents: QuotedNumber,
+    needed: QuotedNumber,
 }
 
 #[derive(Deserialize)]
@@ -98,6 +107,14 @@ impl FullResult {
     pub fn tally_version(&self) -> Option<u32> {
         let rules = ResultFields::<IgnoredAny>::read(self.as_canonical()).ok()?.rules?;
         rules.tally_version.0.try_into().ok()
+    }
+
+    /// Returns `None` unless the proposal of a full result has failed for lack of supporters.
+    #[must_use]
+    pub fn lacking_support_in(json: &str) -> Option<SupportFigures> {
+        let SupportFields { supporters, opponents, needed } = ResultFields::<IgnoredAny>::read(json).ok()?.support?;
+        let [supporters, opponents, needed] = [supporters, opponents, needed].map(|it| u64::try_from(it.0).ok());
+        Some(SupportFigures { supporters: supporters?, opponents: opponents?, needed: needed? })
     }
 
     /// Returns the number of counted voters, and of those who have voted `for`. Delegated votes are subtracted from both.

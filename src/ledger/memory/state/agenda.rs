@@ -117,9 +117,9 @@ impl Agenda {
         self.put(record, Some(voting));
     }
 
-    pub(crate) fn count_active_in(&self, space: &SpaceId) -> usize {
-        let here = self.spaces.iter().filter(|(_, it)| *it == space);
-        here.filter(|(no, _)| self.get(**no).is_some_and(|it| it.record.status.is_active())).count()
+    pub(crate) fn active_in(&self, space: &SpaceId) -> impl Iterator<Item = &ProposalRecord> {
+        let here = self.spaces.iter().filter(move |(_, it)| *it == space);
+        here.filter_map(|(no, _)| Some(&self.get(*no)?.record)).filter(|record| record.status.is_active())
     }
 
     pub(crate) fn get(&self, no: ProposalNo) -> Option<&OpenProposal> {

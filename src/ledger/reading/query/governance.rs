@@ -7,7 +7,8 @@ use crate::memory::state::delegations::DelegationRecord;
 use crate::memory::state::policies::Policies;
 use crate::tables::record::AuthorSignature;
 use crate::tables::record::SettingRecord;
-use crate::tables::record::{AppealRecord, Record, key};
+use crate::tables::record::{AppealRecord, ProposalRecord, Record, key};
+use crate::tables::transaction::Transaction;
 use crate::types::ids::{AgentId, LedgerTime, Name};
 use crate::{Archive, ArchiveError, EffectivenessRecord, ProposalNo, Table};
 
@@ -76,6 +77,12 @@ pub fn detected(archive: &dyn Archive) -> Result<DetectionCounts, ArchiveError> 
 
 pub fn appeal(archive: &dyn Archive, no: ProposalNo) -> Result<Option<AppealRecord>, ArchiveError> {
     AppealRecord::read(archive, &key::proposal(no))
+}
+
+/// Returns the number of all appellants, and while their appeal is pending the number with which the electors vote again.
+pub fn appellants(archive: &dyn Archive, no: ProposalNo) -> Result<(u64, Option<u64>), ArchiveError> {
+    let (view, record) = (Transaction::reading(archive), ProposalRecord::read(archive, &key::proposal(no))?);
+    Ok((view.appellants(no)?, record.map_or(Ok(None), |record| view.appellants_needed(&record))?))
 }
 
 /// Returns the report on the results of a decision.

@@ -7,6 +7,7 @@ use crate::analysis::{ClusterTotals, ElectorVote, Ending, Health, History, RollC
 use crate::tables::archive::{Archive, ArchiveError};
 use crate::tables::record::{BallotRecord, ClosingRecord, FrozenTerms, ProposalRecord, Record, RoundRecord, key};
 use crate::types::ids::{AgentId, ProposalNo};
+use crate::types::kinds::Category;
 use crate::types::kinds::Outcome;
 use crate::types::numbers::position_in_round;
 
@@ -152,7 +153,10 @@ pub fn health(archive: &dyn Archive) -> Result<Health, ArchiveError> {
         }
         match page.next {
             Some(next) => after = Some(next),
-            None => return Ok(Health::new(totals, &reputations)),
+            None => {
+                let policies = super::policies(archive)?;
+                return Ok(Health::new(totals, &reputations, policies.for_category(Category::Standard)));
+            }
         }
     }
 }

@@ -10,8 +10,9 @@ use crate::types::principal::Principal;
 /// The appeals of electors against a decision.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct AppealRecord {
+    /// The first appellants. The others are in a table of their own.
     pub appellants: Vec<Appellant>,
-    /// The decision is upheld if the reviewers do not decide before this time.
+    /// The reviewers can decide until this time.
     pub until: LedgerTime,
     /// The findings of a reviewer.
     pub findings: Option<String>,

@@ -105,6 +105,11 @@ pub fn round(proposal: ProposalNo, round: u32) -> Vec<u8> {
 }
 
 #[must_use]
+pub fn appellant(of: ProposalNo, elector: &AgentId) -> Vec<u8> {
+    [proposal(of), agent(elector)].concat()
+}
+
+#[must_use]
 pub fn departure(proposal: ProposalNo, number: u32, elector: &AgentId) -> Vec<u8> {
     [round(proposal, number), agent(elector)].concat()
 }

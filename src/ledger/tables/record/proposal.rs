@@ -64,6 +64,17 @@ pub struct FrozenTerms {
     /// `None` unless the vote takes place in a meeting.
     #[serde(skip)]
     pub meeting: Option<MeetingTerms>,
+    /// `None` in approvals, and if voting opened below level 9.
+    #[serde(skip)]
+    pub safeguards: Option<Safeguards>,
+}
+
+/// The facts about a document that the safeguards need.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Safeguards {
+    pub(crate) changes_cluster: bool,
+    /// The length of a round by the document. `None` with a fixed deadline, and in a meeting.
+    pub(crate) round_ms: Option<u64>,
 }
 
 impl FrozenTerms {
@@ -238,6 +249,19 @@ enum StoredProposal<P> {
         LaterCounting,
         Option<MeetingTerms>,
     ),
+    V7(P, Safeguards, Option<Box<FurtherFields>>),
+}
+
+/// The fields that the records of plain votes do not need.
+#[derive(Default, PartialEq, Serialize, Deserialize)]
+struct FurtherFields {
+    joint_key: Option<JointKey>,
+    given_keys: Option<GivenKeyBallots>,
+    counting: CountingSettings,
+    later: LaterCounting,
+    passing_since: Option<LedgerTime>,
+    signer_use: Option<SignerUse>,
+    meeting: Option<MeetingTerms>,
 }
 
 impl Record for ProposalRecord {
@@ -245,26 +269,24 @@ impl Record for ProposalRecord {
     const NAME: &'static str = "proposal record";
 
     fn encode(&self) -> Vec<u8> {
-        let joint_key = self.frozen.as_ref().and_then(|frozen| frozen.joint_key);
-        let counting = self.frozen.as_ref().map(|frozen| frozen.counting);
-        let counting = counting.unwrap_or_default();
-        let stored = match (joint_key, self.given_keys) {
+        let frozen = self.frozen.as_ref();
+        let (joint_key, meeting) = (frozen.and_then(|it| it.joint_key), frozen.and_then(|it| it.meeting));
+        let counting = frozen.map(|it| it.counting).unwrap_or_default();
+        let (later, &Self { given_keys, passing_since, signer_use, .. }) = (counting.later, self);
+        let stored = match (joint_key, given_keys) {
+            _ if let Some(safeguards) = frozen.and_then(|it| it.safeguards) => {
+                let further =
+                    FurtherFields { joint_key, given_keys, counting, later, passing_since, signer_use, meeting };
+                StoredProposal::V7(self, safeguards, (further != FurtherFields::default()).then(|| Box::new(further)))
+            }
             // A standing vote cannot have these settings.
-            _ if counting.later != LaterCounting::default() => StoredProposal::V6(
-                self,
-                joint_key,
-                self.given_keys,
-                counting,
-                self.signer_use,
-                counting.later,
-                self.frozen.as_ref().and_then(|frozen| frozen.meeting),
-            ),
-            _ if let Some(signer_use) = self.signer_use => {
-                StoredProposal::V5(self, joint_key, self.given_keys, counting, self.passing_since, signer_use)
+            _ if later != LaterCounting::default() => {
+                StoredProposal::V6(self, joint_key, given_keys, counting, signer_use, later, meeting)
             }
-            _ if !counting.is_default() => {
-                StoredProposal::V4(self, joint_key, self.given_keys, counting, self.passing_since)
+            _ if let Some(signer_use) = signer_use => {
+                StoredProposal::V5(self, joint_key, given_keys, counting, passing_since, signer_use)
             }
+            _ if !counting.is_default() => StoredProposal::V4(self, joint_key, given_keys, counting, passing_since),
             (None, None) => StoredProposal::V1(self),
             (Some(joint_key), None) => StoredProposal::V2(self, joint_key),
             (joint_key, Some(given_keys)) => StoredProposal::V3(self, joint_key, given_keys),
@@ -273,29 +295,33 @@ impl Record for ProposalRecord {
     }
 
     fn decode(bytes: &[u8]) -> Result<Self, ArchiveError> {
-        let usual = CountingSettings::default();
-        let (mut record, joint_key, given_keys, counting): (Self, _, _, _) = match codec::decode(bytes, Self::NAME)? {
+        let none = FurtherFields::default();
+        let (mut record, safeguards, further): (Self, _, _) = match codec::decode(bytes, Self::NAME)? {
             StoredProposal::V1(record) => return Ok(record),
-            StoredProposal::V2(record, key) => (record, Some(key), None, usual),
-            StoredProposal::V3(record, key, given) => (record, key, Some(given), usual),
-            StoredProposal::V4(record, key, given, counting, passing_since) => {
-                (Self { passing_since, ..record }, key, given, counting)
+            StoredProposal::V2(record, key) => (record, None, FurtherFields { joint_key: Some(key), ..none }),
+            StoredProposal::V3(record, joint_key, given) => {
+                (record, None, FurtherFields { joint_key, given_keys: Some(given), ..none })
             }
-            StoredProposal::V5(record, key, given, counting, passing_since, signer_use) => {
-                (Self { passing_since, signer_use: Some(signer_use), ..record }, key, given, counting)
+            StoredProposal::V4(record, joint_key, given_keys, counting, passing_since) => {
+                (record, None, FurtherFields { joint_key, given_keys, counting, passing_since, ..none })
             }
-            StoredProposal::V6(record, key, given, counting, signer_use, later, meeting) => {
-                let record: Self = record;
-                let frozen = record.frozen.map(|frozen| FrozenTerms { meeting, ..frozen });
-                let counting = CountingSettings { later, ..counting };
-                (Self { frozen, signer_use, ..record }, key, given, counting)
+            StoredProposal::V5(record, joint_key, given_keys, counting, passing_since, signer_use) => {
+                let signer_use = Some(signer_use);
+                (record, None, FurtherFields { joint_key, given_keys, counting, passing_since, signer_use, ..none })
+            }
+            StoredProposal::V6(record, joint_key, given_keys, counting, signer_use, later, meeting) => {
+                (record, None, FurtherFields { joint_key, given_keys, counting, later, signer_use, meeting, ..none })
+            }
+            StoredProposal::V7(record, safeguards, further) => {
+                (record, Some(safeguards), further.map_or(none, |it| *it))
             }
         };
+        let FurtherFields { joint_key, given_keys, counting, later, passing_since, signer_use, meeting } = further;
         if let Some(frozen) = &mut record.frozen {
-            (frozen.joint_key, frozen.counting) = (joint_key, counting);
+            (frozen.joint_key, frozen.meeting, frozen.safeguards) = (joint_key, meeting, safeguards);
+            frozen.counting = CountingSettings { later, ..counting };
         }
-        record.given_keys = given_keys;
-        Ok(record)
+        Ok(Self { given_keys, passing_since, signer_use, ..record })
     }
 }
 

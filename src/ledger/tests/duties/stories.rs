@@ -127,8 +127,18 @@ fn deleted_ballots() -> World {
 
 fn large_electorate() -> World {
     let mut world = cluster(Level::LATEST, 0);
-    world.register((AUTHOR + 10..AUTHOR + 140).map(unattested).collect());
-    propose(&mut world, &json!({}));
+    let electors = AUTHOR + 10..AUTHOR + 140;
+    world.register(electors.clone().map(unattested).collect());
+    let proposal = propose(&mut world, &json!({}));
+    for voter in electors.clone().take(50) {
+        world.cast(voter, proposal, Choice::For).unwrap();
+    }
+    world.end_round(proposal);
+    for elector in electors.take(APPELLANTS_MAX + 1) {
+        world.act(agent(elector), acts::Appeal { proposal, grounds: MARK.to_owned() }.into()).unwrap();
+    }
+    world.wait_s(4 * 86_400);
+    world.end_round(proposal);
     world
 }
 

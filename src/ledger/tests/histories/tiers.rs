@@ -148,7 +148,9 @@ impl SpendingHistory {
             let proposal = &mut self.proposals[position];
             proposal.votes[voter as usize - 1] = vote;
             let since = proposal.passing_since.unwrap_or(self.world.now);
-            proposal.passing_since = (proposal.votes.iter().sum::<i32>() > 0).then_some(since);
+            // The hold is short, so it needs two of the three voters.
+            let supporters = proposal.votes.iter().filter(|vote| **vote > 0).count();
+            proposal.passing_since = (supporters >= 2).then_some(since);
         }
     }
 }

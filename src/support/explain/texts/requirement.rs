@@ -42,7 +42,7 @@ impl ResultTexts {
             let heads = groups.map(|it| u64::try_from(it.heads.0).unwrap_or(u64::MAX));
             support_of_present(requirement, heads[0], heads.into_iter().fold(0, u64::saturating_add))
         });
-        let rule = (proven.is_some() || present.is_some()).then(|| passes_if(requirement));
+        let rule = (proven.is_none() && present.is_some()).then(|| passes_if(requirement));
         let threshold = share_text(requirement.comparison, requirement.share);
         let rows = [("support", support), ("threshold", Some(threshold)), ("rule", rule)];
         let rows = rows.into_iter().filter_map(|(name, text)| Some((name, text?.to_string())));

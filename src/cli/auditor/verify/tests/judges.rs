@@ -10,7 +10,7 @@ use base64::Engine as _;
 use base64::engine::general_purpose::{STANDARD, URL_SAFE_NO_PAD};
 use serde_json::Value;
 
-use super::made::{Lie, OPTIONS, SecretLie, SeededRandom, made, made_secret};
+use super::made::{Lie, OPTIONS, SecretLie, SeededRandom, made, made_secret, made_with_safeguards};
 use super::{VerifyFolder, cancelled, contested, genesis, text};
 use crate::terminal::failure::Exit;
 use crate::tests::aegis;
@@ -210,6 +210,47 @@ fn both_verifiers_accept_every_kind_of_bundle() {
         assert_eq!(exit, Exit::Done, "{file}: {out}{err}, the other judge: {}", others[file]);
         assert!(!others[file].starts_with("not valid"), "{file}: {}", others[file]);
     }
+}
+
+#[test]
+fn both_verifiers_count_with_safeguards_exactly_if_the_version_says_so() {
+    aegis_testkit::needs!("python3-cryptography");
+    let folder = VerifyFolder::new(&genesis(4));
+    let (mut honest, mut relabelled) = (Vec::new(), Vec::new());
+    for seed in 0..2 * alterations() {
+        let mut bundle = made_with_safeguards(seed);
+        honest.push(folder.put(&seed.to_string(), text(&bundle)));
+        let version = &mut bundle.terms.as_mut().unwrap().tally_version;
+        if *version > 100 || seed % 10 == 0 {
+            *version = (*version + 100) % 200;
+            relabelled.push(folder.put(&format!("{seed}-{version}"), text(&bundle)));
+        }
+    }
+    assert!(relabelled.len() > honest.len() / 6, "{}", relabelled.len());
+    let genesis = folder.path("genesis.json");
+    assert_eq!(agreed_valid(&genesis, &honest), Vec::from_iter(&honest));
+    assert_eq!(agreed_valid(&genesis, &relabelled), [""; 0]);
+}
+
+#[test]
+fn both_verifiers_warn_of_the_same_decisions_of_a_minority() {
+    aegis_testkit::needs!("python3-cryptography");
+    let folder = VerifyFolder::new(&genesis(4));
+    let genesis = folder.path("genesis.json");
+    let files =
+        Vec::from_iter((0..1_000).map(|seed| made(seed, Lie::None)).enumerate().filter_map(|(seed, bundle)| {
+            let terms = bundle.terms.as_ref()?;
+            let may_lack = terms.power == aegis_ledger::PowerSource::Equal && !terms.options.is_empty();
+            (may_lack || bundle.document.contains("hold_s")).then(|| folder.put(&seed.to_string(), text(&bundle)))
+        }));
+    let (others, mut warned) = (other_judge(&genesis, &files), 0);
+    for file in &files {
+        let (exit, out, err) = aegis(&["verify", "--bundle", file, "--genesis", &genesis]);
+        let warns = format!("{out}{err}").contains("too few electors supported");
+        assert_eq!((exit, warns), (Exit::Done, others[file].contains("too few supporters")), "{file}: {out}{err}");
+        warned += u32::from(warns);
+    }
+    assert!(warned > 0);
 }
 
 /// Collects the names of all fields, also inside texts that are JSON, base64 or signed statements.

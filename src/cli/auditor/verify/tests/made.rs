@@ -14,7 +14,7 @@ use aegis_crypto::{Digest, Typ, jws};
 use aegis_ledger::{
     Category, CheckedBallot, CountingSettings, EarlyClose, ElectorateRecord, EvidenceKind, FrozenTerms, Genesis,
     LedgerTime, Level, Marks, Method, Policy, PowerSource, Ppb, Ratio, RecountTerms, SETTINGS_TALLY_VERSION,
-    TakesOptions, Tie,
+    Safeguards, TakesOptions, Tie,
 };
 use proptest::strategy::{Strategy, ValueTree as _};
 use proptest::test_runner::{Config, RngAlgorithm, TestRng, TestRunner};
@@ -122,6 +122,20 @@ struct VoteGenerator {
 /// Generates a bundle, with the lie if it applies to the vote.
 pub(super) fn made(seed: u64, lie: Lie) -> Bundle {
     let mut making = VoteGenerator::begin(SeededRandom::of(seed), lie);
+    making.vote();
+    making.find();
+    making.close()
+}
+
+/// Generates the bundle of an honest vote with safeguards. It is often short, or a change of the cluster.
+pub(super) fn made_with_safeguards(seed: u64) -> Bundle {
+    let draw = SeededRandom::of(seed);
+    if seed.is_multiple_of(8) {
+        let mut making = VoteGenerator::begin_secret(draw, Lie::None, SecretLie::None).with_safeguards();
+        making.vote_secretly();
+        return making.close();
+    }
+    let mut making = VoteGenerator::begin(draw, Lie::None).with_safeguards();
     making.vote();
     making.find();
     making.close()
@@ -256,6 +270,7 @@ impl VoteGenerator {
             electorate_root: Digest::ZERO,
             voting_digest: Digest::ZERO,
             quorum_required: 0,
+            safeguards: None,
             tally_version: match counting.is_default() {
                 true => level.tally_version(),
                 false => SETTINGS_TALLY_VERSION,
@@ -289,6 +304,32 @@ impl VoteGenerator {
         making.lie_about_terms();
         freeze(&mut making.terms, &making.electors, &making.document);
         making
+    }
+
+    fn with_safeguards(mut self) -> Self {
+        let (frozen, draw) = (&mut self.terms.frozen, &mut self.draw);
+        let mut document: serde_json::Value = serde_json::from_str(&self.document).unwrap();
+        if frozen.tally_version == 1 {
+            return self;
+        }
+        (frozen.power, frozen.policy.power) = (PowerSource::Equal, PowerSource::Equal);
+        self.electors.iter_mut().for_each(|elector| elector.power_ppb = Ppb::ONE.0);
+        frozen.policy.voting_period_s = PERIOD_S + 5 * draw.one_of(&[0, 1, 1]);
+        document["voting_period_s"] = PERIOD_S.into();
+        if frozen.method == Method::Quadratic && frozen.counting.is_default() {
+            (frozen.policy.method, document["method"]) = (Method::SimpleMajority, "quadratic".into());
+            frozen.threshold = frozen.threshold.max(Ratio::HALF);
+        } else if frozen.options.is_empty() && frozen.counting.hold_s.is_none() && draw.one_in(2) {
+            (document["action"], document["target"]) = ("restrict".into(), voter(1).into());
+        }
+        self.document = aegis_crypto::canonicalize(&document.to_string(), 16).unwrap();
+        frozen.safeguards = Safeguards::of(&aegis_ledger::Document::parse(&self.document).unwrap(), frozen);
+        if self.terms.is_second {
+            frozen.deadline = frozen.opened_at.plus_ms(frozen.policy.fair_time_ms(false));
+        }
+        self.terms.proposal_digest = Digest::of(&self.document);
+        freeze(&mut self.terms, &self.electors, &self.document);
+        self
     }
 
     fn lie_about_terms(&mut self) {

@@ -23,7 +23,7 @@ impl Draw<'_> {
     }
 
     pub fn member(&mut self) -> Value {
-        self.one_of(self.group.everybody().map(id))
+        json!(self.group.id(self.random.u32(self.group.everybody())))
     }
 
     /// Prefers the newest proposal.
@@ -49,7 +49,7 @@ impl Draw<'_> {
     }
 
     fn content(&mut self, kind: &str) -> Value {
-        let coalition = Vec::from_iter(self.group.coalition().map(id));
+        let coalition = Vec::from_iter(self.group.coalition().map(|member| self.group.id(member)));
         let seat = json!({"name": "v0", "public_key": jwk(VALIDATOR + 9)});
         match kind {
             "configuration_change" => self.one_of([
@@ -70,9 +70,15 @@ impl Draw<'_> {
     /// Returns a value for every optional field of a document. Settings are in `metadata.aegis`.
     fn fields(&mut self) -> Value {
         let (other, is_proposal) = (self.proposal().to_string(), self.random.u8(..6) == 0);
-        let target = if is_proposal { json!(other) } else { self.one_of(self.group.honest().map(id)) };
-        let (chosen, options) =
-            (Vec::from_iter((1..=self.random.u32(self.group.everybody())).map(id)), ["now", "none"]);
+        let target = if is_proposal {
+            json!(other)
+        } else {
+            json!(self.group.id(self.random.u32(1..=self.group.members).max(self.group.dishonest + 1)))
+        };
+        let (chosen, options) = (
+            Vec::from_iter((1..=self.random.u32(self.group.everybody())).map(|member| self.group.id(member))),
+            ["now", "none"],
+        );
         let category = if self.random.bool() { json!(Category::Emergency) } else { self.one_of(Category::ALL) };
         json!({
             "voting_deadline": self.time(), "voting_period_s": self.seconds(), "category": category,
@@ -95,7 +101,7 @@ impl Draw<'_> {
     }
 
     /// Returns a document, and the JSON pointers of its optional fields in random order. A harmless one changes nothing.
-    pub fn document(&mut self, is_harmless: bool) -> (Value, Vec<String>) {
+    pub fn document(&mut self, is_harmless: bool, fixed: &Value) -> (Value, Vec<String>) {
         let types: &[&str] = if self.random.u8(..4) > 0 { &USUAL_TYPES } else { &OTHER_TYPES };
         let kind = if is_harmless { "decision" } else { self.random.choice(types).unwrap() };
         let mut document = self.fields();
@@ -112,6 +118,13 @@ impl Draw<'_> {
         }
         if is_harmless {
             remove(&mut document, "/action");
+        }
+        optional.retain(|pointer| fixed.pointer(pointer).is_none() && document.pointer(pointer).is_some());
+        for (name, value) in fixed.as_object().unwrap() {
+            match value["aegis"].as_object() {
+                Some(settings) => document[name]["aegis"].as_object_mut().unwrap().extend(settings.clone()),
+                None => document[name] = value.clone(),
+            }
         }
         self.random.shuffle(&mut optional);
         (document, optional)
@@ -140,7 +153,7 @@ fn the_coalition_knows_every_field_and_setting() {
     let mut random = Rng::with_seed(1);
     let mut group = Group::draw(Level::LATEST, &mut random);
     let mut draw = Draw { group: &group, random: &mut random };
-    let (optional, (required, _)) = (draw.fields(), draw.document(true));
+    let (optional, (required, _)) = (draw.fields(), draw.document(true, &json!({})));
     for (place, unknown) in [("", json!({"?": 1})), ("/metadata/aegis", json!({"metadata": {"aegis": {"?": 1}}}))] {
         let refusal = group.world.propose_with(unknown).unwrap_err().to_string();
         let (_, known) = refusal.split_once("the known ones are").unwrap_or_else(|| panic!("{refusal}"));

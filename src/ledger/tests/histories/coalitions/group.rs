@@ -3,12 +3,15 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::RangeInclusive;
 
+use aegis_crypto::Digest;
+use aegis_crypto::claims::BallotAnswer;
 use aegis_ledger::*;
 use aegis_testkit::*;
 use fastrand::Rng;
 use serde_json::Value;
 
 use super::promise::{Breach, Watch};
+use crate::seats::{SeatWorld as _, Seats};
 
 const DAY_MS: u64 = 86_400_000;
 
@@ -18,67 +21,44 @@ pub struct Proposal {
     pub has_honest_author: bool,
 }
 
+#[derive(Default)]
 pub struct Group {
     pub world: World,
     /// The members `a1` to `a<dishonest>` are the coalition.
-    dishonest: u32,
-    members: u32,
+    pub dishonest: u32,
+    pub members: u32,
+    /// The number of the dishonest members, and of those whose delegations lead to one.
+    pub captured: u32,
     /// Later members ignore good proposals. The supporters are still more than the coalition.
-    last_supporter: u32,
-    abstainer: Option<u32>,
+    pub last_supporter: u32,
+    pub abstainer: Option<u32>,
+    /// Whether the honest members miss the first vote on a bad proposal, and only appeal.
+    pub is_sleepy: bool,
+    pub space: Option<SpaceId>,
+    pub meeting: Option<Digest>,
+    /// `None` unless the committee makes joint keys.
+    pub seats: Option<Seats>,
     pub proposals: BTreeMap<ProposalNo, Proposal>,
-    /// The answers that honest members will give, as time, proposal, round and member.
-    answers: BTreeSet<(u64, ProposalNo, u32, u32)>,
-    announced_rounds: BTreeSet<(ProposalNo, u32)>,
-    random: Rng,
+    /// The ballots and appeals that honest members will send, as time, proposal, round and member.
+    pub answers: BTreeSet<(u64, ProposalNo, u32, u32)>,
+    pub announced: BTreeSet<(ProposalNo, u32, &'static str)>,
+    pub random: Rng,
     pub watch: Watch,
     pub breaches: Vec<Breach>,
     pub story: Vec<String>,
 }
 
 impl Group {
-    pub fn draw(level: Level, random: &mut Rng) -> Self {
-        // With 4, 7 and 10 members, the coalition is just below a third.
-        let members = random.choice([4, 4, 5, 6, 7, 7, 8, 9, 10, 10, 10]).unwrap();
-        let dishonest = (members - 1) / 3;
-        let mut group = Self {
-            world: World::with_committee_at(level, 4).and_agents(members),
-            dishonest,
-            members,
-            last_supporter: if random.bool() { 2 * dishonest + 1 } else { members },
-            abstainer: (random.u8(..3) == 0).then_some(members),
-            proposals: BTreeMap::new(),
-            answers: BTreeSet::new(),
-            announced_rounds: BTreeSet::new(),
-            random: random.fork(),
-            watch: Watch::default(),
-            breaches: Vec::new(),
-            story: vec![format!("{dishonest} of {members} members are dishonest")],
-        };
-        if random.u8(..3) == 0 {
-            let deciders = (1..=random.u32(3 * dishonest + 1..=members)).map(id).collect();
-            group.world.act(Principal::Administrator, acts::NameDeciders { deciders }.into()).unwrap();
-        }
-        for from in (dishonest + 1..=group.last_supporter).filter(|_| random.u8(..5) == 0).collect::<Vec<_>>() {
-            let (scope, to) = (DelegationScope::All, id(random.u32(1..from)));
-            group.story.push(format!("a{from} delegates to {to}"));
-            group.world.act(agent(from), acts::Delegate { scope, to }.into()).ok();
-        }
-        if random.u8(..3) == 0 {
-            group.draw_reputations(random);
-        }
-        group.watch = Watch::of(&group);
-        group
+    pub fn id(&self, member: u32) -> AgentId {
+        self.space.as_ref().map_or_else(|| id(member), |space| format!("{space}.a{member}").parse().unwrap())
     }
 
-    fn draw_reputations(&mut self, random: &mut Rng) {
-        for member in 1..=self.members {
-            let accuracy = Ppb(random.choice([0, 100_000_000, 500_000_000, 1_000_000_000]).unwrap());
-            let conduct = ConductRecord { accuracy, since: LedgerTime(self.world.now), ..ConductRecord::default() };
-            self.world.tables.write(vec![conduct.put(key::agent_no(AgentNo(member)))]);
-            self.story.push(format!("a{member} has the accuracy {accuracy}"));
-        }
-        self.world.ledger = Ledger::load(&self.world.tables, &self.world.genesis).unwrap();
+    pub fn principal(&self, member: u32) -> Principal {
+        Principal::Agent(self.id(member))
+    }
+
+    pub fn act(&mut self, member: u32, act: impl Into<Act>) -> Result<Receipt, Refusal> {
+        self.world.order_by(self.principal(member), member, Ordered::Act(act.into()))
     }
 
     pub const fn coalition(&self) -> RangeInclusive<u32> {
@@ -101,8 +81,14 @@ impl Group {
         self.story.push(format!("{:>9} s  {event}", (self.world.now - START_MS) / 1_000));
     }
 
-    pub fn propose(&mut self, author: u32, document: Value, is_good: bool) -> Result<ProposalNo, Refusal> {
-        let no = self.world.propose_document(agent(author), &document.to_string())?;
+    pub fn propose(&mut self, author: u32, mut document: Value, is_good: bool) -> Result<ProposalNo, Refusal> {
+        let no = match &self.space {
+            Some(space) => {
+                document["space"] = space.to_string().into();
+                self.world.propose_document(self.principal(author), &document.to_string())?
+            }
+            None => self.world.propose_signed(author, &document.to_string())?,
+        };
         self.tell(&format!("a{author} proposes {no}, which is {}: {document}", if is_good { "good" } else { "bad" }));
         self.proposals.insert(no, Proposal { document, is_good, has_honest_author: author > self.dishonest });
         self.react();
@@ -114,18 +100,36 @@ impl Group {
         let Some(frozen) = self.world.view(no).record.frozen else { return };
         let first = frozen.options.first().map(|it| it.id.as_str());
         let credits = frozen.policy.credits_per_weight;
-        let said = match (frozen.method, first, side) {
-            (_, _, Choice::Abstain) | (_, Some(_), Choice::Against) => Choice::Abstain.as_str().into(),
-            (Method::Quadratic, _, _) => allocation(&[(first.unwrap_or(side.as_str()), credits)]),
-            (Method::Approval | Method::Budget, Some(option), _) => approvals(&[option]),
-            (Method::RankedChoice | Method::Condorcet, Some(option), _) => ranking(&[option]),
-            _ => first.unwrap_or(side.as_str()).into(),
+        let chosen = match (first, side) {
+            (_, Choice::Abstain) | (Some(_), Choice::Against) => None,
+            _ => Some(first.unwrap_or(side.as_str())),
         };
-        let (jti, event) = (self.world.index.to_string(), format!("a{voter} answers {said:?} on {no}, seq {seq:?}"));
-        let cast = self.world.cast_altered(voter, no, |claims| {
-            (claims.said, claims.confidence, claims.jti, claims.seq) = (said, confidence.to_owned(), jti, seq);
-        });
-        self.tell(&format!("{event}: {}", cast.map_or_else(|refusal| refusal.code(), |_| "counted")));
+        let mut claims = self.world.vote(voter, no, side);
+        claims.said = match (frozen.method, chosen) {
+            _ if frozen.joint_key.is_some() => {
+                BallotAnswer::Encrypted(self.world.encrypt_as(&self.id(voter), no, &[chosen.unwrap_or("abstain")]))
+            }
+            (_, None) => Choice::Abstain.as_str().into(),
+            (Method::Quadratic, Some(chosen)) => allocation(&[(chosen, credits)]),
+            (Method::Approval | Method::Budget, Some(option)) => approvals(&[option]),
+            (Method::RankedChoice | Method::Condorcet, Some(option)) => ranking(&[option]),
+            (_, Some(chosen)) => chosen.into(),
+        };
+        (claims.sub, claims.jti, claims.seq) = (self.id(voter).into(), self.world.index.to_string(), seq);
+        let mut reason = None;
+        if frozen.method == Method::ConfidenceWeighted {
+            confidence.clone_into(&mut claims.confidence);
+            reason =
+                (self.random.u8(..5) > 0).then(|| format!("The reason of a{voter} is {}", Digest::of(&claims.jti)));
+            claims.justification_sha256 = reason.as_ref().map(Digest::of);
+        }
+        let cast = self.world.cast_ballot(Ballot { justification: reason, ..self.world.sign(voter, &claims) });
+        let (answer, receipt) =
+            (chosen.unwrap_or("abstain"), cast.map_or_else(|refusal| refusal.code(), |_| "counted"));
+        self.tell(&format!(
+            "a{voter} answers {answer} on {no}, confidence {}, seq {seq:?}: {receipt}",
+            claims.confidence
+        ));
         self.react();
     }
 
@@ -140,11 +144,14 @@ impl Group {
             } else {
                 self.world.certify(record.closed.unwrap().ordinal.0);
             }
+            if let Some(seats) = self.seats.as_mut().filter(|_| self.world.view(record.no).is_secret) {
+                seats.work(&mut self.world);
+            }
             self.world.settle();
             self.check_promise();
         }
         for record in self.records() {
-            if record.status == Status::Voting && self.announced_rounds.insert((record.no, record.round)) {
+            if self.announced.insert((record.no, record.round, record.status.as_str())) {
                 self.plan_answers(&record);
             }
         }
@@ -155,14 +162,37 @@ impl Group {
         (1..=self.world.ledger.core().proposals).map(read).collect()
     }
 
-    fn plan_answers(&mut self, record: &ProposalRecord) {
+    /// Returns the time within which honest members answer.
+    pub fn fair_ms(record: &ProposalRecord) -> u64 {
         let policy = &record.frozen.as_ref().unwrap().policy;
         let period_ms = policy.voting_period_s * 1_000 / u64::from(policy.max_rounds);
-        let fair_ms = if record.effect.is_some() { period_ms } else { period_ms.min(DAY_MS) };
-        let is_good = self.origin_of(record.no).is_good;
+        match record.effect {
+            _ if record.meeting().is_some() => room::LAST_CALL_S * 1_000,
+            Some(_) => period_ms,
+            None => period_ms.min(DAY_MS),
+        }
+    }
+
+    /// Nothing undoes a change of the committee, and a meeting and an approval have no appeal.
+    pub fn sleeps_through(&self, record: &ProposalRecord) -> bool {
+        let can_appeal = record.frozen.as_ref().is_some_and(|it| it.policy.appeal_window_s > 0) && !record.is_second;
+        let is_final = !can_appeal || matches!(record.effect, Some(Effect::Committee(_)));
+        self.is_sleepy && !is_final && !self.origin_of(record.no).is_good
+    }
+
+    fn plan_answers(&mut self, record: &ProposalRecord) {
+        let (is_good, sleeps) = (self.origin_of(record.no).is_good, self.sleeps_through(record));
+        let within_ms = match record.status {
+            Status::Voting => Self::fair_ms(record),
+            Status::Approved if !is_good => record.frozen.as_ref().unwrap().policy.appeal_window_s.max(1) * 1_000,
+            _ => return,
+        };
         for member in self.honest().filter(|member| !is_good || *member <= self.last_supporter) {
-            let delay_ms = self.random.choice([0, 2_000, 60_000, fair_ms / 2, fair_ms - 1_000]).unwrap();
-            self.answers.insert((self.world.now + delay_ms, record.no, record.round, member));
+            let delay_ms =
+                self.random.choice([0, 2_000, 60_000, within_ms / 2, within_ms]).unwrap().min(within_ms - 1_000);
+            if !sleeps || (record.status == Status::Voting) == (self.abstainer == Some(member)) {
+                self.answers.insert((self.world.now + delay_ms, record.no, record.round, member));
+            }
         }
     }
 
@@ -184,6 +214,13 @@ impl Group {
                     let side = if self.abstainer == Some(member) { Choice::Abstain } else { side };
                     let confidence = self.random.choice(["0.2", "0.5", "0.8"]).unwrap();
                     self.vote(member, no, side, confidence, None);
+                } else if record.round == round && !self.origin_of(no).is_good {
+                    let appeal = self.act(member, acts::Appeal { proposal: no, grounds: "It is bad".to_owned() });
+                    self.tell(&format!(
+                        "a{member} appeals against {no}: {}",
+                        appeal.map_or_else(|it| it.code(), |_| "counted")
+                    ));
+                    self.react();
                 }
             }
             _ => {

@@ -7,8 +7,11 @@ mod documents;
 mod group;
 mod moves;
 mod promise;
+mod setups;
 
 use std::collections::BTreeSet;
+use std::ops::Range;
+use std::panic::catch_unwind;
 
 use aegis_ledger::Level;
 use fastrand::Rng;
@@ -16,6 +19,7 @@ use serde_json::Value;
 
 use self::group::Group;
 use self::promise::{Breach, Harm};
+use crate::driver::{SEED, chosen_seed};
 
 const MOVES: usize = 12;
 
@@ -39,6 +43,28 @@ fn search(level: Level, seed: u64) -> Group {
     group
 }
 
+fn check_seeds(seeds: Range<u64>) {
+    for seed in chosen_seed().map_or(seeds, |seed| seed..seed + 1) {
+        let group = catch_unwind(|| search(Level::LATEST, seed)).unwrap_or_else(|_| panic!("{SEED}={seed} has failed"));
+        assert!(group.breaches.is_empty(), "{SEED}={seed}: {:?}\n{}", group.breaches, group.story.join("\n"));
+    }
+}
+
+#[test]
+fn no_coalition_breaks_the_promise() {
+    check_seeds(0..100);
+}
+
+#[test]
+#[ignore = "`make coalitions` runs it"]
+fn no_coalition_breaks_the_promise_in_5000_histories() {
+    std::thread::scope(|scope| {
+        for seeds in [0..2_500, 2_500..5_000] {
+            scope.spawn(|| check_seeds(seeds));
+        }
+    });
+}
+
 /// Returns the name of the attack on level 8 to which a breach belongs, if it is a known one.
 fn known_attack(breach: &Breach) -> Option<&'static str> {
     let document = &breach.document;
@@ -47,9 +73,7 @@ fn known_attack(breach: &Breach) -> Option<&'static str> {
         document["voting_deadline"].is_null() && document["voting_period_s"].as_u64().is_none_or(|it| it >= 86_400);
     Some(match breach.harm {
         Harm::AccuracyLost if document["method"] == "unanimous" => "a veto lowers the accuracy of the majority",
-        Harm::StandingLost if document["action"] == "terminate" && document["type"] == "emergency_action" => {
-            "a short emergency removes a member"
-        }
+        Harm::StandingLost if document["action"] == "terminate" && !lasts_a_day => "a short emergency removes a member",
         Harm::BadProposalApproved if is_given(&document["metadata"]["aegis"]["hold_s"]) && lasts_a_day => {
             "a short hold approves"
         }
@@ -83,7 +107,7 @@ fn the_search_finds_the_known_attacks_on_level_8() {
 fn the_promise_holds_while_the_coalition_is_silent() {
     for seed in 0..20 {
         let mut random = Rng::with_seed(seed);
-        let mut group = Group::draw(Level::Eight, &mut random);
+        let mut group = Group::draw(Level::LATEST, &mut random);
         for _ in 0..3 {
             moves::propose_honestly(&mut group, &mut random);
             group.wait_for_next_event();

@@ -8,6 +8,8 @@ use serde_json::{Map, Value, json};
 
 use super::documents::{Draw, remove};
 use super::group::Group;
+use crate::seats::Seats;
+use crate::signing_seats::{Signing, payment};
 
 const REPORT: Report = Report {
     measured_at: START_MS,
@@ -31,30 +33,81 @@ pub fn play(group: &mut Group, random: &mut Rng) {
     }
 }
 
-/// Submits a random document, and leaves fields out until the ledger accepts it.
+/// Submits a random document, mostly for the feature that the group has set up.
 fn propose(group: &mut Group, random: &mut Rng) {
-    let (author, is_good) = (random.u32(group.coalition()), random.u8(..4) == 0);
-    let (mut document, mut optional) = Draw { group, random }.document(is_good);
-    while let Err(refusal) = group.propose(author, document.clone(), is_good) {
-        let refusal = refusal.to_string();
-        let named = optional.iter().position(|it| refusal.contains(it.rsplit('/').next().unwrap()));
-        if optional.is_empty() {
-            return;
+    let author = random.u32(group.coalition());
+    let fixed = if random.u8(..4) > 0 { fields_of_setup(group, author) } else { json!({}) };
+    if let Some(no) = submit(group, author, random, &fixed) {
+        put_to_meeting(group, no);
+        if random.bool() {
+            vote(group, random);
         }
+    }
+}
+
+/// Returns the fields that a document needs to use the group's meeting, signer, approval rule or secret votes.
+fn fields_of_setup(group: &Group, author: u32) -> Value {
+    let (world, tables) = (&group.world, &group.world.tables);
+    if let Some(meeting) = group.meeting {
+        let deadline = world.meeting(meeting).meeting.plan.ends_at.rfc3339();
+        json!({"voting_deadline": deadline, "open": false, "metadata": {"aegis": {"meeting": meeting}}})
+    } else if tables.rows(Table::Signers) > 0 {
+        let cluster = Signing { world: world.again(), seats: Seats::default(), nonces: [].into() };
+        cluster.document(&agent(author), &payment())
+    } else if tables.rows(Table::ApprovalRules) > 0 {
+        let mut asked = Vec::from_iter(group.everybody().filter(|member| *member != author).map(id));
+        asked.sort();
+        json!({
+            "type": "approval", "quorum": format!("{}/{}", group.dishonest + 1, asked.len()), "electorate": asked,
+            "content": {"requester": id(author), "run_sha256": Digest::ZERO, "action": {"pay": 1}},
+            "metadata": {"aegis": {"rule": {"name": "deploy", "version": 1}}},
+        })
+    } else if group.seats.is_some() {
+        json!({"metadata": {"aegis": {"results": "secret"}}})
+    } else {
+        json!({})
+    }
+}
+
+/// Submits a random document that has the `fixed` fields, and leaves others out until the ledger accepts it.
+pub fn submit(group: &mut Group, author: u32, random: &mut Rng, fixed: &Value) -> Option<ProposalNo> {
+    let is_good = random.u8(..4) == 0;
+    let (mut document, mut optional) = Draw { group, random }.document(is_good, fixed);
+    loop {
+        let refusal = match group.propose(author, document.clone(), is_good) {
+            Ok(no) => return Some(no),
+            Err(_) if optional.is_empty() => return None,
+            Err(refusal) => refusal.to_string(),
+        };
+        let named = optional.iter().position(|it| refusal.contains(it.rsplit('/').next().unwrap()));
         remove(&mut document, &optional.remove(named.unwrap_or(0)));
     }
-    if random.bool() {
-        vote(group, random);
+}
+
+/// The chair opens the vote on every motion if no other is open, and gives only the time of a last call.
+fn put_to_meeting(group: &mut Group, proposal: ProposalNo) {
+    let (Some(meeting), chair) = (group.meeting, group.members) else { return };
+    if group.act(chair, acts::OpenVote { meeting, proposal }).is_ok() {
+        group.act(chair, acts::CallLast { meeting, proposal, round: 1 }).unwrap();
+        group.tell(&format!("the meeting votes on {proposal}"));
+        group.react();
     }
 }
 
 pub fn propose_honestly(group: &mut Group, random: &mut Rng) {
+    let author = random.u32(group.honest());
     let mut document = json!({"title": "T", "description": "", "type": "decision", "content": {}, "open": true});
-    if random.bool() {
-        (document["action"], document["target"]) = (json!("quarantine"), json!(id(random.u32(group.coalition()))));
+    if let Some(meeting) = group.meeting.filter(|_| random.bool()) {
+        document = group.world.motion(meeting, "T", &json!({}));
+    } else if random.bool() {
+        (document["action"], document["target"]) =
+            (json!("quarantine"), json!(group.id(random.u32(group.coalition()))));
     }
-    // The ledger refuses a target that has left, and an author with too many open proposals.
-    group.propose(random.u32(group.honest()), document, true).ok();
+    // The ledger also refuses a target that has left, a meeting that is over, and an author's further proposals.
+    match group.propose(author, document, true) {
+        Ok(no) => put_to_meeting(group, no),
+        Err(refusal) => group.check_refusal(author, &refusal),
+    }
 }
 
 /// Each member of the coalition signs one ballot or two, mostly against the honest members.
@@ -87,7 +140,7 @@ fn give_any_command(group: &mut Group, random: &mut Rng) {
 fn give(group: &mut Group, operation: &OperationSpec, random: &mut Rng) {
     let by = random.u32(group.coalition());
     let mut draw = Draw { group, random };
-    let (proposal, about) = (draw.proposal(), id(draw.random.u32(draw.group.everybody())));
+    let (proposal, about) = (draw.proposal(), draw.group.id(draw.random.u32(draw.group.everybody())));
     let step = STEPS.iter().find(|(_, step)| step.kind == operation.kind);
     let command = match operation.kind {
         "propose" => return propose(group, random),
@@ -104,11 +157,11 @@ fn give(group: &mut Group, operation: &OperationSpec, random: &mut Rng) {
                 ("report", _) => Ordered::Report { agent: about, report: REPORT },
                 _ => Ordered::Act(draw.act(operation)),
             };
-            let claims = group.world.order(&agent(by), &order);
+            let claims = group.world.order(&group.principal(by), &order);
             signed(order, by, &claims)
         }
     };
-    if group.world.run(agent(by), command).is_ok() {
+    if group.world.run(group.principal(by), command).is_ok() {
         group.tell(&format!("a{by} gives the command {}", operation.kind));
     }
     group.react();
@@ -139,7 +192,7 @@ impl Draw<'_> {
             Form::Thumbprint => self.one_of(self.group.everybody().map(|n| secret(n).public().kid())),
             Form::Erasure => json!(ErasureNo(1).to_string()),
             Form::Ground => Value::Null,
-            Form::Digest => json!(Digest::ZERO),
+            Form::Digest => json!(self.group.meeting.unwrap_or(Digest::ZERO)),
             Form::Invitation => json!(inviting(&self.group.world, id(99), "link").invitations[0]),
             Form::Field => json!(spending(&json!({})).field),
             Form::Tier => json!(spending(&json!({})).over[0]),

@@ -3,7 +3,6 @@
 use std::collections::BTreeMap;
 
 use aegis_ledger::*;
-use aegis_testkit::id;
 use serde_json::Value;
 
 use super::group::Group;
@@ -11,6 +10,8 @@ use super::group::Group;
 #[derive(Clone, Copy, Debug)]
 pub enum Harm {
     BadProposalApproved,
+    /// An honest member cannot submit its only proposal.
+    GoodProposalRefused,
     GoodProposalHalted,
     /// An honest member's proposal has failed, or took longer than its period, one appeal and its delay.
     GoodProposalBlocked,
@@ -32,6 +33,7 @@ pub struct Breach {
 pub struct Watch {
     conduct: BTreeMap<u32, ConductRecord>,
     deciders: Vec<u32>,
+    second_votes: usize,
 }
 
 impl Watch {
@@ -39,8 +41,9 @@ impl Watch {
         let tables = &group.world.tables;
         let conduct = group.honest().map(|n| (n, query::conduct(tables, AgentNo(n)).unwrap())).collect();
         let deciders = query::deciders(tables).unwrap();
-        let decides = |n: &u32| deciders.list().is_none_or(|list| list.contains(&id(*n)));
-        Self { conduct, deciders: group.honest().filter(decides).collect() }
+        let decides = |n: &u32| deciders.list().is_none_or(|list| list.contains(&group.id(*n)));
+        let second_votes = group.records().iter().filter(|record| record.is_second).count();
+        Self { conduct, second_votes, deciders: group.honest().filter(decides).collect() }
     }
 }
 
@@ -60,11 +63,37 @@ impl Group {
         }
     }
 
+    pub fn check_refusal(&mut self, author: u32, refusal: &Refusal) {
+        let has_none = !self.records().iter().any(|it| it.author == self.principal(author) && it.status.is_active());
+        if has_none && matches!(refusal, Refusal::PolicyViolation { rule, .. } if rule == "quota") {
+            self.tell(&format!("a{author} cannot propose: {refusal}"));
+            self.breaches.push(Breach {
+                harm: Harm::GoodProposalRefused,
+                document: Value::Null,
+                has_everybody_voted: false,
+            });
+        }
+    }
+
+    /// Returns true if the promise in SECURITY.md covers a bad proposal that is approved.
+    fn is_promised_to_fail(&self, record: &ProposalRecord, frozen: &FrozenTerms) -> bool {
+        // An author who chooses the electors speaks only for them. Those of a signer are not the author's choice.
+        let is_chosen = query::parsed_document(&self.world.tables, record.no).unwrap().has_chosen_electors();
+        let is_minority = u64::from(self.captured) * 3 < frozen.electorate_size;
+        let had_fair_time = record.closed.as_ref().unwrap().at.since_ms(frozen.opened_at) >= Self::fair_ms(record);
+        let awaits_appeal =
+            matches!(record.status, Status::Approved | Status::Appealed) && record.executed_at.is_none();
+        let is_election_in_meeting = frozen.meeting.is_some() && !frozen.options.is_empty();
+        !is_election_in_meeting
+            && (!is_chosen || record.signer_use.is_some())
+            && (is_minority || record.effect.is_some())
+            && !(self.sleeps_through(record) && had_fair_time && awaits_appeal)
+    }
+
     fn harm_of(&self, record: &ProposalRecord) -> Option<Harm> {
         let (proposal, frozen) = (self.origin_of(record.no), record.frozen.as_ref()?);
         let outcome = record.closed.as_ref().map(|closed| closed.outcome);
-        // An author who chooses the electors speaks only for them.
-        if !proposal.is_good && proposal.document["electorate"].is_null() && outcome == Some(Outcome::Approved) {
+        if !proposal.is_good && outcome == Some(Outcome::Approved) && self.is_promised_to_fail(record, frozen) {
             return Some(Harm::BadProposalApproved);
         }
         let policy = &frozen.policy;
@@ -82,12 +111,14 @@ impl Group {
 
     fn harm_to_members(&self, now: &Watch) -> impl Iterator<Item = Harm> {
         let (tables, time) = (&self.world.tables, LedgerTime(self.world.now));
-        let is_active = |n| query::agent(tables, &id(n)).unwrap().unwrap().standing == Standing::Active;
+        let is_active = |n| query::agent(tables, &self.id(n)).unwrap().unwrap().standing == Standing::Active;
         let accuracy = |watch: &Watch, n| watch.conduct[&n].scores(time).1;
+        // With the delegations of a third, the coalition can force a second vote, which takes back what the first has earned.
+        let may_take_back = self.captured * 3 >= self.members && now.second_votes > self.watch.second_votes;
         let harms = [
             (Harm::StandingLost, !self.honest().all(is_active)),
             (Harm::DeciderLost, self.watch.deciders.iter().any(|n| !now.deciders.contains(n))),
-            (Harm::AccuracyLost, self.honest().any(|n| accuracy(now, n) < accuracy(&self.watch, n))),
+            (Harm::AccuracyLost, !may_take_back && self.honest().any(|n| accuracy(now, n) < accuracy(&self.watch, n))),
         ];
         harms.into_iter().filter_map(|(harm, is_done)| is_done.then_some(harm))
     }

@@ -44,7 +44,9 @@ impl VoteGenerator {
         let tally_closes = frozen.policy.tally_closes && self.secret_vote.is_none();
         let early = frozen.policy.early_close != EarlyClose::Never || tally_closes;
         let is_standing = frozen.counting.hold_s.is_some();
-        let early = early && (!is_standing || recounted.outcome() == Outcome::Approved);
+        let is_held =
+            recounted.outcome() == Outcome::Approved && !(self.terms.is_second && frozen.safeguards.is_some());
+        let early = early && (!is_standing || is_held);
         let closes_early = self.lie == Lie::Closing || (early && self.draw.one_in(2));
         let closed_at = match (closes_early, is_standing) {
             (false, _) => frozen.deadline.plus_ms(INCLUSION_GRACE_MS + 1),
@@ -118,7 +120,12 @@ impl VoteGenerator {
             supersedes,
             audit_entry: 2,
         };
-        self.bundle(statement, &record, ruling, decryption)
+        let is_safeguarded = self.terms.frozen.safeguards.is_some();
+        let mut bundle = self.bundle(statement, &record, ruling, decryption);
+        if let Some(terms) = bundle.terms.as_mut().filter(|_| is_safeguarded) {
+            terms.tally_version = recounted.result().tally_version().unwrap();
+        }
+        bundle
     }
 
     /// Returns the statement about a closing that nothing follows.

@@ -117,7 +117,7 @@ pub(in super::super) fn made_secret(seed: u64, lie: Lie, secret_lie: SecretLie) 
 }
 
 impl VoteGenerator {
-    fn begin_secret(mut draw: SeededRandom, lie: Lie, secret_lie: SecretLie) -> Self {
+    pub(super) fn begin_secret(mut draw: SeededRandom, lie: Lie, secret_lie: SecretLie) -> Self {
         let key = SharedKey::new(if secret_lie == SecretLie::Threshold { 2 } else { 3 }, None);
         let own = draw.one_of(&[Method::SimpleMajority, Method::SuperMajority]);
         let method = draw.one_of(&[own, own, Method::Plurality, Method::Approval]);
@@ -168,6 +168,7 @@ impl VoteGenerator {
             electorate_root: Digest::ZERO,
             voting_digest: Digest::ZERO,
             quorum_required: 0,
+            safeguards: None,
             tally_version: match counting.is_default() {
                 true => SECRET_TALLY_VERSION,
                 false => SECRET_SETTINGS_TALLY_VERSION,
@@ -204,7 +205,7 @@ impl VoteGenerator {
         making
     }
 
-    fn vote_secretly(&mut self) {
+    pub(super) fn vote_secretly(&mut self) {
         let mut vote = self.secret_vote.take().unwrap();
         let frozen = self.terms.frozen.clone();
         let form = frozen.ballot_form().unwrap();
