@@ -119,9 +119,11 @@ class Round:
             {"id": option, "cost": "0"} if isinstance(option, str) else dict(option)
             for option in document.get("options") or []
         ]
+        is_question = document["type"] == "decision" and not document.get("action")
+        power = "equal" if policy["power"] == "record" and not is_question else policy["power"]
         expected = {
             "method": method,
-            "power": "reputation" if brings_rules else policy["power"],
+            "power": "reputation" if brings_rules else power,
             "max_rounds": document.get("max_rounds", str(most)),
             "critical": self.category() == "critical",
             "options": sorted(options, key=lambda option: option["id"]),
@@ -204,6 +206,7 @@ class Round:
             "reputation": elector.power <= one,
             "metrics": elector.power <= one,
             "stake": elector.power % one == 0,
+            "record": 0 < elector.power <= 4 * one,
         }
         require(possible[self.terms["power"]], f"the power of {elector.id} cannot be")
         named = self.document.get("electorate")

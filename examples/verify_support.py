@@ -47,7 +47,7 @@ def rule_of(terms: dict[str, Any], document: dict[str, Any], hold_s: Optional[in
     """Returns the support that a vote with safeguards needs, or None if it sets its own limits."""
     policy, is_change = terms["policy"], changes_cluster(document)
     has_own_numbers = "meeting" in terms or document["type"] == "approval"
-    if has_own_numbers or policy["tally_closes"] or policy["power"] != "equal":
+    if has_own_numbers or policy["tally_closes"] or policy["power"] not in ("equal", "record"):
         return None
     time = int(terms["deadline_ms"]) - int(terms["opened_at_ms"])
     time = time if hold_s is None else min(time, hold_s * 1_000)

@@ -243,6 +243,17 @@ export class BaseClient {
   }
 
   /**
+   * Reads the policy that this agent's space uses for a category. It is one node's word.
+   * @param {string} [category]
+   * @returns {Promise<Members | undefined>}
+   */
+  async policy(category = 'standard') {
+    const chosen = (await this._space())?.policies[category];
+    const { policies, record_policies: byRecord = [] } = await this.get('/policies');
+    return [...policies, ...byRecord].find(({ name, categories }) => (chosen ? name === chosen : categories.includes(category)));
+  }
+
+  /**
    * Reads changes, warnings, precedents and forecasts for a proposal or an approval. It is one node's word.
    * @param {string} proposal
    * @returns {Promise<Members>}
@@ -558,10 +569,7 @@ export class BaseClient {
     if (document.method !== 'confidence_weighted' || !(isProtected || hasThreshold)) {
       return document;
     }
-    const chosen = (await this._space())?.policies[category];
-    /** @type {Members[]} */
-    const policies = (await this.get('/policies')).policies;
-    const policy = policies.find(({ name, categories }) => (chosen ? name === chosen : categories.includes(category)));
+    const policy = await this.policy(category);
     if (!policy) {
       return document;
     }

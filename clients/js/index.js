@@ -4,6 +4,10 @@
 /** @typedef {import('./base.js').Asked} Asked */
 /** @typedef {import('./base.js').Proposal} Proposal */
 /** @typedef {import('./base.js').Receipt} Receipt */
+/** @typedef {import('./panel.js').PanelDecision} PanelDecision */
+/** @typedef {import('./panel.js').Question} Question */
+/** @typedef {import('./panel.js').Reply} Reply */
+/** @typedef {import('./panel.js').Turn} Turn */
 /** @typedef {import('./errors.js').Request} Request */
 /** @typedef {import('./verifying.js').Decision} Decision */
 
@@ -14,5 +18,6 @@ export {
 } from './errors.js';
 export { follow } from './events.js';
 export { requiresApproval } from './guard.js';
+export { askPanel, giveTruth } from './panel.js';
 export { Key } from './signing.js';
 export { verify } from './verifying.js';

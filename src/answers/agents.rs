@@ -6,7 +6,7 @@ use aegis_crypto::claims::AgentType;
 use aegis_crypto::{Jwk, Kid, UncheckedJwk};
 use aegis_ledger::{
     AgentId, AgentReceipt, AgentRecord, Archive, ArchiveError, ConductRecord, CoreRecord, LedgerTime, Level, Name,
-    NextDeciders, Ppb, Report, Role, Standing, query,
+    NextDeciders, Ppb, Report, Role, Standing, TrackRecord, query,
 };
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
@@ -164,6 +164,34 @@ pub struct Agent {
     pub accuracy: Decimal,
     /// An oracle's last report on the agent, or null if there is none.
     pub report: Option<ReportEntry>,
+    /// Absent until the truth about one of the agent's answers was given.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub record: Option<RecordFigures>,
+}
+
+/// An agent's last 100 answers whose truth is known.
+#[derive(Clone, Copy, Debug, Serialize, Deserialize, ToSchema)]
+pub struct RecordFigures {
+    /// The number of right answers.
+    pub right: u32,
+    /// The number of wrong answers.
+    pub wrong: u32,
+    /// The agent's voting power under a policy whose `power` is `record`. It is above 0 and below 4.
+    #[schema(value_type = f64)]
+    pub power: Decimal,
+}
+
+impl From<&TrackRecord> for RecordFigures {
+    fn from(record: &TrackRecord) -> Self {
+        let (right, wrong) = record.right_and_wrong();
+        Self { right, wrong, power: Decimal(record.power()) }
+    }
+}
+
+impl Default for RecordFigures {
+    fn default() -> Self {
+        Self::from(&TrackRecord::default())
+    }
 }
 
 impl Agent {
@@ -176,6 +204,7 @@ impl Agent {
             reputation: Decimal(conduct.reputation(now)),
             behaviour: Decimal(behaviour),
             accuracy: Decimal(accuracy),
+            record: (!conduct.record.is_empty()).then(|| (&conduct.record).into()),
             role: Some(record.role.into()),
             groups: record.groups.clone(),
             operator: record.is_operator,

@@ -4,8 +4,8 @@ use std::collections::BTreeMap;
 
 use aegis_ledger::{
     AgentId, AppealDecision, AppealRecord, Category, DelegationRecord, DelegationScope, EffectivenessRecord, Elector,
-    EvidenceKind, EvidenceRecord, Name, NoPower, Policy, PolicyRecord, Principal, ProposalNo, ReportWeights, Scalar,
-    SettingRecord, Standing, VoteId,
+    EvidenceKind, EvidenceRecord, Name, NoPower, Policy, PolicyRecord, PowerSource, Principal, ProposalNo,
+    ReportWeights, Scalar, SettingRecord, Standing, VoteId,
 };
 use serde::{Deserialize, Deserializer, Serialize, de};
 use serde_json::value::RawValue;
@@ -89,16 +89,30 @@ impl<'de> Deserialize<'de> for PolicyInForce {
 /// The policies in force.
 #[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
 pub struct PolicyList {
-    /// The newest version of each policy, by name.
+    /// The newest version of each policy, by name, except those in `record_policies`.
     pub policies: Vec<PolicyInForce>,
+    /// The policies whose `power` is `record`, which clients before version 0.7 cannot read. Absent if there are none.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub record_policies: Vec<PolicyInForce>,
+}
+
+impl FromIterator<PolicyInForce> for PolicyList {
+    fn from_iter<I: IntoIterator<Item = PolicyInForce>>(all: I) -> Self {
+        let (record_policies, policies) = all.into_iter().partition(|it| it.policy.power == PowerSource::Record);
+        Self { policies, record_policies }
+    }
 }
 
 impl PolicyList {
+    pub fn all(&self) -> impl Iterator<Item = &PolicyInForce> {
+        self.policies.iter().chain(&self.record_policies)
+    }
+
     /// Returns the policy of a category: the choice of the space, or else that of the cluster.
     #[must_use]
     pub fn into_policy_of(self, category: Category, space: Option<&Space>) -> Option<Policy> {
         let chosen = space.and_then(|space| space.policies.get(&category.into()));
-        let used = self.policies.into_iter().find(|used| match chosen {
+        let used = self.policies.into_iter().chain(self.record_policies).find(|used| match chosen {
             Some(name) => used.policy.name == *name,
             None => used.categories.contains(&category.into()),
         });

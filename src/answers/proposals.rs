@@ -11,7 +11,10 @@ use std::ops::Deref;
 use aegis_crypto::Digest;
 use aegis_crypto::secret::JointKey;
 use aegis_ledger::query::ProposalView;
-use aegis_ledger::{Category, Method, OptionId, Outcome, Principal, ProposalNo, ProposalType, SpaceId, Status, Terms};
+use aegis_ledger::{
+    Category, Method, OptionId, Outcome, Principal, ProposalNo, ProposalType, SpaceId, Status, Terms, TrueAnswer,
+    TruthRecord,
+};
 use serde::{Deserialize, Deserializer, Serialize, de};
 use serde_json::value::RawValue;
 use utoipa::ToSchema;
@@ -381,6 +384,35 @@ pub struct ProposalState {
     /// Present if a rule of retention has deleted the ballots.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub ballots_deleted: Option<BallotDeletion>,
+    /// Absent until somebody has said what the right answer is.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub truth: Option<Truth>,
+}
+
+/// The right answer to a proposal, by the word of an administrator or an oracle. No certificate covers it.
+#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+pub struct Truth {
+    /// `for`, `against`, or the id of an option. Null if a vote on options was judged without naming the right one.
+    pub answer: Option<String>,
+    /// The id of the oracle, or `administrator`.
+    #[schema(value_type = String)]
+    pub by: Text<Principal>,
+    /// When the truth was given, or last corrected.
+    #[schema(value_type = String, format = DateTime)]
+    pub at: Time,
+    /// Whether it counts in the records of the voters.
+    pub in_records: bool,
+}
+
+impl From<&TruthRecord> for Truth {
+    fn from(record: &TruthRecord) -> Self {
+        let answer = match &record.answer {
+            TrueAnswer::Side(side) => Some(side.as_str().to_owned()),
+            TrueAnswer::Option(id) => Some(id.to_string()),
+            TrueAnswer::Unnamed => None,
+        };
+        Self { answer, by: Text(record.by.clone()), at: Time(record.at), in_records: record.is_in_records }
+    }
 }
 
 impl ProposalState {
@@ -442,6 +474,7 @@ impl ProposalState {
             passing_since: record.passing_since.map(Time),
             certified: record.is_certified(),
             ballots_deleted: view.deleted_ballots.as_ref().map(BallotDeletion::from),
+            truth: view.truth.as_ref().map(Truth::from),
         }
     }
 }

@@ -58,7 +58,7 @@ names! {
     /// The type of a proposal, which says what the decision changes.
     ProposalType: LedgerProposalType::ALL.map(LedgerProposalType::as_str);
     /// The source of voting power.
-    PowerSource: ["equal", "weight", "reputation", "metrics", "stake"];
+    PowerSource: ["equal", "weight", "reputation", "metrics", "stake", "record"];
     /// The outcome of a tie.
     Tie: ["reject", "approve"];
     /// When voting ends before the deadline: never, once all agents have voted, or once the result can no longer change.

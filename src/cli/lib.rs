@@ -19,6 +19,7 @@ mod gate;
 mod line;
 mod mcp;
 mod operator;
+mod panel;
 mod signing;
 mod supervision;
 mod terminal;

@@ -78,6 +78,8 @@ pub use decisions::overrides::{OverrideRecord, SignedOverride};
 pub use decisions::result::FullResult;
 pub use decisions::schedule::{ScheduleRecord, Series};
 pub use decisions::tiers::{TiersRecord, WindowRecord};
+pub use decisions::trial::{Trial, TrialAnswer};
+pub use decisions::truth::{TrueAnswer, TruthRecord};
 pub use documents::approvals::Approval;
 pub use documents::ballot::{Ballot, CheckedBallot, JTI_BYTES_MAX};
 pub use documents::document::{Deadline, Document, Electorate, ElectorateFilter};
@@ -152,6 +154,7 @@ pub use rules::requirement::{FALLBACK_ROUND, LeadRule, Requirement, ShareBase, S
 pub use rules::safeguards::SupportRule;
 pub use rules::secret::{KEY_SEATS_MIN, SECRET_BALLOTS_MIN, SECRET_REPLACEMENTS_MAX};
 pub use rules::tiers::TierSet;
+pub use rules::track_record::TrackRecord;
 pub use secret::certificate::{KeyCertificate, KeyCertificateError};
 pub use secret::counting::SealedSum;
 pub use secret::decryption::DECRYPTION_S_MAX;

@@ -246,7 +246,7 @@ impl Recounting<'_> {
                 terms.round_of_series
             ))?;
         }
-        if matches!(terms.power, PowerSource::Reputation | PowerSource::Metrics | PowerSource::Stake) {
+        if !matches!(terms.power, PowerSource::Equal | PowerSource::Weight) {
             let source = terms.power.as_str();
             checks.lacks(format_args!("power: only the committee vouches for the electors' {source}"))?;
         }

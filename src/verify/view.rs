@@ -75,6 +75,7 @@ pub(crate) fn at_closing(
         signer_use: None,
     };
     ProposalView {
+        truth: None,
         lacking_support: FullResult::lacking_support_in(counted.result.as_canonical()),
         deleted_ballots: None,
         record,

@@ -52,6 +52,12 @@ export class BaseClient {
      */
     read(proposal: string): Promise<Proposal>;
     /**
+     * Reads the policy that this agent's space uses for a category. It is one node's word.
+     * @param {string} [category]
+     * @returns {Promise<Members | undefined>}
+     */
+    policy(category?: string): Promise<Members | undefined>;
+    /**
      * Reads changes, warnings, precedents and forecasts for a proposal or an approval. It is one node's word.
      * @param {string} proposal
      * @returns {Promise<Members>}

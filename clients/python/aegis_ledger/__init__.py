@@ -8,11 +8,13 @@ from .errors import (
     AegisError, AlreadyUsed, BadKey, Inconclusive, Invalid, Mismatch, NotApproved, Pending, Refused, Request,
     Unanswered, Undecided, Unserved,
 )  # fmt: skip
+from .panel import PanelDecision, Question, Reply, Turn, ask_panel, give_truth
 from .signing import Key
 from .verifying import Decision, verify
 
 __all__ = [
     "AegisError", "AlreadyUsed", "Approvers", "Asked", "AsyncClient", "BadKey", "Client", "Decision", "Drafts",
-    "Inconclusive", "Invalid", "Key", "Mismatch", "NotApproved", "Pending", "Proposal", "Receipt", "Refused",
-    "Request", "SharedState", "Unanswered", "Undecided", "Unserved", "verify",
+    "Inconclusive", "Invalid", "Key", "Mismatch", "NotApproved", "PanelDecision", "Pending", "Proposal",
+    "Question", "Receipt", "Refused", "Reply", "Request", "SharedState", "Turn", "Unanswered", "Undecided",
+    "Unserved", "ask_panel", "give_truth", "verify",
 ]  # fmt: skip

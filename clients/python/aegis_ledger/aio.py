@@ -38,7 +38,7 @@ class AsyncClient:
         client = self._client = Client(*args, **kwargs)
         self.agent, self.requires_approval = client.agent, client.requires_approval
         self.get, self.read = _in_thread(client.get), _in_thread(client.read)
-        self.advice = _in_thread(client.advice)
+        self.advice, self.policy = _in_thread(client.advice), _in_thread(client.policy)
         self.is_counted, self.propose = _in_thread(client.is_counted), _in_thread(client.propose)
         self.vote: Callable[..., Coroutine[Any, Any, Any]] = _in_thread(client.vote)
         self.ask_approval, self.use_approval = _in_thread(client.ask_approval), _in_thread(client.use_approval)

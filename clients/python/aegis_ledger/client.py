@@ -48,6 +48,7 @@ IN_DOUBT = (500, 502, 504)
 # A short code has the first five groups of a ballot's code.
 SHORT_CODE_CHARS = 24
 
+CATEGORIES = ("standard", "significant", "critical", "emergency")
 SIDES = ("for", "against", "abstain", "approve", "reject")
 # The member of a ballot that holds the answer, for each method that takes several options.
 SEVERAL = {"approval": "approvals", "budget": "approvals", "ranked_choice": "ranking", "condorcet": "ranking"}
@@ -161,6 +162,15 @@ class Client:
             certificate = voting["key_certificate"]
             check_joint_key(certificate, key, read.ballot["aud"], self._seats(certificate["id"]["epoch"]))
         return read
+
+    def policy(self, category: str = "standard") -> dict[str, Any]:
+        """Reads the policy that this agent's space uses for a category. It is one node's word."""
+        chosen = (self._space() or {}).get("policies", {}).get(category)
+        listed = self.get("/policies")
+        for policy in listed["policies"] + listed.get("record_policies", []):
+            if policy["name"] == chosen if chosen else category in policy["categories"]:
+                return dict(policy)
+        raise ValueError(f"there is no category {category!r}; use one of {', '.join(CATEGORIES)}")
 
     def advice(self, proposal: str) -> dict[str, Any]:
         """Reads changes, warnings, precedents and forecasts for a proposal or approval. It is one node's word."""
@@ -603,12 +613,10 @@ class Client:
         has_threshold = document.get("consensus_threshold") is not None or _setting(document, "threshold")
         if document.get("method") != "confidence_weighted" or not (is_protected or has_threshold):
             return document
-        chosen = (self._space() or {}).get("policies", {}).get(category)
-        policies = self.get("/policies")["policies"]
-        used = (it for it in policies if (it["name"] == chosen if chosen else category in it["categories"]))
-        policy = next(used, None)
-        if policy is None:
+        if category not in CATEGORIES:
+            # The cluster refuses it, and says why.
             return document
+        policy = self.policy(category)
         needed = dict(document)
         is_other_method = policy["method"] != "confidence_weighted"
         if is_other_method and not has_threshold and Fraction(str(policy["threshold"])) > CONFIDENCE_THRESHOLD:

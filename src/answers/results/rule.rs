@@ -15,6 +15,10 @@ pub struct VoteRule {
     pub method: Extensible<Method>,
     /// Whether the electors can have different voting power.
     pub weighted: bool,
+    /// Whether the voting power follows from how often each elector was right.
+    #[serde(default)]
+    #[schema(required = true)]
+    pub by_record: bool,
     /// The maximum total cost of the winning options. Absent unless the method is `budget`.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub budget: Option<u64>,
@@ -74,6 +78,7 @@ impl From<&FrozenTerms> for VoteRule {
         Self {
             method: frozen.method.into(),
             weighted: frozen.power != PowerSource::Equal,
+            by_record: frozen.power == PowerSource::Record,
             budget: Some(frozen.budget).filter(|budget| *budget > 0),
             rounds: frozen.max_rounds,
             requirement: requirement.map(Into::into),

@@ -33,9 +33,7 @@ use crate::service::clock;
 pub(crate) async fn policies(call: &Call) -> HandlerResult {
     let view = call.read(call.query()?.finish()?).await?;
     let policies = query::policies(&*view.archive)?;
-    let bodies = policies.iter();
-    let list =
-        PolicyList { policies: bodies.map(|(record, categories)| PolicyInForce::new(record, categories)).collect() };
+    let list: PolicyList = policies.iter().map(|(record, categories)| PolicyInForce::new(record, categories)).collect();
     Ok(Reply::json(&list).at(view.index))
 }
 

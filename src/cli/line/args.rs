@@ -18,7 +18,7 @@ use crate::terminal::runtime::{block_on, block_on_reader};
 use crate::tools::{bench, completions, count, demo, dev, import, keygen};
 use crate::voter::acts::{self, TypedAct, erasures};
 use crate::voter::{approvals, meetings, results, search, vote};
-use crate::{analysis, gate, mcp, ui};
+use crate::{analysis, gate, mcp, panel, ui};
 
 /// A ledger of decisions that nobody can silently change, skew or lose
 #[derive(Debug, Parser)]
@@ -98,6 +98,9 @@ pub(crate) enum CliCommand {
     /// Show and change the rules that decide proposals
     #[command(subcommand)]
     Policy(policy::PolicyCommand),
+    /// Let agents earn their voting power by being right
+    #[command(subcommand)]
+    Panel(panel::PanelCommand),
     /// Show who takes part, who votes alike, and unusual votes
     Analysis(analysis::AnalysisArgs),
     /// Show the state of the cluster and its nodes
@@ -151,6 +154,7 @@ impl CliCommand {
             | Self::Verify(_)
             | Self::Cluster(ClusterVerb::Folder(_) | ClusterVerb::Config(_))
             | Self::Election(ElectionVerb::Count(_))
+            | Self::Panel(panel::PanelCommand::Measure(_))
             | Self::Completions(_) => &GlobalOption::ALL,
             Self::Mirror(_) => &[Endpoint, TokenFile, Space, Stale],
             // These work on the whole cluster.
@@ -187,6 +191,7 @@ impl CliCommand {
             | Self::Election(_)
             | Self::Act(_)
             | Self::Policy(_)
+            | Self::Panel(_)
             | Self::Analysis(_)
             | Self::Bench(_) => &[],
         }
@@ -223,6 +228,7 @@ impl CliCommand {
             Self::Search(args) => block_on(search::run(context, &args)),
             Self::Proposal(noun) => noun.run(context),
             Self::Policy(command) => block_on(policy::run(context, &command)),
+            Self::Panel(command) => command.run(context),
             Self::Analysis(args) => block_on(analysis::run(context, &args)),
             Self::Status(args) => block_on(status::run(context, &args)),
             Self::Doctor(args) => block_on(doctor::run(context, &args)),

@@ -10,7 +10,7 @@ pub(crate) const GROUPS: [(&str, &[&str]); 8] = [
     ("Propose and vote", &["keygen", "agent", "token", "propose", "vote", "results", "proposal", "verify"]),
     ("Do more with votes", &["ui", "search", "policy", "delegation", "meeting", "election"]),
     ("Manage members", &["registrar", "join", "space", "federation", "erasure"]),
-    ("Work together", &["draft", "shared"]),
+    ("Work together", &["draft", "shared", "panel"]),
     ("Ask for approval", &["gate", "approval", "notify", "mcp", "signer"]),
     ("Certify and audit", &["committee", "audit", "mirror", "analysis"]),
     ("Try and develop", &["demo", "bench", "completions"]),

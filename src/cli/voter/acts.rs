@@ -7,10 +7,12 @@ mod typed;
 
 use std::collections::BTreeMap;
 
+use crate::voter::show::why_unlearned;
 use aegis_answers::Time;
 use aegis_answers::governance::{DELEGATIONS, Delegation};
 use aegis_client::{ActReceipt, Client, NodeAnswer, home};
 use aegis_explain::time::local;
+use aegis_ledger::acts::{GiveTruth, VerifyOutcome};
 use aegis_ledger::{Act, AgentId, Argument, DelegationScope, Form, LedgerTime, Ordered, Principal};
 use serde_json::{Map, Value};
 
@@ -203,7 +205,22 @@ pub(crate) async fn run(context: &mut Context<'_>, args: &TypedAct) -> Result<()
     let token_file = context.global.token_file.as_deref();
     let key = args.by.keys(token_file).key_for(&client, &Ordered::Act(act.clone())).await?;
     check_space(context, &client, &act, key.principal()).await?;
+    let judged = match &act {
+        Act::VerifyOutcome(VerifyOutcome { proposal, .. }) | Act::GiveTruth(GiveTruth { proposal, .. }) => {
+            Some(*proposal)
+        }
+        _ => None,
+    };
     let answer = client.act(act, key.signer().as_ref()).await?;
+    if let Some(proposal) = judged {
+        // An oracle can sign without the right to read.
+        match client.proposal(proposal).await {
+            Ok(read) => read.state.truth.iter().filter_map(why_unlearned).for_each(|why| context.console.note(why)),
+            Err(error) => {
+                context.console.note(format_args!("cannot tell whether the voters' records have changed: {error}"))
+            }
+        }
+    }
     context.console.show_answer(
         &answer.raw,
         match answer.value {

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::fmt::Write as _;
 
-use aegis_answers::proposals::{DocumentOption, Proposal};
+use aegis_answers::proposals::{DocumentOption, Proposal, Truth};
 use aegis_answers::{Time, rounded_number};
 use aegis_client::consent::DescribedDocument;
 use aegis_client::{Client, ClientError};
@@ -164,6 +164,11 @@ fn render(
             put(name, &plain(&value));
         }
     }
+    if let Some(truth) = &text.state.truth {
+        let answer = truth.answer.as_deref().map_or_else(|| "not named".to_owned(), |answer| labels.name(answer));
+        put("truth", &format!("{answer}, by {}, {}", truth.by, local(truth.at.timestamp())));
+        why_unlearned(truth).into_iter().for_each(|why| put("", why));
+    }
     if let Some(reason) = &text.state.unopened {
         put("reason", &format!("voting could not open: {reason}"));
     }
@@ -239,6 +244,18 @@ fn render(
     )
     .expect("writing to a string cannot fail");
     out
+}
+
+/// Says why a truth has not changed the records of the voters.
+pub(super) const fn why_unlearned(truth: &Truth) -> Option<&'static str> {
+    match truth.answer {
+        _ if truth.in_records => None,
+        None => Some("the voters' records need the right option: aegis proposal confirm-outcome --answer OPTION"),
+        Some(_) => Some(
+            "this is not in the voters' records, which need an open `decision` without an action, all members as \
+             electors (1,000 at most), no meeting, and an administrator or an oracle with the weight 0",
+        ),
+    }
 }
 
 /// The details for programs, unless they are empty or only repeat the labels of the options.

@@ -26,9 +26,8 @@ use crate::tables::record::{
 };
 use crate::tables::table::Table;
 use crate::tables::transaction::{CommandError, CommandResult, Transaction, outcome_of};
-use crate::types::choice::Choice;
 use crate::types::ids::{LedgerTime, Ordinal, ProposalNo};
-use crate::types::kinds::{Category, Outcome, ProposalType, RoundCause, right_side};
+use crate::types::kinds::{Category, Outcome, ProposalType, RoundCause};
 use crate::types::level::Level;
 use crate::types::lifecycle::Status;
 use crate::types::principal::{AuthorizedGroup, Principal};
@@ -207,60 +206,6 @@ impl Operation for ReportEffect {
         tx.put(key::proposal(no), &EffectivenessRecord { effective, report, by, at });
         ledger.move_to(tx, &mut record, Status::Closed);
         Ok(Receipt::Stepped { proposal: no, status: Status::Closed })
-    }
-}
-
-input! {
-    /// Record whether a decision proved right, which changes the accuracy scores of its voters
-    ///
-    /// This is needed only if the policy has `accuracy_when_verified`. With other policies the scores change when
-    /// voting ends.
-    VerifyOutcome {
-        /// The proposal.
-        #[serde(with = "crate::tables::statement::text")]
-        proposal: ProposalNo,
-        /// Whether the decision proved right.
-        right: bool,
-    }
-}
-
-impl Operation for VerifyOutcome {
-    const DECLARED: OperationSpec = OperationSpec::new::<Self>(
-        Level::One,
-        "verify_outcome",
-        "POST /proposals/{id}/verification",
-        AuthorizedGroup::Oracle,
-        AfterRestore::Harmless,
-    );
-
-    fn carry_out(self, ledger: &mut Ledger, tx: &mut Transaction<'_>, caller: Caller<'_>) -> CommandResult {
-        let Self { proposal: no, right } = self;
-        let refused = ledger.only_oracles(OracleTask::VerifyOutcomes);
-        Self::admit(ledger, tx, caller, PermissionSubject::Nothing, refused)?;
-        let decided = [
-            Status::Rejected,
-            Status::Approved,
-            Status::Implementation,
-            Status::Executed,
-            Status::Monitoring,
-            Status::Closed,
-        ];
-        let mut record = ledger.proposal_in_status(tx, no, &decided, Reason::Verified)?;
-        let waits = record.frozen.as_ref().is_some_and(|frozen| frozen.policy.accuracy_when_verified);
-        if !waits || record.is_verified {
-            let detail = Reason::VerifiedAlready(no);
-            return Err(Refusal::violation("accuracy_when_verified", detail).into());
-        }
-        tx.require_ballots(no)?;
-        let outcome = record.closed.as_ref().and_then(|closed| right_side(closed.outcome));
-        let right = match (outcome, right) {
-            (Some(Choice::For), true) | (Some(Choice::Against), false) => Choice::For,
-            _ => Choice::Against,
-        };
-        ledger.change_accuracy(tx, no, right)?;
-        record.is_verified = true;
-        ledger.agenda.update_record(tx, record);
-        Ok(Receipt::Done)
     }
 }
 

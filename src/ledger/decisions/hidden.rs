@@ -8,6 +8,8 @@
 //! followed by another round is not the end. The answers of a cancelled vote stay hidden for ever. Otherwise its author
 //! could look at the count, and ask the same question again.
 //!
+//! A vote of a panel is *blind*: each round is hidden like this, but only until its own closing is final.
+//!
 //! In a [secret vote](crate::secret), the tables contain no answers at all, and the encrypted ballots are shown.
 //! Everything else is the same.
 
@@ -19,13 +21,13 @@ use crate::memory::state::Ledger;
 use crate::tables::archive::{Archive, ArchiveError};
 use crate::tables::duties::Answers;
 use crate::tables::record::{
-    BallotRecord, ClosingRecord, EvidenceRecord, ProposalRecord, Record, RoundRecord, Tally, key,
+    BallotRecord, ClosingRecord, EvidenceRecord, FrozenTerms, ProposalRecord, Record, RoundRecord, Tally, key,
 };
 use crate::tables::table::Table;
 use crate::tables::transaction::Transaction;
 use crate::types::choice::Marks;
 use crate::types::ids::{AgentId, Ordinal, ProposalNo};
-use crate::types::kinds::Outcome;
+use crate::types::kinds::{Outcome, PowerSource};
 use crate::types::lifecycle::Status;
 use crate::types::number::Ppb;
 
@@ -43,15 +45,16 @@ impl HiddenRounds {
     pub(crate) fn of(archive: &dyn Archive, no: ProposalNo) -> Result<Option<Self>, ArchiveError> {
         let row_key = key::proposal(no);
         let settings = <ProposalSettings as Record>::read(archive, &row_key)?;
-        if settings.is_none_or(|settings| settings.results == AnswerVisibility::Always) {
+        let Some(settings) = settings.filter(ProposalSettings::hides_answers) else {
             return Ok(None);
-        }
+        };
+        let has_ended = |ordinal| has_ended(archive, ordinal, settings.is_blind);
         let record = ProposalRecord::read(archive, &row_key)?;
         let Some(record) = record.filter(|record| record.frozen.is_some()) else {
             return Ok(None);
         };
         if let Some(closed) = &record.closed
-            && has_ended(archive, closed.ordinal)?
+            && has_ended(closed.ordinal)?
         {
             return Ok(None);
         }
@@ -59,7 +62,7 @@ impl HiddenRounds {
         while let Some(before) = from_round.checked_sub(1).filter(|before| *before > 0) {
             let round = RoundRecord::read(archive, &key::round(no, before))?;
             match round {
-                Some(round) if has_ended(archive, round.closing)? => break,
+                Some(round) if has_ended(round.closing)? => break,
                 _ => from_round = before,
             }
         }
@@ -72,7 +75,7 @@ impl HiddenRounds {
 }
 
 /// Whether voting has ended with this closing, so the answers are public.
-fn has_ended(archive: &dyn Archive, ordinal: Ordinal) -> Result<bool, ArchiveError> {
+fn has_ended(archive: &dyn Archive, ordinal: Ordinal, is_blind: bool) -> Result<bool, ArchiveError> {
     let row_key = key::number(ordinal.0);
     let Some(closing) = ClosingRecord::read(archive, &row_key)? else {
         return Ok(false);
@@ -96,7 +99,7 @@ fn has_ended(archive: &dyn Archive, ordinal: Ordinal) -> Result<bool, ArchiveErr
         | Outcome::Expired
         | Outcome::NoConsensus
         | Outcome::Escalated
-        | Outcome::Halted => Ok(!closing.followed),
+        | Outcome::Halted => Ok(is_blind || !closing.followed),
     }
 }
 
@@ -246,6 +249,27 @@ impl Ledger {
             return Ok(false);
         }
         let settings = tx.read::<ProposalSettings>(&key::proposal(no))?;
-        Ok(settings.is_some_and(|settings| settings.results != AnswerVisibility::Always))
+        Ok(settings.is_some_and(|settings| settings.hides_answers()))
+    }
+
+    /// Records whether a vote that opens is blind, and returns true if its answers are hidden.
+    pub(crate) fn begin_hiding(
+        &self,
+        tx: &mut Transaction<'_>,
+        no: ProposalNo,
+        frozen: &FrozenTerms,
+    ) -> Result<bool, ArchiveError> {
+        if !self.core.level.reads_settings() {
+            return Ok(false);
+        }
+        let mut settings = tx.read::<ProposalSettings>(&key::proposal(no))?.unwrap_or_default();
+        // Everybody must see that a standing vote is passing.
+        let is_blind = frozen.power == PowerSource::Record
+            && settings.results == AnswerVisibility::Always
+            && !frozen.is_standing();
+        if std::mem::replace(&mut settings.is_blind, is_blind) != is_blind {
+            tx.put(key::proposal(no), &settings);
+        }
+        Ok(settings.hides_answers())
     }
 }

@@ -20,3 +20,5 @@ pub(crate) mod proposals;
 pub(crate) mod result;
 pub(crate) mod schedule;
 pub(crate) mod tiers;
+pub(crate) mod trial;
+pub(crate) mod truth;

@@ -44,8 +44,8 @@ use crate::types::principal::{AuthorizedGroup, Principal};
 use prepare::PreparedProposal;
 
 /// The terms of confidence-weighted voting if the author chose it and the policy has another method.
-const CONFIDENCE_THRESHOLD: Ratio = Ratio::per_mille(670);
-const CONFIDENCE_ROUNDS: u32 = 5;
+pub(crate) const CONFIDENCE_THRESHOLD: Ratio = Ratio::per_mille(670);
+pub(crate) const CONFIDENCE_ROUNDS: u32 = 5;
 const CONFIDENCE_PARTICIPANTS: u64 = 3;
 
 pub(crate) const PROPOSE: OperationSpec = OperationSpec::without_input(
@@ -543,7 +543,7 @@ impl Ledger {
         tx.put(key::proposal(no), &record);
         tx.put_electorate(no, &electorate.electors, self.core.level)?;
         self.use_key(tx, no, record.round, &frozen);
-        let hides_answers = self.hides_answers(tx, no)?;
+        let hides_answers = self.begin_hiding(tx, no, &frozen)?;
         let voting = Voting::new(frozen, &electorate, record.earlier_ballots, hides_answers);
         tx.put(key::proposal(no), &voting.poll.tally());
         self.agenda.begin_voting(record, voting);
@@ -612,7 +612,10 @@ impl OpeningRules {
         let own = Self {
             method,
             threshold: policy.threshold,
-            power: policy.power,
+            // A good record gives no say over the ledger or its members.
+            power: Some(policy.power)
+                .filter(|power| *power != PowerSource::Record || document.is_question())
+                .unwrap_or(PowerSource::Equal),
             max_rounds: policy.max_rounds,
             min_participants: policy.min_participants,
         };

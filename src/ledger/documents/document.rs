@@ -383,6 +383,11 @@ impl Document {
         settings.unwrap_or_default().counting
     }
 
+    /// Returns true for a `decision` without an action.
+    pub(crate) fn is_question(&self) -> bool {
+        self.kind == ProposalType::Decision && self.action.is_none()
+    }
+
     /// Returns true if the author has named or filtered the electors, and no approval rule determines them.
     #[must_use]
     pub fn has_chosen_electors(&self) -> bool {

@@ -188,6 +188,17 @@ fn meeting_rules(members: &RawMembers) -> Result<Option<MeetingRules>, Refusal> 
     rules.check().map(|()| Some(rules))
 }
 
+/// The sources of power below level 9. Refusals list them, so they must stay the same.
+#[derive(Deserialize)]
+#[serde(rename_all = "snake_case")]
+enum EarlierPowerSource {
+    Equal,
+    Weight,
+    Reputation,
+    Metrics,
+    Stake,
+}
+
 impl Ledger {
     /// Returns the change to the ledger that a document asks for. Returns `None` if the decision's effects are outside
     /// the ledger.
@@ -317,12 +328,18 @@ impl Ledger {
         let Some(policy) = members.get("policy") else {
             return Ok(None);
         };
+        if !self.core.level.has_records() {
+            read::<Policy<EarlierPowerSource>>("content.policy", policy.get())?;
+        }
         let policy: Policy = read("content.policy", policy.get())?;
         self.check_policy(&policy)?;
         Ok(Some(Effect::Policy(Box::new(policy))))
     }
 
     fn policies_update(&self, policies: &str) -> Result<Effect, Refusal> {
+        if !self.core.level.has_records() {
+            read::<Vec<Policy<EarlierPowerSource>>>("content.policies", policies)?;
+        }
         let policies: Vec<Policy> = read("content.policies", policies)?;
         let names: BTreeSet<&Name> = policies.iter().map(|policy| &policy.name).collect();
         if policies.is_empty() || policies.len() > POLICIES_MAX || names.len() < policies.len() {

@@ -4,6 +4,7 @@ use crate::authority::operation::{Caller, Operation, OperationSpec, input};
 use crate::authority::permission::PermissionSubject;
 use crate::memory::state::Ledger;
 use crate::memory::state::policies::{CategoryRecord, PolicyRecord};
+use crate::people::spaces::DEFAULT_SPACE;
 use crate::refusals::answer::Receipt;
 use crate::refusals::reason::Reason;
 use crate::refusals::refusal::Refusal;
@@ -48,6 +49,53 @@ impl Operation for InstallPolicy {
         ledger.install_policy(tx, *policy, None);
         if let Some(category) = category {
             ledger.assign_policy(tx, category, name);
+        }
+        Ok(Receipt::Done)
+    }
+}
+
+input! {
+    /// Install the policy `panel`, and let a space use it
+    ///
+    /// The space uses it for the category `standard`. An installed policy of this name is never replaced.
+    InstallPanel {
+        /// The space. For `default` this is possible only before the first proposal, and it then applies to all spaces.
+        space: Name,
+    }
+}
+
+impl Operation for InstallPanel {
+    const DECLARED: OperationSpec = OperationSpec::new::<Self>(
+        Level::Nine,
+        "install_panel",
+        "POST /spaces/{id}/panel",
+        AuthorizedGroup::Administrator,
+        AfterRestore::Reported,
+    );
+
+    fn carry_out(self, ledger: &mut Ledger, tx: &mut Transaction<'_>, caller: Caller<'_>) -> CommandResult {
+        Self::admit(ledger, tx, caller, PermissionSubject::Nothing, Reason::InstallPolicies)?;
+        let space = match Some(self.space).filter(|name| name.as_str() != DEFAULT_SPACE) {
+            Some(name) => Some(ledger.named_space(&name)?.clone()),
+            None if ledger.core.proposals > 0 => {
+                return Err(Refusal::violation("bootstrap", Reason::PanelNeedsSpace).into());
+            }
+            None => None,
+        };
+        let panel = Policy::panel();
+        let name = panel.name.clone();
+        match ledger.policies.get(&name).map(|installed| installed.policy.power == panel.power) {
+            Some(true) => {}
+            Some(false) => return Err(Refusal::violation("panel", Reason::OtherPanelPolicy).into()),
+            None => drop(ledger.install_policy(tx, panel, None)),
+        }
+        match space {
+            Some(mut space) => {
+                space.policies.insert(Category::Standard, name);
+                tx.record_space(&space.id);
+                ledger.spaces.keep(tx, space);
+            }
+            None => drop(ledger.assign_policy(tx, Category::Standard, name)),
         }
         Ok(Receipt::Done)
     }

@@ -50,6 +50,9 @@ pub struct ProposalSettings<V = AnswerVisibility> {
     pub abandon_keys: bool,
     #[serde(skip)]
     pub links: ItemLinks,
+    /// Whether the answers of a round are hidden until it has closed. The policy sets this when voting opens.
+    #[serde(skip)]
+    pub is_blind: bool,
 }
 
 /// The other proposals of a meeting from which a proposal derives.
@@ -115,6 +118,7 @@ macro_rules! settings_input {
                     signer: self.signer,
                     abandon_keys: self.abandon_keys,
                     links,
+                    is_blind: false,
                     counting: CountingSettings {
                         seats: self.seats.unwrap_or(1),
                         choose: self.choose,
@@ -231,6 +235,8 @@ enum StoredSettings<S> {
     V2(S, CountingSettings, Option<ZoneOffsets>),
     V3(S, CountingSettings, Option<ZoneOffsets>, Option<NamedSigner>, bool),
     V4(S, CountingSettings, Option<ZoneOffsets>, Option<NamedSigner>, bool, LaterCounting, ItemLinks),
+    /// Another of these forms, of a blind vote.
+    Blind(Vec<u8>),
 }
 
 impl Record for ProposalSettings {
@@ -239,6 +245,7 @@ impl Record for ProposalSettings {
 
     fn encode(&self) -> Vec<u8> {
         let stored = match self.counting.is_default() && self.time_zone.is_none() {
+            _ if self.is_blind => StoredSettings::Blind(Self { is_blind: false, ..self.clone() }.encode()),
             _ if self.counting.later != LaterCounting::default() => {
                 let (zone, signer) = (self.time_zone.clone(), self.signer.clone());
                 StoredSettings::V4(
@@ -264,6 +271,7 @@ impl Record for ProposalSettings {
     fn decode(bytes: &[u8]) -> Result<Self, ArchiveError> {
         let stored: StoredSettings<Self> = codec::decode(bytes, Self::NAME)?;
         Ok(match stored {
+            StoredSettings::Blind(settings) => Self { is_blind: true, ..Self::decode(&settings)? },
             StoredSettings::V1(settings) => settings,
             StoredSettings::V2(settings, counting, time_zone) => Self { time_zone, counting, ..settings },
             StoredSettings::V3(settings, counting, time_zone, signer, abandon_keys) => {
@@ -282,6 +290,11 @@ impl Record for ProposalSettings {
 }
 
 impl ProposalSettings {
+    /// Returns true if the answers of an open round are hidden.
+    pub(crate) fn hides_answers(&self) -> bool {
+        self.is_blind || self.results != AnswerVisibility::Always
+    }
+
     /// Reads the settings of a [document](crate::Document::settings).
     ///
     /// # Errors
@@ -315,6 +328,7 @@ impl ProposalSettings {
             signer: None,
             abandon_keys: false,
             links: ItemLinks::default(),
+            is_blind: false,
         })
     }
 }

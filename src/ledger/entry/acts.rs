@@ -11,9 +11,11 @@ use crate::authority::operation::{Caller, Operation as _, OperationInput as _, O
 use crate::authority::permission::Subject;
 use crate::memory::state::Ledger;
 use crate::tables::transaction::{CommandResult, Transaction};
+use crate::types::kinds::PowerSource;
+use crate::types::level::Level;
 use crate::types::principal::Principal;
 
-pub use crate::decisions::after::{ReportEffect, Resume, Rule, VerifyOutcome};
+pub use crate::decisions::after::{ReportEffect, Resume, Rule};
 pub use crate::decisions::appeals::{Appeal, DecideAppeal, HearAppeal, ReviewAppeal};
 pub use crate::decisions::approval_rules::required::{AllowAnyApprovers, RequireApprovalRules, RequireSignedRequests};
 pub use crate::decisions::approval_rules::{EndApprovalRule, SetApprovalRule};
@@ -21,8 +23,9 @@ pub use crate::decisions::clock::CorrectTime;
 pub use crate::decisions::detection::{Analyse, Judge};
 pub use crate::decisions::overrides::RecordOverride;
 pub use crate::decisions::tiers::{EndTiers, RequireOpenVotes, SetTiers};
+pub use crate::decisions::truth::{GiveTruth, VerifyOutcome};
 pub use crate::deletions::{DeleteSpace, RecordExport, SetBallotRetention};
-pub use crate::documents::policies::InstallPolicy;
+pub use crate::documents::policies::{InstallPanel, InstallPolicy};
 pub use crate::look::host_names::SetHostName;
 pub use crate::look::{SetLogo, SetLook};
 pub use crate::meetings::statements::{
@@ -215,6 +218,10 @@ acts! {
     SignMinutes,
 
     RemoveAgents,
+
+    // Panels.
+    InstallPanel,
+    GiveTruth,
 }
 
 impl Act {
@@ -223,6 +230,14 @@ impl Act {
     #[must_use]
     pub const fn is_refusal_by_decider(&self) -> bool {
         matches!(self, Self::RefuseDeciders(_) | Self::RefuseKey(_))
+    }
+
+    /// Returns the first level at which all nodes can decode the act.
+    pub(crate) fn level(&self) -> Level {
+        match matches!(self, Self::InstallPolicy(it) if it.policy.power == PowerSource::Record) {
+            true => Level::first(Level::has_records),
+            false => self.declared().level,
+        }
     }
 
     /// The canonical JSON document, which is signed.

@@ -267,7 +267,7 @@ impl Command {
             Self::Step { step, .. } | Self::Signed { order: Ordered::Step { step, .. }, .. } => {
                 OperationSpec::of_step(*step).level
             }
-            Self::Act(act) | Self::Signed { order: Ordered::Act(act), .. } => act.declared().level,
+            Self::Act(act) | Self::Signed { order: Ordered::Act(act), .. } => act.level(),
             Self::IssueToken { .. } => tokens::ISSUE.level,
             Self::RevokeToken { .. } => tokens::REVOKE.level,
             Self::Propose { .. } => proposals::PROPOSE.level,

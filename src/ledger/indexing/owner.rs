@@ -115,6 +115,7 @@ impl RowKey {
             | Table::Appeals
             | Table::FurtherAppellants
             | Table::Effectiveness
+            | Table::Truths
             | Table::Answers
             | Table::Undo
             | Table::ProposalSettings

@@ -11,7 +11,7 @@ use std::ops::Range;
 
 use crate::memory::state::Ledger;
 use crate::memory::state::voting::Voting;
-use crate::memory::tally::is_contested;
+use crate::memory::tally::{is_contested, side_of_most};
 use crate::tables::archive::{Archive, ArchiveError, ScanOrder};
 use crate::tables::lists::PART_LEN;
 use crate::tables::record::{Answered, AnswersRecord, Chore, ClosingRecord, FrozenTerms, ProposalRecord, Tally, key};
@@ -173,13 +173,9 @@ impl Ledger {
     fn side_of_members(&self, tx: &Transaction<'_>, no: ProposalNo) -> Result<Option<Choice>, ArchiveError> {
         let is_member =
             |agent| self.agents.id(agent).and_then(|id| self.agents.get(id)).is_some_and(|it| !it.is_guest());
-        let mut answers = tx.answers(no)?;
-        answers.retain(|answered| !answered.excluded && is_member(answered.agent));
-        let heads = |side| answers.iter().filter(|answered| answered.choice == Some(side)).count();
-        let (side, heads) = match (heads(Choice::For), heads(Choice::Against)) {
-            (favour, against) if favour > against => (Choice::For, favour),
-            (favour, against) if favour < against => (Choice::Against, against),
-            _ => return Ok(None),
+        let answers = tx.answers(no)?.into_iter().filter(|answered| !answered.excluded && is_member(answered.agent));
+        let Some((side, heads)) = side_of_most(answers.filter_map(|answered| answered.choice)) else {
+            return Ok(None);
         };
         let (space, too_many) = (tx.space_of(no)?, heads.saturating_mul(3));
         Ok((self.voting_members(space.as_ref()).take(too_many).count() < too_many).then_some(side))
@@ -239,6 +235,8 @@ impl Ledger {
         }
         if let Some(right) = right.filter(|_| choice != Choice::Abstain && !answered.excluded) {
             self.conduct.change(answered.agent, |conduct| {
+                // The truth may be a correction.
+                conduct.undo_accuracy_change(tx.time, answered.effect);
                 answered.effect = conduct.update_accuracy(tx.time, choice == right);
             });
         }

@@ -82,13 +82,13 @@ impl FrozenTerms {
         self.safeguards_outside_meetings().is_some_and(|it| it.changes_cluster)
     }
 
-    /// Returns `None` if the policy sets its own limits, since it weighs the voters or lets the author end the vote.
+    /// Returns `None` if the policy sets its own limits, since it gives the voters weights or lets the author end the vote.
     #[must_use]
     pub fn support_rule(&self) -> Option<SupportRule> {
         let policy = &self.policy;
         let safeguards = self.safeguards_outside_meetings();
-        let Safeguards { changes_cluster, .. } =
-            safeguards.filter(|_| policy.power == PowerSource::Equal && !policy.tally_closes)?;
+        let Safeguards { changes_cluster, .. } = safeguards
+            .filter(|_| matches!(policy.power, PowerSource::Equal | PowerSource::Record) && !policy.tally_closes)?;
         let hold_ms = self.counting.hold_s.map_or(u64::MAX, |hold_s| hold_s.saturating_mul(1_000));
         Some(SupportRule {
             supporters: match changes_cluster {

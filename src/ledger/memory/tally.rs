@@ -417,6 +417,13 @@ impl Outcome {
     }
 }
 
+/// Returns the side that more voters take than the other one, with their number.
+pub(crate) fn side_of_most(choices: impl Iterator<Item = Choice> + Clone) -> Option<(Choice, usize)> {
+    let with_heads = |side| (side, choices.clone().filter(|choice| *choice == side).count());
+    let (favour, against) = (with_heads(Choice::For), with_heads(Choice::Against));
+    (favour.1 != against.1).then_some(if favour.1 > against.1 { favour } else { against })
+}
+
 /// Returns true if the smaller side has at least a fifth of the votes for and against.
 pub(crate) fn is_contested(tally: &Tally) -> bool {
     let sides = [tally.heads_of(Choice::For), tally.heads_of(Choice::Against)];

@@ -73,6 +73,7 @@ impl Ledger {
             PowerSource::Equal => (Ppb::ONE, NoPower::Reported),
             PowerSource::Weight => (Ppb::whole(agent.weight_in_votes()), NoPower::Reported),
             PowerSource::Reputation => (self.conduct.reputation(agent.no, now), NoPower::Reputation),
+            PowerSource::Record => (self.conduct.power_by_record(agent.no), NoPower::Reported),
             PowerSource::Metrics => match agent.metrics_power() {
                 None => (Ppb(0), NoPower::NoReport),
                 Some(power) => (power, NoPower::Reported),

@@ -218,7 +218,7 @@ pub(crate) fn unknown(space: &Name) -> Refusal {
 }
 
 impl Ledger {
-    fn named_space(&self, name: &Name) -> Result<&SpaceRecord, Refusal> {
+    pub(crate) fn named_space(&self, name: &Name) -> Result<&SpaceRecord, Refusal> {
         self.spaces.named(name).ok_or_else(|| unknown(name))
     }
 

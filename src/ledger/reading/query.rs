@@ -49,6 +49,7 @@ use crate::count::Winners;
 use crate::decisions::hidden::HiddenRounds;
 use crate::decisions::result::FullResult;
 use crate::decisions::schedule::ScheduleRecord;
+use crate::decisions::truth::TruthRecord;
 use crate::documents::repeats::Repeats;
 use crate::documents::settings::ProposalSettings;
 use crate::documents::zone::ZoneOffsets;
@@ -218,6 +219,7 @@ pub struct ProposalView {
     /// `None` unless the last round has failed for lack of supporters.
     pub lacking_support: Option<SupportFigures>,
     pub deleted_ballots: Option<DeletedBallots>,
+    pub truth: Option<TruthRecord>,
 }
 
 impl ProposalView {
@@ -280,6 +282,10 @@ fn with_tally(archive: &dyn Archive, record: ProposalRecord) -> Result<ProposalV
     };
     Ok(ProposalView {
         lacking_support: lacking_support(archive, &record)?,
+        truth: match record.is_verified || record.is_second {
+            true => TruthRecord::read(archive, &key::proposal(record.no))?,
+            false => None,
+        },
         deleted_ballots,
         record,
         tally,

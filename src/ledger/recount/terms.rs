@@ -9,6 +9,7 @@ use crate::decisions::proposals::round_ends;
 use crate::documents::document::{Document, Electorate};
 use crate::documents::settings::ProposalSettings;
 use crate::rules::policy::Policy;
+use crate::rules::track_record::TrackRecord;
 use crate::secret::rules::check_secret_rules;
 use crate::tables::record::FrozenTerms;
 use crate::types::choice::Alternative;
@@ -229,6 +230,7 @@ fn check_power(frozen: &FrozenTerms, elector: &AgentId, power: Ppb, credits: u32
         PowerSource::Equal => (power == Ppb::ONE, "1".to_owned()),
         PowerSource::Weight => (power == Ppb::whole(weight), weight.to_string()),
         PowerSource::Reputation | PowerSource::Metrics => (power <= Ppb::ONE, "0 to 1".to_owned()),
+        PowerSource::Record => (power > Ppb(0) && power <= TrackRecord::POWER_MAX, "above 0, up to 4".to_owned()),
         PowerSource::Stake => (is_whole, "whole units".to_owned()),
     };
     if is_given {

@@ -20,7 +20,7 @@ use aegis_crypto::secret::BallotProofError;
 use aegis_crypto::{CertificateError, JsonError, JwsError, Kid};
 use serde::{Deserialize, Serialize};
 
-use self::phrases::{ask_again, choice_of, no_joint_key, own_space, rounds_text, together};
+use self::phrases::{ask_again, choice_of, no_joint_key, own_space, possible_truths, rounds_text, together};
 pub(crate) use self::values::{Limit, OracleTask, OtherKey, Unit};
 use crate::refusals::counting::CountingFault;
 use crate::refusals::deletion::DeletionFault;
@@ -717,6 +717,22 @@ pub enum Reason {
     WeightsNotAlone,
     #[error("the weights must sum to exactly 1, but sum to {0}")]
     SumOfWeights(Ppb),
+
+    // Level 9.
+    #[error("{}", possible_truths(.0))]
+    NoPossibleTruth(Vec<OptionId>),
+    #[error(
+        "the oracle is one of those who vote on {0}; an administrator or an oracle with the weight 0 must give the truth"
+    )]
+    OracleOnPanel(ProposalNo),
+    #[error(
+        "there are proposals already, so only a vote can change the cluster's policy; give the panel a space of its own"
+    )]
+    PanelNeedsSpace,
+    #[error(
+        "another policy has the name `panel`, and is not replaced; a `policy_update` can set its `power` to `record`"
+    )]
+    OtherPanelPolicy,
 }
 
 impl From<DeletionFault> for Reason {

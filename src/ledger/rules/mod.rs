@@ -8,3 +8,4 @@ pub(crate) mod requirement;
 pub(crate) mod safeguards;
 pub(crate) mod secret;
 pub(crate) mod tiers;
+pub(crate) mod track_record;

@@ -11,6 +11,7 @@ use serde::{Deserialize, Deserializer, Serialize};
 use crate::refusals::reason::Reason;
 use crate::refusals::refusal::Refusal;
 use crate::rules::ethics::EthicalRule;
+use crate::rules::requirement::FALLBACK_ROUND;
 use crate::types::ids::{AgentId, Name};
 use crate::types::kinds::{Category, EarlyClose, Method, PowerSource, TakesOptions, Tie};
 use crate::types::level::Level;
@@ -32,7 +33,7 @@ const DEPTH_MAX: u8 = 16;
 /// One version of a named policy.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub struct Policy {
+pub struct Policy<P = PowerSource> {
     pub name: Name,
     /// The version, from 1.
     pub version: u32,
@@ -50,7 +51,7 @@ pub struct Policy {
     /// Whether abstentions count in the total of which `for` must reach the threshold.
     pub abstain_in_threshold: bool,
     pub tie: Tie,
-    pub power: PowerSource,
+    pub power: P,
     /// Credits of an elector for each unit of its registered weight, in quadratic voting.
     pub credits_per_weight: u32,
     /// How long voting lasts unless the proposal has its own period, in seconds.
@@ -211,6 +212,22 @@ impl Policy {
             threshold: Ratio::new(2, 3).expect("two thirds are less than one"),
             method: Method::SuperMajority,
             ..Self::safety()
+        }
+    }
+
+    /// The policy for agents that answer questions together. An administrator can install it.
+    #[must_use]
+    pub fn panel() -> Self {
+        Self {
+            name: "panel".parse().expect("the name is valid"),
+            method: Method::SuperMajority,
+            threshold: Ratio::new(2, 3).expect("two thirds are less than one"),
+            quorum_minimum: Ratio::per_mille(501),
+            power: PowerSource::Record,
+            max_rounds: FALLBACK_ROUND,
+            accuracy_when_verified: true,
+            open_proposals_per_author: 1_000,
+            ..Self::initial(Category::Standard)
         }
     }
 

@@ -305,6 +305,9 @@ tables! {
     /// The electors who have joined an appeal after the first 100, by proposal number and id; values are empty.
     FurtherAppellants = 97, "further_appellants", Nine, texts: None, answers: None, person: Omitted("repeats other tables"),
         restore: Named("electors have joined appeals, and can join them again: aegis proposal appeal create --help");
+    /// The right answers to proposals, by proposal number.
+    Truths = 98, "truths", Nine, texts: None, answers: None, person: Omitted("repeats other tables"),
+        restore: Named("the truth about decisions was given or corrected: aegis proposal confirm-outcome --help");
 }
 
 impl Table {

@@ -164,6 +164,7 @@ fn default_has_the_same_permissions_as_other_spaces() {
         rows.remove("choose_policy");
         rows.remove("name_deciders");
         rows.remove("refuse_deciders");
+        rows.remove("install_panel");
         rows.remove("rename_space");
         rows.remove("set_look");
         rows.remove("set_logo");

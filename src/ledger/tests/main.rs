@@ -52,6 +52,7 @@ mod names;
 mod openings;
 mod orders;
 mod overrides;
+mod panels;
 mod policies;
 mod power;
 mod prepared;

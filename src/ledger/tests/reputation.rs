@@ -203,7 +203,7 @@ fn a_new_vote_undoes_the_accuracy_changes_of_the_old_one() {
 }
 
 #[test]
-fn an_outcome_is_verified_once_and_not_by_a_voter() {
+fn an_outcome_counts_once_and_is_verified_not_by_a_voter() {
     let verified = standard(|policy| policy.accuracy_when_verified = true);
     let verify = |proposal, right| Act::VerifyOutcome(acts::VerifyOutcome { proposal, right });
     for (right, expected) in [(true, [750, 750, 680]), (false, [680, 680, 750])] {
@@ -214,9 +214,10 @@ fn an_outcome_is_verified_once_and_not_by_a_voter() {
         world.refuse(agent(1), verify(no, right), "forbidden");
         world.act(Principal::Administrator, verify(no, right)).unwrap();
         assert_eq!(accuracy(&mut world), expected);
-        world.refuse(Principal::Administrator, verify(no, right), "policy_violation");
+        assert_eq!(world.act(Principal::Administrator, verify(no, right)).is_ok(), world.level().has_records());
+        assert_eq!(accuracy(&mut world), expected);
     }
-    let mut world = World::with_agents(1);
+    let mut world = World::at(Level::Eight).and_agents(1);
     let no = world.propose();
     world.sides(no, "f");
     world.refuse(Principal::Administrator, verify(no, true), "policy_violation");

@@ -154,6 +154,8 @@ pub enum PowerSource {
     Metrics,
     /// The agent's stake, as reported by oracles.
     Stake,
+    /// The power that the agent's [record](crate::TrackRecord) gives.
+    Record,
 }
 
 impl PowerSource {
@@ -166,6 +168,7 @@ impl PowerSource {
             Self::Reputation => "reputation",
             Self::Metrics => "metrics",
             Self::Stake => "stake",
+            Self::Record => "record",
         }
     }
 }

@@ -284,6 +284,9 @@ levels! {
         pub(crate) expires_drafts_of_restricted_authors;
         /// Each member can have one open proposal, even if its space has reached the limit.
         pub(crate) keeps_room_for_first_proposals;
+        /// Agents have a record of right and wrong answers, from which a policy can take voting power. The truth can be given
+        /// under any policy and without a consensus, and can be corrected.
+        pub has_records;
     }
 }
 

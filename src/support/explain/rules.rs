@@ -45,7 +45,11 @@ pub fn rules(rule: &VoteRule, counting: Option<&Counting>) -> Vec<Text> {
     sentences.extend(requirement.map(passes_if).or_else(|| majority_of_options(counting)));
     sentences.extend((majority(counting) == Some(Majority::Present)).then(|| t!("rules-who-is-present")));
     if rule.weighted && method != Method::Quadratic {
-        sentences.push(t!("meeting-votes-count-members-weights"));
+        sentences.push(if rule.by_record {
+            t!("rules-power-by-record")
+        } else {
+            t!("meeting-votes-count-members-weights")
+        });
     }
     if let Some(limit) = counting.and_then(|counting| counting.choose) {
         sentences.push(t!("rules-each-voter-can", limit));

@@ -90,7 +90,7 @@ pub fn status_for(kind: &str) -> Option<Status> {
         "install_policy" | "allow_secret_votes" | "allow_signers" => return None,
         "open" | "review" => Status::Draft,
         "execute" => Status::Implementation,
-        "appeal" | "verify_outcome" | "judge" | "record_export" => Status::Approved,
+        "appeal" | "verify_outcome" | "give_truth" | "judge" | "record_export" => Status::Approved,
         "review_appeal" | "hear_appeal" | "decide_appeal" => Status::Appealed,
         "rule" => Status::Escalated,
         "resume" => Status::Halted,
@@ -178,6 +178,8 @@ pub fn sample(scene: &Scene, kind: &str) -> CalledOperation {
             let right = true;
             act(acts::VerifyOutcome { proposal, right })
         }
+        "give_truth" => act(acts::GiveTruth { proposal, answer: "for".to_owned() }),
+        "install_panel" => act(acts::InstallPanel { space }),
         "judge" => act(acts::Judge { proposal, agent, misbehaved: false, severe: false }),
         "allow_secret_votes" => act(acts::AllowSecretVotes {}),
         "allow_signers" => act(acts::AllowSigners {}),

@@ -151,6 +151,7 @@ fn recoded(table: Table, key: Vec<u8>, value: &[u8]) -> Change {
         Table::Conduct => of::<ConductRecord>(key, value),
         Table::Judgements => of::<JudgementRecord>(key, value),
         Table::Appeals => of::<AppealRecord>(key, value),
+        Table::Truths => of::<aegis_ledger::TruthRecord>(key, value),
         Table::Effectiveness => of::<EffectivenessRecord>(key, value),
         Table::Rulings => of::<RulingRecord>(key, value),
         Table::Answers => of::<AnswersRecord>(key, value),

@@ -22,6 +22,7 @@ mod networks;
 mod notify;
 mod one_key;
 mod pages;
+mod panels;
 mod pipelines;
 mod receipts;
 mod safe;

@@ -280,6 +280,7 @@ changes proposal appeal decide "$P" fair
 reaches "$P" implementation
 changes proposal execute "$P"
 changes proposal confirm-outcome "$P"
+changes proposal confirm-outcome "$P" --answer against
 changes analysis judge "$P" demo-1 --innocent
 changes proposal report "$P" good
 DECIDED=$P

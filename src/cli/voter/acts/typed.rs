@@ -42,6 +42,7 @@ const COMMANDS: &[(&str, &str)] = &[
     ("analyse", "analysis detect"),
     ("judge", "analysis judge"),
     ("install_policy", "policy install"),
+    ("install_panel", "panel install"),
     ("set_tiers", "policy set-tiers"),
     ("end_tiers", "policy delete-tiers"),
     ("require_open_votes", "policy require-open-votes"),
@@ -111,21 +112,18 @@ impl TypedAct {
     }
 }
 
-/// The act of `delegation create --until`. It is an act of its own, since the signed form of `delegate` is released and has no
-/// end.
-const UNTIL: &str = "delegate_until";
+/// Pairs of acts with one command. The signed form of the first is released, so a further argument needs the second.
+const EXTENDED: [(&str, &str); 2] = [("delegate", "delegate_until"), ("verify_outcome", "give_truth")];
 
 fn declared(name: &str) -> &'static OperationSpec {
     let act = Act::ALL.iter().find(|act| act.name == name);
     act.expect("the act is declared")
 }
 
-/// The arguments of an act's subcommand.
-fn arguments(act: &OperationSpec) -> &'static [Argument] {
-    match act.name {
-        "delegate" => declared(UNTIL).arguments,
-        _ => act.arguments,
-    }
+/// Returns the act that extends this one, with its further argument.
+fn extension(act: &OperationSpec) -> Option<(&'static OperationSpec, &'static Argument)> {
+    let extended = declared(EXTENDED.iter().find(|(first, _)| *first == act.name)?.1);
+    Some((extended, extended.arguments.last()?))
 }
 
 /// Adds an act's command below the groups in `words`.
@@ -139,7 +137,11 @@ fn add_command(group: Command, words: &'static str, act: &'static OperationSpec)
 fn command(verb: &'static str, act: &'static OperationSpec) -> Command {
     let title = act.about.first().copied().unwrap_or_default();
     let more = format!("{}\n\nBy {}.", lines(act.about), act.who());
-    OrderSigner::augment_args(Command::new(verb).args(arguments(act).iter().map(arg)))
+    let further = extension(act).map(|(extended, further)| {
+        let dropped = act.arguments.iter().filter(|it| extended.arguments.iter().all(|kept| kept.name != it.name));
+        arg(further).long(further.name).required(false).conflicts_with_all(dropped.map(key))
+    });
+    OrderSigner::augment_args(Command::new(verb).args(act.arguments.iter().map(arg).chain(further)))
         .about(title.trim())
         .long_about(more)
 }
@@ -269,9 +271,8 @@ impl TypedAct {
         let Some((mut act, matches)) = typed else {
             return Ok(None);
         };
-        let mut more = arguments(act).iter().skip(act.arguments.len());
-        if more.any(|argument| said_in(matches, argument).is_some()) {
-            act = declared(UNTIL);
+        if let Some((extended, _)) = extension(act).filter(|(_, further)| said_in(matches, further).is_some()) {
+            act = extended;
         }
         let said = act.arguments.iter().filter_map(|argument| {
             let said = match argument.form {
@@ -298,7 +299,8 @@ mod tests {
     use crate::line::args::CliCommand;
 
     /// Commands with code of their own, or flags of other acts, send these acts.
-    const ELSEWHERE: [&str; 21] = [
+    const ELSEWHERE: [&str; 22] = [
+        "give_truth",
         "rename_agent",
         "rename_space",
         "remove_agents",

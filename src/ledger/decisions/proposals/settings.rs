@@ -8,7 +8,6 @@ use crate::refusals::refusal::Refusal;
 use crate::refusals::zone::ZoneFault;
 use crate::rules::policy::Policy;
 use crate::types::ids::LedgerTime;
-use crate::types::kinds::ProposalType;
 
 /// The longest time until a scheduled opening, in seconds: one year.
 const OPENS_WITHIN_S: u64 = 366 * 86_400;
@@ -66,7 +65,6 @@ impl Repeats {
             Deadline::After(lasts_s) => Some(lasts_s),
             Deadline::Policy => Some(policy.voting_period_s),
         };
-        let is_free = document.kind == ProposalType::Decision && document.action.is_none();
         let most = self.every.after(first, REPEATS_MAX, None);
         let is_bounded = match (self.times, self.until) {
             (Some(times), None) => (2..=REPEATS_MAX).contains(&times),
@@ -74,7 +72,7 @@ impl Repeats {
             _ => false,
         };
         let reason = match lasts_s {
-            _ if !is_free => Reason::OnlyDecisionsRecur,
+            _ if !document.is_question() => Reason::OnlyDecisionsRecur,
             None => Reason::RecursWithoutDeadline,
             _ if !(1..=INTERVAL_MAX).contains(&self.every.count()) => {
                 Reason::Figure { found: self.every.count().into(), least: 1, most: INTERVAL_MAX.into() }

@@ -8,7 +8,7 @@ use crate::refusals::standing::StandingFault;
 use crate::rules::policy::Policy;
 use crate::rules::tiers::check_absent_share;
 use crate::types::ids::LedgerTime;
-use crate::types::kinds::{EarlyClose, Method, ProposalType};
+use crate::types::kinds::{EarlyClose, Method};
 
 const ABSENT: &str = "metadata.aegis.absent";
 const HOLD: &str = "metadata.aegis.hold_s";
@@ -61,7 +61,7 @@ impl ProposalSettings {
     ) -> Result<(), StandingFault> {
         let least_s = policy.voting_period_min_s;
         let never_closes_early = policy.early_close == EarlyClose::Never;
-        if document.kind != ProposalType::Decision || document.action.is_some() {
+        if !document.is_question() {
             Err(StandingFault::NotADecision)
         } else if self.results != AnswerVisibility::Always {
             Err(StandingFault::Hidden)

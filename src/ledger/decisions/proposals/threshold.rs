@@ -67,7 +67,7 @@ impl OpeningRules {
         let weighs_alike = ![self.method, policy.method].contains(&Method::Quadratic);
         let ignores_abstentions =
             policy.counts_abstentions(policy.method) && !(policy.counts_abstentions(self.method) && weighs_alike);
-        let ignores_power = self.power != policy.power && policy.power != PowerSource::Equal;
+        let ignores_power = self.power != policy.power && ![self.power, policy.power].contains(&PowerSource::Equal);
         policy.method == Method::Unanimous || ignores_abstentions || ignores_power
     }
 

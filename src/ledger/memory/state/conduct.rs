@@ -15,11 +15,13 @@
 
 use serde::{Deserialize, Serialize};
 
+use crate::rules::track_record::TrackRecord;
 use crate::tables::archive::{Archive, ArchiveError};
 use crate::tables::record::{Record, key};
 use crate::tables::table::Table;
 use crate::tables::transaction::Transaction;
 use crate::types::choice::Choice;
+use crate::types::codec;
 use crate::types::ids::{AgentNo, LedgerTime, ProposalNo};
 use crate::types::number::Ppb;
 
@@ -49,11 +51,33 @@ pub struct ConductRecord {
     pub always: Option<Choice>,
     /// The agent's answers to the last contested proposals on which it voted.
     pub contested: ContestedAnswers,
+    #[serde(skip)]
+    pub record: TrackRecord,
+}
+
+/// The stored form. The second one is used only if the agent has a record.
+#[derive(Serialize, Deserialize)]
+enum StoredConduct<C, R> {
+    V1(C),
+    V2(C, R),
 }
 
 impl Record for ConductRecord {
     const TABLE: Table = Table::Conduct;
     const NAME: &'static str = "conduct record";
+
+    fn encode(&self) -> Vec<u8> {
+        let stored =
+            if self.record.is_empty() { StoredConduct::V1(self) } else { StoredConduct::V2(self, &self.record) };
+        codec::encode(&stored, self.usual_bytes())
+    }
+
+    fn decode(bytes: &[u8]) -> Result<Self, ArchiveError> {
+        Ok(match codec::decode(bytes, Self::NAME)? {
+            StoredConduct::V1(conduct) => conduct,
+            StoredConduct::V2(conduct, record) => Self { record, ..conduct },
+        })
+    }
 }
 
 impl Default for ConductRecord {
@@ -65,6 +89,7 @@ impl Default for ConductRecord {
             ballots: 0,
             always: None,
             contested: ContestedAnswers::default(),
+            record: TrackRecord::default(),
         }
     }
 }
@@ -211,6 +236,10 @@ impl Conduct {
 
     pub(crate) fn reputation(&self, agent: AgentNo, now: LedgerTime) -> Ppb {
         self.record_of(agent).map_or(Ppb::ONE, |record| record.reputation(now))
+    }
+
+    pub(crate) fn power_by_record(&self, agent: AgentNo) -> Ppb {
+        self.record_of(agent).map_or(Ppb::ONE, |conduct| conduct.record.power())
     }
 
     /// Returns an agent's behaviour score.

@@ -1,7 +1,7 @@
 //! The parts of the texts of reasons that depend on a value. As in those texts, level 1 needs the same words as before.
 
 use crate::types::condition::Condition;
-use crate::types::ids::{Name, SeatName, SpaceId};
+use crate::types::ids::{Name, OptionId, SeatName, SpaceId};
 use crate::types::kinds::Method;
 
 pub(super) fn own_space(own: Option<&SpaceId>) -> String {
@@ -50,5 +50,12 @@ pub(super) const fn choice_of(method: Method, has_options: bool) -> &'static str
         Method::Plurality => "`choice` with an option or abstain",
         Method::Approval | Method::Budget => "`approvals` with the options approved of, or `choice` with abstain",
         Method::RankedChoice | Method::Condorcet => "`ranking` with options from the best on, or `choice` with abstain",
+    }
+}
+
+pub(super) fn possible_truths(options: &[OptionId]) -> String {
+    match options {
+        [] => "use `for` or `against`".to_owned(),
+        _ => format!("use one of the options: {}", Vec::from_iter(options.iter().map(OptionId::as_str)).join(", ")),
     }
 }

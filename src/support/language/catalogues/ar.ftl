@@ -2870,6 +2870,7 @@ rules-who-is-present = يشمل ذلك كل من حضر عند فتح التصو
 rules-lead-needed = ويلزم أيضًا أن تزيد الأصوات الموافقة على المعارضة.
 rules-lead-enough = ويكفي أيضًا أن تزيد الأصوات الموافقة على المعارضة.
 rules-lead-enough-from-round = ابتداءً من الجولة { $round } يكفي أيضًا أن تزيد الأصوات الموافقة على المعارضة.
+rules-power-by-record = يزداد وزن صوت من أصاب مرات أكثر.
 rules-quorum-without-abstentions = لا يُحتسب الممتنعون في هذا النصاب.
 rules-short-unless-settled = مدة التصويت قصيرة، لذا يلزم أيضًا أن يبلغ عدد المؤيدين { $supporters }، إلا إذا تعذّر أن تغيّر الأصوات الغائبة النتيجة.
 rules-short-unless-everybody = مدة التصويت قصيرة، لذا يلزم أيضًا أن يبلغ عدد المؤيدين { $supporters }، إلا إذا صوّت الجميع.

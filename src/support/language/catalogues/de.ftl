@@ -2519,6 +2519,7 @@ rules-who-is-present = Dazu zählen alle, die zu Beginn der Abstimmung da waren,
 rules-lead-needed = Außerdem braucht er mehr Stimmen dafür als dagegen.
 rules-lead-enough = Mehr Stimmen dafür als dagegen genügen ebenfalls.
 rules-lead-enough-from-round = Ab Runde { $round } genügen auch mehr Stimmen dafür als dagegen.
+rules-power-by-record = Wer öfter richtig lag, dessen Stimme zählt mehr.
 rules-quorum-without-abstentions = Enthaltungen zählen für dieses Quorum nicht.
 rules-short-unless-settled = Die Abstimmung ist kurz. Deshalb braucht es auch { $supporters } Unterstützende, außer wenn die fehlenden Stimmen das Ergebnis nicht ändern könnten.
 rules-short-unless-everybody = Die Abstimmung ist kurz. Deshalb braucht es auch { $supporters } Unterstützende, außer wenn alle abstimmen.

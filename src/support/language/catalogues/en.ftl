@@ -2514,6 +2514,7 @@ rules-who-is-present = That includes all who were there when voting opened, even
 rules-lead-needed = It also needs more votes for than against.
 rules-lead-enough = More votes for than against are also enough.
 rules-lead-enough-from-round = From round { $round } on, more votes for than against are also enough.
+rules-power-by-record = Voters count more if they were right more often.
 rules-quorum-without-abstentions = Abstentions do not count for this quorum.
 rules-short-unless-settled = Voting is short, so it also needs { $supporters } supporters, unless the missing votes could not change the outcome.
 rules-short-unless-everybody = Voting is short, so it also needs { $supporters } supporters, unless everybody votes.

@@ -2543,6 +2543,7 @@ rules-who-is-present = Cuentan todos los que estaban al abrirse la votación, au
 rules-lead-needed = Además necesita más votos a favor que en contra.
 rules-lead-enough = También basta con más votos a favor que en contra.
 rules-lead-enough-from-round = Desde la ronda { $round }, también basta con más votos a favor que en contra.
+rules-power-by-record = El voto de quien ha acertado más veces pesa más.
 rules-quorum-without-abstentions = Las abstenciones no cuentan para este cuórum.
 rules-short-unless-settled = La votación es breve, así que también necesita { $supporters } apoyos, salvo que los votos que faltan no puedan cambiar el resultado.
 rules-short-unless-everybody = La votación es breve, así que también necesita { $supporters } apoyos, salvo que voten todos.

@@ -2549,6 +2549,7 @@ rules-who-is-present = Cela inclut toutes les personnes qui étaient là à l’
 rules-lead-needed = Il lui faut aussi plus de voix pour que de voix contre.
 rules-lead-enough = Il suffit aussi de plus de voix pour que de voix contre.
 rules-lead-enough-from-round = À partir du tour { $round }, il suffit aussi de plus de voix pour que de voix contre.
+rules-power-by-record = Le vote de ceux qui ont eu raison plus souvent compte davantage.
 rules-quorum-without-abstentions = Les abstentions ne comptent pas pour ce quorum.
 rules-short-unless-settled = Le vote est court : il faut donc aussi { $supporters } soutiens, sauf si les voix manquantes ne peuvent pas changer le résultat.
 rules-short-unless-everybody = Le vote est court : il faut donc aussi { $supporters } soutiens, sauf si tout le monde vote.

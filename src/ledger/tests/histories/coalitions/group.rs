@@ -187,9 +187,10 @@ impl Group {
             Status::Approved if !is_good => record.frozen.as_ref().unwrap().policy.appeal_window_s.max(1) * 1_000,
             _ => return,
         };
+        // Nobody can vote in the seconds in which the simulated seats decrypt.
+        let last_ms = within_ms.saturating_sub(if self.seats.is_some() { 60_000 } else { 1_000 });
         for member in self.honest().filter(|member| !is_good || *member <= self.last_supporter) {
-            let delay_ms =
-                self.random.choice([0, 2_000, 60_000, within_ms / 2, within_ms]).unwrap().min(within_ms - 1_000);
+            let delay_ms = self.random.choice([0, 2_000, 60_000, within_ms / 2, within_ms]).unwrap().min(last_ms);
             if !sleeps || (record.status == Status::Voting) == (self.abstainer == Some(member)) {
                 self.answers.insert((self.world.now + delay_ms, record.no, record.round, member));
             }

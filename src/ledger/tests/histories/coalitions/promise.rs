@@ -102,6 +102,7 @@ impl Group {
         match record.status {
             _ if !proposal.has_honest_author => None,
             Status::Halted => Some(Harm::GoodProposalHalted),
+            Status::NoConsensus if record.round_of_series() < frozen.max_rounds && !is_late => None,
             Status::NoQuorum if self.supporters() < frozen.quorum_required => None,
             Status::Implementation | Status::Executed | Status::Monitoring | Status::Closed => None,
             Status::Voting | Status::Approved | Status::Appealed if !is_late => None,

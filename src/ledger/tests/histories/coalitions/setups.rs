@@ -27,11 +27,13 @@ enum Setup {
     ApprovalRule,
     SecretVotes,
     Signer,
+    /// The group uses the policy `panel`, and nobody gives the truth.
+    Panel,
 }
 
 impl Setup {
     /// Joint keys take long to make, so they are drawn rarely.
-    fn draw(random: &mut Rng) -> Self {
+    fn draw(level: Level, random: &mut Rng) -> Self {
         match random.u8(..40) {
             0 => Self::Signer,
             1..3 => Self::SecretVotes,
@@ -41,6 +43,7 @@ impl Setup {
             10..14 => Self::Space,
             14..17 => Self::Newcomers,
             17..22 => Self::Deciders,
+            22..26 if level.has_records() => Self::Panel,
             _ => Self::Plain,
         }
     }
@@ -49,7 +52,8 @@ impl Setup {
 impl Group {
     pub fn draw(level: Level, random: &mut Rng) -> Self {
         // With 4, 7 and 10 members, the coalition is just below a third.
-        let (members, setup) = (random.choice([4, 4, 5, 6, 7, 7, 8, 9, 10, 10, 10]).unwrap(), Setup::draw(random));
+        let (members, setup) =
+            (random.choice([4, 4, 5, 6, 7, 7, 8, 9, 10, 10, 10]).unwrap(), Setup::draw(level, random));
         let dishonest = (members - 1) / 3;
         let mut group = Self {
             world: World::with_committee_at(level, 4),
@@ -112,6 +116,7 @@ impl Group {
                 self.administer(acts::NameDeciders { deciders });
             }
             Setup::Neighbours => self.administer(acts::CreateSpace { space: name("club"), public: false }),
+            Setup::Panel => self.administer(acts::InstallPanel { space: DEFAULT_SPACE.parse().unwrap() }),
             Setup::Meeting => self.begin_meeting(),
             Setup::ApprovalRule => {
                 for member in self.everybody() {
