@@ -143,7 +143,7 @@ async function termsOf(author, agents, roundS, options) {
  */
 async function areAllVoters(author, agents) {
   let space = 'default';
-  for await (const { id, name } of author.each('/spaces', 'spaces')) {
+  for await (const { id, space: name } of author.each('/spaces', 'spaces')) {
     space = author.agent.startsWith(`${id}.`) ? name : space;
   }
   for await (const member of author.each(`/agents?space=${space}`, 'agents')) {

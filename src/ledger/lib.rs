@@ -127,7 +127,7 @@ pub use people::guests::GuestKeyRecord;
 pub use people::invitations::SignedInvitation;
 pub use people::invitations::record::{InvitationEnd, InvitationPurpose, InvitationsRecord, RecordedInvitation};
 pub use people::keys::KEYS_MAX;
-pub use people::spaces::{DEFAULT_SPACE, SPACES_MAX};
+pub use people::spaces::SPACES_MAX;
 pub use reading::erased_rows::{RowRange, erased_rows};
 pub use reading::query;
 pub use reading::remains::ErasureRemains;
@@ -147,10 +147,11 @@ pub use refusals::zone::ZoneFault;
 pub use rules::ethics::{EthicalRule, Principle};
 pub use rules::meeting::{MEETING_RULES_FIELD, MeetingRules};
 pub use rules::policy::{
-    NAMED_MAX, Policy, ROUNDS_MAX, TRUSTED_MIN, VOTING_PERIOD_MAX_S, VOTING_PERIOD_MIN_S, initial_policies_digest,
+    FALLBACK_ROUND, NAMED_MAX, Policy, ROUNDS_MAX, TRUSTED_MIN, VOTING_PERIOD_MAX_S, VOTING_PERIOD_MIN_S,
+    initial_policies_digest,
 };
 pub use rules::report_weights::{REPORT_WEIGHTS_FIELD, ReportWeights};
-pub use rules::requirement::{FALLBACK_ROUND, LeadRule, Requirement, ShareBase, ShareComparison};
+pub use rules::requirement::{LeadRule, Requirement, ShareBase, ShareComparison};
 pub use rules::safeguards::SupportRule;
 pub use rules::secret::{KEY_SEATS_MIN, SECRET_BALLOTS_MIN, SECRET_REPLACEMENTS_MAX};
 pub use rules::tiers::TierSet;
@@ -210,8 +211,8 @@ pub use types::condition::{Condition, Field, Scalar};
 pub use types::counting::{CountingSettings, LaterCounting, Majority, NONE_OPTION, PresentRule};
 pub use types::event::{Event, EventKind, EventPosition};
 pub use types::ids::{
-    AgentId, AgentNo, ErasureNo, IdError, LedgerTime, LogIndex, Name, OptionId, Ordinal, ProposalNo, SeatName, SpaceId,
-    TokenNo, VoteId,
+    AgentId, AgentNo, DEFAULT_SPACE, ErasureNo, IdError, LedgerTime, LogIndex, Name, OptionId, Ordinal, ProposalNo,
+    SeatName, SpaceId, TokenNo, VoteId,
 };
 pub use types::image::{Image, ImageFormat, LOGO_BYTES_MAX, LOGO_PIXELS_MAX, LogoError};
 pub use types::joint_key::{JointKeyId, JointKeyMessage, JointKeyStep, SeatSignature};

@@ -131,7 +131,7 @@ def _terms(author: Client, agents: list[str], round_s: int, options: Sequence[st
 
 def _are_all_voters(author: Client, agents: set[str]) -> bool:
     space = author._space()
-    members = author.each(f"/agents?space={space['name'] if space else 'default'}", "agents")
+    members = author.each(f"/agents?space={space['space'] if space else 'default'}", "agents")
     voters = (it for it in members if it["status"] in ("active", "restricted") and it.get("role") != "reader")
     return all(voter["agent_id"] in agents or not voter["weight"] for voter in voters)
 

@@ -4,7 +4,6 @@ use crate::authority::operation::{Caller, Operation, OperationSpec, input};
 use crate::authority::permission::PermissionSubject;
 use crate::memory::state::Ledger;
 use crate::memory::state::policies::{CategoryRecord, PolicyRecord};
-use crate::people::spaces::DEFAULT_SPACE;
 use crate::refusals::answer::Receipt;
 use crate::refusals::reason::Reason;
 use crate::refusals::refusal::Refusal;
@@ -12,7 +11,7 @@ use crate::rules::policy::Policy;
 use crate::tables::duties::AfterRestore;
 use crate::tables::record::key;
 use crate::tables::transaction::{CommandResult, Transaction};
-use crate::types::ids::{AgentId, Name, ProposalNo};
+use crate::types::ids::{AgentId, DEFAULT_SPACE, Name, ProposalNo};
 use crate::types::kinds::Category;
 use crate::types::level::Level;
 use crate::types::principal::AuthorizedGroup;
@@ -70,7 +69,7 @@ impl Operation for InstallPanel {
         "install_panel",
         "POST /spaces/{id}/panel",
         AuthorizedGroup::Administrator,
-        AfterRestore::Reported,
+        AfterRestore::Repeated,
     );
 
     fn carry_out(self, ledger: &mut Ledger, tx: &mut Transaction<'_>, caller: Caller<'_>) -> CommandResult {

@@ -1,8 +1,9 @@
 //! Counting: turns a tally into an outcome. The cost does not depend on the number of ballots. The functions are pure,
 //! so tests can compare them with a naive implementation.
 
+use crate::rules::policy::FALLBACK_ROUND;
 use crate::rules::policy::Policy;
-use crate::rules::requirement::{FALLBACK_ROUND, Requirement, ShareBase};
+use crate::rules::requirement::{Requirement, ShareBase};
 use crate::rules::safeguards::{SupportRule, more_than_a_third};
 use crate::tables::record::{FrozenTerms, ProposalRecord, Tally};
 use crate::types::choice::Choice;

@@ -22,15 +22,13 @@ use crate::rules::policy::Policy;
 use crate::tables::duties::AfterRestore;
 use crate::tables::record::{AgentSummary, Effect};
 use crate::tables::transaction::{CommandError, CommandResult, Transaction};
-use crate::types::ids::{AgentId, LedgerTime, Name, SpaceId};
+use crate::types::ids::{AgentId, DEFAULT_SPACE, LedgerTime, Name, SpaceId};
 use crate::types::kinds::{Category, Role};
 use crate::types::level::Level;
 use crate::types::principal::{AuthorizedGroup, Principal};
 
 /// The maximum number of spaces in a cluster.
 pub const SPACES_MAX: usize = 10_000;
-/// The name of the space that always exists.
-pub const DEFAULT_SPACE: &str = "default";
 const MEGABYTE: u64 = 1_000_000;
 const DAY_MS: u64 = 86_400_000;
 /// The size that is counted for the statement of a hidden ballot.

@@ -11,12 +11,13 @@ use serde::{Deserialize, Deserializer, Serialize};
 use crate::refusals::reason::Reason;
 use crate::refusals::refusal::Refusal;
 use crate::rules::ethics::EthicalRule;
-use crate::rules::requirement::FALLBACK_ROUND;
 use crate::types::ids::{AgentId, Name};
 use crate::types::kinds::{Category, EarlyClose, Method, PowerSource, TakesOptions, Tie};
 use crate::types::level::Level;
 use crate::types::number::{Ppb, Ratio, decimal};
 
+/// From this round on, the side with more power wins even if the threshold is missed.
+pub const FALLBACK_ROUND: u32 = 4;
 /// The shortest voting period a proposal may ask for, in seconds.
 pub const VOTING_PERIOD_MIN_S: u64 = 1;
 /// The longest voting period a proposal may ask for, in seconds: three years.

@@ -7,9 +7,6 @@ use crate::types::counting::PresentRule;
 use crate::types::kinds::{Method, Tie};
 use crate::types::number::Ratio;
 
-/// From this round on, the side with more power wins even if the threshold is missed.
-pub const FALLBACK_ROUND: u32 = 4;
-
 /// The share that `for` needs, and the voting power of which it is a share.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Requirement {
@@ -69,7 +66,7 @@ impl Requirement {
         Self { comparison, share, of, lead: needs_lead.then_some(LeadRule::Needed) }
     }
 
-    /// Returns the requirement from [`FALLBACK_ROUND`] on.
+    /// Returns the requirement from [`FALLBACK_ROUND`](crate::FALLBACK_ROUND) on.
     #[must_use]
     pub fn or_lead(self) -> Self {
         let is_half_too_little = self.share == Ratio::HALF && self.comparison == ShareComparison::MoreThan;

@@ -8,6 +8,9 @@ use aegis_crypto::json;
 use serde::de::{self, Visitor};
 use serde::{Deserialize, Deserializer, Serialize};
 
+/// The name of the space that always exists.
+pub const DEFAULT_SPACE: &str = "default";
+
 /// A text is not a valid identifier of the expected kind.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("`{text}` is not {expected}")]

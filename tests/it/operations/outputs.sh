@@ -85,6 +85,8 @@ in_hours() { date -u -d "$1 hours" +%FT%TZ; }
 # Commands without a cluster
 printf '2 1\n2 1 2 0\n1 2 1 0\n0\n"Ann"\n"Ben"\n"Chair"\n' >election.blt
 shows election count election.blt
+printf 'truth,ann,ben,cy\nyes,yes,yes,no\nno,no,yes,no\n' >answers.csv
+shows panel measure answers.csv
 shows keygen ann.pem
 delivers keygen --show ann.pem
 delivers_text completions fish
@@ -464,6 +466,9 @@ shows space members board
 changes space look board --title Board
 changes space quota board --members 20
 changes space policy board standard significant
+aegis space create lab
+changes panel install lab
+shows panel show --space lab
 aegis space create empty
 changes space rename empty nothing
 changes space remove nothing --yes

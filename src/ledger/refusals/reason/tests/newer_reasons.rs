@@ -5,6 +5,19 @@ use super::*;
 pub(super) fn newer_reasons() -> Vec<(Reason, &'static str)> {
     use Reason::*;
     vec![
+        (NoPossibleTruth(Vec::new()), "use `for` or `against`"),
+        (
+            OracleOnPanel(crate::types::ids::ProposalNo(3)),
+            "the oracle is one of those who vote on prop_3; an administrator or an oracle with the weight 0 must give the truth",
+        ),
+        (
+            PanelNeedsSpace,
+            "there are proposals already, so only a vote can change the cluster's policy; give the panel a space of its own",
+        ),
+        (
+            OtherPanelPolicy,
+            "another policy has the name `panel`, and is not replaced; a `policy_update` can set its `power` to `record`",
+        ),
         (WeightsNotAlone, "a decision that sets `report_weights` can change nothing else"),
         (SumOfWeights(Ppb(1_100_000_000)), "the weights must sum to exactly 1, but sum to 1.1"),
         (AgentsOfOneSpace, "name at least one agent, and only agents of one space"),
