@@ -25,19 +25,19 @@ pub type FatalHook = Arc<dyn Fn(&FatalError) + Send + Sync>;
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum FatalError {
     /// A sync failed, so it is unknown whether the last writes are on disk.
-    #[error("a sync of the log failed ({reason}); the result of the last writes is unknown. {REPLACE}")]
+    #[error("a sync of the log failed ({reason}); the result of the last writes is unknown. {REPAIR}")]
     Sync {
         /// The error message of RocksDB.
         reason: String,
     },
     /// The disk failed during a write.
-    #[error("the disk failed ({reason}); the result of the last writes is unknown. {REPLACE}")]
+    #[error("the disk failed ({reason}); the result of the last writes is unknown. {REPAIR}")]
     Device {
         /// The error message of RocksDB or the operating system.
         reason: String,
     },
     /// Data in the folder does not match its checksum.
-    #[error("the data of this node is damaged ({reason}). {REPLACE}")]
+    #[error("{DAMAGED} ({reason}). {REPLACE}")]
     Damaged {
         /// The error message of RocksDB, or the name of the damaged record.
         reason: String,
@@ -67,6 +67,11 @@ pub enum FatalError {
         reason: String,
     },
 }
+
+/// The marks of all versions begin with these words if data was damaged.
+pub(crate) const DAMAGED: &str = "the data of this node is damaged";
+
+const REPAIR: &str = "Repair the disk, and start the node again; it then checks all of its data";
 
 /// Advice for a node whose disk cannot be trusted.
 const REPLACE: &str = "Check the disk, and replace this node with one that has a new id, and a new \
@@ -114,8 +119,7 @@ impl FatalError {
         }
     }
 
-    /// Returns true if the folder must never be opened again. A full disk or a limit of the process does not mark the
-    /// folder: no data are lost, and the failure may happen on all nodes at the same time.
+    /// Returns true if the next start must not trust the files. A full disk or a limit of the process harms none.
     fn marks_folder(&self) -> bool {
         matches!(self, Self::Sync { .. } | Self::Device { .. } | Self::Damaged { .. })
     }
@@ -162,7 +166,7 @@ impl Fatal {
             tracing::error!(
                 path = %self.mark.display(),
                 error = %cause,
-                "cannot mark the data folder as failed; do not start this node again"
+                "cannot mark the data folder as failed, so the next start will not check all of its data"
             );
         }
     }

@@ -49,6 +49,15 @@ pub(crate) fn create_durable(path: &Path, bytes: &[u8]) -> io::Result<()> {
     sync_parent(path)
 }
 
+pub(crate) fn replace_durable(path: &Path, bytes: &[u8]) -> io::Result<()> {
+    let new = path.with_extension("new");
+    let mut file = private_file().create(true).truncate(true).open(&new)?;
+    file.write_all(bytes)?;
+    file.sync_all()?;
+    fs::rename(new, path)?;
+    sync_parent(path)
+}
+
 /// Removes a file durably.
 pub(crate) fn remove_durable(path: &Path) -> io::Result<()> {
     fs::remove_file(path)?;

@@ -30,8 +30,9 @@
 //!    applied position is never ahead of the log.
 //! 3. Every failed write or sync ends the process ([`FatalError`]). After a failed sync, the result
 //!    of the write is unknown: the kernel may have dropped the pages, and a second sync would then
-//!    report success. So the folder is marked, and never opened again. A full disk leaves no mark:
-//!    nothing is lost, and it may happen to all nodes at once.
+//!    report success. So the folder is marked, and the next start reads all data, and writes the
+//!    end of the log to new files. A mark for damaged data keeps the folder closed. A full disk
+//!    leaves no mark.
 //!
 //! # Checks at start
 //!
@@ -98,7 +99,7 @@ pub use replace::{DataReplacement, has_data, is_in_use, replaced_folders};
 pub use snapshot::{
     BadSnapshot, Chunk, InstallError, ReceiveError, RestoreError, SaveError, SnapshotDir, SnapshotFile, SnapshotHeader,
     SnapshotInfo, SnapshotReader, SnapshotReceiver, SnapshotRecord, TablesHasher, VerifiedSnapshot, restore,
-    save_atomic, tables_digest, verify, write_snapshot,
+    save_atomic, tables_digest, verify, write_later_snapshot, write_snapshot,
 };
 pub use space::DiskSpace;
 pub use state::CommitError;

@@ -85,7 +85,7 @@ fn read_disk(
 
 /// Visits the entries of `range` in RocksDB, in order, until the visitor returns false. Each entry
 /// is checked, and a gap between two entries is an error.
-fn visit_disk(
+pub(crate) fn visit_disk(
     database: &Database,
     range: Range<u64>,
     mut visit: impl FnMut(u64, &[u8]) -> bool,

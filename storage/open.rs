@@ -6,13 +6,14 @@ use std::path::{Path, PathBuf};
 use std::sync::{Arc, OnceLock};
 
 use bytes::Bytes;
-use rocksdb::ErrorKind;
+use rocksdb::{ErrorKind, ReadOptions};
 
 use crate::codec::{self, DecodeError, FORMAT, GenerationRecord, Purged, key};
 use crate::committee::{self, CommitteeReadError};
 use crate::create::synced;
 use crate::database::{Database, Layout, fixed};
-use crate::fatal::{is_no_space, read_mark};
+use crate::fatal::{DAMAGED, is_no_space, read_mark};
+use crate::files::remove_durable;
 use crate::generation::{Generation, opaque};
 use crate::identity::Identity;
 use crate::lock::FolderLock;
@@ -39,7 +40,7 @@ pub enum OpenError {
     Locked { dir: PathBuf },
     #[error("{} was not completely created or restored; run the restore again, or remove the folder of a new node", dir.display())]
     Incomplete { dir: PathBuf },
-    /// An earlier process has marked the folder after a failed write or sync.
+    /// An earlier process has found damaged data.
     #[error("{} must not be used any more: {reason}", dir.display())]
     Failed {
         dir: PathBuf,
@@ -132,7 +133,7 @@ pub enum OpenError {
 /// Advice for a folder with damaged or missing data. The other nodes of the cluster still have the data.
 const REPLACE: &str = "Keep the folder for inspection, remove this node from the cluster, \
     and add it again under a new id with an empty folder, and with a new key if it has a seat in \
-    the committee; the other nodes bring it up to date";
+    the committee (`aegis cluster replace`); the other nodes bring it up to date";
 
 /// An index for messages; `None` if there is no entry.
 struct ShownIndex(Option<u64>);
@@ -207,6 +208,8 @@ pub(crate) struct OpenedFolder {
 pub struct CheckedFolder {
     folder: LockedFolder,
     identity: Identity,
+    /// The failure that an earlier process has recorded.
+    mark: Option<String>,
 }
 
 struct LockedFolder {
@@ -224,10 +227,15 @@ enum EngineAccess {
 }
 
 impl CheckedFolder {
+    /// Also accepts a folder that is marked as failed, if all of its data matches its checksums.
     pub fn check(dir: &Path, options: &StoreOptions) -> Result<Self, OpenError> {
         let layout = Layout::new(dir);
         let lock = Arc::new(lock(&layout)?);
-        check_marks(&layout)?;
+        let (failed, incomplete) = (layout.failed(), layout.incomplete());
+        let mark = read_mark(&failed).map_err(OpenError::io(&failed))?;
+        if incomplete.try_exists().map_err(OpenError::io(&incomplete))? {
+            return Err(OpenError::Incomplete { dir: layout.dir });
+        }
         let db = layout.db();
         let folder = LockedFolder {
             survey: LogSurvey::take(&db).map_err(OpenError::io(&db))?,
@@ -237,10 +245,13 @@ impl CheckedFolder {
         };
         let identity = folder.survey.while_cut(|| {
             let database = check(&folder, EngineAccess::Read)?.database;
+            if mark.is_some() {
+                check_all_data(&folder.layout, &database)?;
+            }
             check_committee(&database).map(|()| database.identity)
         });
         let identity = identity.map_err(OpenError::io(&db))??;
-        Ok(Self { folder, identity })
+        Ok(Self { folder, identity, mark })
     }
 
     #[must_use]
@@ -262,6 +273,9 @@ impl CheckedFolder {
     pub(crate) fn open(&self) -> Result<(OpenedFolder, SpaceMonitor), OpenError> {
         let LockedFolder { layout, options, survey, .. } = &self.folder;
         let dir = &layout.dir;
+        if let Some(reason) = self.mark.clone().filter(|reason| reason.starts_with(DAMAGED)) {
+            return Err(OpenError::Failed { dir: dir.clone(), reason });
+        }
         let space = SpaceMonitor::new(dir, options.free_floor_bytes).map_err(OpenError::io(dir))?;
         let ballast = Ballast::new(&layout.ballast(), options.ballast_bytes);
         if space.space().map_err(OpenError::io(dir))?.below_floor {
@@ -277,6 +291,12 @@ impl CheckedFolder {
         let opened = check(&self.folder, EngineAccess::Write)?;
         drop_other_generations(layout, &opened.database, opened.generation.number())?;
         add_committee(&opened.database)?;
+        // After a failed sync, Linux takes pages for written that are not. But RocksDB has now written all that it has found in its
+        // log and its manifest to new files, and synced these.
+        if let Some(reason) = &self.mark {
+            remove_durable(&layout.failed()).map_err(OpenError::io(&layout.failed()))?;
+            tracing::warn!(reason, "the data is intact after the failure of the disk");
+        }
         // The node can run without the ballast file, which is needed only when the disk is full.
         if let Err(error) = ballast.take(&space) {
             tracing::warn!(path = %layout.ballast().display(), %error, "cannot create the ballast file");
@@ -297,14 +317,19 @@ fn lock(layout: &Layout) -> Result<FolderLock, OpenError> {
     })
 }
 
-fn check_marks(layout: &Layout) -> Result<(), OpenError> {
-    let failed = layout.failed();
-    if let Some(reason) = read_mark(&failed).map_err(OpenError::io(&failed))? {
-        return Err(OpenError::Failed { dir: layout.dir.clone(), reason });
-    }
-    let incomplete = layout.incomplete();
-    if incomplete.try_exists().map_err(OpenError::io(&incomplete))? {
-        return Err(OpenError::Incomplete { dir: layout.dir.clone() });
+/// Reads every block, and so compares it with its checksum.
+fn check_all_data(layout: &Layout, database: &Database) -> Result<(), OpenError> {
+    let names = Db::list_cf(&database.tuning.database(), layout.db())?;
+    for family in names.iter().filter_map(|name| database.db.cf_handle(name)) {
+        let mut options = ReadOptions::default();
+        options.fill_cache(false);
+        options.set_total_order_seek(true);
+        let mut rows = database.db.raw_iterator_cf_opt(&family, options);
+        rows.seek_to_first();
+        while rows.valid() {
+            rows.next();
+        }
+        rows.status()?;
     }
     Ok(())
 }

@@ -16,7 +16,7 @@ use crate::committee::{self, CommitteeReadError, CommitteeRow, CommitteeWrite, C
 use crate::create::{CreateError, create};
 use crate::database::{Database, Layout};
 use crate::fatal::{Fatal, FatalError, Stopped};
-use crate::files::{create_durable, disk_bytes, remove_durable};
+use crate::files::{create_durable, disk_bytes, remove_durable, replace_durable};
 use crate::generation::Generation;
 use crate::identity::Identity;
 use crate::log::{LogBounds, LogRecord, ReadLogError};
@@ -82,7 +82,7 @@ impl Store {
         let snapshots = SnapshotDir::open(&layout.snapshots(), options, Arc::clone(&space));
         let fatal = Fatal::new(layout.failed(), layout.ballast(), Arc::clone(&options.on_fatal));
         database.fatal.get_or_init(|| fatal.clone());
-        let queue = Arc::new(WriterQueue::new(log, vote, committed));
+        let queue = Arc::new(WriterQueue::new(log, vote, committed, batch));
         let writer = WriterThread::spawn(WriterParts {
             queue: Arc::clone(&queue),
             database: Arc::clone(&database),
@@ -142,6 +142,25 @@ impl Store {
             (false, true) => remove_durable(&path),
             _ => Ok(()),
         }
+    }
+
+    /// Reads a small file of the data folder, if it exists.
+    pub fn read_file(&self, name: &'static str) -> io::Result<Option<Vec<u8>>> {
+        match std::fs::read(self.dir().join(name)) {
+            Err(error) if error.kind() == io::ErrorKind::NotFound => Ok(None),
+            read => read.map(Some),
+        }
+    }
+
+    /// Durably writes a small file of the data folder. A crash leaves the old content or the new one. Blocks.
+    pub fn replace_file(&self, name: &'static str, bytes: &[u8]) -> io::Result<()> {
+        replace_durable(&self.dir().join(name), bytes)
+    }
+
+    /// The number of batches of writes that are on disk. No crash or power loss makes it smaller.
+    #[must_use]
+    pub fn synced_batches(&self) -> u64 {
+        self.inner.queue.lock().synced
     }
 
     /// Appends entries, and calls `done` once these entries and all earlier writes are durable. The entries can be read

@@ -1,7 +1,7 @@
 //! Implements the ledger's [`Archive`]. A [`StoreView`] shows the tables at one moment, and [`LiveTables`] shows their
 //! latest state.
 
-use std::ops::ControlFlow;
+use std::ops::{ControlFlow, Range};
 use std::sync::Arc;
 
 use aegis_ledger::{Archive, ArchiveError, RowGroup, RowVersion, ScanOrder, Table};
@@ -12,6 +12,8 @@ use crate::applied::Applied;
 use crate::committee::{self, CommitteeReadError, CommitteeRow};
 use crate::generation::{Generation, GenerationReader};
 use crate::identity::Identity;
+use crate::log::{LogRecord, ReadLogError};
+use crate::log_reader;
 use crate::schema::Db;
 
 /// A RocksDB snapshot, and the options to read from it. The options must be dropped first, because they contain the
@@ -66,6 +68,12 @@ impl StoreView {
     /// Returns the committee's records as they are now. They are not part of the tables.
     pub fn committee_records(&self, prefix: &[u8]) -> Result<Vec<CommitteeRow>, CommitteeReadError> {
         committee::records(self.frozen.borrow_owner().database(), prefix)
+    }
+
+    /// Visits the entries that the log of a [stopped node](crate::CheckedFolder::read) has in `range`, until `visit` returns false.
+    pub fn visit_log(&self, range: Range<u64>, mut visit: impl FnMut(LogRecord) -> bool) -> Result<(), ReadLogError> {
+        let record = |index, payload: &[u8]| visit(LogRecord { index, payload: payload.to_vec().into() });
+        log_reader::visit_disk(self.frozen.borrow_owner().database(), range, record)
     }
 
     pub(crate) fn reader(&self) -> GenerationReader<'_> {

@@ -120,6 +120,8 @@ pub(crate) struct WriterState {
     pub(crate) committed: Option<Bytes>,
     /// Nothing is written while a file is lost, as if the disk had stalled.
     pub(crate) lost_file: Option<PathBuf>,
+    /// The number of the last batch that is on disk.
+    pub(crate) synced: u64,
     items: VecDeque<WriterItem>,
     bytes: usize,
     /// The ticket of the last item in the queue. Tickets number the items.
@@ -159,13 +161,14 @@ pub(crate) struct WriterQueue {
 }
 
 impl WriterQueue {
-    pub(crate) fn new(log: LogTail, vote: Option<Bytes>, committed: Option<Bytes>) -> Self {
+    pub(crate) fn new(log: LogTail, vote: Option<Bytes>, committed: Option<Bytes>, synced: u64) -> Self {
         Self {
             state: Mutex::new(WriterState {
                 log,
                 vote,
                 committed,
                 lost_file: None,
+                synced,
                 items: VecDeque::new(),
                 bytes: 0,
                 queued: 0,
@@ -420,6 +423,7 @@ fn write_all(mut parts: WriterParts, taken: &mut Vec<WriterItem>) -> Result<(), 
         if taken.iter().any(WriterItem::needs_sync) {
             sync(&parts, taken, bytes)?;
             synced = parts.batch;
+            parts.queue.lock().synced = synced;
         }
         for done in taken.drain(..).filter_map(WriterItem::into_done) {
             done(Ok(()));

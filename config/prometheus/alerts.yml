@@ -48,6 +48,16 @@ groups:
           description: "The leader {{ $labels.instance }} gets answers from just enough voting nodes to commit."
           runbook: "docs/monitoring.md#aegisquorumatrisk"
 
+      - alert: AegisIncarnationsDiffer
+        expr: max by (job, cluster) (aegis_incarnation) != min by (job, cluster) (aegis_incarnation)
+        for: 1m
+        labels:
+          severity: critical
+        annotations:
+          summary: "{{ or $labels.cluster $labels.job }}: nodes from before a restore still run"
+          description: "The nodes belong to different incarnations of the cluster, so clients may see different decisions."
+          runbook: "docs/monitoring.md#aegisincarnationsdiffer"
+
       # The value of `up` for nodes: targets that were nodes within the last week, and others if the name of their job
       # contains "aegis" and they are not known to be a service.
       - record: aegis:node_up

@@ -37,6 +37,31 @@ tests:
         alertname: AegisNoLeader
         exp_alerts: []
 
+  - name: "incarnations: fires while an old node runs beside a restored one"
+    interval: 15s
+    input_series:
+      - series: 'aegis_incarnation{job="aegis",instance="node-1:8003"}'
+        values: '0x12 stale'
+      - series: 'aegis_incarnation{job="aegis",instance="node-3:8003"}'
+        values: '0x3 3905758026x20'
+    alert_rule_test:
+      - eval_time: 45s
+        alertname: AegisIncarnationsDiffer
+        exp_alerts: []
+      - eval_time: 2m30s
+        alertname: AegisIncarnationsDiffer
+        exp_alerts:
+          - exp_labels:
+              severity: critical
+              job: aegis
+            exp_annotations:
+              summary: "aegis: nodes from before a restore still run"
+              description: "The nodes belong to different incarnations of the cluster, so clients may see different decisions."
+              runbook: "docs/monitoring.md#aegisincarnationsdiffer"
+      - eval_time: 4m
+        alertname: AegisIncarnationsDiffer
+        exp_alerts: []
+
   - name: "no leader: in one of two clusters that one job scrapes"
     interval: 15s
     input_series:

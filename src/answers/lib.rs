@@ -21,6 +21,7 @@ pub mod erasures;
 pub mod events;
 pub mod export;
 pub mod governance;
+pub mod incarnations;
 pub mod invitations;
 pub mod looks;
 pub mod meetings;

@@ -37,6 +37,12 @@ pub struct ClusterStatus {
     pub cluster_name: String,
     /// The cluster's incarnation. It changes when the cluster is restored from a snapshot.
     pub incarnation: u64,
+    /// The signed statement with which a restore has ended earlier incarnations. Absent if the node has none.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub succession: Option<String>,
+    /// The public keys of the node's certificate authorities, which verify such a statement. Absent for older nodes.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub authority_keys: Vec<String>,
     /// The URL at which clients reach the cluster, or null if its operator has not set one.
     pub public_url: Option<String>,
     /// The node's number.
@@ -113,6 +119,7 @@ impl ClusterStatus {
             version: self.version.clone(),
             disk_encryption: self.disk_encryption.clone(),
             alarms: self.alarms.clone(),
+            last_index: Some(self.last_index),
             ..NodeReading::default()
         }
     }
@@ -193,6 +200,9 @@ pub struct NodeReading {
     pub alarms: Vec<Alarm>,
     /// The node's metrics about its machine and its settings, by name and labels.
     pub metrics: BTreeMap<String, f64>,
+    /// The index of the last entry in the node's log. Null for older nodes.
+    #[serde(default)]
+    pub last_index: Option<u64>,
     /// The time on the node's clock. Null for older nodes.
     #[serde(default)]
     #[schema(value_type = Option<String>)]

@@ -57,8 +57,16 @@ pub enum RemedyCommand<'a> {
     RestoreSurvivor {
         id: u64,
     },
+    /// Restores the cluster from data that was moved aside on a node's machine.
+    RestoreOldData {
+        id: u64,
+        name: &'a str,
+    },
     /// Restores the cluster from the data on which the seats agree.
     RestoreFromNodes,
+    RotateKey {
+        seat: &'a str,
+    },
     NameDeciders,
     /// Repeats a halted vote.
     Resume,
@@ -117,6 +125,10 @@ impl RemedyCommand<'_> {
                 format!("aegis cluster replace {old} --with {new}")
             }
             Self::RestoreSurvivor { id } => format!("aegis restore --survivor {id}"),
+            Self::RestoreOldData { id, name } => {
+                format!("aegis restore --survivor {}", quoted(&format!("{id}/{name}")))
+            }
+            Self::RotateKey { seat } => format!("aegis committee rotate-key {seat} --out {seat}-new.pem"),
             Self::RestoreFromNodes => "aegis restore --from-nodes".to_owned(),
             Self::NameDeciders => "aegis cluster name-deciders AGENTS".to_owned(),
             Self::Resume => "aegis proposal resume PROPOSAL".to_owned(),

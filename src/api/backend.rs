@@ -306,6 +306,10 @@ pub struct NodeStatus {
     pub name: String,
     /// The number of the cluster's incarnation. A restore begins the next one.
     pub incarnation: u64,
+    /// The statement with which the last restore has ended earlier incarnations.
+    pub succession: Option<String>,
+    /// The keys with which the node verifies such a statement.
+    pub authority_keys: Vec<String>,
     /// The node's role.
     pub role: NodeRole,
     /// The leader, as far as the node knows.

@@ -143,6 +143,8 @@ catalogue! {
         "1 if this node is the leader, else 0."
     Counter LEADER_CHANGES = "aegis_leader_changes_total", Count;
         "Changes of leader that this node has seen."
+    Gauge INCARNATION = "aegis_incarnation", Count;
+        "The number of the cluster's incarnation. Each restore begins another one."
     Gauge TERM = "aegis_term", Count;
         "The current Raft term."
     Gauge LAST_INDEX = "aegis_last_index", Count;

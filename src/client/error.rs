@@ -37,6 +37,11 @@ pub enum ClientError {
     Unserved { endpoint: String, problem: Box<ProblemDocument> },
     #[error("{endpoint} did not answer ({reason}), so the request may or may not have taken effect")]
     Unknown { endpoint: String, reason: String },
+    #[error(
+        "the endpoints belong to clusters that a restore has separated, so none of them was used: {}",
+        FailedEndpoints(endpoints)
+    )]
+    RivalIncarnations { endpoints: Vec<(String, String)> },
     #[error("a client that reads any node's own data cannot make changes")]
     OnlyReads,
     #[error("{0}")]

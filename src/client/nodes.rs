@@ -7,7 +7,8 @@
 
 use std::collections::BTreeMap;
 use std::env;
-use std::sync::atomic::{AtomicUsize, Ordering};
+use std::sync::Arc;
+use std::sync::atomic::{AtomicBool, AtomicUsize, Ordering};
 use std::time::Duration;
 
 use aegis_answers::{BASE, ProblemDocument};
@@ -172,6 +173,8 @@ pub struct Client {
     /// Whether any node may answer reads from its own data, without asking the leader. Such a client cannot write.
     stale: bool,
     authorization: Option<HeaderValue>,
+    /// Whether the endpoints' incarnations must be compared before the next write.
+    pub(crate) doubts_incarnations: Arc<AtomicBool>,
 }
 
 impl Client {
@@ -228,6 +231,7 @@ impl Client {
             space: None,
             stale: false,
             authorization,
+            doubts_incarnations: Arc::default(),
         })
     }
 
@@ -240,6 +244,11 @@ impl Client {
     /// dishonest. All nodes get the same request, which takes effect once.
     pub fn confirmed_by(&self, nodes: usize) -> Self {
         Self { confirmations: nodes, ..self.copy() }
+    }
+
+    /// Returns a copy of this client that asks all endpoints before its first write, and writes to no node from before a restore.
+    pub fn comparing_incarnations(&self) -> Self {
+        Self { doubts_incarnations: Arc::new(true.into()), ..self.copy() }
     }
 
     /// Returns a copy of this client whose streams fail if no data arrives for this long.
@@ -258,6 +267,7 @@ impl Client {
             space: self.space.clone(),
             stale: self.stale,
             authorization: self.authorization.clone(),
+            doubts_incarnations: Arc::clone(&self.doubts_incarnations),
         }
     }
 
@@ -423,7 +433,9 @@ impl Client {
             let json = HeaderValue::from_static("application/json");
             headers.insert(header::CONTENT_TYPE, json);
         }
-        self.ask(&NodeRequest { method, path: format!("{BASE}{path}"), body, headers, repeat }).await
+        let request = NodeRequest { method, path: format!("{BASE}{path}"), body, headers, repeat };
+        let current = self.without_outdated().await?;
+        current.as_ref().unwrap_or(self).ask(&request).await
     }
 
     /// Reads a long answer piece by piece from the first node that serves it.

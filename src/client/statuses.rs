@@ -1,8 +1,11 @@
 //! Asks all endpoints for their status. A single node may have been removed or cut off, and not know it.
 
 use std::cmp::Reverse;
+use std::sync::Arc;
+use std::sync::atomic::Ordering;
 use std::time::Duration;
 
+use aegis_answers::incarnations::Incarnations;
 use aegis_answers::node::ClusterStatus;
 use futures::StreamExt as _;
 use futures::stream::FuturesUnordered;
@@ -16,6 +19,8 @@ use crate::nodes::Client;
 const WAIT_WITH_LEADER: Duration = Duration::from_secs(1);
 /// The time that they get after any other answer.
 const WAIT_WITHOUT_LEADER: Duration = Duration::from_secs(3);
+/// The time that they get before a write. A machine that is off delays each command by this.
+const WAIT_BEFORE_WRITE: Duration = Duration::from_millis(300);
 
 /// The answers of one cluster, in the order of the endpoints. There is at least one.
 pub struct EndpointStatuses(Vec<Answer<ClusterStatus>>);
@@ -23,16 +28,38 @@ pub struct EndpointStatuses(Vec<Answer<ClusterStatus>>);
 impl EndpointStatuses {
     /// Fails only if no endpoint sends a status.
     pub async fn read(client: &Client) -> Result<Self, ClientError> {
+        Self::read_within(client, client.timeout(), WAIT_WITH_LEADER).await
+    }
+
+    /// Returns the endpoints whose nodes belong to another incarnation than the current one. Fails if that is not clear.
+    async fn outdated(client: &Client) -> Result<Vec<String>, ClientError> {
+        // The request that follows reports why no node answers, and a token for writes need not allow this read.
+        let Ok(statuses) =
+            Self::read_within(client, client.timeout().min(WAIT_WITHOUT_LEADER), WAIT_BEFORE_WRITE).await
+        else {
+            return Ok(Vec::new());
+        };
+        let current = Incarnations::of(statuses.all()).current();
+        let (rivals, outdated): (Vec<_>, Vec<_>) = statuses.0.iter().partition(|it| current.contains(&it.incarnation));
+        if current.len() > 1 && rivals.iter().any(|it| it.leader.is_some()) {
+            let endpoints =
+                rivals.iter().map(|it| (it.raw.endpoint.clone(), format!("incarnation {}", it.incarnation)));
+            return Err(ClientError::RivalIncarnations { endpoints: endpoints.collect() });
+        }
+        Ok(outdated.iter().map(|it| it.raw.endpoint.clone()).collect())
+    }
+
+    async fn read_within(client: &Client, timeout: Duration, wait_with_leader: Duration) -> Result<Self, ClientError> {
         let mut asked = FuturesUnordered::new();
         for (place, endpoint) in client.endpoints().enumerate() {
-            let node = client.only(endpoint, client.timeout())?;
+            let node = client.only(endpoint, timeout)?;
             asked.push(async move { (place, node.status().await) });
         }
-        let mut deadline = Instant::now() + client.timeout() + WAIT_WITHOUT_LEADER;
+        let mut deadline = Instant::now() + timeout + WAIT_WITHOUT_LEADER;
         let mut outcomes = Vec::new();
         while let Ok(Some((place, outcome))) = timeout_at(deadline, asked.next()).await {
             let wait = match &outcome {
-                Ok(status) if status.leader.is_some() => Some(WAIT_WITH_LEADER),
+                Ok(status) if status.leader.is_some() => Some(wait_with_leader),
                 Err(error) if error.is_unanswered() => None,
                 _ => Some(WAIT_WITHOUT_LEADER),
             };
@@ -67,13 +94,33 @@ impl EndpointStatuses {
     }
 
     fn best(&self, is_preferred: fn(&ClusterStatus) -> bool) -> &Answer<ClusterStatus> {
+        let current = Incarnations::of(self.all()).current();
         let best = self.0.iter().min_by_key(|status| {
-            let mut removed = self.all().flat_map(|other| other.removed_members.iter().flatten());
+            let mut removed = self
+                .all()
+                .filter(|other| other.incarnation == status.incarnation)
+                .flat_map(|other| other.removed_members.iter().flatten());
             let is_member = !removed.any(|id| *id == status.node_id);
             let leadership = status.leader.map(|_| (status.incarnation, status.term));
-            Reverse((is_member, leadership, is_preferred(status)))
+            Reverse((current.contains(&status.incarnation), is_member, leadership, is_preferred(status)))
         });
         best.expect("there is at least one answer")
+    }
+}
+
+impl Client {
+    /// Returns a copy of this client without the nodes from before a restore, if it [looks for them](Self::comparing_incarnations)
+    /// and finds some.
+    pub async fn without_outdated(&self) -> Result<Option<Self>, ClientError> {
+        if self.endpoints().count() < 2 || !self.doubts_incarnations.load(Ordering::Relaxed) {
+            return Ok(None);
+        }
+        let outdated = Box::pin(EndpointStatuses::outdated(self)).await?;
+        self.doubts_incarnations.store(!outdated.is_empty(), Ordering::Relaxed);
+        let current = self.endpoints().map(str::to_owned).filter(|it| !outdated.contains(it));
+        let mut client = self.among(&Vec::from_iter(current));
+        client.doubts_incarnations = Arc::default();
+        Ok((!outdated.is_empty()).then_some(client))
     }
 }
 

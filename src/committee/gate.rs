@@ -1,25 +1,45 @@
-//! Keeps a node's seats from signing, and from using their secrets, while the node cannot trust its tables.
+//! Keeps a node's seats from signing, and from using their secrets, while the node cannot trust its tables or its memory.
 
 use std::sync::{PoisonError, RwLock, RwLockReadGuard};
 
-/// Holds the first epoch in which the seats may sign, or `None` while they must stay silent.
 #[derive(Debug)]
-pub struct SigningGate(RwLock<Option<u64>>);
+pub struct SigningGate(RwLock<GateState>);
+
+#[derive(Debug)]
+pub(crate) struct GateState {
+    /// The first epoch whose tables the node trusts, or `None` while it trusts none.
+    trusted_from: Option<u64>,
+    /// False while the seats may have forgotten something that they have signed.
+    remembers: bool,
+}
+
+impl GateState {
+    /// The first epoch in which the seats may sign, or `None` while they must stay silent.
+    pub(crate) fn epoch_min(&self) -> Option<u64> {
+        self.trusted_from.filter(|_| self.remembers)
+    }
+}
 
 impl SigningGate {
+    /// The gate stays closed until [`Self::set_remembers`] opens it.
     #[must_use]
     pub const fn new(epoch_min: Option<u64>) -> Self {
-        Self(RwLock::new(epoch_min))
+        Self(RwLock::new(GateState { trusted_from: epoch_min, remembers: false }))
     }
 
     /// Opens or closes the gate. Blocks until no seat reads the tables under the old value. So the caller can replace
     /// the tables as soon as it has closed the gate.
     pub fn set(&self, epoch_min: Option<u64>) {
-        *self.0.write().unwrap_or_else(PoisonError::into_inner) = epoch_min;
+        self.0.write().unwrap_or_else(PoisonError::into_inner).trusted_from = epoch_min;
     }
 
-    /// Returns the value, which stays the same until the guard is dropped.
-    pub(crate) fn hold(&self) -> RwLockReadGuard<'_, Option<u64>> {
+    /// Says whether the seats know all that they have signed. Blocks like [`Self::set`].
+    pub fn set_remembers(&self, remembers: bool) {
+        self.0.write().unwrap_or_else(PoisonError::into_inner).remembers = remembers;
+    }
+
+    /// Returns the state, which stays the same until the guard is dropped.
+    pub(crate) fn hold(&self) -> RwLockReadGuard<'_, GateState> {
         self.0.read().unwrap_or_else(PoisonError::into_inner)
     }
 }

@@ -64,7 +64,7 @@ impl SeatLedger {
         now: LedgerTime,
     ) -> Result<Vec<SigningMessage>, ValidatorError> {
         let gate = self.gate.hold();
-        let Some(epoch_min) = *gate else {
+        let Some(epoch_min) = gate.epoch_min() else {
             return Ok(Vec::new());
         };
         let view = SeatView {
@@ -80,7 +80,7 @@ impl SeatLedger {
     /// Reads what the seat should do. Also deletes the secrets for joint keys that nobody needs any more.
     fn tasks(&self, secrets: &SeatSecrets) -> Result<Vec<SeatTask>, ValidatorError> {
         let gate = self.gate.hold();
-        if gate.is_none() {
+        if gate.epoch_min().is_none() {
             return Ok(Vec::new());
         }
         let view = self.store.view();

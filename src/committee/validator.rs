@@ -199,8 +199,8 @@ impl ValidatorLoop {
         work: impl FnOnce(&mut Self) -> Result<(), ValidatorError>,
     ) -> Result<(), ValidatorError> {
         let gate = Arc::clone(&self.context.gate);
-        let epoch_min = gate.hold();
-        self.epoch_min = *epoch_min;
+        let held = gate.hold();
+        self.epoch_min = held.epoch_min();
         if self.session.as_ref().is_some_and(|session| !self.may_sign_in(session.epoch)) {
             self.session = None;
             self.publish();

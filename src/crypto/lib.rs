@@ -32,6 +32,7 @@ pub mod secret;
 mod sha256;
 mod signatures;
 pub mod ssh;
+pub mod succession;
 
 pub use base64url::Base64Error;
 pub use certificate::{Certificate, CertificateError};

@@ -12,12 +12,14 @@ use aegis_storage::Store;
 use anyhow::{Context, Result};
 
 use super::setup::NodeSetup;
+use super::succession::Successions;
 
 pub(super) struct Connections {
     /// The members that may connect.
     pub(super) roster: Arc<Roster>,
     pub(super) endpoint: Arc<Endpoint>,
     pub(super) peers: Peers,
+    pub(super) successions: Arc<Successions>,
 }
 
 impl Connections {
@@ -29,9 +31,15 @@ impl Connections {
             .context("the node's certificate does not match its data folder")?
             .with_limits(TransportLimits::default())
             .context("the limits for connections to other nodes are wrong")?;
-        let endpoint = Arc::new(endpoint.with_observer(setup.observers.peers()));
+        let successions = Successions::open(store)?;
+        let endpoint = Arc::new(endpoint.with_observer(setup.observers.peers()).with_succession(successions.clone()));
         let addresses = configured_addresses(&setup.config);
-        Ok(Self { roster, peers: Peers::with_second_addresses(Arc::clone(&endpoint), addresses), endpoint })
+        Ok(Self {
+            roster,
+            peers: Peers::with_second_addresses(Arc::clone(&endpoint), addresses),
+            endpoint,
+            successions,
+        })
     }
 }
 

@@ -1,5 +1,6 @@
 //! Opens a node's data folder, and checks that it belongs to the node.
 
+use std::collections::BTreeSet;
 use std::path::Path;
 
 use aegis_config::{Config, DiskEncryptionPolicy, StorageConfig};
@@ -10,6 +11,15 @@ use anyhow::{Context, Result, bail, ensure};
 use crate::file_budget::FileBudget;
 use crate::observe::metrics::Observers;
 use crate::observe::targets;
+use crate::succession::check_not_ended;
+
+/// The beginning of the name of a file that says that a node was set back. Its number follows.
+pub(crate) const SET_BACK_MARK: &str = "mark-set-back-";
+
+pub(crate) fn marked_as_set_back(dir: &Path) -> std::io::Result<BTreeSet<u64>> {
+    let names = std::fs::read_dir(dir)?.map(|entry| Ok(entry?.file_name())).collect::<std::io::Result<Vec<_>>>()?;
+    Ok(names.iter().filter_map(|name| name.to_str()?.strip_prefix(SET_BACK_MARK)?.parse().ok()).collect())
+}
 
 /// Opens the data folder that `aegis init` or a restore created.
 pub(crate) fn open_store(config: &Config, genesis: &Genesis, observers: &Observers) -> Result<Store> {
@@ -32,6 +42,7 @@ pub(crate) fn open_store(config: &Config, genesis: &Genesis, observers: &Observe
     if identity.node_id != config.node.id {
         bail!("{} belongs to node {}, but `node.id` is {}", dir.display(), identity.node_id, config.node.id);
     }
+    check_not_ended(dir, identity.node_id)?;
     Store::open_checked(folder).with_context(failed)
 }
 

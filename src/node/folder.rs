@@ -31,12 +31,14 @@ mod plan;
 mod register;
 mod state;
 
+use std::collections::BTreeSet;
 use std::fs;
 use std::io;
 
 use std::path::{Path, PathBuf};
 
 use aegis_config::Config;
+use aegis_crypto::succession::Succession;
 use aegis_crypto::{Digest, Jwk, SecretKey};
 use aegis_files::secret;
 use aegis_ledger::{Genesis, GenesisDocument, GenesisSeat, initial_policies_digest};
@@ -54,7 +56,7 @@ pub use own::NodeFolder;
 pub use plan::{NodePlan, NodeSeating, Ports, SeatKey, split_address};
 pub use register::{NodeJob, RecordedNode, Register};
 pub(crate) use state::old_data;
-pub use state::{FolderState, PresentNode};
+pub use state::{FolderState, PresentNode, genesis_of};
 
 /// The prefix of an administrator's token, so that people and secret scanners recognise it.
 const TOKEN_PREFIX: &str = "aegis_admin_";
@@ -222,10 +224,20 @@ impl ClusterFolder {
         self.update_register(nodes, seat_keys, |register| {
             register.incarnation = restored.incarnation;
             register.restores = restored.restores;
+            register.ended.clone_from(&restored.ended_incarnations);
             for (id, node) in &mut register.nodes {
                 node.is_gone = members.iter().all(|member| member.id != *id);
             }
         })
+    }
+
+    /// Signs that an incarnation ends these earlier ones.
+    pub fn sign_succession(&self, incarnation: u64, ended: BTreeSet<u64>) -> FolderResult<Succession> {
+        let (cluster, key) = (self.read_genesis()?.cluster_id(), secret::read(&self.authority_key())?);
+        let signed = authority::create(cluster, Some(&key)).and_then(|authority| {
+            Succession::new(&cluster, incarnation, ended, |text| authority::sign(&authority, text))
+        });
+        Ok(signed?)
     }
 
     /// Finds the cluster's folder from the administrator's token, if that is in the operator's folder.

@@ -45,6 +45,7 @@ mod servers;
 mod setup;
 mod start;
 mod stop_deadline;
+mod succession;
 mod tasks;
 #[cfg(test)]
 mod tests;

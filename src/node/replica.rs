@@ -38,6 +38,8 @@ pub(crate) struct LedgerReplica {
     pub(super) drafting: Arc<Drafting>,
     /// `None` if the node has no seat.
     pub(super) validators: Option<ValidatorLinks>,
+    /// The public key of the seat, unless the node has none, or all of them in a trial.
+    pub(super) seat: Option<aegis_crypto::PublicKey>,
 }
 
 impl LedgerReplica {
@@ -55,15 +57,11 @@ impl LedgerReplica {
         let preparer = Preparer::new(Arc::clone(&received));
         let clock: Arc<dyn Clock> = Arc::new(SystemClock);
         let admission = Arc::new(admission_control(setup, &store, validators.as_ref())?);
-        let seat_key = config.committee.key.as_deref().map(secret::read_key);
-        let comparisons = Comparisons::open(
-            store.clone(),
-            Arc::clone(&setup.genesis),
-            peers.clone(),
-            seat_key.transpose()?,
-            validators.clone(),
-        )
-        .context("cannot read whether this node trusts its tables")?;
+        let seat_key = config.committee.key.as_deref().map(secret::read_key).transpose()?;
+        let seat = seat_key.as_ref().map(|key| key.public());
+        let comparisons =
+            Comparisons::open(store.clone(), Arc::clone(&setup.genesis), peers.clone(), seat_key, validators.clone())
+                .context("cannot read whether this node trusts its tables")?;
         let (machine, progress) = LedgerMachine::new(
             Arc::clone(&setup.genesis),
             config.known_level(),
@@ -84,6 +82,7 @@ impl LedgerReplica {
             retention: Arc::new(SeatRetention(Arc::clone(&comparisons))),
             clock: Arc::clone(&clock),
             observer: setup.observers.raft(),
+            seat: seat.map(|key| key.to_bytes()),
         });
         let raft = Arc::new(raft.await.context("cannot start Raft")?);
         let fetcher =
@@ -100,6 +99,7 @@ impl LedgerReplica {
             received,
             fetcher,
             validators,
+            seat,
         })
     }
 }

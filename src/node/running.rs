@@ -14,6 +14,7 @@ use anyhow::{Result, anyhow, bail};
 use super::renewal::Renewal;
 use super::seat::NodeSeats;
 use super::servers::{ClientServers, PeerListener};
+use super::succession::Successions;
 use super::tasks::BackgroundTasks;
 use crate::observe::targets;
 
@@ -39,6 +40,7 @@ pub struct Node {
     pub(super) peer_listener: PeerListener,
     pub(super) tasks: BackgroundTasks,
     pub(super) renewal: Renewal,
+    pub(super) successions: Arc<Successions>,
 }
 
 impl Node {
@@ -51,6 +53,7 @@ impl Node {
     pub async fn failed(&mut self) -> anyhow::Error {
         let stopped = |listener| anyhow!("the {listener} listener stopped unexpectedly");
         tokio::select! {
+            error = self.successions.ended() => error,
             reason = self.raft.failed() => anyhow!("Raft failed: {reason}"),
             reason = self.seats.failed() => anyhow!("the validator failed: {reason}"),
             listener = self.client_servers.ended() => stopped(listener),

@@ -7,11 +7,13 @@ use std::time::Duration;
 use aegis_committee::{
     CommitteeSeat, DistrustedNodes, InProcess, Network, PbftSettings, SeatHandle, ValidatorObserver,
 };
-use aegis_crypto::SecretKey;
+use aegis_crypto::{PublicKey, SecretKey};
 use aegis_files::secret;
+use aegis_raft::OwnPast;
 use anyhow::{Context as _, Result, bail};
 use futures::StreamExt as _;
 use futures::stream::FuturesUnordered;
+use tokio::task::spawn_blocking;
 
 use super::recorder::LeaderRecorder;
 use super::replica::LedgerReplica;
@@ -95,6 +97,31 @@ impl NodeSeats {
         }
         Ok(())
     }
+}
+
+/// Keeps the seat silent until the members have said that the node was not set back. If it was, only a new key can sign.
+pub(super) fn guard_memory(replica: &LedgerReplica) -> impl Future<Output = ()> + use<> {
+    let (mut past, seat) = (replica.raft.own_past(), replica.seat);
+    let (gate, validators) = (replica.comparisons.gate(), replica.validators.clone());
+    async move {
+        loop {
+            let remembers = match &*past.borrow_and_update() {
+                OwnPast::Unknown => false,
+                known => !has_forgotten(known, seat),
+            };
+            let gate = Arc::clone(&gate);
+            spawn_blocking(move || gate.set_remembers(remembers)).await.expect("setting a value does not panic");
+            validators.iter().for_each(ValidatorLinks::wake);
+            if past.changed().await.is_err() {
+                return;
+            }
+        }
+    }
+}
+
+/// Returns true if the seat with this key may have signed something that it no longer knows.
+pub(crate) fn has_forgotten(past: &OwnPast, seat: Option<PublicKey>) -> bool {
+    matches!(past, OwnPast::SetBack(lost) if seat.is_some_and(|key| lost.includes_seat(&key.to_bytes())))
 }
 
 /// The parts that all seats of a node share.

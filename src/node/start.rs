@@ -13,6 +13,7 @@ use anyhow::Result;
 use tokio::runtime::Handle;
 use tokio::sync::watch;
 
+use super::alarms::OldData;
 use super::backend::{BackendParts, NodeBackend, Writes};
 use super::conduct::NodeConduct;
 use super::connections::Connections;
@@ -60,20 +61,29 @@ pub async fn start(
     found_cluster(config, &replica.raft).await?;
 
     let witnesses = founders(config, FoundingRole::Witness)?;
+    let old_data = OldData::default();
     let backend = Arc::new(NodeBackend::new(BackendParts {
         setup: &setup,
         replica: &replica,
         cluster: &cluster,
+        connections: &connections,
         seats: seats.seat_handles(),
         witnesses: witnesses.keys().copied().collect(),
         writes,
+        old_data: old_data.clone(),
         reading,
         disk_encryption,
     }));
     let client_servers = ClientServers::start(&setup, backend.clone(), fronts, edge).await?;
 
     let sampled = sources(&setup, &replica, backend, alarms);
-    let tasks = BackgroundTasks::start(&setup, &replica, &cluster, witnesses, sampled, edge);
+    let mut tasks = BackgroundTasks::start(&setup, &replica, &cluster, witnesses, sampled, edge);
+    tasks.spawn(old_data.compare(
+        Arc::clone(config),
+        Arc::clone(&setup.genesis),
+        Arc::clone(&replica.raft),
+        replica.store.clone(),
+    ));
     tracing::info!(
         target: targets::NODE, node = config.node.id, name = %config.node.name, api = %config.api.listen,
         "node started"
@@ -85,6 +95,7 @@ pub async fn start(
         client_servers,
         peer_listener,
         tasks,
+        successions: connections.successions,
         renewal: Renewal::new(&setup, connections.endpoint),
     })
 }

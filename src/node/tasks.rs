@@ -40,6 +40,7 @@ impl BackgroundTasks {
         let mut tasks = Self::default();
         tasks.manage_cluster(replica, cluster, witnesses);
         tasks.spawn(SetBackNodes::new(setup, replica, Arc::clone(&cluster.reports)).record());
+        tasks.spawn(crate::seat::guard_memory(replica));
         tasks.compare_tables(setup, replica);
         tasks.clean_files(setup, replica);
         tasks.spawn(lost_files::watch(replica.store.clone()));
@@ -120,7 +121,7 @@ impl BackgroundTasks {
     }
 
     /// Runs `work` until it ends or the node stops.
-    fn spawn(&mut self, work: impl Future<Output = ()> + Send + 'static) {
+    pub(super) fn spawn(&mut self, work: impl Future<Output = ()> + Send + 'static) {
         let stop = self.stop.clone();
         self.tasks.push(tokio::spawn(async move {
             tokio::select! {

@@ -190,6 +190,11 @@ impl Ca {
         self.sign(params, hosts, key)
     }
 
+    /// Signs a statement. It must begin with a name for its kind, so that it cannot pass for a certificate.
+    pub fn sign_statement(&self, statement: &[u8]) -> Result<Vec<u8>, CaError> {
+        Ok(rcgen::SigningKey::sign(&*self.key, statement)?)
+    }
+
     /// Returns the end of the validity of a certificate that is created now. This is never after the end of the
     /// authority's own certificate.
     fn ends_after(&self, validity: Duration) -> OffsetDateTime {

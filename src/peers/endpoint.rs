@@ -8,7 +8,7 @@ use tokio::sync::watch;
 use crate::inbound::InboundConnections;
 use crate::trust::TrustWatch;
 use crate::{
-    Credentials, LimitsError, Membership, NoTransportObserver, PeerIdentity, TransportLimits, TransportObserver,
+    Credentials, LimitsError, Membership, NoTransportObserver, NodeId, PeerIdentity, TransportLimits, TransportObserver,
 };
 
 /// The identity, credentials, limits and members that a node's [`crate::PeerServer`] and its [`crate::Peers`] share.
@@ -20,6 +20,17 @@ pub struct Endpoint {
     pub(crate) observer: Arc<dyn TransportObserver>,
     pub(crate) limits: TransportLimits,
     pub(crate) inbound: InboundConnections,
+    pub(crate) succession: Option<Arc<dyn SuccessionExchange>>,
+}
+
+/// A restored node sends a statement with each greeting that it refuses. So a node gets one only from a member that it has
+/// called at its known address.
+pub trait SuccessionExchange: Send + Sync + 'static {
+    /// This node's statement, in visible ASCII.
+    fn own(&self) -> Option<&str>;
+
+    /// Takes the statement of a peer. `endpoint` has the keys that can verify it.
+    fn receive(&self, from: NodeId, statement: &str, endpoint: &Endpoint);
 }
 
 impl Endpoint {
@@ -38,6 +49,7 @@ impl Endpoint {
             observer: Arc::new(NoTransportObserver),
             limits: TransportLimits::default(),
             inbound: InboundConnections::default(),
+            succession: None,
         })
     }
 
@@ -49,6 +61,17 @@ impl Endpoint {
     #[must_use]
     pub fn with_observer(self, observer: Arc<dyn TransportObserver>) -> Self {
         Self { observer, ..self }
+    }
+
+    #[must_use]
+    pub fn with_succession(self, succession: Arc<dyn SuccessionExchange>) -> Self {
+        Self { succession: Some(succession), ..self }
+    }
+
+    /// The public keys of the authorities that this node trusts now, as DER.
+    #[must_use]
+    pub fn authority_keys(&self) -> Arc<Vec<Vec<u8>>> {
+        self.credentials.borrow().authority_keys()
     }
 
     /// Uses other credentials for new connections, and closes each open connection whose peer presented a certificate

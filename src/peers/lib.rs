@@ -57,7 +57,7 @@ mod wire;
 pub use client::{
     CallMessage, LinkError, LinkStatus, PeerAddress, PeerAddressError, PeerError, PeerStatus, Peers, RequestFilter,
 };
-pub use endpoint::{Endpoint, EndpointError};
+pub use endpoint::{Endpoint, EndpointError, SuccessionExchange};
 pub use frames::{FrameStream, StreamError};
 pub use identity::{CertifiedNameError, ClusterId, Incarnation, NodeId, NodeIdError, PeerIdentity, StoreId};
 pub use limits::{Backoff, LimitsError, TransportLimits};

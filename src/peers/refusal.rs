@@ -13,6 +13,7 @@ pub(crate) const CODE_FIELD: &str = "aegis-refusal";
 const TEXT_FIELD: &str = "aegis-refusal-text";
 /// The header field with the version that the refusing side uses.
 pub(crate) const VERSION_FIELD: &str = "aegis-version";
+pub(crate) const SUCCESSION_FIELD: &str = "aegis-succession";
 
 /// The maximum length of the text in a refusal, in bytes.
 pub const REFUSAL_TEXT_BYTES_MAX: usize = 512;

@@ -39,6 +39,7 @@ pub struct Credentials {
     not_after: SystemTime,
     provider: Arc<CryptoProvider>,
     roots: Arc<RootCertStore>,
+    authority_keys: Arc<Vec<Vec<u8>>>,
     key: Arc<CertifiedKey>,
     server: Arc<ServerConfig>,
 }
@@ -56,7 +57,9 @@ impl Credentials {
 
         let provider = Arc::new(provider());
         let mut roots = RootCertStore::empty();
+        let mut authority_keys = Vec::new();
         for authority in authorities {
+            authority_keys.push(TlsCertificate::parse(&authority)?.public_key().to_vec());
             roots.add(authority)?;
         }
         let roots = Arc::new(roots);
@@ -68,7 +71,16 @@ impl Credentials {
             PrivateKeyDer::from_pem_slice(key_pem.as_bytes()).map_err(|source| CredentialsError::KeyPem { source })?;
         let key = Arc::new(CertifiedKey::from_der(vec![leaf], key, &provider)?);
         let server = Arc::new(server_config(cluster_id, &provider, &roots, &key)?);
-        Ok(Self { cluster_id, node_id, not_after, provider, roots, key, server })
+        Ok(Self {
+            cluster_id,
+            node_id,
+            not_after,
+            provider,
+            roots,
+            authority_keys: Arc::new(authority_keys),
+            key,
+            server,
+        })
     }
 
     #[must_use]
@@ -79,6 +91,11 @@ impl Credentials {
     #[must_use]
     pub fn node_id(&self) -> NodeId {
         self.node_id
+    }
+
+    /// The public keys of the trusted authorities, as DER.
+    pub(crate) fn authority_keys(&self) -> Arc<Vec<Vec<u8>>> {
+        Arc::clone(&self.authority_keys)
     }
 
     /// The end of the certificate's validity. After this time, a running node cannot open new connections, and its

@@ -79,8 +79,11 @@ pub use node::purge::LogInUse;
 pub use node::transfer::StopResult;
 pub use node::{BootstrapError, RaftNode, RaftParts, RecoverError, StartError};
 pub use observer::{NoObserver, Observer};
+pub use protocol::milestones::{LostWrites, OwnPast};
 pub use reads::BarrierError;
-pub use restore::{IncarnationStart, IncarnationStartError, incarnation_start, members_at, restores_before};
+pub use restore::{
+    IncarnationStart, IncarnationStartError, ReplayedLog, incarnation_start, members_at, replay_log, restores_before,
+};
 pub use retention::{LogRetention, NoRetention};
 pub use settings::{RaftSettings, SettingsError};
 pub use snapshot::failures::{SnapshotRefusal, SnapshotRefusalCause, UnwrittenSnapshot};

@@ -46,6 +46,7 @@ use crate::observer::Observer;
 use crate::protocol::answers::LaterTerms;
 use crate::protocol::contact::LeaderContacts;
 use crate::protocol::fork::{ForkWatch, HistoryHashes};
+use crate::protocol::milestones::{MilestoneExchange, Milestones, OwnPast};
 use crate::protocol::network::NodeClients;
 use crate::protocol::screening::{Screening, is_majority};
 use crate::protocol::snapshot_transfer::TransferReceiver;
@@ -140,6 +141,8 @@ pub struct RaftParts {
     pub clock: Arc<dyn Clock>,
     /// Receives the node's measurements.
     pub observer: Arc<dyn Observer>,
+    /// The public key of the node's seat in the committee.
+    pub seat: Option<[u8; 32]>,
 }
 
 impl RaftNode {
@@ -151,7 +154,8 @@ impl RaftNode {
     }
 
     async fn start_parts(parts: RaftParts) -> Result<Self, StartError> {
-        let RaftParts { settings, store, peers, roster, machine, admission, guard, retention, clock, observer } = parts;
+        let RaftParts { settings, store, peers, roster, machine, admission, guard, retention, clock, observer, seat } =
+            parts;
         let identity = *store.identity();
         let id = NodeId::new(identity.node_id).ok_or(StartError::NodeId { found: identity.node_id })?;
         let config = settings.to_config()?;
@@ -175,7 +179,11 @@ impl RaftNode {
         let (submitter, queue) = Submitter::new(settings.proposals_max, deadline, Arc::clone(&observer));
         let acknowledgements = Arc::new(Acknowledgements::default());
         let stop = CancellationToken::new();
+        let milestones =
+            Milestones::open(store.clone()).map_err(|error| StartError::Core { reason: error.to_string() })?;
         let network = NodeClients {
+            milestones: milestones.clone(),
+            store: store.clone(),
             stop: stop.clone(),
             later_terms: Arc::new(LaterTerms::new(Arc::clone(&roster), Arc::clone(&admission))),
             peers: peers.clone(),
@@ -249,6 +257,7 @@ impl RaftNode {
             contacts: LeaderContacts::default(),
             forks: ForkWatch::default(),
             claims: Arc::default(),
+            milestones: milestones.clone(),
             hashes: HistoryHashes { core: core.clone(), store: store.clone(), guard: Arc::clone(&guard) },
         };
         let handlers = Handlers {
@@ -286,6 +295,9 @@ impl RaftNode {
             observer,
         };
         tasks.spawn(leadership_watcher.run(leadership_sender, stop.clone()));
+        let findings = Arc::clone(&acknowledgements);
+        let exchange = MilestoneExchange { milestones, core: core.clone(), peers: peers.clone(), seat, findings };
+        tasks.spawn(exchange.run(stop.clone()));
         let clock_watch = ClockWatch {
             core: core.clone(),
             peers,
@@ -377,8 +389,21 @@ impl RaftNode {
         self.backlog.borrow().age(applied, Instant::now())
     }
 
-    /// Waits until this node, as the leader, finds a follower whose data folder was set back to an older copy. The
-    /// follower catches up by itself. Each finding goes to only one caller.
+    /// Returns a channel that says whether this node was set back to an older copy of its data folder.
+    #[must_use]
+    pub fn own_past(&self) -> watch::Receiver<OwnPast> {
+        self.handlers.screening.milestones.past()
+    }
+
+    /// Returns true if this node was set back, and no leader has yet replaced the entries that it has lost.
+    #[must_use]
+    pub fn lacks_own_entries(&self) -> bool {
+        let last = self.core.metrics().borrow_watched().last_applied;
+        matches!(&*self.own_past().borrow(), OwnPast::SetBack(lost) if !lost.are_covered_by(last))
+    }
+
+    /// Waits until this node finds that its own data folder was set back to an older copy, or as the leader that of a follower.
+    /// Each finding goes to only one caller.
     pub async fn next_set_back(&self) -> NodeId {
         node_id(self.acknowledgements.next_set_back().await)
     }

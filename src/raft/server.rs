@@ -5,7 +5,7 @@ use std::sync::{Arc, Mutex, PoisonError};
 use aegis_peers::{FrameStream, Peer, PeerMethod, PeerRefusal, PeerService, RefusalCode, StreamError};
 use bytes::Bytes;
 use futures::future::BoxFuture;
-use futures::{FutureExt, StreamExt, future, stream};
+use futures::{FutureExt, StreamExt, TryFutureExt as _, future, stream};
 use openraft::errors::Fatal;
 use openraft::raft::{AppendError, TransferLeaderError, TransferLeaderRequest, VoteRequest};
 use tokio::sync::watch;
@@ -61,6 +61,7 @@ impl PeerService for Handlers {
                 wire::APPLIED => this.applied(body).await,
                 wire::CLOCK => this.clock_time(&body),
                 wire::INQUIRY => this.screening.answer(&body).await,
+                wire::MILESTONE => this.screening.milestones.answer(from.node_id, &body),
                 wire::SNAPSHOT => this.receiver.step(from.node_id, body).await,
                 _ => Err(unknown_method(method)),
             }
@@ -75,11 +76,18 @@ impl PeerService for Handlers {
         input: FrameStream,
     ) -> BoxFuture<'static, Result<FrameStream, PeerRefusal>> {
         let answer = match method {
-            wire::REPLICATE => Ok(self.replicate(from, input)),
+            wire::CONTINUE => Ok(self.clone().replicate_after_proof(from, input)),
+            wire::REPLICATE => Ok(self.replicate(from, input, false)),
             _ => Err(unknown_method(method)),
         };
         future::ready(answer).boxed()
     }
+}
+
+async fn next_frame(input: &mut FrameStream) -> Result<Bytes, StreamError> {
+    let ended =
+        || StreamError::Refused(PeerRefusal::new(RefusalCode::Malformed, "the stream has ended without a proof"));
+    input.next().await.ok_or_else(ended)?
 }
 
 fn unknown_method(method: PeerMethod) -> PeerRefusal {
@@ -116,14 +124,29 @@ impl Handlers {
         Ok(self.answer(append_result(response)))
     }
 
+    /// Asks the leader within its own stream for a proof of its history, so that no other connection is needed.
+    fn replicate_after_proof(self, from: Peer, mut input: FrameStream) -> FrameStream {
+        let ask = async move {
+            let asked = self.screening.open(from.node_id, &next_frame(&mut input).await?).await;
+            let asked = asked.map_err(StreamError::Refused)?;
+            let answers = async move {
+                let checked = self.screening.check_proof(from.node_id, asked, &next_frame(&mut input).await?).await;
+                checked.map(|()| self.replicate(from, input, true)).map_err(StreamError::Refused)
+            };
+            let question = wire::encode(&wire::HistoryQuestion::V1(asked.1));
+            Ok(stream::iter([Ok(question)]).chain(answers.try_flatten_stream()))
+        };
+        ask.try_flatten_stream().boxed()
+    }
+
     /// Passes a stream of appends to the core, and returns the stream of answers. The stream ends after the first
     /// rejected append.
-    fn replicate(&self, from: Peer, input: FrameStream) -> FrameStream {
+    fn replicate(&self, from: Peer, input: FrameStream, is_proven: bool) -> FrameStream {
         let stop = Arc::new(Mutex::new(None));
         let state = (input.enumerate(), self.screening.clone(), Arc::clone(&stop));
         let requests = stream::unfold(state, move |(mut input, screening, stop)| async move {
             let request = match input.next().await? {
-                (number, Ok(frame)) => screening.append(from.node_id, &frame, number == 0).await,
+                (number, Ok(frame)) => screening.append(from.node_id, &frame, number == 0 && !is_proven).await,
                 // The leader has closed the stream, so no node receives this refusal.
                 (_, Err(error)) => Err(PeerRefusal::new(RefusalCode::Malformed, error).into()),
             };
@@ -157,6 +180,7 @@ impl Handlers {
             request.leadership_transfer_from = Some(leader.map_err(PeerRefusal::unavailable)?);
         }
         self.screening.check_leader(from.node_id, &request.vote).await?;
+        self.screening.milestones.check_candidate(&request, is_pre_vote).await?;
         let answer = if is_pre_vote && transfer {
             self.failover.pre_vote(&request).await.map_err(Into::into)
         } else if is_pre_vote {
@@ -177,6 +201,9 @@ impl Handlers {
         let leader = RaftVote::from(leader);
         shape::check_leader(&leader, last.map(Into::into))?;
         self.screening.check_leader(from.node_id, &leader).await?;
+        if to == self.id {
+            self.screening.milestones.check_transfer(last.map(Into::into)).await?;
+        }
         let request = TransferLeaderRequest::new(leader, to, last.map(Into::into));
         let result = match self.core.handle_transfer_leader(request).await.map_err(PeerRefusal::unavailable)? {
             Ok(()) => wire::TransferResult::Accepted,

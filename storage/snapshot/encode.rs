@@ -4,13 +4,14 @@ use std::io::{self, Write};
 use std::ops::ControlFlow;
 
 use aegis_crypto::Digest;
-use aegis_ledger::{ArchiveError, Table};
+use aegis_ledger::{Archive, ArchiveError, ScanOrder, Table, Visitor};
 use sha2::{Digest as _, Sha256};
 
 use super::{
     CHUNK_BYTES, CHUNK_BYTES_MAX, FrameKind, HEADER_BYTES_MAX, HEADER_HEAD, LZ4_VERSION, MAGIC, RECORD_HEAD,
     SnapshotHeader, SnapshotInfo, ZSTD_VERSION, position,
 };
+use crate::applied::Applied;
 use crate::compression::allows_zstd;
 use crate::schema::ZSTD_LEVEL;
 use crate::state::{KEY_BYTES_MAX, VALUE_BYTES_MAX};
@@ -33,11 +34,20 @@ pub enum SaveError {
 /// Writes the snapshot of a view to `sink`, which should be buffered. The caller must sync the file.
 pub fn write_snapshot(view: &StoreView, sink: impl Write) -> Result<SnapshotInfo, SaveError> {
     let header = SnapshotHeader::of(view)?.ok_or(SaveError::NothingApplied)?;
-    let mut encoder = Encoder::begin(sink, header, allows_zstd(&view.reader())?)?;
-    for table in Table::ALL {
-        encoder.table(view, table)?;
-    }
-    encoder.finish()
+    let tables = view.reader();
+    Encoder::begin(sink, header, allows_zstd(&tables)?)?.tables(|table, visit| tables.scan_once(table, visit))
+}
+
+/// Like [`write_snapshot`], for `tables` that follow from those of `view` by the entries up to `applied`.
+pub fn write_later_snapshot(
+    view: &StoreView,
+    tables: &dyn Archive,
+    applied: Applied,
+    sink: impl Write,
+) -> Result<SnapshotInfo, SaveError> {
+    let header = SnapshotHeader { applied, ..SnapshotHeader::of(view)?.ok_or(SaveError::NothingApplied)? };
+    let encoder = Encoder::begin(sink, header, allows_zstd(&view.reader())?)?;
+    encoder.tables(|table, visit| tables.scan(table, &[], None, ScanOrder::Ascending, visit))
 }
 
 struct Encoder<W> {
@@ -66,13 +76,19 @@ impl<W: Write> Encoder<W> {
         })
     }
 
-    fn table(&mut self, view: &StoreView, table: Table) -> Result<(), SaveError> {
-        let mut outcome = Ok(());
-        view.reader().scan_once(table, &mut |key, value| {
-            outcome = self.record(table, key, value);
-            if outcome.is_ok() { ControlFlow::Continue(()) } else { ControlFlow::Break(()) }
-        })?;
-        Ok(outcome?)
+    fn tables(
+        mut self,
+        scan: impl Fn(Table, Visitor<'_>) -> Result<(), ArchiveError>,
+    ) -> Result<SnapshotInfo, SaveError> {
+        for table in Table::ALL {
+            let mut outcome = Ok(());
+            scan(table, &mut |key, value| {
+                outcome = self.record(table, key, value);
+                if outcome.is_ok() { ControlFlow::Continue(()) } else { ControlFlow::Break(()) }
+            })?;
+            outcome?;
+        }
+        self.finish()
     }
 
     fn record(&mut self, table: Table, key: &[u8], value: &[u8]) -> io::Result<()> {

@@ -52,7 +52,7 @@ use aegis_ledger::{ArchiveError, Table};
 
 pub use decode::{Chunk, SnapshotReader, SnapshotRecord};
 pub use digest::{TablesHasher, tables_digest};
-pub use encode::{SaveError, write_snapshot};
+pub use encode::{SaveError, write_later_snapshot, write_snapshot};
 pub use files::{SnapshotDir, SnapshotFile, save_atomic, verify};
 pub use install::InstallError;
 pub use receive::{ReceiveError, SnapshotReceiver, VerifiedSnapshot};

@@ -125,7 +125,7 @@ const methods: Record<Schemas['Terms']['method'], true> = {
   plurality: true, approval: true, ranked_choice: true, condorcet: true, budget: true, k_of_n: true,
 };
 const powers: Record<Schemas['Terms']['power'], true> = {
-  equal: true, weight: true, reputation: true, metrics: true, stake: true,
+  equal: true, weight: true, reputation: true, metrics: true, stake: true, record: true,
 };
 
 const plain = { title: 'To be read', description: '', content: {}, open: true };

@@ -77,6 +77,8 @@ pub(crate) async fn status(call: &Call) -> HandlerResult {
         cluster_id: genesis.cluster_id(),
         cluster_name: genesis.name().to_owned(),
         incarnation: status.incarnation,
+        succession: status.succession,
+        authority_keys: status.authority_keys,
         public_url: call.edge.settings.public_url.clone(),
         node_id: status.id,
         node_name: status.name,

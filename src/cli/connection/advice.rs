@@ -20,6 +20,9 @@ impl From<ClientError> for Failure {
                 let what = "--stale is only for commands that read, and this one makes a change";
                 Self::say(Exit::Usage, what).advise("leave out --stale")
             }
+            ClientError::RivalIncarnations { .. } => {
+                Self::say(Exit::Negative, &error).advise("name only the nodes of one incarnation with --endpoint")
+            }
             ClientError::Genesis(error) => Self::context("the node's genesis document")(error),
             ClientError::NoBallotForm(problem) => Self::from(ClientError::Refused(problem)).advise(
                 "the node runs an older version, which does not show what a ballot decides: \

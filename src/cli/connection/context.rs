@@ -141,7 +141,7 @@ impl<'a> Context<'a> {
         )?;
         let client = match self.global.stale {
             true => client.reading_stale(),
-            false => client,
+            false => client.comparing_incarnations(),
         };
         Ok(match &self.global.space {
             Some(space) => client.in_space(space),

@@ -3,7 +3,7 @@
 use std::io;
 use std::path::PathBuf;
 
-use aegis_node::folder::NodeFolder;
+use aegis_node::folder::{ConfiguredNode, NodeFolder, genesis_of};
 use aegis_node::offline::back_up_folder;
 use clap::{Args, Subcommand};
 use serde_json::json;
@@ -24,6 +24,9 @@ pub(crate) enum FolderCommand {
     Backup {
         /// The log index of the data, from `aegis cluster folder state`
         index: u64,
+        /// Include the writes that the data has only in its log
+        #[arg(long)]
+        with_log: bool,
         #[command(flatten)]
         folder: FolderArgs,
     },
@@ -72,12 +75,15 @@ pub(crate) fn run(context: &mut Context<'_>, command: &FolderCommand) -> Result<
             let state = NodeFolder::at(&args.dir).state().map_err(Failure::failed)?;
             context.console.deliver_json(&state)
         }
-        FolderCommand::Backup { index, folder } => {
+        FolderCommand::Backup { index, with_log, folder } => {
             let state = NodeFolder::at(&folder.dir).state().map_err(Failure::failed)?;
             let data = state.data.iter().find(|it| it.position.index == *index);
             let data =
                 data.ok_or_else(|| Failure::say(Exit::NotFound, "the folder has no such data of a stopped node"))?;
-            back_up_folder(&data.dir, DeliveredBytes(&mut context.console)).map_err(Failure::failed)
+            let genesis = genesis_of(&folder.dir, &data.dir, ConfiguredNode::load)
+                .map_err(Failure::failed)?
+                .filter(|_| *with_log);
+            back_up_folder(&data.dir, genesis.as_ref(), DeliveredBytes(&mut context.console)).map_err(Failure::failed)
         }
         FolderCommand::TakeData(args) => {
             let replaced = NodeFolder::at(&args.dir).take_data(io::stdin().lock()).map_err(Failure::failed)?;

@@ -245,7 +245,7 @@ pub(crate) async fn run(context: &mut Context<'_>, client: &Client, args: &Repla
                 return context.console.show(
                     &json!({"old": old, "new": new, "replaced": true}),
                     format_args!(
-                        "Node {new} has replaced node {old}. If node {old} has a folder of its own, stop it, and delete that."
+                        "Node {new} has replaced node {old}. Stop node {old} if it still runs. Erasures no longer reach its data."
                     ),
                 );
             }

@@ -5,7 +5,9 @@ mod cluster;
 mod confirmed;
 mod from_nodes;
 pub(crate) mod in_place;
+mod inventory;
 mod named;
+mod old_data;
 mod planned;
 mod report;
 mod scratch;
@@ -26,7 +28,7 @@ use crate::connection::context::Context;
 use crate::operator::old_nodes::OldNodes;
 use crate::operator::own_keys::OwnKeysArgs;
 use crate::terminal::failure::{Exit, Failure};
-use backup::OpenedBackup;
+use inventory::{Extent, Inventory};
 use scratch::ScratchFolder;
 use sources::{RestoreSources, SourceArgs};
 
@@ -36,6 +38,8 @@ pub(crate) struct RestoreArgs {
     #[arg(required_unless_present_any = ["survivor", "from_nodes"])]
     backup: Option<PathBuf>,
     /// Restore from the data of this stopped node: its number, or with --through its host
+    ///
+    /// For data that an earlier restore has moved aside, add the name of its folder, as in 3/replaced-1.
     #[arg(long, value_name = "NODE", conflicts_with_all = ["backup", "plan"])]
     survivor: Option<String>,
     /// After a node has lied: restore from the data of the stopped nodes that the committee's seats confirm
@@ -121,15 +125,19 @@ pub(crate) fn run(context: &mut Context<'_>, args: &RestoreArgs) -> Result<(), F
     let folder = ClusterFolder::around(operator)?;
     let genesis = folder.read_genesis()?;
     let cluster = genesis.cluster_id();
-    let mut scratch = ScratchFolder::inside(args.kept.plan.as_deref().map_or(folder.dir(), secret::parent));
+    let scratch = ScratchFolder::inside(args.kept.plan.as_deref().map_or(folder.dir(), secret::parent));
+    let mut inventory = Inventory::new(scratch, Some(genesis.clone()));
     let old = || OldNodes::named(&args.new.settings_from, cluster);
     if args.from_nodes {
-        let sources = from_nodes::sources(context, args, (&folder, &genesis), scratch, old()?)?;
+        let sources = from_nodes::sources(context, args, (&folder, &genesis), inventory, old()?)?;
         return cluster::run(context, args, (&folder, &genesis), sources);
     }
-    let backup = match &args.backup {
-        Some(path) => OpenedBackup::open(&mut context.console, &mut scratch, path)?,
-        None => survivor::open(context, args, (&folder, cluster), &mut scratch)?,
+    let (backup, survivor) = match &args.backup {
+        Some(path) => (inventory.open(&mut context.console, path)?, None),
+        None => {
+            let found = survivor::find(context, args, (&folder, cluster), &mut inventory)?;
+            (inventory.fetch(&mut context.console, &found, Extent::WithLog)?, Some(found))
+        }
     };
     if backup.summary.cluster_id != cluster {
         let what = format_args!(
@@ -140,7 +148,8 @@ pub(crate) fn run(context: &mut Context<'_>, args: &RestoreArgs) -> Result<(), F
         return Err(Failure::say(Exit::Negative, what));
     }
     let old = old()?;
-    let mut sources = RestoreSources::new(&mut context.console, scratch, backup, &args.sources, old)?;
+    let mut sources = RestoreSources::new(&mut context.console, inventory, backup, &args.sources, old)?;
+    sources.survivor = survivor;
     if !args.sources.only_backup {
         sources.add_backups(&mut context.console)?;
     }

@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 use std::path::PathBuf;
 
 use aegis_answers::cluster::Member;
+use aegis_answers::incarnations::Incarnations;
 use aegis_answers::node::ClusterStatus;
 use aegis_client::readings::PATIENCE;
 use aegis_client::{Answer, Client, ClientError};
@@ -98,9 +99,10 @@ pub(super) async fn ask(
     Ok(Err(reason))
 }
 
-/// Nodes from before a restore may still run. So the incarnation that most nodes have wins, and then the newest state.
+/// Nodes from before a restore may still run. Among rivals, the incarnation that most nodes have wins, and then the newest state.
 fn best(statuses: &[Answer<ClusterStatus>]) -> Option<&Answer<ClusterStatus>> {
-    statuses.iter().max_by_key(|status| {
+    let current = Incarnations::of(statuses.iter().map(|it| &it.value)).current();
+    statuses.iter().filter(|status| current.contains(&status.incarnation)).max_by_key(|status| {
         let alike = statuses.iter().filter(|other| other.incarnation == status.incarnation);
         (alike.count(), status.leader.is_some(), status.applied_index)
     })

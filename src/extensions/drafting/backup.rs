@@ -3,7 +3,7 @@
 //! A backup is `MAGIC`, the cluster's id, a record with the key and one with the state of each object, an empty record,
 //! and the SHA-256 of everything before it.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::fs::File;
 use std::io::{self, BufReader, Read, Write};
 use std::path::{Path, PathBuf};
@@ -15,6 +15,7 @@ use aegis_ledger::ProposalNo;
 use futures::stream::{self, Stream};
 use sha2::{Digest as _, Sha256};
 
+use crate::deletions::DeletionList;
 use crate::error::DraftingError;
 use crate::files::append_object;
 use crate::key::ObjectKey;
@@ -130,6 +131,27 @@ impl DraftsBackup {
         })?;
         backup.proposals = proposals;
         Ok(backup)
+    }
+
+    /// Returns the objects of this backup that have changes which `saved` lacks, and that were not deleted.
+    pub fn changed_since(&self, saved: Option<(&Self, &DeletionList)>) -> Result<Vec<ObjectKey>, BackupError> {
+        let (mut states, mut changed) = (BTreeMap::new(), Vec::new());
+        if let Some((backup, _)) = saved {
+            backup.each(|key, state| {
+                states.insert(key, state);
+                Ok(())
+            })?;
+        }
+        self.each(|key, state| {
+            let mut crdt = Crdt::default();
+            states.get(&key).map(|saved| crdt.merge(saved)).transpose().map_err(|_| BackupError::Damaged)?;
+            // States that cannot be merged belong to different histories.
+            let is_changed = !crdt.merge(&state).is_ok_and(|merged| !merged.changed);
+            let is_deleted = saved.is_some_and(|(_, deletions)| deletions.objects.contains(&key));
+            changed.extend((is_changed && !is_deleted).then_some(key));
+            Ok(())
+        })?;
+        Ok(changed)
     }
 
     pub(crate) fn each(

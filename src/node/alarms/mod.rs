@@ -21,6 +21,7 @@ use aegis_raft::{Clock as _, RaftNode, SystemClock};
 use aegis_storage::Store;
 
 pub(super) use self::config_changed::ConfigChanges;
+pub(super) use self::old_data::OldData;
 use self::raised::RaisedAlarms;
 pub(super) use self::set_back::SetBackNodes;
 use super::admission::AdmissionControl;
@@ -48,13 +49,19 @@ pub(super) struct NodeAlarms {
     drafting: Arc<Drafting>,
     reports: Arc<PeerReports>,
     set_back: SetBackNodes,
+    old_data: OldData,
     config: Arc<Config>,
     config_changes: ConfigChanges,
     raised: Mutex<RaisedAlarms>,
 }
 
 impl NodeAlarms {
-    pub(super) fn new(setup: &NodeSetup, replica: &LedgerReplica, reports: Arc<PeerReports>) -> Self {
+    pub(super) fn new(
+        setup: &NodeSetup,
+        replica: &LedgerReplica,
+        reports: Arc<PeerReports>,
+        old_data: OldData,
+    ) -> Self {
         Self {
             genesis: Arc::clone(&setup.genesis),
             api_certificate: Arc::clone(&setup.api_certificate),
@@ -64,6 +71,7 @@ impl NodeAlarms {
             comparisons: Arc::clone(&replica.comparisons),
             drafting: Arc::clone(&replica.drafting),
             set_back: SetBackNodes::new(setup, replica, Arc::clone(&reports)),
+            old_data,
             reports,
             config: Arc::clone(&setup.config),
             config_changes: ConfigChanges::new(Arc::clone(&setup.config)),
@@ -113,7 +121,7 @@ impl NodeAlarms {
         alarms.extend(own.and_then(|own| self.api_certificate.name_alarm(own.id.get(), &own.node.api_addr)));
         alarms.extend(self.distrusted_nodes());
         alarms.extend(self.config_changes.alarm());
-        alarms.extend(old_data::alarms(&self.config));
+        alarms.extend(self.old_data.alarms(&self.config));
         self.raised
             .lock()
             .unwrap_or_else(PoisonError::into_inner)

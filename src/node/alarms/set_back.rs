@@ -1,7 +1,7 @@
-//! The alarm for a follower whose data folder was set back to an older copy.
+//! The alarms for a node whose data folder was set back to an older copy.
 //!
-//! Only the leader can notice this, and the follower catches up within moments. So the alarm is a file in the leader's
-//! data folder, which outlasts its leadership and its process. The file has the epoch of the committee at that time.
+//! The node itself or its leader notices this, and the node often catches up within moments. So the alarm `node_set_back` is a
+//! file in the data folder of the one that has noticed. The file has the epoch of the committee at that time.
 
 use std::io;
 use std::path::PathBuf;
@@ -10,6 +10,7 @@ use std::time::Duration;
 
 use aegis_answers::RemedyCommand;
 use aegis_answers::node::Alarm;
+use aegis_crypto::PublicKey;
 use aegis_files::secret;
 use aegis_ledger::{Genesis, SeatRecord, query};
 use aegis_peers::NodeId;
@@ -20,8 +21,10 @@ use tokio::task::spawn_blocking;
 use tokio::time::sleep;
 
 use crate::cluster::reports::PeerReports;
+use crate::data_folder::SET_BACK_MARK;
 use crate::observe::targets;
 use crate::replica::LedgerReplica;
+use crate::seat::has_forgotten;
 use crate::setup::NodeSetup;
 
 /// The pause before a node tries again to save the alarm.
@@ -32,6 +35,7 @@ pub(crate) struct SetBackNodes {
     store: Store,
     genesis: Arc<Genesis>,
     reports: Arc<PeerReports>,
+    seat: Option<PublicKey>,
 }
 
 impl SetBackNodes {
@@ -41,10 +45,11 @@ impl SetBackNodes {
             store: replica.store.clone(),
             genesis: Arc::clone(&setup.genesis),
             reports,
+            seat: replica.seat,
         }
     }
 
-    /// Saves an alarm for each follower that Raft finds.
+    /// Saves an alarm for each node that Raft finds.
     pub(crate) async fn record(self) {
         loop {
             let node = self.raft.next_set_back().await;
@@ -64,17 +69,41 @@ impl SetBackNodes {
     }
 
     fn file(&self, node: NodeId) -> PathBuf {
-        self.store.dir().join(format!("mark-set-back-{node}"))
+        self.store.dir().join(format!("{SET_BACK_MARK}{node}"))
     }
 
     pub(super) fn alarms(&self) -> Vec<Alarm> {
+        let of_seat = self.seat_alarm();
         let members = self.raft.members().into_iter().map(|member| member.id);
+        let members = members.filter(|node| *node != self.raft.id() || of_seat.is_none());
         let alarms = members.filter_map(|node| {
             let advice =
                 self.advice(node).unwrap_or_else(|error| Some(format!("check this node's disk ({error:#}), then")))?;
             Some(self.alarm(node, &advice))
         });
-        alarms.collect()
+        let of_log = self.raft.lacks_own_entries().then(|| {
+            let problem = "this node was set back, and votes only for a node that has the entries that it has lost";
+            Alarm::new("log_set_back", problem).with_remedy("start the other voting nodes")
+        });
+        alarms.chain(of_log).chain(of_seat.clone()).collect()
+    }
+
+    fn seat_alarm(&self) -> Option<Alarm> {
+        if !has_forgotten(&self.raft.own_past().borrow(), self.seat) {
+            return None;
+        }
+        // The error can be ignored here, since a node stops if its store cannot be read.
+        let committee = query::newest_committee(&self.store.view(), &self.genesis).ok().flatten()?;
+        let seat = committee.seats.into_iter().find(|seat| Some(seat.public_key.public_key()) == self.seat.as_ref());
+        let swap = "make the new key its `committee.key`, and restart it";
+        let remedy = match seat {
+            Some(seat) => {
+                format!("run {}; once that is approved, {swap}", RemedyCommand::RotateKey { seat: seat.name.as_str() })
+            }
+            None => swap.to_owned(),
+        };
+        let problem = "this node was set back, so its seat has forgotten what it has signed, and is silent until it has a new key";
+        Some(Alarm::new("seat_set_back", problem).with_remedy(remedy))
     }
 
     /// Says what to do before the alarm is ended. Returns `None` if there is no alarm, and ends it once the node's
@@ -113,10 +142,8 @@ impl SetBackNodes {
         let file = self.file(node);
         let path = std::path::absolute(&file).unwrap_or(file);
         let remove = RemedyCommand::RemoveFile { path: &path.to_string_lossy() };
-        let problem = format!(
-            "node {node} has lost entries that it had acknowledged to this node, so its data folder was set back to \
-             an older copy"
-        );
+        let problem =
+            format!("node {node} has lost writes that it had synced, so its data folder was set back to an older copy");
         Alarm::new("node_set_back", problem)
             .with_remedy(format!("{advice} end this alarm with {remove} on this node's machine"))
     }

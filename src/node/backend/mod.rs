@@ -24,7 +24,7 @@ use aegis_committee::SeatHandle;
 use aegis_crypto::{SeatNo, Signatures};
 use aegis_drafting::Drafting;
 use aegis_ledger::{Answer, ArchiveError, Entry, Genesis, LedgerTime, LogIndex, ReceivedBallot};
-use aegis_peers::NodeId;
+use aegis_peers::{Endpoint, NodeId, SuccessionExchange as _};
 use aegis_raft::{Clock as _, MemberAddresses, RaftNode, SystemClock};
 use aegis_storage::Store;
 use bytes::Bytes;
@@ -37,12 +37,14 @@ use self::members::MemberDirectory;
 use self::retry::LEADER_RETRY;
 pub(super) use self::writes::Writes;
 use super::admission::AdmissionControl;
-use super::alarms::NodeAlarms;
+use super::alarms::{NodeAlarms, OldData};
 use super::comparison::{Comparisons, Fork};
+use super::connections::Connections;
 use super::leaderless::leader;
 use super::machine::LedgerProgress;
 use super::replica::LedgerReplica;
 use super::setup::NodeSetup;
+use super::succession::{Successions, authority_keys};
 use crate::cluster::admin::{Admin, AdminCommand, AdminOutcome};
 use crate::cluster::control::ClusterControl;
 use crate::cluster::level::Levels;
@@ -74,6 +76,8 @@ pub(super) struct NodeBackend {
     members: MemberDirectory,
     alarms: NodeAlarms,
     backups: Backups,
+    endpoint: Arc<Endpoint>,
+    successions: Arc<Successions>,
 }
 
 /// The parts of a node from which its backend is made.
@@ -81,10 +85,12 @@ pub(super) struct BackendParts<'a> {
     pub(super) setup: &'a NodeSetup,
     pub(super) replica: &'a LedgerReplica,
     pub(super) cluster: &'a ClusterControl,
+    pub(super) connections: &'a Connections,
     pub(super) seats: Vec<SeatHandle>,
     /// The witnesses that the node's configuration names.
     pub(super) witnesses: BTreeSet<NodeId>,
     pub(super) writes: Writes,
+    pub(super) old_data: OldData,
     pub(super) reading: OwnReading,
     pub(super) disk_encryption: &'static str,
 }
@@ -110,6 +116,8 @@ impl NodeBackend {
             levels: Arc::clone(&cluster.levels),
             reports: Arc::clone(&cluster.reports),
             writes: parts.writes,
+            endpoint: Arc::clone(&parts.connections.endpoint),
+            successions: Arc::clone(&parts.connections.successions),
             readings: ReadingCollector::new(parts.reading, replica.peers.clone()),
             members: MemberDirectory {
                 own_id: replica.raft.id(),
@@ -117,7 +125,7 @@ impl NodeBackend {
                 witnesses: parts.witnesses,
                 reports: Arc::clone(&cluster.reports),
             },
-            alarms: NodeAlarms::new(setup, replica, Arc::clone(&cluster.reports)),
+            alarms: NodeAlarms::new(setup, replica, Arc::clone(&cluster.reports), parts.old_data),
             backups: Backups::new(replica.store.clone()),
         }
     }
@@ -199,6 +207,8 @@ impl Backend for NodeBackend {
             id: NodeNumber(status.id.get()),
             name: self.name.clone(),
             incarnation: self.store.identity().incarnation,
+            succession: self.successions.own().map(str::to_owned),
+            authority_keys: authority_keys(&self.endpoint),
             role: match role(status.role) {
                 // This node was the leader, and has lost its majority.
                 NodeRole::Leader if status.leaderless.is_some() => NodeRole::Candidate,

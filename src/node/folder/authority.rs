@@ -31,6 +31,10 @@ pub(super) fn create(cluster_id: Digest, key: Option<&str>) -> Result<Credential
     Ok(Credential { certificate: authority.certificate_pem().to_owned(), key: authority.key_pem() })
 }
 
+pub(super) fn sign(authority: &Credential, statement: &[u8]) -> Result<Vec<u8>> {
+    Ok(Ca::from_pem(&authority.certificate, &authority.key)?.sign_statement(statement)?)
+}
+
 /// Returns the certificate of a public key, both as PEM.
 pub(super) fn certify(
     authority: &Credential,

@@ -27,6 +27,9 @@ pub struct ConfiguredNode {
 pub struct ReplacedData {
     /// The folders with the data that the node had before this restore and earlier ones.
     pub old_data: Vec<PathBuf>,
+    /// The one of these folders that this restore has made. Older versions do not say that.
+    #[serde(default)]
+    pub moved_to: Option<PathBuf>,
     pub warning: Option<String>,
 }
 
@@ -66,6 +69,7 @@ impl ConfiguredNode {
             replacement.clear().with_context(failed)?;
         }
         let position = filled?.position;
+        let earlier = aegis_storage::replaced_folders(dir).with_context(failed)?;
         replacement.commit().with_context(failed)?;
         let old_data = aegis_storage::replaced_folders(dir).with_context(failed)?;
         ownership::hand_over(&self.config)?;
@@ -77,11 +81,12 @@ impl ConfiguredNode {
         let warning = recorded
             .err()
             .map(|error| format!("{error}, so nothing keeps this node from using the same plan or numbers again"));
-        Ok(ReplacedData { old_data, warning })
+        let moved_to = old_data.iter().find(|it| !earlier.contains(it)).cloned();
+        Ok(ReplacedData { old_data, moved_to, warning })
     }
 
     fn check(&self, incoming: &Path) -> Result<StoredData> {
-        let data = StoredData::read(incoming)?;
+        let data = StoredData::read(incoming, None)?;
         ensure!(
             (data.position.cluster_id, data.node) == (self.genesis()?.cluster_id(), self.config.node.id),
             "the data is for another node or cluster"

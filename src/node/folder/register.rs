@@ -2,7 +2,7 @@
 //!
 //! It has only what commands have done with this copy of the folder. So they believe a running cluster first.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::io;
 use std::ops::Not;
@@ -26,6 +26,9 @@ pub struct Register {
     /// How often the cluster was restored. Each restore gives out other numbers than the ones before.
     #[serde(default)]
     pub restores: u64,
+    /// The incarnations that the last restore has ended.
+    #[serde(default, skip_serializing_if = "BTreeSet::is_empty")]
+    pub ended: BTreeSet<u64>,
     /// Every node whose files `aegis` created in this cluster's folder.
     pub nodes: BTreeMap<u64, RecordedNode>,
     /// Whether nodes also serve other machines over plain HTTP. Clusters of older versions do.
@@ -42,7 +45,14 @@ const fn served() -> bool {
 
 impl Default for Register {
     fn default() -> Self {
-        Self { incarnation: 0, restores: 0, nodes: BTreeMap::new(), plain_http: served(), names: Vec::new() }
+        Self {
+            incarnation: 0,
+            restores: 0,
+            ended: BTreeSet::new(),
+            nodes: BTreeMap::new(),
+            plain_http: served(),
+            names: Vec::new(),
+        }
     }
 }
 

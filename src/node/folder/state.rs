@@ -8,15 +8,16 @@ use aegis_answers::RemedyCommand;
 use aegis_config::{Config, Settings};
 use aegis_crypto::{Digest, Jwk};
 use aegis_files::secret;
+use aegis_ledger::Genesis;
 use aegis_storage::{DataReplacement, has_data, is_in_use, replaced_folders};
 use anyhow::{Result, ensure};
 use serde::{Deserialize, Serialize};
 
 use super::data::ConfiguredNode;
-use super::{ABANDONED, CONFIG, SEAT_KEY, STORE, entries};
+use super::{ABANDONED, CONFIG, GENESIS, SEAT_KEY, STORE, entries};
 use crate::api_certificate::ApiCertificate;
 use crate::offline::{StoredData, store_folder};
-use crate::setup::read_credentials;
+use crate::setup::{read_credentials, read_genesis};
 
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
 pub struct FolderState {
@@ -48,16 +49,17 @@ impl FolderState {
         let (mut state, file) = (Self::default(), dir.join(CONFIG));
         let mut stores = Vec::from_iter(abandoned_folders(dir)?.iter().map(|it| store_folder(it)));
         let mut seat_key = Some(dir.join(SEAT_KEY)).filter(|it| it.exists());
+        let mut own_genesis = None;
         if file.try_exists()? {
             let node = load(&file)?;
-            let (config, genesis) = (&node.config, node.genesis()?);
+            let (config, genesis) = (&node.config, &*own_genesis.insert(node.genesis()?));
             let is_running = is_in_use(&config.storage.dir);
             if !is_running {
                 DataReplacement::finish_interrupted(&config.storage.dir)?;
                 stores.extend(node.has_data()?.then(|| config.storage.dir.clone()));
             }
             stores.extend(replaced_folders(&config.storage.dir)?);
-            let certificates = read_credentials(config, &genesis).and_then(|_| ApiCertificate::read(config));
+            let certificates = read_credentials(config, genesis).and_then(|_| ApiCertificate::read(config));
             state.keep(
                 certificates,
                 &format!(
@@ -89,7 +91,8 @@ impl FolderState {
             seat_key.and_then(|file| state.keep(secret::read_key(&file).map_err(Into::into), "the node cannot start"));
         state.seat_key = seat_key.map(|key| key.public().into());
         for store in stores {
-            let data = state.keep(StoredData::read(&store), "its later changes are unknown");
+            let genesis = own_genesis.clone().or_else(|| genesis_beside(&store));
+            let data = state.keep(StoredData::read(&store, genesis.as_ref()), "its later changes are unknown");
             state.data.extend(data);
         }
         Ok(state)
@@ -105,6 +108,20 @@ impl FolderState {
         let data = self.data.iter().filter(|it| it.position.cluster_id == cluster);
         data.max_by_key(|it| it.position.index)
     }
+}
+
+/// Returns the genesis document that belongs to a data folder in the folder `dir` of a node.
+pub fn genesis_of(dir: &Path, store: &Path, load: fn(&Path) -> Result<ConfiguredNode>) -> Result<Option<Genesis>> {
+    let file = dir.join(CONFIG);
+    match file.try_exists()? {
+        true => load(&file)?.genesis().map(Some),
+        false => Ok(genesis_beside(store)),
+    }
+}
+
+/// An abandoned node has taken its files along. Without the document, its log is reported as unread.
+fn genesis_beside(store: &Path) -> Option<Genesis> {
+    read_genesis(&store.with_file_name(GENESIS)).ok()
 }
 
 fn abandoned_folders(dir: &Path) -> io::Result<Vec<PathBuf>> {

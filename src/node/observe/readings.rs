@@ -71,6 +71,7 @@ impl OwnReading {
                 alarms: self.alarms.borrow().clone(),
                 time: Some(Timestamp::now()),
                 silent_peers,
+                last_index: self.store.log_bounds().last,
                 ..self.fixed
             },
             admin_token_sha256: Some(self.config.cluster.admin_token_sha256),

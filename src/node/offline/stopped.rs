@@ -1,20 +1,24 @@
 //! Reads the data folder of a stopped node, without changing it.
 
+use std::collections::BTreeSet;
 use std::io::{BufWriter, Write};
 use std::path::{Path, PathBuf};
 
 use aegis_config::Config;
 use aegis_drafting::{DeletionList, FOLDER, write_folder_backup};
-use aegis_ledger::query;
-use aegis_storage::{Applied, CheckedFolder, StoreOptions, StoreView, write_snapshot};
-use anyhow::{Context as _, Result};
+use aegis_ledger::{Archive, AuditEntry, Genesis, Record as _, key, query};
+use aegis_storage::{Applied, CheckedFolder, StoreOptions, StoreView, write_later_snapshot};
+use anyhow::{Context as _, Result, ensure};
 use jiff::Timestamp;
 use serde::{Deserialize, Serialize};
 
 use super::backup_file::{BackupHead, BackupPart, BackupWriter};
+use super::log_tail::{LogEnd, LogTail};
 use super::members::{self, SavedMember};
 use super::snapshot_status::DataPosition;
 use super::testimony::SeatTestimony;
+use super::writes::is_write;
+use crate::data_folder::marked_as_set_back;
 
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct StoredData {
@@ -26,11 +30,17 @@ pub struct StoredData {
     pub has_run: bool,
     /// `None` if the records of the seat are damaged. The tables can still be restored.
     pub testimony: Option<SeatTestimony>,
+    /// `None` if an older version has read the data, which cannot apply its log.
+    #[serde(default)]
+    pub log_end: Option<LogEnd>,
+    /// The nodes that this one has found to be set back, unless the operator has ended that alarm.
+    #[serde(default)]
+    pub set_back: BTreeSet<u64>,
 }
 
 impl StoredData {
-    pub fn read(dir: &Path) -> Result<Self> {
-        read(dir, |view, applied, _| {
+    pub fn read(dir: &Path, genesis: Option<&Genesis>) -> Result<Self> {
+        read(dir, |view, applied, last_index| {
             let identity = view.identity();
             Ok(Self {
                 dir: dir.to_owned(),
@@ -43,14 +53,48 @@ impl StoredData {
                 members: members::at(applied)?,
                 has_run: query::core(view)?.incarnation == identity.incarnation,
                 testimony: SeatTestimony::read(view).ok(),
+                log_end: Some(LogTail::apply(view, applied, last_index, genesis)?.end()?),
+                set_back: marked_as_set_back(dir)?,
             })
         })
     }
+
+    /// The index that the data reaches with its log.
+    #[must_use]
+    pub fn last_index(&self) -> u64 {
+        self.log_end.as_ref().map_or(self.position.index, |end| end.index)
+    }
 }
 
-/// Writes a backup of a data folder. It has no settings.
-pub fn back_up_folder(dir: &Path, to: impl Write) -> Result<()> {
+/// Returns the number of writes in a data folder and its log that `tables` lack. Fails unless all of the log can be read.
+pub(crate) fn count_missing_writes(dir: &Path, genesis: &Genesis, tables: &dyn Archive) -> Result<u64> {
     read(dir, |view, applied, last_index| {
+        let tail = LogTail::apply(view, applied, last_index, Some(genesis))?;
+        let reached = tail.reached.applied.index;
+        ensure!(reached >= last_index, "entry {} of its log cannot be applied", reached + 1);
+        let (own, mut count) = (tail.tables(), 0);
+        for key in (0..query::core(&own)?.audit_entries).rev().map(key::number) {
+            match AuditEntry::read(&own, &key)? {
+                Some(entry) if AuditEntry::read(tables, &key)?.is_some_and(|it| it.hash == entry.hash) => break,
+                entry => count += u64::from(entry.as_ref().is_some_and(is_write)),
+            }
+        }
+        Ok(count)
+    })
+}
+
+/// Returns the name under which a restore or a replacement has moved this data aside, such as `replaced-1`.
+#[must_use]
+pub fn aside_name(dir: &Path) -> Option<&str> {
+    let mut names = dir.iter().rev().take(2).filter_map(|name| name.to_str());
+    names.find(|name| ["replaced-", "abandoned-"].iter().any(|prefix| name.starts_with(prefix)))
+}
+
+/// Writes a backup of a data folder. It has no settings. With a genesis document, it includes the writes in the log.
+pub fn back_up_folder(dir: &Path, genesis: Option<&Genesis>, to: impl Write) -> Result<()> {
+    read(dir, |view, applied, last_index| {
+        let tail = LogTail::apply(view, applied, if genesis.is_some() { last_index } else { 0 }, genesis)?;
+        let applied = &tail.reached.applied;
         let head = BackupHead {
             cluster_id: view.identity().cluster_id,
             incarnation: view.identity().incarnation,
@@ -61,7 +105,7 @@ pub fn back_up_folder(dir: &Path, to: impl Write) -> Result<()> {
         };
         let mut file = BackupWriter::new(BufWriter::new(to), &head)?;
         file.begin(BackupPart::Snapshot)?;
-        write_snapshot(view, &mut file)?;
+        write_later_snapshot(view, &tail.tables(), applied.clone(), &mut file)?;
         file.end(true)?;
         let drafts = dir.join(FOLDER);
         if drafts.try_exists()? {

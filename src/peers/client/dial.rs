@@ -20,6 +20,7 @@ use crate::limits::SEND_BUFFER_BYTES;
 use crate::message::{BodyReadError, content_length, message_bytes, read_message, version_of};
 use crate::method::HELLO_PATH;
 use crate::pacing::Pacer;
+use crate::refusal::SUCCESSION_FIELD;
 use crate::trust::TrustLoss;
 use crate::wire::{HELLO_BYTES, Hello, Outgoing, WIRE_VERSION};
 use crate::{Endpoint, IdentityError, NodeId, PeerRefusal, RefusalCode, TransportLimits};
@@ -99,7 +100,7 @@ async fn handshake(
             () = pinger.keep_alive(pings, &limits) => LinkError::Silent { after: limits.keep_alive_timeout },
         }
     }));
-    let theirs = greet(endpoint, requests.clone()).await?;
+    let theirs = greet(endpoint, node, requests.clone()).await?;
     let ours = endpoint.identity.incarnation;
     if theirs.incarnation != ours {
         return Err(LinkError::OtherIncarnation { ours, theirs: theirs.incarnation });
@@ -144,13 +145,17 @@ fn http2(limits: &TransportLimits) -> h2::client::Builder {
     builder
 }
 
-async fn greet(endpoint: &Endpoint, requests: SendRequest<Outgoing>) -> Result<Hello, LinkError> {
+async fn greet(endpoint: &Endpoint, node: NodeId, requests: SendRequest<Outgoing>) -> Result<Hello, LinkError> {
     let hello = Hello { incarnation: endpoint.identity.incarnation, store_id: endpoint.identity.store_id }.encode();
     let head = request(HELLO_PATH, Some(hello.len()));
     let (response, mut body) = open(requests, head).await.map_err(greeting_failed)?;
     body.send_data(Outgoing::message(hello), true).map_err(greeting_failed)?;
     let response = response.await.map_err(greeting_failed)?;
     if let Some(refusal) = refused(&response) {
+        let statement = response.headers().get(SUCCESSION_FIELD).and_then(|it| it.to_str().ok());
+        if let Some((succession, statement)) = endpoint.succession.as_ref().zip(statement) {
+            succession.receive(node, statement, endpoint);
+        }
         return Err(match refusal.code() {
             RefusalCode::Version => LinkError::Version { ours: WIRE_VERSION, theirs: version_of(response.headers()) },
             _ => LinkError::Refused(refusal),

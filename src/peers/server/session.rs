@@ -22,7 +22,7 @@ use crate::frames::{FrameReader, FrameWriter, send_message};
 use crate::message::{BodyReadError, ErrorChain, content_length, message_bytes, read_message};
 use crate::method::HELLO_PATH;
 use crate::pacing::Pacer;
-use crate::refusal::VERSION_FIELD;
+use crate::refusal::{SUCCESSION_FIELD, VERSION_FIELD};
 use crate::silence::SilenceTimeout;
 use crate::wire::{HELLO_BYTES, Hello, Outgoing, WIRE_VERSION};
 use crate::{
@@ -283,6 +283,10 @@ impl Session {
         *response.headers_mut() = refusal.to_fields();
         let version = HeaderValue::from(u16::from(WIRE_VERSION));
         response.headers_mut().insert(VERSION_FIELD, version);
+        let succession = self.shared.endpoint.succession.as_ref().filter(|_| !self.is_greeted());
+        if let Some(statement) = succession.and_then(|it| HeaderValue::from_str(it.own()?).ok()) {
+            response.headers_mut().insert(SUCCESSION_FIELD, statement);
+        }
         send_head(respond, response, true);
 
         let kind = refusal_kind(refusal.code());

@@ -250,7 +250,7 @@ struct AppliedTwice {
     found: u64,
 }
 
-fn machine_entry(at: LogId, command: &RaftCommand) -> Result<machine::CommittedEntry, EntryRecordError> {
+pub(crate) fn machine_entry(at: LogId, command: &RaftCommand) -> Result<machine::CommittedEntry, EntryRecordError> {
     let (stamp_ms, payload) = record::split_command(command)?;
     Ok(machine::CommittedEntry { position: position(at), stamp_ms, payload })
 }

@@ -68,7 +68,13 @@ impl Acknowledgements {
         }
     }
 
-    /// Waits for the next follower that was set back.
+    /// Reports a node that has learned it in another way.
+    pub(crate) fn report(&self, node: RawId) {
+        self.followers().set_back.insert(node);
+        self.found.notify_one();
+    }
+
+    /// Waits for the next node that was set back.
     pub(crate) async fn next_set_back(&self) -> RawId {
         loop {
             if let Some(follower) = self.followers().set_back.pop_first() {

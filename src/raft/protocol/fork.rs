@@ -9,13 +9,14 @@ use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use aegis_crypto::Digest;
 use aegis_ledger::query::Anchor;
 use aegis_peers::NodeId;
-use aegis_storage::Store;
+use aegis_storage::{LogRecord, Store};
 
 use crate::apply::state::Core;
+use crate::log::disk;
 use crate::snapshot::blocking;
 use crate::snapshot::guard::SnapshotGuard;
-use crate::types::{LogId, RaftVote, node_id};
-use crate::wire::HistoryEnd;
+use crate::types::{LogId, RaftEntry, RaftVote, node_id};
+use crate::wire::{HashedEntry, HistoryEnd, HistoryProof};
 
 const LOG_TARGET: &str = "aegis_raft::fork";
 
@@ -53,40 +54,81 @@ impl HistoryHashes {
             Ok(Some(HistoryEnd {
                 leader: leader.into(),
                 index,
-                digest: this.digest_at(index)?,
+                digest: hashed_entry(&this.store, index)?.map(|entry| entry.digest),
                 anchor: this.guard.anchor()?.map(|anchor| (anchor.entry, *anchor.hash.as_bytes())),
             }))
         })
         .await
     }
 
-    /// Returns false if this node is the leader in question, and certainly has another history. A leader has every
-    /// entry that was ever committed.
+    /// Returns false if this node is the leader in question, and certainly has another history.
     pub(crate) async fn continues(&self, end: HistoryEnd) -> io::Result<bool> {
-        let last = self.core.with_raft_state(move |state| {
-            let leads = state.server_state.is_leader() && *state.vote_ref() == end.leader.into();
-            state.log_ids.last().filter(|_| leads).map(|id| id.index)
-        });
-        let Some(last) = last.await.map_err(io::Error::other)? else {
-            return Ok(true);
-        };
-        let this = self.clone();
+        let leads = self
+            .core
+            .with_raft_state(move |state| state.server_state.is_leader() && *state.vote_ref() == end.leader.into());
+        let store = self.store.clone();
+        Ok(!leads.await.map_err(io::Error::other)? || blocking(move || has_history(&store, end)).await?)
+    }
+
+    /// Returns true if this node has another entry with the id of this one.
+    pub(crate) async fn has_twin_of(&self, entry: HashedEntry) -> io::Result<bool> {
+        let store = self.store.clone();
+        let own = blocking(move || hashed_entry(&store, entry.id.index)).await?;
+        Ok(own.is_some_and(|own| own.id == entry.id && own.digest != entry.digest))
+    }
+
+    /// Returns the index of a received entry whose id this node has for another one. openraft would skip it.
+    pub(crate) async fn find_twin(&self, entries: &[RaftEntry]) -> io::Result<Option<u64>> {
+        let last = self.store.log_bounds().last;
+        let known = entries.iter().take_while(|entry| Some(entry.log_id.index) <= last);
+        let known = Vec::from_iter(known.filter(|entry| entry.log_id.index > 0).cloned());
+        if known.is_empty() {
+            return Ok(None);
+        }
+        let store = self.store.clone();
         blocking(move || {
-            let anchor = end.anchor.map(|(entry, hash)| Anchor { entry, hash: Digest::from_bytes(hash) });
-            let is_replaced = anchor.map(|anchor| anchor.is_replaced_in(&this.store.view()));
-            let is_replaced = is_replaced.transpose().map_err(io::Error::other)? == Some(true);
-            let digests = this.digest_at(end.index)?.zip(end.digest);
-            Ok(last >= end.index && !is_replaced && digests.is_none_or(|(own, theirs)| own == theirs))
+            for entry in known {
+                let own = record_at(&store, entry.log_id.index)?.map(disk::decode_entry).transpose();
+                if own.map_err(io::Error::other)?.is_some_and(|own| own.log_id == entry.log_id && own != entry) {
+                    return Ok(Some(entry.log_id.index));
+                }
+            }
+            Ok(None)
         })
         .await
     }
+}
 
-    /// Returns `None` for a purged entry, and for the first one, which every founding member writes itself.
-    fn digest_at(&self, index: u64) -> io::Result<Option<[u8; 32]>> {
-        let records = self.store.read_log(index..index.saturating_add(1), usize::MAX).map_err(io::Error::other)?;
-        let record = records.first().filter(|record| record.index == index && index > 0);
-        Ok(record.map(|record| *Digest::of(&record.payload).as_bytes()))
-    }
+/// Answers a follower's question for a leader, whose first append follows the entry with the index `previous`. Blocks.
+pub(crate) fn prove(store: &Store, end: Option<HistoryEnd>, previous: Option<u64>) -> io::Result<HistoryProof> {
+    Ok(HistoryProof::V1 {
+        continues: end.map_or(Ok(true), |end| has_history(store, end))?,
+        previous: previous.map_or(Ok(None), |index| hashed_entry(store, index))?,
+    })
+}
+
+/// A node that leads, or has led, has every entry that was committed before.
+fn has_history(store: &Store, end: HistoryEnd) -> io::Result<bool> {
+    let anchor = end.anchor.map(|(entry, hash)| Anchor { entry, hash: Digest::from_bytes(hash) });
+    let is_replaced = anchor.map(|anchor| anchor.is_replaced_in(&store.view()));
+    let is_replaced = is_replaced.transpose().map_err(io::Error::other)? == Some(true);
+    let digests = hashed_entry(store, end.index)?.zip(end.digest);
+    let is_long_enough = store.log_bounds().last >= Some(end.index);
+    Ok(is_long_enough && !is_replaced && digests.is_none_or(|(own, theirs)| own.digest == theirs))
+}
+
+/// Returns `None` for a purged entry, and for the first one, which every founding member writes itself.
+fn hashed_entry(store: &Store, index: u64) -> io::Result<Option<HashedEntry>> {
+    let Some(record) = record_at(store, index)?.filter(|_| index > 0) else {
+        return Ok(None);
+    };
+    let digest = *Digest::of(&record.payload).as_bytes();
+    Ok(Some(HashedEntry { id: disk::decode_entry(record).map_err(io::Error::other)?.log_id.into(), digest }))
+}
+
+fn record_at(store: &Store, index: u64) -> io::Result<Option<LogRecord>> {
+    let records = store.read_log(index..index.saturating_add(1), usize::MAX).map_err(io::Error::other)?;
+    Ok(records.into_iter().find(|record| record.index == index))
 }
 
 /// The last leader that this node has refused for its history, until it follows one that continues its own.
@@ -96,7 +138,7 @@ pub(crate) struct ForkWatch(Arc<Mutex<Option<Fork>>>);
 #[derive(Clone, Copy)]
 struct Fork {
     leader: RaftVote,
-    /// The last index that this node had committed.
+    /// The index up to which this node keeps its history.
     committed: u64,
 }
 

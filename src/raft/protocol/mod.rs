@@ -4,6 +4,7 @@ pub(crate) mod answers;
 pub(crate) mod claims;
 pub(crate) mod contact;
 pub(crate) mod fork;
+pub(crate) mod milestones;
 pub(crate) mod network;
 mod probe;
 pub(crate) mod rpc_error;

@@ -10,11 +10,12 @@ use std::collections::VecDeque;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
 
-use aegis_peers::{FrameStream, Peers};
+use aegis_peers::{FrameStream, PeerError, Peers, RefusalCode};
+use aegis_storage::Store;
 use bytes::Bytes;
 use futures::future::{BoxFuture, ready};
 use futures::stream::{self, BoxStream};
-use futures::{Stream, StreamExt};
+use futures::{FutureExt as _, Stream, StreamExt};
 use openraft::RaftNetworkFactory;
 use openraft::errors::{Fatal, ReplicationClosed, StreamingError};
 use openraft::network::{Backoff, NetBackoff, NetSnapshot, NetStreamAppend, NetTransferLeader, NetVote, RPCOption};
@@ -23,6 +24,7 @@ use openraft::raft::{
     TransferLeaderResponse, VoteRequest, VoteResponse,
 };
 use openraft::type_config::alias::SnapshotOf;
+use tokio::sync::oneshot;
 use tokio::time::timeout;
 use tokio_util::sync::CancellationToken;
 
@@ -32,13 +34,17 @@ use crate::clock::check::ClockOffsets;
 use crate::log::commits::{self, UrgentCommits};
 use crate::log::set_back::Acknowledgements;
 use crate::protocol::answers::{FalseAnswer, LaterTerms, SentAppend};
-use crate::protocol::probe;
+use crate::protocol::milestones::Milestones;
 use crate::protocol::rpc_error::{RpcError, network_error, rpc_error, unreachable};
 use crate::protocol::snapshot_transfer::Transmission;
-use crate::snapshot::{SnapshotData, Snapshots};
+use crate::protocol::{fork, probe};
+use crate::snapshot::{SnapshotData, Snapshots, blocking};
 use crate::submit::Submitter;
 use crate::types::{AppendOutcome, RaftVote, RawId, Types, node_id};
-use crate::wire::{self, APPEND, AppendAnswer, AppendResult, PRE_VOTE, REPLICATE, TRANSFER, TransferAnswer, VOTE};
+use crate::wire::{
+    self, APPEND, AppendAnswer, AppendResult, CONTINUE, HistoryQuestion, PRE_VOTE, REPLICATE, StreamOpening, TRANSFER,
+    TransferAnswer, VOTE,
+};
 
 const LOG_TARGET: &str = "aegis_raft::network";
 
@@ -62,6 +68,8 @@ pub(crate) struct NodeClients {
     pub(crate) urgent: UrgentCommits,
     pub(crate) roster: Arc<Roster>,
     pub(crate) later_terms: Arc<LaterTerms>,
+    pub(crate) milestones: Milestones,
+    pub(crate) store: Store,
 }
 
 impl NodeClients {
@@ -129,6 +137,8 @@ impl RaftClient {
         method: aegis_peers::PeerMethod,
         request: &VoteRequest<Types>,
     ) -> Result<VoteResponse<Types>, RpcError> {
+        let allowed = self.network.milestones.check_candidate(request, method == PRE_VOTE);
+        self.until_stop(allowed).await?.map_err(|refusal| unreachable(&refusal))?;
         let peers = &self.network.peers;
         let answer = request_vote(peers, self.target, method, request, VOTE_TIMEOUT);
         self.until_stop(answer).await?
@@ -172,6 +182,7 @@ impl RaftClient {
             let refusal = self.network.read_append_answer(self.target, SentAppend::of(&first), &refusal);
             return Ok(stream::iter([refusal]).boxed());
         }
+        let (leader, previous) = (first.vote, first.prev_log_id.map(|id| id.index));
         // A later gap ends this stream, and openraft begins the next one with it.
         let rest = input.take_while(|request| ready(!has_gap(request)));
         let input = stream::iter([first]).chain(rest);
@@ -184,8 +195,7 @@ impl RaftClient {
             sent.lock().push_back(SentAppend::of(&request));
             wire::append_to_wire(&request)
         });
-        let opened = self.network.peers.stream(node_id(self.target), REPLICATE, frames, within).await;
-        let answers = opened.map_err(|error| rpc_error(&error))?;
+        let answers = self.open_stream(leader, previous, frames.boxed(), within).await?;
         let session = AppendSession { client: self, answers, unanswered, has_answered: false };
         let next = |session: Option<AppendSession<'s>>| async move {
             let mut session = session?;
@@ -196,6 +206,43 @@ impl RaftClient {
         };
         Ok(stream::unfold(Some(session), next).boxed())
     }
+
+    /// Proves to the follower that this node continues its history, and then sends the appends. They follow the entry `previous`.
+    async fn open_stream(
+        &self,
+        leader: RaftVote,
+        previous: Option<u64>,
+        appends: Frames,
+        within: Duration,
+    ) -> Result<FrameStream, RpcError> {
+        let (peers, node) = (&self.network.peers, self.target);
+        let (frames, send_rest) = beginning_with(wire::encode(&StreamOpening::V1 { leader: leader.into() }));
+        let mut answers = match peers.stream(node_id(node), CONTINUE, frames, within).await {
+            Err(PeerError::Refused { source, .. }) if source.code() == RefusalCode::UnknownMethod => {
+                let opened = peers.stream(node_id(node), REPLICATE, appends, within).await;
+                return opened.map_err(|error| rpc_error(&error));
+            }
+            opened => opened.map_err(|error| rpc_error(&error))?,
+        };
+        let after = self.network.replication_timeout;
+        let question =
+            timeout(after, answers.next()).await.map_err(|_| network_error(&AppendTimeout { node, after }))?;
+        let question = question.ok_or_else(|| unreachable(&StreamUnanswered { node }))?;
+        let question = question.map_err(|error| network_error(&error))?;
+        let HistoryQuestion::V1(end) = wire::decode(&question).map_err(|error| unreachable(&error))?;
+        let store = self.network.store.clone();
+        let proof = blocking(move || fork::prove(&store, end, previous)).await.map_err(|error| unreachable(&error))?;
+        let sent = send_rest.send(stream::iter([wire::encode(&proof)]).chain(appends).boxed());
+        sent.map(|()| answers).map_err(|_| unreachable(&StreamUnanswered { node }))
+    }
+}
+
+type Frames = BoxStream<'static, Bytes>;
+
+/// Returns a stream with one frame, and a channel for the frames that follow.
+fn beginning_with(first: Bytes) -> (Frames, oneshot::Sender<Frames>) {
+    let (sender, rest) = oneshot::channel();
+    (stream::iter([first]).chain(rest.into_stream().flat_map(stream::iter).flatten()).boxed(), sender)
 }
 
 /// The log skips purged entries when it is read, and openraft does not check that. A follower cannot see the gap, since

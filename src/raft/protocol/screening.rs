@@ -21,15 +21,21 @@ use crate::observer::Observer;
 use crate::protocol::claims::LeaderClaims;
 use crate::protocol::contact::LeaderContacts;
 use crate::protocol::fork::{self, ForkWatch, HistoryHashes};
+use crate::protocol::milestones::Milestones;
 use crate::protocol::shape;
 use crate::record;
 use crate::types::{LogId, Payload, RaftEntry, RaftVote, RawId, StoredMembership, Types, node_id};
-use crate::wire::{self, INQUIRY, Inquiry, InquiryAnswer, Question, check_sender};
+use crate::wire::{
+    self, HistoryEnd, HistoryProof, INQUIRY, Inquiry, InquiryAnswer, Question, StreamOpening, check_sender,
+};
 
 const LOG_TARGET: &str = "aegis_raft::screening";
 
 /// The timeout of a question to another member. It is shorter than the timeout of replication.
 const INQUIRY_TIMEOUT: Duration = Duration::from_millis(500);
+
+/// A leader reads its disk for this answer.
+const PROOF_TIMEOUT: Duration = Duration::from_secs(2);
 
 /// The reason why this node refuses an append.
 pub(crate) enum Rejection {
@@ -61,6 +67,7 @@ pub(crate) struct Screening {
     pub(crate) forks: ForkWatch,
     pub(crate) claims: Arc<Mutex<LeaderClaims>>,
     pub(crate) hashes: HistoryHashes,
+    pub(crate) milestones: Milestones,
 }
 
 /// Another member's reply to a [`Question`].
@@ -89,6 +96,7 @@ impl Screening {
 
     async fn check_node(&self, from: NodeId, vote: &RaftVote) -> Result<(), PeerRefusal> {
         check_sender(from, vote)?;
+        self.milestones.check_leader(vote).await?;
         let why = if !self.admission.may_lead(from) {
             "validators reported it"
         } else if self.forks.refuses(vote) {
@@ -142,15 +150,18 @@ impl Screening {
         &self,
         from: NodeId,
         frame: &Bytes,
-        opens_stream: bool,
+        lacks_proof: bool,
     ) -> Result<AppendEntriesRequest<Types>, Rejection> {
         let mut request = wire::append_to_core(frame).map_err(|error| error.to_refusal())?;
         shape::check_append(&mut request)?;
         self.check_node(from, &request.vote).await?;
         self.contacts.record(from);
         self.check_history(from, &mut request).await?;
-        if opens_stream {
-            self.compare_hashes(from, request.vote).await?;
+        if lacks_proof {
+            self.ask_for_proof(from, request.vote).await?;
+        }
+        if let Some(index) = self.hashes.find_twin(&request.entries).await.map_err(PeerRefusal::unavailable)? {
+            return Err(self.refuse_history(from, request.vote, index).into());
         }
         // This comes after the comparison of the histories, so that a fork still raises its alarm.
         self.check_term(&request.vote)?;
@@ -159,18 +170,53 @@ impl Screening {
         Ok(request)
     }
 
-    /// Asks a leader whether it continues this node's history. This costs a round trip, so it is done only for the first
-    /// append of a stream. A leader that lies here is noticed by the certificates.
-    async fn compare_hashes(&self, from: NodeId, leader: RaftVote) -> Result<(), PeerRefusal> {
+    /// Returns the leader that opens a stream, and the end of the history that it must continue.
+    pub(crate) async fn open(&self, from: NodeId, frame: &[u8]) -> Result<(RaftVote, Option<HistoryEnd>), PeerRefusal> {
+        let StreamOpening::V1 { leader } = wire::decode(frame).map_err(|error| error.to_refusal())?;
+        let leader = RaftVote::from(leader);
+        shape::check_leader(&leader, [])?;
+        self.check_node(from, &leader).await?;
+        Ok((leader, self.hashes.own_end(leader).await.map_err(PeerRefusal::unavailable)?))
+    }
+
+    /// Refuses a leader that admits another history. One that lies here is noticed by the certificates.
+    pub(crate) async fn check_proof(
+        &self,
+        from: NodeId,
+        (leader, end): (RaftVote, Option<HistoryEnd>),
+        frame: &[u8],
+    ) -> Result<(), PeerRefusal> {
+        let HistoryProof::V1 { continues, previous } = wire::decode(frame).map_err(|error| error.to_refusal())?;
+        if let Some(end) = end.filter(|_| !continues) {
+            return Err(self.refuse_history(from, leader, end.index));
+        }
+        // After a restart, this node may not know that its last entries are committed.
+        match previous {
+            Some(entry) if self.hashes.has_twin_of(entry).await.map_err(PeerRefusal::unavailable)? => {
+                Err(self.refuse_history(from, leader, entry.id.index))
+            }
+            _ => Ok(()),
+        }
+    }
+
+    /// Asks the leader of an older version whether it continues this node's history. After a silence it opens another stream.
+    async fn ask_for_proof(&self, from: NodeId, leader: RaftVote) -> Result<(), PeerRefusal> {
         let Some(end) = self.hashes.own_end(leader).await.map_err(PeerRefusal::unavailable)? else {
             return Ok(());
         };
         let request = wire::encode(&Inquiry::Continues(end));
-        if reply(self.peers.call(from, INQUIRY, request, INQUIRY_TIMEOUT).await) != Reply::No {
-            return Ok(());
+        match reply(self.peers.call(from, INQUIRY, request, PROOF_TIMEOUT).await) {
+            Reply::Yes => Ok(()),
+            Reply::No => Err(self.refuse_history(from, leader, end.index)),
+            Reply::Silence => {
+                Err(PeerRefusal::unavailable("the leader has not said whether it has this node's history"))
+            }
         }
-        self.forks.record(leader, end.index);
-        Err(forked(from))
+    }
+
+    fn refuse_history(&self, from: NodeId, leader: RaftVote, index: u64) -> PeerRefusal {
+        self.forks.record(leader, index);
+        forked(from)
     }
 
     /// Refuses an append that belongs to another history, or contradicts an earlier one of its leader.

@@ -25,9 +25,10 @@ pub(crate) use self::latest::*;
 pub(crate) mod latest {
     pub(crate) use super::v1::{
         AppendAnswer, AppendResult, AskClock, AskReach, AwaitApplied, Barrier, BarrierAnswer, ClockAnswer,
-        ElectionRequest, Forward, ForwardAnswer, HistoryEnd, Inquiry, InquiryAnswer, Question, ReachAnswer, Snapshot,
-        SnapshotAnswer, SnapshotResult, SnapshotStep, Transfer, TransferAnswer, TransferResult, VoteAnswer,
-        WireOutcome,
+        ElectionRequest, Forward, ForwardAnswer, HashedEntry, HistoryEnd, HistoryProof, HistoryQuestion, Inquiry,
+        InquiryAnswer, Milestone, MilestoneAnswer, MilestoneRequest, Progress, Question, ReachAnswer, Snapshot,
+        SnapshotAnswer, SnapshotResult, SnapshotStep, StreamOpening, Transfer, TransferAnswer, TransferResult,
+        VoteAnswer, WireLogId, WireOutcome,
     };
 }
 
@@ -48,7 +49,9 @@ const SMALL: usize = 64 << 10;
 
 /// A single append: a heartbeat, or entries that are sent outside a stream.
 pub(crate) const APPEND: PeerMethod = PeerMethod::call("/raft/append", Lane::Control, LARGE, SMALL);
-/// A stream of appends. The answers arrive in the order of the requests.
+/// A stream of appends that begins with a proof of the leader's history. The answers arrive in the order of the requests.
+pub(crate) const CONTINUE: PeerMethod = PeerMethod::stream("/raft/continue", Lane::Control, LARGE, SMALL);
+/// A stream of appends without a proof, from or to an older version.
 pub(crate) const REPLICATE: PeerMethod = PeerMethod::stream("/raft/replicate", Lane::Control, LARGE, SMALL);
 /// A candidate asks for a vote.
 pub(crate) const VOTE: PeerMethod = PeerMethod::call("/raft/vote", Lane::Control, SMALL, SMALL);
@@ -68,12 +71,16 @@ pub(crate) const CLOCK: PeerMethod = PeerMethod::call("/raft/clock", Lane::Contr
 pub(crate) const REACH: PeerMethod = PeerMethod::call("/raft/reach", Lane::Control, SMALL, SMALL);
 /// A node asks another member before it believes a leader. Older versions do not know this method.
 pub(crate) const INQUIRY: PeerMethod = PeerMethod::call("/raft/inquiry", Lane::Control, SMALL, SMALL);
+/// A node gives a member a milestone, or asks for it back. Older versions do not know this method.
+pub(crate) const MILESTONE: PeerMethod = PeerMethod::call("/raft/milestone", Lane::Control, SMALL, SMALL);
 /// A leader offers, sends and completes a snapshot.
 pub(crate) const SNAPSHOT: PeerMethod =
     PeerMethod::call("/raft/snapshot", Lane::Bulk, CHUNK_BYTES + OVERHEAD_BYTES, SMALL);
 
-pub const METHODS: [PeerMethod; 12] =
-    [APPEND, REPLICATE, VOTE, PRE_VOTE, TRANSFER, FORWARD, BARRIER, APPLIED, CLOCK, REACH, INQUIRY, SNAPSHOT];
+pub const METHODS: [PeerMethod; 14] = [
+    APPEND, CONTINUE, REPLICATE, VOTE, PRE_VOTE, TRANSFER, FORWARD, BARRIER, APPLIED, CLOCK, REACH, INQUIRY, MILESTONE,
+    SNAPSHOT,
+];
 
 /// Returns all methods that a node serves to its peers.
 #[must_use]

@@ -230,6 +230,65 @@ pub(crate) struct HistoryEnd {
     pub(crate) anchor: Option<(u64, [u8; 32])>,
 }
 
+/// The first message of a leader in a stream that begins with a proof.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) enum StreamOpening {
+    V1 { leader: WireVote },
+}
+
+/// The follower's answer to a [`StreamOpening`].
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) enum HistoryQuestion {
+    V1(Option<HistoryEnd>),
+}
+
+/// The leader's answer to a [`HistoryQuestion`]. The appends follow it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) enum HistoryProof {
+    V1 {
+        continues: bool,
+        /// The entry before those of the first append, unless it is purged.
+        previous: Option<HashedEntry>,
+    },
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) struct HashedEntry {
+    pub(crate) id: WireLogId,
+    pub(crate) digest: [u8; 32],
+}
+
+/// Gives a member a milestone to keep. Without one, it asks for the last one back.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) enum MilestoneRequest {
+    V1(Option<Milestone>),
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) enum MilestoneAnswer {
+    V1(Option<Milestone>),
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) struct Milestone {
+    pub(crate) progress: Progress,
+    /// A MAC, whose key only the node has.
+    pub(crate) code: [u8; 32],
+}
+
+/// How far a node has got.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) struct Progress {
+    /// It changes with each start. Only a milestone from before the start can show a loss.
+    pub(crate) run: u64,
+    /// It grows with each write that is synced.
+    pub(crate) counter: u64,
+    pub(crate) term: u64,
+    pub(crate) last: Option<WireLogId>,
+    /// The public key of the node's seat.
+    pub(crate) seat: Option<[u8; 32]>,
+}
+
 /// A question about a leader's claim.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) enum Question {

@@ -2,6 +2,7 @@
 
 mod clock;
 mod committee;
+mod incarnations;
 mod liar;
 mod limits;
 mod machine;
@@ -22,6 +23,7 @@ use serde::Serialize;
 
 use crate::cluster::{ClusterHealth, health_without};
 pub use committee::lost_quorum_remedy;
+pub use incarnations::diagnose_incarnations;
 pub use liar::diagnose_liar;
 pub use limits::SNAPSHOT_REFUSALS;
 pub use members::new_node;

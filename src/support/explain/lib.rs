@@ -45,8 +45,8 @@ pub use cluster::{ClusterHealth, cluster_health};
 pub use comparison::{named_nodes, tables_differ};
 pub use decision::{Explanation, Row, certificate_proves, outcome_text};
 pub use diagnosis::{
-    ApiFault, DISK_FREE, Diagnosis, Examination, Finding, SNAPSHOT_REFUSALS, diagnose_liar, diagnosed_metrics,
-    lost_quorum_remedy, missing_deciders, new_node, read_metrics,
+    ApiFault, DISK_FREE, Diagnosis, Examination, Finding, SNAPSHOT_REFUSALS, diagnose_incarnations, diagnose_liar,
+    diagnosed_metrics, lost_quorum_remedy, missing_deciders, new_node, read_metrics,
 };
 pub use effect::DocumentEffect;
 pub use election::{ElectionOutcome, tie_rule};

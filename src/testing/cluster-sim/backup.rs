@@ -4,8 +4,9 @@ use std::collections::BTreeMap;
 
 use serde_json::Value;
 
+use crate::accidents;
 use crate::cluster::Cluster;
-use crate::invariants::ClientHistory;
+use crate::invariants::{ClientHistory, Invariants};
 use crate::world::ProcessId;
 
 #[derive(Default)]
@@ -35,21 +36,52 @@ impl Backup {
         }
     }
 
-    /// Restores the backup with the newest list of erasures. The invariants then expect only the writes before it.
-    pub(crate) fn restore(mut self, cluster: &mut Cluster) {
+    /// Restores the backup with the newest list of erasures. Every later write must be named as lost, if a machine still has it.
+    pub(crate) fn restore(mut self, cluster: &mut Cluster, has_deleted: bool) {
         cluster.until("the backup is saved", |cluster| {
             self.advance(cluster);
             self.is_saved.then_some(())
         });
         cluster.cli_ok("snapshot save newest.snap");
-        let sent = cluster.invariants.clients.sent.clone();
-        match cluster.world.random.chance(500) {
-            true => drop(cluster.restore(&self.file)),
-            false => {
-                cluster.restore_in_place(&format!("restore {}", self.file));
-                cluster.remove_old_data();
-            }
+        let all = ClientHistory { foreseen: BTreeMap::new(), ..cluster.invariants.clients.clone() };
+        let saved = ClientHistory { sent: all.sent.clone(), foreseen: BTreeMap::new(), ..self.before };
+        if cluster.world.random.chance(400) {
+            cluster.restore(&self.file);
+            cluster.invariants.clients = saved;
+            return;
         }
-        cluster.invariants.clients = ClientHistory { sent, foreseen: BTreeMap::new(), ..self.before };
+        let said = restore_in_place(cluster, &format!("restore {}", self.file));
+        if cluster.world.random.chance(500) && cluster.ids().len() > 1 {
+            accidents::boot_old_nodes(cluster);
+        }
+        cluster.start_all();
+        let history = match way_back(&said).filter(|_| cluster.world.random.chance(500)) {
+            Some(line) => {
+                restore_in_place(cluster, line);
+                cluster.start_all();
+                all
+            }
+            None if has_deleted => saved,
+            None => all.after_restore(&said, &saved),
+        };
+        cluster.invariants.clients = history;
+        cluster.remove_old_data();
     }
+}
+
+fn restore_in_place(cluster: &mut Cluster, line: &str) -> String {
+    for id in cluster.running() {
+        cluster.kill(id);
+    }
+    cluster.invariants = Invariants::default();
+    cluster.cli_ok(line)
+}
+
+/// Returns the printed command that brings most of the lost writes back.
+fn way_back(said: &str) -> Option<&str> {
+    let offers = said.lines().filter_map(|line| {
+        let (command, note) = line.trim().strip_prefix("aegis ")?.split_once('#')?;
+        Some((note.split_once("lost writes: ")?.1.split(';').next()?.parse::<u64>().ok()?, command))
+    });
+    offers.max().map(|(_, command)| command)
 }

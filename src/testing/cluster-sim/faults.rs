@@ -34,6 +34,8 @@ pub enum Fault {
     SlowDisk,
     StalledDisk,
     FullDisk,
+    /// The syncs of all nodes fail at once.
+    FailedSyncs,
     /// A clock steps to another time that is still right.
     ClockStep,
     WrongClock,
@@ -45,7 +47,7 @@ pub enum Fault {
 }
 
 impl Fault {
-    pub const ALL: [Self; 22] = [
+    pub const ALL: [Self; 23] = [
         Self::Delay,
         Self::Reset,
         Self::OneWayCut,
@@ -68,6 +70,7 @@ impl Fault {
         Self::Transfer,
         Self::Comparison,
         Self::Backup,
+        Self::FailedSyncs,
     ];
 
     /// The other nodes must go on working while one of these hits a node.
@@ -98,6 +101,7 @@ impl Fault {
                 | SlowDisk
                 | StalledDisk
                 | FullDisk
+                | FailedSyncs
                 | ClockStep
                 | WrongClock
         )
@@ -151,11 +155,14 @@ impl Fault {
                 break_disk(cluster, node, Disk::Slow(longest))
             }
             Self::StalledDisk => break_disk(cluster, node, Disk::Stalled),
-            Self::FullDisk => {
-                let repair = break_disk(cluster, node, Disk::Full);
+            Self::FullDisk | Self::FailedSyncs => {
+                let disk = if self == Self::FullDisk { Disk::Full } else { Disk::Failing };
+                let repairs = Vec::from_iter(nodes.iter().map(|node| (*node, break_disk(cluster, *node, disk))));
                 Box::new(move |cluster| {
-                    repair(cluster);
-                    restart(cluster, node);
+                    for (node, repair) in repairs {
+                        repair(cluster);
+                        restart(cluster, node);
+                    }
                 })
             }
             Self::ClockStep => {

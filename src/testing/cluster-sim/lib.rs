@@ -15,6 +15,7 @@
 
 #![allow(clippy::unwrap_used, clippy::panic, reason = "only tests use it")]
 
+pub mod accidents;
 mod backup;
 pub mod cluster;
 mod deletions;

@@ -42,6 +42,8 @@ pub struct Plan {
     pub deletes: bool,
     /// Whether the cluster is restored in the end, from a backup that was saved during the faults.
     pub restores: bool,
+    /// Whether the suspect goes back to a copy of its folder by accident, while a member knows better. It stays honest.
+    pub sets_back: bool,
     /// Whether the faults pause at times, so that the cluster must work again.
     pub has_lulls: bool,
     /// Whether the driver looks at the disks after elections and signatures.
@@ -90,6 +92,7 @@ impl Plan {
             founds: false,
             deletes: random.chance(400) && level == newest,
             restores: false,
+            sets_back: false,
             has_lulls: random.chance(600),
             inspects_disks: random.chance(300),
             idle_ms_max: *random.pick(&[0, 15_000, 60_000]).unwrap(),
@@ -108,6 +111,8 @@ impl Plan {
             // An inspection times the syncs itself.
             plan.inspects_disks = false;
         }
+        let has_other_work = !plan.lies.is_empty() || plan.rotated.is_some() || plan.replaced.is_some() || plan.founds;
+        plan.sets_back = voters == 3 && plan.suspect <= voters && level == newest && !has_other_work;
         plan
     }
 
@@ -130,6 +135,7 @@ impl Plan {
             replaced: None,
             founds: false,
             restores: false,
+            sets_back: false,
             ..plan
         }
     }

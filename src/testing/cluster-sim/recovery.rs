@@ -69,7 +69,7 @@ pub(crate) fn takes_writes(cluster: &mut Cluster) -> Result<(), String> {
     Ok(())
 }
 
-/// Runs the restore that the doctor prints. If that asks, names the honest node with the best line.
+/// Runs the restore that the doctor prints. If that asks, chooses by the printed lines: most seats, most nodes, most closings.
 pub fn restore_after_liar(cluster: &mut Cluster) -> Exit {
     const COMMAND: &str = "restore --from-nodes";
     require(cluster, |cluster| {
@@ -84,11 +84,16 @@ pub fn restore_after_liar(cluster: &mut Cluster) -> Exit {
     let mut exit = cluster.cli(COMMAND);
     if exit.stderr.contains("add --survivor") {
         let candidates = exit.stderr.lines().filter_map(|line| {
-            let number = |after: &str| line.split_once(after)?.1.split([' ', ',', ':']).next()?.parse::<u64>().ok();
-            Some((number("all that ")?, number("closings ")?, number("node ")?))
+            let word = |after: &str| line.split_once(after)?.1.split([' ', ',', ':']).next();
+            let number = |after| word(after)?.parse::<u64>().ok();
+            Some((
+                number("all that ")?,
+                exit.stderr.matches(word("digest ")?).count(),
+                number("closings ")?,
+                number("node ")?,
+            ))
         });
-        let (.., node) =
-            candidates.filter(|(.., node)| !cluster.invariants.liars().contains(node)).max().expect(&exit.stderr);
+        let (.., node) = candidates.max().expect(&exit.stderr);
         exit = cluster.cli(&format!("{COMMAND} --survivor {node}"));
     }
     Invariant::Recovery.require(exit.code == Some(0), || format!("{exit:?}"));

@@ -11,7 +11,7 @@ use serde_json::Value;
 use crate::cluster::{AGENTS, Cluster, OPERATOR};
 use crate::deletions::{Deletions, exported_ballots, exported_bundle};
 use crate::fact::Ballot;
-use crate::invariants::Invariant;
+use crate::invariants::{ClientHistory, Invariant};
 use crate::order::{CLUB_ELECTORS, CLUB_TITLE};
 use crate::recovery;
 use crate::rotation::Rotation;
@@ -48,13 +48,13 @@ impl Review<'_> {
             }
         }
         recovery::trust_right_clocks(cluster);
-        let mut is_restored = false;
+        let mut named = None;
         recovery::require(cluster, |cluster| match self.recovers(cluster) {
             Err(why) if !cluster.invariants.trusts_raft() => {
                 cluster.note(OPERATOR, format_args!("* the liar has stopped the cluster: {why}"));
                 self.await_clients(cluster);
-                recovery::restore_after_liar(cluster);
-                is_restored = true;
+                let said = recovery::restore_after_liar(cluster).stdout;
+                named = Some(said);
                 self.disturbances.push(0..cluster.now_ms());
 
                 self.recovers(cluster)
@@ -65,12 +65,17 @@ impl Review<'_> {
             recovery::check_doctor(cluster);
         }
         if let Some(rotation) = self.rotation {
-            rotation.review(cluster, is_restored);
+            rotation.review(cluster, named.is_some());
         }
         if let Some(deletions) = &mut self.deletions {
             deletions.review(cluster);
         }
         cluster.cli("cluster compare");
+        if !cluster.invariants.trusts_raft() {
+            let mut clients = std::mem::take(&mut cluster.invariants.clients);
+            clients.forget_false_acknowledgements(&liars);
+            cluster.invariants.clients = clients.after_restore(&named.unwrap_or_default(), &ClientHistory::default());
+        }
         check_proposals(cluster, self);
         check_audit_logs(cluster);
     }
@@ -114,9 +119,7 @@ fn check_proposals(cluster: &mut Cluster, review: &Review<'_>) {
     for (title, id) in &cluster.invariants.clients.proposals {
         let is_deleted = has_deleted && title.starts_with(CLUB_TITLE);
         let is_kept = stored.get(title) == Some(id) || is_deleted;
-        if trusts_raft {
-            Invariant::NothingLost.require(is_kept, || format!("{title} was acknowledged as {id}"));
-        }
+        Invariant::NothingLost.require(is_kept, || format!("{title} was acknowledged as {id}"));
     }
     let statements = cluster.invariants.signatures.certified.clone();
     for proposal in stored.into_values() {
@@ -126,9 +129,7 @@ fn check_proposals(cluster: &mut Cluster, review: &Review<'_>) {
         };
         let clients = &cluster.invariants.clients;
         let missing = clients.first_missing(clients.acknowledged.len(), &proposal, &listed);
-        if trusts_raft {
-            Invariant::NothingLost.require(missing.is_none(), || format!("{} is lost", missing.unwrap()));
-        }
+        Invariant::NothingLost.require(missing.is_none(), || format!("{} is lost", missing.unwrap()));
         for ballot in &listed {
             let was_sent = clients.sent.iter().any(|(_, sent)| ballot.shows(sent));
             Invariant::OneResult.require(was_sent, || format!("no client has sent {ballot}"));
@@ -198,6 +199,8 @@ fn check_count(cluster: &Cluster, statement: &Statement, listed: &[Ballot], dist
                 .is_none_or(|is_approved| outcome == if *is_approved { Outcome::Approved } else { Outcome::Rejected }),
             Outcome::Approved => count("for") > count("against"),
             Outcome::Rejected => count("for") <= count("against"),
+            // A short vote needs two supporters of five electors, if the missing ballots could have rejected it.
+            Outcome::NoQuorum if (count("for"), count("against")) == (1, 0) && counted.len() < AGENTS as usize => true,
             Outcome::NoQuorum if is_secret => counted.len() < SECRET_BALLOTS_MIN,
             Outcome::NoQuorum => 2 * counted.len() <= AGENTS as usize,
             Outcome::Cancelled if cluster.invariants.clients.started_again.contains(&proposal) => is_repeated,

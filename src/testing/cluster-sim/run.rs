@@ -16,7 +16,7 @@ use crate::replacement::Replacement;
 use crate::review::Review;
 use crate::rotation::Rotation;
 use crate::world::ProcessId;
-use crate::{durability, recovery};
+use crate::{accidents, durability, recovery};
 
 /// A fault that lasts.
 struct Ongoing {
@@ -148,7 +148,7 @@ impl Run {
         };
         review.check(&mut self.cluster);
         if let Some(backup) = self.backup.take() {
-            backup.restore(&mut self.cluster);
+            backup.restore(&mut self.cluster, self.plan.deletes);
             review.disturbances.push(began_ms..self.cluster.now_ms());
             review.check(&mut self.cluster);
         }
@@ -194,6 +194,11 @@ impl Run {
         }
         recovery::trust_right_clocks(&mut self.cluster);
         recovery::require(&mut self.cluster, recovery::takes_writes);
+        if std::mem::take(&mut self.plan.sets_back) {
+            let began_ms = self.cluster.now_ms();
+            accidents::set_back(&mut self.cluster, self.plan.suspect, self.plan.has_committee);
+            self.disturbances.push(began_ms..self.cluster.now_ms());
+        }
         let node = self.any_node();
         let mut faults = Vec::from(Fault::OF_ONE_NODE);
         faults.retain(|fault| *fault != Fault::WrongClock || node == self.plan.suspect);
@@ -207,7 +212,6 @@ impl Run {
     }
 
     fn inspect_disks(&mut self) {
-        // The folder of a node whose sync has failed does not open.
         let is_replacing = self.replacement.as_ref().is_some_and(|it| it.has_begun() && !it.is_done());
         if let Some(node) = self.calm_node().filter(|_| !is_replacing)
             && self.cluster.invariants.trusts_raft()
@@ -331,7 +335,7 @@ impl Run {
         if let Some(fault) = fault {
             let mut nodes = match fault {
                 Fault::WrongClock => vec![suspect],
-                Fault::Blackout | Fault::RollingOutage => all,
+                Fault::Blackout | Fault::RollingOutage | Fault::FailedSyncs => all,
                 _ => vec![node],
             };
             nodes.retain(|node| !fault.occupies_node() || is_free(node));

@@ -373,7 +373,7 @@ fn reading_a_damaged_record_fails() {
     assert!(matches!(store.committee_record(b"a"), Err(CommitteeReadError::Engine { .. })));
     drop(store);
     let outcome = folder.try_open();
-    assert!(matches!(outcome, Err(OpenError::Failed { .. })), "{outcome:?}");
+    assert!(matches!(outcome, Err(OpenError::Corrupt { .. })), "{outcome:?}");
 }
 
 /// Creates a folder without the column family for committee records. If `mark` is true, the folder also has no record
@@ -591,9 +591,13 @@ fn a_failed_sync_ends_the_process_and_acknowledges_nothing() {
     let said: Vec<_> = acknowledged(&mut child).collect();
     assert_eq!(said, ["before", "deletion"]);
     assert_eq!(child.wait().unwrap().code(), Some(EXIT_CODE));
-    let outcome = folder.try_open();
-    let Err(OpenError::Failed { reason, .. }) = outcome else {
-        panic!("opened a folder whose last sync failed: {outcome:?}");
-    };
-    assert!(reason.contains("unknown"), "{reason}");
+    assert!(fs::read_to_string(folder.path().join("failed")).unwrap().contains("unknown"));
+    // The pages of these files may not be on the disk, although the system takes them for written.
+    let logs = || folder.db_files("log");
+    let (doubted, manifest) = (logs(), fs::read(folder.path().join("db/CURRENT")).unwrap());
+    let store = folder.open();
+    assert_eq!(store.committee_record(b"before").unwrap().as_deref(), Some(&b"1"[..]));
+    drop(store);
+    assert!(logs().iter().all(|file| !doubted.contains(file)), "{:?}", logs());
+    assert_ne!(fs::read(folder.path().join("db/CURRENT")).unwrap(), manifest);
 }

@@ -61,14 +61,21 @@ fn a_folder_does_not_open_after_an_interrupted_creation() {
 }
 
 #[test]
-fn a_folder_does_not_open_after_a_failed_sync() {
-    let folder = DataFolder::new();
-    let error = FatalError::Sync { reason: "IO error: planted".to_owned() };
-    fs::write(folder.path().join("failed"), error.to_string()).unwrap();
-    let Err(OpenError::Failed { reason, .. }) = folder.try_open() else {
-        panic!("opened a folder whose last sync failed");
-    };
-    assert!(reason.contains("planted") && reason.contains("unknown"), "{reason}");
+fn a_folder_opens_after_a_failed_sync_but_not_after_damage() {
+    let released =
+        "a sync of the log failed (EIO); the result of the last writes is unknown. Check the disk, and replace";
+    let reason = || "planted".to_owned();
+    for (mark, opens) in [
+        (released.to_owned(), true),
+        (String::new(), true),
+        (FatalError::Device { reason: reason() }.to_string(), true),
+        (FatalError::Damaged { reason: reason() }.to_string(), false),
+    ] {
+        let folder = DataFolder::new();
+        fs::write(folder.path().join("failed"), &mark).unwrap();
+        aegis_storage::CheckedFolder::check(&folder.path(), &aegis_storage::StoreOptions::default()).unwrap();
+        assert_eq!((folder.try_open().is_ok(), folder.path().join("failed").exists()), (opens, !opens), "{mark}");
+    }
 }
 
 #[test]
@@ -331,8 +338,10 @@ fn a_folder_with_a_damaged_table_file_never_opens_again() {
     let fatal = folder.fatal.lock().unwrap().clone();
     assert!(matches!(fatal[..], [FatalError::Damaged { .. }]), "{fatal:?}");
     drop((view, store));
-    let Err(OpenError::Failed { reason, .. }) = folder.try_open() else {
-        panic!("opened a folder with a damaged table");
-    };
-    assert!(reason.contains("aegis cluster replace"), "{reason}");
+    // Without a mark, a start does not read the tables.
+    for mark in [fs::read_to_string(folder.path().join("failed")).unwrap(), "a sync of the log failed".to_owned()] {
+        fs::write(folder.path().join("failed"), mark).unwrap();
+        let refusal = folder.try_open().err().unwrap().to_string();
+        assert!(refusal.contains("damaged") && refusal.contains("aegis cluster replace"), "{refusal}");
+    }
 }

@@ -67,17 +67,13 @@ async fn a_snapshot_under_load_restores_into_a_new_incarnation() {
     })
     .await;
 
-    // A member of the old incarnation returns, and its peers refuse it.
+    // A member of the old incarnation returns, and ends as soon as it reaches a peer.
     cluster.kill(3);
     std::fs::rename(cluster.node_dir(3), cluster.dir.path().join("new-3")).unwrap();
     std::fs::rename(cluster.dir.path().join("old-3"), cluster.node_dir(3)).unwrap();
     cluster.start_node(3);
-    cluster.logged(3, "incarnation").await;
-    eventually("the old member has no leader", || async {
-        let old = cluster.status(3).await?;
-        old["leader"].is_null().then_some(())
-    })
-    .await;
+    assert_eq!(cluster.ended(3).await.code(), Some(1));
+    cluster.logged(3, "a restore has replaced this node's cluster").await;
 }
 
 fn finds_every_flipped_bit(path: &str) {

@@ -42,9 +42,8 @@ struct Liar {
 
 impl PeerService for Liar {
     fn call(&self, from: Peer, method: PeerMethod, body: Bytes) -> BoxFuture<'static, Result<Bytes, PeerRefusal>> {
-        // An honest leader would admit that it has other entries.
-        if method.path() == "/raft/inquiry" {
-            return future::err(PeerRefusal::unavailable("the liar does not answer")).boxed();
+        if let Some(refusal) = as_old_version(method) {
+            return future::err(refusal).boxed();
         }
         let (node, caller) = (self.node, self.callers[&from.node_id].clone());
         async move {
@@ -61,6 +60,9 @@ impl PeerService for Liar {
         method: PeerMethod,
         input: FrameStream,
     ) -> BoxFuture<'static, Result<FrameStream, PeerRefusal>> {
+        if let Some(refusal) = as_old_version(method) {
+            return future::err(refusal).boxed();
+        }
         let (node, caller) = (self.node, self.callers[&from.node_id].clone());
         let change = if self.deceives { forge } else { std::convert::identity };
         let output = input.scan((), move |(), message| future::ready(message.ok().map(change)));
@@ -70,6 +72,12 @@ impl PeerService for Liar {
         }
         .boxed()
     }
+}
+
+/// An honest leader would admit that it has other entries.
+fn as_old_version(method: PeerMethod) -> Option<PeerRefusal> {
+    let compares = ["/raft/inquiry", "/raft/continue"].contains(&method.path());
+    compares.then(|| PeerRefusal::new(aegis_peers::RefusalCode::UnknownMethod, method.path()))
 }
 
 fn forge(message: Bytes) -> Bytes {

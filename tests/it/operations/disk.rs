@@ -270,7 +270,7 @@ async fn a_node_whose_disk_hangs_still_stops() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn after_a_failed_sync_the_process_ends_and_its_data_is_refused() {
+async fn after_a_failed_sync_the_process_ends_and_starts_again_with_its_data() {
     let mut cluster = Cluster::init(1);
     let disk = start_with_faulty_disk(&mut cluster, 1);
     cluster.ready().await;
@@ -281,15 +281,11 @@ async fn after_a_failed_sync_the_process_ends_and_its_data_is_refused() {
     assert!(answer.is_err() || !answer.unwrap().status().is_success(), "a ballot was acknowledged without a sync");
     ended_by_its_disk(&mut cluster, 1, "a sync of the log failed").await;
     disk.end(SyncFault::Fails);
-    let examined = crate::support::doctor::examine_node(&cluster, 1, &[]);
-    let stderr = String::from_utf8(examined.stderr).unwrap();
-    assert!(stderr.contains("must not be used any more"), "{stderr}");
-    // The disk works again, but it is unknown which data it has kept.
     cluster.start_node(1);
-    let status = cluster.ended(1).await;
-    assert!(!status.success(), "{status}");
-    let log = read(&cluster.log(1));
-    assert!(log.contains("new id"), "the log does not say what to do: {log}");
+    cluster.ready().await;
+    cluster.logged(1, "the data is intact").await;
+    let (status, body) = cluster.post(1, "/votes", &ballot.vote(2, "for")).await;
+    assert_eq!(status, StatusCode::CREATED, "{body}");
 }
 
 /// A validator that cannot store its vote does not send it, and sends nothing more.

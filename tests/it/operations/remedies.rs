@@ -31,6 +31,9 @@ macro_rules! pasted_by {
                 $($(RemedyCommand::$command { .. } => stringify!($command),)+)+
                 // This needs a leader that lies, so the scenario `a_leader_that_drops_ballots_is_replaced` pastes it.
                 RemedyCommand::Trust { .. } => "Trust",
+                // The scenarios `p1_…` and `op3_…` set a node back, and restore twice.
+                RemedyCommand::RotateKey { .. } => "RotateKey",
+                RemedyCommand::RestoreOldData { .. } => "RestoreOldData",
             }
         }
 

@@ -11,13 +11,16 @@ is_healthy() {
     grep -qx True /run/healthy
 }
 
+has_compared() { ! aegis -o json status --endpoint "https://10.0.0.$1:8003" | grep -q 'not yet compared'; }
+
 # Pastes the commands with which the doctor removes old data.
 remove_old_data() {
     local host
     for host; do
         until_true "host $host is ready" curl -sf --cacert cluster/ca.pem "https://10.0.0.$host:8003/readyz"
+        until_true "host $host has compared its old data" has_compared "$host"
         aegis -o json status --endpoint "https://10.0.0.$host:8003" |
-            json '"\n".join(a["detail"].split("`")[1] for a in it["alarms"] if a["code"] == "old_data")' |
+            json '"\n".join(a["detail"].split("`")[-2] for a in it["alarms"] if a["code"] == "old_data")' |
             ssh "aegis@10.0.0.$host" sh -e
     done
     until_true 'the cluster is healthy' is_healthy

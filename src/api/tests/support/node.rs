@@ -341,6 +341,8 @@ impl Backend for TestNode {
             id: NodeNumber(1),
             name: "n1".to_owned(),
             incarnation: 0,
+            succession: None,
+            authority_keys: Vec::new(),
             role: aegis_api::NodeRole::Leader,
             leaderless_since: self.draft_cluster.leaderless_since_ms().map(LedgerTime),
             leader: Some(NodeNumber(1)),

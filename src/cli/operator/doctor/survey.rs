@@ -8,7 +8,7 @@ use aegis_answers::committee::CommitteeOverview;
 use aegis_answers::node::{ClusterStatus, NodeReading};
 use aegis_client::readings::{NodeReport, PATIENCE, first_status, read_nodes};
 use aegis_client::{Answer, Client, ClientError};
-use aegis_explain::{ApiFault, Diagnosis, Examination, diagnose_liar};
+use aegis_explain::{ApiFault, Diagnosis, Examination, diagnose_incarnations, diagnose_liar};
 use futures::future::join_all;
 use jiff::Timestamp;
 use serde_json::{Value, json};
@@ -25,8 +25,8 @@ pub(super) struct Survey {
     visits: Vec<NodeVisit>,
     /// What the nodes have reported to the first endpoint that knows the leader.
     relayed: Vec<NodeReading>,
-    /// The endpoints that are no members.
-    outsiders: Vec<NodeReading>,
+    /// The statuses of all members and endpoints of this cluster that have answered, in any incarnation.
+    answers: Vec<(String, ClusterStatus)>,
 }
 
 /// What a member has answered this machine.
@@ -40,10 +40,11 @@ struct NodeVisit {
 impl Survey {
     pub(super) async fn take(client: &Client) -> Result<Self, Failure> {
         let (client, first) = any_status(client).await?;
-        let (reports, relayed, outsiders) =
+        let (reports, relayed, mut answers) =
             tokio::join!(read_nodes(&client, &first.members), relayed(&client), outsiders(&client, &first));
         let visits = first.members.iter().zip(reports).map(|(member, report)| {
             let endpoint = client.endpoint_of(&member.api_address);
+            answers.extend(report.iter().map(|it| (endpoint.clone(), it.status.clone())));
             NodeVisit {
                 member: member.clone(),
                 is_named: client.has_endpoint(&endpoint),
@@ -51,6 +52,7 @@ impl Survey {
             }
         });
         let visits: Vec<_> = visits.collect();
+        answers.retain(|(_, status)| status.cluster_id == first.cluster_id);
         // A node without a vote must not speak for the cluster.
         let voters = visits.iter().filter(|visit| visit.member.votes());
         let reports = voters.filter_map(|visit| visit.report.as_ref().ok());
@@ -59,7 +61,7 @@ impl Survey {
             Some(_) => Some(client.reading_stale().committee().await?.value),
             None => None,
         };
-        Ok(Self { status, committee, visits, relayed, outsiders })
+        Ok(Self { status, committee, visits, relayed, answers })
     }
 
     pub(super) fn diagnose(&self, shell: &OperatorShell) -> Diagnosis {
@@ -94,7 +96,12 @@ impl Survey {
             unused_id: shell.unused_id(&self.status),
             now: Timestamp::now(),
         };
-        diagnose_liar(&examination, &self.outsiders).unwrap_or_else(|| examination.diagnose())
+        let statuses = self.answers.iter().map(|(_, status)| status);
+        let outsiders =
+            statuses.filter(|it| it.incarnation == self.status.incarnation && self.status.member(it.node_id).is_none());
+        diagnose_incarnations(&self.status, &self.answers)
+            .or_else(|| diagnose_liar(&examination, &Vec::from_iter(outsiders.map(ClusterStatus::reading))))
+            .unwrap_or_else(|| examination.diagnose())
     }
 
     /// Returns the endpoints that have no vote.
@@ -132,19 +139,12 @@ async fn any_status(client: &Client) -> Result<(Client, Answer<ClusterStatus>), 
     })
 }
 
-async fn outsiders(client: &Client, cluster: &ClusterStatus) -> Vec<NodeReading> {
+async fn outsiders(client: &Client, cluster: &ClusterStatus) -> Vec<(String, ClusterStatus)> {
     let members = Vec::from_iter(cluster.members.iter().map(|it| client.endpoint_of(&it.api_address)));
     let others = client.endpoints().filter(|endpoint| members.iter().all(|it| it != endpoint));
     let statuses = join_all(others.map(|endpoint| async { client.only(endpoint, PATIENCE)?.status().await })).await;
     // An endpoint that is no member need not answer.
-    let statuses = statuses.into_iter().flatten();
-    statuses
-        .filter(|it| {
-            (it.cluster_id, it.incarnation) == (cluster.cluster_id, cluster.incarnation)
-                && cluster.member(it.node_id).is_none()
-        })
-        .map(|it| it.reading())
-        .collect()
+    statuses.into_iter().flatten().map(|it| (it.raw.endpoint, it.value)).collect()
 }
 
 async fn relayed(client: &Client) -> Vec<NodeReading> {

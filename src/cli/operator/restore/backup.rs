@@ -5,9 +5,10 @@ use std::io::{self, Write};
 use std::path::{Path, PathBuf};
 
 use aegis_files::secret;
+use aegis_ledger::Genesis;
 use aegis_node::folder::CONFIG;
 use aegis_node::offline::{
-    BackupPart, BackupReader, ByteProgress, CountedBytes, SnapshotSummary, back_up_folder, deleted_drafts,
+    BackupPart, BackupReader, ByteProgress, CountedBytes, SnapshotSummary, StoredData, back_up_folder, deleted_drafts,
     erased_texts, snapshot_summary, store_folder,
 };
 
@@ -16,6 +17,7 @@ use crate::operator::backup_paths::{drafts_file, settings_file};
 use crate::terminal::console::Console;
 use crate::terminal::failure::{Exit, Failure};
 
+#[derive(Clone)]
 pub(super) struct OpenedBackup {
     /// The name in messages.
     pub(super) name: String,
@@ -25,11 +27,18 @@ pub(super) struct OpenedBackup {
     pub(super) kept_in: Option<PathBuf>,
     /// The configuration of the node, if its folder is on this machine.
     pub(super) config: Option<PathBuf>,
+    /// The writes that a node had only in its log.
+    pub(super) unconfirmed: Vec<String>,
 }
 
 impl OpenedBackup {
     /// Opens a backup, a snapshot, or the folder of a stopped node.
-    pub(super) fn open(console: &mut Console, scratch: &mut ScratchFolder, path: &Path) -> Result<Self, Failure> {
+    pub(super) fn open(
+        console: &mut Console,
+        scratch: &mut ScratchFolder,
+        path: &Path,
+        genesis: Option<&Genesis>,
+    ) -> Result<Self, Failure> {
         let name = path.display().to_string();
         if !path.is_dir() {
             return Self::of_file(console, scratch, path, name);
@@ -39,8 +48,10 @@ impl OpenedBackup {
                 .advise("if it has backups, name one of its files"));
         }
         let node = path.parent().filter(|_| path.ends_with("store")).unwrap_or(path);
-        let write = |to: &mut dyn Write| back_up_folder(&store_folder(path), to).map_err(Failure::failed);
+        let write = |to: &mut dyn Write| back_up_folder(&store_folder(path), genesis, to).map_err(Failure::failed);
+        let end = StoredData::read(&store_folder(path), genesis).map_err(Failure::failed)?.log_end;
         Ok(Self {
+            unconfirmed: end.map(|it| it.writes).unwrap_or_default(),
             config: Some(node.join(CONFIG)).filter(|file| file.exists()),
             ..Self::of_node(console, scratch, name, write)?
         })
@@ -71,7 +82,18 @@ impl OpenedBackup {
                 console.counting(&format!("unpacking {name}:"), |progress| unpack(file, &summary, &snapshot, progress));
             unpacked.map_err(Failure::context(format!("cannot unpack {name} to {}", snapshot.display())))?;
         }
-        Ok(Self { name, snapshot, summary, kept_in: Some(secret::parent(file).to_owned()), config: None })
+        Ok(Self {
+            name,
+            snapshot,
+            summary,
+            kept_in: Some(secret::parent(file).to_owned()),
+            config: None,
+            unconfirmed: Vec::new(),
+        })
+    }
+
+    pub(super) fn drafts(&self) -> Option<PathBuf> {
+        Some(drafts_file(&self.snapshot)).filter(|file| file.exists())
     }
 
     /// Returns the folders that may have lists of erased texts and of deleted drafts.
@@ -83,11 +105,17 @@ impl OpenedBackup {
         self.summary.lacks.iter().map(|part| format!("{} lacks {}, which could not be saved.", self.name, part.name()))
     }
 
+    pub(super) fn unconfirmed_writes(&self) -> Option<String> {
+        let writes = self.unconfirmed.join("\n  ");
+        let name = &self.name;
+        (!writes.is_empty()).then(|| format!("{name} has these writes only in its log. They are restored, but may never have been acknowledged:\n  {writes}"))
+    }
+
     pub(super) fn unapplied(&self) -> Option<String> {
         let name = &self.name;
         let unapplied = self.summary.backup.map(|head| head.unapplied).filter(|count| *count > 0);
         unapplied.map(|count| {
-            format!("the last {count} log entries of {name} are not in its tables, so the restore does not know them. They may have been acknowledged.")
+            format!("the last {count} log entries of {name} were not applied, so the restore lacks them. They may have been acknowledged.")
         })
     }
 }

@@ -3,14 +3,13 @@
 use std::path::PathBuf;
 use std::slice;
 
-use aegis_answers::RemedyCommand;
 use aegis_crypto::{Jwk, SeatCount};
 use aegis_ledger::{Genesis, LearnerRecord};
 use aegis_node::folder::{ClusterFolder, NodeJob, NodePlan, SeatKey, StoreFolder};
 use aegis_node::offline::{RestorePlan, SavedMember};
-use serde::Serialize;
 use serde_json::json;
 
+use super::old_data::{self, OldData};
 use super::seats::{self, LostSeat};
 use super::site::{NodeSite, PlannedData};
 use super::sources::RestoreSources;
@@ -34,6 +33,8 @@ struct ClusterRestore<'a> {
     successors: Successors,
     sites: Vec<NodeSite>,
     plan: RestorePlan,
+    /// The old nodes whose addresses no restored node has, unless this is a copy.
+    left_behind: Vec<SavedMember>,
 }
 
 /// The folders of the new nodes, which have no data yet and are not in their places.
@@ -45,15 +46,6 @@ struct StagedNodes {
     kept_seats: usize,
     lost_seats: Vec<LostSeat>,
     seat_keys: Vec<(u64, Jwk)>,
-}
-
-#[derive(Serialize)]
-struct OldData {
-    node: u64,
-    dir: PathBuf,
-    /// The command that deletes it.
-    #[serde(skip)]
-    removal: String,
 }
 
 pub(super) fn run(
@@ -81,11 +73,17 @@ pub(super) fn run(
         sources.roles.push((place.id, LearnerRecord { is_standby: place.role == NodeJob::Standby }));
     }
     let plan = sources.plan(&mut context.console, genesis, &members, slice::from_ref(folder))?;
-    let mut restore = ClusterRestore { args, folder, genesis, sources, successors, sites, plan };
+    let left_behind = if is_copy { Vec::new() } else { sources.left_behind(&members) };
+    let mut restore = ClusterRestore { args, folder, genesis, sources, successors, sites, plan, left_behind };
     let staged = restore.stage(context)?;
     restore.announce(context, &staged);
     if args.dry_run {
-        context.console.line("\nThe backup can be restored. This was a dry run, and nothing was changed.");
+        let places = restore.successors.nodes.iter().map(|node| node.id).zip(&restore.sites);
+        let found = places.flat_map(|place| OldData::at(place, None, &restore.sources, &restore.plan.result));
+        context.console.line(format_args!(
+            "{}\nThe backup can be restored. This was a dry run, and nothing was changed.",
+            old_data::advice(&Vec::from_iter(found), args)
+        ));
         return restore.show_json(context, &staged, &[]);
     }
     if keeps_nodes && !context.console.confirm_if_typed("Move the data of these nodes aside, and restore?")? {
@@ -148,7 +146,8 @@ impl ClusterRestore<'_> {
         let committee = self.sources.backup.summary.seats.as_deref().unwrap_or(self.genesis.seats());
         let seats = seats::assign(committee, &args.new.seat_keys, &mut nodes)?;
         nodes.retain(|node| !successors.is_kept(node.id));
-        let (dir, seat_keys) = (self.sources.scratch.new_folder()?, seats.keys.iter().map(SeatKey::public).collect());
+        let (dir, seat_keys) =
+            (self.sources.inventory.scratch.new_folder()?, seats.keys.iter().map(SeatKey::public).collect());
         self.folder.add_nodes(&dir, &nodes, &successors.founders(), seats.keys, StoreFolder::LeaveOut)?;
         Ok(StagedNodes {
             dir,
@@ -232,16 +231,14 @@ impl ClusterRestore<'_> {
         let (kept, new): (Vec<_>, Vec<_>) = nodes.partition(|(node, _)| self.successors.is_kept(node.id));
         for (node, site) in kept {
             let replaced = site.give_data(&mut context.console, data, node.id, &staged.dir.join(node.name()))?;
-            if let Some(warning) = replaced.warning {
-                context.console.warn(format_args!("node {}: {}", node.id, plain(&warning)));
+            if let Some(warning) = &replaced.warning {
+                context.console.warn(format_args!("node {}: {}", node.id, plain(warning)));
             }
-            old_data.extend(replaced.old_data.into_iter().map(|dir| {
-                let command = RemedyCommand::RemoveFolder { path: &plain(&dir.to_string_lossy()) }.line();
-                OldData { node: node.id, removal: format!("{command}  # node {}{}", node.id, site.on_host()), dir }
-            }));
+            old_data.extend(OldData::at((node.id, site), Some(&replaced), &self.sources, &self.plan.result));
         }
         for (node, site) in new {
             site.give_node(&mut context.console, &staged.dir.join(node.name()))?;
+            old_data.extend(OldData::at((node.id, site), None, &self.sources, &self.plan.result));
         }
         Ok(old_data)
     }
@@ -257,13 +254,12 @@ impl ClusterRestore<'_> {
         if let Some(seats) = SeatCount::new(staged.seats).filter(|_| !staged.lost_seats.is_empty()) {
             console.line(seats::lost_seats_text(seats, staged.kept_seats, &staged.lost_seats));
         }
-        if !old_data.is_empty() {
-            console
-                .line("\nThe old data was moved aside. Erasures do not reach it, so delete it when the cluster works:");
-            old_data.iter().for_each(|old| console.line(format_args!("  {}", old.removal)));
+        let advice = old_data::advice(old_data, self.args);
+        if !advice.is_empty() {
+            console.line(advice.trim_end());
         }
-        if !old_data.is_empty() && !result.lost.is_empty() {
-            console.line("It may have the only copy of the lost writes. To get them back, copy one of these folders here, and run: aegis restore FOLDER");
+        if let Some(text) = report::left_behind_text(&self.left_behind, result) {
+            console.line(text);
         }
         let nodes = self
             .successors
@@ -287,7 +283,7 @@ impl ClusterRestore<'_> {
             ("new_seat_keys", json!(new_keys)),
             ("nodes", json!(self.successors.places)),
             ("settings", json!(staged.settings)),
-            ("old_data", json!(old_data)),
+            ("old_data", json!(Vec::from_iter(old_data.iter().filter(|it| it.is_replaced())))),
             ("dry_run", json!(self.args.dry_run)),
         ] {
             result[name] = value;

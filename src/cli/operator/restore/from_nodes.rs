@@ -1,5 +1,7 @@
 //! `aegis restore --from-nodes`: reads the data of all nodes, of which one has lied, and chooses among them.
 
+use std::collections::BTreeSet;
+
 use aegis_crypto::Kid;
 use aegis_ledger::Genesis;
 use aegis_node::folder::{ClusterFolder, NodePlan, Register};
@@ -8,7 +10,7 @@ use aegis_node::offline::{SavedMember, StoredData, TablesScan};
 use super::RestoreArgs;
 use super::backup::OpenedBackup;
 use super::confirmed::{CandidateTables, confirmed};
-use super::scratch::ScratchFolder;
+use super::inventory::{Extent, FoundData, Inventory};
 use super::site::NodeSite;
 use super::sources::RestoreSources;
 use crate::connection::context::Context;
@@ -33,15 +35,16 @@ pub(super) fn sources(
     context: &mut Context<'_>,
     args: &RestoreArgs,
     (folder, genesis): (&ClusterFolder, &Genesis),
-    mut scratch: ScratchFolder,
+    mut inventory: Inventory,
     old: OldNodes,
 ) -> Result<RestoreSources, Failure> {
     let recorded = recorded_members(&folder.register()?);
-    let nodes = find(context, args, (folder, genesis), &recorded)?;
+    let nodes = find(context, args, (folder, genesis), &recorded, &mut inventory)?;
     let signed = nodes.iter().flat_map(|it| &it.data.testimony).flat_map(|it| it.signed.clone()).collect();
     let mut candidates = Vec::new();
     for node in &nodes {
-        let read = node.site.fetch(&mut context.console, &mut scratch, &node.data).and_then(|backup| {
+        let found = FoundData { site: node.site.clone(), data: node.data.clone() };
+        let read = inventory.fetch(&mut context.console, &found, Extent::Tables).and_then(|backup| {
             let scan = context.console.counting(&format!("comparing node {}:", node.id), |progress| {
                 TablesScan::of(&backup.snapshot, &signed, progress)
             });
@@ -67,12 +70,9 @@ pub(super) fn sources(
         })?,
     };
     let RestoreCandidate { backup, scan, .. } = candidates.remove(chosen);
-    let mut sources = RestoreSources::new(&mut context.console, scratch, backup, &args.sources, old)?;
+    let mut sources = RestoreSources::new(&mut context.console, inventory, backup, &args.sources, old)?;
     sources.members = members(&sources.members, recorded, &nodes);
-    sources.old.warnings.push(secrets_to_replace(&scan));
-    for other in candidates.into_iter().filter(|it| it.scan.digest != scan.digest) {
-        sources.add_doubted(other.backup);
-    }
+    sources.old.warnings.push(cause(&scan, &nodes));
     Ok(sources)
 }
 
@@ -93,12 +93,15 @@ fn find(
     args: &RestoreArgs,
     (folder, genesis): (&ClusterFolder, &Genesis),
     recorded: &[(NodePlan, SavedMember)],
+    inventory: &mut Inventory,
 ) -> Result<Vec<FoundNode>, Failure> {
     let mut found: Vec<FoundNode> = Vec::new();
     for (plan, _) in recorded {
         let site = NodeSite::of(args.own.through.as_deref(), folder, plan.id, &plan.host)?;
-        let state = match site.ask_state()? {
-            Ok(state) if state.node.as_ref().is_some_and(|it| it.is_running) => site.state(context, false)?,
+        let state = match inventory.ask(&site)? {
+            Ok(state) if state.node.as_ref().is_some_and(|it| it.is_running) => {
+                inventory.require(context, &site, false)?
+            }
             Ok(state) => state,
             Err(reason) => {
                 context.console.warn(format_args!("node {} is left out: {}", plan.id, plain(&reason)));
@@ -168,10 +171,18 @@ fn members(saved: &[SavedMember], recorded: Vec<(NodePlan, SavedMember)>, found:
     if voters(&kept) >= voters(&known).min(3) { kept } else { known }
 }
 
-fn secrets_to_replace(scan: &TablesScan) -> String {
+/// A liar could report an accident too, so only the operator can say that there was one.
+fn cause(scan: &TablesScan, nodes: &[FoundNode]) -> String {
+    let set_back = BTreeSet::from_iter(nodes.iter().flat_map(|it| &it.data.set_back));
+    let set_back = Vec::from_iter(set_back.iter().map(|id| format!("node {id}"))).join(", ");
+    let accident = match set_back.is_empty() {
+        true => "if you have set a node back to an older copy of its data".to_owned(),
+        false => format!("{set_back} was set back to an older copy of its data. If you know how"),
+    };
     let tokens = String::from_iter(scan.tokens.iter().map(|token| format!("\n  aegis token revoke {token}")));
     format!(
-        "the node that has lied still has its keys, and may have seen or issued any token. Keep it stopped, and replace it\n\
+        "{accident}, that explains the fork: start all nodes, and you are done.\n\
+         Otherwise a node has lied. It still has its keys, and may have seen or issued any token. Then start only the others, and replace it\n\
          with `aegis cluster replace`, which also replaces the key of its seat. Then replace the administrator's token, as\n\
          SECURITY.md describes, and all other tokens.{tokens}"
     )

@@ -11,7 +11,7 @@ use anyhow::ensure;
 use clap::Args;
 use serde_json::json;
 
-use super::backup::OpenedBackup;
+use super::inventory::Inventory;
 use super::scratch::ScratchFolder;
 use super::site::PlannedData;
 use super::sources::{RestoreSources, SourceArgs};
@@ -36,12 +36,14 @@ pub(crate) struct InPlaceArgs {
 
 pub(crate) fn run(context: &mut Context<'_>, args: &InPlaceArgs) -> Result<(), Failure> {
     // A wrong configuration is reported after a damaged file, which has an exit code of its own.
-    let data_dir = ConfiguredNode::load(&args.to[0]).map(|node| node.config.storage.dir);
-    let mut scratch = ScratchFolder::inside(secret::parent(data_dir.as_ref().unwrap_or(&args.file)));
-    let backup = OpenedBackup::open(&mut context.console, &mut scratch, &args.file)?;
+    let first = ConfiguredNode::load(&args.to[0]).ok();
+    let scratch =
+        ScratchFolder::inside(secret::parent(first.as_ref().map_or(&args.file, |node| &node.config.storage.dir)));
+    let mut inventory = Inventory::new(scratch, first.and_then(|node| node.genesis().ok()));
+    let backup = inventory.open(&mut context.console, &args.file)?;
     let nodes = args.to.iter().map(|file| empty_node(file, backup.summary.cluster_id));
     let nodes = nodes.collect::<Result<Vec<_>, _>>().map_err(Failure::failed)?;
-    let mut sources = RestoreSources::new(&mut context.console, scratch, backup, &args.sources, OldNodes::default())?;
+    let mut sources = RestoreSources::new(&mut context.console, inventory, backup, &args.sources, OldNodes::default())?;
     let plan = match &args.plan {
         Some(file) => read_plan(file, &nodes).map_err(Failure::failed)?,
         None => make_plan(context, args, &nodes, &mut sources)?,

@@ -60,6 +60,9 @@ pub(super) fn run(
         report::ended_text(restored),
     ));
     console.line(report::members_text(&members));
+    if let Some(text) = report::left_behind_text(&sources.left_behind(&members), restored) {
+        console.line(text);
+    }
     let name = |path: &Path| quoted(&path.file_name().unwrap_or_default().to_string_lossy());
     let backup = Path::new(&sources.backup.name);
     let settings = Some(settings_file(backup)).filter(|it| it.exists());

@@ -28,10 +28,11 @@ pub(super) fn ended_text(restored: &RestoreResult) -> String {
     list("Later changes are taken from this newer data:", &restored.compared);
     let counts = restored.lost.iter().map(|(kind, count)| format!("{kind}: {count}"));
     list("The restore undoes:", &Vec::from_iter(counts));
-    list(
-        "These decisions are lost. To keep them, restore from the newer data instead, as with --survivor:",
-        &restored.lost_decisions,
-    );
+    list("These decisions are lost:", &restored.lost_decisions);
+    list("These writes are lost:", &restored.lost_writes);
+    let holders = restored.inventory.iter().filter(|it| it.lost_writes > 0);
+    let holders = holders.map(|it| format!("{}: {} writes, the last at {}", it.name, it.lost_writes, it.last_write_at));
+    list("This data has them, so you can restore from it instead:", &Vec::from_iter(holders));
     list(
         "These votes are open, even if people have seen a result. Ask their electors to vote again:",
         &restored.open_votes,
@@ -74,6 +75,15 @@ pub(super) fn ended_text(restored: &RestoreResult) -> String {
         );
     }
     text
+}
+
+pub(super) fn left_behind_text(old: &[SavedMember], restored: &RestoreResult) -> Option<String> {
+    let limit = match restored.ended_incarnations.is_empty() {
+        true => "They cannot learn of this restore",
+        false => "They stop only if they reach a restored node, and an older version does not",
+    };
+    let warning = "These old nodes must never start again, or they can go on deciding by themselves";
+    (!old.is_empty()).then(|| format!("\n{warning}. {limit}:\n{}", members_text(old)))
 }
 
 pub(super) fn members_text(members: &[SavedMember]) -> String {

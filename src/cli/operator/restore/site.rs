@@ -4,7 +4,7 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 use aegis_files::secret;
-use aegis_node::folder::{CONFIG, ClusterFolder, ConfiguredNode, FolderState, ReplacedData};
+use aegis_node::folder::{CONFIG, ClusterFolder, ConfiguredNode, FolderState, ReplacedData, genesis_of};
 use aegis_node::offline::{RestorePlan, RestoredFiles, StoredData, back_up_folder};
 use serde::de::IgnoredAny;
 
@@ -74,18 +74,30 @@ impl NodeSite {
         format!("node {} ({}{})", data.node, plain(&data.dir.to_string_lossy()), self.on_host())
     }
 
+    /// Reads the data up to `index`, which is the end of its tables or of its log.
     pub(super) fn fetch(
         &self,
         console: &mut Console,
         scratch: &mut ScratchFolder,
         data: &StoredData,
+        index: u64,
     ) -> Result<OpenedBackup, Failure> {
+        let with_log = index > data.position.index;
         let opened = OpenedBackup::of_node(console, scratch, self.name_of(data), |to| match self {
-            Self::Local(_) => back_up_folder(&data.dir, to).map_err(Failure::failed),
-            Self::Remote(remote) => remote.receive(&format!("backup {}", data.position.index), to),
+            Self::Local(dir) => genesis_of(dir, &data.dir, ConfiguredNode::load_file)
+                .and_then(|genesis| back_up_folder(&data.dir, genesis.as_ref().filter(|_| with_log), to))
+                .map_err(Failure::failed),
+            Self::Remote(remote) => remote
+                .receive(&format!("backup {}{}", data.position.index, if with_log { " --with-log" } else { "" }), to),
         })?;
-        match (opened.summary.cluster_id, opened.summary.index) == (data.position.cluster_id, data.position.index) {
-            true => Ok(opened),
+        match (opened.summary.cluster_id, opened.summary.index) == (data.position.cluster_id, index) {
+            true => {
+                let end = data.log_end.iter().filter(|_| with_log);
+                Ok(OpenedBackup {
+                    unconfirmed: end.flat_map(|it| &it.writes).map(|it| plain(it).to_string()).collect(),
+                    ..opened
+                })
+            }
             false => Err(Failure::say(
                 Exit::Negative,
                 format_args!("{} has sent other data than it had announced", opened.name),

@@ -1,24 +1,29 @@
 //! Collects the backup and all newer data, and makes the plan from them. Every kind of restore goes through here.
 
 use std::cmp::Reverse;
-use std::collections::BTreeSet;
-use std::fs;
+use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
+use std::{fs, iter};
 
 use aegis_files::secret;
 use aegis_ledger::{Genesis, LearnerRecord, Level};
-use aegis_node::folder::ClusterFolder;
+use aegis_node::folder::{ClusterFolder, Register};
 use aegis_node::offline::{
-    NewerSource, RestoreInput, RestorePlan, RestoredFiles, SavedMember, SnapshotSummary, position_of, restores_before,
+    NewerSource, RestoreInput, RestorePlan, RestoredFiles, SavedMember, SnapshotSummary, UnbelievedSource, position_of,
+    restores_before,
 };
 use clap::Args;
 
 use super::backup::OpenedBackup;
-use super::scratch::ScratchFolder;
-use crate::operator::backup_paths::{ONE_FILE, SNAPSHOT, drafts_file};
+use super::inventory::{Extent, FoundData, Inventory};
+use super::site::NodeSite;
+use crate::operator::backup_paths::{ONE_FILE, SNAPSHOT};
 use crate::operator::old_nodes::OldNodes;
 use crate::terminal::console::Console;
 use crate::terminal::failure::{Exit, Failure};
+
+/// A statement ends at most twice this many incarnations, since it is sent in a header.
+const ENDED_MAX: usize = 100;
 
 #[derive(Debug, Args)]
 pub(super) struct SourceArgs {
@@ -38,8 +43,10 @@ pub(super) struct SourceArgs {
 }
 
 pub(super) struct RestoreSources {
-    pub(super) scratch: ScratchFolder,
+    pub(super) inventory: Inventory,
     pub(super) backup: OpenedBackup,
+    /// The data from which `backup` was read, if `--survivor` has named it.
+    pub(super) survivor: Option<FoundData>,
     pub(super) old: OldNodes,
     /// The members that `--newer` shows, or else the backup.
     pub(super) members: Vec<SavedMember>,
@@ -49,7 +56,7 @@ pub(super) struct RestoreSources {
     pub(super) level_max: Level,
     pub(super) roles: Vec<(u64, LearnerRecord)>,
     newer: Vec<NewerSource>,
-    doubted: Vec<(String, PathBuf)>,
+    unbelieved: Vec<UnbelievedSource>,
     drafts: Option<PathBuf>,
     lists: BTreeSet<PathBuf>,
 }
@@ -57,7 +64,7 @@ pub(super) struct RestoreSources {
 impl RestoreSources {
     pub(super) fn new(
         console: &mut Console,
-        scratch: ScratchFolder,
+        inventory: Inventory,
         backup: OpenedBackup,
         args: &SourceArgs,
         mut old: OldNodes,
@@ -65,19 +72,19 @@ impl RestoreSources {
         let cluster = backup.summary.cluster_id;
         old.add_backup(&backup.snapshot, cluster)?;
         old.add_configs(&backup.config, cluster)?;
-        old.warnings.extend(backup.lacks().chain(backup.unapplied()));
-        let beside = Some(drafts_file(&backup.snapshot)).filter(|file| file.exists());
+        old.warnings.extend(backup.lacks());
         let named = [&args.drafts, &args.newer].into_iter().flatten().filter(|path| path.is_file());
         let mut sources = Self {
             members: backup.summary.members.clone(),
             later: Vec::new(),
             level_max: Level::LATEST,
             newer: Vec::new(),
-            doubted: Vec::new(),
+            unbelieved: Vec::new(),
+            survivor: None,
             roles: Vec::new(),
-            drafts: args.drafts.clone().or(beside),
+            drafts: args.drafts.clone().or(backup.drafts()),
             lists: backup.lists().chain(named.map(|file| secret::parent(file).to_owned())).collect(),
-            scratch,
+            inventory,
             backup,
             old,
         };
@@ -93,11 +100,16 @@ impl RestoreSources {
     fn add_named(&mut self, console: &mut Console, path: &Path) -> Result<(), Failure> {
         if !path.is_dir() && position_of(path).is_none() {
             let name = path.display().to_string();
-            self.newer.push(NewerSource { path: path.to_owned(), name, is_required: true, is_final: true });
+            self.newer.push(NewerSource {
+                path: path.to_owned(),
+                drafts: None,
+                name,
+                is_required: true,
+                is_final: true,
+            });
             return Ok(());
         }
-        let newer =
-            OpenedBackup::open(console, &mut self.scratch, path).map_err(|failure| failure.ending(Exit::Failed))?;
+        let newer = self.inventory.open(console, path).map_err(|failure| failure.ending(Exit::Failed))?;
         self.members.clone_from(&newer.summary.members);
         self.add(newer, true, true)
     }
@@ -110,7 +122,10 @@ impl RestoreSources {
         self.lists.extend(newer.lists());
         self.old.warnings.extend(newer.lacks());
         let at = self.later.partition_point(|it| it.index <= newer.summary.index);
-        self.newer.insert(at, NewerSource { path: newer.snapshot, name: newer.name, is_required, is_final });
+        self.newer.insert(
+            at,
+            NewerSource { drafts: newer.drafts(), path: newer.snapshot, name: newer.name, is_required, is_final },
+        );
         self.later.insert(at, newer.summary);
         Ok(())
     }
@@ -144,7 +159,7 @@ impl RestoreSources {
         found.sort_by_key(|(at, _)| Reverse(at.index));
         for (at, file) in found {
             if !self.later.iter().any(|it| it.incarnation == at.incarnation && it.index >= at.index) {
-                let opened = OpenedBackup::open(console, &mut self.scratch, &file);
+                let opened = self.inventory.open(console, &file);
                 self.add_found(opened, false);
             }
         }
@@ -152,14 +167,66 @@ impl RestoreSources {
     }
 
     /// Adds newer data that the operator has not named. If it is damaged, that must not stop the restore.
-    pub(super) fn add_found(&mut self, opened: Result<OpenedBackup, Failure>, is_final: bool) {
+    fn add_found(&mut self, opened: Result<OpenedBackup, Failure>, is_final: bool) {
         if let Err(failure) = opened.and_then(|newer| self.add(newer, false, is_final)) {
             self.old.warnings.push(format!("some later changes are unknown: {failure}"));
         }
     }
 
-    pub(super) fn add_doubted(&mut self, data: OpenedBackup) {
-        self.doubted.push((data.name, data.snapshot));
+    /// Adds all data on the machines. Every node is read, since one may lag or lie.
+    pub(super) fn add_inventory(
+        &mut self,
+        console: &mut Console,
+        sites: &[NodeSite],
+        believes_nodes: bool,
+    ) -> Result<(), Failure> {
+        if let Some(survivor) = self.survivor.as_ref().filter(|it| self.inventory.is_tail_overwritten(console, it)) {
+            self.backup = self.inventory.fetch(console, survivor, Extent::Tables)?;
+        }
+        let SnapshotSummary { cluster_id, index, .. } = self.backup.summary;
+        let all = self.inventory.data(cluster_id);
+        // Drafts change without a log entry, so data with the backup's index can be newer.
+        let may_be_newer = |found: &FoundData| found.data.last_index() >= index;
+        let with_newer = sites.iter().filter(|site| all.iter().any(|it| it.site == **site && may_be_newer(it)));
+        let has_majority = 2 * with_newer.count() > sites.len();
+        for found in &all {
+            let is_source = found.name() == self.backup.name;
+            let is_believed = believes_nodes && may_be_newer(found) && sites.contains(&found.site) && !is_source;
+            match self.inventory.fetch(console, found, Extent::WithLog) {
+                Ok(data) if data.snapshot == self.backup.snapshot => {}
+                Ok(data) if !is_believed => self.unbelieved.push(UnbelievedSource {
+                    // The indexes of two histories of one incarnation say nothing about their order.
+                    may_be_newer: !believes_nodes
+                        && (may_be_newer(found) || found.data.position.incarnation == self.backup.summary.incarnation),
+                    drafts: data.drafts(),
+                    path: data.snapshot,
+                    name: data.name,
+                }),
+                fetched => self.add_found(fetched, has_majority),
+            }
+        }
+        Ok(())
+    }
+
+    /// Returns the incarnations that have had one of these addresses. A copy on other machines ends none.
+    fn displaced(&self, members: &[SavedMember], registers: &[Register]) -> BTreeSet<u64> {
+        let is_taken = |address: &String| members.iter().any(|it| it.peer_address == *address);
+        let found = self.inventory.data(self.backup.summary.cluster_id);
+        let registers = registers.iter().filter(|register| {
+            register.nodes.values().any(|it| !it.is_gone && it.peer_address.as_ref().is_some_and(is_taken))
+        });
+        let recorded = registers.flat_map(|it| iter::once(it.incarnation).chain(it.ended.iter().rev().copied()));
+        let of_backups = iter::once(&self.backup.summary).chain(&self.later).map(|it| (it.incarnation, &it.members));
+        let known = of_backups.chain(found.iter().map(|it| (it.data.position.incarnation, &it.data.members)));
+        let known = known.filter(|(_, old)| old.iter().any(|it| is_taken(&it.peer_address)));
+        recorded.take(ENDED_MAX).chain(known.map(|(number, _)| number).take(ENDED_MAX)).collect()
+    }
+
+    /// Returns the old nodes whose addresses none of these members has.
+    pub(super) fn left_behind(&self, members: &[SavedMember]) -> Vec<SavedMember> {
+        let old = self.later.last().map(|it| &it.members).into_iter().chain([&self.members]).flatten();
+        let left = old.filter(|old| members.iter().all(|it| it.api_address != old.api_address));
+        BTreeMap::from_iter(left.map(|it| (&it.api_address, it.clone()))).into_values().collect()
     }
 
     pub(super) fn files(&self) -> RestoredFiles<'_> {
@@ -174,25 +241,32 @@ impl RestoreSources {
         members: &[SavedMember],
         folders: &[ClusterFolder],
     ) -> Result<RestorePlan, Failure> {
-        let (mut restores, mut administrator) = (self.old.restores, None);
+        let (mut registers, mut administrator) = (Vec::new(), None);
         for folder in folders {
-            restores = restores.max(folder.register()?.restores);
+            registers.push(folder.register()?);
             administrator = administrator.or(folder.administrator_key()?);
         }
-        let tables = self.scratch.new_folder()?;
+        self.old.warnings.extend(self.backup.unapplied().into_iter().chain(self.backup.unconfirmed_writes()));
+        let tables = self.inventory.scratch.new_folder()?;
         let input = RestoreInput {
             files: self.files(),
             genesis,
             members,
             known: self.level_max,
             newer: &self.newer,
-            doubted: &self.doubted,
+            unbelieved: &self.unbelieved,
             roles: &self.roles,
             lists: &Vec::from_iter(self.lists.iter().cloned()),
             administrator: administrator.as_ref(),
-            restores,
+            restores: registers.iter().map(|it| it.restores).fold(self.old.restores, u64::max),
+            last_incarnation: registers.iter().map(|it| it.incarnation).fold(0, u64::max),
         };
         let made = console.counting("planning the restore:", |progress| RestorePlan::make(&input, &tables, progress));
-        made.map_err(Failure::failed)
+        let (mut plan, ended) = (made.map_err(Failure::failed)?, self.displaced(members, &registers));
+        // The operator's folder has the key. Without it, the old nodes must be kept off by hand.
+        if let Some(folder) = folders.first().filter(|_| !ended.is_empty()) {
+            plan.set_succession(folder.sign_succession(plan.result.incarnation, ended)?);
+        }
+        Ok(plan)
     }
 }

@@ -5,14 +5,14 @@ use std::collections::BTreeMap;
 use aegis_config::SettingsReport;
 use aegis_ledger::Level;
 use aegis_node::folder::{ClusterFolder, FolderError, FolderState, PresentNode, split_address};
-use aegis_node::offline::{SavedMember, SnapshotSummary, StoredData, restores_before};
+use aegis_node::offline::{SavedMember, StoredData, restores_before};
 
 use super::RestoreArgs;
 use super::site::NodeSite;
 use super::sources::RestoreSources;
 use super::successors::Successors;
 use crate::connection::context::Context;
-use crate::terminal::console::{Console, plain};
+use crate::terminal::console::plain;
 use crate::terminal::failure::{Exit, Failure};
 
 /// A node may know of this many more restores than the operator's folder and the backups.
@@ -48,7 +48,10 @@ pub(super) fn survey(
         }
         let state = match creates_all {
             true => FolderState::default(),
-            false => site.state(context, args.dry_run).map_err(|failure| name_hosts(failure, &successors, &site))?,
+            false => sources
+                .inventory
+                .require(context, &site, args.dry_run)
+                .map_err(|failure| name_hosts(failure, &successors, &site))?,
         };
         if let (NodeSite::Local(dir), None) = (&site, &state.node)
             && dir.exists()
@@ -62,9 +65,7 @@ pub(super) fn survey(
     }
     let known = members.iter().map(|it| it.id).chain(register.nodes.into_keys());
     successors.keep_present(&states, &members, known.max().unwrap_or(0))?;
-    if args.believes_nodes() {
-        fetch_all(&mut context.console, sources, &sites, &states);
-    }
+    sources.add_inventory(&mut context.console, &sites, args.believes_nodes())?;
     let reports = sites.iter().zip(states).filter_map(|(site, state)| {
         let PresentNode { id, settings, admin_token_check, .. } = state.node?;
         Some(SettingsReport { node: id, source: site.name(), settings, admin_token_check })
@@ -81,21 +82,6 @@ fn was_interrupted(folder: &ClusterFolder, members: &[SavedMember], restores: u6
     let state = NodeSite::Local(folder.node(first.id)).ask_state()?.unwrap_or_default();
     let is_restored = |it: &StoredData| it.members == members && restores_before(it.position.index) == restores;
     Ok(restores > 0 && !folder.node(last.id).exists() && state.data.iter().any(is_restored))
-}
-
-/// Reads every node, since one may lag or lie. Drafts change without a log entry, so data with the backup's index can be newer.
-fn fetch_all(console: &mut Console, sources: &mut RestoreSources, sites: &[NodeSite], states: &[FolderState]) {
-    let SnapshotSummary { cluster_id, index, .. } = sources.backup.summary;
-    let is_newer = |data: &StoredData| data.position.cluster_id == cluster_id && data.position.index >= index;
-    let has_majority = 2 * states.iter().filter(|it| it.data.iter().any(is_newer)).count() > states.len();
-    for (site, state) in sites.iter().zip(states) {
-        for data in state.data.iter().filter(|it| is_newer(it)) {
-            if site.name_of(data) != sources.backup.name {
-                let fetched = site.fetch(console, &mut sources.scratch, data);
-                sources.add_found(fetched, has_majority);
-            }
-        }
-    }
 }
 
 fn name_hosts(failure: Failure, successors: &Successors, site: &NodeSite) -> Failure {
@@ -155,8 +141,10 @@ fn last_members(
     for member in members.iter().filter(|_| args.believes_nodes()) {
         let (host, _) = split_address(&member.api_address).unwrap_or_default();
         // A machine that does not answer may have been replaced. Otherwise it is asked again.
-        let state =
-            NodeSite::of(args.own.through.as_deref(), folder, member.id, host)?.ask_state()?.unwrap_or_default();
+        let state = sources
+            .inventory
+            .ask(&NodeSite::of(args.own.through.as_deref(), folder, member.id, host)?)?
+            .unwrap_or_default();
         if let Some(data) = state.newest(summary.cluster_id).filter(|it| it.position.index >= index) {
             *reports.entry(data.members.clone()).or_default() += 1;
         }

@@ -2,22 +2,24 @@
 
 use aegis_crypto::Digest;
 use aegis_node::folder::ClusterFolder;
+use aegis_node::offline::aside_name;
 
 use super::RestoreArgs;
-use super::backup::OpenedBackup;
-use super::scratch::ScratchFolder;
+use super::inventory::{FoundData, Inventory};
 use super::site::NodeSite;
 use crate::connection::context::{Context, DEFAULT_ENDPOINT};
 use crate::terminal::console::plain;
 use crate::terminal::failure::{Exit, Failure};
 
-pub(super) fn open(
+pub(super) fn find(
     context: &mut Context<'_>,
     args: &RestoreArgs,
     (folder, cluster): (&ClusterFolder, Digest),
-    scratch: &mut ScratchFolder,
-) -> Result<OpenedBackup, Failure> {
+    inventory: &mut Inventory,
+) -> Result<FoundData, Failure> {
     let (named, through) = (args.survivor.as_deref().unwrap_or_default(), args.own.through.as_deref());
+    let (named, aside) =
+        named.split_once('/').map_or((named, None), |(node, name)| (node, Some(name.trim_end_matches('/'))));
     let missing = |what: String| {
         Failure::say(Exit::NotFound, what).advise(match through {
             Some(_) => "--survivor also takes the host of the node",
@@ -31,16 +33,26 @@ pub(super) fn open(
         (None, Some(_)) => NodeSite::of(through, folder, 0, named)?,
         (None, None) => return Err(missing(format!("{named} is not the number of a node"))),
     };
-    let state = site.state(context, false)?;
-    // Data that was moved aside is older, and must not pass for the node's own.
-    let data = state.newest(cluster).filter(|data| {
-        number.is_none_or(|id| id == data.node) && state.node.as_ref().is_none_or(|node| node.data_dir == data.dir)
-    });
+    let state = inventory.require(context, &site, false)?;
+    let all = state.data.iter().filter(|it| it.position.cluster_id == cluster);
+    let data = match aside {
+        Some(_) => all.clone().find(|it| aside_name(&it.dir) == aside),
+        // Data that was moved aside must not pass for the node's own.
+        None => state.newest(cluster).filter(|data| {
+            number.is_none_or(|id| id == data.node) && state.node.as_ref().is_none_or(|node| node.data_dir == data.dir)
+        }),
+    };
     let data = data.ok_or_else(|| {
-        let failure = missing(format!("{} has no readable data of that node", site.name()));
-        state.warnings.iter().fold(failure, |failure, warning| failure.noting(&plain(warning)))
+        let failure = missing(format!(
+            "{} has no readable data {}",
+            site.name(),
+            aside.map_or("of that node".to_owned(), |it| format!("in {it}"))
+        ));
+        let others =
+            all.filter_map(|it| aside_name(&it.dir)).map(|name| format!("it has the older data {named}/{name}"));
+        state.warnings.iter().cloned().chain(others).fold(failure, |failure, note| failure.noting(&plain(&note)))
     })?;
-    site.fetch(&mut context.console, scratch, data)
+    Ok(FoundData { data: data.clone(), site })
 }
 
 /// The operator's folder may have the hosts of a copy, so `--endpoint` must not contradict it.

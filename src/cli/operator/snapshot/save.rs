@@ -95,6 +95,7 @@ pub(super) async fn run(context: &mut Context<'_>, args: &SaveArgs) -> Result<()
     let download = Download::begin(&file)?;
     let is_one_file = args.one_file || file.extension().is_some_and(|it| it == ONE_FILE);
     let receiving = async {
+        let client = client.without_outdated().await?.unwrap_or(client);
         let source = SnapshotSource::choose(context, &client, allows_stale).await?;
         let receiver = BackupReceiver {
             client: &client,

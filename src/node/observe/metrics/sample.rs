@@ -136,6 +136,7 @@ impl SampledValues {
         let Sources { store, genesis, node, metrics, .. } = sources;
         // Without this call, histograms keep every recorded value in memory until the metrics are scraped.
         metrics.run_upkeep();
+        catalogue::INCARNATION.with([]).set(value(store.identity().incarnation));
         limits::sample(store, &sources.raft, &sources.drafting)?;
         for (family, bytes) in store.family_bytes()? {
             catalogue::FAMILY_BYTES.with([("family", family)]).set(value(bytes));

@@ -18,9 +18,7 @@ use jiff::Timestamp;
 use super::ended::{EndedRight, LaterChanges, RepeatedRow, order_of, typed, without_group};
 use super::result::RestoreResult;
 use super::{destruction, proposals};
-
-/// The most log entries for erasing texts again.
-const ERASING_ENTRIES_MAX: u64 = 1_000_000_000;
+use crate::offline::writes::RESTORE_ENTRIES_MAX;
 
 /// The changes that a restoration makes to the snapshot.
 pub(super) struct Amendment<'a> {
@@ -116,8 +114,6 @@ impl Amendment<'_> {
             cancelled_votes: cancelled.iter().map(ToString::to_string).collect(),
             overdue: proposals::overdue(&amended, now)?,
             open_votes: proposals::open_votes(&amended, now)?,
-            lost_decisions: found.decisions,
-            lost: found.counts,
             to_be_destroyed: destruction::foresee(&amended, now)?,
             has_signers: query::signers_state(archive)?.is_some_and(|it| it.is_used()),
             numbers_from: last + 1,
@@ -147,7 +143,7 @@ impl Amendment<'_> {
             self.known
         );
         // These entries come before all others of the new incarnation.
-        let mut index = self.index.0.saturating_sub(ERASING_ENTRIES_MAX);
+        let mut index = self.index.0.saturating_sub(RESTORE_ENTRIES_MAX);
         let mut apply = |ledger: &mut Ledger, pending: &mut PendingChanges, command| {
             let overlay = Overlay { base: archive, pending };
             let entry = Entry { principal: Principal::System, request: None, command };

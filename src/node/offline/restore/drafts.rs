@@ -31,6 +31,12 @@ pub(super) fn of_plan(file: &Path, lines: &str, cluster: Digest) -> Result<Saved
     Ok(SavedDrafts { backup, deletions })
 }
 
+/// Names the drafts, threads and shared objects of which another backup has changes that the saved one lacks.
+pub(super) fn lost(other: &Path, saved: Option<&SavedDrafts>, cluster: Digest) -> Result<Vec<String>> {
+    let changed = open(other, cluster)?.changed_since(saved.map(|it| (&it.backup, &it.deletions)))?;
+    Ok(changed.iter().map(ToString::to_string).collect())
+}
+
 fn open(file: &Path, cluster: Digest) -> Result<DraftsBackup> {
     DraftsBackup::open(file, cluster).with_context(|| format!("cannot restore the drafts in {}", file.display()))
 }

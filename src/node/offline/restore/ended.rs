@@ -19,10 +19,11 @@ mod tables;
 mod tests;
 mod typed;
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
-use aegis_ledger::{Act, ArchiveError, Change, Command, Ordered, ProposalNo};
+use aegis_ledger::{Act, Change, Command, Ordered, ProposalNo};
 
+pub(super) use super::losses::number;
 pub(super) use cancellations::cancellations;
 pub(super) use newer::NewerData;
 pub(super) use rights::without_group;
@@ -62,9 +63,6 @@ pub(super) struct LaterChanges {
     pub(super) used_seqs: Vec<(Vec<u8>, u64)>,
     /// Changes that an operator has to repeat by hand, described for people.
     pub(super) left: Vec<String>,
-    pub(super) decisions: Vec<String>,
-    /// The numbers of new rows, by the words that their tables declare.
-    pub(super) counts: BTreeMap<String, u64>,
 }
 
 impl LaterChanges {
@@ -72,7 +70,7 @@ impl LaterChanges {
     /// nobody can take back. The others are named.
     pub(super) fn add(&mut self, other: Self) {
         let repeated = self.endings.iter().map(|it| &it.what).chain(self.rows.iter().map(|it| &it.what));
-        let mut known = BTreeSet::from_iter(repeated.chain(&self.left).chain(&self.decisions).cloned());
+        let mut known = BTreeSet::from_iter(repeated.chain(&self.left).cloned());
         let mut named = Vec::from_iter(other.rows.into_iter().map(|it| it.what).chain(other.left));
         for ending in other.endings.into_iter().filter(|it| !known.contains(&it.what)) {
             match &ending.command {
@@ -81,26 +79,15 @@ impl LaterChanges {
             }
         }
         self.left.extend(named.into_iter().filter(|it| known.insert(it.clone())));
-        self.decisions.extend(other.decisions.into_iter().filter(|it| !known.contains(it)));
         self.cancelled.extend(other.cancelled);
         self.used_seqs.extend(other.used_seqs);
-        for (kind, count) in other.counts {
-            let known = self.counts.entry(kind).or_default();
-            *known = count.max(*known);
-        }
     }
 
     /// Leaves it to the operator to repeat these changes.
     pub(super) fn only_named(self) -> Self {
         let named =
             self.endings.into_iter().map(EndedRight::into_advice).chain(self.rows.into_iter().map(|it| it.what));
-        Self {
-            left: named.chain(self.left).collect(),
-            decisions: self.decisions,
-            counts: self.counts,
-            used_seqs: self.used_seqs,
-            ..Self::default()
-        }
+        Self { left: named.chain(self.left).collect(), used_seqs: self.used_seqs, ..Self::default() }
     }
 
     fn repeat(&mut self, what: String, act: impl Into<Act>) {
@@ -112,13 +99,6 @@ impl LaterChanges {
         let command = typed(&Command::Act(act.into())).unwrap_or_default();
         self.left.push(format!("{what}: {command}"));
     }
-}
-
-/// Returns the number that is the key of a row.
-pub(super) fn number(key: &[u8]) -> Result<u64, ArchiveError> {
-    let bytes = <[u8; 8]>::try_from(key)
-        .map_err(|_| ArchiveError { reason: "a table has a key of a wrong length".to_owned() })?;
-    Ok(u64::from_be_bytes(bytes))
 }
 
 /// Returns the signed command with the same effect as an unsigned one, if there is one.

@@ -5,9 +5,11 @@ use std::path::Path;
 use aegis_ledger::{Archive, ErasureNo, ErasureRecord, ProposalNo, query};
 use anyhow::{Result, ensure};
 
+use super::drafts::{self, SavedDrafts};
 use super::ended::{LaterChanges, NewerData, cancellations};
-use super::input::RestoreInput;
-use super::result::RestoreResult;
+use super::input::{RestoreInput, UnbelievedSource};
+use super::losses::Losses;
+use super::result::{ComparedData, RestoreResult};
 use super::{destruction, erased, proposals};
 use crate::offline::lists::erased_texts;
 
@@ -22,10 +24,33 @@ pub(super) struct LaterHistory {
     pub(super) greatest_number: u64,
     /// The parts of the result that say what is known.
     pub(super) result: RestoreResult,
+    losses: Losses,
 }
 
 impl LaterHistory {
-    pub(super) fn read(input: &RestoreInput<'_>, snapshot: &dyn Archive) -> Result<Self> {
+    /// Data whose drafts cannot be read stays out of the inventory, so nobody is told to delete it.
+    fn add_losses(&mut self, name: &str, data: &NewerData, objects: Result<Vec<String>>) {
+        let NewerData::State(state) = data else { return };
+        let is_complete = objects.is_ok();
+        let objects =
+            objects.unwrap_or_else(|error| vec![format!("the drafts of {name}, which cannot be compared ({error:#})")]);
+        let losses = state.losses.clone().with_objects(objects);
+        self.result.inventory.retain(|it| it.name != name);
+        self.result.inventory.extend(is_complete.then(|| ComparedData {
+            name: name.to_owned(),
+            last_write_at: losses.last_write_at.unwrap_or(state.core.time).rfc3339().to_string(),
+            lost_writes: losses.writes,
+            lost_decisions: losses.decisions(),
+        }));
+        if losses.writes > 0 {
+            self.losses.join(losses);
+        }
+    }
+
+    pub(super) fn read(input: &RestoreInput<'_>, snapshot: &dyn Archive, saved: Option<&SavedDrafts>) -> Result<Self> {
+        let lost_objects = |file: Option<&Path>| {
+            file.map_or(Ok(Vec::new()), |file| drafts::lost(file, saved, input.genesis.cluster_id()))
+        };
         let (mut later, core) = (Self::default(), query::core(snapshot)?);
         for folder in input.lists {
             let list = folder.join(erased_texts(input.genesis.cluster_id()));
@@ -42,6 +67,7 @@ impl LaterHistory {
                 continues || !source.is_required,
                 "{name} does not continue the history of the snapshot: it is older, or of another cluster"
             );
+            later.add_losses(name, &newer, lost_objects(source.drafts.as_deref()));
             let known_until = if continues { newer.time() } else { core.time };
             if let NewerData::State(state) = &newer {
                 later.erased.extend_from_slice(&state.erased);
@@ -70,12 +96,19 @@ impl LaterHistory {
         for (_, changes) in found {
             later.changes.add(changes);
         }
-        for (name, path) in input.doubted {
-            match doubted_changes(path, snapshot, input, &undecided) {
-                Ok(changes) => later.changes.add(changes.only_named()),
+        for UnbelievedSource { name, path, drafts, may_be_newer } in input.unbelieved {
+            let read = NewerData::read(path, snapshot).and_then(|data| {
+                later.add_losses(name, &data, lost_objects(drafts.as_deref()));
+                may_be_newer.then(|| doubted_changes(&data, snapshot, input, &undecided)).transpose()
+            });
+            match read {
+                Ok(changes) => later.changes.add(changes.unwrap_or_default().only_named()),
                 Err(error) => later.changes.left.push(format!("the changes of {name} are unknown: {error:#}")),
             }
         }
+        (later.result.lost_decisions, later.result.lost_writes) =
+            (later.losses.decisions(), later.losses.named_writes());
+        later.result.lost.clone_from(&later.losses.counts);
         let endings = cancellations(&undecided, &later.changes.cancelled, &later.erased);
         later.changes.endings.extend(endings);
         later.result.erasures_known_until = erasures_until.rfc3339().to_string();
@@ -85,25 +118,23 @@ impl LaterHistory {
 }
 
 fn doubted_changes(
-    path: &Path,
+    data: &NewerData,
     snapshot: &dyn Archive,
     input: &RestoreInput<'_>,
     undecided: &[ProposalNo],
 ) -> Result<LaterChanges> {
-    let data = NewerData::read(path, snapshot)?;
-    let mut changes = data.ended_since(snapshot, input.genesis, undecided)?;
     // A node that only lags has no rows of its own, and its differences are no later changes.
-    if changes.counts.is_empty() {
-        return Ok(LaterChanges::default());
-    }
+    let state = match data {
+        NewerData::State(state) if !state.losses.counts.is_empty() => state,
+        _ => return Ok(LaterChanges::default()),
+    };
+    let mut changes = data.ended_since(snapshot, input.genesis, undecided)?;
     changes.endings.extend(cancellations(undecided, &changes.cancelled, &[]));
-    if let NewerData::State(state) = &data {
-        for (no, order) in &state.erased {
-            if query::erasure(snapshot, *no)?.is_none_or(|known| known.subject != order.subject) {
-                changes
-                    .left
-                    .push(format!("the order to erase or delete {}", destruction::describe(snapshot, &order.subject)?));
-            }
+    for (no, order) in &state.erased {
+        if query::erasure(snapshot, *no)?.is_none_or(|known| known.subject != order.subject) {
+            changes
+                .left
+                .push(format!("the order to erase or delete {}", destruction::describe(snapshot, &order.subject)?));
         }
     }
     Ok(changes)

@@ -10,6 +10,7 @@ mod ended;
 mod erased;
 mod input;
 mod later;
+mod losses;
 mod plan;
 mod proposals;
 mod result;
@@ -18,7 +19,9 @@ use std::fs::{self, File};
 use std::path::Path;
 
 use aegis_crypto::Digest;
+use aegis_crypto::succession::Succession;
 use aegis_drafting::{DraftsRestore, FOLDER};
+use aegis_files::secret;
 use aegis_ledger::{Archive, LogIndex};
 use aegis_raft::{IncarnationStart, RaftMemberRole};
 use aegis_storage::{Identity, SnapshotReader};
@@ -27,13 +30,14 @@ use anyhow::{Context as _, Result, ensure};
 use super::counted::{ByteProgress, CountedBytes};
 use super::members::SavedMember;
 use super::{members, random};
+use crate::succession;
 use amendment::Amendment;
 use drafts::SavedDrafts;
-pub use input::{NewerSource, RestoreInput, RestoredFiles};
+pub use input::{NewerSource, RestoreInput, RestoredFiles, UnbelievedSource};
 use later::LaterHistory;
 pub use plan::RestorePlan;
 use plan::{NewIncarnation, PlannedChanges};
-pub use result::RestoreResult;
+pub use result::{ComparedData, RestoreResult};
 
 /// The log indexes of more incarnations would not be exact in JSON.
 const RESTORES_MAX: u64 = 9_000;
@@ -47,7 +51,7 @@ impl RestorePlan {
         let drafts = input.files.drafts.map(|file| drafts::read(file, input.lists, cluster_id)).transpose()?;
         let incarnation = NewIncarnation {
             cluster_id,
-            number: new_incarnation(header.incarnation)?,
+            number: new_incarnation(header.incarnation.max(input.last_incarnation))?,
             start: aegis_raft::incarnation_start(
                 &header,
                 members::with_role(input.members, RaftMemberRole::Voter)?,
@@ -57,7 +61,7 @@ impl RestorePlan {
         };
         let mut made = None;
         let amend = |archive: &dyn Archive| {
-            let later = LaterHistory::read(input, archive)?;
+            let later = LaterHistory::read(input, archive, drafts.as_ref())?;
             let amendment = Amendment {
                 genesis: input.genesis,
                 erased: &later.erased,
@@ -87,7 +91,14 @@ impl RestorePlan {
                 ..result
             },
             incarnation,
+            succession: None,
         })
+    }
+
+    /// Gives the restored nodes the statement that ends the old ones.
+    pub fn set_succession(&mut self, statement: Succession) {
+        self.succession = Some(statement.to_string());
+        self.result.ended_incarnations = statement.ended;
     }
 
     pub fn members(&self) -> Result<Vec<SavedMember>> {
@@ -116,7 +127,9 @@ impl RestorePlan {
             "the plan is for the snapshot with the digest {}, but this one has {digest}",
             self.snapshot
         );
-        Ok(())
+        self.succession
+            .iter()
+            .try_for_each(|statement| Ok(secret::replace(&dir.join(succession::OWN_FILE), statement)?))
     }
 }
 
@@ -148,7 +161,7 @@ fn create_folder(
     Ok((info.digest, count.transpose().with_context(failed)?))
 }
 
-/// Draws a random incarnation above the snapshot's. Two restorations of one snapshot get different ones, so their
+/// Draws a random incarnation above the known ones. Two restorations of one snapshot get different ones, so their
 /// nodes refuse each other.
 fn new_incarnation(before: u64) -> Result<u64> {
     let step = u64::from(u32::from_be_bytes(random::bytes().context("the operating system returned no random bytes")?));

@@ -30,6 +30,7 @@ pub struct RestorePlan {
     pub(super) changes: PlannedChanges,
     /// The list of deleted drafts, or `None` if the restore has no drafts.
     pub(super) deletions: Option<String>,
+    pub(super) succession: Option<String>,
     pub result: RestoreResult,
 }
 
@@ -56,6 +57,7 @@ struct EncodedPlan {
     erased: Vec<(u64, Vec<u8>)>,
     changes: Vec<(u8, Vec<u8>, Option<Vec<u8>>)>,
     deletions: Option<String>,
+    succession: Option<String>,
     result: RestoreResult,
 }
 
@@ -87,6 +89,7 @@ impl RestorePlan {
             erased: erased.iter().map(|(no, it)| (no.0, it.encode())).collect(),
             changes: changes.map(|it| (it.table.id(), it.key, it.value)).collect(),
             deletions: self.deletions.clone(),
+            succession: self.succession.clone(),
             result: self.result.clone(),
         };
         let bytes = postcard::to_extend(&plan, [MAGIC, VERSION.as_bytes()].concat());
@@ -122,6 +125,7 @@ impl RestorePlan {
             },
             changes: PlannedChanges { rows: changes.collect::<Result<_>>()?, erased: erased.collect::<Result<_>>()? },
             deletions: plan.deletions,
+            succession: plan.succession,
             result: plan.result,
         })
     }
@@ -149,6 +153,7 @@ mod tests {
                 rows: vec![Change { table: Table::Tokens, key: vec![1], value: None }],
             },
             deletions: Some("prop_1 deleted\n".to_owned()),
+            succession: Some("7:0:AA".to_owned()),
             result: RestoreResult { incarnation: 7, restores: 2, ..RestoreResult::default() },
         };
         let bytes = plan.encode();

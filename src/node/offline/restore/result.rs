@@ -1,6 +1,6 @@
 //! The result of a restore.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::path::PathBuf;
 
 use serde::{Deserialize, Serialize};
@@ -28,6 +28,12 @@ pub struct RestoreResult {
     pub open_votes: Vec<String>,
     /// The decisions from after the snapshot, each with its outcome.
     pub lost_decisions: Vec<String>,
+    /// All other writes that the restored cluster lacks.
+    pub lost_writes: Vec<String>,
+    /// All data that was compared with the snapshot.
+    pub inventory: Vec<ComparedData>,
+    /// The incarnations whose nodes stop when they reach a restored one.
+    pub ended_incarnations: BTreeSet<u64>,
     /// The numbers of records from after the snapshot, by their kind.
     pub lost: BTreeMap<String, u64>,
     /// The orders and rules by which the restored cluster erases or deletes, each with the command that stops it.
@@ -46,4 +52,13 @@ pub struct RestoreResult {
     pub restores: u64,
     /// The number of restored drafts, threads and shared objects, or `None` without a file of drafts.
     pub drafts: Option<usize>,
+}
+
+/// A data folder or a backup, and how much of it the restored cluster lacks.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct ComparedData {
+    pub name: String,
+    pub last_write_at: String,
+    pub lost_writes: u64,
+    pub lost_decisions: Vec<String>,
 }

@@ -208,6 +208,7 @@ impl RaftCluster {
         let clock = self.clocks.get(&number).cloned();
         let peers = Peers::new(Arc::clone(&endpoint));
         let parts = RaftParts {
+            seat: None,
             settings: self.settings.clone(),
             store: store.clone(),
             peers: peers.clone(),

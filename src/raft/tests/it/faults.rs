@@ -1,7 +1,7 @@
 //! A network with faults that a test controls. It is between a node's server and its service.
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::sync::atomic::{AtomicU32, AtomicU64, Ordering};
+use std::sync::atomic::{AtomicBool, AtomicU32, AtomicU64, Ordering};
 use std::sync::{Arc, Mutex};
 use std::task::{Poll, ready};
 
@@ -23,6 +23,7 @@ pub struct NetworkFaults {
     bulk_bytes: AtomicU64,
     pre_votes: Mutex<BTreeMap<u64, u64>>,
     unanswered_streams: AtomicU64,
+    spares_proofs: AtomicBool,
 }
 
 impl NetworkFaults {
@@ -52,6 +53,11 @@ impl NetworkFaults {
     /// The number of streams that have lost a message and then ended without an error.
     pub fn unanswered_streams(&self) -> u64 {
         self.unanswered_streams.load(Ordering::Relaxed)
+    }
+
+    /// Lets the proof at the start of each stream pass, so that the first message that is lost is an append.
+    pub fn spare_proofs(&self) {
+        self.spares_proofs.store(true, Ordering::Relaxed);
     }
 
     /// Restores all connections.
@@ -129,16 +135,22 @@ impl PeerService for Faulty {
         input: FrameStream,
     ) -> BoxFuture<'static, Result<FrameStream, PeerRefusal>> {
         let (node, peer) = (self.node, from.node_id.get());
-        let input = fall_silent(input, Arc::clone(&self.faults), (peer, node));
+        let input = fall_silent(input, Arc::clone(&self.faults), (peer, node), 2);
         let output = self.service.stream(from, method, input);
         let faults = Arc::clone(&self.faults);
-        async move { Ok(fall_silent(output.await?, faults, (node, peer))) }.boxed()
+        async move { Ok(fall_silent(output.await?, faults, (node, peer), 1)) }.boxed()
     }
 }
 
 /// Passes on the messages of a stream until one is lost. After that, no more messages arrive until the other side
-/// closes the stream.
-fn fall_silent(mut stream: FrameStream, faults: Arc<NetworkFaults>, (from, to): (u64, u64)) -> FrameStream {
+/// closes the stream. The first `of_proof` messages belong to the proof.
+fn fall_silent(
+    mut stream: FrameStream,
+    faults: Arc<NetworkFaults>,
+    (from, to): (u64, u64),
+    of_proof: usize,
+) -> FrameStream {
+    let mut spared = 0..if faults.spares_proofs.load(Ordering::Relaxed) { of_proof } else { 0 };
     let mut is_lost = false;
     futures::stream::poll_fn(move |cx| {
         loop {
@@ -149,7 +161,7 @@ fn fall_silent(mut stream: FrameStream, faults: Arc<NetworkFaults>, (from, to): 
             if !matches!(next, Some(Ok(_))) {
                 return Poll::Ready(next);
             }
-            is_lost |= faults.loses(from, to);
+            is_lost |= spared.next().is_none() && faults.loses(from, to);
             if !is_lost {
                 return Poll::Ready(next);
             }

@@ -83,6 +83,7 @@ async fn a_transfer_survives_lost_messages() {
 async fn a_follower_that_waits_for_a_snapshot_gets_no_later_entries() {
     let cluster = RaftCluster::founded(3, frequent()).await;
     let (leader, follower) = (cluster.leader().await, cluster.follower().await);
+    cluster.faults.spare_proofs();
     cluster.faults.cut(leader, follower);
     let load = CommandLoad::start(&cluster, &[leader], 8);
     load.progress(200).await;

@@ -7,12 +7,15 @@ use aegis_answers::node::{Alarm, NodeReading};
 use aegis_crypto::SeatCount;
 use aegis_language::t;
 
+use super::machine::has_alarm;
 use super::members::replacement;
 use super::{Diagnosis, Examination, Finding};
 use crate::cluster::ClusterHealth;
 
 const FORKED: &str = "history_forked";
 const UNREADABLE: &str = "entry_unreadable";
+const LOG_SET_BACK: &str = "log_set_back";
+const SEAT_SET_BACK: &str = "seat_set_back";
 
 /// A liar is one of several causes of these findings.
 const SYMPTOMS: [&str; 4] = ["no_leader", "tables_differ", "tables_unconfirmed", "uncertified"];
@@ -50,6 +53,9 @@ pub fn diagnose_liar(examined: &Examination<'_>, outsiders: &[NodeReading]) -> O
             format!("{} has become the only voting node", only.name),
             format!("unless you have ordered that, {}", restore()),
         )
+    } else if let Some(finding) = of_set_back(examined).filter(|_| hit.is_empty()) {
+        hit = raising(&[LOG_SET_BACK, SEAT_SET_BACK]);
+        finding
     } else {
         of_damaged(examined, &hit)?
     };
@@ -75,6 +81,20 @@ pub fn diagnose_liar(examined: &Examination<'_>, outsiders: &[NodeReading]) -> O
     })
 }
 
+/// Finds a cluster that cannot go on by itself, because several of its nodes were set back.
+fn of_set_back(examined: &Examination<'_>) -> Option<Finding> {
+    let raising = |code| examined.nodes.iter().filter(|node| has_alarm(node, code)).count();
+    let seats = examined.committee.and_then(|it| SeatCount::new(it.members.len()));
+    let lacks_seats = seats.is_some_and(|seats| raising(SEAT_SET_BACK) > usize::from(seats.faults_max()));
+    let all_answer = examined.status.members.iter().all(|it| !it.votes() || examined.reading(it).is_some());
+    let lacks_leader = raising(LOG_SET_BACK) > 0 && all_answer && examined.status.leaderless_since.is_some();
+    let newest = examined.nodes.iter().max_by_key(|node| node.last_index).filter(|_| lacks_seats || lacks_leader)?;
+    let command = RemedyCommand::RestoreSurvivor { id: newest.id };
+    let remedy = format!("stop all nodes, run {command}, with --through if they are on other machines, and start them");
+    let problem = "too many nodes were set back to older copies of their data";
+    Some(Finding::new("cluster_set_back", problem, remedy).provisional(!lacks_seats))
+}
+
 fn of_damaged(examined: &Examination<'_>, hit: &[(&NodeReading, &Alarm)]) -> Option<Finding> {
     let (code, mut problem) = match hit.iter().any(|(_, alarm)| alarm.code == FORKED) {
         true => (FORKED, "a node has lied, or was set back to an older copy of its data".to_owned()),
@@ -82,6 +102,12 @@ fn of_damaged(examined: &Examination<'_>, hit: &[(&NodeReading, &Alarm)]) -> Opt
         false if hit.is_empty() || examined.versions().is_some() => return None,
         false => (UNREADABLE, "a leader has written an entry that nodes cannot read".to_owned()),
     };
+    let mut alarms = examined.nodes.iter().flat_map(|node| node.alarms.iter().map(move |alarm| (node, alarm)));
+    if let Some((node, alarm)) =
+        alarms.find(|(_, it)| code == FORKED && ["node_set_back", SEAT_SET_BACK].contains(&&*it.code))
+    {
+        problem = format!("the history has forked, and {} reports an accident: {}", node.name, alarm.problem());
+    }
     for silent in examined.status.members.iter().filter(|it| examined.reading(it).is_none()) {
         problem += &format!("; {} does not answer and may know more, so start it first", silent.name);
     }
@@ -92,7 +118,15 @@ fn of_damaged(examined: &Examination<'_>, hit: &[(&NodeReading, &Alarm)]) -> Opt
     let steps = (0..).zip(hit).map(|(turn, (node, _))| {
         format!("stop {}, {}", node.name, replacement(node.id, examined.unused_id.map(|id| id + turn)))
     });
-    Some(Finding::new(code, problem, format!("the other nodes can go on: {}", Vec::from_iter(steps).join("; then "))))
+    let mut remedy = format!("the other nodes can go on: {}", Vec::from_iter(steps).join("; then "));
+    if let Some((node, _)) = hit.first().filter(|_| code == FORKED) {
+        let restore = RemedyCommand::RestoreSurvivor { id: node.id };
+        remedy += &format!(
+            ". That loses the writes that only {} has. To keep those instead, stop all nodes, and run {restore}",
+            node.name
+        );
+    }
+    Some(Finding::new(code, problem, remedy))
 }
 
 /// Returns true if the sound nodes can elect a leader and certify decisions, which a replacement needs. The others then

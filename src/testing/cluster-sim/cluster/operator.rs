@@ -129,10 +129,16 @@ impl Cluster {
         said
     }
 
-    /// Deletes the data that the first restore has moved aside.
-    pub(crate) fn remove_old_data(&self) {
+    /// Deletes the data that restores have moved aside, once the running nodes have read it.
+    pub(crate) fn remove_old_data(&mut self) {
         for id in self.ids() {
-            fs::remove_dir_all(self.file(id, "store/replaced-1")).unwrap();
+            let is_reading = |it: &mut Self| {
+                it.runs(id) && it.alarm(id, "old_data").is_some_and(|it| it.contains("not yet compared"))
+            };
+            self.until("the old data is compared", |it| (!is_reading(it)).then_some(()));
+            for folder in aegis_storage::replaced_folders(&self.file(id, "store")).unwrap() {
+                fs::remove_dir_all(folder).unwrap();
+            }
         }
     }
 

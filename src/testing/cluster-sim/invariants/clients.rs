@@ -3,7 +3,11 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::Invariant;
-use crate::fact::{Ballot, Fact};
+use crate::fact::{Ballot, Fact, LogLine};
+use crate::world::Host;
+
+/// The id of a proposal, and for a ballot also its voter.
+type WriteKey = (String, Option<String>);
 
 #[derive(Clone, Default)]
 pub struct ClientHistory {
@@ -18,6 +22,8 @@ pub struct ClientHistory {
     pub foreseen: BTreeMap<String, bool>,
     /// The proposals whose rounds `aegis cluster correct-time` has said to repeat.
     pub started_again: Vec<String>,
+    /// The nodes and indexes at which each write was applied.
+    pub(crate) applied: BTreeMap<WriteKey, BTreeSet<(Host, u64)>>,
 }
 
 impl ClientHistory {
@@ -25,8 +31,6 @@ impl ClientHistory {
         match fact {
             Fact::Proposed { title, proposal } => {
                 self.proposals.insert(title.clone(), proposal.clone());
-                // A fork can give the id of a lost proposal to another one.
-                self.foreseen.remove(proposal);
             }
             Fact::Casting(ballot) => self.sent.push((clock_ms, ballot.clone())),
             Fact::Cast(ballot) => self.acknowledged.push(ballot.clone()),
@@ -55,6 +59,48 @@ impl ClientHistory {
             }
             _ => {}
         }
+    }
+
+    pub(super) fn note_applied(&mut self, node: Host, line: &LogLine) {
+        let voter = match line.message.as_str() {
+            "PROPOSAL_CREATED" => None,
+            "VOTE_CAST" => Some(line.field("principal")),
+            _ => return,
+        };
+        self.applied.entry((line.field("proposal"), voter)).or_default().insert((node, line.field("index")));
+    }
+
+    /// Forgets the writes that only a liar has acknowledged: no honest node has applied as many with their id and voter.
+    pub(crate) fn forget_false_acknowledgements(&mut self, liars: &BTreeSet<Host>) {
+        let mut claimed = BTreeMap::<_, usize>::new();
+        let ballots = self.acknowledged.iter().map(|it| (it.proposal.clone(), Some(it.voter.clone())));
+        for key in self.proposals.values().map(|id| (id.clone(), None)).chain(ballots) {
+            *claimed.entry(key).or_default() += 1;
+        }
+        claimed.retain(|key, count| {
+            let honest = self.applied.get(key).into_iter().flatten().filter(|(node, _)| !liars.contains(node));
+            BTreeSet::from_iter(honest.map(|(_, index)| index)).len() >= *count
+        });
+        let is_real = |id: &String| claimed.contains_key(&(id.clone(), None));
+        self.proposals.retain(|_, id| is_real(id));
+        self.foreseen.retain(|id, _| is_real(id));
+        self.acknowledged
+            .retain(|it| is_real(&it.proposal) && claimed.contains_key(&(it.proposal.clone(), Some(it.voter.clone()))));
+    }
+
+    /// Forgets the writes that a restore has named as lost in its output, unless they were `saved`.
+    #[must_use]
+    pub(crate) fn after_restore(mut self, said: &str, saved: &Self) -> Self {
+        let named =
+            |id: &str, what: &str| said.lines().find_map(|line| line.strip_prefix(&format!("  {id}: the {what} of ")));
+        let is_named = |ballot: &Ballot| {
+            let has_voter = |voters: &str| voters.split(", ").any(|it| it == ballot.voter);
+            named(&ballot.proposal, "ballots").is_some_and(has_voter)
+        };
+        self.proposals.retain(|title, id| saved.proposals.contains_key(title) || named(id, "proposal").is_none());
+        self.foreseen.retain(|id, _| named(id, "proposal").or(named(id, "ballots")).is_none());
+        self.acknowledged.retain(|ballot| saved.acknowledged.contains(ballot) || !is_named(ballot));
+        self
     }
 
     /// Returns one of the first `count` acknowledged ballots that is missing in the list of a proposal's ballots.

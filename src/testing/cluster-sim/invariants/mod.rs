@@ -25,7 +25,7 @@ thread_local! {
 }
 
 /// Raft trusts its voters. So the first four and the last two apply only until a voter tells a lie that can fork the log,
-/// except that no node skips an entry.
+/// except that no node skips an entry, and that a write which an honest node has applied is kept, or named by a restore.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Invariant {
     OneLog = 1,
@@ -143,7 +143,7 @@ impl Invariants {
     }
 
     /// `clock_ms` is the wall clock of the host.
-    pub(crate) fn check(&mut self, host: Host, clock_ms: u64, fact: &Fact) {
+    pub fn check(&mut self, host: Host, clock_ms: u64, fact: &Fact) {
         let (trusts_raft, is_honest) = (self.trusts_raft(), !self.liars.contains(&host));
         let Fact::Logged(line) = fact else {
             return self.clients.check(clock_ms, fact, trusts_raft);
@@ -155,6 +155,7 @@ impl Invariants {
             self.log.check(host, line);
         }
         self.signatures.check(host, is_honest, clock_ms, line);
+        self.clients.note_applied(host, line);
         self.check_gaps(host, line);
         self.check_health(host, line);
     }
@@ -171,6 +172,14 @@ impl Invariants {
         }
     }
 
+    /// A lying leader may have spoilt the tables of a node, so that they differ from those of most honest nodes.
+    fn is_spoilt(&self, node: Host) -> bool {
+        self.tables.range((node, 0)..=(node, u64::MAX)).any(|((_, index), digest)| {
+            let honest = self.tables.iter().filter(|((host, at), _)| at == index && !self.liars.contains(host));
+            2 * honest.clone().filter(|(_, other)| *other == digest).count() < honest.count()
+        })
+    }
+
     fn check_health(&mut self, node: Host, line: &LogLine) {
         Invariant::HonestNodesRun.require(line.target != "panic", || format!("node {node} {}", line.message));
         if line.message == "hashed the tables" {
@@ -180,11 +189,8 @@ impl Invariants {
             let accused = line.field("node");
             self.distrusted.insert(accused);
             let is_guilty = self.liars.contains(&accused) || self.wrong_clocks.contains(&accused);
-            // A lying leader may have spoilt the tables of the accused.
-            let mut tables = self.tables.range((accused, 0)..=(accused, u64::MAX));
-            let is_spoilt = tables
-                .any(|((_, index), digest)| self.tables.iter().any(|((_, at), other)| at == index && other != digest));
-            let is_right = is_spoilt && !self.trusts_raft() && line.field::<String>("grievance") == "wrong_tables";
+            let is_right =
+                self.is_spoilt(accused) && !self.trusts_raft() && line.field::<String>("grievance") == "wrong_tables";
             Invariant::HonestNodesRun
                 .require(is_guilty || is_right, || format!("node {node} distrusts node {accused}"));
         }

@@ -3,8 +3,10 @@
 use std::panic::{self, AssertUnwindSafe};
 
 use aegis_simulation::cluster::{AGENTS, Cluster};
+use aegis_simulation::fact::{Fact, LogLine};
 use aegis_simulation::faults::Fault;
-use aegis_simulation::invariants::Invariant;
+use aegis_simulation::invariants::{Invariant, Invariants};
+use aegis_simulation::lies::Lie;
 use aegis_simulation::plan::Plan;
 use aegis_simulation::protocol::Disk;
 use aegis_simulation::run::Run;
@@ -138,6 +140,49 @@ fn a_lost_safety_record() {
         cluster.certificate(1, &terms.proposal);
     });
     assert_names(found, Invariant::OneSignature);
+}
+
+/// Nodes 2 and 4 have the true tables, and the liar has given node 3 its own.
+#[test]
+fn an_honest_node_that_distrusts_the_right_one() {
+    let line = |message: &str, fields: [(&str, String); 2]| {
+        let fields = fields.map(|(name, value)| (name.to_owned(), value)).into();
+        Fact::Logged(LogLine { message: message.to_owned(), fields, ..LogLine::default() })
+    };
+    let distrusts = |node, accused: u64| {
+        failure(Invariants::default(), |invariants| {
+            invariants.add_liar(1);
+            for (node, digest) in [(1, "false"), (2, "true"), (3, "false"), (4, "true")] {
+                invariants.check(
+                    node,
+                    0,
+                    &line("hashed the tables", [("index", "9".to_owned()), ("digest", digest.to_owned())]),
+                );
+            }
+            let fields = [("node", accused.to_string()), ("grievance", "wrong_tables".to_owned())];
+            invariants.check(node, 0, &line("the leader is treated as failed", fields));
+        })
+    };
+    assert_eq!(distrusts(2, 3), None);
+    assert_names(distrusts(3, 2), Invariant::HonestNodesRun);
+}
+
+/// An honest node has applied a proposal, and a liar has made it vanish without a word.
+#[test]
+#[ignore = "`make test-rest` runs it"]
+fn a_write_that_is_lost_after_a_lie() {
+    let mut run = Run::new(Plan { lies: vec![Lie::SetBack], ..calm_plan(1) });
+    let invariants = &mut run.cluster.invariants;
+    invariants.add_liar(1);
+    invariants.clients.proposals.insert("Motion 0.0".to_owned(), "prop_900".to_owned());
+    let fields =
+        [("proposal", "prop_900"), ("index", "900")].map(|(name, value)| (name.to_owned(), value.to_owned())).into();
+    invariants.check(
+        2,
+        0,
+        &Fact::Logged(LogLine { message: "PROPOSAL_CREATED".to_owned(), fields, ..LogLine::default() }),
+    );
+    assert_names(failure(run, |run| run.play(seconds(1))), Invariant::NothingLost);
 }
 
 #[test]

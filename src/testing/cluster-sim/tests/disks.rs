@@ -20,18 +20,19 @@ fn a_single_node_keeps_large_writes_through_power_losses() {
 }
 
 #[test]
-fn a_leader_whose_sync_fails_ends_for_good_and_the_others_go_on() {
-    let mut cluster = begun(Cluster::of(3));
-    cluster.propose(1, "Before");
-    cluster.set_disk(1, Disk::Failing);
-    cluster.try_post(1, "/proposals", None, &proposal("During", 60));
-    cluster.until("node 1 has ended", |it| (!it.runs(1)).then_some(()));
-    cluster.set_disk(1, Disk::Fast);
-    cluster.start(1);
-    cluster.allow_end(1);
-    cluster.until("node 1 is refused", |it| (!it.runs(1)).then_some(()));
-    assert!(cluster.trace.text().contains("must not be used any more"));
-    let leader = cluster.leader();
-    cluster.get(leader, "/proposals/prop_1").is(200);
-    cluster.propose(leader, "After");
+fn c11_failed_syncs_on_all_nodes_lose_nothing() {
+    for restores in [false, true] {
+        let mut cluster = begun(Cluster::of(3));
+        cluster.fill(1, 5);
+        (1..=3).for_each(|id| cluster.set_disk(id, Disk::Failing));
+        cluster.try_post(1, "/proposals", None, &proposal("During", 60));
+        cluster.until("all nodes have ended", |it| it.running().is_empty().then_some(()));
+        (1..=3).for_each(|id| cluster.set_disk(id, Disk::Fast));
+        match restores {
+            true => drop(cluster.restore_in_place("restore --survivor 1")),
+            false => cluster.start_all(),
+        }
+        cluster.get(3, "/proposals/prop_5").is(200);
+        cluster.propose(1, "After");
+    }
 }

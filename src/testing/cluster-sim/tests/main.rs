@@ -2,6 +2,7 @@
 
 #![allow(unreachable_pub, clippy::unwrap_used, clippy::panic)]
 
+mod accidents;
 mod autopilot;
 mod canaries;
 mod committee;
@@ -15,6 +16,8 @@ mod false_members;
 mod false_times;
 mod guests;
 mod histories;
+mod incarnations;
+mod inventory;
 mod leadership;
 mod liars;
 mod lost_files;

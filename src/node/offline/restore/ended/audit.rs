@@ -15,29 +15,7 @@ use aegis_ledger::{
 use super::LaterChanges;
 use super::rights::{dismiss, end_key, end_token, leave, lower_role, remove, revoke_delegation, valid_tokens};
 use crate::offline::restore::proposals::cancel;
-
-/// The kinds of the cluster's own entries whose loss gives nobody a right.
-const OWN_HISTORY: [&str; 19] = [
-    "tick",
-    "restored",
-    "raise_level",
-    "record_certificate",
-    "report_cleaning",
-    "compare_tables",
-    "joint_key",
-    "decrypt",
-    "sign",
-    "execution",
-    "compensation",
-    "closing",
-    "post_quantum",
-    "add_node",
-    "promote_node",
-    "move_node",
-    "remove_node",
-    "replace_voter",
-    "record_node_role",
-];
+use crate::offline::writes::OWN_HISTORY;
 
 /// The kinds of commands that change delegations.
 const DELEGATING: [&str; 4] = ["delegate", "delegate_until", "revoke_delegation", "revoke_all"];

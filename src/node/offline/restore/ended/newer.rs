@@ -1,6 +1,6 @@
 //! Reads the data from after a snapshot: another snapshot, or an export of the audit log.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 use std::fs::File;
 use std::io::{BufRead, BufReader};
 use std::path::Path;
@@ -8,14 +8,15 @@ use std::path::Path;
 use aegis_crypto::Digest;
 use aegis_ledger::duties::LaterRows;
 use aegis_ledger::{
-    Archive, ArchiveError, AuditEntry, ClosingRecord, CoreRecord, ErasureNo, ErasureRecord, ErasureSubject, Genesis,
-    LedgerTime, Outcome, ProposalNo, ProposalRecord, Record, SpaceId, Table, WithoutSpaces, query,
+    Archive, ArchiveError, AuditEntry, CoreRecord, ErasureNo, ErasureRecord, ErasureSubject, Genesis, LedgerTime,
+    ProposalNo, ProposalRecord, Record, SpaceId, Table, WithoutSpaces, query,
 };
 use aegis_storage::{BadSnapshot, SnapshotReader};
 use anyhow::{Context as _, Result, ensure};
 
 use super::tables::{CopiedTables, States, rows};
 use super::{LaterChanges, approvals, audit, decided, number, rights, spaces};
+use crate::offline::restore::losses::Losses;
 use crate::offline::restore::proposals::is_cancelled;
 
 /// The operations whose effects no comparison of tables shows. A restore lists them from the audit log.
@@ -47,8 +48,7 @@ pub(in crate::offline::restore) struct LaterState {
     shared_audit_head: Option<Digest>,
     /// The later audit entries of the operations in [`UNCOMPARED`].
     uncompared: Vec<AuditEntry>,
-    decisions: Vec<String>,
-    counts: BTreeMap<String, u64>,
+    pub(in crate::offline::restore) losses: Losses,
     pub(in crate::offline::restore) erased: Vec<(ErasureNo, ErasureRecord)>,
     pub(in crate::offline::restore) core: CoreRecord,
 }
@@ -60,27 +60,14 @@ impl LaterState {
         (table, key, value): (Table, &[u8], &[u8]),
         before: &dyn Archive,
     ) -> Result<(), ArchiveError> {
-        let (is_compared, counted) = match table.restore() {
-            LaterRows::Compared | LaterRows::Named(_) => (true, None),
-            LaterRows::ComparedAndCounted(kind) => (true, Some(kind)),
-            LaterRows::Counted(kind) => (false, Some(kind)),
-            LaterRows::Implied => return Ok(()),
-        };
-        if is_compared {
-            self.tables.insert(table, key, value);
-        }
-        let is_new = match before.get(table, key)? {
-            // After a restore or a fork, another row can have the same key.
-            Some(saved) if table == Table::Closings => {
-                let gist = |row| ClosingRecord::decode(row).map(|it| (it.index, it.proposal, it.at));
-                gist(&saved)? != gist(value)?
+        match table.restore() {
+            LaterRows::Compared | LaterRows::Named(_) | LaterRows::ComparedAndCounted(_) => {
+                self.tables.insert(table, key, value)
             }
-            Some(saved) if table == Table::Audit => *saved != *value,
-            saved => saved.is_none(),
-        };
-        if let Some(kind) = counted.filter(|_| is_new) {
-            *self.counts.entry(kind.to_owned()).or_default() += 1;
+            LaterRows::Counted(_) => {}
+            LaterRows::Implied => return Ok(()),
         }
+        let is_new = self.losses.take((table, key, value), before)?;
         match table {
             Table::Proposals => {
                 let proposal = ProposalRecord::decode(value)?;
@@ -93,7 +80,6 @@ impl LaterState {
                 }
             }
             Table::Audit => self.shared_audit_head = Some(AuditEntry::decode(value)?.hash),
-            Table::Closings if is_new => self.decisions.extend(lost_decision(&ClosingRecord::decode(value)?, before)?),
             Table::Erasures => self.erased.push((ErasureNo(number(key)?), ErasureRecord::decode(value)?)),
             Table::Core => self.core = CoreRecord::decode(value)?,
             _ => {}
@@ -121,8 +107,6 @@ impl LaterState {
         spaces::compare(states, found)?;
         decided::compare(states, genesis, found)?;
         found.left.extend(audit::listed(self.uncompared.iter()));
-        found.decisions.clone_from(&self.decisions);
-        found.counts.clone_from(&self.counts);
         for table in Table::ALL {
             if let LaterRows::Named(words) = table.restore()
                 && rows(before, table)? != rows(after, table)?
@@ -132,16 +116,6 @@ impl LaterState {
         }
         Ok(())
     }
-}
-
-/// Returns `None` for a cancellation, which the restore repeats.
-fn lost_decision(closing: &ClosingRecord, before: &dyn Archive) -> Result<Option<String>, ArchiveError> {
-    let fate = match query::proposal(before, closing.proposal)? {
-        Some(_) => "its outcome can now be another one",
-        None => "the proposal is lost too",
-    };
-    let (no, outcome, at) = (closing.proposal, closing.outcome.as_str(), closing.at.rfc3339());
-    Ok((closing.outcome != Outcome::Cancelled).then(|| format!("{no}: {outcome} at {at}; {fate}")))
 }
 
 impl NewerData {
@@ -167,6 +141,7 @@ impl NewerData {
             }
             Ok(())
         })?;
+        state.losses = state.losses.after_fork();
         Ok(Self::State(Box::new(state)))
     }
 

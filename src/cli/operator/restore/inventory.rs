@@ -1,0 +1,146 @@
+//! All data that a restore finds on the nodes' machines (ADR 81).
+//!
+//! Each machine is asked once, and each folder is read once. The source, the named losses and the advice to delete all come from here.
+
+use std::collections::BTreeMap;
+use std::path::{Path, PathBuf};
+
+use aegis_crypto::Digest;
+use aegis_ledger::Genesis;
+use aegis_node::folder::FolderState;
+use aegis_node::offline::{StoredData, TablesScan};
+
+use super::backup::OpenedBackup;
+use super::scratch::ScratchFolder;
+use super::site::NodeSite;
+use crate::connection::context::Context;
+use crate::operator::through::RemoteAnswer;
+use crate::terminal::console::Console;
+use crate::terminal::failure::Failure;
+
+/// A data folder, and its machine.
+#[derive(Clone)]
+pub(super) struct FoundData {
+    pub(super) site: NodeSite,
+    pub(super) data: StoredData,
+}
+
+impl FoundData {
+    pub(super) fn name(&self) -> String {
+        self.site.name_of(&self.data)
+    }
+}
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Extent {
+    /// Only what the node has known to be committed.
+    Tables,
+    WithLog,
+}
+
+pub(super) struct Inventory {
+    pub(super) scratch: ScratchFolder,
+    /// No log can be applied without it.
+    genesis: Option<Genesis>,
+    states: BTreeMap<NodeSite, FolderState>,
+    /// By their machine, their folder, and the index up to which they were read.
+    fetched: BTreeMap<(NodeSite, PathBuf, u64), OpenedBackup>,
+}
+
+impl Inventory {
+    pub(super) const fn new(scratch: ScratchFolder, genesis: Option<Genesis>) -> Self {
+        Self { scratch, genesis, states: BTreeMap::new(), fetched: BTreeMap::new() }
+    }
+
+    /// Opens a backup, a snapshot, or a folder that the operator has named.
+    pub(super) fn open(&mut self, console: &mut Console, path: &Path) -> Result<OpenedBackup, Failure> {
+        OpenedBackup::open(console, &mut self.scratch, path, self.genesis.as_ref())
+    }
+
+    /// Asks a machine that need not answer.
+    pub(super) fn ask(&mut self, site: &NodeSite) -> RemoteAnswer<FolderState> {
+        match self.states.get(site) {
+            Some(state) => Ok(Ok(state.clone())),
+            None => Ok(site.ask_state()?.map(|state| self.keep(site, state))),
+        }
+    }
+
+    /// Like [`NodeSite::state`].
+    pub(super) fn require(
+        &mut self,
+        context: &mut Context<'_>,
+        site: &NodeSite,
+        may_run: bool,
+    ) -> Result<FolderState, Failure> {
+        match self.states.get(site) {
+            Some(state) => Ok(state.clone()),
+            None => site.state(context, may_run).map(|state| self.keep(site, state)),
+        }
+    }
+
+    fn keep(&mut self, site: &NodeSite, state: FolderState) -> FolderState {
+        if state.node.as_ref().is_none_or(|node| !node.is_running) {
+            self.states.insert(site.clone(), state.clone());
+        }
+        state
+    }
+
+    /// Returns the data of a cluster on all machines that were asked.
+    pub(super) fn data(&self, cluster: Digest) -> Vec<FoundData> {
+        let all = self.states.iter().flat_map(|(site, state)| state.data.iter().map(move |data| (site, data)));
+        let own = all.filter(|(_, data)| data.position.cluster_id == cluster);
+        own.map(|(site, data)| FoundData { site: site.clone(), data: data.clone() }).collect()
+    }
+
+    /// The folder in which the node of a machine has its data.
+    pub(super) fn data_dir(&self, site: &NodeSite) -> Option<&Path> {
+        Some(&self.states.get(site)?.node.as_ref()?.data_dir)
+    }
+
+    pub(super) fn fetch(
+        &mut self,
+        console: &mut Console,
+        found: &FoundData,
+        extent: Extent,
+    ) -> Result<OpenedBackup, Failure> {
+        let FoundData { site, data } = found;
+        let index = if extent == Extent::WithLog { data.last_index() } else { data.position.index };
+        let key = (site.clone(), data.dir.clone(), index);
+        if let Some(opened) = self.fetched.get(&key) {
+            return Ok(opened.clone());
+        }
+        let opened = site.fetch(console, &mut self.scratch, data, index)?;
+        Ok(self.fetched.entry(key).or_insert(opened).clone())
+    }
+
+    /// Returns true if all writes of a folder were fetched.
+    pub(super) fn has_all_of(&self, FoundData { site, data }: &FoundData) -> bool {
+        let fetched = self.fetched.get(&(site.clone(), data.dir.clone(), data.last_index()));
+        fetched.is_some_and(|it| it.unapplied().is_none() && it.summary.lacks.is_empty())
+    }
+
+    /// Returns true if a leader of a later term has replaced writes that `found` has only in its log. They were never acknowledged.
+    pub(super) fn is_tail_overwritten(&mut self, console: &mut Console, found: &FoundData) -> bool {
+        let (position, Some(end)) =
+            (found.data.position, found.data.log_end.as_ref().filter(|it| !it.writes.is_empty()))
+        else {
+            return false;
+        };
+        let is_later = |it: &FoundData| {
+            it.data.position.incarnation == position.incarnation
+                && it.data.log_end.as_ref().is_some_and(|it| it.term > end.term)
+        };
+        let marks = end.head.into_iter().collect();
+        // Data that cannot be fetched shows nothing, and is reported when the losses are collected.
+        self.data(position.cluster_id).into_iter().filter(is_later).any(|later| {
+            let scan = self.fetch(console, &later, Extent::WithLog).ok().and_then(|opened| {
+                console
+                    .counting(&format!("comparing {}:", opened.name), |progress| {
+                        TablesScan::of(&opened.snapshot, &marks, progress)
+                    })
+                    .ok()
+            });
+            scan.is_some_and(|scan| !scan.contained.is_superset(&marks))
+        })
+    }
+}

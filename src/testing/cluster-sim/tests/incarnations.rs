@@ -1,0 +1,110 @@
+//! Machines that were given up boot again after a restore.
+
+use std::fs;
+
+use aegis_simulation::accidents::boot_old_nodes;
+use aegis_simulation::cluster::{Cluster, PEER_PORT};
+use aegis_simulation::invariants::Invariants;
+use aegis_simulation::world::Obstacle;
+
+use crate::support::{begun, seconds};
+
+/// Restores node 3 alone. The other two keep their data.
+fn restore_without_the_others(cluster: &mut Cluster, has_key: bool) {
+    cluster.cli_ok("snapshot save old.aegis");
+    (1..=3).for_each(|id| cluster.kill(id));
+    let said = cluster.cli_ok("restore old.aegis --plan plan --voters 3");
+    assert!(said.split_once("must never start again").unwrap().1.contains("node 2 at 127.0.0.2:8003"), "{said}");
+    fs::rename(cluster.file(3, "store"), cluster.file(3, "old")).unwrap();
+    cluster.cli_ok("snapshot restore old.aegis --plan plan --to c/node-3/node.toml");
+    if !has_key {
+        fs::remove_file(cluster.file(3, "store/succession")).unwrap();
+    }
+    cluster.invariants = Invariants::default();
+    cluster.invariants.add_liar(3);
+    cluster.start(3);
+    cluster.node_ready(3);
+}
+
+fn start_the_others(cluster: &mut Cluster) {
+    for id in [1, 2] {
+        cluster.start(id);
+        cluster.allow_end(id);
+    }
+}
+
+#[test]
+fn op1_old_nodes_stop_for_good_and_keep_their_data() {
+    let cluster = &mut begun(Cluster::of(3));
+    let decided = cluster.decide(1, "Roof");
+    restore_without_the_others(cluster, true);
+    for _ in 0..2 {
+        start_the_others(cluster);
+        cluster.until("the old nodes have ended", |it| it.running().iter().all(|id| *id == 3).then_some(()));
+        if cluster.runs(3) {
+            cluster.kill(3);
+        }
+    }
+    assert!(cluster.trace.text().contains("a restore has replaced this node's cluster: node 3 belongs to incarnation"));
+    cluster.restore_in_place("restore --survivor 1");
+    cluster.get(2, &format!("/proposals/{decided}")).is(200);
+}
+
+#[test]
+fn op1_a_second_restore_ends_the_nodes_from_before_the_first() {
+    let cluster = &mut begun(Cluster::with_committee());
+    cluster.restore_in_place("restore --survivor 1");
+    cluster.ids().into_iter().for_each(|id| cluster.kill(id));
+    cluster.cli_ok("restore --survivor 2");
+    boot_old_nodes(cluster);
+}
+
+#[test]
+fn op2_commands_and_the_doctor_know_the_newer_incarnation() {
+    let cluster = &mut begun(Cluster::of(3));
+    restore_without_the_others(cluster, true);
+    cluster.world.network.add(Obstacle::ClosedPort(3, PEER_PORT));
+    start_the_others(cluster);
+    cluster.ready();
+    let old = format!("{},{}", Cluster::endpoint(1), Cluster::endpoint(2));
+    for options in [String::new(), format!("--endpoint {old}")] {
+        let exit = cluster.cli(&format!("doctor {options}"));
+        assert!(exit.code == Some(5) && exit.stdout.contains("a restore has replaced these nodes"), "{exit:?}");
+    }
+    assert_eq!(cluster.cli_json("propose --title Roof")["proposal_id"], "prop_1000001");
+    cluster.get(1, "/proposals/prop_1").is(404);
+    let incarnation = cluster.status(3).unwrap()["incarnation"].as_u64().unwrap();
+    assert_eq!(cluster.cli_json("snapshot save new.aegis")["incarnation"], incarnation);
+    cluster.metric_is(3, "aegis_incarnation", incarnation);
+    cluster.metric_is(1, "aegis_incarnation", 0);
+}
+
+#[test]
+fn a_node_without_a_valid_statement_stops_nothing() {
+    for forged in [None, Some("0:AAAA")] {
+        let cluster = &mut begun(Cluster::of(3));
+        restore_without_the_others(cluster, false);
+        if let Some(rest) = forged {
+            let incarnation = cluster.status(3).unwrap()["incarnation"].clone();
+            cluster.kill(3);
+            fs::write(cluster.file(3, "store/succession"), format!("{incarnation}:{rest}")).unwrap();
+            cluster.start(3);
+        }
+        start_the_others(cluster);
+        cluster.run_for(seconds(20));
+        assert_eq!(cluster.cli_json("propose --title Roof")["proposal_id"], "prop_1");
+        let exit =
+            cluster.cli(&format!("propose --title Wall --endpoint {},{}", Cluster::endpoint(1), Cluster::endpoint(3)));
+        assert!(exit.code == Some(5) && exit.stderr.contains("none of them was used"), "{exit:?}");
+    }
+}
+
+#[test]
+fn a_drill_on_other_machines_ends_nothing() {
+    let cluster = &mut begun(Cluster::of(3));
+    cluster.cli_ok("snapshot save old.aegis");
+    let mut ended =
+        |options| cluster.cli_json(&format!("restore old.aegis --dry-run {options}"))["ended_incarnations"].to_string();
+    assert_eq!(ended("--host 127.0.0.7 --host 127.0.0.8 --host 127.0.0.9"), "[]");
+    assert_eq!(ended(""), "[0]");
+}
