@@ -14,9 +14,12 @@ use std::thread;
 use std::time::{Duration, Instant};
 
 use aegis_ledger::RowRange;
-use rocksdb::{BottommostLevelCompaction, BoundColumnFamily, CompactOptions, FlushOptions};
+use rocksdb::{
+    BottommostLevelCompaction, BoundColumnFamily, CompactOptions, FlushOptions, LiveFile, WriteBatch, WriteOptions,
+};
 
 use crate::database::{Database, Layout, fixed};
+use crate::engine_files::table_name;
 use crate::generation::Generation;
 use crate::key_span::{KeySpan, spans};
 use crate::schema::{COMMITTEE, DEFAULT, FILE_BYTES, Family, LOG, META};
@@ -174,7 +177,9 @@ fn rewrite(generation: &Generation, columns: &[CleanedColumn<'_>], dir: &Path) -
     let database = generation.database();
     let deleted_at = database.db.latest_sequence_number();
     // The write-ahead log is only replaced if a column family has something to flush. This deletion has no effect.
-    database.db.delete_cf(&fixed(&database.db, DEFAULT), [])?;
+    let mut nothing = WriteBatch::default();
+    nothing.delete_cf(&fixed(&database.db, DEFAULT), []);
+    database.write(&nothing, WriteOptions::default())?;
     // While an old view is open, a flush and a compaction keep what the view shows.
     wait_until_gone(READ_DEADLINE, || {
         let oldest_view = database.db.property_int_value(OLDEST_VIEW)?;
@@ -187,7 +192,7 @@ fn rewrite(generation: &Generation, columns: &[CleanedColumn<'_>], dir: &Path) -
     let all: Vec<_> = all.iter().collect();
     database.db.flush_cfs_opt(&all, &FlushOptions::default())?;
     // A column family that was already being flushed holds on to the write-ahead log until that is replaced again.
-    database.db.delete_cf(&fixed(&database.db, DEFAULT), [])?;
+    database.write(&nothing, WriteOptions::default())?;
     database.db.flush_cfs_opt(&all, &FlushOptions::default())?;
     let mut options = CompactOptions::default();
     options.set_bottommost_level_compaction(BottommostLevelCompaction::Force);
@@ -195,6 +200,18 @@ fn rewrite(generation: &Generation, columns: &[CleanedColumn<'_>], dir: &Path) -
     for ((_, column), spans) in columns {
         for span in spans {
             database.db.compact_range_cf_opt(column, Some(&span.first), span.last.as_ref(), &options);
+        }
+    }
+    // RocksDB skips a file that has keys on both sides of a span, and none in it. But it reports no errors either, so only
+    // a file that is gone is known to be clean. RocksDB does not skip a file for its first key.
+    let old_files = || -> Result<Vec<LiveFile>, CleanError> {
+        Ok(database.db.live_files()?.into_iter().filter(|file| before.contains(table_name(file))).collect())
+    };
+    for file in old_files()? {
+        if let Some(column) = column_to_rewrite(columns, &file)
+            && old_files()?.iter().any(|left| left.name == file.name)
+        {
+            database.db.compact_range_cf_opt(column, file.start_key.as_ref(), file.start_key.as_ref(), &options);
         }
     }
     // RocksDB deletes old files in the background.
@@ -250,19 +267,22 @@ fn old_file(
     rewritten: &[CleanedColumn<'_>],
 ) -> Result<Option<String>, CleanError> {
     let live = database.db.live_files()?;
-    let kept: BTreeSet<&str> = live
-        .iter()
-        .filter(|file| {
-            let mut columns = rewritten.iter().filter(|((name, _), _)| *name == file.column_family_name);
-            let keys = KeySpan::of_file(file).unwrap_or_else(KeySpan::all);
-            !columns.any(|(_, spans)| spans.iter().any(|span| span.overlaps(&keys)))
-        })
-        .map(|file| file.name.trim_start_matches('/'))
-        .collect();
+    let kept =
+        BTreeSet::from_iter(live.iter().filter(|file| column_to_rewrite(rewritten, file).is_none()).map(table_name));
     let after = names(dir)?;
     let mut left = before.intersection(&after);
     let left = left.find(|name| !kept.contains(name.as_str()));
     Ok(left.cloned())
+}
+
+/// Returns the column family of a file, if the file may have keys that are cleaned.
+fn column_to_rewrite<'a, 'db>(
+    columns: &'a [CleanedColumn<'db>],
+    file: &LiveFile,
+) -> Option<&'a Arc<BoundColumnFamily<'db>>> {
+    let ((_, column), spans) = columns.iter().find(|((name, _), _)| *name == file.column_family_name)?;
+    let keys = KeySpan::of_file(file).unwrap_or_else(KeySpan::all);
+    spans.iter().any(|span| span.overlaps(&keys)).then_some(column)
 }
 
 /// Returns the names of the files in RocksDB's folder that contain data.

@@ -4,6 +4,8 @@ use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 use std::{fs, io};
 
+use rocksdb::LiveFile;
+
 /// The file that names the manifest.
 pub(crate) const CURRENT: &str = "CURRENT";
 
@@ -21,4 +23,8 @@ pub(crate) fn wal_files(db: &Path) -> io::Result<BTreeMap<u64, PathBuf>> {
 
 pub(crate) fn manifest(db: &Path) -> io::Result<PathBuf> {
     Ok(db.join(fs::read_to_string(db.join(CURRENT))?.trim_end()))
+}
+
+pub(crate) fn table_name(file: &LiveFile) -> &str {
+    file.name.trim_start_matches('/')
 }

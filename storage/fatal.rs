@@ -104,9 +104,14 @@ impl FatalError {
 
     /// Classifies the error of a write to RocksDB with a sync. The sync itself may have failed, so the error always
     /// marks the folder, even if the disk is full: after a failed sync, the operating system may show data that are not
-    /// on disk.
+    /// on disk. But a sync also appends to the manifest, which each start writes anew.
     pub(crate) fn from_sync(error: &rocksdb::Error) -> Self {
-        Self::Sync { reason: error.to_string() }
+        let reason = error.to_string();
+        if is_no_space(error) && reason.contains("/MANIFEST-") {
+            Self::NoSpace { reason }
+        } else {
+            Self::Sync { reason }
+        }
     }
 
     /// Classifies the error of a write to a file outside RocksDB.
@@ -192,11 +197,14 @@ pub(crate) fn read_mark(mark: &Path) -> io::Result<Option<String>> {
     }
 }
 
-/// The default hook: logs the failure, and ends the process without running exit handlers. RocksDB's exit handlers wait
+/// Returns a hook that logs the failure, and ends the process without running exit handlers. RocksDB's exit handlers wait
 /// for background work, which may never finish on a failing disk.
-pub(crate) fn exit_process(error: &FatalError) {
-    tracing::error!(%error, "storage failed; the node stops");
-    exit_now(EXIT_CODE);
+pub fn exit_process(flush_log: fn()) -> FatalHook {
+    Arc::new(move |error| {
+        tracing::error!(%error, "storage failed; the node stops");
+        flush_log();
+        exit_now(EXIT_CODE);
+    })
 }
 
 /// Ends the process without waiting for any other thread.

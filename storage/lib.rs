@@ -90,7 +90,7 @@ pub use committee::{
 };
 pub use create::CreateError;
 pub use encryption::DiskEncryption;
-pub use fatal::{EXIT_CODE, FatalError, FatalHook, Stopped, exit_now};
+pub use fatal::{EXIT_CODE, FatalError, FatalHook, Stopped, exit_now, exit_process};
 pub use identity::Identity;
 pub use log::{LogBounds, LogRecord, ReadLogError};
 pub use open::{CheckedFolder, OpenError};

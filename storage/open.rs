@@ -12,6 +12,7 @@ use crate::codec::{self, DecodeError, FORMAT, GenerationRecord, Purged, key};
 use crate::committee::{self, CommitteeReadError};
 use crate::create::synced;
 use crate::database::{Database, Layout, fixed};
+use crate::engine_files::table_name;
 use crate::fatal::{DAMAGED, is_no_space, read_mark};
 use crate::files::remove_durable;
 use crate::generation::{Generation, opaque};
@@ -120,7 +121,9 @@ pub enum OpenError {
     },
     #[error("{} is damaged, so it is unknown where the log must end. {REPLACE}", path.display())]
     WatermarkDamaged { path: PathBuf },
-    #[error("the disk is too full to open the data ({reason}); free some space")]
+    #[error(
+        "the disk is too full to open the data ({reason}); free at least `storage.memtable_mib`, by default 40 MiB"
+    )]
     NoSpace { reason: String },
     /// A file operation failed.
     #[error("cannot access {}", path.display())]
@@ -338,6 +341,10 @@ fn open_database(folder: &LockedFolder, access: EngineAccess) -> Result<Arc<Data
     let layout = &folder.layout;
     let tuning = Tuning::new(&folder.options, layout.zstd().exists());
     let db = open_engine(folder, &tuning, access)?;
+    // Once RocksDB may write, it deletes files at any time.
+    if matches!(access, EngineAccess::Read) {
+        check_tables(&layout.db(), &db)?;
+    }
     if db.cf_handle(META).is_none() {
         return Err(OpenError::MissingRecord { record: META });
     }
@@ -354,6 +361,21 @@ fn open_database(folder: &LockedFolder, access: EngineAccess) -> Result<Arc<Data
         fatal: OnceLock::new(),
         _lock: Arc::clone(&folder.lock),
     }))
+}
+
+/// RocksDB checks the size of a table file only when it opens the file, and a start opens only a few.
+fn check_tables(dir: &Path, db: &Db) -> Result<(), OpenError> {
+    for file in db.live_files()? {
+        let path = dir.join(table_name(&file));
+        let fault = match path.metadata().map(|found| found.len()) {
+            Ok(len) if len == file.size as u64 => continue,
+            Ok(len) => format!("has {len} bytes instead of {}", file.size),
+            Err(error) if error.kind() == io::ErrorKind::NotFound => "is missing".to_owned(),
+            Err(source) => return Err(OpenError::Io { path, source }),
+        };
+        return Err(OpenError::Corrupt { reason: format!("{} {fault}", path.display()) });
+    }
+    Ok(())
 }
 
 fn open_engine(folder: &LockedFolder, tuning: &Tuning, access: EngineAccess) -> Result<Db, OpenError> {

@@ -53,7 +53,7 @@ impl Default for StoreOptions {
             open_tables_max: 512,
             snapshots_kept: 2,
             snapshot_bytes_max: None,
-            on_fatal: Arc::new(exit_process),
+            on_fatal: exit_process(|| ()),
             observer: Arc::new(()),
         }
     }

@@ -8,7 +8,7 @@ use std::path::{Path, PathBuf};
 use std::{fs, io};
 
 use crate::database::Layout;
-use crate::engine_files::{CURRENT, manifest, wal_files};
+use crate::engine_files::{CURRENT, manifest, table_name, wal_files};
 use crate::schema::Db;
 
 /// RocksDB itself deletes the files of the write-ahead log below this number.
@@ -93,7 +93,7 @@ impl NeededFiles {
     fn lost_table(&self, db: &Db) -> io::Result<Option<PathBuf>> {
         let needed = || {
             let files = db.live_files().map_err(io::Error::other)?.into_iter();
-            io::Result::Ok(BTreeSet::from_iter(files.map(|file| self.dir.join(file.name.trim_start_matches('/')))))
+            io::Result::Ok(BTreeSet::from_iter(files.map(|file| self.dir.join(table_name(&file)))))
         };
         let mut missed = needed()?;
         for entry in fs::read_dir(&self.dir)? {

@@ -22,6 +22,7 @@ const ANSWER_S = 15;
 const AWAY = 0;
 // With these statuses a node did nothing, or does not know whether it did. Another node may serve.
 const AGAIN = [AWAY, 429, 500, 502, 503, 504, 507];
+// Proxies and older nodes do not say whether a write may take effect. After these statuses it may.
 const IN_DOUBT = [500, 502, 504];
 // With these error codes Node.js says that no request was sent. Browsers do not say so.
 const UNSENT = ['ECONNREFUSED', 'EHOSTUNREACH', 'ENETUNREACH', 'ENOTFOUND', 'EAI_AGAIN', 'UND_ERR_CONNECT_TIMEOUT'];
@@ -833,8 +834,8 @@ export class BaseClient {
           continue;
         }
         pauseS = answer.pauseS;
-        isInDoubt ||= IN_DOUBT.includes(status);
-        const { detail, code } = problemOf(status, text);
+        const { detail, code, reason, may_take_effect: mayTakeEffect } = problemOf(status, text);
+        isInDoubt ||= mayTakeEffect ?? (IN_DOUBT.includes(status) || reason === 'ballot_held');
         tried[node] = code ? `${detail} [${code}]` : detail;
       }
       // If no node has ever answered, the addresses are probably wrong, so there is no other attempt.

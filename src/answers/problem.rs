@@ -41,6 +41,14 @@ pub struct ProblemDocument {
     /// The values that belong to `reason`. Times are in RFC 3339, and a name that ends in `_s` has seconds.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     pub arguments: BTreeMap<String, String>,
+    /// Only for writes. If false, this request has changed nothing, and never will. If true, it has taken effect or may still
+    /// do so: send it again to find out.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub may_take_effect: Option<bool>,
+    /// Only if `may_take_effect` is true, and nothing in the request identified it: the key that the node has chosen. Send it as
+    /// `Idempotency-Key` when you repeat the request, or it may take effect twice.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub idempotency_key: Option<String>,
     /// Only with `stale_seq` and `already_voted`. With `stale_seq`, the last `seq` that was used with the key; with
     /// `already_voted`, the `seq` of the recorded ballot. Sign again with a greater `seq`.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -57,6 +65,15 @@ pub struct ProblemDocument {
     /// proposal again.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub tier: Option<Box<TierOfProposal>>,
+}
+
+impl ProblemDocument {
+    /// Whether the write that got this answer may take effect. Proxies and older nodes do not say so.
+    #[must_use]
+    pub fn leaves_write_open(&self) -> bool {
+        let guess = || matches!(self.status, 500 | 502 | 504) || self.reason.as_deref() == Some("ballot_held");
+        self.may_take_effect.unwrap_or_else(guess)
+    }
 }
 
 impl fmt::Display for ProblemDocument {

@@ -129,6 +129,9 @@ pub trait Backend: Send + Sync + 'static {
         addresses: NodeAddresses,
     ) -> BoxFuture<'_, Result<(), ChangeError>>;
 
+    /// Whether another node listens at a member's peer address, or none.
+    fn has_left_address<'a>(&'a self, member: &'a Member) -> BoxFuture<'a, bool>;
+
     /// Whether a node is a witness: it was set up to receive the log and hold a committee seat, without a vote in Raft.
     fn is_witness(&self, node: NodeNumber) -> bool;
 
@@ -240,8 +243,8 @@ pub enum SubmitError {
     /// The node is stopping; nothing was written.
     #[error("the node is stopping")]
     Stopping,
-    /// No leader accepted the ballot, but validators keep it and submit it to the next leader. So it may still count.
-    #[error("{0}, but validators keep the ballot")]
+    /// No leader confirmed the ballot or statement, but validators keep it and submit it to the next leader. So it may still count.
+    #[error("{0}, but validators keep it")]
     Held(Box<SubmitError>),
 }
 

@@ -8,6 +8,7 @@ mod directory;
 mod documents;
 mod edge;
 mod events;
+mod failed_write;
 mod fair_queue;
 mod feed;
 pub mod front;

@@ -18,6 +18,7 @@ use http::header::{RETRY_AFTER, WWW_AUTHENTICATE};
 use http::{HeaderName, HeaderValue, StatusCode};
 
 use crate::backend::{ChangeError, ReadError, SnapshotError, SubmitError};
+use crate::failed_write::WriteEffect;
 use crate::metrics::REFUSALS;
 
 /// The error message if an operation needs a committee but the cluster has none.
@@ -33,6 +34,7 @@ pub struct Problem {
     index: Option<LogIndex>,
     extension: Option<ProblemExtension>,
     reason: Option<Box<ProblemReason>>,
+    effect: Option<Box<WriteEffect>>,
 }
 
 /// A field that only problems with certain codes have.
@@ -46,7 +48,7 @@ enum ProblemExtension {
 
 impl Problem {
     pub(crate) fn new(code: ProblemCode, detail: impl Into<Cow<'static, str>>) -> Self {
-        Self { code, detail: detail.into(), header: None, index: None, extension: None, reason: None }
+        Self { code, detail: detail.into(), header: None, index: None, extension: None, reason: None, effect: None }
     }
 
     pub(crate) fn with_header(mut self, name: HeaderName, value: HeaderValue) -> Self {
@@ -63,6 +65,11 @@ impl Problem {
     /// Names the tier of a proposal that asks for too little.
     pub(crate) fn with_tier(mut self, tier: Option<RequiredTier>) -> Self {
         self.extension = tier.map(Box::new).map(ProblemExtension::Tier).or(self.extension);
+        self
+    }
+
+    pub(crate) fn with_effect(mut self, effect: WriteEffect) -> Self {
+        self.effect = Some(Box::new(effect));
         self
     }
 
@@ -124,6 +131,9 @@ impl Problem {
         }
         if let Some(reason) = self.reason.as_deref().cloned() {
             (body.reason, body.arguments) = (Some(reason.reason), reason.arguments);
+        }
+        if let Some(effect) = &self.effect {
+            effect.add_to(&mut body);
         }
         body
     }
@@ -261,6 +271,10 @@ impl Problem {
             .with_reason(ProblemReason::ballot_held())
     }
 
+    pub(crate) fn outcome_unknown(detail: impl Into<Cow<'static, str>>) -> Self {
+        Self::new(ProblemCode::OutcomeUnknown, detail).with_reason(ProblemReason::outcome_unknown())
+    }
+
     pub(crate) fn stopping() -> Self {
         let detail = "this node is stopping; send the request to another one";
         Self::unavailable(ProblemCode::Stopping, detail, Duration::from_secs(1))
@@ -324,7 +338,7 @@ impl From<DraftingError> for Problem {
             DraftingError::Full { .. } => no_space(ProblemCode::DraftsStorageFull),
             _ => {
                 tracing::error!(%error, "a request about drafts failed");
-                let detail = "this node cannot read or write its drafts; send the request again with the same `id`";
+                let detail = "this node cannot read or write its drafts";
                 Self::unavailable(ProblemCode::DraftsUnavailable, detail, Duration::from_secs(1))
             }
         }
@@ -383,24 +397,21 @@ impl From<SubmitError> for Problem {
             }
             SubmitError::Unauthorized => Self::unauthenticated(error.to_string()),
             SubmitError::Forked | SubmitError::FilesLost => Self::no_leader(error.to_string(), REPAIR_RETRY),
-            SubmitError::Unknown => Self::new(
-                ProblemCode::OutcomeUnknown,
-                "the write may or may not have happened; to find out, send the same signed bytes, or use the \
-                 same Idempotency-Key again: the write is never done twice",
-            )
-            .with_reason(ProblemReason::outcome_unknown()),
+            SubmitError::Unknown => Self::outcome_unknown("the write may or may not have happened"),
             SubmitError::LowSpace { .. } => Self::new(
                 ProblemCode::LowSpace,
                 format!("{error}; nothing was written. Reads still work, and writes resume when there is space"),
             )
             .retry_after(LOW_SPACE_RETRY),
             SubmitError::Stopping => Self::stopping(),
-            SubmitError::Held(error) => Self {
-                detail: "no leader has accepted the ballot yet, but it may still count, since validators \
-                         keep it; to find out, send the same signed bytes again"
-                    .into(),
-                ..Self::from(*error).with_reason(ProblemReason::ballot_held())
-            },
+            SubmitError::Held(error) => {
+                let cause = Self::from(*error);
+                let detail = format!(
+                    "no leader has confirmed it yet (`{}`), but it may still count, since validators keep it",
+                    cause.code.as_str()
+                );
+                Self { header: cause.header, ..Self::outcome_unknown(detail) }.with_reason(ProblemReason::ballot_held())
+            }
         }
     }
 }

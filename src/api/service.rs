@@ -189,6 +189,8 @@ impl Service {
         let (index, mut answer) = self.backend.submit(entry, credential).await?;
         if answer.is_refused() {
             self.rates.count_refusal(identity);
+        } else {
+            identity.was_written.store(true, Ordering::Relaxed);
         }
         // The ledger compares the bytes of request bodies. This rule cannot change, or nodes of different versions
         // would disagree. But a client may repeat a request with other white space, so the commands are compared here.

@@ -15,6 +15,8 @@ use aegis_verify::{EpochError, VerifyError};
 
 use crate::secret::EncryptionError;
 
+pub(crate) const MAY_HAVE_RECEIVED: &str = "may have received the request";
+
 type AnyError = Box<dyn Error + Send + Sync>;
 
 /// A request to the cluster failed.
@@ -189,6 +191,39 @@ impl ClientError {
     /// Whether no node could be reached, or none could serve the request. It may succeed later.
     pub fn is_unanswered(&self) -> bool {
         matches!(self, Self::Unreachable { .. } | Self::Unserved { .. })
+    }
+
+    /// Whether the write that has failed with this error has taken effect, or may still do so.
+    pub fn may_take_effect(&self) -> bool {
+        match self {
+            Self::Unreachable { tried } => tried.iter().any(|(_, reason)| reason.contains(MAY_HAVE_RECEIVED)),
+            Self::Unserved { problem, .. } | Self::Refused(problem) => problem.may_take_effect == Some(true),
+            Self::Unknown { .. } | Self::TooFew { .. } | Self::Answer { .. } => true,
+            _ => false,
+        }
+    }
+
+    /// The last answer to a write speaks only of the last attempt. `is_in_doubt` says whether any may take effect.
+    pub(crate) fn of_write(mut self, is_in_doubt: bool) -> Self {
+        let is_untold = is_in_doubt && !self.may_take_effect();
+        match &mut self {
+            Self::Unreachable { tried } if is_untold => {
+                let told = format!("; earlier, a node {MAY_HAVE_RECEIVED}");
+                tried.last_mut().into_iter().for_each(|(_, reason)| reason.push_str(&told));
+            }
+            // A repetition gets the ledger's answer to the first attempt, so a refusal by the ledger is final.
+            Self::Unserved { problem, .. } | Self::Refused(problem)
+                if is_untold && (problem.status >= 500 || problem.status == 429) =>
+            {
+                if !problem.leaves_write_open() {
+                    problem.detail =
+                        format!("an earlier attempt may still take effect. The last one: {}", problem.detail);
+                }
+                problem.may_take_effect = Some(true);
+            }
+            _ => {}
+        }
+        self
     }
 }
 

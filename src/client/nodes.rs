@@ -23,6 +23,7 @@ use uuid::Uuid;
 use zeroize::Zeroizing;
 
 use crate::error::ClientError;
+use crate::error::MAY_HAVE_RECEIVED;
 use crate::others::{is_loopback, read_within, reason_of, retry_after};
 
 /// The timeout for opening a connection.
@@ -54,14 +55,9 @@ enum Repeat {
 
 impl Repeat {
     /// Whether a request may be sent again after this answer.
-    fn may_follow(self, status: StatusCode) -> bool {
-        match status {
-            // The request had no effect. A leader without disk space hands over to a node that has some.
-            StatusCode::SERVICE_UNAVAILABLE | StatusCode::TOO_MANY_REQUESTS | StatusCode::INSUFFICIENT_STORAGE => true,
-            // The request may have taken effect. A proxy answers this if its node went away in the meantime.
-            StatusCode::BAD_GATEWAY | StatusCode::GATEWAY_TIMEOUT => self == Self::Harmless,
-            _ => false,
-        }
+    fn may_follow(self, problem: &ProblemDocument) -> bool {
+        // A leader without disk space hands over to a node that has some. A proxy answers 502 if its node went away.
+        matches!(problem.status, 429 | 502..=504 | 507) && (self == Self::Harmless || !problem.leaves_write_open())
     }
 }
 
@@ -466,7 +462,7 @@ impl Client {
             }
             let body = timeout(self.stall_timeout, read_whole(response)).await;
             let problem = problem(status, &body.unwrap_or_default());
-            if !request.repeat.may_follow(status) {
+            if !request.repeat.may_follow(&problem) {
                 return Err(ClientError::Refused(Box::new(problem)));
             }
             unserved = Some(ClientError::Unserved { endpoint: endpoint.text.clone(), problem: Box::new(problem) });
@@ -475,12 +471,19 @@ impl Client {
     }
 
     async fn ask(&self, request: &NodeRequest) -> Result<NodeAnswer, ClientError> {
+        let mut is_in_doubt = false;
+        let answer = self.ask_until_served(request, &mut is_in_doubt).await;
+        answer.map_err(|error| if request.method == Method::GET { error } else { error.of_write(is_in_doubt) })
+    }
+
+    /// Sets `is_in_doubt` if any attempt may take effect.
+    async fn ask_until_served(&self, request: &NodeRequest, is_in_doubt: &mut bool) -> Result<NodeAnswer, ClientError> {
         let started = Instant::now();
         let deadline = started + self.timeout;
         let reads = request.method == Method::GET;
         let mut last_answer = None;
         loop {
-            let (pause, (endpoint, problem)) = match self.ask_each(request, deadline).await {
+            let (pause, (endpoint, problem)) = match self.ask_each(request, deadline, is_in_doubt).await {
                 Ok(RequestRound::Answered(answer)) => return Ok(answer),
                 Ok(RequestRound::Unserved { pause, error }) => (pause, error),
                 // An earlier answer of a node is more useful than the error that no node answers now.
@@ -521,7 +524,12 @@ impl Client {
     }
 
     /// Asks every node once.
-    async fn ask_each(&self, request: &NodeRequest, deadline: Instant) -> Result<RequestRound, ClientError> {
+    async fn ask_each(
+        &self,
+        request: &NodeRequest,
+        deadline: Instant,
+        is_in_doubt: &mut bool,
+    ) -> Result<RequestRound, ClientError> {
         let mut tried = Vec::new();
         let (mut unserved, mut taken) = (None, 0);
         let confirmations = match request.method {
@@ -534,14 +542,8 @@ impl Client {
             let nodes = self.endpoints.len().saturating_sub(position);
             let share = left / u32::try_from(nodes).unwrap_or(u32::MAX).max(1);
             match timeout(share, self.exchange(endpoint, request)).await {
-                Ok((status, headers, body)) if request.repeat.may_follow(status) => {
-                    unserved = Some(RequestRound::Unserved {
-                        pause: retry_after(&headers).unwrap_or_default().max(PAUSE_MIN),
-                        error: (endpoint.text.clone(), problem(status, &body)),
-                    });
-                }
                 Ok((status, headers, body)) if status.is_success() => {
-                    taken += 1;
+                    (taken, *is_in_doubt) = (taken + 1, true);
                     if taken == confirmations {
                         self.stay_with(&endpoint.text);
                         return Ok(RequestRound::Answered(NodeAnswer {
@@ -551,15 +553,23 @@ impl Client {
                         }));
                     }
                 }
-                Ok((status, _, body)) => {
-                    return Err(ClientError::Refused(Box::new(problem(status, &body))));
+                Ok((status, headers, body)) => {
+                    let problem = problem(status, &body);
+                    *is_in_doubt |= problem.leaves_write_open();
+                    if !request.repeat.may_follow(&problem) {
+                        return Err(ClientError::Refused(Box::new(problem)));
+                    }
+                    unserved = Some(RequestRound::Unserved {
+                        pause: retry_after(&headers).unwrap_or_default().max(PAUSE_MIN),
+                        error: (endpoint.text.clone(), problem),
+                    });
                 }
                 Err(undone) if undone.sent && request.repeat == Repeat::Harmful => {
                     return Err(ClientError::Unknown { endpoint: endpoint.text.clone(), reason: undone.reason });
                 }
                 Err(undone) if undone.sent && request.method != Method::GET => {
-                    let reason = format!("{}; it may have received the request", undone.reason);
-                    tried.push((endpoint.text.clone(), reason));
+                    *is_in_doubt = true;
+                    tried.push((endpoint.text.clone(), format!("{}; it {MAY_HAVE_RECEIVED}", undone.reason)));
                 }
                 Err(undone) => tried.push((endpoint.text.clone(), undone.reason)),
             }

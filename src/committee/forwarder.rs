@@ -102,15 +102,17 @@ impl BallotForwarder {
     }
 
     /// Like [`Self::forward`], for a statement for a meeting. Ignores other commands.
-    pub fn forward_statement(&self, command: &Command) {
+    /// Returns false if it is another command.
+    pub fn forward_statement(&self, command: &Command) -> bool {
         if MeetingStatement::of(command).is_none() {
-            return;
+            return false;
         }
         let notice = CommitteeNotice::Contribution(Box::new(command.clone())).encode();
         if let Some(mut waiting) = self.reserve(notice.len()) {
             waiting.statements.push(notice);
             self.queue.filled.notify_one();
         }
+        true
     }
 
     fn reserve(&self, bytes: usize) -> Option<MutexGuard<'_, WaitingEntries>> {

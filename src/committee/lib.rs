@@ -26,6 +26,7 @@
 mod backdating;
 mod complaints;
 mod counts;
+mod delays;
 mod disk;
 mod distrust;
 mod error;
@@ -55,6 +56,7 @@ mod validator;
 
 pub use aegis_pbft::PbftSettings;
 pub use backdating::CommitReport;
+pub use delays::SeatDelays;
 pub use disk::{Arrangement, KeyPrefix};
 pub use distrust::{DistrustError, DistrustedNodes, Leader, LeaderFault};
 pub use fetch::{FETCH, Fetcher};

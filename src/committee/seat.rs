@@ -17,6 +17,7 @@ use thiserror::Error;
 use tokio::runtime::Handle;
 use tokio::sync::{oneshot, watch};
 
+use crate::delays::SeatDelays;
 use crate::disk::{Arrangement, SafetyDisk};
 use crate::distrust::DistrustedNodes;
 use crate::error::ValidatorError;
@@ -38,6 +39,7 @@ pub struct SeatConfig {
     pub genesis: Arc<Genesis>,
     pub key: SecretKey,
     pub settings: PbftSettings,
+    pub delays: Arc<dyn SeatDelays>,
     /// How long a leader may take for a task that it should do at once, before the validator complains.
     pub patience: Duration,
     /// The largest allowed difference between the clocks of honest nodes.
@@ -139,6 +141,7 @@ impl CommitteeSeat {
             genesis: config.genesis,
             key: config.key,
             settings: config.settings,
+            delays: config.delays,
             patience: config.patience,
             clock_tolerance_ms: config.clock_tolerance_ms,
             distrust: config.distrust,

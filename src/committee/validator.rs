@@ -34,6 +34,7 @@ use tokio::sync::watch;
 use crate::backdating::Backdating;
 use crate::complaints::Complaints;
 use crate::counts::Counts;
+use crate::delays::{self, SeatDelays};
 use crate::disk::SafetyDisk;
 use crate::distrust::{DistrustedNodes, Leader};
 use crate::error::ValidatorError;
@@ -104,6 +105,7 @@ pub(crate) struct NodeContext {
     pub(crate) genesis: Arc<Genesis>,
     pub(crate) key: SecretKey,
     pub(crate) settings: PbftSettings,
+    pub(crate) delays: Arc<dyn SeatDelays>,
     pub(crate) patience: Duration,
     pub(crate) clock_tolerance_ms: u64,
     pub(crate) distrust: Arc<DistrustedNodes>,
@@ -283,7 +285,9 @@ impl ValidatorLoop {
                 return Ok(());
             };
             let low = session.validator.status().low;
-            let effects = session.validator.handle(now, std::mem::take(&mut inputs))?;
+            let (seats, quorum) = (&self.context.delays, session.committee.seats().quorum());
+            let delay = Input::Delay(delays::of_quorum(seats.own(), seats.others(), quorum));
+            let effects = session.validator.handle(now, [delay].into_iter().chain(std::mem::take(&mut inputs)))?;
             // If the protocol's watermark has moved, the protocol accepts closings that it could not accept before. The
             // ledger may already have them, so it must be read again.
             reads = session.validator.status().low != low;

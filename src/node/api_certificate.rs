@@ -31,6 +31,7 @@ use x509_parser::time::ASN1Time;
 use crate::changed_files::WatchedFiles;
 use crate::observe::metrics::gauges;
 use crate::observe::targets;
+use crate::outside;
 
 /// The name of a cluster's own authority begins like this.
 const OWN_ISSUER: &str = "CN=aegis ";
@@ -164,13 +165,18 @@ impl ApiCertificate {
         Ok(())
     }
 
+    async fn next_successor(self: &Arc<Self>, files: &mut WatchedFiles) -> Result<LoadedCertificate> {
+        files.changed().await;
+        let this = Arc::clone(self);
+        outside::run(move || this.successor()).await
+    }
+
     /// Reads the files again whenever they change. A certificate and its key may be replaced one after the other, so a
     /// pair that does not match is not an error yet.
     pub(crate) async fn follow(self: Arc<Self>) {
         let mut files = self.files.clone();
         loop {
-            files.changed().await;
-            match self.successor() {
+            match self.next_successor(&mut files).await {
                 Ok(successor) => {
                     self.replace(successor);
                     tracing::info!(
@@ -202,8 +208,7 @@ pub fn follow_certificate(certificate: &Path, key: &Path, warn: fn(String)) -> R
     let (tls, mut files) = (served.server_config()?, served.files.clone());
     tokio::spawn(async move {
         loop {
-            files.changed().await;
-            match served.successor() {
+            match served.next_successor(&mut files).await {
                 Ok(successor) => *served.current.write().unwrap_or_else(PoisonError::into_inner) = successor.key,
                 Err(error) => warn(format!("cannot use the changed certificate; the old one stays in use: {error:#}")),
             }

@@ -8,7 +8,7 @@
 //! would decrypt every single ballot, so they are removed within seconds.
 
 use std::sync::Arc;
-use std::time::Duration;
+use std::time::{Duration, Instant};
 
 use aegis_api::metrics as catalogue;
 use aegis_committee::KeyPrefix;
@@ -23,10 +23,14 @@ use serde::{Deserialize, Serialize};
 use tokio::sync::watch;
 use tokio::time::sleep;
 
+use super::alarms::CleaningFailure;
 use super::comparison::SeatRetention;
 use super::own_records;
 use crate::observe::metrics::values::flag;
 use crate::observe::targets;
+
+const TEXTS: &str = "erased texts";
+const SHARES: &str = "deleted key shares";
 
 /// How long the task waits until the log is purged.
 const PURGE_DEADLINE: Duration = Duration::from_secs(30);
@@ -49,6 +53,7 @@ pub(crate) struct FileCleaner {
     pub(crate) clock: Arc<dyn Clock>,
     pub(crate) drafting: Arc<Drafting>,
     pub(crate) seats: SeatRetention,
+    pub(crate) failure: CleaningFailure,
     /// The shortest time between two cleanings.
     pub(crate) interval: Duration,
     /// The last log entry that erased texts.
@@ -59,7 +64,7 @@ pub(crate) struct FileCleaner {
 
 impl FileCleaner {
     pub(crate) async fn run(self) {
-        let shares = remove_shares(self.store.clone());
+        let shares = remove_shares(self.store.clone(), self.failure.clone());
         tokio::select! {
             () = self.remove_texts() => {}
             () = shares => {}
@@ -68,9 +73,9 @@ impl FileCleaner {
 
     async fn remove_texts(mut self) {
         let mut last = loop {
-            match self.last_report() {
-                Ok(last) => break last,
-                Err(error) => retry_after(&error).await,
+            match report(&self.failure, TEXTS, self.last_report()) {
+                Some(last) => break last,
+                None => sleep(RETRY).await,
             }
         };
         let pending = catalogue::CLEANING_PENDING.with([]);
@@ -90,9 +95,9 @@ impl FileCleaner {
                 return;
             }
             last = loop {
-                match self.clean(last).await {
-                    Ok(report) => break Some(report),
-                    Err(error) => retry_after(&error).await,
+                match report(&self.failure, TEXTS, self.clean(last).await) {
+                    None => sleep(RETRY).await,
+                    cleaned => break cleaned,
                 }
             };
         }
@@ -146,7 +151,7 @@ impl FileCleaner {
     }
 }
 
-async fn remove_shares(store: Store) {
+async fn remove_shares(store: Store, failure: CleaningFailure) {
     // The node may have stopped right after a deletion, and older versions never removed shares from the files.
     let queue = KeyQueueRecord::read(&store.view(), &[]);
     let has_made_no_key = queue.is_ok_and(|queue| queue.is_none_or(|queue| queue.last_key == 0));
@@ -157,22 +162,16 @@ async fn remove_shares(store: Store) {
         let store = store.clone();
         let cleaned = tokio::task::spawn_blocking(move || store.clean_committee()).await;
         let cleaned = cleaned.context("the cleaning panicked");
-        if let Err(error) = cleaned.and_then(|cleaned| Ok(cleaned?)) {
-            tracing::info!(
-                target: targets::CLEANING,
-                error = format!("{error:#}"),
-                "deleted key shares are still in this node's files; will retry"
-            );
-        }
+        report(&failure, SHARES, cleaned.and_then(|cleaned| Ok(cleaned?)));
         sleep(SHARES_INTERVAL).await;
     }
 }
 
-async fn retry_after(error: &anyhow::Error) {
-    tracing::info!(
-        target: targets::CLEANING,
-        error = format!("{error:#}"),
-        "erased texts are still in this node's files; will retry"
-    );
-    sleep(RETRY).await;
+fn report<T>(failure: &CleaningFailure, data: &'static str, attempt: Result<T>) -> Option<T> {
+    let error = attempt.as_ref().err().map(|error| format!("{error:#}"));
+    if let Some(error) = &error {
+        tracing::info!(target: targets::CLEANING, error, "{data} are still in this node's files; will retry");
+    }
+    failure.record(data, error, Instant::now());
+    attempt.ok()
 }

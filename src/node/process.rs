@@ -11,7 +11,6 @@ use tokio::signal::unix::{SignalKind, signal};
 use tokio_util::sync::CancellationToken;
 
 use super::ownership;
-use super::renewal::Renewal;
 use super::running::stop_limit;
 use super::start::start;
 use super::stop_deadline;
@@ -19,17 +18,18 @@ use crate::alarms::ConfigChanges;
 use crate::changed_files::WatchedFiles;
 use crate::conduct::Honest;
 use crate::file_budget::FileBudget;
-use crate::observe::logs::{self, LineFormat, Logs};
+use crate::observe::logs::{self, LineFormat};
 use crate::observe::targets;
 use crate::observe::traces::Traces;
+use crate::outside;
 
-/// Called once, when a node listens, with or without a quorum. The function must not block.
+/// Called once, when a node listens, with or without a quorum.
 pub type ReadyCallback = Box<dyn FnOnce() + Send>;
 
 /// Runs a node in this process until it fails, or until SIGINT or SIGTERM. Further signals do not interrupt its shutdown.
 /// If the shutdown hangs, the process ends.
 pub fn serve(config: Config, fronts: Fronts, ready: ReadyCallback) -> Result<()> {
-    let logs = start_logs(&config)?;
+    start_logs(&config)?;
     let stop = stop_deadline::watch(stop_limit(&config)).context("cannot listen for signals")?;
     // Replication has the runtime `core`, which runs on this thread, for itself: client
     // requests cannot delay a heartbeat, and the steps of a write do not wake other threads.
@@ -38,7 +38,7 @@ pub fn serve(config: Config, fronts: Fronts, ready: ReadyCallback) -> Result<()>
     let both = core.and_then(|core| Ok((core, edge?)));
     let (core, edge) = both.context("cannot start a runtime")?;
     raise_open_files(&config);
-    let traces = Traces::from_environment(&config.node.name, edge.handle()).unwrap_or_else(|error| {
+    let traces = Traces::from_environment(&config.node.name).unwrap_or_else(|error| {
         tracing::warn!(
             target: targets::PROCESS,
             error = format!("{error:#}"),
@@ -46,10 +46,7 @@ pub fn serve(config: Config, fronts: Fronts, ready: ReadyCallback) -> Result<()>
         );
         None
     });
-    let outcome = core.block_on(run(config, fronts, ready, traces.clone(), edge.handle(), &logs, &stop));
-    if let Some(traces) = traces {
-        traces.finish();
-    }
+    let outcome = core.block_on(run(config, fronts, ready, traces.clone(), edge.handle(), &stop));
     if let Err(error) = &outcome {
         tracing::error!(
             target: targets::PROCESS,
@@ -57,18 +54,18 @@ pub fn serve(config: Config, fronts: Fronts, ready: ReadyCallback) -> Result<()>
             "the node stopped because of an error"
         );
     }
-    if logs.lines_dropped() > 0 {
-        tracing::warn!(
-            target: targets::PROCESS,
-            lines = logs.lines_dropped(),
-            "log lines were lost, because they could not be written in time"
-        );
+    if let Some(traces) = traces {
+        traces.finish();
     }
-    drop(logs);
+    drop((edge, core));
+    logs::flush();
+    if outcome.is_err() {
+        stop_deadline::end_soon();
+    }
     outcome
 }
 
-fn start_logs(config: &Config) -> Result<Logs> {
+fn start_logs(config: &Config) -> Result<()> {
     // openraft logs every step of an election at `info`. This binary itself logs what operators
     // need to know.
     let level = match config.log.level {
@@ -109,7 +106,6 @@ async fn run(
     ready: ReadyCallback,
     traces: Option<Arc<Traces>>,
     edge: &Handle,
-    logs: &Logs,
     stop: &CancellationToken,
 ) -> Result<()> {
     let mut hangup = signal(SignalKind::hangup()).context("cannot listen for SIGHUP")?;
@@ -122,14 +118,28 @@ async fn run(
     let mut certificates = WatchedFiles::new(&[&peers.authority, &peers.certificate, &peers.key]);
     let starting = start(config.clone(), fronts, metrics, traces, edge, &Honest);
     let mut node = starting.await.map_err(|error| ownership::explain(&config, error))?;
-    tokio::task::spawn_blocking(ready).await.context("the task that reports the node's start panicked")?;
-    let renewal = node.renewal.clone();
-    let changes = ConfigChanges::new(Arc::new(config));
+    outside::spawn(ready)?;
+    let (renewal, config) = (node.renewal.clone(), Arc::new(config));
     let rotate = async {
         loop {
-            tokio::select! {
-                Some(()) = hangup.recv() => reload(logs, &renewal, &changes),
-                () = certificates.changed() => renew(&renewal, "a file has changed"),
+            let (renewal, config) = (renewal.clone(), Arc::clone(&config));
+            let (cause, is_hangup) = tokio::select! {
+                Some(()) = hangup.recv() => ("SIGHUP", true),
+                () = certificates.changed() => ("a file has changed", false),
+            };
+            let renewed = outside::run(move || {
+                if is_hangup {
+                    reload(config);
+                }
+                renewal.renew()
+            });
+            match renewed.await {
+                Ok(()) => tracing::info!(target: targets::PROCESS, "{cause}: reloaded the certificates"),
+                Err(error) => tracing::error!(
+                    target: targets::PROCESS,
+                    error = format!("{error:#}"),
+                    "{cause}: cannot use the certificates; the old ones stay in use"
+                ),
             }
         }
     };
@@ -144,30 +154,16 @@ async fn run(
     }
 }
 
-/// Opens the log file and reads the certificates again.
-fn reload(logs: &Logs, renewal: &Renewal, changes: &ConfigChanges) {
-    if let Err(error) = logs.reopen() {
+/// Opens the log file again, and names the settings that need a restart.
+fn reload(config: Arc<Config>) {
+    if let Some(Err(error)) = config.log.file.as_deref().map(logs::reopen) {
         tracing::error!(
             target: targets::PROCESS,
             error = format!("{:#}", anyhow!(error)),
             "SIGHUP: cannot open the log file; lines still go to the old one"
         );
     }
-    renew(renewal, "SIGHUP");
-    if let Some(alarm) = changes.alarm() {
+    if let Some(alarm) = ConfigChanges::new(config).alarm() {
         tracing::warn!(target: targets::PROCESS, "SIGHUP: {}", alarm.detail);
-    }
-}
-
-fn renew(renewal: &Renewal, cause: &str) {
-    match renewal.renew() {
-        Ok(()) => {
-            tracing::info!(target: targets::PROCESS, "{cause}: reloaded the certificates")
-        }
-        Err(error) => tracing::error!(
-            target: targets::PROCESS,
-            error = format!("{error:#}"),
-            "{cause}: cannot use the certificates; the old ones stay in use"
-        ),
     }
 }

@@ -15,9 +15,11 @@ use aegis_storage::Store;
 use anyhow::{Context, Result};
 
 use super::admission::AdmissionControl;
+use super::alarms::CleaningFailure;
 use super::comparison::{Comparisons, SeatRetention, SnapshotCheck};
 use super::conduct::NodeConduct;
 use super::connections::Connections;
+use super::delays::Delays;
 use super::drafts;
 use super::machine::{LedgerMachine, LedgerProgress};
 use super::preparer::Preparer;
@@ -36,6 +38,8 @@ pub(crate) struct LedgerReplica {
     pub(super) received: Arc<ReceivedEntries>,
     pub(super) fetcher: Fetcher,
     pub(super) drafting: Arc<Drafting>,
+    pub(super) cleaning: CleaningFailure,
+    pub(super) delays: Arc<Delays>,
     /// `None` if the node has no seat.
     pub(super) validators: Option<ValidatorLinks>,
     /// The public key of the seat, unless the node has none, or all of them in a trial.
@@ -98,6 +102,8 @@ impl LedgerReplica {
             progress,
             received,
             fetcher,
+            cleaning: CleaningFailure::default(),
+            delays: setup.observers.delays(),
             validators,
             seat,
         })

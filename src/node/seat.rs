@@ -152,6 +152,7 @@ impl SeatParts<'_> {
                 resend_ms: config.resend_ms,
                 quiet_ms: config.quiet_ms,
             },
+            delays: self.replica.delays.clone(),
             patience: Duration::from_millis(config.complaint_ms),
             clock_tolerance_ms: self.setup.config.raft.clock_tolerance_ms,
             distrust: Arc::clone(self.distrust),

@@ -28,7 +28,7 @@ use super::setup::NodeSetup;
 use super::tasks::BackgroundTasks;
 use crate::cluster::control::ClusterControl;
 use crate::observe::metrics::Sources;
-use crate::observe::readings::OwnReading;
+use crate::observe::readings::{self, OwnReading};
 use crate::observe::targets;
 use crate::observe::traces::Traces;
 
@@ -122,6 +122,7 @@ fn own_reading(
         raft: Arc::clone(&replica.raft),
         contacts: Arc::clone(&cluster.reports.contacts),
         metrics: setup.metrics.clone(),
+        authorities: readings::authorities(config),
     }
 }
 

@@ -1,18 +1,17 @@
-//! Ends a process that does not stop in time. This has its own thread, since a disk or a log that hangs can block all others.
+//! Ends a process that does not stop in time. This has its own thread, since a disk that hangs can block all others.
 
 use std::time::Duration;
 use std::{io, thread};
 
 use tokio::runtime::Builder;
 use tokio::signal::unix::{SignalKind, signal};
-use tokio::task::spawn_blocking;
-use tokio::time::{sleep, timeout};
 use tokio_util::sync::CancellationToken;
 
-use crate::observe::targets;
+use crate::observe::{logs, targets};
 
 const FAILED: i32 = 1;
-const LAST_LINE_TIMEOUT: Duration = Duration::from_secs(1);
+/// The time in which the caller of a failed node prints the error. Nobody may be reading it.
+const LAST_WORDS: Duration = Duration::from_secs(3);
 
 /// Returns a token that SIGTERM and SIGINT cancel. The process ends once it has been cancelled for the time `limit`.
 pub(crate) fn watch(limit: Duration) -> io::Result<CancellationToken> {
@@ -29,17 +28,25 @@ pub(crate) fn watch(limit: Duration) -> io::Result<CancellationToken> {
             _ = interrupt.recv() => stop.cancel(),
             () = stop.cancelled() => {}
         }
-        sleep(limit).await;
-        let logging = spawn_blocking(move || {
-            tracing::error!(
-                target: targets::PROCESS, ?limit,
-                "the node did not stop in time, and ends now; check its disk"
-            );
-        });
-        // If the log hangs too, there is nowhere to report that.
-        timeout(LAST_LINE_TIMEOUT, logging).await.ok();
+        tokio::time::sleep(limit).await;
+        tracing::error!(
+            target: targets::PROCESS, ?limit,
+            "the node did not stop in time, and ends now; check its disk"
+        );
+        logs::flush();
         aegis_storage::exit_now(FAILED);
     };
     thread::Builder::new().name("stop-deadline".to_owned()).spawn(move || runtime.block_on(watching))?;
     Ok(token)
+}
+
+/// Ends the process of a node that has failed, unless it soon ends by itself.
+pub(crate) fn end_soon() {
+    let ending = thread::Builder::new().spawn(|| {
+        thread::sleep(LAST_WORDS);
+        aegis_storage::exit_now(FAILED)
+    });
+    if ending.is_err() {
+        aegis_storage::exit_now(FAILED);
+    }
 }

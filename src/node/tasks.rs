@@ -107,6 +107,7 @@ impl BackgroundTasks {
             clock: Arc::clone(&replica.clock),
             drafting: Arc::clone(&replica.drafting),
             seats: SeatRetention(Arc::clone(&replica.comparisons)),
+            failure: replica.cleaning.clone(),
             interval: Duration::from_secs(setup.config.storage.cleaning_interval_s.into()),
             erased: replica.progress.erased.clone(),
             next_erasure: replica.progress.next_erasure.clone(),

@@ -18,13 +18,17 @@ pub const RESENT_MAX: usize = 32;
 /// The number of delayed proposals in a row after which a primary is replaced.
 pub const SLOW_PROPOSALS_MAX: u32 = 8;
 
+/// The timeout is at least this many times the [delay](crate::Input::Delay) of the seats. A decision has three steps, each
+/// of which may wait for another sync first, and the primary may get the closing two steps after a backup.
+pub(crate) const DELAYS_PER_TIMEOUT: u64 = 10;
+
 /// Timeouts, in milliseconds of the local clock. Safety does not depend on them.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct PbftSettings {
-    /// The time within which a closing must be decided. After this time, validators request a view change. The timeout
+    /// The least time within which a closing must be decided. After this time, validators request a view change. The timeout
     /// doubles with each view change that brings no progress (OSDI '99, section 4.5.2).
     pub timeout_ms: u64,
-    /// The maximum of `timeout_ms` after it was doubled.
+    /// The longest timeout.
     pub timeout_max_ms: u64,
     /// The time after which a validator sends its messages again if nothing has changed. The interval doubles each
     /// time, up to eight times this value.

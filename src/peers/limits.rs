@@ -63,9 +63,9 @@ pub struct TransportLimits {
     pub frame_bytes_max: u32,
     /// The maximum size of the header fields of a request or an answer, in bytes.
     pub header_bytes_max: u32,
-    /// The timeout for a TCP connection.
+    /// The timeout for the first attempt at a TCP connection.
     pub connect_timeout: Duration,
-    /// The timeout for TLS, HTTP/2 and the greeting together.
+    /// The timeout for TLS, HTTP/2 and the greeting together, without their round trips.
     pub handshake_timeout: Duration,
     /// The longest pause in the message of a call.
     pub body_timeout: Duration,
@@ -160,6 +160,11 @@ impl TransportLimits {
             Some((name, _)) => Err(LimitsError::Zero { name }),
             None => Ok(()),
         }
+    }
+
+    /// The time to connect doubles with each failure, up to the longest round trip over which a connection stays open.
+    pub(crate) fn connect_timeout_after(&self, failures: u32) -> Duration {
+        Backoff { base: self.connect_timeout, cap: self.keep_alive_timeout.max(self.connect_timeout) }.ceiling(failures)
     }
 
     /// The window of a connection: enough for all streams that it may have, and for its calls.

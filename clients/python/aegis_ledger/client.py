@@ -43,6 +43,7 @@ ANSWER_MIN_S = 0.1
 AWAY = 0
 # After these statuses the next node is asked: this one has done nothing, or does not know whether it has.
 AGAIN = (AWAY, 429, 500, 502, 503, 504, 507)
+# Proxies and older nodes do not say whether a write may take effect. After these statuses it may.
 IN_DOUBT = (500, 502, 504)
 
 # A short code has the first five groups of a ballot's code.
@@ -782,8 +783,8 @@ class Client:
                     if taken == takers:
                         return text
                     continue
-                is_in_doubt |= status in IN_DOUBT
                 problem = _problem(status, text)
+                is_in_doubt |= problem.get("may_take_effect", status in IN_DOUBT or problem.get("reason") == "ballot_held")
                 tried[node] = problem["detail"] + (f" [{problem['code']}]" if "code" in problem else "")
             # If no node has ever answered, the addresses are probably wrong.
             if not (self._has_served or is_in_doubt) or time.monotonic() + pause_s > end:

@@ -114,6 +114,10 @@ async fn run(
     incoming: Body,
 ) -> (Reply, Option<Holder>) {
     let _in_flight = InFlight::begin(&edge.in_flight);
+    let is_write = !head.method.is_safe();
+    let fail = |problem: Problem, was_written, repetition| {
+        refuse(if is_write { problem.of_write(was_written, repetition) } else { problem })
+    };
     let limits = edge.settings.http;
     let route = &operation.route;
     let timeout = limits.body_timeout;
@@ -123,7 +127,7 @@ async fn run(
     // The memory that is reserved for the body stays reserved until the request is answered.
     let (body, _share) = match received {
         Ok(received) => (received.bytes, received.share),
-        Err(refusal) => return (refuse(refusal.into()), None),
+        Err(refusal) => return (fail(refusal.into(), false, None), None),
     };
     let time_limit = match route.time_limit {
         RouteTimeout::Request => limits.request_timeout,
@@ -146,15 +150,11 @@ async fn run(
             Err(Problem::internal("this node could not answer; its log has the reason"))
         }
         Err(_) => {
-            let detail = format!(
-                "there was no answer within {} s; if this was a write, it may have happened: to find out, send the \
-                 same signed bytes or the same Idempotency-Key again",
-                time_limit.as_secs()
-            );
-            Err(Problem::new(ProblemCode::TimedOut, detail))
+            Err(Problem::new(ProblemCode::TimedOut, format!("there was no answer within {} s", time_limit.as_secs())))
         }
     };
-    let mut reply = outcome.unwrap_or_else(refuse);
+    let was_written = call.identity.was_written.load(Ordering::Relaxed);
+    let mut reply = outcome.unwrap_or_else(|problem| fail(problem, was_written, call.identity.repetition.get()));
     if call.identity.is_replayed.load(Ordering::Relaxed) {
         reply = reply.header(REPLAYED, HeaderValue::from_static("true"));
     }

@@ -127,7 +127,7 @@ impl Reply {
         }
         let items = results.into_iter().map(|result| match result {
             Ok(receipt) => BatchItem::Accepted(receipt),
-            Err(problem) => BatchItem::Refused(Box::new(problem.document())),
+            Err(problem) => BatchItem::Refused(Box::new(problem.of_write(false, None).document())),
         });
         Self { index, ..Self::json(&std::collections::BTreeMap::from([("results", Vec::from_iter(items))])) }
     }

@@ -9,6 +9,7 @@ use aegis_ledger::{Principal, RequestKey};
 
 use super::Service;
 use crate::backend::Credential;
+use crate::failed_write::Repetition;
 use crate::problem::Problem;
 
 /// The maximum length of an idempotency key, in bytes.
@@ -34,6 +35,9 @@ pub(crate) struct CallerIdentity {
     bearer: OnceLock<Holder>,
     /// Whether the caller gets the stored answer to an earlier request.
     pub(crate) is_replayed: AtomicBool,
+    /// Whether the ledger has accepted an entry of the request.
+    pub(crate) was_written: AtomicBool,
+    pub(crate) repetition: OnceLock<Repetition>,
 }
 
 /// The caller whose rates count.
@@ -48,7 +52,14 @@ pub(super) enum RatedCaller {
 impl CallerIdentity {
     /// A request whose caller is only known by its address.
     pub(crate) const fn of(client: Holder) -> Self {
-        Self { client, authenticated: OnceLock::new(), bearer: OnceLock::new(), is_replayed: AtomicBool::new(false) }
+        Self {
+            client,
+            authenticated: OnceLock::new(),
+            bearer: OnceLock::new(),
+            is_replayed: AtomicBool::new(false),
+            was_written: AtomicBool::new(false),
+            repetition: OnceLock::new(),
+        }
     }
 
     /// Records the caller's identity. Later calls change nothing.
@@ -129,13 +140,19 @@ impl ApiCaller<'_> {
 }
 
 impl Service {
-    /// Creates the request's key from the idempotency key. Without one, it uses a generated name, so that the node
-    /// itself can repeat the request.
+    /// Returns the idempotency key. Without one, it generates one, with which the node and the client can repeat the
+    /// request.
+    pub(crate) fn idempotency_key(&self, caller: &ApiCaller<'_>) -> Result<String, Problem> {
+        if let Some(key) = caller.idempotency_key()? {
+            return Ok(key.to_owned());
+        }
+        let key = self.fresh_request_id();
+        caller.identity.repetition.get_or_init(|| Repetition::WithKey(key.clone()));
+        Ok(key)
+    }
+
     pub(super) fn key(&self, caller: &ApiCaller<'_>) -> Result<RequestKey, Problem> {
-        Ok(match caller.idempotency_key()? {
-            Some(key) => caller.key(format!("key:{key}")),
-            None => self.generated_key(caller),
-        })
+        Ok(caller.key(format!("key:{}", self.idempotency_key(caller)?)))
     }
 
     /// Creates a key for a request that only the node itself repeats.
@@ -150,7 +167,10 @@ impl Service {
             Some(_) => Err(Problem::invalid_header(
                 "this answer is only given once and cannot be repeated: leave `Idempotency-Key` out",
             )),
-            None => Ok(self.generated_key(caller)),
+            None => {
+                caller.identity.repetition.get_or_init(|| Repetition::Impossible);
+                Ok(self.generated_key(caller))
+            }
         }
     }
 }

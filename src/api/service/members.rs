@@ -12,30 +12,38 @@ fn quorum_risk(detail: String) -> Problem {
     Problem::new(ProblemCode::QuorumRisk, detail)
 }
 
-/// Fails if another member answers at one of these addresses. The addresses of a silent member are free, so that a new
-/// node can run on the machine of a lost one. An API address that several members share belongs to a load balancer.
-fn check_addresses(others: &[Member], peer: &str, api: &str) -> Result<(), ChangeError> {
+/// Returns the members that have one of these addresses, each with the address. The addresses of a silent member are free,
+/// so that a new node can run on the machine of a lost one. An API address that several members share belongs to a load
+/// balancer.
+fn holders<'a>(others: &'a [Member], peer: &'a str, api: &'a str) -> Vec<(&'a Member, &'a str)> {
     let has_api = |member: &Member| member.api_address.eq_ignore_ascii_case(api);
     let is_shared = others.iter().filter(|member| has_api(member)).count() > 1;
-    for member in others.iter().filter(|member| !member.is_silent()) {
-        let mut addresses = [peer, api].into_iter();
-        let in_use = addresses.find(|address| {
+    let held = others.iter().filter(|member| !member.is_silent()).filter_map(|member| {
+        let address = [peer, api].into_iter().find(|address| {
             member.peer_address.eq_ignore_ascii_case(address)
                 || (member.api_address.eq_ignore_ascii_case(address) && !is_shared)
         });
-        if let Some(address) = in_use {
-            let reason = format!(
-                "node {} has the address {address} already; choose another one, or, if that node has just stopped, \
-                 try again when `aegis status` shows it as silent",
-                member.id
-            );
-            return Err(ChangeError::Invalid { reason });
-        }
-    }
-    Ok(())
+        Some((member, address?))
+    });
+    held.collect()
 }
 
 impl Service {
+    /// Fails if another member answers at one of these addresses.
+    async fn check_addresses(&self, others: &[Member], peer: &str, api: &str) -> Result<(), ChangeError> {
+        for (member, address) in holders(others, peer, api) {
+            if !self.backend.has_left_address(member).await {
+                let reason = format!(
+                    "node {} has the address {address} already; choose another one, or, if that node has just stopped, \
+                     try again when `aegis status` shows it as silent",
+                    member.id
+                );
+                return Err(ChangeError::Invalid { reason });
+            }
+        }
+        Ok(())
+    }
+
     pub(crate) async fn add_learner(
         &self,
         token: Credential,
@@ -49,7 +57,7 @@ impl Service {
                 let reason = format!("node {} has the name {} already; choose another one", member.id, member.name);
                 return Err(ChangeError::Invalid { reason });
             }
-            check_addresses(&members, &learner.peer_address, &learner.api_address)?;
+            self.check_addresses(&members, &learner.peer_address, &learner.api_address).await?;
         }
         self.backend.add_learner(token, learner, standby).await
     }
@@ -62,7 +70,7 @@ impl Service {
     ) -> Result<(), ChangeError> {
         let mut others = self.backend.members().await?;
         others.retain(|member| member.id != id);
-        check_addresses(&others, &addresses.peer_address, &addresses.api_address)?;
+        self.check_addresses(&others, &addresses.peer_address, &addresses.api_address).await?;
         self.backend.relocate(token, id, addresses).await
     }
 
@@ -151,18 +159,14 @@ mod tests {
     #[test]
     fn the_addresses_of_a_member_are_free_once_it_is_silent() {
         for (peer, api) in [("HOST-2:8004", "new:8003"), ("new:8004", "api:8003")] {
-            assert!(matches!(
-                check_addresses(&[member(2, "following")], peer, api),
-                Err(ChangeError::Invalid { reason })
-                    if reason.starts_with("node 2 has") && reason.ends_with("shows it as silent")
-            ));
-            assert!(check_addresses(&[member(2, "silent")], peer, api).is_ok());
+            assert_eq!(holders(&[member(2, "following")], peer, api).len(), 1);
+            assert!(holders(&[member(2, "silent")], peer, api).is_empty());
         }
     }
 
     #[test]
     fn members_share_the_address_of_a_load_balancer() {
         let members = [member(1, "leading"), member(2, "following")];
-        assert!(check_addresses(&members, "host-3:8004", "api:8003").is_ok());
+        assert!(holders(&members, "host-3:8004", "api:8003").is_empty());
     }
 }

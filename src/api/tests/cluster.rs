@@ -146,7 +146,7 @@ async fn failed_writes_have_a_code_and_retry_after() {
     let held = || SubmitError::Held(Box::new(SubmitError::Stopping));
     world.node.set_faults(|faults| faults.submit = Some(held));
     let refused = world.post("/votes").json(&vote).send().await;
-    let detail = refused.problem(503, "stopping");
+    let detail = refused.problem(504, "outcome_unknown");
     assert!(detail.contains("may still count"), "{detail}");
     world.node.set_faults(|faults| faults.submit = None);
     world.post("/votes").json(&vote).send().await.ok(201);

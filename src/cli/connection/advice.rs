@@ -64,6 +64,13 @@ impl Failure {
             | ClientError::DownloadToOutput
             | ClientError::RepeatedApprover
             | ClientError::TooFewApprovers { .. } => (Exit::Usage, None),
+            ClientError::Unreachable { .. } | ClientError::Unserved { .. } if error.may_take_effect() => (
+                Exit::Unreachable,
+                Some(
+                    "the request may still take effect, for example when a node that is cut off returns; `aegis status` \
+                     shows which nodes work",
+                ),
+            ),
             ClientError::Unreachable { tried } => (Exit::Unreachable, Some(how_to_reach(tried))),
             ClientError::Unserved { problem, .. } => (
                 Exit::Unreachable,
@@ -152,10 +159,7 @@ fn clock(problem: &ProblemDocument, now: Timestamp) -> Option<String> {
 /// Advice for the case that no node could be reached.
 fn how_to_reach(tried: &[(String, String)]) -> &'static str {
     let says = |words| tried.iter().any(|(_, reason)| reason.contains(words));
-    if says("may have received") {
-        "the request may still take effect, for example when a node that is cut off returns; `aegis status` shows \
-         which nodes work"
-    } else if says("not valid for name") {
+    if says("not valid for name") {
         "the node's certificate is for another name or address: use that one in --endpoint, or make a certificate for \
          this one with `aegis init --renew ID --host HOST`"
     } else if says("certificate expired") || says("certificate not valid yet") {

@@ -144,6 +144,26 @@ fn an_unanswered_write_may_have_been_received() {
 }
 
 #[test]
+fn a_write_stays_in_doubt_after_any_answer_that_leaves_it_open() {
+    let answer = |status: &str, members: &str| reply(status, "retry-after: 900\r\n", &format!("{{{members}}}"));
+    let unserved = |members| answer("503 Service Unavailable", members);
+    for (first, may_take_effect) in [
+        (unserved(r#""may_take_effect": false"#), false),
+        (unserved(r#""may_take_effect": true"#), true),
+        (unserved(r#""reason": "ballot_held""#), true),
+        (answer("502 Bad Gateway", ""), true),
+        (String::new(), true),
+    ] {
+        for last in [unserved(r#""may_take_effect": false"#), answer("507 Insufficient Storage", "")] {
+            let nodes = [MockNode::answering(&[&first]), MockNode::answering(&[&last])];
+            let client = client(&[&nodes[0].endpoint, &nodes[1].endpoint], LONG);
+            let error = ask(client.post_same("/x", &json!({}))).unwrap_err();
+            assert_eq!(error.may_take_effect(), may_take_effect, "{first}: {error}");
+        }
+    }
+}
+
+#[test]
 fn the_client_waits_as_long_as_a_node_asks() {
     let busy = reply("503 Service Unavailable", "retry-after: 0\r\n", BUSY);
     let node = MockNode::answering(&[&busy, &busy, &reply("201 Created", "", "{}")]);

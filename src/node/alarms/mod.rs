@@ -1,5 +1,6 @@
 //! The problems of a node that need an operator's attention.
 
+mod cleaning;
 mod config_changed;
 mod links;
 mod old_data;
@@ -10,16 +11,17 @@ mod snapshots;
 mod undecrypted;
 
 use std::sync::{Arc, Mutex, PoisonError};
-use std::time::Duration;
+use std::time::{Duration, Instant};
 
 use aegis_answers::RemedyCommand;
 use aegis_answers::node::Alarm;
-use aegis_config::Config;
 use aegis_drafting::Drafting;
 use aegis_ledger::{Genesis, LedgerTime, query};
+use aegis_peers::Peers;
 use aegis_raft::{Clock as _, RaftNode, SystemClock};
 use aegis_storage::Store;
 
+pub(super) use self::cleaning::CleaningFailure;
 pub(super) use self::config_changed::ConfigChanges;
 pub(super) use self::old_data::OldData;
 use self::raised::RaisedAlarms;
@@ -34,6 +36,7 @@ use super::replica::LedgerReplica;
 use super::setup::NodeSetup;
 use crate::cluster::reports::PeerReports;
 use crate::observe::founding;
+use crate::outside::OutsideValue;
 
 /// The alarm `ledger_time_ahead` is raised if ledger time is further ahead of the clocks than this.
 /// `raft.clock_tolerance_ms`, the difference that nodes accept, is at most a minute.
@@ -49,9 +52,10 @@ pub(super) struct NodeAlarms {
     drafting: Arc<Drafting>,
     reports: Arc<PeerReports>,
     set_back: SetBackNodes,
-    old_data: OldData,
-    config: Arc<Config>,
-    config_changes: ConfigChanges,
+    peers: Peers,
+    cleaning: CleaningFailure,
+    /// The alarms about files beside the store.
+    of_files: OutsideValue<Vec<Alarm>>,
     raised: Mutex<RaisedAlarms>,
 }
 
@@ -62,6 +66,8 @@ impl NodeAlarms {
         reports: Arc<PeerReports>,
         old_data: OldData,
     ) -> Self {
+        let config = Arc::clone(&setup.config);
+        let changes = ConfigChanges::new(Arc::clone(&config));
         Self {
             genesis: Arc::clone(&setup.genesis),
             api_certificate: Arc::clone(&setup.api_certificate),
@@ -71,10 +77,10 @@ impl NodeAlarms {
             comparisons: Arc::clone(&replica.comparisons),
             drafting: Arc::clone(&replica.drafting),
             set_back: SetBackNodes::new(setup, replica, Arc::clone(&reports)),
-            old_data,
             reports,
-            config: Arc::clone(&setup.config),
-            config_changes: ConfigChanges::new(Arc::clone(&setup.config)),
+            peers: replica.peers.clone(),
+            cleaning: replica.cleaning.clone(),
+            of_files: OutsideValue::new(move || changes.alarm().into_iter().chain(old_data.alarms(&config)).collect()),
             raised: Mutex::default(),
         }
     }
@@ -108,6 +114,7 @@ impl NodeAlarms {
         alarms.extend(founding::alarm(&self.store));
         alarms.extend(self.disk_alarms());
         alarms.extend(self.raft.missed_deadline().map(links::alarm));
+        alarms.extend(links::unresolved_names(&self.peers));
         alarms.extend(snapshots::alarms(self.raft.status()));
         alarms.extend(self.comparisons.alarms());
         alarms.extend(drafts::alarms(&self.drafting));
@@ -120,8 +127,7 @@ impl NodeAlarms {
         let own = self.raft.members().into_iter().find(|member| member.id == self.raft.id());
         alarms.extend(own.and_then(|own| self.api_certificate.name_alarm(own.id.get(), &own.node.api_addr)));
         alarms.extend(self.distrusted_nodes());
-        alarms.extend(self.config_changes.alarm());
-        alarms.extend(self.old_data.alarms(&self.config));
+        alarms.extend(self.of_files.get());
         self.raised
             .lock()
             .unwrap_or_else(PoisonError::into_inner)
@@ -183,6 +189,8 @@ impl NodeAlarms {
             );
             let remedy = "free some space or enlarge the disk; the node then cleans its files";
             alarms.push(Alarm::new("no_space_for_cleaning", problem).with_remedy(remedy));
+        } else {
+            alarms.extend(self.cleaning.alarm(Instant::now()));
         }
         if let Some(stall) = self.raft.disk_stall() {
             let problem = format!("the disk has not finished a write for {} s", stall.as_secs());

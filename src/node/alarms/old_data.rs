@@ -11,11 +11,11 @@ use aegis_config::Config;
 use aegis_ledger::Genesis;
 use aegis_raft::RaftNode;
 use aegis_storage::Store;
-use tokio::task::spawn_blocking;
 use tokio::time::sleep;
 
 use crate::folder::old_data;
 use crate::offline::{aside_name, count_missing_writes, store_folder};
+use crate::outside;
 
 /// The pause before a node asks again whether it has caught up.
 const RETRY_PAUSE: Duration = Duration::from_millis(200);
@@ -27,7 +27,7 @@ pub(crate) struct OldData(Arc<OnceLock<BTreeMap<PathBuf, anyhow::Result<u64>>>>)
 impl OldData {
     /// Compares the folders with the ledger, as soon as this node has caught up.
     pub(crate) async fn compare(self, config: Arc<Config>, genesis: Arc<Genesis>, raft: Arc<RaftNode>, store: Store) {
-        let folders = folders(&config);
+        let folders = outside::run(move || Ok(folders(&config))).await.unwrap_or_default();
         while !folders.is_empty() && raft.read_barrier().await.is_err() {
             sleep(RETRY_PAUSE).await;
         }
@@ -39,8 +39,8 @@ impl OldData {
                 has_data.and_then(|has| if has { count_missing_writes(&dir, &genesis, &store.view()) } else { Ok(0) }),
             )
         };
-        let compared = spawn_blocking(move || _ = self.0.get_or_init(|| folders.into_iter().map(count).collect()));
-        compared.await.expect("comparing does not panic");
+        // After an error, the alarm says that the folders were not compared.
+        outside::run(move || Ok(self.0.set(folders.into_iter().map(count).collect()))).await.ok();
     }
 
     pub(super) fn alarms(&self, config: &Config) -> Vec<Alarm> {

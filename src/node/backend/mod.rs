@@ -24,7 +24,7 @@ use aegis_committee::SeatHandle;
 use aegis_crypto::{SeatNo, Signatures};
 use aegis_drafting::Drafting;
 use aegis_ledger::{Answer, ArchiveError, Entry, Genesis, LedgerTime, LogIndex, ReceivedBallot};
-use aegis_peers::{Endpoint, NodeId, SuccessionExchange as _};
+use aegis_peers::{Endpoint, NodeId, Peers, SuccessionExchange as _};
 use aegis_raft::{Clock as _, MemberAddresses, RaftNode, SystemClock};
 use aegis_storage::Store;
 use bytes::Bytes;
@@ -77,6 +77,7 @@ pub(super) struct NodeBackend {
     alarms: NodeAlarms,
     backups: Backups,
     endpoint: Arc<Endpoint>,
+    peers: Peers,
     successions: Arc<Successions>,
 }
 
@@ -117,6 +118,7 @@ impl NodeBackend {
             reports: Arc::clone(&cluster.reports),
             writes: parts.writes,
             endpoint: Arc::clone(&parts.connections.endpoint),
+            peers: replica.peers.clone(),
             successions: Arc::clone(&parts.connections.successions),
             readings: ReadingCollector::new(parts.reading, replica.peers.clone()),
             members: MemberDirectory {
@@ -313,6 +315,13 @@ impl Backend for NodeBackend {
             AdminCommand::Relocate { id: node.0, peer_addr: addresses.peer_address, api_addr: addresses.api_address },
         )
         .boxed()
+    }
+
+    fn has_left_address<'a>(&'a self, member: &'a Member) -> BoxFuture<'a, bool> {
+        match (NodeId::new(member.id.0), member.peer_address.parse()) {
+            (Some(node), Ok(address)) => self.peers.has_left(node, address).boxed(),
+            _ => std::future::ready(false).boxed(),
+        }
     }
 
     fn is_witness(&self, node: NodeNumber) -> bool {

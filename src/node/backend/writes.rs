@@ -56,10 +56,9 @@ impl Writes {
 
     pub(super) async fn submit(&self, entry: Entry, credential: Credential) -> Result<(LogIndex, Answer), SubmitError> {
         self.check_can_write()?;
-        if let Some(forwarder) = &self.forwarder {
-            forwarder.forward_statement(&entry.command);
-        }
-        self.replicate(entry.encode().into(), Bytes::from_owner(credential)).await
+        let is_held = self.forwarder.as_ref().is_some_and(|forwarder| forwarder.forward_statement(&entry.command));
+        let replicated = self.replicate(entry.encode().into(), Bytes::from_owner(credential)).await;
+        replicated.map_err(|error| if is_held { SubmitError::Held(Box::new(error)) } else { error })
     }
 
     pub(super) fn needs_hints(&self) -> bool {

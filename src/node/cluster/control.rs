@@ -22,14 +22,7 @@ pub(crate) struct ClusterControl {
 impl ClusterControl {
     pub(crate) fn new(config: &Config, replica: &LedgerReplica, seat: Option<SeatHandle>) -> Self {
         let LedgerReplica { raft, store, peers, admission, .. } = replica;
-        let reports = Arc::new(PeerReports::new(
-            config,
-            Arc::clone(raft),
-            peers.clone(),
-            store.clone(),
-            seat,
-            Arc::clone(admission),
-        ));
+        let reports = Arc::new(PeerReports::new(config, replica, seat));
         let levels = Arc::new(Levels::new(config, Arc::clone(raft), store.clone(), Arc::clone(&reports)));
         let autopilot = Arc::new(Autopilot::new(Arc::clone(raft), Arc::clone(&reports), config));
         let admin = Arc::new(Admin {

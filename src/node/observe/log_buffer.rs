@@ -1,16 +1,13 @@
-//! Buffers log lines, and writes them out on a thread.
-//!
-//! A busy node needs only one wake-up and one write for many lines. Error lines may be the last of
-//! the process, so the thread that logs one writes it at once, after all lines that are still
-//! buffered.
+//! Buffers log lines, and writes them out on a thread. No other thread touches the output, which may hang.
 
 use std::io::{self, Write};
 use std::sync::{Arc, Condvar, Mutex, MutexGuard, PoisonError};
-use std::thread::{self, JoinHandle};
+use std::thread;
 use std::time::Duration;
 
-use tracing::{Level, Metadata};
 use tracing_subscriber::fmt::MakeWriter;
+
+use super::targets;
 
 /// How long the first buffered line waits for other lines, so that they are written together.
 const WRITE_DELAY: Duration = Duration::from_millis(20);
@@ -19,76 +16,49 @@ const WRITE_BYTES: usize = 64 << 10;
 /// The maximum size of the buffer. Lines that do not fit are dropped and counted.
 const BUFFER_BYTES_MAX: usize = 4 << 20;
 
-/// Accepts log lines. Cheap to clone.
-#[derive(Clone)]
-pub(crate) struct Lines {
-    shared: Arc<SharedLines>,
-}
+pub(super) type LogOutput = Box<dyn Write + Send>;
 
-struct SharedLines {
+/// Accepts log lines. Cheap to clone.
+#[derive(Clone, Default)]
+pub(super) struct Lines(Arc<SharedLines>);
+
+#[derive(Default)]
+pub(super) struct SharedLines {
     buffer: Mutex<Buffer>,
-    /// Wakes the thread when lines arrive or the writer closes.
     arrived: Condvar,
-    /// Locked before `buffer`, so lines keep their order.
-    sink: Mutex<Sink>,
+    written: Condvar,
 }
 
 #[derive(Default)]
 struct Buffer {
     lines: Vec<u8>,
+    /// The bytes that were ever added.
+    added: usize,
+    /// The bytes that were ever passed to the output.
+    written: usize,
+    /// The lines that were lost since the last report.
     dropped: usize,
-    is_closing: bool,
+    next_output: Option<LogOutput>,
 }
 
-struct Sink {
-    out: Box<dyn Write + Send>,
-    /// The lines that are being written. The memory is reused.
-    batch: Vec<u8>,
-}
-
-/// Owns the thread that writes. Dropping it writes all buffered lines.
-pub(crate) struct LineWriter {
-    lines: Lines,
-    thread: Option<JoinHandle<()>>,
-}
-
-impl LineWriter {
-    /// Starts the thread, which writes to `out`.
-    pub(crate) fn spawn(out: Box<dyn Write + Send>) -> io::Result<(Self, Lines)> {
-        let lines = Lines {
-            shared: Arc::new(SharedLines {
-                buffer: Mutex::default(),
-                arrived: Condvar::new(),
-                sink: Mutex::new(Sink { out, batch: Vec::new() }),
-            }),
-        };
-        let shared = Arc::clone(&lines.shared);
-        let thread = thread::Builder::new().name("log-lines".to_owned()).spawn(move || shared.run())?;
-        let writer = Self { lines: lines.clone(), thread: Some(thread) };
-        Ok((writer, lines))
+impl Lines {
+    /// Starts the thread that writes to `output`. It runs until the process ends.
+    pub(super) fn spawn(output: LogOutput) -> io::Result<Self> {
+        let lines = Self::default();
+        let shared = Arc::clone(&lines.0);
+        thread::Builder::new().name("log-lines".to_owned()).spawn(move || shared.run(output))?;
+        Ok(lines)
     }
 
-    /// Writes the buffered lines to the old output, and later ones to `out`.
-    pub(crate) fn write_to(&self, out: Box<dyn Write + Send>) {
-        let shared = &self.lines.shared;
-        shared.write_out(&[]);
-        shared.sink.lock().unwrap_or_else(PoisonError::into_inner).out = out;
+    pub(super) fn write_to(&self, output: LogOutput) {
+        self.0.buffer().next_output = Some(output);
     }
 
-    /// The number of lines that were lost because the writer could not keep up or could not write.
-    pub(crate) fn dropped(&self) -> usize {
-        self.lines.shared.buffer().dropped
-    }
-}
-
-impl Drop for LineWriter {
-    fn drop(&mut self) {
-        self.lines.shared.buffer().is_closing = true;
-        self.lines.shared.arrived.notify_one();
-        if let Some(thread) = self.thread.take() {
-            // If the thread panicked, the panic hook has already reported that.
-            thread.join().ok();
-        }
+    /// Waits until the lines so far are written, but no longer than `limit`.
+    pub(super) fn flush(&self, limit: Duration) {
+        let buffer = self.0.buffer();
+        let added = buffer.added;
+        drop(self.0.written.wait_timeout_while(buffer, limit, |buffer| buffer.written < added));
     }
 }
 
@@ -97,23 +67,41 @@ impl SharedLines {
         self.buffer.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
-    fn run(&self) {
-        let mut is_closing = false;
-        while !is_closing {
-            let buffer = self
-                .arrived
-                .wait_while(self.buffer(), |buffer| buffer.lines.is_empty() && !buffer.is_closing)
-                .unwrap_or_else(PoisonError::into_inner);
-            let (buffer, _) = self
-                .arrived
-                .wait_timeout_while(buffer, WRITE_DELAY, |buffer| {
-                    buffer.lines.len() < WRITE_BYTES && !buffer.is_closing
-                })
-                .unwrap_or_else(PoisonError::into_inner);
-            is_closing = buffer.is_closing;
+    fn run(&self, mut output: LogOutput) {
+        let mut batch = Vec::new();
+        loop {
+            if let Some(next) = self.take(&mut batch) {
+                output = next;
+            }
+            let is_written = output.write_all(&batch).and_then(|()| output.flush()).is_ok();
+            let mut buffer = self.buffer();
+            buffer.written += batch.len();
+            let mut lost = 0;
+            match is_written {
+                true => lost = std::mem::take(&mut buffer.dropped),
+                false => buffer.dropped += batch.iter().filter(|byte| **byte == b'\n').count(),
+            }
             drop(buffer);
-            self.write_out(&[]);
+            self.written.notify_all();
+            batch.clear();
+            if lost > 0 {
+                tracing::warn!(
+                    target: targets::PROCESS,
+                    lines = lost,
+                    "log lines were lost, because they could not be written in time"
+                );
+            }
         }
+    }
+
+    /// Waits for lines, and moves them to `batch`. Returns their output, if it has changed.
+    fn take(&self, batch: &mut Vec<u8>) -> Option<LogOutput> {
+        let buffer = self.arrived.wait_while(self.buffer(), |buffer| buffer.lines.is_empty());
+        let buffer = buffer.unwrap_or_else(PoisonError::into_inner);
+        let filled = self.arrived.wait_timeout_while(buffer, WRITE_DELAY, |buffer| buffer.lines.len() < WRITE_BYTES);
+        let (mut buffer, _) = filled.unwrap_or_else(PoisonError::into_inner);
+        std::mem::swap(batch, &mut buffer.lines);
+        buffer.next_output.take()
     }
 
     fn add(&self, line: &[u8]) {
@@ -125,39 +113,18 @@ impl SharedLines {
             return;
         }
         buffer.lines.extend_from_slice(line);
+        buffer.added += line.len();
         drop(buffer);
         if before == 0 || (before < WRITE_BYTES && after >= WRITE_BYTES) {
             self.arrived.notify_one();
         }
     }
-
-    /// Writes all buffered lines, followed by `last`.
-    fn write_out(&self, last: &[u8]) {
-        let mut sink = self.sink.lock().unwrap_or_else(PoisonError::into_inner);
-        let Sink { out, batch } = &mut *sink;
-        std::mem::swap(batch, &mut self.buffer().lines);
-        batch.extend_from_slice(last);
-        if out.write_all(batch).and_then(|()| out.flush()).is_err() {
-            let lost = batch.iter().filter(|byte| **byte == b'\n').count();
-            self.buffer().dropped += lost;
-        }
-        batch.clear();
-    }
 }
 
-/// Accepts one log line, which `tracing` passes in a single write.
-pub(crate) struct LogLine<'a> {
-    lines: &'a SharedLines,
-    is_urgent: bool,
-}
-
-impl Write for LogLine<'_> {
+/// `tracing` passes each line in a single write.
+impl Write for &SharedLines {
     fn write(&mut self, line: &[u8]) -> io::Result<usize> {
-        if self.is_urgent {
-            self.lines.write_out(line);
-        } else {
-            self.lines.add(line);
-        }
+        self.add(line);
         Ok(line.len())
     }
 
@@ -167,15 +134,10 @@ impl Write for LogLine<'_> {
 }
 
 impl<'a> MakeWriter<'a> for Lines {
-    type Writer = LogLine<'a>;
+    type Writer = &'a SharedLines;
 
-    fn make_writer(&'a self) -> LogLine<'a> {
-        LogLine { lines: &self.shared, is_urgent: false }
-    }
-
-    /// Error lines are written at once, since the process may exit right after.
-    fn make_writer_for(&'a self, metadata: &Metadata<'_>) -> LogLine<'a> {
-        LogLine { lines: &self.shared, is_urgent: *metadata.level() == Level::ERROR }
+    fn make_writer(&'a self) -> &'a SharedLines {
+        &self.0
     }
 }
 
@@ -185,7 +147,9 @@ mod tests {
 
     use super::*;
 
-    /// Sends every write to a channel, and blocks until it is received.
+    const LONG: Duration = Duration::from_secs(600);
+
+    /// Sends every write to a channel, and blocks while that is full.
     struct ChannelWriter(mpsc::SyncSender<Vec<u8>>);
 
     impl Write for ChannelWriter {
@@ -199,80 +163,55 @@ mod tests {
         }
     }
 
-    fn writer() -> (LineWriter, Lines, mpsc::Receiver<Vec<u8>>) {
-        let (sender, written) = mpsc::sync_channel(0);
-        let (writer, lines) = LineWriter::spawn(Box::new(ChannelWriter(sender))).unwrap();
-        (writer, lines, written)
+    fn output(capacity: usize) -> (LogOutput, mpsc::Receiver<Vec<u8>>) {
+        let (sender, written) = mpsc::sync_channel(capacity);
+        (Box::new(ChannelWriter(sender)), written)
     }
 
-    #[test]
-    fn urgent_lines_are_written_at_once_in_order() {
-        let (sender, written) = mpsc::sync_channel(8);
-        let (_writer, lines) = LineWriter::spawn(Box::new(ChannelWriter(sender))).unwrap();
-        for n in 0..100 {
-            lines.shared.add(format!("{n}\n").as_bytes());
-        }
-        lines.shared.write_out(b"last\n");
-        let text: Vec<u8> = written.try_iter().flatten().collect();
-        let text = String::from_utf8(text).unwrap();
-        let expected = (0..100).map(|n| n.to_string()).chain(["last".to_owned()]);
-        assert!(text.lines().eq(expected), "{text}");
-    }
-
-    /// Logs a line, and waits until the thread is blocked while writing it.
-    fn block_writer(lines: &Lines, line: &[u8]) {
-        lines.shared.add(line);
-        while !lines.shared.buffer().lines.is_empty() {
+    /// Returns lines whose thread is blocked while it writes `line`.
+    fn blocked(line: &[u8]) -> (Lines, mpsc::Receiver<Vec<u8>>) {
+        let (output, written) = output(0);
+        let lines = Lines::spawn(output).unwrap();
+        lines.0.add(line);
+        while !lines.0.buffer().lines.is_empty() {
             thread::yield_now();
         }
+        (lines, written)
     }
 
     #[test]
     fn buffered_lines_are_written_together() {
-        let (_writer, lines, written) = writer();
-        block_writer(&lines, b"first\n");
-        lines.shared.add(b"second\n");
-        lines.shared.add(b"third\n");
+        let (lines, written) = blocked(b"first\n");
+        lines.0.add(b"second\n");
+        lines.0.add(b"third\n");
         assert_eq!(written.recv().unwrap(), b"first\n");
         assert_eq!(written.recv().unwrap(), b"second\nthird\n");
     }
 
     #[test]
     fn lines_beyond_the_buffer_are_dropped_and_counted() {
-        let (writer, lines, written) = writer();
         let line = [vec![b'x'; (1 << 20) - 1], vec![b'\n']].concat();
-        block_writer(&lines, &line);
+        let (lines, written) = blocked(&line);
         for _ in 0..6 {
-            lines.shared.add(&line);
+            lines.0.add(&line);
         }
-        assert_eq!(writer.dropped(), 2);
+        lines.flush(Duration::from_millis(1));
+        assert_eq!(lines.0.buffer().dropped, 2);
         drop(written);
-        let lines = lines.shared;
-        drop(writer);
-        assert_eq!(lines.buffer().dropped, 2 + 5, "lines that could not be written were not counted");
+        lines.flush(LONG);
+        assert_eq!(lines.0.buffer().dropped, 2 + 5, "lines that could not be written were not counted");
     }
 
     #[test]
-    fn later_lines_go_to_the_new_output() {
-        let [(before, earlier), (after, later)] = [mpsc::sync_channel(8), mpsc::sync_channel(8)];
-        let (writer, lines) = LineWriter::spawn(Box::new(ChannelWriter(before))).unwrap();
-        lines.shared.add(b"a\n");
-        writer.write_to(Box::new(ChannelWriter(after)));
-        lines.shared.add(b"b\n");
-        drop(writer);
-        drop(lines);
-        let text = |written: mpsc::Receiver<Vec<u8>>| written.iter().flatten().collect::<Vec<u8>>();
+    fn a_flush_waits_for_the_lines_and_later_ones_go_to_the_new_output() {
+        let [(before, earlier), (after, later)] = [output(8), output(8)];
+        let lines = Lines::spawn(before).unwrap();
+        lines.0.add(b"a\n");
+        lines.flush(LONG);
+        lines.write_to(after);
+        lines.0.add(b"b\n");
+        lines.flush(LONG);
+        let text = |written: mpsc::Receiver<Vec<u8>>| written.try_iter().flatten().collect::<Vec<u8>>();
         assert_eq!((text(earlier), text(later)), (b"a\n".to_vec(), b"b\n".to_vec()));
-    }
-
-    #[test]
-    fn dropping_the_writer_writes_buffered_lines() {
-        let (writer, lines, written) = writer();
-        let reader = thread::spawn(move || written.iter().flatten().collect::<Vec<u8>>());
-        lines.shared.add(b"a\n");
-        lines.shared.add(b"b\n");
-        drop(writer);
-        drop(lines);
-        assert_eq!(reader.join().unwrap(), b"a\nb\n");
     }
 }

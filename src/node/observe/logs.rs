@@ -3,8 +3,7 @@
 //! A text line is `<time> <LEVEL> <target>: <message> key=value ...`; the ledger's own
 //! events read `<time> <EVENT> <principal> key=value ...`, so
 //! `grep 'VOTE_CAST member-017 '` finds a voter's ballots. Lines wait in a bounded buffer;
-//! if the disk cannot keep up, lines are dropped and counted, so votes are not delayed.
-//! Error lines are written before the call returns, since the process may exit right after.
+//! if the output cannot keep up, lines are dropped and counted, so votes are not delayed.
 
 use std::backtrace::{Backtrace, BacktraceStatus};
 use std::fmt::{self, Write as _};
@@ -13,6 +12,8 @@ use std::io;
 use std::os::unix::fs::OpenOptionsExt;
 use std::panic::{self, PanicHookInfo};
 use std::path::{Path, PathBuf};
+use std::sync::OnceLock;
+use std::time::Duration;
 
 use tracing::field::{Field, Visit};
 use tracing_subscriber::EnvFilter;
@@ -20,8 +21,13 @@ use tracing_subscriber::fmt::format::Writer;
 use tracing_subscriber::fmt::{FmtContext, FormatEvent, FormatFields};
 use tracing_subscriber::registry::LookupSpan;
 
-use super::log_buffer::{LineWriter, Lines};
+use super::log_buffer::{Lines, LogOutput};
 use super::targets;
+
+/// How long a process that ends waits for its log.
+const FLUSH_LIMIT: Duration = Duration::from_secs(1);
+
+static LINES: OnceLock<Lines> = OnceLock::new();
 
 /// The format of log lines.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -56,48 +62,38 @@ pub(crate) enum LogsError {
     Twice,
 }
 
-/// The process's logs. Dropping this writes all lines that are still buffered.
-pub(crate) struct Logs {
-    writer: LineWriter,
-    file: Option<PathBuf>,
+/// Opens the log file again, after a rotation has renamed it. After an error, lines still go to the old one.
+pub(crate) fn reopen(file: &Path) -> Result<(), LogsError> {
+    let output = open(file)?;
+    if let Some(lines) = LINES.get() {
+        lines.write_to(output);
+    }
+    Ok(())
 }
 
-impl Logs {
-    /// Opens the log file again, after a rotation has renamed it.
-    ///
-    /// # Errors
-    /// The file cannot be opened; lines still go to the old one.
-    pub(crate) fn reopen(&self) -> Result<(), LogsError> {
-        if let Some(path) = &self.file {
-            self.writer.write_to(open(path)?);
-        }
-        Ok(())
-    }
-
-    /// The number of lines that were lost because the writer could not keep up or could not write.
-    #[must_use]
-    pub(crate) fn lines_dropped(&self) -> usize {
-        self.writer.dropped()
+/// Call this before the process ends.
+pub(crate) fn flush() {
+    if let Some(lines) = LINES.get() {
+        lines.flush(FLUSH_LIMIT);
     }
 }
 
 /// Sends all logs of the process, including panics, to standard error or to a file, which is
 /// created with mode 0640.
-pub(crate) fn init(filter: &str, format: LineFormat, file: Option<&Path>) -> Result<Logs, LogsError> {
+pub(crate) fn init(filter: &str, format: LineFormat, file: Option<&Path>) -> Result<(), LogsError> {
     let filter =
         EnvFilter::try_new(filter).map_err(|source| LogsError::Filter { filter: filter.to_owned(), source })?;
-    let out: Box<dyn io::Write + Send> = match file {
+    let output: LogOutput = match file {
         None => Box::new(io::stderr()),
         Some(path) => open(path)?,
     };
-    let (writer, lines) = LineWriter::spawn(out).map_err(LogsError::Thread)?;
-    install(filter, format, lines)?;
+    let lines = Lines::spawn(output).map_err(LogsError::Thread)?;
+    install(filter, format, LINES.get_or_init(|| lines).clone())?;
     panic::set_hook(Box::new(log_panic));
-    let file = file.map(Path::to_owned);
-    Ok(Logs { writer, file })
+    Ok(())
 }
 
-fn open(path: &Path) -> Result<Box<dyn io::Write + Send>, LogsError> {
+fn open(path: &Path) -> Result<LogOutput, LogsError> {
     let opened = OpenOptions::new().append(true).create(true).mode(0o640).open(path);
     let file = opened.map_err(|source| LogsError::File { path: path.to_owned(), source })?;
     Ok(Box::new(file))
@@ -116,6 +112,7 @@ fn log_panic(info: &PanicHookInfo<'_>) {
         "panic: {}",
         info.payload_as_str().unwrap_or("without a message")
     );
+    flush();
 }
 
 fn install(filter: EnvFilter, format: LineFormat, lines: Lines) -> Result<(), LogsError> {

@@ -23,6 +23,7 @@ use tokio::task::{JoinError, spawn_blocking};
 
 use super::contacts::Contacts;
 use super::{metrics, targets};
+use crate::outside::OutsideValue;
 
 /// The method by which a node asks another for its [`NodeReading`]. The answer is JSON, to which later versions can add
 /// members.
@@ -54,6 +55,18 @@ pub(crate) struct OwnReading {
     pub(crate) store: Store,
     pub(crate) raft: Arc<RaftNode>,
     pub(crate) contacts: Arc<Contacts>,
+    pub(crate) authorities: OutsideValue<String>,
+}
+
+/// The text of the file `peers.authority`.
+pub(crate) fn authorities(config: &Config) -> OutsideValue<String> {
+    let path = config.peers.authority.clone();
+    OutsideValue::new(move || {
+        std::fs::read_to_string(&path).unwrap_or_else(|error| {
+            tracing::warn!(target: targets::BACKEND, %error, "cannot read `peers.authority`");
+            String::new()
+        })
+    })
 }
 
 impl OwnReading {
@@ -80,11 +93,8 @@ impl OwnReading {
     }
 
     async fn settings(&self) -> anyhow::Result<NodeSettings> {
-        let authorities = tokio::fs::read_to_string(&self.config.peers.authority).await;
-        let authorities = authorities.unwrap_or_else(|error| {
-            tracing::warn!(target: targets::BACKEND, %error, "cannot read `peers.authority`");
-            String::new()
-        });
+        let authorities = self.authorities.clone();
+        let authorities = spawn_blocking(move || authorities.get()).await?;
         let identity = self.store.identity();
         Ok(NodeSettings {
             cluster_id: identity.cluster_id,

@@ -28,7 +28,7 @@ use opentelemetry_sdk::Resource;
 use opentelemetry_sdk::propagation::TraceContextPropagator;
 use opentelemetry_sdk::resource::EnvResourceDetector;
 use opentelemetry_sdk::trace::{SdkTracer, SdkTracerProvider};
-use tokio::runtime::Handle;
+use tokio::runtime::{Builder, Runtime};
 use url::Url;
 
 use super::targets;
@@ -112,7 +112,8 @@ fn resource(node: &str) -> Resource {
 #[derive(Debug)]
 struct Sender {
     http: reqwest::Client,
-    runtime: Handle,
+    /// It is never dropped, since that would wait for the look-up of the collector's name.
+    runtime: &'static Runtime,
 }
 
 #[async_trait]
@@ -125,8 +126,8 @@ impl HttpClient for Sender {
 }
 
 impl Traces {
-    /// Starts tracing, if the environment names a collector. The traces are sent on `runtime`.
-    pub fn from_environment(node: &str, runtime: &Handle) -> Result<Option<Arc<Self>>> {
+    /// Starts tracing, if the environment names a collector.
+    pub fn from_environment(node: &str) -> Result<Option<Arc<Self>>> {
         let Some(endpoint) = endpoint() else {
             return Ok(None);
         };
@@ -135,7 +136,9 @@ impl Traces {
         let url = url.with_context(|| {
             format!("`{endpoint}` is not the address of a collector, such as http://127.0.0.1:4318")
         })?;
-        let sender = Sender { http: client_of_others(&url, EXPORT_TIMEOUT)?, runtime: runtime.clone() };
+        let mut runtime = Builder::new_multi_thread();
+        let runtime = runtime.thread_name("traces").worker_threads(1).max_blocking_threads(1).enable_all().build()?;
+        let sender = Sender { http: client_of_others(&url, EXPORT_TIMEOUT)?, runtime: Box::leak(Box::new(runtime)) };
         let exporter = SpanExporter::builder().with_http().with_http_client(sender).build()?;
         let provider = SdkTracerProvider::builder().with_batch_exporter(exporter).with_resource(resource(node)).build();
         global::set_text_map_propagator(TraceContextPropagator::new());

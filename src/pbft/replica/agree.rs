@@ -111,7 +111,7 @@ impl Replica {
 
     /// Starts or stops the timeout for a decision.
     pub(super) fn update_deadline(&mut self, sequence: Sequence) {
-        let until = self.now.plus_ms(self.timeout_ms);
+        let until = self.now.plus_ms(self.timeout_ms());
         let normal = self.is_normal();
         let Some(slot) = self.slots.get_mut(&sequence) else {
             return;
@@ -182,10 +182,11 @@ impl Replica {
             return;
         };
         let requested = slot.request.as_ref().map(|_| slot.requested_at);
+        let timeout_ms = self.timeout_ms();
         let Mode::Normal { since, slow, slow_since, .. } = &mut self.mode else {
             return;
         };
-        let delayed = requested.is_some_and(|requested| self.now.since_ms(requested.max(*since)) > self.timeout_ms / 4);
+        let delayed = requested.is_some_and(|requested| self.now.since_ms(requested.max(*since)) > timeout_ms / 4);
         if !delayed {
             (*slow, *slow_since) = (0, self.now);
             return;
@@ -194,7 +195,7 @@ impl Replica {
             *slow_since = self.now;
         }
         *slow = slow.saturating_add(1);
-        let lasts = self.now.since_ms(*slow_since) > self.timeout_ms.saturating_mul(2);
+        let lasts = self.now.since_ms(*slow_since) > timeout_ms.saturating_mul(2);
         if *slow >= SLOW_PROPOSALS_MAX && lasts {
             self.change_view(self.view.next(), ViewChangeReason::Slow);
         }

@@ -17,6 +17,7 @@ mod view_change;
 
 use std::collections::{BTreeMap, VecDeque};
 use std::sync::Arc;
+use std::time::Duration;
 
 use aegis_crypto::{Committee, Digest, SeatNo, SeatSet};
 
@@ -58,6 +59,8 @@ pub enum Input {
         /// Digest of the certified value.
         digest: Digest,
     },
+    /// The time that the seats of a quorum now take to sync a message and deliver it. The timeout follows it.
+    Delay(Duration),
     /// The time of [`Replica::wake_at`] has come.
     Wake,
 }
@@ -167,8 +170,9 @@ pub struct Replica {
     /// The newest view change of each seat.
     view_changes: BTreeMap<SeatNo, Arc<ViewChange>>,
     early_messages: BTreeMap<SeatNo, VecDeque<VerifiedMessage>>,
-    /// Time limit for deciding a closing and for starting a view.
-    timeout_ms: u64,
+    delay: Duration,
+    /// The number of view changes since the last progress.
+    fruitless_changes: u32,
     resending: Resending,
     /// Time at which each kind of missed message was last sent to a seat.
     last_sent: BTreeMap<(SeatNo, MissedMessage), MonotonicTime>,
@@ -236,7 +240,8 @@ impl Replica {
             checkpoints: BTreeMap::new(),
             view_changes: BTreeMap::new(),
             early_messages: BTreeMap::new(),
-            timeout_ms: settings.timeout_ms,
+            delay: Duration::ZERO,
+            fruitless_changes: 0,
             resending: Resending::default(),
             last_sent: BTreeMap::new(),
             committed: BTreeMap::new(),
@@ -302,6 +307,11 @@ impl Replica {
             Input::Received(VerifiedFrame(verified)) => self.receive(verified),
             Input::Own(VerifiedFrame(verified)) => self.on_own(verified),
             Input::Recorded { sequence, digest } => self.on_recorded(sequence, digest),
+            Input::Delay(delay) => {
+                // Messages that arrive with this input must be handled before any timeout.
+                self.delay = delay;
+                return Vec::new();
+            }
             Input::Wake => {}
         }
         self.expire();

@@ -6,7 +6,7 @@ use super::{MissedMessage, Mode, Replica, Resending};
 use crate::effect::{To, ViewChangeReason};
 use crate::ids::{MonotonicTime, Sequence, View};
 use crate::message::Message;
-use crate::settings::RESENT_MAX;
+use crate::settings::{DELAYS_PER_TIMEOUT, RESENT_MAX};
 
 /// The interval between repetitions can be doubled this many times.
 const DOUBLINGS_MAX: u32 = 3;
@@ -21,6 +21,13 @@ impl Replica {
             Mode::Normal { .. } => None,
         };
         waiting.chain(beginning).chain(self.resending.at).chain(self.extra_checkpoint_at()).min()
+    }
+
+    /// Time limit for deciding a closing and for starting a view.
+    pub(super) fn timeout_ms(&self) -> u64 {
+        let learned = u64::try_from(self.delay.as_millis()).unwrap_or(u64::MAX).saturating_mul(DELAYS_PER_TIMEOUT);
+        let first = learned.max(self.settings.timeout_ms);
+        first.saturating_mul(2_u64.saturating_pow(self.fruitless_changes)).min(self.settings.timeout_max_ms)
     }
 
     /// Handles all timeouts and repetitions that are due.
@@ -53,7 +60,7 @@ impl Replica {
     /// Resets the timeout and the repetition interval after a decision, or after the ledger has recorded a certificate.
     /// A repetition that is already due is not postponed, because it may be about another sequence number.
     pub(super) fn progress(&mut self) {
-        self.timeout_ms = self.settings.timeout_ms;
+        self.fruitless_changes = 0;
         let soon = self.now.plus_ms(self.settings.resend_ms);
         self.resending = Resending { at: self.resending.at.map(|at| at.min(soon)), doublings: 0 };
     }

@@ -18,7 +18,7 @@ impl Replica {
         if view <= self.view {
             return;
         }
-        self.timeout_ms = self.timeout_ms.saturating_mul(2).min(self.settings.timeout_max_ms);
+        self.fruitless_changes = self.fruitless_changes.saturating_add(1);
         self.view = view;
         self.mode = Mode::Changing { until: None, has_started: false };
         self.slots.values_mut().for_each(Slot::leave_view);
@@ -67,7 +67,7 @@ impl Replica {
         let at_least_this_view = self.view_changes.values();
         let at_least_this_view = at_least_this_view.filter(|change| change.view >= view).count();
         let is_primary = self.primary() == self.me;
-        let until_when = self.now.plus_ms(self.timeout_ms);
+        let until_when = self.now.plus_ms(self.timeout_ms());
         let Mode::Changing { until, has_started } = &mut self.mode else {
             return;
         };

@@ -15,6 +15,7 @@
 //! > wire                             lists the messages on the network
 //! > cut 0 / > heal                   disconnects a validator; reconnects all
 //! > advance 250                      advances the clock and wakes validators
+//! > delay 500                        tells the validators how long a sync and a message take
 //! > crash 2 / > power-loss 2 / > restart 2
 //! > record 1 at 0,1                  records the certificate in some ledgers
 //! > verdict 1 rejected yes at 2      tells validator 2 that the value is acceptable
@@ -109,6 +110,7 @@ fn run_command(world: &mut Option<PbftWorld>, command: &str) -> String {
         ["cut", seats] => world.cut(&numbers(seats)),
         ["heal"] => world.heal(),
         ["advance", ms] => world.advance(ms.parse().unwrap()),
+        ["delay", ms] => world.set_delay(ms.parse().unwrap()),
         ["crash", seat] => world.crash(seat.parse().unwrap()),
         ["power-loss", seat] => world.power_loss(seat.parse().unwrap()),
         ["restart", seat] => world.restart(seat.parse().unwrap()),

@@ -328,6 +328,12 @@ impl PbftWorld {
         }
     }
 
+    pub(crate) fn set_delay(&mut self, ms: u64) {
+        for seat in self.seats() {
+            self.handle(seat, "delay", vec![Input::Delay(std::time::Duration::from_millis(ms))]);
+        }
+    }
+
     /// Advances the clock and wakes each validator when it is due, the earliest first.
     pub(crate) fn advance(&mut self, ms: u64) {
         let until = self.now.plus_ms(ms);

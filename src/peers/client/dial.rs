@@ -10,11 +10,12 @@ use http::uri::{Authority, PathAndQuery, Scheme};
 use http::{Method as HttpMethod, Request, Response, StatusCode, Uri, Version};
 use rustls::pki_types::ServerName;
 use tokio::net::TcpStream;
-use tokio::time::timeout;
+use tokio::time::{Instant, timeout};
 use tokio_rustls::TlsConnector;
 use tokio_rustls::client::TlsStream;
 use tokio_util::task::AbortOnDropHandle;
 
+use super::destination::Destination;
 use super::{LinkError, PeerAddress};
 use crate::limits::SEND_BUFFER_BYTES;
 use crate::message::{BodyReadError, content_length, message_bytes, read_message, version_of};
@@ -37,31 +38,56 @@ pub(super) struct Connection {
     pub(super) driver: AbortOnDropHandle<LinkError>,
 }
 
-/// Connects to `node` at `address`.
-pub(super) async fn dial(endpoint: &Endpoint, node: NodeId, address: &PeerAddress) -> Result<Connection, LinkError> {
-    let limits = &endpoint.limits;
-    let slow = |stage, after| move |_| LinkError::Slow { stage, address: address.to_string(), after };
-    let (socket, remote) = connect(address, limits.connect_timeout).await?;
-    let after = limits.handshake_timeout;
-    timeout(after, handshake(endpoint, node, socket, remote)).await.map_err(slow("handshake", after))?
+/// The round trips of TLS and the greeting.
+const HANDSHAKE_ROUND_TRIPS: u32 = 2;
+
+/// Connects to `node`, after this many attempts have failed.
+pub(super) async fn dial(
+    endpoint: &Endpoint,
+    node: NodeId,
+    destination: &Destination,
+    failures: u32,
+) -> Result<Connection, LinkError> {
+    let (limits, address) = (&endpoint.limits, &destination.address);
+    let after = limits.connect_timeout_after(failures);
+    let resolved = destination.resolve(after).await;
+    let began = Instant::now();
+    let connected = connect(address, resolved, after).await;
+    let (socket, remote) = connected.map_err(|error| destination.failure().unwrap_or(error))?;
+    let after = limits.handshake_timeout + began.elapsed() * HANDSHAKE_ROUND_TRIPS;
+    let slow = |_| LinkError::Slow { stage: "handshake", address: address.to_string(), after };
+    timeout(after, handshake(endpoint, node, socket, remote)).await.map_err(slow)?
 }
 
-/// Returns true if a new TCP connection to `address` is refused, which means that no process listens there.
-pub(super) async fn is_refused(address: &PeerAddress, within: Duration) -> bool {
-    matches!(
-        connect(address, within).await,
-        Err(LinkError::Connect { source, .. }) if source.kind() == std::io::ErrorKind::ConnectionRefused
-    )
+/// Returns true if a new TCP connection is refused, which means that no process listens there. It waits for no look-up.
+pub(super) async fn is_refused(destination: &Destination, within: Duration) -> bool {
+    connect(&destination.address, destination.known(), within).await.is_err_and(|error| is_refusal(&error))
+}
+
+/// Returns true if another node than `node` listens at `destination`, or none.
+pub(super) async fn has_left(endpoint: &Endpoint, node: NodeId, destination: &Destination) -> bool {
+    let limit = endpoint.limits.connect_timeout_after(u32::MAX);
+    match connect(&destination.address, destination.resolve(limit).await, limit).await {
+        Ok((socket, remote)) => {
+            matches!(timeout(limit, secure(endpoint, node, socket, remote)).await, Ok(Err(LinkError::Identity { .. })))
+        }
+        Err(error) => is_refusal(&error),
+    }
+}
+
+fn is_refusal(error: &LinkError) -> bool {
+    matches!(error, LinkError::Connect { source, .. } if source.kind() == std::io::ErrorKind::ConnectionRefused)
 }
 
 /// Connects to the first address of a host name that answers. Each address has its own timeout, so an address that
 /// drops packets does not prevent an attempt at the next one.
-async fn connect(address: &PeerAddress, after: Duration) -> Result<(TcpStream, SocketAddr), LinkError> {
+async fn connect(
+    address: &PeerAddress,
+    resolved: Vec<SocketAddr>,
+    after: Duration,
+) -> Result<(TcpStream, SocketAddr), LinkError> {
     let failed = |source| LinkError::Connect { address: address.to_string(), source };
     let slow = || LinkError::Slow { stage: "connection", address: address.to_string(), after };
-    let resolved = timeout(after, tokio::net::lookup_host(address.as_str())).await;
-    let resolved = resolved.map_err(|_| slow())?;
-    let resolved = resolved.map_err(|source| LinkError::Resolve { address: address.to_string(), source })?;
     let mut last = failed(std::io::ErrorKind::AddrNotAvailable.into());
     for remote in resolved {
         match timeout(after, TcpStream::connect(remote)).await {

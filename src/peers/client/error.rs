@@ -107,7 +107,7 @@ impl PeerError {
 #[derive(Debug, Error)]
 pub enum LinkError {
     #[error("cannot resolve the host name in {address}")]
-    Resolve { address: String, source: io::Error },
+    Resolve { address: String, source: Arc<io::Error> },
     #[error("{address} does not answer")]
     Connect { address: String, source: io::Error },
     /// The connection or the handshake did not complete within its timeout.

@@ -21,8 +21,9 @@ use tokio::sync::{OwnedSemaphorePermit, Semaphore, watch};
 use tokio_util::sync::CancellationToken;
 use tracing::{debug, info, warn};
 
+use super::destination::Destination;
 use super::dial::{self, Connection};
-use super::{LinkError, LinkStatus, PeerAddress};
+use super::{LinkError, LinkStatus};
 use crate::limits::permits;
 use crate::message::ErrorChain;
 use crate::pacing::Pacer;
@@ -32,9 +33,9 @@ use crate::{Direction, Endpoint, FailureKind, Lane, NodeId, TransportLimits};
 /// The addresses at which this node tries to reach a peer.
 pub(super) struct PeerAddresses {
     /// The address that the cluster has agreed on. It may change.
-    pub(super) address: watch::Receiver<PeerAddress>,
+    pub(super) address: watch::Receiver<Destination>,
     /// Another address at which the peer may be, from this node's configuration.
-    pub(super) second_address: Option<PeerAddress>,
+    pub(super) second_address: Option<Destination>,
 }
 
 /// The connection to a peer on one lane, from the view of callers.
@@ -194,8 +195,8 @@ struct LinkTask {
     endpoint: Arc<Endpoint>,
     node: NodeId,
     lane: Lane,
-    address: watch::Receiver<PeerAddress>,
-    second_address: Option<PeerAddress>,
+    address: watch::Receiver<Destination>,
+    second_address: Option<Destination>,
     sender: watch::Sender<LinkState>,
     /// The number of failed attempts since the last connection.
     failures: u32,
@@ -233,12 +234,13 @@ impl LinkTask {
         self.set_phase(LinkPhase::Dialling { is_first_attempt }, None);
         let address = self.address.borrow_and_update().clone();
         // Every other attempt uses the second address.
-        let second_address = self.second_address.clone().filter(|_| self.failures % 2 == 1);
+        let second_address =
+            self.second_address.clone().filter(|it| self.failures % 2 == 1 && it.address != address.address);
         let address = second_address.unwrap_or(address);
         tokio::select! {
             biased;
             () = address_changed(&mut self.address) => Err(LinkEnd::Moved),
-            dialled = dial::dial(&self.endpoint, self.node, &address) => {
+            dialled = dial::dial(&self.endpoint, self.node, &address, self.failures) => {
                 dialled.map_err(LinkEnd::Failed)
             }
         }
@@ -312,7 +314,7 @@ impl LinkTask {
 }
 
 /// Waits until the address changes. If the peer is removed, this task is dropped.
-async fn address_changed(address: &mut watch::Receiver<PeerAddress>) {
+async fn address_changed(address: &mut watch::Receiver<Destination>) {
     if address.changed().await.is_err() {
         std::future::pending().await
     }

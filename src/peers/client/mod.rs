@@ -1,6 +1,7 @@
 //! The client: the connections to all peers.
 
 mod address;
+mod destination;
 mod dial;
 mod error;
 mod exchange;
@@ -17,6 +18,7 @@ use tokio::sync::watch;
 use tokio_util::task::AbortOnDropHandle;
 
 pub use self::address::{PeerAddress, PeerAddressError};
+use self::destination::Destination;
 pub(crate) use self::error::refusal_kind;
 pub use self::error::{CallMessage, LinkError, PeerError};
 use self::exchange::Exchange;
@@ -45,7 +47,8 @@ struct Pool {
 
 /// A peer and its connections. They close when this value is dropped.
 struct PeerConnections {
-    address: watch::Sender<PeerAddress>,
+    address: watch::Sender<Destination>,
+    second_address: Option<Destination>,
     control: RunningLink,
     bulk: RunningLink,
 }
@@ -108,13 +111,8 @@ impl Peers {
     pub fn set_address(&self, node: NodeId, address: PeerAddress) {
         let mut peers = self.pool.write();
         match peers.get(&node) {
-            Some(entry) => {
-                entry.address.send_if_modified(|current| {
-                    let changed = *current != address;
-                    *current = address;
-                    changed
-                });
-            }
+            Some(entry) if entry.address.borrow().address == address => {}
+            Some(entry) => drop(entry.address.send_replace(Destination::new(address))),
             None => {
                 peers.insert(node, self.pool.entry(node, address));
             }
@@ -185,7 +183,7 @@ impl Peers {
         let peers = self.pool.read();
         let entry = peers.get(&node)?;
         Some(PeerStatus {
-            address: entry.address.borrow().clone(),
+            address: entry.address.borrow().address.clone(),
             control: entry.control.link.status(),
             bulk: entry.bulk.link.status(),
         })
@@ -204,19 +202,30 @@ impl Peers {
     /// Returns true if the process of `node` seems to have ended: it is connected in neither direction, and its
     /// addresses refuse a new connection now. A machine that does not answer `within` this time is not down.
     pub async fn is_down(&self, node: NodeId, within: Duration) -> bool {
-        let Some(status) = self.status(node) else {
-            return false;
+        let destinations = match self.pool.read().get(&node) {
+            Some(entry) if !entry.control.link.status().connected && !self.pool.endpoint.inbound.contains(node) => {
+                let first = entry.address.borrow().clone();
+                [entry.second_address.clone().filter(|second| second.address != first.address), Some(first)]
+            }
+            _ => return false,
         };
-        if status.control.connected || self.pool.endpoint.inbound.contains(node) {
-            return false;
-        }
-        let second_address = self.pool.second_addresses.get(&node);
-        for address in [&status.address].into_iter().chain(second_address) {
-            if !dial::is_refused(address, within).await {
+        for destination in destinations.iter().flatten() {
+            if !dial::is_refused(destination, within).await {
                 return false;
             }
         }
         true
+    }
+
+    /// Returns true if `node`, which may be this one, certainly does not listen at `address`.
+    pub async fn has_left(&self, node: NodeId, address: PeerAddress) -> bool {
+        dial::has_left(&self.pool.endpoint, node, &Destination::new(address)).await
+    }
+
+    /// The round trip to `node`; zero without a connection.
+    #[must_use]
+    pub fn round_trip(&self, node: NodeId) -> Duration {
+        self.status(node).and_then(|status| status.control.round_trip).unwrap_or_default()
     }
 
     fn exchange(&self, node: NodeId, method: PeerMethod, timeout: Duration) -> Result<Exchange, PeerError> {
@@ -224,9 +233,8 @@ impl Peers {
             Some(entry) => Arc::clone(entry.link(method.lane())),
             None => return Err(PeerError::UnknownPeer { node }),
         };
-        // A peer can delay its answers to pings, but no connection is made over a longer round trip than this.
-        let longest = self.pool.endpoint.limits().connect_timeout;
-        let round_trip = link.status().round_trip.unwrap_or_default().min(longest);
+        // A peer can delay its answers to pings, but only up to `keep_alive_timeout`.
+        let round_trip = link.status().round_trip.unwrap_or_default();
         Ok(Exchange {
             endpoint: Arc::clone(&self.pool.endpoint),
             runtime: self.pool.runtime.clone(),
@@ -249,16 +257,16 @@ impl Peers {
 
 impl Pool {
     fn entry(&self, node: NodeId, address: PeerAddress) -> PeerConnections {
-        let (address, dialled) = watch::channel(address);
+        let (address, dialled) = watch::channel(Destination::new(address));
+        let second_address = self.second_addresses.get(&node).cloned().map(Destination::new);
         let logged = Arc::new(LoggedFailures::default());
         let keep = |lane| {
             let endpoint = Arc::clone(&self.endpoint);
-            let addresses =
-                PeerAddresses { address: dialled.clone(), second_address: self.second_addresses.get(&node).cloned() };
+            let addresses = PeerAddresses { address: dialled.clone(), second_address: second_address.clone() };
             let (link, keeper) = Link::new(endpoint, node, lane, addresses, Arc::clone(&logged));
             RunningLink { link: Arc::new(link), _keeper: AbortOnDropHandle::new(self.runtime.spawn(keeper)) }
         };
-        PeerConnections { control: keep(Lane::Control), bulk: keep(Lane::Bulk), address }
+        PeerConnections { control: keep(Lane::Control), bulk: keep(Lane::Bulk), address, second_address }
     }
 
     // No code panics while it changes the map, so the map is usable even if the lock is poisoned.

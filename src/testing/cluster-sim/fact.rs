@@ -19,6 +19,10 @@ pub enum Fact {
     Casting(Ballot),
     /// The cluster has acknowledged a ballot.
     Cast(Ballot),
+    /// A client was told that the proposal with this title has no effect.
+    NotProposed(String),
+    /// A client was told that this ballot has no effect.
+    NotCast(Ballot),
     /// A linearizable read of a proposal's ballots, which began after `after` ballots were acknowledged and
     /// `after_reads` reads had ended.
     Read { after: usize, after_reads: usize, proposal: String, ballots: Vec<Ballot> },
@@ -108,6 +112,8 @@ impl fmt::Display for Fact {
             }
             Self::Casting(ballot) => write!(f, "sending {ballot}"),
             Self::Cast(ballot) => write!(f, "{ballot} is acknowledged"),
+            Self::NotProposed(title) => write!(f, "{title} is said to have no effect"),
+            Self::NotCast(ballot) => write!(f, "{ballot} is said to have no effect"),
             Self::Read { proposal, ballots, .. } => write!(f, "a read shows {} ballots on {proposal}", ballots.len()),
             Self::Foreseen { proposal, is_approved } => {
                 write!(f, "{proposal} must {}be approved", if *is_approved { "" } else { "not " })

@@ -110,6 +110,8 @@ fn check_proposals(cluster: &mut Cluster, review: &Review<'_>) {
     for proposal in cluster.list("/proposals", "proposals") {
         let (title, id) = (text(&proposal["title"]), text(&proposal["proposal_id"]));
         if title.starts_with("Motion") {
+            let was_refused = cluster.invariants.clients.not_proposed.contains(&title);
+            Invariant::NothingLost.require(!was_refused, || format!("{title} was said to have no effect"));
             let twin = stored.insert(title.clone(), id);
             if trusts_raft {
                 Invariant::NothingLost.require(twin.is_none(), || format!("{title} is stored twice"));
@@ -131,6 +133,8 @@ fn check_proposals(cluster: &mut Cluster, review: &Review<'_>) {
         let missing = clients.first_missing(clients.acknowledged.len(), &proposal, &listed);
         Invariant::NothingLost.require(missing.is_none(), || format!("{} is lost", missing.unwrap()));
         for ballot in &listed {
+            let was_refused = clients.not_cast.iter().any(|refused| ballot.shows(refused));
+            Invariant::NothingLost.require(!was_refused, || format!("{ballot} was said to have no effect"));
             let was_sent = clients.sent.iter().any(|(_, sent)| ballot.shows(sent));
             Invariant::OneResult.require(was_sent, || format!("no client has sent {ballot}"));
         }

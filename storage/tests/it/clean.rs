@@ -1,10 +1,11 @@
 //! Removing deleted data from the files.
 
 use aegis_crypto::Digest;
-use aegis_ledger::{RowRange, Table};
+use aegis_ledger::{Archive as _, RowRange, Table};
 use aegis_storage::CleanError;
 use aegis_testkit::files::files_with;
 use bytes::Bytes;
+use proptest::prelude::*;
 
 use crate::support::*;
 
@@ -151,4 +152,46 @@ fn a_text_in_a_compressed_file_is_found_until_the_cleaning() {
     store.commit_state(&[put(Table::Texts, b"key", b"")], &applied(1)).unwrap();
     store.clean(1, &all_rows()).unwrap();
     assert_eq!(files_with(&folder.path(), canary), "");
+}
+
+/// Writes a text under each key of each group, with one table file or more for each group. A group with `true` is moved to the
+/// last level. Then erases some keys, which need not exist.
+fn erase_from_layout(groups: &[(Vec<u8>, bool)], erased: &[u8]) {
+    let folder = DataFolder::new();
+    let store = folder.open();
+    append(&store, records(0..1));
+    let canary = |key: u8| Digest::of([key]).to_string();
+    let rows = |keys: &[u8]| Vec::from_iter(keys.iter().map(|key| RowRange::under(Table::Ballots, &[*key])));
+    for (keys, is_compacted) in groups {
+        let texts = Vec::from_iter(keys.iter().map(|key| put(Table::Ballots, &[*key], canary(*key).as_bytes())));
+        store.commit_state(&texts, &applied(0)).unwrap();
+        store.clean(0, &rows(if *is_compacted { keys } else { &[] })).unwrap();
+    }
+    let written = Vec::from_iter(groups.iter().flat_map(|(keys, _)| keys.clone()));
+    let (gone, kept): (Vec<u8>, Vec<u8>) = written.iter().partition(|key| erased.contains(key));
+    store.commit_state(&Vec::from_iter(gone.iter().map(|key| delete(Table::Ballots, &[*key]))), &applied(0)).unwrap();
+    store.clean(0, &rows(erased)).unwrap();
+    for key in gone {
+        assert_eq!(files_with(&folder.path(), &canary(key)), "");
+    }
+    let view = store.view();
+    assert!(kept.into_iter().all(|key| view.get(Table::Ballots, &[key]).unwrap().is_some()));
+}
+
+#[test]
+fn a_cleaning_ends_if_a_file_has_keys_only_around_the_erased_ones() {
+    erase_from_layout(&[(vec![1, 5], false)], &[3]);
+    erase_from_layout(&[(vec![1, 5], true)], &[3]);
+}
+
+proptest! {
+    #![proptest_config(ProptestConfig::with_cases(48))]
+
+    #[test]
+    fn a_cleaning_ends_and_removes_the_erased_bytes_from_any_layout(
+        groups in prop::collection::vec((prop::collection::vec(0..24_u8, 1..5), any::<bool>()), 1..7),
+        erased in prop::collection::vec(0..24_u8, 1..5),
+    ) {
+        erase_from_layout(&groups, &erased);
+    }
 }

@@ -175,3 +175,21 @@ fn receiving_a_snapshot_needs_space_for_its_tables() {
     drop(outcome);
     snapshots.receive(Digest::of("small"), 2 << 20).unwrap();
 }
+
+#[test]
+fn a_start_needs_no_more_space_than_the_memtables_have() {
+    if rights::ran_in_namespaces() {
+        return;
+    }
+    let (mut folder, disk) = small_store();
+    (folder.options.memtable_bytes, folder.options.wal_bytes, folder.options.ballast_bytes) = (8 << 20, 8 << 20, 0);
+    let store = folder.open();
+    crate::support::append(&store, Vec::from_iter((0..16).map(|index| record(index, &"x".repeat(64 << 10)))));
+    drop(store);
+    let filler = disk.fill(512 << 10);
+    let refusal = folder.try_open().unwrap_err().to_string();
+    assert!(refusal.contains("free at least `storage.memtable_mib`"), "{refusal}");
+    fs::remove_file(filler).unwrap();
+    disk.fill(8 << 20);
+    assert_eq!(read_all(&folder.open()).len(), 16);
+}

@@ -345,3 +345,28 @@ fn a_folder_with_a_damaged_table_file_never_opens_again() {
         assert!(refusal.contains("damaged") && refusal.contains("aegis cluster replace"), "{refusal}");
     }
 }
+
+#[test]
+fn each_table_file_that_is_cut_or_missing_is_named() {
+    let folder = DataFolder::new();
+    let store = folder.open();
+    append(&store, records(0..1));
+    for key in 0..40 {
+        store.commit_state(&[put(Table::Ballots, &[key], b"ballot")], &applied(0)).unwrap();
+        store.clean(0, &[aegis_ledger::RowRange::under(Table::Ballots, &[key])]).unwrap();
+    }
+    drop(store);
+    let files = folder.db_files("sst");
+    assert!(files.len() >= 40, "{files:?}");
+    for file in files {
+        let (bytes, name) = (fs::read(&file).unwrap(), file.file_name().unwrap().to_str().unwrap());
+        fs::write(&file, &bytes[..bytes.len() / 2]).unwrap();
+        let cut = folder.refusal().to_string();
+        fs::remove_file(&file).unwrap();
+        for refusal in [cut, folder.refusal().to_string()] {
+            assert!(refusal.contains(name) && refusal.contains("aegis cluster replace"), "{name}: {refusal}");
+        }
+        fs::write(&file, bytes).unwrap();
+    }
+    folder.open();
+}

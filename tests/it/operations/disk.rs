@@ -474,3 +474,28 @@ async fn data_of_another_user_is_named_and_a_restore_leaves_none() {
     cluster.cli_ok(&["snapshot", "restore", &snapshot, "--to", &config]);
     cluster.cli_ok(&["doctor", "--config", &config]);
 }
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_node_starts_again_after_its_manifest_had_no_space() {
+    let (mut cluster, disk) = (Cluster::init(1), FaultyDisk::new());
+    cluster.start_all_with(|command| disk.attach(command.env("AEGIS__STORAGE__MEMTABLE_MIB", "8")));
+    cluster.ready().await;
+    disk.begin(SyncFault::ManifestIsFull);
+    let document =
+        json!({"title": "Large", "description": "", "type": "decision", "content": {"x": "x".repeat(60_000)}});
+    let write = async || {
+        let mut acknowledged = 0;
+        let send = || cluster.request(Method::POST, 1, "/proposals").json(&document).send();
+        while send().await.is_ok_and(|answer| answer.status().is_success()) {
+            acknowledged += 1;
+        }
+        acknowledged
+    };
+    let acknowledged: u32 = futures::future::join_all((0..6).map(|_| write())).await.into_iter().sum();
+    assert_eq!(cluster.ended(1).await.code(), Some(74));
+    cluster.logged(1, "the disk is full").await;
+
+    cluster.start_node(1);
+    cluster.ready().await;
+    assert_eq!(cluster.get(1, &format!("/proposals/prop_{acknowledged}")).await.0, StatusCode::OK);
+}

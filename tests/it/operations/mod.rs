@@ -14,6 +14,7 @@ mod help;
 mod life;
 mod observed;
 mod outputs;
+mod outside;
 mod own_keys;
 mod partitions;
 mod proxy;

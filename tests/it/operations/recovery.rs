@@ -258,3 +258,32 @@ async fn nodes_that_moved_are_found_again() {
     cluster.propose(3, "After the moves").await;
     cluster.assert_states_agree().await;
 }
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn two_nodes_exchange_their_addresses() {
+    let mut cluster = Cluster::start(3).await;
+    cluster.register(1, 1).await;
+    let [second, third] = [2, 3].map(|id| format!("{}:8004", cluster.ip(id)));
+    let move_to = |cluster: &Cluster, id: u64, peers: &str| {
+        let api = format!("{}:8003", cluster.ip(id));
+        cluster.cli(&["cluster", "move", &id.to_string(), "--peer-address", peers, "--api-address", &api])
+    };
+    let mistaken = move_to(&cluster, 2, &third);
+    assert!(String::from_utf8_lossy(&mistaken.stderr).contains("node 3 has the address"), "{mistaken:?}");
+
+    cluster.kill_all();
+    for id in cluster.ids() {
+        let config = cluster.node_dir(id).join("node.toml");
+        let text = fs::read_to_string(&config).unwrap();
+        fs::write(&config, text.replace(&second, "\0").replace(&third, &second).replace('\0', &third)).unwrap();
+    }
+    cluster.start_all();
+    cluster.ready().await;
+    cluster.lead(3).await;
+    for (id, peers) in [(2, &third), (3, &second)] {
+        let moved = move_to(&cluster, id, peers);
+        assert!(moved.status.success(), "{moved:?}");
+    }
+    cluster.propose(2, "After the exchange").await;
+    cluster.assert_states_agree().await;
+}

@@ -8,11 +8,13 @@ use tempfile::TempDir;
 
 use crate::support::cluster::Cluster;
 
-/// Replaces the functions that sync or write a file. Files in the folder `DISK_FAULTS` select the faults.
+/// Replaces the functions that use a file or look up a name. `127-0-0-1.test` is the name of 127.0.0.1.
+/// Files in the folder `DISK_FAULTS` select the faults.
 const SHIM: &str = r#"
 #define _GNU_SOURCE
 #include <dlfcn.h>
 #include <errno.h>
+#include <netdb.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -30,19 +32,44 @@ static int call(const char *name, int fd) {
 }
 int fdatasync(int fd) { return call("fdatasync", fd); }
 int fsync(int fd) { return call("fsync", fd); }
-static int is_snapshot(int fd) {
+static int is_named(int fd, const char *name) {
     char link[64], path[4096] = "";
     snprintf(link, sizeof link, "/proc/self/fd/%d", fd);
-    return readlink(link, path, sizeof path - 1) > 0 && strstr(path, ".saving");
+    return readlink(link, path, sizeof path - 1) > 0 && strstr(path, name);
 }
 ssize_t write(int fd, const void *bytes, size_t count) {
     static ssize_t (*next)(int, const void *, size_t);
     if (!next) next = dlsym(RTLD_NEXT, "write");
-    if (count > 16 && is_snapshot(fd)) {
+    if (count > 8 && is_named(fd, "MANIFEST") && has("ManifestIsFull")) { errno = ENOSPC; return -1; }
+    if (count > 16 && is_named(fd, ".saving")) {
         while (has("SnapshotsStall")) usleep(20000);
         if (has("SnapshotsCrawl")) { usleep(100000); count = 16; }
     }
     return next(fd, bytes, count);
+}
+static void use_file(const char *path) {
+    if (path && strstr(path, "/c/") && !strstr(path, "/store")) while (has("OtherFilesStall")) usleep(20000);
+}
+int open64(const char *path, int flags, int mode) {
+    use_file(path);
+    return ((int (*)(const char *, int, int))dlsym(RTLD_NEXT, "open64"))(path, flags, mode);
+}
+int statx(int dir, const char *path, int flags, unsigned mask, void *found) {
+    use_file(path);
+    return ((int (*)(int, const char *, int, unsigned, void *))dlsym(RTLD_NEXT, "statx"))(dir, path, flags, mask, found);
+}
+void *opendir(const char *path) {
+    use_file(path);
+    return ((void *(*)(const char *))dlsym(RTLD_NEXT, "opendir"))(path);
+}
+int getaddrinfo(const char *name, const char *service, const struct addrinfo *hints, struct addrinfo **found) {
+    int a, b, c, d;
+    char address[64];
+    while (has("NamesStall")) usleep(20000);
+    if (has("NamesAreSlow")) sleep(3);
+    if (sscanf(name, "%d-%d-%d-%d.test", &a, &b, &c, &d) != 4) return EAI_NONAME;
+    snprintf(address, sizeof address, "%d.%d.%d.%d", a, b, c, d);
+    return ((__typeof__(getaddrinfo) *)dlsym(RTLD_NEXT, "getaddrinfo"))(address, service, hints, found);
 }
 "#;
 
@@ -56,6 +83,11 @@ pub enum SyncFault {
     SnapshotsCrawl,
     /// Snapshot files do not grow until the fault ends.
     SnapshotsStall,
+    ManifestIsFull,
+    /// No file outside of the data folder can be opened or examined.
+    OtherFilesStall,
+    NamesStall,
+    NamesAreSlow,
 }
 
 /// A disk whose syncs a test can disturb, for the processes that use it.

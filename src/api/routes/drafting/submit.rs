@@ -171,7 +171,9 @@ impl SubmissionAttempt {
         let (id, caller) = (self.id.clone(), self.caller.clone());
         match save(self.service.backend.drafting(), id, caller, |_| change).await {
             // The ledger's answer stands even if somebody has deleted the draft meanwhile.
-            Err(problem) if problem.code() != DraftRefusal::Deleted.code() => Err(problem),
+            Err(problem) if problem.code() != DraftRefusal::Deleted.code() => {
+                Err(if outcome.is_ok() { problem.after_write() } else { problem })
+            }
             _ => outcome,
         }
     }

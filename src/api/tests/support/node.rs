@@ -438,6 +438,10 @@ impl Backend for TestNode {
         Box::pin(async move { self.order(format!("relocate {node} {peer_address} {api_address}")) })
     }
 
+    fn has_left_address<'a>(&'a self, _: &'a Member) -> BoxFuture<'a, bool> {
+        Box::pin(async { false })
+    }
+
     fn is_witness(&self, node: NodeNumber) -> bool {
         node == NodeNumber(9)
     }

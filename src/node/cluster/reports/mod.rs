@@ -12,7 +12,7 @@ use std::time::{Duration, Instant};
 
 use aegis_answers::cluster::NodeNumber;
 use aegis_api::ChangeError;
-use aegis_committee::SeatHandle;
+use aegis_committee::{SeatDelays as _, SeatHandle};
 use aegis_config::{AutopilotConfig, Config};
 use aegis_crypto::SeatNo;
 use aegis_ledger::{Level, codec};
@@ -26,8 +26,10 @@ pub(crate) use self::protocol::{LEVEL, LevelReport};
 use self::protocol::{LevelReply, Question, QuestionKind, StandbyReport, encode};
 use super::member_records::MemberRecords;
 use crate::admission::AdmissionControl;
+use crate::delays::Delays;
 use crate::observe::contacts::Contacts;
 use crate::observe::targets;
+use crate::replica::LedgerReplica;
 
 /// The flag that is set on the node while an operator holds the level.
 const HOLD_FLAG: &str = "level-held";
@@ -59,6 +61,7 @@ pub(crate) struct PeerReports {
     /// The node's committee seat, if it has one.
     seat: Option<SeatHandle>,
     admission: Arc<AdmissionControl>,
+    delays: Arc<Delays>,
     pub(super) records: MemberRecords,
     /// The highest level that this node supports.
     known: Level,
@@ -70,21 +73,15 @@ pub(crate) struct PeerReports {
 }
 
 impl PeerReports {
-    pub(super) fn new(
-        config: &Config,
-        raft: Arc<RaftNode>,
-        peers: Peers,
-        store: Store,
-        seat: Option<SeatHandle>,
-        admission: Arc<AdmissionControl>,
-    ) -> Self {
+    pub(super) fn new(config: &Config, replica: &LedgerReplica, seat: Option<SeatHandle>) -> Self {
         Self {
-            raft,
-            peers,
-            records: MemberRecords(store.clone()),
-            store,
+            raft: Arc::clone(&replica.raft),
+            peers: replica.peers.clone(),
+            records: MemberRecords(replica.store.clone()),
+            store: replica.store.clone(),
             seat,
-            admission,
+            admission: Arc::clone(&replica.admission),
+            delays: Arc::clone(&replica.delays),
             known: config.known_level(),
             autopilot: config.autopilot.clone(),
             last_reports: Mutex::default(),
@@ -202,7 +199,7 @@ impl PeerReports {
     pub(crate) async fn answer(self: Arc<Self>, from: NodeId, body: Bytes) -> Result<Bytes, PeerRefusal> {
         let question = codec::decode(&body, "question about the level")
             .map_err(|error| PeerRefusal::new(RefusalCode::Malformed, error))?;
-        let (Question::V1(kind) | Question::V2(kind)) = question;
+        let (Question::V1(kind) | Question::V2(kind) | Question::V3(kind)) = question;
         match kind {
             QuestionKind::SupportedLevel => {}
             QuestionKind::Hold(holds) if self.may_give_orders(from) => {
@@ -218,6 +215,11 @@ impl PeerReports {
         Ok(encode(&match question {
             Question::V1(_) => LevelReply::V1(self.own_report()),
             Question::V2(_) => LevelReply::V2(self.own_report(), self.own_standby_report()),
+            Question::V3(_) => LevelReply::V3 {
+                level: self.own_report(),
+                standby: self.own_standby_report(),
+                sync_ms: u16::try_from(self.delays.own().as_millis()).unwrap_or(u16::MAX),
+            },
         }))
     }
 
@@ -232,35 +234,38 @@ impl PeerReports {
     }
 
     async fn ask(&self, node: NodeId, kind: QuestionKind) -> Result<(LevelReport, StandbyReport), PeerError> {
-        let call = |question: Question| {
-            let question = encode(&question);
-            self.peers.call(node, LEVEL, question, ANSWER_TIMEOUT)
+        let call = async |question: Question| {
+            (Instant::now(), self.peers.call(node, LEVEL, encode(&question), ANSWER_TIMEOUT).await)
         };
-        let asked_at = Instant::now();
-        let reply = match call(Question::V2(kind)).await {
-            Err(PeerError::Refused { source, .. }) if source.code() == RefusalCode::Malformed => {
-                call(Question::V1(kind)).await
+        let (mut asked_at, mut reply) = call(Question::V3(kind)).await;
+        for older in [Question::V2(kind), Question::V1(kind)] {
+            if matches!(&reply, Err(PeerError::Refused { source, .. }) if source.code() == RefusalCode::Malformed) {
+                (asked_at, reply) = call(older).await;
             }
-            reply => reply,
-        };
+        }
         let answered = matches!(reply, Ok(_) | Err(PeerError::Refused { .. }));
         self.contacts.record(node, answered.then(|| asked_at.elapsed()));
         match reply.as_ref().map_err(PeerError::kind) {
             Err(FailureKind::NotAdmitted) => self.refusing().insert(node),
             _ => self.refusing().remove(&node),
         };
-        let oldest = || (LevelReport::OLDEST, StandbyReport::default());
-        match reply {
+        let oldest = || (LevelReport::OLDEST, StandbyReport::default(), 0);
+        let report = match reply {
             // An answer that this version cannot read comes from a newer node. It counts like the answer of a node that
             // does not know the question.
             Ok(reply) => Ok(match codec::decode(&reply, "answer about the level") {
-                Ok(LevelReply::V1(level)) => (level, StandbyReport::default()),
-                Ok(LevelReply::V2(level, standby)) => (level, standby),
+                Ok(LevelReply::V1(level)) => (level, StandbyReport::default(), 0),
+                Ok(LevelReply::V2(level, standby)) => (level, standby, 0),
+                Ok(LevelReply::V3 { level, standby, sync_ms }) => (level, standby, sync_ms),
                 Err(_) => oldest(),
             }),
             Err(PeerError::Refused { source, .. }) if source.code() == RefusalCode::UnknownMethod => Ok(oldest()),
             Err(error) => Err(error),
-        }
+        };
+        let of_seat = report.as_ref().ok().filter(|(level, ..)| level.seat.is_some());
+        let one_way = self.peers.round_trip(node) / 2;
+        self.delays.record_other(node, of_seat.map(|(.., sync_ms)| Duration::from_millis((*sync_ms).into()) + one_way));
+        report.map(|(level, standby, _)| (level, standby))
     }
 
     /// Tells every member to hold the level, or to release it.
@@ -323,6 +328,7 @@ impl PeerReports {
         let own = (self.own_report(), self.own_standby_report());
         self.record_report(self.raft.id(), Some(own));
         let others = self.others();
+        self.delays.forget_all_but(&others);
         let reports = join_all(others.iter().map(|node| self.ask(*node, QuestionKind::SupportedLevel))).await;
         for (node, report) in others.into_iter().zip(reports) {
             self.record_report(node, report.ok());

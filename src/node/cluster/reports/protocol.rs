@@ -13,6 +13,8 @@ pub(super) enum Question {
     V1(QuestionKind),
     /// Like `V1`, but the answer also has a [`StandbyReport`]. Unknown to version 7534562.
     V2(QuestionKind),
+    /// Like `V2`, but the answer also has the time of the member's syncs. Unknown up to version bd287e7.
+    V3(QuestionKind),
 }
 
 #[derive(Clone, Copy, Serialize, Deserialize)]
@@ -29,6 +31,7 @@ pub(super) enum QuestionKind {
 pub(super) enum LevelReply {
     V1(LevelReport),
     V2(LevelReport, StandbyReport),
+    V3 { level: LevelReport, standby: StandbyReport, sync_ms: u16 },
 }
 
 /// A member's report about itself to the autopilot.

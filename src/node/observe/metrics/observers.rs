@@ -8,6 +8,7 @@ use super::raft::RaftObserver;
 use super::seat::SeatMetrics;
 use super::storage::StorageObserver;
 use super::syncs::LongestSync;
+use crate::delays::Delays;
 use crate::observe::traces::Traces;
 
 /// The observers of a node's components. Create them after the metrics recorder is installed: earlier handles record
@@ -39,6 +40,10 @@ impl Observers {
 
     pub(crate) fn recent_syncs(&self) -> LongestSync {
         self.storage.longest.clone()
+    }
+
+    pub(crate) fn delays(&self) -> Arc<Delays> {
+        Arc::clone(&self.storage.delays)
     }
 
     /// The observer of the connections to other nodes.

@@ -9,6 +9,8 @@ use aegis_answers::node::NodeReading;
 use super::{Examination, Finding, differences, metrics};
 
 const SWITCHES: [&str; 2] = ["api.open_reads", "autopilot.replace"];
+/// A large write that a follower forwards takes up to ten round trips.
+const DEFAULT_DEADLINES_ROUND_TRIP_MS: f64 = 500.0;
 const SAME_VALUE: &str =
     "use the same value in the configuration of all nodes, and restart the changed ones one by one";
 
@@ -69,10 +71,15 @@ fn election_timeout(examined: &Examination<'_>) -> Option<Finding> {
     let heartbeat_ms = heartbeats.fold(0.0, f64::max);
     (timeout_ms < 2.0 * (round_trip_ms + heartbeat_ms)).then(|| {
         let advised_ms = 100.0 * (3.0 * (round_trip_ms + heartbeat_ms) / 100.0).ceil();
+        let mut remedy = format!("set `raft.election_timeout_ms_max` to {advised_ms:.0} on all nodes");
+        if round_trip_ms > DEFAULT_DEADLINES_ROUND_TRIP_MS {
+            let deadline_ms = 1e3 * (round_trip_ms / 100.0).ceil().min(60.0);
+            remedy += &format!(", `raft.submit_deadline_ms` and `raft.read_deadline_ms` to at least {deadline_ms:.0}");
+        }
         Finding::new(
             "election_timeout_short",
             format!("its election timeout of {timeout_ms:.0} ms is too short for round trips of {round_trip_ms:.0} ms"),
-            format!("set `raft.election_timeout_ms_max` to {advised_ms:.0} on all nodes, and restart them one by one"),
+            remedy + ", and restart them one by one",
         )
     })
 }

@@ -60,6 +60,12 @@ fn report_failure<T>(result: Result<T, ClientError>) -> Option<T> {
     result.inspect_err(|error| report(Fact::Failed(error.to_string()))).ok()
 }
 
+fn report_refusal(error: &ClientError, refusal: Fact) {
+    if !error.may_take_effect() {
+        report(refusal);
+    }
+}
+
 impl Clients<'_> {
     fn draw(&self, least: u64, most: u64) -> u64 {
         self.random.borrow_mut().between(least, most)
@@ -211,7 +217,8 @@ impl Clients<'_> {
 
     async fn submit(&self, (id, key): &Agent, title: String, document: &Value) -> Result<String, ClientError> {
         let (client, document) = (self.through_any_node(), document.to_string());
-        let submitted = client.submit_signed(&document, Signer { id, key }).await?;
+        let submitted = client.submit_signed(&document, Signer { id, key }).await;
+        let submitted = submitted.inspect_err(|error| report_refusal(error, Fact::NotProposed(title.clone())))?;
         let proposal = submitted.proposal_id.to_string();
         report(Fact::Proposed { title, proposal: proposal.clone() });
         Ok(proposal)
@@ -242,7 +249,8 @@ impl Clients<'_> {
             choice: Some(choice.as_str().to_owned()),
         };
         report(Fact::Casting(ballot.clone()));
-        Signer { id, key }.cast(&client, &form.form, &input).await?;
+        let cast = Signer { id, key }.cast(&client, &form.form, &input).await;
+        cast.inspect_err(|error| report_refusal(error, Fact::NotCast(ballot.clone())))?;
         report(Fact::Cast(ballot));
         self.acknowledged.update(|count| count + 1);
         Ok(form.form.round)

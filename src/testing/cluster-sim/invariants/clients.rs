@@ -16,6 +16,9 @@ pub struct ClientHistory {
     /// Each ballot with the time at which it was sent.
     pub sent: Vec<(u64, Ballot)>,
     pub acknowledged: Vec<Ballot>,
+    /// The titles of the proposals, and the ballots, that were said to have no effect.
+    pub not_proposed: BTreeSet<String>,
+    pub not_cast: Vec<Ballot>,
     pub reads: Vec<Vec<Ballot>>,
     pub used: BTreeSet<String>,
     /// For votes in the club: whether they must be approved.
@@ -34,6 +37,8 @@ impl ClientHistory {
             }
             Fact::Casting(ballot) => self.sent.push((clock_ms, ballot.clone())),
             Fact::Cast(ballot) => self.acknowledged.push(ballot.clone()),
+            Fact::NotProposed(title) if trusts_raft => drop(self.not_proposed.insert(title.clone())),
+            Fact::NotCast(ballot) if trusts_raft => self.not_cast.push(ballot.clone()),
             Fact::Foreseen { proposal, is_approved } if trusts_raft => {
                 self.foreseen.insert(proposal.clone(), *is_approved);
             }

@@ -49,7 +49,9 @@ impl fmt::Display for Invariant {
         let sentence = match self {
             Self::OneLog => "a term has one leader, and a committed entry never changes",
             Self::SameTables => "nodes at the same index have the same tables",
-            Self::NothingLost => "an acknowledged write is never lost, and takes effect once",
+            Self::NothingLost => {
+                "an acknowledged write is never lost, and takes effect once; a refused one has no effect"
+            }
             Self::LinearizableReads => "a read sees every write that was acknowledged or read before it",
             Self::OneSignature => "an honest seat signs one value for a slot, and one history",
             Self::OneResult => "a round has at most one certified result, and it is right",

@@ -11,6 +11,7 @@ mod deletions;
 mod disks;
 mod endpoints;
 mod exports;
+mod failed_writes;
 mod false_entries;
 mod false_members;
 mod false_times;

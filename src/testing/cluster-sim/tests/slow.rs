@@ -116,9 +116,10 @@ fn a_node_that_catches_up_gets_each_byte_about_once() {
 fn follow_remedy(cluster: &mut Cluster, code: &str) {
     let finding = cluster.finding(code);
     let remedy = finding["remedy"].as_str().unwrap();
-    let value: u64 = remedy.split(' ').find_map(|it| it.parse().ok()).expect(remedy);
-    for key in remedy.split('`').filter(|it| it.starts_with("raft.")) {
-        cluster.set(key, value);
+    let number = |text: &str| text.split([' ', ',']).find_map(|it| it.parse::<u64>().ok());
+    for (at, _) in remedy.match_indices("`raft.") {
+        let (key, after) = remedy[at + 1..].split_once('`').unwrap();
+        cluster.set(key, number(after).or(number(remedy)).expect(remedy));
     }
     for node in cluster.ids() {
         cluster.kill(node);
@@ -145,6 +146,49 @@ fn the_doctors_remedy_works_for_longer_round_trips() {
         cluster.decide(node, "Roof");
     }
     assert_eq!(cluster.doctor()["findings"], json!([]));
+}
+
+#[test]
+fn the_doctors_remedy_works_for_round_trips_of_two_seconds() {
+    let cluster = &mut begun(Cluster::with_committee());
+    for node in cluster.ids() {
+        cluster.world.network.set_link(node, SlowLink { round_trip: seconds(2), ..SlowLink::default() });
+    }
+    cluster.run_for(seconds(40));
+    follow_remedy(cluster, "election_timeout_short");
+    assert_works(cluster);
+    assert_eq!(views(cluster), [0; 4]);
+    assert_eq!(cluster.doctor()["findings"], json!([]));
+
+    let leader = cluster.leader();
+    cluster.kill(leader);
+    await_readiness(cluster);
+    assert_works(cluster);
+}
+
+fn views(cluster: &mut Cluster) -> Vec<u64> {
+    Vec::from_iter(cluster.ids().into_iter().map(|node| cluster.metric(node, "aegis_committee_view").unwrap()))
+}
+
+#[test]
+fn the_committee_keeps_its_view_on_slow_disks() {
+    for slow in [&[1, 2, 3, 4][..], &[1, 2], &[3, 4], &[1], &[2]] {
+        let cluster = &mut begun(Cluster::with_committee());
+        for node in slow {
+            cluster.set_disk(*node, Disk::Throttled(Duration::from_millis(500)));
+        }
+        let mut views_after = |decisions| {
+            for _ in 0..decisions {
+                let decided = cluster.decide(1, "Roof");
+                cluster.certified(1, &decided);
+            }
+            views(cluster)
+        };
+        // The others learn of a slow disk within five seconds.
+        let first = views_after(2);
+        assert_eq!(views_after(6), first, "{slow:?}");
+        assert!(slow.len() < 4 || first == [0; 4], "{first:?}");
+    }
 }
 
 #[test]
