@@ -824,7 +824,8 @@ export class BaseClient {
           // The node that served last is asked first.
           this._nodes = [node, ...this._nodes.filter((other) => other !== node)];
           if (status >= 300) {
-            throw new Refused(problemOf(status, text));
+            const problem = problemOf(status, text);
+            throw new Refused(isInDoubt && request.method !== 'GET' ? afterDoubt(problem) : problem);
           }
           taken += 1;
           isInDoubt = true;
@@ -869,6 +870,15 @@ export class BaseClient {
       return { status: UNSENT.includes(cause.code) ? AWAY : 504, text, pauseS: PAUSE_S };
     }
   }
+}
+
+/**
+ * A refusal speaks only of the last attempt. A token, for example, can end between two.
+ * @param {Record<string, any>} problem
+ */
+function afterDoubt(problem) {
+  const detail = `an earlier attempt may still take effect. The last one: ${problem.detail}`;
+  return { ...problem, may_take_effect: true, detail };
 }
 
 /**

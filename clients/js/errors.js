@@ -21,8 +21,8 @@ export class Mismatch extends AegisError {
   get name() { return 'Mismatch'; }
 }
 
-/** The cluster refused the request and changed nothing. `code` is for programs and never changes; `detail` is for
- * people. */
+/** The cluster refused the request. Nothing was changed, unless `may_take_effect` is true in `problem`. `code` is for
+ * programs and never changes; `detail` is for people. */
 export class Refused extends AegisError {
   get name() { return 'Refused'; }
 

@@ -46,7 +46,7 @@ pub struct ProblemDocument {
     #[serde(skip_serializing_if = "Option::is_none")]
     pub may_take_effect: Option<bool>,
     /// Only if `may_take_effect` is true, and nothing in the request identified it: the key that the node has chosen. Send it as
-    /// `Idempotency-Key` when you repeat the request, or it may take effect twice.
+    /// `Idempotency-Key` when you repeat the request (for drafts and comments, as `id`), or it may take effect twice.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub idempotency_key: Option<String>,
     /// Only with `stale_seq` and `already_voted`. With `stale_seq`, the last `seq` that was used with the key; with

@@ -7,7 +7,10 @@ use crate::problem::Problem;
 
 /// How a write is repeated, if the request itself does not identify it.
 pub(crate) enum Repetition {
-    WithKey(String),
+    WithKey {
+        key: String,
+        place: &'static str,
+    },
     /// The answer has a new token, which no node can give again.
     Impossible,
 }
@@ -49,10 +52,9 @@ impl Problem {
         }
         let (advice, key) = match repetition {
             None => ("Send the same request again to find out; it takes effect only once".to_owned(), None),
-            Some(Repetition::WithKey(key)) => (
-                format!("Send it again with the header `Idempotency-Key: {key}`, or it may take effect twice"),
-                Some(key.clone()),
-            ),
+            Some(Repetition::WithKey { key, place }) => {
+                (format!("Send it again with `{key}` in {place}, or it may take effect twice"), Some(key.clone()))
+            }
             Some(Repetition::Impossible) => (
                 "A token may have been issued, whose secret is lost: revoke it if GET /tokens lists it. Sending the \
                  request again issues another one"

@@ -211,10 +211,7 @@ impl ClientError {
                 let told = format!("; earlier, a node {MAY_HAVE_RECEIVED}");
                 tried.last_mut().into_iter().for_each(|(_, reason)| reason.push_str(&told));
             }
-            // A repetition gets the ledger's answer to the first attempt, so a refusal by the ledger is final.
-            Self::Unserved { problem, .. } | Self::Refused(problem)
-                if is_untold && (problem.status >= 500 || problem.status == 429) =>
-            {
+            Self::Unserved { problem, .. } | Self::Refused(problem) if is_untold => {
                 if !problem.leaves_write_open() {
                     problem.detail =
                         format!("an earlier attempt may still take effect. The last one: {}", problem.detail);

@@ -12,8 +12,8 @@ export class BadKey extends AegisError {
 /** A node shows one text and asks you to sign another. Nothing was signed. */
 export class Mismatch extends AegisError {
 }
-/** The cluster refused the request and changed nothing. `code` is for programs and never changes; `detail` is for
- * people. */
+/** The cluster refused the request. Nothing was changed, unless `may_take_effect` is true in `problem`. `code` is for
+ * programs and never changes; `detail` is for people. */
 export class Refused extends AegisError {
     /** @param {Record<string, any>} problem */
     constructor(problem: Record<string, any>);

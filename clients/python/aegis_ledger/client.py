@@ -778,7 +778,8 @@ class Client:
                     # The node that served last is asked first.
                     self._nodes = sorted(self._nodes, key=node.__ne__)
                     if status >= 300:
-                        raise Refused(_problem(status, text))
+                        problem = _problem(status, text)
+                        raise Refused(_after_doubt(problem) if is_in_doubt and request.method != "GET" else problem)
                     taken, is_in_doubt = taken + 1, True
                     if taken == takers:
                         return text
@@ -838,6 +839,12 @@ def _setting(document: Mapping[str, Any], *names: str) -> Any:
 
 def _path(proposal: str, part: str) -> str:
     return f"/proposals/{quote(proposal, safe='')}/{part}"
+
+
+def _after_doubt(problem: Mapping[str, Any]) -> dict[str, Any]:
+    """A refusal speaks only of the last attempt. A token, for example, can end between two."""
+    detail = f"an earlier attempt may still take effect. The last one: {problem['detail']}"
+    return {**problem, "may_take_effect": True, "detail": detail}
 
 
 def _problem(status: int, text: str) -> dict[str, Any]:

@@ -140,19 +140,16 @@ impl ApiCaller<'_> {
 }
 
 impl Service {
-    /// Returns the idempotency key. Without one, it generates one, with which the node and the client can repeat the
-    /// request.
-    pub(crate) fn idempotency_key(&self, caller: &ApiCaller<'_>) -> Result<String, Problem> {
-        if let Some(key) = caller.idempotency_key()? {
-            return Ok(key.to_owned());
-        }
+    /// Generates a key, with which the node and the client can repeat a request. The client sends it in `place`.
+    pub(crate) fn name_request(&self, identity: &CallerIdentity, place: &'static str) -> String {
         let key = self.fresh_request_id();
-        caller.identity.repetition.get_or_init(|| Repetition::WithKey(key.clone()));
-        Ok(key)
+        identity.repetition.get_or_init(|| Repetition::WithKey { key: key.clone(), place });
+        key
     }
 
     pub(super) fn key(&self, caller: &ApiCaller<'_>) -> Result<RequestKey, Problem> {
-        Ok(caller.key(format!("key:{}", self.idempotency_key(caller)?)))
+        let generated = || self.name_request(caller.identity, "the header `Idempotency-Key`");
+        Ok(caller.key(format!("key:{}", caller.idempotency_key()?.map_or_else(generated, str::to_owned))))
     }
 
     /// Creates a key for a request that only the node itself repeats.

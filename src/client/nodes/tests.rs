@@ -154,7 +154,11 @@ fn a_write_stays_in_doubt_after_any_answer_that_leaves_it_open() {
         (answer("502 Bad Gateway", ""), true),
         (String::new(), true),
     ] {
-        for last in [unserved(r#""may_take_effect": false"#), answer("507 Insufficient Storage", "")] {
+        for last in [
+            unserved(r#""may_take_effect": false"#),
+            answer("507 Insufficient Storage", ""),
+            answer("401 Unauthorized", ""),
+        ] {
             let nodes = [MockNode::answering(&[&first]), MockNode::answering(&[&last])];
             let client = client(&[&nodes[0].endpoint, &nodes[1].endpoint], LONG);
             let error = ask(client.post_same("/x", &json!({}))).unwrap_err();

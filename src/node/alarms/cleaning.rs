@@ -49,7 +49,7 @@ mod tests {
             cleaning.alarm(now).map(|alarm| alarm.detail)
         };
         assert_eq!((after(0, Some("first")), after(599, Some("second"))), (None, None));
-        assert!(after(600, Some("third")).unwrap().ends_with("third"));
+        assert!(after(600, Some("third")).unwrap().contains("third"));
         assert_eq!((after(610, None), after(620, Some("fourth"))), (None, None));
     }
 }

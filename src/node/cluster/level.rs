@@ -14,6 +14,7 @@ use aegis_ledger::{Answer, Command, Entry, Level, Principal, query};
 use aegis_peers::NodeId;
 use aegis_raft::RaftNode;
 use aegis_storage::Store;
+use futures::FutureExt as _;
 
 use super::reports::{LevelAnswer, LevelReport, PeerReports};
 use crate::observe::targets;
@@ -159,8 +160,8 @@ impl Levels {
         while let Some(level) = self.founding_level() {
             tokio::select! {
                 () = self.raft.leads(true) => self.try_to_propose(level).await,
-                // Another node leads the cluster, and raises the level.
-                () = tokio::time::sleep(RETRY_DELAY) => {}
+                // Another node leads the cluster, and raises the level. If none can, the doctor needs the round trips.
+                () = tokio::time::sleep(RETRY_DELAY).then(|()| self.reports.ask_all()) => {}
             }
         }
         loop {

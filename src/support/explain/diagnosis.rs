@@ -143,6 +143,12 @@ impl Examination<'_> {
         findings.extend(self.versions());
         findings.extend(self.level());
         findings.extend(settings::findings(self));
+        // Voters that all answer, and are too far apart to keep a leader, need no restore.
+        let mut voters = self.status.members.iter().filter(|member| member.votes());
+        if findings.iter().any(|it| it.code == "election_timeout_short") && voters.all(|it| self.reading(it).is_some())
+        {
+            findings.retain(|finding| finding.code != "no_leader");
+        }
         liar::add_last_resort(&mut findings);
         // A restart, which other remedies advise, would destroy the data of such a node.
         findings.sort_by_key(|finding| finding.code != "files_lost");

@@ -47,10 +47,10 @@ fn stdout_of(output: Output) -> String {
     told
 }
 
-/// Runs `network.py` and `network.mjs`, and returns what each of them printed.
-async fn read_status(arguments: &[&str], alter: impl Fn(&mut Command)) -> [String; 2] {
+/// Runs a program in Python and in JavaScript, and returns what each of them printed.
+async fn run_both(name: &str, arguments: &[&str], alter: impl Fn(&mut Command)) -> [String; 2] {
     // Only the system's own Python finds the packages of the distribution.
-    let programs = [("/usr/bin/python3", "network.py"), ("node", "network.mjs")];
+    let programs = [("/usr/bin/python3", format!("{name}.py")), ("node", format!("{name}.mjs"))];
     let commands = programs.map(|(interpreter, program)| {
         let mut command = Command::new(interpreter);
         command.arg(project("tests/clients").join(program)).args(arguments).env("PYTHONDONTWRITEBYTECODE", "1");
@@ -81,7 +81,7 @@ async fn a_companys_proxy_is_used() {
     };
     let endpoint = format!("https://{NAME}:8003");
     let reached = format!("reached {}\n", status["cluster_id"].as_str().unwrap());
-    let read = read_status(&[&endpoint, "20", &authority], through).await;
+    let read = run_both("network", &[&endpoint, "20", &authority], through).await;
     assert_eq!(read, [reached.clone(), reached]);
 
     let mut command = Command::new(bin());
@@ -102,10 +102,39 @@ async fn the_timeout_covers_all_nodes_together() {
     let endpoints: Vec<_> = endpoints.map(|node| format!("http://{node}")).collect();
     let any = project("Cargo.toml");
     let arguments = [&endpoints.join(","), "1", any.to_str().unwrap()];
-    for told in read_status(&arguments, |_| {}).await {
+    for told in run_both("network", &arguments, |_| {}).await {
         let seconds = told.strip_prefix("Unserved after ");
         let seconds = seconds.and_then(|told| told.strip_suffix(" s\n")?.parse().ok());
         // A single node would have been given 15 s.
         assert!(seconds.is_some_and(|seconds: u32| seconds < 10), "{told}");
     }
+}
+
+/// Starts a node that gives this answer to every request, and returns its endpoint.
+async fn answering(status: u16, problem: &'static str) -> String {
+    let listener = TcpListener::bind((Ipv4Addr::LOCALHOST, 0)).await.unwrap();
+    let endpoint = format!("http://{}", listener.local_addr().unwrap());
+    let status = reqwest::StatusCode::from_u16(status).unwrap();
+    let node = axum::Router::new().fallback(async move |_body: String| (status, problem));
+    tokio::spawn(axum::serve(listener, node).into_future());
+    endpoint
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn a_write_stays_in_doubt_after_any_answer_that_leaves_it_open() {
+    let undone = answering(503, r#"{"detail": "", "may_take_effect": false}"#).await;
+    let open = answering(503, r#"{"detail": "", "may_take_effect": true}"#).await;
+    let held_by_release = answering(503, r#"{"detail": "", "reason": "ballot_held"}"#).await;
+    let proxy = answering(502, "Bad Gateway").await;
+    let refusing = answering(401, r#"{"detail": "", "may_take_effect": false}"#).await;
+    let cases = [
+        (format!("{undone},{undone}"), "Unserved\n"),
+        (format!("{open},{undone}"), "Unanswered\n"),
+        (format!("{held_by_release},{undone}"), "Unanswered\n"),
+        (format!("{proxy},{undone}"), "Unanswered\n"),
+        (format!("{undone},{refusing}"), "Refused\n"),
+        (format!("{open},{refusing}"), "Refused?\n"),
+    ];
+    let (nodes, expected): (Vec<_>, String) = cases.iter().map(|(nodes, error)| (nodes.as_str(), *error)).unzip();
+    assert_eq!(run_both("failed_write", &nodes, |_| {}).await, [expected.clone(), expected]);
 }

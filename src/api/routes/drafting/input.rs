@@ -12,9 +12,9 @@ use crate::server::call::Call;
 
 const REQUEST_ID_BYTES_MAX: usize = 128;
 
-/// Returns the `id` of a request, or else its idempotency key.
+/// Returns the `id` of a request, or a new one if the client has given none.
 pub(super) fn request_id(call: &Call, id: Option<String>) -> Result<String, Problem> {
-    let id = id.map_or_else(|| call.service().idempotency_key(&call.caller()), Ok)?;
+    let id = id.unwrap_or_else(|| call.service().name_request(&call.identity, "the field `id`"));
     let is_visible = id.bytes().all(|byte| byte.is_ascii_graphic());
     if is_visible && (1..=REQUEST_ID_BYTES_MAX).contains(&id.len()) {
         return Ok(id);

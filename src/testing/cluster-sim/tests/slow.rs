@@ -150,12 +150,16 @@ fn the_doctors_remedy_works_for_longer_round_trips() {
 
 #[test]
 fn the_doctors_remedy_works_for_round_trips_of_two_seconds() {
-    let cluster = &mut begun(Cluster::with_committee());
+    let cluster = &mut Cluster::with_committee();
     for node in cluster.ids() {
         cluster.world.network.set_link(node, SlowLink { round_trip: seconds(2), ..SlowLink::default() });
+        cluster.start(node);
     }
     cluster.run_for(seconds(40));
+    let diagnosis = cluster.doctor().to_string();
+    assert!(diagnosis.contains("election_timeout_short") && !diagnosis.contains("restore"), "{diagnosis}");
     follow_remedy(cluster, "election_timeout_short");
+    cluster.attest(5);
     assert_works(cluster);
     assert_eq!(views(cluster), [0; 4]);
     assert_eq!(cluster.doctor()["findings"], json!([]));
