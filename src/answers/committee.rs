@@ -38,6 +38,9 @@ pub struct CommitteeOverview {
     /// A warning if the committee is too small to tolerate a dishonest seat; otherwise absent.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub warning: Option<String>,
+    /// The largest number of seats in this epoch or an earlier one.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub seats_max: Option<usize>,
     /// The seats, sorted by number.
     pub members: Vec<SeatStatus>,
     /// The exact envelope of the certificate with which the previous committee decided this one. Present only if the

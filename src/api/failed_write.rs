@@ -1,9 +1,8 @@
 //! Tells the client of a failed write whether it may take effect, and how to repeat it (ADR 83).
 
-use aegis_answers::ProblemDocument;
 use aegis_ledger::ProblemCode;
 
-use crate::problem::Problem;
+use crate::problem::{Problem, WriteEffect};
 
 /// How a write is repeated, if the request itself does not identify it.
 pub(crate) enum Repetition {
@@ -13,19 +12,6 @@ pub(crate) enum Repetition {
     },
     /// The answer has a new token, which no node can give again.
     Impossible,
-}
-
-/// What a failed write has left open.
-#[derive(Debug)]
-pub(crate) struct WriteEffect {
-    is_possible: bool,
-    key: Option<String>,
-}
-
-impl WriteEffect {
-    pub(crate) fn add_to(&self, document: &mut ProblemDocument) {
-        (document.may_take_effect, document.idempotency_key) = (Some(self.is_possible), self.key.clone());
-    }
 }
 
 impl Problem {

@@ -18,7 +18,6 @@ use http::header::{RETRY_AFTER, WWW_AUTHENTICATE};
 use http::{HeaderName, HeaderValue, StatusCode};
 
 use crate::backend::{ChangeError, ReadError, SnapshotError, SubmitError};
-use crate::failed_write::WriteEffect;
 use crate::metrics::REFUSALS;
 
 /// The error message if an operation needs a committee but the cluster has none.
@@ -35,6 +34,13 @@ pub struct Problem {
     extension: Option<ProblemExtension>,
     reason: Option<Box<ProblemReason>>,
     effect: Option<Box<WriteEffect>>,
+}
+
+/// What a failed write has left open.
+#[derive(Debug)]
+pub(crate) struct WriteEffect {
+    pub(crate) is_possible: bool,
+    pub(crate) key: Option<String>,
 }
 
 /// A field that only problems with certain codes have.
@@ -133,7 +139,7 @@ impl Problem {
             (body.reason, body.arguments) = (Some(reason.reason), reason.arguments);
         }
         if let Some(effect) = &self.effect {
-            effect.add_to(&mut body);
+            (body.may_take_effect, body.idempotency_key) = (Some(effect.is_possible), effect.key.clone());
         }
         body
     }

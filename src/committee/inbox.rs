@@ -1,11 +1,11 @@
 //! The inbox of the validator's thread: messages from other nodes, which are limited for each node and taken from the
 //! nodes in turn, and notifications from the ledger.
 
-use std::collections::{BTreeMap, VecDeque};
+use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::sync::{Arc, Condvar, Mutex, MutexGuard, PoisonError};
 use std::time::Instant;
 
-use aegis_crypto::Digest;
+use aegis_crypto::{Digest, SeatNo};
 use aegis_ledger::{Ordinal, SignedBallot, VoteId};
 use aegis_peers::NodeId;
 use bytes::Bytes;
@@ -112,6 +112,7 @@ struct InboxState {
     accepted_bytes: usize,
     /// Closings whose certificates were not recorded and must be submitted again.
     unrecorded: Vec<Ordinal>,
+    behind: BTreeSet<SeatNo>,
     stopping: bool,
 }
 
@@ -132,6 +133,8 @@ pub(crate) struct InboxBatch {
     /// True if there may be new closings or certificates in the ledger.
     pub(crate) ledger_changed: bool,
     pub(crate) accepted: Vec<AcceptedBallot>,
+    /// The seats that are in an earlier view.
+    pub(crate) behind: BTreeSet<SeatNo>,
     /// Closings whose certificates were not recorded and must be submitted again.
     pub(crate) unrecorded: Vec<Ordinal>,
     pub(crate) stopping: bool,
@@ -255,6 +258,11 @@ impl Inbox {
         self.filled.notify_one();
     }
 
+    pub(crate) fn seat_is_behind(&self, seat: SeatNo) {
+        self.lock().behind.insert(seat);
+        self.filled.notify_one();
+    }
+
     /// Waits until there is something to do, or until the time `until`.
     pub(crate) fn take(&self, until: Option<Instant>) -> InboxBatch {
         let mut state = self.lock();
@@ -279,6 +287,7 @@ impl InboxState {
         let mut queues = self.queues.values().chain(self.notices.values());
         queues.any(|queue| !queue.messages.is_empty())
             || !self.unrecorded.is_empty()
+            || !self.behind.is_empty()
             || self.ledger_changed
             || self.accepted.len() >= UNCOUNTED_MAX
             || self.submitted.is_some()
@@ -296,6 +305,7 @@ impl InboxState {
             ledger_changed: std::mem::take(&mut self.ledger_changed),
             accepted: std::mem::take(&mut self.accepted),
             unrecorded: std::mem::take(&mut self.unrecorded),
+            behind: std::mem::take(&mut self.behind),
             stopping: self.stopping,
         };
         while batch.messages.len() < BATCH_MAX {

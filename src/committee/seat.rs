@@ -6,7 +6,7 @@ use std::sync::Arc;
 use std::thread;
 use std::time::Duration;
 
-use aegis_crypto::{SecretKey, Signatures};
+use aegis_crypto::{PublicKey, SeatNo, SecretKey, Signatures};
 use aegis_ledger::Genesis;
 use aegis_pbft::PbftSettings;
 use aegis_peers::{ErrorChain, FrameStream, Peer};
@@ -27,6 +27,7 @@ use crate::inbox::Inbox;
 use crate::network::{MESSAGES, NOTICES, Network};
 use crate::observer::ValidatorObserver;
 use crate::outbox::Outbox;
+use crate::presence::{PresenceChallenge, SeatPresence};
 use crate::record::Recorder;
 use crate::secret::{HeldContributions, SeatLedger, SeatSecrets, SecretVoting};
 use crate::service;
@@ -79,6 +80,7 @@ type SeatEnds = FuturesUnordered<oneshot::Receiver<Result<(), ValidatorError>>>;
 
 /// A running validator.
 pub struct CommitteeSeat {
+    key: SecretKey,
     inbox: Arc<Inbox>,
     observer: Arc<dyn ValidatorObserver>,
     status: watch::Receiver<Option<ValidatorStatus>>,
@@ -91,6 +93,7 @@ pub struct CommitteeSeat {
 /// A handle to a running validator, for the rest of the node.
 #[derive(Clone)]
 pub struct SeatHandle {
+    key: SecretKey,
     inbox: Arc<Inbox>,
     observer: Arc<dyn ValidatorObserver>,
     status: watch::Receiver<Option<ValidatorStatus>>,
@@ -139,7 +142,7 @@ impl CommitteeSeat {
         let notices = outbox(NOTICES);
         let context = NodeContext {
             genesis: config.genesis,
-            key: config.key,
+            key: config.key.clone(),
             settings: config.settings,
             delays: config.delays,
             patience: config.patience,
@@ -171,12 +174,21 @@ impl CommitteeSeat {
             // Sending fails only if nobody waits for the end of the seat any more.
             let _ = end_of_voting.send(secret_voting.run(notices, stopped).await);
         });
-        Ok(Self { inbox, observer, status, ends: [validator_ended, voting_ended].into_iter().collect(), stop, disk })
+        Ok(Self {
+            key: config.key,
+            inbox,
+            observer,
+            status,
+            ends: [validator_ended, voting_ended].into_iter().collect(),
+            stop,
+            disk,
+        })
     }
 
     #[must_use]
     pub fn seat_handle(&self) -> SeatHandle {
         SeatHandle {
+            key: self.key.clone(),
             inbox: Arc::clone(&self.inbox),
             observer: Arc::clone(&self.observer),
             status: self.status.clone(),
@@ -232,6 +244,25 @@ impl SeatHandle {
     #[must_use]
     pub fn status(&self) -> Option<ValidatorStatus> {
         self.status.borrow().clone()
+    }
+
+    /// Returns the seat's key, if the validator would sign a result now.
+    #[must_use]
+    pub fn signing_key(&self) -> Option<PublicKey> {
+        self.status.borrow().as_ref().map(|_| self.key.public())
+    }
+
+    /// Returns `None` unless the validator would sign a result now.
+    #[must_use]
+    pub fn prove_presence(&self, challenge: &PresenceChallenge) -> Option<SeatPresence> {
+        self.status().map(|own| challenge.answer(&self.key, own.epoch, own.status.view.0))
+    }
+
+    /// Helps a seat that has missed a view change. A backup in an old view sends nothing, so only its proof shows that.
+    pub fn notice_presence(&self, seat: SeatNo, presence: &SeatPresence) {
+        if self.status().is_some_and(|own| own.epoch == presence.epoch && own.status.view.0 > presence.view) {
+            self.inbox.seat_is_behind(seat);
+        }
     }
 
     /// The saved evidence, each piece encoded.

@@ -251,6 +251,7 @@ impl ValidatorLoop {
         }
         self.watch_leader()?;
         inputs.extend(self.maintain_objections());
+        inputs.extend(batch.behind.into_iter().map(Input::Behind));
         if let Some(session) = &mut self.session {
             for (from, message) in batch.messages {
                 inputs.extend(session.receive(from, &message, &*self.context.observer));
@@ -282,6 +283,7 @@ impl ValidatorLoop {
             self.compare_history()?;
             let now = self.now();
             let Some(session) = &mut self.session else {
+                self.publish();
                 return Ok(());
             };
             let low = session.validator.status().low;

@@ -23,7 +23,7 @@ use serde::{Deserialize, Serialize};
 use tokio::sync::watch;
 use tokio::time::sleep;
 
-use super::alarms::CleaningFailure;
+use super::cleaning_failure::CleaningFailure;
 use super::comparison::SeatRetention;
 use super::own_records;
 use crate::observe::metrics::values::flag;

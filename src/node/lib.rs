@@ -17,6 +17,7 @@ mod api_certificate;
 mod backend;
 mod changed_files;
 mod cleaning;
+mod cleaning_failure;
 pub mod cluster;
 mod comparison;
 mod conduct;

@@ -7,7 +7,6 @@ use aegis_api::CallerCheck;
 use aegis_committee::{DistrustedNodes, Fetcher};
 use aegis_config::RaftConfig;
 use aegis_drafting::Drafting;
-use aegis_files::secret;
 use aegis_ledger::query;
 use aegis_peers::Peers;
 use aegis_raft::{Clock, RaftNode, RaftParts, RaftSettings, SystemClock};
@@ -15,7 +14,7 @@ use aegis_storage::Store;
 use anyhow::{Context, Result};
 
 use super::admission::AdmissionControl;
-use super::alarms::CleaningFailure;
+use super::cleaning_failure::CleaningFailure;
 use super::comparison::{Comparisons, SeatRetention, SnapshotCheck};
 use super::conduct::NodeConduct;
 use super::connections::Connections;
@@ -24,7 +23,7 @@ use super::drafts;
 use super::machine::{LedgerMachine, LedgerProgress};
 use super::preparer::Preparer;
 use super::received::ReceivedEntries;
-use super::setup::NodeSetup;
+use super::setup::{NodeSetup, read_seat_key};
 use super::validator_links::ValidatorLinks;
 
 pub(crate) struct LedgerReplica {
@@ -61,7 +60,7 @@ impl LedgerReplica {
         let preparer = Preparer::new(Arc::clone(&received));
         let clock: Arc<dyn Clock> = Arc::new(SystemClock);
         let admission = Arc::new(admission_control(setup, &store, validators.as_ref())?);
-        let seat_key = config.committee.key.as_deref().map(secret::read_key).transpose()?;
+        let seat_key = config.committee.key.as_deref().map(read_seat_key).transpose()?;
         let seat = seat_key.as_ref().map(|key| key.public());
         let comparisons =
             Comparisons::open(store.clone(), Arc::clone(&setup.genesis), peers.clone(), seat_key, validators.clone())

@@ -7,8 +7,7 @@ use std::time::Duration;
 use aegis_committee::{
     CommitteeSeat, DistrustedNodes, InProcess, Network, PbftSettings, SeatHandle, ValidatorObserver,
 };
-use aegis_crypto::{PublicKey, SecretKey};
-use aegis_files::secret;
+use aegis_crypto::PublicKey;
 use aegis_raft::OwnPast;
 use anyhow::{Context as _, Result, bail};
 use futures::StreamExt as _;
@@ -17,7 +16,7 @@ use tokio::task::spawn_blocking;
 
 use super::recorder::LeaderRecorder;
 use super::replica::LedgerReplica;
-use super::setup::NodeSetup;
+use super::setup::{NodeSetup, read_seat_key};
 use super::validator_links::ValidatorLinks;
 
 /// A node's seats: none, one, or in a trial (`aegis dev`) all seats of the committee.
@@ -140,12 +139,9 @@ impl SeatParts<'_> {
         observer: Arc<dyn ValidatorObserver>,
     ) -> Result<aegis_committee::SeatConfig> {
         let config = &self.setup.config.committee;
-        let pem = secret::read(path)?;
-        let key = SecretKey::from_pem(&pem)
-            .with_context(|| format!("{} is not the private key of a seat", path.display()))?;
         Ok(aegis_committee::SeatConfig {
             genesis: Arc::clone(&self.setup.genesis),
-            key,
+            key: read_seat_key(path)?,
             settings: PbftSettings {
                 timeout_ms: config.timeout_ms,
                 timeout_max_ms: config.timeout_ms_max,

@@ -1,14 +1,16 @@
 //! A node reads the genesis document and its certificates before it opens its data folder.
 
+use std::io;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
 use aegis_api::metrics::Exporter;
 use aegis_config::Config;
-use aegis_files::secret;
+use aegis_crypto::SecretKey;
+use aegis_files::secret::{self, SecretError};
 use aegis_ledger::Genesis;
 use aegis_peers::Credentials;
-use anyhow::{Context, Result, ensure};
+use anyhow::{Context, Result, bail, ensure};
 
 use super::api_certificate::ApiCertificate;
 use crate::observe::metrics::{Observers, gauges};
@@ -56,4 +58,15 @@ pub(crate) fn read_credentials(config: &Config, genesis: &Genesis) -> Result<Cre
     let (certified, configured) = (credentials.cluster_id().0, *genesis.cluster_id().as_bytes());
     ensure!(certified == configured, "the certificate and the genesis document belong to different clusters");
     Ok(credentials)
+}
+
+pub(crate) fn read_seat_key(path: &Path) -> Result<SecretKey> {
+    match secret::read_key(path) {
+        Err(SecretError::Read { source, .. }) if source.kind() == io::ErrorKind::NotFound => bail!(
+            "the key of this node's seat, {0}, is missing. If it is lost, make a new one with `aegis keygen {0}`, start the \
+             node, and propose that key with `aegis committee rotate-key SEAT --public-key JWK`",
+            path.display()
+        ),
+        key => Ok(key?),
+    }
 }

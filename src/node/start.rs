@@ -51,7 +51,7 @@ pub async fn start(
     let replica = LedgerReplica::start(&setup, store, &connections, conduct).await?;
     let writes = Writes::start(&setup, &replica);
     let seats = NodeSeats::start(&setup, &replica)?;
-    let cluster = ClusterControl::new(config, &replica, seats.handle_for_nodes());
+    let cluster = ClusterControl::new(&setup, &replica, seats.seat_handles());
 
     let (alarms, sampled_alarms) = watch::channel(Vec::new());
     let reading = own_reading(&setup, &replica, &cluster, disk_encryption, sampled_alarms);

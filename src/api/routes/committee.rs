@@ -87,8 +87,12 @@ pub(crate) async fn read(call: &Call) -> HandlerResult {
         true => backend.seats_by_node(),
         false => Vec::new(),
     };
+    let mut seats_max = record.seats.len();
+    for earlier in 0..record.epoch {
+        seats_max = seats_max.max(query::committee(archive, genesis, earlier)?.map_or(0, |it| it.seats.len()));
+    }
     let mut body = overview(record, committee.seats(), standing.as_ref(), &seated);
-    body.certificate = certificate;
+    (body.certificate, body.seats_max) = (certificate, Some(seats_max));
     body.joint_keys = joint_keys.filter(|_| is_newest);
     Ok(Reply::json(&body).at(view.index))
 }
@@ -122,6 +126,7 @@ fn overview(
         quorum: seats.quorum(),
         certificate: None,
         joint_keys: None,
+        seats_max: None,
         warning: warning(seats),
         members: members.collect(),
         seat: standing.map(|standing| standing.seat.0),

@@ -14,7 +14,7 @@ use aegis_answers::node::ClusterStatus;
 use aegis_answers::proposals::{ProposalCore, ProposalQuery, ProposalSubmitted};
 use aegis_client::Client;
 use aegis_client::committee_keys::committee_of;
-use aegis_crypto::{Committee as Keys, Jwk, SecretKey};
+use aegis_crypto::{Committee as Keys, Jwk, SeatCount, SecretKey};
 use aegis_explain::lost_quorum_remedy;
 use aegis_files::secret;
 use aegis_ledger::Level;
@@ -446,6 +446,9 @@ impl<'c> SeatChange<'c> {
         proposal: &ChangeProposal,
     ) -> Result<(), Failure> {
         warn_of_lost_quorum(context, client).await?;
+        if let Some(warning) = self.warning(&client.status().await?.value) {
+            context.console.note(warning);
+        }
         let mut document = self.document();
         if proposal.abandon_keys {
             document["description"] = json!(ABANDONS_KEYS);
@@ -460,6 +463,27 @@ impl<'c> SeatChange<'c> {
             None => failure,
         })?;
         context.console.show_answer(&answer.raw, self.describe_proposal(&answer))
+    }
+
+    /// Warns if too few seats would sign after the change. A new key signs only once its node has it.
+    fn warning(&self, status: &ClusterStatus) -> Option<String> {
+        let committee = status.committee.as_ref().filter(|_| lost_quorum_remedy(status).is_none())?;
+        let before = committee.seats?;
+        let stops_signing = self.kind != "add" && !committee.silent_seats.contains(self.name);
+        let signing = before.checked_sub(committee.silent_seats.len() + usize::from(stops_signing))?;
+        let (seats, until) = match self.kind {
+            "remove" => (before.checked_sub(1)?, "a silent seat is back"),
+            "add" => (before + 1, "its node has the new key"),
+            _ => (before, "its node has the new key"),
+        };
+        let quorum = SeatCount::new(seats)?.quorum();
+        (signing < usize::from(quorum)).then(|| {
+            format!(
+                "warning: after this change of seat {}, {signing} of {seats} seats sign, but a certificate needs {quorum}. \
+                 Nothing is certified until {until}.",
+                self.name
+            )
+        })
     }
 
     /// Describes the proposal, and the steps that follow it.

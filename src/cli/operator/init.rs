@@ -3,6 +3,7 @@
 mod add_node;
 pub(crate) mod successor;
 
+use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 
 use aegis_crypto::{Jwk, SeatCount};
@@ -26,6 +27,8 @@ const VOTERS_WITH_WITNESS: u64 = 3;
 /// The largest number of nodes of a new cluster.
 const NODES_MAX: u64 = 31;
 const DEFAULT_PORT: u16 = 8003;
+const THREE_SEATS: &str = "\nThree seats recount and certify each result, also after one has crashed. You need a fourth machine \
+    against a node\nthat lies or was set back, and for some optional features; see docs/operations/three-nodes.md.";
 
 #[derive(Debug, Default, Args)]
 #[command(group = clap::ArgGroup::new("existing").args(["add_node", "rebuild"]).multiple(true))]
@@ -51,7 +54,7 @@ pub(crate) struct InitArgs {
           conflicts_with_all = ["rebuild", "through", "node_keys"], hide_short_help = true)]
     seat_public_keys: Vec<Jwk>,
     /// The number of witnesses: nodes that copy the data and hold a committee seat, but have no vote in Raft; by
-    /// default 1 with 3 voting nodes, else 0
+    /// default 1 with 3 voting nodes, unless you name three hosts, else 0
     #[arg(long, value_name = "N", requires = "committee",
           value_parser = clap::value_parser!(u64).range(0..=30))]
     witnesses: Option<u64>,
@@ -266,9 +269,10 @@ fn tolerance(seats: SeatCount) -> String {
         more => format!("{more} dishonest members"),
     };
     let more = if faults == 0 { "; four seats would tolerate one" } else { "" };
+    let three = if count == 3 { THREE_SEATS } else { "" };
     let signatures = if quorum == 1 { "signature" } else { "signatures" };
     format!(
-        "A committee of {count} tolerates {bears} (n = {count}, f = {faults}): a certificate needs {quorum} {signatures}{more}."
+        "A committee of {count} tolerates {bears} (n = {count}, f = {faults}): a certificate needs {quorum} {signatures}{more}.{three}"
     )
 }
 
@@ -283,13 +287,24 @@ impl InitArgs {
 
     /// The number of witnesses of a new cluster.
     fn witnesses_of_new(&self) -> u64 {
-        let standard = self.committee && self.nodes == VOTERS_WITH_WITNESS;
+        let has_three_machines = self.hosts.len() == 3 && BTreeSet::from_iter(&self.hosts).len() == 3;
+        let standard = self.committee && self.nodes == VOTERS_WITH_WITNESS && !has_three_machines;
         self.witnesses.unwrap_or(u64::from(standard))
     }
 }
 
-/// Warns if the number of voting nodes is even.
+/// Warns if the cluster tolerates less than the number of its nodes suggests.
 fn warn(context: &mut Context<'_>, plan: &[NodePlan]) {
+    let seats_on = |host: &str| plan.iter().filter(|node| node.has_seat() && node.host == host).count();
+    let faults_max = seats(plan).map_or(0, |seats| usize::from(seats.faults_max()));
+    let hosts = BTreeSet::from_iter(plan.iter().map(|node| node.host.as_str()));
+    for host in hosts.iter().filter(|host| hosts.len() > 1 && seats_on(host) > faults_max.max(1)) {
+        context.console.note(format_args!(
+            "warning: {host} has {} seats, so the committee tolerates neither a failure nor a lie of that machine. Give each \
+             node a host of its own; three hosts make a committee of three.",
+            seats_on(host)
+        ));
+    }
     let voters = plan.iter().filter(|node| !node.is_witness()).count();
     if voters.is_multiple_of(2) {
         context.console.note(format_args!(
@@ -435,9 +450,10 @@ pub(crate) fn plan(size: Size, hosts: &[String], port: u16) -> Result<Vec<NodePl
     }
     let given = u64::try_from(hosts.len()).unwrap_or(u64::MAX);
     if given != 1 && given != nodes {
+        let or = if given == size.voters { ", or leave the witnesses out with --witnesses 0" } else { "" };
         return Err(Failure::say(
             Exit::Usage,
-            format_args!("there are {nodes} nodes and {given} hosts; give one --host, or one for each node"),
+            format_args!("there are {nodes} nodes and {given} hosts; give one --host, or one for each node{or}"),
         ));
     }
     let mut plan: Vec<NodePlan> = Vec::new();

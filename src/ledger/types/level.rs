@@ -278,6 +278,8 @@ levels! {
         /// New votes have safeguards: a short period, the author's method and an emergency action need enough
         /// supporters, and accuracy follows the heads. **Before, a few members could decide for all, and remove the others.**
         pub has_safeguards;
+        /// A seat counts as present only if its node signs a challenge. Before, the node's word was enough.
+        pub proves_seats;
         /// More than 100 electors can join an appeal.
         pub(crate) counts_further_appellants;
         /// A draft expires if its author opens it, but may no longer propose.

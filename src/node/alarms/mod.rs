@@ -1,33 +1,35 @@
 //! The problems of a node that need an operator's attention.
 
-mod cleaning;
 mod config_changed;
 mod links;
 mod old_data;
 mod raised;
+mod seats;
 mod set_back;
 mod signing;
 mod snapshots;
 mod undecrypted;
 
+use std::path::PathBuf;
 use std::sync::{Arc, Mutex, PoisonError};
 use std::time::{Duration, Instant};
 
 use aegis_answers::RemedyCommand;
 use aegis_answers::node::Alarm;
+use aegis_crypto::PublicKey;
 use aegis_drafting::Drafting;
 use aegis_ledger::{Genesis, LedgerTime, query};
 use aegis_peers::Peers;
 use aegis_raft::{Clock as _, RaftNode, SystemClock};
 use aegis_storage::Store;
 
-pub(super) use self::cleaning::CleaningFailure;
 pub(super) use self::config_changed::ConfigChanges;
 pub(super) use self::old_data::OldData;
 use self::raised::RaisedAlarms;
 pub(super) use self::set_back::SetBackNodes;
 use super::admission::AdmissionControl;
 use super::api_certificate::ApiCertificate;
+use super::cleaning_failure::CleaningFailure;
 use super::comparison::{Comparisons, Fork};
 use super::drafts;
 use super::leaderless::{leader, left_raft};
@@ -52,6 +54,7 @@ pub(super) struct NodeAlarms {
     drafting: Arc<Drafting>,
     reports: Arc<PeerReports>,
     set_back: SetBackNodes,
+    seat_key: Option<(PublicKey, PathBuf)>,
     peers: Peers,
     cleaning: CleaningFailure,
     /// The alarms about files beside the store.
@@ -78,6 +81,7 @@ impl NodeAlarms {
             drafting: Arc::clone(&replica.drafting),
             set_back: SetBackNodes::new(setup, replica, Arc::clone(&reports)),
             reports,
+            seat_key: replica.seat.zip(setup.config.committee.key.clone()),
             peers: replica.peers.clone(),
             cleaning: replica.cleaning.clone(),
             of_files: OutsideValue::new(move || changes.alarm().into_iter().chain(old_data.alarms(&config)).collect()),
@@ -103,7 +107,7 @@ impl NodeAlarms {
             let remedy = "if you have removed the others, promote this node or remove it too";
             alarms.push(Alarm::new("vote_lost", problem).with_remedy(remedy));
         }
-        alarms.extend(self.shared_seats());
+        alarms.extend(self.seat_alarms());
         alarms.extend(self.set_back.alarms());
         let clock = self.raft.clock_error();
         if let Some(error) = clock.filter(|error| !error.is_tolerated) {
@@ -135,19 +139,12 @@ impl NodeAlarms {
         alarms
     }
 
-    fn shared_seats(&self) -> Vec<Alarm> {
-        let mut alarms = Vec::new();
-        let seats_by_node = self.reports.seats_by_node();
-        for (node, seat) in &seats_by_node {
-            let other = seats_by_node.iter().find(|(other, other_seat)| other_seat == seat && other < node);
-            if let Some((other, _)) = other {
-                let problem = format!(
-                    "nodes {other} and {node} both have the key of committee seat {seat} and may sign \
-                     contradicting messages"
-                );
-                let remedy = "stop one of the two nodes, and give the seat a new key";
-                alarms.push(Alarm::new("shared_seat", problem).with_remedy(remedy));
-            }
+    fn seat_alarms(&self) -> Vec<Alarm> {
+        let held = self.reports.seats_by_node();
+        let mut alarms = Vec::from_iter(seats::shared(&held));
+        if let Some((key, file)) = &self.seat_key {
+            // The error can be ignored here, since a node stops if its store cannot be read.
+            alarms.extend(seats::replaced_key(&self.store.view(), &self.genesis, (*key, file), &held).ok().flatten());
         }
         alarms
     }

@@ -4,8 +4,6 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use aegis_answers::cluster::{Member, MemberRole, MemberState, NodeNumber};
-use aegis_committee::SeatHandle;
-use aegis_crypto::SeatNo;
 use aegis_peers::NodeId;
 use aegis_raft::{RaftMember, RaftMemberRole, RaftMemberState};
 
@@ -13,8 +11,6 @@ use crate::cluster::reports::PeerReports;
 
 /// The facts about the members that Raft does not have.
 pub(super) struct MemberDirectory {
-    pub(super) own_id: NodeId,
-    pub(super) own_seats: Vec<SeatHandle>,
     /// The witnesses that the node's configuration names.
     pub(super) witnesses: BTreeSet<NodeId>,
     pub(super) reports: Arc<PeerReports>,
@@ -25,17 +21,8 @@ impl MemberDirectory {
         NodeId::new(node.0).is_some_and(|id| self.witnesses.contains(&id))
     }
 
-    /// Returns the committee seats that this node and the members that answer it hold.
-    pub(super) fn seats_by_node(&self) -> Vec<(NodeNumber, SeatNo)> {
-        let own = self.own_seats.iter().filter_map(SeatHandle::status);
-        let own = own.map(|standing| (NodeNumber(self.own_id.get()), standing.seat));
-        let mut seats_by_node: BTreeSet<_> = own.collect();
-        seats_by_node.extend(self.reports.seats_by_node());
-        seats_by_node.into_iter().collect()
-    }
-
     pub(super) fn describe(&self, members: &[RaftMember]) -> Vec<Member> {
-        let seats_by_node = self.seats_by_node();
+        let seats_by_node = self.reports.seats_by_node();
         let describe = |member: &RaftMember| {
             let id = NodeNumber(member.id.get());
             let report = self.reports.standby_report(member.id);

@@ -111,7 +111,7 @@ impl NodeBackend {
             comparisons: Arc::clone(&replica.comparisons),
             progress: replica.progress.clone(),
             drafting: Arc::clone(&replica.drafting),
-            seats: parts.seats.clone(),
+            seats: parts.seats,
             signatures: signatures.unwrap_or_default(),
             admin: Arc::clone(&cluster.admin),
             levels: Arc::clone(&cluster.levels),
@@ -121,12 +121,7 @@ impl NodeBackend {
             peers: replica.peers.clone(),
             successions: Arc::clone(&parts.connections.successions),
             readings: ReadingCollector::new(parts.reading, replica.peers.clone()),
-            members: MemberDirectory {
-                own_id: replica.raft.id(),
-                own_seats: parts.seats,
-                witnesses: parts.witnesses,
-                reports: Arc::clone(&cluster.reports),
-            },
+            members: MemberDirectory { witnesses: parts.witnesses, reports: Arc::clone(&cluster.reports) },
             alarms: NodeAlarms::new(setup, replica, Arc::clone(&cluster.reports), parts.old_data),
             backups: Backups::new(replica.store.clone()),
         }
@@ -333,7 +328,7 @@ impl Backend for NodeBackend {
     }
 
     fn seats_by_node(&self) -> Vec<(NodeNumber, SeatNo)> {
-        self.members.seats_by_node()
+        self.reports.seats_by_node()
     }
 
     fn remove(&self, token: Credential, node: NodeNumber) -> BoxFuture<'_, Result<(), ChangeError>> {

@@ -3,13 +3,13 @@
 use std::sync::Arc;
 
 use aegis_committee::SeatHandle;
-use aegis_config::Config;
 
 use super::admin::Admin;
 use super::autopilot::Autopilot;
 use super::level::Levels;
 use super::reports::PeerReports;
 use crate::replica::LedgerReplica;
+use crate::setup::NodeSetup;
 
 /// The parts of a node that manage the cluster. They start no task themselves.
 pub(crate) struct ClusterControl {
@@ -20,9 +20,10 @@ pub(crate) struct ClusterControl {
 }
 
 impl ClusterControl {
-    pub(crate) fn new(config: &Config, replica: &LedgerReplica, seat: Option<SeatHandle>) -> Self {
+    pub(crate) fn new(setup: &NodeSetup, replica: &LedgerReplica, seats: Vec<SeatHandle>) -> Self {
+        let config = &setup.config;
         let LedgerReplica { raft, store, peers, admission, .. } = replica;
-        let reports = Arc::new(PeerReports::new(config, replica, seat));
+        let reports = Arc::new(PeerReports::new(setup, replica, seats));
         let levels = Arc::new(Levels::new(config, Arc::clone(raft), store.clone(), Arc::clone(&reports)));
         let autopilot = Arc::new(Autopilot::new(Arc::clone(raft), Arc::clone(&reports), config));
         let admin = Arc::new(Admin {

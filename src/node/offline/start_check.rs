@@ -4,7 +4,6 @@ use std::net::TcpListener;
 use std::os::unix::fs::MetadataExt as _;
 
 use aegis_config::Config;
-use aegis_files::secret;
 use aegis_storage::OpenError;
 use anyhow::{Context as _, Result, ensure};
 use rustix::fs::statvfs;
@@ -15,7 +14,7 @@ use crate::data_folder::{check_store, disk_encryption, open_store};
 use crate::observe::metrics::Observers;
 use crate::ownership;
 use crate::servers::listenable;
-use crate::setup::{read_credentials, read_genesis};
+use crate::setup::{read_credentials, read_genesis, read_seat_key};
 
 /// The state of a node whose checks found no reason why it could not start.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -37,7 +36,7 @@ pub fn check_files(config: &Config) -> Result<()> {
     // A start would use an expired certificate, which clients refuse. So this check fails for one.
     ApiCertificate::read(config)?.successor()?;
     for key in config.committee.keys() {
-        secret::read_key(key)?;
+        read_seat_key(key)?;
     }
     check_store(&config.storage.dir)?;
     disk_encryption(&config.storage).map(drop)

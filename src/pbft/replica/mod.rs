@@ -61,6 +61,8 @@ pub enum Input {
     },
     /// The time that the seats of a quorum now take to sync a message and deliver it. The timeout follows it.
     Delay(Duration),
+    /// Another seat has said that it is in an earlier view.
+    Behind(SeatNo),
     /// The time of [`Replica::wake_at`] has come.
     Wake,
 }
@@ -312,6 +314,7 @@ impl Replica {
                 self.delay = delay;
                 return Vec::new();
             }
+            Input::Behind(seat) => self.send_new_view(seat),
             Input::Wake => {}
         }
         self.expire();

@@ -83,6 +83,9 @@ pub struct Finding {
     /// Whether the finding may only mean that the nodes have not yet told each other about a change.
     #[serde(skip)]
     pub is_provisional: bool,
+    /// Whether the finding only describes what the operator has chosen. The cluster is healthy with it.
+    #[serde(skip)]
+    pub is_note: bool,
 }
 
 impl Finding {
@@ -94,6 +97,7 @@ impl Finding {
             since: None,
             remedy: remedy.into(),
             is_provisional: false,
+            is_note: false,
         }
     }
 
@@ -124,7 +128,8 @@ impl Examination<'_> {
             finding.since(since.map(|since| since.min(self.now)))
         });
         let findings: Vec<_> = clock::finding(ahead).into_iter().chain(findings).collect();
-        Diagnosis { health: health_without(self.status, &readiness::unreliable(self), findings.len()), findings }
+        let problems = findings.iter().filter(|finding| !finding.is_note).count();
+        Diagnosis { health: health_without(self.status, &readiness::unreliable(self), problems), findings }
     }
 
     fn findings(&self) -> Vec<Finding> {

@@ -18,13 +18,18 @@ const CERTIFICATES_WITHIN: Duration = Duration::from_secs(60);
 const EXPECTED: [&str; 6] =
     ["voters_even", "committee_small", "level_kept_back", "backup_old", "disk_slow", "link_full"];
 
-/// The liar runs honest code again, but maybe from an older copy of its folder.
+/// The liar runs honest code again, but maybe from an older copy of its folder. If it wins an election with a forged entry in
+/// its log, it stops the cluster, as a dishonest voter can.
 pub(crate) fn catches_up(cluster: &mut Cluster, liar: u64) {
+    let refusals =
+        |it: &Cluster| -> usize { it.honest().iter().map(|id| it.lines(*id, "one of them is false").count()).sum() };
+    let before = refusals(cluster);
     let caught_up = cluster.within(cluster.patience(CERTIFICATES_WITHIN), |cluster| {
         let has_forked = |node| cluster.has_logged(node, "the history has forked");
         (cluster.ids().into_iter().any(has_forked) || cluster.is_ready(liar)).then_some(())
     });
-    Invariant::Recovery.require(caught_up.is_some(), || format!("node {liar} does not catch up"));
+    Invariant::Recovery
+        .require(caught_up.is_some() || refusals(cluster) > before, || format!("node {liar} does not catch up"));
 }
 
 /// A node that was distrusted for its clock leads again only if an administrator allows it.

@@ -29,7 +29,7 @@ pub(crate) struct Review<'r> {
     pub(crate) clients: Option<ProcessId>,
     /// The times in which a ballot may not have reached the seats.
     pub(crate) disturbances: Vec<Range<u64>>,
-    pub(crate) rotation: Option<&'r Rotation>,
+    pub(crate) rotation: Option<&'r mut Rotation>,
     pub(crate) founding: Option<Founding>,
     pub(crate) deletions: Option<&'r mut Deletions>,
 }
@@ -57,6 +57,10 @@ impl Review<'_> {
                 named = Some(said);
                 self.disturbances.push(0..cluster.now_ms());
 
+                if let Some(rotation) = &mut self.rotation {
+                    let via = cluster.honest()[0];
+                    rotation.finish(cluster, via);
+                }
                 self.recovers(cluster)
             }
             result => result,
@@ -64,7 +68,7 @@ impl Review<'_> {
         if cluster.unscripted.is_none() {
             recovery::check_doctor(cluster);
         }
-        if let Some(rotation) = self.rotation {
+        if let Some(rotation) = &self.rotation {
             rotation.review(cluster, named.is_some());
         }
         if let Some(deletions) = &mut self.deletions {

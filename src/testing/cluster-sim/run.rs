@@ -142,7 +142,7 @@ impl Run {
         let mut review = Review {
             clients: Some(clients),
             disturbances: self.disturbances.clone(),
-            rotation: self.rotation.as_ref(),
+            rotation: self.rotation.as_mut(),
             founding,
             deletions: self.deletions.as_mut(),
         };

@@ -85,8 +85,27 @@ END
     refuses 1 token 'aegis proposal --token-file cluster/operator/reader.token'
 }
 
+plain_part() { sed '/^## Get certificates/,$d' "$page"; }
+commands_in() { sed -n 's/^    aegis /aegis /p'; }
+
+# The last section needs empty machines, so it runs first.
+check_certificates() {
+    local own line
+    mapfile -t own < <(sed '1,/^## Get certificates/d' "$page" | commands_in)
+    run "${own[0]}"
+    said 'You need a fourth machine'
+    until_true 'three seats sign' bash -c 'aegis doctor | grep "survives the loss of one node"'
+    crash 1
+    for line in "${commands[@]:2:4}" "${own[@]:1}"; do run "$line"; done
+    crash 2 3
+    lose_disk 1 2 3
+    rm -r /secure/cluster alice.pem
+    start 1 2 3
+}
+
 start 1 2 3
-mapfile -t commands < <(sed -n 's/^    aegis /aegis /p' "$page")
+mapfile -t commands < <(plain_part | commands_in)
+check_certificates
 for line in "${commands[@]}"; do
     case $line in
     'aegis status' | 'aegis doctor')
@@ -137,5 +156,5 @@ for line in "${commands[@]}"; do
     esac
 done
 [ "$(wc -w <"$page")" -le 1000 ] || fail 'the page has more than 1,000 words'
-! grep -iE 'committee|seat|witness|validator' "$page" || fail 'the page is not about the plain case'
+! plain_part | grep -iE 'committee|seat|witness|validator' || fail 'the page is not about the plain case'
 echo "followed ${#commands[@]} commands"

@@ -50,7 +50,8 @@ pub(super) fn run(context: &mut Context<'_>, args: &InitArgs) -> Result<(), Fail
     }
 
     // The key is for a committee seat, which the agents can give to the node later.
-    let key = genesis.committee().map(|_| node.take_seat(node.name()));
+    let has_committee = genesis.committee().is_some() || status.is_some_and(|it| it.committee.is_some());
+    let key = has_committee.then(|| node.take_seat(node.name()));
     let keys = Vec::from_iter(key.transpose()?);
     let public: Vec<_> = keys.iter().map(SeatKey::public).collect();
     let known = status.map_or(register.incarnation, |status| status.incarnation);

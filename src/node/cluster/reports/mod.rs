@@ -5,6 +5,7 @@
 //! stopped. Nodes that are too old to answer count as level 1.
 
 mod protocol;
+mod seats;
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
@@ -13,7 +14,7 @@ use std::time::{Duration, Instant};
 use aegis_answers::cluster::NodeNumber;
 use aegis_api::ChangeError;
 use aegis_committee::{SeatDelays as _, SeatHandle};
-use aegis_config::{AutopilotConfig, Config};
+use aegis_config::AutopilotConfig;
 use aegis_crypto::SeatNo;
 use aegis_ledger::{Level, codec};
 use aegis_peers::{FailureKind, NodeId, PeerError, PeerRefusal, Peers, RefusalCode};
@@ -24,12 +25,14 @@ use futures::future::join_all;
 
 pub(crate) use self::protocol::{LEVEL, LevelReport};
 use self::protocol::{LevelReply, Question, QuestionKind, StandbyReport, encode};
+use self::seats::{Nonce, SeatClaim, SeatHolders};
 use super::member_records::MemberRecords;
 use crate::admission::AdmissionControl;
 use crate::delays::Delays;
 use crate::observe::contacts::Contacts;
 use crate::observe::targets;
 use crate::replica::LedgerReplica;
+use crate::setup::NodeSetup;
 
 /// The flag that is set on the node while an operator holds the level.
 const HOLD_FLAG: &str = "level-held";
@@ -58,8 +61,7 @@ pub(crate) struct PeerReports {
     raft: Arc<RaftNode>,
     peers: Peers,
     store: Store,
-    /// The node's committee seat, if it has one.
-    seat: Option<SeatHandle>,
+    seats: SeatHolders,
     admission: Arc<AdmissionControl>,
     delays: Arc<Delays>,
     pub(super) records: MemberRecords,
@@ -73,13 +75,14 @@ pub(crate) struct PeerReports {
 }
 
 impl PeerReports {
-    pub(super) fn new(config: &Config, replica: &LedgerReplica, seat: Option<SeatHandle>) -> Self {
+    pub(super) fn new(setup: &NodeSetup, replica: &LedgerReplica, seats: Vec<SeatHandle>) -> Self {
+        let config = &setup.config;
         Self {
             raft: Arc::clone(&replica.raft),
             peers: replica.peers.clone(),
             records: MemberRecords(replica.store.clone()),
             store: replica.store.clone(),
-            seat,
+            seats: SeatHolders::new(Arc::clone(&setup.genesis), replica, seats),
             admission: Arc::clone(&replica.admission),
             delays: Arc::clone(&replica.delays),
             known: config.known_level(),
@@ -117,14 +120,8 @@ impl PeerReports {
         members.map(|member| (member.id, answer(member.id))).collect()
     }
 
-    /// Returns the committee seats of the members that answered.
     pub(crate) fn seats_by_node(&self) -> Vec<(NodeNumber, SeatNo)> {
-        let answers = self.level_answers().into_iter();
-        let seated = answers.filter_map(|(id, answer)| {
-            let (report, _) = answer?;
-            Some((NodeNumber(id.get()), SeatNo(report.seat?)))
-        });
-        seated.collect()
+        self.seats.by_node()
     }
 
     /// Whether the member's last answer said that its disk is nearly full.
@@ -172,7 +169,7 @@ impl PeerReports {
             supported: self.known.number(),
             holds: self.store.is_marked(HOLD_FLAG),
             lacks_space: self.store.is_low_on_space() || self.store.lost_file().is_some(),
-            seat: self.seat.as_ref().and_then(|seat| Some(seat.status()?.seat.0)),
+            seat: self.seats.own_number().map(|seat| seat.0),
         }
     }
 
@@ -199,7 +196,7 @@ impl PeerReports {
     pub(crate) async fn answer(self: Arc<Self>, from: NodeId, body: Bytes) -> Result<Bytes, PeerRefusal> {
         let question = codec::decode(&body, "question about the level")
             .map_err(|error| PeerRefusal::new(RefusalCode::Malformed, error))?;
-        let (Question::V1(kind) | Question::V2(kind) | Question::V3(kind)) = question;
+        let (Question::V1(kind) | Question::V2(kind) | Question::V3(kind, _)) = question;
         match kind {
             QuestionKind::SupportedLevel => {}
             QuestionKind::Hold(holds) if self.may_give_orders(from) => {
@@ -215,7 +212,8 @@ impl PeerReports {
         Ok(encode(&match question {
             Question::V1(_) => LevelReply::V1(self.own_report()),
             Question::V2(_) => LevelReply::V2(self.own_report(), self.own_standby_report()),
-            Question::V3(_) => LevelReply::V3 {
+            Question::V3(_, nonce) => LevelReply::V3 {
+                presence: self.seats.prove(nonce),
                 level: self.own_report(),
                 standby: self.own_standby_report(),
                 sync_ms: u16::try_from(self.delays.own().as_millis()).unwrap_or(u16::MAX),
@@ -237,7 +235,9 @@ impl PeerReports {
         let call = async |question: Question| {
             (Instant::now(), self.peers.call(node, LEVEL, encode(&question), ANSWER_TIMEOUT).await)
         };
-        let (mut asked_at, mut reply) = call(Question::V3(kind)).await;
+        let mut nonce = Nonce::default();
+        let is_fresh = getrandom::fill(&mut nonce).is_ok();
+        let (mut asked_at, mut reply) = call(Question::V3(kind, nonce)).await;
         for older in [Question::V2(kind), Question::V1(kind)] {
             if matches!(&reply, Err(PeerError::Refused { source, .. }) if source.code() == RefusalCode::Malformed) {
                 (asked_at, reply) = call(older).await;
@@ -249,23 +249,27 @@ impl PeerReports {
             Err(FailureKind::NotAdmitted) => self.refusing().insert(node),
             _ => self.refusing().remove(&node),
         };
-        let oldest = || (LevelReport::OLDEST, StandbyReport::default(), 0);
+        let said = |level: LevelReport, standby| (level, standby, level.seat.map(SeatNo).map(SeatClaim::Said), 0);
+        let oldest = || said(LevelReport::OLDEST, StandbyReport::default());
         let report = match reply {
             // An answer that this version cannot read comes from a newer node. It counts like the answer of a node that
             // does not know the question.
             Ok(reply) => Ok(match codec::decode(&reply, "answer about the level") {
-                Ok(LevelReply::V1(level)) => (level, StandbyReport::default(), 0),
-                Ok(LevelReply::V2(level, standby)) => (level, standby, 0),
-                Ok(LevelReply::V3 { level, standby, sync_ms }) => (level, standby, sync_ms),
+                Ok(LevelReply::V1(level)) => said(level, StandbyReport::default()),
+                Ok(LevelReply::V2(level, standby)) => said(level, standby),
+                Ok(LevelReply::V3 { level, standby, sync_ms, presence }) => {
+                    let claim = presence.filter(|_| is_fresh).and_then(|it| self.seats.verify(node, nonce, &it));
+                    (level, standby, claim, sync_ms)
+                }
                 Err(_) => oldest(),
             }),
             Err(PeerError::Refused { source, .. }) if source.code() == RefusalCode::UnknownMethod => Ok(oldest()),
             Err(error) => Err(error),
         };
-        let of_seat = report.as_ref().ok().filter(|(level, ..)| level.seat.is_some());
-        let one_way = self.peers.round_trip(node) / 2;
-        self.delays.record_other(node, of_seat.map(|(.., sync_ms)| Duration::from_millis((*sync_ms).into()) + one_way));
-        report.map(|(level, standby, _)| (level, standby))
+        let (claim, sync_ms) = report.as_ref().map_or((None, 0), |(.., claim, sync_ms)| (*claim, *sync_ms));
+        let delay = Duration::from_millis(sync_ms.into()) + self.peers.round_trip(node) / 2;
+        self.delays.record_other(node, self.seats.record(node, claim).then_some(delay));
+        report.map(|(level, standby, ..)| (level, standby))
     }
 
     /// Tells every member to hold the level, or to release it.

@@ -1,20 +1,24 @@
 //! The questions that members ask each other, and their answers.
 
+use aegis_committee::SeatPresence;
 use aegis_ledger::Level;
 use aegis_peers::{Lane, NodeId, PeerMethod};
 use bytes::Bytes;
 use serde::{Deserialize, Serialize};
 
+use super::seats::Nonce;
+
 /// The method by which nodes ask each other for their reports.
-pub(crate) const LEVEL: PeerMethod = PeerMethod::call("/level", Lane::Control, 64, 64);
+pub(crate) const LEVEL: PeerMethod = PeerMethod::call("/level", Lane::Control, 64, 256);
 
 #[derive(Serialize, Deserialize)]
 pub(super) enum Question {
     V1(QuestionKind),
     /// Like `V1`, but the answer also has a [`StandbyReport`]. Unknown to version 7534562.
     V2(QuestionKind),
-    /// Like `V2`, but the answer also has the time of the member's syncs. Unknown up to version bd287e7.
-    V3(QuestionKind),
+    /// Like `V2`, but the answer also has the time of the member's syncs, and the proof of its seat. Unknown up to version
+    /// bd287e7, which reads only 64 bytes of an answer.
+    V3(QuestionKind, Nonce),
 }
 
 #[derive(Clone, Copy, Serialize, Deserialize)]
@@ -31,7 +35,7 @@ pub(super) enum QuestionKind {
 pub(super) enum LevelReply {
     V1(LevelReport),
     V2(LevelReport, StandbyReport),
-    V3 { level: LevelReport, standby: StandbyReport, sync_ms: u16 },
+    V3 { level: LevelReport, standby: StandbyReport, sync_ms: u16, presence: Option<SeatPresence> },
 }
 
 /// A member's report about itself to the autopilot.

@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use aegis_answers::RemedyCommand;
 use aegis_answers::cluster::Member;
 use aegis_answers::committee::CommitteeOverview;
-use aegis_answers::node::{ClusterStatus, NodeReading};
+use aegis_answers::node::{Alarm, ClusterStatus, NodeReading};
 use aegis_ledger::SeatName;
 
 use super::machine::has_alarm;
@@ -57,6 +57,12 @@ fn silent_seats(examined: &Examination<'_>) -> Vec<Finding> {
     };
     let silent = status.committee.iter().flat_map(|committee| &committee.silent_seats);
     let findings = silent.map(|seat| {
+        let names_seat =
+            |alarm: &Alarm| alarm.code == "seat_key_replaced" && alarm.detail.contains(&format!("seat {seat} "));
+        if let Some(node) = examined.nodes.iter().find(|node| node.alarms.iter().any(names_seat)) {
+            let problem = format!("the committee's seat {seat} does not sign");
+            return Finding::new("seat_silent", problem, format!("give {} the seat's new key", node.name));
+        }
         let holder = status.members.iter().find(|member| member.name == seat.as_str());
         let refusing = refusing_nodes(examined, holder);
         if !refusing.is_empty() {
@@ -143,22 +149,28 @@ fn faults(node: &NodeReading) -> impl Iterator<Item = Finding> {
 
 fn few_seats(examined: &Examination<'_>, committee: &CommitteeOverview) -> Option<Finding> {
     (committee.tolerates == 0 && examined.status.members.len() > 1).then(|| {
-        Finding::new(
-            "committee_small",
-            format!(
-                "its committee tolerates no dishonest member, since it has {} of the 4 seats that this needs",
-                committee.n
-            ),
-            format!("add seats; {} creates a node, and prints the command that gives it one", examined.new_node(false)),
-        )
+        let problem = format!(
+            "its committee tolerates no dishonest member, since it has {} of the 4 seats that this needs",
+            committee.n
+        );
+        let remedy =
+            format!("add seats; {} creates a node, and prints the command that gives it one", examined.new_node(false));
+        let is_note = committee.seats_max.map_or(committee.epoch == 0, |seats| seats < 4);
+        Finding { is_note, ..Finding::new("committee_small", problem, remedy) }
     })
 }
 
-/// Finds the zones whose loss leaves a committee without a quorum, if its seats are spread over several zones.
+/// Finds the zones whose loss leaves a committee without a quorum, if its seats are spread over several zones. Without
+/// zones, each host is one.
 fn dominant_zones(examined: &Examination<'_>, committee: &CommitteeOverview) -> Vec<Finding> {
     let mut zones: BTreeMap<&str, u8> = BTreeMap::new();
     let holders = committee.members.iter().filter_map(|seat| examined.status.member(seat.node?));
-    for zone in holders.filter_map(|holder| holder.zone.as_deref()) {
+    let has_zones = holders.clone().any(|holder| holder.zone.is_some());
+    for holder in holders {
+        let host = holder.peer_address.rsplit_once(':').map(|(host, _)| host);
+        let Some(zone) = (if has_zones { holder.zone.as_deref() } else { host }) else {
+            continue;
+        };
         let seats = zones.entry(zone).or_default();
         *seats = seats.saturating_add(1);
     }
@@ -167,13 +179,11 @@ fn dominant_zones(examined: &Examination<'_>, committee: &CommitteeOverview) -> 
     let is_spread = zones.len() > 1 && spare > 0;
     let dominant = zones.into_iter().filter(|(_, seats)| is_spread && *seats > spare);
     let findings = dominant.map(|(zone, seats)| {
+        let (place, then) = if has_zones { ("zone", ", and set their `autopilot.zone`") } else { ("host", "") };
         Finding::new(
             "zone_dominates_committee",
-            format!("the loss of zone {zone} stops certifying: it has {seats} of {} seats", committee.n),
-            format!(
-                "move nodes to further zones until no zone has more than {spare} of the seats, and set their \
-                 `autopilot.zone`"
-            ),
+            format!("the loss of {place} {zone} stops certifying: it has {seats} of {} seats", committee.n),
+            format!("move nodes to further {place}s until no {place} has more than {spare} of the seats{then}"),
         )
     });
     findings.collect()

@@ -29,7 +29,9 @@ fn restore() -> String {
 
 /// Adds the remedy for a liar to the first finding that one can have caused.
 pub(super) fn add_last_resort(findings: &mut [Finding]) {
-    if let Some(finding) = findings.iter_mut().find(|it| SYMPTOMS.contains(&&*it.code)) {
+    let waits_for_key = findings.iter().any(|it| it.code == "seat_key_replaced");
+    let is_symptom = |code: &str| SYMPTOMS.contains(&code) && !(waits_for_key && code == "uncertified");
+    if let Some(finding) = findings.iter_mut().find(|it| is_symptom(&it.code)) {
         finding.remedy += &format!(". If a node has lied, and the others cannot go on: {}", restore());
     }
 }

@@ -28,6 +28,7 @@ mod restores;
 mod results;
 mod secret_votes;
 mod seeds;
+mod silent_seats;
 mod slow;
 mod snapshots;
 mod support;

@@ -26,7 +26,7 @@ impl CleaningFailure {
         failures.extend(error.map(|error| (data, (since, error))));
     }
 
-    pub(super) fn alarm(&self, now: Instant) -> Option<Alarm> {
+    pub(crate) fn alarm(&self, now: Instant) -> Option<Alarm> {
         let failures = self.failures();
         let (data, (_, error)) = failures.iter().find(|(_, (since, _))| now.duration_since(*since) >= FAILING_MAX)?;
         let problem = format!("{data} are still in this node's files, because their removal keeps failing: {error}");

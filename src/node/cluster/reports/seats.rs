@@ -1,0 +1,108 @@
+//! Knows which nodes sign for which seats. The status, the doctor, alarms and metrics all read this (ADR 84).
+
+use std::collections::BTreeMap;
+use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+
+use aegis_answers::cluster::NodeNumber;
+use aegis_committee::{PresenceChallenge, SeatHandle, SeatPresence};
+use aegis_crypto::{PublicKey, SeatNo};
+use aegis_ledger::{Genesis, SeatRecord, query};
+use aegis_peers::NodeId;
+use aegis_raft::RaftNode;
+use aegis_storage::Store;
+
+use crate::admission::AdmissionControl;
+use crate::replica::LedgerReplica;
+
+pub(super) type Nonce = [u8; 16];
+
+/// What a member has last answered about its seat.
+#[derive(Clone, Copy)]
+pub(super) enum SeatClaim {
+    Proved(PublicKey),
+    /// The word of a version that cannot prove it.
+    Said(SeatNo),
+}
+
+pub(super) struct SeatHolders {
+    genesis: Arc<Genesis>,
+    raft: Arc<RaftNode>,
+    store: Store,
+    admission: Arc<AdmissionControl>,
+    /// Only a trial has more than one.
+    own: Vec<SeatHandle>,
+    claims: Mutex<BTreeMap<NodeId, SeatClaim>>,
+}
+
+impl SeatHolders {
+    pub(super) fn new(genesis: Arc<Genesis>, replica: &LedgerReplica, own: Vec<SeatHandle>) -> Self {
+        let (raft, admission) = (Arc::clone(&replica.raft), Arc::clone(&replica.admission));
+        Self { genesis, raft, store: replica.store.clone(), admission, own, claims: Mutex::default() }
+    }
+
+    fn claims(&self) -> MutexGuard<'_, BTreeMap<NodeId, SeatClaim>> {
+        self.claims.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+
+    /// A validator writes everything to its disk before it signs.
+    fn working(&self) -> &[SeatHandle] {
+        if self.raft.disk_stall().is_none() && self.store.lost_file().is_none() { &self.own } else { &[] }
+    }
+
+    fn challenge(&self, node: NodeId, nonce: Nonce) -> PresenceChallenge {
+        let identity = self.store.identity();
+        PresenceChallenge { cluster: identity.cluster_id, incarnation: identity.incarnation, node, nonce }
+    }
+
+    pub(super) fn own_number(&self) -> Option<SeatNo> {
+        Some(self.working().first()?.status()?.seat)
+    }
+
+    pub(super) fn prove(&self, nonce: Nonce) -> Option<SeatPresence> {
+        self.working().first()?.prove_presence(&self.challenge(self.raft.id(), nonce))
+    }
+
+    pub(super) fn verify(&self, node: NodeId, nonce: Nonce, presence: &SeatPresence) -> Option<SeatClaim> {
+        let claim = SeatClaim::Proved(self.challenge(node, nonce).verify(presence)?);
+        if let Some((own, seat)) = self.own.first().zip(self.seat_of(claim, &self.seats())) {
+            own.notice_presence(seat, presence);
+        }
+        Some(claim)
+    }
+
+    /// Returns true if the claim gives the node a seat.
+    pub(super) fn record(&self, node: NodeId, claim: Option<SeatClaim>) -> bool {
+        match claim {
+            Some(claim) => self.claims().insert(node, claim),
+            None => self.claims().remove(&node),
+        };
+        claim.is_some_and(|claim| self.seat_of(claim, &self.seats()).is_some())
+    }
+
+    /// Returns the seats of the newest committee for which this node, or a member that answers it, would sign.
+    pub(super) fn by_node(&self) -> Vec<(NodeNumber, SeatNo)> {
+        let (seats, members) = (self.seats(), self.raft.members());
+        let own = self.working().iter().filter_map(SeatHandle::signing_key);
+        let own = own.map(|key| (self.raft.id(), SeatClaim::Proved(key)));
+        let others = self.claims().clone().into_iter().filter(|(node, _)| members.iter().any(|it| it.id == *node));
+        let held =
+            own.chain(others).filter_map(|(node, claim)| Some((NodeNumber(node.get()), self.seat_of(claim, &seats)?)));
+        let mut held = Vec::from_iter(held);
+        held.sort_unstable();
+        held
+    }
+
+    fn seats(&self) -> Vec<SeatRecord> {
+        // The error can be ignored here, since a node stops if its store cannot be read.
+        let committee = query::newest_committee(&self.store.view(), &self.genesis).ok().flatten();
+        committee.map(|committee| committee.seats).unwrap_or_default()
+    }
+
+    fn seat_of(&self, claim: SeatClaim, seats: &[SeatRecord]) -> Option<SeatNo> {
+        let found = (0..).map(SeatNo).zip(seats).find(|(number, seat)| match claim {
+            SeatClaim::Proved(key) => *seat.public_key.public_key() == key,
+            SeatClaim::Said(said) => *number == said && !self.admission.level().proves_seats(),
+        });
+        found.map(|(number, _)| number)
+    }
+}

@@ -1,0 +1,144 @@
+//! The doctor counts a seat only if it signs.
+
+use std::fs;
+
+use aegis_simulation::cluster::Cluster;
+
+use crate::support::{begun, minutes, seconds};
+
+/// Lets the agents approve a new key, which no node gets. Returns the command's warnings.
+fn approve_new_key(cluster: &mut Cluster, seat: u64) -> String {
+    // The nodes ask each other every five seconds.
+    cluster.run_for(seconds(7));
+    let asked = cluster.cli(&format!("committee rotate-key node-{seat} --out new-{seat}.pem"));
+    let terms = cluster.ballot(1, asked.stdout.split(' ').next().unwrap());
+    cluster.approve(1, &terms);
+    cluster.certificate(1, &terms.proposal);
+    cluster.run_for(seconds(2));
+    asked.stderr
+}
+
+fn swap_key(cluster: &mut Cluster, seat: u64) {
+    cluster.stop(seat);
+    fs::copy(cluster.world.path(format!("new-{seat}.pem")), cluster.file(seat, "seat-key.pem")).unwrap();
+    cluster.start(seat);
+    cluster.node_ready(seat);
+}
+
+/// Compares the doctor's headline with what happens when each node in turn is taken away.
+#[track_caller]
+fn assert_survives(cluster: &mut Cluster, expected: bool) {
+    cluster.run_for(seconds(7));
+    let diagnosis = cluster.doctor();
+    assert_eq!(diagnosis["summary"].as_str().unwrap().contains("survives the loss of one"), expected, "{diagnosis}");
+    let certified = cluster.running().into_iter().map(|away| {
+        cluster.kill(away);
+        let leader = cluster.leader();
+        let path = format!("/proposals/{}/certificate", cluster.decide(leader, "Roof"));
+        let found = cluster.within(seconds(20), |it| (it.get(leader, &path).status == 200).then_some(()));
+        cluster.start(away);
+        cluster.ready();
+        cluster.run_for(seconds(10));
+        found.is_some()
+    });
+    assert_eq!(Vec::from_iter(certified).into_iter().all(|is_certified| is_certified), expected);
+}
+
+#[test]
+fn p6_a_seat_whose_node_has_the_old_key_is_silent() {
+    let cluster = &mut begun(Cluster::with_committee());
+    assert_eq!(approve_new_key(cluster, 2), "");
+    let finding = cluster.finding("seat_key_replaced").to_string();
+    assert!(finding.contains("seat node-2") && finding.contains("seat-key.pem"), "{finding}");
+    for node in [1, 2] {
+        assert_eq!(cluster.status(node).unwrap()["committee"]["silent_seats"].to_string(), r#"["node-2"]"#);
+    }
+    assert_survives(cluster, false);
+    swap_key(cluster, 2);
+    assert_survives(cluster, true);
+    assert_eq!(cluster.alarm(2, "seat_key_replaced"), None);
+}
+
+#[test]
+fn p7_p8_a_change_that_stops_certificates_is_warned_of_and_named() {
+    for is_node_4_down in [false, true] {
+        let cluster = &mut begun(Cluster::with_committee());
+        if is_node_4_down {
+            cluster.kill(4);
+            cluster.run_for(seconds(7));
+        } else {
+            approve_new_key(cluster, 4);
+        }
+        let warning = approve_new_key(cluster, 2);
+        assert!(warning.contains("2 of 4 seats sign"), "{warning}");
+        let decided = cluster.decide(1, "Roof");
+        cluster.run_for(minutes(2));
+        let diagnosis = cluster.doctor();
+        assert!(diagnosis["summary"].as_str().unwrap().contains("certif"), "{diagnosis}");
+        let diagnosis = diagnosis.to_string();
+        assert!(diagnosis.contains("give node-2 the seat's new key") && !diagnosis.contains("restore"), "{diagnosis}");
+        swap_key(cluster, 2);
+        cluster.certified(1, &decided);
+    }
+}
+
+#[test]
+fn p9_a_seat_that_has_missed_a_view_change_joins_the_view() {
+    let cluster = &mut begun(Cluster::init(1, 7, "--committee --nodes 7"));
+    cluster.lead(3);
+    cluster.kill(7);
+    cluster.kill(1);
+    let decided = cluster.decide(3, "Roof");
+    cluster.certified(3, &decided);
+    cluster.run_for(minutes(2));
+    let view = cluster.metric(3, "aegis_committee_view");
+    cluster.start(7);
+    cluster.run_for(seconds(12));
+    assert!(view > Some(0));
+    assert_eq!(cluster.metric(7, "aegis_committee_view"), view);
+}
+
+#[test]
+fn p10_a_lost_key_has_a_remedy() {
+    let mut cluster = Cluster::with_committee();
+    fs::remove_file(cluster.file(2, "seat-key.pem")).unwrap();
+    let examined = cluster.cli("doctor --config c/node-2/node.toml");
+    assert!(format!("{examined:?}").contains("committee rotate-key"), "{examined:?}");
+}
+
+#[test]
+fn p14_p15_three_hosts_get_three_seats_and_are_healthy() {
+    let cluster = &mut begun(Cluster::init(1, 3, "--committee"));
+    cluster.cli_ok("snapshot save backup");
+    assert_survives(cluster, true);
+    let diagnosis = cluster.cli_json("doctor");
+    assert_eq!((&diagnosis["healthy"], &diagnosis["findings"][0]["code"]), (&true.into(), &"committee_small".into()));
+
+    let shared =
+        cluster.cli("init --dir d --committee --host 10.0.0.1 --host 10.0.0.2 --host 10.0.0.3 --host 10.0.0.3");
+    assert!(shared.stderr.contains("10.0.0.3 has 2 seats"), "{shared:?}");
+}
+
+#[test]
+fn p11_the_seat_of_a_founded_committee_moves_to_the_node_that_replaces_its_own() {
+    let cluster = &mut begun(Cluster::of(3));
+    let mut founding = "committee found --yes --out founding.json".to_owned();
+    for node in cluster.ids() {
+        let key = cluster.cli_json(&format!("keygen c/node-{node}/seat-key.pem"));
+        founding += &format!(" --seat node-{node}={}", key["jwk"]);
+        let config = cluster.read(&format!("c/node-{node}/node.toml")) + "\n[committee]\nkey = \"seat-key.pem\"\n";
+        fs::write(cluster.file(node, "node.toml"), config).unwrap();
+        cluster.stop(node);
+        cluster.start(node);
+        cluster.ready();
+    }
+    cluster.cli_ok(&founding);
+    cluster.lead(1);
+    cluster.kill(2);
+    cluster.run_for(seconds(15));
+    let added = cluster.add_node("--replaces 2");
+    cluster.start(added);
+    let replacing = cluster.cli(&format!("cluster replace 2 --with {added} --yes"));
+    let open = cluster.list("/proposals", "proposals");
+    assert!(open.iter().any(|it| it["title"] == "Another key for seat node-2"), "{replacing:?}");
+}
