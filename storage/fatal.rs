@@ -199,10 +199,10 @@ pub(crate) fn read_mark(mark: &Path) -> io::Result<Option<String>> {
 
 /// Returns a hook that logs the failure, and ends the process without running exit handlers. RocksDB's exit handlers wait
 /// for background work, which may never finish on a failing disk.
-pub fn exit_process(flush_log: fn()) -> FatalHook {
+pub fn exit_process(close_log: fn()) -> FatalHook {
     Arc::new(move |error| {
         tracing::error!(%error, "storage failed; the node stops");
-        flush_log();
+        close_log();
         exit_now(EXIT_CODE);
     })
 }

@@ -99,7 +99,7 @@ fn storage_options(config: &StorageConfig, observers: &Observers) -> aegis_stora
         snapshots_kept: usize::try_from(config.snapshots_kept).unwrap_or(usize::MAX),
         snapshot_bytes_max: config.snapshot_mib_max.map(mib),
         observer: observers.storage(),
-        on_fatal: aegis_storage::exit_process(crate::observe::logs::flush),
+        on_fatal: aegis_storage::exit_process(crate::observe::logs::close),
         ..aegis_storage::StoreOptions::default()
     }
 }

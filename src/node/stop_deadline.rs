@@ -33,7 +33,7 @@ pub(crate) fn watch(limit: Duration) -> io::Result<CancellationToken> {
             target: targets::PROCESS, ?limit,
             "the node did not stop in time, and ends now; check its disk"
         );
-        logs::flush();
+        logs::close();
         aegis_storage::exit_now(FAILED);
     };
     thread::Builder::new().name("stop-deadline".to_owned()).spawn(move || runtime.block_on(watching))?;

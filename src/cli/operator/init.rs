@@ -28,7 +28,7 @@ const VOTERS_WITH_WITNESS: u64 = 3;
 const NODES_MAX: u64 = 31;
 const DEFAULT_PORT: u16 = 8003;
 const THREE_SEATS: &str = "\nThree seats recount and certify each result, also after one has crashed. You need a fourth machine \
-    against a node\nthat lies or was set back, and for some optional features; see docs/operations/three-nodes.md.";
+    against a node\nthat lies or was set back, and for secret votes and signers.";
 
 #[derive(Debug, Default, Args)]
 #[command(group = clap::ArgGroup::new("existing").args(["add_node", "rebuild"]).multiple(true))]
@@ -215,7 +215,8 @@ fn create(context: &mut Context<'_>, args: &InitArgs) -> Result<(), Failure> {
             true => format!("The only copy of a seat's key is {SEAT_KEY} in its node's folder."),
             false => format!("On each node, move the seat's private key to {SEAT_KEY} in the node's folder."),
         };
-        console.line(format_args!("\n{}\n{keys}", tolerance(seats)));
+        let three = if seats.count() == 3 { THREE_SEATS } else { "" };
+        console.line(format_args!("\n{}{three}\n{keys}", tolerance(seats)));
     }
     console.line(
         match args.own.through {
@@ -269,10 +270,9 @@ fn tolerance(seats: SeatCount) -> String {
         more => format!("{more} dishonest members"),
     };
     let more = if faults == 0 { "; four seats would tolerate one" } else { "" };
-    let three = if count == 3 { THREE_SEATS } else { "" };
     let signatures = if quorum == 1 { "signature" } else { "signatures" };
     format!(
-        "A committee of {count} tolerates {bears} (n = {count}, f = {faults}): a certificate needs {quorum} {signatures}{more}.{three}"
+        "A committee of {count} tolerates {bears} (n = {count}, f = {faults}): a certificate needs {quorum} {signatures}{more}."
     )
 }
 

@@ -39,6 +39,7 @@ struct Buffer {
     /// The lines that were lost since the last report.
     dropped: usize,
     next_output: Option<LogOutput>,
+    is_closed: bool,
 }
 
 impl Lines {
@@ -52,6 +53,15 @@ impl Lines {
 
     pub(super) fn write_to(&self, output: LogOutput) {
         self.0.buffer().next_output = Some(output);
+    }
+
+    /// Drops all later lines.
+    pub(super) fn close(&self) {
+        self.0.buffer().is_closed = true;
+    }
+
+    pub(super) fn is_closed(&self) -> bool {
+        self.0.buffer().is_closed
     }
 
     /// Waits until the lines so far are written, but no longer than `limit`.
@@ -108,7 +118,7 @@ impl SharedLines {
         let mut buffer = self.buffer();
         let before = buffer.lines.len();
         let after = before + line.len();
-        if after > BUFFER_BYTES_MAX {
+        if after > BUFFER_BYTES_MAX || buffer.is_closed {
             buffer.dropped += 1;
             return;
         }

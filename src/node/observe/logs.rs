@@ -71,9 +71,20 @@ pub(crate) fn reopen(file: &Path) -> Result<(), LogsError> {
     Ok(())
 }
 
-/// Call this before the process ends.
+/// Call this before the process ends. It does not return after [`close`], so that its caller chooses the exit code.
 pub(crate) fn flush() {
     if let Some(lines) = LINES.get() {
+        lines.flush(FLUSH_LIMIT);
+        while lines.is_closed() {
+            std::thread::park();
+        }
+    }
+}
+
+/// Makes the last line so far the last one of the process. The caller must then end it.
+pub(crate) fn close() {
+    if let Some(lines) = LINES.get() {
+        lines.close();
         lines.flush(FLUSH_LIMIT);
     }
 }

@@ -59,7 +59,7 @@ impl Review<'_> {
 
                 if let Some(rotation) = &mut self.rotation {
                     let via = cluster.honest()[0];
-                    rotation.finish(cluster, via);
+                    rotation.resume(cluster, via);
                 }
                 self.recovers(cluster)
             }

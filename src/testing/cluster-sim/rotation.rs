@@ -83,6 +83,13 @@ impl Rotation {
         });
     }
 
+    /// Takes the steps that a liar has prevented, after the restore.
+    pub(crate) fn resume(&mut self, cluster: &mut Cluster, via: u64) {
+        let before_restore = self.shared_key.clone();
+        self.finish(cluster, via);
+        self.shared_key = before_restore;
+    }
+
     /// The seats sign with the same key, without the liar. Only a key that some seat never had may be locked, and an alarm
     /// must say so. After a restore the seats make a new key, since snapshots have no shares.
     pub fn review(&self, cluster: &mut Cluster, is_restored: bool) {

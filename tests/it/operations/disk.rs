@@ -438,8 +438,7 @@ async fn an_entry_of_a_newer_binary_raises_an_alarm() {
     append_unreadable(&cluster.node_dir(1).join("store"));
     cluster.start_node(1);
     cluster.raises(1, "entry_unreadable").await;
-    let log = read(&cluster.log(1));
-    assert!(log.contains("1 bytes are not an encoded entry"), "{log}");
+    cluster.logged(1, "1 bytes are not an encoded entry").await;
     assert!(cluster.get(1, "/proposals").await.0.is_server_error());
 }
 

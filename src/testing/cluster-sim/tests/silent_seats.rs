@@ -78,7 +78,7 @@ fn p7_p8_a_change_that_stops_certificates_is_warned_of_and_named() {
         let diagnosis = diagnosis.to_string();
         assert!(diagnosis.contains("give node-2 the seat's new key") && !diagnosis.contains("restore"), "{diagnosis}");
         swap_key(cluster, 2);
-        cluster.certified(1, &decided);
+        cluster.certificate(1, &decided);
     }
 }
 
