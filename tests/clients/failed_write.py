@@ -1,4 +1,4 @@
-"""Sends one write to each list of nodes, and prints how it has failed. `failed_write.mjs` does so in JavaScript."""
+"""Sends one write to each list of nodes, and prints how it has failed, like `failed_write.mjs`."""
 
 import sys
 from pathlib import Path

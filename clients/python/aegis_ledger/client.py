@@ -779,13 +779,15 @@ class Client:
                     self._nodes = sorted(self._nodes, key=node.__ne__)
                     if status >= 300:
                         problem = _problem(status, text)
-                        raise Refused(_after_doubt(problem) if is_in_doubt and request.method != "GET" else problem)
+                        is_open = is_in_doubt and request.method != "GET"
+                        raise Refused(_after_doubt(problem) if is_open else problem)
                     taken, is_in_doubt = taken + 1, True
                     if taken == takers:
                         return text
                     continue
                 problem = _problem(status, text)
-                is_in_doubt |= problem.get("may_take_effect", status in IN_DOUBT or problem.get("reason") == "ballot_held")
+                guess = status in IN_DOUBT or problem.get("reason") == "ballot_held"
+                is_in_doubt |= problem.get("may_take_effect", guess)
                 tried[node] = problem["detail"] + (f" [{problem['code']}]" if "code" in problem else "")
             # If no node has ever answered, the addresses are probably wrong.
             if not (self._has_served or is_in_doubt) or time.monotonic() + pause_s > end:

@@ -30,8 +30,8 @@ class Mismatch(AegisError):
 
 
 class Refused(AegisError):
-    """The cluster refused the request. Nothing was changed, unless `may_take_effect` is true in `problem`. `code` is
-    for programs and never changes; `detail` is for people."""
+    """The cluster refused the request. Nothing was changed, unless `may_take_effect` is true in `problem`.
+    `code` is for programs and never changes; `detail` is for people."""
 
     def __init__(self, problem: Mapping[str, Any]) -> None:
         self.problem = problem
