@@ -4,7 +4,7 @@ use aegis_ledger::ProblemCode;
 
 use crate::problem::{Problem, WriteEffect};
 
-/// How a write is repeated, if the request itself does not identify it.
+/// Tells a client how to repeat a write that had no idempotency key.
 pub(crate) enum Repetition {
     WithKey {
         key: String,

@@ -36,7 +36,7 @@ pub struct Problem {
     effect: Option<Box<WriteEffect>>,
 }
 
-/// What a failed write has left open.
+/// Says whether a failed write may take effect, and with which idempotency key the client can repeat it.
 #[derive(Debug)]
 pub(crate) struct WriteEffect {
     pub(crate) is_possible: bool,

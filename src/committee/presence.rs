@@ -6,7 +6,7 @@ use serde::{Deserialize, Serialize};
 
 const DOMAIN: &[u8] = b"aegis seat presence 1\0";
 
-/// What a proof answers. It names the node that is asked, so no other one can pass the proof off as its own.
+/// A seat signs this challenge. It names the node that is asked, so another node cannot relay the signature as its own.
 #[derive(Clone, Copy, Debug)]
 pub struct PresenceChallenge {
     pub cluster: Digest,

@@ -8,7 +8,7 @@ use std::time::{Duration, Instant};
 use anyhow::{Context as _, Result};
 use tokio::sync::oneshot;
 
-/// How long callers wait for a read before they take the last value.
+/// A caller waits this long for a read, and then gets the previous value.
 const PATIENCE: Duration = Duration::from_millis(500);
 
 pub(crate) fn spawn(work: impl FnOnce() + Send + 'static) -> Result<()> {

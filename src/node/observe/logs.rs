@@ -24,7 +24,7 @@ use tracing_subscriber::registry::LookupSpan;
 use super::log_buffer::{Lines, LogOutput};
 use super::targets;
 
-/// How long a process that ends waits for its log.
+/// An exiting process waits this long for its log to be written.
 const FLUSH_LIMIT: Duration = Duration::from_secs(1);
 
 static LINES: OnceLock<Lines> = OnceLock::new();

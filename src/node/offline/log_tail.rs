@@ -18,7 +18,7 @@ pub(super) struct LogTail<'v> {
     pub(super) reached: ReplayedLog,
 }
 
-/// What a data folder has once its log is applied.
+/// The state of a data folder after its log has been applied.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct LogEnd {
     pub index: u64,

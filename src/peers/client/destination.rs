@@ -12,7 +12,7 @@ use tokio::time::timeout;
 
 use super::{LinkError, PeerAddress};
 
-/// How long a look-up may take before the last addresses are used instead.
+/// If a look-up takes longer than this, the node dials the addresses from the previous one.
 const FRESH_WITHIN: Duration = Duration::from_millis(50);
 
 /// The address of a peer. Its clones share their look-ups.

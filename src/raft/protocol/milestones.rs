@@ -97,11 +97,11 @@ impl Drop for Memory {
 
 struct State {
     memory: Memory,
-    /// When the memory must be on disk, if it has changed.
+    /// The deadline for saving `memory`; `None` if it has no unsaved changes.
     save_at: Option<Instant>,
 }
 
-/// What a node knows about its own past.
+/// Says whether this node's data folder was set back to an older copy.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum OwnPast {
     /// The node has just started, and is asking the members.

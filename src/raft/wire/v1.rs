@@ -276,7 +276,7 @@ pub(crate) struct Milestone {
     pub(crate) code: [u8; 32],
 }
 
-/// How far a node has got.
+/// The position of a node: its number of synced writes, its term, and the end of its log.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct Progress {
     /// It changes with each start. Only a milestone from before the start can show a loss.

@@ -23,13 +23,17 @@ const EXPECTED: [&str; 6] =
 pub(crate) fn catches_up(cluster: &mut Cluster, liar: u64) {
     let refusals =
         |it: &Cluster| -> usize { it.honest().iter().map(|id| it.lines(*id, "one of them is false").count()).sum() };
-    let before = refusals(cluster);
     let caught_up = cluster.within(cluster.patience(CERTIFICATES_WITHIN), |cluster| {
         let has_forked = |node| cluster.has_logged(node, "the history has forked");
         (cluster.ids().into_iter().any(has_forked) || cluster.is_ready(liar)).then_some(())
     });
-    Invariant::Recovery
-        .require(caught_up.is_some() || refusals(cluster) > before, || format!("node {liar} does not catch up"));
+    let is_still_refused = |cluster: &mut Cluster| {
+        let before = refusals(cluster);
+        cluster.run_for(WRITES_WITHIN);
+        cluster.invariants.last_leader() == Some(liar) && refusals(cluster) > before
+    };
+    let is_explained = caught_up.is_some() || is_still_refused(cluster);
+    Invariant::Recovery.require(is_explained, || format!("node {liar} does not catch up"));
 }
 
 /// A node that was distrusted for its clock leads again only if an administrator allows it.

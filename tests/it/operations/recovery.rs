@@ -269,7 +269,8 @@ async fn two_nodes_exchange_their_addresses() {
         cluster.cli(&["cluster", "move", &id.to_string(), "--peer-address", peers, "--api-address", &api])
     };
     let mistaken = move_to(&cluster, 2, &third);
-    assert!(String::from_utf8_lossy(&mistaken.stderr).contains("node 3 has the address"), "{mistaken:?}");
+    let refusal = String::from_utf8_lossy(&mistaken.stderr);
+    assert!(refusal.contains("node 3 has the address") && refusal.contains("shows it as silent"), "{refusal}");
 
     cluster.kill_all();
     for id in cluster.ids() {

@@ -16,7 +16,7 @@ use crate::replica::LedgerReplica;
 
 pub(super) type Nonce = [u8; 16];
 
-/// What a member has last answered about its seat.
+/// The seat that a member has claimed in its last report.
 #[derive(Clone, Copy)]
 pub(super) enum SeatClaim {
     Proved(PublicKey),
