@@ -22,7 +22,7 @@ AEGIS := $(CARGO_TARGET_DIR)/debug/aegis
 RELEASE := $(CARGO_TARGET_DIR)/release/aegis
 SHIPPED := $(CARGO_TARGET_DIR)/dist/release/aegis
 PYTHON_SCRIPTS := scripts/manual benches/compare/run
-PYTHON := benches/*.py tests/*.py tests/it/*/*.py tests/clients/*.py tests/kubernetes/*.py examples/*.py clients/python/*/*.py
+PYTHON := benches/*.py tests/*.py tests/it/*/*.py tests/clients/*.py tests/kubernetes/*.py tests/proof/*.py examples/*.py clients/python/*/*.py
 JAVASCRIPT := clients/js/*.js src/extensions/web/scripts tests/clients examples
 SCRIPTS := $(wildcard .ci/* scripts/* examples/*.sh tests/it/*/*.sh) tests/data/released/make tests/{containers,kubernetes}/{up,run}
 # These scripts are older than the use of shellcheck, and do not pass it. Do not add to the list.
@@ -73,6 +73,17 @@ frameworks-test: build ## Run the recipes for OpenAI Agents, pydantic-ai and Lan
 	python3 -m venv "$(TOOLS)/frameworks"
 	"$(TOOLS)/frameworks/bin/pip" install --quiet --requirement tests/frameworks/requirements.txt
 	PYTHONPATH="$(CURDIR)/clients/python:$(CURDIR)/examples/frameworks" "$(TOOLS)/frameworks/bin/python" -B tests/frameworks/run.py "$(AEGIS)"
+
+.PHONY: proof
+proof: test-deps prove ## Prove that a closing has one certified result, and replay simulations through the proof
+	@tests/run.py all --crate="" --names="the_proof_allows the_replay_detects two_runs_really_test"
+
+.PHONY: prove
+prove:
+	@scripts/deps python3-venv
+	python3 -m venv "$(TOOLS)/proof"
+	"$(TOOLS)/proof/bin/pip" install --quiet --disable-pip-version-check --requirement tests/proof/requirements.txt
+	"$(TOOLS)/proof/bin/python" -B tests/proof/prove.py
 
 .PHONY: drill
 drill: deps ## Show on test clusters how a dishonest minority fails, and how dishonest agents are detected

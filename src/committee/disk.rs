@@ -12,7 +12,7 @@ use std::sync::mpsc;
 use aegis_crypto::secret::KeySecret;
 use aegis_crypto::{Digest, PublicKey};
 use aegis_ledger::JointKeyId;
-use aegis_pbft::{Disk, Evidence, SafetyWrite};
+use aegis_pbft::{Disk, Draft, Evidence, GuardStep, Safety, SafetyWrite};
 use aegis_storage::{CommitteeReadError, CommitteeRow, Store};
 use bytes::Bytes;
 use zeroize::Zeroizing;
@@ -250,6 +250,14 @@ impl Disk for SafetyDisk {
             .map(|change| (self.key(KeyPrefix::Safety, &change.key), change.value.map(Into::into)))
             .collect();
         self.write_all(changes)
+    }
+
+    fn accepted(&mut self, safety: &Safety, draft: &Draft) {
+        if tracing::enabled!(tracing::Level::TRACE)
+            && let Some(step) = GuardStep::of(safety, draft)
+        {
+            tracing::trace!(step = %serde_json::json!(step), "the safety module has taken a step");
+        }
     }
 }
 

@@ -68,7 +68,7 @@ pub struct BallotForwarder {
 pub struct BallotForwarderConfig {
     pub node: NodeId,
     pub peers: Peers,
-    /// The inboxes of this node's validators; empty if it has no seat.
+    /// The inboxes of this node's validators.
     pub inboxes: Vec<Arc<Inbox>>,
     pub kept: Arc<KeptEntries>,
     /// Records the metrics.

@@ -150,16 +150,17 @@ pub struct Inbox {
     created_at: Instant,
 }
 
-impl Default for Inbox {
-    fn default() -> Self {
-        Self::new()
-    }
-}
-
 impl Inbox {
+    /// Creates an inbox that drops all messages until a validator starts with it.
     #[must_use]
-    pub fn new() -> Self {
-        Self { state: Mutex::default(), filled: Condvar::new(), seat_tasks: Notify::new(), created_at: Instant::now() }
+    pub fn closed() -> Self {
+        let state = Mutex::new(InboxState { stopping: true, ..InboxState::default() });
+        Self { state, filled: Condvar::new(), seat_tasks: Notify::new(), created_at: Instant::now() }
+    }
+
+    /// Empties the inbox for a new validator.
+    pub(crate) fn open(&self) {
+        *self.lock() = InboxState::default();
     }
 
     // No code panics while it holds the lock, so the data is consistent even if the lock is
@@ -221,6 +222,9 @@ impl Inbox {
     pub(crate) fn push(&self, from: NodeId, message: Bytes) -> bool {
         let second = self.created_at.elapsed().as_secs();
         let mut state = self.lock();
+        if state.stopping {
+            return true;
+        }
         let queue = state.queues.entry(from).or_default();
         self.wake_if(queue.push(message, second, MESSAGES_PER_NODE_MAX))
     }
@@ -229,6 +233,9 @@ impl Inbox {
     pub(crate) fn push_notice(&self, from: NodeId, notice: Bytes) -> bool {
         let second = self.created_at.elapsed().as_secs();
         let mut state = self.lock();
+        if state.stopping {
+            return true;
+        }
         let queue = state.notices.entry(from).or_default();
         self.wake_if(queue.push(notice, second, NOTICES_PER_NODE_MAX))
     }
@@ -342,13 +349,19 @@ mod tests {
 
     use super::*;
 
+    fn opened() -> Inbox {
+        let inbox = Inbox::closed();
+        inbox.open();
+        inbox
+    }
+
     fn node(id: u64) -> NodeId {
         NodeId::new(id).unwrap()
     }
 
     #[test]
     fn messages_are_taken_from_the_nodes_in_turn() {
-        let inbox = Inbox::new();
+        let inbox = opened();
         for _ in 0..MESSAGES_PER_NODE_MAX {
             assert!(inbox.push(node(1), Bytes::from_static(b"a")));
         }
@@ -364,7 +377,7 @@ mod tests {
 
     #[test]
     fn the_rate_of_each_node_is_limited() {
-        let inbox = Inbox::new();
+        let inbox = opened();
         let large = Bytes::from(vec![0; 8 << 20]);
         let mut taken = 0_u64;
         while inbox.push(node(1), large.clone()) {
@@ -377,7 +390,7 @@ mod tests {
 
     #[test]
     fn each_notification_wakes_the_validator() {
-        let inbox = Inbox::new();
+        let inbox = opened();
         assert!(!inbox.lock().has_work());
         inbox.notify_ledger_change();
         assert!(inbox.take(None).ledger_changed);
@@ -391,7 +404,7 @@ mod tests {
 
     #[test]
     fn a_few_ballots_do_not_wake_the_validator() {
-        let inbox = Inbox::new();
+        let inbox = opened();
         inbox.accepted(&ballots(2));
         assert!(!inbox.lock().has_work());
         let soon = Instant::now() + Duration::from_millis(1);
@@ -405,7 +418,7 @@ mod tests {
 
     #[test]
     fn the_accepted_ballots_that_wait_are_limited() {
-        let (inbox, one) = (Inbox::new(), ballots(1));
+        let (inbox, one) = (opened(), ballots(1));
         let fitting = ACCEPTED_BYTES_MAX / one[0].1.jws().len();
         for _ in 0..2 {
             (0..fitting + 9).for_each(|_| inbox.accepted(&one));

@@ -144,7 +144,8 @@ mod tests {
 
     #[test]
     fn validators_of_one_process_exchange_messages() {
-        let inboxes: Vec<Arc<Inbox>> = (0..3).map(|_| Arc::default()).collect();
+        let inboxes: Vec<Arc<Inbox>> = (0..3).map(|_| Arc::new(Inbox::closed())).collect();
+        inboxes.iter().for_each(|inbox| inbox.open());
         let observed =
             inboxes.iter().cloned().map(|inbox| (inbox, Arc::new(NoValidatorObserver) as Arc<dyn ValidatorObserver>));
         let validators = InProcess::of(observed.collect());

@@ -121,6 +121,7 @@ impl CommitteeSeat {
         if let Some(found) = disk.other_arrangement()? {
             return Err(ValidatorStartError::Arrangement { found, expected: disk.arrangement() });
         }
+        inbox.open();
         let observer = Arc::clone(&config.observer);
         let sums = Arc::new(SealedSums::default());
         let ledger = SeatLedger {

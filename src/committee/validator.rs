@@ -306,7 +306,7 @@ impl ValidatorLoop {
     }
 
     /// Adds the changes in the ledger to `inputs`. Starts the next epoch if the current one has ended and all its closings are
-    /// certified. The earlier inputs are then dropped, since their messages were verified for the old committee.
+    /// certified. The earlier inputs are then dropped.
     fn read_ledger(&mut self, mut inputs: Vec<Input>) -> Result<Vec<Input>, ValidatorError> {
         let view = self.context.store.view();
         let to_check = std::mem::take(&mut self.to_check);

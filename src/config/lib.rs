@@ -348,12 +348,6 @@ pub struct CommitteeConfig {
 }
 
 impl CommitteeConfig {
-    /// The private keys of all seats that the node holds.
-    #[must_use]
-    pub fn keys(&self) -> &[PathBuf] {
-        if self.is_trial() { &self.trial_keys } else { self.key.as_slice() }
-    }
-
     #[must_use]
     pub const fn is_trial(&self) -> bool {
         !self.trial_keys.is_empty()

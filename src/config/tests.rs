@@ -268,7 +268,7 @@ fn only_a_cluster_of_one_node_may_have_several_seats_on_a_node() {
     };
     let keys = "trial_keys = ['1.pem', '2.pem']";
     let config = with(&[member(1, 1)], keys).unwrap();
-    assert_eq!(config.committee.keys().len(), 2);
+    assert_eq!(config.committee.trial_keys.len(), 2);
     let alone = "`committee.trial_keys`: only a cluster of one node, for trying things out, may \
                  have several seats on a node, since a dishonest machine with two seats counts as \
                  two: give every node one `committee.key`";
@@ -283,7 +283,7 @@ fn only_a_cluster_of_one_node_may_have_several_seats_on_a_node() {
         ["`committee.trial_keys`: 32 keys are too many; the limit is 31"]
     );
     let one = with(&[member(1, 1), member(2, 2)], "key = '1.pem'").unwrap();
-    assert_eq!((one.committee.keys().len(), one.committee.is_trial()), (1, false));
+    assert_eq!((one.committee.key.is_some(), one.committee.is_trial()), (true, false));
 }
 
 #[test]

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
-use std::sync::atomic::{AtomicU64, Ordering};
+use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
 
 use aegis_api::{CallerCheck, ClusterOperator};
 use aegis_committee::{DistrustedNodes, LeaderFault};
@@ -19,32 +19,42 @@ pub(crate) struct AdmissionControl {
     store: Store,
     free_floor_bytes: u64,
     callers: CallerCheck,
-    pub(crate) distrust: Option<Arc<DistrustedNodes>>,
+    pub(crate) distrust: Arc<DistrustedNodes>,
+    may_have_committee: AtomicBool,
     timestamps_refused: AtomicU64,
 }
 
 impl AdmissionControl {
     /// Creates the admission control. Writes are refused while less than `free_floor_bytes` are
-    /// free on the disk of `store`. `distrust` is `None` if the cluster has no committee.
+    /// free on the disk of `store`.
     pub(super) const fn new(
         store: Store,
         free_floor_bytes: u64,
         callers: CallerCheck,
-        distrust: Option<Arc<DistrustedNodes>>,
+        distrust: Arc<DistrustedNodes>,
     ) -> Self {
-        Self { store, free_floor_bytes, callers, distrust, timestamps_refused: AtomicU64::new(0) }
+        Self {
+            store,
+            free_floor_bytes,
+            callers,
+            distrust,
+            may_have_committee: AtomicBool::new(false),
+            timestamps_refused: AtomicU64::new(0),
+        }
     }
 
     /// Whether the cluster has a committee, or this node has the key of a seat in a future one.
-    pub(crate) const fn may_have_committee(&self) -> bool {
-        self.distrust.is_some()
+    pub(crate) fn may_have_committee(&self) -> bool {
+        self.may_have_committee.load(Ordering::Relaxed)
+    }
+
+    pub(super) fn expect_committee(&self) {
+        self.may_have_committee.store(true, Ordering::Relaxed);
     }
 
     /// Accepts a node as leader again.
     pub(crate) async fn trust(&self, node: NodeId) -> Result<(), String> {
-        let Some(distrust) = self.distrust.clone() else {
-            return Ok(());
-        };
+        let distrust = Arc::clone(&self.distrust);
         let cleared = tokio::task::spawn_blocking(move || distrust.clear(node)).await;
         let cleared = cleared.map_err(|error| error.to_string())?;
         if cleared.map_err(|error| ErrorChain(&error).to_string())? {
@@ -55,8 +65,7 @@ impl AdmissionControl {
 
     /// Returns the nodes that this one does not accept as leaders, with the validators' complaint.
     pub(crate) fn distrusted(&self) -> BTreeMap<NodeId, LeaderFault> {
-        let distrust = self.distrust.as_ref();
-        distrust.map(|distrust| distrust.nodes()).unwrap_or_default()
+        self.distrust.nodes()
     }
 
     /// Returns how many of the leader's log entries were refused because their timestamps were too far ahead.
@@ -194,8 +203,7 @@ impl Admission for AdmissionControl {
     }
 
     fn may_lead(&self, node: NodeId) -> bool {
-        let distrust = self.distrust.as_ref();
-        distrust.is_none_or(|distrust| !distrust.contains(node))
+        !self.distrust.contains(node)
     }
 
     fn stamp_refused(&self) {

@@ -16,6 +16,7 @@
 //!     node.pem  node-key.pem   the certificate that other nodes see, with its key
 //!     api.pem  api-key.pem     the certificate that clients see, with its key
 //!     seat-key.pem              the key of the node's committee seat, if it has one (0600)
+//!     seat-keys/                the keys that it has got later
 //!     validator-<n>.pem         the keys of all seats, in a cluster of `aegis dev`
 //! ```
 
@@ -46,8 +47,10 @@ use anyhow::Context as _;
 use zeroize::Zeroizing;
 
 use crate::offline::{RestoreResult, SavedMember};
+pub use crate::seat_keys::{SEAT_KEY, SEAT_KEYS};
 pub use archive::pack;
 use authority::Credential;
+pub use certificates::Authorities;
 pub use data::{ConfiguredNode, ReplacedData};
 use error::FolderResult;
 pub use error::{FolderError, HalfMadeFolder};
@@ -75,8 +78,6 @@ const STORE: &str = "store";
 const ABANDONED: &str = "abandoned-";
 /// A new volume has this folder.
 const LOST_AND_FOUND: &str = "lost+found";
-/// The key of a node's seat, in the node's folder.
-pub const SEAT_KEY: &str = "seat-key.pem";
 
 /// An administrator's key, in the operator's folder.
 pub const ADMINISTRATOR_KEY: &str = "administrator.pem";
@@ -100,10 +101,10 @@ pub enum StoreFolder {
 pub struct ClusterFolder(PathBuf);
 
 impl ClusterFolder {
-    /// The folder at `dir`, if there is one.
+    /// Finds the folder at `dir`, of which only the operator's folder may be left.
     pub fn find(dir: &Path) -> Option<Self> {
         let folder = Self(dir.to_owned());
-        folder.genesis().exists().then_some(folder)
+        folder.public_file(GENESIS).exists().then_some(folder)
     }
 
     pub fn dir(&self) -> &Path {
@@ -133,14 +134,11 @@ impl ClusterFolder {
     pub fn around(operator: &Path) -> FolderResult<Self> {
         let unusable = || format!("cannot use {}", operator.display());
         let found = fs::canonicalize(operator).with_context(unusable)?;
-        let folder = Self(found.parent().unwrap_or(&found).to_owned());
+        let folder = Self(secret::parent(&found).to_owned());
         if folder.operator() != found || !folder.authority_key().exists() {
             return Err(FolderError::NotOperator(operator.to_owned()));
         }
-        if !folder.public_file(GENESIS).exists() {
-            return Err(FolderError::NoGenesis(folder.genesis()));
-        }
-        Ok(folder)
+        Self::find(folder.dir()).ok_or_else(|| FolderError::NoGenesis(folder.genesis()))
     }
 
     /// Returns the path of a public file, or that of its copy in the operator's folder if only this is left.
@@ -149,12 +147,18 @@ impl ClusterFolder {
         if !place.exists() && copy.exists() { copy } else { place }
     }
 
-    /// Creates the public files again from their copies.
-    pub fn restore_public_files(&self) -> FolderResult<()> {
-        for name in [GENESIS, AUTHORITY] {
-            let (found, place) = (self.public_file(name), self.0.join(name));
-            if found != place {
-                secret::create_public(&place, &read_public(&found)?)?;
+    /// Gives both copies of each public file the text that counts. An operator edits only the outer one.
+    pub fn sync_public_files(&self) -> FolderResult<()> {
+        for name in [GENESIS, AUTHORITY].into_iter().filter(|name| self.public_file(name).exists()) {
+            self.write_public(name, &read_public(&self.public_file(name))?)?;
+        }
+        Ok(())
+    }
+
+    fn write_public(&self, name: &str, text: &[u8]) -> FolderResult<()> {
+        for path in [self.0.join(name), self.operator().join(name)] {
+            if !path.exists() || read_public(&path)? != text {
+                secret::replace_public(&path, text)?;
             }
         }
         Ok(())
@@ -195,13 +199,11 @@ impl ClusterFolder {
         let mut register = self.register()?;
         change(&mut register);
         for node in nodes {
-            let seat_key = seat_keys.iter().find(|(id, _)| *id == node.id);
-            let seat_key = seat_key.map(|(_, key)| *key);
             let made = RecordedNode {
                 api_address: node.api_address(),
                 peer_address: Some(node.peer_address()),
                 other_hosts: Vec::new(),
-                seat_key,
+                seat_key: None,
                 zone: node.zone.clone(),
                 job_without_vote: Some(node.job).filter(|job| *job != NodeJob::Voter),
                 replaces: node.replaces,
@@ -209,6 +211,9 @@ impl ClusterFolder {
             };
             register.nodes.insert(node.id, made);
             register.rename(&node.names);
+        }
+        for (id, key) in seat_keys {
+            register.nodes.entry(*id).and_modify(|node| node.seat_key = Some(*key));
         }
         register.write(&self.operator())
     }
@@ -368,12 +373,8 @@ impl ClusterFolder {
         let (seats, seat_keys) = seats(nodes)?;
         let genesis = genesis(name, &registrar, &administrators, seats)?;
         let authority = authority::create(genesis.cluster_id(), None)?;
-        let certificate = authority.certificate.as_bytes();
-        for (name, text) in [(GENESIS, genesis.bytes()), (AUTHORITY, certificate)] {
-            for folder in [&self.0, &self.operator()] {
-                secret::create_public(&folder.join(name), text)?;
-            }
-        }
+        self.write_public(GENESIS, genesis.bytes())?;
+        self.write_public(AUTHORITY, authority.certificate.as_bytes())?;
         secret::create(&self.authority_key(), &authority.key)?;
         Ok(NodeFolderInput {
             genesis,
@@ -439,7 +440,7 @@ impl NodeFolderInput {
         );
         for (name, text) in [
             (GENESIS, self.genesis.bytes()),
-            (AUTHORITY, self.authority.certificate.as_bytes()),
+            (AUTHORITY, self.authority.without(&node.dropped_authorities).as_bytes()),
             (CONFIG, config.as_bytes()),
         ] {
             secret::create_public(&dir.join(name), text)?;

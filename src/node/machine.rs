@@ -52,7 +52,7 @@ pub(super) struct LedgerMachine {
     genesis: Arc<Genesis>,
     /// The highest level that this node supports.
     known: Level,
-    validators: Option<ValidatorLinks>,
+    validators: ValidatorLinks,
     comparisons: Arc<Comparisons>,
     ledger: Option<Ledger>,
     pending: Vec<Event>,
@@ -83,7 +83,7 @@ impl LedgerMachine {
     pub(super) fn new(
         genesis: Arc<Genesis>,
         known: Level,
-        validators: Option<ValidatorLinks>,
+        validators: ValidatorLinks,
         comparisons: Arc<Comparisons>,
         preparer: Preparer,
         metrics: LedgerMetrics,
@@ -168,7 +168,7 @@ impl LedgerMachine {
 
     /// Notes for the validators what has become of the ballots of an entry. Tables that may be forged settle nothing.
     fn settle(&mut self, ballots: Vec<PreparedBallot>, answer: &Answer) {
-        let (Some(_), Ok(Receipt::Cast(receipts))) = (&self.validators, &answer.outcome) else {
+        let (true, Ok(Receipt::Cast(receipts))) = (self.validators.are_running(), &answer.outcome) else {
             return;
         };
         if !self.comparisons.trusts_tables() {
@@ -197,10 +197,8 @@ impl LedgerMachine {
 impl Machine for LedgerMachine {
     fn load(&mut self, archive: &dyn Archive) -> Result<(), MachineError> {
         self.agent_changes.forget();
-        let mut ledger = Ledger::load(archive, &self.genesis).map_err(MachineError::new)?;
-        if let Some(validators) = &self.validators {
-            ledger = ledger.with_signatures(validators.signatures.clone());
-        }
+        let ledger = Ledger::load(archive, &self.genesis).map_err(MachineError::new)?;
+        let ledger = ledger.with_signatures(self.validators.signatures());
         let core = query::core(archive).map_err(MachineError::new)?;
         self.check_level(core.level)?;
         self.pending.clear();
@@ -213,9 +211,7 @@ impl Machine for LedgerMachine {
         self.events.send_replace(core.events);
         self.ledger = Some(ledger);
         self.ask_for_hints();
-        if let Some(validators) = &self.validators {
-            validators.wake();
-        }
+        self.validators.wake();
         Ok(())
     }
 
@@ -317,9 +313,7 @@ impl Machine for LedgerMachine {
 
     fn committed(&mut self, _: Position) {
         // This comes first, so that a validator hardly ever sees a closing before the round's last ballots.
-        if let Some(validators) = &self.validators {
-            validators.pass_on(&std::mem::take(&mut self.outcomes));
-        }
+        self.validators.pass_on(&std::mem::take(&mut self.outcomes));
         self.ask_for_hints();
         if let Some(traces) = &mut self.traces {
             traces.written();
@@ -342,15 +336,11 @@ impl Machine for LedgerMachine {
         if std::mem::take(&mut self.has_new_reputations) {
             self.reputations.send_replace(());
         }
-        if (std::mem::take(&mut self.wakes_validators) || ballots < count)
-            && let Some(validators) = &self.validators
-        {
-            validators.ring();
+        if std::mem::take(&mut self.wakes_validators) || ballots < count {
+            self.validators.ring();
         }
-        if std::mem::take(&mut self.has_seat_tasks)
-            && let Some(validators) = &self.validators
-        {
-            validators.notify_seat_tasks();
+        if std::mem::take(&mut self.has_seat_tasks) {
+            self.validators.notify_seat_tasks();
         }
         if count > 0 {
             if let Some(ledger) = &self.ledger {

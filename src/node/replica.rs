@@ -20,12 +20,15 @@ use super::conduct::NodeConduct;
 use super::connections::Connections;
 use super::delays::Delays;
 use super::drafts;
+use super::key_choice::{Committees, KeyChoice};
 use super::machine::{LedgerMachine, LedgerProgress};
 use super::preparer::Preparer;
 use super::received::ReceivedEntries;
-use super::setup::{NodeSetup, read_seat_key};
+use super::seat_keys::SeatKeyFiles;
+use super::setup::NodeSetup;
 use super::validator_links::ValidatorLinks;
 
+#[derive(Clone)]
 pub(crate) struct LedgerReplica {
     pub(super) raft: Arc<RaftNode>,
     pub(super) store: Store,
@@ -39,10 +42,7 @@ pub(crate) struct LedgerReplica {
     pub(super) drafting: Arc<Drafting>,
     pub(super) cleaning: CleaningFailure,
     pub(super) delays: Arc<Delays>,
-    /// `None` if the node has no seat.
-    pub(super) validators: Option<ValidatorLinks>,
-    /// The public key of the seat, unless the node has none, or all of them in a trial.
-    pub(super) seat: Option<aegis_crypto::PublicKey>,
+    pub(super) validators: ValidatorLinks,
 }
 
 impl LedgerReplica {
@@ -55,15 +55,13 @@ impl LedgerReplica {
     ) -> Result<Self> {
         let config = &setup.config;
         let peers = conduct.peers(connections.peers.clone());
-        let validators = ValidatorLinks::new(config.committee.keys().len());
+        let validators = validator_links(setup, &store)?;
         let received = Arc::new(ReceivedEntries::default());
         let preparer = Preparer::new(Arc::clone(&received));
         let clock: Arc<dyn Clock> = Arc::new(SystemClock);
-        let admission = Arc::new(admission_control(setup, &store, validators.as_ref())?);
-        let seat_key = config.committee.key.as_deref().map(read_seat_key).transpose()?;
-        let seat = seat_key.as_ref().map(|key| key.public());
+        let admission = Arc::new(admission_control(setup, &store, &validators)?);
         let comparisons =
-            Comparisons::open(store.clone(), Arc::clone(&setup.genesis), peers.clone(), seat_key, validators.clone())
+            Comparisons::open(store.clone(), Arc::clone(&setup.genesis), peers.clone(), validators.clone())
                 .context("cannot read whether this node trusts its tables")?;
         let (machine, progress) = LedgerMachine::new(
             Arc::clone(&setup.genesis),
@@ -85,7 +83,7 @@ impl LedgerReplica {
             retention: Arc::new(SeatRetention(Arc::clone(&comparisons))),
             clock: Arc::clone(&clock),
             observer: setup.observers.raft(),
-            seat: seat.map(|key| key.to_bytes()),
+            seat: validators.key().map(|key| key.public().to_bytes()),
         });
         let raft = Arc::new(raft.await.context("cannot start Raft")?);
         let fetcher =
@@ -104,31 +102,32 @@ impl LedgerReplica {
             cleaning: CleaningFailure::default(),
             delays: setup.observers.delays(),
             validators,
-            seat,
         })
     }
 }
 
-fn admission_control(
-    setup: &NodeSetup,
-    store: &Store,
-    validators: Option<&ValidatorLinks>,
-) -> Result<AdmissionControl> {
-    let config = &setup.config;
+fn validator_links(setup: &NodeSetup, store: &Store) -> Result<ValidatorLinks> {
+    let committee = &setup.config.committee;
+    if committee.is_trial() {
+        return Ok(ValidatorLinks::new(committee.trial_keys.len(), KeyChoice::default()));
+    }
+    let files = SeatKeyFiles::of(&setup.config);
+    files.check()?;
+    let committees =
+        Committees::read(&store.view(), &setup.genesis).context("cannot read the committee from the data folder")?;
+    Ok(ValidatorLinks::new(1, committees.choose(&files.read().keys, None)))
+}
+
+fn admission_control(setup: &NodeSetup, store: &Store, validators: &ValidatorLinks) -> Result<AdmissionControl> {
+    let (config, genesis) = (&setup.config, &setup.genesis);
     let floor_bytes = u64::from(config.storage.free_floor_mib) << 20;
-    // Administrators may form the committee later. Its nodes have the keys of their seats before that.
-    let committee = query::newest_committee(&store.view(), &setup.genesis)
-        .context("cannot read the committee from the data folder")?;
-    let may_have_committee = committee.is_some() || !config.committee.keys().is_empty();
-    let distrust = if may_have_committee {
-        let distrust = DistrustedNodes::open(store.clone());
-        Some(Arc::new(distrust.context("cannot read which nodes may not lead")?))
-    } else {
-        None
-    };
-    let signatures = validators.map(|it| it.signatures.clone()).unwrap_or_default();
-    let callers = CallerCheck::new(Arc::clone(&setup.genesis), config.cluster.admin_token_sha256, signatures);
-    Ok(AdmissionControl::new(store.clone(), floor_bytes, callers, distrust))
+    let distrust = DistrustedNodes::open(store.clone()).context("cannot read which nodes may not lead")?;
+    let callers = CallerCheck::new(Arc::clone(genesis), config.cluster.admin_token_sha256, validators.signatures());
+    let admission = AdmissionControl::new(store.clone(), floor_bytes, callers, Arc::new(distrust));
+    if query::newest_committee(&store.view(), genesis)?.is_some() {
+        admission.expect_committee();
+    }
+    Ok(admission)
 }
 
 fn raft_settings(config: &RaftConfig) -> RaftSettings {

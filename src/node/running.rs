@@ -55,7 +55,7 @@ impl Node {
         tokio::select! {
             error = self.successions.ended() => error,
             reason = self.raft.failed() => anyhow!("Raft failed: {reason}"),
-            reason = self.seats.failed() => anyhow!("the validator failed: {reason}"),
+            error = self.seats.failed() => error,
             listener = self.client_servers.ended() => stopped(listener),
             () = self.peer_listener.ended() => stopped("peers"),
         }

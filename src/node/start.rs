@@ -28,7 +28,7 @@ use super::setup::NodeSetup;
 use super::tasks::BackgroundTasks;
 use crate::cluster::control::ClusterControl;
 use crate::observe::metrics::Sources;
-use crate::observe::readings::{self, OwnReading};
+use crate::observe::readings::OwnReading;
 use crate::observe::targets;
 use crate::observe::traces::Traces;
 
@@ -49,13 +49,13 @@ pub async fn start(
     let connections = Connections::new(&setup, &store, credentials)?;
 
     let replica = LedgerReplica::start(&setup, store, &connections, conduct).await?;
-    let writes = Writes::start(&setup, &replica);
     let seats = NodeSeats::start(&setup, &replica)?;
-    let cluster = ClusterControl::new(&setup, &replica, seats.seat_handles());
+    let writes = Writes::start(&setup, &replica);
+    let cluster = ClusterControl::new(&setup, &replica);
 
     let (alarms, sampled_alarms) = watch::channel(Vec::new());
     let reading = own_reading(&setup, &replica, &cluster, disk_encryption, sampled_alarms);
-    let service = NodeService::new(&replica, &seats, &cluster, reading.clone());
+    let service = NodeService::new(&replica, &cluster, reading.clone());
     let endpoint = Arc::clone(&connections.endpoint);
     let peer_listener = PeerListener::start(config, endpoint, conduct.service(Arc::new(service))).await?;
     found_cluster(config, &replica.raft).await?;
@@ -67,7 +67,6 @@ pub async fn start(
         replica: &replica,
         cluster: &cluster,
         connections: &connections,
-        seats: seats.seat_handles(),
         witnesses: witnesses.keys().copied().collect(),
         writes,
         old_data: old_data.clone(),
@@ -122,7 +121,7 @@ fn own_reading(
         raft: Arc::clone(&replica.raft),
         contacts: Arc::clone(&cluster.reports.contacts),
         metrics: setup.metrics.clone(),
-        authorities: readings::authorities(config),
+        certificates: setup.certificates.subscribe(),
     }
 }
 

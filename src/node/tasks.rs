@@ -40,7 +40,6 @@ impl BackgroundTasks {
         let mut tasks = Self::default();
         tasks.manage_cluster(replica, cluster, witnesses);
         tasks.spawn(SetBackNodes::new(setup, replica, Arc::clone(&cluster.reports)).record());
-        tasks.spawn(crate::seat::guard_memory(replica));
         tasks.compare_tables(setup, replica);
         tasks.clean_files(setup, replica);
         tasks.spawn(lost_files::watch(replica.store.clone()));

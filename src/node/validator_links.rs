@@ -1,27 +1,83 @@
-//! How the ledger notifies the validators of its node.
+//! The state that a node's validators share with its other parts. Validators come and go while the node runs.
 
 use std::sync::Arc;
+use std::sync::atomic::{AtomicBool, Ordering};
 
-use aegis_committee::{BallotOutcomes, Inbox, SignatureMemory};
-use aegis_crypto::Signatures;
+use aegis_committee::{BallotOutcomes, Inbox, SeatHandle, SignatureMemory};
+use aegis_crypto::{Fingerprint, SecretKey, Signatures, VerifiedSignatures};
+use tokio::sync::{Notify, watch};
 
-/// The state that a node's validators share with its ledger.
+use crate::key_choice::KeyChoice;
+
+#[derive(Default)]
+pub(crate) struct OwnSeat {
+    /// It has no key in a trial, where the node has all seats.
+    pub(crate) choice: KeyChoice,
+    /// The errors of the key files that cannot be used.
+    pub(crate) faults: Vec<String>,
+    pub(crate) handles: Vec<SeatHandle>,
+}
+
 #[derive(Clone)]
-pub(super) struct ValidatorLinks {
+pub(crate) struct ValidatorLinks {
     /// One inbox for each validator, which is notified whenever there may be something to read.
     inboxes: Vec<Arc<Inbox>>,
-    /// Signatures that were verified already.
-    pub(super) signatures: Signatures,
+    memory: Arc<SeatedMemory>,
+    pub(crate) own: watch::Sender<OwnSeat>,
+    /// Notified when the committee may have changed.
+    pub(crate) committee_changed: Arc<Notify>,
+}
+
+/// Only a validator needs a signature twice, so other nodes remember none.
+#[derive(Default)]
+struct SeatedMemory {
+    signatures: SignatureMemory,
+    is_seated: AtomicBool,
+}
+
+impl VerifiedSignatures for SeatedMemory {
+    fn is_verified(&self, signature: &Fingerprint) -> bool {
+        self.is_seated.load(Ordering::Relaxed) && self.signatures.is_verified(signature)
+    }
+
+    fn remember(&self, signature: Fingerprint) {
+        if self.is_seated.load(Ordering::Relaxed) {
+            self.signatures.remember(signature);
+        }
+    }
 }
 
 impl ValidatorLinks {
-    /// Creates the shared state for this many validators, or `None` if there are none.
-    #[must_use]
-    pub(super) fn new(count: usize) -> Option<Self> {
-        (count > 0).then(|| Self {
-            inboxes: (0..count).map(|_| Arc::default()).collect(),
-            signatures: Signatures::of(Arc::new(SignatureMemory::default())),
-        })
+    /// Creates the state for up to `count` validators.
+    pub(super) fn new(count: usize, choice: KeyChoice) -> Self {
+        Self {
+            inboxes: (0..count).map(|_| Arc::new(Inbox::closed())).collect(),
+            memory: Arc::default(),
+            own: watch::Sender::new(OwnSeat { choice, ..OwnSeat::default() }),
+            committee_changed: Arc::default(),
+        }
+    }
+
+    /// The signatures that were verified already.
+    pub(super) fn signatures(&self) -> Signatures {
+        Signatures::of(self.memory.clone())
+    }
+
+    pub(crate) fn key(&self) -> Option<SecretKey> {
+        self.own.borrow().choice.key.clone()
+    }
+
+    pub(crate) fn handles(&self) -> Vec<SeatHandle> {
+        self.own.borrow().handles.clone()
+    }
+
+    pub(super) fn set_handles(&self, handles: Vec<SeatHandle>) {
+        self.memory.is_seated.store(!handles.is_empty(), Ordering::Relaxed);
+        self.own.send_modify(|own| own.handles = handles);
+    }
+
+    pub(super) fn are_running(&self) -> bool {
+        self.memory.is_seated.load(Ordering::Relaxed)
     }
 
     pub(super) fn inboxes(&self) -> impl Iterator<Item = Arc<Inbox>> {
@@ -47,6 +103,7 @@ impl ValidatorLinks {
     }
 
     pub(super) fn notify_seat_tasks(&self) {
+        self.committee_changed.notify_one();
         for inbox in &self.inboxes {
             inbox.notify_seat_tasks();
         }

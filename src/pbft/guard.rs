@@ -23,6 +23,10 @@ pub trait Disk {
     /// # Errors
     /// After an error it is unknown whether the changes were written. The safety module then signs nothing any more.
     fn write(&mut self, changes: Vec<SafetyWrite>) -> Result<(), Self::Error>;
+
+    /// Learns of a draft that is on disk, before its signature leaves the safety module. Simulations record it as a
+    /// [`GuardStep`](crate::GuardStep).
+    fn accepted(&mut self, _safety: &Safety, _draft: &Draft) {}
 }
 
 /// A validator's key, protected by the rules of [`Safety`].
@@ -87,6 +91,10 @@ impl<D: Disk> Guard<D> {
         if !changes.is_empty() {
             disk.write(changes).map_err(GuardOpenError::Disk)?;
         }
+        // The process may have ended right after it had written this.
+        if let Some(new_view) = safety.entered().cloned() {
+            disk.accepted(&safety, &Draft::Enter { new_view });
+        }
         Ok(Self { key, safety, disk, failed: false })
     }
 
@@ -115,7 +123,10 @@ impl<D: Disk> Guard<D> {
             self.failed = false;
         }
         let outcomes = reviewed.into_iter().map(|(draft, verdict)| match verdict {
-            Ok(()) => self.sign_reviewed(draft),
+            Ok(()) => {
+                self.disk.accepted(&self.safety, &draft);
+                self.sign_reviewed(draft)
+            }
             Err(contradiction) => SignOutcome::Refused(draft, contradiction),
         });
         Ok(outcomes.collect())

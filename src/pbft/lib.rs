@@ -79,6 +79,7 @@ mod replica;
 mod safety;
 mod settings;
 mod signature;
+mod step;
 #[cfg(test)]
 mod testing;
 mod validator;
@@ -99,6 +100,7 @@ pub use replica::{EpochStart, Input, Output, Replica, ReplicaStatus, Request};
 pub use safety::{Phase, PhaseVote, QuorumRecord, Safety, SafetyRestoreError, SafetyWrite, UnsafeDraft};
 pub use settings::{CHECKPOINT_INTERVAL, EARLY_PER_SEAT_MAX, PbftSettings, RESENT_MAX, SLOW_PROPOSALS_MAX, WINDOW};
 pub use signature::Signature;
+pub use step::GuardStep;
 pub use validator::{Setup, Validator};
 pub use value::{ATTACHMENT_BYTES_MAX, STATEMENT_BYTES_MAX, Value, ValueTooLong};
 pub use verify::{Invalid, MessageVerifier, VerifiedFrame};

@@ -24,7 +24,7 @@ use std::collections::BTreeMap;
 use std::fmt;
 use std::sync::Arc;
 
-use aegis_crypto::{Committee, Digest, SeatNo};
+use aegis_crypto::{Committee, Digest, SeatCount, SeatNo};
 use serde::{Deserialize, Serialize};
 use thiserror::Error;
 
@@ -340,6 +340,10 @@ impl Safety {
     #[must_use]
     pub const fn seat(&self) -> SeatNo {
         self.me
+    }
+
+    pub(crate) fn seats(&self) -> SeatCount {
+        self.committee.seats()
     }
 
     /// The last view that this seat has requested or entered.

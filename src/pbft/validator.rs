@@ -63,7 +63,9 @@ impl<D: Disk> Validator<D> {
         now: MonotonicTime,
         inputs: impl IntoIterator<Item = Input>,
     ) -> Result<Vec<ReplicaEffect>, GuardSignError<D::Error>> {
-        let signed = std::mem::take(&mut self.uncounted).into_iter();
+        let (signed, scope) = (std::mem::take(&mut self.uncounted).into_iter(), *self.guard.safety().scope());
+        // A seat of the previous epoch must not speak for the one that now has its number.
+        let inputs = inputs.into_iter().filter(|it| !matches!(it, Input::Received(frame) if frame.1 != scope));
         let outputs = signed.map(Input::Own).chain(inputs).flat_map(|input| self.replica.step(now, input)).collect();
         self.carry_out(outputs)
     }
@@ -82,7 +84,7 @@ impl<D: Disk> Validator<D> {
         for outcome in self.guard.sign(drafts)? {
             match outcome {
                 SignOutcome::Signed(message) => {
-                    self.uncounted.extend(VerifiedFrame::own(message.clone()));
+                    self.uncounted.extend(VerifiedFrame::own(*self.guard.safety().scope(), message.clone()));
                     let to = To::All;
                     effects.push(ReplicaEffect::Send { to, message });
                 }

@@ -19,14 +19,14 @@ use crate::proof::{QuorumProofError, StableCheckpoint, check_ascending, verify_o
 use crate::settings::WINDOW;
 use crate::value::{STATEMENT_BYTES_MAX, Value};
 
-/// A message with valid signatures and valid proofs.
+/// A message with valid signatures and valid proofs in its scope.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct VerifiedFrame(pub(crate) VerifiedMessage);
+pub struct VerifiedFrame(pub(crate) VerifiedMessage, pub(crate) Scope);
 
 impl VerifiedFrame {
     /// Wraps a message that this seat's own safety module has signed. Returns `None` for messages
     /// that a quorum signs.
-    pub(crate) fn own(message: Message) -> Option<Self> {
+    pub(crate) fn own(scope: Scope, message: Message) -> Option<Self> {
         let verified = match message {
             Message::PrePrepare(message) => VerifiedMessage::PrePrepare(message),
             Message::Prepare(message) => VerifiedMessage::Prepare(message),
@@ -36,7 +36,7 @@ impl VerifiedFrame {
             Message::NewView(message) => VerifiedMessage::NewView(message),
             Message::Certificate(_) | Message::Stable(_) => return None,
         };
-        Some(Self(verified))
+        Some(Self(verified, scope))
     }
 }
 
@@ -184,7 +184,7 @@ impl MessageVerifier {
                 VerifiedMessage::Stable(stable)
             }
         };
-        Ok(VerifiedFrame(verified))
+        Ok(VerifiedFrame(verified, self.scope))
     }
 
     fn signer(&self, seat: SeatNo, signed: &[u8], signature: &crate::Signature) -> Result<(), Invalid> {

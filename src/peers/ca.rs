@@ -146,6 +146,11 @@ impl Ca {
 
     /// The cluster whose nodes this authority certifies.
     #[must_use]
+    pub fn created_at(&self) -> SystemTime {
+        (self.not_after - AUTHORITY_VALIDITY).into()
+    }
+
+    #[must_use]
     pub fn cluster_id(&self) -> ClusterId {
         self.cluster_id
     }

@@ -102,6 +102,7 @@ pub struct RaftNode {
     pub(crate) leadership: watch::Receiver<RaftLeadership>,
     pub(crate) roster: Arc<Roster>,
     pub(crate) succession: Succession,
+    seat: watch::Sender<Option<[u8; 32]>>,
     offsets: Arc<ClockOffsets>,
     acknowledgements: Arc<Acknowledgements>,
     backlog: watch::Receiver<Backlog>,
@@ -296,7 +297,8 @@ impl RaftNode {
         };
         tasks.spawn(leadership_watcher.run(leadership_sender, stop.clone()));
         let findings = Arc::clone(&acknowledgements);
-        let exchange = MilestoneExchange { milestones, core: core.clone(), peers: peers.clone(), seat, findings };
+        let (seat, told) = watch::channel(seat);
+        let exchange = MilestoneExchange { milestones, core: core.clone(), peers: peers.clone(), seat: told, findings };
         tasks.spawn(exchange.run(stop.clone()));
         let clock_watch = ClockWatch {
             core: core.clone(),
@@ -327,6 +329,7 @@ impl RaftNode {
             leadership,
             roster,
             succession,
+            seat,
             offsets,
             acknowledgements,
             backlog,
@@ -393,6 +396,11 @@ impl RaftNode {
     #[must_use]
     pub fn own_past(&self) -> watch::Receiver<OwnPast> {
         self.handlers.screening.milestones.past()
+    }
+
+    /// Changes [`RaftParts::seat`].
+    pub fn set_seat(&self, key: Option<[u8; 32]>) {
+        self.seat.send_replace(key);
     }
 
     /// Returns true if this node was set back, and no leader has yet replaced the entries that it has lost.

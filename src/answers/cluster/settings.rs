@@ -25,7 +25,11 @@ pub struct NodeSettings {
     pub settings: BTreeMap<String, Value>,
     /// A number that changes with the administrator's token.
     pub admin_token_check: u16,
-    /// SHA-256 of the Base64 text of each certificate in the node's file `peers.authority`.
+    /// SHA-256 of the Base64 text of each certificate that the node has read from `peers.authority`.
     #[schema(value_type = Vec<String>)]
     pub authorities: Vec<Digest>,
+    /// The same digest of the certificate that the node shows to other nodes. Absent before version 0.7.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(value_type = Option<String>)]
+    pub certificate: Option<Digest>,
 }

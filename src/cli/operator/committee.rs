@@ -1,46 +1,37 @@
 //! `aegis committee`: shows the committee that certifies decisions, and proposes changes to it.
 
+mod change;
 mod founding;
 mod keys;
+mod seat_machines;
 
 use std::fmt::{Display, Write as _};
-use std::path::{Path, PathBuf};
 use std::sync::Arc;
 use std::time::Duration;
 
 use aegis_answers::cluster::{Member, NodeNumber};
 use aegis_answers::committee::{CommitteeEvidence, CommitteeOverview, SeatStatus};
 use aegis_answers::node::ClusterStatus;
-use aegis_answers::proposals::{ProposalCore, ProposalQuery, ProposalSubmitted};
 use aegis_client::Client;
 use aegis_client::committee_keys::committee_of;
-use aegis_crypto::{Committee as Keys, Jwk, SeatCount, SecretKey};
-use aegis_explain::lost_quorum_remedy;
-use aegis_files::secret;
-use aegis_ledger::Level;
-use aegis_ledger::{Principal, ProposalNo, ProposalType, SeatName, Status};
+use aegis_crypto::Committee as Keys;
+use aegis_ledger::{Level, SeatName};
 use aegis_pbft::Evidence;
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
-use clap::{Args, Subcommand};
-use serde_json::value::RawValue;
+use clap::Subcommand;
 use serde_json::{Value, json};
 
 use crate::auditor::post_quantum::print_anchor;
 use crate::auditor::verify::TrustRoots;
-use crate::author::propose::Author;
 use crate::connection::context::Context;
-use crate::operator::doctor::remedies::OperatorShell;
 use crate::terminal::console::plain;
 use crate::terminal::failure::{Exit, Failure};
-use crate::terminal::jwk::parse_jwk;
 use crate::terminal::table::TextTable;
+use change::{ChangeKind, ChangeProposal, NewKey};
+pub(super) use change::{propose_key_once, proposed_keys, warn_of_lost_quorum};
 use founding::FoundArgs;
 pub(super) use founding::LOST_KEYS;
-
-/// The description of a change with `--abandon-keys`, which warns the voters.
-const ABANDONS_KEYS: &str = "A change of the committee that certifies decisions. After it, signers may be unable to \
-    sign, and their Safes may be locked.";
 
 #[derive(Debug, Subcommand)]
 pub(crate) enum CommitteeCommand {
@@ -86,52 +77,14 @@ pub(crate) enum CommitteeCommand {
         #[command(flatten)]
         proposal: ChangeProposal,
     },
-    /// Appoint a new committee, signed by administrators. This is needed if so many seats are lost that the committee
-    /// can no longer certify decisions
+    /// Appoint a committee, signed by administrators: the first one of a running cluster, or a new one after so many seats
+    /// are lost that nothing is certified
     Found(Box<FoundArgs>),
     /// Let a node lead the cluster again after committee members complained about it
     Trust {
         /// The node's number
         node: NodeNumber,
     },
-}
-
-/// The options of every proposal that changes the committee.
-#[derive(Debug, Args)]
-pub(crate) struct ChangeProposal {
-    /// Propose it even if signers could lose their keys, or a Safe its owners
-    #[arg(long)]
-    abandon_keys: bool,
-    #[command(flatten)]
-    author: Author,
-}
-
-/// The new key of a seat.
-#[derive(Debug, Args)]
-#[group(required = true, multiple = false)]
-pub(crate) struct NewKey {
-    /// Create the private key in this file (PKCS#8 PEM, 0600). You copy it to the seat's node afterwards
-    #[arg(long, value_name = "FILE")]
-    out: Option<PathBuf>,
-    /// The public key (a JWK), if `aegis keygen` has already created the private key on the seat's node
-    #[arg(long, value_name = "JWK", value_parser = parse_jwk)]
-    public_key: Option<Jwk>,
-}
-
-impl NewKey {
-    /// Returns the public key. A new private key is written to its file first, so it cannot get lost after the
-    /// proposal.
-    fn public(&self) -> Result<Jwk, Failure> {
-        match (&self.out, self.public_key) {
-            (Some(path), _) => {
-                let key = SecretKey::generate().map_err(Failure::failed)?;
-                secret::create(path, &key.to_pem()).map_err(Failure::failed)?;
-                Ok(key.public().into())
-            }
-            (None, Some(jwk)) => Ok(jwk),
-            (None, None) => Err(Failure::say(Exit::Usage, "give --out or --public-key")),
-        }
-    }
 }
 
 pub(crate) async fn run(context: &mut Context<'_>, command: &CommitteeCommand) -> Result<(), Failure> {
@@ -144,16 +97,13 @@ pub(crate) async fn run(context: &mut Context<'_>, command: &CommitteeCommand) -
             false => keys::run(context, &client, roots).await,
         },
         CommitteeCommand::RotateKey { name, key, proposal } => {
-            let change = SeatChange::with_key("rotate", name, key)?;
-            change.propose(context, &client, proposal).await
+            change::run(context, &client, (ChangeKind::Rotate, name), Some(key), proposal).await
         }
         CommitteeCommand::Add { name, key, proposal } => {
-            let change = SeatChange::with_key("add", name, key)?;
-            change.propose(context, &client, proposal).await
+            change::run(context, &client, (ChangeKind::Add, name), Some(key), proposal).await
         }
         CommitteeCommand::Remove { name, proposal } => {
-            let change = SeatChange { kind: "remove", name, key: None, file: None };
-            change.propose(context, &client, proposal).await
+            change::run(context, &client, (ChangeKind::Remove, name), None, proposal).await
         }
         CommitteeCommand::Found(args) => founding::run(context, &client, args).await,
         CommitteeCommand::Trust { node } => trust(context, &client, *node).await,
@@ -364,160 +314,6 @@ fn convicts(keys: Keys, piece: &CommitteeEvidence) -> Result<bool, Failure> {
     Ok(convicted.is_some_and(|seat| seat.0 == piece.seat))
 }
 
-/// Warns if a proposed change of the committee cannot take effect, because too few seats are left to certify it.
-pub(crate) async fn warn_of_lost_quorum(context: &mut Context<'_>, client: &Client) -> Result<(), Failure> {
-    let status = client.status().await?.value;
-    let Some(remedy) = lost_quorum_remedy(&status) else {
-        return Ok(());
-    };
-    let remedy = OperatorShell::of(context.global)?.text(&remedy);
-    context.console.note(format_args!(
-        "warning: this change cannot take effect, because too few seats are left to certify it: {remedy}"
-    ));
-    Ok(())
-}
-
-/// Proposes a new key for a seat, unless a vote on this key is open.
-pub(crate) async fn propose_key_once(
-    client: &Client,
-    author: &Author,
-    name: &SeatName,
-    key: Jwk,
-) -> Result<ProposalNo, Failure> {
-    let change = SeatChange { kind: "rotate", name, key: Some(key), file: None };
-    let document = change.document();
-    let open = client.all_proposals(&ProposalQuery::of_status(Status::Voting)).await?;
-    if let Some(proposal) = open.iter().find(|it| makes_same_change(it, &document)) {
-        return Ok(*proposal.proposal_id);
-    }
-    let answer = author.submit(client, &document.to_string()).await?;
-    Ok(*answer.value.proposal_id)
-}
-
-/// Any author can choose the title. A proposal that also abandons the joint keys counts only if the administrator wrote it.
-fn makes_same_change(proposal: &ProposalCore, document: &Value) -> bool {
-    let parse = |json: &RawValue| serde_json::from_str::<Value>(json.get()).unwrap_or_default();
-    let metadata = proposal.metadata.as_deref().map(parse).unwrap_or_default();
-    proposal.r#type == ProposalType::ConfigurationChange
-        && parse(&proposal.content) == document["content"]
-        && (metadata["aegis"]["abandon_keys"] != true || *proposal.author == Principal::Administrator)
-}
-
-/// A change of one seat, to be proposed.
-struct SeatChange<'c> {
-    kind: &'static str,
-    name: &'c SeatName,
-    key: Option<Jwk>,
-    /// The file with the new private key, if this command created it.
-    file: Option<&'c Path>,
-}
-
-impl<'c> SeatChange<'c> {
-    fn with_key(kind: &'static str, name: &'c SeatName, key: &'c NewKey) -> Result<Self, Failure> {
-        Ok(Self { kind, name, key: Some(key.public()?), file: key.out.as_deref() })
-    }
-
-    /// The proposal's document, which opens voting at once.
-    fn document(&self) -> Value {
-        let name = self.name;
-        let (title, seat) = match self.key {
-            None => (format!("Remove seat {name}"), json!({"name": name})),
-            Some(key) => {
-                let title = match self.kind {
-                    "add" => format!("Add seat {name}"),
-                    _ => format!("Another key for seat {name}"),
-                };
-                (title, json!({"name": name, "public_key": key}))
-            }
-        };
-        json!({
-            "title": title,
-            "description": "A change of the committee that certifies decisions.",
-            "type": "configuration_change",
-            "content": {"committee": {self.kind: seat}},
-            "open": true,
-        })
-    }
-
-    async fn propose(
-        &self,
-        context: &mut Context<'_>,
-        client: &Client,
-        proposal: &ChangeProposal,
-    ) -> Result<(), Failure> {
-        warn_of_lost_quorum(context, client).await?;
-        if let Some(warning) = self.warning(&client.status().await?.value) {
-            context.console.note(warning);
-        }
-        let mut document = self.document();
-        if proposal.abandon_keys {
-            document["description"] = json!(ABANDONS_KEYS);
-            document["metadata"] = json!({"aegis": {"abandon_keys": true}});
-        }
-        let submitted = proposal.author.submit(client, &document.to_string()).await;
-        let answer = submitted.map_err(|failure| match self.file {
-            Some(file) => failure.advise(format_args!(
-                "the new key is in {}; remove that file, unless the proposal exists after all",
-                file.display()
-            )),
-            None => failure,
-        })?;
-        context.console.show_answer(&answer.raw, self.describe_proposal(&answer))
-    }
-
-    /// Warns if too few seats would sign after the change. A new key signs only once its node has it.
-    fn warning(&self, status: &ClusterStatus) -> Option<String> {
-        let committee = status.committee.as_ref().filter(|_| lost_quorum_remedy(status).is_none())?;
-        let before = committee.seats?;
-        let stops_signing = self.kind != "add" && !committee.silent_seats.contains(self.name);
-        let signing = before.checked_sub(committee.silent_seats.len() + usize::from(stops_signing))?;
-        let (seats, until) = match self.kind {
-            "remove" => (before.checked_sub(1)?, "a silent seat is back"),
-            "add" => (before + 1, "its node has the new key"),
-            _ => (before, "its node has the new key"),
-        };
-        let quorum = SeatCount::new(seats)?.quorum();
-        (signing < usize::from(quorum)).then(|| {
-            format!(
-                "warning: after this change of seat {}, {signing} of {seats} seats sign, but a certificate needs {quorum}. \
-                 Nothing is certified until {until}.",
-                self.name
-            )
-        })
-    }
-
-    /// Describes the proposal, and the steps that follow it.
-    fn describe_proposal(&self, receipt: &ProposalSubmitted) -> String {
-        let (id, name) = (receipt.proposal_id, self.name);
-        let what = match (self.kind, self.key) {
-            ("add", Some(key)) => {
-                format!("adds seat {name} with key {}", key.public_key().kid())
-            }
-            (_, Some(key)) => format!("gives seat {name} key {}", key.public_key().kid()),
-            (_, None) => format!("removes seat {name}"),
-        };
-        let mut text = format!(
-            "{id} {}: {what}.\nIt takes effect once it is approved and certified, which `aegis results {id}` shows.",
-            plain(&receipt.status.to_string())
-        );
-        let from = self.file.map_or_else(|| "the private key".to_owned(), |file| file.display().to_string());
-        let then = match self.kind {
-            "remove" => {
-                "\nThen remove `committee.key` from the configuration of the seat's node, delete the key file and \
-                 restart the node."
-                    .to_owned()
-            }
-            _ => format!(
-                "\nThen copy {from} to the node that holds seat {name}, to the file that\n\
-                 `committee.key` in its configuration names (0600), and restart the node. Until then, the\n\
-                 seat signs nothing in the new epoch. Delete the old key, if there was one."
-            ),
-        };
-        text.push_str(&then);
-        text
-    }
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -576,37 +372,6 @@ SEAT  NAME         COMMITTED  LAG  KEY
    1  elsewhere           17    0  0eYf7l5X";
         let rendered = render(&committee, &status);
         assert!(rendered.ends_with(table), "{rendered}");
-    }
-
-    #[test]
-    fn a_proposed_committee_change_is_valid_for_the_ledger() {
-        let name: SeatName = "node-2".parse().unwrap();
-        let key = Jwk::from(SecretKey::from_seed(&[1; 32]).public());
-        let change = |kind, key| SeatChange { kind, name: &name, key, file: None };
-        for (change, title, content) in [
-            (change("add", Some(key)), "Add seat node-2", json!({"add": {"name": "node-2", "public_key": key}})),
-            (
-                change("rotate", Some(key)),
-                "Another key for seat node-2",
-                json!({"rotate": {"name": "node-2", "public_key": key}}),
-            ),
-            (change("remove", None), "Remove seat node-2", json!({"remove": {"name": "node-2"}})),
-        ] {
-            let document = change.document();
-            assert_eq!(document["title"], title);
-            assert_eq!(document["type"], "configuration_change");
-            assert_eq!(document["content"], json!({"committee": content}));
-        }
-    }
-
-    #[test]
-    fn a_new_private_key_is_saved_before_its_public_key_is_returned() {
-        let folder = tempfile::tempdir().unwrap();
-        let file = folder.path().join("seat.pem");
-        let made = NewKey { out: Some(file.clone()), public_key: None };
-        let public = made.public().unwrap();
-        assert_eq!(secret::read_key(&file).unwrap().public(), *public.public_key());
-        assert!(made.public().is_err(), "an existing key file was overwritten");
     }
 
     #[test]

@@ -16,6 +16,10 @@ use crate::terminal::failure::{Exit, Failure};
 pub(crate) enum FolderCommand {
     /// Make the node's keys, unless it has them, and print the public ones for `aegis init --node-keys`
     Keys(FolderArgs),
+    /// Make another key for a seat in the committee, and print the public one
+    ///
+    /// The running node uses the key when the committee names it.
+    SeatKey(FolderArgs),
     /// Take the files that `aegis init` has made for these keys, as a tar archive on standard input
     Take(FolderArgs),
     /// Print what the folder has, for `aegis restore`
@@ -67,11 +71,17 @@ pub(crate) fn run(context: &mut Context<'_>, command: &FolderCommand) -> Result<
             let keys = NodeFolder::at(&args.dir).keys().map_err(Failure::failed)?;
             context.console.deliver_json(&keys)
         }
+        FolderCommand::SeatKey(args) => {
+            let key = NodeFolder::at(&args.dir).new_seat_key().map_err(Failure::failed)?;
+            context.console.deliver_json(&key)
+        }
         FolderCommand::Take(args) => {
             let id = NodeFolder::at(&args.dir).take(io::stdin().lock()).map_err(Failure::failed)?;
             context.console.show(&json!({"id": id}), format_args!("Node {id} has its files."))
         }
         FolderCommand::State(args) => {
+            // Reading the data can take long, and the operator's command gives up a machine that sends nothing.
+            context.console.deliver_bytes("\n")?;
             let state = NodeFolder::at(&args.dir).state().map_err(Failure::failed)?;
             context.console.deliver_json(&state)
         }

@@ -1,6 +1,7 @@
 //! `aegis init`: creates the files of a new cluster, or of another node.
 
 mod add_node;
+mod renewal;
 pub(crate) mod successor;
 
 use std::collections::BTreeSet;
@@ -12,30 +13,29 @@ use clap::Args;
 use serde_json::json;
 
 use crate::connection::context::Context;
+use crate::operator::machines::is_staged;
 use crate::operator::node_options::check_one_for_each;
 use crate::operator::old_nodes::OldNodes;
 use crate::operator::own_keys::OwnKeysArgs;
-use crate::operator::running;
 use crate::operator::taken_settings::Succession;
+use crate::operator::tolerance::tolerance;
 use crate::terminal::failure::{Exit, Failure};
 use crate::terminal::jwk::parse_jwk;
-use crate::terminal::runtime::block_on;
 
 /// A cluster with this many voting nodes gets a witness by default. Its committee then has four seats, which tolerate
 /// one dishonest member.
 const VOTERS_WITH_WITNESS: u64 = 3;
 /// The largest number of nodes of a new cluster.
 const NODES_MAX: u64 = 31;
+const DEFAULT_DIR: &str = "data";
 const DEFAULT_PORT: u16 = 8003;
-const THREE_SEATS: &str = "\nThree seats recount and certify each result, also after one has crashed. You need a fourth machine \
-    against a node\nthat lies or was set back, and for secret votes and signers.";
 
 #[derive(Debug, Default, Args)]
 #[command(group = clap::ArgGroup::new("existing").args(["add_node", "rebuild"]).multiple(true))]
 pub(crate) struct InitArgs {
     /// The folder in which the cluster's files are created; for options that change a cluster, such as --add-node, its
-    /// existing folder
-    #[arg(long, value_name = "DIR", default_value = "data")]
+    /// existing folder, which may have only `operator`, and by default is that of the token
+    #[arg(long, value_name = "DIR", default_value = DEFAULT_DIR)]
     dir: PathBuf,
     /// The cluster's name
     #[arg(long, default_value = "aegis")]
@@ -108,8 +108,9 @@ pub(crate) struct InitArgs {
     renew: Option<u64>,
     /// Create a new key for the certificate authority of the cluster in DIR
     ///
-    /// ca.pem then contains the old and the new certificate, and you can replace the nodes' certificates one by one.
-    #[arg(long, conflicts_with_all = ["nodes", "committee", "name", "add_node", "rebuild", "renew", "through", "node_keys", "names"])]
+    /// With --through, all nodes get new certificates, and drop the old authority. Otherwise ca.pem contains the old and the new
+    /// certificate, and you replace the nodes' certificates one by one.
+    #[arg(long, conflicts_with_all = ["nodes", "committee", "name", "add_node", "rebuild", "renew", "node_keys", "names"])]
     renew_authority: bool,
     /// For a restore by hand: create the configuration and the certificates of all nodes again
     ///
@@ -122,9 +123,11 @@ pub(crate) struct InitArgs {
 
 pub(crate) fn run(context: &mut Context<'_>, args: &InitArgs) -> Result<(), Failure> {
     if args.renew_authority {
-        renew_authority(context, args)
+        let folder = args.find_folder(context)?;
+        renewal::of_authority(context, &folder, args.own.through.as_deref())
     } else if let Some(id) = args.renew {
-        renew(context, args, id)
+        let folder = args.find_folder(context)?;
+        renewal::of_node(context, &folder, id, (&args.hosts, &args.own))
     } else if args.add_node {
         add_node::run(context, args)
     } else if args.rebuild {
@@ -139,8 +142,10 @@ fn create(context: &mut Context<'_>, args: &InitArgs) -> Result<(), Failure> {
     let mut plan = plan(size, &args.hosts(), args.port.unwrap_or(DEFAULT_PORT))?;
     check_one_for_each(&plan, args.zones.len(), "zones", "--zone")?;
     check_one_for_each(&plan, args.seat_public_keys.len(), "keys", "--seat-public-key")?;
-    args.own.complete(context, &mut plan)?;
-
+    let begun = ClusterFolder::find(&args.dir).filter(|folder| args.was_interrupted(folder, &plan));
+    if begun.is_none() {
+        args.own.complete(context, &mut plan)?;
+    }
     for (at, node) in plan.iter_mut().enumerate() {
         if args.committee {
             let key = node.own_seat_key.or(args.seat_public_keys.get(at).copied());
@@ -149,10 +154,13 @@ fn create(context: &mut Context<'_>, args: &InitArgs) -> Result<(), Failure> {
         node.zone = args.zones.get(at).cloned();
     }
     let count = args.administrators;
-    let (folder, cluster_id) = ClusterFolder::create(&args.dir, &args.name, count, &plan)?;
+    let (folder, cluster_id) = match begun {
+        Some(folder) => (folder.clone(), folder.read_genesis()?.cluster_id()),
+        None => ClusterFolder::create(&args.dir, &args.name, count, &plan)?,
+    };
     let administrators = folder.administrator_keys(count);
     warn(context, &plan);
-    args.own.deliver_all(&folder, &plan)?;
+    args.own.deliver(context, &folder, &plan)?;
     if context.wants_json() {
         let nodes: Vec<_> = plan
             .iter()
@@ -215,8 +223,7 @@ fn create(context: &mut Context<'_>, args: &InitArgs) -> Result<(), Failure> {
             true => format!("The only copy of a seat's key is {SEAT_KEY} in its node's folder."),
             false => format!("On each node, move the seat's private key to {SEAT_KEY} in the node's folder."),
         };
-        let three = if seats.count() == 3 { THREE_SEATS } else { "" };
-        console.line(format_args!("\n{}{three}\n{keys}", tolerance(seats)));
+        console.line(format_args!("\n{}\n{keys}", tolerance(seats)));
     }
     console.line(
         match args.own.through {
@@ -261,22 +268,33 @@ fn seats(plan: &[NodePlan]) -> Option<SeatCount> {
     SeatCount::new(plan.iter().filter(|node| node.has_seat()).count())
 }
 
-/// Says how many dishonest members a committee tolerates.
-fn tolerance(seats: SeatCount) -> String {
-    let (count, faults, quorum) = (seats.count(), seats.faults_max(), seats.quorum());
-    let bears = match faults {
-        0 => "no dishonest member".to_owned(),
-        1 => "1 dishonest member".to_owned(),
-        more => format!("{more} dishonest members"),
-    };
-    let more = if faults == 0 { "; four seats would tolerate one" } else { "" };
-    let signatures = if quorum == 1 { "signature" } else { "signatures" };
-    format!(
-        "A committee of {count} tolerates {bears} (n = {count}, f = {faults}): a certificate needs {quorum} {signatures}{more}."
-    )
-}
-
 impl InitArgs {
+    /// Finds the folder of an existing cluster: at `--dir`, around it if it names `operator`, or around the token.
+    fn find_folder(&self, context: &Context<'_>) -> Result<ClusterFolder, Failure> {
+        let token = context.global.token_file.as_deref().filter(|_| self.dir == Path::new(DEFAULT_DIR));
+        let found = ClusterFolder::around(&self.dir).ok().or_else(|| ClusterFolder::find(&self.dir));
+        let folder = found.or_else(|| ClusterFolder::of_token(token?)).ok_or_else(|| {
+            Failure::say(Exit::NotFound, format_args!("there is no cluster in {}", self.dir.display()))
+                .advise("pass the cluster's folder with --dir, or create a cluster with `aegis init`")
+        })?;
+        if folder.admin_token().exists() {
+            folder.sync_public_files()?;
+        }
+        Ok(folder)
+    }
+
+    /// Returns true if the same command has created this folder, but has not delivered the files of all nodes.
+    fn was_interrupted(&self, folder: &ClusterFolder, plan: &[NodePlan]) -> bool {
+        let (Ok(genesis), Ok(register), Some(_)) = (folder.read_genesis(), folder.register(), &self.own.through) else {
+            return false;
+        };
+        let recorded = register.nodes.values().map(|it| (it.api_address.clone(), it.job_without_vote.is_some()));
+        recorded.eq(plan.iter().map(|node| (node.api_address(), node.is_witness())))
+            && (genesis.name(), genesis.committee().is_some()) == (&self.name, self.committee)
+            && u64::try_from(genesis.administrators().len()) == Ok(self.administrators)
+            && plan.iter().any(|node| is_staged(folder, node.id))
+    }
+
     /// The hosts of new nodes.
     fn hosts(&self) -> Vec<String> {
         match self.hosts.is_empty() {
@@ -314,61 +332,8 @@ fn warn(context: &mut Context<'_>, plan: &[NodePlan]) {
     }
 }
 
-fn renew(context: &mut Context<'_>, args: &InitArgs, id: u64) -> Result<(), Failure> {
-    let folder = find(&args.dir)?;
-    let hosts = match args.hosts.is_empty() {
-        true => present_hosts(context, &folder, id)?,
-        false => args.hosts.clone(),
-    };
-    let own = args.own.read(context, 0, &hosts[0], Some((folder.read_genesis()?.cluster_id(), id)))?;
-    let made = folder.renew(id, &hosts, &args.own.names, own.as_ref())?;
-    args.own.deliver(&made, &hosts[0])?;
-    context.console.json(&json!({"id": id, "dir": made.to_string_lossy(), "hosts": hosts}))?;
-    let hosts = hosts.join(", ");
-    if !made.exists() {
-        context
-            .console
-            .line(format_args!("Node {id} has its new certificates for {hosts}, and uses them within ten seconds."));
-        return Ok(());
-    }
-    context.console.line(format_args!(
-        "Created certificates for node {id} at {hosts} in {}: node.pem for other nodes (valid ten years) and api.pem for\n\
-         clients (valid 825 days). Copy them over the node's old files, and send the node SIGHUP.",
-        made.display()
-    ));
-    Ok(())
-}
-
-/// The running cluster knows the node's address. Only the operator's folder knows its further names.
-fn present_hosts(context: &mut Context<'_>, folder: &ClusterFolder, id: u64) -> Result<Vec<String>, Failure> {
-    let running = block_on(running::ask(context, folder))?.ok();
-    let Some(host) = running.as_ref().and_then(|it| it.host_of(id)) else {
-        let hosts = folder.hosts_of(id)?;
-        context.console.note(format_args!(
-            "note: no running cluster names node {id}, so its host comes from the operator's folder"
-        ));
-        return Ok(hosts);
-    };
-    let further = folder.register()?.nodes.remove(&id).into_iter().flat_map(|it| it.other_hosts);
-    Ok([host.to_owned()].into_iter().chain(further.filter(|it| it != host)).collect())
-}
-
-fn renew_authority(context: &mut Context<'_>, args: &InitArgs) -> Result<(), Failure> {
-    let made = find(&args.dir)?.renew_authority()?;
-    context.console.show(
-        &json!({"authority": made.to_string_lossy()}),
-        format_args!(
-            "Created a new certificate authority. {} now contains its certificate and the old one.\n\
-         1. Copy that file to every node, over the node's own, and send the node SIGHUP.\n\
-         2. Create new certificates for each node: aegis init --renew ID\n\
-         3. When all nodes have them, remove the second certificate from that file, and repeat step 1.",
-            made.display()
-        ),
-    )
-}
-
 fn rebuild(context: &mut Context<'_>, args: &InitArgs) -> Result<(), Failure> {
-    let folder = find(&args.dir)?;
+    let folder = args.find_folder(context)?;
     let genesis = folder.read_genesis()?;
     if args.committee && genesis.committee().is_none() {
         return Err(Failure::say(
@@ -423,13 +388,6 @@ fn rebuild(context: &mut Context<'_>, args: &InitArgs) -> Result<(), Failure> {
     }
     settings.show(context);
     Ok(())
-}
-
-fn find(dir: &Path) -> Result<ClusterFolder, Failure> {
-    ClusterFolder::find(dir).ok_or_else(|| {
-        Failure::say(Exit::NotFound, format_args!("there is no cluster in {}", dir.display()))
-            .advise("pass the cluster's folder with --dir, or create a cluster with `aegis init`")
-    })
 }
 
 /// The number of nodes of each kind. Voting nodes have the lower ids.
@@ -492,22 +450,6 @@ mod tests {
         let witnesses: Vec<_> = plan.iter().map(|node| node.is_witness()).collect();
         assert_eq!(witnesses, [false, false, false, true]);
         assert_eq!(plan[3].api_address(), "b:8003");
-    }
-
-    #[test]
-    fn the_number_of_tolerated_dishonest_members_is_explained() {
-        let told = |count| tolerance(SeatCount::new(count).unwrap());
-        assert_eq!(
-            told(3),
-            "A committee of 3 tolerates no dishonest member (n = 3, f = 0): a certificate needs 2 signatures; \
-             four seats would tolerate one."
-        );
-        assert_eq!(
-            told(4),
-            "A committee of 4 tolerates 1 dishonest member (n = 4, f = 1): a certificate needs 3 signatures."
-        );
-        assert!(told(1).contains("needs 1 signature;"));
-        assert!(told(7).contains("tolerates 2 dishonest members (n = 7, f = 2): a certificate needs 5 "));
     }
 
     fn hosts(hosts: &[&str]) -> Vec<String> {

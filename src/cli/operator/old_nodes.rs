@@ -3,11 +3,12 @@
 use std::collections::BTreeMap;
 use std::fs;
 use std::path::{Path, PathBuf};
+use std::time::SystemTime;
 
 use aegis_answers::cluster::NodeNumber;
 use aegis_config::{Config, Inheritance, SettingsReport};
 use aegis_crypto::Digest;
-use aegis_node::folder::{NodeJob, Register};
+use aegis_node::folder::{Authorities, NodeJob, Register};
 use aegis_node::offline::SnapshotSummary;
 
 use crate::connection::cluster_settings::ClusterSettings;
@@ -33,6 +34,10 @@ pub(crate) struct OldNodes {
     pub(crate) restores: u64,
     /// The digests of the authorities that the nodes of the newest source trusted.
     authorities: Option<(u64, Vec<Digest>)>,
+    /// A time at which that source was current. An authority from before it, which the nodes did not trust, was dropped.
+    pub(crate) known_at: Option<SystemTime>,
+    /// The authorities that the nodes trust which are still on their machines, by the names of the machines.
+    pub(crate) machines: Vec<(String, Vec<Digest>)>,
     /// Things that the old nodes knew, and that restored ones do not.
     pub(crate) warnings: Vec<String>,
 }
@@ -120,10 +125,25 @@ impl OldNodes {
         }
     }
 
-    /// Returns true if these authorities include one that the old nodes no longer trusted.
-    pub(crate) fn distrusts_any(&self, authorities: &[Digest]) -> bool {
-        let trusted = self.authorities.as_ref();
-        trusted.is_some_and(|(_, trusted)| authorities.iter().any(|it| !trusted.contains(it)))
+    /// Returns the authorities of the operator's folder that new nodes must not get, or `None` if nothing shows which they are.
+    /// Fails if the one that would sign their certificates is among them.
+    pub(crate) fn dropped(&self, folder: &Authorities) -> Result<Option<Vec<Digest>>, Failure> {
+        let mut dropped = match (&self.authorities, self.known_at) {
+            (None, _) => None,
+            (Some((_, trusted)), known_at) => match (folder.dropped_by(trusted), known_at) {
+                (None, Some(time)) if folder.created_at > time => Some(Vec::new()),
+                (None, Some(_)) => {
+                    return Err(outdated("the cluster has dropped the authority of this operator's folder", ""));
+                }
+                (dropped, _) => dropped,
+            },
+        };
+        for (name, trusted) in self.machines.iter().filter(|(_, trusted)| !trusted.is_empty()) {
+            let what = format!("{name} does not trust the authority of this operator's folder");
+            let advice = "; then copy that file to each node, and renew its certificates";
+            dropped.get_or_insert_default().extend(folder.dropped_by(trusted).ok_or_else(|| outdated(&what, advice))?);
+        }
+        Ok(dropped)
     }
 
     fn newest_in(&mut self, folder: &Path, cluster: Digest) -> Result<Option<(PathBuf, ClusterSettings)>, Failure> {
@@ -162,6 +182,13 @@ impl OldNodes {
         facts.job_without_vote = known.or(job).or(facts.job_without_vote);
         facts.zone = facts.zone.take().or(zone);
     }
+}
+
+fn outdated(what: &str, then: &str) -> Failure {
+    Failure::say(Exit::Negative, format_args!("{what}; nothing was changed")).advise(format_args!(
+        "use the folder with which the authority was last renewed. If that is lost, run `aegis init --renew-authority`, and \
+         remove all but the first certificate from ca.pem{then}"
+    ))
 }
 
 fn of_cluster(file: &Path, cluster: Digest) -> Result<Option<ClusterSettings>, Failure> {

@@ -1,18 +1,15 @@
-//! Nodes that make their own keys. This machine reads the public ones, and delivers the other files.
-//!
-//! Neither step uses a port of the node. Whoever reached it first could give the node another cluster, or answer in its place.
+//! Reads the public keys of nodes that make their own keys.
 
 use std::collections::BTreeSet;
 use std::fs;
-use std::path::{Path, PathBuf};
+use std::path::PathBuf;
 
-use aegis_answers::quoted;
-use aegis_crypto::Digest;
 use aegis_node::folder::{ClusterFolder, NodeKeys, NodePlan};
 use clap::Args;
-use serde::de::IgnoredAny;
 
+use super::machines::{Certificates, Machines, check_member};
 use super::node_options::check_one_for_each;
+use super::survey::require_all;
 use super::through::RemoteFolder;
 use crate::connection::context::Context;
 use crate::terminal::failure::{Exit, Failure};
@@ -39,72 +36,47 @@ impl OwnKeysArgs {
     /// Adds the further names and the keys to new nodes.
     pub(super) fn complete(&self, context: &mut Context<'_>, nodes: &mut [NodePlan]) -> Result<(), Failure> {
         check_one_for_each(nodes, self.node_keys.len(), "files of keys", "--node-keys")?;
-        let mut known = BTreeSet::new();
-        for (at, node) in nodes.iter_mut().enumerate() {
+        let hosts = Vec::from_iter(nodes.iter().map(|node| node.host.as_str()));
+        let (mut found, mut known) = (self.read(context, &hosts)?.into_iter(), BTreeSet::new());
+        for node in nodes {
             node.names.clone_from(&self.names);
-            node.own_keys = self.read(context, at, &node.host, None)?;
-            node.own_seat_key = node.own_keys.as_ref().map(|keys| keys.seat_key);
-            if node.own_keys.as_ref().is_some_and(|keys| !known.insert(*keys.seat_key.public_key())) {
+            let Some(keys) = found.next() else { continue };
+            check_member(&keys, &node.host, None)?;
+            if !known.insert(*keys.seat_key.public_key()) {
                 let what = format_args!("node {} has the keys of another node", node.id);
                 return Err(Failure::say(Exit::Usage, what).advise("give each node a --host and a folder of its own"));
             }
+            node.own_seat_key.get_or_insert(keys.seat_key);
+            node.own_keys = Some(keys);
         }
         Ok(())
     }
 
-    /// Returns the keys of a node that is this `member`, or that waits for its files.
-    pub(super) fn read(
+    /// Returns nothing if this machine makes the keys.
+    pub(super) fn read(&self, context: &mut Context<'_>, hosts: &[&str]) -> Result<Vec<NodeKeys>, Failure> {
+        if let Some(through) = &self.through {
+            let remotes = hosts.iter().map(|host| RemoteFolder::new(through, host)).collect::<Result<Vec<_>, _>>()?;
+            return require_all(context, &remotes, |remote, patience| remote.ask("keys", patience));
+        }
+        let keys = self.node_keys.iter().zip(hosts).map(|(file, host)| {
+            let text = fs::read(file).map_err(Failure::context(format!("cannot read {}", file.display())))?;
+            let what = format!("the keys of {host} are not what `aegis cluster folder keys` prints");
+            serde_json::from_slice(&text).map_err(Failure::context(what))
+        });
+        keys.collect()
+    }
+
+    /// With `--through`, moves the folders of new nodes to the machines that lack them.
+    pub(super) fn deliver(
         &self,
         context: &mut Context<'_>,
-        at: usize,
-        host: &str,
-        member: Option<(Digest, u64)>,
-    ) -> Result<Option<NodeKeys>, Failure> {
-        let keys = match (&self.through, self.node_keys.get(at)) {
-            (Some(through), _) => {
-                let remote = RemoteFolder::new(through, host)?;
-                remote.wait_for(context, || remote.ask("keys"))?
-            }
-            (None, Some(file)) => {
-                let text = fs::read(file).map_err(Failure::context(format!("cannot read {}", file.display())))?;
-                parse(&text, host)?
-            }
-            (None, None) => return Ok(None),
-        };
-        match keys.member == member {
-            true => Ok(Some(keys)),
-            false => Err(Failure::say(Exit::Negative, format_args!("{host} {}; nothing was changed", state(&keys)))),
-        }
-    }
-
-    /// Delivers the folders of new nodes. A failure does not keep the others from theirs.
-    pub(super) fn deliver_all(&self, folder: &ClusterFolder, nodes: &[NodePlan]) -> Result<(), Failure> {
-        let failures = nodes.iter().filter_map(|node| self.deliver(&folder.node(node.id), &node.host).err());
-        failures.reduce(|all, next| all.noting(&next.to_string())).map_or(Ok(()), Err)
-    }
-
-    /// With `--through`, moves a folder to its node.
-    pub(super) fn deliver(&self, dir: &Path, host: &str) -> Result<(), Failure> {
+        folder: &ClusterFolder,
+        nodes: &[NodePlan],
+    ) -> Result<(), Failure> {
         let Some(through) = &self.through else {
             return Ok(());
         };
-        let remote = RemoteFolder::new(through, host)?;
-        remote.send::<IgnoredAny>("take", dir, &mut drop).map_err(|failure| {
-            let again = format!("tar -C {} -c . | {}", quoted(&dir.to_string_lossy()), remote.line("take"));
-            failure.noting(&format!("deliver them with: {again}"))
-        })?;
-        fs::remove_dir_all(dir).map_err(Failure::context(format!("cannot remove {}", dir.display())))
-    }
-}
-
-fn parse(text: &[u8], host: &str) -> Result<NodeKeys, Failure> {
-    let what = format!("the keys of {host} are not what `aegis cluster folder keys` prints");
-    serde_json::from_slice(text).map_err(Failure::context(what))
-}
-
-fn state(keys: &NodeKeys) -> String {
-    match keys.member {
-        Some((cluster, id)) => format!("is node {id} of cluster {cluster}"),
-        None => "has no files yet".to_owned(),
+        let nodes = nodes.iter().map(|node| (node.id, vec![node.host.clone()]));
+        Machines::survey(context, folder, through, nodes.collect())?.deliver(Certificates::Keep)
     }
 }

@@ -14,7 +14,7 @@ use futures::future::join_all;
 
 use crate::connection::cluster_settings::ClusterSettings;
 use crate::connection::context::{Context, DEFAULT_ENDPOINT};
-use crate::terminal::failure::Failure;
+use crate::terminal::failure::{Exit, Failure};
 
 pub(super) struct RunningCluster {
     pub(super) status: ClusterStatus,
@@ -22,6 +22,7 @@ pub(super) struct RunningCluster {
     pub(super) reaches_leader: bool,
     /// The endpoints at which this cluster has answered, and the token that it has accepted.
     pub(super) access: (Vec<String>, PathBuf),
+    pub(super) client: Client,
     /// The members, as each endpoint knows them.
     views: Vec<Vec<Member>>,
 }
@@ -33,6 +34,21 @@ impl RunningCluster {
         let hosts = members.filter_map(|it| Some(split_address(&it.api_address)?.0));
         hosts.clone().find(|host| 2 * hosts.clone().filter(|it| it == host).count() > self.views.len())
     }
+}
+
+/// Opens the cluster's folder that has the token in its operator's folder.
+pub(super) fn folder_of_token(context: &Context<'_>) -> Result<ClusterFolder, Failure> {
+    let operator = context.global.token_file.as_deref().map(secret::parent).ok_or_else(|| {
+        Failure::say(Exit::Usage, "--through needs AEGIS_TOKEN_FILE to name the token in the operator's folder")
+    })?;
+    Ok(ClusterFolder::around(operator)?)
+}
+
+/// Like [`ask`], for a command that changes the cluster.
+pub(super) async fn require(context: &Context<'_>, folder: &ClusterFolder) -> Result<RunningCluster, Failure> {
+    let running = ask(context, folder).await?.ok().filter(|it| it.reaches_leader);
+    running
+        .ok_or_else(|| Failure::say(Exit::Unreachable, "no leader answers and accepts the token; nothing was changed"))
 }
 
 /// The reason why a running cluster was not found.
@@ -91,6 +107,7 @@ pub(super) async fn ask(
                 status,
                 settings,
                 reaches_leader: statuses.iter().any(|it| it.leader == Some(it.node_id)),
+                client: client.preferring(&best.raw.endpoint),
                 access: (endpoints, file.clone()),
                 views: statuses.iter().map(|it| it.members.clone()).collect(),
             }));

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use aegis_config::{LeftSetting, Settings, certificate_digests};
+use aegis_config::{LeftSetting, Settings};
 use aegis_node::folder::{ClusterFolder, NodePlan, NodeSeating};
 use aegis_node::offline::SavedMember;
 use serde::Serialize;
@@ -35,7 +35,9 @@ pub(crate) struct Succession<'a> {
 impl Succession<'_> {
     pub(crate) fn hand_over(&self, folder: &ClusterFolder, nodes: &mut [NodePlan]) -> Result<TakenSettings, Failure> {
         let known = &self.old.settings;
+        let dropped = if nodes.is_empty() { None } else { self.old.dropped(&folder.authorities()?)? };
         for node in nodes.iter_mut() {
+            node.dropped_authorities = dropped.clone().unwrap_or_default();
             node.settings = known.for_node(self.predecessors.get(&node.id).copied());
         }
         let (token, plain_http) = (folder.admin_token_digest()?, folder.register()?.plain_http);
@@ -60,11 +62,11 @@ impl Succession<'_> {
             from: known.deciding().iter().map(|it| it.source.clone()).collect(),
             taken: nodes.iter().map(|it| (it.id, it.settings.clone())).collect(),
             left_out,
-            warnings: self.warnings(folder, token_check)?,
+            warnings: self.warnings(folder, token_check, dropped.is_some()),
         })
     }
 
-    fn warnings(&self, folder: &ClusterFolder, token_check: u16) -> Result<Vec<String>, Failure> {
+    fn warnings(&self, folder: &ClusterFolder, token_check: u16, knows_authority: bool) -> Vec<String> {
         let (known, mut warnings) = (&self.old.settings, self.old.warnings.clone());
         if known.deciding().is_empty() {
             warnings.push(format!(
@@ -89,14 +91,14 @@ impl Succession<'_> {
                 others.join(", ")
             ));
         }
-        if self.old.distrusts_any(&certificate_digests(&folder.read_authority()?)) {
+        if !knows_authority {
             warnings.push(format!(
-                "{} has an authority that the old nodes no longer trusted, so the operator's folder may be outdated.\nIf that \
-                 authority was replaced after a theft, replace it again: aegis init --renew-authority",
+                "nothing shows whether the cluster still trusted the authority in {}.\nIf it was replaced since this folder was \
+                 copied, the new nodes trust it again. Then replace it: aegis init --renew-authority",
                 folder.authority().display()
             ));
         }
-        Ok(warnings)
+        warnings
     }
 }
 

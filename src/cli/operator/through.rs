@@ -1,21 +1,23 @@
 //! Runs `aegis cluster folder` on a node's machine, through a command of the operator such as `ssh`.
 
-use std::io::{self, BufWriter, Read as _, Write};
+use std::fmt;
+use std::io::{self, BufRead as _, BufReader, BufWriter, Read as _, Write};
 use std::path::Path;
 use std::process::{Child, Command, Stdio};
+use std::sync::mpsc::{self, RecvTimeoutError};
 use std::thread;
-use std::time::{Duration, Instant};
+use std::time::Duration;
 
 use aegis_answers::quoted;
 use aegis_node::folder::{FolderState, NodeKeys, pack};
 use aegis_node::offline::{ByteProgress, CountedBytes};
 use serde::de::DeserializeOwned;
 
-use crate::connection::context::Context;
 use crate::terminal::console::plain;
 use crate::terminal::failure::{Exit, Failure};
 
-const PAUSE: Duration = Duration::from_secs(1);
+/// This much of an unexpected answer is shown.
+const SHOWN_CHARS: usize = 200;
 
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) struct RemoteFolder {
@@ -25,6 +27,12 @@ pub(super) struct RemoteFolder {
 
 /// The answer, or the reason why there is none yet.
 pub(super) type RemoteAnswer<T> = Result<Result<T, String>, Failure>;
+
+impl fmt::Display for RemoteFolder {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(&self.host)
+    }
+}
 
 impl RemoteFolder {
     pub(super) fn new(through: &str, host: &str) -> Result<Self, Failure> {
@@ -52,53 +60,56 @@ impl RemoteFolder {
     }
 
     fn parse<T: DeserializeOwned>(&self, command: &str, output: &[u8]) -> Result<T, Failure> {
-        let what = format!("the answer of {} is not what `aegis cluster folder {command}` prints", self.host);
-        serde_json::from_slice(output).map_err(Failure::context(what))
+        serde_json::from_slice(output).map_err(|error| {
+            let start = String::from_iter(String::from_utf8_lossy(output).trim().chars().take(SHOWN_CHARS));
+            let what = format!("the answer of {} is not what `aegis cluster folder {command}` prints", self.host);
+            Failure::context(what)(error)
+                .advise("if a login script of the machine prints this, let it print only to terminals")
+                .noting(&format!("it begins with: {}", plain(&start.replace('\n', " "))))
+        })
     }
 
-    pub(super) fn ask<T: DeserializeOwned>(&self, command: &str) -> RemoteAnswer<T> {
-        let output = self.start(command, Stdio::null(), Stdio::piped())?.wait_with_output();
-        let output = output.map_err(Failure::context("cannot run sh"))?;
-        if output.status.success() {
-            return self.parse(command, &output.stdout).map(Ok);
+    /// Gives up if the machine has sent nothing within `patience`.
+    pub(super) fn ask<T: DeserializeOwned>(&self, command: &str, patience: Duration) -> RemoteAnswer<T> {
+        let mut child = self.start(command, Stdio::null(), Stdio::piped())?;
+        let (mut output, (begun, has_begun)) =
+            (BufReader::new(child.stdout.take().expect("it is a pipe")), mpsc::channel());
+        let mut errors = child.stderr.take().expect("it is a pipe");
+        let errors = thread::spawn(move || io::read_to_string(&mut errors));
+        let output = thread::spawn(move || {
+            output.fill_buf()?;
+            // Sending fails only if the caller has given up.
+            let _ = begun.send(());
+            let mut bytes = Vec::new();
+            output.read_to_end(&mut bytes).map(|_| bytes)
+        });
+        let broken = |error| Failure::context("cannot run sh")(error);
+        if has_begun.recv_timeout(patience) == Err(RecvTimeoutError::Timeout) {
+            child.kill().and_then(|()| child.wait()).map_err(broken)?;
+            return Ok(Err(format!(
+                "`{}` has not answered within {} s",
+                self.line(command),
+                patience.as_secs_f64().round()
+            )));
         }
-        Ok(Err(format!("`{}` fails: {}", self.line(command), plain(String::from_utf8_lossy(&output.stderr).trim()))))
+        let output = output.join().expect("reading does not panic").map_err(broken)?;
+        if child.wait().map_err(broken)?.success() {
+            return self.parse(command, &output).map(Ok);
+        }
+        let errors = errors.join().expect("reading does not panic").unwrap_or_else(|error| error.to_string());
+        Ok(Err(format!("`{}` fails: {}", self.line(command), plain(errors.trim()))))
     }
 
-    pub(super) fn state(&self) -> RemoteAnswer<FolderState> {
-        match self.ask("state")? {
+    pub(super) fn state(&self, patience: Duration) -> RemoteAnswer<FolderState> {
+        match self.ask("state", patience)? {
             // Version 0.5 can tell only of an empty folder.
             Err(reason) if reason.contains("unrecognized subcommand") => {
-                Ok(self.ask("keys")?.and_then(|keys: NodeKeys| match keys.member {
+                Ok(self.ask("keys", patience)?.and_then(|keys: NodeKeys| match keys.member {
                     None => Ok(FolderState::default()),
                     Some(_) => Err("it has a node, and an older version of aegis".to_owned()),
                 }))
             }
             answer => Ok(answer),
-        }
-    }
-
-    /// Tries until `--timeout`, since the node's machine may still be starting.
-    pub(super) fn wait_for<T>(
-        &self,
-        context: &mut Context<'_>,
-        attempt: impl Fn() -> RemoteAnswer<T>,
-    ) -> Result<T, Failure> {
-        let (host, mut told) = (&self.host, None);
-        let end = Instant::now() + Duration::from_secs(context.global.timeout);
-        loop {
-            let reason = match attempt()? {
-                Ok(answer) => return Ok(answer),
-                Err(reason) => reason,
-            };
-            if Instant::now() >= end {
-                return Err(Failure::say(Exit::Failed, format_args!("{host}: {reason}; nothing was changed")));
-            }
-            if told.as_ref() != Some(&reason) {
-                context.console.note(format_args!("Waiting for {host}: {reason}"));
-            }
-            told = Some(reason);
-            thread::sleep(PAUSE);
         }
     }
 

@@ -10,13 +10,11 @@ mod signing;
 mod snapshots;
 mod undecrypted;
 
-use std::path::PathBuf;
 use std::sync::{Arc, Mutex, PoisonError};
 use std::time::{Duration, Instant};
 
 use aegis_answers::RemedyCommand;
 use aegis_answers::node::Alarm;
-use aegis_crypto::PublicKey;
 use aegis_drafting::Drafting;
 use aegis_ledger::{Genesis, LedgerTime, query};
 use aegis_peers::Peers;
@@ -39,6 +37,8 @@ use super::setup::NodeSetup;
 use crate::cluster::reports::PeerReports;
 use crate::observe::founding;
 use crate::outside::OutsideValue;
+use crate::seat_keys::SeatKeyFiles;
+use crate::validator_links::ValidatorLinks;
 
 /// The alarm `ledger_time_ahead` is raised if ledger time is further ahead of the clocks than this.
 /// `raft.clock_tolerance_ms`, the difference that nodes accept, is at most a minute.
@@ -54,7 +54,8 @@ pub(super) struct NodeAlarms {
     drafting: Arc<Drafting>,
     reports: Arc<PeerReports>,
     set_back: SetBackNodes,
-    seat_key: Option<(PublicKey, PathBuf)>,
+    validators: ValidatorLinks,
+    key_files: SeatKeyFiles,
     peers: Peers,
     cleaning: CleaningFailure,
     /// The alarms about files beside the store.
@@ -81,7 +82,8 @@ impl NodeAlarms {
             drafting: Arc::clone(&replica.drafting),
             set_back: SetBackNodes::new(setup, replica, Arc::clone(&reports)),
             reports,
-            seat_key: replica.seat.zip(setup.config.committee.key.clone()),
+            validators: replica.validators.clone(),
+            key_files: SeatKeyFiles::of(&config),
             peers: replica.peers.clone(),
             cleaning: replica.cleaning.clone(),
             of_files: OutsideValue::new(move || changes.alarm().into_iter().chain(old_data.alarms(&config)).collect()),
@@ -141,12 +143,11 @@ impl NodeAlarms {
 
     fn seat_alarms(&self) -> Vec<Alarm> {
         let held = self.reports.seats_by_node();
-        let mut alarms = Vec::from_iter(seats::shared(&held));
-        if let Some((key, file)) = &self.seat_key {
-            // The error can be ignored here, since a node stops if its store cannot be read.
-            alarms.extend(seats::replaced_key(&self.store.view(), &self.genesis, (*key, file), &held).ok().flatten());
-        }
-        alarms
+        // The error can be ignored here, since a node stops if its store cannot be read.
+        let committee = query::newest_committee(&self.store.view(), &self.genesis).ok().flatten();
+        let signing = held.iter().filter_map(|(_, seat)| committee.as_ref()?.seats.get(usize::from(seat.0)).cloned());
+        let of_keys = seats::of_keys(&self.validators.own.borrow(), self.key_files.folder(), &Vec::from_iter(signing));
+        seats::shared(&held).chain(of_keys).collect()
     }
 
     fn ledger_time_ahead(&self) -> Option<Alarm> {

@@ -2,10 +2,13 @@
 
 use std::path::Path;
 
+use aegis_answers::RemedyCommand;
 use aegis_answers::cluster::NodeNumber;
 use aegis_answers::node::Alarm;
-use aegis_crypto::{PublicKey, SeatNo};
-use aegis_ledger::{Archive, ArchiveError, Epoch, Genesis, query};
+use aegis_crypto::{SeatNo, SecretKey};
+use aegis_ledger::SeatRecord;
+
+use crate::validator_links::OwnSeat;
 
 pub(super) fn shared(held: &[(NodeNumber, SeatNo)]) -> impl Iterator<Item = Alarm> {
     held.iter().filter_map(|(node, seat)| {
@@ -17,33 +20,33 @@ pub(super) fn shared(held: &[(NodeNumber, SeatNo)]) -> impl Iterator<Item = Alar
     })
 }
 
-/// Returns an alarm if the seat that had this key has another one now, with which no node signs.
-pub(super) fn replaced_key(
-    archive: &dyn Archive,
-    genesis: &Genesis,
-    (key, file): (PublicKey, &Path),
-    held: &[(NodeNumber, SeatNo)],
-) -> Result<Option<Alarm>, ArchiveError> {
-    // Until an epoch's last closing is certified, its keys are needed.
-    let Some(Epoch::Decided(present)) = query::epoch_of(archive, genesis, query::first_uncertified(archive)?)? else {
-        return Ok(None);
-    };
-    for epoch in (0..=present.epoch).rev() {
-        let mut seats = query::committee(archive, genesis, epoch)?.into_iter().flat_map(|it| it.seats);
-        let Some(old) = seats.find(|seat| *seat.public_key.public_key() == key) else {
-            continue;
-        };
-        let mut seats = (0..).map(SeatNo).zip(&present.seats);
-        let new = seats.find(|(number, seat)| seat.name == old.name && held.iter().all(|(_, it)| it != number));
-        return Ok(new.filter(|_| epoch < present.epoch).map(|(_, new)| {
-            let problem = format!("the seat {} has a new key, but this node still has the old one", new.name);
-            let remedy = format!(
-                "if this node is to keep the seat, replace {} by the key with the id {}, and restart the node",
-                file.display(),
-                new.public_key.public_key().kid()
-            );
+/// Names the key files that cannot be read, and those with replaced keys. `signing` are the seats for which some node signs.
+pub(super) fn of_keys(own: &OwnSeat, folder: &Path, signing: &[SeatRecord]) -> Vec<Alarm> {
+    let faults = own.faults.iter().map(|fault| {
+        Alarm::new("seat_key_unusable", fault.clone()).with_remedy("correct that; the node needs no restart")
+    });
+    let replaced = own.choice.replaced.iter().map(|old| match old.seat.as_ref().filter(|it| !signing.contains(it)) {
+        Some(SeatRecord { name, public_key }) if *public_key.public_key() == old.key => {
+            let problem =
+                format!("the seat {name} has a key that was replaced before, and that this node never uses again");
+            let remedy = format!("give it a new one with {}", RemedyCommand::RotateKey { seat: name.as_str() });
             Alarm::new("seat_key_replaced", problem).with_remedy(remedy)
-        }));
-    }
-    Ok(None)
+        }
+        Some(SeatRecord { name, public_key })
+            if own.choice.key.as_ref().map(SecretKey::public).as_ref() != Some(public_key.public_key()) =>
+        {
+            let problem =
+                format!("the seat {name} has a new key, but this node has only the old one in {}", old.file.display());
+            let (kid, folder) = (public_key.public_key().kid(), folder.display());
+            let remedy =
+                format!("if this node is to keep the seat, move the key with the id {kid} into the folder {folder}");
+            Alarm::new("seat_key_replaced", problem).with_remedy(remedy)
+        }
+        _ => {
+            let path = old.file.to_string_lossy();
+            Alarm::new("old_seat_key", format!("{path} has a seat key that was replaced"))
+                .with_remedy(format!("run {} on this node's machine", RemedyCommand::RemoveFile { path: &path }))
+        }
+    });
+    faults.chain(replaced).collect()
 }

@@ -10,7 +10,6 @@ use std::time::Duration;
 
 use aegis_answers::RemedyCommand;
 use aegis_answers::node::Alarm;
-use aegis_crypto::PublicKey;
 use aegis_files::secret;
 use aegis_ledger::{Genesis, SeatRecord, query};
 use aegis_peers::NodeId;
@@ -25,7 +24,9 @@ use crate::data_folder::SET_BACK_MARK;
 use crate::observe::targets;
 use crate::replica::LedgerReplica;
 use crate::seat::has_forgotten;
+use crate::seat_keys::SEAT_KEYS;
 use crate::setup::NodeSetup;
+use crate::validator_links::ValidatorLinks;
 
 /// The pause before a node tries again to save the alarm.
 const RETRY: Duration = Duration::from_secs(10);
@@ -35,7 +36,7 @@ pub(crate) struct SetBackNodes {
     store: Store,
     genesis: Arc<Genesis>,
     reports: Arc<PeerReports>,
-    seat: Option<PublicKey>,
+    validators: ValidatorLinks,
 }
 
 impl SetBackNodes {
@@ -45,7 +46,7 @@ impl SetBackNodes {
             store: replica.store.clone(),
             genesis: Arc::clone(&setup.genesis),
             reports,
-            seat: replica.seat,
+            validators: replica.validators.clone(),
         }
     }
 
@@ -89,18 +90,19 @@ impl SetBackNodes {
     }
 
     fn seat_alarm(&self) -> Option<Alarm> {
-        if !has_forgotten(&self.raft.own_past().borrow(), self.seat) {
+        let key = self.validators.key().map(|it| it.public());
+        if !has_forgotten(&self.raft.own_past().borrow(), key) {
             return None;
         }
         // The error can be ignored here, since a node stops if its store cannot be read.
         let committee = query::newest_committee(&self.store.view(), &self.genesis).ok().flatten()?;
-        let seat = committee.seats.into_iter().find(|seat| Some(seat.public_key.public_key()) == self.seat.as_ref());
-        let swap = "make the new key its `committee.key`, and restart it";
+        let seat = committee.seats.into_iter().find(|seat| Some(seat.public_key.public_key()) == key.as_ref());
         let remedy = match seat {
-            Some(seat) => {
-                format!("run {}; once that is approved, {swap}", RemedyCommand::RotateKey { seat: seat.name.as_str() })
-            }
-            None => swap.to_owned(),
+            Some(seat) => format!(
+                "run {}, and move that file into this node's folder {SEAT_KEYS}; --through in place of --out does both",
+                RemedyCommand::RotateKey { seat: seat.name.as_str() }
+            ),
+            None => format!("put a new key into this node's folder {SEAT_KEYS}"),
         };
         let problem = "this node was set back, so its seat has forgotten what it has signed, and is silent until it has a new key";
         Some(Alarm::new("seat_set_back", problem).with_remedy(remedy))

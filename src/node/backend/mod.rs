@@ -20,7 +20,6 @@ use aegis_api::{
     AgentChanges, Backend, ChangeError, Consistency, Contradiction, Credential, LedgerView, LiveSnapshot, NodeStatus,
     ReadError, SeatStanding, SnapshotError, SnapshotStream, SubmitError,
 };
-use aegis_committee::SeatHandle;
 use aegis_crypto::{SeatNo, Signatures};
 use aegis_drafting::Drafting;
 use aegis_ledger::{Answer, ArchiveError, Entry, Genesis, LedgerTime, LogIndex, ReceivedBallot};
@@ -52,6 +51,7 @@ use crate::cluster::reports::PeerReports;
 use crate::observe::metrics::SampledNode;
 use crate::observe::readings::{OwnReading, ReadingCollector};
 use crate::observe::targets;
+use crate::validator_links::ValidatorLinks;
 
 /// Connects the API to a running node.
 pub(super) struct NodeBackend {
@@ -64,7 +64,7 @@ pub(super) struct NodeBackend {
     comparisons: Arc<Comparisons>,
     progress: LedgerProgress,
     drafting: Arc<Drafting>,
-    seats: Vec<SeatHandle>,
+    validators: ValidatorLinks,
     /// Verifies signatures, and remembers the valid ones, since the ledger verifies them again when it applies the
     /// entry.
     signatures: Signatures,
@@ -87,7 +87,6 @@ pub(super) struct BackendParts<'a> {
     pub(super) replica: &'a LedgerReplica,
     pub(super) cluster: &'a ClusterControl,
     pub(super) connections: &'a Connections,
-    pub(super) seats: Vec<SeatHandle>,
     /// The witnesses that the node's configuration names.
     pub(super) witnesses: BTreeSet<NodeId>,
     pub(super) writes: Writes,
@@ -99,8 +98,6 @@ pub(super) struct BackendParts<'a> {
 impl NodeBackend {
     pub(super) fn new(parts: BackendParts<'_>) -> Self {
         let (setup, replica, cluster) = (parts.setup, parts.replica, parts.cluster);
-        let validators = replica.validators.as_ref();
-        let signatures = validators.map(|validators| validators.signatures.clone());
         Self {
             genesis: Arc::clone(&setup.genesis),
             name: setup.config.node.name.clone(),
@@ -111,8 +108,8 @@ impl NodeBackend {
             comparisons: Arc::clone(&replica.comparisons),
             progress: replica.progress.clone(),
             drafting: Arc::clone(&replica.drafting),
-            seats: parts.seats,
-            signatures: signatures.unwrap_or_default(),
+            validators: replica.validators.clone(),
+            signatures: replica.validators.signatures(),
             admin: Arc::clone(&cluster.admin),
             levels: Arc::clone(&cluster.levels),
             reports: Arc::clone(&cluster.reports),
@@ -245,11 +242,11 @@ impl Backend for NodeBackend {
     }
 
     fn seat(&self) -> Option<SeatStanding> {
-        committee::standing(&self.seats)
+        committee::standing(&self.validators.handles())
     }
 
     fn contradictions(&self) -> Result<Vec<Contradiction>, ArchiveError> {
-        committee::contradictions(&self.seats, &self.store, &self.genesis)
+        committee::contradictions(&self.validators.handles(), &self.store, &self.genesis)
     }
 
     fn members(&self) -> BoxFuture<'_, Result<Vec<Member>, ChangeError>> {

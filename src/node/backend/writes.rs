@@ -1,6 +1,6 @@
 //! Submits the writes of clients to the log.
 
-use std::sync::Arc;
+use std::sync::{Arc, LazyLock};
 
 use aegis_api::{Credential, SubmitError};
 use aegis_committee::{BallotForwarder, BallotForwarderConfig};
@@ -8,6 +8,7 @@ use aegis_ledger::{Answer, Entry, LogIndex, ReceivedBallot};
 use aegis_raft::{Decline, RaftNode, RaftSubmitError};
 use bytes::Bytes;
 use jiff::Timestamp;
+use tokio::runtime::Handle;
 
 use super::retry::{BUSY_RETRY, LEADER_RETRY};
 use crate::admission::AdmissionControl;
@@ -18,45 +19,46 @@ use crate::observe::traces::Traces;
 use crate::received::ReceivedEntries;
 use crate::replica::LedgerReplica;
 use crate::setup::NodeSetup;
-use crate::validator_links::ValidatorLinks;
 
 pub(crate) struct Writes {
     raft: Arc<RaftNode>,
     admission: Arc<AdmissionControl>,
     comparisons: Arc<Comparisons>,
-    /// Sends ballots to the validators, if there may be a committee.
-    forwarder: Option<BallotForwarder>,
+    /// Sends ballots to the validators. It starts once there may be a committee.
+    forwarder: LazyLock<BallotForwarder, Box<dyn FnOnce() -> BallotForwarder + Send>>,
     received: Arc<ReceivedEntries>,
     traces: Option<Arc<Traces>>,
 }
 
 impl Writes {
-    /// Starts the task that sends ballots to the validators. It ends when this value is dropped.
     pub(crate) fn start(setup: &NodeSetup, replica: &LedgerReplica) -> Self {
-        let forwarder = replica.admission.may_have_committee().then(|| {
-            let validators = replica.validators.iter();
-            let seat_number = setup.config.committee.is_trial().then_some(1);
-            BallotForwarder::start(BallotForwarderConfig {
-                node: replica.raft.id(),
-                peers: replica.peers.clone(),
-                inboxes: validators.flat_map(ValidatorLinks::inboxes).collect(),
-                kept: Arc::clone(&replica.fetcher.kept),
-                observer: setup.observers.committee(seat_number),
-            })
-        });
-        Self {
+        let (observers, seat_number) = (setup.observers.clone(), setup.config.committee.is_trial().then_some(1));
+        let (node, peers, kept) = (replica.raft.id(), replica.peers.clone(), Arc::clone(&replica.fetcher.kept));
+        let (inboxes, runtime) = (replica.validators.inboxes().collect(), Handle::current());
+        let start = move || {
+            let (_core, observer) = (runtime.enter(), observers.committee(seat_number));
+            BallotForwarder::start(BallotForwarderConfig { node, peers, inboxes, kept, observer })
+        };
+        let writes = Self {
             raft: Arc::clone(&replica.raft),
             admission: Arc::clone(&replica.admission),
             comparisons: Arc::clone(&replica.comparisons),
-            forwarder,
+            forwarder: LazyLock::new(Box::new(start)),
             received: Arc::clone(&replica.received),
             traces: setup.traces.clone(),
-        }
+        };
+        // Its metrics must be there before the first ballot.
+        writes.forwarder();
+        writes
+    }
+
+    fn forwarder(&self) -> Option<&BallotForwarder> {
+        self.admission.may_have_committee().then(|| &*self.forwarder)
     }
 
     pub(super) async fn submit(&self, entry: Entry, credential: Credential) -> Result<(LogIndex, Answer), SubmitError> {
         self.check_can_write()?;
-        let is_held = self.forwarder.as_ref().is_some_and(|forwarder| forwarder.forward_statement(&entry.command));
+        let is_held = self.forwarder().is_some_and(|forwarder| forwarder.forward_statement(&entry.command));
         let replicated = self.replicate(entry.encode().into(), Bytes::from_owner(credential)).await;
         replicated.map_err(|error| if is_held { SubmitError::Held(Box::new(error)) } else { error })
     }
@@ -73,7 +75,7 @@ impl Writes {
             _ => entry.encode(),
         });
         // The validators get the ballots whatever the leader does, so the leader cannot suppress any.
-        let forwarded = self.forwarder.as_ref().map(|forwarder| {
+        let forwarded = self.forwarder().map(|forwarder| {
             let leaves = signed.iter().map(|signed| signed.leaf()).collect();
             forwarder.forward(encoded.clone(), leaves)
         });

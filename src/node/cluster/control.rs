@@ -2,8 +2,6 @@
 
 use std::sync::Arc;
 
-use aegis_committee::SeatHandle;
-
 use super::admin::Admin;
 use super::autopilot::Autopilot;
 use super::level::Levels;
@@ -20,10 +18,10 @@ pub(crate) struct ClusterControl {
 }
 
 impl ClusterControl {
-    pub(crate) fn new(setup: &NodeSetup, replica: &LedgerReplica, seats: Vec<SeatHandle>) -> Self {
+    pub(crate) fn new(setup: &NodeSetup, replica: &LedgerReplica) -> Self {
         let config = &setup.config;
         let LedgerReplica { raft, store, peers, admission, .. } = replica;
-        let reports = Arc::new(PeerReports::new(setup, replica, seats));
+        let reports = Arc::new(PeerReports::new(setup, replica));
         let levels = Arc::new(Levels::new(config, Arc::clone(raft), store.clone(), Arc::clone(&reports)));
         let autopilot = Arc::new(Autopilot::new(Arc::clone(raft), Arc::clone(&reports), config));
         let admin = Arc::new(Admin {

@@ -31,8 +31,8 @@ use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
 use aegis_answers::node::Alarm;
 use aegis_committee::{Leader, SigningGate};
+use aegis_crypto::Digest;
 use aegis_crypto::claims::TablesClaims;
-use aegis_crypto::{Digest, SecretKey};
 use aegis_ledger::{ArchiveError, Command, Entry, Genesis, Principal};
 use aegis_peers::Peers;
 use aegis_storage::Store;
@@ -56,9 +56,7 @@ pub(crate) struct Comparisons {
     store: Store,
     genesis: Arc<Genesis>,
     peers: Peers,
-    /// The key of the node's seat.
-    key: Option<SecretKey>,
-    validators: Option<ValidatorLinks>,
+    validators: ValidatorLinks,
     gate: Arc<SigningGate>,
     /// The record as it is on disk.
     record: watch::Sender<TrustRecord>,
@@ -78,15 +76,13 @@ impl Comparisons {
         store: Store,
         genesis: Arc<Genesis>,
         peers: Peers,
-        key: Option<SecretKey>,
-        validators: Option<ValidatorLinks>,
+        validators: ValidatorLinks,
     ) -> Result<Arc<Self>> {
         let record = TrustRecord::read(&store)?;
         Ok(Arc::new(Self {
             store,
             genesis,
             peers,
-            key,
             validators,
             gate: Arc::new(SigningGate::new(record.signs_from())),
             record: watch::Sender::new(record),
@@ -129,7 +125,7 @@ impl Comparisons {
         record.save(&self.store)?;
         if record.signs_from() != signed_from {
             self.gate.set(record.signs_from());
-            self.validators.iter().for_each(ValidatorLinks::wake);
+            self.validators.wake();
         }
         self.record.send_replace(record);
         Ok(())

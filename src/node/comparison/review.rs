@@ -217,7 +217,7 @@ impl Reviewer {
         } else {
             Silence::Unconfirmed
         };
-        self.comparisons.findings().silence = self.comparisons.key.as_ref().map(|_| silence);
+        self.comparisons.findings().silence = self.comparisons.validators.key().map(|_| silence);
         let is_waiting = is_pending || self.comparisons.queue.is_busy();
         Ok(match silence {
             Silence::Contradicted => NextStep::ReviewAfter(LATER),

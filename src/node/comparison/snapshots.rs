@@ -111,7 +111,7 @@ impl Comparisons {
     /// A snapshot that needs no confirmation is installed as unconfirmed too. The [review](super::review) then finds
     /// that the node may trust it.
     async fn verdict(&self, snapshot: &ReceivedSnapshot) -> Result<(SnapshotVerdict, u64)> {
-        if self.key.is_none() && !self.trusted_facts()?.tolerates_liar() {
+        if self.validators.key().is_none() && !self.trusted_facts()?.tolerates_liar() {
             return Ok((SnapshotVerdict::Unconfirmed, 0));
         }
         let index = snapshot.info.header.applied.index;

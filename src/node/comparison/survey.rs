@@ -155,13 +155,13 @@ impl Comparisons {
         let applied = view.applied()?.map(|applied| applied.index);
         let is_queued = question.index.is_some_and(|index| self.queue.contains(index));
         let record = self.record.borrow().clone();
-        let is_trusted = record.is_trusted();
+        let (is_trusted, key) = (record.is_trusted(), self.validators.key());
         let compares = query::core(&view)?.level.compares_tables();
         let proofs = query::committee_proofs(&view, &self.genesis, question.epoch)?;
         let tables = question.index.map(|index| match record.digest_at(index) {
             Some(hashed) => {
                 let claims = self.claims(index, hashed.digest, is_trusted);
-                TablesState::Hashed { digest: hashed.digest, statement: self.key.as_ref().map(|key| claims.sign(key)) }
+                TablesState::Hashed { digest: hashed.digest, statement: key.as_ref().map(|key| claims.sign(key)) }
             }
             None if is_queued => TablesState::Hashing,
             None if applied < Some(index) => TablesState::Behind { applied: applied.unwrap_or(0) },
@@ -175,7 +175,7 @@ impl Comparisons {
         Ok(Report {
             is_trusted: is_trusted && applied.is_some(),
             compares: compares || record.doubt.is_some_and(|doubt| doubt.facts.compares),
-            seat_key: self.key.as_ref().map(|key| key.public().into()),
+            seat_key: key.as_ref().map(|key| key.public().into()),
             tables: tables.unwrap_or_default(),
             proofs,
         })

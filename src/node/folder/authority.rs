@@ -1,5 +1,6 @@
 //! Creates the cluster's certificate authority, and the certificates of nodes.
 
+use aegis_config::certificate_digests;
 use aegis_crypto::Digest;
 use aegis_peers::ca::{Ca, HostName};
 use aegis_peers::{ClusterId, NodeId};
@@ -19,6 +20,24 @@ pub(super) struct Credential {
     pub(super) certificate: String,
     /// The private key (PKCS#8).
     pub(super) key: Zeroizing<String>,
+}
+
+impl Credential {
+    /// Returns the text of each certificate. An authority's file has the newest first.
+    pub(super) fn certificates(&self) -> impl Iterator<Item = String> {
+        let blocks = self.certificate.split_inclusive("-----END CERTIFICATE-----");
+        blocks.filter_map(|block| Some(format!("{}\n", &block[block.find("-----BEGIN CERTIFICATE-----")?..])))
+    }
+
+    pub(super) fn without(&self, dropped: &[Digest]) -> String {
+        self.certificates().filter(|it| certificate_digests(it).iter().all(|it| !dropped.contains(it))).collect()
+    }
+
+    /// Returns the certificate that belongs to the key.
+    pub(super) fn own_certificate(&self) -> Result<String> {
+        let own = self.certificates().find(|it| Ca::from_pem(it, &self.key).is_ok());
+        own.context("ca.pem has no certificate for the key in ca-key.pem")
+    }
 }
 
 /// Creates the authority, or renews it if there is a `key`.

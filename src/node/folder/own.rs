@@ -6,8 +6,8 @@ use std::fs::{self, File};
 use std::io::Read;
 use std::path::{Path, PathBuf};
 
-use aegis_config::Config;
-use aegis_crypto::{Digest, SecretKey};
+use aegis_config::{Config, certificate_digests};
+use aegis_crypto::{Digest, Jwk, SecretKey};
 use aegis_files::secret;
 use aegis_ledger::Genesis;
 use aegis_peers::{Credentials, ca};
@@ -20,6 +20,7 @@ use super::{
     ABANDONED, AUTHORITY, CONFIG, GENESIS, INCARNATION, LAST_RESTORE, NodeKeys, SEAT_KEY, STORE, archive, entries,
 };
 use crate::api_certificate;
+use crate::seat_keys::{SEAT_KEYS, SeatKeyFiles};
 
 /// Files arrive in the first folder. It is renamed to the second once they are checked, and they leave that one by one.
 const INCOMING: &str = "incoming";
@@ -50,16 +51,29 @@ impl NodeFolder {
             }
             anyhow::Ok(ca::public_key_of(&secret::read_certificate_key(&path)?)?)
         });
-        let seat = self.0.join(SEAT_KEY);
-        if !seat.try_exists()? {
-            secret::replace(&seat, &SecretKey::generate()?.to_pem())?;
+        let first = self.0.join(SEAT_KEY);
+        if !first.try_exists()? && !self.0.join(SEAT_KEYS).try_exists()? {
+            secret::replace(&first, &SecretKey::generate()?.to_pem())?;
         }
+        let files = SeatKeyFiles::in_folder(&self.0);
+        files.check()?;
+        let authority = self.0.join(AUTHORITY);
+        let authorities = authority.try_exists()?.then(|| fs::read_to_string(authority)).transpose()?;
         Ok(NodeKeys {
             node_key: node_key?,
             api_key: api_key?,
-            seat_key: secret::read_key(&seat)?.public().into(),
+            seat_key: files.read().usable().pop().map_or_else(|| files.create(), Ok)?,
+            has_later_seat_keys: !files.later_files()?.is_empty(),
+            authorities: certificate_digests(&authorities.unwrap_or_default()),
             member: member(&self.0)?,
         })
+    }
+
+    /// Makes another key for a seat. The node uses it when the committee names it.
+    pub fn new_seat_key(&self) -> Result<Jwk> {
+        let _lock = self.lock()?;
+        ensure!(member(&self.0)?.is_some(), "{} is not the folder of a node", self.0.display());
+        SeatKeyFiles::in_folder(&self.0).create()
     }
 
     /// Takes a node's files from a tar stream, and returns the node's number. After that, it takes only certificates.
@@ -143,7 +157,7 @@ impl NodeFolder {
         api_certificate::check_pair(&newest(api), &self.0.join(api_key))
     }
 
-    /// If the node belongs to this incarnation, moves its files but the seat's key into a folder, and returns that.
+    /// If the node belongs to this incarnation, moves its files but the seat's keys into a folder, and returns that.
     ///
     /// An order is obeyed once. So one that stays in a chart's values spares the nodes of a later cluster.
     pub fn abandon(&self, order: Option<u64>) -> Result<Option<PathBuf>> {
@@ -159,14 +173,8 @@ impl NodeFolder {
         };
         // The data folder knows the incarnation too, but may be too damaged to open.
         let is_meant = read_number(&self.0.join(INCARNATION))? == incarnation;
-        let moved = self.move_aside(&incarnation.to_string(), is_meant, None)?;
-        secret::replace_public(
-            &obeyed,
-            format!(
-                "{incarnation}
-"
-            ),
-        )?;
+        let moved = self.move_aside(&incarnation.to_string(), is_meant, &[])?;
+        secret::replace_public(&obeyed, format!("{incarnation}\n"))?;
         Ok(moved)
     }
 
@@ -174,11 +182,11 @@ impl NodeFolder {
     pub fn retire(&self, id: u64) -> Result<Option<PathBuf>> {
         let _lock = self.lock()?;
         let is_meant = member(&self.0)?.is_some_and(|(_, own)| own == id);
-        self.move_aside(&format!("node-{id}"), is_meant, Some(SEAT_KEY))
+        self.move_aside(&format!("node-{id}"), is_meant, &[SEAT_KEY, SEAT_KEYS])
     }
 
     /// Also finishes a move with this label that was interrupted.
-    fn move_aside(&self, label: &str, is_meant: bool, further: Option<&str>) -> Result<Option<PathBuf>> {
+    fn move_aside(&self, label: &str, is_meant: bool, further: &[&str]) -> Result<Option<PathBuf>> {
         let done = self.0.join(format!("{ABANDONED}{label}"));
         let (begun, store, config) = (done.with_extension("part"), self.0.join(STORE), self.0.join(CONFIG));
         if !begun.try_exists()? {
@@ -195,7 +203,7 @@ impl NodeFolder {
         }
         let certificates = FILES.into_iter().flat_map(|(_, certificate, key)| [certificate, key]);
         let names = [STORE, CONFIG, GENESIS, AUTHORITY, INCARNATION, LAST_RESTORE];
-        for name in names.into_iter().chain(certificates).chain(further) {
+        for name in names.into_iter().chain(certificates).chain(further.iter().copied()) {
             if self.0.join(name).try_exists()? {
                 fs::rename(self.0.join(name), begun.join(name))?;
             }

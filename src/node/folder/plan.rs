@@ -105,6 +105,8 @@ pub struct NodePlan {
     /// The key of a seat that the node's machine has.
     pub own_seat_key: Option<Jwk>,
     pub replaces: Option<u64>,
+    /// The authorities in the operator's folder that the cluster no longer trusts.
+    pub dropped_authorities: Vec<Digest>,
 }
 
 impl NodePlan {
@@ -123,6 +125,7 @@ impl NodePlan {
             own_keys: None,
             own_seat_key: None,
             replaces: None,
+            dropped_authorities: Vec::new(),
         }
     }
 

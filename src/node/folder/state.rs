@@ -8,21 +8,33 @@ use aegis_answers::RemedyCommand;
 use aegis_config::{Config, Settings};
 use aegis_crypto::{Digest, Jwk};
 use aegis_files::secret;
-use aegis_ledger::Genesis;
+use aegis_ledger::{Genesis, SeatRecord};
 use aegis_storage::{DataReplacement, has_data, is_in_use, replaced_folders};
 use anyhow::{Result, ensure};
+use rustix::fs::statvfs;
 use serde::{Deserialize, Serialize};
 
 use super::data::ConfiguredNode;
 use super::{ABANDONED, CONFIG, GENESIS, SEAT_KEY, STORE, entries};
 use crate::api_certificate::ApiCertificate;
 use crate::offline::{StoredData, store_folder};
+use crate::seat_keys::{SEAT_KEYS, SeatKeyFiles};
 use crate::setup::{read_credentials, read_genesis};
 
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
 pub struct FolderState {
     pub node: Option<PresentNode>,
-    pub seat_key: Option<Jwk>,
+    /// The oldest of `seat_keys`. Versions before 0.7 tell only this one.
+    seat_key: Option<Jwk>,
+    /// The keys with which the machine may sign for a seat. The newest comes first.
+    #[serde(default)]
+    seat_keys: Vec<Jwk>,
+    /// The digests of the authorities that the node trusts. The newest comes first. Versions before 0.7 do not tell them.
+    #[serde(default)]
+    pub authorities: Vec<Digest>,
+    /// The free space on the disk for the node's data. Versions before 0.7 do not tell it.
+    #[serde(default)]
+    pub free_bytes: Option<u64>,
     /// The data of a stopped node, and the data that restores have moved aside.
     pub data: Vec<StoredData>,
     pub warnings: Vec<String>,
@@ -48,7 +60,7 @@ impl FolderState {
     pub fn read(dir: &Path, load: fn(&Path) -> Result<ConfiguredNode>) -> Result<Self> {
         let (mut state, file) = (Self::default(), dir.join(CONFIG));
         let mut stores = Vec::from_iter(abandoned_folders(dir)?.iter().map(|it| store_folder(it)));
-        let mut seat_key = Some(dir.join(SEAT_KEY)).filter(|it| it.exists());
+        let (mut key_files, mut disk) = (SeatKeyFiles::in_folder(dir), dir.to_owned());
         let mut own_genesis = None;
         if file.try_exists()? {
             let node = load(&file)?;
@@ -59,15 +71,18 @@ impl FolderState {
                 stores.extend(node.has_data()?.then(|| config.storage.dir.clone()));
             }
             stores.extend(replaced_folders(&config.storage.dir)?);
-            let certificates = read_credentials(config, genesis).and_then(|_| ApiCertificate::read(config));
-            state.keep(
+            let certificates =
+                read_credentials(config, genesis).and_then(|(_, it)| ApiCertificate::read(config).map(|_| it));
+            let certificates = state.keep(
                 certificates,
                 &format!(
                     "the node cannot start until {} has made its certificates",
                     RemedyCommand::Renew { id: config.node.id }
                 ),
             );
-            seat_key.clone_from(&config.committee.key);
+            state.authorities = certificates.map(|it| it.authorities).unwrap_or_default();
+            key_files = SeatKeyFiles::of(config);
+            disk = config.storage.dir.ancestors().find(|it| it.exists()).unwrap_or(dir).to_owned();
             state.node = Some(PresentNode {
                 cluster_id: genesis.cluster_id(),
                 id: config.node.id,
@@ -84,18 +99,31 @@ impl FolderState {
         } else {
             ensure!(
                 !has_data(&dir.join(STORE))?,
-                "the folder has data, but no {CONFIG}; move everything but {SEAT_KEY} into a new folder {ABANDONED}0 inside it"
+                "the folder has data, but no {CONFIG}; move everything but {SEAT_KEY} and {SEAT_KEYS} into a new folder {ABANDONED}0 inside it"
             );
         }
-        let seat_key =
-            seat_key.and_then(|file| state.keep(secret::read_key(&file).map_err(Into::into), "the node cannot start"));
-        state.seat_key = seat_key.map(|key| key.public().into());
+        state.keep(key_files.check(), "the node cannot start");
+        state.seat_keys = key_files.read().usable();
+        state.seat_key = state.seat_keys.last().copied();
+        let space = state.keep(statvfs(&disk).map_err(Into::into), "its free space is unknown");
+        state.free_bytes = space.map(|it| it.f_bavail.saturating_mul(it.f_frsize));
         for store in stores {
             let genesis = own_genesis.clone().or_else(|| genesis_beside(&store));
             let data = state.keep(StoredData::read(&store, genesis.as_ref()), "its later changes are unknown");
             state.data.extend(data);
         }
         Ok(state)
+    }
+
+    pub fn seat_keys(&self) -> impl Iterator<Item = Jwk> + Clone {
+        self.seat_keys.iter().copied().chain(self.seat_key)
+    }
+
+    /// Returns the key with which the machine would sign in a committee of these seats.
+    #[must_use]
+    pub fn key_among(&self, seats: &[SeatRecord]) -> Option<Jwk> {
+        let seated = self.seat_keys().find(|key| seats.iter().any(|seat| seat.public_key == *key));
+        seated.or(self.seat_keys().next())
     }
 
     fn keep<T>(&mut self, result: Result<T>, consequence: &str) -> Option<T> {

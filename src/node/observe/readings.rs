@@ -23,7 +23,6 @@ use tokio::task::{JoinError, spawn_blocking};
 
 use super::contacts::Contacts;
 use super::{metrics, targets};
-use crate::outside::OutsideValue;
 
 /// The method by which a node asks another for its [`NodeReading`]. The answer is JSON, to which later versions can add
 /// members.
@@ -44,6 +43,13 @@ struct PeerReading {
     admin_token_sha256: Option<Digest>,
 }
 
+/// The digests of the certificates for connections to other nodes.
+#[derive(Clone)]
+pub(crate) struct CertificatesInUse {
+    pub(crate) authorities: Vec<Digest>,
+    pub(crate) own: Option<Digest>,
+}
+
 /// The source of this node's own reading.
 #[derive(Clone)]
 pub(crate) struct OwnReading {
@@ -55,18 +61,7 @@ pub(crate) struct OwnReading {
     pub(crate) store: Store,
     pub(crate) raft: Arc<RaftNode>,
     pub(crate) contacts: Arc<Contacts>,
-    pub(crate) authorities: OutsideValue<String>,
-}
-
-/// The text of the file `peers.authority`.
-pub(crate) fn authorities(config: &Config) -> OutsideValue<String> {
-    let path = config.peers.authority.clone();
-    OutsideValue::new(move || {
-        std::fs::read_to_string(&path).unwrap_or_else(|error| {
-            tracing::warn!(target: targets::BACKEND, %error, "cannot read `peers.authority`");
-            String::new()
-        })
-    })
+    pub(crate) certificates: watch::Receiver<CertificatesInUse>,
 }
 
 impl OwnReading {
@@ -92,9 +87,8 @@ impl OwnReading {
         .await
     }
 
-    async fn settings(&self) -> anyhow::Result<NodeSettings> {
-        let authorities = self.authorities.clone();
-        let authorities = spawn_blocking(move || authorities.get()).await?;
+    fn settings(&self) -> anyhow::Result<NodeSettings> {
+        let in_use = self.certificates.borrow().clone();
         let identity = self.store.identity();
         Ok(NodeSettings {
             cluster_id: identity.cluster_id,
@@ -103,12 +97,13 @@ impl OwnReading {
             node_id: NodeNumber(identity.node_id),
             settings: self.config.settings(),
             admin_token_check: self.config.admin_token_check(),
-            authorities: aegis_config::certificate_digests(&authorities),
+            authorities: in_use.authorities,
+            certificate: in_use.own,
         })
     }
 
-    pub(crate) async fn answer_with_settings(self) -> Result<Bytes, PeerRefusal> {
-        let settings = self.settings().await.map_err(PeerRefusal::failed)?;
+    pub(crate) fn answer_with_settings(&self) -> Result<Bytes, PeerRefusal> {
+        let settings = self.settings().map_err(PeerRefusal::failed)?;
         Ok(serde_json::to_vec(&settings).map_err(PeerRefusal::failed)?.into())
     }
 
@@ -138,7 +133,7 @@ impl ReadingCollector {
 
     pub(crate) async fn settings(&self, member: NodeId) -> anyhow::Result<NodeSettings> {
         if member == self.own.raft.id() {
-            return self.own.settings().await;
+            return self.own.settings();
         }
         let answer = self.peers.call(member, SETTINGS, Bytes::new(), ANSWER_TIMEOUT);
         Ok(serde_json::from_slice(&answer.await?)?)

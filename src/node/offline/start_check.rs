@@ -4,6 +4,7 @@ use std::net::TcpListener;
 use std::os::unix::fs::MetadataExt as _;
 
 use aegis_config::Config;
+use aegis_files::secret;
 use aegis_storage::OpenError;
 use anyhow::{Context as _, Result, ensure};
 use rustix::fs::statvfs;
@@ -13,8 +14,9 @@ use crate::api_certificate::ApiCertificate;
 use crate::data_folder::{check_store, disk_encryption, open_store};
 use crate::observe::metrics::Observers;
 use crate::ownership;
+use crate::seat_keys::SeatKeyFiles;
 use crate::servers::listenable;
-use crate::setup::{read_credentials, read_genesis, read_seat_key};
+use crate::setup::{read_credentials, read_genesis};
 
 /// The state of a node whose checks found no reason why it could not start.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -35,8 +37,9 @@ pub fn check_files(config: &Config) -> Result<()> {
     read_credentials(config, &genesis)?;
     // A start would use an expired certificate, which clients refuse. So this check fails for one.
     ApiCertificate::read(config)?.successor()?;
-    for key in config.committee.keys() {
-        read_seat_key(key)?;
+    SeatKeyFiles::of(config).check()?;
+    for file in &config.committee.trial_keys {
+        secret::read_key(file)?;
     }
     check_store(&config.storage.dir)?;
     disk_encryption(&config.storage).map(drop)

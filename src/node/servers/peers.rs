@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use aegis_committee::{FETCH, Fetcher, MESSAGES, NOTICES, SeatHandle};
+use aegis_committee::{FETCH, Fetcher, MESSAGES, NOTICES};
 use aegis_config::Config;
 use aegis_drafting::Drafting;
 use aegis_peers::{
@@ -23,7 +23,7 @@ use crate::comparison::{Comparisons, TABLES};
 use crate::drafts::{self, DRAFTS};
 use crate::observe::readings::{OwnReading, READING, SETTINGS};
 use crate::replica::LedgerReplica;
-use crate::seat::NodeSeats;
+use crate::validator_links::ValidatorLinks;
 
 /// Returns all methods that a node serves to other nodes.
 pub fn peer_methods() -> impl Iterator<Item = PeerMethod> {
@@ -76,7 +76,7 @@ pub(crate) struct NodeService {
     raft: Arc<dyn PeerService>,
     admin: Arc<Admin>,
     reports: Arc<PeerReports>,
-    seat: Option<SeatHandle>,
+    validators: ValidatorLinks,
     fetcher: Fetcher,
     reading: OwnReading,
     comparisons: Arc<Comparisons>,
@@ -84,17 +84,12 @@ pub(crate) struct NodeService {
 }
 
 impl NodeService {
-    pub(crate) fn new(
-        replica: &LedgerReplica,
-        seats: &NodeSeats,
-        cluster: &ClusterControl,
-        reading: OwnReading,
-    ) -> Self {
+    pub(crate) fn new(replica: &LedgerReplica, cluster: &ClusterControl, reading: OwnReading) -> Self {
         Self {
             raft: replica.raft.service(),
             admin: Arc::clone(&cluster.admin),
             reports: Arc::clone(&cluster.reports),
-            seat: seats.handle_for_nodes(),
+            validators: replica.validators.clone(),
             fetcher: replica.fetcher.clone(),
             reading,
             comparisons: Arc::clone(&replica.comparisons),
@@ -115,7 +110,7 @@ impl PeerService for NodeService {
             return self.reading.clone().answer().boxed();
         }
         if method == SETTINGS {
-            return self.reading.clone().answer_with_settings().boxed();
+            return future::ready(self.reading.answer_with_settings()).boxed();
         }
         if method == TABLES {
             return Arc::clone(&self.comparisons).answer(body).boxed();
@@ -138,7 +133,8 @@ impl PeerService for NodeService {
         if method != MESSAGES && method != NOTICES {
             return self.raft.stream(from, method, input);
         }
-        let stream = match &self.seat {
+        // In a trial, the node has no key of its own, and its validators talk only to each other.
+        let stream = match self.validators.key().and(self.validators.handles().pop()) {
             Some(seat) if method == MESSAGES => Ok(seat.receive(from, input)),
             Some(seat) => Ok(seat.receive_notices(from, input)),
             None => Err(PeerRefusal::new(RefusalCode::UnknownMethod, "this node has no seat in the committee")),

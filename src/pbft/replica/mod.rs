@@ -306,8 +306,8 @@ impl Replica {
         match input {
             Input::Request(request) => self.on_request(request),
             Input::Verdict { sequence, digest, acceptable } => self.on_verdict(sequence, digest, acceptable),
-            Input::Received(VerifiedFrame(verified)) => self.receive(verified),
-            Input::Own(VerifiedFrame(verified)) => self.on_own(verified),
+            Input::Received(VerifiedFrame(verified, _)) => self.receive(verified),
+            Input::Own(VerifiedFrame(verified, _)) => self.on_own(verified),
             Input::Recorded { sequence, digest } => self.on_recorded(sequence, digest),
             Input::Delay(delay) => {
                 // Messages that arrive with this input must be handled before any timeout.

@@ -175,7 +175,7 @@ impl Honest {
                     let Some(message) = Seat::unsigned(self.seat).sign_draft(draft) else {
                         continue;
                     };
-                    let own = VerifiedFrame::own(message).unwrap();
+                    let own = VerifiedFrame::own(scope(), message).unwrap();
                     self.sent.insert(message_key(&own.0), own.0.clone());
                     Input::Own(own)
                 }
@@ -483,7 +483,7 @@ impl ModelState {
             for batch in self.receivable(bounds, honest) {
                 let mut honest = Honest::clone(honest);
                 for known in batch {
-                    honest.step(Input::Received(VerifiedFrame(known)));
+                    honest.step(Input::Received(VerifiedFrame(known, scope())));
                 }
                 then(honest);
             }

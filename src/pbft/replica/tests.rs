@@ -95,7 +95,7 @@ impl TestReplica {
                             continue;
                         };
                         self.record_own(&message);
-                        inputs.push(Input::Own(VerifiedFrame::own(message).unwrap()));
+                        inputs.push(Input::Own(VerifiedFrame::own(scope(), message).unwrap()));
                     }
                     Output::Act(ReplicaEffect::Judge { sequence, value, .. }) => {
                         inputs.push(Input::Verdict { sequence, digest: value.digest(), acceptable: true })
@@ -165,15 +165,15 @@ impl TestReplica {
         if let TestMessage::NewView = message {
             self.messages.push(message);
             let input = if signer == Some(SeatNo(self.me)) {
-                Input::Own(VerifiedFrame(verified))
+                Input::Own(VerifiedFrame(verified, scope()))
             } else {
-                Input::Received(VerifiedFrame(verified))
+                Input::Received(VerifiedFrame(verified, scope()))
             };
             return self.step(input);
         }
         if signer != Some(SeatNo(self.me)) {
             self.messages.push(message);
-            self.step(Input::Received(VerifiedFrame(verified)));
+            self.step(Input::Received(VerifiedFrame(verified, scope())));
         }
     }
 }

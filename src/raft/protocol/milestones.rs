@@ -206,15 +206,18 @@ impl Milestones {
         Milestone { progress, code: *key.derive("aegis/milestone/1", &context) }
     }
 
-    /// Returns true if a milestone shows that this node has lost writes.
-    fn learn(&self, keeper: RawId, milestone: Milestone) -> bool {
+    /// Returns true if a milestone shows that this node has lost writes. The node has started with the key `seat`, with
+    /// which it may have signed before it changed to the key in the milestone.
+    fn learn(&self, keeper: RawId, milestone: Milestone, seat: Option<[u8; 32]>) -> bool {
         let progress = milestone.progress;
         if progress.run == self.run || progress.counter <= self.counter_at_start || self.seal(progress) != milestone {
             return false;
         }
         tracing::error!(target: LOG_TARGET, keeper, "this node has lost writes: its data folder was set back");
         let state = &mut *self.state();
-        state.memory.lost.get_or_insert_default().add(&progress);
+        let lost = state.memory.lost.get_or_insert_default();
+        lost.add(&progress);
+        lost.seats.extend(seat);
         state.memory.offset = state.memory.offset.max(progress.counter.saturating_sub(self.store.synced_batches()));
         state.save_at = Some(Instant::now());
         true
@@ -252,7 +255,7 @@ pub(crate) struct MilestoneExchange {
     pub(crate) milestones: Milestones,
     pub(crate) core: Core,
     pub(crate) peers: Peers,
-    pub(crate) seat: Option<[u8; 32]>,
+    pub(crate) seat: watch::Receiver<Option<[u8; 32]>>,
     pub(crate) findings: Arc<Acknowledgements>,
 }
 
@@ -278,7 +281,7 @@ impl MilestoneExchange {
 
     async fn exchange(&self, saved_offset: &watch::Sender<u64>) {
         let (milestones, began) = (&self.milestones, Instant::now());
-        let own = milestones.store.identity().node_id;
+        let (own, first_seat) = (milestones.store.identity().node_id, *self.seat.borrow());
         let (mut keepers, mut calls) = (BTreeMap::<RawId, Keeper>::new(), FuturesUnordered::new());
         let mut ticks = interval(TELL_EVERY);
         ticks.set_missed_tick_behavior(MissedTickBehavior::Delay);
@@ -303,7 +306,7 @@ impl MilestoneExchange {
                     (keeper.is_busy, keeper.was_tried) = (false, true);
                     if let Some((told, returned)) = answer
                         && keeper.told.replace(told).is_none()
-                        && returned.is_some_and(|milestone| milestones.learn(member, milestone))
+                        && returned.is_some_and(|milestone| milestones.learn(member, milestone, first_seat))
                     {
                         self.findings.report(own);
                     }
@@ -321,7 +324,7 @@ impl MilestoneExchange {
     /// Returns the members and this node's progress, or `None` if the core has stopped.
     async fn progress(&self, offset: u64) -> Option<(BTreeSet<RawId>, Progress)> {
         // The counter is read first, so that the vote and the log are at least as new.
-        let (counter, seat) = (self.milestones.store.synced_batches().saturating_add(offset), self.seat);
+        let (counter, seat) = (self.milestones.store.synced_batches().saturating_add(offset), *self.seat.borrow());
         let run = self.milestones.run;
         let read = self.core.with_raft_state(move |state| {
             let members = state.membership_state.effective().nodes().map(|(member, _)| *member).collect();

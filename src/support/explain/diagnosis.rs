@@ -18,6 +18,7 @@ use aegis_answers::RemedyCommand;
 use aegis_answers::cluster::{Hindrance, Member};
 use aegis_answers::committee::CommitteeOverview;
 use aegis_answers::node::{ClusterStatus, NodeReading};
+use aegis_ledger::{ProposalNo, SeatName};
 use jiff::{SignedDuration, Timestamp, Unit};
 use serde::Serialize;
 
@@ -43,6 +44,8 @@ pub struct Examination<'a> {
     pub nodes: &'a [NodeReading],
     /// The seats and their nodes, if the cluster has a committee.
     pub committee: Option<&'a CommitteeOverview>,
+    /// The open votes on new keys that the administrator has proposed, by the names of their seats.
+    pub proposed_keys: &'a BTreeMap<SeatName, ProposalNo>,
     /// The nodes whose API should have answered and did not, by their numbers.
     pub api_faults: &'a BTreeMap<u64, ApiFault>,
     /// A number that no node has had, if one is known.

@@ -120,13 +120,14 @@ impl Plan {
     #[must_use]
     pub fn with_liar(seed: u64) -> Self {
         let (random, plan) = (&mut Random::new(seed.rotate_left(32)), Self::of(seed));
-        Self {
+        let suspect = *random.pick(&[1, 1, 2, 3, 4, 4, 4, 5]).unwrap();
+        let plan = Self {
             voters: 3,
             witnesses: 1,
             has_committee: true,
             level: Level::LATEST.number(),
             rises: false,
-            suspect: *random.pick(&[1, 1, 2, 3, 4, 4, 4, 5]).unwrap(),
+            suspect,
             lies: Vec::new(),
             // Only calm runs test that every ballot counts.
             faults: if random.chance(200) { Vec::new() } else { plan.faults },
@@ -137,6 +138,13 @@ impl Plan {
             restores: false,
             sets_back: false,
             ..plan
+        };
+        // A voter that lies can stop the cluster, and a restore ends a replacement or a founding.
+        match random.below(5) {
+            0 => Self { rotated: Some(random.between(1, 4)), ..plan },
+            1 if suspect == 4 => Self { replaced: Some(random.between(1, 4)), ..plan },
+            2 if suspect >= 4 => Self { founds: true, deletes: false, ..plan },
+            _ => plan,
         }
     }
 }

@@ -14,9 +14,11 @@ const WRITES_BESIDE_FAULT_WITHIN: Duration = Duration::from_secs(20);
 /// A voter can give a learner a later term, for which the leader steps down only after a pause (ADR 72).
 const MISLED_LEARNER_WRITES_WITHIN: Duration = Duration::from_secs(70);
 const CERTIFICATES_WITHIN: Duration = Duration::from_secs(60);
+/// The nodes ask each other every five seconds, and a disk counts as stalled after ten.
+const NOTICED_WITHIN: Duration = Duration::from_secs(16);
 /// These findings of the doctor are true after all faults have ended: they describe the plan, or the last ten minutes.
-const EXPECTED: [&str; 6] =
-    ["voters_even", "committee_small", "level_kept_back", "backup_old", "disk_slow", "link_full"];
+const EXPECTED: [&str; 7] =
+    ["voters_even", "old_seat_key", "committee_small", "level_kept_back", "backup_old", "disk_slow", "link_full"];
 
 /// The liar runs honest code again, but maybe from an older copy of its folder. If it wins an election with a forged entry in
 /// its log, it stops the cluster, as a dishonest voter can.
@@ -127,8 +129,17 @@ pub(crate) fn finishes_its_work(cluster: &mut Cluster) -> Result<(), String> {
     finished.ok_or_else(|| format!("a node is not ready, or a vote has no certificate: {}", last.unwrap()))
 }
 
-pub(crate) fn certifies_a_new_vote(cluster: &mut Cluster) -> Result<(), String> {
-    let (node, key) = (cluster.honest()[0], format!("new-{}", cluster.now_ms()));
+/// Returns true if the doctor says that the cluster survives the loss of a node. It gets the time to notice the present faults.
+pub(crate) fn is_said_to_survive(cluster: &mut Cluster, via: u64) -> bool {
+    // A disk's fault shows only at a write.
+    let is_written = first_without_write(cluster, &[via], WRITES_WITHIN).is_none();
+    cluster.run_for(NOTICED_WITHIN);
+    let said = cluster.cli("doctor").stdout;
+    is_written && said.lines().next().is_some_and(|headline| headline.contains("survives the loss of"))
+}
+
+pub(crate) fn certifies_a_new_vote(cluster: &mut Cluster, node: u64) -> Result<(), String> {
+    let key = format!("new-{}", cluster.now_ms());
     let certified = cluster.within(cluster.patience(CERTIFICATES_WITHIN), |cluster| {
         let opened = cluster.try_post(node, "/proposals", Some(&key), &proposal("Afterwards", 5))?;
         let id = opened.body["proposal_id"].as_str()?;

@@ -18,7 +18,7 @@ enum Stage {
 
 pub(crate) struct Replacement {
     pub(crate) old: u64,
-    new: u64,
+    pub(crate) new: u64,
     stage: Stage,
 }
 
@@ -46,6 +46,8 @@ impl Replacement {
         self.stage = match &self.stage {
             Stage::NotBegun => {
                 match cluster.world.random.below(3) {
+                    // A lost node would be a second fault beside the liar.
+                    _ if cluster.unscripted.is_some() => {}
                     0 => cluster.kill(old),
                     1 => cluster.set_disk(old, Disk::Failing),
                     _ => {}
@@ -59,6 +61,7 @@ impl Replacement {
                 Some(exit) => match exit.stdout.split_once(" proposes to give") {
                     Some((proposal, _)) => Stage::Vote(proposal.to_owned()),
                     None => {
+                        cluster.unscripted.take_if(|(liar, _)| *liar == old);
                         cluster.discard(old);
                         Stage::Done
                     }
@@ -79,7 +82,7 @@ impl Replacement {
     /// Takes the remaining steps after the faults have ended.
     pub(crate) fn finish(&mut self, cluster: &mut Cluster) {
         let is_other = |node: &u64| ![self.old, self.new].contains(node);
-        let via = cluster.ids().into_iter().find(is_other).unwrap();
+        let via = cluster.honest().into_iter().find(is_other).unwrap();
         let done = cluster.within(2 * PATIENCE, |cluster| {
             self.advance(cluster, via);
             cluster.run_for(Duration::from_millis(500));

@@ -5,14 +5,16 @@ use std::io::Cursor;
 use std::ops::Range;
 
 use aegis_ledger::{Founding, Outcome, Statement};
+use aegis_sim::replay::{self, Recording};
 use aegis_verify::{BundleFile, Check, Checks, Pin, read_audit_export};
 use serde_json::Value;
 
 use crate::cluster::{AGENTS, Cluster, OPERATOR};
 use crate::deletions::{Deletions, exported_ballots, exported_bundle};
 use crate::fact::Ballot;
-use crate::invariants::{ClientHistory, Invariant};
+use crate::invariants::{ClientHistory, Invariant, Signatures};
 use crate::order::{CLUB_ELECTORS, CLUB_TITLE};
+use crate::plan::Plan;
 use crate::recovery;
 use crate::rotation::Rotation;
 use crate::world::ProcessId;
@@ -89,7 +91,7 @@ impl Review<'_> {
         recovery::correct_false_time(cluster);
         self.await_clients(cluster);
         if !cluster.invariants.liars().is_empty() {
-            recovery::certifies_a_new_vote(cluster)?;
+            recovery::certifies_a_new_vote(cluster, cluster.honest()[0])?;
         }
         recovery::finishes_its_work(cluster)
     }
@@ -100,6 +102,21 @@ impl Review<'_> {
             assert_eq!(exit.code, Some(0), "{exit:?}");
         }
     }
+}
+
+/// Each node of a plan has the seat with its own number, counted from 0.
+pub(crate) fn replay_steps(cluster: &mut Cluster, plan: &Plan) {
+    if !plan.has_committee {
+        return;
+    }
+    let liars = cluster.invariants.liars().iter().filter(|liar| **liar <= plan.voters + plan.witnesses);
+    let faulty = liars.map(|liar| u8::try_from(liar - 1).unwrap()).collect();
+    let Signatures { steps, may_be_founded, .. } = &mut cluster.invariants.signatures;
+    let name = format!("seed {}", plan.seed);
+    let replayed =
+        replay::check(&[Recording { name, faulty, is_founded: *may_be_founded, steps: std::mem::take(steps) }]);
+    Invariant::OneSignature.require(replayed.is_ok(), || replayed.clone().unwrap_err());
+    cluster.note(OPERATOR, format_args!("* the proof allows these steps: {}", replayed.unwrap().replace('\n', ",")));
 }
 
 fn text(value: &Value) -> String {

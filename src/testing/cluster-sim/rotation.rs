@@ -18,6 +18,8 @@ pub struct Rotation {
     subject: String,
     /// The proposal of the new key.
     proposal: String,
+    /// Whether the node has had the key since before the vote. Otherwise the operator swaps the file, as for released versions.
+    is_ahead: bool,
     is_swapped: bool,
     /// The public key, once all seats have had shares of it.
     shared_key: Option<Value>,
@@ -29,8 +31,13 @@ impl Rotation {
         cluster.cli_ok("act allow-signers");
         let subject = certified_subject(cluster, 1);
         let asked = cluster.cli_json(&format!("committee rotate-key node-{node} --out {KEY_FILE}"));
+        let is_ahead = cluster.world.random.chance(500);
+        if is_ahead {
+            cluster.give_seat_key(node, KEY_FILE);
+        }
         Self {
             node,
+            is_ahead,
             subject,
             proposal: asked["proposal_id"].as_str().unwrap().to_owned(),
             is_swapped: false,
@@ -62,12 +69,14 @@ impl Rotation {
         }
     }
 
-    /// Restarts the node with its new key, if the node `via` shows the new committee. Returns true once that is done.
+    /// Gives the node its new key, if the node `via` shows the new committee. Returns true once that is done.
     pub fn swap(&mut self, cluster: &mut Cluster, via: u64) -> bool {
         if !self.is_swapped && cluster.get_stale(via, "/committee").is_some_and(|it| it.body["epoch"] == 1) {
-            cluster.note(self.node, "* gets its new seat key");
-            fs::copy(cluster.world.path(KEY_FILE), cluster.file(self.node, "seat-key.pem")).unwrap();
-            restart(cluster, self.node);
+            if !self.is_ahead {
+                cluster.note(self.node, "* gets its new seat key");
+                fs::copy(cluster.world.path(KEY_FILE), cluster.file(self.node, "seat-key.pem")).unwrap();
+                restart(cluster, self.node);
+            }
             self.is_swapped = true;
         }
         self.is_swapped

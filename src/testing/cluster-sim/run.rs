@@ -13,7 +13,7 @@ use crate::lies::{self, Lie};
 use crate::order::Load;
 use crate::plan::Plan;
 use crate::replacement::Replacement;
-use crate::review::Review;
+use crate::review::{self, Review};
 use crate::rotation::Rotation;
 use crate::world::ProcessId;
 use crate::{accidents, durability, recovery};
@@ -115,6 +115,9 @@ impl Run {
             self.rotate();
             self.replace();
             self.appoint();
+            if self.plan.has_committee && self.cluster.world.random.chance(60) {
+                self.check_headline();
+            }
             if let Some(backup) = &mut self.backup
                 && self.cluster.world.random.chance(150)
             {
@@ -147,6 +150,7 @@ impl Run {
             deletions: self.deletions.as_mut(),
         };
         review.check(&mut self.cluster);
+        review::replay_steps(&mut self.cluster, &self.plan);
         if let Some(backup) = self.backup.take() {
             backup.restore(&mut self.cluster, self.plan.deletes);
             review.disturbances.push(began_ms..self.cluster.now_ms());
@@ -181,7 +185,7 @@ impl Run {
         self.cluster.note(OPERATOR, "* the faults pause");
         if self.plan.unscripted.is_some() {
             if self.cluster.invariants.trusts_raft() {
-                recovery::works_without(&mut self.cluster, self.plan.suspect, true);
+                recovery::works_without(&mut self.cluster, self.plan.suspect, self.rotation.is_none());
             }
             return;
         }
@@ -211,6 +215,26 @@ impl Run {
         }
     }
 
+    /// Whenever the doctor says that the cluster survives the loss of a node, any node can go, while the present faults last.
+    fn check_headline(&mut self) {
+        let is_founding = self.appointment.is_some() && self.cluster.invariants.signatures.may_be_founded;
+        let Some(via) = self.calm_node().filter(|_| self.cluster.invariants.liars().is_empty() && !is_founding) else {
+            return;
+        };
+        if !recovery::is_said_to_survive(&mut self.cluster, via) {
+            return;
+        }
+        let (node, occupied) = (self.any_node(), self.occupied());
+        let mut others = self.cluster.running().into_iter().filter(|it| *it != node && self.is_calm(*it));
+        let is_member = |id: &u64| self.replacement.as_ref().is_none_or(|it| it.is_done() || *id != it.new);
+        if let Some(via) = others.find(is_member).filter(|_| !occupied.contains(&node)) {
+            self.cluster.note(OPERATOR, "* the doctor's headline is tested");
+            self.begin("Kill".to_owned(), node, vec![node], true, |it| Fault::Kill.begin(it, &[node]));
+            recovery::require(&mut self.cluster, |cluster| recovery::certifies_a_new_vote(cluster, via));
+            self.repair(self.ongoing.len() - 1);
+        }
+    }
+
     fn inspect_disks(&mut self) {
         let is_replacing = self.replacement.as_ref().is_some_and(|it| it.has_begun() && !it.is_done());
         if let Some(node) = self.calm_node().filter(|_| !is_replacing)
@@ -236,7 +260,7 @@ impl Run {
     }
 
     fn replace(&mut self) {
-        let (via, is_calm) = (self.calm_node(), self.is_calm(self.plan.suspect));
+        let (via, is_calm) = (self.calm_node(), self.plan.replaced.is_some_and(|it| self.is_calm(it)));
         if let (Some(replacement), Some(via)) = (&mut self.replacement, via)
             && (replacement.has_begun() || is_calm)
         {

@@ -15,7 +15,10 @@ use aegis_simulation::run::Run;
 use clap::Parser;
 
 /// Many seeds are a good test only if each of these occurs. The texts are parts of lines in the trace.
-const RARE_EVENTS: [&str; 9] = [
+const RARE_EVENTS: [&str; 12] = [
+    " enter_with_value",
+    " certify_change",
+    "the doctor's headline is tested",
     "replaced the tables",
     "a view has started",
     "the leader is treated as failed",

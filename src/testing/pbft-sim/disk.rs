@@ -4,7 +4,7 @@ use std::cell::RefCell;
 use std::collections::{BTreeMap, VecDeque};
 use std::rc::Rc;
 
-use aegis_pbft::{Disk, SafetyWrite};
+use aegis_pbft::{Disk, Draft, GuardStep, QuorumRecord, Safety, SafetyWrite};
 
 /// A failed write. The writer does not know whether the batch is on disk.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -31,6 +31,8 @@ struct SimulatedDiskState {
     forgets: usize,
     fault: Option<WriteFailed>,
     writes: u64,
+    hides_proofs: bool,
+    steps: Vec<GuardStep>,
 }
 
 fn put(records: &mut DiskRecords, changes: Vec<SafetyWrite>) {
@@ -62,6 +64,16 @@ impl SimDisk {
         self.0.borrow_mut().forgets = batches;
     }
 
+    /// Simulates a bug: a restarted process does not read which values it has committed to.
+    pub fn hide_proofs(&self) {
+        self.0.borrow_mut().hides_proofs = true;
+    }
+
+    /// Returns the steps of the safety module since the last call.
+    pub(crate) fn take_steps(&self) -> Vec<GuardStep> {
+        std::mem::take(&mut self.0.borrow_mut().steps)
+    }
+
     /// Simulates a power loss, which only durable data survives.
     pub fn lose_power(&self) {
         self.0.borrow_mut().cached.clear();
@@ -81,6 +93,9 @@ impl SimDisk {
         for batch in &state.cached {
             put(&mut records, batch.clone());
         }
+        records.retain(|_, it| {
+            !state.hides_proofs || !matches!(QuorumRecord::decode(it), Ok(Some(QuorumRecord::Prepared(_))))
+        });
         records.into_iter().collect()
     }
 
@@ -107,5 +122,9 @@ impl Disk for SimDisk {
             put(&mut state.durable, oldest);
         }
         fault.map_or(Ok(()), Err)
+    }
+
+    fn accepted(&mut self, safety: &Safety, draft: &Draft) {
+        self.0.borrow_mut().steps.extend(GuardStep::of(safety, draft));
     }
 }

@@ -52,7 +52,8 @@ pub struct RunHistory {
 }
 
 impl RunHistory {
-    pub(crate) const fn new(scope: Scope) -> Self {
+    #[must_use]
+    pub const fn new(scope: Scope) -> Self {
         Self {
             scope,
             closings: 0,

@@ -15,7 +15,7 @@
 //!
 //! [`twins`] is a second, smaller world, in which the leader gives the seats different histories.
 //!
-//! This crate uses no real network, file or clock.
+//! [`replay`] checks the steps of a run against the proof of agreement. The runs use no real network, file or clock.
 
 pub mod actors;
 pub mod clock;
@@ -29,6 +29,7 @@ pub mod node;
 mod packet;
 pub mod plan;
 pub mod random;
+pub mod replay;
 pub mod soak;
 pub mod trace;
 pub mod twins;

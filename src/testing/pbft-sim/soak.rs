@@ -9,6 +9,7 @@ use crate::history::Opinion;
 use crate::net::LinkConditions;
 use crate::plan::Plan;
 use crate::random::Random;
+use crate::replay::Recording;
 use crate::world::{RunFailure, Simulation};
 
 /// The duration of the phase with faults.
@@ -17,7 +18,7 @@ const FAULTS_MS: u64 = 20_000;
 const SETTLE_MS: u64 = 240_000;
 
 /// The result of a run.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub struct SoakResult {
     /// The digest of the log of the run. Runs of the same seed have the same digest.
     pub digest: aegis_crypto::Digest,
@@ -27,6 +28,7 @@ pub struct SoakResult {
     pub certified: usize,
     /// How often a validator has entered a view.
     pub views: u64,
+    pub recording: Recording,
 }
 
 /// Runs the simulation of a seed.
@@ -59,6 +61,7 @@ pub fn run(seed: u64) -> Result<SoakResult, RunFailure> {
         events: world.invariants().events(),
         certified: world.history().certified(),
         views: world.invariants().views_entered(),
+        recording: world.recording(),
     })
 }
 

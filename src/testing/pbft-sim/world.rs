@@ -10,7 +10,8 @@ use std::sync::Arc;
 
 use aegis_crypto::{Committee, Digest, SeatNo, SeatSet};
 use aegis_pbft::{
-    EpochStart, Frame, Input, Message, MessageVerifier, ReplicaEffect, Scope, Sequence, Setup, To, Validator, Value,
+    EpochStart, Frame, GuardStep, Input, Message, MessageVerifier, ReplicaEffect, Scope, Sequence, Setup, To,
+    Validator, Value,
 };
 
 use crate::actors::{Actor, ActorContext, ActorMessage};
@@ -24,6 +25,7 @@ use crate::node::{SimulatedNode, key};
 use crate::packet::{Packet, label};
 use crate::plan::Plan;
 use crate::random::Random;
+use crate::replay::Recording;
 use crate::trace::Trace;
 
 /// Interval at which actors can act without an incoming message.
@@ -88,6 +90,7 @@ pub struct Simulation {
     facts: EventFacts,
     invariants: Invariants,
     trace: Trace,
+    steps: Vec<GuardStep>,
 }
 
 /// The scope of all simulated committees.
@@ -140,6 +143,7 @@ impl Simulation {
             facts: EventFacts::default(),
             invariants: Invariants::default(),
             trace: Trace::default(),
+            steps: Vec::new(),
         }
     }
 
@@ -204,6 +208,16 @@ impl Simulation {
     #[must_use]
     pub const fn trace(&self) -> &Trace {
         &self.trace
+    }
+
+    #[must_use]
+    pub fn recording(&self) -> Recording {
+        Recording {
+            name: self.name.clone(),
+            faulty: self.faulty_seats.keys().map(|seat| seat.0).collect(),
+            is_founded: false,
+            steps: self.steps.iter().map(|step| serde_json::json!(step)).collect(),
+        }
     }
 
     /// The observations of the invariants so far.
@@ -396,6 +410,7 @@ impl Simulation {
     }
 
     fn check(&mut self) -> Result<(), RunFailure> {
+        self.steps.extend(self.nodes.iter().flat_map(|node| node.disk.take_steps()));
         let facts = std::mem::take(&mut self.facts);
         let honest = self.honest();
         let stage = Stage {

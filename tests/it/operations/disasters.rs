@@ -26,6 +26,11 @@ fn every_command_of_the_page_for_three_nodes_works() {
 }
 
 #[test]
+fn three_running_nodes_get_four_seats_and_a_new_authority_without_a_restart() {
+    drill("tests/it/operations/machines.sh", |said| said.contains("reached every goal"));
+}
+
+#[test]
 fn the_cluster_is_what_it_was_after_the_loss_of_one_disk_and_of_all() {
     drill("tests/it/operations/disasters.sh", |said| said.matches("is what it was").count() == 5);
 }

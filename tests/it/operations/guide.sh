@@ -120,7 +120,7 @@ register() {
 # Nobody is to wait for the votes of whoever has only joined.
 leave() { aegis agent remove "$(aegis agent list | awk -v name="$1" '$NF == name { print $1 }')"; }
 
-jwk_of() { (on "$1" aegis keygen "$2") | grep -o '{.*}'; }
+jwk_of() { (on "$1" aegis cluster folder seat-key --dir /var/lib/aegis) | tr -d ' \n'; }
 
 scraped() {
     local query='http://127.0.0.1:9090/api/v1/query?query=count(up==1)'
@@ -243,11 +243,11 @@ follow() {
         agree "${line/5/6}"
         stop 6
         ;;
-    'aegis keygen /var/lib/aegis/seat-key.pem') ;; # On each node, with the command that follows.
-    'aegis keygen /var/lib/aegis/'*) key=$(jwk_of 1 "${line##* }") && echo "$key" >/run/key ;;
+    *' --through "$THROUGH"'*) ;; # machines.sh runs these.
+    'aegis cluster folder seat-key') ;; # On the nodes, with the command that follows.
     'aegis committee rotate-key '*)
         line=${line/node-2/node-1}
-        run "${line%% --public-key*} --public-key '$(cat /run/key)'"
+        run "${line%% --public-key*} --public-key '$(jwk_of 1)'"
         ;;
     'aegis committee found --out founding.json')
         decide 'Before the loss'
@@ -392,7 +392,7 @@ exchange_authority() {
 
 # A cluster without a committee, on the machines of the other one, which waits.
 found_the_first() {
-    local id jwk proposal seats=()
+    local id proposal seats=()
     for id in $(running); do stop "$id"; done
     mv "$machines" /run/waiting && mkdir "$machines"
     mv /secure/cluster /secure/waiting
@@ -404,12 +404,7 @@ found_the_first() {
     voters=(alice)
     proposal=$(aegis propose --quiet --open --title 'Open before')
     for id in 1 2 3; do
-        jwk=$(jwk_of "$id" /var/lib/aegis/seat-key.pem)
-        seats+=(--seat "node-$id=$jwk")
-        printf '\n[committee]\nkey = "seat-key.pem"\n' >>"$machines/$id/node.toml"
-        stop "$id"
-        start "$id"
-        until_true "node $id is back" members 3
+        seats+=(--seat "node-$id=$(jwk_of "$id")")
     done
     aegis committee found --out founding.json "${seats[@]}" --yes
     vote "$proposal"

@@ -153,6 +153,7 @@ rm -r c/node-1/store
 shows snapshot restore backup --to c/node-1/node.toml
 test -d c/node-1/store
 delivers cluster folder state --dir c/node-1
+delivers cluster folder seat-key --dir own
 delivers_text cluster folder backup 2000000000000 --dir c/node-1
 cp -r c/node-1 earlier
 aegis restore c/node-1

@@ -71,7 +71,7 @@ async fn a_closed_cluster_stays_closed_or_the_command_warns() {
 
     ok(&cluster, "init --dir ~/c --renew-authority");
     let (_, told) = restore("~/closed.snapshot");
-    assert!(told.contains("an authority that the old nodes no longer trusted"), "{told}");
+    assert!(!told.contains("authority"), "a newer authority is none that the nodes have dropped: {told}");
 
     for id in [1, 2] {
         fs::remove_dir_all(cluster.node_dir(id)).unwrap();

@@ -375,6 +375,7 @@ impl Backend for TestNode {
             settings: Default::default(),
             admin_token_check: 0,
             authorities: Vec::new(),
+            certificate: None,
         })))
     }
 

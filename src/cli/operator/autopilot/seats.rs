@@ -10,7 +10,9 @@ use aegis_ledger::SeatName;
 use aegis_node::folder::Register;
 
 use crate::connection::context::Context;
+use crate::operator::committee::proposed_keys;
 use crate::operator::doctor::remedies::OperatorShell;
+use crate::operator::key_history::KeyHistory;
 use crate::terminal::failure::Failure;
 
 /// Returns a paragraph for each silent seat.
@@ -34,7 +36,11 @@ pub(super) async fn advice(
         )]);
     }
     let mut spare = spare_keys(context, client, status).await?.into_iter();
+    let proposed = proposed_keys(client).await?;
     let paragraphs = silent.iter().map(|seat| {
+        if let Some(id) = proposed.get(seat) {
+            return format!("The committee's seat {seat} is silent. {id} proposes a new key for it, and waits for the agents' votes.");
+        }
         let rotate = |key: &str| shell.command(&format!("aegis committee rotate-key {} {key}", quoted(seat.as_str())));
         let how = match spare.next() {
             Some((node, key)) => format!(
@@ -43,8 +49,7 @@ pub(super) async fn advice(
             ),
             None => format!(
                 "propose a new key:\n  {}\n\
-                 When the agents have approved it, move the file to a node without a seat, name it in \
-                 `committee.key`, and restart that node.",
+                 Move the file into the folder `seat-keys` of a node without a seat.",
                 rotate("--out seat-key.pem")
             ),
         };
@@ -64,17 +69,14 @@ async fn spare_keys(
     let Some(register) = operator.map(Register::read).transpose()?.flatten() else {
         return Ok(Vec::new());
     };
-    let committee = client.committee().await?.value;
+    let history = KeyHistory::ask(client).await?;
     let answering = status.members.iter().filter(|member| !member.is_silent());
     let mut answering: Vec<_> = answering.collect();
     answering.sort_by_key(|member| !member.votes());
     let spare = answering.into_iter().filter_map(|member| {
         let key = register.nodes.get(&member.id.0)?.seat_key?;
-        // If a seat has the node's name and another key, the node's key was replaced, and must not return.
-        let is_used = committee
-            .members
-            .iter()
-            .any(|seat| seat.public_key == key || seat.node == Some(member.id) || seat.name.as_str() == member.name);
+        let is_used = history.has_dropped(key)
+            || history.present.iter().any(|seat| seat.public_key == key || seat.node == Some(member.id));
         (!is_used).then(|| (member.id, serde_json::json!(key).to_string()))
     });
     Ok(spare.collect())

@@ -1,10 +1,12 @@
 //! `aegis committee found`: the administrators appoint a new committee, because the old one has lost its quorum for
 //! good or because there was none.
 
+mod effects;
 mod seats;
 mod tables;
 
 use std::path::{Path, PathBuf};
+use std::time::Duration;
 
 use aegis_client::{Client, trusted};
 use aegis_crypto::claims::{FoundedSeat, FoundingClaims};
@@ -14,18 +16,22 @@ use aegis_ledger::{Founding, FoundingFile, Genesis, STATEMENT_BYTES_MAX};
 use aegis_node::folder::administrator_keys;
 use clap::Args;
 use serde_json::json;
+use tokio::time::{Instant, sleep};
 
+use super::seat_machines::SeatMachines;
 use crate::connection::context::Context;
 use crate::terminal::console::plain;
 use crate::terminal::failure::{Exit, Failure};
 use crate::terminal::jwk::parse_jwk;
+pub(crate) use effects::LOST_KEYS;
 
-/// The warning of a restore and of a founding in a cluster with signers.
-pub(crate) const LOST_KEYS: &str = "every signer gets a new key, which its verifiers must fetch again (`aegis signer key`).\n\
-    A Safe has no new owners: it pays only as long as a quorum of the seats have their old keys, so keep these.";
+const POLL: Duration = Duration::from_millis(500);
 
 #[derive(Debug, Args)]
 pub(crate) struct FoundArgs {
+    /// Give each voting node and witness a seat, whose key it makes through this shell command, as for `aegis init`
+    #[arg(long, value_name = "COMMAND", conflicts_with_all = ["seats", "sign"])]
+    through: Option<String>,
     /// A seat and its public key, like node-1={"crv":"Ed25519",...}; by default the nodes that answer keep their
     /// seats, and other nodes get one if the operator's folder has their key
     #[arg(long = "seat", value_name = "NAME=JWK", value_parser = parse_seat, conflicts_with = "sign")]
@@ -54,15 +60,31 @@ pub(crate) async fn run(context: &mut Context<'_>, client: &Client, args: &Found
     let genesis = client.genesis().await?;
     let token_file = context.global.token_file.clone();
     let operator = token_file.as_deref().map(secret::parent);
+    let keys = own_keys(&genesis, operator, &args.keys)?;
     let (path, claims, mut file) = match (&args.sign, &args.out) {
         (Some(begun), _) => {
             let file = trusted::read_founding(begun)?;
-            (begun, claims_of(begun, &file)?, file)
+            let claims = claims_of(begun, &file)?;
+            let seats = claims.seats.iter().map(|it| (it.name.as_str(), it.public_key.public_key().kid().to_string()));
+            confirm(context, client, seats.collect(), begun).await?;
+            (begun, claims, file)
+        }
+        (None, Some(out)) if out.exists() => {
+            return Err(Failure::say(Exit::Failed, format_args!("{} exists already; nothing was changed", out.display()))
+                .advise("name another file; or, if that founding was interrupted, finish it with --sign in place of the other options"));
         }
         (None, Some(out)) => {
-            let seats = match args.seats.as_slice() {
-                [] => seats::by_default(client, &genesis, operator).await?,
-                seats => seats.to_vec(),
+            let seats = match &args.through {
+                Some(through) => seats_through(context, client, through, out).await?,
+                None => {
+                    let seats = match args.seats.as_slice() {
+                        [] => seats::by_default(client, &genesis, operator).await?,
+                        seats => seats.to_vec(),
+                    };
+                    let shown = seats.iter().map(|(name, key)| (name.as_str(), key.public_key().kid().to_string()));
+                    confirm(context, client, shown.collect(), out).await?;
+                    seats
+                }
             };
             let file = FoundingFile { version: FoundingFile::VERSION, statements: Vec::new() };
             (out, draft(client, &genesis, seats).await?, file)
@@ -81,20 +103,11 @@ pub(crate) async fn run(context: &mut Context<'_>, client: &Client, args: &Found
             accepted.digest, accepted.index
         ));
     }
-    warn_of_lost_keys(context, client).await?;
-    let shown = path.display();
-    let seats = claims.seats.iter();
-    let seats: Vec<_> =
-        seats.map(|seat| format!("{} ({})", plain(&seat.name), seat.public_key.public_key().kid())).collect();
-    let question = format!(
-        "Appoint a committee of {}? No earlier committee confirms it, so everybody who verifies its \
-         certificates also needs {shown}.",
-        seats.join(", ")
-    );
-    if !context.console.confirm(&question)? {
+    if accepted.is_some() && !context.console.confirm("Accept these tables?")? {
         return Err(Failure::not_confirmed("--yes"));
     }
-    for key in own_keys(&genesis, operator, &args.keys)? {
+    let shown = path.display();
+    for key in keys {
         let statement = jws::sign(Typ::FOUNDING, &key, &claims).map_err(Failure::failed)?;
         // Ed25519 is deterministic, so a repeated signature is the same text.
         if !file.statements.contains(&statement) {
@@ -133,6 +146,9 @@ pub(crate) async fn run(context: &mut Context<'_>, client: &Client, args: &Found
             "if the cluster has changed since the first signature, remove {shown} and start again"
         ))
     })?;
+    if args.through.is_some() {
+        await_seats(context, client).await?;
+    }
     let committee = &founding.committee;
     let count = SeatCount::new(committee.seats.len()).map_or(0, SeatCount::count);
     context.console.show_answer(
@@ -147,16 +163,55 @@ pub(crate) async fn run(context: &mut Context<'_>, client: &Client, args: &Found
     )
 }
 
-async fn warn_of_lost_keys(context: &mut Context<'_>, client: &Client) -> Result<(), Failure> {
-    let keys = match client.committee().await {
-        Ok(committee) => committee.value.joint_keys,
-        Err(error) if error.refusal() == Some("no_committee") => None,
-        Err(error) => return Err(error.into()),
-    };
-    if keys.is_some_and(|keys| keys.has_signing_key) {
-        context.console.note(format_args!("warning: {LOST_KEYS}"));
+/// Each seat has its name, and its key or its machine.
+async fn confirm(
+    context: &mut Context<'_>,
+    client: &Client,
+    seats: Vec<(&str, String)>,
+    file: &Path,
+) -> Result<(), Failure> {
+    let names = Vec::from_iter(seats.iter().map(|(name, _)| *name));
+    context.console.note(effects::describe(client, &names, file).await?);
+    let seats = Vec::from_iter(seats.iter().map(|(name, place)| plain(&format!("{name} ({place})"))));
+    match context.console.confirm(&format!("Appoint a committee of {}?", seats.join(", ")))? {
+        true => Ok(()),
+        false => Err(Failure::not_confirmed("--yes")),
     }
-    Ok(())
+}
+
+/// The machines make their keys only after the administrator has agreed.
+async fn seats_through(
+    context: &mut Context<'_>,
+    client: &Client,
+    through: &str,
+    file: &Path,
+) -> Result<Vec<(String, Jwk)>, Failure> {
+    let machines = SeatMachines::find(context, through).await?;
+    let planned = machines.plan_founding(context)?;
+    let shown = planned.iter().map(|it| (it.name.as_str(), it.machine.member.api_address.clone()));
+    confirm(context, client, shown.collect(), file).await?;
+    let seats =
+        planned.into_iter().map(|it| Ok((it.name, it.key.map_or_else(|| machines.new_key(context, &it.machine), Ok)?)));
+    seats.collect()
+}
+
+/// Waits until all seats sign, or names those that do not.
+async fn await_seats(context: &mut Context<'_>, client: &Client) -> Result<(), Failure> {
+    let end = Instant::now() + Duration::from_secs(context.global.timeout);
+    loop {
+        let seats = client.committee().await?.value.members;
+        let silent = Vec::from_iter(seats.iter().filter(|it| it.node.is_none()).map(|it| it.name.as_str()));
+        if silent.is_empty() {
+            return Ok(());
+        }
+        if Instant::now() >= end {
+            context
+                .console
+                .warn(format_args!("these seats do not sign yet: {}; `aegis doctor` says why", silent.join(", ")));
+            return Ok(());
+        }
+        sleep(POLL).await;
+    }
 }
 
 /// Builds the statement to sign from the cluster's current state.

@@ -9,11 +9,13 @@ use aegis_answers::node::{ClusterStatus, NodeReading};
 use aegis_client::readings::{NodeReport, PATIENCE, first_status, read_nodes};
 use aegis_client::{Answer, Client, ClientError};
 use aegis_explain::{ApiFault, Diagnosis, Examination, diagnose_incarnations, diagnose_liar};
+use aegis_ledger::{ProposalNo, SeatName};
 use futures::future::join_all;
 use jiff::Timestamp;
 use serde_json::{Value, json};
 
 use super::remedies::OperatorShell;
+use crate::operator::committee::proposed_keys;
 use crate::terminal::failure::Failure;
 
 const TOKEN_REFUSED: Option<&str> = Some("unauthenticated");
@@ -22,6 +24,7 @@ const TOKEN_REFUSED: Option<&str> = Some("unauthenticated");
 pub(super) struct Survey {
     status: ClusterStatus,
     committee: Option<CommitteeOverview>,
+    proposed_keys: BTreeMap<SeatName, ProposalNo>,
     visits: Vec<NodeVisit>,
     /// What the nodes have reported to the first endpoint that knows the leader.
     relayed: Vec<NodeReading>,
@@ -61,7 +64,11 @@ impl Survey {
             Some(_) => Some(client.reading_stale().committee().await?.value),
             None => None,
         };
-        Ok(Self { status, committee, visits, relayed, answers })
+        let proposed_keys = match status.committee.as_ref().is_some_and(|it| !it.silent_seats.is_empty()) {
+            true => proposed_keys(&client.reading_stale()).await?,
+            false => BTreeMap::new(),
+        };
+        Ok(Self { status, committee, proposed_keys, visits, relayed, answers })
     }
 
     pub(super) fn diagnose(&self, shell: &OperatorShell) -> Diagnosis {
@@ -92,6 +99,7 @@ impl Survey {
             status: &self.status,
             nodes: &nodes,
             committee: self.committee.as_ref(),
+            proposed_keys: &self.proposed_keys,
             api_faults: &api_faults,
             unused_id: shell.unused_id(&self.status),
             now: Timestamp::now(),

@@ -1,19 +1,24 @@
 //! `aegis init --add-node`: creates the files of another node, with the settings of the running ones.
 
 use std::collections::BTreeMap;
+use std::time::SystemTime;
 
 use aegis_answers::RemedyCommand;
 use aegis_answers::cluster::{Member, NodeNumber};
 use aegis_answers::node::ClusterStatus;
 use aegis_crypto::Jwk;
 use aegis_ledger::Genesis;
-use aegis_node::folder::{ClusterFolder, NodeJob, NodePlan, Ports, Register, SEAT_KEY, SeatKey, StoreFolder};
+use aegis_node::folder::{
+    ClusterFolder, NodeJob, NodePlan, Ports, RecordedNode, Register, SEAT_KEY, SEAT_KEYS, SeatKey, StoreFolder,
+};
 use aegis_node::offline::SavedMember;
 use serde_json::json;
 
-use super::{InitArgs, find, first_port, no_ports, start_command};
+use super::{InitArgs, first_port, no_ports, start_command};
 use crate::connection::context::Context;
 use crate::operator::cluster::{self, ClusterCommand};
+use crate::operator::key_history::KeyHistory;
+use crate::operator::machines::is_staged;
 use crate::operator::old_nodes::OldNodes;
 use crate::operator::replace::ReplaceArgs;
 use crate::operator::running::{self, NotAsked, RunningCluster};
@@ -24,22 +29,33 @@ use crate::terminal::runtime::block_on;
 
 pub(super) fn run(context: &mut Context<'_>, args: &InitArgs) -> Result<(), Failure> {
     check(args)?;
-    let folder = find(&args.dir)?;
+    let folder = args.find_folder(context)?;
     let (register, genesis) = (folder.register()?, folder.read_genesis()?);
     let mut old = OldNodes::named(&args.settings_from, genesis.cluster_id())?;
     let running = block_on(running::ask(context, &folder))?;
     if let Ok(running) = &running {
         old.add_cluster(&running.settings);
+        old.known_at = Some(SystemTime::now());
     }
     let status = running.as_ref().ok().map(|running| &running.status);
     let nodes = KnownNodes::new(&register, status);
+    if let (Ok(running), Some(node)) = (&running, nodes.interrupted(context, args, &folder)?) {
+        check_delivery(&Ok(running), &[])?;
+        context.console.note(format_args!("An earlier command has created node {}.", node.id));
+        args.own.deliver(context, &folder, std::slice::from_ref(&node))?;
+        return join(context, (&folder, running), &node, register.nodes[&node.id].seat_key);
+    }
     let id = args.id.or(nodes.unused_id()).ok_or_else(|| unknown_numbers(&folder))?;
     let (mut node, skipped) = nodes.place(id, args)?;
     if args.own.through.is_some() {
-        check_delivery(&running, &skipped)?;
+        check_delivery(&running.as_ref(), &skipped)?;
     }
     args.own.complete(context, std::slice::from_mut(&mut node))?;
-    check_seat_key(&node, &register, &genesis)?;
+    let history = match &running {
+        Ok(running) if node.own_keys.is_some() => block_on(KeyHistory::ask(&running.client.reading_stale()))?,
+        _ => KeyHistory::default(),
+    };
+    check_seat_key(&node, &register, &genesis, &history)?;
     old.add_register(&register, |id, address| nodes.member(id).is_none_or(|it| it.api_address == address));
     (node.job, node.replaces) = (nodes.job(args, &old), args.replaces);
     node.zone = args.zones.first().cloned().or_else(|| old.facts.get(&args.replaces?)?.zone.clone());
@@ -65,12 +81,9 @@ pub(super) fn run(context: &mut Context<'_>, args: &InitArgs) -> Result<(), Fail
         }
     })?;
     if args.own.through.is_some() {
-        let join = join_command(&node, args.replaces);
-        context
-            .console
-            .note(format_args!("Created node {id}. If it has not joined when this command ends, run: {join}"));
+        context.console.note(format_args!("Created node {id}. If this command is interrupted, run it again."));
     }
-    args.own.deliver_all(&folder, new)?;
+    args.own.deliver(context, &folder, new)?;
 
     for (owner, address) in skipped {
         context.console.note(format_args!(
@@ -105,10 +118,7 @@ pub(super) fn run(context: &mut Context<'_>, args: &InitArgs) -> Result<(), Fail
         }
     }
     if let Some(running) = joined {
-        let (endpoints, token_file) = running.access.clone();
-        context.global.ca_file.get_or_insert_with(|| folder.authority());
-        (context.global.endpoint, context.global.token_file) = (endpoints, Some(token_file));
-        return join(context, &node, args.replaces, seat_key);
+        return join(context, (&folder, running), &node, seat_key);
     }
     context.console.line(next_steps(&folder, &node, args.replaces, seat_key));
     let replaced = args.replaces.and_then(|old| nodes.member(old));
@@ -119,21 +129,27 @@ pub(super) fn run(context: &mut Context<'_>, args: &InitArgs) -> Result<(), Fail
 }
 
 /// With an empty data folder, a node would not know what an old key has signed, and could contradict it.
-fn check_seat_key(node: &NodePlan, register: &Register, genesis: &Genesis) -> Result<(), Failure> {
+fn check_seat_key(
+    node: &NodePlan,
+    register: &Register,
+    genesis: &Genesis,
+    history: &KeyHistory,
+) -> Result<(), Failure> {
     let founders = genesis.seats().iter().map(|seat| seat.public_key);
     let mut known = founders.chain(register.nodes.values().filter_map(|it| it.seat_key));
-    match node.own_keys.as_ref().is_some_and(|own| known.any(|key| key == own.seat_key)) {
-        true => Err(Failure::say(
+    let is_used = |key| known.any(|it| it == key) || history.seat_with(key).is_some() || history.has_dropped(key);
+    match node.own_keys.as_ref().filter(|own| own.has_later_seat_keys || Some(own.seat_key).is_some_and(is_used)) {
+        Some(_) => Err(Failure::say(
             Exit::Negative,
             format_args!("{} has the seat key of an earlier node; nothing was changed", node.host),
         )
-        .advise(format_args!("delete {SEAT_KEY} in its folder, or give it a new volume"))),
-        false => Ok(()),
+        .advise(format_args!("delete {SEAT_KEY} and {SEAT_KEYS} in its folder, or give it a new volume"))),
+        None => Ok(()),
     }
 }
 
 /// A node that gets its files through a command starts by itself, and joins at once.
-fn check_delivery(running: &Result<RunningCluster, NotAsked>, skipped: &[(u64, String)]) -> Result<(), Failure> {
+fn check_delivery(running: &Result<&RunningCluster, &NotAsked>, skipped: &[(u64, String)]) -> Result<(), Failure> {
     match (running.as_ref().is_ok_and(|it| it.reaches_leader), skipped.first()) {
         (false, _) => Err(Failure::say(Exit::Failed, "no leader answers and accepts the token; nothing was changed")
             .advise("name the leader with --endpoint")),
@@ -147,12 +163,15 @@ fn check_delivery(running: &Result<RunningCluster, NotAsked>, skipped: &[(u64, S
 
 fn join(
     context: &mut Context<'_>,
+    (folder, running): (&ClusterFolder, &RunningCluster),
     node: &NodePlan,
-    replaced: Option<u64>,
     seat_key: Option<Jwk>,
 ) -> Result<(), Failure> {
+    let (endpoints, token_file) = running.access.clone();
+    context.global.ca_file.get_or_insert_with(|| folder.authority());
+    (context.global.endpoint, context.global.token_file) = (endpoints, Some(token_file));
     let (id, peer_address, api_address) = (NodeNumber(node.id), node.peer_address(), node.api_address());
-    let Some(old) = replaced else {
+    let Some(old) = node.replaces else {
         let add = ClusterCommand::AddLearner {
             id,
             name: node.name(),
@@ -261,6 +280,35 @@ impl<'a> KnownNodes<'a> {
         self.members.iter().find(|member| member.id.0 == id)
     }
 
+    /// Returns the node that the same command has created for this machine, if it has not joined the cluster.
+    fn interrupted(
+        &self,
+        context: &mut Context<'_>,
+        args: &InitArgs,
+        folder: &ClusterFolder,
+    ) -> Result<Option<NodePlan>, Failure> {
+        let waiting = self.waiting().filter(|(_, it)| args.own.through.is_some() && it.replaces == args.replaces);
+        let waiting = waiting.filter_map(|(id, it)| {
+            let node = NodePlan::at(id, &it.api_address, it.peer_address.as_deref())?;
+            Some(NodePlan { job: it.job_without_vote.unwrap_or(NodeJob::Voter), replaces: it.replaces, ..node })
+        });
+        let Some(node) =
+            waiting.filter(|it| args.hosts == [it.host.as_str()] && args.id.is_none_or(|id| id == it.id)).last()
+        else {
+            return Ok(None);
+        };
+        let member = args.own.read(context, &[&node.host])?.pop().and_then(|keys| keys.member);
+        Ok(member.map_or(is_staged(folder, node.id), |(_, id)| id == node.id).then_some(node))
+    }
+
+    /// Returns the nodes in the register that the cluster has never had. They may be about to join.
+    fn waiting(&self) -> impl Iterator<Item = (u64, &'a RecordedNode)> {
+        let nodes = self.register.nodes.iter().map(|(id, node)| (*id, node));
+        nodes.filter(|(id, node)| {
+            !node.is_gone && self.member(*id).is_none() && !self.removed.contains(&NodeNumber(*id))
+        })
+    }
+
     fn unused_id(&self) -> Option<u64> {
         let known = self.members.iter().map(|member| &member.id).chain(self.removed);
         let ids = known.map(|id| id.0).chain(self.register.nodes.keys().copied());
@@ -280,13 +328,9 @@ impl<'a> KnownNodes<'a> {
         }
     }
 
-    /// Returns the API addresses that are in use, with the numbers of their nodes. The nodes in the register that the
-    /// cluster has never had may be about to join.
+    /// Returns the API addresses that are in use, with the numbers of their nodes.
     fn taken(&self, counts_waiting: bool) -> BTreeMap<String, u64> {
-        let waiting = self.register.nodes.iter().filter(|(id, node)| {
-            counts_waiting && !node.is_gone && self.member(**id).is_none() && !self.removed.contains(&NodeNumber(**id))
-        });
-        let waiting = waiting.map(|(id, node)| (node.api_address.clone(), *id));
+        let waiting = self.waiting().filter(|_| counts_waiting).map(|(id, node)| (node.api_address.clone(), id));
         let members = self.members.iter().map(|it| (it.api_address.clone(), it.id.0));
         waiting.chain(members).collect()
     }
@@ -381,8 +425,6 @@ fn next_steps(folder: &ClusterFolder, node: &NodePlan, replaced: Option<u64>, se
 
 #[cfg(test)]
 mod tests {
-    use aegis_node::folder::RecordedNode;
-
     use super::*;
 
     #[test]

@@ -3,8 +3,7 @@
 //! The machine shows how far an earlier run has come, so the command can be run again.
 
 use aegis_answers::cluster::NodeNumber;
-use aegis_files::secret;
-use aegis_node::folder::{ClusterFolder, PresentNode};
+use aegis_node::folder::PresentNode;
 use serde::de::IgnoredAny;
 
 use super::{InitArgs, add_node};
@@ -13,21 +12,15 @@ use crate::operator::cluster::{self, ClusterCommand};
 use crate::operator::own_keys::OwnKeysArgs;
 use crate::operator::replace::ReplaceArgs;
 use crate::operator::running::{self, RunningCluster};
+use crate::operator::survey::require_all;
 use crate::operator::through::RemoteFolder;
 use crate::terminal::failure::{Exit, Failure};
 use crate::terminal::runtime::block_on;
 
 pub(crate) fn run(context: &mut Context<'_>, mut args: Box<ReplaceArgs>) -> Result<(), Failure> {
     let (old, through) = (args.old, args.through.take().unwrap_or_default());
-    let operator = context.global.token_file.as_deref().map(secret::parent);
-    let operator = operator.ok_or_else(|| {
-        Failure::say(Exit::Usage, "--through needs AEGIS_TOKEN_FILE to name the token in the operator's folder")
-    })?;
-    let folder = ClusterFolder::around(operator)?;
-    let running = block_on(running::ask(context, &folder))?.ok().filter(|it| it.reaches_leader);
-    let running = running.ok_or_else(|| {
-        Failure::say(Exit::Unreachable, "no leader answers and accepts the token; nothing was changed")
-    })?;
+    let folder = running::folder_of_token(context)?;
+    let running = block_on(running::require(context, &folder))?;
     let recorded = folder.register()?.nodes;
     if running.status.member(old).is_none() && !running.status.removed_members.iter().flatten().any(|id| *id == old) {
         return Err(Failure::say(
@@ -39,10 +32,10 @@ pub(crate) fn run(context: &mut Context<'_>, mut args: Box<ReplaceArgs>) -> Resu
         Some(host) => host,
         None => folder.hosts_of(old.0)?.swap_remove(0),
     };
-    let remote = RemoteFolder::new(&through, &host)?;
-    let state = remote
-        .wait_for(context, || remote.state())
-        .map_err(|failure| failure.advise("if that machine is lost, name a new one with --host"))?;
+    let remote = [RemoteFolder::new(&through, &host)?];
+    let state = require_all(context, &remote, RemoteFolder::state)
+        .map_err(|failure| failure.advise("if that machine is lost, name a new one with --host"))?
+        .remove(0);
     if let Some(node) = &state.node {
         let is_successor = recorded.get(&node.id).is_some_and(|it| it.replaces == Some(old.0));
         check_present(node, &running, (old, is_successor), &host)?;
@@ -61,9 +54,8 @@ pub(crate) fn run(context: &mut Context<'_>, mut args: Box<ReplaceArgs>) -> Resu
     if !context.console.confirm(&format!("Replace node {old} by a new node on {host}? Node {old} cannot come back."))? {
         return Err(Failure::not_confirmed("--yes"));
     }
-    remote.wait_for(context, || remote.ask::<IgnoredAny>(&format!("retire {old} -o json")))?;
+    require_all(context, &remote, |it, patience| it.ask::<IgnoredAny>(&format!("retire {old} -o json"), patience))?;
     context.console.note(format_args!("Unless `aegis serve --wait` runs on {host}, start it there now."));
-    folder.restore_public_files()?;
     let init = InitArgs {
         dir: folder.dir().to_owned(),
         hosts: vec![host],

@@ -90,7 +90,7 @@ pub(super) fn run(
         return Err(Failure::not_confirmed("--yes"));
     }
     let result = &restore.plan.result;
-    folder.restore_public_files()?;
+    folder.sync_public_files()?;
     if is_copy {
         context.console.note(
             "note: the cluster still runs on its old hosts, so this is a copy, and the operator's folder is unchanged.",

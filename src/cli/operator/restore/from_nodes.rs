@@ -10,7 +10,7 @@ use aegis_node::offline::{SavedMember, StoredData, TablesScan};
 use super::RestoreArgs;
 use super::backup::OpenedBackup;
 use super::confirmed::{CandidateTables, confirmed};
-use super::inventory::{Extent, FoundData, Inventory};
+use super::inventory::{Demand, Extent, FoundData, Inventory};
 use super::site::NodeSite;
 use super::sources::RestoreSources;
 use crate::connection::context::Context;
@@ -21,7 +21,7 @@ use crate::terminal::failure::{Exit, Failure};
 struct FoundNode {
     id: u64,
     site: NodeSite,
-    seat: Option<Kid>,
+    keys: Vec<Kid>,
     data: StoredData,
 }
 
@@ -61,7 +61,7 @@ pub(super) fn sources(
     let chosen = match &args.survivor {
         Some(named) => candidates
             .iter()
-            .position(|it| it.node.id.to_string() == *named || it.node.site.name() == *named)
+            .position(|it| it.node.id.to_string() == *named || it.node.site.to_string() == *named)
             .ok_or_else(|| Failure::say(Exit::NotFound, format_args!("node {named} is not among them")))?,
         None => confirmed(&tables).ok_or_else(|| {
             Failure::say(Exit::Negative, "no committee confirms any of these tables; nothing was changed").advise(
@@ -96,18 +96,19 @@ fn find(
     inventory: &mut Inventory,
 ) -> Result<Vec<FoundNode>, Failure> {
     let mut found: Vec<FoundNode> = Vec::new();
-    for (plan, _) in recorded {
-        let site = NodeSite::of(args.own.through.as_deref(), folder, plan.id, &plan.host)?;
-        let state = match inventory.ask(&site)? {
-            Ok(state) if state.node.as_ref().is_some_and(|it| it.is_running) => {
-                inventory.require(context, &site, false)?
-            }
+    let sites = recorded.iter().map(|(plan, _)| NodeSite::of(args.own.through.as_deref(), folder, plan.id, &plan.host));
+    let sites = sites.collect::<Result<Vec<_>, _>>()?;
+    let states = inventory.ask(context, &sites, Demand::Nothing)?;
+    for (((plan, _), site), state) in recorded.iter().zip(sites).zip(states) {
+        let state = match state {
+            Ok(state) if state.node.as_ref().is_some_and(|it| it.is_running) => inventory.require(context, &site)?,
             Ok(state) => state,
             Err(reason) => {
                 context.console.warn(format_args!("node {} is left out: {}", plan.id, plain(&reason)));
                 continue;
             }
         };
+        let keys = state.seat_keys().map(|key| key.public_key().kid()).collect();
         // The data of an interrupted restore has never run, and the data that it has moved aside counts.
         let own = state
             .data
@@ -116,7 +117,7 @@ fn find(
         if let Some(data) = own.max_by_key(|it| it.position.index)
             && found.iter().all(|it| it.site != site)
         {
-            found.push(FoundNode { id: plan.id, site, seat: state.seat_key.map(|key| key.public_key().kid()), data });
+            found.push(FoundNode { id: plan.id, site, keys, data });
         }
     }
     if found.is_empty() {
@@ -132,12 +133,16 @@ impl RestoreCandidate<'_> {
         let covered = nodes
             .iter()
             .filter(|it| it.data.testimony.as_ref().is_some_and(|it| it.signed.is_subset(&self.scan.contained)));
+        let committee: BTreeSet<_> = seats.iter().map(|seat| seat.public_key.public_key().kid()).collect();
+        // A machine counts as one seat, however many keys it names.
+        let seat = |node: &FoundNode| node.keys.iter().copied().find(|key| committee.contains(key));
         CandidateTables {
             digest: self.scan.digest,
             audit_entries: self.scan.core.audit_entries,
-            committee: seats.iter().map(|seat| seat.public_key.public_key().kid()).collect(),
-            vouched_by: self.node.seat.filter(|_| self.node.data.testimony.as_ref().is_some_and(|it| it.trusts_tables)),
-            covers: covered.filter_map(|it| it.seat).collect(),
+            vouched_by: seat(self.node)
+                .filter(|_| self.node.data.testimony.as_ref().is_some_and(|it| it.trusts_tables)),
+            covers: covered.filter_map(seat).collect(),
+            committee,
         }
     }
 

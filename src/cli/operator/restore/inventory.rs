@@ -4,6 +4,7 @@
 
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
+use std::time::Instant;
 
 use aegis_crypto::Digest;
 use aegis_ledger::Genesis;
@@ -14,7 +15,7 @@ use super::backup::OpenedBackup;
 use super::scratch::ScratchFolder;
 use super::site::NodeSite;
 use crate::connection::context::Context;
-use crate::operator::through::RemoteAnswer;
+use crate::operator::survey::{all_answers, ask_all};
 use crate::terminal::console::Console;
 use crate::terminal::failure::Failure;
 
@@ -38,18 +39,28 @@ pub(super) enum Extent {
     WithLog,
 }
 
+/// The condition for which a restore waits on each machine.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Demand {
+    Nothing,
+    Answer,
+    Stopped,
+}
+
 pub(super) struct Inventory {
     pub(super) scratch: ScratchFolder,
     /// No log can be applied without it.
     genesis: Option<Genesis>,
     states: BTreeMap<NodeSite, FolderState>,
+    /// The machines that have used up their `--timeout`, with the reason.
+    silent: BTreeMap<NodeSite, String>,
     /// By their machine, their folder, and the index up to which they were read.
     fetched: BTreeMap<(NodeSite, PathBuf, u64), OpenedBackup>,
 }
 
 impl Inventory {
     pub(super) const fn new(scratch: ScratchFolder, genesis: Option<Genesis>) -> Self {
-        Self { scratch, genesis, states: BTreeMap::new(), fetched: BTreeMap::new() }
+        Self { scratch, genesis, states: BTreeMap::new(), silent: BTreeMap::new(), fetched: BTreeMap::new() }
     }
 
     /// Opens a backup, a snapshot, or a folder that the operator has named.
@@ -57,32 +68,44 @@ impl Inventory {
         OpenedBackup::open(console, &mut self.scratch, path, self.genesis.as_ref())
     }
 
-    /// Asks a machine that need not answer.
-    pub(super) fn ask(&mut self, site: &NodeSite) -> RemoteAnswer<FolderState> {
-        match self.states.get(site) {
-            Some(state) => Ok(Ok(state.clone())),
-            None => Ok(site.ask_state()?.map(|state| self.keep(site, state))),
-        }
-    }
-
-    /// Like [`NodeSite::state`].
-    pub(super) fn require(
+    /// Asks machines at once. Those that do not answer, or whose node must stop, get `--timeout` for that.
+    pub(super) fn ask(
         &mut self,
         context: &mut Context<'_>,
-        site: &NodeSite,
-        may_run: bool,
-    ) -> Result<FolderState, Failure> {
-        match self.states.get(site) {
-            Some(state) => Ok(state.clone()),
-            None => site.state(context, may_run).map(|state| self.keep(site, state)),
+        sites: &[NodeSite],
+        demand: Demand,
+    ) -> Result<Vec<Result<FolderState, String>>, Failure> {
+        let began = Instant::now();
+        let waits = |site: &NodeSite| {
+            demand != Demand::Nothing && matches!(site, NodeSite::Remote(_)) && !self.silent.contains_key(site)
+        };
+        let answers = ask_all(context, sites, waits, |site, patience| {
+            let known = self.states.get(site).cloned().map(Ok).or_else(|| self.silent.get(site).cloned().map(Err));
+            Ok(known.map_or_else(|| site.ask_state(patience), Ok)?.and_then(|state| match &state.node {
+                Some(node) if node.is_running && demand == Demand::Stopped => {
+                    Err(format!("node {} still runs, so stop it", node.id))
+                }
+                _ => Ok(state),
+            }))
+        })?;
+        for (site, answer) in sites.iter().zip(&answers) {
+            match answer {
+                Ok(state) if state.node.as_ref().is_none_or(|node| !node.is_running) => {
+                    self.states.insert(site.clone(), state.clone());
+                }
+                Err(reason) if began.elapsed().as_secs() >= context.global.timeout => {
+                    self.silent.insert(site.clone(), reason.clone());
+                }
+                _ => {}
+            }
         }
+        Ok(answers)
     }
 
-    fn keep(&mut self, site: &NodeSite, state: FolderState) -> FolderState {
-        if state.node.as_ref().is_none_or(|node| !node.is_running) {
-            self.states.insert(site.clone(), state.clone());
-        }
-        state
+    /// Fails unless the machine answers, and its node is stopped.
+    pub(super) fn require(&mut self, context: &mut Context<'_>, site: &NodeSite) -> Result<FolderState, Failure> {
+        let sites = std::slice::from_ref(site);
+        Ok(all_answers(sites, self.ask(context, sites, Demand::Stopped)?)?.remove(0))
     }
 
     /// Returns the data of a cluster on all machines that were asked.

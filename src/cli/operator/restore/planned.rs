@@ -36,7 +36,7 @@ pub(super) fn run(
     let plan = sources.plan(&mut context.console, genesis, &members, std::slice::from_ref(folder))?;
     plan.write(file).map_err(Failure::failed)?;
     let restored = &plan.result;
-    folder.restore_public_files()?;
+    folder.sync_public_files()?;
     folder.remember_restore(&[], &[], &members, restored)?;
     for warning in &sources.old.warnings {
         context.console.note(format_args!("WARNING: {warning}"));

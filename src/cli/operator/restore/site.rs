@@ -1,7 +1,8 @@
 //! The folder of a node, on this machine or on its own.
 
-use std::fs;
 use std::path::{Path, PathBuf};
+use std::time::Duration;
+use std::{fmt, fs};
 
 use aegis_files::secret;
 use aegis_node::folder::{CONFIG, ClusterFolder, ConfiguredNode, FolderState, ReplacedData, genesis_of};
@@ -10,7 +11,6 @@ use serde::de::IgnoredAny;
 
 use super::backup::OpenedBackup;
 use super::scratch::ScratchFolder;
-use crate::connection::context::Context;
 use crate::operator::through::{RemoteAnswer, RemoteFolder};
 use crate::terminal::console::{Console, plain};
 use crate::terminal::failure::{Exit, Failure};
@@ -21,19 +21,21 @@ pub(super) enum NodeSite {
     Remote(RemoteFolder),
 }
 
+impl fmt::Display for NodeSite {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::Local(dir) => dir.display().fmt(f),
+            Self::Remote(remote) => remote.fmt(f),
+        }
+    }
+}
+
 impl NodeSite {
     pub(super) fn of(through: Option<&str>, folder: &ClusterFolder, id: u64, host: &str) -> Result<Self, Failure> {
         Ok(match through {
             Some(through) => Self::Remote(RemoteFolder::new(through, host)?),
             None => Self::Local(folder.node(id)),
         })
-    }
-
-    pub(super) fn name(&self) -> String {
-        match self {
-            Self::Local(dir) => dir.display().to_string(),
-            Self::Remote(remote) => remote.host.clone(),
-        }
     }
 
     /// Returns the words that follow a path of this site in a message.
@@ -44,29 +46,13 @@ impl NodeSite {
         }
     }
 
-    pub(super) fn ask_state(&self) -> RemoteAnswer<FolderState> {
+    pub(super) fn ask_state(&self, patience: Duration) -> RemoteAnswer<FolderState> {
         match self {
             Self::Local(dir) if !dir.exists() => Ok(Ok(FolderState::default())),
             Self::Local(dir) => {
                 Ok(FolderState::read(dir, ConfiguredNode::load_file).map_err(|error| format!("{error:#}")))
             }
-            Self::Remote(remote) => remote.state(),
-        }
-    }
-
-    /// Fails if a node runs there, unless it `may_run`. A remote one gets `--timeout` to stop.
-    pub(super) fn state(&self, context: &mut Context<'_>, may_run: bool) -> Result<FolderState, Failure> {
-        let attempt = || {
-            Ok(self.ask_state()?.and_then(|state| match &state.node {
-                Some(node) if node.is_running && !may_run => Err(format!("node {} still runs, so stop it", node.id)),
-                _ => Ok(state),
-            }))
-        };
-        match self {
-            Self::Remote(remote) => remote.wait_for(context, attempt),
-            Self::Local(_) => attempt()?.map_err(|reason| {
-                Failure::say(Exit::Failed, format_args!("{}: {reason}; nothing was changed", self.name()))
-            }),
+            Self::Remote(remote) => remote.state(patience),
         }
     }
 

@@ -135,7 +135,6 @@ impl Successors {
         let highest = taken.last().map(|id| last_id.max(*id));
         let mut unused = highest.into_iter().flat_map(|id| id..=u64::MAX).skip(1);
         for ((node, place), state) in self.nodes.iter_mut().zip(&mut self.places).zip(states) {
-            node.own_seat_key = state.seat_key;
             let predecessor = place.predecessor.take();
             let member = match &state.node {
                 Some(present) => kept_member(node, present, known)?,

@@ -1,22 +1,28 @@
 //! Finds out which nodes the restored cluster gets, and what their machines still have.
 
 use std::collections::BTreeMap;
+use std::time::Duration;
 
 use aegis_config::SettingsReport;
 use aegis_ledger::Level;
 use aegis_node::folder::{ClusterFolder, FolderError, FolderState, PresentNode, split_address};
 use aegis_node::offline::{SavedMember, StoredData, restores_before};
+use jiff::Timestamp;
 
 use super::RestoreArgs;
+use super::inventory::Demand;
 use super::site::NodeSite;
 use super::sources::RestoreSources;
 use super::successors::Successors;
 use crate::connection::context::Context;
+use crate::operator::survey::all_answers;
 use crate::terminal::console::plain;
 use crate::terminal::failure::{Exit, Failure};
 
 /// A node may know of this many more restores than the operator's folder and the backups.
 const UNKNOWN_RESTORES_MAX: u64 = 100;
+/// A data folder needs this much beside its tables.
+const FILES_BYTES: u64 = 4 << 20;
 
 /// Returns the nodes with their sites, and adds the data and the settings that it finds to `sources`.
 pub(super) fn survey(
@@ -27,7 +33,7 @@ pub(super) fn survey(
 ) -> Result<(Successors, Vec<NodeSite>), Failure> {
     let (through, register) = (args.own.through.as_deref(), folder.register()?);
     let members = match args.new.hosts.is_empty() {
-        true => last_members(args, folder, sources)?,
+        true => last_members(context, args, folder, sources)?,
         false if args.from_nodes => sources.members.clone(),
         false => sources.backup.summary.members.clone(),
     };
@@ -39,36 +45,42 @@ pub(super) fn survey(
     let creates_all = through.is_none()
         && !args.new.hosts.is_empty()
         && !was_interrupted(folder, &successors.members(), register.restores)?;
-    let (mut sites, mut states) = (Vec::new(), Vec::new());
+    let mut sites = Vec::new();
     for node in &successors.nodes {
         let site = NodeSite::of(through, folder, node.id, &node.host)?;
         if sites.contains(&site) {
-            let what = format_args!("two nodes are on {}, but --through reaches one folder on each host", site.name());
+            let what = format_args!("two nodes are on {}, but --through reaches one folder on each host", site);
             return Err(Failure::say(Exit::Usage, what).advise("give each node a --host of its own"));
         }
-        let state = match creates_all {
-            true => FolderState::default(),
-            false => sources
-                .inventory
-                .require(context, &site, args.dry_run)
-                .map_err(|failure| name_hosts(failure, &successors, &site))?,
-        };
-        if let (NodeSite::Local(dir), None) = (&site, &state.node)
+        sites.push(site);
+    }
+    let answers = match creates_all {
+        true => vec![Ok(FolderState::default()); sites.len()],
+        false => sources.inventory.ask(context, &sites, if args.dry_run { Demand::Answer } else { Demand::Stopped })?,
+    };
+    let advice = name_hosts(&sites, &answers);
+    let states = all_answers(&sites, answers).map_err(|failure| advice.into_iter().fold(failure, Failure::advise))?;
+    for (site, state) in sites.iter().zip(&states) {
+        if let (NodeSite::Local(dir), None) = (site, &state.node)
             && dir.exists()
             && !args.dry_run
         {
             return Err(FolderError::Occupied(dir.clone()).into());
         }
-        learn(sources, &site, &state)?;
-        sites.push(site);
-        states.push(state);
+        learn(sources, site, state)?;
     }
     let known = members.iter().map(|it| it.id).chain(register.nodes.into_keys());
     successors.keep_present(&states, &members, known.max().unwrap_or(0))?;
+    let genesis = folder.read_genesis()?;
+    let seats = sources.backup.summary.seats.as_deref().unwrap_or(genesis.seats());
+    for (node, state) in successors.nodes.iter_mut().zip(&states) {
+        node.own_seat_key = state.key_among(seats);
+    }
+    sources.old.known_at = sources.backup.summary.last_write_at.parse::<Timestamp>().ok().map(Into::into);
     sources.add_inventory(&mut context.console, &sites, args.believes_nodes())?;
     let reports = sites.iter().zip(states).filter_map(|(site, state)| {
         let PresentNode { id, settings, admin_token_check, .. } = state.node?;
-        Some(SettingsReport { node: id, source: site.name(), settings, admin_token_check })
+        Some(SettingsReport { node: id, source: site.to_string(), settings, admin_token_check })
     });
     sources.old.settings.add(reports.collect());
     Ok((successors, sites))
@@ -79,22 +91,21 @@ fn was_interrupted(folder: &ClusterFolder, members: &[SavedMember], restores: u6
     let [first, .., last] = members else {
         return Ok(false);
     };
-    let state = NodeSite::Local(folder.node(first.id)).ask_state()?.unwrap_or_default();
+    let state = NodeSite::Local(folder.node(first.id)).ask_state(Duration::ZERO)?.unwrap_or_default();
     let is_restored = |it: &StoredData| it.members == members && restores_before(it.position.index) == restores;
     Ok(restores > 0 && !folder.node(last.id).exists() && state.data.iter().any(is_restored))
 }
 
-fn name_hosts(failure: Failure, successors: &Successors, site: &NodeSite) -> Failure {
-    let NodeSite::Remote(remote) = site else {
-        return failure;
-    };
-    let hosts = successors.nodes.iter().map(|node| if node.host == remote.host { "NEW" } else { &node.host });
-    let options = String::from_iter(hosts.map(|host| format!(" --host {}", plain(host))));
-    failure.advise(format_args!("to use another machine in its place, name all hosts:{options}"))
+fn name_hosts(sites: &[NodeSite], answers: &[Result<FolderState, String>]) -> Option<String> {
+    let options = sites.iter().zip(answers).map(|(site, answer)| match site {
+        NodeSite::Local(_) => None,
+        NodeSite::Remote(remote) => Some(format!(" --host {}", if answer.is_ok() { &remote.host } else { "NEW" })),
+    });
+    Some(format!("to use other machines, name all hosts:{}", options.collect::<Option<String>>()?))
 }
 
 fn learn(sources: &mut RestoreSources, site: &NodeSite, state: &FolderState) -> Result<(), Failure> {
-    let (old, cluster, name) = (&mut sources.old, sources.backup.summary.cluster_id, site.name());
+    let (old, cluster, name) = (&mut sources.old, sources.backup.summary.cluster_id, site.to_string());
     old.warnings.extend(state.warnings.iter().map(|it| format!("{name}: {}", plain(it))));
     let of_data = state.newest(cluster).map(|it| restores_before(it.position.index));
     let restores = of_data.max(state.node.as_ref().map(|it| it.last_restore)).unwrap_or(0);
@@ -103,6 +114,15 @@ fn learn(sources: &mut RestoreSources, site: &NodeSite, state: &FolderState) -> 
         return Err(Failure::say(Exit::Negative, what).advise("move its files away, so that it gets a new node"));
     }
     old.restores = old.restores.max(restores);
+    let needed = sources.backup.summary.bytes + FILES_BYTES;
+    if let Some(free) = state.free_bytes.filter(|free| *free < needed) {
+        let (free, needed) = (free >> 20, needed.div_ceil(1 << 20));
+        let what = format_args!(
+            "{name} has {free} MiB free, but the restored data needs about {needed} MiB; nothing was changed"
+        );
+        return Err(Failure::say(Exit::Failed, what).advise("free some space there, or enlarge the disk"));
+    }
+    old.machines.push((name.clone(), state.authorities.clone()));
     let Some(node) = &state.node else {
         return Ok(());
     };
@@ -124,6 +144,7 @@ fn learn(sources: &mut RestoreSources, site: &NodeSite, state: &FolderState) -> 
 /// Returns the members that the cluster had at its end. The operator's folder must confirm those that the backup lacks,
 /// since a dishonest node could name a machine of its own.
 fn last_members(
+    context: &mut Context<'_>,
     args: &RestoreArgs,
     folder: &ClusterFolder,
     sources: &mut RestoreSources,
@@ -138,13 +159,14 @@ fn last_members(
     let confirmed = sources.later.iter().rfind(|it| it.members.iter().all(is_confirmed));
     let (members, index) = confirmed.map_or((&sources.members, summary.index), |it| (&it.members, it.index));
     let mut reports = BTreeMap::<_, usize>::new();
-    for member in members.iter().filter(|_| args.believes_nodes()) {
+    let sites = members.iter().filter(|_| args.believes_nodes()).map(|member| {
         let (host, _) = split_address(&member.api_address).unwrap_or_default();
-        // A machine that does not answer may have been replaced. Otherwise it is asked again.
-        let state = sources
-            .inventory
-            .ask(&NodeSite::of(args.own.through.as_deref(), folder, member.id, host)?)?
-            .unwrap_or_default();
+        NodeSite::of(args.own.through.as_deref(), folder, member.id, host)
+    });
+    // A machine that does not answer may have been replaced.
+    for state in
+        sources.inventory.ask(context, &sites.collect::<Result<Vec<_>, _>>()?, Demand::Nothing)?.into_iter().flatten()
+    {
         if let Some(data) = state.newest(summary.cluster_id).filter(|it| it.position.index >= index) {
             *reports.entry(data.members.clone()).or_default() += 1;
         }

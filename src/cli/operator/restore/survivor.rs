@@ -33,7 +33,7 @@ pub(super) fn find(
         (None, Some(_)) => NodeSite::of(through, folder, 0, named)?,
         (None, None) => return Err(missing(format!("{named} is not the number of a node"))),
     };
-    let state = inventory.require(context, &site, false)?;
+    let state = inventory.require(context, &site)?;
     let all = state.data.iter().filter(|it| it.position.cluster_id == cluster);
     let data = match aside {
         Some(_) => all.clone().find(|it| aside_name(&it.dir) == aside),
@@ -45,7 +45,7 @@ pub(super) fn find(
     let data = data.ok_or_else(|| {
         let failure = missing(format!(
             "{} has no readable data {}",
-            site.name(),
+            site,
             aside.map_or("of that node".to_owned(), |it| format!("in {it}"))
         ));
         let others =

@@ -72,6 +72,7 @@ pub(super) async fn page(api: &dyn Api, shell: Shell, status: ClusterStatus) -> 
     };
     let now = Timestamp::now();
     let examination = Examination {
+        proposed_keys: &BTreeMap::new(),
         status: &status,
         nodes: &readings,
         committee: committee.as_ref(),

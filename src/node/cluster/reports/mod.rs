@@ -13,7 +13,7 @@ use std::time::{Duration, Instant};
 
 use aegis_answers::cluster::NodeNumber;
 use aegis_api::ChangeError;
-use aegis_committee::{SeatDelays as _, SeatHandle};
+use aegis_committee::SeatDelays as _;
 use aegis_config::AutopilotConfig;
 use aegis_crypto::SeatNo;
 use aegis_ledger::{Level, codec};
@@ -75,14 +75,14 @@ pub(crate) struct PeerReports {
 }
 
 impl PeerReports {
-    pub(super) fn new(setup: &NodeSetup, replica: &LedgerReplica, seats: Vec<SeatHandle>) -> Self {
+    pub(super) fn new(setup: &NodeSetup, replica: &LedgerReplica) -> Self {
         let config = &setup.config;
         Self {
             raft: Arc::clone(&replica.raft),
             peers: replica.peers.clone(),
             records: MemberRecords(replica.store.clone()),
             store: replica.store.clone(),
-            seats: SeatHolders::new(Arc::clone(&setup.genesis), replica, seats),
+            seats: SeatHolders::new(Arc::clone(&setup.genesis), replica),
             admission: Arc::clone(&replica.admission),
             delays: Arc::clone(&replica.delays),
             known: config.known_level(),

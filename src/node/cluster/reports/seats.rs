@@ -13,6 +13,7 @@ use aegis_storage::Store;
 
 use crate::admission::AdmissionControl;
 use crate::replica::LedgerReplica;
+use crate::validator_links::ValidatorLinks;
 
 pub(super) type Nonce = [u8; 16];
 
@@ -29,15 +30,21 @@ pub(super) struct SeatHolders {
     raft: Arc<RaftNode>,
     store: Store,
     admission: Arc<AdmissionControl>,
-    /// Only a trial has more than one.
-    own: Vec<SeatHandle>,
+    own: ValidatorLinks,
     claims: Mutex<BTreeMap<NodeId, SeatClaim>>,
 }
 
 impl SeatHolders {
-    pub(super) fn new(genesis: Arc<Genesis>, replica: &LedgerReplica, own: Vec<SeatHandle>) -> Self {
+    pub(super) fn new(genesis: Arc<Genesis>, replica: &LedgerReplica) -> Self {
         let (raft, admission) = (Arc::clone(&replica.raft), Arc::clone(&replica.admission));
-        Self { genesis, raft, store: replica.store.clone(), admission, own, claims: Mutex::default() }
+        Self {
+            genesis,
+            raft,
+            store: replica.store.clone(),
+            admission,
+            own: replica.validators.clone(),
+            claims: Mutex::default(),
+        }
     }
 
     fn claims(&self) -> MutexGuard<'_, BTreeMap<NodeId, SeatClaim>> {
@@ -45,8 +52,12 @@ impl SeatHolders {
     }
 
     /// A validator writes everything to its disk before it signs.
-    fn working(&self) -> &[SeatHandle] {
-        if self.raft.disk_stall().is_none() && self.store.lost_file().is_none() { &self.own } else { &[] }
+    fn working(&self) -> Vec<SeatHandle> {
+        if self.raft.disk_stall().is_none() && self.store.lost_file().is_none() {
+            self.own.handles()
+        } else {
+            Vec::new()
+        }
     }
 
     fn challenge(&self, node: NodeId, nonce: Nonce) -> PresenceChallenge {
@@ -64,7 +75,7 @@ impl SeatHolders {
 
     pub(super) fn verify(&self, node: NodeId, nonce: Nonce, presence: &SeatPresence) -> Option<SeatClaim> {
         let claim = SeatClaim::Proved(self.challenge(node, nonce).verify(presence)?);
-        if let Some((own, seat)) = self.own.first().zip(self.seat_of(claim, &self.seats())) {
+        if let Some((own, seat)) = self.own.handles().first().zip(self.seat_of(claim, &self.seats())) {
             own.notice_presence(seat, presence);
         }
         Some(claim)
@@ -82,7 +93,7 @@ impl SeatHolders {
     /// Returns the seats of the newest committee for which this node, or a member that answers it, would sign.
     pub(super) fn by_node(&self) -> Vec<(NodeNumber, SeatNo)> {
         let (seats, members) = (self.seats(), self.raft.members());
-        let own = self.working().iter().filter_map(SeatHandle::signing_key);
+        let own = self.working().into_iter().filter_map(|it| it.signing_key());
         let own = own.map(|key| (self.raft.id(), SeatClaim::Proved(key)));
         let others = self.claims().clone().into_iter().filter(|(node, _)| members.iter().any(|it| it.id == *node));
         let held =

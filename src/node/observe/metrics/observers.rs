@@ -13,6 +13,7 @@ use crate::observe::traces::Traces;
 
 /// The observers of a node's components. Create them after the metrics recorder is installed: earlier handles record
 /// nothing.
+#[derive(Clone)]
 pub(crate) struct Observers {
     raft: Arc<RaftObserver>,
     storage: Arc<StorageObserver>,

@@ -57,6 +57,14 @@ fn silent_seats(examined: &Examination<'_>) -> Vec<Finding> {
     };
     let silent = status.committee.iter().flat_map(|committee| &committee.silent_seats);
     let findings = silent.map(|seat| {
+        if let Some(id) = examined.proposed_keys.get(seat).filter(|_| lost_quorum_remedy(status).is_none()) {
+            let problem = format!("the committee's seat {seat} does not sign");
+            return Finding::new(
+                "seat_silent",
+                problem,
+                format!("{id} proposes a new key for it; ask the agents to vote"),
+            );
+        }
         let names_seat =
             |alarm: &Alarm| alarm.code == "seat_key_replaced" && alarm.detail.contains(&format!("seat {seat} "));
         if let Some(node) = examined.nodes.iter().find(|node| node.alarms.iter().any(names_seat)) {

@@ -44,10 +44,13 @@ fn restore_from_survivor(examined: &Examination<'_>) -> String {
 
 fn no_leader(examined: &Examination<'_>) -> Option<Finding> {
     let since = examined.status.leaderless_since?.timestamp();
-    let remedy = format!(
-        "bring back more than half of the voting nodes; if their disks are lost for good, {}",
-        restore_from_survivor(examined)
-    );
+    let remedy = match examined.status.applied_index {
+        0 => "start more than half of the voting nodes; if `aegis init` was interrupted, run it again".to_owned(),
+        _ => format!(
+            "bring back more than half of the voting nodes; if their disks are lost for good, {}",
+            restore_from_survivor(examined)
+        ),
+    };
     let voters = examined.status.members.iter();
     let distrusted: Vec<_> = voters
         .filter(|member| member.votes() && !member.is_silent() && is_distrusted(examined, member))

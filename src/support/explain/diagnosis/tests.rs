@@ -54,6 +54,7 @@ fn diagnosis(
     let mut status = serde_json::from_value(status).unwrap();
     change(&mut status, &mut nodes);
     let examination = Examination {
+        proposed_keys: &BTreeMap::new(),
         status: &status,
         nodes: &nodes,
         committee,

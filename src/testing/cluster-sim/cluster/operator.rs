@@ -99,6 +99,13 @@ impl Cluster {
         self.node_ready(id);
     }
 
+    /// Moves a file with a seat key into the folder of a running node.
+    pub fn give_seat_key(&mut self, id: u64, file: &str) {
+        fs::create_dir_all(self.file(id, "seat-keys")).unwrap();
+        fs::copy(self.world.path(file), self.file(id, "seat-keys").join(file)).unwrap();
+        disk::sync_all(&self.file(id, "seat-keys"));
+    }
+
     /// Creates all nodes again from a snapshot and their seat keys, and starts them. The invariants begin anew. Returns
     /// what the command prints.
     pub fn restore(&mut self, snapshot: &str) -> String {

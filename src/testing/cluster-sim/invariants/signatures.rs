@@ -57,10 +57,17 @@ pub struct Signatures {
     pub certified: Vec<Statement>,
     /// The statements that each node has signed while it was honest.
     pub signed_by: BTreeMap<Host, Vec<Statement>>,
+    /// The steps of all safety modules, for the replay through the proof.
+    pub(crate) steps: Vec<serde_json::Value>,
 }
 
 impl Signatures {
     pub(super) fn check(&mut self, node: Host, is_honest: bool, clock_ms: u64, line: &LogLine) {
+        self.steps.extend(
+            line.optional::<String>("step")
+                .filter(|_| line.target == "aegis_committee::disk")
+                .map(|it| serde_json::from_str::<serde_json::Value>(&it).unwrap()),
+        );
         if line.message != "sending a signed vote" {
             return;
         }

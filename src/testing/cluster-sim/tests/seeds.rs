@@ -58,7 +58,8 @@ fn the_invariants_hold_for_some_seeds() {
 #[ignore = "`make test-rest` runs it"]
 fn two_runs_really_test_every_invariant() {
     trace(Plan { inspects_disks: true, pause_ms_max: 2_000, ..calm_plan(1) }, 25);
-    trace(Plan { rotated: Some(2), deletes: true, ..calm_plan(1) }, 5);
+    let rotated = trace(Plan { rotated: Some(2), deletes: true, ..calm_plan(1) }, 5);
+    assert!(rotated.contains(" certify_change"), "the replay has met no change of the committee");
     let tested = Invariant::take_counts();
     assert_eq!(tested.len(), Invariant::COUNT, "{tested:?}");
 }
@@ -71,6 +72,20 @@ fn the_unscripted_liar_uses_every_method_as_a_voter_a_witness_and_a_standby() {
         for path in aegis_node::peer_methods().map(|method| method.path()) {
             assert!(trace.contains(&format!("lies: Request {path} ")), "{path}");
         }
+    }
+}
+
+#[test]
+#[ignore = "`make test-rest` runs it"]
+fn the_unscripted_liar_meets_a_rotation_a_replacement_and_a_founding() {
+    let plan = Plan { suspect: 4, unscripted: Some(300), pause_ms_max: 2_000, ..calm_plan(1) };
+    for plan in [
+        Plan { rotated: Some(2), ..plan.clone() },
+        Plan { replaced: Some(2), ..plan.clone() },
+        Plan { replaced: Some(4), ..plan.clone() },
+        Plan { founds: true, ..plan },
+    ] {
+        assert!(trace(plan, 15).contains("epoch=1"));
     }
 }
 

@@ -3,6 +3,7 @@
 use std::fs;
 
 use aegis_simulation::cluster::Cluster;
+use aegis_simulation::invariants::Invariants;
 
 use crate::support::{begun, minutes, seconds};
 
@@ -47,7 +48,8 @@ fn assert_survives(cluster: &mut Cluster, expected: bool) {
 #[test]
 fn p6_a_seat_whose_node_has_the_old_key_is_silent() {
     let cluster = &mut begun(Cluster::with_committee());
-    assert_eq!(approve_new_key(cluster, 2), "");
+    let said = approve_new_key(cluster, 2);
+    assert!(said.contains("tolerates 1 dishonest member") && !said.contains("warning"), "{said}");
     let finding = cluster.finding("seat_key_replaced").to_string();
     assert!(finding.contains("seat node-2") && finding.contains("seat-key.pem"), "{finding}");
     for node in [1, 2] {
@@ -141,4 +143,88 @@ fn p11_the_seat_of_a_founded_committee_moves_to_the_node_that_replaces_its_own()
     let replacing = cluster.cli(&format!("cluster replace 2 --with {added} --yes"));
     let open = cluster.list("/proposals", "proposals");
     assert!(open.iter().any(|it| it["title"] == "Another key for seat node-2"), "{replacing:?}");
+}
+
+fn signers(cluster: &mut Cluster) -> String {
+    cluster.run_for(seconds(7));
+    let seats = cluster.get(1, "/committee").body["members"].take();
+    String::from_iter(
+        seats.as_array().unwrap().iter().map(|it| it["node"].as_u64().map_or("-".into(), |it| it.to_string())),
+    )
+}
+
+#[test]
+fn a_replaced_key_never_signs_again_and_is_named_until_it_is_deleted() {
+    let cluster = &mut begun(Cluster::with_committee());
+    cluster.cli_ok("snapshot save before");
+    approve_new_key(cluster, 2);
+    cluster.give_seat_key(2, "new-2.pem");
+    assert_eq!(signers(cluster), "1234");
+    assert!(cluster.raises(2, "old_seat_key").contains("seat-key.pem"));
+
+    let restored = cluster.restore_in_place("restore before");
+    assert_eq!(restored["seat_keys"], 3);
+    cluster.ready();
+    assert_eq!(signers(cluster), "1-34");
+    assert!(cluster.raises(2, "seat_key_replaced").contains("rotate-key node-2"));
+
+    fs::remove_file(cluster.file(2, "seat-key.pem")).unwrap();
+    cluster.stop(2);
+    cluster.start(2);
+    let key = &restored["new_seat_keys"][0]["public_key"];
+    let asked = cluster.cli_json(&format!("committee rotate-key node-2 --public-key {key}"));
+    let proposal = asked["proposal_id"].as_str().unwrap();
+    assert!(cluster.finding("seat_silent")["remedy"].as_str().unwrap().starts_with(proposal));
+    assert!(cluster.cli("cluster autopilot").stdout.contains(&format!("{proposal} proposes a new key")));
+    let terms = cluster.ballot(1, proposal);
+    cluster.approve(1, &terms);
+    assert_eq!(signers(cluster), "1234");
+    assert_eq!(cluster.alarm(2, "old_seat_key"), None);
+}
+
+#[test]
+fn a_node_that_is_set_back_to_before_its_new_key_signs_with_neither() {
+    let cluster = &mut begun(Cluster::with_committee());
+    cluster.copy_folder(2);
+    approve_new_key(cluster, 2);
+    cluster.give_seat_key(2, "new-2.pem");
+    assert_eq!(signers(cluster), "1234");
+    let decided = cluster.decide(1, "Roof");
+    cluster.certificate(1, &decided);
+    cluster.run_for(seconds(7));
+    cluster.kill(2);
+    cluster.set_back_secretly(2);
+    cluster.start(2);
+    cluster.raises(2, "seat_set_back");
+    assert_eq!(signers(cluster), "1-34");
+}
+
+#[test]
+fn a_key_file_that_cannot_be_read_raises_an_alarm() {
+    let cluster = &mut begun(Cluster::with_committee());
+    fs::write(cluster.world.path("notes.pem"), "no key").unwrap();
+    cluster.give_seat_key(2, "notes.pem");
+    assert!(cluster.raises(2, "seat_key_unusable").contains("notes.pem"));
+    assert_eq!(signers(cluster), "1234");
+}
+
+#[test]
+fn op6_op7_a_founding_after_a_restore_keeps_the_seat_of_a_node_that_is_late() {
+    let cluster = &mut begun(Cluster::with_committee());
+    for id in cluster.ids() {
+        cluster.kill(id);
+    }
+    for id in [1, 2, 4] {
+        fs::remove_dir_all(cluster.file(id, "")).unwrap();
+    }
+    cluster.cli_ok("restore --survivor 3");
+    cluster.invariants = Invariants::default();
+    for id in [1, 2, 4] {
+        cluster.start(id);
+    }
+    cluster.ready();
+    assert!(cluster.cli_ok("committee found --yes --out founding.json").contains("a committee of 4"));
+    cluster.start(3);
+    assert_eq!(signers(cluster), "1234");
+    assert!(!cluster.doctor().to_string().contains("shared_seat"));
 }

@@ -6,7 +6,7 @@ use aegis_sim::actors::{
     Actor, Colluder, EarlyVoter, FewSigners, ForgetfulVoter, LowerViewRequester, PastViewVoter, ProofOmitter,
     RepeatedSigner, SecondCommitter,
 };
-use aegis_sim::{Fault, RunFailure, Simulation};
+use aegis_sim::{Fault, RunFailure, Simulation, replay};
 
 use crate::support::{Run, calm, close, honest, is_commit, settle, with};
 
@@ -78,6 +78,30 @@ fn a_view_change_to_a_lower_view_is_detected() {
 #[test]
 fn a_view_change_without_its_proofs_is_detected() {
     finds("NothingLeftOut", planted(Box::new(ProofOmitter)));
+}
+
+#[test]
+fn the_replay_detects_a_safety_module_that_forgets_its_lock() -> Run {
+    for forgets in [false, true] {
+        let mut world = honest(4);
+        world.net.lose(|_, _, message| is_commit(message));
+        close(&mut world, 1, 20)?;
+        world.run_ms(400)?;
+        if forgets {
+            world.node(1).disk().hide_proofs();
+        }
+        world.happen(Fault::PowerLoss(0))?;
+        world.happen(Fault::PowerLoss(1))?;
+        let ran = world.happen(Fault::Restart(1)).and_then(|()| world.run_ms(5_000));
+        let refusal = replay::check(&[world.recording()]).err();
+        assert_eq!(ran.is_err(), forgets);
+        assert_eq!(
+            refusal.as_ref().map(|it| it.contains("reports the seat's last commit")),
+            forgets.then_some(true),
+            "{refusal:?}"
+        );
+    }
+    Ok(())
 }
 
 #[test]

@@ -5,6 +5,7 @@
 mod agreement;
 mod canaries;
 mod disks;
+mod epochs;
 mod snapshots;
 mod soak;
 mod support;

@@ -2,7 +2,7 @@
 
 use std::time::{Duration, Instant};
 
-use aegis_sim::soak;
+use aegis_sim::{replay, soak};
 
 /// Duration of the test if `AEGIS_SIM_SEEDS` is not set.
 const BUDGET: Duration = Duration::from_secs(10);
@@ -32,7 +32,12 @@ fn soak() {
         }
         ran += 1;
         match soak::run(seed) {
-            Ok(outcome) => views += outcome.views,
+            Ok(outcome) => {
+                views += outcome.views;
+                if asked.is_some() {
+                    replay::check(&[outcome.recording]).unwrap();
+                }
+            }
             Err(failure) => {
                 if failed.is_empty() {
                     report = failure.to_string();
@@ -55,5 +60,15 @@ fn the_same_seed_gives_the_same_log() {
             (Err(first), Err(second)) => assert_eq!(first.to_string(), second.to_string()),
             (first, second) => panic!("{first:?} and {second:?}"),
         }
+    }
+}
+
+#[test]
+fn the_proof_allows_every_step_of_the_safety_modules() {
+    let taken = replay::check(&Vec::from_iter((0..40).map(|seed| soak::run(seed).unwrap().recording))).unwrap();
+    for action in
+        ["choose", "prepare_carried", "commit", "ask", "ask_with_proof", "enter", "enter_with_value", "certify"]
+    {
+        assert!(taken.contains(&format!(" {action}\n")), "{action} is missing in {taken}");
     }
 }

@@ -6,14 +6,16 @@ const SEEDS: u64 = 300;
 
 #[test]
 fn all_certificates_lie_on_one_audit_log_and_no_seat_loses_an_entry() {
-    let (mut certificates, mut refused, mut installed) = (0, 0, 0);
+    let (mut certificates, mut refused, mut installed, mut later) = (0, 0, 0, 0);
     for seed in 0..SEEDS {
         let report = run(seed, None);
         assert!(report.violations.is_empty(), "seed {seed}: {report:?}");
         certificates += report.certificates;
         refused += report.refused_snapshots;
         installed += report.installed_snapshots;
+        later += report.of_later_views;
     }
+    assert!(later > 20, "{later} certificates after a view change");
     assert!(certificates > 100 && refused > 100 && installed > 100, "{certificates}, {refused}, {installed}");
 }
 

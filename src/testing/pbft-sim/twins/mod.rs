@@ -57,6 +57,8 @@ pub struct TwinsReport {
     pub certificates: usize,
     pub refused_snapshots: usize,
     pub installed_snapshots: usize,
+    /// The certificates that were decided after a view change.
+    pub of_later_views: usize,
 }
 
 struct CheckedSnapshot {
@@ -82,9 +84,9 @@ struct Process {
 }
 
 impl Process {
-    fn start(seat: SeatNo, tables: AuditTables) -> Self {
+    fn start(seat: SeatNo, tables: AuditTables, now: MonotonicTime) -> Self {
         let disk = SimDisk::default();
-        let validator = open(seat, &disk);
+        let validator = open(seat, &disk, now);
         Self {
             seat,
             trusted: AuditTables::default(),
@@ -98,8 +100,8 @@ impl Process {
         }
     }
 
-    fn restart(&mut self) {
-        (self.validator, self.requested, self.snapshot) = (open(self.seat, &self.disk), 0, None);
+    fn restart(&mut self, now: MonotonicTime) {
+        (self.validator, self.requested, self.snapshot) = (open(self.seat, &self.disk, now), 0, None);
     }
 
     fn values(&self) -> impl Iterator<Item = (Sequence, Value)> {
@@ -109,19 +111,20 @@ impl Process {
     }
 }
 
-fn open(seat: SeatNo, disk: &SimDisk) -> Validator<SimDisk> {
+fn open(seat: SeatNo, disk: &SimDisk, now: MonotonicTime) -> Validator<SimDisk> {
     let setup = Setup {
         settings: PbftSettings::default(),
         scope: scope(),
         committee: committee(SEATS),
         base: EpochStart::default(),
     };
-    let opened = Validator::open(setup, key(seat), &disk.read(), disk.clone(), MonotonicTime(0));
+    let opened = Validator::open(setup, key(seat), &disk.read(), disk.clone(), now);
     opened.expect("no disk fails in this world").0
 }
 
 struct TwinsWorld {
     random: Random,
+    now: MonotonicTime,
     omitted: Option<HistoryCheck>,
     processes: Vec<Process>,
     verifier: MessageVerifier,
@@ -133,14 +136,15 @@ struct TwinsWorld {
     report: TwinsReport,
 }
 
-/// Runs the world of a seed, and checks the invariants after each event.
+/// Runs the world of a seed, and checks the invariants after each event. In every third world, timeouts fire.
 #[must_use]
 pub fn run(seed: u64, omitted: Option<HistoryCheck>) -> TwinsReport {
     let seats = [0, 0, 1, 2, 3].map(SeatNo);
     let mut world = TwinsWorld {
         random: Random::new(seed),
+        now: MonotonicTime(0),
         omitted,
-        processes: seats.map(|seat| Process::start(seat, AuditTables::default())).into(),
+        processes: seats.map(|seat| Process::start(seat, AuditTables::default(), MonotonicTime(0))).into(),
         verifier: MessageVerifier::new(scope(), committee(SEATS)),
         in_flight: Vec::new(),
         parents: BTreeMap::new(),
@@ -150,6 +154,10 @@ pub fn run(seed: u64, omitted: Option<HistoryCheck>) -> TwinsReport {
     for _ in 0..EVENTS {
         world.step();
         world.agree();
+        if seed.is_multiple_of(3) && world.random.chance(100) {
+            world.pass_time();
+            world.agree();
+        }
         world.check();
     }
     world.report.certificates = world.certified.len();
@@ -176,11 +184,21 @@ impl TwinsWorld {
             9..13 => self.offer_snapshot(twin, node),
             13..16 => self.install(node),
             16..18 => self.review(node),
-            18 => self.processes[node].restart(),
+            18 => self.processes[node].restart(self.now),
             _ => {
                 let source = self.below(PROCESSES);
                 let len = self.below(self.processes[source].tables.entries().len() + 1);
-                self.processes[twin] = Process::start(SeatNo(0), self.processes[source].tables.prefix(len));
+                self.processes[twin] = Process::start(SeatNo(0), self.processes[source].tables.prefix(len), self.now);
+            }
+        }
+    }
+
+    /// The liar lets the timers of some processes fire.
+    fn pass_time(&mut self) {
+        self.now.0 += self.random.below(4 * PbftSettings::default().timeout_ms);
+        for process in 0..PROCESSES {
+            if self.processes[process].doubt.is_none() && self.random.chance(800) {
+                self.handle(process, vec![Input::Wake]);
             }
         }
     }
@@ -257,7 +275,7 @@ impl TwinsWorld {
         let is_trusted = snapshot.is_confirmed && (snapshot.anchor == anchor || !checks_move);
         node.doubt = (!is_trusted).then_some(anchor);
         node.tables = snapshot.tables;
-        node.restart();
+        node.restart(self.now);
         self.report.installed_snapshots += 1;
     }
 
@@ -289,8 +307,8 @@ impl TwinsWorld {
         }
     }
 
-    /// The liar controls the network. It shows a seat only the values that this seat agrees with, and only one for
-    /// each closing, so that it is not convicted.
+    /// The liar controls the network. In the first view, it shows a seat only the values that this seat agrees with, and only
+    /// one for each closing, so that it is not convicted.
     fn inputs(&mut self, recipient: usize) -> Vec<Input> {
         let process = &mut self.processes[recipient];
         let values: Vec<_> = process.values().collect();
@@ -315,9 +333,9 @@ impl TwinsWorld {
         let arrives = |(to, message): &mut (usize, Message)| {
             *to == recipient
                 && match message {
-                    Message::PrePrepare(message) => has(message.value.full_digest()),
-                    Message::Prepare(message) => has(message.digest),
-                    Message::Commit(message) => has(message.value.full_digest()),
+                    Message::PrePrepare(message) => message.view.0 > 0 || has(message.value.full_digest()),
+                    Message::Prepare(message) => message.view.0 > 0 || has(message.digest),
+                    Message::Commit(message) => message.view.0 > 0 || has(message.value.full_digest()),
                     _ => true,
                 }
         };
@@ -334,14 +352,21 @@ impl TwinsWorld {
 
     fn handle(&mut self, process: usize, inputs: Vec<Input>) {
         let sender = &mut self.processes[process];
-        let (seat, effects) = (sender.seat, sender.validator.handle(MonotonicTime(0), inputs));
+        let (seat, effects) = (sender.seat, sender.validator.handle(self.now, inputs));
         for effect in effects.expect("no disk fails in this world") {
             match effect {
                 ReplicaEffect::Send { message, .. } => {
                     let others = (0..PROCESSES).filter(|other| self.processes[*other].seat != seat);
-                    self.in_flight.extend(others.map(|other| (other, message.clone())));
+                    let sent = Vec::from_iter(others.map(|other| (other, message.clone())));
+                    self.in_flight.retain(|it| !sent.contains(it));
+                    self.in_flight.extend(sent);
+                }
+                ReplicaEffect::Judge { sequence, value, .. } => {
+                    let acceptable = self.processes[process].values().any(|own| own == (sequence, value.clone()));
+                    self.handle(process, vec![Input::Verdict { sequence, digest: value.digest(), acceptable }]);
                 }
                 ReplicaEffect::Decided(certificate) => {
+                    self.report.of_later_views += usize::from(certificate.view() > 0);
                     let named = |hash: &&Digest| certificate.statement().contains(&hash.to_string());
                     self.certified.extend(self.parents.keys().find(named));
                 }

@@ -10,6 +10,7 @@ use aegis_ledger::Genesis;
 use aegis_node::folder::Register;
 use serde_json::json;
 
+use crate::operator::key_history::KeyHistory;
 use crate::terminal::console::plain;
 use crate::terminal::failure::{Exit, Failure};
 use crate::terminal::shell::quoted;
@@ -22,16 +23,15 @@ pub(super) async fn by_default(
     operator: Option<&Path>,
 ) -> Result<Vec<(String, Jwk)>, Failure> {
     let status = client.status().await?.value;
-    let present = match client.committee().await {
-        Err(error) if error.refusal() == Some("no_committee") => Vec::new(),
-        answer => answer?.value.members,
-    };
+    let history = KeyHistory::ask(client).await?;
     let register = operator.map(Register::read).transpose()?.flatten();
     let register = register.unwrap_or_default();
-    let seats = choose(&status.members, &present, |node| register.nodes.get(&node)?.seat_key);
+    // This copy of the operator's folder may be older than a change of the committee.
+    let recorded = |node| register.nodes.get(&node)?.seat_key.filter(|key| !history.has_dropped(*key));
+    let seats = choose(&status.members, &history.present, recorded);
     if seats.is_empty() {
         return Err(Failure::say(Exit::Usage, "the keys of the new seats are unknown").advise(
-            "pass --seat NAME=JWK for each seat; `aegis keygen` on its node creates a key and prints the JWK",
+            "pass --through; or --seat NAME=JWK for each seat, with the output of `aegis cluster folder seat-key` on its node",
         ));
     }
     let first = genesis.seats().iter().map(|seat| seat.public_key);

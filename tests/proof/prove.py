@@ -1,0 +1,185 @@
+"""Proves the theorems of `views.py` and `epochs.py` by induction, and shows that the proof fails without each rule.
+
+The invariants must hold at the start, be kept by each action, and imply the theorems. Z3 looks for a counterexample to
+each of these obligations, among any number of seats, quorums, views, values, closings and epochs.
+"""
+
+import dataclasses
+import sys
+from typing import Any, Callable, Iterator, TypeVar, get_args, get_type_hints
+
+import z3
+
+from epochs import Epochs
+from logic import AllBefore, Closing, Epoch, Formula, Quorum, Seat, Step, Value, View, implies
+from views import Views
+
+Model = TypeVar("Model", Views, Epochs)
+T = TypeVar("T")
+
+QUORUMS_MEET = "two quorums share an honest seat"
+TIMEOUT_MS = 20_000
+# A counterexample is sought among this many things of each sort, since Z3 can decide that.
+SMALL = {Seat: 3, Quorum: 3, View: 3, Value: 3, Closing: 3, Epoch: 3}
+
+
+class Symbols:
+    """The logic of Z3. With `sizes`, each sort is finite."""
+
+    def __init__(self, sizes: dict[Any, int] | None = None) -> None:
+        self.sorts = {sort: z3.DeclareSort(sort.__name__) for sort in SMALL}
+        self.things = {sort: [self.any(sort) for _ in range(size)] for sort, size in (sizes or {}).items()}
+
+    def any(self, sort: Any) -> Any:
+        return z3.FreshConst(self.sorts[sort], sort.__name__)
+
+    def relation(self, name: str, *terms: Any) -> Formula:
+        return z3.Function(name, *(term.sort() for term in terms), z3.BoolSort())(*terms)
+
+    def every(self, sort: type[T], claim: Callable[[T], Formula]) -> Formula:
+        if self.things:
+            return z3.And([claim(thing) for thing in self.things[sort]])
+        thing = self.any(sort)
+        return z3.ForAll([thing], claim(thing))
+
+    def some(self, sort: type[T], claim: Callable[[T], Formula]) -> Formula:
+        return ~self.every(sort, lambda thing: ~claim(thing))
+
+    def same(self, left: Any, right: Any) -> Formula:
+        return left == right
+
+    def before(self, left: Any, right: Any) -> Formula:
+        return self.relation("before", left, right)
+
+    def is_first(self, term: Any) -> Formula:
+        return term == z3.Const("first", term.sort())
+
+    def is_honest_member(self, seat: Seat, quorum: Quorum) -> Formula:
+        return self.relation("is_honest_member", seat, quorum)
+
+    def is_quorum_of(self, quorum: Quorum, epoch: Epoch) -> Formula:
+        return self.relation("is_quorum_of", quorum, epoch)
+
+    def ends_epoch(self, value: Value) -> Formula:
+        return self.relation("ends_epoch", value)
+
+    def always(self, claim: Callable[..., Formula], given: tuple[Any, ...] = ()) -> Formula:
+        """Quantifies over all arguments of the claim."""
+        sorts = sorts_of(claim)
+        if len(given) == len(sorts):
+            return claim(*given)
+        return self.every(sorts[len(given)], lambda thing: self.always(claim, (*given, thing)))
+
+    def arguments(self, function: Callable[..., object]) -> tuple[list[Any], list[Formula]]:
+        """Returns arbitrary arguments for a function, and the claims that they are among the things of their sorts."""
+        pairs = [(sort, self.any(sort)) for sort in sorts_of(function)]
+        bounds = [z3.Or([term == it for it in self.things[sort]]) for sort, term in pairs if self.things]
+        return [term for _, term in pairs], bounds
+
+    def order(self) -> Formula:
+        def is_ordered(a: Any, b: Any, c: Any) -> Formula:
+            is_total = self.before(a, b) | self.before(b, a) | self.same(a, b)
+            return ~self.before(a, a) & is_total & implies(self.before(a, b) & self.before(b, c), self.before(a, c))
+
+        def views_are_ordered(a: View, b: View, c: View) -> Formula:
+            return is_ordered(a, b, c) & ~(self.is_first(b) & self.before(a, b))
+
+        def closings_are_ordered(a: Closing, b: Closing, c: Closing) -> Formula:
+            return is_ordered(a, b, c)
+
+        ordered = self.always(views_are_ordered) & self.always(closings_are_ordered)
+        return ordered & self.some(View, self.is_first) & self.some(Epoch, self.is_first)
+
+
+def sorts_of(function: Callable[..., object]) -> list[Any]:
+    return [sort for name, sort in get_type_hints(function).items() if name != "return"]
+
+
+def state(kind: type[Model], logic: Symbols, holds: Callable[..., Formula]) -> Model:
+    """`holds` gets the name of a relation, and its arguments."""
+    def relation(name: str) -> Callable[..., Formula]:
+        return lambda *terms: holds(name, *terms)
+
+    names = [field.name for field in dataclasses.fields(kind) if get_args(field.type)]
+    return kind(logic, *(relation(name) for name in names))
+
+
+def after(before: Model, logic: Symbols, step: Step) -> Model:
+    def matches(term: Any, given: Any) -> Formula:
+        return logic.before(term, given.view) if isinstance(given, AllBefore) else logic.same(term, given)
+
+    def holds(name: str, *terms: Any) -> Formula:
+        old = getattr(before, name)
+        added = [z3.And(*map(matches, terms, fact[1:])) for fact in step.facts if fact[0] is old]
+        return z3.Or(old(*terms), *added)
+
+    return state(type(before), logic, holds)
+
+
+def obligations(
+    kind: type[Model], logic: Symbols, omitted: tuple[str, str] | None = None
+) -> Iterator[tuple[str, list[Formula]]]:
+    """Yields claims that must not be satisfiable. `omitted` is an action with one of its rules."""
+    def refutations(place: str, given: list[Formula], claims: list[Callable[..., Formula]]) -> Iterator[Any]:
+        for claim in claims:
+            terms, bounds = logic.arguments(claim)
+            yield f"{place}: {claim.__name__}", [*assumed, *given, *bounds, ~claim(*terms)]
+
+    now = state(kind, logic, logic.relation)
+    assumed = [logic.order()] if omitted == ("", QUORUMS_MEET) else [logic.order(), logic.always(now.assumption)]
+    known = [logic.always(invariant) for invariant in now.invariants()]
+    if omitted is None:
+        yield from refutations("start", [], state(kind, logic, lambda *_: z3.BoolVal(False)).invariants())
+    for action in now.actions():
+        if omitted is None or omitted[0] in ("", action.__name__):
+            terms, bounds = logic.arguments(action)
+            step = action(*terms)
+            rules = [rule for name, rule in step.rules.items() if (action.__name__, name) != omitted]
+            yield from refutations(action.__name__, known + bounds + rules, after(now, logic, step).invariants())
+    yield from refutations("theorem", known, now.theorems())
+
+
+def solve(claims: list[Formula]) -> Any:
+    solver = z3.Solver()
+    solver.set(timeout=TIMEOUT_MS)
+    solver.add(*claims)
+    return solver.check()
+
+
+def prove(kind: type[Model]) -> None:
+    proved = 0
+    for name, claims in obligations(kind, Symbols()):
+        if (answer := solve(claims)) != z3.unsat:
+            sys.exit(f"{kind.__name__} is not proved. Z3 says `{answer}` for {name}")
+        proved += 1
+    print(f"{kind.__name__}: all {proved} obligations are proved", flush=True)
+
+
+def break_each_rule(kind: type[Model]) -> None:
+    """Only a counterexample counts, and no timeout."""
+    logic = Symbols(SMALL)
+    now = state(kind, logic, logic.relation)
+    rules = [(it.__name__, rule) for it in now.actions() for rule in it(*logic.arguments(it)[0]).rules]
+    for action, rule in [("", QUORUMS_MEET), *rules]:
+        broken = (name for name, claims in obligations(kind, logic, (action, rule)) if solve(claims) == z3.sat)
+        if (name := next(broken, None)) is None:
+            sys.exit(f"{kind.__name__}: no counterexample was found without the rule '{rule}' of {action}")
+        print(f"  without '{rule}', Z3 has a counterexample to {name}", flush=True)
+
+
+def prove_quorum_size() -> None:
+    """These are the formulas of `SeatCount`."""
+    seats = z3.Int("seats")
+    faulty = (seats - 1) / 3
+    quorum = (seats + faulty + 2) / 2
+    if solve([seats >= 1, ~z3.And(2 * quorum - seats > faulty, quorum <= seats - faulty)]) != z3.unsat:
+        sys.exit("The size of a quorum is not proved")
+    print(f"With any number of seats, {QUORUMS_MEET}, and the honest seats are a quorum")
+
+
+if __name__ == "__main__":
+    prove_quorum_size()
+    prove(Views)
+    break_each_rule(Views)
+    prove(Epochs)
+    break_each_rule(Epochs)
