@@ -22,7 +22,7 @@ AEGIS := $(CARGO_TARGET_DIR)/debug/aegis
 RELEASE := $(CARGO_TARGET_DIR)/release/aegis
 SHIPPED := $(CARGO_TARGET_DIR)/dist/release/aegis
 PYTHON_SCRIPTS := scripts/manual benches/compare/run
-PYTHON := benches/*.py tests/*.py tests/it/*/*.py tests/clients/*.py tests/kubernetes/*.py tests/proof/*.py examples/*.py clients/python/*/*.py
+PYTHON := benches/*.py tests/*.py tests/it/*/*.py tests/clients/*.py tests/kubernetes/*.py tests/proof/*.py tests/fuzz/*.py examples/*.py clients/python/*/*.py
 JAVASCRIPT := clients/js/*.js src/extensions/web/scripts tests/clients examples
 SCRIPTS := $(wildcard .ci/* scripts/* examples/*.sh tests/it/*/*.sh) tests/data/released/make tests/{containers,kubernetes}/{up,run}
 # These scripts are older than the use of shellcheck, and do not pass it. Do not add to the list.
@@ -84,6 +84,25 @@ prove:
 	python3 -m venv "$(TOOLS)/proof"
 	"$(TOOLS)/proof/bin/pip" install --quiet --disable-pip-version-check --requirement tests/proof/requirements.txt
 	"$(TOOLS)/proof/bin/python" -B tests/proof/prove.py
+
+.PHONY: linearizability
+linearizability: deps ## As root, let Porcupine judge the answers of real nodes under ROUNDS (default 25) rounds of faults
+	@scripts/deps iptables
+	AEGIS_ROUNDS=$(or $(ROUNDS),25) scripts/cargo test $(DEV) --test rest -- linearizability:: --nocapture
+
+.PHONY: fuzz
+fuzz: deps ## Fuzz each parser for MINUTES (default 10), or only TARGET
+	@scripts/tool "$(TOOLS)" cargo-fuzz
+	@scripts/fuzz $(or $(MINUTES),10) $(TARGET)
+
+.PHONY: coverage
+coverage: test-deps ## Measure the coverage of the core; needs llvm-cov and llvm-profdata of the LLVM in `rustc -vV`
+	@scripts/coverage
+
+.PHONY: audit
+audit: ## Check the libraries for known vulnerabilities, and that they come from crates.io
+	@scripts/tool "$(TOOLS)" cargo-deny
+	cargo deny --locked check --config config/packages/deny.toml advisories sources
 
 .PHONY: drill
 drill: deps ## Show on test clusters how a dishonest minority fails, and how dishonest agents are detected

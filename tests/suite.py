@@ -42,7 +42,7 @@ TOOLS = {
         operations::help:: operations::disasters:: operations::disk:: operations::doctor::
         operations::emergencies:: operations::erasures:: operations::everything:: operations::guide::
         operations::zones:: shipping::installer:: packaging::the_units_work""",
-    "iptables": "operations::partitions:: operations::life::",
+    "iptables": "operations::partitions:: operations::life:: operations::linearizability::",
     "jq": SHELL_EXAMPLES + "extensions::pipelines::",
     "kill": "aegis::operations::",
     "mkfs.ext4": "survival::a_power_loss",

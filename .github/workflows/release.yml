@@ -3,7 +3,10 @@ on:
   push: {tags: ["v*"]}
 permissions: {contents: write, id-token: write}
 jobs:
+  audit:
+    uses: ./.github/workflows/audit.yml
   release:
+    needs: audit
     runs-on: ubuntu-latest
     timeout-minutes: 300
     # The tests need Debian's packages, and the right to create namespaces.

@@ -505,8 +505,7 @@ impl Config {
 
     /// Reads a file and the environment, and makes relative paths absolute.
     pub fn load(path: &Path) -> Result<Self, ConfigError> {
-        let file = Some(path.to_owned());
-        Ok(Self { file, ..Self::read(path, environment()?)? })
+        Self::read(path, environment()?)
     }
 
     /// Checks the names and types of the variables for a file that does not exist yet.
@@ -517,7 +516,7 @@ impl Config {
         read.map(drop).map_err(|fault| ConfigError::Keys { path: path.to_owned(), faults: vec![fault] })
     }
 
-    /// The path that was given to [`Config::load`].
+    /// The path from which the configuration was read.
     #[must_use]
     pub fn file(&self) -> Option<&Path> {
         self.file.as_deref()
@@ -550,7 +549,7 @@ impl Config {
         let mut config =
             Self::parse(&text, variables).map_err(|faults| ConfigError::Keys { path: path.to_owned(), faults })?;
         config.resolve(file.parent().unwrap_or(Path::new("/")));
-        Ok(config)
+        Ok(Self { file: Some(path.to_owned()), ..config })
     }
 
     /// Parses and checks a configuration. Relative paths stay as they are.

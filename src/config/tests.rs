@@ -372,5 +372,5 @@ quiet_ms = 100
     config.committee.trial_keys.clear();
     std::fs::write(&path, config.to_toml().unwrap()).unwrap();
     config.resolve(folder.path());
-    assert_eq!(Config::load_file(&path).unwrap(), config);
+    assert_eq!(Config::load_file(&path).unwrap(), Config { file: Some(path), ..config });
 }

@@ -48,7 +48,8 @@ impl HeldKeys {
 impl SeatKeyFiles {
     pub(crate) fn of(config: &Config) -> Self {
         let dir = config.file().map_or(config.storage.dir.as_path(), secret::parent);
-        Self { configured: config.committee.key.clone(), folder: dir.join(SEAT_KEYS) }
+        let folder = dir.join(SEAT_KEYS);
+        Self { configured: config.committee.key.clone(), folder: std::path::absolute(&folder).unwrap_or(folder) }
     }
 
     /// Returns the files in a folder that has no configuration yet.

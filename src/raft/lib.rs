@@ -91,4 +91,6 @@ pub use snapshot::guard::{Installation, NoGuard, ReceivedSnapshot, SnapshotGuard
 pub use snapshot::progress::{SnapshotStalled, while_snapshot_grows};
 pub use status::{Leaderless, RaftRole, RaftStatus, StatusWatch};
 pub use submit::RaftSubmitError;
+#[cfg(fuzzing)]
+pub use wire::decode_any;
 pub use wire::{COMMAND_BYTES_MAX, METHODS, methods};

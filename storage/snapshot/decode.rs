@@ -162,7 +162,8 @@ fn read_header<R: Read>(source: &mut HashingReader<R>) -> Result<(u16, SnapshotH
 
 fn check_checksum(part: &'static str, stored: [u8; 4], computed: u32) -> Result<(), BadSnapshot> {
     let stored = u32::from_be_bytes(stored);
-    if stored == computed { Ok(()) } else { Err(BadSnapshot::Checksum { part, stored, computed }) }
+    // A fuzzer cannot guess checksums, but a dishonest node computes them.
+    if stored == computed || cfg!(fuzzing) { Ok(()) } else { Err(BadSnapshot::Checksum { part, stored, computed }) }
 }
 
 /// A chunk or the footer. Its buffers are reused for the next part.

@@ -1,8 +1,8 @@
 """Across changes that the committee has certified, a closing has at most one certified value.
 
-Seats work on many closings at once, so a closing could get one result from the old committee, and another from the new.
-Two rules prevent that. A seat keeps them because it signs along one history (ADR 52), and waits for the certificate of
-a change before it goes on.
+Seats work on many closings at once, so a closing could get one result from the old committee, and another from
+the new. Two rules prevent that. A seat keeps them because it signs along one history (ADR 52), and waits for the
+certificate of a change before it goes on.
 
 An epoch stands for one decided committee, not for a number: the model allows two rival successors, and the proof
 excludes them. Views are hidden here. Their two theorems in `views.py` are the rules of `certify`.
@@ -29,10 +29,10 @@ class Epochs:
             is_change = logic.some(Value, lambda it: self.chosen(me, epoch, earlier, it) & logic.ends_epoch(it))
             return implies(logic.before(earlier, closing) & is_change, self.goes_on_after(epoch, earlier))
 
-        has_gone_on = logic.some(
-            Closing,
-            lambda later: logic.before(closing, later) & logic.some(Value, lambda it: self.chosen(me, epoch, later, it)),
-        )
+        def is_signed(other: Closing) -> Formula:
+            return logic.some(Value, lambda it: self.chosen(me, epoch, other, it))
+
+        has_gone_on = logic.some(Closing, lambda later: logic.before(closing, later) & is_signed(later))
         return Step(
             {
                 "a seat signs only after the certificate that names its committee": self.has_begun(epoch, closing),
@@ -76,8 +76,8 @@ class Epochs:
         return self.logic.is_first(epoch) | self.logic.some(Closing, lambda start: self.begun(epoch, start))
 
     def has_begun(self, epoch: Epoch, closing: Closing) -> Formula:
-        is_after_start = self.logic.some(Closing, lambda it: self.begun(epoch, it) & self.logic.before(it, closing))
-        return self.logic.is_first(epoch) | is_after_start
+        is_later = self.logic.some(Closing, lambda it: self.begun(epoch, it) & self.logic.before(it, closing))
+        return self.logic.is_first(epoch) | is_later
 
     def goes_on_after(self, epoch: Epoch, closing: Closing) -> Formula:
         """The closing has a result that changes nothing, for example because the change was contested."""
@@ -113,9 +113,8 @@ class Epochs:
         self, seat: Seat, epoch: Epoch, closing: Closing, change: Value, later: Closing, value: Value
     ) -> Formula:
         both = self.chosen(seat, epoch, closing, change) & self.chosen(seat, epoch, later, value)
-        return implies(
-            both & self.logic.ends_epoch(change) & self.logic.before(closing, later), self.goes_on_after(epoch, closing)
-        )
+        is_after_change = self.logic.ends_epoch(change) & self.logic.before(closing, later)
+        return implies(both & is_after_change, self.goes_on_after(epoch, closing))
 
     def epochs_form_a_chain(self, one: Epoch, other: Epoch) -> Formula:
         are_two = self.exists(one) & self.exists(other) & ~self.logic.same(one, other)

@@ -1,4 +1,4 @@
-"""The terms in which the models are written. `prove.py` gives them to Z3, and `replay.py` evaluates them on real steps."""
+"""The terms of the models. `prove.py` gives them to Z3, and `replay.py` evaluates them on real steps."""
 
 from __future__ import annotations
 

@@ -1,7 +1,8 @@
-"""Proves the theorems of `views.py` and `epochs.py` by induction, and shows that the proof fails without each rule.
+"""Proves the theorems of `views.py` and `epochs.py` by induction, and shows that each rule is needed.
 
-The invariants must hold at the start, be kept by each action, and imply the theorems. Z3 looks for a counterexample to
-each of these obligations, among any number of seats, quorums, views, values, closings and epochs.
+The invariants must hold at the start, be kept by each action, and imply the theorems. Z3 looks for a
+counterexample to each of these obligations, among any number of seats, quorums, views, values, closings and
+epochs.
 """
 
 import dataclasses
@@ -18,7 +19,8 @@ Model = TypeVar("Model", Views, Epochs)
 T = TypeVar("T")
 
 QUORUMS_MEET = "two quorums share an honest seat"
-TIMEOUT_MS = 20_000
+# Z3 counts its own work, so these limits give the same result on a slow machine.
+EFFORTS = [effort for effort in (3_000_000, 12_000_000, 48_000_000) for _ in range(8)]
 # A counterexample is sought among this many things of each sort, since Z3 can decide that.
 SMALL = {Seat: 3, Quorum: 3, View: 3, Value: 3, Closing: 3, Epoch: 3}
 
@@ -71,7 +73,7 @@ class Symbols:
         return self.every(sorts[len(given)], lambda thing: self.always(claim, (*given, thing)))
 
     def arguments(self, function: Callable[..., object]) -> tuple[list[Any], list[Formula]]:
-        """Returns arbitrary arguments for a function, and the claims that they are among the things of their sorts."""
+        """Returns arbitrary arguments for a function, and the claims that they are among the known things."""
         pairs = [(sort, self.any(sort)) for sort in sorts_of(function)]
         bounds = [z3.Or([term == it for it in self.things[sort]]) for sort, term in pairs if self.things]
         return [term for _, term in pairs], bounds
@@ -79,7 +81,8 @@ class Symbols:
     def order(self) -> Formula:
         def is_ordered(a: Any, b: Any, c: Any) -> Formula:
             is_total = self.before(a, b) | self.before(b, a) | self.same(a, b)
-            return ~self.before(a, a) & is_total & implies(self.before(a, b) & self.before(b, c), self.before(a, c))
+            is_transitive = implies(self.before(a, b) & self.before(b, c), self.before(a, c))
+            return ~self.before(a, a) & is_total & is_transitive
 
         def views_are_ordered(a: View, b: View, c: View) -> Formula:
             return is_ordered(a, b, c) & ~(self.is_first(b) & self.before(a, b))
@@ -116,34 +119,45 @@ def after(before: Model, logic: Symbols, step: Step) -> Model:
     return state(type(before), logic, holds)
 
 
+def refutations(
+    logic: Symbols, place: str, given: list[Formula], claims: list[Callable[..., Formula]]
+) -> Iterator[tuple[str, list[Formula]]]:
+    for claim in claims:
+        terms, bounds = logic.arguments(claim)
+        yield f"{place}: {claim.__name__}", [*given, *bounds, ~claim(*terms)]
+
+
 def obligations(
     kind: type[Model], logic: Symbols, omitted: tuple[str, str] | None = None
 ) -> Iterator[tuple[str, list[Formula]]]:
     """Yields claims that must not be satisfiable. `omitted` is an action with one of its rules."""
-    def refutations(place: str, given: list[Formula], claims: list[Callable[..., Formula]]) -> Iterator[Any]:
-        for claim in claims:
-            terms, bounds = logic.arguments(claim)
-            yield f"{place}: {claim.__name__}", [*assumed, *given, *bounds, ~claim(*terms)]
-
     now = state(kind, logic, logic.relation)
-    assumed = [logic.order()] if omitted == ("", QUORUMS_MEET) else [logic.order(), logic.always(now.assumption)]
-    known = [logic.always(invariant) for invariant in now.invariants()]
+    assumed: list[Formula] = [logic.order()]
+    if omitted != ("", QUORUMS_MEET):
+        assumed.append(logic.always(now.assumption))
+    known = assumed + [logic.always(invariant) for invariant in now.invariants()]
     if omitted is None:
-        yield from refutations("start", [], state(kind, logic, lambda *_: z3.BoolVal(False)).invariants())
+        start = state(kind, logic, lambda *_: z3.BoolVal(False))
+        yield from refutations(logic, "start", assumed, start.invariants())
     for action in now.actions():
         if omitted is None or omitted[0] in ("", action.__name__):
             terms, bounds = logic.arguments(action)
             step = action(*terms)
             rules = [rule for name, rule in step.rules.items() if (action.__name__, name) != omitted]
-            yield from refutations(action.__name__, known + bounds + rules, after(now, logic, step).invariants())
-    yield from refutations("theorem", known, now.theorems())
+            kept = after(now, logic, step).invariants()
+            yield from refutations(logic, action.__name__, known + bounds + rules, kept)
+    yield from refutations(logic, "theorem", known, now.theorems())
 
 
 def solve(claims: list[Formula]) -> Any:
-    solver = z3.Solver()
-    solver.set(timeout=TIMEOUT_MS)
-    solver.add(*claims)
-    return solver.check()
+    """A search that has taken a wrong turn rarely ends, so Z3 starts again with another seed."""
+    for seed, effort in enumerate(EFFORTS):
+        solver = z3.Solver()
+        solver.set(random_seed=seed, rlimit=effort)
+        solver.add(*claims)
+        if (answer := solver.check()) != z3.unknown:
+            return answer
+    return z3.unknown
 
 
 def prove(kind: type[Model]) -> None:
@@ -159,8 +173,9 @@ def break_each_rule(kind: type[Model]) -> None:
     """Only a counterexample counts, and no timeout."""
     logic = Symbols(SMALL)
     now = state(kind, logic, logic.relation)
-    rules = [(it.__name__, rule) for it in now.actions() for rule in it(*logic.arguments(it)[0]).rules]
-    for action, rule in [("", QUORUMS_MEET), *rules]:
+    rules: list[tuple[str, str]] = [("", QUORUMS_MEET)]
+    rules += [(it.__name__, rule) for it in now.actions() for rule in it(*logic.arguments(it)[0]).rules]
+    for action, rule in rules:
         broken = (name for name, claims in obligations(kind, logic, (action, rule)) if solve(claims) == z3.sat)
         if (name := next(broken, None)) is None:
             sys.exit(f"{kind.__name__}: no counterexample was found without the rule '{rule}' of {action}")

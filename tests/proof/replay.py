@@ -1,7 +1,7 @@
 """Takes the steps that real safety modules have taken in simulations through the actions of the proof.
 
-Standard input has a JSON array of recordings (`src/testing/pbft-sim/replay.rs`, `src/pbft/step.rs`). The script fails
-at the first step that breaks a rule. It needs no solver.
+Standard input has a JSON array of recordings (`src/testing/pbft-sim/replay.rs`, `src/pbft/step.rs`). The script
+fails at the first step that breaks a rule. It needs no solver.
 """
 
 from __future__ import annotations
@@ -44,11 +44,19 @@ class Relation(set[tuple[object, ...]]):
         return Truth(terms in self)
 
 
-class Facts:
-    """The logic of one run. A quantifier ranges over the things that steps have named, since no fact has another."""
+@dataclasses.dataclass(frozen=True)
+class Result:
+    """A value in `epochs.py`. No rule there compares the values of two closings, so each numbers its own."""
 
-    def __init__(self, faulty: frozenset[int], changes: set[str], first_epoch: int | None = None) -> None:
-        self.faulty, self.changes, self.first = faulty, changes, first_epoch or 0
+    number: int
+    ends_epoch: bool
+
+
+class Facts:
+    """The logic of one run. A quantifier ranges over the things that steps have named: no fact has another."""
+
+    def __init__(self, faulty: frozenset[int], first: int = 0) -> None:
+        self.faulty, self.first = faulty, first
         self.things: dict[object, set[Any]] = defaultdict(set)
 
     def name(self, sort: Callable[[Any], T], thing: Any) -> T:
@@ -67,10 +75,10 @@ class Facts:
     def before(self, left: Any, right: Any) -> Formula:
         return Truth(left < right)
 
-    def is_first(self, term: View | Epoch) -> Formula:
+    def is_first(self, term: object) -> Formula:
         return Truth(term == self.first)
 
-    def is_honest_member(self, seat: Seat, quorum: Any) -> Formula:
+    def is_honest_member(self, seat: object, quorum: Any) -> Formula:
         return Truth(seat in quorum and seat not in self.faulty)
 
     def is_quorum_of(self, quorum: Quorum, epoch: Epoch) -> Formula:
@@ -78,7 +86,7 @@ class Facts:
         return Truth(True)
 
     def ends_epoch(self, value: Value) -> Formula:
-        return Truth(value in self.changes)
+        return Truth(isinstance(value, Result) and value.ends_epoch)
 
 
 class Forbidden(Exception):
@@ -108,6 +116,8 @@ def empty(kind: Any, logic: Facts) -> Any:
 class Committee:
     seats: int
     faulty: frozenset[int]
+    # The digests of the values that name the next committee.
+    changes: set[object]
 
     def quorum_size(self) -> int:
         return (self.seats + (self.seats - 1) // 3 + 2) // 2
@@ -133,7 +143,8 @@ class ClosingReplay:
         self.number, self.committee, self.epochs, self.across = closing, committee, epochs, across
         self.place = (across.name(Epoch, epoch), across.name(Closing, closing))
         self.next_epoch = Epoch(epoch + 1)
-        self.logic = Facts(committee.faulty, set())
+        self.logic = Facts(committee.faulty)
+        self.results: dict[Value, Value] = {}
         self.logic.things[Seat].update(range(committee.seats))
         self.views: Views = empty(Views, self.logic)
 
@@ -147,7 +158,10 @@ class ClosingReplay:
             return
         elif step["action"] == "ask":
             proofs = [self.logic.name(View, proof) for closing, proof in step["proofs"] if closing == self.number]
-            take(self.views.ask_with_proof if proofs else self.views.ask, me, view, *proofs)
+            if proofs:
+                take(self.views.ask_with_proof, me, view, *proofs)
+            else:
+                take(self.views.ask, me, view)
         else:
             self.enter(me, view, step)
 
@@ -156,7 +170,11 @@ class ClosingReplay:
             take(self.views.prepare_carried, me, view, value)
         else:
             take(self.views.choose, me, view, value)
-            take(self.epochs.choose, me, *self.place, self.across.name(Value, value))
+            take(self.epochs.choose, me, *self.place, self.result_of(value))
+
+    def result_of(self, value: Value) -> Value:
+        result = Value(Result(len(self.results), value in self.committee.changes))
+        return self.across.name(Value, self.results.setdefault(value, result))
 
     def assemble(self, view: View, value: Value) -> None:
         if not self.views.proven(view, value):
@@ -167,13 +185,14 @@ class ClosingReplay:
         self.assemble(view, value)
         take(self.views.commit, me, view, value)
         signers = self.committee.signers(lambda seat: self.views.committed(seat, view, value))
-        if len(signers) < self.committee.quorum_size() or self.epochs.certified(*self.place, value):
+        result = self.result_of(value)
+        if len(signers) < self.committee.quorum_size() or self.epochs.certified(*self.place, result):
             return
         quorum = self.committee.best_quorum(lambda seat: self.views.chosen(seat, value))
-        if self.across.ends_epoch(value):
-            take(self.epochs.certify_change, quorum, *self.place, value, self.next_epoch)
+        if self.across.ends_epoch(result):
+            take(self.epochs.certify_change, quorum, *self.place, result, self.next_epoch)
         else:
-            take(self.epochs.certify, quorum, *self.place, value)
+            take(self.epochs.certify, quorum, *self.place, result)
 
     def enter(self, me: Seat, view: View, step: Any) -> None:
         quorum = self.committee.quorum_of(step["quorum"])
@@ -190,14 +209,15 @@ class ClosingReplay:
 
 def replay(steps: list[Any], faulty: frozenset[int]) -> None:
     """Replays steps between which no restore and no founding has happened."""
-    changes = {it["value"] for it in steps if "statement" in it and json.loads(it["statement"]).get("next_committee")}
-    across = Facts(faulty, changes, min(step["epoch"] for step in steps))
+    changes = {it["value"] for it in steps if json.loads(it.get("statement", "{}")).get("next_committee")}
+    across = Facts(faulty, min(step["epoch"] for step in steps))
     across.things[Seat].update(range(max(step["seats"] for step in steps)))
     epochs = empty(Epochs, across)
     closings: dict[int, dict[int, ClosingReplay]] = defaultdict(dict)
     for step in steps:
         if "closing" in step and step["closing"] not in closings[step["epoch"]]:
-            closing = ClosingReplay(step["closing"], step["epoch"], Committee(step["seats"], faulty), epochs, across)
+            committee = Committee(step["seats"], faulty, changes)
+            closing = ClosingReplay(step["closing"], step["epoch"], committee, epochs, across)
             closings[step["epoch"]][step["closing"]] = closing
     for step in steps:
         of_epoch = closings[step["epoch"]]

@@ -4,7 +4,8 @@ The state is what honest seats have signed about one closing. It only grows. The
 `src/pbft/safety.rs` and `verify.rs`, without those that agreement does not need:
 
 - The primary's proposal counts as its prepare, so any seat may prepare.
-- A view change or a new view whose checkpoint covers the closing is no action. No seat may then prepare in that view.
+- A view change or a new view whose checkpoint covers the closing is no action.
+  No seat may then prepare in that view.
 """
 
 from dataclasses import dataclass
@@ -64,7 +65,8 @@ class Views:
         )
 
     def ask(self, me: Seat, view: View) -> Step:
-        has_none = self.logic.every(View, lambda old: ~(self.logic.before(old, view) & self.has_committed(me, old)))
+        before = self.logic.before
+        has_none = self.logic.every(View, lambda old: ~(before(old, view) & self.has_committed(me, old)))
         return Step(
             {"a view change reports the seat's last commit": has_none},
             [(self.asked, me, view), (self.has_left, me, AllBefore(view))],
@@ -94,7 +96,8 @@ class Views:
 
     def enter_with_value(self, me: Seat, view: View, quorum: Quorum, proof: View, value: Value) -> Step:
         def has_no_later(seat: Seat) -> Formula:
-            return self.logic.every(View, lambda old: ~(self.reported(seat, view, old) & self.logic.before(proof, old)))
+            before = self.logic.before
+            return self.logic.every(View, lambda old: ~(self.reported(seat, view, old) & before(proof, old)))
 
         return Step(
             {
@@ -118,7 +121,8 @@ class Views:
         return self.logic.is_first(view) | self.is_free(seat, view)
 
     def prepares_only(self, seat: Seat, view: View, value: Value) -> Formula:
-        return self.logic.every(Value, lambda it: implies(self.prepared(seat, view, it), self.logic.same(it, value)))
+        same = self.logic.same
+        return self.logic.every(Value, lambda it: implies(self.prepared(seat, view, it), same(it, value)))
 
     def has_committed(self, seat: Seat, view: View) -> Formula:
         return self.logic.some(Value, lambda value: self.committed(seat, view, value))
@@ -130,7 +134,7 @@ class Views:
         return all_honest(self.logic, quorum, lambda seat: self.committed(seat, view, value))
 
     def is_blocked(self, quorum: Quorum, view: View, value: Value) -> Formula:
-        """The quorum can never certify the value in this view, since an honest member has left it without that commit."""
+        """An honest member has left the view without this commit, so the quorum can never certify it."""
         return self.logic.some(
             Seat,
             lambda seat: self.logic.is_honest_member(seat, quorum)
@@ -139,7 +143,8 @@ class Views:
         )
 
     def is_chosen_by_quorum(self, value: Value) -> Formula:
-        return self.logic.some(Quorum, lambda it: all_honest(self.logic, it, lambda seat: self.chosen(seat, value)))
+        logic = self.logic
+        return logic.some(Quorum, lambda it: all_honest(logic, it, lambda seat: self.chosen(seat, value)))
 
     # The invariants. Each holds for all values of its arguments.
 
@@ -169,13 +174,14 @@ class Views:
             self.logic.some(View, lambda proof: self.reported(seat, view, proof) & ~before(proof, old)),
         )
 
-    def earlier_views_are_settled(self, seat: Seat, view: View, old: View, other: Value, quorum: Quorum) -> Formula:
+    def earlier_views_are_settled(
+        self, seat: Seat, view: View, old: View, other: Value, quorum: Quorum
+    ) -> Formula:
         """This is the heart: once a seat may prepare a value, no earlier view can certify another one."""
         logic = self.logic
         carries_another = logic.some(Value, lambda it: self.carried(seat, view, it) & ~logic.same(it, other))
-        return implies(
-            logic.before(old, view) & (self.is_free(seat, view) | carries_another), self.is_blocked(quorum, old, other)
-        )
+        may_differ = self.is_free(seat, view) | carries_another
+        return implies(logic.before(old, view) & may_differ, self.is_blocked(quorum, old, other))
 
     def value_was_chosen(self, seat: Seat, view: View, value: Value) -> Formula:
         return implies(self.proven(view, value) | self.carried(seat, view, value), self.is_chosen_by_quorum(value))
@@ -188,7 +194,9 @@ class Views:
 
     # The theorems, which follow from the invariants.
 
-    def agreement(self, one: Quorum, view: View, value: Value, other: Quorum, its_view: View, its: Value) -> Formula:
+    def agreement(
+        self, one: Quorum, view: View, value: Value, other: Quorum, its_view: View, its: Value
+    ) -> Formula:
         both = self.is_certified(one, view, value) & self.is_certified(other, its_view, its)
         return implies(both, self.logic.same(value, its))
 

@@ -29,7 +29,7 @@ use crate::terminal::console::plain;
 use crate::terminal::failure::{Exit, Failure};
 use crate::terminal::table::TextTable;
 use change::{ChangeKind, ChangeProposal, NewKey};
-pub(super) use change::{propose_key_once, proposed_keys, warn_of_lost_quorum};
+pub(super) use change::{propose_key_once, warn_of_lost_quorum};
 use founding::FoundArgs;
 pub(super) use founding::LOST_KEYS;
 

@@ -67,8 +67,8 @@ impl<'a> Machines<'a> {
     pub(super) fn deliver(&mut self, certificates: Certificates<'_>) -> Result<(), Failure> {
         let authorities = self.folder.authorities()?;
         let failures = self.all.iter_mut().filter_map(|it| it.deliver(self.folder, &authorities, certificates).err());
-        let failure = failures.reduce(|all, next| all.noting(&next.to_string()));
-        failure.map_or(Ok(()), |failure| Err(failure.noting("run this command again; it delivers what is missing")))
+        let failures = failures.map(|it| it.advise("run this command again; it delivers what is missing"));
+        failures.reduce(|all, next| all.noting(&next.to_string())).map_or(Ok(()), Err)
     }
 }
 

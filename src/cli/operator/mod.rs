@@ -21,6 +21,7 @@ mod node_options;
 pub(crate) mod notify;
 pub(crate) mod old_nodes;
 mod own_keys;
+mod proposed_keys;
 pub(crate) mod registrar;
 mod relocate;
 pub(crate) mod replace;

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 use std::path::PathBuf;
+use std::time::Duration;
 
 use aegis_answers::cluster::Member;
 use aegis_answers::incarnations::Incarnations;
@@ -11,10 +12,13 @@ use aegis_client::{Answer, Client, ClientError};
 use aegis_files::secret;
 use aegis_node::folder::{ClusterFolder, NodePlan, split_address};
 use futures::future::join_all;
+use tokio::time::{Instant, sleep};
 
 use crate::connection::cluster_settings::ClusterSettings;
 use crate::connection::context::{Context, DEFAULT_ENDPOINT};
 use crate::terminal::failure::{Exit, Failure};
+
+const POLL: Duration = Duration::from_millis(500);
 
 pub(super) struct RunningCluster {
     pub(super) status: ClusterStatus,
@@ -44,11 +48,21 @@ pub(super) fn folder_of_token(context: &Context<'_>) -> Result<ClusterFolder, Fa
     Ok(ClusterFolder::around(operator)?)
 }
 
-/// Like [`ask`], for a command that changes the cluster.
+/// Like [`ask`], but waits for a leader until `--timeout`.
 pub(super) async fn require(context: &Context<'_>, folder: &ClusterFolder) -> Result<RunningCluster, Failure> {
-    let running = ask(context, folder).await?.ok().filter(|it| it.reaches_leader);
-    running
-        .ok_or_else(|| Failure::say(Exit::Unreachable, "no leader answers and accepts the token; nothing was changed"))
+    let end = Instant::now() + Duration::from_secs(context.global.timeout);
+    loop {
+        match ask(context, folder).await? {
+            Ok(running) if running.reaches_leader => return Ok(running),
+            Ok(_) | Err(NotAsked::NoAnswer) if Instant::now() < end => sleep(POLL).await,
+            _ => {
+                return Err(Failure::say(
+                    Exit::Unreachable,
+                    "no leader answers and accepts the token; nothing was changed",
+                ));
+            }
+        }
+    }
 }
 
 /// The reason why a running cluster was not found.

@@ -148,5 +148,27 @@ pub(crate) fn check_sender(from: NodeId, vote: &RaftVote) -> Result<(), PeerRefu
     Err(PeerRefusal::new(RefusalCode::Malformed, text))
 }
 
+/// Decodes the bytes as each kind of message.
+#[cfg(fuzzing)]
+pub fn decode_any(frame: &Bytes) {
+    macro_rules! each {
+        ($($message:ty),*) => { $(drop(decode::<$message>(frame));)* };
+    }
+    drop(append_to_core(frame));
+    each!(
+        AppendAnswer,
+        AskClock,
+        AskReach,
+        AwaitApplied,
+        Barrier,
+        BarrierAnswer,
+        ClockAnswer,
+        ElectionRequest,
+        Forward<'_>
+    );
+    each!(ForwardAnswer<'_>, HistoryProof, HistoryQuestion, Inquiry, InquiryAnswer, MilestoneAnswer, MilestoneRequest);
+    each!(ReachAnswer, Snapshot<'_>, SnapshotAnswer, StreamOpening, Transfer, TransferAnswer, VoteAnswer);
+}
+
 #[cfg(test)]
 mod tests;

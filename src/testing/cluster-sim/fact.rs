@@ -17,6 +17,8 @@ pub enum Fact {
     Proposed { title: String, proposal: String },
     /// A client is about to send a ballot.
     Casting(Ballot),
+    /// The ballot may go to a node that lies, which can keep it from the seats.
+    Exposed(Ballot),
     /// The cluster has acknowledged a ballot.
     Cast(Ballot),
     /// A client was told that the proposal with this title has no effect.
@@ -111,6 +113,7 @@ impl fmt::Display for Fact {
                 write!(f, "{title} is acknowledged as {proposal}")
             }
             Self::Casting(ballot) => write!(f, "sending {ballot}"),
+            Self::Exposed(ballot) => write!(f, "{ballot} may go to the liar"),
             Self::Cast(ballot) => write!(f, "{ballot} is acknowledged"),
             Self::NotProposed(title) => write!(f, "{title} is said to have no effect"),
             Self::NotCast(ballot) => write!(f, "{ballot} is said to have no effect"),

@@ -106,4 +106,6 @@ pub struct Load {
     pub club: Option<String>,
     /// A planted bug: the clients pass stale reads off as linearizable.
     pub stale_reads: bool,
+    /// The endpoint of the node that lies during the whole run.
+    pub liar: Option<String>,
 }

@@ -113,6 +113,11 @@ impl Plan {
         }
         let has_other_work = !plan.lies.is_empty() || plan.rotated.is_some() || plan.replaced.is_some() || plan.founds;
         plan.sets_back = voters == 3 && plan.suspect <= voters && level == newest && !has_other_work;
+        // Only calm runs test that every ballot counts.
+        if random.chance(120) && has_committee {
+            plan.faults.clear();
+            plan.sets_back = false;
+        }
         plan
     }
 
@@ -129,8 +134,7 @@ impl Plan {
             rises: false,
             suspect,
             lies: Vec::new(),
-            // Only calm runs test that every ballot counts.
-            faults: if random.chance(200) { Vec::new() } else { plan.faults },
+            faults: if random.chance(150) { Vec::new() } else { plan.faults },
             unscripted: random.pick(&[20, 100, 300, 1_000]).copied(),
             rotated: None,
             replaced: None,

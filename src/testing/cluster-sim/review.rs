@@ -40,9 +40,10 @@ impl Review<'_> {
     pub(crate) fn check(&mut self, cluster: &mut Cluster) {
         cluster.note(OPERATOR, "* all faults have ended");
         let liars = cluster.invariants.liars().clone();
+        let members = cluster.ids();
         // The unscripted liar goes on if it has no vote. The operator stops all other liars.
         if !(cluster.unscripted.is_some() && cluster.invariants.trusts_raft()) {
-            for liar in &liars {
+            for liar in liars.iter().filter(|liar| members.contains(liar)) {
                 if cluster.unscripted.take().is_none() {
                     recovery::catches_up(cluster, *liar);
                 }
@@ -57,7 +58,6 @@ impl Review<'_> {
                 self.await_clients(cluster);
                 let said = recovery::restore_after_liar(cluster).stdout;
                 named = Some(said);
-                self.disturbances.push(0..cluster.now_ms());
 
                 if let Some(rotation) = &mut self.rotation {
                     let via = cluster.honest()[0];
@@ -241,10 +241,12 @@ fn check_count(cluster: &Cluster, statement: &Statement, listed: &[Ballot], dist
             _ => false,
         };
     Invariant::OneResult.require(is_right, || format!("{statement:?} does not follow from {counted:?}"));
-    for (sent_at, ballot) in sent {
+    // A restore loses ballots, and names them.
+    for (sent_at, ballot) in sent.filter(|_| statement.incarnation == 0) {
         let is_calm =
             disturbances.iter().all(|it| it.end + CALM_AFTER_MS < *sent_at || closed_at + CALM_AFTER_MS < it.start);
-        if !is_calm || closed_at < sent_at + HELD_AFTER_MS {
+        let is_exposed = cluster.invariants.clients.exposed.contains(ballot);
+        if !is_calm || is_exposed || closed_at < sent_at + HELD_AFTER_MS {
             continue;
         }
         Invariant::BallotsCount

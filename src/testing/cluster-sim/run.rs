@@ -138,10 +138,6 @@ impl Run {
             // A seat without its new key holds no ballots.
             self.disturbances.push(began_ms..self.cluster.now_ms());
         }
-        if self.plan.unscripted.is_some() && !self.cluster.invariants.trusts_raft() {
-            // A voter that lies can keep the ballots of its own clients from the seats.
-            self.disturbances.push(began_ms..self.cluster.now_ms());
-        }
         let mut review = Review {
             clients: Some(clients),
             disturbances: self.disturbances.clone(),
@@ -153,7 +149,6 @@ impl Run {
         review::replay_steps(&mut self.cluster, &self.plan);
         if let Some(backup) = self.backup.take() {
             backup.restore(&mut self.cluster, self.plan.deletes);
-            review.disturbances.push(began_ms..self.cluster.now_ms());
             review.check(&mut self.cluster);
         }
     }
@@ -302,6 +297,7 @@ impl Run {
             secret_votes: self.plan.secret_votes,
             club: self.club.clone(),
             stale_reads: self.plan.stale_reads,
+            liar: self.cluster.unscripted.map(|(liar, _)| Cluster::endpoint(liar)),
         };
         let load = serde_json::to_string(&load).unwrap();
         self.cluster.world.spawn(CLIENTS, &["clients", &load], &[])

@@ -31,6 +31,7 @@ const RARE_EVENTS: [&str; 12] = [
 ];
 /// With this many seeds, a rare event that never occurs is a failure.
 const SEEDS_FOR_ALL_EVENTS: u64 = 500;
+const SEEDS_FOR_ALL_INVARIANTS: u64 = 100;
 
 /// Run a cluster in virtual time, with the faults that a seed chooses
 #[derive(Parser)]
@@ -126,8 +127,9 @@ fn run_many(arguments: &Arguments, count: u64) -> bool {
     for (invariant, (runs, tests)) in &tested {
         println!("{runs:>6} runs with {tests} tests of {invariant}");
     }
-    has_all_events &= tested.len() == Invariant::COUNT;
+    let has_all_invariants = tested.len() == Invariant::COUNT || count < SEEDS_FOR_ALL_INVARIANTS;
+    println!("{} of {} invariants were tested", tested.len(), Invariant::COUNT);
     let failed = Vec::from_iter(results.iter().filter(|(_, it)| it.is_none()).map(|(seed, _)| seed));
     println!("failed seeds: {failed:?}");
-    failed.is_empty() && (has_all_events || arguments.liar || count < SEEDS_FOR_ALL_EVENTS)
+    failed.is_empty() && has_all_invariants && (has_all_events || arguments.liar || count < SEEDS_FOR_ALL_EVENTS)
 }

@@ -392,7 +392,7 @@ exchange_authority() {
 
 # A cluster without a committee, on the machines of the other one, which waits.
 found_the_first() {
-    local id proposal seats=()
+    local id proposal seats=() waiting=$(running) earlier=("${voters[@]}")
     for id in $(running); do stop "$id"; done
     mv "$machines" /run/waiting && mkdir "$machines"
     mv /secure/cluster /secure/waiting
@@ -418,8 +418,8 @@ found_the_first() {
     mv /run/waiting "$machines"
     mv /secure/waiting /secure/cluster
     cd /run/operator
-    voters=(alice carol oracle-1)
-    for id in 1 2 3 4; do start "$id"; done
+    voters=("${earlier[@]}")
+    for id in $waiting; do start "$id"; done
     until_true 'the other cluster is back' members 4
 }
 

@@ -121,7 +121,7 @@ check_restore() {
     refuses 5 'has dropped the authority' 'aegis restore /backup/last.aegis --operator /run/old/operator --host 10.0.0.5 --dry-run'
     refuses 1 'it begins with: Welcome' "${restore/ssh/echo Welcome; ssh}"
 
-    nsenter --mount --target "$(ip netns pids host5 | head -n 1)" mount -t tmpfs -o size=1m,uid=1500 none /var/lib/aegis
+    nsenter --mount --root --target "$(ip netns pids host5 | head -n 1)" mount -t tmpfs -o size=1m,uid=1500 none /var/lib/aegis
     refuses 1 '10.0.0.5 has 1 MiB free' "$restore --dry-run --host=10.0.0.{1,2,3,5}"
 
     for host in 1 2; do ip link set "cable$host" nomaster; done

@@ -12,6 +12,7 @@ mod exports;
 mod guide;
 mod help;
 mod life;
+mod linearizability;
 mod observed;
 mod outputs;
 mod outside;

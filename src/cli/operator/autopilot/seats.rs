@@ -10,9 +10,9 @@ use aegis_ledger::SeatName;
 use aegis_node::folder::Register;
 
 use crate::connection::context::Context;
-use crate::operator::committee::proposed_keys;
 use crate::operator::doctor::remedies::OperatorShell;
 use crate::operator::key_history::KeyHistory;
+use crate::operator::proposed_keys::proposed_keys;
 use crate::terminal::failure::Failure;
 
 /// Returns a paragraph for each silent seat.

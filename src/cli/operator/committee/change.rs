@@ -1,25 +1,24 @@
 //! `aegis committee add`, `rotate-key` and `remove`: propose a change of one seat to the agents.
 
-use std::collections::BTreeMap;
 use std::path::PathBuf;
 
 use aegis_answers::cluster::NodeNumber;
 use aegis_answers::node::ClusterStatus;
-use aegis_answers::proposals::{ProposalCore, ProposalQuery};
+use aegis_answers::proposals::ProposalCore;
 use aegis_client::Client;
 use aegis_crypto::{Jwk, SeatCount, SecretKey};
 use aegis_explain::lost_quorum_remedy;
 use aegis_files::secret;
-use aegis_ledger::{Principal, ProposalNo, ProposalType, SeatName, Status};
+use aegis_ledger::{Principal, ProposalNo, ProposalType, SeatName};
 use aegis_node::folder::SEAT_KEYS;
 use clap::Args;
-use serde_json::value::RawValue;
 use serde_json::{Value, json};
 
 use super::seat_machines::SeatMachines;
 use crate::author::propose::Author;
 use crate::connection::context::Context;
 use crate::operator::doctor::remedies::OperatorShell;
+use crate::operator::proposed_keys::{open_proposals, parse};
 use crate::operator::tolerance::tolerance;
 use crate::terminal::console::plain;
 use crate::terminal::failure::{Exit, Failure};
@@ -168,26 +167,6 @@ fn makes_same_change(proposal: &ProposalCore, document: &Value) -> bool {
     proposal.r#type == ProposalType::ConfigurationChange
         && parse(&proposal.content) == document["content"]
         && (metadata["aegis"]["abandon_keys"] != true || *proposal.author == Principal::Administrator)
-}
-
-fn parse(json: &RawValue) -> Value {
-    serde_json::from_str(json.get()).unwrap_or_default()
-}
-
-async fn open_proposals(client: &Client) -> Result<Vec<ProposalCore>, Failure> {
-    let query = ProposalQuery::of_type(ProposalType::ConfigurationChange);
-    let changes = client.in_all_spaces().all_proposals(&query).await?.into_iter().map(|it| it.core);
-    Ok(changes.filter(|it| it.status == Status::Voting).collect())
-}
-
-/// Returns the open votes on new keys, by the names of their seats. It takes only those of the administrator, since any agent
-/// can propose a key of its own.
-pub(crate) async fn proposed_keys(client: &Client) -> Result<BTreeMap<SeatName, ProposalNo>, Failure> {
-    let own = open_proposals(client).await?.into_iter().filter(|it| *it.author == Principal::Administrator);
-    let seats = own.filter_map(|it| {
-        Some((parse(&it.content)["committee"]["rotate"]["name"].as_str()?.parse().ok()?, *it.proposal_id))
-    });
-    Ok(seats.collect())
 }
 
 /// A change of one seat, to be proposed.

@@ -15,7 +15,7 @@ use jiff::Timestamp;
 use serde_json::{Value, json};
 
 use super::remedies::OperatorShell;
-use crate::operator::committee::proposed_keys;
+use crate::operator::proposed_keys::proposed_keys;
 use crate::terminal::failure::Failure;
 
 const TOKEN_REFUSED: Option<&str> = Some("unauthenticated");

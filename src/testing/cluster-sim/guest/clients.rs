@@ -31,8 +31,10 @@ pub(crate) fn run(load: &Load) -> Result<()> {
     installed.map_err(|_| anyhow!("rustls has a provider already"))?;
     let runtime = Builder::new_current_thread().enable_all().build()?;
     let token = fs::read_to_string("c/operator/admin.token")?.trim().to_owned();
+    let honest = Vec::from_iter(load.endpoints.iter().filter(|it| Some(*it) != load.liar.as_ref()).cloned());
     let clients = Clients {
         load,
+        honest_nodes: Client::new(&honest, None, None, TIMEOUT)?,
         client: Client::new(&load.endpoints, None, None, TIMEOUT)?,
         administrator: Client::new(&load.endpoints, Some(&token.into()), None, TIMEOUT)?,
         random: RefCell::new(Random::new(load.seed)),
@@ -49,6 +51,7 @@ type Agent = (AgentId, SecretKey);
 struct Clients<'l> {
     load: &'l Load,
     client: Client,
+    honest_nodes: Client,
     administrator: Client,
     random: RefCell<Random>,
     /// The number of ballots that the cluster has acknowledged.
@@ -238,7 +241,10 @@ impl Clients<'_> {
 
     /// Returns the round in which the ballot was accepted.
     async fn cast(&self, proposal: &str, (id, key): &Agent, choice: Choice) -> Result<u32, ClientError> {
-        let client = self.through_any_node();
+        let may_meet_liar = self.load.liar.as_ref().is_some_and(|liar| self.load.endpoints.contains(liar));
+        let avoids_liar = may_meet_liar && self.draw(0, 1) == 1;
+        let first = self.random.borrow_mut().pick(&self.load.endpoints).unwrap();
+        let client = if avoids_liar { &self.honest_nodes } else { &self.client }.preferring(first);
         let form = CheckedBallotForm::read(&client, proposal).await?;
         let mut input = VoterInput::plain(choice);
         input.said = to_sign(&client, &form, id, input.said, || Ok(CommitteeSource::Nodes)).await?;
@@ -249,6 +255,9 @@ impl Clients<'_> {
             choice: Some(choice.as_str().to_owned()),
         };
         report(Fact::Casting(ballot.clone()));
+        if may_meet_liar && !avoids_liar {
+            report(Fact::Exposed(ballot.clone()));
+        }
         let cast = Signer { id, key }.cast(&client, &form.form, &input).await;
         cast.inspect_err(|error| report_refusal(error, Fact::NotCast(ballot.clone())))?;
         report(Fact::Cast(ballot));

@@ -24,8 +24,8 @@ pub(crate) fn run(config: &Path, lying: Option<Lying>) -> Result<()> {
     let core = Builder::new_current_thread().enable_all().build()?;
     let edge = Builder::new_multi_thread().enable_all().build()?;
     let declined = Arc::<Mutex<Declined>>::default();
-    let key = config.committee.key.as_deref().map(aegis_files::secret::read_key).transpose()?;
-    let liar = lying.map(|lying| Liar::new(config.node.id, key.expect("the liar has a key"), lying));
+    let key = || aegis_files::secret::read_key(config.committee.key.as_deref().expect("the liar has a key"));
+    let liar = lying.map(|lying| key().map(|key| Liar::new(config.node.id, key, lying))).transpose()?;
     let conduct = OrderedConduct { declined: Arc::clone(&declined), liar };
     core.block_on(async {
         let orders = Orders::listen(config.peers.listen.ip()).await?;

@@ -19,6 +19,8 @@ pub struct ClientHistory {
     /// The titles of the proposals, and the ballots, that were said to have no effect.
     pub not_proposed: BTreeSet<String>,
     pub not_cast: Vec<Ballot>,
+    /// The ballots that may have gone to a liar.
+    pub exposed: Vec<Ballot>,
     pub reads: Vec<Vec<Ballot>>,
     pub used: BTreeSet<String>,
     /// For votes in the club: whether they must be approved.
@@ -39,6 +41,7 @@ impl ClientHistory {
             Fact::Cast(ballot) => self.acknowledged.push(ballot.clone()),
             Fact::NotProposed(title) if trusts_raft => drop(self.not_proposed.insert(title.clone())),
             Fact::NotCast(ballot) if trusts_raft => self.not_cast.push(ballot.clone()),
+            Fact::Exposed(ballot) => self.exposed.push(ballot.clone()),
             Fact::Foreseen { proposal, is_approved } if trusts_raft => {
                 self.foreseen.insert(proposal.clone(), *is_approved);
             }

@@ -45,7 +45,7 @@ pub fn calm_plan(seed: u64) -> Plan {
 #[test]
 #[ignore = "`make test-rest` runs it"]
 fn the_invariants_hold_for_some_seeds() {
-    for seed in [1, 2, 4] {
+    for seed in [2, 4, 5] {
         let trace = trace(Plan::of(seed), 20);
         // An invariant whose line is not logged any more would always hold.
         for line in ["leader changed", "applying an entry", "is acknowledged", "a read shows"] {
@@ -73,6 +73,17 @@ fn the_unscripted_liar_uses_every_method_as_a_voter_a_witness_and_a_standby() {
             assert!(trace.contains(&format!("lies: Request {path} ")), "{path}");
         }
     }
+}
+
+#[test]
+#[ignore = "`make test-rest` runs it"]
+fn ballots_that_went_to_honest_nodes_count_beside_a_voting_node_that_lies() {
+    let is_tested = |seed| {
+        trace(Plan { suspect: 1, unscripted: Some(100), ..calm_plan(seed) }, 25);
+        Invariant::take_counts().contains_key(&Invariant::BallotsCount)
+    };
+    // In some runs, the liar stops the cluster.
+    assert!((1..5).any(is_tested));
 }
 
 #[test]

@@ -185,6 +185,7 @@ fn a_replaced_key_never_signs_again_and_is_named_until_it_is_deleted() {
 #[test]
 fn a_node_that_is_set_back_to_before_its_new_key_signs_with_neither() {
     let cluster = &mut begun(Cluster::with_committee());
+    cluster.run_for(seconds(7));
     cluster.copy_folder(2);
     approve_new_key(cluster, 2);
     cluster.give_seat_key(2, "new-2.pem");
@@ -194,8 +195,15 @@ fn a_node_that_is_set_back_to_before_its_new_key_signs_with_neither() {
     cluster.run_for(seconds(7));
     cluster.kill(2);
     cluster.set_back_secretly(2);
+    fs::remove_dir_all(cluster.file(2, "seat-keys")).unwrap();
+    // Without the others' log, the node stays in the epoch of its old key.
+    for id in [1, 3] {
+        cluster.kill(id);
+    }
     cluster.start(2);
     cluster.raises(2, "seat_set_back");
+    cluster.start_all();
+    cluster.give_seat_key(2, "new-2.pem");
     assert_eq!(signers(cluster), "1-34");
 }
 

@@ -1,6 +1,5 @@
 //! A guest as the driver sees it.
 
-use std::ffi::OsStr;
 use std::fs;
 use std::io::{self, BufReader};
 use std::os::fd::OwnedFd;
@@ -50,14 +49,14 @@ impl Process {
         let (ours, theirs) = UnixStream::pair().unwrap();
         ours.set_read_timeout(Some(WATCHDOG)).unwrap();
         let outputs = [(); 2].map(|()| NamedTempFile::new_in(dir).unwrap());
-        let filter = std::env::var_os("RUST_LOG").map(|filter| (OsStr::new("RUST_LOG"), filter));
+        let inherited = ["RUST_LOG", "LLVM_PROFILE_FILE"].map(|name| Some((name, std::env::var_os(name)?)));
         let child = Command::new(guest())
             .arg0(words[0])
             .args(&words[1..])
             .current_dir(dir)
             .env_clear()
             .env("TZ", "UTC")
-            .envs(filter)
+            .envs(inherited.into_iter().flatten())
             .envs(environment.iter().cloned())
             .stdin(Stdio::piped())
             .stdout(OwnedFd::from(theirs))

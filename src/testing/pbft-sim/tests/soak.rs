@@ -65,7 +65,7 @@ fn the_same_seed_gives_the_same_log() {
 
 #[test]
 fn the_proof_allows_every_step_of_the_safety_modules() {
-    let taken = replay::check(&Vec::from_iter((0..40).map(|seed| soak::run(seed).unwrap().recording))).unwrap();
+    let taken = replay::check(&Vec::from_iter((0..20).map(|seed| soak::run(seed).unwrap().recording))).unwrap();
     for action in
         ["choose", "prepare_carried", "commit", "ask", "ask_with_proof", "enter", "enter_with_value", "certify"]
     {

@@ -1,8 +1,8 @@
 //! A leader runs twice with one key, and gives the seats different histories.
 
-use aegis_sim::twins::{HistoryCheck, HistoryViolation, run};
+use aegis_sim::twins::{FIRST_SEED_WITH_TIMEOUTS, HistoryCheck, HistoryViolation, run};
 
-const SEEDS: u64 = 300;
+const SEEDS: u64 = FIRST_SEED_WITH_TIMEOUTS + 100;
 
 #[test]
 fn all_certificates_lie_on_one_audit_log_and_no_seat_loses_an_entry() {

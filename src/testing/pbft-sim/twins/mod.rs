@@ -28,6 +28,8 @@ const SEATS: u8 = 4;
 const TWINS: usize = 2;
 const PROCESSES: usize = 5;
 const EVENTS: usize = 120;
+/// In the worlds of lower seeds the clock stands still, so the twins stay the primary.
+pub const FIRST_SEED_WITH_TIMEOUTS: u64 = 300;
 
 /// A check that a run can leave out, as a planted bug.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -136,7 +138,7 @@ struct TwinsWorld {
     report: TwinsReport,
 }
 
-/// Runs the world of a seed, and checks the invariants after each event. In every third world, timeouts fire.
+/// Runs the world of a seed, and checks the invariants after each event.
 #[must_use]
 pub fn run(seed: u64, omitted: Option<HistoryCheck>) -> TwinsReport {
     let seats = [0, 0, 1, 2, 3].map(SeatNo);
@@ -154,7 +156,7 @@ pub fn run(seed: u64, omitted: Option<HistoryCheck>) -> TwinsReport {
     for _ in 0..EVENTS {
         world.step();
         world.agree();
-        if seed.is_multiple_of(3) && world.random.chance(100) {
+        if seed >= FIRST_SEED_WITH_TIMEOUTS && world.random.chance(100) {
             world.pass_time();
             world.agree();
         }
