@@ -163,6 +163,10 @@ bundles: ## Write src/extensions/web/bundles from the scripts of the pages and t
 	rm -rf src/extensions/web/bundles
 	scripts/bundles src/extensions/web/bundles
 
+.PHONY: picture
+picture: build test-deps ## Take the README's picture of /cluster from the nodes of `make run`
+	node tests/clients/pages/picture.mjs "$(AEGIS)" docs/pictures/cluster.png
+
 .PHONY: languages
 languages: ## Check the catalogues in src/support/language/catalogues
 	@$(MAKE) test CRATE=language

@@ -172,6 +172,16 @@ mod tests {
     }
 
     #[test]
+    fn a_volume_is_found_by_its_name_in_the_mapper() {
+        let sys = tempfile::tempdir().unwrap();
+        disk(sys.path(), "sda", None, &[]);
+        let volume = disk(sys.path(), "dm-0", Some("CRYPT-LUKS2-1"), &["sda"]);
+        fs::write(volume.join("dm/name"), "data\n").unwrap();
+        assert_eq!(named(sys.path(), Path::new("/dev/mapper/data")), Some(volume));
+        assert_eq!(named(sys.path(), Path::new("/dev/mapper/dat")), None);
+    }
+
+    #[test]
     fn a_volume_is_encrypted_if_all_disks_below_it_are() {
         let sys = tempfile::tempdir().unwrap();
         let sys = sys.path();

@@ -136,6 +136,9 @@ pub struct CommitteeStatus {
     /// The number of the last closing that has a certificate. Null if there is none, and for older nodes.
     #[serde(default)]
     pub newest_certified: Option<u64>,
+    /// The number of the first closing that a committee certifies. Earlier ones get no certificate. Null for older nodes.
+    #[serde(default)]
+    pub certified_from: Option<u64>,
     /// True if this node knows that its tables do not have the history that the committee has signed.
     #[serde(default)]
     pub contradicted: bool,

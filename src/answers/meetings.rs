@@ -2,6 +2,7 @@
 
 use aegis_crypto::Digest;
 use aegis_ledger::meetings::HeldProxy;
+use aegis_ledger::query::{ItemObstacle, ItemStep};
 use aegis_ledger::{AgentId, MeetingRules, ProposalNo, SpaceId, Status};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
@@ -154,6 +155,10 @@ pub struct MeetingAnswer {
     pub ended_at: Option<Time>,
     /// The newest draft of the minutes, or null.
     pub minutes: Option<MinutesState>,
+    /// The time that is left for the vote on a new item, in seconds. Its policy's shortest period must fit into it. Null
+    /// while the notice can still name the item.
+    #[serde(default)]
+    pub unnoticed_vote_max_s: Option<u64>,
 }
 
 impl std::ops::Deref for MeetingAnswer {
@@ -248,6 +253,25 @@ pub struct ItemAnswer {
     /// Whether options are tied.
     #[serde(default)]
     pub has_tie: bool,
+    /// The step that the ledger would accept now, or null: `open` if the quorum is present, `put_again`, or `move` for
+    /// an amendment whose motion has a new wording.
+    #[serde(default)]
+    #[schema(value_type = Option<String>)]
+    pub next_step: Option<Extensible<ItemStep>>,
+    /// The reason why there is no such step, or null: `amendment_first`, `overtaken`, `too_late` or `count_seen`.
+    #[serde(default)]
+    #[schema(value_type = Option<String>)]
+    pub obstacle: Option<Extensible<ItemObstacle>>,
+    /// Whether members can amend it, or the chair can change its candidates.
+    #[serde(default)]
+    pub can_change: bool,
+    /// Whether a copy of it can have new candidates, unless it shares a budget.
+    #[serde(default)]
+    pub takes_candidates: bool,
+    /// The amendment of it that has passed, while the meeting goes on; otherwise null.
+    #[serde(default)]
+    #[schema(value_type = Option<String>)]
+    pub passed_amendment: Option<Text<ProposalNo>>,
 }
 
 /// A lot that was drawn in the room. Nothing proves the draw.
@@ -323,6 +347,12 @@ pub struct MeetingQuorum {
     pub needed: u64,
     /// The number of people who were invited to the space, and have not joined. They are not among `members`.
     pub not_joined: u64,
+    /// Whether enough members attend to open a vote.
+    #[serde(default)]
+    pub is_met: bool,
+    /// Whether enough members attend to open a secret vote.
+    #[serde(default)]
+    pub is_met_in_secret: bool,
 }
 
 /// A proxy that its holder has accepted.
@@ -378,6 +408,9 @@ pub struct AttendeeAnswer {
     pub offers: Vec<AgentId>,
     /// Whether it has cast a ballot in the vote that was opened last.
     pub has_voted: bool,
+    /// Whether it has arrived or given a proxy so often that it can do neither again.
+    #[serde(default)]
+    pub is_at_limit: bool,
 }
 
 /// The parts of the minutes that the meeting and its attendance do not have.

@@ -15,6 +15,7 @@ use crate::values::{Extensible, Time};
 
 pub const STATUS: ApiPath<ClusterStatus> = ApiPath::new("/status");
 pub const READINGS: ApiPath<ClusterReadings> = ApiPath::new("/status/nodes");
+pub const ACTIVITY: ApiPath<Activity> = ApiPath::new("/status/activity");
 pub const GENESIS: ApiPath<Raw> = ApiPath::new("/genesis");
 pub const HEALTH: ApiPath<NodeHealth> = ApiPath::new("/health");
 pub const LIVEZ: ApiPath<NodeHealth> = ApiPath::new("/livez");
@@ -176,6 +177,20 @@ impl Alarm {
         let problem = remedy.and_then(|remedy| self.detail.strip_suffix(remedy)?.strip_suffix(": "));
         problem.unwrap_or(&self.detail)
     }
+}
+
+/// The votes and decisions of the last minutes, in the spaces that the caller may read.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+pub struct Activity {
+    /// The start of the first interval.
+    #[schema(value_type = String, format = DateTime)]
+    pub starts_at: Time,
+    /// The length of each interval, in seconds.
+    pub interval_s: u64,
+    /// The number of ballots in each interval. The last interval is not over yet.
+    pub votes: Vec<u64>,
+    /// The number of decisions that were certified in each interval, or that were made if there is no committee.
+    pub decisions: Vec<u64>,
 }
 
 /// The health of all members of a cluster.

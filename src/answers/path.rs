@@ -100,6 +100,11 @@ impl<A> Target<A> {
     }
 
     #[must_use]
+    pub fn is_stale(&self) -> bool {
+        self.text.split(['?', '&']).any(|parameter| parameter == "consistency=stale")
+    }
+
+    #[must_use]
     pub fn as_str(&self) -> &str {
         &self.text
     }

@@ -381,6 +381,9 @@ pub struct ProposalState {
     pub passing_since: Option<Time>,
     /// Whether there is a certificate for the outcome.
     pub certified: bool,
+    /// The place of its last closing in the cluster's history. Absent while it has none, and for older nodes.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub closing: Option<ClosingPlace>,
     /// Present if a rule of retention has deleted the ballots.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub ballots_deleted: Option<BallotDeletion>,
@@ -402,6 +405,15 @@ pub struct Truth {
     pub at: Time,
     /// Whether it counts in the records of the voters.
     pub in_records: bool,
+}
+
+/// The place of a closing in the cluster's history.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+pub struct ClosingPlace {
+    /// The number of the closing in the whole cluster, from 1.
+    pub ordinal: u64,
+    /// The log index of its entry.
+    pub index: u64,
 }
 
 impl From<&TruthRecord> for Truth {
@@ -473,6 +485,7 @@ impl ProposalState {
             requirement: record.requirement().map(Into::into),
             passing_since: record.passing_since.map(Time),
             certified: record.is_certified(),
+            closing: record.closed.as_ref().map(|it| ClosingPlace { ordinal: it.ordinal.0, index: it.index.0 }),
             ballots_deleted: view.deleted_ballots.as_ref().map(BallotDeletion::from),
             truth: view.truth.as_ref().map(Truth::from),
         }

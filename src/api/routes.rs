@@ -178,6 +178,7 @@ pub(crate) fn table() -> Vec<Route> {
         get(answers::committee::POST_QUANTUM_HEAD, handler!(post_quantum::checkpoint)),
         get(answers::node::STATUS, handler!(node::status)),
         get(answers::node::READINGS, handler!(node::readings)),
+        get(answers::node::ACTIVITY, handler!(node::activity)),
         get(answers::node::GENESIS, handler!(node::genesis)),
         root(answers::node::HEALTH, handler!(node::health)),
         root(answers::node::LIVEZ, handler!(node::livez)),

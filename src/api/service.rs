@@ -3,6 +3,7 @@
 //! Each operation takes an [`ApiCaller`] and its input, and returns a receipt. This module does not know HTTP, except
 //! for the status of a [`Problem`], so that other interfaces besides REST can use it.
 
+mod activity;
 mod ballot_groups;
 mod ballot_trees;
 pub(crate) mod ballots;
@@ -101,6 +102,7 @@ pub(crate) struct Service {
     ballot_groups: Arc<BallotGroups>,
     pub(crate) result_cache: result_cache::ResultCache,
     pub(crate) vote_cache: VoteCache,
+    pub(crate) activity: activity::ActivityCounts,
     pub(crate) advice_cache: Arc<aegis_advice::AdviceCache>,
     pub(crate) ballot_trees: BallotTrees,
     token_settings: TokenSettings,
@@ -135,6 +137,7 @@ impl Service {
             }),
             directories: Arc::new(Directories::new(backend.agent_changes())),
             backend,
+            activity: activity::ActivityCounts::default(),
             read_queue: per_core(SCANS_PER_CORE),
             analysis_queue: FairQueue::new(cores.div_ceil(2), 1),
             writes: LimitedResource::per_holder(settings.writes_max),

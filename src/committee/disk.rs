@@ -283,6 +283,16 @@ pub(crate) mod tests {
         SafetyDisk::of_several(store.clone(), &key)
     }
 
+    #[test]
+    fn a_seat_remembers_backdated_entries_after_a_restart() {
+        let dir = TempDir::new().unwrap();
+        let spans = [postcard::from_bytes(&[1, 2, 30]).unwrap()];
+        seat(&open(&dir), 1).save_backdated(&spans).unwrap();
+        let store = open(&dir);
+        assert_eq!(seat(&store, 1).backdated().unwrap(), spans);
+        assert_eq!(seat(&store, 2).backdated().unwrap(), []);
+    }
+
     fn change(key: &str, value: Option<&str>) -> SafetyWrite {
         SafetyWrite { key: key.into(), value: value.map(Into::into) }
     }

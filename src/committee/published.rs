@@ -170,6 +170,15 @@ mod tests {
     }
 
     #[test]
+    fn a_quantum_safe_head_needs_two_signatures_and_a_known_key() {
+        let mut published = published();
+        let note = signed(&published, 1, 10);
+        let one_line = Note::new(note.text().to_owned(), note.signatures()[..1].to_vec()).unwrap();
+        assert_eq!(published.add_cosigned(one_line, &[None, None]), Err(Dropped::Invalid));
+        assert_eq!(published.add_cosigned(note, &[None, None]), Err(Dropped::OtherScope));
+    }
+
+    #[test]
     fn a_head_needs_both_signatures_of_a_seat() {
         let mut published = published();
         let note = signed(&published, 1, 10);

@@ -375,6 +375,11 @@ impl Unverified {
         &self.statement
     }
 
+    /// The thumbprints of the keys that are said to have signed.
+    pub fn signers(&self) -> impl Iterator<Item = Kid> {
+        self.signatures.iter().map(|(kid, _)| *kid)
+    }
+
     /// Checks that exactly a quorum of the committee has signed, each seat once, and that all
     /// signatures are valid.
     pub fn verify(self, committee: &Committee) -> Result<Certificate, CertificateError> {

@@ -220,6 +220,7 @@ struct PublicDocument;
     post_quantum::checkpoint,
     node::status,
     node::readings,
+    node::activity,
     node::genesis,
     cluster::transfer_leader,
     cluster::add_learner,
@@ -391,7 +392,8 @@ pub(crate) async fn pages(_: &Call) -> HandlerResult {
     responses((status = 200, description = "The page", body = String, content_type = "text/html")),
 )]
 pub(crate) async fn first_page(_: &Call) -> HandlerResult {
-    swagger_file("index.html")
+    Ok(Reply::bytes("text/html", include_str!("docs.html"))
+        .header(CONTENT_SECURITY_POLICY, HeaderValue::from_static(SANDBOX)))
 }
 
 /// Read a file of the documentation
@@ -424,7 +426,8 @@ const SANDBOX: &str = "sandbox allow-scripts allow-popups allow-popups-to-escape
 fn swagger_file(name: &str) -> HandlerResult {
     static CONFIG: LazyLock<Arc<Config<'static>>> = LazyLock::new(|| {
         // The sandbox keeps the page from sending requests to the API, so it offers only their `curl` commands.
-        let config = Config::from(format!("/docs/{GROUPED}")).supported_submit_methods([] as [&str; 0]);
+        let config =
+            Config::from(format!("/docs/{GROUPED}")).supported_submit_methods([] as [&str; 0]).use_base_layout();
         Arc::new(config)
     });
     let file = utoipa_swagger_ui::serve(name, Arc::clone(&CONFIG)).map_err(|error| {

@@ -15,6 +15,9 @@ pub(super) fn group_by_noun(mut document: OpenApi) -> OpenApi {
         }
     }
     document.tags.get_or_insert_default().retain(|tag| tag.name != SPLIT_TAG);
+    document.info.description = document.info.description.map(|text| {
+        format!("<details><summary>A first vote with curl, signatures and errors</summary>\n\n{text}\n\n</details>")
+    });
     document
 }
 

@@ -1,5 +1,7 @@
 //! Meetings and their attendance. Their acts have generated routes.
 
+use std::sync::Arc;
+
 use aegis_answers::meetings::{
     self, AttendanceList, AttendeeAnswer, CurrentVote, ItemAnswer, LotAnswer, MeetingAnswer, MeetingList,
     MeetingQuorum, MeetingStatus, MeetingSummary, MinutesState, NoticeAnswer, RulesAnswer, VOTES_LINE,
@@ -8,7 +10,7 @@ use aegis_answers::{Text, Time, schema};
 use aegis_crypto::Digest;
 use aegis_ledger::meetings::{AgendaItem, Attendee, Attendees, Meeting, MeetingRecord, Notice, Roll};
 use aegis_ledger::query::{self, ProposalView};
-use aegis_ledger::{AgentId, Archive, ArchiveError, LedgerTime, ProposalNo, Status};
+use aegis_ledger::{AgentId, Archive, ArchiveError, LedgerTime, Ordinal, ProposalNo, Status};
 
 use crate::problem::Problem;
 use crate::server::call::Call;
@@ -105,11 +107,13 @@ fn summary(archive: &dyn Archive, meeting: &Meeting) -> Result<MeetingSummary, A
 pub(crate) async fn read(call: &Call) -> HandlerResult {
     let (id, consistency) = (id_of(call)?, call.query()?.finish()?);
     let has_committee = call.service().has_committee().await?;
+    let backend = Arc::clone(call.backend());
     call.answer(consistency, move |archive| {
+        let certified_from = has_committee.then(|| query::certified_from(archive, backend.genesis())).transpose()?;
         let record = find(archive, id)?;
         let meeting = &record.meeting;
         let now = clock(archive)?;
-        let items = record.items.iter().map(|it| item(archive, &record, it, now));
+        let items = record.items.iter().map(|it| item(archive, &record, it, certified_from, now));
         let mut items = items.collect::<Result<Vec<_>, _>>()?;
         let named = meeting.notice.iter().flat_map(|notice| &notice.proposals);
         items.sort_by_cached_key(|item| named.clone().position(|digest| *digest == item.digest).unwrap_or(usize::MAX));
@@ -122,6 +126,7 @@ pub(crate) async fn read(call: &Call) -> HandlerResult {
             rules: RulesAnswer::new(meeting.basis.rules, meeting.basis.adopted_by),
             notice: meeting.notice.as_ref().map(notice),
             items,
+            unnoticed_vote_max_s: meeting.notice.as_ref().map(|_| meeting.time_left_s(now)),
             present: meeting.present,
             vote: vote.map(|view| current_vote(&view, &record, has_committee && meeting.is_signed, now)),
             ended_at: meeting.ended_at.map(Time),
@@ -166,6 +171,7 @@ fn item(
     archive: &dyn Archive,
     record: &MeetingRecord,
     item: &AgendaItem,
+    certified_from: Option<Ordinal>,
     now: LedgerTime,
 ) -> Result<ItemAnswer, ArchiveError> {
     let (no, links) = (item.proposal, item.links);
@@ -174,7 +180,13 @@ fn item(
     let first = record.versions(no).next().map(|it| it.proposal);
     let has_ballots = view.tally.cast > 0;
     let lot = record.meeting.lots.get(&no).cloned();
+    let steps = query::item_steps(archive, record, &view, certified_from, now)?;
     Ok(ItemAnswer {
+        next_step: steps.next.and_then(Result::ok).map(Into::into),
+        obstacle: steps.next.and_then(Result::err).map(Into::into),
+        can_change: steps.can_change,
+        takes_candidates: steps.takes_candidates,
+        passed_amendment: steps.passed_amendment.map(Text),
         proposal_id: Text(no),
         digest: item.digest,
         title: view.record.title,
@@ -241,8 +253,11 @@ fn quorum(
 ) -> Result<MeetingQuorum, ArchiveError> {
     let space = meeting.basis.space.as_ref();
     let voters = query::voting_members(archive, space, has_committee)?;
-    let roll = Roll::call(attendees, false, |id| voters.contains(id));
+    let [roll, in_secret] = [false, true].map(|is_secret| Roll::call(attendees, is_secret, |id| voters.contains(id)));
+    let is_met = |roll: &Roll<'_>| roll.check_quorum(&meeting.basis.rules, voters.len() as u64).is_ok();
     Ok(MeetingQuorum {
+        is_met: is_met(&roll),
+        is_met_in_secret: is_met(&in_secret),
         members: voters.len() as u64,
         present: roll.present.len() as u64,
         represented: roll.represented.len() as u64,
@@ -262,6 +277,7 @@ fn attendee_answer(agent_id: AgentId, attendee: Attendee, has_voted: bool) -> At
         holds: givers(true),
         offers: givers(false),
         has_voted,
+        is_at_limit: !attendee.has_changes_left(),
         holder: attendee.holder,
     }
 }

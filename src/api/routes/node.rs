@@ -1,13 +1,14 @@
 //! The node: status, health, metrics, genesis and documentation.
 
 use std::collections::BTreeSet;
+use std::sync::Arc;
 use std::time::Duration;
 
 use aegis_answers::Time;
 use aegis_answers::agents::Deciders;
 use aegis_answers::cluster::{LevelStatus, NodeSettings};
 use aegis_answers::committee::CommitteeStatus;
-use aegis_answers::node::{ClusterReadings, ClusterStatus, HealthPart, NodeHealth};
+use aegis_answers::node::{Activity, ClusterReadings, ClusterStatus, HealthPart, NodeHealth};
 use aegis_crypto::SeatNo;
 use aegis_ledger::{SeatName, SeatRecord, Status, query};
 use bytes::Bytes;
@@ -18,6 +19,7 @@ use crate::backend::Consistency;
 use crate::problem::Problem;
 use crate::server::call::Call;
 use crate::server::reply::{HandlerResult, Reply};
+use crate::service::clock;
 
 /// How long to wait for the leader's view of the members. Only the leader knows their progress.
 const LEADER_TIMEOUT: Duration = Duration::from_millis(500);
@@ -60,6 +62,7 @@ pub(crate) async fn status(call: &Call) -> HandlerResult {
             view: standing.as_ref().map(|standing| standing.view),
             primary: standing.map(|standing| standing.primary.0),
             certified: core.certified,
+            certified_from: Some(certified_from.0),
             newest_certified: newest_certified.map(|ordinal| ordinal.0),
             contradicted: status.is_contradicted,
             uncertified: core.uncertified(certified_from),
@@ -127,6 +130,24 @@ pub(crate) async fn readings(call: &Call) -> HandlerResult {
     // The view is only needed to check that the caller may read.
     call.read(Consistency::Stale).await?;
     Ok(Reply::json(&call.backend().readings().await))
+}
+
+/// Read the recent activity
+///
+/// The numbers of votes and decisions in the last five minutes, as this node knows them. After very many votes, the
+/// answer covers a shorter time.
+#[utoipa::path(
+    get,
+    path = aegis_answers::node::ACTIVITY.template(),
+    operation_id = "read_activity",
+    tag = "cluster",
+    responses((status = 200, description = "The numbers", body = Activity)),
+)]
+pub(crate) async fn activity(call: &Call) -> HandlerResult {
+    call.query()?.finish()?;
+    let view = call.read_unfiltered(Consistency::Stale).await?;
+    let (service, reader) = (Arc::clone(call.service()), call.read_access());
+    call.answer_from(view, move |archive| Ok(service.activity.read(archive, &reader, clock(archive)?)?)).await
 }
 
 /// Read the settings of the node

@@ -364,7 +364,16 @@ async fn reads_can_require_a_token() {
     let world = ApiWorld::with_settings(|settings| settings.reads_need_token = true).await;
     world.register(1);
     let token = world.token("a1").await;
-    for path in ["/agents", "/proposals", "/decisions", "/audit", "/audit/verify", "/status", "/status/nodes"] {
+    for path in [
+        "/agents",
+        "/proposals",
+        "/decisions",
+        "/audit",
+        "/audit/verify",
+        "/status",
+        "/status/nodes",
+        "/status/activity",
+    ] {
         world.get(path).send().await.problem(401, "unauthenticated");
         world.get(path).token("wrong").send().await.problem(401, "unauthenticated");
         world.get(path).token(&token).send().await.ok(200);

@@ -232,7 +232,7 @@ async fn status_counts_certified_and_uncertified_decisions() {
     let status = async || world.read("/status").await["committee"].clone();
     let none = json!({
         "epoch": 0, "view": null, "primary": null, "certified": 0, "uncertified": 0,
-        "newest_certified": null, "contradicted": false,
+        "newest_certified": null, "contradicted": false, "certified_from": 1,
         "silent_seats": ["v0", "v1", "v2", "v3"], "seats": 4,
     });
     assert_eq!(status().await, none);
@@ -246,7 +246,7 @@ async fn status_counts_certified_and_uncertified_decisions() {
     world.seat(0, None);
     let some = json!({
         "epoch": 0, "view": 7, "primary": 3, "certified": 2, "uncertified": 1,
-        "newest_certified": 2, "contradicted": false,
+        "newest_certified": 2, "contradicted": false, "certified_from": 1,
         "silent_seats": ["v0", "v1", "v2", "v3"], "seats": 4,
     });
     assert_eq!(status().await, some);

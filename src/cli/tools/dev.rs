@@ -141,7 +141,7 @@ fn introduce(
         folder.dir().display(),
         token.trim()
     ));
-    console.line(first_votes::offer(&link));
+    console.line(first_votes::offer(&link, &endpoint));
     console.line(
         "\nThis process holds every seat of the committee, so its certificates prove nothing to others,\n\
          and its secret votes are not secret from you.\n\

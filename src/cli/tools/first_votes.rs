@@ -64,8 +64,10 @@ impl FirstVotes {
 }
 
 /// Formats the link for the terminal. It is not indented, because the indented lines are commands.
-pub(crate) fn offer(link: &str) -> String {
-    format!("\nTo vote in your browser, open this link. It works once.\n\n{link}")
+pub(crate) fn offer(link: &str, site: &str) -> String {
+    format!(
+        "\nWatch the log and the committee at {site}/cluster\nTo vote in your browser, open this link. It works once.\n\n{link}"
+    )
 }
 
 /// The documents of the votes, each with the answers of the three trial agents. They leave the decision to the newcomer.

@@ -13,7 +13,7 @@ use aegis_api::front::{PageReader, Problem, Reply, TEXT_BODY_BYTES_MAX, problem_
 use aegis_http::body::BodyRule;
 use aegis_http::{Holder, RequestSource, body};
 use aegis_language::Language;
-use aegis_web::{Api, ApiError, BrowserRequest, HtmlPage, LogoFile};
+use aegis_web::{Api, ApiError, BrowserRequest, CLUSTER_PAGE, HtmlPage, LogoFile};
 use axum::body::Body;
 use axum::extract::Request;
 use axum::response::{IntoResponse as _, Response};
@@ -73,8 +73,9 @@ impl Pages {
                 Err(error) => problem_response(&Problem::not_found(error.detail)),
             };
         }
-        if let Some((id, "progress")) = path.split_once('/') {
-            let seen = head.uri.query().and_then(|query| query.strip_prefix("seen="));
+        let seen = head.uri.query().and_then(|query| query.strip_prefix("seen="));
+        // The parts of the cluster's page have the page's own path, for which proxies have a rule of its own.
+        if let Some(id) = path.strip_suffix("/progress").or(seen.and(Some(&*path)).filter(|it| *it == CLUSTER_PAGE)) {
             let page = self.progress.next(&self, &head, id, seen.unwrap_or_default());
             return match page.await {
                 Ok(page) => respond(reply_of(page)),

@@ -52,6 +52,10 @@ impl ApiError {
         matches!(self.status, 401 | 403 | 404)
     }
 
+    pub(crate) const fn is_unavailable(&self) -> bool {
+        matches!(self.status, 502..=504)
+    }
+
     /// The error for something that does not exist, or must not be shown to the reader.
     pub(crate) fn hidden() -> Self {
         Self { status: 404, code: "not_found".to_owned(), detail: "there is no such page".to_owned(), reason: None }

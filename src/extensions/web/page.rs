@@ -133,6 +133,6 @@ mod tests {
     #[test]
     fn the_style_has_no_comments() {
         assert!(!STYLE.contains("/*") && STYLE.contains("--paper"));
-        assert!(STYLE.len() < 17_000, "{}", STYLE.len());
+        assert!(STYLE.len() < 18_500, "{}", STYLE.len());
     }
 }

@@ -1,5 +1,7 @@
 //! The parts that all pages share: who reads, the look, and the menu.
 
+use std::sync::Arc;
+
 use aegis_answers::cluster::NodeNumber;
 use aegis_answers::looks::{self, Looks};
 use aegis_answers::node::ClusterStatus;
@@ -10,6 +12,7 @@ use aegis_ledger::{DEFAULT_SPACE, Level, Name, Role, SpaceId, Table};
 use crate::api::{Api, ApiError, read_if_visible};
 use crate::look::PageLook;
 use crate::people::SignedInMember;
+use crate::possibly_old::PossiblyOld;
 use crate::replacement::Replacement;
 use crate::request::{BrowserRequest, link};
 
@@ -20,6 +23,9 @@ pub(crate) struct Shell {
     pub(crate) look: PageLook,
     /// The number of the node that serves the page. `None` if the reader may not see the cluster's status.
     pub(crate) node: Option<NodeNumber>,
+    /// `None` if the reader may not see it.
+    pub(crate) status: Option<Arc<ClusterStatus>>,
+    pub(crate) possibly_old: PossiblyOld,
     /// Whether a committee certifies decisions.
     pub(crate) has_committee: bool,
     /// The cluster's level, or the latest that this program knows if that is lower.
@@ -59,6 +65,8 @@ impl Shell {
             cluster: status.map_or_else(|| "Aegis".to_owned(), |status| status.cluster_name.clone()),
             node: status.map(|status| status.node_id),
             has_committee: status.is_some_and(|status| status.committee.is_some()),
+            status: status.cloned().map(Arc::new),
+            possibly_old: PossiblyOld::default(),
             look: PageLook::default(),
             reader: request.reader.map(str::to_owned),
             member: None,

@@ -11,6 +11,7 @@ use super::*;
 mod completion;
 mod exact;
 mod export;
+mod greedy;
 mod runoff;
 mod schulze;
 mod seats;

@@ -212,8 +212,7 @@ impl Operation for ReportEffect {
 impl Ledger {
     /// Returns true if the committee still has to certify the proposal's last closing.
     pub(crate) fn awaits_certificate(&self, record: &ProposalRecord) -> bool {
-        let last = record.closed.as_ref().map(|closed| closed.ordinal);
-        self.committee.is_some() && last >= Some(self.certified_from) && !record.is_certified()
+        self.committee.is_some() && record.awaits_certificate(self.certified_from)
     }
 
     /// Starts what follows a final closing: another round, arbitration, or carrying out the decision.

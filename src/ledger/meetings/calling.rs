@@ -223,7 +223,7 @@ impl Operation for EndMeeting {
 
     fn carry_out(self, ledger: &mut Ledger, tx: &mut Transaction<'_>, caller: Caller<'_>) -> CommandResult {
         let (record, _) = ledger.presided_meeting(tx, caller.by, self.meeting)?;
-        ledger.check_last_vote_has_result(tx, &record.meeting)?;
+        ledger.business(tx, &record).check_last_vote_has_result()?;
         ledger.record_event(tx, caller, record, MeetingEvent::EndMeeting(self))
     }
 }

@@ -9,11 +9,11 @@ use serde_json::value::RawValue;
 use super::tables::MeetingRecord;
 use crate::count::TieRule;
 use crate::documents::document::{Document, read_document_text};
-use crate::documents::settings::{AnswerVisibility, ProposalSettings};
+use crate::documents::settings::ProposalSettings;
 use crate::memory::state::Ledger;
 use crate::refusals::meeting::MeetingFault;
 use crate::tables::archive::ArchiveError;
-use crate::tables::record::{ClosingRecord, key};
+use crate::tables::record::key;
 use crate::tables::transaction::{CommandError, Transaction};
 use crate::types::counting::{CountingSettings, NONE_OPTION};
 use crate::types::ids::{OptionId, ProposalNo};
@@ -72,77 +72,6 @@ impl Wording {
 }
 
 impl Ledger {
-    /// Fails if the meeting has another vote on the same text, or on a copy of it. The notice would cover both.
-    pub(super) fn check_is_only_vote(
-        &self,
-        tx: &Transaction<'_>,
-        record: &MeetingRecord,
-        digest: Digest,
-        original: Option<ProposalNo>,
-    ) -> Result<(), CommandError> {
-        let sources = Vec::from_iter(record.sources(original));
-        let puts_again = self.core.level.puts_items_again();
-        for item in record.versions_of(sources.last().map_or(digest, |item| item.digest)) {
-            let no = item.proposal;
-            if puts_again && item.cancelled_by.is_some() && self.has_shown_count(tx, no)? {
-                return Err(MeetingFault::CountSeen(no).violation().into());
-            }
-            if sources.contains(&item) {
-                continue;
-            }
-            if self.stored_proposal(tx, no)?.status != Status::Cancelled {
-                return Err(MeetingFault::Twice(no).violation().into());
-            }
-            // A cancellation must not rid a motion of its amendment.
-            if let Some(passed) = self.passed_amendment(tx, record, no)?.filter(|_| sources.is_empty() || puts_again) {
-                return Err(MeetingFault::Amended(passed).violation().into());
-            }
-        }
-        Ok(())
-    }
-
-    fn has_closed_with_ballots(&self, tx: &Transaction<'_>, no: ProposalNo) -> Result<bool, CommandError> {
-        let Some(closed) = self.stored_proposal(tx, no)?.closed else {
-            return Ok(false);
-        };
-        let closing = tx.read::<ClosingRecord>(&key::number(closed.ordinal.0))?;
-        Ok(closing.is_some_and(|it| it.tally.cast > 0))
-    }
-
-    fn has_shown_count(&self, tx: &Transaction<'_>, no: ProposalNo) -> Result<bool, CommandError> {
-        let settings: ProposalSettings = tx.read(&key::proposal(no))?.unwrap_or_default();
-        Ok(settings.results == AnswerVisibility::Always && self.has_closed_with_ballots(tx, no)?)
-    }
-
-    /// Returns true if somebody has voted on any version of an item.
-    fn has_had_ballots(
-        &self,
-        tx: &Transaction<'_>,
-        record: &MeetingRecord,
-        no: ProposalNo,
-    ) -> Result<bool, CommandError> {
-        for version in record.versions(no) {
-            if self.has_closed_with_ballots(tx, version.proposal)? {
-                return Ok(true);
-            }
-        }
-        Ok(false)
-    }
-
-    fn passed_amendment(
-        &self,
-        tx: &Transaction<'_>,
-        record: &MeetingRecord,
-        motion: ProposalNo,
-    ) -> Result<Option<ProposalNo>, CommandError> {
-        for amendment in record.amendments_of(motion) {
-            if self.result_of(tx, amendment)? == Some(Outcome::Approved) {
-                return Ok(Some(amendment));
-            }
-        }
-        Ok(None)
-    }
-
     /// Returns the motion if its notice covers the amendment, which it does unless the amendment reaches a higher tier.
     pub(super) fn check_amendment(
         &self,
@@ -172,14 +101,11 @@ impl Ledger {
         (motion, no): (ProposalNo, ProposalNo),
     ) -> Result<(), CommandError> {
         let amends = record.item(no).is_some_and(|item| item.links.motion() == Some(motion));
-        if !amends || self.result_of(tx, no)? != Some(Outcome::Approved) {
+        let business = self.business(tx, record);
+        if !amends || business.result_of(no)? != Some(Outcome::Approved) {
             return Err(MeetingFault::NotPassed(no).violation().into());
         }
-        let is_cancelled =
-            self.core.level.puts_items_again() && self.stored_proposal(tx, motion)?.status == Status::Cancelled;
-        if !self.is_unopened(motion) && !is_cancelled {
-            return Err(MeetingFault::NotAmendable(motion).violation().into());
-        }
+        business.check_takes_amendment(motion)?;
         let amendment = Wording::read(tx, no)?;
         let settings = |it: &Wording| (it.settings.results, it.settings.counting);
         match copy.has_words_of(&amendment, &[]) && settings(copy) == settings(&amendment) {
@@ -204,9 +130,9 @@ impl Ledger {
         let candidates = Vec::from_iter(options.iter().filter(|it| is_candidate(&&it.id)));
         let (known, added): (Vec<&&_>, Vec<_>) =
             candidates.iter().partition(|it| election.document.listed_options.contains(&it.id));
-        let can_add = self.core.level.puts_items_again()
-            && election.document.budget == 0
-            && !self.has_had_ballots(tx, record, no)?;
+        let business = self.business(tx, record);
+        let can_add = (election.document.budget == 0 && business.takes_candidates(no)?)
+            || business.has_lacked_quorum(Digest::of(&copy.text))?;
         let mut are_left = (added.is_empty() || can_add)
             && known.iter().all(|it| {
                 election.document.options.contains(it)
@@ -231,35 +157,6 @@ impl Ledger {
         match (copy.settings.results, own) == (election.settings.results, expected) {
             true => Ok(()),
             false => Err(MeetingFault::OtherSettings(no).violation().into()),
-        }
-    }
-
-    /// Returns the outcome of a vote once the committee can no longer contest it.
-    fn result_of(&self, tx: &Transaction<'_>, no: ProposalNo) -> Result<Option<Outcome>, CommandError> {
-        let record = self.stored_proposal(tx, no)?;
-        Ok(record.closed.as_ref().filter(|_| !self.awaits_certificate(&record)).map(|closed| closed.outcome))
-    }
-
-    /// Fails if a motion has an amendment that is pending or has passed, or if an amendment has lost its motion or its wording.
-    pub(super) fn check_order_of_amendments(
-        &self,
-        tx: &Transaction<'_>,
-        record: &MeetingRecord,
-        no: ProposalNo,
-    ) -> Result<(), CommandError> {
-        let motion = record.item(no).and_then(|item| item.links.motion());
-        if let Some(motion) = motion.filter(|motion| !self.is_unopened(*motion)) {
-            return Err(MeetingFault::NotAmendable(motion).violation().into());
-        }
-        if let Some(motion) = motion.filter(|_| self.core.level.puts_items_again())
-            && let Some(first) = self.passed_amendment(tx, record, motion)?
-        {
-            return Err(MeetingFault::Overtaken(first).violation().into());
-        }
-        let pending = record.amendments_of(no).find(|it| self.is_unopened(*it));
-        match self.passed_amendment(tx, record, no)?.or(pending) {
-            Some(amendment) => Err(MeetingFault::Amended(amendment).violation().into()),
-            None => Ok(()),
         }
     }
 }

@@ -125,7 +125,7 @@ impl Ledger {
                 return Err(Refusal::invalid(FIELD, fault).into());
             }
         };
-        self.check_is_only_vote(tx, &record, digest, links.original())?;
+        self.business(tx, &record).check_is_only_vote(digest, links.original())?;
         let replaces = replaces.filter(|no| self.is_unopened(*no));
         record.items.push(AgendaItem {
             proposal: no,
@@ -138,8 +138,7 @@ impl Ledger {
         if let Some(replaced) = replaces.and_then(|replaced| record.item_mut(replaced)) {
             replaced.replaced_by = Some(no);
         }
-        let meeting = &record.meeting;
-        if meeting.notice.is_some() && meeting.basis.rules.only_noticed && !record.is_noticed(no) {
+        if !record.admits(no) {
             return Err(MeetingFault::NotOnAgenda.violation().into());
         }
         Ok(Some(AdmittedItem { record, replaces, is_official }))

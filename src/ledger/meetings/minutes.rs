@@ -135,7 +135,7 @@ impl Operation for DraftMinutes {
     fn carry_out(self, ledger: &mut Ledger, tx: &mut Transaction<'_>, caller: Caller<'_>) -> CommandResult {
         let (record, writer) = ledger.own_meeting(tx, caller.by, self.meeting)?;
         record.meeting.check_drafts(writer, tx.time).map_err(|fault| fault.refuse(caller.by))?;
-        ledger.check_last_vote_has_result(tx, &record.meeting)?;
+        ledger.business(tx, &record).check_last_vote_has_result()?;
         let bytes = self.notes.as_ref().map_or(0, String::len);
         let mut texts = ledger.drafted_texts(tx, &record)?;
         texts.extend(self.notes.map(|words| DraftedText {

@@ -5,6 +5,7 @@
 //! A vote is an ordinary proposal whose settings name the meeting's id.
 
 mod attendance;
+mod business;
 mod calling;
 mod copies;
 mod items;
@@ -18,6 +19,7 @@ pub(crate) mod statements;
 pub(crate) mod tables;
 mod voting;
 
+pub(crate) use business::Business;
 pub(crate) use items::{AdmittedItem, check_fit};
 pub use log::{DraftedMinutes, LogFault, LogSignatures, MeetingEntry, MeetingEvent, RoundOf, SealedText, VoteClosing};
 pub use minutes::{NAME_SUBJECT, NOTES_SUBJECT};

@@ -35,14 +35,21 @@ impl Attendee {
         !self.times.len().is_multiple_of(2)
     }
 
+    /// Returns false once the member can no longer arrive or give a proxy.
+    #[must_use]
+    pub const fn has_changes_left(&self) -> bool {
+        self.changes < CHANGES_MAX
+    }
+
     fn proxies_held(&self) -> usize {
         self.givers.values().filter(|is_accepted| **is_accepted).count()
     }
 
     fn count_change(&mut self) -> Result<(), MeetingFault> {
-        self.changes = self.changes.saturating_add(1);
         let (what, max) = ("arrivals and proxies of one member".to_owned(), CHANGES_MAX);
-        (self.changes <= max).then_some(()).ok_or(MeetingFault::Full { what, max })
+        self.has_changes_left().then_some(()).ok_or(MeetingFault::Full { what, max })?;
+        self.changes = self.changes.saturating_add(1);
+        Ok(())
     }
 
     pub(super) fn set_present(&mut self, is_present: bool, at: LedgerTime) -> Result<(), MeetingFault> {
@@ -134,7 +141,7 @@ impl<'a> Roll<'a> {
         self.present.iter().chain(&self.represented).copied()
     }
 
-    pub(crate) fn check_quorum(&self, rules: &MeetingRules, electors: u64) -> Result<(), MeetingFault> {
+    pub fn check_quorum(&self, rules: &MeetingRules, electors: u64) -> Result<(), MeetingFault> {
         let (found, needed) =
             (count(&self.present).saturating_add(count(&self.represented)), rules.quorum_of(electors));
         (found >= needed).then_some(()).ok_or(MeetingFault::NoQuorum { found, needed })

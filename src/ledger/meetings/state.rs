@@ -308,7 +308,7 @@ impl Meeting {
         require(!adds || self.entries < max, MeetingFault::Full { what, max })
     }
 
-    pub(super) fn check_running(&self, at: LedgerTime) -> Checked {
+    pub(crate) fn check_running(&self, at: LedgerTime) -> Checked {
         self.check_announced(at, false)?;
         require(at >= self.plan.starts_at, MeetingFault::TooEarly(self.plan.starts_at))
     }
@@ -321,6 +321,12 @@ impl Meeting {
     pub(crate) fn check_opening(&self, is_noticed: bool, shortest_s: u64, at: LedgerTime) -> Checked {
         require(is_noticed || !self.basis.rules.only_noticed, MeetingFault::NotOnAgenda)?;
         require(at.plus_s(shortest_s) <= self.plan.ends_at, MeetingFault::NoTimeLeft(shortest_s))
+    }
+
+    /// Returns the length of the longest vote that can still open.
+    #[must_use]
+    pub fn time_left_s(&self, now: LedgerTime) -> u64 {
+        self.plan.ends_at.0.saturating_sub(now.max(self.plan.starts_at).0) / 1_000
     }
 
     #[must_use]

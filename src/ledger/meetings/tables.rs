@@ -64,7 +64,7 @@ impl MeetingRecord {
         self.items.iter_mut().find(|item| item.proposal == no)
     }
 
-    pub(super) fn amendments_of(&self, motion: ProposalNo) -> impl Iterator<Item = ProposalNo> {
+    pub(crate) fn amendments_of(&self, motion: ProposalNo) -> impl Iterator<Item = ProposalNo> {
         let items = self.items.iter();
         items.filter(move |item| item.links.motion() == Some(motion)).map(|item| item.proposal)
     }
@@ -87,6 +87,11 @@ impl MeetingRecord {
     pub fn versions(&self, no: ProposalNo) -> impl Iterator<Item = &AgendaItem> {
         let first = self.sources(Some(no)).last().into_iter();
         first.flat_map(|first| self.versions_of(first.digest))
+    }
+
+    /// Returns false if the rules allow only votes that the notice has named, and it has left this one out.
+    pub(crate) fn admits(&self, no: ProposalNo) -> bool {
+        self.meeting.notice.is_none() || !self.meeting.basis.rules.only_noticed || self.is_noticed(no)
     }
 
     /// Returns true if the notice has named a proposal, or one from which it derives.
@@ -220,7 +225,7 @@ impl Transaction<'_> {
         Ok(())
     }
 
-    pub(super) fn is_void(&self, meeting: &Meeting) -> Result<bool, ArchiveError> {
+    pub(crate) fn is_void(&self, meeting: &Meeting) -> Result<bool, ArchiveError> {
         let rules = meeting_rules(&self.with_changes(), meeting.basis.space.as_ref())?;
         Ok(rules.is_none_or(|rules| rules.voids(meeting)))
     }

@@ -263,22 +263,6 @@ impl Ledger {
         open.into_iter().try_for_each(|no| self.close(tx, no, Outcome::Cancelled))
     }
 
-    /// Fails while the last vote of a meeting is open, or can still be repeated.
-    pub(super) fn check_last_vote_has_result(
-        &self,
-        tx: &Transaction<'_>,
-        meeting: &Meeting,
-    ) -> Result<(), CommandError> {
-        let Some(vote) = meeting.vote else {
-            return Ok(());
-        };
-        let record = self.stored_proposal(tx, vote.proposal)?;
-        match record.status == Status::Voting || self.awaits_certificate(&record) {
-            true => Err(MeetingFault::VoteRunning(record.no).violation().into()),
-            false => Ok(()),
-        }
-    }
-
     /// Returns the proposal of one of a meeting's items.
     pub(super) fn item_of(
         &self,
@@ -303,8 +287,8 @@ impl Operation for OpenVote {
             return Err(Refusal::IllegalTransition { proposal: no, status, action: Reason::Stepped(Step::Open) }.into());
         }
         ledger.check_is_valid(tx, &record.meeting)?;
-        ledger.check_last_vote_has_result(tx, &record.meeting)?;
-        ledger.check_order_of_amendments(tx, &record, no)?;
+        ledger.business(tx, &record).check_last_vote_has_result()?;
+        ledger.business(tx, &record).check_order_of_amendments(no)?;
         let applied = AppliedEntry::new(tx, record, ledger.entry_by(tx, caller, MeetingEvent::OpenVote(self)))?;
         let (meeting, is_noticed) = (&applied.record.meeting, applied.record.is_noticed(no));
         let attendees = &tx.attendance(meeting)?;

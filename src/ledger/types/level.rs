@@ -289,6 +289,8 @@ levels! {
         /// Agents have a record of right and wrong answers, from which a policy can take voting power. The truth can be given
         /// under any policy and without a consensus, and can be corrected.
         pub has_records;
+        /// A meeting can put an item again if too few have voted on it.
+        pub(crate) repeats_items_without_quorum;
     }
 }
 

@@ -143,3 +143,18 @@ proptest::proptest! {
         }
     }
 }
+
+#[test]
+fn a_node_cannot_speak_in_the_name_of_another() {
+    let accepts = |from| check_sender(types::node_id(from), &VOTER.into()).is_ok();
+    assert_eq!([1, 2, 3].map(accepts), [false, true, false]);
+}
+
+#[test]
+fn every_reason_to_decline_survives_the_way_to_another_node() {
+    use crate::Decline;
+    let low_space = Decline::LowSpace { free_bytes: 1, floor_bytes: 2 };
+    for why in [Decline::Busy, low_space, Decline::Unreadable, Decline::Unauthorized] {
+        assert_eq!(Decline::from(WireDecline::from(why)), why);
+    }
+}

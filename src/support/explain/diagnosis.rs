@@ -89,6 +89,16 @@ pub struct Finding {
     /// Whether the finding only describes what the operator has chosen. The cluster is healthy with it.
     #[serde(skip)]
     pub is_note: bool,
+    /// The code of the finding that has the same cause, and includes this one. Only programs get both.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub part_of: Option<&'static str>,
+}
+
+impl Diagnosis {
+    /// Returns one finding for each cause.
+    pub fn causes(&self) -> impl Iterator<Item = &Finding> {
+        self.findings.iter().filter(|finding| finding.part_of.is_none())
+    }
 }
 
 impl Finding {
@@ -101,6 +111,7 @@ impl Finding {
             remedy: remedy.into(),
             is_provisional: false,
             is_note: false,
+            part_of: None,
         }
     }
 
@@ -131,13 +142,14 @@ impl Examination<'_> {
             finding.since(since.map(|since| since.min(self.now)))
         });
         let findings: Vec<_> = clock::finding(ahead).into_iter().chain(findings).collect();
-        let problems = findings.iter().filter(|finding| !finding.is_note).count();
+        let problems = findings.iter().filter(|finding| !finding.is_note && finding.part_of.is_none()).count();
         Diagnosis { health: health_without(self.status, &readiness::unreliable(self), problems), findings }
     }
 
     fn findings(&self) -> Vec<Finding> {
         let mut findings = members::findings(self);
-        findings.extend(committee::findings(self));
+        let of_committee = committee::findings(self, &mut findings);
+        findings.extend(of_committee);
         // Each node would report a silent one again, and a node that is cut off would report all others.
         let has_silent_member = self.status.members.iter().any(Member::is_silent);
         let is_news = |finding: &Finding| !has_silent_member || finding.code != "drafts_differ";

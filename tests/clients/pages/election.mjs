@@ -81,7 +81,7 @@ const options = [ADA, BO, MIA, LEILA].flatMap((label) => ['--option', label]);
 const council = await ben.run('propose', '--quiet', '--open', '--title', 'The council', '--method', 'ranked-choice', '--seats', '2', ...options);
 await Promise.all([ben.run('vote', council, ADA, MIA), cem.run('vote', council, ADA, MIA, BO)]);
 await page.goto(`${site}/${council}`);
-for (const name of [ADA, LEILA]) await page.getByRole('button', { name: new RegExp(`(st|nd) ${name}`) }).click();
+for (const name of [ADA, LEILA]) await page.getByRole('button', { name: `Add ${name}` }).click();
 await press('Vote');
 await heading('This result is proven');
 assert.equal(await textOf('#outcome'), '2 of 2 seats filled Elected: “Arm, Ada” and “Mia Müller”.');

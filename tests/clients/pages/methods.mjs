@@ -10,7 +10,7 @@ const page = await openWindow();
 await join(page, link);
 const origin = new URL(page.url()).origin;
 
-const add = async (name) => page.getByRole('button', { name: new RegExp(`(st|nd|rd|th) ${name}`) }).click();
+const add = async (name) => page.getByRole('button', { name: `Add ${name}` }).click();
 // Long words, and text from right to left.
 const TITLES = ['W'.repeat(100), 'ماذا نأكل على الفطور؟ Tea or cocoa?', '朝食は何にしますか'.repeat(10)];
 const kinds = {

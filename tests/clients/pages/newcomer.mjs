@@ -54,7 +54,7 @@ await examine(mail, 'without-key');
 await page.goto(new URL('/', page.url()).href);
 await page.getByRole('link', { name: 'bicycle shelter' }).click();
 for (const place of ['Courtyard', 'North gate']) {
-  await page.getByRole('button', { name: new RegExp(`(1st|2nd) ${place}`) }).focus();
+  await page.getByRole('button', { name: `Add ${place}` }).focus();
   await page.keyboard.press('Enter');
 }
 await examine(page, 'ranking');

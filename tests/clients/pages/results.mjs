@@ -12,7 +12,8 @@ const [ann, ben, cem, dara, eve] = await Promise.all([
 const { page } = ann;
 const propose = (title, ...options) => ben.run('propose', '--quiet', '--title', title, ...options);
 const between = (...voters) => ['--open', '--electorate', voters.map(({ id }) => id).join()];
-const textOf = async (selector) => (await page.locator(selector).innerText()).replace(/\s+/g, ' ');
+// An outcome is read once it is certified.
+const textOf = async (selector) => (await page.locator(selector).filter({ hasNot: page.locator('.pending:visible') }).innerText()).replace(/\s+/g, ' ');
 const heading = (name) => page.getByRole('heading', { name, exact: true });
 
 // An open vote lists the votes as they come in, and keeps what Ann is typing.

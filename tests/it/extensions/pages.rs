@@ -9,7 +9,7 @@ mod site;
 use std::io::{BufRead as _, BufReader, Lines, Write as _};
 use std::process::{ChildStdin, ChildStdout, Command, Stdio};
 
-use crate::support::cluster::{bin, read};
+use crate::support::cluster::{Cluster, bin, read};
 use crate::support::files::project;
 use crate::support::running::Running;
 use site::Site;
@@ -243,4 +243,38 @@ async fn an_author_reports_on_the_effect_of_a_decision() {
 async fn a_club_holds_its_general_meeting() {
     let site = Site::start().await;
     completes(&mut site.journey("meeting.mjs"), &[]);
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_visitor_watches_the_log_and_the_committee_while_nodes_fail() {
+    async fn decide(cluster: &Cluster, title: &str) {
+        let ballot = cluster.propose(1, title).await;
+        for voter in 1..=3 {
+            assert!(cluster.post(1, "/votes", &ballot.vote(voter, "for")).await.0.is_success());
+        }
+    }
+    let mut cluster = Cluster::init_with_committee();
+    cluster.start_all();
+    cluster.ready().await;
+    cluster.attest(3).await;
+    cluster.lead(3).await;
+    let mut visit = Steps::start(&mut journey("cluster.mjs", &[&cluster.root(1), &cluster.root(3)]));
+
+    visit.reaches("the leader's page is open");
+    decide(&cluster, "Lunch").await;
+    visit.go_on();
+    visit.reaches("the decision is certified");
+    cluster.kill(3);
+    visit.go_on();
+    visit.reaches("another node leads");
+    cluster.kill(4);
+    decide(&cluster, "Dinner").await;
+    visit.go_on();
+    visit.reaches("a decision waits");
+    cluster.kill(2);
+    visit.go_on();
+    visit.reaches("a result is possibly old");
+    cluster.signal(1, rustix::process::Signal::STOP);
+    visit.go_on();
+    visit.ends();
 }

@@ -102,6 +102,7 @@ async fn the_demo_replays_real_votes_and_continues_with_its_data() {
     let out = demo.is_up(folder.path()).await;
     assert!(out.contains("All figures match the file, and the 4 nodes have the same audit log"), "{out}");
     assert!(out.contains("16 certificates are valid, verified with data/genesis.json alone"), "{out}");
+    assert!(out.contains(&format!("http://{}:8033/cluster\n", host())), "{out}");
     let output = read(&folder.path().join("err"));
     assert!(output.contains("16 certificates: median "), "{output}");
     let decided = outcomes(&out);

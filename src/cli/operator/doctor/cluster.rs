@@ -53,7 +53,7 @@ pub(super) async fn examine(context: &mut Context<'_>) -> Result<(Value, Result<
 
 fn render(diagnosis: &Diagnosis) -> String {
     let mut text = diagnosis.health.headline.to_string();
-    for finding in &diagnosis.findings {
+    for finding in diagnosis.causes() {
         let node = finding.node.as_deref().map_or(if finding.is_note { "note" } else { "cluster" }.into(), plain);
         let since = finding.since.map_or(String::new(), |since| format!(" (since {})", local(since)));
         text.push_str(&format!("\n\n{node}: {}{since}\n    {}", plain(&finding.problem), plain(&finding.remedy)));

@@ -345,7 +345,9 @@ impl Demo<'_> {
             "genesis": self.folder.genesis().to_string_lossy(),
             "link": link,
         });
-        console.show(&running, first_votes::offer(&link))?;
+        // The last node is the witness. It never leads, so its page shows the election when somebody kills the leader.
+        let watched = endpoints.last().copied().unwrap_or_default();
+        console.show(&running, first_votes::offer(&link, watched))?;
         console.line(next::after_demo(self.folder, &endpoints, &played.guests[0]));
         console.line("\nPress Ctrl-C to stop the cluster. The next run continues with the same data.");
         while !nodes.is_empty() {

@@ -1,4 +1,4 @@
-//! The turnout of open votes, for pages that refresh it.
+//! The turnout of open votes and the picture of the cluster, for pages that refresh them.
 //!
 //! A node renders the turnout of a vote once after each change, and sends it to all pages that wait for it and have the
 //! same rights. So 10,000 open pages cost one rendering for each new vote.
@@ -13,7 +13,7 @@ use aegis_crypto::Digest;
 use aegis_http::RequestSource;
 use aegis_language::Language;
 use aegis_ledger::ProposalNo;
-use aegis_web::{ApiError, HtmlPage};
+use aegis_web::{ApiError, CLUSTER_PAGE, HtmlPage};
 use http::request::Parts;
 use tokio::sync::watch;
 
@@ -25,6 +25,7 @@ const WAIT_MAX: Duration = Duration::from_secs(25);
 const REREAD_INTERVAL: Duration = Duration::from_secs(5);
 /// The interval for a meeting, whose attendance changes without events.
 const MEETING_INTERVAL: Duration = Duration::from_millis(500);
+const CLUSTER_INTERVAL: Duration = Duration::from_secs(1);
 
 /// The last rendering, with its version. `None` until there is one.
 type Rendered = Option<Result<(String, HtmlPage), ApiError>>;
@@ -37,7 +38,7 @@ pub(super) struct ProgressPages(Arc<Mutex<HashMap<Audience, watch::Sender<Render
 impl ProgressPages {
     /// Waits until the turnout differs from the version that the reader has seen, and returns it.
     pub(super) async fn next(&self, pages: &Pages, head: &Parts, id: &str, seen: &str) -> Result<HtmlPage, ApiError> {
-        if id.parse::<ProposalNo>().is_err() && id.parse::<Digest>().is_err() {
+        if id != CLUSTER_PAGE && id.parse::<ProposalNo>().is_err() && id.parse::<Digest>().is_err() {
             return Err(ApiError {
                 status: 404,
                 code: "not_found".to_owned(),
@@ -97,6 +98,7 @@ impl ProgressPages {
         tokio::spawn(async move {
             let (changes, interval) = match id.parse() {
                 Ok(no) => (edge.changes_of(no), REREAD_INTERVAL),
+                Err(_) if id == CLUSTER_PAGE => (Arc::default(), CLUSTER_INTERVAL),
                 Err(_) => (Arc::default(), MEETING_INTERVAL),
             };
             loop {
@@ -108,9 +110,10 @@ impl ProgressPages {
                 if !has_failed {
                     tokio::select! {
                         () = change => continue,
-                        () = tokio::time::sleep(interval) => continue,
+                        () = tokio::time::sleep(interval) => {}
                         () = edge.stop_token().cancelled() => {}
-                        () = sender.closed() => {}
+                        // Each picture of the cluster is new, and answers all pages at once.
+                        () = sender.closed(), if id != CLUSTER_PAGE => {}
                     }
                 }
                 let mut followed = all.lock().unwrap_or_else(PoisonError::into_inner);

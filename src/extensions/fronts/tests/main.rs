@@ -4,6 +4,7 @@
 
 mod advice;
 mod club;
+mod cluster;
 mod deletions;
 mod digits;
 mod drafts;

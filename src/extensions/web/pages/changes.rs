@@ -7,6 +7,8 @@ use askama::Template;
 use askama::filters::HtmlSafe;
 use similar::{Algorithm, DiffOp, DiffTag, capture_diff_slices_deadline};
 
+use super::markdown::without_emphasis;
+
 /// After this time, the rest of a text counts as replaced.
 const PATIENCE: Duration = Duration::from_millis(50);
 
@@ -49,7 +51,11 @@ impl HtmlSafe for ChangedWords {}
 
 impl ChangedWords {
     pub(super) fn between(motion: &ProposalCore, amendment: &ProposalCore) -> Self {
-        let texts = [(&motion.title, &amendment.title), (&motion.description, &amendment.description)];
+        let typed = [&motion.description, &amendment.description];
+        let shown = typed.map(|text| without_emphasis(text));
+        // A change of the marks alone must be visible too.
+        let [old, new] = if shown[0] == shown[1] { typed } else { shown.each_ref() };
+        let texts = [(&motion.title, &amendment.title), (old, new)];
         let changed = texts.into_iter().filter(|(old, new)| old != new).map(|(old, new)| {
             let (old, new) = (words(old), words(new));
             let part = |it: DiffOp| (old[it.old_range()].concat(), new[it.new_range()].concat());

@@ -1,45 +1,60 @@
-//! The health of the cluster.
+//! A live picture of the cluster: its health, the log, the committee and the last minutes.
+
+mod activity;
+mod nodes;
+mod seats;
 
 use std::collections::BTreeMap;
+use std::time::Duration;
 
-use aegis_answers::cluster::{Member, MemberState};
 use aegis_answers::node::ClusterStatus;
-use aegis_answers::{committee, node};
-use aegis_explain::{ClusterHealth, DISK_FREE, Diagnosis, Examination, Finding, sentence};
-use aegis_language::{Text, t};
+use aegis_answers::{committee, node, results};
+use aegis_explain::{ClusterHealth, Examination, Finding, sentence};
+use aegis_language::{Language, Text, t};
 use askama::Template;
+use askama::filters::HtmlSafe;
 use jiff::Timestamp;
 
-use super::live::{Live, OFTEN};
-
-use crate::api::{Api, ApiError, read_if_visible};
+use self::activity::ActivityChart;
+use self::nodes::NodeRow;
+use self::seats::SeatRow;
+use super::live::{Live, OFTEN, PartsFeed};
+use super::way::Certainty;
+use crate::api::{Api, ApiError, read, read_if_visible, visible_items};
 use crate::moment::Moment;
 use crate::page::HtmlPage;
 use crate::scripts::Script;
 use crate::shell::Shell;
 
+pub const CLUSTER_PAGE: &str = "cluster";
+const PAUSE: Duration = Duration::from_millis(500);
+const DECISIONS_SHOWN: usize = 5;
+
 #[derive(Template)]
 #[template(path = "cluster.html")]
 struct ClusterPage {
     shell: Shell,
+    picture: Picture,
+}
+
+/// The parts of the page that change. Readers with the same rights share them.
+#[derive(Template)]
+#[template(path = "cluster-picture.html")]
+struct Picture {
     health: ClusterHealth,
     now: Moment,
-    nodes: Vec<NodeRow>,
     findings: Vec<FindingRow>,
+    leadership: Text,
+    nodes: Vec<NodeRow>,
+    quorum: Option<Text>,
+    seats: Vec<SeatRow>,
+    decisions: Vec<(results::Decision, Certainty)>,
+    charts: Vec<ActivityChart>,
     status: ClusterStatus,
     live: Live,
 }
 
-struct NodeRow {
-    name: String,
-    role: Text,
-    mark: &'static str,
-    state: Text,
-    lag: String,
-    version: String,
-    free: Text,
-    address: String,
-}
+impl HtmlSafe for Picture {}
 
 struct FindingRow {
     node: Text,
@@ -49,12 +64,12 @@ struct FindingRow {
     remedy: Vec<(String, bool)>,
 }
 
-impl From<Finding> for FindingRow {
-    fn from(finding: Finding) -> Self {
+impl From<&Finding> for FindingRow {
+    fn from(finding: &Finding) -> Self {
         let remedy = sentence(&finding.remedy);
         let parts = remedy.split('`').map(str::to_owned);
         Self {
-            node: finding.node.map_or_else(|| t!("cluster-cluster"), Text::verbatim),
+            node: finding.node.as_ref().map_or_else(|| t!("cluster-cluster"), Text::verbatim),
             problem: sentence(&finding.problem).replace('`', ""),
             since: finding.since.map(Moment),
             remedy: parts.zip([false, true].into_iter().cycle()).collect(),
@@ -62,71 +77,64 @@ impl From<Finding> for FindingRow {
     }
 }
 
-pub(super) async fn page(api: &dyn Api, shell: Shell, status: ClusterStatus) -> Result<HtmlPage, ApiError> {
-    // Older nodes do not have this route.
-    let readings = read_if_visible(api, node::READINGS.target()).await?;
-    let readings = readings.map_or_else(|| vec![status.reading()], |readings| readings.nodes);
-    let committee = match status.committee {
-        Some(_) => read_if_visible(api, committee::READ.target().stale()).await?,
-        None => None,
-    };
-    let now = Timestamp::now();
-    let examination = Examination {
-        proposed_keys: &BTreeMap::new(),
-        status: &status,
-        nodes: &readings,
-        committee: committee.as_ref(),
-        api_faults: &BTreeMap::new(),
-        unused_id: None,
-        now,
-    };
-    let Diagnosis { health, mut findings } = examination.diagnose();
-    // The finding of a silent node covers its seat.
-    let has_finding =
-        |seat: &str| findings.iter().any(|it| it.code == "node_silent" && it.node.as_deref() == Some(seat));
-    if status.committee.iter().flat_map(|it| &it.silent_seats).all(|seat| has_finding(seat.as_str())) {
-        findings.retain(|it| it.code != "seat_silent");
+impl Picture {
+    async fn read(api: &dyn Api, status: &ClusterStatus) -> Result<Self, ApiError> {
+        // Older nodes do not have these two routes.
+        let readings = read_if_visible(api, node::READINGS.target()).await?;
+        let activity = read_if_visible(api, node::ACTIVITY.target()).await?;
+        let readings = readings.map_or_else(|| vec![status.reading()], |readings| readings.nodes);
+        let committee = match status.committee {
+            Some(_) => read_if_visible(api, committee::READ.target().stale()).await?,
+            None => None,
+        };
+        let decisions = visible_items(api, results::DECISIONS.target().with("limit", DECISIONS_SHOWN).stale()).await?;
+        let decisions = decisions.into_iter().map(|decision| {
+            let certainty = Certainty::of_closing(status, decision.certified, Some(decision.ordinal));
+            (decision, certainty)
+        });
+        let now = Timestamp::now();
+        let examination = Examination {
+            proposed_keys: &BTreeMap::new(),
+            status,
+            nodes: &readings,
+            committee: committee.as_ref(),
+            api_faults: &BTreeMap::new(),
+            unused_id: None,
+            now,
+        };
+        let diagnosis = examination.diagnose();
+        let feed = PartsFeed { address: format!("/{CLUSTER_PAGE}"), version: now.as_millisecond().to_string() };
+        Ok(Self {
+            findings: diagnosis.causes().map(Into::into).collect(),
+            health: diagnosis.health,
+            now: Moment(now),
+            leadership: match status.leader.and_then(|leader| status.member(leader)) {
+                Some(leader) => t!("cluster-leads-in-term", node = Text::verbatim(&leader.name), term = status.term),
+                None => t!("cluster-nobody-leads-in-term", term = status.term),
+            },
+            nodes: NodeRow::all(status, &readings),
+            quorum: committee.as_ref().map(seats::quorum_text),
+            seats: committee.iter().flat_map(|committee| SeatRow::all(status, committee)).collect(),
+            decisions: decisions.collect(),
+            charts: activity.iter().flat_map(|it| ActivityChart::both(it, status.committee.is_some())).collect(),
+            status: status.clone(),
+            live: Live { pause: Some(PAUSE), feed: Some(feed), stage: None },
+        })
     }
-    let reading = |member: &Member| readings.iter().find(|it| it.id == member.id.0);
-    let nodes = status.members.iter().map(|member| NodeRow {
-        name: member.name.clone(),
-        role: role_of(member),
-        mark: match member.state.known() {
-            Some(MemberState::Silent) => "is late",
-            Some(MemberState::Unknown) => "is off",
-            _ => "is",
-        },
-        state: match member.state.known() {
-            Some(MemberState::Leading) => t!("cluster-leading"),
-            Some(MemberState::Following) => t!("cluster-following"),
-            Some(MemberState::Silent) => t!("cluster-silent"),
-            Some(MemberState::Unknown) | None => t!("cluster-unknown"),
-        },
-        lag: member.lag.map_or_else(|| "-".to_owned(), |lag| lag.to_string()),
-        version: reading(member).map(|it| it.version.clone()).unwrap_or_default(),
-        free: reading(member)
-            .and_then(|it| it.metrics.get(DISK_FREE))
-            .map(|bytes| t!("cluster-gigabytes", size = Text::number(format!("{:.1}", bytes / 1e9))))
-            .unwrap_or_default(),
-        address: member.api_address.clone(),
-    });
-    let page = ClusterPage {
-        health,
-        now: Moment(now),
-        findings: findings.into_iter().map(Into::into).collect(),
-        nodes: nodes.collect(),
-        status,
-        live: Live::every(OFTEN),
-        shell,
-    };
+}
+
+pub(super) async fn page(api: &dyn Api, shell: Shell, status: &ClusterStatus) -> Result<HtmlPage, ApiError> {
+    let mut picture = Picture::read(api, status).await?;
+    // `aegis ui` has one reader, and shares nothing.
+    if shell.signs {
+        picture.live = Live::every(OFTEN);
+    }
+    let page = ClusterPage { shell, picture };
     Ok(HtmlPage::render(page.shell.language, 200, &page, Script::Reading, None))
 }
 
-fn role_of(member: &Member) -> Text {
-    match (member.witness, member.standby, member.votes()) {
-        (true, ..) => t!("cluster-witness"),
-        (_, true, _) => t!("cluster-standby"),
-        (.., true) => t!("cluster-role-voter"),
-        (.., false) => t!("cluster-learner"),
-    }
+/// Renders the parts that change, and returns them with their version.
+pub(super) async fn parts(api: &dyn Api, language: Language) -> Result<(String, HtmlPage), ApiError> {
+    let picture = Picture::read(api, &read(api, node::STATUS.target()).await?).await?;
+    Ok((picture.now.0.as_millisecond().to_string(), HtmlPage::part(language, &picture)))
 }

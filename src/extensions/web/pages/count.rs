@@ -68,6 +68,19 @@ impl VoteCount {
         Some(funded.map(|(_, name)| name.as_str()).collect())
     }
 
+    /// The votes that have decided between the options. Empty if the method has no such figures.
+    pub(super) fn votes_of_options(&self) -> Vec<f64> {
+        let Some(count) = &self.by_option else {
+            return Vec::new();
+        };
+        let columns = count.sheet(&self.names).table.columns;
+        let column = match count {
+            OptionCount::Runoff(_) => columns.last(),
+            _ => columns.first().filter(|_| has_totals(count)),
+        };
+        column.iter().flat_map(|it| it.cells.iter().take(self.names.len())).flatten().filter_map(length_of).collect()
+    }
+
     fn has_sides(&self) -> bool {
         self.results.full_result.is_none() && withheld(&self.results).is_none()
     }
@@ -130,6 +143,17 @@ impl VoteCount {
     }
 }
 
+fn has_totals(count: &OptionCount) -> bool {
+    match count {
+        OptionCount::Election(election) => matches!(election.figures, ElectionFigures::Totals(_)),
+        count => matches!(count, OptionCount::Totals(_)),
+    }
+}
+
+fn length_of(figure: &Figure) -> Option<f64> {
+    figure.value.to_string().trim_end_matches(" %").parse().ok()
+}
+
 fn column<T: ToText>(heading: Text, cells: impl IntoIterator<Item = Option<T>>) -> FigureColumn {
     let figure = |value: T| Figure { value: value.to_text(), gained: None };
     FigureColumn { heading, cells: cells.into_iter().map(|cell| cell.map(figure)).collect() }
@@ -184,13 +208,11 @@ impl CountView {
             Some(by_option) => {
                 let sheet = by_option.sheet(&count.names);
                 // The headline names the winners of an election.
-                let (has_bars, conclusion) = match by_option {
-                    OptionCount::Election(election) => {
-                        (matches!(election.figures, ElectionFigures::Totals(_)), Vec::new())
-                    }
-                    _ => (matches!(by_option, OptionCount::Totals(_)), sheet.conclusion),
+                let conclusion = match by_option {
+                    OptionCount::Election(_) => Vec::new(),
+                    _ => sheet.conclusion,
                 };
-                view.table = Some(CountTable::new(sheet.table, has_bars.then_some(0)));
+                view.table = Some(CountTable::new(sheet.table, has_totals(by_option).then_some(0)));
                 view.stages = sheet.stages;
                 view.conclusions = [conclusion, sheet.notes].concat();
                 if let OptionCount::Runoff(runoff) = by_option {
@@ -295,10 +317,7 @@ struct CountRow {
 impl CountTable {
     /// `bars` is the index of the column whose figures are also drawn as bars.
     fn new(table: FigureTable, bars: Option<usize>) -> Self {
-        let length = |place: usize| {
-            let figure = table.columns.get(bars?)?.cells.get(place)?.as_ref()?;
-            figure.value.to_string().trim_end_matches(" %").parse::<f64>().ok()
-        };
+        let length = |place: usize| length_of(table.columns.get(bars?)?.cells.get(place)?.as_ref()?);
         let lengths = (0..table.rows.len()).filter_map(length);
         let longest = lengths.fold(f64::MIN_POSITIVE, f64::max);
         let rows = table.rows.iter().enumerate().map(|(place, name)| {

@@ -73,7 +73,7 @@ pub(super) async fn page(api: &dyn Api, mut shell: Shell, request: &BrowserReque
         minutes: link("/minutes", &[("space", space.as_deref())]),
         outcomes: link("/outcomes", &[("space", space.as_deref())]),
         meetings: link("/meetings", &[("space", shell.visited_space())]),
-        proposals: ProposalRow::read_all(api, found.proposals).await?,
+        proposals: ProposalRow::read_all(api, &shell, found.proposals).await?,
         live: Live::every(SELDOM),
         query: "",
         next,

@@ -84,7 +84,7 @@ async fn decided(api: &dyn Api, shell: &Shell) -> Result<Vec<ProposalRow>, ApiEr
     let mut proposals = try_join_all(proposals).await?;
     // Another round may be open.
     proposals.retain(|proposal| proposal.state.outcome.is_some());
-    ProposalRow::read_all(api, proposals).await
+    ProposalRow::read_all(api, shell, proposals).await
 }
 
 async fn deletion(api: &dyn Api, shell: &Shell) -> Result<Option<Moment>, ApiError> {
@@ -105,7 +105,7 @@ async fn others(api: &dyn Api, shell: &Shell, own: &[OpenVote]) -> Result<Vec<Pr
         let is_own = |own: &OpenVote| own.proposal.proposal_id == proposal.proposal_id;
         proposal.r#type != ProposalType::Approval && !own.iter().any(is_own)
     });
-    ProposalRow::read_all(api, open).await
+    ProposalRow::read_all(api, shell, open).await
 }
 
 pub(super) async fn page(api: &dyn Api, shell: Shell) -> Result<HtmlPage, ApiError> {

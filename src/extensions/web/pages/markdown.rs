@@ -68,6 +68,25 @@ impl fmt::Display for Description {
 /// The writer escapes all text.
 impl HtmlSafe for Description {}
 
+/// Returns a text without the marks of emphasis around its words.
+pub(super) fn without_emphasis(text: &str) -> String {
+    let mut is_mark = vec![false; text.len()];
+    for (event, range) in Parser::new(text).into_offset_iter() {
+        let length = match event {
+            Event::Start(Tag::Emphasis) => 1,
+            Event::Start(Tag::Strong) => 2,
+            _ => continue,
+        };
+        let mut neighbours =
+            text[..range.start].chars().next_back().into_iter().chain(text[range.end..].chars().next());
+        if !neighbours.any(char::is_alphanumeric) {
+            is_mark[range.start..][..length].fill(true);
+            is_mark[range.end - length..range.end].fill(true);
+        }
+    }
+    text.char_indices().filter(|(at, _)| !is_mark[*at]).map(|(_, char)| char).collect()
+}
+
 /// An element that the parser has found, and its place in the source, with its marks.
 struct MarkdownElement<'s> {
     /// `None` for a span of code and for a rule, which have no content that the parser reads.

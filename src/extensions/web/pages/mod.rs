@@ -9,6 +9,7 @@ mod ballot;
 mod changes;
 mod cluster;
 mod count;
+mod count_bar;
 mod decisions;
 mod drafts;
 mod export;
@@ -40,6 +41,7 @@ mod signed_form;
 mod steps;
 mod text;
 mod voters;
+mod way;
 
 use aegis_answers::{node, proposals};
 
@@ -54,6 +56,7 @@ use crate::replacement::Replacement;
 use crate::request::BrowserRequest;
 use crate::scripts::Script;
 use crate::shell::{MenuPlace, Shell};
+pub use cluster::CLUSTER_PAGE;
 pub use mirrored::{MirrorFacts, MirrorNotice, MirrorShell, MirroredClosing, ProvenResult};
 pub use progress::progress;
 pub use signed_form::{FormRefusal, SignedForm};
@@ -74,7 +77,7 @@ pub async fn respond(api: &dyn Api, request: BrowserRequest<'_>) -> Option<HtmlP
         (id, Some("questions")) if is_proposal(id) => MenuPlace::Decisions,
         _ if members::serves(request.path) => MenuPlace::Members,
         ("look" | "export" | export::FILE, None) => MenuPlace::Members,
-        ("cluster", None) => MenuPlace::Cluster,
+        (CLUSTER_PAGE, None) => MenuPlace::Cluster,
         ("join" | "keys" | "propose", None) => MenuPlace::Elsewhere,
         ("recover" | "mail", None) | ("keys", Some("code")) => MenuPlace::Elsewhere,
         (id, None | Some("count.csv" | "votes" | "not-voted")) if is_proposal(id) => MenuPlace::Decisions,
@@ -93,6 +96,12 @@ pub async fn respond(api: &dyn Api, request: BrowserRequest<'_>) -> Option<HtmlP
         Err(error) => return Some(fail(Shell::new(None, &request, place), &error)),
     };
     let mut shell = Shell::new(status.as_ref(), &request, place);
+    let is_for_reading = second.is_none() && (matches!(first, "decisions" | CLUSTER_PAGE) || is_proposal(first));
+    let own_data = is_for_reading.then(|| shell.possibly_old.over(api, status.as_ref()));
+    let api: &dyn Api = match &own_data {
+        Some(own_data) => own_data,
+        None => api,
+    };
     if let Err(error) = recognise_reader(api, &mut shell).await {
         return Some(fail(shell, &error));
     }
@@ -101,7 +110,7 @@ pub async fn respond(api: &dyn Api, request: BrowserRequest<'_>) -> Option<HtmlP
         Err(error) => return Some(fail(shell, &error)),
     }
     let page = match (place, first, second) {
-        (MenuPlace::Cluster, ..) => cluster::page(api, shell.clone(), status?).await,
+        (MenuPlace::Cluster, ..) => cluster::page(api, shell.clone(), &status?).await,
         // The host name of a public space leads here. Its members get their own page.
         (MenuPlace::ForYou, ..) if request.parameter("space").is_some_and(|it| it != shell.space_name()) => {
             decisions::page(api, shell.clone(), &request).await
@@ -201,7 +210,9 @@ fn problem(shell: Shell, error: &ApiError) -> HtmlPage {
     let (status, heading, detail, retries) = match error.status {
         401 | 403 | 404 => (404, t!("page-there-nothing-here"), t!("page-if-link-brought"), false),
         410 => (410, t!("page-deleted"), error.sentence(), false),
-        502..=504 => (503, t!("page-cluster-cannot-answer-now"), t!("page-may-choosing-leader"), true),
+        _ if error.is_unavailable() => {
+            (503, t!("page-cluster-cannot-answer-now"), t!("page-may-choosing-leader"), true)
+        }
         429 => (429, t!("page-too-many-requests"), t!("page-wait-moment"), true),
         status => (status, t!("page-page-cannot-shown"), error.sentence(), true),
     };

@@ -12,10 +12,13 @@ use askama::Template;
 use askama::filters::HtmlSafe;
 
 use super::count::{CountView, VoteCount};
+use super::count_bar::CountBar;
+use super::way::Certainty;
 use crate::api::{Api, ApiError};
 use crate::moment::Moment;
 
 use crate::people::{Names, Person};
+use crate::shell::Shell;
 
 /// A state as a shape and a word.
 #[derive(Clone, Debug, Template)]
@@ -47,6 +50,14 @@ impl StateMark {
 
     const fn new(class: &'static str, words: Text) -> Self {
         Self { class, words }
+    }
+
+    /// Takes the shape of a result from an outcome that the committee can still contest.
+    fn with(self, certainty: Option<Certainty>) -> Self {
+        match certainty {
+            Some(Certainty::Awaited) => Self::waiting(self.words),
+            _ => self,
+        }
     }
 
     /// Like [`Self::of`], but a vote between options approves nothing.
@@ -93,12 +104,13 @@ pub(super) fn is_approved(status: &Extensible<Status>) -> bool {
 #[derive(Template)]
 #[template(
     ext = "html",
-    source = r#"<p class="outcome">{{ mark }}</p>
+    source = r#"<p class="outcome">{{ mark }}{% if is_awaited %} {{ Certainty::Awaited }}{% endif %}</p>
 {%- for sentence in options %}<p>{{ sentence }}</p>{% endfor %}
 {%- if !why.is_empty() %}<p>{% for sentence in why %} {{ sentence }}{% endfor %}</p>{% endif %}"#
 )]
 pub(super) struct Headline {
     mark: StateMark,
+    is_awaited: bool,
     /// Sentences that name options.
     options: Vec<Text>,
     why: Vec<Text>,
@@ -122,7 +134,11 @@ impl Headline {
             }
         }
         let why = why(proposal, count).into_iter().chain(DocumentEffect::warning_of(proposal));
-        Self { mark, options, why: why.map(|why| why.sentence().figures()).collect() }
+        Self { mark, is_awaited: false, options, why: why.map(|why| why.sentence().figures()).collect() }
+    }
+
+    pub(super) fn with(self, certainty: Option<Certainty>) -> Self {
+        Self { mark: self.mark.with(certainty), is_awaited: certainty == Some(Certainty::Awaited), ..self }
     }
 
     /// Returns the sentences that give the reason for the outcome.
@@ -219,7 +235,9 @@ pub(super) struct ProposalRow {
     id: String,
     title: Text,
     author: Person,
-    mark: StateMark,
+    pub(super) mark: StateMark,
+    certainty: Option<Certainty>,
+    bar: CountBar,
     /// The time at which the proposal has closed, closes or opens.
     at: Option<Text>,
     summary: Text,
@@ -229,20 +247,27 @@ pub(super) struct ProposalRow {
 impl HtmlSafe for ProposalRow {}
 
 impl ProposalRow {
-    pub(super) async fn read_all(api: &dyn Api, proposals: Vec<Proposal>) -> Result<Vec<Self>, ApiError> {
+    pub(super) async fn read_all(
+        api: &dyn Api,
+        shell: &Shell,
+        proposals: Vec<Proposal>,
+    ) -> Result<Vec<Self>, ApiError> {
         let names = Names::read(api, proposals.iter().map(|proposal| &proposal.author)).await?;
         let mut rows = Vec::with_capacity(proposals.len());
         for proposal in proposals {
-            // Only the full result says what a budget has funded.
-            let has_funded = proposal.budget.is_some() && outcome_of(&proposal) == Some(Outcome::Approved);
-            let count = match has_funded {
+            // Only the full result has the votes of options, and says what a budget has funded.
+            let has_ended = matches!(outcome_of(&proposal), Some(Outcome::Approved | Outcome::NoConsensus));
+            let count = match has_ended && !proposal.options().is_empty() {
                 true => unless_unreadable(VoteCount::read(api, &proposal).await)?.flatten(),
                 false => None,
             };
+            let certainty = Certainty::of(shell, &proposal);
             rows.push(Self {
+                certainty,
+                bar: CountBar::of(&proposal, count.as_ref()),
                 id: proposal.proposal_id.to_string(),
                 author: names.of(&proposal.author),
-                mark: StateMark::of_proposal(&proposal),
+                mark: StateMark::of_proposal(&proposal).with(certainty),
                 at: time_of(&proposal),
                 summary: summary(&proposal, count.as_ref()),
                 title: title_of(&proposal).plain(),
@@ -277,6 +302,11 @@ pub(super) fn summary(proposal: &Proposal, count: Option<&VoteCount>) -> Text {
         Some((_, more)) => Text::paragraph(more),
         None if proposal.r#type == ProposalType::Approval => {
             t!("outcome-approved-refused", favour, against)
+        }
+        None if let Some(room) = proposal.state.in_meeting.as_ref().filter(|_| favour + against > 0) => {
+            // Members who come later can vote too.
+            let present = votes.total.max(room.present + room.represented);
+            t!("outcome-for-of-present", favour, present, against)
         }
         None if favour + against > 0 => t!("outcome-against", favour, against),
         None => t!("outcome-voted", total = votes.total),

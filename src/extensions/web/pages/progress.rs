@@ -184,6 +184,9 @@ impl VotingProgress {
 /// # Errors
 /// The API refuses the request, or voting has not opened.
 pub async fn progress(api: &dyn Api, id: &str, language: Language) -> Result<(String, HtmlPage), ApiError> {
+    if id == super::CLUSTER_PAGE {
+        return super::cluster::parts(api, language).await;
+    }
     if let Ok(meeting) = id.parse() {
         return super::meetings::progress(api, meeting, language).await;
     }

@@ -12,6 +12,7 @@ use askama::filters::HtmlSafe;
 use serde_json::Value;
 
 use super::outcome::is_approved;
+use super::way::{Certainty, Way};
 use crate::api::{Api, ApiError, RecountVerdict};
 use crate::scripts::Script;
 use crate::shell::Shell;
@@ -39,6 +40,8 @@ pub(super) struct Proof {
     is_hidden: bool,
     has_ballots: bool,
     bundle: Target<Raw>,
+    pub(super) certainty: Option<Certainty>,
+    pub(super) way: Option<Way>,
 }
 
 /// A template escapes its own values.
@@ -64,8 +67,11 @@ impl Proof {
     ) -> Result<Self, ApiError> {
         let (id, state) = (*proposal.proposal_id, &proposal.state);
         let document = api.get(&proposals::DOCUMENT.of(id).stale()).await?;
+        let mut certainty = Certainty::of(shell, proposal);
         let check = if !shell.has_committee {
             ProofCheck::Impossible(t!("proof-no-other-servers"))
+        } else if certainty == Some(Certainty::BeforeCommittee) {
+            ProofCheck::Impossible(t!("way-before-committee"))
         } else if Digest::of(&document) != proposal.digest {
             ProofCheck::Impossible(t!("proof-text-voted-erased"))
         } else if state.hidden && proposal.status == Status::Cancelled {
@@ -80,8 +86,18 @@ impl Proof {
             }
             verdict.map_or(ProofCheck::InBrowser, ProofCheck::Recounted)
         };
+        let checked = match &check {
+            ProofCheck::InBrowser => None,
+            ProofCheck::Recounted(RecountVerdict::Proven { .. }) => {
+                certainty = Some(Certainty::Certified);
+                Some((t!("way-checked-on-computer"), true))
+            }
+            ProofCheck::Recounted(_) | ProofCheck::Impossible(_) => Some((t!("way-not-checked"), false)),
+        };
         let outcome = state.outcome.as_ref();
         Ok(Self {
+            certainty,
+            way: Way::read(api, shell, proposal, certainty, checked).await?,
             id: id.to_string(),
             cluster: shell.cluster.clone(),
             check,

@@ -78,7 +78,7 @@ pub(super) async fn page(api: &dyn Api, shell: Shell, proposal: Proposal) -> Res
         author: Names::read(api, [&proposal.author]).await?.of(&proposal.author),
         closed_at: proposal.state.closed_at.map(Moment::from),
         round: proposal.state.round,
-        headline: Headline::new(&proposal, count.as_ref()),
+        headline: Headline::new(&proposal, count.as_ref()).with(proof.certainty),
         count: count_view,
         description: Description::of(&proposal),
         signer_action: ActionView::of_decision(api, &proposal).await?,

@@ -34,6 +34,9 @@ export function replacePart(shown, fresh) {
   }
 }
 
+/** @param {boolean} isCutOff */
+const showCutOff = (isCutOff) => document.documentElement.toggleAttribute('data-cut-off', isCutOff);
+
 /** @param {HTMLElement} notice */
 async function follow(notice) {
   // The parts as the node has sent them. The browser changes their dates, and may translate them.
@@ -46,6 +49,8 @@ async function follow(notice) {
   addEventListener('input', () => { isBusy = true; });
   addEventListener('click', ({ target }) => { isBusy ||= Boolean(/** @type {Element} */ (target).closest?.('a:not([download])')); });
   let { pause: ms, version = '' } = notice.dataset;
+  // A page that expects news every second does not wait for the end of a long poll to say that none come.
+  const patience = document.querySelector('[data-patience]')?.getAttribute('data-patience');
   let stageState = '';
   let wasDenied = false;
   while (ms) {
@@ -53,8 +58,11 @@ async function follow(notice) {
     if (document.hidden) {
       await new Promise((resolve) => { document.addEventListener('visibilitychange', resolve, { once: true }); });
     }
+    const late = patience ? setTimeout(showCutOff, Number(patience), true) : undefined;
     const { status, response: page } = await requestPage(notice.dataset.live ? notice.dataset.live + version : location.href);
+    clearTimeout(late);
     const next = status === 200 && page?.querySelector('[data-live]');
+    showCutOff(!next);
     const { reader } = next ? page.documentElement.dataset : { reader: undefined };
     if (DENIED.includes(status) || (reader !== undefined && reader !== document.documentElement.dataset.reader)) {
       if (wasDenied) {

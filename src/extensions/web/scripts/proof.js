@@ -56,17 +56,19 @@ async function verifyShown(proof) {
 
 /** @param {HTMLElement} proof */
 async function prove(proof) {
+  /** @param {string} states */
+  const show = (states) => [proof, ...document.querySelectorAll('[data-checked]')].forEach((part) => showState(part, states));
   try {
-    showState(proof, await verifyShown(proof));
+    show(await verifyShown(proof));
   } catch (error) {
     if (error instanceof Undecided || (error instanceof Refused && error.code === 'not_certified')) {
-      showState(proof, 'not-certified');
+      show('not-certified');
       pause(WAIT_AGAIN_MS).then(() => prove(proof));
     } else if (error instanceof Inconclusive) {
-      showState(proof, 'unknown-signers');
+      show('unknown-signers');
     } else {
       console.error(error);
-      showState(proof, error instanceof Invalid ? 'wrong' : 'unverified');
+      show(error instanceof Invalid ? 'wrong' : 'unverified');
     }
   }
 }

@@ -50,10 +50,6 @@ export function enableRanking(form, changed) {
       );
       button('up').disabled = place === 0;
       button('down').disabled = place === ranked.length - 1;
-      const [next] = button('add').childNodes;
-      if (next) {
-        next.textContent = places[ranked.length] ?? '';
-      }
       row.querySelector('.tie')?.toggleAttribute('hidden', place < 1);
     }
     changed();

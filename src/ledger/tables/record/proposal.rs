@@ -230,6 +230,11 @@ impl ProposalRecord {
     pub fn is_certified(&self) -> bool {
         self.closed.as_ref().is_some_and(|closed| closed.certified_at.is_some())
     }
+
+    /// Returns true if a committee that certifies all closings from `first` on has yet to certify the last one.
+    pub(crate) fn awaits_certificate(&self, first: Ordinal) -> bool {
+        self.closed.as_ref().is_some_and(|closed| closed.ordinal >= first) && !self.is_certified()
+    }
 }
 
 /// The stored form. Newer versions are used only if the proposal has data that older ones lack.

@@ -329,6 +329,27 @@ fn resuming_cancels_a_vote_that_nobody_decrypts_so_the_minutes_can_be_drafted() 
 }
 
 #[test]
+fn a_secret_vote_with_too_few_ballots_can_be_put_again_once_that_is_certified() {
+    let (mut room, mut seats, no) = with_secret_vote();
+    let again = |room: &mut Room| room.submit(CHAIR, "Motion", &settings(&json!({"results": "secret"})));
+    room.begin(1..=5);
+    room.open(no);
+    for voter in 1..=4 {
+        room.world.cast_secret(voter, no, &["for"]).unwrap();
+    }
+    room.act(CHAIR, room.last_call(no)).unwrap();
+    room.world.end_last_call(no);
+    assert_is(&again(&mut room).unwrap_err(), &Twice(no));
+    room.world.recount_and_certify(no);
+    assert_eq!(room.world.status(no), Status::NoQuorum);
+    let copy = again(&mut room).unwrap();
+    assert!(room.record().is_noticed(copy));
+    assert_is(&again(&mut room).unwrap_err(), &Twice(copy));
+    seats.work(&mut room.world);
+    room.open(copy);
+}
+
+#[test]
 fn proxies_count_for_nothing_in_a_secret_vote() {
     let (mut room, mut seats, no) = with_secret_vote();
     room.begin(1..=4);

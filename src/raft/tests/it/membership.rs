@@ -89,6 +89,26 @@ async fn a_cluster_shrinks_to_one_voter_and_grows_again() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn only_the_leader_changes_the_address_of_a_member() {
+    let cluster = RaftCluster::founded(3, test_settings()).await;
+    let (leader, follower) = (cluster.leader().await, cluster.follower().await);
+    let peer_addr = cluster.node(follower).peer_addr;
+    let relocate = async |through: u64, member: u64| {
+        cluster.raft(through).relocate(id(member), peer_addr.clone(), "moved:8003".to_owned(), None).await
+    };
+    assert_eq!(relocate(leader, 9).await, Err(MembershipError::NotMember { id: id(9) }));
+    assert!(matches!(relocate(follower, follower).await, Err(MembershipError::NotLeader { .. })));
+    for _ in 0..2 {
+        relocate(leader, follower).await.unwrap();
+    }
+    eventually("the member knows its new address", async || {
+        let members = cluster.raft(follower).members();
+        members.iter().any(|it| it.id == id(follower) && it.node.api_addr == "moved:8003").then_some(())
+    })
+    .await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn impossible_membership_changes_are_refused() {
     let mut cluster = RaftCluster::founded(3, test_settings()).await;
     let leader = cluster.leader().await;

@@ -15,9 +15,22 @@ use crate::cluster::spare_seats;
 /// A committee usually certifies a result within seconds.
 const UNCERTIFIED_S: f64 = 60.0;
 
-pub(super) fn findings(examined: &Examination<'_>) -> Vec<Finding> {
+/// A seat that is silent with its node becomes part of that node's finding in `of_members`.
+pub(super) fn findings(examined: &Examination<'_>, of_members: &mut [Finding]) -> Vec<Finding> {
     let mut findings = silent_seats(examined);
-    findings.extend(uncertified(examined));
+    let seats = examined.status.committee.iter().flat_map(|committee| &committee.silent_seats);
+    for (seat, finding) in seats.zip(&mut findings) {
+        let is_cause = |it: &&mut Finding| it.code == "node_silent" && it.node.as_deref() == Some(seat.as_str());
+        if let Some(cause) = of_members.iter_mut().find(is_cause) {
+            cause.problem += ", so its seat in the committee does not sign";
+            if examined.status.leader.is_some() {
+                cause.remedy += &format!("; for the seat, {}", finding.remedy);
+            }
+            finding.part_of = Some("node_silent");
+        }
+    }
+    let part_of = lost_quorum_remedy(examined.status).map(|_| "seat_silent");
+    findings.extend(uncertified(examined).map(|finding| Finding { part_of, ..finding }));
     for node in examined.nodes {
         findings.extend(faults(node).map(|finding| finding.on(&node.name)));
     }

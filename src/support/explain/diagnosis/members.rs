@@ -45,7 +45,8 @@ fn restore_from_survivor(examined: &Examination<'_>) -> String {
 fn no_leader(examined: &Examination<'_>) -> Option<Finding> {
     let since = examined.status.leaderless_since?.timestamp();
     let remedy = match examined.status.applied_index {
-        0 => "start more than half of the voting nodes; if `aegis init` was interrupted, run it again".to_owned(),
+        0 => "start more than half of the voting nodes; if the command that created them was interrupted, run it again"
+            .to_owned(),
         _ => format!(
             "bring back more than half of the voting nodes; if their disks are lost for good, {}",
             restore_from_survivor(examined)

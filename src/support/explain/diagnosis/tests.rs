@@ -286,3 +286,16 @@ fn a_seat_with_unconfirmed_tables_has_not_lost_its_key() {
     assert_eq!(found[0].problem, "the committee's seat node-4 does not sign");
     assert!(found[0].remedy.ends_with("node-4"), "{found:?}");
 }
+
+#[test]
+fn a_node_that_is_down_with_its_seat_is_one_cause() {
+    let summary = json!({"epoch": 0, "certified": 0, "uncertified": 0, "seats": 4, "silent_seats": ["node-3"]});
+    let found = findings_with(None, |status, nodes| {
+        status.committee = serde_json::from_value(summary).unwrap();
+        status.members[2].state = MemberState::Silent.into();
+        nodes[2].id = 9;
+    });
+    let codes = Vec::from_iter(found.iter().map(|it| (&*it.code, it.part_of)));
+    assert_eq!(codes, [("node_silent", None), ("seat_silent", Some("node_silent"))]);
+    assert!(found[0].problem.contains("its seat") && found[0].remedy.contains("moves the seat"));
+}

@@ -283,6 +283,7 @@ ballot-others-can-see-your-name = يرى الآخرون اسمك وإجابتك 
 ballot-rank = { $place }.
 ballot-none-of-these = (لا أحد من هؤلاء)
 ballot-none-label = لا أحد من هؤلاء
+ballot-add = إضافة
 
 ## check
 
@@ -298,6 +299,7 @@ check-budget = الميزانية
 check-change = تغيير
 check-what-you-sign = ما ستوقّع عليه
 check-show-word-word = عرضه حرفيًا
+check-never-opens = لا يمكن للاجتماع التصويت على هذا: ليس في الدعوة، فيجب أن يدوم تصويته { $duration }، والاجتماع ينتهي قبل ذلك.
 
 ## cluster
 
@@ -354,14 +356,10 @@ cluster-one-thing-needs = يلزم الانتباه إلى { $count ->
    *[other] { $count } أمر
   }
 cluster-since = منذ { $since }.
-cluster-nodes = العُقد
 cluster-node = العقدة
 cluster-role = الدور
 cluster-state = الحالة
-cluster-behind-entries = التأخر بالقيود
 cluster-address = العنوان
-cluster-behind = التأخر
-cluster-committee = اللجنة
 cluster-decision-decisions-certified = جرى تصديق { $count ->
     [zero] { $count } قرار
     [one] قرار واحد
@@ -370,16 +368,7 @@ cluster-decision-decisions-certified = جرى تصديق { $count ->
     [many] { $count } قرارًا
    *[other] { $count } قرار
   }.
-cluster-being-counted = يجري فرز أصوات { $count ->
-    [zero] { $count } قرار
-    [one] قرار واحد
-    [two] قرارين
-    [few] { $count } قرارات
-    [many] { $count } قرارًا
-   *[other] { $count } قرار
-  }.
 cluster-cluster-no-committee = ليس لهذه المنظومة لجنة، فليس لقراراتها شهادات.
-cluster-level = المستوى
 cluster-rules-level-apply = تسري قواعد المستوى { $level }.
 cluster-level-wait = { $reason }، لذا يتأجل المستوى { $level }.
 
@@ -807,6 +796,23 @@ cluster-gigabytes = { $size } غيغابايت
 cluster-free-disk = المساحة الحرة
 cluster-version = الإصدار
 cluster-what-to-do = ما العمل
+cluster-page-cut-off = لا تتلقى هذه الصفحة ردًا من { $node }.
+cluster-try-other-node = تعرض الحالة في { $now }. قد تعرف عقدة أخرى أكثر.
+cluster-raft-log = السجل (Raft)
+cluster-pbft-committee = اللجنة (PBFT)
+cluster-leads-in-term = تقود { $node } في الولاية { $term }.
+cluster-nobody-leads-in-term = لا تقود أي عقدة في الولاية { $term }.
+cluster-committed-up-to = حفظت الأغلبية السجل حتى القيد { $entry }.
+cluster-newest-entry = أحدث قيد
+cluster-seat = المقعد
+cluster-primary = الرئيسي
+cluster-signing = يوقّع
+cluster-last-signed = آخر توقيع
+cluster-signatures-needed = المقاعد اللازمة لتوقيع كل قرار: { $quorum } من { $seats }.
+cluster-epoch-and-view = هذه الحقبة { $epoch }، والمنظور { $view }.
+cluster-waiting-for-certificate = بانتظار الشهادة: { $count }
+cluster-last-minutes = الدقائق الأخيرة
+cluster-certificates = الشهادات
 
 ## home
 
@@ -1579,6 +1585,10 @@ meeting-take-part-now = يمكنك المشاركة الآن.
 meeting-too-late = ينتهي الاجتماع قبل أن يمكن إنهاء هذا التصويت.
 meeting-vote-blocks-room = أقل مدة لهذا التصويت: { $duration }. خلالها لا يُفتح تصويت آخر، ولا يمكن إنهاء الاجتماع.
 meeting-who-still-stands = من بقي مرشحًا؟ أبقِ واحدًا على الأقل.
+meeting-too-few-for-secrecy = يحتاج التصويت السري إلى { $needed } بطاقات على الأقل، وإلا فلن يحسم شيئًا. الحاضرون: { $present }.
+meeting-left-without-vote = لم يصوّت الاجتماع على { $items }.
+meeting-not-voted-on = لم يُصوَّت عليه
+meeting-came-too-often = دخلت وخرجت مرات كثيرة، فلا يمكن تسجيل حضورك مجددًا. ما زال بإمكانك التصويت.
 
 ## member
 
@@ -1845,6 +1855,7 @@ outcome-approved-refused = اعتماد: { $favour }، رفض: { $against }.
 outcome-against = موافق: { $favour }، معارض: { $against }.
 outcome-voted = عدد المصوّتين: { $total }.
 outcome-proposed = مقترح من { $author }
+outcome-for-of-present = موافق: { $favour } من الحاضرين وعددهم { $present }، معارض: { $against }.
 
 ## outcomes
 
@@ -1906,6 +1917,7 @@ page-you-offline-node = أنت غير متصل، أو هذه العقدة لا �
 page-times-utc = الأوقات بالتوقيت العالمي UTC.
 page-times-your-time-zone = الأوقات بتوقيتك المحلي.
 page-served-node = تقدّم هذه الصفحةَ العقدةُ { $node } من { $cluster }.
+page-own-data = لا تصل هذه العقدة إلى قائد، فتعرض ما حفظته فقط.
 
 ## picker
 
@@ -3457,6 +3469,25 @@ warning-chosen-electors = اختار صاحب المقترح من يصوّت.
 warning-chosen-method = اختار صاحب المقترح طريقة فرز غير المعتادة.
 warning-short-period = وقت الإجابة أقصر من المعتاد.
 warning-weaker-policy = يخفض ما يلزم لقبول المقترحات اللاحقة.
+
+## way
+
+way-certified = مصدَّق
+way-not-certified-yet = غير مصدَّق بعد
+way-no-certificate = بلا شهادة
+way-certified-by = صدّقته الخوادم التي تفحص كل فرز: { $signed } من { $seats }.
+way-awaited = هذه النتيجة محفوظة، لكنها غير مصدَّقة بعد، وقد تتغير.
+way-stored-only = هذه النتيجة محفوظة، ولا تعيد فرزها لجنة.
+way-before-committee = هذه النتيجة أقدم من اللجنة، فلن تكون لها شهادة.
+way-stored = محفوظة في القيد { $entry } من السجل لدى { $nodes } على الأقل.
+way-recounted = أُعيد فرزها من بطاقات الاقتراع الموقَّعة.
+way-not-recounted = لم يُعد فرزها عدد كافٍ من المقاعد بعد.
+way-signed = وقّعتها { $seats } في الحقبة { $epoch } للجنة.
+way-not-signed = غير موقَّعة بعد.
+way-silent-seats = المقاعد الصامتة: { $seats }.
+way-checked = فُحصت في هذا المتصفح.
+way-not-checked = لم تُفحص في هذا المتصفح.
+way-checked-on-computer = فُحصت وأُعيد فرزها على هذا الحاسوب.
 
 ## words
 

@@ -266,6 +266,7 @@ ballot-others-can-see-your-name = Andere sehen Ihren Namen, Ihre Antwort und Ihr
 ballot-rank = { $place }.
 ballot-none-of-these = (keine davon)
 ballot-none-label = Keine davon
+ballot-add = Hinzufügen
 
 ## check
 
@@ -281,6 +282,7 @@ check-budget = Budget
 check-change = Ändern
 check-what-you-sign = Was Sie unterschreiben
 check-show-word-word = Im Wortlaut anzeigen
+check-never-opens = Die Versammlung kann darüber nicht abstimmen: Es steht nicht in der Einberufung, daher muss die Abstimmung { $duration } dauern, und die Versammlung endet vorher.
 
 ## cluster
 
@@ -325,24 +327,15 @@ cluster-one-thing-needs = { $count ->
    *[other] { $count } Dinge brauchen Aufmerksamkeit
   }
 cluster-since = Seit { $since }.
-cluster-nodes = Knoten
 cluster-node = Knoten
 cluster-role = Rolle
 cluster-state = Zustand
-cluster-behind-entries = Rückstand, Einträge
 cluster-address = Adresse
-cluster-behind = Rückstand
-cluster-committee = Komitee
 cluster-decision-decisions-certified = { $count ->
     [one] { $count } Beschluss ist beglaubigt.
    *[other] { $count } Beschlüsse sind beglaubigt.
   }
-cluster-being-counted = { $count ->
-    [one] { $count } wird gerade ausgezählt.
-   *[other] { $count } werden gerade ausgezählt.
-  }
 cluster-cluster-no-committee = Dieser Cluster hat kein Komitee, daher haben seine Beschlüsse keine Zertifikate.
-cluster-level = Stufe
 cluster-rules-level-apply = Es gelten die Regeln der Stufe { $level }.
 cluster-level-wait = { $reason }, daher muss Stufe { $level } warten.
 
@@ -706,6 +699,23 @@ cluster-gigabytes = { $size } GB
 cluster-free-disk = Freier Speicher
 cluster-version = Version
 cluster-what-to-do = Was zu tun ist
+cluster-page-cut-off = Diese Seite erhält keine Antwort von { $node }.
+cluster-try-other-node = Sie zeigt den Stand von { $now }. Ein anderer Knoten weiß vielleicht mehr.
+cluster-raft-log = Das Log (Raft)
+cluster-pbft-committee = Das Komitee (PBFT)
+cluster-leads-in-term = { $node } führt in Amtszeit { $term }.
+cluster-nobody-leads-in-term = In Amtszeit { $term } führt kein Knoten.
+cluster-committed-up-to = Eine Mehrheit hat das Log bis Eintrag { $entry } gespeichert.
+cluster-newest-entry = Neuester Eintrag
+cluster-seat = Sitz
+cluster-primary = Primärer Sitz
+cluster-signing = Unterschreibt
+cluster-last-signed = Zuletzt unterschrieben
+cluster-signatures-needed = { $quorum } von { $seats } Sitzen müssen jeweils unterschreiben.
+cluster-epoch-and-view = Dies ist Epoche { $epoch }, Sicht { $view }.
+cluster-waiting-for-certificate = Noch ohne Zertifikat: { $count }
+cluster-last-minutes = Die letzten Minuten
+cluster-certificates = Zertifikate
 
 ## home
 
@@ -1413,6 +1423,10 @@ meeting-take-part-now = Sie können jetzt teilnehmen.
 meeting-too-late = Die Versammlung endet, bevor diese Abstimmung enden könnte.
 meeting-vote-blocks-room = Mindestdauer dieser Abstimmung: { $duration }. So lange kann keine andere beginnen, und die Versammlung kann nicht enden.
 meeting-who-still-stands = Wer kandidiert weiterhin? Mindestens ein Name muss bleiben.
+meeting-too-few-for-secrecy = Eine geheime Abstimmung braucht mindestens { $needed } Stimmzettel, sonst entscheidet sie nichts. Anwesend: { $present }.
+meeting-left-without-vote = Die Versammlung hat nicht abgestimmt über { $items }.
+meeting-not-voted-on = Nicht abgestimmt
+meeting-came-too-often = Sie sind zu oft gekommen und gegangen, um wieder als anwesend zu gelten. Sie können trotzdem abstimmen.
 
 ## member
 
@@ -1663,6 +1677,7 @@ outcome-approved-refused = Zugestimmt: { $favour }, abgelehnt: { $against }.
 outcome-against = { $favour } dafür, { $against } dagegen.
 outcome-voted = Abgegebene Stimmen: { $total }.
 outcome-proposed = Beantragt von { $author }
+outcome-for-of-present = Dafür: { $favour } von { $present } Anwesenden, dagegen: { $against }.
 
 ## outcomes
 
@@ -1720,6 +1735,7 @@ page-you-offline-node = Sie sind offline, oder dieser Knoten antwortet nicht.
 page-times-utc = Zeiten sind in UTC angegeben.
 page-times-your-time-zone = Zeiten sind in Ihrer Zeitzone angegeben.
 page-served-node = Bereitgestellt vom Knoten { $node } von { $cluster }.
+page-own-data = Dieser Knoten erreicht keinen führenden Knoten und zeigt daher nur, was er gespeichert hat.
 
 ## picker
 
@@ -2995,6 +3011,25 @@ warning-chosen-electors = Der Antragsteller hat ausgewählt, wer abstimmt.
 warning-chosen-method = Der Antragsteller hat eine andere Art der Auszählung gewählt als die übliche.
 warning-short-period = Zum Antworten bleibt weniger Zeit als üblich.
 warning-weaker-policy = Dies senkt die Anforderungen an spätere Anträge.
+
+## way
+
+way-certified = Beglaubigt
+way-not-certified-yet = Noch nicht beglaubigt
+way-no-certificate = Kein Zertifikat
+way-certified-by = Beglaubigt von { $signed } der { $seats } Server, die jede Auszählung prüfen.
+way-awaited = Dieses Ergebnis ist gespeichert, aber noch nicht beglaubigt. Es kann sich noch ändern.
+way-stored-only = Dieses Ergebnis ist gespeichert. Kein Komitee zählt es nach.
+way-before-committee = Dieses Ergebnis ist älter als das Komitee und erhält daher kein Zertifikat.
+way-stored = Als Eintrag { $entry } des Logs gespeichert, mindestens von { $nodes }.
+way-recounted = Anhand der unterschriebenen Stimmzettel nachgezählt.
+way-not-recounted = Noch nicht von genügend Sitzen nachgezählt.
+way-signed = Unterschrieben von { $seats }, in Epoche { $epoch } des Komitees.
+way-not-signed = Noch nicht unterschrieben.
+way-silent-seats = Stumme Sitze: { $seats }.
+way-checked = In diesem Browser geprüft.
+way-not-checked = In diesem Browser nicht geprüft.
+way-checked-on-computer = Auf diesem Computer geprüft und nachgezählt.
 
 ## words
 

@@ -269,6 +269,7 @@ ballot-others-can-see-your-name = Others can see your name, your answer and your
 ballot-rank = { $place }.
 ballot-none-of-these = (none of these)
 ballot-none-label = None of these
+ballot-add = Add
 
 ## check
 
@@ -284,6 +285,7 @@ check-budget = Budget
 check-change = Change it
 check-what-you-sign = What you sign
 check-show-word-word = Show it word for word
+check-never-opens = The meeting cannot vote on this: it is not in the notice, so its vote must last { $duration }, and the meeting ends before that.
 
 ## cluster
 
@@ -328,24 +330,15 @@ cluster-one-thing-needs = { $count ->
    *[other] { $count } things need attention
   }
 cluster-since = Since { $since }.
-cluster-nodes = Nodes
 cluster-node = Node
 cluster-role = Role
 cluster-state = State
-cluster-behind-entries = Behind, entries
 cluster-address = Address
-cluster-behind = Behind
-cluster-committee = Committee
 cluster-decision-decisions-certified = { $count ->
     [one] { $count } decision is certified.
    *[other] { $count } decisions are certified.
   }
-cluster-being-counted = { $count ->
-    [one] { $count } is being counted.
-   *[other] { $count } are being counted.
-  }
 cluster-cluster-no-committee = This cluster has no committee, so its decisions have no certificates.
-cluster-level = Level
 cluster-rules-level-apply = The rules of level { $level } apply.
 cluster-level-wait = { $reason }, so level { $level } has to wait.
 
@@ -709,6 +702,23 @@ cluster-gigabytes = { $size } GB
 cluster-free-disk = Free disk
 cluster-version = Version
 cluster-what-to-do = What to do
+cluster-page-cut-off = This page gets no answer from { $node }.
+cluster-try-other-node = It shows the state of { $now }. Another node may know more.
+cluster-raft-log = The log (Raft)
+cluster-pbft-committee = The committee (PBFT)
+cluster-leads-in-term = { $node } leads in term { $term }.
+cluster-nobody-leads-in-term = No node leads in term { $term }.
+cluster-committed-up-to = A majority has stored the log up to entry { $entry }.
+cluster-newest-entry = Newest entry
+cluster-seat = Seat
+cluster-primary = Primary
+cluster-signing = Signing
+cluster-last-signed = Last signed
+cluster-signatures-needed = { $quorum } of { $seats } seats must sign each one.
+cluster-epoch-and-view = This is epoch { $epoch }, view { $view }.
+cluster-waiting-for-certificate = Waiting for a certificate: { $count }
+cluster-last-minutes = The last minutes
+cluster-certificates = Certificates
 
 ## home
 
@@ -1410,6 +1420,10 @@ meeting-take-part-now = You can take part now.
 meeting-too-late = The meeting ends before this vote could.
 meeting-vote-blocks-room = This vote must stay open for { $duration }. Meanwhile no other vote can open, and the meeting cannot end.
 meeting-who-still-stands = Who still stands? Keep at least one.
+meeting-too-few-for-secrecy = A secret vote needs at least { $needed } ballots, or it decides nothing. Present: { $present }.
+meeting-left-without-vote = The meeting has not voted on { $items }.
+meeting-not-voted-on = Not voted on
+meeting-came-too-often = You have come and gone too often to be marked as present again. You can still vote.
 
 ## member
 
@@ -1660,6 +1674,7 @@ outcome-approved-refused = { $favour } approved, { $against } refused.
 outcome-against = { $favour } for, { $against } against.
 outcome-voted = { $total } voted.
 outcome-proposed = Proposed by { $author }
+outcome-for-of-present = { $favour } of { $present } present voted for it, { $against } against.
 
 ## outcomes
 
@@ -1717,6 +1732,7 @@ page-you-offline-node = You are offline, or this node does not answer.
 page-times-utc = Times are in UTC.
 page-times-your-time-zone = Times are in your time zone.
 page-served-node = Served by node { $node } of { $cluster }.
+page-own-data = This node reaches no leader, so it shows only what it has stored.
 
 ## picker
 
@@ -2988,6 +3004,25 @@ warning-chosen-electors = The author chose who votes.
 warning-chosen-method = The author chose another way of counting than the usual one.
 warning-short-period = There is less time to answer than usual.
 warning-weaker-policy = It lowers what later proposals need.
+
+## way
+
+way-certified = Certified
+way-not-certified-yet = Not certified yet
+way-no-certificate = No certificate
+way-certified-by = Certified by { $signed } of the { $seats } servers that check each count.
+way-awaited = This result is stored, but not certified yet. It can still change.
+way-stored-only = This result is stored. No committee counts it again.
+way-before-committee = This result is older than the committee, so it gets no certificate.
+way-stored = Stored as entry { $entry } of the log, at least by { $nodes }.
+way-recounted = Counted again from the signed ballots.
+way-not-recounted = Not yet counted again by enough seats.
+way-signed = Signed by { $seats }, in epoch { $epoch } of the committee.
+way-not-signed = Not signed yet.
+way-silent-seats = Silent seats: { $seats }.
+way-checked = Checked in this browser.
+way-not-checked = Not checked in this browser.
+way-checked-on-computer = Checked and counted again on this computer.
 
 ## words
 

@@ -263,6 +263,7 @@ ballot-others-can-see-your-name = Los demás pueden ver su nombre, su respuesta 
 ballot-rank = { $place }.
 ballot-none-of-these = (ninguna de estas)
 ballot-none-label = Ninguna de estas
+ballot-add = Añadir
 
 ## check
 
@@ -278,6 +279,7 @@ check-budget = Presupuesto
 check-change = Cambiar
 check-what-you-sign = Lo que firma
 check-show-word-word = Mostrarlo palabra por palabra
+check-never-opens = La asamblea no puede votarlo: no está en la convocatoria, así que su votación debe durar { $duration }, y la asamblea termina antes.
 
 ## cluster
 
@@ -325,24 +327,15 @@ cluster-one-thing-needs = { $count ->
    *[other] { $count } asuntos requieren atención
   }
 cluster-since = Desde el { $since }.
-cluster-nodes = Nodos
 cluster-node = Nodo
 cluster-role = Rol
 cluster-state = Estado
-cluster-behind-entries = Retraso, en entradas
 cluster-address = Dirección
-cluster-behind = Retraso
-cluster-committee = Comité
 cluster-decision-decisions-certified = { $count ->
     [one] Hay { $count } decisión certificada.
    *[other] Hay { $count } decisiones certificadas.
   }
-cluster-being-counted = { $count ->
-    [one] { $count } está en recuento.
-   *[other] { $count } están en recuento.
-  }
 cluster-cluster-no-committee = Este clúster no tiene comité, así que sus decisiones no tienen certificado.
-cluster-level = Nivel
 cluster-rules-level-apply = Se aplican las reglas del nivel { $level }.
 cluster-level-wait = { $reason }, así que el nivel { $level } debe esperar.
 
@@ -709,6 +702,23 @@ cluster-gigabytes = { $size } GB
 cluster-free-disk = Disco libre
 cluster-version = Versión
 cluster-what-to-do = Qué hacer
+cluster-page-cut-off = Esta página no recibe respuesta de { $node }.
+cluster-try-other-node = Muestra el estado del { $now }. Puede que otro nodo sepa más.
+cluster-raft-log = El registro (Raft)
+cluster-pbft-committee = El comité (PBFT)
+cluster-leads-in-term = { $node } es el líder en el mandato { $term }.
+cluster-nobody-leads-in-term = No hay líder en el mandato { $term }.
+cluster-committed-up-to = Una mayoría ha guardado el registro hasta la entrada { $entry }.
+cluster-newest-entry = Última entrada
+cluster-seat = Puesto
+cluster-primary = Primario
+cluster-signing = Firma
+cluster-last-signed = Última firma
+cluster-signatures-needed = Cada una necesita la firma de { $quorum } de { $seats } puestos.
+cluster-epoch-and-view = Es la época { $epoch }, vista { $view }.
+cluster-waiting-for-certificate = A la espera de certificado: { $count }
+cluster-last-minutes = Los últimos minutos
+cluster-certificates = Certificados
 
 ## home
 
@@ -1416,6 +1426,10 @@ meeting-take-part-now = Ya puede participar.
 meeting-too-late = La asamblea termina antes de que pueda terminar esta votación.
 meeting-vote-blocks-room = Esta votación debe durar { $duration }. Mientras tanto no puede abrirse otra ni terminar la asamblea.
 meeting-who-still-stands = ¿Qué candidaturas siguen? Mantenga al menos una.
+meeting-too-few-for-secrecy = Una votación secreta necesita al menos { $needed } papeletas; si no, no decide nada. Presentes: { $present }.
+meeting-left-without-vote = La asamblea no ha votado { $items }.
+meeting-not-voted-on = No se votó
+meeting-came-too-often = Ha entrado y salido demasiadas veces para constar de nuevo como presente. Aún puede votar.
 
 ## member
 
@@ -1672,6 +1686,7 @@ outcome-voted = { $total ->
    *[other] Votaron { $total } personas.
   }
 outcome-proposed = Propuesta por { $author }
+outcome-for-of-present = A favor: { $favour } de { $present } presentes; en contra: { $against }.
 
 ## outcomes
 
@@ -1729,6 +1744,7 @@ page-you-offline-node = No tiene conexión, o este nodo no responde.
 page-times-utc = Las horas están en UTC.
 page-times-your-time-zone = Las horas están en su zona horaria.
 page-served-node = Página servida por el nodo { $node } de { $cluster }.
+page-own-data = Este nodo no alcanza a ningún líder, así que solo muestra lo que tiene guardado.
 
 ## picker
 
@@ -3019,6 +3035,25 @@ warning-chosen-electors = El autor eligió quiénes votan.
 warning-chosen-method = El autor eligió un tipo de recuento distinto del habitual.
 warning-short-period = Hay menos tiempo del habitual para responder.
 warning-weaker-policy = Reduce los requisitos de las propuestas posteriores.
+
+## way
+
+way-certified = Certificado
+way-not-certified-yet = Aún sin certificar
+way-no-certificate = Sin certificado
+way-certified-by = Certificado por { $signed } de los { $seats } servidores que comprueban cada recuento.
+way-awaited = Este resultado está guardado, pero aún sin certificar. Todavía puede cambiar.
+way-stored-only = Este resultado está guardado. Ningún comité repite el recuento.
+way-before-committee = Este resultado es anterior al comité, así que no tendrá certificado.
+way-stored = Guardado como entrada { $entry } del registro, al menos por { $nodes }.
+way-recounted = Recontado a partir de las papeletas firmadas.
+way-not-recounted = Aún no lo han recontado suficientes puestos.
+way-signed = Firmado por { $seats }, en la época { $epoch } del comité.
+way-not-signed = Aún sin firmar.
+way-silent-seats = Puestos que no responden: { $seats }.
+way-checked = Comprobado en este navegador.
+way-not-checked = Sin comprobar en este navegador.
+way-checked-on-computer = Comprobado y recontado en este ordenador.
 
 ## words
 

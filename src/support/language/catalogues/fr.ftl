@@ -266,6 +266,7 @@ ballot-others-can-see-your-name = Les autres voient votre nom, votre réponse et
 ballot-rank = { $place }.
 ballot-none-of-these = (aucune de ces options)
 ballot-none-label = Aucune de ces options
+ballot-add = Ajouter
 
 ## check
 
@@ -281,6 +282,7 @@ check-budget = Budget
 check-change = Modifier
 check-what-you-sign = Ce que vous signez
 check-show-word-word = Afficher mot pour mot
+check-never-opens = L’assemblée ne peut pas voter sur ce point : il n’est pas dans la convocation, son vote doit donc durer { $duration }, et l’assemblée se termine avant.
 
 ## cluster
 
@@ -328,24 +330,15 @@ cluster-one-thing-needs = { $count ->
    *[other] { $count } points à surveiller
   }
 cluster-since = Depuis le { $since }.
-cluster-nodes = Nœuds
 cluster-node = Nœud
 cluster-role = Rôle
 cluster-state = État
-cluster-behind-entries = Retard, en entrées
 cluster-address = Adresse
-cluster-behind = Retard
-cluster-committee = Comité de certification
 cluster-decision-decisions-certified = { $count ->
     [one] { $count } décision est certifiée.
    *[other] { $count } décisions sont certifiées.
   }
-cluster-being-counted = { $count ->
-    [one] { $count } est en cours de décompte.
-   *[other] { $count } sont en cours de décompte.
-  }
 cluster-cluster-no-committee = Ce cluster n’a pas de comité de certification : ses décisions n’ont donc pas de certificat.
-cluster-level = Niveau
 cluster-rules-level-apply = Les règles du niveau { $level } s’appliquent.
 cluster-level-wait = { $reason } : le niveau { $level } doit donc attendre.
 
@@ -718,6 +711,23 @@ cluster-gigabytes = { $size } Go
 cluster-free-disk = Disque libre
 cluster-version = Version
 cluster-what-to-do = Que faire
+cluster-page-cut-off = Cette page ne reçoit pas de réponse de { $node }.
+cluster-try-other-node = Elle montre l’état du { $now }. Un autre nœud en sait peut-être plus.
+cluster-raft-log = Le journal (Raft)
+cluster-pbft-committee = Le comité de certification (PBFT)
+cluster-leads-in-term = { $node } est le meneur du mandat { $term }.
+cluster-nobody-leads-in-term = Le mandat { $term } n’a pas de meneur.
+cluster-committed-up-to = Une majorité a enregistré le journal jusqu’à l’entrée { $entry }.
+cluster-newest-entry = Dernière entrée
+cluster-seat = Siège
+cluster-primary = Primaire
+cluster-signing = Signe
+cluster-last-signed = Dernière signature
+cluster-signatures-needed = Chacune exige la signature de { $quorum } sièges sur { $seats }.
+cluster-epoch-and-view = C’est l’époque { $epoch }, vue { $view }.
+cluster-waiting-for-certificate = En attente de certificat : { $count }
+cluster-last-minutes = Les dernières minutes
+cluster-certificates = Certificats
 
 ## home
 
@@ -1425,6 +1435,10 @@ meeting-take-part-now = Vous pouvez participer dès maintenant.
 meeting-too-late = L’assemblée se termine avant que ce vote puisse prendre fin.
 meeting-vote-blocks-room = Ce vote doit durer { $duration }. Entre-temps, aucun autre vote ne peut s’ouvrir, et l’assemblée ne peut pas se terminer.
 meeting-who-still-stands = Quelles candidatures restent ? Gardez-en au moins une.
+meeting-too-few-for-secrecy = Un vote secret exige au moins { $needed } bulletins, sinon il ne décide rien. Présents : { $present }.
+meeting-left-without-vote = L’assemblée n’a pas voté sur { $items }.
+meeting-not-voted-on = Non soumis au vote
+meeting-came-too-often = Vous avez fait trop d’allées et venues pour que votre présence soit de nouveau notée. Vous pouvez toujours voter.
 
 ## member
 
@@ -1684,6 +1698,7 @@ outcome-voted = { $total ->
    *[other] { $total } votants.
   }
 outcome-proposed = Proposé par { $author }
+outcome-for-of-present = Pour : { $favour } des { $present } présents ; contre : { $against }.
 
 ## outcomes
 
@@ -1741,6 +1756,7 @@ page-you-offline-node = Vous êtes hors ligne, ou ce nœud ne répond pas.
 page-times-utc = Les heures sont en UTC.
 page-times-your-time-zone = Les heures sont celles de votre fuseau horaire.
 page-served-node = Page servie par le nœud { $node } du site { $cluster }.
+page-own-data = Ce nœud ne joint aucun meneur : il ne montre donc que ce qu’il a enregistré.
 
 ## picker
 
@@ -3025,6 +3041,25 @@ warning-chosen-electors = L’auteur a choisi qui vote.
 warning-chosen-method = L’auteur a choisi un autre mode de décompte que d’habitude.
 warning-short-period = Le délai de réponse est plus court que d’habitude.
 warning-weaker-policy = Elle abaisse les exigences pour les propositions suivantes.
+
+## way
+
+way-certified = Certifié
+way-not-certified-yet = Pas encore certifié
+way-no-certificate = Sans certificat
+way-certified-by = Certifié par { $signed } des { $seats } serveurs qui vérifient chaque décompte.
+way-awaited = Ce résultat est enregistré, mais pas encore certifié. Il peut encore changer.
+way-stored-only = Ce résultat est enregistré. Aucun comité de certification ne le recompte.
+way-before-committee = Ce résultat est antérieur au comité de certification : il n’aura donc pas de certificat.
+way-stored = Enregistré comme entrée { $entry } du journal, au moins par { $nodes }.
+way-recounted = Recompté à partir des bulletins signés.
+way-not-recounted = Pas encore recompté par assez de sièges.
+way-signed = Signé par { $seats }, à l’époque { $epoch } du comité de certification.
+way-not-signed = Pas encore signé.
+way-silent-seats = Sièges qui ne répondent pas : { $seats }.
+way-checked = Vérifié dans ce navigateur.
+way-not-checked = Non vérifié dans ce navigateur.
+way-checked-on-computer = Vérifié et recompté sur cet ordinateur.
 
 ## words
 

@@ -173,7 +173,11 @@ impl Hall {
                 world.order_by(agent(member), member, Ordered::Step { proposal, step }).map(drop)
             }
         };
-        answer.unwrap_or_else(|refusal| panic!("a{member} was offered {:?}, but: {refusal}", form.fields));
+        answer.unwrap_or_else(|refusal| {
+            let items = world.meeting(self.room.id).items.into_iter();
+            let items = Vec::from_iter(items.map(|it| (it.proposal, it.links.original(), world.status(it.proposal))));
+            panic!("a{member} was offered {:?}, but: {refusal}; the items are {items:?}", form.fields)
+        });
         world.certify_waiting();
         None
     }

@@ -4,7 +4,7 @@ mod hall;
 mod walk;
 
 use aegis_language::Language;
-use aegis_ledger::{Level, ProposalNo, acts};
+use aegis_ledger::{Level, Outcome, Principal, ProposalNo, acts};
 use aegis_testkit::room::{CHAIR, LAST_CALL_S};
 use serde_json::{Value, json};
 
@@ -116,4 +116,72 @@ async fn authors_sign_the_words_that_they_saw() {
     let form = form.with("title", "Kasse").with("kind", "plurality").with("options", "Eiche").with("none", "yes");
     let checked = hall.send(CHAIR, &form).await.unwrap();
     assert!(checked.html.contains("Keine davon") && !checked.html.contains("None of these"));
+}
+
+#[tokio::test]
+async fn the_chair_is_warned_of_a_secret_vote_with_too_few_present() {
+    let mut hall = Hall::new(Level::LATEST, &json!({})).await;
+    hall.room.world.act(Principal::Administrator, acts::AllowSecretVotes {}.into()).unwrap();
+    hall.room.submit(CHAIR, "Board", &election(&json!({"results": "secret"}))).unwrap();
+    hall.room.begin(1..=4);
+    assert_says(&hall.meeting_page(CHAIR, "").await, "at least 5 ballots, or it decides nothing. Present: 4.");
+    hall.room.attend(5, false);
+    assert!(!hall.meeting_page(CHAIR, "").await.words().contains("decides nothing"));
+}
+
+#[tokio::test]
+async fn an_election_in_which_too_few_have_voted_is_put_again_under_its_notice() {
+    let mut changes = election(&json!({}));
+    changes["quorum"] = json!(0.8);
+    let (mut hall, no) = running(&changes).await;
+    assert_eq!(hall.room.decide(no, &["option-01"; 4]), Outcome::NoQuorum);
+    let form = follow(&hall, "/copy?").await.forms().remove(0);
+    hall.finish(CHAIR, &form).await;
+    assert!(!hall.meeting_page(CHAIR, "").await.words().contains("not in the notice"));
+    hall.room.attend(5, false);
+    assert_eq!(hall.room.decide(ProposalNo(no.0 + 1), &["option-01"; 5]), Outcome::Approved);
+    assert!(hall.meeting_page(CHAIR, "").await.link("/copy?").is_none());
+}
+
+#[tokio::test]
+async fn the_end_of_a_meeting_names_the_items_without_a_vote() {
+    let (mut hall, _) = running(&json!({})).await;
+    let page = hall.meeting_page(CHAIR, "").await;
+    assert_says(&page, "The meeting has not voted on Fee.");
+    hall.finish(CHAIR, &page.form("end_meeting").unwrap()).await;
+    for rest in ["", "/minutes"] {
+        assert_says(&hall.meeting_page(4, rest).await, "Not voted on");
+    }
+}
+
+#[tokio::test]
+async fn the_form_says_that_a_critical_motion_from_the_floor_cannot_open() {
+    let (mut hall, _) = running(&json!({})).await;
+    for (category, is_too_long) in [("standard", false), ("critical", true)] {
+        let form = follow(&hall, "meeting=").await.forms().pop().unwrap();
+        let checked = hall.send(CHAIR, &form.with("title", "Roof").with("category", category)).await.unwrap();
+        assert_eq!(checked.words().contains("The meeting cannot vote on this"), is_too_long, "{}", checked.words());
+    }
+}
+
+#[tokio::test]
+async fn a_member_is_offered_twenty_arrivals() {
+    let (mut hall, _) = running(&json!({})).await;
+    for _ in 0..20 {
+        let form = hall.meeting_page(5, "").await.form("I am here").unwrap();
+        hall.finish(5, &form).await;
+        hall.room.attend(5, true);
+    }
+    let page = hall.meeting_page(5, "").await;
+    assert!(page.form("I am here").is_none() && page.link("/proxy").is_none());
+}
+
+#[tokio::test]
+async fn the_projector_shows_no_marks_and_a_list_says_how_many_were_present() {
+    let (mut hall, motion) = running(&json!({"description": "**600**, or 2*3*4"})).await;
+    let no = hall.room.submit(4, "Fee", &amendment(motion, "**60**, or 2*3*4")).unwrap();
+    hall.room.attend(5, false);
+    hall.room.decide(no, &["for", "for", "against"]);
+    assert!(hall.meeting_page(4, "/projector").await.html.contains("60</ins>, or 2*3*4"));
+    assert_says(&hall.page(4, "/decisions").await, "2 of 5 present voted for it, 1 against.");
 }

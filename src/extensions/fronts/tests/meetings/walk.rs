@@ -61,7 +61,6 @@ impl Walk<'_> {
         }
         let (mut forms, mut links) = (page.forms(), page.links());
         forms.retain(|form| {
-            // A member may arrive at most 20 times.
             let is_skipped = form.html.contains("I leave") && self.random.u8(..5) > 0;
             form.html.contains("name=\"signs\"") && !form.html.contains("end_meeting") && !is_skipped
         });

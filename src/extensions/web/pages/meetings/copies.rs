@@ -1,4 +1,4 @@
-//! The page on which the chair puts an item again: after a cancellation, as amended, with other candidates, or as a run-off.
+//! The page on which the chair puts an item again: after a cancellation or too few votes, as amended, with other candidates, or as a run-off.
 
 use std::collections::BTreeMap;
 
@@ -8,13 +8,13 @@ use aegis_crypto::canonicalize;
 use aegis_explain::OptionLabels;
 use aegis_explain::meeting::title_of;
 use aegis_language::{Language, Text, t};
-use aegis_ledger::{Level, NONE_OPTION, TieRule};
+use aegis_ledger::{NONE_OPTION, Status, TieRule};
 use askama::Template;
 use serde_json::value::{RawValue, to_raw_value};
 use serde_json::{Value, json};
 
 use super::address_of;
-use super::agenda::{Agenda, NextStep};
+use super::agenda::Agenda;
 use super::form::{SigningButton, SigningForm, render};
 use crate::api::{Api, ApiError, read};
 use crate::page::HtmlPage;
@@ -41,13 +41,6 @@ struct CopyPage {
 struct Candidate {
     id: String,
     name: String,
-}
-
-pub(super) fn can_put_again(agenda: Agenda<'_>, proposal: &Proposal, level: Level) -> bool {
-    agenda.item(*proposal.proposal_id).is_some_and(|item| {
-        matches!(agenda.next_step(item, level, None), NextStep::PutAgain)
-            || (!proposal.options().is_empty() && agenda.can_change(item))
-    })
 }
 
 /// Sets a field in a JSON object, or removes it for `null`. All other values stay as they are written.
@@ -147,14 +140,13 @@ pub(super) async fn page(
     let agenda = Agenda(&meeting);
     let item = request.parameter("of").and_then(|id| agenda.item(id.parse().ok()?));
     let item = item.ok_or_else(ApiError::hidden)?;
-    let amendment = agenda.passed_amendment(item);
-    let original = read(api, proposals::READ.of(amendment.unwrap_or(item).proposal_id)).await?;
-    let can_add =
-        shell.level.puts_items_again() && original.budget.is_none() && agenda.versions(item).all(|it| !it.has_ballots);
+    let amendment = item.passed_amendment;
+    let original = read(api, proposals::READ.of(amendment.unwrap_or(item.proposal_id))).await?;
+    let can_add = item.takes_candidates && original.budget.is_none();
     let (mut candidates, kept) = (candidates_of(&original), fields(request.query, "keep"));
     let (remark, changes) = if amendment.is_some() {
         (Some(t!("meeting-wording-takes-place-motion")), Some(vec![setting("amendment", json!(original.proposal_id))]))
-    } else if original.options().is_empty() {
+    } else if original.options().is_empty() || item.status == Status::NoQuorum {
         (None, Some(Changes::new()))
     } else if item.needs_run_off {
         (Some(t!("meeting-most-votes-win")), Some(with_candidates(&original, &mut candidates, shell.language)))

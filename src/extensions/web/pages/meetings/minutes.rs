@@ -11,9 +11,9 @@ use aegis_ledger::{AgentId, LedgerTime, without_salt};
 use askama::Template;
 
 use super::ReaderRights;
-use super::agenda::Agenda;
+use super::agenda::{Agenda, is_unopened};
 use super::form::{SigningButton, SigningForm, render};
-use super::note::{item_title, record_of};
+use super::note::{item_title, mark_of, record_of};
 use crate::api::{Api, ApiError, read};
 use crate::moment::Moment;
 use crate::page::HtmlPage;
@@ -107,6 +107,7 @@ impl MinutesPage {
 
 async fn minuted(
     api: &dyn Api,
+    shell: &Shell,
     meeting: &MeetingAnswer,
     (minutes, names): (&MinutesAnswer, &Names),
     id: &str,
@@ -122,13 +123,13 @@ async fn minuted(
     remarks.extend(
         (proposal.state.certified && !proposal.state.hidden).then(|| t!("meeting-committee-certified-outcome", id)),
     );
-    Ok(MinutedVote {
-        closed_at: proposal.state.closed_at.map(|time| time.0),
-        text: Description::of(&proposal),
-        row: ProposalRow::read_all(api, vec![proposal]).await?,
-        count,
-        remarks,
-    })
+    let (closed_at, text) = (proposal.state.closed_at.map(|time| time.0), Description::of(&proposal));
+    let unopened = Agenda(meeting).item(*proposal.proposal_id).filter(|it| is_unopened(it));
+    let mut row = ProposalRow::read_all(api, shell, vec![proposal]).await?;
+    if let Some((row, item)) = row.first_mut().zip(unopened) {
+        row.mark = mark_of(meeting, item);
+    }
+    Ok(MinutedVote { row, closed_at, text, count, remarks })
 }
 
 /// Returns the address at which a page's reader gets the minutes as one file.
@@ -165,7 +166,7 @@ pub(super) async fn page(
     let adoption = read(api, proposals::READ.of(meeting.rules.adopted_by)).await?.state;
     let mut votes = Vec::new();
     for item in &meeting.items {
-        votes.push(minuted(api, &meeting, (&minutes, &names), &item.proposal_id.to_string()).await?);
+        votes.push(minuted(api, &shell, &meeting, (&minutes, &names), &item.proposal_id.to_string()).await?);
     }
     votes.sort_by_key(|vote| (vote.closed_at.is_none(), vote.closed_at));
     let here = || format!("/meetings/{}/minutes", meeting.meeting_id);

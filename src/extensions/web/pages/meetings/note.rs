@@ -7,12 +7,12 @@ use aegis_explain::meeting::{added_candidates, attendance, labelled_title, title
 use aegis_language::{Text, t};
 use aegis_ledger::ProposalNo;
 use aegis_ledger::acts::CancelVote;
+use aegis_ledger::query::ItemStep;
 use askama::Template;
 use askama::filters::HtmlSafe;
 
-use super::agenda::Agenda;
+use super::agenda::{Agenda, is_unopened};
 use super::calling::CheckPage;
-use super::copies::can_put_again;
 use super::form::{SigningForm, render};
 use super::{ReaderRights, address_of, own_attendance};
 use crate::api::{Api, ApiError, read};
@@ -140,15 +140,16 @@ impl MeetingNote {
         let mut call = CallToVote::new(&meeting, rights, own.as_ref());
         call.0.take_if(|(open, _)| *open == id);
         Ok(Some(Self {
-            is_absent: own.is_none_or(|own| !own.is_present),
+            is_absent: own.is_none_or(|own| !own.is_present && !own.is_at_limit),
             presides: rights.presides && goes_on,
             is_withdrawable: !goes_on || item.is_some_and(|it| !it.is_named && it.amendment.or(it.narrows).is_none()),
             changes: changes_of(api, proposal).await?,
             remarks: record_of(api, &meeting, proposal).await?,
-            can_amend: rights.takes_part
-                && proposal.options().is_empty()
-                && item.is_some_and(|it| agenda.can_change(it)),
-            can_put_again: rights.presides && can_put_again(agenda, proposal, shell.level),
+            can_amend: rights.takes_part && proposal.options().is_empty() && item.is_some_and(|it| it.can_change),
+            can_put_again: rights.presides
+                && item.is_some_and(|it| {
+                    it.next_step == Some(ItemStep::PutAgain.into()) || (it.can_change && !proposal.options().is_empty())
+                }),
             call,
             goes_on,
             id,
@@ -179,8 +180,9 @@ impl MeetingNote {
     }
 }
 
-pub(super) fn mark_of(item: &ItemAnswer) -> StateMark {
+pub(super) fn mark_of(meeting: &MeetingAnswer, item: &ItemAnswer) -> StateMark {
     match item.replaced_by {
+        None if is_unopened(item) && !Agenda(meeting).goes_on() => StateMark::bad(t!("meeting-not-voted-on")),
         Some(_) => StateMark::bad(t!("meeting-mark-replaced")),
         None if item.lot.as_ref().is_some_and(|lot| lot.witness.is_some()) => {
             StateMark::good(t!("meeting-decided-lot"))

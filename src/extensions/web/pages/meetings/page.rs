@@ -9,7 +9,7 @@ use aegis_explain::meeting::{meeting_rules, title_of};
 use aegis_explain::time::duration;
 use aegis_language::{Text, t};
 use aegis_ledger::acts::{AcceptProxy, Attend, CallLast, CancelVote, EndMeeting, GiveNotice, OpenVote, RecordLot};
-use aegis_ledger::{Act, AgentId, Status};
+use aegis_ledger::{Act, AgentId, SECRET_BALLOTS_MIN, Status};
 use askama::Template;
 
 use super::agenda::{Agenda, NextStep, is_unopened};
@@ -120,12 +120,29 @@ impl MeetingPage {
     }
 
     /// Returns the step that the reader can take.
-    fn next_step(&self, item: &ItemAnswer) -> NextStep {
-        match Agenda(&self.meeting).next_step(item, self.shell.level, self.quorum) {
-            step @ NextStep::MoveTo(_) if self.rights.takes_part => step,
-            step if self.has_floor() => step,
-            _ => NextStep::Nothing,
-        }
+    fn next_step(&self, item: &ItemAnswer) -> Option<NextStep> {
+        let step = Agenda(&self.meeting).next_step(item, self.quorum);
+        step.filter(|step| self.has_floor() || (self.rights.takes_part && matches!(step, NextStep::MoveTo(_))))
+    }
+
+    fn too_few_for_secrecy(&self, item: &ItemAnswer) -> Option<Text> {
+        let present = self.quorum?.present;
+        (item.is_secret && present < SECRET_BALLOTS_MIN)
+            .then(|| t!("meeting-too-few-for-secrecy", needed = SECRET_BALLOTS_MIN, present))
+    }
+
+    /// Names the items that the end of the meeting would leave without a vote.
+    fn unvoted(&self) -> Option<Text> {
+        let titles = Vec::from_iter(self.meeting.items.iter().filter(|it| is_unopened(it)).map(item_title));
+        (!titles.is_empty()).then(|| t!("meeting-left-without-vote", items = Text::list(titles)))
+    }
+
+    fn has_holder(&self) -> bool {
+        self.own.as_ref().is_some_and(|own| own.holder.is_some())
+    }
+
+    fn is_at_limit(&self) -> bool {
+        self.own.as_ref().is_some_and(|own| own.is_at_limit)
     }
 
     fn open(&self, item: &ItemAnswer) -> SigningButton {
@@ -164,10 +181,11 @@ impl MeetingPage {
 
     /// The chair's page has its own parts, and loads again when an item can open or no longer can.
     fn follow_attendance(&mut self) {
-        let can_open = self.meeting.items.iter().filter(|it| matches!(self.next_step(it), NextStep::Open)).count();
+        let can_open = self.meeting.items.iter().filter(|it| matches!(self.next_step(it), Some(NextStep::Open)));
+        let can_open = Vec::from_iter(can_open.map(|it| self.too_few_for_secrecy(it).is_some()));
         (self.live.feed, self.live.pause) = (None, Some(2 * PAUSE));
         if let Some(stage) = &mut self.live.stage {
-            stage.name += &format!(" {can_open}");
+            stage.name += &format!(" {can_open:?}");
         }
     }
 }
@@ -199,7 +217,7 @@ pub(super) async fn page(
     tied.retain(|vote| ElectionOutcome::of(vote).is_some_and(|it| it.is_undecided()));
     let count = LiveCount::of(&meeting);
     let mut page = MeetingPage {
-        result: ProposalRow::read_all(api, Vec::from_iter(decided)).await?,
+        result: ProposalRow::read_all(api, &shell, Vec::from_iter(decided)).await?,
         live: count.live(&meeting).1,
         call: CallToVote::new(&meeting, rights, own.as_ref()),
         refusal: refusal(request),

@@ -62,7 +62,7 @@ impl LiveCount {
             meeting
                 .items
                 .iter()
-                .map(|it| (it.proposal_id, &it.lot, it.replaced_by, super::note::mark_of(it).to_string())),
+                .map(|it| (it.proposal_id, &it.lot, it.replaced_by, super::note::mark_of(meeting, it).to_string())),
         );
         let stage = short(format!("{} {vote:?} {items:?} {:?}", meeting.status, meeting.minutes));
         let version = short(format!("{stage}{self}"));

@@ -3,6 +3,7 @@
 use aegis_answers::drafts::Draft;
 use aegis_answers::proposals::{DocumentOption, ProposalDraft};
 use aegis_crypto::canonicalize;
+use aegis_explain::time::duration;
 use aegis_explain::{passes_if, secret_warning, tier_text};
 use aegis_language::{Text, t};
 use aegis_ledger::{AgentId, AnswerVisibility, CountingSettings, Document, Level, Policy, Refusal, RequiredTier};
@@ -44,6 +45,7 @@ struct CheckPage<'f> {
     settings: Vec<SettingRow>,
     /// A warning about secret votes.
     warning: Option<Text>,
+    never_opens: Option<Text>,
     /// Says why the amount needs a larger majority.
     tier: Option<Text>,
     /// The words on the button that signs.
@@ -112,12 +114,11 @@ pub(super) async fn page(
         detail: "the node names no rules for this kind of proposal".to_owned(),
         reason: None,
     })?;
-    let in_meeting = match counting.later.meeting {
-        Some(id) => Some(
-            crate::api::read(api, aegis_answers::meetings::READ.of(id)).await?.rules.rules().applied_to(policy.clone()),
-        ),
+    let meeting = match counting.later.meeting {
+        Some(id) => Some(crate::api::read(api, aegis_answers::meetings::READ.of(id)).await?),
         None => None,
     };
+    let in_meeting = meeting.as_ref().map(|meeting| meeting.rules.rules().applied_to(policy.clone()));
     let policy = in_meeting.as_ref().unwrap_or(policy);
     let (text, parsed) = match parsed.may_need_threshold() {
         true => match read_in_tier(parsed.with_threshold_of(&text, policy), None) {
@@ -151,6 +152,9 @@ pub(super) async fn page(
         rows: Vec::new(),
     };
     settings.amounts(amounts.list().into_iter().map(|field| field.path));
+    // The notice of a motion covers its amendments.
+    let longest_s = meeting.and_then(|it| it.unnoticed_vote_max_s).filter(|_| !fields.has("amends"));
+    let too_long = longest_s.is_some_and(|longest_s| policy.voting_period_min_s > longest_s);
     let is_secret = draft.settings.results == AnswerVisibility::Secret;
     let page = CheckPage {
         shell: shell.clone(),
@@ -162,6 +166,7 @@ pub(super) async fn page(
         currency: document["content"]["currency"].as_str().map(str::to_owned),
         settings: settings.list(&names, shell.space(), usual_rule(policy, &counting, opening.level)),
         warning: is_secret.then(secret_warning),
+        never_opens: too_long.then(|| t!("check-never-opens", duration = duration(policy.voting_period_min_s))),
         tier: tier.map(|tier| tier_text(&tier, None)),
         action: match (draft.opens_at_once, draft.settings.opens_at) {
             (true, _) => t!("meeting-open-voting"),
