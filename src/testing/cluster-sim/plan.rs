@@ -115,8 +115,8 @@ impl Plan {
         plan.sets_back = voters == 3 && plan.suspect <= voters && level == newest && !has_other_work;
         // Only calm runs test that every ballot counts.
         if random.chance(120) && has_committee {
-            plan.faults.clear();
-            plan.sets_back = false;
+            let (faults, lies) = (Vec::new(), Vec::new());
+            return Self { faults, lies, rotated: None, replaced: None, sets_back: false, ..plan };
         }
         plan
     }

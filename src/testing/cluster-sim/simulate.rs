@@ -31,7 +31,7 @@ const RARE_EVENTS: [&str; 12] = [
 ];
 /// With this many seeds, a rare event that never occurs is a failure.
 const SEEDS_FOR_ALL_EVENTS: u64 = 500;
-const SEEDS_FOR_ALL_INVARIANTS: u64 = 100;
+const SEEDS_FOR_ALL_INVARIANTS: u64 = 200;
 
 /// Run a cluster in virtual time, with the faults that a seed chooses
 #[derive(Parser)]
