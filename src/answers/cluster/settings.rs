@@ -28,7 +28,7 @@ pub struct NodeSettings {
     /// SHA-256 of the Base64 text of each certificate that the node has read from `peers.authority`.
     #[schema(value_type = Vec<String>)]
     pub authorities: Vec<Digest>,
-    /// The same digest of the certificate that the node shows to other nodes. Absent before version 0.7.
+    /// SHA-256 of the Base64 text of the certificate that the node shows to other nodes. Absent before version 0.7.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(value_type = Option<String>)]
     pub certificate: Option<Digest>,

@@ -23,6 +23,7 @@ use super::way::Certainty;
 use crate::api::{Api, ApiError, read, read_if_visible, visible_items};
 use crate::moment::Moment;
 use crate::page::HtmlPage;
+use crate::possibly_old::PossiblyOld;
 use crate::scripts::Script;
 use crate::shell::Shell;
 
@@ -129,7 +130,8 @@ pub(super) async fn page(api: &dyn Api, shell: Shell, status: &ClusterStatus) ->
     if shell.signs {
         picture.live = Live::every(OFTEN);
     }
-    let page = ClusterPage { shell, picture };
+    // The picture says whether there is a leader. The notice of other pages would stay after the leader's return.
+    let page = ClusterPage { shell: Shell { possibly_old: PossiblyOld::default(), ..shell }, picture };
     Ok(HtmlPage::render(page.shell.language, 200, &page, Script::Reading, None))
 }
 

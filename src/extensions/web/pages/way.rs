@@ -17,7 +17,7 @@ use crate::shell::Shell;
 #[template(
     ext = "html",
     source = r#"{% match self %}
-{%- when Self::Certified %}<span class="certified">{{ crate::t("way-certified") }}</span>
+{%- when Self::Certified %}<span>{{ crate::t("way-certified") }}</span>
 {%- when Self::Awaited %}<span class="pending">{{ crate::t("way-not-certified-yet") }}</span>
 {%- when Self::BeforeCommittee %}<span>{{ crate::t("way-no-certificate") }}</span>
 {%- when Self::NoCommittee %}{% endmatch %}"#
