@@ -163,6 +163,11 @@ bundles: ## Write src/extensions/web/bundles from the scripts of the pages and t
 	rm -rf src/extensions/web/bundles
 	scripts/bundles src/extensions/web/bundles
 
+.PHONY: chart-files
+chart-files: ## Copy the alerts and dashboards into the Helm chart
+	rm -r config/helm/files/*
+	cp -R config/prometheus/{,mirror_}alerts.yml config/grafana/dashboards config/helm/files
+
 .PHONY: picture
 picture: build test-deps ## Take the README's picture of /cluster from the nodes of `make run`
 	node tests/clients/pages/picture.mjs "$(AEGIS)" docs/pictures/cluster.png

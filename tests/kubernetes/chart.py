@@ -44,7 +44,7 @@ assert "secret" not in json.dumps(full["StatefulSet/aegis"])
 
 for rule, file in (("alerts", "alerts.yml"), ("mirror-alerts", "mirror_alerts.yml")):
     expected = yaml.safe_load((CONFIG / "prometheus" / file).read_text())
-    assert full[f"PrometheusRule/aegis-{rule}"]["spec"] == expected
+    assert full[f"PrometheusRule/aegis-{rule}"]["spec"] == expected, "run `make chart-files`"
 dashboards = {name: json.loads(text) for name, text in full["ConfigMap/aegis-dashboards"]["data"].items()}
 assert dashboards == {it.name: json.loads(it.read_text()) for it in CONFIG.glob("grafana/dashboards/*.json")}
 
@@ -75,6 +75,17 @@ for section in set(example) - {"node"}:
 assert "cache_mb" in helm("template", *ALL, "--set", "settings.storage.cache_mb=64").stderr
 
 known = value_paths(schema)
+further = ["settings.storage.cache_mib", "settings.api.open_reads", "podLabels.team", "podSecurityContext.fsGroup"]
+for path in [".".join(it) for it in known if it] + further:
+    made = helm("template", *ALL, "--set", f"{path}=null")
+    assert not re.search('"null"|<nil>|<no value>|%!|:null', made.stdout), path
+    is_named = re.search(f"(required|missing property|set `).*{path.split('.')[-1]}|{path}.* is required", made.stderr)
+    assert not made.returncode or is_named, (path, made.stderr)
+assert settings(rendered("--set", "image=aegis:1,settings.api.open_reads=null")) == settings(plain)
+unset = rendered("--set", "image=aegis:1,podSecurityContext=null")["StatefulSet/aegis"]
+assert "runAsUser" not in unset["spec"]["template"]["spec"]["securityContext"]
+assert not [it for it in (CONFIG / "helm").rglob("*") if it.is_symlink()], "a copy of the chart would lack these"
+
 releases = list(Path("tests/data/released").glob("*/helm-values.yaml"))
 assert releases
 for values in releases:

@@ -1,3 +1,18 @@
+{{/* Each template begins with this. Helm removes a null only if values.yaml has its key, and then also removes whole groups. */}}
+{{- define "aegis.cleanValues" -}}
+{{- include "aegis.dropNulls" .Values }}
+{{- range list "settings" "podSecurityContext" "service" "ingress" "backup" "monitoring" "registrar" "notifier" "relay" "mirror" }}
+{{- $_ := set $.Values . (get $.Values . | default dict) }}
+{{- end }}
+{{- $_ := set .Values "committee" (.Values.committee | default false) }}
+{{- end }}
+
+{{- define "aegis.dropNulls" -}}
+{{- range $key, $value := . }}
+{{- if kindIs "invalid" $value }}{{ $_ := unset $ $key }}{{ else if kindIs "map" $value }}{{ include "aegis.dropNulls" $value }}{{ end }}
+{{- end }}
+{{- end }}
+
 {{- define "aegis.name" -}}
 {{ .Values.fullnameOverride | default .Release.Name }}
 {{- end }}

@@ -1,3 +1,4 @@
+{{- include "aegis.cleanValues" . }}
 {{- define "aegis.backupJob" -}}
 backoffLimit: 3
 # A job that never starts would keep all later ones from running.

@@ -1,3 +1,4 @@
+{{- include "aegis.cleanValues" . }}
 {{- $name := include "aegis.name" . }}
 {{- $replicas := include "aegis.replicas" . | int }}
 {{- $before := lookup "apps/v1" "StatefulSet" .Release.Namespace $name | dig "spec" "replicas" 0 | int }}

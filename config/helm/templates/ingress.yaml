@@ -1,3 +1,4 @@
+{{- include "aegis.cleanValues" . }}
 {{- with .Values.ingress }}
 {{- if .host }}
 {{- $name := include "aegis.name" $ }}

@@ -1,3 +1,4 @@
+{{- include "aegis.cleanValues" . }}
 {{- $name := include "aegis.name" . }}
 {{- $cluster := printf "%s/%s" .Release.Namespace $name }}
 {{- if .Values.monitoring.prometheus }}

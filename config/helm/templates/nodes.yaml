@@ -1,3 +1,4 @@
+{{- include "aegis.cleanValues" . }}
 {{- $labels := include "aegis.selector" (list . "node") }}
 {{- $abandons := not (kindIs "invalid" .Values.abandon) }}
 {{- $settings := deepCopy .Values.settings }}
@@ -110,7 +111,7 @@ metadata:
   {{- include "aegis.metadata" (list $ "clients" "") | nindent 2 }}
   annotations: {{ toJson .Values.service.annotations }}
 spec:
-  type: {{ .Values.service.type }}
+  type: {{ .Values.service.type | default "ClusterIP" }}
   selector: {{ $labels }}
   ports:
     - {name: https, port: 8003, appProtocol: https}

@@ -1,3 +1,4 @@
+{{- include "aegis.cleanValues" . }}
 {{- $metrics := list "--metrics-listen" "0.0.0.0:8040" }}
 {{- $commands := dict
   "registrar" (concat (list "registrar" "serve" "--registrar-key" "/etc/aegis/secret/registrar.pem" "--listen" "0.0.0.0:8010"
@@ -43,7 +44,7 @@ spec:
         - name: {{ $name }}
           image: {{ include "aegis.image" $ }}
           {{- include "aegis.container" $ | nindent 10 }}
-          args: {{ concat $command $values.args | toJson }}
+          args: {{ concat $command ($values.args | default list) | toJson }}
           env: {{- include "aegis.clientEnv" $ | nindent 12 }}
           ports: [{name: metrics, containerPort: 8040}]
           resources: {{ toJson $values.resources }}

@@ -12,7 +12,7 @@ use crate::support::files::{project, read};
 use crate::support::monitoring::{items, yaml};
 
 #[test]
-fn the_tarball_has_the_configuration_and_the_files_that_it_links_to() {
+fn the_tarball_has_the_configuration_and_the_manual() {
     let folder = tempfile::tempdir().unwrap();
     // Any program with a version will do, and compressing ours takes a minute.
     let mut dist = Command::new(project("scripts/dist"));
