@@ -233,6 +233,11 @@ impl Console {
         answer.map_err(Failure::context("cannot read the answer"))
     }
 
+    /// Returns true if a person sees a question and the result, and has not given `--yes`.
+    pub(crate) const fn is_interactive(&self) -> bool {
+        self.in_is_terminal && self.out.is_terminal && self.err.is_terminal && !self.assumes_yes
+    }
+
     /// Asks the user to confirm something, unless `--yes` does. Returns false if standard input is not a terminal.
     pub(crate) fn confirm(&mut self, question: &str) -> Result<bool, Failure> {
         Ok(self.assumes_yes || self.confirm_despite_yes(question)?)

@@ -3,18 +3,18 @@
 use aegis_ledger::count::OPTIONS_MAX;
 use aegis_spreadsheets::{ForeignFile, SheetError, SheetFault};
 
-use crate::{CellContent, ReadFlag};
+use crate::{BallotList, CellContent, ReadFlag};
 
 /// The longest quotation of the file in an error, in characters.
 const QUOTED_CHARS_MAX: usize = 40;
 /// The most columns or questions that an error lists.
-const LISTED_MAX: usize = 30;
+pub(super) const LISTED_MAX: usize = 30;
 
 /// The error of a file that cannot be counted.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
-#[error("line {line}: {fault}")]
+#[error("{}{fault}", line.map_or_else(String::new, |line| format!("line {line}: ")))]
 pub struct UncountableFile {
-    line: u64,
+    line: Option<u64>,
     fault: FileFault,
     /// The readings with which the file can be counted.
     pub readings: Vec<OfferedReading>,
@@ -22,9 +22,11 @@ pub struct UncountableFile {
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct OfferedReading {
-    pub summary: String,
+    /// The reading in words.
+    pub lines: Vec<String>,
     /// The options to add.
     pub flags: Vec<ReadFlag>,
+    pub(super) ballots: BallotList,
 }
 
 /// What is wrong with a file, and what the user can do.
@@ -32,6 +34,13 @@ pub struct OfferedReading {
 pub(super) enum FileFault {
     #[error("{fault}")]
     Avoidable { fault: Box<Self>, readings: Vec<Vec<ReadFlag>> },
+    #[error("the file is not read as expected: the reading {differences}")]
+    Unexpected { differences: String },
+    #[error(
+        "--repeated-voters needs a column that names the voters, and none has a heading like `Name`, `Email` or `Member \
+         number`; give it such a heading, or leave out the option"
+    )]
+    NoVoters,
     #[error("the file is empty")]
     Empty,
     #[error(transparent)]
@@ -247,7 +256,11 @@ impl FileFault {
     }
 
     pub(super) const fn at(self, line: u64) -> UncountableFile {
-        UncountableFile { line, fault: self, readings: Vec::new() }
+        UncountableFile { line: Some(line), fault: self, readings: Vec::new() }
+    }
+
+    pub(super) const fn of_whole_file(self) -> UncountableFile {
+        UncountableFile { line: None, fault: self, readings: Vec::new() }
     }
 
     /// Adds a reading that avoids this fault.

@@ -23,6 +23,7 @@ mod ballots;
 mod blt;
 mod candidates;
 mod count;
+mod expectation;
 mod fault;
 mod names;
 mod options;
@@ -44,6 +45,7 @@ use aegis_spreadsheets::{DecodedFile, FileOrigin, ForeignFile};
 
 use ballots::Ballots;
 pub use candidates::UnknownCandidate;
+pub use expectation::Expectation;
 use fault::FileFault;
 pub use fault::{OfferedReading, UncountableFile};
 pub use options::{CellContent, ReadFlag, ReadOptions, RepeatedVoters};
@@ -235,6 +237,7 @@ impl ElectionFormat {
         };
         let mut election = election?;
         election.reading.format = format;
+        options.expected.check(&election).map_err(FileFault::of_whole_file)?;
         Ok(election)
     }
 }
@@ -249,6 +252,17 @@ impl Election {
     pub fn voters_with(&self, holds: impl Fn(FileRanking<'_>) -> bool) -> u64 {
         let ballots = self.ballots.iter().filter(|(ranking, _)| holds(*ranking));
         ballots.map(|(_, voters)| voters.heads).sum()
+    }
+
+    /// The lines from which a person can tell whether the file was read as it is meant.
+    pub fn reading_in_words(&self) -> Vec<String> {
+        let weighted = if self.is_weighted() { ", with weights" } else { "" };
+        let general = [
+            self.reading.to_string(),
+            format!("Candidates: {}", self.names().join("; ")),
+            format!("Ballots: {}{weighted}", self.voters()),
+        ];
+        general.into_iter().chain(self.reading.table.iter().flat_map(|table| table.details.clone())).collect()
     }
 
     /// Whether some ballots count more or less than one vote.

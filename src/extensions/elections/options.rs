@@ -1,5 +1,7 @@
 //! What the user says about a file.
 
+use crate::Expectation;
+
 /// Columns of tables are named by their headings.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct ReadOptions {
@@ -38,6 +40,7 @@ pub struct ReadOptions {
     pub names: Vec<String>,
     /// Texts of cells, each with the text to read instead.
     pub replacements: Vec<(String, String)>,
+    pub expected: Expectation,
 }
 
 /// What the cells of a question say.
@@ -149,6 +152,7 @@ impl ReadOptions {
                 is_for_approval: self.is_for_approval,
                 limits_approvals: self.limits_approvals,
                 seats: self.seats,
+                expected: self.expected.clone(),
                 ..Self::default()
             }
     }

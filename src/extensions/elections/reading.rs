@@ -9,6 +9,8 @@ pub struct FileReading {
     /// `table`, or the name of another format.
     pub format: &'static str,
     pub table: Option<TableReading>,
+    /// Whether a person has agreed to the reading, or it has met an expectation.
+    pub is_confirmed: bool,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -23,6 +25,8 @@ pub struct TableReading {
     pub is_transposed: bool,
     /// The number of previews, unfinished answers and other rows of the same voters.
     pub rows_left_out: u64,
+    /// The first and the last ballot in words, and the lines and columns that are left out.
+    pub details: Vec<String>,
 }
 
 impl fmt::Display for FileReading {

@@ -109,7 +109,7 @@ fn parse(bytes: Vec<u8>, options: &ReadOptions) -> Result<Election, UncountableF
     let read = |options: &_| crate::parse(bytes.clone(), options, &|it| Some(winners(it)));
     read(options).inspect_err(|refusal| {
         for offered in &refusal.readings {
-            assert_eq!(read(&options.with(&offered.flags).unwrap()).unwrap().reading.to_string(), offered.summary);
+            assert_eq!(read(&options.with(&offered.flags).unwrap()).unwrap().reading_in_words(), offered.lines);
         }
     })
 }
@@ -190,7 +190,9 @@ fn a_file_is_read_in_every_common_encoding() {
             ("a fence around", format!("```csv\n{text}```\n").into()),
             ("decomposed accents", text.nfd().collect::<String>().into()),
         ] {
-            assert_eq!(parse(bytes, &ReadOptions::default()).unwrap(), expected, "{how}: {text}");
+            let read = parse(bytes, &ReadOptions::default()).unwrap();
+            assert_eq!(read.reading.to_string(), expected.reading.to_string(), "{how}: {text}");
+            assert_eq!(Election { reading: expected.reading.clone(), ..read }, expected, "{how}: {text}");
         }
     }
     // Half of the bytes are zero, as in UTF-16 with Latin letters.
@@ -279,7 +281,7 @@ fn unclear_marks_are_skipped_with_a_remark() {
     let remarks = &election.remarks;
     let counts = (remarks.skipped, remarks.repeated, remarks.unnamed, remarks.blank);
     assert_eq!((counts, election.voters()), ((1, 1, 1, 1), 4));
-    assert_eq!(remarks.file, ["Columns that are not counted: ID."]);
+    assert_eq!(election.reading_in_words().last().unwrap(), "Columns left out: ID");
 }
 
 #[test]

@@ -53,6 +53,14 @@ exits 1 full aegis --help
 exits 1 aegis proposal show "$P" 2>/dev/full
 exits 0 aegis proposal bundle "$P" 1<>/dev/null
 
+# The reading of a table is confirmed only at a terminal.
+printf 'Vote?\nOak\nYew\nYew\n' >votes.csv
+answered() { SHELL=/bin/bash script --quiet --return --command "aegis election count votes.csv --json $2" /dev/null <<<"$1"; }
+answered y '' | grep '"confirmed":true' >/dev/null
+exits 1 answered n '' >declined
+! grep winner declined || fail 'a declined reading has a result'
+for unasked in --yes '| cat' '</dev/null'; do answered n "$unasked" | grep '"confirmed":false' >/dev/null; done
+
 # A question that cannot be shown means no.
 REQUEST=$(as 1 aegis gate --need 1 --of demo-2 --detach ticket -- true)
 for errors in '&9' '&-' /dev/full; do exits 1 as 2 typed "aegis approval approve $REQUEST 2>$errors"; done

@@ -2,7 +2,7 @@
 
 use std::path::Path;
 
-use aegis_elections::{CellContent, Election, ReadElectionError, ReadFlag, ReadOptions, RepeatedVoters};
+use aegis_elections::{CellContent, Election, Expectation, ReadElectionError, ReadFlag, ReadOptions, RepeatedVoters};
 use clap::{Args, ValueEnum};
 
 use super::CountRuleArgs;
@@ -10,6 +10,8 @@ use crate::connection::context::Context;
 use crate::terminal::console::plain;
 use crate::terminal::failure::Failure;
 use crate::terminal::shell::quoted;
+
+pub(super) const OTHER_READING: &str = "`aegis election count --help` lists the options that say how to read a table";
 
 #[derive(Debug, Args)]
 pub(crate) struct ElectionFileArgs {
@@ -19,6 +21,12 @@ pub(crate) struct ElectionFileArgs {
     /// End a ballot where it leaves out more than this many ranks in a row; the law of Maine says 1
     #[arg(long, value_name = "N", hide_short_help = true)]
     max_skipped_ranks: Option<usize>,
+    /// Fail unless the file is read as this many ballots, including blank ones
+    #[arg(long, value_name = "N")]
+    expect_ballots: Option<u64>,
+    /// Fail unless the file is read with exactly these candidates, in any order, with commas between them; can be repeated
+    #[arg(long, value_name = "NAMES", value_parser = clap::builder::NonEmptyStringValueParser::new())]
+    expect_candidates: Vec<String>,
     /// The question to count if a table has several: its number, or a part of its text
     #[arg(long)]
     question: Option<String>,
@@ -93,7 +101,8 @@ fn replacement(text: &str) -> Result<(String, String), &'static str> {
 }
 
 impl ElectionFileArgs {
-    /// Reads a file, and prints the remarks about it.
+    /// Reads a file, and prints the remarks about it. Other formats than tables say what they mean, so only the reading of a
+    /// table is printed.
     pub(crate) fn read(
         &self,
         context: &mut Context<'_>,
@@ -101,8 +110,9 @@ impl ElectionFileArgs {
         rules: &CountRuleArgs,
     ) -> Result<Election, Failure> {
         let election = self.election(file, rules)?;
-        for remark in &election.remarks.file {
-            context.console.note(plain(remark));
+        let reading = election.reading.table.iter().flat_map(|_| election.reading_in_words());
+        for line in reading.chain(election.remarks.file.iter().cloned()) {
+            context.console.note(plain(&line));
         }
         Ok(election)
     }
@@ -140,8 +150,14 @@ impl ElectionFileArgs {
                 names => names.to_vec(),
             },
             replacements: self.replace.clone(),
+            expected: Expectation {
+                ballots: self.expect_ballots,
+                candidates: self.expect_candidates.clone(),
+                withdrawn: rules.withdrawn().to_vec(),
+            },
         };
         let prepared = |mut election: Election| {
+            election.reading.is_confirmed = !options.expected.is_empty();
             if self.no_opinion_last {
                 election.ballots.rank_unjudged_last();
             }
@@ -163,11 +179,14 @@ fn refusal(error: ReadElectionError) -> Failure {
         let mut words = typed.clone();
         words.splice(end..end, reading.flags.iter().flat_map(ReadFlag::words));
         let line = Vec::from_iter(words.iter().map(|word| quoted(word))).join(" ");
-        (plain(&line) == line).then(|| format!("{}\n    {line}", plain(&reading.summary)))
+        let lines = String::from_iter(reading.lines.iter().map(|it| plain(it) + "\n"));
+        (plain(&line) == line).then(|| format!("\n{lines}    {line}\n"))
     }));
-    match offers.is_empty() {
-        true => Failure::failed(error),
-        false => Failure::failed(error)
-            .advise(format_args!("run the command for the reading that you mean:\n{}", offers.join("\n"))),
+    if offers.is_empty() {
+        return Failure::failed(error);
     }
+    Failure::failed(error).advise(format_args!(
+        "check whether one of these readings is what the file means. All of them can be wrong.\n{}\nOtherwise, {OTHER_READING}",
+        offers.concat()
+    ))
 }

@@ -45,7 +45,8 @@ pub(super) fn report(election: &Election, counted: &FileCount) -> Value {
 }
 
 fn reading(reading: &FileReading) -> Value {
-    let mut report = json!({"summary": reading.to_string(), "format": reading.format});
+    let mut report =
+        json!({"summary": reading.to_string(), "format": reading.format, "confirmed": reading.is_confirmed});
     if let Some(table) = &reading.table {
         let more = json!({
             "program": table.program,
@@ -53,6 +54,7 @@ fn reading(reading: &FileReading) -> Value {
             "columns": table.columns,
             "transposed": table.is_transposed,
             "rows_left_out": table.rows_left_out,
+            "details": table.details,
         });
         merge(&mut report, more);
     }

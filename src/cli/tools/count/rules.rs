@@ -88,6 +88,10 @@ impl CountRuleArgs {
         rules
     }
 
+    pub(super) fn withdrawn(&self) -> &[String] {
+        &self.field.withdraw
+    }
+
     pub(super) const fn limits_approvals(&self) -> bool {
         self.choose.is_some()
     }

@@ -138,7 +138,7 @@ fn a_budget_is_spent_by_equal_shares() {
     );
     let expected = json!({
         "title": null, "ballots": 4, "candidates": ["Bench", "Park", "Pool"], "remarks": [],
-        "reading": {"format": "Pabulib", "summary": "Read as a file in the format Pabulib."}, "file_remarks": [],
+        "reading": {"format": "Pabulib", "confirmed": false, "summary": "Read as a file in the format Pabulib."}, "file_remarks": [],
         "method": "budget", "left": 39.5,
         "funded": [{"name": "Park", "paid": 40.5, "supporters": 2}, {"name": "Bench", "paid": 20, "supporters": 1}],
     });

@@ -80,15 +80,19 @@ pub(crate) async fn run(context: &mut Context<'_>, args: &ImportArgs) -> Result<
         return count::show(context, &election, &counted);
     };
     let (voters, seats) = (election.voters(), counted.settings.seats);
-    let candidates = format!("Candidates: {}.", election.names().join("; "));
-    for line in [election.reading.to_string(), candidates].into_iter().chain(counted.remarks(&election)) {
+    // The reading of a table is printed already.
+    let reading = election.reading_in_words().into_iter().filter(|_| election.reading.table.is_none());
+    for line in reading.chain(counted.remarks(&election)) {
         context.console.note(plain(&line));
     }
     let client = context.client()?;
     check_space(&client)?;
     check_level(&client, seats).await?;
     let registrar = Registrar::new(&client, key).await?;
-    if !context.console.confirm_if_typed(&format!("Cast these {voters} ballots?"))? {
+    let (console, question) = (&mut context.console, format!("Cast these {voters} ballots?"));
+    let asks = election.reading.table.is_some() && console.is_interactive();
+    let agrees = if asks { console.confirm(&question)? } else { console.confirm_if_typed(&question)? };
+    if !agrees {
         return Err(Failure::not_confirmed("--yes"));
     }
     let mut booth = Booth::new(&client, &election, seats, registrar).await?;

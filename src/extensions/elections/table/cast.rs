@@ -7,6 +7,7 @@ use num_bigint::BigUint;
 use super::cells::{is_no_opinion, is_unranked};
 use super::choices::{NamedChoices, unclear_lists};
 use super::column::Column;
+use super::example;
 use super::form::FormProgram;
 use super::lists::ListMeaning;
 use super::questions::TableQuestion;
@@ -17,7 +18,7 @@ use super::ticks::TickedCells;
 use super::voters::VoterColumns;
 use crate::amount::amount;
 use crate::ballots::{Ballots, MarkedRank};
-use crate::fault::{FileFault, UncountableFile};
+use crate::fault::{FileFault, UncountableFile, listed};
 use crate::names::title;
 use crate::{CellContent, Election, TableReading};
 
@@ -41,42 +42,103 @@ pub(super) struct CellReading {
 pub(super) fn election(table: &ElectionTable<'_>, reading: ChosenReading) -> Result<Election, UncountableFile> {
     let mut ballots = Ballots::new(table.options);
     ballots.add_empty_rows(table.skipped.empty);
-    match &reading.cells.choices {
-        Some(choices) => cast_names(table, &reading, choices, &mut ballots),
-        None => cast_marks(table, &reading, &mut ballots),
-    }?;
-    let ChosenReading { question, cells, .. } = reading;
-    ballots.allows_one = question.columns.len() == 1;
-    ballots.remarks.file.extend(cells.remarks);
-    let election = ballots.into_election(question.title, cells.candidates);
-    let mut election = election.map_err(|fault| fault.at(table.head))?;
-    if cells.choices.is_some() {
+    let columns = table.pick(&reading.question.columns);
+    let mut caster =
+        RowCaster { reading: &reading, ticked: TickedCells::new(&columns), columns: &columns, ranks: Vec::new() };
+    let (mut first, mut last) = (None, SheetRow::default());
+    let skipped = table.source.each(|row| {
+        let blank = ballots.remarks.blank;
+        caster.cast(row, &mut ballots)?;
+        if first.is_none() && ballots.remarks.blank == blank {
+            first = Some(row.clone());
+        }
+        last.copy_from(row);
+        Ok(())
+    })?;
+    let at_head = |fault: FileFault| fault.at(table.head);
+    ballots.remarks.file.extend(reading.cells.remarks.iter().cloned());
+    let mut election = reading.election_of(ballots).map_err(at_head)?;
+    if reading.cells.choices.is_some() {
         let similar = remarks_on_similar_names(&election);
         election.remarks.file.extend(similar);
     }
-    let (source, columns) = (&table.source, table.pick(&question.columns).into_iter());
+    let mut details = Vec::new();
+    for row in first.iter().filter(|first| first.line() != last.line()).chain([&last]) {
+        let mut alone = Ballots::new(table.options);
+        caster.cast(row, &mut alone).map_err(at_head)?;
+        details.extend(reading.election_of(alone).map(|it| example::in_words(row, &it, reading.cells.content)));
+    }
+    details.extend(skipped.lines());
+    details.extend(reading.other_columns(table));
+    let source = &table.source;
     election.reading.table = Some(TableReading {
         program: source.head.program.map(FormProgram::name),
-        cells: cells.content,
-        meaning: cells.meaning,
-        columns: columns.map(|column| title(&column.label()).unwrap_or_default()).collect(),
+        cells: reading.cells.content,
+        meaning: reading.cells.meaning,
+        columns: columns.iter().map(|column| title(&column.label()).unwrap_or_default()).collect(),
         is_transposed: table.options.transposes == Some(true),
         rows_left_out: table.skipped.previews
             + table.skipped.unfinished
             + (source.sums.len() + source.superseded.len()) as u64,
+        details,
     });
     Ok(election)
 }
 
-fn cast_names(
-    table: &ElectionTable<'_>,
-    reading: &ChosenReading,
-    choices: &NamedChoices,
-    ballots: &mut Ballots,
-) -> Result<(), UncountableFile> {
-    let mut ranks = Vec::new();
-    table.ballots(|row| {
-        let voters = reading.voters.of(row)?;
+impl ChosenReading {
+    fn election_of(&self, mut ballots: Ballots) -> Result<Election, FileFault> {
+        ballots.allows_one = self.question.columns.len() == 1;
+        ballots.into_election(self.question.title.clone(), self.cells.candidates.clone())
+    }
+
+    fn other_columns(&self, table: &ElectionTable<'_>) -> Option<String> {
+        let others = table.columns.iter().filter(|column| {
+            let is_used = self.question.columns.contains(&column.at) || self.voters.contains(column.at);
+            let is_padding = column.heading.is_empty() && column.is_empty();
+            !is_used && !is_padding
+        });
+        let labels = Vec::from_iter(others.map(|column| column.label()));
+        (!labels.is_empty()).then(|| format!("Columns left out: {}", listed(labels.into_iter())))
+    }
+}
+
+struct RowCaster<'r> {
+    reading: &'r ChosenReading,
+    columns: &'r [&'r Column],
+    ticked: TickedCells<'r>,
+    /// Reused for each row.
+    ranks: Vec<MarkedRank>,
+}
+
+impl RowCaster<'_> {
+    fn cast(&mut self, row: &SheetRow, ballots: &mut Ballots) -> Result<(), FileFault> {
+        let voters = self.reading.voters.of(row)?;
+        if let Some(choices) = &self.reading.cells.choices {
+            return self.cast_names(row, choices, voters, ballots);
+        }
+        match self.reading.cells.content {
+            CellContent::Shares => divide(row, self.columns, voters, ballots)?,
+            CellContent::Approvals => ballots.cast(voters, &[self.ticked.of(row)?]),
+            CellContent::Scores => {
+                order_by_scores(row, self.columns, &mut self.ranks)?;
+                ballots.cast(voters, &self.ranks);
+            }
+            CellContent::Ranks | CellContent::Choices => {
+                let unjudged = order_by_ranks(row, self.columns, &mut self.ranks);
+                ballots.cast_judged(voters, &self.ranks, unjudged);
+            }
+        }
+        Ok(())
+    }
+
+    fn cast_names(
+        &mut self,
+        row: &SheetRow,
+        choices: &NamedChoices,
+        voters: Weight,
+        ballots: &mut Ballots,
+    ) -> Result<(), FileFault> {
+        let Self { reading, ranks, .. } = self;
         ranks.clear();
         for cell in choices.reader.choices(row)? {
             let CellMeaning::Candidates(rank) = choices.meanings[cell] else {
@@ -92,35 +154,10 @@ fn cast_names(
                 return Err(unclear_lists(&reading.question));
             }
             ListMeaning::Approval => ballots.cast(voters, &[ranks.iter().copied().collect()]),
-            ListMeaning::Ranking | ListMeaning::Unsaid => ballots.cast(voters, &ranks),
+            ListMeaning::Ranking | ListMeaning::Unsaid => ballots.cast(voters, ranks),
         }
         Ok(())
-    })
-}
-
-fn cast_marks(
-    table: &ElectionTable<'_>,
-    reading: &ChosenReading,
-    ballots: &mut Ballots,
-) -> Result<(), UncountableFile> {
-    let columns = table.pick(&reading.question.columns);
-    let (mut ranks, mut ticked) = (Vec::new(), TickedCells::new(&columns));
-    table.ballots(|row| {
-        let voters = reading.voters.of(row)?;
-        match reading.cells.content {
-            CellContent::Shares => divide(row, &columns, voters, ballots)?,
-            CellContent::Approvals => ballots.cast(voters, &[ticked.of(row)?]),
-            CellContent::Scores => {
-                order_by_scores(row, &columns, &mut ranks)?;
-                ballots.cast(voters, &ranks);
-            }
-            CellContent::Ranks | CellContent::Choices => {
-                let unjudged = order_by_ranks(row, &columns, &mut ranks);
-                ballots.cast_judged(voters, &ranks, unjudged);
-            }
-        }
-        Ok(())
-    })
+    }
 }
 
 /// Sorts the candidates of a row into `ranks`. Returns those about whom the voter has no opinion.

@@ -81,15 +81,11 @@ fn check(
             && !voters.contains(column.at)
     });
     ranks::check_others(others, question).map_err(at_head)?;
-    // High numbers in one column alone are more likely something else than a candidate's.
-    if is_guess {
-        scores::check_numbers(table, &columns, 2).map_err(at_head)?;
-    }
     if cells == CellContent::Ranks && question.layout == QuestionLayout::Ranks {
         ranks::check_one_question(table, &columns).map_err(at_head)?;
     }
     if is_guess {
-        scores::check_numbers(table, &columns, 1).map_err(at_head)?;
+        scores::check_numbers(table, &columns).map_err(at_head)?;
     }
     Ok(())
 }

@@ -3,13 +3,13 @@
 use std::collections::BTreeSet;
 
 use super::cast::ChosenReading;
-use super::column::{ColumnRole, has_ticks};
+use super::column::has_ticks;
 use super::form::FormProgram;
 use super::questions::{QuestionLayout, TableQuestion};
 use super::survey::ElectionTable;
-use super::voters::{VoterColumns, has_amounts};
+use super::voters::{VoterColumns, can_be_weights};
 use super::{grid, places, ranks, repeats, selection, snapshot, titles, transpose};
-use crate::fault::{FileFault, UncountableFile, listed, quoted};
+use crate::fault::{FileFault, UncountableFile, quoted};
 
 pub(super) fn reading(table: &mut ElectionTable<'_>) -> Result<ChosenReading, UncountableFile> {
     let question = find_question(table)?;
@@ -25,7 +25,7 @@ pub(super) fn reading(table: &mut ElectionTable<'_>) -> Result<ChosenReading, Un
     remarks.extend(sums.map(|line| format!("Line {line} sums up the others, and is not counted.")));
     remarks.extend(replacements.map(|(from, to)| format!("{from:?} is read as {to:?}.")));
     remarks.extend(voters.remarks(table));
-    remarks.extend(remarks_on_others(table, &question, &voters));
+    remarks.extend(remarks_on_weights(table, &question, &voters));
     Ok(ChosenReading { question, voters, cells })
 }
 
@@ -48,29 +48,16 @@ fn find_question(table: &mut ElectionTable<'_>) -> Result<TableQuestion, Uncount
     Ok(question)
 }
 
-/// Names the columns that are not counted, and those of them that may be weights.
-fn remarks_on_others(table: &ElectionTable<'_>, question: &TableQuestion, voters: &VoterColumns) -> Vec<String> {
-    let others = table.columns.iter().filter(|column| {
-        let is_used = question.columns.contains(&column.at) || voters.contains(column.at);
-        let is_padding = column.heading.is_empty() && column.is_empty();
-        !is_used && !is_padding
+/// Names the columns that are not counted, and may have weights.
+fn remarks_on_weights(table: &ElectionTable<'_>, question: &TableQuestion, voters: &VoterColumns) -> Vec<String> {
+    let others = table.open().filter(|column| {
+        !question.columns.contains(&column.at) && !question.others.contains(&column.at) && !voters.contains(column.at)
     });
-    let labels: Vec<_> = others.clone().map(|column| column.label()).collect();
-    let labels = (!labels.is_empty()).then(|| format!("Columns that are not counted: {}.", listed(labels.into_iter())));
-    let numeric = others.filter(|column| {
-        let is_open = column.role == ColumnRole::Open && !question.others.contains(&column.at);
-        is_open
-            && column.numbers + column.texts == table.rows
-            && has_amounts(column)
-            && !column.asks()
-            && !column.is_serial()
-            && !column.is_id()
-    });
-    let numeric = numeric.map(|column| {
+    let numeric = others.filter(|column| can_be_weights(table, column)).map(|column| {
         let label = quoted(&column.label());
         format!("The column {label:?} has numbers. If they are weights, which can change the result, name it with --weights.")
     });
-    labels.into_iter().chain(numeric).collect()
+    numeric.collect()
 }
 
 /// Refuses a table in which several headings are also answers.

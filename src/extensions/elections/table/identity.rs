@@ -70,4 +70,8 @@ fn fold(cell: &str, folded: &mut String) {
         false => folded.extend(key(cell).split(' ')),
     }
     folded.make_ascii_lowercase();
+    // Spreadsheets drop the zeros before a number.
+    if folded.bytes().all(|byte| byte.is_ascii_digit()) {
+        folded.drain(..folded.len() - folded.trim_start_matches('0').len());
+    }
 }

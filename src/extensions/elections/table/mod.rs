@@ -17,6 +17,7 @@ mod column;
 mod commas;
 mod discovery;
 mod doubts;
+mod example;
 mod form;
 mod grid;
 mod guess;
@@ -43,6 +44,7 @@ mod voters;
 
 use aegis_spreadsheets::DecodedFile;
 
+use crate::fault::FileFault;
 use crate::{Election, OfferedReading, ReadFlag, ReadOptions, UncountableFile, WinnersOf};
 use survey::ElectionTable;
 
@@ -73,10 +75,15 @@ pub(super) fn parse(
 /// Counts the default reading, unless another one has other winners.
 fn undisputed(file: &DecodedFile, options: &ReadOptions, winners: WinnersOf<'_>) -> Result<Election, UncountableFile> {
     let (election, doubts) = read(file, options)?;
+    if let Err(fault) = options.expected.check(&election) {
+        let others = doubts.into_iter().map(|doubt| doubt.other);
+        return Err(others.fold(fault, FileFault::or).of_whole_file());
+    }
     for ReadingDoubt { other, refusal } in doubts {
         // The options or the cells can rule the other reading out.
         if let Some(options) = options.with(&other)
             && let Ok((other, _)) = read(file, &options)
+            && options.expected.check(&other).is_ok()
             && winners(&other).is_some_and(|others| Some(others) != winners(&election))
         {
             return Err(refusal);
@@ -100,23 +107,27 @@ fn offers(
     winners: WinnersOf<'_>,
     refusal: &UncountableFile,
 ) -> Vec<OfferedReading> {
-    let (mut offers, mut untried) = (Vec::new(), Vec::<Vec<ReadFlag>>::new());
+    let (mut offers, mut untried) = (Vec::<OfferedReading>::new(), Vec::<Vec<ReadFlag>>::new());
     untried.extend(refusal.alternatives().iter().rev().cloned());
     let mut attempts = (ATTEMPTED_BYTES_MAX / file.text().len()).clamp(3, ATTEMPTS_MAX);
     while attempts > 0
         && let Some(flags) = untried.pop()
     {
-        let has_needless_flags = |it: &OfferedReading| it.flags.iter().all(|it| flags.contains(it));
-        let is_new = !offers.iter().any(has_needless_flags);
-        let Some(options) = options.with(&flags).filter(|_| is_new) else {
+        let Some(options) = options.with(&flags) else {
             continue;
         };
         attempts -= 1;
         match undisputed(file, &options, winners) {
-            Ok(election) => {
-                let summary = election.reading.to_string();
-                offers.extend(winners(&election).map(|_| OfferedReading { summary, flags }));
+            Ok(election) if winners(&election).is_some() => {
+                let lines = election.reading_in_words();
+                // The first line also says whether an option has named the reading.
+                match offers.iter_mut().find(|it| it.lines[1..] == lines[1..] && it.ballots == election.ballots) {
+                    Some(same) if same.flags.len() > flags.len() => (same.lines, same.flags) = (lines, flags),
+                    Some(_) => {}
+                    None => offers.push(OfferedReading { lines, flags, ballots: election.ballots }),
+                }
             }
+            Ok(_) => {}
             Err(next) => {
                 untried.extend(next.alternatives().iter().rev().map(|more| [&flags[..], more].concat()));
             }

@@ -145,7 +145,8 @@ pub(super) fn check_cells(columns: &[&Column]) -> Result<(), UncountableFile> {
                 Err(_) => "",
             };
             let fault = column.odd_cell(&cell.text, "a rank", hint);
-            return Err(fault.or_any((!hint.is_empty()).then_some(ReadFlag::Cells(CellContent::Scores))).at(cell.line));
+            let others = [ReadFlag::Cells(CellContent::Scores), ReadFlag::Weights(column.reference())];
+            return Err(fault.or_any(others.into_iter().filter(|_| !hint.is_empty())).at(cell.line));
         }
     }
     Ok(())

@@ -48,14 +48,16 @@ pub(super) fn settle(table: &mut ElectionTable<'_>, question: &[usize]) -> Resul
     let columns = details.iter().flat_map(|it| &it.columns);
     let columns = Vec::from_iter(columns.map(|it| format!("{:?}", quoted(&it.label()))));
     if columns.is_empty() {
-        return Ok(vec!["--repeated-voters has found no column that names the voters. All rows count.".to_owned()]);
+        return if which == All { Ok(Vec::new()) } else { Err(FileFault::NoVoters.at(table.head)) };
     }
     let mut lines = Vec::from_iter(lines.into_values());
     // SurveyMonkey writes the newest answer first.
     if table.is_from(FormProgram::SurveyMonkey) {
         lines.iter_mut().for_each(|lines| lines.reverse());
     }
-    times::sort(table, question, &mut lines)?;
+    let order = times::sort(table, question, &mut lines)?;
+    let order =
+        order.map(|column| format!("The column {:?} says which answer of a voter is the first.", quoted(&column)));
     let others = lines.iter().filter(|_| which != All).flat_map(|lines| match which == First {
         true => &lines[1..],
         false => &lines[..lines.len() - 1],
@@ -68,7 +70,10 @@ pub(super) fn settle(table: &mut ElectionTable<'_>, question: &[usize]) -> Resul
             format!("Rows that are not counted, since only the {} answer of each voter is: {rows}.", which.as_str())
         }
     };
-    Ok(vec![effect, format!("Columns that tell the voters apart: {}.", listed(columns.into_iter()))])
+    Ok([effect, format!("Columns that tell the voters apart: {}.", listed(columns.into_iter()))]
+        .into_iter()
+        .chain(order)
+        .collect())
 }
 
 /// Returns what tells voters apart, the most reliable first, up to the first detail that every row has.

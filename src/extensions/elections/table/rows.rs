@@ -9,7 +9,7 @@ use super::ReadingDoubt;
 use super::form::TableHead;
 use super::titles;
 use crate::ReadOptions;
-use crate::fault::{FileFault, UncountableFile};
+use crate::fault::{FileFault, LISTED_MAX, UncountableFile, listed};
 
 /// The most columns of a table. Excel has the same limit.
 pub(super) const COLUMNS_MAX: usize = 16_384;
@@ -40,6 +40,9 @@ pub(super) struct SkippedRows {
     pub(super) repeated_head: Option<u64>,
     pub(super) previews: u64,
     pub(super) unfinished: u64,
+    /// The first lines that are left out, and the number of all. Empty ones and the headings are not among them.
+    first_lines: Vec<u64>,
+    lines: usize,
 }
 
 impl<'t> TableRows<'t> {
@@ -102,16 +105,21 @@ impl<'t> TableRows<'t> {
         let (mut rows, mut skipped, mut empty) = (self.sheet.rows(), SkippedRows::default(), 0);
         let (head, mut sums) = (self.head.last_line(), self.sums.clone());
         while let Some(row) = rows.next_row()? {
-            if row.line() <= head
+            let is_other = row.line() <= head
                 || is_comment(row)
                 || sums.remove(&row.line())
-                || self.superseded.contains(&row.line())
-            {
+                || self.superseded.contains(&row.line());
+            if is_other {
+                if !row.is_blank() && self.head.rows.iter().all(|it| it.line() != row.line()) {
+                    skipped.add_line(row);
+                }
                 continue;
             }
             if row.is_blank() {
                 empty += u64::from(row.width() > 1);
-            } else if self.head.rows.iter().any(|headings| repeats(headings, row)) {
+                continue;
+            }
+            if self.head.rows.iter().any(|headings| repeats(headings, row)) {
                 skipped.repeated_head.get_or_insert(row.line());
             } else if self.head.is_preview(row) {
                 skipped.previews += 1;
@@ -124,13 +132,25 @@ impl<'t> TableRows<'t> {
                     false => take(&row.mapped(|cell| self.options.replaced(cell))),
                 };
                 taken.map_err(|fault| fault.at(row.line()))?;
+                continue;
             }
+            skipped.add_line(row);
         }
         sums.first().map_or(Ok(skipped), |line| Err(FileFault::UnknownLine { option: "--sums" }.at(*line)))
     }
 }
 
 impl SkippedRows {
+    fn add_line(&mut self, row: &SheetRow) {
+        self.lines += 1;
+        self.first_lines.extend((self.lines <= LISTED_MAX).then_some(row.line()));
+    }
+
+    pub(super) fn lines(&self) -> Option<String> {
+        let all = (0..self.lines).map(|at| self.first_lines[at].to_string());
+        (self.lines > 0).then(|| format!("Lines left out: {}", listed(all)))
+    }
+
     pub(super) fn remarks(&self) -> impl Iterator<Item = String> {
         let (previews, unfinished) = (self.previews, self.unfinished);
         let all = [

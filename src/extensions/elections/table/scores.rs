@@ -27,16 +27,15 @@ pub(super) fn check_words(table: &ElectionTable<'_>, columns: &[&Column]) -> Res
     }
 }
 
-/// Refuses to read ranks if many ballots have numbers above the number of candidates, in at least so many columns.
-pub(super) fn check_numbers(table: &ElectionTable<'_>, columns: &[&Column], least: usize) -> Result<(), FileFault> {
+/// Refuses to read ranks if many ballots have numbers above the number of candidates.
+pub(super) fn check_numbers(table: &ElectionTable<'_>, columns: &[&Column]) -> Result<(), FileFault> {
     let ignored =
         table.columns.iter().filter(|column| column.role == ColumnRole::Ignored && column.numbers > column.texts);
     let candidates = (columns.len() + ignored.count()) as u64;
-    let high = columns.iter().filter(|column| column.greatest.as_ref().is_some_and(|(rank, _)| *rank > candidates));
     let greatest = table.sample.iter().filter_map(|row| columns.iter().filter_map(|it| it.rank(row.cell(it.at))).max());
     let (ballots, above) =
         greatest.fold((0, 0), |(all, above), rank| (all + 1, above + usize::from(rank > candidates)));
-    match high.count() >= least && above >= ballots.min(2) && above * 5 >= ballots {
+    match above >= ballots.clamp(1, 2) && above * 5 >= ballots {
         true => Err(seem_scores(format!("many ballots have numbers above {candidates}, the number of candidates"))),
         false => Ok(()),
     }

@@ -8,6 +8,7 @@ use super::questions::{Certainty, QuestionLayout, TableQuestion, as_choices, unp
 use super::ranks::are_rankings;
 use super::survey::ElectionTable;
 use super::ticks::{are_ticks, has_signs, may_be_motion};
+use super::voters::can_be_weights;
 use crate::fault::{FileFault, listed, quoted};
 use crate::names::title;
 use crate::{CellContent, ReadFlag};
@@ -125,5 +126,7 @@ fn most_certain(table: &ElectionTable<'_>, all: &[TableQuestion]) -> Result<usiz
     let fault = fault.or_any(rivals.iter().map(|(at, _)| ReadFlag::Question((at + 1).to_string())));
     let marked = columns.iter().filter(|column| has_signs(column));
     let fault = fault.or_any(marked.map(|column| ReadFlag::Candidate(column.reference())));
+    let amounts = columns.iter().filter(|column| can_be_weights(table, column));
+    let fault = fault.or_any(amounts.map(|column| ReadFlag::Weights(column.reference())));
     Err(joined.into_iter().fold(fault, FileFault::or))
 }

@@ -62,7 +62,16 @@ pub(super) fn may_be_weights(column: &Column) -> bool {
     looks_like_weights(column) || (has_amounts(column) && has_word(&column.heading, &WEIGHT_WORDS))
 }
 
-pub(super) fn has_amounts(column: &Column) -> bool {
+/// Whether each row has an amount in a column, whatever its heading is.
+pub(super) fn can_be_weights(table: &ElectionTable<'_>, column: &Column) -> bool {
+    column.numbers + column.texts == table.rows
+        && has_amounts(column)
+        && !column.asks()
+        && !column.is_serial()
+        && !column.is_id()
+}
+
+fn has_amounts(column: &Column) -> bool {
     let is_amount = |cell: &String| amount("", cell, decimal_mark(cell).or(Some('.'))).is_ok();
     !column.examples.is_empty() && column.examples.iter().all(is_amount)
 }

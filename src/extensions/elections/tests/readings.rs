@@ -194,8 +194,9 @@ fn a_household_counts_also_beside_a_member_who_has_voted_twice() {
     let table = "Member number,Email,Name,Chair?\n1,a@x.org,,Ann\n2,a@x.org,,Ben\n3,b@x.org,Bo,Ann\n3,c@x.org,Bo,Ann\n,,Bo,Cy\n";
     let last = ReadOptions::default().with(&[ReadFlag::Repeated(RepeatedVoters::Last)]).unwrap();
     assert_eq!(shown(&parse(table.into(), &last).unwrap()), "1 Ann, 1 Ben, 1 Cy");
-    let anonymous = parse("Chair?\nAnn\nAnn\n".into(), &last).unwrap();
-    assert!(anonymous.remarks.file[0].contains("has found no column"));
+    for table in ["Chair?\nAnn\nAnn\n", "Ballot ID,Chair?\n1,Ann\n2,Ben\n1,Ann\n"] {
+        assert!(parse(table.into(), &last).unwrap_err().to_string().contains("needs a column that names the voters"));
+    }
 }
 
 #[test]
@@ -301,6 +302,8 @@ fn the_times_say_which_answer_is_the_last() {
         ("3/4/27 11:05:00 AM", "3/4/27 12:05:00 PM"),
         ("3/4/2027 12:05 PM", "3/4/2027 1:05 PM"),
         ("1/5/2027 11:00:00 a. m.", "1/5/2027 1:00:00 p. m."),
+        ("2027-10-31T02:50:00+02:00", "2027-10-31T02:10:00+01:00"),
+        ("2027-11-07 01:50 -0400", "2027-11-07 01:10 -0500"),
         ("31.01.2027 10:00", "01.02.2027 10:00"),
         ("1/31/2027 10:00", "2/1/2027 10:00"),
     ] {

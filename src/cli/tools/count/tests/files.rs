@@ -1,5 +1,7 @@
 //! The tables in `tests/data/tables`.
 
+use std::collections::BTreeSet;
+
 use super::*;
 
 pub(super) fn table(name: &str) -> String {
@@ -102,7 +104,8 @@ fn the_result_says_how_the_file_was_read() {
     assert_eq!(text.lines().nth(1), Some(summary));
     let expected = json!({
         "summary": summary, "format": "table", "program": "Qualtrics", "cells": "choices",
-        "columns": ["Who should be chair?"], "transposed": false, "rows_left_out": 2,
+        "columns": ["Who should be chair?"], "transposed": false, "rows_left_out": 2, "confirmed": false,
+        "details": report["reading"]["details"],
     });
     assert_eq!(report["reading"], expected);
     assert_eq!(report["file_remarks"][0], "Previews and tests of the form, which are not counted: 2.");
@@ -131,4 +134,98 @@ fn tables_that_look_like_others_are_counted_as_they_are_meant() {
 fn marks_are_no_candidates() {
     let refusal = run_on(&table("numbered-marks.csv"), "--no-transpose").unwrap_err();
     assert!(refusal.contains("the ballots are no rankings"), "{refusal}");
+}
+
+fn election(line: &str) -> Result<Election, String> {
+    let (name, flags) = line.split_once(' ').unwrap();
+    let words = ["count".to_owned(), table(&format!("{name}.csv"))].into_iter();
+    let CountParser { args } = CountParser::parse_from(words.chain(flags.split(' ').map(|it| it.replace('␣', " "))));
+    args.reading.election(&args.file, &args.rules).map_err(|it| format!("{it:?}"))
+}
+
+#[test]
+fn a_wrong_reading_shows_its_fault_and_fails_an_expectation() {
+    for (line, shown, expected) in [
+        ("piles --method ranked-choice", "Line 2 (2, Oak, Yew) is one ballot for Oak, then Yew", "ballots 15"),
+        ("winner-row --method plurality", "Line 6 (Winner, Oak) is one ballot for Oak", "ballots 4"),
+        ("guests --method approval", "Candidates: Elm; Guests; Oak; Yew", "candidates Oak,Yew,Elm"),
+        ("roll-call --method plurality", "Candidates: Absent;", "candidates For,Against,Abstain"),
+        ("yes-and-y --method plurality", "Candidates: No; Y; Yes", "candidates Yes,No"),
+        (
+            "two-offices-ticked --method approval",
+            "Ash (Treasurer) and Oak (Chair)",
+            "candidates Oak␣(Chair),Yew␣(Chair)",
+        ),
+        ("two-blocks --method plurality", "Oak; Treasurer; Yew", "ballots 3"),
+    ] {
+        let reading = election(line).unwrap().reading_in_words().join("\n");
+        assert!(reading.contains(shown), "{line}: {reading}");
+        assert_eq!(report(line)["reading"]["confirmed"], false);
+        let refusal = election(&format!("{line} --expect-{expected}")).unwrap_err();
+        assert!(refusal.contains("not read as expected"), "{line}: {refusal}");
+    }
+    for (line, shown) in [
+        (
+            "marks --method condorcet",
+            "(Member A, 2, 5, 1, 4, 4) is one ballot for Pub, then Hall, then Boat and Zoo, then Park",
+        ),
+        ("rounds --method plurality", "(Oak, Yew) is one ballot for Oak, then Yew"),
+        ("opposite-motions --method plurality", "(For, Against) is one ballot for For, then Against"),
+        ("two-times --method plurality --repeated-voters last", "Lines left out: 2\n"),
+    ] {
+        let reading = election(line).unwrap().reading_in_words().join("\n");
+        assert!(reading.contains(shown), "{line}: {reading}");
+    }
+}
+
+#[test]
+fn options_give_each_table_its_right_result() {
+    for (line, winner) in [
+        ("piles --method ranked-choice --weights Papers", "Yew"),
+        ("marks --method condorcet --cells scores", "Park"),
+        ("leading-zeros --method plurality --repeated-voters last --expect-ballots 5", "Yew"),
+        ("two-times --method plurality --repeated-voters last", "Yew"),
+        ("clock-change --method plurality --repeated-voters last", "Yew"),
+        ("guests --method approval --withdraw Guests --expect-candidates yew,␣Elm --expect-candidates Oak", "Yew"),
+        ("roll-call --method plurality --ignore Absent", "For"),
+        ("yes-and-y --method plurality --replace Y=Yes --expect-candidates Yes,No", "Yes"),
+        ("two-offices-ticked --method approval --question Treasurer", "Ash (Treasurer)"),
+        ("opposite-motions --method plurality --question Motion␣2", "Against"),
+        ("paid-parking --method approval --candidate Paid", "Paid parking"),
+    ] {
+        let report = report(line);
+        assert_eq!(report["winner"], winner, "{line}");
+        assert_eq!(report["reading"]["confirmed"], line.contains("--expect"), "{line}");
+    }
+    assert_eq!(report("winner-row --method plurality --sums 6 --expect-ballots 4")["tied"], json!(["Oak", "Yew"]));
+}
+
+#[test]
+fn an_offer_says_what_it_reads_and_meets_the_expectations() {
+    for (line, offered) in [
+        ("row-per-rank --method ranked-choice --expect-ballots 5", None),
+        ("rank-words --method ranked-choice --expect-candidates Hall,Park,Pub", None),
+        ("flats --method plurality --expect-candidates For,Against", Some("for For with the weight 40")),
+        (
+            "points-and-total --method condorcet --expect-candidates Hall,Park,Pub",
+            Some("for Park, then Hall, then Pub"),
+        ),
+    ] {
+        let refusal = election(line).unwrap_err();
+        let candidates = BTreeSet::from_iter(refusal.split("Candidates: ").skip(1).map(|it| it.split('\\').next()));
+        assert_eq!(candidates.len(), usize::from(offered.is_some()), "{line}: {refusal}");
+        assert!(refusal.contains(offered.unwrap_or_default()), "{line}: {refusal}");
+    }
+}
+
+#[test]
+fn expected_names_can_have_commas() {
+    let read = |expected: &str| {
+        let mut options = ReadOptions::default();
+        options.expected.candidates.push(expected.to_owned());
+        let table = "\"Lee, Ann\",Lee,Bo\n1,2,3\n";
+        aegis_elections::parse(table.into(), &options, &|_| None).map(drop).map_err(|it| it.to_string())
+    };
+    assert_eq!(read("Bo, Lee, Ann, Lee"), Ok(()));
+    assert!(read("Lee, Ann,Bo,Cy").unwrap_err().ends_with(r#"lacks "Cy", and also has "Lee""#));
 }
